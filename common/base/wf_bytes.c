@@ -48,6 +48,13 @@ void wf_buffer_format(struct wf_buffer *buffer, const char *format, ...)
     buffer->length += (size_t)length;
 }
 
+const char *wf_buffer_string(struct wf_buffer *buffer)
+{
+    wf_buffer_append(buffer, "", 1);
+    buffer->length--;
+    return (const char *)buffer->data;
+}
+
 void wf_buffer_clear(struct wf_buffer *buffer)
 {
     buffer->length = 0;

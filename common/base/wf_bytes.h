@@ -24,6 +24,8 @@ void wf_buffer_append(struct wf_buffer *buffer, const void *data, size_t length)
 void wf_buffer_text(struct wf_buffer *buffer, const char *text);
 void wf_buffer_format(struct wf_buffer *buffer, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+/* The content as a C string, valid until the buffer changes.  The NUL does not count as content. */
+const char *wf_buffer_string(struct wf_buffer *buffer);
 void wf_buffer_clear(struct wf_buffer *buffer); /* keeps the memory */
 void wf_buffer_fini(struct wf_buffer *buffer);
 

@@ -1,5 +1,7 @@
 #include "wf_say.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
 bool wf_next_placeholder(const char *at, const char **begin, const char **end,
@@ -91,4 +93,16 @@ void wf_say_list(struct wf_buffer *out, const char *const *parts, size_t count)
         wf_buffer_text(out, parts[i]);
         said++;
     }
+}
+
+const char *wf_figure(int64_t hundredths, const char *one, const char *many,
+                      char text[static WF_FIGURE])
+{
+    uint64_t size = hundredths < 0 ? 0 - (uint64_t)hundredths : (uint64_t)hundredths;
+    const char *noun = size == 100 ? one : many;
+    char fraction[] = {'.', (char)('0' + size / 10 % 10), (char)('0' + size % 10), '\0'};
+    fraction[size % 100 == 0 ? 0 : size % 10 == 0 ? 2 : 3] = '\0';
+    (void)snprintf(text, WF_FIGURE, "%s%" PRIu64 "%s%s%s", hundredths < 0 ? "-" : "", size / 100,
+                   fraction, noun[0] ? " " : "", noun);
+    return text;
 }

@@ -8,17 +8,18 @@ static const char *const months[] = {"January",   "February", "March",    "April
                                      "May",       "June",     "July",     "August",
                                      "September", "October",  "November", "December"};
 
-void wf_locale_date(const char *locale, wf_date date, char text[static WF_LOCALE_DATE])
+const char *wf_locale_date(const char *locale, wf_date date, char text[static WF_LOCALE_DATE])
 {
     text[0] = '\0';
     if (date == WF_NO_DATE)
-        return;
+        return text;
     struct wf_civil civil = wf_date_to_civil(date);
     const char *month = months[(unsigned)(civil.month - 1) % 12];
     if (strcmp(locale, "en-AU") == 0)
         (void)snprintf(text, WF_LOCALE_DATE, "%d %s %d", civil.day, month, civil.year);
     else
         (void)snprintf(text, WF_LOCALE_DATE, "%s %d, %d", month, civil.day, civil.year);
+    return text;
 }
 
 /* A sign that readers there know; any other currency is named. */
@@ -29,8 +30,8 @@ static const char *sign_of(const char *locale, const char *currency)
     return strcmp(currency, "AUD") == 0 ? "A$" : NULL;
 }
 
-void wf_locale_money(const char *locale, const char *currency, int64_t minor,
-                     char text[static WF_LOCALE_MONEY])
+const char *wf_locale_money(const char *locale, const char *currency, int64_t minor,
+                            char text[static WF_LOCALE_MONEY])
 {
     const char *sign = sign_of(locale, currency);
     char cents[8] = "";
@@ -38,4 +39,5 @@ void wf_locale_money(const char *locale, const char *currency, int64_t minor,
         (void)snprintf(cents, sizeof cents, ".%02d", (int)(minor % 100));
     (void)snprintf(text, WF_LOCALE_MONEY, "%.4s%s%" PRId64 "%s", sign ? sign : currency,
                    sign ? "" : " ", minor / 100, cents);
+    return text;
 }

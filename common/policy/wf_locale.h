@@ -12,9 +12,14 @@
 enum { WF_LOCALE_DATE = 24, WF_LOCALE_MONEY = 32 };
 
 /* "" for WF_NO_DATE. */
-void wf_locale_date(const char *locale, wf_date date, char text[static WF_LOCALE_DATE]);
+const char *wf_locale_date(const char *locale, wf_date date, char text[static WF_LOCALE_DATE]);
 /* The amount is in minor units of the currency, "USD". */
-void wf_locale_money(const char *locale, const char *currency, int64_t minor,
-                     char text[static WF_LOCALE_MONEY]);
+const char *wf_locale_money(const char *locale, const char *currency, int64_t minor,
+                            char text[static WF_LOCALE_MONEY]);
+
+/* The same as values of a text (wf_say.h); each lives until the end of the enclosing block. */
+#define wf_day(locale, date) wf_locale_date(locale, date, (char[WF_LOCALE_DATE]){0})
+#define wf_money(locale, currency, minor)                                                          \
+    wf_locale_money(locale, currency, minor, (char[WF_LOCALE_MONEY]){0})
 
 #endif

@@ -57,6 +57,13 @@ struct wf_machine {
     void (*describe)(const void *event, char *text, size_t size);
     /* What it waits for, since when, until when, what happens then.  One sentence. */
     void (*waiting)(const void *policy, const void *state, char *text, size_t size);
+    /* The locale in which its story is told; NULL: "en-US". */
+    const char *(*locale)(const void *policy, const void *state);
+    /* Appends the story's sentence about an event, without personal data.  NULL, or nothing appended: the
+     * story shows the event's type. */
+    void (*say_event)(const void *event, const char *locale, struct wf_buffer *out);
+    /* Appends what it waits for, until when, and what happens then. */
+    void (*say_waiting)(const void *policy, const void *state, struct wf_buffer *out);
     /* Head of the state as a JSON object (references only), owned by the caller's buffer. */
     void (*show)(const void *state, struct wf_buffer *json);
     /* Each requirement as it stands now, as a JSON object: "requirements" (how much is needed,

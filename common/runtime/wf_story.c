@@ -14,6 +14,7 @@ struct story {
     char id[WF_ID_MAX + 1];
     Endorse__V1__StoryLine **lines; /* a ring of the last ones */
     size_t limit, count;
+    const char *locale;
     uint64_t after_ms, after_n; /* of the journal, only what is behind */
 };
 
@@ -33,7 +34,7 @@ static bool is_about(const struct story *story, struct wf_bytes line)
 
 /* The machine's sentence about the event; `type`, its type's name, where there is none. */
 static const char *describe(struct wf_worker *worker, const Endorse__V1__JournalLine *line,
-                            const char *type)
+                            const char *type, const char *locale)
 {
     char text[LINE_TEXT] = "";
     uint8_t entropy[32] = {0};
@@ -58,11 +59,17 @@ static const char *describe(struct wf_worker *worker, const Endorse__V1__Journal
         return type;
     work.is_kept = true;
     wf_dispatch_route(worker, &work);
-    if (!work.machine || !work.machine->describe ||
+    if (!work.machine || !(work.machine->describe || work.machine->say_event) ||
         wf_step_decode(worker, &work,
                        (struct wf_bytes){.data = line->payload.data, .length = line->payload.len},
                        entropy, NULL))
         return type;
+    if (work.machine->say_event) {
+        wf_buffer_clear(&worker->kept);
+        work.machine->say_event(worker->event, locale, &worker->kept);
+        return worker->kept.length ? wf_pool_text(&worker->pool, wf_buffer_string(&worker->kept))
+                                   : type;
+    }
     work.machine->describe(worker->event, text, sizeof text);
     return text[0] ? wf_pool_text(&worker->pool, text) : type;
 }
@@ -103,7 +110,7 @@ static bool take_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes by
         (char *)(is_refused ? wf_pool_format(&worker->pool, "refused: %s", line->reason)
                  : line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_OPERATOR ? "operator"
                                                                                   : "applied");
-    told->text = (char *)describe(worker, line, told->type);
+    told->text = (char *)describe(worker, line, told->type, story->locale);
     struct wf_bytes judgement =
         wf_pool_copy(&worker->pool, (struct wf_bytes){.data = line->judgement.data,
                                                       .length = line->judgement.len});
@@ -124,8 +131,8 @@ static const char *judged(struct wf_worker *worker, const struct wf_machine *mac
     return wf_pool_text(&worker->pool, (const char *)worker->kept.data);
 }
 
-static int tell_state(struct wf_worker *worker, const struct story *story,
-                      Endorse__V1__Story *reply, struct wf_buffer *json, struct wf_error *error)
+static int tell_state(struct wf_worker *worker, struct story *story, Endorse__V1__Story *reply,
+                      struct wf_buffer *json, struct wf_error *error)
 {
     for (size_t i = 0; i < worker->domain->handler_count; i++) {
         const struct wf_machine *machine = worker->domain->handlers[i].machine;
@@ -145,6 +152,14 @@ static int tell_state(struct wf_worker *worker, const struct story *story,
             machine->waiting(worker->domain->policy(worker->service), worker->before, waiting,
                              sizeof waiting);
         reply->waiting = (char *)wf_pool_text(&worker->pool, waiting);
+        const void *policy = worker->domain->policy(worker->service);
+        if (machine->say_waiting && !entity->is_parked) {
+            wf_buffer_clear(&worker->kept);
+            machine->say_waiting(policy, worker->before, &worker->kept);
+            reply->waiting = (char *)wf_pool_text(&worker->pool, wf_buffer_string(&worker->kept));
+        }
+        if (machine->locale)
+            story->locale = machine->locale(policy, worker->before);
         reply->judged_json = (char *)judged(worker, machine);
         break;
     }
@@ -216,7 +231,7 @@ int wf_operator_story(struct wf_worker *worker, const struct wf_ask_in *ask,
                       const Endorse__V1__Show *show, struct wf_buffer *reply,
                       struct wf_error *error)
 {
-    struct story story = {.worker = worker};
+    struct story story = {.worker = worker, .locale = "en-US"};
     struct wf_buffer json = {0};
     Endorse__V1__Story told = ENDORSE__V1__STORY__INIT;
     if (!read_wanted(show, &story))
@@ -226,9 +241,8 @@ int wf_operator_story(struct wf_worker *worker, const struct wf_ask_in *ask,
         return 1;
     }
     story.lines = wf_pool_take(&worker->pool, story.limit * sizeof(Endorse__V1__StoryLine *));
-    if (read_lines(&story, ask->archived, error))
-        return -1;
-    if (tell_state(worker, &story, &told, &json, error)) {
+    if (tell_state(worker, &story, &told, &json, error) ||
+        read_lines(&story, ask->archived, error)) {
         wf_buffer_fini(&json);
         return -1;
     }

@@ -25,7 +25,7 @@ static void set_interval(json_t *line, const char *least, const char *most,
 
 static json_t *agreement_json(const struct stats_agreement *seen, int set, int score)
 {
-    char unit[16];
+    char unit[24];
     bool few = seen->n < STATS_FEW;
     double n = (double)seen->n;
     (void)snprintf(unit, sizeof unit, "%s%d", score < 2 ? "domain" : "trait",

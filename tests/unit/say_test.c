@@ -44,6 +44,15 @@ START_TEST(a_list_reads_as_people_write_it)
 }
 END_TEST
 
+START_TEST(a_figure_has_no_needless_digits_and_the_right_noun)
+{
+    ck_assert_pstr_eq(wf_number(0), "0");
+    ck_assert_pstr_eq(wf_counted(1, "rating", "ratings"), "1 rating");
+    ck_assert_pstr_eq(wf_hundredths(150, "hour", "hours"), "1.5 hours");
+    ck_assert_pstr_eq(wf_hundredths(-1205, "", ""), "-12.05");
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("say");
@@ -52,6 +61,7 @@ int main(void)
                         (int)(sizeof sentences / sizeof sentences[0]));
     tcase_add_loop_test(cases, a_list_reads_as_people_write_it, 0,
                         (int)(sizeof lists / sizeof lists[0]));
+    tcase_add_test(cases, a_figure_has_no_needless_digits_and_the_right_noun);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

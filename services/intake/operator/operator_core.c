@@ -1,6 +1,8 @@
 /* Operators.  SPEC 14. */
 #include "operator_core.h"
 
+#include "wf_grid.h"
+
 #include <string.h>
 
 const struct wf_reason operator_reasons[OPERATOR_REASON_COUNT] = {
@@ -90,12 +92,9 @@ static struct wf_verdict rule_revoke(struct work *work)
 
 typedef struct wf_verdict rule_f(struct work *work);
 static rule_f *const cells[OPERATOR_EVENT_COUNT][OPERATOR_STATE_COUNT] = {
-#define OPERATOR_CELLS(symbol, none, active, revoked)                                              \
-    [OPERATOR_EVENT_##symbol] = {[OPERATOR_NONE] = rule_##none,                                    \
-                                 [OPERATOR_ACTIVE] = rule_##active,                                \
-                                 [OPERATOR_REVOKED] = rule_##revoked},
+#define WF_CELLS(event, ...) WF_ROW(OPERATOR_STATE_COUNT, rule_, __VA_ARGS__),
 #include "operator_cells.def"
-#undef OPERATOR_CELLS
+#undef WF_CELLS
 };
 
 struct wf_verdict operator_step(const void *policy, const void *before, const void *event,

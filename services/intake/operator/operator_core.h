@@ -13,9 +13,9 @@ enum operator_state_id {
     OPERATOR_STATE_COUNT
 };
 enum operator_event_id {
-#define OPERATOR_CELLS(symbol, none, active, revoked) OPERATOR_EVENT_##symbol,
+#define WF_CELLS(event, ...) OPERATOR_EVENT_##event,
 #include "operator_cells.def"
-#undef OPERATOR_CELLS
+#undef WF_CELLS
     OPERATOR_EVENT_COUNT
 };
 enum operator_reason_id {

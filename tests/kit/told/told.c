@@ -24,7 +24,7 @@ struct aggregate {
     const struct wf_machine *machine;
     struct wf_cache cache; /* of this one alone */
     struct wf_entity *entity;
-    char shown[1200]; /* what was said of its state last */
+    char shown[4096]; /* what was said of its state last */
 };
 
 /* One thing to do to an aggregate. */
@@ -218,7 +218,7 @@ static void give_jobs(struct told *told, const struct aggregate *aggregate,
 static void say_state(struct told *told, struct aggregate *aggregate, const void *state)
 {
     const struct wf_machine *machine = aggregate->machine;
-    char shown[sizeof aggregate->shown], due[WF_TIME_TEXT] = "never", waits[600] = "";
+    char shown[sizeof aggregate->shown], due[WF_TIME_TEXT] = "never", waits[2048] = "";
     struct wf_buffer json = {0};
     wf_time deadline = machine->next_deadline(told->program->policy, state);
     if (told->in_tick)
@@ -228,6 +228,11 @@ static void say_state(struct told *told, struct aggregate *aggregate, const void
         wf_time_format(deadline, due);
     if (machine->waiting)
         machine->waiting(told->program->policy, state, waits, sizeof waits);
+    if (machine->say_waiting) {
+        machine->say_waiting(told->program->policy, state, &json);
+        (void)snprintf(waits, sizeof waits, "%s", wf_buffer_string(&json));
+        wf_buffer_clear(&json);
+    }
     if (machine->show)
         machine->show(state, &json);
     (void)snprintf(shown, sizeof shown, "due %s%s%s%s%.*s", due, waits[0] ? "; " : "", waits,
