@@ -1,6 +1,26 @@
-wf_library(wf_runtime DEPENDS wf_port wf_wire wf_core PkgConfig::GLIB PRIVATE wf_conf PkgConfig::JANSSON
-                                                                              PkgConfig::SODIUM)
-target_compile_definitions(wf_runtime PUBLIC WF_VERSION="${PROJECT_VERSION}")
+# This folder holds what a service sees: wf_domain.h, wf_worker.h, settings, metrics.
+wf_library(wf_runtime_api SOURCES wf_config.c wf_config_secrets.c wf_metrics.c wf_ready.c wf_signal.c
+           DEPENDS wf_port wf_wire wf_core PkgConfig::GLIB PRIVATE wf_conf PkgConfig::JANSSON PkgConfig::SODIUM)
+target_compile_definitions(wf_runtime_api PUBLIC WF_VERSION="${PROJECT_VERSION}")
+
+# The inside, from the bottom up.  A layer can include only the headers of those before it.
+set(layers
+    parts # cache, timers, outbox, journal: they know no worker
+    state # the worker's data, its queues, and one piece of work
+    commit # from a work to its commit and its answer
+    upkeep # clock, rules, recovery, heartbeat
+    answers # questions, stories, replays, dead letters
+    loop) # frames become work, and the loop turns
+set(below wf_runtime_api)
+foreach(layer ${layers})
+  file(GLOB sources CONFIGURE_DEPENDS ${layer}/*.c)
+  wf_library(wf_runtime_${layer} SOURCES ${sources} DEPENDS ${below} PRIVATE PkgConfig::JANSSON PkgConfig::SODIUM)
+  target_include_directories(wf_runtime_${layer} PUBLIC ${layer})
+  set(below wf_runtime_${layer})
+endforeach()
+target_sources(wf_runtime_answers PRIVATE wf_archive.c wf_outcomes.c wf_share.c)
+add_library(wf_runtime ALIAS wf_runtime_loop)
+
 # The main() of a service names the adapters, which the runtime itself must not see.
 wf_library(wf_program_main SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/program/wf_program.c
            DEPENDS wf_runtime PRIVATE wf_redis_store wf_zmq_bus wf_sys_clock)

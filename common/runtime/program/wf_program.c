@@ -3,9 +3,9 @@
 #include "sys_clock.h"
 #include "wf_config.h"
 #include "wf_log.h"
+#include "wf_loop.h"
 #include "wf_ready.h"
 #include "wf_signal.h"
-#include "wf_worker_state.h"
 #include "zmq_bus.h"
 
 #include <poll.h>

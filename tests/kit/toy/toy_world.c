@@ -1,6 +1,6 @@
 #include "toy_world.h"
 
-#include "wf_worker_state.h"
+#include "wf_upkeep.h"
 
 #include "endorse/v1/events.pb-c.h"
 

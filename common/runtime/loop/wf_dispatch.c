@@ -1,7 +1,7 @@
 /* From what arrives to work: every check that needs no state.  SPEC 2. */
+#include "wf_loop.h"
 #include "wf_prelude.h"
 #include "wf_validate.h"
-#include "wf_worker_state.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -79,58 +79,11 @@ void wf_dispatch_close(struct wf_worker *worker)
     free(worker->effects);
 }
 
-struct wf_work *wf_dispatch_new_work(struct wf_worker *worker)
-{
-    if (worker->work_count == WF_BATCH_MAX)
-        return NULL;
-    struct wf_work *work = &worker->works[worker->work_count++];
-    *work = (struct wf_work){.from_text = "",
-                             .actor = "",
-                             .key = "",
-                             .type = "",
-                             .message_id = "",
-                             .causation = "",
-                             .correlation = "",
-                             .traceparent = "",
-                             .reason = "",
-                             .text = ""};
-    return work;
-}
-
-const struct wf_machine *wf_dispatch_machine(const struct wf_worker *worker, const char *kind)
-{
-    for (size_t i = 0; i < worker->domain->handler_count; i++) {
-        if (strcmp(worker->domain->handlers[i].machine->kind, kind) == 0)
-            return worker->domain->handlers[i].machine;
-    }
-    return NULL;
-}
-
-void wf_dispatch_route(struct wf_worker *worker, struct wf_work *work)
-{
-    const struct wf_handler *handler = g_hash_table_lookup(worker->handlers, work->type);
-    if (!handler) {
-        work->stray = wf_message_find(work->type) ? "type is not handled here" : "type is unknown";
-        return;
-    }
-    const struct wf_message_row *row = wf_message_row(handler->message);
-    if (work->source == WF_WORK_LANE && !(row->from & (1u << work->from.service)))
-        work->stray = "sender is not allowed";
-    else if (work->payload.length > row->bytes_max && !work->is_kept)
-        work->stray = "payload is too large";
-    else if (strcmp(work->self.kind, handler->machine->kind) != 0)
-        work->stray = "type is for another kind of aggregate";
-    else {
-        work->handler = handler;
-        work->machine = handler->machine;
-    }
-}
-
 /* ---- our own: acts, messages to ourselves, deadlines ---- */
 
 static void take_act(struct wf_worker *worker, struct wf_act_slot *slot)
 {
-    struct wf_work *work = wf_dispatch_new_work(worker);
+    struct wf_work *work = wf_work_new(worker);
     work->source = WF_WORK_ACT;
     work->self = slot->act.to;
     work->actor = slot->act.actor;
@@ -148,7 +101,7 @@ static void take_act(struct wf_worker *worker, struct wf_act_slot *slot)
     work->done = slot->act.done;
     work->context = slot->act.context;
     work->slot = slot;
-    wf_dispatch_route(worker, work);
+    wf_work_route(worker, work);
     wf_count(&worker->metrics, WF_METRIC_ACTS);
 }
 
@@ -168,13 +121,6 @@ static void take_acts(struct wf_worker *worker, size_t most)
     }
     if (!*link)
         worker->last_act = link;
-}
-
-void wf_dispatch_release_act(struct wf_worker *worker, struct wf_work *work)
-{
-    (void)worker;
-    free(work->slot);
-    work->slot = NULL;
 }
 
 static bool read_envelope(struct wf_worker *worker, const Endorse__V1__Envelope *envelope,
@@ -200,7 +146,7 @@ static bool read_envelope(struct wf_worker *worker, const Endorse__V1__Envelope 
     work->payload =
         (struct wf_bytes){.data = envelope->payload.data, .length = envelope->payload.len};
     work->tag = envelope->delivery;
-    wf_dispatch_route(worker, work);
+    wf_work_route(worker, work);
     wf_count(&worker->metrics, WF_METRIC_MESSAGES);
     return true;
 }
@@ -218,7 +164,7 @@ static void take_locals(struct wf_worker *worker, size_t most)
            wf_outbox_take_local(&worker->outbox, &delivery, &bytes)) {
         Endorse__V1__Envelope *envelope = (Endorse__V1__Envelope *)wf_unpack(
             &endorse__v1__envelope__descriptor, bytes, &worker->frames);
-        struct wf_work *work = wf_dispatch_new_work(worker);
+        struct wf_work *work = wf_work_new(worker);
         bool is_read = envelope && read_envelope(worker, envelope, work);
         WF_ASSERT(is_read); /* we packed it */
         work->tell = WF_TELL_LOCAL_LANE;
@@ -232,12 +178,12 @@ static void take_ticks(struct wf_worker *worker, size_t most)
     wf_timers_release(&worker->timers, worker->monotonic);
     while (!worker->is_held && most-- > 0 && worker->work_count < WF_BATCH_MAX &&
            wf_timers_pop(&worker->timers, worker->business, &timer)) {
-        struct wf_work *work = wf_dispatch_new_work(worker);
+        struct wf_work *work = wf_work_new(worker);
         work->source = WF_WORK_TICK;
         work->self = wf_address_make(worker->domain->service, timer.kind, timer.id);
         work->type = wf_message_row(WF_MESSAGE_TICK)->type;
         work->happened = timer.due;
-        work->machine = wf_dispatch_machine(worker, timer.kind);
+        work->machine = wf_work_machine(worker, timer.kind);
         if (!work->machine)
             work->stray = "deadline of an unknown kind";
         wf_count(&worker->metrics, WF_METRIC_TICKS);
@@ -284,7 +230,7 @@ static void take_envelope(struct wf_worker *worker, const struct wf_frame *frame
         bad_frame(worker, "envelope");
         return;
     }
-    struct wf_work *work = wf_dispatch_new_work(worker);
+    struct wf_work *work = wf_work_new(worker);
     if (!read_envelope(worker, envelope, work)) {
         worker->work_count--;
         bad_frame(worker, "address");

@@ -3,11 +3,9 @@
 #ifndef WF_REPLAY_H
 #define WF_REPLAY_H
 
+#include "wf_answers.h"
 #include "wf_archive.h"
 #include "wf_journal.h"
-#include "wf_worker_state.h"
-
-/* ---- wf_replay_step.c: one event on one state ---- */
 
 /* A state between two lines, as its fields: most are small, a state struct is not. */
 struct wf_replayed {
@@ -39,27 +37,5 @@ wf_time wf_replay_deadline(struct wf_worker *worker, const struct wf_machine *ma
 /* What operators are shown of the state, as JSON; "" if it does not exist. */
 const char *wf_replay_show(struct wf_worker *worker, const struct wf_machine *machine,
                            const struct wf_replayed *state);
-
-/* ---- wf_replay_old.c: lines that have left the store, one aggregate after the other, a page a question ---- */
-struct wf_replay_old {
-    struct wf_archived page;
-    size_t at;    /* of the page, the next line */
-    bool is_done; /* the journal has the rest */
-};
-bool wf_replay_old_wants(const struct wf_replay_old *old);
-/* Keeps the question for the next page, of one aggregate (kind "": of all of the partition). */
-void wf_replay_old_ask(struct wf_worker *worker, const struct wf_ask_in *ask,
-                       const struct wf_replay_old *old, const struct wf_address *one,
-                       unsigned partition);
-/* Takes over what the question waited for. */
-int wf_replay_old_take(struct wf_replay_old *old, struct wf_archived *page,
-                       struct wf_error *error) WF_MUST_CHECK;
-
-/* ---- wf_replay.c: one at a time, in slices between turns ---- */
-
-/* Answers a Replay with a ReplayPage. */
-int wf_replay_answer(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_buffer *reply,
-                     struct wf_error *error) WF_MUST_CHECK;
-void wf_replay_end(struct wf_worker *worker);
 
 #endif

@@ -1,5 +1,5 @@
 /* The business clock, and the hold when the machine's clock has jumped.  SPEC 10. */
-#include "wf_worker_state.h"
+#include "wf_upkeep.h"
 
 #include <string.h>
 

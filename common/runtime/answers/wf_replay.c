@@ -8,6 +8,56 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* ---- lines that have left the store, a page for each question ---- */
+
+struct old_lines {
+    struct wf_archived page;
+    size_t at;    /* of the page, the next line */
+    bool is_done; /* the journal has the rest */
+};
+
+static bool old_lines_wants(const struct old_lines *old)
+{
+    return !old->is_done && old->at == old->page.count;
+}
+
+/* Keeps the question until the next page has come, of one aggregate or (kind "") of the whole partition. */
+static void old_lines_ask(struct wf_worker *worker, const struct wf_ask_in *ask,
+                          const struct old_lines *old, const struct wf_address *one,
+                          unsigned partition)
+{
+    Endorse__V1__LinesWanted wanted = ENDORSE__V1__LINES_WANTED__INIT;
+    Endorse__V1__LinesPlace after = ENDORSE__V1__LINES_PLACE__INIT;
+    char aggregate[WF_ADDRESS_MAX + 1] = "";
+    if (one->kind[0])
+        (void)snprintf(aggregate, sizeof aggregate, "%s/%s", one->kind, one->id);
+    wanted.partition = partition;
+    wanted.aggregate = aggregate;
+    wanted.until_ms = old->page.through_ms;
+    wanted.until_n = old->page.through_n;
+    after.aggregate = old->page.next.aggregate;
+    after.line = old->page.next.line;
+    wanted.after = after.line ? &after : NULL;
+    wf_archive_keep(worker, ask, &wanted, 0);
+}
+
+static int old_lines_take(struct old_lines *old, struct wf_archived *page, struct wf_error *error)
+{
+    if (page->is_away)
+        return wf_fail(error, WF_AGAIN,
+                       "endorse-audit, which has the older lines, does not answer: try again");
+    if (old->page.through_ms) { /* as it was when the partition was begun */
+        page->through_ms = old->page.through_ms;
+        page->through_n = old->page.through_n;
+    }
+    wf_archived_clear(&old->page);
+    *old = (struct old_lines){.page = *page};
+    *page = (struct wf_archived){0};
+    return 0;
+}
+
+/* ---- a replay ---- */
+
 enum {
     SLICE_STEPS = 64,        /* decisions of a slice: some milliseconds */
     SLICE_LINES = 1000,      /* lines looked at, most of them another's */
@@ -38,9 +88,9 @@ struct wf_replay {
     struct wf_address one; /* kind "": all aggregates */
     unsigned partition;
     bool has_archive;
-    struct wf_replay_old old; /* lines, before those of the journal */
-    uint64_t ms, n;           /* the last line that was taken */
-    bool is_read;             /* the partition's journal is at its end */
+    struct old_lines old; /* lines, before those of the journal */
+    uint64_t ms, n;       /* the last line that was taken */
+    bool is_read;         /* the partition's journal is at its end */
     GHashTable *cases;
     GPtrArray *order; /* owns them */
     guint ended;      /* those that were brought to an end */
@@ -74,7 +124,7 @@ static void begin_partition(struct wf_replay *replay, unsigned partition)
     g_ptr_array_set_size(replay->order, 0);
     replay->partition = partition;
     wf_archived_clear(&replay->old.page);
-    replay->old = (struct wf_replay_old){.is_done = !replay->has_archive};
+    replay->old = (struct old_lines){.is_done = !replay->has_archive};
     replay->ms = replay->n = 0;
     replay->is_read = false;
     replay->ended = 0;
@@ -104,7 +154,7 @@ static bool read_scope(struct wf_worker *worker, const Endorse__V1__Replay *want
     (void)snprintf(replay->association, sizeof replay->association, "%s", wanted->association);
     if (!is_one)
         return !wanted->id[0];
-    if (!wf_id_is_valid(wanted->id) || !wf_dispatch_machine(worker, wanted->kind))
+    if (!wf_id_is_valid(wanted->id) || !wf_work_machine(worker, wanted->kind))
         return false;
     replay->one = wf_address_make(worker->domain->service, wanted->kind, wanted->id);
     return true;
@@ -386,7 +436,7 @@ static struct replay_case *find_case(struct slice *slice, const char *aggregate)
     key = (char *)(found + 1);
     memcpy(key, aggregate, length);
     found->self = self;
-    found->machine = wf_dispatch_machine(slice->worker, self.kind);
+    found->machine = wf_work_machine(slice->worker, self.kind);
     g_ptr_array_add(replay->order, found);
     (void)g_hash_table_insert(replay->cases, key, found);
     replay->aggregates++;
@@ -480,7 +530,7 @@ static bool take_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes by
 static void read_old(struct slice *slice)
 {
     struct wf_replay *replay = slice->replay;
-    struct wf_replay_old *old = &replay->old;
+    struct old_lines *old = &replay->old;
     while (old->at < old->page.count && look_at(slice, wf_archived_line(&old->page, old->at)))
         old->at++;
     old->is_done = old->at == old->page.count && !old->page.has_next;
@@ -519,7 +569,7 @@ static int run_slice(struct slice *slice, bool *is_done, struct wf_error *error)
         slice->seen++; /* an empty partition costs a question too */
         if (!replay->old.is_done) {
             read_old(slice);
-            if (wf_replay_old_wants(&replay->old))
+            if (old_lines_wants(&replay->old))
                 return 0; /* the next question gets them */
         } else if (!replay->is_read) {
             slice->is_full = false;
@@ -531,7 +581,7 @@ static int run_slice(struct slice *slice, bool *is_done, struct wf_error *error)
             end_cases(slice);
         } else {
             *is_done = next_partition(worker, replay);
-            if (!*is_done && wf_replay_old_wants(&replay->old))
+            if (!*is_done && old_lines_wants(&replay->old))
                 return 0;
         }
         if (slice->is_too_large)
@@ -551,7 +601,7 @@ int wf_replay_answer(struct wf_worker *worker, const struct wf_ask_in *ask, stru
     if (ask->archived && !worker->replay)
         return wf_fail(error, WF_NOT_FOUND, "that replay was given up: begin again");
     if (ask->archived) {
-        if (wf_replay_old_take(&worker->replay->old, ask->archived, error)) {
+        if (old_lines_take(&worker->replay->old, ask->archived, error)) {
             wf_replay_end(worker);
             return -1;
         }
@@ -562,9 +612,9 @@ int wf_replay_answer(struct wf_worker *worker, const struct wf_ask_in *ask, stru
     } else if (!worker->replay || strcmp(worker->replay->session, wanted->session) != 0) {
         return wf_fail(error, WF_NOT_FOUND, "that replay is over, or was given up: begin again");
     }
-    if (!ask->archived && wf_replay_old_wants(&worker->replay->old)) {
-        wf_replay_old_ask(worker, ask, &worker->replay->old, &worker->replay->one,
-                          worker->replay->partition);
+    if (!ask->archived && old_lines_wants(&worker->replay->old)) {
+        old_lines_ask(worker, ask, &worker->replay->old, &worker->replay->one,
+                      worker->replay->partition);
         return 1;
     }
     struct slice slice = {.worker = worker, .replay = worker->replay};

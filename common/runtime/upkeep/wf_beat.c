@@ -1,5 +1,5 @@
 /* The heartbeat row: SPEC 8. */
-#include "wf_worker_state.h"
+#include "wf_upkeep.h"
 
 #include <inttypes.h>
 #include <jansson.h>
@@ -26,20 +26,6 @@ static void write_rules(const struct wf_worker *worker, struct wf_buffer *json)
     wf_buffer_format(json, ",\"rules\":%s", text);
     free(text);
     json_decref(object);
-}
-
-void wf_worker_condition(struct wf_worker *worker, enum wf_condition condition, const char *detail)
-{
-    WF_ASSERT((unsigned)condition < WF_CONDITION_COUNT);
-    bool held = worker->conditions[condition].since != 0;
-    char *stands = worker->conditions[condition].detail;
-    if (held == (detail != NULL) && (!detail || strcmp(stands, detail) == 0))
-        return;
-    if (!held || !detail)
-        worker->conditions[condition].since = detail ? worker->clock->wall(worker->clock) : 0;
-    (void)snprintf(stands, sizeof worker->conditions[condition].detail, "%s", detail ? detail : "");
-    wf_condition_trim(stands);
-    wf_worker_report(worker);
 }
 
 static void write_conditions(const struct wf_worker *worker, struct wf_buffer *json)

@@ -1,8 +1,8 @@
 /* Requests of gateway and endorsectl: an act becomes work, a question waits for the end of the turn.
  * SPEC 4.6. */
+#include "wf_loop.h"
 #include "wf_share.h"
 #include "wf_validate.h"
-#include "wf_worker_state.h"
 
 #include <string.h>
 
@@ -110,7 +110,7 @@ static void take_act(struct wf_worker *worker, const struct wf_frame *frame,
         reply(worker, frame, request->request, WF_REPLY_BUSY, WF_SHARE_REASON, WF_SHARE_TEXT);
         return;
     }
-    struct wf_work *work = wf_dispatch_new_work(worker);
+    struct wf_work *work = wf_work_new(worker);
     work->source = WF_WORK_ACT;
     work->self = self;
     work->actor = request->actor;
@@ -124,7 +124,7 @@ static void take_act(struct wf_worker *worker, const struct wf_frame *frame,
     work->tell = WF_TELL_PEER_REPLY;
     work->peer = frame->peer;
     work->tag = request->request;
-    wf_dispatch_route(worker, work);
+    wf_work_route(worker, work);
     if (wf_await_takes(worker, work))
         worker->work_count--;
     else

@@ -1,9 +1,5 @@
-/* What operators ask of every program alike: dead letters, stories, state, the sandbox's clock.
- * SPEC 4.5. */
-#include "wf_archive.h"
-#include "wf_replay.h"
-#include "wf_validate.h"
-#include "wf_worker_state.h"
+/* Dead letters for operators: list, retry, discard.  SPEC 4.5. */
+#include "wf_answers.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -14,14 +10,6 @@ enum {
     REPLY_MOST = 100 * 1024, /* of the 128 KiB of a frame */
     STEPS_MOST = 10000       /* parked messages that one retry steps */
 };
-
-bool wf_operator_answers(enum wf_message message)
-{
-    return message == WF_MESSAGE_SHOW || message == WF_MESSAGE_STATUS ||
-           message == WF_MESSAGE_DEAD_LIST || message == WF_MESSAGE_DEAD_RETRY ||
-           message == WF_MESSAGE_DEAD_DISCARD || message == WF_MESSAGE_CLOCK_SET ||
-           message == WF_MESSAGE_RELOAD || message == WF_MESSAGE_REPLAY;
-}
 
 /* ---- the list ---- */
 
@@ -96,8 +84,8 @@ static int list_partition(struct wf_worker *worker, struct letters *letters,
     return 0;
 }
 
-static int list_dead(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_buffer *reply,
-                     struct wf_error *error)
+int wf_dead_list(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_buffer *reply,
+                 struct wf_error *error)
 {
     Endorse__V1__DeadList *list = (Endorse__V1__DeadList *)wf_unpack(
         &endorse__v1__dead_list__descriptor, ask->payload, &worker->frames);
@@ -177,7 +165,7 @@ static int take_first(struct wf_worker *worker, const struct wf_address *aggrega
     if (!count)
         return 0;
     worker->work_count = 0;
-    *work = wf_dispatch_new_work(worker);
+    *work = wf_work_new(worker);
     if (!wf_parking_restore(worker, bytes, *work))
         return wf_fail(error, WF_BROKEN, "a parked message of %s/%s cannot be read",
                        aggregate->kind, aggregate->id);
@@ -215,7 +203,7 @@ static int step_list(struct wf_worker *worker, const struct wf_address *aggregat
 static int step_buried(struct wf_worker *worker, struct wf_bytes frame, struct wf_error *error)
 {
     worker->work_count = 0;
-    struct wf_work *work = wf_dispatch_new_work(worker);
+    struct wf_work *work = wf_work_new(worker);
     if (!wf_parking_restore(worker, frame, work))
         return wf_fail(error, WF_BROKEN, "the dead letter cannot be read");
     work->is_buried = true;
@@ -234,7 +222,7 @@ static int is_in_list(struct wf_worker *worker, const struct wf_address *aggrega
     if (take_first(worker, aggregate, &work, error))
         return -1;
     if (work)
-        wf_parking_dead_id(work, first);
+        wf_draft_dead_id(work, first);
     *is_first = work && strcmp(first, id) == 0;
     *is_last = work && work->is_last_parked;
     worker->work_count = 0;
@@ -247,7 +235,7 @@ static enum wf_end note_act(struct wf_worker *worker, const struct wf_ask_in *as
                             bool is_last, struct wf_error *error)
 {
     worker->work_count = 0;
-    struct wf_work *work = wf_dispatch_new_work(worker);
+    struct wf_work *work = wf_work_new(worker);
     work->source = WF_WORK_ACT;
     work->operator_act =
         ask->message == WF_MESSAGE_DEAD_DISCARD ? WF_OPERATOR_DISCARDS : WF_OPERATOR_RETRIES;
@@ -266,7 +254,7 @@ static enum wf_end note_act(struct wf_worker *worker, const struct wf_ask_in *as
     return run_one(worker, error);
 }
 
-static int mend(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_error *error)
+int wf_dead_mend(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_error *error)
 {
     unsigned partition = 0;
     struct wf_address aggregate;
@@ -306,94 +294,4 @@ static int mend(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf
     if (!is_first)
         return ask->message == WF_MESSAGE_DEAD_DISCARD ? 0 : step_buried(worker, frame, error);
     return step_list(worker, &aggregate, error);
-}
-
-/* ---- the rest ---- */
-
-static int set_clock(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_error *error)
-{
-    Endorse__V1__ClockSet *set = (Endorse__V1__ClockSet *)wf_unpack(
-        &endorse__v1__clock_set__descriptor, ask->payload, &worker->frames);
-    if (!set)
-        return wf_fail(error, WF_INVALID, "the payload cannot be read");
-    if (set->accepts) {
-        wf_log(WF_LOG_OPERATOR, "actor=%s type=%s", ask->actor, wf_message_row(ask->message)->type);
-        return wf_hold_accept(worker, error);
-    }
-    if (!worker->is_sandbox)
-        return wf_fail(error, WF_DENIED, "the clock can be advanced in a sandbox only");
-    if (worker->is_held)
-        return wf_fail(error, WF_DENIED,
-                       "the machine's clock has jumped: set it right, or say endorsectl clock "
-                       "accept; then advance");
-    if (set->offset_ms < worker->offset)
-        return wf_fail(error, WF_INVALID, "the clock only goes forward");
-    if (set->offset_ms > 100 * 366 * WF_DAY)
-        return wf_fail(error, WF_INVALID, "the clock goes forward by a hundred years at most");
-    if (set->only_asks)
-        return 0;
-    if (wf_store_set_clock_offset(worker->store, set->offset_ms, error))
-        return -1;
-    wf_log(WF_LOG_CLOCK, "actor=%s offset_ms=%lld", ask->actor, (long long)set->offset_ms);
-    worker->next_offset = 0;
-    return 0;
-}
-
-static int tell_status(struct wf_worker *worker, struct wf_buffer *reply)
-{
-    Endorse__V1__WorkerStatus status = ENDORSE__V1__WORKER_STATUS__INIT;
-    struct wf_buffer row = {0};
-    wf_beat_write(worker, &row);
-    wf_buffer_append(&row, "", 1);
-    status.row_json = (char *)row.data;
-    wf_pack(&status.base, reply);
-    wf_buffer_fini(&row);
-    return 0;
-}
-
-/* The answer is the row, so that whoever asks sees which rules are in force now. */
-static int reload(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_buffer *reply,
-                  struct wf_error *error)
-{
-    wf_log(WF_LOG_OPERATOR, "actor=%s type=%s", ask->actor, wf_message_row(ask->message)->type);
-    if (wf_worker_reload(worker, error))
-        return wf_fail(error, WF_BROKEN, "%s", worker->rules_error);
-    return tell_status(worker, reply);
-}
-
-static int show(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_buffer *reply,
-                struct wf_error *error)
-{
-    Endorse__V1__Show *wanted = (Endorse__V1__Show *)wf_unpack(&endorse__v1__show__descriptor,
-                                                               ask->payload, &worker->frames);
-    if (!wanted)
-        return wf_fail(error, WF_INVALID, "the payload cannot be read");
-    return wf_operator_story(worker, ask, wanted, reply, error);
-}
-
-void wf_operator_run(struct wf_worker *worker, const struct wf_ask_in *ask)
-{
-    struct wf_error error = {0};
-    struct wf_buffer reply = {0};
-    int result = -1;
-    if (ask->message == WF_MESSAGE_SHOW)
-        result = show(worker, ask, &reply, &error);
-    else if (ask->message == WF_MESSAGE_STATUS)
-        result = tell_status(worker, &reply);
-    else if (ask->message == WF_MESSAGE_REPLAY)
-        result = wf_replay_answer(worker, ask, &reply, &error);
-    else if (ask->message == WF_MESSAGE_RELOAD)
-        result = reload(worker, ask, &reply, &error);
-    else if (ask->message == WF_MESSAGE_DEAD_LIST)
-        result = list_dead(worker, ask, &reply, &error);
-    else if (ask->message == WF_MESSAGE_CLOCK_SET)
-        result = set_clock(worker, ask, &error);
-    else
-        result = mend(worker, ask, &error);
-    if (result == 0)
-        error = (struct wf_error){0};
-    if (result <= 0) /* else it was kept, and runs again */
-        wf_questions_reply(worker, ask, wf_buffer_bytes(&reply), &error);
-    wf_archive_release(ask);
-    wf_buffer_fini(&reply);
 }

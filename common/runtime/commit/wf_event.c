@@ -1,11 +1,11 @@
-/* What of a message is kept: checked, without what is laid aside, sealed. */
+/* From a payload to the form that the journal keeps (checked and sealed), and from that to an event. */
+#include "wf_commit_path.h"
 #include "wf_seal.h"
-#include "wf_worker_state.h"
 
 #include <string.h>
 
-struct wf_event_meta *wf_step_event(struct wf_worker *worker, const struct wf_work *work,
-                                    const uint8_t entropy[32])
+static struct wf_event_meta *begin_event(struct wf_worker *worker, const struct wf_work *work,
+                                         const uint8_t entropy[32])
 {
     struct wf_event_meta *meta = worker->event;
     memset(worker->event, 0, work->machine->event_size);
@@ -19,7 +19,7 @@ struct wf_event_meta *wf_step_event(struct wf_worker *worker, const struct wf_wo
     return meta;
 }
 
-void wf_step_fingerprint(struct wf_worker *worker, struct wf_work *work)
+void wf_event_fingerprint(struct wf_worker *worker, struct wf_work *work)
 {
     char self[WF_ADDRESS_MAX + 1];
     wf_address_format(&work->self, self);
@@ -47,8 +47,8 @@ static int lay_aside(struct wf_worker *worker, struct wf_work *work, ProtobufCMe
     return 0;
 }
 
-int wf_step_keep(struct wf_worker *worker, struct wf_work *work, const uint8_t entropy[32],
-                 struct wf_bytes *kept, char path[static WF_PATH_MAX], struct wf_error *error)
+int wf_event_keep(struct wf_worker *worker, struct wf_work *work, const uint8_t entropy[32],
+                  struct wf_bytes *kept, char path[static WF_PATH_MAX], struct wf_error *error)
 {
     path[0] = '\0';
     *kept = work->payload;
@@ -64,16 +64,30 @@ int wf_step_keep(struct wf_worker *worker, struct wf_work *work, const uint8_t e
     if (work->source == WF_WORK_ACT) {
         work->payload = *kept = wf_pool_pack(&worker->pool, message);
         if (work->key[0])
-            wf_step_fingerprint(worker, work);
+            wf_event_fingerprint(worker, work);
     }
     if (lay_aside(worker, work, message, kept, error))
         return -1;
     if (!work->handler->seal)
         return 0;
     wf_buffer_clear(&worker->kept);
-    const struct wf_event_meta *meta = wf_step_event(worker, work, entropy);
+    const struct wf_event_meta *meta = begin_event(worker, work, entropy);
     if (work->handler->seal(worker->service, meta, *kept, &worker->kept, error))
         return -1;
     *kept = wf_pool_copy(&worker->pool, wf_buffer_bytes(&worker->kept));
     return 0;
+}
+
+int wf_event_decode(struct wf_worker *worker, const struct wf_work *work, struct wf_bytes kept,
+                    const uint8_t entropy[32], struct wf_error *error)
+{
+    (void)begin_event(worker, work, entropy);
+    if (!work->handler)
+        return 0; /* a deadline says nothing but its time */
+    wf_arena_clear(&worker->payload);
+    const ProtobufCMessage *message =
+        wf_unpack(wf_message_row(work->handler->message)->descriptor, kept, &worker->payload);
+    if (!message)
+        return wf_fail(error, WF_BROKEN, "the kept payload of %s cannot be read", work->type);
+    return work->handler->decode(worker->service, message, worker->event, error);
 }

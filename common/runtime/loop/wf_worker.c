@@ -1,8 +1,7 @@
 /* The turn, and the life of a worker around it. */
 #include "wf_archive.h"
+#include "wf_loop.h"
 #include "wf_ready.h"
-#include "wf_replay.h"
-#include "wf_worker_state.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -231,27 +230,6 @@ static int work_with_store(struct wf_worker *worker, struct wf_error *error)
     return wf_beat_turn(worker, error);
 }
 
-int wf_worker_reload(struct wf_worker *worker, struct wf_error *error)
-{
-    const struct wf_domain *domain = worker->domain;
-    if (!domain->reload)
-        return 0;
-    worker->next_beat = 0; /* the row says how it went */
-    if (domain->reload(worker->service, error)) {
-        wf_count(&worker->metrics, WF_METRIC_RELOADS_REFUSED);
-        (void)snprintf(worker->rules_error, sizeof worker->rules_error, "%s", error->text);
-        worker->refused_at = worker->clock->wall(worker->clock);
-        wf_log(WF_LOG_RELOAD_REFUSED, "text=%s", error->text);
-        return -1;
-    }
-    wf_count(&worker->metrics, WF_METRIC_RELOADS);
-    worker->rules_error[0] = '\0';
-    worker->rules_since = worker->clock->wall(worker->clock);
-    wf_log(WF_LOG_RELOAD, "digest=%s",
-           domain->rules ? domain->rules->digest(worker->service) : "none");
-    return 0;
-}
-
 /* The supervisor restarts a program whose loop does not turn. */
 static void pulse(struct wf_worker *worker)
 {
@@ -350,104 +328,4 @@ int wf_worker_run(struct wf_worker *worker, struct wf_error *error)
 void wf_worker_stop(struct wf_worker *worker)
 {
     worker->is_stopping = true;
-}
-
-/* ---- for services ---- */
-
-static char *copy_text(char *at, const char *text, const char **copy)
-{
-    size_t size = strlen(text) + 1;
-    *copy = memcpy(at, text, size);
-    return at + size;
-}
-
-struct wf_act_slot *wf_worker_keep_act(struct wf_worker *worker, const struct wf_act *act)
-{
-    const char *actor = act->actor ? act->actor : "";
-    const char *key = act->key ? act->key : "";
-    const char *message_id = act->message_id ? act->message_id : "";
-    struct wf_act_slot *slot = malloc(sizeof *slot + strlen(actor) + strlen(key) +
-                                      strlen(message_id) + 3 + act->payload.length);
-    WF_ASSERT(slot);
-    *slot = (struct wf_act_slot){.act = *act};
-    char *at = (char *)(slot + 1);
-    at = copy_text(at, actor, &slot->act.actor);
-    at = copy_text(at, key, &slot->act.key);
-    at = copy_text(at, message_id, &slot->act.message_id);
-    if (act->payload.length)
-        memcpy(at, act->payload.data, act->payload.length);
-    slot->act.payload.data = (const uint8_t *)at;
-    *worker->last_act = slot;
-    worker->last_act = &slot->next;
-    worker->act_count++;
-    worker->act_bytes += act->payload.length;
-    return slot;
-}
-
-static bool fits(const char *text)
-{
-    return !text || strlen(text) <= WF_ID_MAX;
-}
-
-bool wf_worker_submit(struct wf_worker *worker, const struct wf_act *act)
-{
-    /* Results of our own jobs have no door that could hold them back. */
-    bool is_full = worker->act_count >= WF_ACTS_MAX || worker->act_bytes >= WF_ACT_BYTES_MAX;
-    if ((is_full && act->done) || !fits(act->actor) || !fits(act->key) || !fits(act->message_id))
-        return false;
-    (void)wf_worker_keep_act(worker, act);
-    return true;
-}
-
-bool wf_worker_is_busy(const struct wf_worker *worker)
-{
-    return worker->is_store_lost || worker->is_draining || worker->is_stopping ||
-           worker->full_until > worker->monotonic || worker->act_count >= WF_ACTS_MAX / 4 * 3 ||
-           worker->act_bytes >= WF_ACT_BYTES_MAX / 4 * 3;
-}
-
-bool wf_worker_is_draining(const struct wf_worker *worker)
-{
-    return worker->is_draining;
-}
-
-void wf_worker_report(struct wf_worker *worker)
-{
-    worker->next_beat = 0;
-    worker->latest_beat = INT64_MIN / 2;
-}
-
-wf_time wf_worker_now(const struct wf_worker *worker)
-{
-    return worker->business;
-}
-
-void wf_worker_count(struct wf_worker *worker, enum wf_metric metric)
-{
-    wf_count(&worker->metrics, metric);
-}
-
-struct wf_store *wf_worker_store(struct wf_worker *worker)
-{
-    return worker->store;
-}
-
-struct wf_clock *wf_worker_clock(struct wf_worker *worker)
-{
-    return worker->clock;
-}
-
-struct wf_bus *wf_worker_bus(struct wf_worker *worker)
-{
-    return worker->bus;
-}
-
-const struct wf_config *wf_worker_config(const struct wf_worker *worker)
-{
-    return worker->config;
-}
-
-const struct wf_domain *wf_worker_domain(const struct wf_worker *worker)
-{
-    return worker->domain;
 }

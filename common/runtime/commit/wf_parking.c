@@ -1,33 +1,10 @@
 /* What cannot be applied is kept, with its cause, and only its aggregate waits.  SPEC 4.5. */
-#include "wf_seal.h"
-#include "wf_worker_state.h"
+#include "wf_commit_path.h"
 
 #include "endorse/v1/journal.pb-c.h"
 
 #include <stdio.h>
 #include <string.h>
-
-/* The same work gives the same id, so that deciding twice parks once. */
-void wf_parking_dead_id(const struct wf_work *work, char id[static WF_DEAD_ID])
-{
-    char self[WF_ADDRESS_MAX + 1];
-    uint8_t digest[32];
-    struct wf_buffer text = {0};
-    wf_address_format(&work->self, self);
-    if (work->source == WF_WORK_LANE)
-        wf_buffer_format(&text, "lane %s %s %llu %llu", self, work->from_text,
-                         (unsigned long long)work->incarnation, (unsigned long long)work->sequence);
-    else if (work->source == WF_WORK_ACT)
-        wf_buffer_format(&text, "act %s %s %s %s", self, work->type, work->actor,
-                         work->key[0] ? work->key : work->message_id);
-    else
-        wf_buffer_format(&text, "tick %s %lld", self, (long long)work->happened);
-    wf_sha256(wf_buffer_bytes(&text), digest);
-    wf_buffer_fini(&text);
-    (void)snprintf(id, WF_DEAD_ID, "%02x", wf_partition(work->self.id));
-    for (unsigned i = 0; i < 12; i++)
-        (void)snprintf(id + 2 + 2 * i, 3, "%02x", digest[i]);
-}
 
 static struct wf_bytes pack_parked(struct wf_worker *worker, const struct wf_work *work,
                                    struct wf_bytes payload, bool is_kept)
@@ -73,7 +50,7 @@ static void put_letter(struct wf_worker *worker, struct wf_work *work, struct wf
     char id[WF_DEAD_ID];
     Endorse__V1__DeadLetter letter = ENDORSE__V1__DEAD_LETTER__INIT;
     wf_address_format(&work->self, self);
-    wf_parking_dead_id(work, id);
+    wf_draft_dead_id(work, id);
     letter.id = id;
     letter.time_ms = worker->clock->wall(worker->clock);
     letter.aggregate = self;
@@ -92,7 +69,7 @@ static void put_letter(struct wf_worker *worker, struct wf_work *work, struct wf
 void wf_parking_park(struct wf_worker *worker, struct wf_work *work, const struct wf_bytes *kept,
                      const char *cause)
 {
-    struct wf_commit *commit = wf_step_begin_commit(worker, work);
+    struct wf_commit *commit = wf_draft_begin(worker, work);
     struct wf_bytes frame = frame_of(worker, work, kept);
     put_letter(worker, work, commit, frame, cause);
     if (work->is_from_parked) { /* it stays where it is in the list */
@@ -102,7 +79,7 @@ void wf_parking_park(struct wf_worker *worker, struct wf_work *work, const struc
         commit->park = frame;
         work->entity->is_parked = true;
     }
-    wf_step_act_record(worker, work, WF_REPLY_OK);
+    wf_draft_act_record(worker, work, WF_REPLY_OK);
     wf_log(WF_LOG_PARKED, "aggregate=%s/%s type=%s dead=%s cause=%s", work->self.kind,
            work->self.id, work->type, commit->dead_id, cause);
 }
@@ -110,15 +87,15 @@ void wf_parking_park(struct wf_worker *worker, struct wf_work *work, const struc
 void wf_parking_bury(struct wf_worker *worker, struct wf_work *work, const char *cause)
 {
     if (work->source == WF_WORK_TICK) {
-        wf_step_hold_tick(worker, work);
-        wf_step_end(worker, work, WF_END_IGNORED, "stray", cause);
+        wf_work_hold_tick(worker, work);
+        wf_work_end(worker, work, WF_END_IGNORED, "stray", cause);
         return;
     }
     if (work->source == WF_WORK_ACT) {
-        wf_step_end(worker, work, WF_END_INVALID, "type", cause);
+        wf_work_end(worker, work, WF_END_INVALID, "type", cause);
         return;
     }
-    struct wf_commit *commit = wf_step_begin_commit(worker, work);
+    struct wf_commit *commit = wf_draft_begin(worker, work);
     put_letter(worker, work, commit, frame_of(worker, work, NULL), cause);
     wf_count(&worker->metrics, WF_METRIC_DENIED);
     wf_log(WF_LOG_PARKED, "aggregate=%s/%s type=%s dead=%s cause=%s", work->self.kind,
@@ -128,16 +105,16 @@ void wf_parking_bury(struct wf_worker *worker, struct wf_work *work, const char 
 void wf_parking_queue(struct wf_worker *worker, struct wf_work *work, const struct wf_bytes *kept)
 {
     if (work->source == WF_WORK_TICK) { /* the state decides when it is un-parked */
-        wf_step_hold_tick(worker, work);
-        wf_step_end(worker, work, WF_END_IGNORED, "parked", "");
+        wf_work_hold_tick(worker, work);
+        wf_work_end(worker, work, WF_END_IGNORED, "parked", "");
         return;
     }
-    struct wf_commit *commit = wf_step_begin_commit(worker, work);
+    struct wf_commit *commit = wf_draft_begin(worker, work);
     commit->park = frame_of(worker, work, kept);
     work->intent = WF_END_PARKED;
     work->reason = "parked";
     work->text = "an earlier message of this aggregate could not be applied";
-    wf_step_act_record(worker, work, WF_REPLY_OK);
+    wf_draft_act_record(worker, work, WF_REPLY_OK);
 }
 
 bool wf_parking_restore(struct wf_worker *worker, struct wf_bytes frame, struct wf_work *work)
@@ -167,9 +144,9 @@ bool wf_parking_restore(struct wf_worker *worker, struct wf_bytes frame, struct 
     work->aside = (struct wf_bytes){.data = parked->aside.data, .length = parked->aside.len};
     work->is_from_parked = true;
     if (!is_tick) {
-        wf_dispatch_route(worker, work);
+        wf_work_route(worker, work);
         return true;
     }
-    work->machine = wf_dispatch_machine(worker, work->self.kind);
+    work->machine = wf_work_machine(worker, work->self.kind);
     return work->machine != NULL;
 }

@@ -1,6 +1,6 @@
 /* What no single event tells: events refused for long, aggregates that wait for longer than they should. */
 #include "wf_plan.h"
-#include "wf_worker_state.h"
+#include "wf_upkeep.h"
 
 #include <stdio.h>
 #include <string.h>

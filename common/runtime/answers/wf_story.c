@@ -1,7 +1,7 @@
 /* The story of an aggregate: its lines of the journal, what it is now, what it waits for. */
+#include "wf_answers.h"
 #include "wf_archive.h"
 #include "wf_journal.h"
-#include "wf_worker_state.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -58,11 +58,11 @@ static const char *describe(struct wf_worker *worker, const Endorse__V1__Journal
         (line->from[0] && !wf_address_parse(line->from, &work.from)))
         return type;
     work.is_kept = true;
-    wf_dispatch_route(worker, &work);
+    wf_work_route(worker, &work);
     if (!work.machine || !(work.machine->describe || work.machine->say_event) ||
-        wf_step_decode(worker, &work,
-                       (struct wf_bytes){.data = line->payload.data, .length = line->payload.len},
-                       entropy, NULL))
+        wf_event_decode(worker, &work,
+                        (struct wf_bytes){.data = line->payload.data, .length = line->payload.len},
+                        entropy, NULL))
         return type;
     if (work.machine->say_event) {
         wf_buffer_clear(&worker->kept);
@@ -140,7 +140,7 @@ static int tell_state(struct wf_worker *worker, struct story *story, Endorse__V1
         char waiting[LINE_TEXT] = "";
         if (machine->discreet || (story->kind[0] && strcmp(story->kind, machine->kind) != 0))
             continue;
-        if (wf_questions_state(worker, machine, story->id, &entity, error))
+        if (wf_batch_state(worker, machine, story->id, &entity, error))
             return -1;
         if (!entity->stamp)
             continue;

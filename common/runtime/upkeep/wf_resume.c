@@ -1,6 +1,6 @@
 /* What the owner keeps in memory comes from the store and goes back to it: at the start, after the
  * store was away, and slowly in between. */
-#include "wf_worker_state.h"
+#include "wf_upkeep.h"
 
 #include <string.h>
 

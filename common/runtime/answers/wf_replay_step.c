@@ -27,9 +27,9 @@ static bool restore(struct wf_worker *worker, const struct wf_address *self,
     if (line->from[0] && !wf_address_parse(line->from, &work->from))
         return false;
     if (is_tick)
-        work->machine = wf_dispatch_machine(worker, self->kind);
+        work->machine = wf_work_machine(worker, self->kind);
     else
-        wf_dispatch_route(worker, work);
+        wf_work_route(worker, work);
     return work->machine != NULL;
 }
 
@@ -115,7 +115,7 @@ void wf_replay_line(struct wf_worker *worker, const struct wf_address *self,
     }
     int status = read_state(worker, work.machine, state, &error);
     if (!status)
-        status = wf_step_decode(
+        status = wf_event_decode(
             worker, &work,
             (struct wf_bytes){.data = line->payload.data, .length = line->payload.len},
             line->entropy.data, &error);

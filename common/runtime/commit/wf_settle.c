@@ -1,6 +1,6 @@
 /* After the commits: what became of each work, and who is told. */
+#include "wf_commit_path.h"
 #include "wf_prelude.h"
-#include "wf_worker_state.h"
 
 #include "endorse/v1/journal.pb-c.h"
 
@@ -107,11 +107,11 @@ static void repeated(struct wf_worker *worker, struct wf_work *work)
         record && record->fingerprint.len == sizeof work->fingerprint &&
         memcmp(record->fingerprint.data, work->fingerprint, sizeof work->fingerprint) == 0;
     if (!is_same) {
-        wf_step_end(worker, work, WF_END_CONFLICT, "conflict",
+        wf_work_end(worker, work, WF_END_CONFLICT, "conflict",
                     "the id was used for another content");
         return;
     }
-    wf_step_end(worker, work, WF_END_DUPLICATE, record->reason, record->text);
+    wf_work_end(worker, work, WF_END_DUPLICATE, record->reason, record->text);
     work->receipt = wf_pool_text(&worker->pool, record->receipt);
     work->answer = wf_pool_copy(&worker->pool, (struct wf_bytes){.data = record->payload.data,
                                                                  .length = record->payload.len});
@@ -123,7 +123,7 @@ static void full(struct wf_worker *worker, struct wf_work *work)
     if (worker->full_until <= worker->monotonic)
         wf_log(WF_LOG_STORE_FULL, "retry_after_ms=%d", WF_FULL_MS);
     worker->full_until = worker->monotonic + WF_SECOND;
-    wf_step_busy(worker, work, WF_FULL_MS);
+    wf_work_busy(worker, work, WF_FULL_MS);
 }
 
 /* ---- what was sealed for nothing ---- */
@@ -160,13 +160,13 @@ void wf_settle_commit(struct wf_worker *worker, struct wf_work *work)
         wf_timers_set(&worker->timers, work->self.kind, work->self.id, work->happened);
     switch (commit->result) {
     case WF_COMMIT_DUPLICATE:
-        wf_step_end(worker, work, WF_END_DUPLICATE, "", "");
+        wf_work_end(worker, work, WF_END_DUPLICATE, "", "");
         break;
     case WF_COMMIT_GAP:
         wf_log(WF_LOG_LANE_GAP, "from=%s to=%s/%s incarnation=%llu sequence=%llu", work->from_text,
                work->self.kind, work->self.id, (unsigned long long)work->incarnation,
                (unsigned long long)work->sequence);
-        wf_step_end(worker, work, WF_END_GAP, "gap", "");
+        wf_work_end(worker, work, WF_END_GAP, "gap", "");
         break;
     case WF_COMMIT_REPEATED:
         repeated(worker, work);
@@ -280,7 +280,7 @@ void wf_settle_tell(struct wf_worker *worker, struct wf_work *work)
         break;
     }
     if (work->slot)
-        wf_dispatch_release_act(worker, work);
+        wf_acts_release(work);
     if (work->is_written)
         settle_jobs(worker, work);
 }

@@ -1,4 +1,6 @@
-/* An act that judges waits until what was accepted before it has arrived at its aggregate: a portal sends a
+/* The queue of acts that wait for a turn.
+ *
+ * An act that judges waits until what was accepted before it has arrived at its aggregate: a portal sends a
  * membership to the person and the form to the application, and the form must not overtake the membership on
  * its way through the outbox.  SPEC 4.8.
  *
@@ -9,7 +11,60 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Whoever does not answer by then is not waited for: the facts judge again when they come. */
+static char *copy_text(char *at, const char *text, const char **copy)
+{
+    size_t size = strlen(text) + 1;
+    *copy = memcpy(at, text, size);
+    return at + size;
+}
+
+static struct wf_act_slot *enqueue(struct wf_worker *worker, const struct wf_act *act)
+{
+    const char *actor = act->actor ? act->actor : "";
+    const char *key = act->key ? act->key : "";
+    const char *message_id = act->message_id ? act->message_id : "";
+    struct wf_act_slot *slot = malloc(sizeof *slot + strlen(actor) + strlen(key) +
+                                      strlen(message_id) + 3 + act->payload.length);
+    WF_ASSERT(slot);
+    *slot = (struct wf_act_slot){.act = *act};
+    char *at = (char *)(slot + 1);
+    at = copy_text(at, actor, &slot->act.actor);
+    at = copy_text(at, key, &slot->act.key);
+    at = copy_text(at, message_id, &slot->act.message_id);
+    if (act->payload.length)
+        memcpy(at, act->payload.data, act->payload.length);
+    slot->act.payload.data = (const uint8_t *)at;
+    *worker->last_act = slot;
+    worker->last_act = &slot->next;
+    worker->act_count++;
+    worker->act_bytes += act->payload.length;
+    return slot;
+}
+
+static bool fits(const char *text)
+{
+    return !text || strlen(text) <= WF_ID_MAX;
+}
+
+bool wf_worker_submit(struct wf_worker *worker, const struct wf_act *act)
+{
+    /* Results of our own jobs have no door that could hold them back. */
+    bool is_full = worker->act_count >= WF_ACTS_MAX || worker->act_bytes >= WF_ACT_BYTES_MAX;
+    if ((is_full && act->done) || !fits(act->actor) || !fits(act->key) || !fits(act->message_id))
+        return false;
+    (void)enqueue(worker, act);
+    return true;
+}
+
+void wf_acts_release(struct wf_work *work)
+{
+    free(work->slot);
+    work->slot = NULL;
+}
+
+/* ---- acts that wait for their facts ---- */
+
+/* After this long the act goes ahead.  Facts that come later cause a new judgement. */
 static const wf_time patience = 2 * WF_SECOND;
 
 struct wf_await_line {
@@ -114,7 +169,7 @@ bool wf_await_takes(struct wf_worker *worker, const struct wf_work *work)
                          .message_id = work->message_id,
                          .happened = work->happened,
                          .payload = work->payload};
-    struct wf_act_slot *slot = wf_worker_keep_act(worker, &act);
+    struct wf_act_slot *slot = enqueue(worker, &act);
     slot->is_request = true;
     slot->peer = work->peer;
     slot->tag = work->tag;

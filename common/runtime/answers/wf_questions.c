@@ -1,0 +1,179 @@
+/* Questions: answered between turns, from what is committed. */
+#include "wf_answers.h"
+#include "wf_archive.h"
+#include "wf_validate.h"
+
+#include <string.h>
+
+static enum wf_reply reply_of(enum wf_error_code code)
+{
+    switch (code) {
+    case WF_OK:
+        return WF_REPLY_OK;
+    case WF_INVALID:
+        return WF_REPLY_INVALID;
+    case WF_DENIED:
+        return WF_REPLY_DENIED;
+    case WF_NOT_FOUND:
+        return WF_REPLY_NOT_FOUND;
+    case WF_CONFLICT:
+        return WF_REPLY_CONFLICT;
+    case WF_BROKEN:
+        return WF_REPLY_REFUSED;
+    case WF_AGAIN:
+    case WF_UNKNOWN:
+    case WF_LIMIT:
+    case WF_CONFIG:
+        break;
+    }
+    return WF_REPLY_BUSY;
+}
+
+static void send_reply(struct wf_worker *worker, const struct wf_ask_in *ask,
+                       struct wf_bytes payload, const struct wf_error *error)
+{
+    enum wf_reply reply = reply_of(error->code);
+    struct wf_outcome outcome = {.reply = reply,
+                                 .reason = error->code ? wf_error_name(error->code) : "",
+                                 .text = error->text,
+                                 .retry_after_ms = reply == WF_REPLY_BUSY ? WF_BUSY_MS : 0,
+                                 .payload = payload,
+                                 .receipt = ""};
+    wf_count(&worker->metrics, WF_METRIC_QUESTIONS);
+    wf_settle_reply(worker, &ask->peer, ask->request, &outcome);
+}
+
+static int answer(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_buffer *reply,
+                  struct wf_error *error)
+{
+    const struct wf_question *question = ask->question;
+    struct wf_entity *entity = NULL;
+    char path[WF_PATH_MAX];
+    if (question->machine && wf_batch_state(worker, question->machine, ask->to.id, &entity, error))
+        return -1;
+    wf_arena_clear(&worker->payload);
+    const ProtobufCMessage *payload =
+        wf_unpack(wf_message_row(ask->message)->descriptor, ask->payload, &worker->payload);
+    if (!payload)
+        return wf_fail(error, WF_INVALID, "the payload cannot be read");
+    if (wf_validate(payload, path, error))
+        return -1;
+    return question->answer(worker->service, worker, payload, entity ? ask->to.id : "",
+                            entity ? worker->before : NULL, reply, error);
+}
+
+/* ---- what every program answers alike ---- */
+
+static int set_clock(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_error *error)
+{
+    Endorse__V1__ClockSet *set = (Endorse__V1__ClockSet *)wf_unpack(
+        &endorse__v1__clock_set__descriptor, ask->payload, &worker->frames);
+    if (!set)
+        return wf_fail(error, WF_INVALID, "the payload cannot be read");
+    if (set->accepts) {
+        wf_log(WF_LOG_OPERATOR, "actor=%s type=%s", ask->actor, wf_message_row(ask->message)->type);
+        return wf_hold_accept(worker, error);
+    }
+    if (!worker->is_sandbox)
+        return wf_fail(error, WF_DENIED, "the clock can be advanced in a sandbox only");
+    if (worker->is_held)
+        return wf_fail(error, WF_DENIED,
+                       "the machine's clock has jumped: set it right, or say endorsectl clock "
+                       "accept; then advance");
+    if (set->offset_ms < worker->offset)
+        return wf_fail(error, WF_INVALID, "the clock only goes forward");
+    if (set->offset_ms > 100 * 366 * WF_DAY)
+        return wf_fail(error, WF_INVALID, "the clock goes forward by a hundred years at most");
+    if (set->only_asks)
+        return 0;
+    if (wf_store_set_clock_offset(worker->store, set->offset_ms, error))
+        return -1;
+    wf_log(WF_LOG_CLOCK, "actor=%s offset_ms=%lld", ask->actor, (long long)set->offset_ms);
+    worker->next_offset = 0;
+    return 0;
+}
+
+static int tell_status(struct wf_worker *worker, struct wf_buffer *reply)
+{
+    Endorse__V1__WorkerStatus status = ENDORSE__V1__WORKER_STATUS__INIT;
+    struct wf_buffer row = {0};
+    wf_beat_write(worker, &row);
+    wf_buffer_append(&row, "", 1);
+    status.row_json = (char *)row.data;
+    wf_pack(&status.base, reply);
+    wf_buffer_fini(&row);
+    return 0;
+}
+
+/* The answer is the row, so that whoever asks sees which rules are in force now. */
+static int reload(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_buffer *reply,
+                  struct wf_error *error)
+{
+    wf_log(WF_LOG_OPERATOR, "actor=%s type=%s", ask->actor, wf_message_row(ask->message)->type);
+    if (wf_worker_reload(worker, error))
+        return wf_fail(error, WF_BROKEN, "%s", worker->rules_error);
+    return tell_status(worker, reply);
+}
+
+static int show(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_buffer *reply,
+                struct wf_error *error)
+{
+    Endorse__V1__Show *wanted = (Endorse__V1__Show *)wf_unpack(&endorse__v1__show__descriptor,
+                                                               ask->payload, &worker->frames);
+    if (!wanted)
+        return wf_fail(error, WF_INVALID, "the payload cannot be read");
+    return wf_operator_story(worker, ask, wanted, reply, error);
+}
+
+void wf_operator_run(struct wf_worker *worker, const struct wf_ask_in *ask)
+{
+    struct wf_error error = {0};
+    struct wf_buffer reply = {0};
+    int result = -1;
+    if (ask->message == WF_MESSAGE_SHOW)
+        result = show(worker, ask, &reply, &error);
+    else if (ask->message == WF_MESSAGE_STATUS)
+        result = tell_status(worker, &reply);
+    else if (ask->message == WF_MESSAGE_REPLAY)
+        result = wf_replay_answer(worker, ask, &reply, &error);
+    else if (ask->message == WF_MESSAGE_RELOAD)
+        result = reload(worker, ask, &reply, &error);
+    else if (ask->message == WF_MESSAGE_DEAD_LIST)
+        result = wf_dead_list(worker, ask, &reply, &error);
+    else if (ask->message == WF_MESSAGE_CLOCK_SET)
+        result = set_clock(worker, ask, &error);
+    else
+        result = wf_dead_mend(worker, ask, &error);
+    if (result == 0)
+        error = (struct wf_error){0};
+    if (result <= 0) /* else it was kept, and runs again */
+        send_reply(worker, ask, wf_buffer_bytes(&reply), &error);
+    wf_archive_release(ask);
+    wf_buffer_fini(&reply);
+}
+
+bool wf_operator_answers(enum wf_message message)
+{
+    return message == WF_MESSAGE_SHOW || message == WF_MESSAGE_STATUS ||
+           message == WF_MESSAGE_DEAD_LIST || message == WF_MESSAGE_DEAD_RETRY ||
+           message == WF_MESSAGE_DEAD_DISCARD || message == WF_MESSAGE_CLOCK_SET ||
+           message == WF_MESSAGE_RELOAD || message == WF_MESSAGE_REPLAY;
+}
+
+void wf_questions_run(struct wf_worker *worker)
+{
+    for (size_t i = 0; i < worker->ask_count; i++) {
+        const struct wf_ask_in *ask = &worker->asks[i];
+        struct wf_error error = {0};
+        struct wf_buffer reply = {0};
+        if (!ask->question) {
+            wf_operator_run(worker, ask);
+            continue;
+        }
+        if (answer(worker, ask, &reply, &error) == 0)
+            error = (struct wf_error){0};
+        send_reply(worker, ask, wf_buffer_bytes(&reply), &error);
+        wf_buffer_fini(&reply);
+    }
+    worker->ask_count = 0;
+}

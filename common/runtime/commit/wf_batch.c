@@ -1,0 +1,364 @@
+/* The middle of a turn: load, step in order, commit, settle - in as few round trips as there are
+ * rounds, which is one unless a gate says otherwise. */
+#include "wf_commit_path.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+static int load(struct wf_worker *worker, struct wf_entity **entities, size_t count,
+                struct wf_error *error)
+{
+    struct wf_load *loads = wf_pool_take(&worker->pool, (count + 1) * sizeof *loads);
+    for (size_t i = 0; i < count; i++)
+        loads[i] = (struct wf_load){.kind = entities[i]->kind, .id = entities[i]->id};
+    int result = wf_store_load(worker->store, loads, count, error);
+    for (size_t i = 0; i < count; i++) {
+        struct wf_error broken = {0};
+        if (!result && wf_entity_fill(entities[i], &loads[i].fields, &broken)) {
+            wf_entity_forget(entities[i]);
+            wf_log(WF_LOG_PARKED, "aggregate=%s/%s cause=%s", entities[i]->kind, entities[i]->id,
+                   broken.text);
+        }
+        wf_fields_fini(&loads[i].fields);
+        wf_count(&worker->metrics, WF_METRIC_LOADS);
+    }
+    return result;
+}
+
+static int load_missing(struct wf_worker *worker, struct wf_error *error)
+{
+    struct wf_entity **missing =
+        wf_pool_take(&worker->pool, (worker->work_count + 1) * sizeof(struct wf_entity *));
+    size_t count = 0;
+    for (size_t i = 0; i < worker->work_count; i++) {
+        struct wf_work *work = &worker->works[i];
+        if (work->end != WF_END_OPEN || work->entity->is_loaded || work->entity->is_awaited)
+            continue;
+        work->entity->is_awaited = true;
+        missing[count++] = work->entity;
+    }
+    for (size_t i = 0; i < count; i++)
+        missing[i]->is_awaited = false;
+    return count ? load(worker, missing, count, error) : 0;
+}
+
+/* Nothing can be said about what had no answer, so nobody is told that it was done: senders and
+ * portals come again, and the gates tell what had happened. */
+static void lose(struct wf_worker *worker)
+{
+    for (size_t i = 0; i < worker->commit_count; i++) {
+        struct wf_work *work = worker->committed[i];
+        if (work->commit->trim_count)
+            wf_outbox_trimmed(&worker->outbox, work->entity->partition, false);
+        if (work->slot)
+            work->slot->tried_version = work->commit->version_after;
+    }
+    worker->commit_count = 0;
+    for (size_t i = 0; i < worker->work_count; i++) {
+        struct wf_work *work = &worker->works[i];
+        if (work->end != WF_END_OPEN)
+            continue;
+        wf_work_busy(worker, work, WF_BUSY_MS);
+        wf_settle_tell(worker, work);
+    }
+    worker->work_count = 0;
+}
+
+static void step_open(struct wf_worker *worker)
+{
+    for (size_t i = 0; i < worker->work_count; i++) {
+        struct wf_work *work = &worker->works[i];
+        /* Not loaded: a work before it made its aggregate be forgotten; the next round's. */
+        if (work->end != WF_END_OPEN || !work->entity->is_loaded)
+            continue;
+        wf_step_one(worker, work);
+        if (work->end != WF_END_OPEN)
+            wf_settle_tell(worker, work);
+    }
+}
+
+static void settle(struct wf_worker *worker)
+{
+    for (size_t i = 0; i < worker->commit_count; i++)
+        wf_settle_commit(worker, worker->committed[i]);
+    for (size_t i = 0; i < worker->commit_count; i++) {
+        struct wf_work *work = worker->committed[i];
+        if (work->end != WF_END_OPEN)
+            wf_settle_tell(worker, work);
+    }
+    worker->commit_count = 0;
+}
+
+static bool has_open(const struct wf_worker *worker)
+{
+    for (size_t i = 0; i < worker->work_count; i++) {
+        if (worker->works[i].end == WF_END_OPEN)
+            return true;
+    }
+    return false;
+}
+
+static void finish(struct wf_worker *worker)
+{
+    for (size_t i = 0; i < worker->work_count; i++) {
+        struct wf_work *work = &worker->works[i];
+        if (work->end == WF_END_OPEN) {
+            wf_work_busy(worker, work, WF_BUSY_MS);
+            wf_settle_tell(worker, work);
+        }
+        wf_cache_account(&worker->cache, work->entity);
+    }
+    worker->work_count = 0;
+}
+
+static int decide_open(struct wf_worker *worker, struct wf_error *error)
+{
+    if (load_missing(worker, error))
+        return -1;
+    step_open(worker);
+    if (worker->commit_count)
+        wf_count(&worker->metrics, WF_METRIC_BATCHES);
+    return 0;
+}
+
+/* Commits what is decided and waits for the results.  What a gate sends back is decided again, a few times. */
+static int commit_now(struct wf_worker *worker, struct wf_error *error)
+{
+    for (unsigned round = 1;; round++) {
+        if (worker->commit_count &&
+            wf_store_commit(worker->store, worker->commits, worker->commit_count, error))
+            return -1;
+        settle(worker);
+        if (round == WF_ROUNDS_MAX || !has_open(worker))
+            break;
+        if (decide_open(worker, error))
+            return -1;
+    }
+    finish(worker);
+    return 0;
+}
+
+/* ---- batches in flight ----
+ *
+ * The loop goes on reading, deciding, and sending while the store writes, and settles the batches in order as
+ * their results come.  SPEC 4.7.
+ *
+ * A batch keeps its turn's memory.  That is swapped with the worker's own while the batch is worked on, so the
+ * code above knows of one batch only. */
+
+/* A store that answers nothing is asked in earnest, which has a time limit. */
+static const wf_time overdue = WF_SECOND;
+
+static void exchange(struct wf_worker *worker, struct wf_flight *flight)
+{
+    struct wf_flight own = {.pool = worker->pool,
+                            .frames = worker->frames,
+                            .works = worker->works,
+                            .work_count = worker->work_count,
+                            .commits = worker->commits,
+                            .committed = worker->committed,
+                            .commit_count = worker->commit_count,
+                            .since = flight->since};
+    worker->pool = flight->pool;
+    worker->frames = flight->frames;
+    worker->works = flight->works;
+    worker->work_count = flight->work_count;
+    worker->commits = flight->commits;
+    worker->committed = flight->committed;
+    worker->commit_count = flight->commit_count;
+    *flight = own;
+}
+
+static struct wf_flight *flight_at(struct wf_worker *worker, size_t index)
+{
+    return &worker->flights[(worker->flight_first + index) % WF_FLIGHTS];
+}
+
+static const struct wf_commit *last_commit(const struct wf_flight *flight)
+{
+    return &flight->commits[flight->commit_count - 1];
+}
+
+/* ---- memory ---- */
+
+void wf_flight_open(struct wf_worker *worker)
+{
+    for (size_t i = 0; i < WF_FLIGHTS; i++) {
+        struct wf_flight *flight = &worker->flights[i];
+        wf_arena_init(&flight->frames, WF_ARENA_FRAMES);
+        flight->works = calloc(WF_BATCH_MAX, sizeof *flight->works);
+        flight->commits = calloc(WF_BATCH_MAX, sizeof *flight->commits);
+        flight->committed = calloc(WF_BATCH_MAX, sizeof(struct wf_work *));
+        WF_ASSERT(flight->works && flight->commits && flight->committed);
+    }
+}
+
+void wf_flight_close(struct wf_worker *worker)
+{
+    for (size_t i = 0; i < WF_FLIGHTS; i++) {
+        struct wf_flight *flight = &worker->flights[i];
+        for (size_t k = 0; k < flight->work_count; k++)
+            wf_acts_release(&flight->works[k]);
+        for (size_t k = 0; flight->commits && k < WF_BATCH_MAX; k++)
+            wf_buffer_fini(&flight->commits[k].prior);
+        wf_pool_fini(&flight->pool);
+        wf_arena_fini(&flight->frames);
+        free(flight->works);
+        free(flight->commits);
+        free(flight->committed);
+    }
+}
+
+/* ---- beginning ---- */
+
+static bool is_sendable(const struct wf_worker *worker)
+{
+    size_t open = 0;
+    for (size_t i = 0; i < worker->work_count; i++)
+        open += worker->works[i].end == WF_END_OPEN;
+    return open == worker->commit_count;
+}
+
+/* False: the batch must be committed here and now. */
+static bool take_off(struct wf_worker *worker)
+{
+    /* Questions of this turn want what it committed; a worker that ends wants to be done. */
+    if (worker->flight_count == WF_FLIGHTS || worker->ask_count || worker->is_draining ||
+        !is_sendable(worker) ||
+        !wf_store_send(worker->store, worker->commits, worker->commit_count))
+        return false;
+    struct wf_flight *flight = flight_at(worker, worker->flight_count++);
+    flight->since = worker->monotonic;
+    exchange(worker, flight);
+    wf_pool_clear(&worker->pool);
+    wf_arena_clear(&worker->frames);
+    worker->work_count = worker->commit_count = 0;
+    return true;
+}
+
+/* ---- landing ---- */
+
+static int collect(struct wf_worker *worker, enum wf_flight_wait wait, struct wf_error *error)
+{
+    const struct wf_commit *until = NULL;
+    if (wait == WF_FLIGHT_FIRST)
+        until = last_commit(flight_at(worker, 0));
+    else if (wait == WF_FLIGHT_ALL)
+        until = last_commit(flight_at(worker, worker->flight_count - 1));
+    return wf_store_collect(worker->store, until, error);
+}
+
+/* Settles what has arrived, in order; gives how many batches. */
+static size_t settle_arrived(struct wf_worker *worker, size_t first, bool *is_open)
+{
+    size_t landed = first;
+    for (; landed < worker->flight_count; landed++) {
+        struct wf_flight *flight = flight_at(worker, landed);
+        if (last_commit(flight)->result == WF_COMMIT_UNKNOWN)
+            break;
+        exchange(worker, flight);
+        settle(worker);
+        *is_open = *is_open || has_open(worker);
+        exchange(worker, flight);
+    }
+    return landed;
+}
+
+int wf_flight_land(struct wf_worker *worker, enum wf_flight_wait wait, struct wf_error *error)
+{
+    bool is_open = false;
+    if (!worker->flight_count)
+        return 0;
+    if (collect(worker, wait, error))
+        return -1;
+    size_t landed = settle_arrived(worker, 0, &is_open);
+    /* What a gate sent back is decided again behind everything sent after it. */
+    if (is_open && landed < worker->flight_count) {
+        if (collect(worker, WF_FLIGHT_ALL, error))
+            return -1;
+        landed = settle_arrived(worker, landed, &is_open);
+    }
+    int status = 0;
+    for (; landed > 0 && !status; landed--) {
+        struct wf_flight *flight = flight_at(worker, 0);
+        exchange(worker, flight);
+        status = commit_now(worker, error);
+        if (status)
+            lose(worker);
+        exchange(worker, flight);
+        worker->flight_first = (worker->flight_first + 1) % WF_FLIGHTS;
+        worker->flight_count--;
+    }
+    return status;
+}
+
+void wf_flight_lose(struct wf_worker *worker)
+{
+    for (; worker->flight_count; worker->flight_count--) {
+        struct wf_flight *flight = flight_at(worker, 0);
+        exchange(worker, flight);
+        lose(worker);
+        exchange(worker, flight);
+        worker->flight_first = (worker->flight_first + 1) % WF_FLIGHTS;
+    }
+}
+
+/* ---- the turn ---- */
+
+static bool is_overdue(struct wf_worker *worker)
+{
+    return worker->monotonic >= flight_at(worker, 0)->since + overdue;
+}
+
+int wf_flight_turn(struct wf_worker *worker, struct wf_error *error)
+{
+    if (!worker->flight_count)
+        return 0;
+    enum wf_flight_wait wait = WF_FLIGHT_ARRIVED;
+    /* A deadline is judged by a table that knows every commit; a cache that overflows may drop only
+     * what nobody works on. */
+    bool is_due = wf_timers_next(&worker->timers) <= worker->business;
+    if (is_due || worker->is_draining || worker->cache.bytes > worker->cache.budget)
+        wait = WF_FLIGHT_ALL;
+    else if (worker->flight_count == WF_FLIGHTS || is_overdue(worker))
+        wait = WF_FLIGHT_FIRST;
+    return wf_flight_land(worker, wait, error);
+}
+
+wf_time wf_flight_wake(const struct wf_worker *worker)
+{
+    if (!worker->flight_count)
+        return WF_NEVER;
+    bool is_announced = wf_store_fd(worker->store) >= 0 && wf_store_under_way(worker->store) > 0;
+    return is_announced ? worker->flights[worker->flight_first].since + overdue : 0;
+}
+
+int wf_batch_run(struct wf_worker *worker, struct wf_error *error)
+{
+    worker->commit_count = 0;
+    for (size_t i = 0; i < worker->work_count; i++) {
+        struct wf_work *work = &worker->works[i];
+        work->entity = wf_cache_get(&worker->cache, work->self.kind, work->self.id);
+    }
+    int status = decide_open(worker, error);
+    if (!status && worker->commit_count && take_off(worker))
+        return 0;
+    if (!status && has_open(worker))
+        status = wf_flight_land(worker, WF_FLIGHT_ALL, error);
+    if (!status)
+        status = commit_now(worker, error);
+    if (status)
+        lose(worker);
+    return status;
+}
+
+int wf_batch_state(struct wf_worker *worker, const struct wf_machine *machine, const char *id,
+                   struct wf_entity **entity, struct wf_error *error)
+{
+    *entity = wf_cache_get(&worker->cache, machine->kind, id);
+    if (!(*entity)->is_loaded && load(worker, entity, 1, error))
+        return -1;
+    int result = wf_step_read(worker, machine, *entity, error);
+    wf_cache_account(&worker->cache, *entity);
+    return result;
+}

@@ -1,0 +1,306 @@
+/* One decision: payload -> event -> step -> what is to be written.  Changes the entity in memory as
+ * if the commit had succeeded; wf_settle makes it forget when it has not. */
+#include "wf_commit_path.h"
+
+#include <string.h>
+
+int wf_step_read(struct wf_worker *worker, const struct wf_machine *machine,
+                 const struct wf_entity *entity, struct wf_error *error)
+{
+    memset(worker->before, 0, machine->state_size);
+    if (!entity->fields.count)
+        return 0;
+    return machine->read(&entity->fields, worker->before, error);
+}
+
+/* ---- verdicts ---- */
+
+static void set_timer(struct wf_work *work, struct wf_commit *commit, wf_time due)
+{
+    struct wf_entity *entity = work->entity;
+    static const wf_time latest = (wf_time)1 << 53;
+    due = due < 0 ? 0 : due > latest ? WF_NEVER : due;
+    bool is_new = entity->stamp == 0 && !entity->has_due && work->source != WF_WORK_TICK;
+    if ((entity->has_due && entity->due == due) || (is_new && due == WF_NEVER)) {
+        entity->has_due = true;
+        entity->due = due;
+        return;
+    }
+    commit->timer = due == WF_NEVER ? WF_TIMER_CLEAR : WF_TIMER_SET;
+    commit->due = due == WF_NEVER ? 0 : due;
+    entity->has_due = true;
+    entity->due = due;
+}
+
+static void ignored(struct wf_worker *worker, struct wf_work *work)
+{
+    work->intent = WF_END_IGNORED;
+    work->reason = "ignored";
+    if (work->source == WF_WORK_TICK)
+        wf_work_hold_tick(worker, work);
+    bool is_written = (work->source == WF_WORK_LANE && !work->is_from_parked) ||
+                      (work->source == WF_WORK_ACT && work->key[0]) || work->is_from_parked;
+    if (!is_written) {
+        work->end = WF_END_IGNORED;
+        work->receipt = wf_draft_receipt(worker, work->entity);
+        return;
+    }
+    (void)wf_draft_begin(worker, work);
+    wf_draft_act_record(worker, work, WF_REPLY_OK);
+}
+
+static void write_plan(struct wf_worker *worker, struct wf_work *work, struct wf_commit *commit)
+{
+    const struct wf_plan *plan = work->plan;
+    struct wf_outgoing *outgoing =
+        wf_pool_take(&worker->pool, (plan->send_count + 1) * sizeof *outgoing);
+    for (size_t i = 0; i < plan->send_count; i++)
+        outgoing[i] = (struct wf_outgoing){.entry = plan->sends[i].entry,
+                                           .envelope = plan->sends[i].envelope};
+    commit->outgoing = outgoing;
+    commit->outgoing_count = plan->send_count;
+    commit->indexes = plan->indexes;
+    commit->index_count = plan->index_count;
+    work->answer = plan->answer;
+}
+
+static void need_incarnation(struct wf_worker *worker, struct wf_entity *entity)
+{
+    /* Milliseconds and ten random bits: a later life of the same id has another number, and both
+     * fit a double. */
+    uint16_t random = 0;
+    if (entity->incarnation)
+        return;
+    worker->clock->entropy(worker->clock, &random, sizeof random);
+    entity->incarnation = (uint64_t)worker->clock->wall(worker->clock) << 10 | (random & 1023u);
+}
+
+static int make_plan(struct wf_worker *worker, struct wf_work *work, struct wf_verdict verdict,
+                     struct wf_error *error)
+{
+    struct wf_entity *entity = work->entity;
+    need_incarnation(worker, entity);
+    work->plan = wf_plan_begin(&worker->pool, work, entity, worker->business);
+    bool is_applied = verdict.step == WF_APPLIED;
+    return work->machine->plan(worker->service, worker->before, worker->event, verdict,
+                               is_applied ? worker->after : NULL,
+                               is_applied ? worker->effects : NULL, work->plan, error);
+}
+
+static void end_entity(struct wf_entity *entity, struct wf_commit *commit)
+{
+    commit->end = true;
+    commit->timer = WF_TIMER_CLEAR;
+    commit->puts = NULL;
+    commit->drops = NULL;
+    commit->put_count = commit->drop_count = 0;
+    wf_entity_forget(entity);
+    entity->is_loaded = entity->has_due = true;
+    entity->due = WF_NEVER;
+}
+
+static int applied(struct wf_worker *worker, struct wf_work *work, struct wf_bytes kept,
+                   const uint8_t entropy[32], struct wf_error *error)
+{
+    const struct wf_machine *machine = work->machine;
+    const char *broken = "";
+    if (!machine->holds(worker->after, &broken))
+        return wf_fail(error, WF_BROKEN, "invariant does not hold: %s", broken);
+    if (make_plan(worker, work, wf_applied(), error))
+        return -1;
+    struct wf_commit *commit = wf_draft_begin(worker, work);
+    wf_draft_line(worker, work, commit, ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_APPLIED, "", kept,
+                  entropy);
+    wf_fields_clear(&worker->scratch);
+    machine->write(worker->after, &worker->scratch);
+    wf_fields_sort(&worker->scratch);
+    set_timer(work, commit,
+              machine->next_deadline(worker->domain->policy(worker->service), worker->after));
+    work->due_after = work->entity->due;
+    wf_draft_fields(worker, work->entity, commit, &worker->scratch);
+    write_plan(worker, work, commit);
+    work->intent = WF_END_APPLIED;
+    work->entity->stamp = commit->version_after;
+    wf_draft_act_record(worker, work, WF_REPLY_OK);
+    if (work->plan->is_ending)
+        end_entity(work->entity, commit);
+    return 0;
+}
+
+static int refused(struct wf_worker *worker, struct wf_work *work, struct wf_verdict verdict,
+                   struct wf_bytes kept, const uint8_t entropy[32], struct wf_error *error)
+{
+    const struct wf_machine *machine = work->machine;
+    WF_ASSERT(verdict.reason < machine->reason_count);
+    work->reason = machine->reasons[verdict.reason].code;
+    work->text = machine->reasons[verdict.reason].text;
+    if (make_plan(worker, work, verdict, error))
+        return -1;
+    struct wf_commit *commit = wf_draft_begin(worker, work);
+    wf_draft_line(worker, work, commit, ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_REFUSED,
+                  work->reason, kept, entropy);
+    wf_draft_fields(worker, work->entity, commit, NULL);
+    write_plan(worker, work, commit);
+    if (work->source == WF_WORK_TICK)
+        wf_work_hold_tick(worker, work);
+    work->intent = WF_END_REFUSED;
+    work->entity->stamp = commit->version_after;
+    wf_draft_act_record(worker, work, WF_REPLY_REFUSED);
+    return 0;
+}
+
+static int decide(struct wf_worker *worker, struct wf_work *work, struct wf_bytes kept,
+                  const uint8_t entropy[32], struct wf_error *error)
+{
+    const struct wf_machine *machine = work->machine;
+    memset(worker->after, 0, machine->state_size);
+    memset(worker->effects, 0, machine->effects_size);
+    struct wf_verdict verdict =
+        machine->step(worker->domain->policy(worker->service), worker->before, worker->event,
+                      worker->business, worker->after, worker->effects);
+    switch (verdict.step) {
+    case WF_APPLIED:
+        return applied(worker, work, kept, entropy, error);
+    case WF_REFUSED:
+        return refused(worker, work, verdict, kept, entropy, error);
+    case WF_IGNORED:
+        ignored(worker, work);
+        return 0;
+    case WF_LATER:
+        break;
+    }
+    if (work->source == WF_WORK_TICK)
+        wf_work_hold_tick(worker, work);
+    wf_count(&worker->metrics, WF_METRIC_LATER);
+    wf_work_busy(worker, work, verdict.later_ms ? verdict.later_ms : WF_BUSY_MS);
+    return 0;
+}
+
+/* A timer that no longer says what the state says: put right, nothing stepped. */
+static bool is_not_due(struct wf_worker *worker, struct wf_work *work)
+{
+    wf_time due =
+        work->entity->stamp == 0
+            ? WF_NEVER
+            : work->machine->next_deadline(worker->domain->policy(worker->service), worker->before);
+    if (due <= worker->business)
+        return false;
+    struct wf_commit *commit = wf_draft_begin(worker, work);
+    work->entity->has_due = true;
+    work->entity->due = work->happened;
+    set_timer(work, commit, due);
+    work->intent = WF_END_IGNORED;
+    return true;
+}
+
+/* `kept` is empty of data where the payload could not be kept. */
+static void failed(struct wf_worker *worker, struct wf_work *work, const struct wf_bytes *kept,
+                   const char *path, const struct wf_error *error)
+{
+    bool is_planned = work->plan != NULL;
+    bool is_transient =
+        error->code == WF_AGAIN || error->code == WF_UNKNOWN || error->code == WF_LIMIT;
+    bool is_answered = work->source == WF_WORK_ACT && !work->is_from_parked;
+    work->plan = NULL;
+    if (is_transient && work->source == WF_WORK_TICK)
+        wf_work_hold_tick(worker, work);
+    if (is_transient)
+        wf_work_busy(worker, work, WF_BUSY_MS);
+    else if (is_answered && error->code == WF_INVALID)
+        wf_work_end(worker, work, WF_END_INVALID, path, error->text);
+    else if (is_answered && error->code == WF_NOT_FOUND)
+        wf_work_end(worker, work, WF_END_NOT_FOUND, "not-found", error->text);
+    else if (is_answered && error->code == WF_DENIED)
+        wf_work_end(worker, work, WF_END_DENIED, "denied", error->text);
+    else
+        wf_parking_park(worker, work, kept, error->text);
+    if (is_planned)
+        wf_entity_forget(work->entity); /* the plan has counted its lanes on */
+}
+
+/* A keyless act of our own whose commit had no answer: only we write here, so a version as high as
+ * it would have brought says that it did. */
+static bool was_done_before(const struct wf_work *work)
+{
+    return work->slot && !work->key[0] && work->slot->tried_version &&
+           wf_stamp_version(work->entity->stamp) >= wf_stamp_version(work->slot->tried_version);
+}
+
+static void note_operator(struct wf_worker *worker, struct wf_work *work)
+{
+    wf_event_fingerprint(worker, work);
+    work->reason = work->text = "";
+    struct wf_commit *commit = wf_draft_begin(worker, work);
+    need_incarnation(worker, work->entity);
+    wf_draft_line(worker, work, commit, ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_OPERATOR, "",
+                  work->payload, NULL);
+    wf_draft_fields(worker, work->entity, commit, NULL);
+    work->entity->stamp = commit->version_after;
+    work->intent = WF_END_APPLIED;
+    wf_draft_act_record(worker, work, WF_REPLY_OK);
+    if (work->operator_act != WF_OPERATOR_DISCARDS)
+        return;
+    commit->dead_id = work->dead_id;
+    commit->dead_drop = true;
+    commit->unpark = !work->is_buried;
+    commit->unmark = commit->unpark && work->is_last_parked;
+    if (commit->unmark)
+        work->entity->is_parked = false;
+}
+
+static void step(struct wf_worker *worker, struct wf_work *work)
+{
+    struct wf_error error = {0};
+    struct wf_bytes kept = {0};
+    char path[WF_PATH_MAX] = "";
+    uint8_t *entropy = wf_pool_take(&worker->pool, 32);
+    if (work->operator_act) {
+        note_operator(worker, work);
+        return;
+    }
+    if (work->stray) {
+        wf_parking_bury(worker, work, work->stray);
+        return;
+    }
+    if (was_done_before(work)) {
+        wf_work_end(worker, work, WF_END_APPLIED, "", "");
+        return;
+    }
+    worker->clock->entropy(worker->clock, entropy, 32);
+    if (wf_event_keep(worker, work, entropy, &kept, path, &error)) {
+        failed(worker, work, NULL, path, &error);
+        return;
+    }
+    if (work->handler && work->handler->seal)
+        work->kept = kept;
+    if (work->entity->is_parked && !work->is_from_parked) {
+        wf_parking_queue(worker, work, &kept);
+        return;
+    }
+    if (work->park_cause) {
+        wf_parking_park(worker, work, &kept, work->park_cause);
+        return;
+    }
+    if (wf_step_read(worker, work->machine, work->entity, &error)) {
+        error.code = WF_BROKEN;
+        failed(worker, work, &kept, path, &error);
+        return;
+    }
+    if (work->source == WF_WORK_TICK && is_not_due(worker, work))
+        return;
+    if (wf_event_decode(worker, work, kept, entropy, &error) ||
+        decide(worker, work, kept, entropy, &error))
+        failed(worker, work, &kept, path, &error);
+}
+
+void wf_step_one(struct wf_worker *worker, struct wf_work *work)
+{
+    work->plan = NULL;
+    work->commit = NULL;
+    work->kept = (struct wf_bytes){0};
+    step(worker, work);
+    /* Before the commit, so that no crash in between leaves what a refused event had laid down.
+     * What is parked already is needed until it is out of the list. */
+    if (!work->is_kept && !wf_settle_uses_kept(work))
+        wf_settle_discard(worker, work);
+}

@@ -1,0 +1,72 @@
+/* What a service may see of its worker, and report through it. */
+#include "wf_worker_state.h"
+
+#include <stdio.h>
+#include <string.h>
+
+bool wf_worker_is_busy(const struct wf_worker *worker)
+{
+    return worker->is_store_lost || worker->is_draining || worker->is_stopping ||
+           worker->full_until > worker->monotonic || worker->act_count >= WF_ACTS_MAX / 4 * 3 ||
+           worker->act_bytes >= WF_ACT_BYTES_MAX / 4 * 3;
+}
+
+bool wf_worker_is_draining(const struct wf_worker *worker)
+{
+    return worker->is_draining;
+}
+
+void wf_worker_report(struct wf_worker *worker)
+{
+    worker->next_beat = 0;
+    worker->latest_beat = INT64_MIN / 2;
+}
+
+wf_time wf_worker_now(const struct wf_worker *worker)
+{
+    return worker->business;
+}
+
+void wf_worker_count(struct wf_worker *worker, enum wf_metric metric)
+{
+    wf_count(&worker->metrics, metric);
+}
+
+struct wf_store *wf_worker_store(struct wf_worker *worker)
+{
+    return worker->store;
+}
+
+struct wf_clock *wf_worker_clock(struct wf_worker *worker)
+{
+    return worker->clock;
+}
+
+struct wf_bus *wf_worker_bus(struct wf_worker *worker)
+{
+    return worker->bus;
+}
+
+const struct wf_config *wf_worker_config(const struct wf_worker *worker)
+{
+    return worker->config;
+}
+
+const struct wf_domain *wf_worker_domain(const struct wf_worker *worker)
+{
+    return worker->domain;
+}
+
+void wf_worker_condition(struct wf_worker *worker, enum wf_condition condition, const char *detail)
+{
+    WF_ASSERT((unsigned)condition < WF_CONDITION_COUNT);
+    bool held = worker->conditions[condition].since != 0;
+    char *stands = worker->conditions[condition].detail;
+    if (held == (detail != NULL) && (!detail || strcmp(stands, detail) == 0))
+        return;
+    if (!held || !detail)
+        worker->conditions[condition].since = detail ? worker->clock->wall(worker->clock) : 0;
+    (void)snprintf(stands, sizeof worker->conditions[condition].detail, "%s", detail ? detail : "");
+    wf_condition_trim(stands);
+    wf_worker_report(worker);
+}

@@ -1,0 +1,204 @@
+/* wf_worker_state.h - the inside of a worker, for the runtime alone.  ../CMakeLists.txt names the layers. */
+#ifndef WF_WORKER_STATE_H
+#define WF_WORKER_STATE_H
+
+#include "wf_anchor.h"
+#include "wf_cache.h"
+#include "wf_config.h"
+#include "wf_log.h"
+#include "wf_metrics.h"
+#include "wf_outbox.h"
+#include "wf_pool.h"
+#include "wf_timers.h"
+#include "wf_validate.h"
+#include "wf_work.h"
+
+#include "endorse/v1/envelope.pb-c.h"
+#include "endorse/v1/internal.pb-c.h"
+
+enum {
+    WF_BATCH_MAX = 256,          /* works of one turn: one pipeline, one flush */
+    WF_FLIGHTS = 8,              /* batches whose commits are under way */
+    WF_ACT_BYTES_MAX = 64 << 20, /* the same in bytes */
+    WF_QUESTIONS_MAX = 64,       /* questions of one turn */
+    WF_ACTS_MAX = 4096,          /* acts that wait for a turn; three quarters: busy */
+    WF_ROUNDS_MAX = 5,           /* decisions on one work within a turn */
+    WF_BUSY_MS = 1000,           /* what BUSY says when nothing better is known */
+    WF_FULL_MS = 5000,           /* the same when the store is full */
+    WF_ACT_TTL_S = 30 * 86400,   /* SPEC 4.6 */
+    WF_ARENA_FRAMES = 8 << 20,   /* unpacked frames of a turn */
+    WF_ARENA_PAYLOAD = 1 << 20,  /* one payload */
+    WF_CACHE_BYTES = 16 << 20,
+    WF_OUTBOX_BYTES = 32 << 20
+};
+
+/* A submitted act; its texts and payload are behind it in the same piece of memory. */
+struct wf_act_slot {
+    struct wf_act_slot *next;
+    struct wf_act act;
+    wf_time not_before;     /* monotonic: a full machine asked to come again then */
+    uint64_t tried_version; /* stamp of a commit that had no answer; 0: none */
+    uint64_t ticket;        /* in the line of its aggregate (wf_acts.c); 0: waits for nothing */
+    uint64_t batch;         /* that must have landed before */
+    wf_time wait_until;
+    bool is_request; /* these answer it */
+    struct wf_peer peer;
+    uint64_t tag;
+    char traceparent[65];
+};
+
+/* Acknowledgements and replies of a turn, by peer. */
+struct wf_ack {
+    struct wf_peer peer;
+    uint64_t delivery;
+    Endorse__V1__AckStatus status;
+    uint32_t retry_after_ms;
+    const char *reason;
+};
+
+/* A question, or an operator's act that works on parked messages: after the batch is settled. */
+struct wf_ask_in {
+    struct wf_peer peer;
+    uint64_t request;
+    enum wf_message message;
+    const struct wf_question *question; /* NULL: the runtime's own */
+    const char *actor, *key;            /* these and the payload outlive the turn's frames */
+    struct wf_address to;               /* where the question has a machine */
+    struct wf_bytes payload;
+    struct wf_archived *archived; /* old lines that it waited for (wf_archive); NULL: it did not */
+};
+
+/* The memory of a turn, which its batch keeps until its commits have their results. */
+struct wf_flight {
+    struct wf_pool pool;
+    struct wf_arena frames;
+    struct wf_work *works;
+    size_t work_count;
+    struct wf_commit *commits;
+    struct wf_work **committed;
+    size_t commit_count;
+    wf_time since; /* monotonic */
+};
+
+struct wf_requests;
+struct wf_archive_kept;
+
+struct wf_worker {
+    const struct wf_domain *domain;
+    const struct wf_config *config;
+    struct wf_store *store;
+    struct wf_bus *bus;
+    struct wf_clock *clock;
+    void *service;
+    unsigned instance, instances;
+    uint64_t incarnation; /* of this process */
+    uint8_t fingerprint_key[32];
+
+    /* time */
+    wf_time monotonic, business, offset, next_offset;
+    bool is_sandbox;
+    bool is_held;            /* the machine's clock jumped: no deadline fires (SPEC 10) */
+    struct wf_moment anchor; /* when it was last believed */
+    wf_time next_anchor, next_pulse;
+
+    /* states of the whole */
+    bool is_stopping, is_draining, is_reload_wanted;
+    bool is_store_lost;
+    wf_time next_bad_log;
+    wf_time reconnect_at, reconnect_ms, lost_since, full_until, progress_at;
+    int watched_fd;
+
+    /* parts */
+    struct wf_metrics metrics;
+    struct wf_cache cache;
+    struct wf_outbox outbox;
+    struct wf_timers timers;
+    struct wf_requests *requests;
+    GHashTable *handlers;  /* type -> struct wf_handler */
+    GHashTable *questions; /* type -> struct wf_question */
+
+    /* acts that wait */
+    struct wf_act_slot *first_act, **last_act;
+    size_t act_count, act_bytes;
+    GHashTable *awaited; /* address -> line of the acts that wait for its quiet */
+    uint64_t batches;    /* begun, ever */
+
+    /* the turn's memory and batch */
+    struct wf_pool pool;
+    struct wf_arena frames, payload;
+    struct wf_work *works;
+    size_t work_count;
+    struct wf_commit *commits;
+    struct wf_work **committed;
+    size_t commit_count;
+    struct wf_flight flights[WF_FLIGHTS]; /* a ring: flight_count from flight_first on */
+    size_t flight_first, flight_count;
+    struct wf_ack *acks;
+    size_t ack_count, ack_capacity;
+    struct wf_ask_in *asks;
+    size_t ask_count;
+    struct wf_fields scratch;
+    struct wf_buffer kept, frame;
+    void *before, *after, *event, *effects;
+
+    /* slow work and figures */
+    uint64_t parked_count, dead_count;
+    unsigned sweep_partition;
+    wf_time next_sweep, next_slow, next_beat, latest_beat, domain_wake;
+    uint64_t beat_mark;
+    wf_time started_wall;
+    struct {
+        wf_time since; /* wall clock; 0: does not hold */
+        int64_t count; /* of what `detail` names; 0: no number is told */
+        char detail[160];
+    } conditions[WF_CONDITION_COUNT];
+    wf_time stuck_since, refusing_since, refused_at, next_watch;
+    unsigned watched; /* the next of the domain's watched conditions */
+
+    /* the rules in force: since when, and what is wrong with newer ones ("": nothing) */
+    wf_time rules_since;
+    char rules_error[200];
+    struct wf_replay *replay;              /* the one under way, or NULL */
+    struct wf_archive_kept *archive_ready; /* questions whose old lines have come */
+    struct wf_buffer over_share;           /* names of the portals that are held back (wf_share) */
+    wf_time next_share;
+};
+
+/* ---- ownership ---- */
+static inline bool wf_owns(const struct wf_worker *worker, unsigned partition)
+{
+    return partition % worker->instances == worker->instance;
+}
+
+/* ---- wf_work.c ---- */
+/* A work of its own, zeroed but for empty texts; NULL: the batch is full. */
+struct wf_work *wf_work_new(struct wf_worker *worker);
+/* The machine of a kind of aggregates; NULL: none of ours. */
+const struct wf_machine *wf_work_machine(const struct wf_worker *worker, const char *kind);
+/* Fills handler and machine by type, or `stray` with the reason; the aggregate must be set. */
+void wf_work_route(struct wf_worker *worker, struct wf_work *work);
+void wf_work_end(struct wf_worker *worker, struct wf_work *work, enum wf_end end,
+                 const char *reason, const char *text);
+void wf_work_busy(struct wf_worker *worker, struct wf_work *work, uint32_t retry_after_ms);
+void wf_work_hold_tick(struct wf_worker *worker, struct wf_work *work);
+
+/* ---- wf_acts.c ---- */
+void wf_acts_release(struct wf_work *work);
+void wf_await_open(struct wf_worker *worker);
+void wf_await_close(struct wf_worker *worker);
+/* The act stays in the queue for now. */
+bool wf_await_holds(struct wf_worker *worker, struct wf_act_slot *slot);
+/* Takes a request that has to wait into the queue; the work, the last of the batch, is then nobody's. */
+bool wf_await_takes(struct wf_worker *worker, const struct wf_work *work);
+/* When an act of the queue wants a turn at the latest; monotonic. */
+wf_time wf_await_wake(const struct wf_worker *worker, const struct wf_act_slot *slot);
+
+/* ---- wf_requests.c ---- */
+struct wf_requests *wf_requests_create(void);
+void wf_requests_destroy(struct wf_requests **requests);
+void wf_requests_reply(struct wf_worker *worker, const Endorse__V1__Reply *reply);
+void wf_requests_turn(struct wf_worker *worker);
+wf_time wf_requests_wake(const struct wf_worker *worker);
+size_t wf_requests_count(const struct wf_worker *worker);
+
+#endif
