@@ -69,6 +69,8 @@ def check_parked(system, portal, letter, application, count):
     assert system.doors.ctl("queues")[0]["dead"] == 1
     wait_until("/metrics shows it", lambda: system.metric("endorse_queue_messages", state="dead") == 1, seconds=20)
     assert "PARKED" in system.log("intake.0")
+    story = system.story(application)
+    assert "damaged" in dump(story) and len(entries(system, application)) == 1, dump(story)
     # Everyone else flows.
     assert publish(portal, registration("reg", application + "-neighbour")).status == 202
     wait_until("a neighbour's outcome", lambda: [

@@ -85,7 +85,11 @@ static const char *park(void)
 
 START_TEST(a_broken_event_parks_its_aggregate_alone)
 {
+    Endorse__V1__Show show = ENDORSE__V1__SHOW__INIT;
     (void)park();
+    show.id = (char *)"MA-1"; /* it has no state and no line yet, and still a story */
+    toy_ask(&world, asker, WF_MESSAGE_SHOW, "intake", "", &show.base, &answer);
+    ck_assert_int_eq(answer.reply, WF_REPLY_OK);
     ck_assert_uint_eq(paid("MA-1"), 0);
     ck_assert_int_eq(pay("MA-2", "e1", 100), WF_REPLY_OK);
     ck_assert_uint_eq(paid("MA-2"), 1);
@@ -98,7 +102,10 @@ END_TEST
 START_TEST(a_retry_without_a_cure_changes_nothing)
 {
     const char *id = park();
+    int64_t since = list(0, "")->letters[0]->time_ms;
+    virtual_clock_advance(&world.clock, WF_MINUTE);
     ck_assert_int_eq(mend(WF_MESSAGE_DEAD_RETRY, id, "r1"), WF_REPLY_REFUSED);
+    ck_assert_int_eq(list(0, "")->letters[0]->time_ms, since);
     ck_assert_uint_eq(paid("MA-1"), 0);
     ck_assert_uint_eq(list(0, "")->n_letters, 1);
     ck_assert_uint_eq(list(0, "")->letters[0]->behind, 2);

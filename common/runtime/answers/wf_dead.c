@@ -180,7 +180,7 @@ static int still_parked(const struct wf_work *work, struct wf_error *error)
 
 /* Steps the list in order until it is empty or one cannot be applied. */
 static int step_list(struct wf_worker *worker, const struct wf_address *aggregate,
-                     struct wf_error *error)
+                     wf_time first_since, struct wf_error *error)
 {
     for (unsigned i = 0; i < STEPS_MOST; i++) {
         struct wf_work *work = NULL;
@@ -189,6 +189,7 @@ static int step_list(struct wf_worker *worker, const struct wf_address *aggregat
             return -1;
         if (!work)
             return 0;
+        work->dead_since = i == 0 ? first_since : 0;
         enum wf_end end = run_one(worker, error);
         if (end == WF_END_OPEN)
             return -1;
@@ -200,13 +201,15 @@ static int step_list(struct wf_worker *worker, const struct wf_address *aggregat
     return 0;
 }
 
-static int step_buried(struct wf_worker *worker, struct wf_bytes frame, struct wf_error *error)
+static int step_buried(struct wf_worker *worker, struct wf_bytes frame, wf_time since,
+                       struct wf_error *error)
 {
     worker->work_count = 0;
     struct wf_work *work = wf_work_new(worker);
     if (!wf_parking_restore(worker, frame, work))
         return wf_fail(error, WF_BROKEN, "the dead letter cannot be read");
     work->is_buried = true;
+    work->dead_since = since;
     enum wf_end end = run_one(worker, error);
     if (end == WF_END_OPEN)
         return -1;
@@ -280,6 +283,7 @@ int wf_dead_mend(struct wf_worker *worker, const struct wf_ask_in *ask, struct w
         return wf_fail(error, WF_NOT_FOUND, "there is no such dead letter");
     struct wf_bytes frame = wf_pool_copy(
         &worker->pool, (struct wf_bytes){.data = letter->frame.data, .length = letter->frame.len});
+    wf_time since = ask->message == WF_MESSAGE_DEAD_RETRY ? letter->time_ms : 0;
     if (is_in_list(worker, &aggregate, wanted.id, &is_first, &is_last, error))
         return -1;
     enum wf_end end = note_act(worker, ask, &aggregate, wanted.id, !is_first, is_last, error);
@@ -292,6 +296,7 @@ int wf_dead_mend(struct wf_worker *worker, const struct wf_ask_in *ask, struct w
     if (end != WF_END_APPLIED)
         return wf_fail(error, WF_AGAIN, "the act could not be written");
     if (!is_first)
-        return ask->message == WF_MESSAGE_DEAD_DISCARD ? 0 : step_buried(worker, frame, error);
-    return step_list(worker, &aggregate, error);
+        return ask->message == WF_MESSAGE_DEAD_DISCARD ? 0
+                                                       : step_buried(worker, frame, since, error);
+    return step_list(worker, &aggregate, since, error);
 }

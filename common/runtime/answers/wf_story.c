@@ -2,9 +2,12 @@
 #include "wf_answers.h"
 #include "wf_archive.h"
 #include "wf_journal.h"
+#include "wf_say.h"
 
 #include <stdio.h>
 #include <string.h>
+
+#include "story_texts.def"
 
 enum { LINES_DEFAULT = 200, LINES_MOST = 400, LINE_TEXT = 240, REPLY_MOST = 100 * 1024 };
 
@@ -32,6 +35,14 @@ static bool is_about(const struct story *story, struct wf_bytes line)
                                 memcmp(text, story->kind, (size_t)(slash - text)) == 0));
 }
 
+/* Moves what a machine wrote into worker->kept to the turn's pool. */
+static char *take_text(struct wf_worker *worker)
+{
+    char *text = (char *)wf_pool_text(&worker->pool, wf_buffer_string(&worker->kept));
+    wf_buffer_clear(&worker->kept);
+    return text;
+}
+
 /* The machine's sentence about the event; `type`, its type's name, where there is none. */
 static const char *describe(struct wf_worker *worker, const Endorse__V1__JournalLine *line,
                             const char *type, const char *locale)
@@ -46,7 +57,7 @@ static const char *describe(struct wf_worker *worker, const Endorse__V1__Journal
                            .happened = line->happened_ms,
                            .source = line->from[0] ? WF_WORK_LANE : WF_WORK_ACT};
     if (strcmp(line->type, wf_message_row(WF_MESSAGE_TICK)->type) == 0)
-        return "A deadline came.";
+        return TEXT_DEADLINE;
     wf_buffer_clear(&worker->kept);
     wf_buffer_format(&worker->kept, "%s/%s", wf_service_name(worker->domain->service),
                      line->aggregate);
@@ -67,8 +78,7 @@ static const char *describe(struct wf_worker *worker, const Endorse__V1__Journal
     if (work.machine->say_event) {
         wf_buffer_clear(&worker->kept);
         work.machine->say_event(worker->event, locale, &worker->kept);
-        return worker->kept.length ? wf_pool_text(&worker->pool, wf_buffer_string(&worker->kept))
-                                   : type;
+        return worker->kept.length ? take_text(worker) : type;
     }
     work.machine->describe(worker->event, text, sizeof text);
     return text[0] ? wf_pool_text(&worker->pool, text) : type;
@@ -120,51 +130,55 @@ static bool take_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes by
     return true;
 }
 
-static const char *judged(struct wf_worker *worker, const struct wf_machine *machine)
+/* The state is in worker->before. */
+static void tell_whole(struct story *story, const struct wf_machine *machine,
+                       Endorse__V1__Story *reply)
 {
-    if (!machine->judged)
-        return "";
+    struct wf_worker *worker = story->worker;
+    const void *policy = worker->domain->policy(worker->service);
     wf_buffer_clear(&worker->kept);
-    machine->judged(worker->domain->policy(worker->service), worker->before, wf_worker_now(worker),
-                    &worker->kept);
-    wf_buffer_append(&worker->kept, "", 1);
-    return wf_pool_text(&worker->pool, (const char *)worker->kept.data);
+    if (machine->show)
+        machine->show(worker->before, &worker->kept);
+    reply->state_json = take_text(worker);
+    if (machine->waiting) {
+        char waiting[LINE_TEXT] = "";
+        machine->waiting(policy, worker->before, waiting, sizeof waiting);
+        wf_buffer_text(&worker->kept, waiting);
+    }
+    if (machine->say_waiting)
+        machine->say_waiting(policy, worker->before, &worker->kept);
+    reply->waiting = take_text(worker);
+    if (machine->judged)
+        machine->judged(policy, worker->before, wf_worker_now(worker), &worker->kept);
+    reply->judged_json = take_text(worker);
+    if (machine->locale)
+        story->locale = machine->locale(policy, worker->before);
 }
 
-static int tell_state(struct wf_worker *worker, struct story *story, Endorse__V1__Story *reply,
-                      struct wf_buffer *json, struct wf_error *error)
+/* A damaged or parked aggregate has a story too: that is when operators need it most. */
+static int tell_state(struct story *story, Endorse__V1__Story *reply, struct wf_error *error)
 {
+    struct wf_worker *worker = story->worker;
     for (size_t i = 0; i < worker->domain->handler_count; i++) {
         const struct wf_machine *machine = worker->domain->handlers[i].machine;
         struct wf_entity *entity = NULL;
-        char waiting[LINE_TEXT] = "";
         if (machine->discreet || (story->kind[0] && strcmp(story->kind, machine->kind) != 0))
             continue;
-        if (wf_batch_state(worker, machine, story->id, &entity, error))
-            return -1;
-        if (!entity->stamp)
-            continue;
-        if (machine->show)
-            machine->show(worker->before, json);
-        if (entity->is_parked)
-            (void)strcpy(waiting, "An operator: one of its messages could not be applied.");
-        else if (machine->waiting)
-            machine->waiting(worker->domain->policy(worker->service), worker->before, waiting,
-                             sizeof waiting);
-        reply->waiting = (char *)wf_pool_text(&worker->pool, waiting);
-        const void *policy = worker->domain->policy(worker->service);
-        if (machine->say_waiting && !entity->is_parked) {
+        if (wf_batch_state(worker, machine, story->id, &entity, error)) {
+            if (!entity->is_loaded)
+                return -1;
             wf_buffer_clear(&worker->kept);
-            machine->say_waiting(policy, worker->before, &worker->kept);
-            reply->waiting = (char *)wf_pool_text(&worker->pool, wf_buffer_string(&worker->kept));
+            wf_say(&worker->kept, TEXT_DAMAGED, {"cause", error->text});
+            reply->waiting = take_text(worker);
+            break;
         }
-        if (machine->locale)
-            story->locale = machine->locale(policy, worker->before);
-        reply->judged_json = (char *)judged(worker, machine);
-        break;
+        if (entity->stamp)
+            tell_whole(story, machine, reply);
+        if (entity->is_parked)
+            reply->waiting = (char *)TEXT_PARKED;
+        if (entity->stamp || entity->is_parked)
+            break;
     }
-    wf_buffer_append(json, "", 1);
-    reply->state_json = (char *)json->data;
     return 0;
 }
 
@@ -204,7 +218,7 @@ static void tell_away(struct story *story)
     endorse__v1__story_line__init(told);
     told->time_ms = story->lines[0]->time_ms;
     told->result = (char *)"missing";
-    told->text = (char *)"Older lines are with endorse-audit, which does not answer now.";
+    told->text = (char *)TEXT_LINES_AWAY;
     size_t count = story->count < story->limit ? story->count++ : story->limit - 1;
     memmove(story->lines + 1, story->lines, count * sizeof(Endorse__V1__StoryLine *));
     story->lines[0] = told;
@@ -232,7 +246,6 @@ int wf_operator_story(struct wf_worker *worker, const struct wf_ask_in *ask,
                       struct wf_error *error)
 {
     struct story story = {.worker = worker, .locale = "en-US"};
-    struct wf_buffer json = {0};
     Endorse__V1__Story told = ENDORSE__V1__STORY__INIT;
     if (!read_wanted(show, &story))
         return wf_fail(error, WF_INVALID, "id: \"<id>\" or \"<kind>/<id>\"");
@@ -241,11 +254,8 @@ int wf_operator_story(struct wf_worker *worker, const struct wf_ask_in *ask,
         return 1;
     }
     story.lines = wf_pool_take(&worker->pool, story.limit * sizeof(Endorse__V1__StoryLine *));
-    if (tell_state(worker, &story, &told, &json, error) ||
-        read_lines(&story, ask->archived, error)) {
-        wf_buffer_fini(&json);
+    if (tell_state(&story, &told, error) || read_lines(&story, ask->archived, error))
         return -1;
-    }
     size_t count = story.count < story.limit ? story.count : story.limit;
     Endorse__V1__StoryLine **lines =
         wf_pool_take(&worker->pool, (count + 1) * sizeof(Endorse__V1__StoryLine *));
@@ -257,9 +267,8 @@ int wf_operator_story(struct wf_worker *worker, const struct wf_ask_in *ask,
         told.lines++; /* the oldest go first */
         told.n_lines--;
     }
-    bool is_known = count > 0 || json.length > 1;
+    bool is_known = count > 0 || told.state_json[0] || told.waiting[0];
     if (is_known)
         wf_pack(&told.base, reply);
-    wf_buffer_fini(&json);
-    return is_known ? 0 : wf_fail(error, WF_NOT_FOUND, "there is nothing of that id here");
+    return is_known ? 0 : wf_fail(error, WF_NOT_FOUND, "nothing here has that ID");
 }

@@ -52,7 +52,7 @@ static void put_letter(struct wf_worker *worker, struct wf_work *work, struct wf
     wf_address_format(&work->self, self);
     wf_draft_dead_id(work, id);
     letter.id = id;
-    letter.time_ms = worker->clock->wall(worker->clock);
+    letter.time_ms = work->dead_since ? work->dead_since : worker->clock->wall(worker->clock);
     letter.aggregate = self;
     letter.type = (char *)work->type;
     letter.from = (char *)(work->source == WF_WORK_LANE ? work->from_text : work->actor);

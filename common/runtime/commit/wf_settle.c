@@ -108,7 +108,7 @@ static void repeated(struct wf_worker *worker, struct wf_work *work)
         memcmp(record->fingerprint.data, work->fingerprint, sizeof work->fingerprint) == 0;
     if (!is_same) {
         wf_work_end(worker, work, WF_END_CONFLICT, "conflict",
-                    "the id was used for another content");
+                    "this ID was already used with different content");
         return;
     }
     wf_work_end(worker, work, WF_END_DUPLICATE, record->reason, record->text);

@@ -99,7 +99,8 @@ static void take_act(struct wf_worker *worker, const struct wf_frame *frame,
         return;
     }
     if (!find_aggregate(worker, request, row, handler->machine, handler->resolve, &self)) {
-        reply(worker, frame, request->request, WF_REPLY_NOT_FOUND, "not-found", "there is no such");
+        reply(worker, frame, request->request, WF_REPLY_NOT_FOUND, "not-found",
+              "nothing here has that ID");
         return;
     }
     if (!wf_owns(worker, wf_partition(self.id)) || wf_worker_is_busy(worker)) {
@@ -156,7 +157,7 @@ static void take_question(struct wf_worker *worker, const struct wf_frame *frame
         if (!find_aggregate(worker, request, wf_message_row(message), question->machine,
                             question->resolve, &ask.to)) {
             reply(worker, frame, request->request, WF_REPLY_NOT_FOUND, "not-found",
-                  "there is no such");
+                  "nothing here has that ID");
             return;
         }
     }

@@ -69,6 +69,7 @@ struct wf_work {
         WF_OPERATOR_DISCARDS
     } operator_act; /* only a journal line; DISCARDS also takes the first parked one away */
     const char *dead_id;
+    wf_time dead_since; /* of the dead letter that is retried; 0: it has none yet */
 
     enum wf_tell tell;
     struct wf_peer peer;

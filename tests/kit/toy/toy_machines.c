@@ -221,17 +221,17 @@ static int plan(void *service, const void *before, const void *event_in, struct 
     return 0;
 }
 
-static void describe(const void *event_in, char *text, size_t size)
+static void describe(const void *event_in, const char *locale, struct wf_buffer *out)
 {
     const struct toy_event *event = event_in;
-    (void)snprintf(text, size, "number %u, amount %" PRId64, event->number, event->amount);
+    (void)locale;
+    wf_buffer_format(out, "number %u, amount %" PRId64, event->number, event->amount);
 }
 
-static void waiting(const void *policy, const void *state, char *text, size_t size)
+static void waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
     (void)policy;
-    (void)snprintf(text, size, "%s",
-                   ((const struct toy_state *)state)->due ? "the deadline" : "nothing");
+    wf_buffer_text(out, ((const struct toy_state *)state)->due ? "the deadline" : "nothing");
 }
 
 static void show(const void *state, struct wf_buffer *json)
@@ -245,7 +245,7 @@ static void show(const void *state, struct wf_buffer *json)
         .event_size = sizeof(struct toy_event), .effects_size = sizeof(struct toy_effects),        \
         .one_shot = once, .step = its_step, .next_deadline = next_deadline, .holds = holds,        \
         .reasons = reasons, .reason_count = 2, .read = toy_read, .write = toy_write, .plan = plan, \
-        .describe = describe, .waiting = waiting, .show = show                                     \
+        .say_event = describe, .say_waiting = waiting, .show = show                                \
     }
 
 const struct wf_machine toy_application = TOY_MACHINE("application", application_step, false);
