@@ -4,67 +4,11 @@
 
 #include "application_codec.h"
 #include "application_essay.h"
-#include "application_plan.h"
 #include "person_codec.h"
 #include "person_plan.h"
 #include "portal_codec.h"
-#include "portal_plan.h"
 
 #include <string.h>
-
-const struct wf_machine application_machine = {
-    .kind = "application",
-    .is_ruled = true,
-    .state_size = sizeof(struct application_state),
-    .event_size = sizeof(struct application_event),
-    .effects_size = sizeof(struct application_effects),
-    .step = application_step,
-    .next_deadline = application_next_deadline,
-    .holds = application_holds,
-    .reasons = application_reasons,
-    .reason_count = APPLICATION_REASON_COUNT,
-    .read = application_read,
-    .write = application_write,
-    .plan = application_plan,
-    .describe = application_describe,
-    .waiting = application_waiting,
-    .show = application_show,
-    .judged = application_judged,
-};
-const struct wf_machine person_machine = {
-    .kind = "person",
-    .state_size = sizeof(struct person_state),
-    .event_size = sizeof(struct person_event),
-    .effects_size = sizeof(struct person_effects),
-    .step = person_step,
-    .next_deadline = person_next_deadline,
-    .holds = person_holds,
-    .reasons = person_reasons,
-    .reason_count = PERSON_REASON_COUNT,
-    .read = person_read,
-    .write = person_write,
-    .plan = person_plan,
-    .describe = person_describe,
-    .waiting = person_waiting,
-    .show = person_show,
-};
-const struct wf_machine portal_machine = {
-    .kind = "portal",
-    .state_size = sizeof(struct portal_state),
-    .event_size = sizeof(struct portal_event),
-    .effects_size = sizeof(struct portal_effects),
-    .step = portal_step,
-    .next_deadline = portal_next_deadline,
-    .holds = portal_holds,
-    .reasons = portal_reasons,
-    .reason_count = PORTAL_REASON_COUNT,
-    .read = portal_read,
-    .write = portal_write,
-    .plan = portal_plan,
-    .describe = portal_describe,
-    .waiting = portal_waiting,
-    .show = portal_show,
-};
 
 static bool fill(struct wf_handler *handler, enum wf_message message)
 {
