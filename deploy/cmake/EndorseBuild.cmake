@@ -78,7 +78,8 @@ function(wf_test source)
   target_compile_definitions(${name} PRIVATE WF_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
   add_test(NAME ${name} COMMAND ${name} WORKING_DIRECTORY ${CMAKE_BINARY_DIR})
-  set(environment "UBSAN_OPTIONS=halt_on_error=1:print_stacktrace=1"
+  # Time limits only end a test that hangs, so they leave room for a busy machine.
+  set(environment "CK_TIMEOUT_MULTIPLIER=30" "UBSAN_OPTIONS=halt_on_error=1:print_stacktrace=1"
                   "TSAN_OPTIONS=ignore_noninstrumented_modules=1" "G_SLICE=always-malloc")
   # Sanitizers are many times slower, and what they look for shows in a part of the random walks.
   set(fewer 1)
@@ -89,5 +90,5 @@ function(wf_test source)
   if(WF_SANITIZE)
     list(APPEND environment "CK_FORK=no") # leaks must not be blurred by a forked parent's memory
   endif()
-  set_tests_properties(${name} PROPERTIES LABELS ${A_LABEL} TIMEOUT 120 ENVIRONMENT "${environment}")
+  set_tests_properties(${name} PROPERTIES LABELS ${A_LABEL} TIMEOUT 900 ENVIRONMENT "${environment}")
 endfunction()
