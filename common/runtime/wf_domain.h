@@ -1,9 +1,11 @@
 /* wf_domain.h - what a service tells the runtime: its machines, handlers, questions and settings.
  *
- * The folder of a service holds   <machine>_core.{h,c}   pure decisions (wf_step.h)
- *                                 <machine>_codec.{h,c}  protobuf and stored fields <-> core
- * structs main.c                 these tables, and nothing else The runtime does the rest: frames,
- * gates, loading, journal, outbox, timers, parking, answers. */
+ *   <machine>_core.c    pure decisions (wf_step.h)
+ *   <machine>_codec.c   messages and stored fields <-> the core's structs
+ *   <machine>_plan.c    decisions -> messages, index rows, and jobs
+ *   main.c              these tables, and nothing else
+ *
+ * The runtime does the rest: frames, gates, loading, journal, outbox, timers, parking, answers. */
 #ifndef WF_DOMAIN_H
 #define WF_DOMAIN_H
 
@@ -203,8 +205,6 @@ void wf_plan_index(struct wf_plan *plan, const struct wf_index *index);
 void wf_plan_watch(struct wf_plan *plan, enum wf_condition condition, wf_time was_due, wf_time due);
 /* Copied; handed to domain.perform after the commit. */
 void wf_plan_perform(struct wf_plan *plan, const void *job, size_t size);
-/* The payload of the answer, if this event is an act that somebody waits for. */
-void wf_plan_answer(struct wf_plan *plan, const ProtobufCMessage *payload);
 /* Name of the policy edition that decided; kept in the journal line. */
 void wf_plan_edition(struct wf_plan *plan, const char *edition);
 /* A packed Judgement (journal.proto): what rules decided on the strength of what; kept in the journal

@@ -1,5 +1,4 @@
-/* One replay at a time.  Each question does one slice of it and is answered with what came of that slice, so
- * that messages, acts and deadlines go on between two questions. */
+/* Runs one replay at a time, a slice for each question, so that normal work goes on in between. */
 #include "wf_replay.h"
 
 #include <inttypes.h>
@@ -276,7 +275,7 @@ static struct wf_replay_result recorded(const Endorse__V1__JournalLine *line)
         .judgement = {.data = line->judgement.data, .length = line->judgement.len}};
 }
 
-/* The line again, and whether it is as it was.  `is_whole`: its chain holds. */
+/* Decides a line again and compares the result.  `is_whole`: its chain hash is right. */
 static void tell_again(struct slice *slice, struct replay_case *replayed,
                        const Endorse__V1__JournalLine *line, bool is_whole)
 {
@@ -311,7 +310,7 @@ static void tell_again(struct slice *slice, struct replay_case *replayed,
 
 /* ---- all aggregates: two sets of rules ---- */
 
-/* Makes the rules of a way those in force; called again with the same way it puts things back. */
+/* Swaps in the rules of a way; a second call swaps them back. */
 static void turn_to(struct slice *slice, unsigned way)
 {
     if (way == 1)
@@ -376,7 +375,7 @@ static void compare_line(struct slice *slice, struct replay_case *replayed,
     const char *now = say(worker, &results[1]);
     bool is_not_due = !results[0].is_due || !results[1].is_due;
     if (replayed->has_differed || is_not_due || strcmp(was, now) == 0)
-        return; /* a deadline that comes at another time is no other decision: the end tells of it */
+        return; /* a deadline that only moved is no different decision; the final state shows it */
     replayed->has_differed = true;
     if (!is_wanted(slice, replayed, wf_replay_show(worker, replayed->machine, &replayed->ways[0])))
         return;
@@ -452,7 +451,7 @@ static size_t memory_of(const struct replay_case *replayed)
     return bytes;
 }
 
-/* Kind and id before the line is unpacked: most lines are another's. */
+/* Reads kind and id without unpacking, because most lines belong to other aggregates. */
 static bool begins_with(struct wf_bytes line, const char *aggregate)
 {
     size_t length = strlen(aggregate);

@@ -21,7 +21,7 @@ struct story {
     uint64_t after_ms, after_n; /* of the journal, only what is behind */
 };
 
-/* The first field of a line is its aggregate: most lines are another's and need no unpacking. */
+/* The first field of a line is its aggregate, so lines of other aggregates are skipped unread. */
 static bool is_about(const struct story *story, struct wf_bytes line)
 {
     size_t id = strlen(story->id);
@@ -197,7 +197,7 @@ static bool read_wanted(const Endorse__V1__Show *show, struct story *story)
     return true;
 }
 
-/* The newest lines of one aggregate, the newest first: what the whole journal would be read for. */
+/* Asks the audit copy for the aggregate's newest lines, which saves reading the whole journal. */
 static void want_lines(const struct story *story, const struct wf_ask_in *ask)
 {
     Endorse__V1__LinesWanted wanted = ENDORSE__V1__LINES_WANTED__INIT;
@@ -209,7 +209,7 @@ static void want_lines(const struct story *story, const struct wf_ask_in *ask)
     wf_archive_keep(story->worker, ask, &wanted, story->limit);
 }
 
-/* Says so where older lines should be and nobody gives them. */
+/* Adds a line that says so when older lines exist and the audit copy does not answer. */
 static void tell_away(struct story *story)
 {
     if (!story->count || story->count > story->limit || story->lines[0]->version <= 1)

@@ -1,5 +1,5 @@
-/* The middle of a turn: load, step in order, commit, settle - in as few round trips as there are
- * rounds, which is one unless a gate says otherwise. */
+/* The middle of a turn: load, step in order, commit, settle.  One round is enough unless a gate rejects a
+ * commit. */
 #include "wf_commit_path.h"
 
 #include <stdlib.h>
@@ -42,8 +42,8 @@ static int load_missing(struct wf_worker *worker, struct wf_error *error)
     return count ? load(worker, missing, count, error) : 0;
 }
 
-/* Nothing can be said about what had no answer, so nobody is told that it was done: senders and
- * portals come again, and the gates tell what had happened. */
+/* The result of an unanswered commit is unknown, so everyone hears BUSY.  They retry, and the gates then
+ * show whether it was written. */
 static void lose(struct wf_worker *worker)
 {
     for (size_t i = 0; i < worker->commit_count; i++) {
@@ -68,7 +68,8 @@ static void step_open(struct wf_worker *worker)
 {
     for (size_t i = 0; i < worker->work_count; i++) {
         struct wf_work *work = &worker->works[i];
-        /* Not loaded: a work before it made its aggregate be forgotten; the next round's. */
+        /* Not loaded: an earlier work dropped the aggregate from the cache, so this waits for the next
+         * round. */
         if (work->end != WF_END_OPEN || !work->entity->is_loaded)
             continue;
         wf_step_one(worker, work);
@@ -146,7 +147,7 @@ static int commit_now(struct wf_worker *worker, struct wf_error *error)
  * A batch keeps its turn's memory.  That is swapped with the worker's own while the batch is worked on, so the
  * code above knows of one batch only. */
 
-/* A store that answers nothing is asked in earnest, which has a time limit. */
+/* After this long without a reply, the worker waits for the store with a timeout. */
 static const wf_time overdue = WF_SECOND;
 
 static void exchange(struct wf_worker *worker, struct wf_flight *flight)
@@ -222,7 +223,7 @@ static bool is_sendable(const struct wf_worker *worker)
 /* False: the batch must be committed here and now. */
 static bool take_off(struct wf_worker *worker)
 {
-    /* Questions of this turn want what it committed; a worker that ends wants to be done. */
+    /* Questions must see this turn's commits, and a draining worker must finish them. */
     if (worker->flight_count == WF_FLIGHTS || worker->ask_count || worker->is_draining ||
         !is_sendable(worker) ||
         !wf_store_send(worker->store, worker->commits, worker->commit_count))
@@ -272,7 +273,7 @@ int wf_flight_land(struct wf_worker *worker, enum wf_flight_wait wait, struct wf
     if (collect(worker, wait, error))
         return -1;
     size_t landed = settle_arrived(worker, 0, &is_open);
-    /* What a gate sent back is decided again behind everything sent after it. */
+    /* A rejected commit is decided again only after all later batches have landed. */
     if (is_open && landed < worker->flight_count) {
         if (collect(worker, WF_FLIGHT_ALL, error))
             return -1;
@@ -315,8 +316,8 @@ int wf_flight_turn(struct wf_worker *worker, struct wf_error *error)
     if (!worker->flight_count)
         return 0;
     enum wf_flight_wait wait = WF_FLIGHT_ARRIVED;
-    /* A deadline is judged by a table that knows every commit; a cache that overflows may drop only
-     * what nobody works on. */
+    /* Deadlines need a timer table that has seen every commit, and a full cache may evict only idle
+     * aggregates. */
     bool is_due = wf_timers_next(&worker->timers) <= worker->business;
     if (is_due || worker->is_draining || worker->cache.bytes > worker->cache.budget)
         wait = WF_FLIGHT_ALL;

@@ -43,7 +43,7 @@ struct wf_commit *wf_draft_begin(struct wf_worker *worker, struct wf_work *work)
         commit->lane_incarnation = work->incarnation;
         commit->lane_sequence = work->sequence;
     }
-    /* Only new work that somebody outside can offer again may be refused for want of memory. */
+    /* Only new work that its sender can retry may be refused for lack of memory. */
     commit->must_fit = !work->is_from_parked && !work->operator_act &&
                        (work->tell == WF_TELL_CALLER || work->tell == WF_TELL_PEER_REPLY);
     if (work->is_from_parked) {
@@ -207,8 +207,6 @@ void wf_draft_act_record(struct wf_worker *worker, struct wf_work *work, enum wf
     record.reply = reply;
     record.reason = (char *)work->reason;
     record.text = (char *)work->text;
-    record.payload =
-        (ProtobufCBinaryData){.data = (uint8_t *)work->answer.data, .len = work->answer.length};
     record.receipt = (char *)work->receipt;
     work->commit->act_key = (struct wf_bytes){.data = (const uint8_t *)key, .length = strlen(key)};
     work->commit->act_answer = wf_pool_pack(&worker->pool, &record.base);

@@ -8,8 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* A sender cannot see the receiver's machines; who adds a one-shot machine adds its row here, and the
- * owner's start compares (wf_dispatch_open). */
+/* A sender cannot see the receiver's machines, so each one-shot machine needs a row here.
+ * wf_dispatch_open checks that at the owner's start. */
 static const struct {
     enum wf_service service;
     const char *kind;
@@ -162,11 +162,6 @@ void wf_plan_perform(struct wf_plan *plan, const void *job, size_t size)
     added->bytes = wf_pool_copy(plan->pool, (struct wf_bytes){.data = job, .length = size});
     *plan->last_job = added;
     plan->last_job = &added->next;
-}
-
-void wf_plan_answer(struct wf_plan *plan, const ProtobufCMessage *payload)
-{
-    plan->answer = wf_pool_pack(plan->pool, payload);
 }
 
 void wf_plan_edition(struct wf_plan *plan, const char *edition)

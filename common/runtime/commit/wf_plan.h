@@ -31,7 +31,6 @@ struct wf_plan {
     struct wf_index *indexes;
     size_t index_count, index_capacity;
     struct wf_plan_job *first_job, **last_job;
-    struct wf_bytes answer;
     const char *edition;
     struct wf_bytes judgement;
     bool is_ending;

@@ -97,7 +97,7 @@ static void written(struct wf_worker *worker, struct wf_work *work)
     settle_sends(worker, work);
 }
 
-/* The key of the act was used before: for the same content, or for another. */
+/* The act's key was used before, with the same content or with different content. */
 static void repeated(struct wf_worker *worker, struct wf_work *work)
 {
     Endorse__V1__ActRecord *record =
@@ -113,8 +113,6 @@ static void repeated(struct wf_worker *worker, struct wf_work *work)
     }
     wf_work_end(worker, work, WF_END_DUPLICATE, record->reason, record->text);
     work->receipt = wf_pool_text(&worker->pool, record->receipt);
-    work->answer = wf_pool_copy(&worker->pool, (struct wf_bytes){.data = record->payload.data,
-                                                                 .length = record->payload.len});
 }
 
 static void full(struct wf_worker *worker, struct wf_work *work)
@@ -233,7 +231,7 @@ static void tell_ack(struct wf_worker *worker, const struct wf_work *work)
                                                         .retry_after_ms = work->retry_after_ms};
 }
 
-/* Our own act that could not be done now comes again by itself. */
+/* Queues an act of our own for a retry. */
 static void again_later(struct wf_worker *worker, struct wf_work *work)
 {
     struct wf_act_slot *slot = work->slot;
@@ -252,7 +250,6 @@ static struct wf_outcome outcome_of(const struct wf_work *work)
                                .reason = work->reason,
                                .text = work->text,
                                .retry_after_ms = work->retry_after_ms,
-                               .payload = work->answer,
                                .receipt = work->receipt ? work->receipt : ""};
 }
 

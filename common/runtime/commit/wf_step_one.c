@@ -1,5 +1,5 @@
-/* One decision: payload -> event -> step -> what is to be written.  Changes the entity in memory as
- * if the commit had succeeded; wf_settle makes it forget when it has not. */
+/* One decision: payload -> event -> step -> commit.  It updates the cached entity as if the commit had
+ * succeeded; wf_settle.c drops the entity if it has not. */
 #include "wf_commit_path.h"
 
 #include <string.h>
@@ -61,7 +61,6 @@ static void write_plan(struct wf_worker *worker, struct wf_work *work, struct wf
     commit->outgoing_count = plan->send_count;
     commit->indexes = plan->indexes;
     commit->index_count = plan->index_count;
-    work->answer = plan->answer;
 }
 
 static void need_incarnation(struct wf_worker *worker, struct wf_entity *entity)
@@ -176,7 +175,7 @@ static int decide(struct wf_worker *worker, struct wf_work *work, struct wf_byte
     return 0;
 }
 
-/* A timer that no longer says what the state says: put right, nothing stepped. */
+/* Corrects a timer that disagrees with the state, without a step. */
 static bool is_not_due(struct wf_worker *worker, struct wf_work *work)
 {
     wf_time due =
@@ -218,8 +217,8 @@ static void failed(struct wf_worker *worker, struct wf_work *work, const struct 
         wf_entity_forget(work->entity); /* the plan has counted its lanes on */
 }
 
-/* A keyless act of our own whose commit had no answer: only we write here, so a version as high as
- * it would have brought says that it did. */
+/* The commit of our own keyless act had no answer.  We are the only writer, so it was written if the
+ * version has reached the one it would have set. */
 static bool was_done_before(const struct wf_work *work)
 {
     return work->slot && !work->key[0] && work->slot->tried_version &&
@@ -299,8 +298,8 @@ void wf_step_one(struct wf_worker *worker, struct wf_work *work)
     work->commit = NULL;
     work->kept = (struct wf_bytes){0};
     step(worker, work);
-    /* Before the commit, so that no crash in between leaves what a refused event had laid down.
-     * What is parked already is needed until it is out of the list. */
+    /* Discards before the commit, so a crash cannot leave the key of a refused event behind.  A parked
+     * message needs its key until it leaves the list. */
     if (!work->is_kept && !wf_settle_uses_kept(work))
         wf_settle_discard(worker, work);
 }

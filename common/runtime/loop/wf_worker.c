@@ -288,7 +288,7 @@ static bool is_finished(const struct wf_worker *worker)
     return is_sent && !worker->act_count && !worker->flight_count && !wf_requests_count(worker);
 }
 
-/* What is under way is durable anyhow; waiting for its acknowledgement only saves a repetition. */
+/* Entries in flight are durable already; waiting for their acknowledgement only saves a resend. */
 static int drain(struct wf_worker *worker, struct wf_error *error)
 {
     static const wf_time usual = 5 * WF_SECOND;

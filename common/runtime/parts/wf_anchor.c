@@ -20,7 +20,7 @@ struct wf_belief wf_anchor_judge(const struct wf_moment *anchor, const struct wf
     bool is_same_boot = strcmp(anchor->boot, now->boot) == 0;
     if (!anchor->wall)
         return belief;
-    /* After a start of the machine nothing tells how long it was off: only a step back is surely wrong. */
+    /* After a reboot nothing says how long the machine was off, so only a step back is surely wrong. */
     wf_time expected = anchor->wall + (is_same_boot ? now->since_boot - anchor->since_boot : 0);
     wf_time jump = now->wall - expected;
     if (jump < -WF_CLOCK_JUMP || (is_same_boot && jump > WF_CLOCK_JUMP)) {

@@ -157,7 +157,7 @@ static void free_entity(struct wf_cache *cache, struct wf_entity *entity)
     free(entity);
 }
 
-/* What it holds, not what it uses: that is what the machine lacks.  The hash row is some 50 bytes. */
+/* Counts allocated bytes, not used ones.  A row of the hash table takes about 50 more. */
 static size_t cost_of(const struct wf_entity *entity)
 {
     return sizeof *entity + 50 + entity->fields.capacity * sizeof *entity->fields.rows +

@@ -22,9 +22,8 @@ struct wf_entity {
     unsigned partition;
     bool is_loaded;
     bool is_awaited; /* while the loads of a round are collected */
-    /* Its version times 2^20 and 20 bits of its chain hash: where several commits of one aggregate
-     * are under way, a later one fits only behind the very one it was decided on, and not behind
-     * another decision of the same number.  0: does not exist. */
+    /* Its version times 2^20, plus 20 bits of its chain hash.  With several commits in flight, a later one
+     * then fits only behind the decision it was based on.  0: does not exist. */
     uint64_t stamp;
     uint64_t incarnation;  /* 0: not created yet */
     unsigned tick_repeats; /* deadlines in a row that led to the same deadline */
@@ -59,7 +58,7 @@ void wf_cache_init(struct wf_cache *cache, size_t budget);
 /* The entity of that name, made (not loaded) if there is none; becomes the newest.  Valid until
  * wf_cache_trim or wf_cache_drop_all. */
 struct wf_entity *wf_cache_get(struct wf_cache *cache, const char *kind, const char *id);
-/* What the store gave for it.  WF_BROKEN: the runtime's own fields cannot be read. */
+/* Fills it from its stored fields.  WF_BROKEN: the runtime's own fields cannot be read. */
 int wf_entity_fill(struct wf_entity *entity, const struct wf_fields *stored,
                    struct wf_error *error) WF_MUST_CHECK;
 /* Forgets what is known; the next use loads it. */

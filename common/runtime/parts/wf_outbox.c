@@ -1,4 +1,4 @@
-/* What is known of the outbox: lanes, their entries, acknowledgements, trims. */
+/* The outbox in memory: lanes, their entries, acknowledgements, and trims. */
 #include "wf_outbox_inner.h"
 
 #include <inttypes.h>
@@ -147,7 +147,7 @@ void wf_outbox_add(struct wf_outbox *outbox, const struct wf_outgoing_message *m
         if (!goes_before(message, row))
             break;
     }
-    /* What is under way stays first: its answer is awaited under its slot. */
+    /* An entry in flight stays first, because its acknowledgement names its slot. */
     if (at == 0 && lane->slot != WF_NO_SLOT)
         at = 1;
     make_room(lane);
@@ -179,7 +179,7 @@ static void add_trim(struct wf_outbox *outbox, unsigned partition, struct wf_ent
     outbox->trim_total++;
 }
 
-/* BUSY: others of the same receiver must not stand behind it, so it gives its credit back. */
+/* A lane that was answered BUSY returns its credit, so it does not block other lanes to that receiver. */
 static void wait_for(struct wf_outbox *outbox, struct wf_lane *lane, wf_time until)
 {
     if (outbox->waiting_count == outbox->waiting_capacity) {

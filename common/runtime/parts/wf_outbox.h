@@ -80,7 +80,7 @@ struct wf_outbox {
 void wf_outbox_init(struct wf_outbox *outbox, size_t budget, uint64_t seed);
 /* Nothing is on its way between the aggregate and others of this service.  Only where is_watched. */
 bool wf_outbox_is_quiet(const struct wf_outbox *outbox, const char *address);
-/* Known already: nothing happens, but for bytes that were lacking. */
+/* For a known entry it only fills in missing bytes. */
 void wf_outbox_add(struct wf_outbox *outbox, const struct wf_outgoing_message *message);
 /* An acknowledgement.  `wait` ms: BUSY, the entry stays; -1: taken into custody. */
 void wf_outbox_acknowledge(struct wf_outbox *outbox, uint64_t delivery, wf_time wait, wf_time now);

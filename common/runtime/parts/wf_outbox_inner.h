@@ -5,7 +5,7 @@
 #include "wf_outbox.h"
 
 enum { WF_SLOT_BITS = 20 /* of a delivery; above them the slot's generation */ };
-#define WF_LONGEST_RESEND (30 * WF_SECOND) /* SPEC 3.2 */
+#define WF_LONGEST_RESEND (30 * WF_SECOND) /* the limit of the backoff; SPEC 3.2 */
 
 struct wf_known_entry {
     struct wf_entry entry;

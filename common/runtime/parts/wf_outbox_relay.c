@@ -1,4 +1,4 @@
-/* Sending: what may go, what must go again, and asking a silent peer.  SPEC 3.1, 3.2. */
+/* Sends entries, retries them, and pings a silent peer.  SPEC 3.1, 3.2. */
 #include "wf_outbox_inner.h"
 
 #include "wf_arena.h"
@@ -116,8 +116,8 @@ static wf_time next_delay(struct wf_outbox *outbox, unsigned attempts)
     return delay - (wf_time)(outbox->jitter % (uint64_t)(delay / 4));
 }
 
-/* The delivery is a field of the envelope that is packed anew for each sending; in front of the
- * stored bytes it is one more field of the same message. */
+/* The delivery number changes with each send.  Packed in front of the stored bytes, it becomes one more
+ * field of the same envelope. */
 static void frame_envelope(struct wf_outbox *outbox, const struct wf_lane *lane)
 {
     uint8_t tag[11] = {0x08};
@@ -183,7 +183,7 @@ static void ping(struct wf_outbox *outbox, struct wf_remote *remote, wf_time now
     (void)send_frame(outbox, remote, now);
 }
 
-/* What is under way and not answered: a few hundred at most, looked at ten times a second. */
+/* Scans the unacknowledged entries, a few hundred at most, ten times a second. */
 static void resend(struct wf_outbox *outbox, wf_time now)
 {
     for (size_t i = 0; i < outbox->slot_count; i++) {

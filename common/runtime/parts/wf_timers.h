@@ -42,12 +42,12 @@ void wf_timers_hold(struct wf_timers *timers, const char *kind, const char *id, 
                     wf_time not_before);
 /* What held it is over. */
 void wf_timers_unhold(struct wf_timers *timers, const char *kind, const char *id);
-/* Takes the earliest that is due out of the table; false: none.  What becomes of it is set anew. */
+/* Removes and gives the earliest due timer; false: there is none.  The caller sets the next one. */
 bool wf_timers_pop(struct wf_timers *timers, wf_time business, struct wf_timer *timer);
 /* Puts those that were held long enough back. */
 void wf_timers_release(struct wf_timers *timers, wf_time monotonic);
 wf_time wf_timers_next(const struct wf_timers *timers); /* business; WF_NEVER: none */
-/* One that the store gave; what is here already stays as it is. */
+/* Adds a timer loaded from the store, unless the table has one for that aggregate. */
 void wf_timers_offer(struct wf_timers *timers, const char *kind, const char *id, wf_time due);
 /* After a partition was loaded: how many came, and the last one's due time. */
 void wf_timers_loaded(struct wf_timers *timers, unsigned partition, size_t count, wf_time last);

@@ -85,7 +85,7 @@ void wf_await_close(struct wf_worker *worker)
     worker->awaited = NULL;
 }
 
-/* What was taken before it, in this turn too, is on disk, and nothing of it is on its way. */
+/* Everything accepted before the act is on disk, and no message to or from its aggregate is in flight. */
 static bool is_quiet(const struct wf_worker *worker, const char *address, uint64_t batch)
 {
     return worker->batches - worker->flight_count >= batch &&

@@ -65,7 +65,7 @@ void wf_work_busy(struct wf_worker *worker, struct wf_work *work, uint32_t retry
     work->retry_after_ms = retry_after_ms;
 }
 
-/* A deadline that nothing came of: it must not come back in every turn. */
+/* Delays a deadline that had no effect, or it would fire in every turn. */
 void wf_work_hold_tick(struct wf_worker *worker, struct wf_work *work)
 {
     wf_timers_hold(&worker->timers, work->self.kind, work->self.id, work->happened,

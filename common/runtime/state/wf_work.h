@@ -92,7 +92,6 @@ struct wf_work {
     const char *receipt;
     const char *park_cause; /* the store said that its commit never fits */
     uint32_t retry_after_ms;
-    struct wf_bytes answer;
 };
 
 #endif

@@ -46,8 +46,8 @@ static void write_conditions(const struct wf_worker *worker, struct wf_buffer *j
     json_decref(list);
 }
 
-/* How many deadlines wait, and for when: a discreet program would say with it how many are done.  The
- * sandbox's clock has to know where to stop. */
+/* The number of deadlines and the next one.  A discreet program leaves them out, because they reveal its
+ * progress; a sandbox's clock still needs to know where to stop. */
 static void write_deadlines(const struct wf_worker *worker, wf_time next_due,
                             struct wf_buffer *json)
 {

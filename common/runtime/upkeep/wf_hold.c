@@ -61,7 +61,7 @@ int wf_hold_load(struct wf_worker *worker, struct wf_error *error)
     return 0;
 }
 
-/* One program writes, so that nobody takes an older word for a newer one. */
+/* Only one program writes the anchor, so an older one never overwrites a newer one. */
 static int note(struct wf_worker *worker, struct wf_error *error)
 {
     char text[WF_ANCHOR_TEXT];

@@ -1,10 +1,9 @@
-/* What the owner keeps in memory comes from the store and goes back to it: at the start, after the
- * store was away, and slowly in between. */
+/* Loads outbox and timers from the store: at the start, after an outage, and in a slow sweep. */
 #include "wf_upkeep.h"
 
 #include <string.h>
 
-static const wf_time trim_after = 200; /* SPEC 3.3 */
+static const wf_time trim_after = 200; /* linger time of a trim; SPEC 3.3 */
 static const wf_time slow_every = 50;
 static const wf_time sweep_every = 10 * WF_SECOND;
 static const wf_time reload_after = WF_SECOND;
@@ -137,7 +136,7 @@ static int count_parked(struct wf_worker *worker, unsigned partition, struct wf_
     return result;
 }
 
-/* A program without handlers has nothing of its own in the store, and may not even look. */
+/* A program without handlers has no data in the store, and no right to read it. */
 static bool owns_aggregates(const struct wf_worker *worker)
 {
     return worker->domain->handler_count > 0;
@@ -214,7 +213,7 @@ int wf_resume_try(struct wf_worker *worker, struct wf_error *error)
         *error = cause;
         return -1;
     }
-    /* From the end of this attempt, which may have waited: between two attempts there is time to say BUSY. */
+    /* Counted from the end of this attempt, which may have blocked, to leave time for BUSY answers. */
     worker->reconnect_at = worker->clock->monotonic(worker->clock) + worker->reconnect_ms;
     worker->reconnect_ms =
         worker->reconnect_ms * 2 > longest_reconnect ? longest_reconnect : worker->reconnect_ms * 2;

@@ -1,4 +1,4 @@
-/* What no single event tells: events refused for long, aggregates that wait for longer than they should. */
+/* Conditions that no single event shows: long refusals, and aggregates that wait too long. */
 #include "wf_plan.h"
 #include "wf_upkeep.h"
 
@@ -19,7 +19,7 @@ static void tell(struct wf_worker *worker, enum wf_condition condition, int64_t 
     wf_worker_condition(worker, condition, detail);
 }
 
-/* What was refused says so at once; endorse-audit sees the memory itself, and before. */
+/* A refused commit raises the condition at once.  endorse-audit watches the memory and warns earlier. */
 static void watch_store(struct wf_worker *worker)
 {
     wf_worker_condition(
@@ -27,7 +27,7 @@ static void watch_store(struct wf_worker *worker)
         worker->full_until && worker->full_until + full_for > worker->monotonic ? "" : NULL);
 }
 
-/* The doors say BUSY for want of room, not because the store is away or full, which is told by itself. */
+/* The doors answer BUSY because queues are full.  A lost or full store has a condition of its own. */
 static void watch_doors(struct wf_worker *worker)
 {
     bool refuses = wf_worker_is_busy(worker) && !worker->is_store_lost && !worker->is_draining &&
