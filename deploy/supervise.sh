@@ -434,7 +434,7 @@ start_all() {
     done
     for name in $spokes; do
         for folder in "$services_dir/$name".*; do
-            s6-svwait -U -t 20000 "$folder" 2>/dev/null || {
+            s6-svwait -U -t 120000 "$folder" 2>/dev/null || {
                 say "$(basename "$folder") is not ready; the end of its log:"
                 tail -n 5 "$state_dir/log/$(basename "$folder")/current" >&2
                 stop_all

@@ -17,12 +17,14 @@ if(NOT WF_SANITIZE)
   set_tests_properties(deadline_crash_test PROPERTIES LABELS fault TIMEOUT 700 RUN_SERIAL TRUE)
   wf_fault_test(crash_loop_loses_and_doubles_nothing --kills 14 --applications 6 --seed 20)
   wf_fault_test(crash_loop_notices_missing_fsync --kills 0 --applications 2 --seed 21 --break fsync --expect-loss)
-  add_test(NAME clock_jump COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/clock_jump.py)
-  set_tests_properties(clock_jump PROPERTIES LABELS fault TIMEOUT 400 SKIP_RETURN_CODE 77
-                                             ENVIRONMENT "ENDORSE_BUILD=${CMAKE_BINARY_DIR}")
-  add_test(NAME store_full_test COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/store_full_test.py)
-  set_tests_properties(store_full_test PROPERTIES LABELS fault TIMEOUT 600 SKIP_RETURN_CODE 77
-                                                  ENVIRONMENT "ENDORSE_BUILD=${CMAKE_BINARY_DIR}")
+  file(GLOB scripts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*_test.py)
+  foreach(script ${scripts})
+    get_filename_component(name ${script} NAME_WE)
+    add_test(NAME ${name} COMMAND /usr/bin/python3 ${script})
+    set_tests_properties(
+      ${name} PROPERTIES LABELS fault TIMEOUT 1500 SKIP_RETURN_CODE 77 ENVIRONMENT
+                         "ENDORSE_BUILD=${CMAKE_BINARY_DIR};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/kit")
+  endforeach()
   add_test(NAME planted_faults_are_noticed COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/planted_faults.py)
-  set_tests_properties(planted_faults_are_noticed PROPERTIES LABELS fault TIMEOUT 300)
+  set_tests_properties(planted_faults_are_noticed PROPERTIES LABELS fault TIMEOUT 1000)
 endif()

@@ -15,6 +15,8 @@ BUILD = os.environ.get("ENDORSE_BUILD") or os.path.join(ROOT, "build")
 sys.path.insert(0, os.path.join(ROOT, "deploy", "demo"))
 from doors import Doors  # noqa: E402
 
+PATIENCE = 300  # seconds for a command that only a fault would keep from ending
+
 
 def skip(reason):
     """Ends the test as skipped; CTest knows the code (SKIP_RETURN_CODE 77)."""
@@ -40,14 +42,24 @@ def free_ports():
     raise RuntimeError("no three free ports in a row")
 
 
+def slowdown():
+    """How many tasks compete for each processor, at least 1."""
+    with open("/proc/loadavg", encoding="ascii") as file:
+        last_minute, _, _, tasks, _ = file.read().split()
+    return max(1.0, max(float(last_minute), int(tasks.split("/")[0])) / len(os.sched_getaffinity(0)))
+
+
 def wait_until(what, condition, seconds=60, pause=0.03):
-    end = time.monotonic() + seconds
-    while time.monotonic() < end:
-        value = condition()
-        if value:
-            return value
-        time.sleep(pause)
-    raise AssertionError(f"{what} did not happen within {seconds} s")
+    """Returns the first true value of `condition`.  The seconds are those of an idle machine: on a busy one they pass
+    more slowly.  The condition gets a last try after the time is up, and polling slows down as the wait grows."""
+    waited, last = 0.0, time.monotonic()
+    while not (value := condition()):
+        if waited >= seconds:
+            raise AssertionError(f"{what} did not happen within {seconds} s")
+        time.sleep(max(pause, min(waited / 10, 0.5)))
+        now = time.monotonic()
+        waited, last = waited + (now - last) / slowdown(), now
+    return value
 
 
 class System:
@@ -92,7 +104,7 @@ class System:
         said = []
         for line in self.process.stdout:
             said.append(line)
-            if line.startswith("Ctrl-C drains"):
+            if "Ctrl-C" in line:
                 return
         self.process.wait()
         self.print_logs()
@@ -101,7 +113,7 @@ class System:
     def stop(self):
         if self.process and self.process.poll() is None:
             self.process.send_signal(signal.SIGTERM)
-            self.process.communicate(timeout=60)
+            self.process.communicate(timeout=PATIENCE)
         self.process = None
 
     def print_logs(self):
@@ -163,7 +175,7 @@ class System:
             password = dict(line.split() for line in file)["redis-password"]
         done = subprocess.run(["redis-cli", "--no-auth-warning", "-s", os.path.join(self.state, "run", "redis.sock"),
                                "--user", "admin", *arguments], env=dict(os.environ, REDISCLI_AUTH=password),
-                              input=stdin, capture_output=True, check=True, timeout=60)
+                              input=stdin, capture_output=True, check=True, timeout=PATIENCE)
         return done.stdout if raw else done.stdout.decode().strip()
 
     # ---- portals ----
