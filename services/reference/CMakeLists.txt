@@ -2,7 +2,6 @@
 wf_library(
   ratings_core
   SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/ratings_core.c
-          ${CMAKE_CURRENT_SOURCE_DIR}/ratings_hold_core.c
           ${CMAKE_CURRENT_SOURCE_DIR}/ratings_marks_core.c
   DEPENDS wf_core wf_policy wf_forms)
 wf_library(

@@ -2,6 +2,8 @@
  * through all of them. */
 #include "ratings_core.h"
 
+#include "wf_grid.h"
+
 #include <string.h>
 
 /* One request in one step: what it is judged by, and where it is changed. */
@@ -14,33 +16,6 @@ struct turn {
     struct ratings_effects *effects;
     int32_t place; /* in requests[] */
 };
-
-static const uint8_t cells[RATINGS_STATE_COUNT][RATINGS_EVENT_COUNT] = {
-#define RATINGS_ROW(state, tick, asked, waiver, cancelled, address, mailed, failed, begun, draft,  \
-                    submitted, declined, copied, read, late, again)                                \
-    [RATINGS_##state] = {[RATINGS_EVENT_TICK] = RATINGS_DO_##tick,                                 \
-                         [RATINGS_EVENT_ASKED] = RATINGS_DO_##asked,                               \
-                         [RATINGS_EVENT_WAIVER] = RATINGS_DO_##waiver,                             \
-                         [RATINGS_EVENT_CANCELLED] = RATINGS_DO_##cancelled,                       \
-                         [RATINGS_EVENT_ADDRESS] = RATINGS_DO_##address,                           \
-                         [RATINGS_EVENT_MAILED] = RATINGS_DO_##mailed,                             \
-                         [RATINGS_EVENT_MAIL_FAILED] = RATINGS_DO_##failed,                        \
-                         [RATINGS_EVENT_BEGUN] = RATINGS_DO_##begun,                               \
-                         [RATINGS_EVENT_DRAFT] = RATINGS_DO_##draft,                               \
-                         [RATINGS_EVENT_SUBMITTED] = RATINGS_DO_##submitted,                       \
-                         [RATINGS_EVENT_DECLINED] = RATINGS_DO_##declined,                         \
-                         [RATINGS_EVENT_COPIED] = RATINGS_DO_##copied,                             \
-                         [RATINGS_EVENT_READ] = RATINGS_DO_##read,                                 \
-                         [RATINGS_EVENT_LATE] = RATINGS_DO_##late,                                 \
-                         [RATINGS_EVENT_AGAIN] = RATINGS_DO_##again},
-#include "ratings_cells.def"
-#undef RATINGS_ROW
-};
-
-enum ratings_action ratings_cell(enum ratings_state_name state, enum ratings_event_kind event)
-{
-    return (enum ratings_action)cells[state][event];
-}
 
 static int32_t place_of(const struct ratings_state *state, uint32_t number)
 {
@@ -79,13 +54,6 @@ bool ratings_may_read_link(const struct ratings_state *state, uint32_t number, w
     const struct ratings_request *request = place < 0 ? NULL : &state->requests[place];
     return request && ratings_by_link(state, number, request->generation, now) &&
            request->copied_at != 0 && now - request->copied_at <= RATINGS_COPY_MINUTES * WF_MINUTE;
-}
-
-bool ratings_may_read(const struct ratings_request *request, const char *reader, wf_time now)
-{
-    return ratings_cell(request->state, RATINGS_EVENT_READ) == RATINGS_DO_READ &&
-           strcmp(request->reader, reader) == 0 && request->read_at != 0 &&
-           now - request->read_at <= RATINGS_READ_MINUTES * WF_MINUTE;
 }
 
 /* ---- time (SPEC 3) ---- */
@@ -146,7 +114,17 @@ wf_time ratings_next_deadline(const void *policy, const void *state)
     return earliest;
 }
 
-/* ---- actions ---- */
+wf_date ratings_due_on(const struct ratings_policy *policy, const struct ratings_state *state,
+                       const struct ratings_request *request)
+{
+    const struct wf_association *association =
+        wf_policy_association(policy->book, state->association);
+    if (!association)
+        return wf_time_to_utc_date(request->link_until - 1);
+    return wf_policy_local_date(policy->book, association, request->link_until - 1);
+}
+
+/* ---- rules ---- */
 
 static struct ratings_request *request_of(const struct turn *turn)
 {
@@ -217,7 +195,7 @@ static bool is_same_application(const struct ratings_state *state,
 }
 
 /* SPEC 2.3; the place is the next one. */
-static struct wf_verdict ask(struct turn *turn)
+static struct wf_verdict rule_ask(struct turn *turn)
 {
     const struct ratings_event *event = turn->event;
     struct ratings_state *after = turn->after;
@@ -253,7 +231,7 @@ static struct wf_verdict ask(struct turn *turn)
     return wf_applied();
 }
 
-static struct wf_verdict waive(const struct turn *turn)
+static struct wf_verdict rule_waive(struct turn *turn)
 {
     struct ratings_request *request = request_of(turn);
     if (request->waived == turn->event->waived)
@@ -262,7 +240,7 @@ static struct wf_verdict waive(const struct turn *turn)
     return wf_applied();
 }
 
-static struct wf_verdict cancel(const struct turn *turn)
+static struct wf_verdict rule_cancel(struct turn *turn)
 {
     drop_paper(turn);
     enter(turn, RATINGS_CANCELLED);
@@ -270,7 +248,7 @@ static struct wf_verdict cancel(const struct turn *turn)
 }
 
 /* SPEC 2.4 */
-static struct wf_verdict new_link(const struct turn *turn)
+static struct wf_verdict rule_new_link(struct turn *turn)
 {
     if (!turn->association)
         return wf_refused(RATINGS_ASSOCIATION_UNKNOWN);
@@ -282,7 +260,7 @@ static struct wf_verdict new_link(const struct turn *turn)
     return wf_applied();
 }
 
-static struct wf_verdict note_mail(const struct turn *turn)
+static struct wf_verdict rule_note_mail(struct turn *turn)
 {
     struct ratings_request *request = request_of(turn);
     if (request->generation != turn->event->generation || request->mailed_at)
@@ -291,7 +269,7 @@ static struct wf_verdict note_mail(const struct turn *turn)
     return wf_applied();
 }
 
-static struct wf_verdict bounce(const struct turn *turn)
+static struct wf_verdict rule_bounce(struct turn *turn)
 {
     if (request_of(turn)->generation != turn->event->generation)
         return wf_ignored();
@@ -301,7 +279,7 @@ static struct wf_verdict bounce(const struct turn *turn)
 }
 
 /* SPEC 3.1: until the letter has left, or cannot. */
-static struct wf_verdict wait_for_letter(const struct turn *turn)
+static struct wf_verdict rule_wait_for_letter(struct turn *turn)
 {
     struct ratings_request *request = request_of(turn);
     if (request->generation != turn->event->generation || request->late_letter[0])
@@ -333,7 +311,7 @@ static bool give_days(const struct turn *turn)
 }
 
 /* SPEC 6.1: a letter that failed is wanted again; whoever has the link keeps it. */
-static struct wf_verdict mail_again(const struct turn *turn)
+static struct wf_verdict rule_mail_again(struct turn *turn)
 {
     const struct ratings_request *request = request_of(turn);
     if (request->generation != turn->event->generation)
@@ -344,7 +322,7 @@ static struct wf_verdict mail_again(const struct turn *turn)
 }
 
 /* SPEC 3: the end of the link, else the reminders that are due, as one mail. */
-static struct wf_verdict pass_time(const struct turn *turn)
+static struct wf_verdict rule_pass_time(struct turn *turn)
 {
     struct ratings_request *request = request_of(turn);
     if (request->late_letter[0])
@@ -365,7 +343,7 @@ static struct wf_verdict pass_time(const struct turn *turn)
     return wf_applied();
 }
 
-static struct wf_verdict expire(const struct turn *turn)
+static struct wf_verdict rule_expire(struct turn *turn)
 {
     if (turn->now < request_of(turn)->valid_until)
         return wf_ignored();
@@ -373,7 +351,7 @@ static struct wf_verdict expire(const struct turn *turn)
     return wf_applied();
 }
 
-static struct wf_verdict open_form(const struct turn *turn)
+static struct wf_verdict rule_open_form(struct turn *turn)
 {
     enter(turn, RATINGS_OPENED);
     return wf_applied();
@@ -396,7 +374,7 @@ static struct wf_verdict check_answers(const struct turn *turn, bool draft)
     return wf_applied();
 }
 
-static struct wf_verdict save_draft(const struct turn *turn)
+static struct wf_verdict rule_save_draft(struct turn *turn)
 {
     struct wf_verdict verdict = check_answers(turn, true);
     if (verdict.step != WF_APPLIED)
@@ -416,7 +394,7 @@ static wf_time end_of_validity(const struct turn *turn, int32_t valid_days)
 }
 
 /* SPEC 2.5 */
-static struct wf_verdict judge(const struct turn *turn)
+static struct wf_verdict rule_judge(struct turn *turn)
 {
     if (!turn->association)
         return wf_refused(RATINGS_ASSOCIATION_UNKNOWN);
@@ -437,7 +415,7 @@ static struct wf_verdict judge(const struct turn *turn)
     return verdict;
 }
 
-static struct wf_verdict decline(const struct turn *turn)
+static struct wf_verdict rule_decline(struct turn *turn)
 {
     request_of(turn)->answered_at = turn->now;
     put_paper(turn);
@@ -446,7 +424,7 @@ static struct wf_verdict decline(const struct turn *turn)
 }
 
 /* SPEC 4.1: the line of the journal says who, when and why. */
-static struct wf_verdict copy_link(const struct turn *turn)
+static struct wf_verdict rule_copy_link(struct turn *turn)
 {
     struct ratings_request *request = request_of(turn);
     if (ratings_link_is_over(request, turn->now))
@@ -456,7 +434,7 @@ static struct wf_verdict copy_link(const struct turn *turn)
 }
 
 /* SPEC 5.1: the line of the journal says who reads. */
-static struct wf_verdict note_reader(const struct turn *turn)
+static struct wf_verdict rule_note_reader(struct turn *turn)
 {
     struct ratings_request *request = request_of(turn);
     request->read_at = turn->now;
@@ -464,58 +442,37 @@ static struct wf_verdict note_reader(const struct turn *turn)
     return wf_applied();
 }
 
-/* ---- the step ---- */
+/* ---- the grid ---- */
 
-static struct wf_verdict act(struct turn *turn, enum ratings_action action)
-{
-    switch (action) {
-    case RATINGS_DO_IGNORE:
-        return wf_ignored();
-    case RATINGS_DO_UNASKED:
-        return wf_refused(RATINGS_REQUEST_UNKNOWN);
-    case RATINGS_DO_EXISTS:
-        return wf_refused(RATINGS_REQUEST_EXISTS);
-    case RATINGS_DO_ANSWERED:
-        return wf_refused(RATINGS_ALREADY_ANSWERED);
-    case RATINGS_DO_LINK:
-        return wf_refused(RATINGS_LINK_NOT_VALID);
-    case RATINGS_DO_UNANSWERED:
-        return wf_refused(RATINGS_NOT_ANSWERED);
-    case RATINGS_DO_READ:
-        return note_reader(turn);
-    case RATINGS_DO_WAIT:
-        return wait_for_letter(turn);
-    case RATINGS_DO_MAIL_AGAIN:
-        return mail_again(turn);
-    case RATINGS_DO_ASK:
-        return ask(turn);
-    case RATINGS_DO_WAIVE:
-        return waive(turn);
-    case RATINGS_DO_CANCEL:
-        return cancel(turn);
-    case RATINGS_DO_NEW_LINK:
-        return new_link(turn);
-    case RATINGS_DO_NOTE:
-        return note_mail(turn);
-    case RATINGS_DO_BOUNCE:
-        return bounce(turn);
-    case RATINGS_DO_TIME:
-        return pass_time(turn);
-    case RATINGS_DO_EXPIRE:
-        return expire(turn);
-    case RATINGS_DO_OPEN:
-        return open_form(turn);
-    case RATINGS_DO_DRAFT:
-        return save_draft(turn);
-    case RATINGS_DO_JUDGE:
-        return judge(turn);
-    case RATINGS_DO_DECLINE:
-        return decline(turn);
-    case RATINGS_DO_COPY:
-        return copy_link(turn);
+#define FIXED_CELL(cell, verdict)                                                                  \
+    static struct wf_verdict rule_##cell(struct turn *turn)                                        \
+    {                                                                                              \
+        (void)turn;                                                                                \
+        return verdict;                                                                            \
     }
-    return wf_ignored();
+FIXED_CELL(nothing, wf_ignored())
+FIXED_CELL(refuse_unknown, wf_refused(RATINGS_REQUEST_UNKNOWN))
+FIXED_CELL(refuse_exists, wf_refused(RATINGS_REQUEST_EXISTS))
+FIXED_CELL(refuse_answered, wf_refused(RATINGS_ALREADY_ANSWERED))
+FIXED_CELL(refuse_link, wf_refused(RATINGS_LINK_NOT_VALID))
+FIXED_CELL(refuse_unanswered, wf_refused(RATINGS_NOT_ANSWERED))
+#undef FIXED_CELL
+
+typedef struct wf_verdict rule_f(struct turn *turn);
+static rule_f *const cells[RATINGS_EVENT_COUNT][RATINGS_STATE_COUNT] = {
+#define WF_CELLS(event, ...) WF_ROW(RATINGS_STATE_COUNT, rule_, __VA_ARGS__),
+#include "ratings_cells.def"
+#undef WF_CELLS
+};
+
+bool ratings_may_read(const struct ratings_request *request, const char *reader, wf_time now)
+{
+    return cells[RATINGS_EVENT_READ][request->state] == rule_note_reader &&
+           strcmp(request->reader, reader) == 0 && request->read_at != 0 &&
+           now - request->read_at <= RATINGS_READ_MINUTES * WF_MINUTE;
 }
+
+/* ---- the step ---- */
 
 static bool comes_by_link(enum ratings_event_kind kind)
 {
@@ -536,7 +493,7 @@ static struct wf_verdict step_one(struct turn *turn)
         return wf_refused(RATINGS_LINK_NOT_VALID);
     turn->place = place >= 0 ? place : 0;
     bool is_given = place >= 0 && give_days(turn);
-    struct wf_verdict verdict = act(turn, ratings_cell(state, event->kind));
+    struct wf_verdict verdict = cells[event->kind][state](turn);
     return is_given && verdict.step == WF_IGNORED ? wf_applied() : verdict;
 }
 
@@ -545,9 +502,7 @@ static struct wf_verdict step_all(struct turn *turn, struct wf_verdict whole)
 {
     for (int32_t i = 0; i < turn->after->request_count; i++) {
         turn->place = i;
-        enum ratings_action action =
-            ratings_cell(turn->after->requests[i].state, turn->event->kind);
-        if (act(turn, action).step == WF_APPLIED)
+        if (cells[turn->event->kind][request_of(turn)->state](turn).step == WF_APPLIED)
             whole = wf_applied();
     }
     return whole;
@@ -562,7 +517,7 @@ static struct wf_verdict step_rater(struct turn *turn)
     if (i < 0)
         return wf_ignored();
     turn->place = i;
-    return act(turn, ratings_cell(turn->after->requests[i].state, RATINGS_EVENT_ADDRESS));
+    return cells[RATINGS_EVENT_ADDRESS][request_of(turn)->state](turn);
 }
 
 static struct wf_verdict step_event(struct turn *turn)
@@ -590,4 +545,59 @@ struct wf_verdict ratings_step(const void *policy, const void *before, const voi
         *(struct ratings_effects *)effects = done;
     }
     return verdict;
+}
+
+/* ---- invariants ---- */
+
+static const char *broken_request(const struct ratings_request *request)
+{
+    bool answered = request->state == RATINGS_COMPLETED ||
+                    request->state == RATINGS_NOT_COUNTABLE || request->state == RATINGS_EXPIRED;
+    bool may_have_paper =
+        answered || request->state == RATINGS_OPENED || request->state == RATINGS_DECLINED;
+    if (request->state == RATINGS_UNKNOWN || request->state >= RATINGS_STATE_COUNT)
+        return "a request has a state";
+    if (!request->rater_id[0] || !request->form[0] || request->generation < 1)
+        return "a request has a rater, a form and a link";
+    if (answered != (request->recommendation != WF_FORM_NO_RECOMMENDATION))
+        return "what was answered has a recommendation, and nothing else has";
+    if (answered && (!request->paper.length || !request->answered_at))
+        return "what was answered has a paper and a time";
+    if (request->recommendation > WF_FORM_DO_NOT_RECOMMEND ||
+        request->promise > WF_FORM_PROMISE_FORM || request->paper.length > RATINGS_PAPER_MAX)
+        return "recommendation, promise and paper are bounded";
+    if (request->paper.length && !may_have_paper)
+        return "only what was begun has a paper";
+    if (request->link_until <= request->link_at || request->link_until == WF_NEVER)
+        return "a link ends, after it was sent";
+    if (request->late_letter[0] && request->state != RATINGS_REQUESTED &&
+        request->state != RATINGS_OPENED && request->state != RATINGS_BOUNCED)
+        return "only who is waited for is sent a letter";
+    if (request->reminders < 0 || request->reminders > WF_REMINDERS_MAX)
+        return "reminders are bounded";
+    return NULL;
+}
+
+static bool is_twice(const struct ratings_state *state, int32_t place)
+{
+    for (int32_t i = 0; i < place; i++)
+        if (state->requests[i].number == state->requests[place].number)
+            return true;
+    return false;
+}
+
+bool ratings_hold(const void *state, const char **broken)
+{
+    const struct ratings_state *ratings = state;
+    *broken = NULL;
+    if (ratings->request_count < 0 || ratings->request_count > RATINGS_REQUESTS_MAX)
+        *broken = "requests are bounded";
+    for (int32_t i = 0; !*broken && i < ratings->request_count; i++) {
+        *broken = broken_request(&ratings->requests[i]);
+        if (!ratings->requests[i].number || is_twice(ratings, i))
+            *broken = "a number is given once";
+    }
+    if (!*broken && ratings->request_count > 0 && !ratings->applicant_id[0])
+        *broken = "requests belong to an applicant";
+    return !*broken;
 }

@@ -24,84 +24,20 @@ enum ratings_state_name {
     RATINGS_STATE_COUNT
 };
 
-/* Columns of SPEC 2.2; a zeroed event is a tick. */
-#define RATINGS_EVENTS(X)                                                                          \
-    X(TICK)                                                                                        \
-    X(ASKED)                                                                                       \
-    X(WAIVER)                                                                                      \
-    X(CANCELLED)                                                                                   \
-    X(ADDRESS)                                                                                     \
-    X(MAILED)                                                                                      \
-    X(MAIL_FAILED)                                                                                 \
-    X(BEGUN)                                                                                       \
-    X(DRAFT)                                                                                       \
-    X(SUBMITTED)                                                                                   \
-    X(DECLINED)                                                                                    \
-    X(COPIED)                                                                                      \
-    X(READ)                                                                                        \
-    X(LATE)                                                                                        \
-    X(AGAIN)
+/* A zeroed event is a tick. */
 enum ratings_event_kind {
-#define WF_X(symbol) RATINGS_EVENT_##symbol,
-    RATINGS_EVENTS(WF_X)
-#undef WF_X
-        RATINGS_EVENT_COUNT
+#define WF_CELLS(event, ...) RATINGS_EVENT_##event,
+#include "ratings_cells.def"
+#undef WF_CELLS
+    RATINGS_EVENT_COUNT
 };
 
-/* What a cell does. */
-#define RATINGS_ACTIONS(X)                                                                         \
-    X(IGNORE)                                                                                      \
-    X(UNASKED)                                                                                     \
-    X(EXISTS)                                                                                      \
-    X(ANSWERED)                                                                                    \
-    X(LINK)                                                                                        \
-    X(ASK)                                                                                         \
-    X(WAIVE)                                                                                       \
-    X(CANCEL)                                                                                      \
-    X(NEW_LINK)                                                                                    \
-    X(NOTE)                                                                                        \
-    X(BOUNCE)                                                                                      \
-    X(TIME)                                                                                        \
-    X(EXPIRE)                                                                                      \
-    X(OPEN)                                                                                        \
-    X(DRAFT)                                                                                       \
-    X(JUDGE)                                                                                       \
-    X(DECLINE)                                                                                     \
-    X(COPY)                                                                                        \
-    X(UNANSWERED)                                                                                  \
-    X(READ)                                                                                        \
-    X(WAIT)                                                                                        \
-    X(MAIL_AGAIN)
-enum ratings_action {
-#define WF_X(symbol) RATINGS_DO_##symbol,
-    RATINGS_ACTIONS(WF_X)
-#undef WF_X
-};
-enum ratings_action ratings_cell(enum ratings_state_name state, enum ratings_event_kind event);
-
-/* Reasons of a refusal; those of the form's check follow them, in their order. */
-#define RATINGS_REASONS(X)                                                                         \
-    X(RATINGS_NO_REASON, "", "")                                                                   \
-    X(RATINGS_REQUEST_EXISTS, "request-exists",                                                    \
-      "This application already has a rating request of this number.")                             \
-    X(RATINGS_REQUEST_UNKNOWN, "request-unknown",                                                  \
-      "This application has no rating request of this number.")                                    \
-    X(RATINGS_TOO_MANY, "too-many-requests",                                                       \
-      "This application has twelve rating requests; no more can be made.")                         \
-    X(RATINGS_ASSOCIATION_UNKNOWN, "association-unknown",                                          \
-      "There is no policy for this association; add its file and send the request again.")         \
-    X(RATINGS_APPLICATION_DIFFERS, "application-differs",                                          \
-      "Applicant, association, category or age line differ from the first request's.")             \
-    X(RATINGS_FORM_UNKNOWN, "form-unknown", "No rating form fits this category and age line.")     \
-    X(RATINGS_ALREADY_ANSWERED, "already-answered",                                                \
-      "The rater has answered; the waiver they were shown stays.")                                 \
-    X(RATINGS_LINK_NOT_VALID, "link-not-valid", "This link is no longer valid.")                   \
-    X(RATINGS_NOT_ANSWERED, "not-answered", "No rater has answered this request yet.")
+/* The problems of the form's check follow these reasons, in their order. */
 enum ratings_reason {
-#define WF_X(symbol, code, text) symbol,
-    RATINGS_REASONS(WF_X)
-#undef WF_X
-        RATINGS_FORM_REASONS /* + enum wf_form_problem */
+#define RATINGS_REASON(symbol, code, text) RATINGS_##symbol,
+#include "ratings_reasons.def"
+#undef RATINGS_REASON
+    RATINGS_FORM_REASONS /* + enum wf_form_problem */
 };
 
 struct ratings_paper {

@@ -41,9 +41,10 @@ void ratings_service_fini(struct ratings_service *service)
 
 /* Reasons of the core, then those of the form's check, in the order of the core's numbers. */
 static const struct wf_reason reasons[] = {
-#define WF_X(symbol, code, text) {code, text},
-    RATINGS_REASONS(WF_X) WF_FORM_PROBLEMS(WF_X)
-#undef WF_X
+#define RATINGS_REASON(symbol, code, text) {code, text},
+#include "ratings_reasons.def"
+    WF_FORM_PROBLEMS(RATINGS_REASON)
+#undef RATINGS_REASON
 };
 
 const struct wf_machine ratings_machine = {

@@ -1,67 +1,10 @@
 #include "standing_rules.h"
 
+#include "wf_grid.h"
+
 #include <string.h>
 
 enum { MONTHS = 12 };
-
-#define REFUSALS(X)                                                                                \
-    X(NOT_ENDORSED)                                                                                \
-    X(LAPSED)                                                                                      \
-    X(INACTIVE)                                                                                    \
-    X(SANCTIONED)                                                                                  \
-    X(EMERITUS)                                                                                    \
-    X(NOT_SANCTIONED)                                                                              \
-    X(IS_ACTIVE)                                                                                   \
-    X(NEEDS_APPLICATION)                                                                           \
-    X(OVERDUE)                                                                                     \
-    X(ERASED)
-
-enum action {
-    IGNORE = 1,
-    GRANT,
-    SUBMIT,
-    PAY,
-    SIGN,
-    ATTEST,
-    KEEP_ACTIVITY,
-    ANSWER_AUDIT,
-    KEEP_MEMBER,
-    CUT_MEMBER,
-    ARCHIVE,
-    UNARCHIVE,
-    MOVE_AWAY,
-    SANCTION,
-    LIFT,
-    TAKE_LEAVE,
-    RETIRE,
-    COME_BACK,
-    ERASE,
-    TIME,
-    DROP_ACTIVITY,
-    WITHDRAW_FEE,
-    REFUND_FEE,
-    WITHDRAW_FORM,
-    WITHDRAW_GRANT,
-    JOIN,
-    UNDO_CHANGE,
-    EXTEND,
-    EXCEPT,
-    WITHDRAW_EXCEPTION,
-    IMPORT,
-    RELEASE,
-    WITHDRAW_IMPORT,
-    HEAR_MAIL,
-#define STANDING_X(reason) REFUSE_##reason,
-    REFUSALS(STANDING_X)
-#undef STANDING_X
-};
-
-/* SPEC 2.2 */
-static const uint8_t cells[STANDING_STATE_COUNT][STANDING_EVENT_COUNT] = {
-#define STANDING_CELL(state, event, action) [STANDING_##state][STANDING_ON_##event] = action,
-#include "standing_cells.def"
-#undef STANDING_CELL
-};
 
 struct wf_verdict standing_refuse(enum standing_reason reason)
 {
@@ -156,7 +99,7 @@ static void hold(struct standing_work *work, struct standing_designation *one)
     application_note(one, event);
 }
 
-static struct wf_verdict grant(struct standing_work *work)
+static struct wf_verdict standing_grant(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
     struct standing *after = work->after;
@@ -194,7 +137,7 @@ bool standing_is_future(const struct standing_work *work)
 /* ---- SPEC 2.8 ---- */
 
 /* Nothing stays but what was held, and that it is no more. */
-static struct wf_verdict erase(struct standing_work *work)
+static struct wf_verdict standing_erase(struct standing_work *work)
 {
     struct standing *after = work->after;
     const struct standing was = *after;
@@ -215,15 +158,9 @@ static struct wf_verdict erase(struct standing_work *work)
     return wf_applied();
 }
 
-/* ---- the table ---- */
+/* ---- the grid ---- */
 
-static bool needs_policy(enum action action)
-{
-    return action != TIME && action != IGNORE && action != ERASE && action != KEEP_MEMBER &&
-           action != CUT_MEMBER && action != HEAR_MAIL && action < REFUSE_NOT_ENDORSED;
-}
-
-static struct wf_verdict passing_of_time(struct standing_work *work)
+static struct wf_verdict standing_pass_time(struct standing_work *work)
 {
     if (work->association == NULL || standing_is_unreleased(work->after))
         return wf_ignored();
@@ -239,53 +176,49 @@ static struct wf_verdict passing_of_time(struct standing_work *work)
                                                              : standing_cycle_time(work);
 }
 
-typedef struct wf_verdict act_f(struct standing_work *work);
-static act_f *const acts[] = {[GRANT] = grant,
-                              [SUBMIT] = standing_submit,
-                              [PAY] = standing_pay,
-                              [SIGN] = standing_sign,
-                              [ATTEST] = standing_attest,
-                              [KEEP_ACTIVITY] = standing_activity_keep,
-                              [ANSWER_AUDIT] = standing_audit_answer,
-                              [KEEP_MEMBER] = standing_keep_member,
-                              [CUT_MEMBER] = standing_cut_member,
-                              [ARCHIVE] = standing_archive,
-                              [UNARCHIVE] = standing_unarchive,
-                              [MOVE_AWAY] = standing_move_away,
-                              [SANCTION] = standing_sanction,
-                              [LIFT] = standing_lift,
-                              [TAKE_LEAVE] = standing_take_leave,
-                              [RETIRE] = standing_retire,
-                              [COME_BACK] = standing_come_back,
-                              [ERASE] = erase,
-                              [TIME] = passing_of_time,
-                              [DROP_ACTIVITY] = standing_activity_drop,
-                              [WITHDRAW_FEE] = standing_withdraw_fee,
-                              [REFUND_FEE] = standing_refund_fee,
-                              [WITHDRAW_FORM] = standing_withdraw_form,
-                              [WITHDRAW_GRANT] = standing_withdraw_grant,
-                              [JOIN] = standing_join,
-                              [UNDO_CHANGE] = standing_undo_change,
-                              [EXTEND] = standing_extend,
-                              [EXCEPT] = standing_except,
-                              [WITHDRAW_EXCEPTION] = standing_withdraw_exception,
-                              [IMPORT] = standing_import,
-                              [RELEASE] = standing_release,
-                              [WITHDRAW_IMPORT] = standing_withdraw_import,
-                              [HEAR_MAIL] = standing_hear_mail};
+/* Cells whose verdict is always the same. */
+#define FIXED_CELLS(X)                                                                             \
+    X(nothing, wf_ignored())                                                                       \
+    X(refuse_not_endorsed, wf_refused(STANDING_BECAUSE_NOT_ENDORSED))                              \
+    X(refuse_lapsed, wf_refused(STANDING_BECAUSE_LAPSED))                                          \
+    X(refuse_inactive, wf_refused(STANDING_BECAUSE_INACTIVE))                                      \
+    X(refuse_sanctioned, wf_refused(STANDING_BECAUSE_SANCTIONED))                                  \
+    X(refuse_emeritus, wf_refused(STANDING_BECAUSE_EMERITUS))                                      \
+    X(refuse_not_sanctioned, wf_refused(STANDING_BECAUSE_NOT_SANCTIONED))                          \
+    X(refuse_is_active, wf_refused(STANDING_BECAUSE_IS_ACTIVE))                                    \
+    X(refuse_needs_application, wf_refused(STANDING_BECAUSE_NEEDS_APPLICATION))                    \
+    X(refuse_overdue, wf_refused(STANDING_BECAUSE_OVERDUE))                                        \
+    X(refuse_erased, wf_refused(STANDING_BECAUSE_ERASED))
 
-static struct wf_verdict act(enum action action, struct standing_work *work)
-{
-    static const enum standing_reason refusals[] = {
-#define STANDING_X(reason) STANDING_BECAUSE_##reason,
-        REFUSALS(STANDING_X)
+#define STANDING_X(cell, verdict)                                                                  \
+    static struct wf_verdict standing_##cell(struct standing_work *work)                           \
+    {                                                                                              \
+        (void)work;                                                                                \
+        return verdict;                                                                            \
+    }
+FIXED_CELLS(STANDING_X)
 #undef STANDING_X
-    };
-    if (action == IGNORE)
-        return wf_ignored();
-    if (action >= REFUSE_NOT_ENDORSED)
-        return standing_refuse(refusals[action - REFUSE_NOT_ENDORSED]);
-    return acts[action](work);
+
+typedef struct wf_verdict rule_f(struct standing_work *work);
+static rule_f *const cells[STANDING_EVENT_COUNT][STANDING_STATE_COUNT] = {
+#define WF_CELLS(event, ...) WF_ROW(STANDING_STATE_COUNT, standing_, __VA_ARGS__),
+#include "standing_cells.def"
+#undef WF_CELLS
+};
+
+/* Only the rules listed here can run when the association has no policy file. */
+static bool needs_policy(rule_f *rule)
+{
+#define STANDING_X(cell, verdict) standing_##cell,
+    static rule_f *const without[] = {standing_pass_time,   standing_erase,
+                                      standing_keep_member, standing_cut_member,
+                                      standing_hear_mail,   FIXED_CELLS(STANDING_X)};
+#undef STANDING_X
+    for (size_t i = 0; i < sizeof without / sizeof without[0]; i++) {
+        if (rule == without[i])
+            return false;
+    }
+    return true;
 }
 
 static void edition_note(struct standing_work *work, const struct standing *before)
@@ -321,11 +254,10 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
     work.today = work.association != NULL
                      ? wf_policy_local_date(work.policy->book, work.association, now)
                      : wf_time_to_utc_date(now);
-    enum action action = (enum action)cells[was->phase][what->kind];
-    if (needs_policy(action) && work.association == NULL)
+    if (work.association == NULL && needs_policy(cells[what->kind][was->phase]))
         return standing_refuse(STANDING_BECAUSE_ASSOCIATION_UNKNOWN);
     bool is_moved = work.association != NULL && standing_mind_days(&work);
-    struct wf_verdict verdict = act((enum action)cells[next.phase][what->kind], &work);
+    struct wf_verdict verdict = cells[what->kind][next.phase](&work);
     if (verdict.step == WF_IGNORED && is_moved && what->kind == STANDING_ON_TICK)
         verdict = wf_applied();
     if (verdict.step != WF_APPLIED)
@@ -344,7 +276,7 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
 
 /* ---- invariants ---- */
 
-static wf_date earliest_due(const struct standing *standing)
+wf_date standing_earliest_due(const struct standing *standing)
 {
     wf_date due = 0;
     for (int32_t i = 0; i < standing->designation_count; i++) {
@@ -374,7 +306,7 @@ static const char *broken_count(const struct standing *standing)
 
 static const char *broken_rule(const struct standing *standing)
 {
-    wf_date due = earliest_due(standing);
+    wf_date due = standing_earliest_due(standing);
     bool running = standing->phase == STANDING_CURRENT || standing->phase == STANDING_OPEN ||
                    standing->phase == STANDING_GRACE;
     if (running != (due != 0))

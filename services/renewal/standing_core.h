@@ -30,9 +30,9 @@ enum standing_phase {
 };
 
 enum standing_kind {
-#define STANDING_EVENT(symbol, sentence) STANDING_ON_##symbol,
-#include "standing_events.def"
-#undef STANDING_EVENT
+#define WF_CELLS(event, ...) STANDING_ON_##event,
+#include "standing_cells.def"
+#undef WF_CELLS
     STANDING_EVENT_COUNT
 };
 
@@ -187,6 +187,7 @@ struct standing {
     wf_date member_until; /* the last day a membership is known for */
     wf_date leave_until;  /* LEAVE: its last day */
     wf_date return_on;    /* RETURNING: the day it was asked for */
+    wf_date lifted_on;    /* a sanction was lifted and the person is not back yet; else 0 */
     bool gives_rsc;       /* as the last form said */
     enum standing_audit audit;
     wf_date audit_until; /* ASKED: the last day of its answer */

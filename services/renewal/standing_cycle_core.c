@@ -11,12 +11,7 @@
 void standing_cycle_settle(struct standing_work *work)
 {
     struct standing *after = work->after;
-    wf_date due = 0;
-    for (int32_t i = 0; i < after->designation_count; i++) {
-        const struct standing_designation *one = &after->designations[i];
-        if (one->status == STANDING_IS_ACTIVE && (due == 0 || one->term.due < due))
-            due = one->term.due;
-    }
+    wf_date due = standing_earliest_due(after);
     if (due == after->cycle.due)
         return;
     standing_turn(after, due);
@@ -26,6 +21,7 @@ void standing_cycle_settle(struct standing_work *work)
         return;
     }
     after->phase = STANDING_CURRENT;
+    after->lifted_on = 0;
     /* It passed while an earlier one was still open. */
     if (due < work->today && work->event->kind == STANDING_ON_TICK)
         standing_give_time(work, work->today);

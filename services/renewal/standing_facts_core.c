@@ -186,15 +186,14 @@ static struct standing_cycle *cycle_on(const struct standing_work *work, wf_date
     return is_second ? second : first;
 }
 
-/* For a return: signed since the endorsement is inactive.  The latest one counts. */
-static struct wf_verdict sign_for_return(struct standing_work *work)
+/* A return needs signatures dated after the endorsement became inactive.  The latest one is kept. */
+static struct wf_verdict sign_for_return(struct standing_work *work, wf_date *signed_on)
 {
-    struct standing *after = work->after;
-    if (work->event->on < standing_out_since(after))
+    if (work->event->on < standing_out_since(work->after))
         return standing_refuse(STANDING_BECAUSE_WINDOW_NOT_OPEN);
-    if (work->event->on <= after->cycle.ethics_on)
+    if (work->event->on <= *signed_on)
         return wf_ignored();
-    after->cycle.ethics_on = work->event->on;
+    *signed_on = work->event->on;
     standing_try(work);
     return wf_applied();
 }
@@ -215,27 +214,42 @@ static struct wf_verdict sign(struct standing_work *work, struct standing_cycle 
     return wf_applied();
 }
 
-struct wf_verdict standing_sign(struct standing_work *work)
+/* After a lapse, a signature dated within the missed renewal still belongs to that renewal. */
+static bool is_for_return(const struct standing_work *work, const struct standing_cycle *cycle)
 {
     const struct standing *after = work->after;
+    bool is_for_renewal = after->phase == STANDING_LAPSED && is_overdue_somewhere(after) &&
+                          work->event->on <= standing_last_day(work, cycle->due);
+    return is_out(after->phase) && !is_for_renewal;
+}
+
+struct wf_verdict standing_sign(struct standing_work *work)
+{
     struct standing_cycle *cycle = cycle_on(work, work->event->on);
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
-    bool is_for_renewal = after->phase == STANDING_LAPSED && is_overdue_somewhere(after) &&
-                          work->event->on <= standing_last_day(work, cycle->due);
-    if (is_out(after->phase) && !is_for_renewal)
-        return sign_for_return(work);
+    if (is_for_return(work, cycle))
+        return sign_for_return(work, &work->after->cycle.ethics_on);
     return sign(work, cycle, &cycle->ethics_on);
 }
 
+/* A return takes the statement only after a sanction, dated on or after the day it was lifted.  SPEC 2.10. */
 struct wf_verdict standing_attest(struct standing_work *work)
 {
+    struct standing *after = work->after;
     struct standing_cycle *cycle = cycle_on(work, work->event->on);
+    bool is_wanted = standing_is_after_sanction(after);
+    if (is_out(after->phase) && after->phase != STANDING_LAPSED && !is_wanted)
+        return standing_refuse(STANDING_BECAUSE_INACTIVE);
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
-    if (work->after->phase == STANDING_LAPSED && !is_overdue_somewhere(work->after))
+    if (!is_for_return(work, cycle))
+        return sign(work, cycle, &cycle->no_sanction_on);
+    if (!is_wanted)
         return standing_refuse(STANDING_BECAUSE_LAPSED);
-    return sign(work, cycle, &cycle->no_sanction_on);
+    if (work->event->on < after->lifted_on)
+        return standing_refuse(STANDING_BECAUSE_SANCTIONED);
+    return sign_for_return(work, &after->cycle.no_sanction_on);
 }
 
 /* ---- membership ---- */

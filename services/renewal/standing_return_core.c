@@ -87,6 +87,16 @@ static bool lacks_provider(const struct standing_work *work, const struct wf_edi
     return owes && !standing_provider_of_a_year(work);
 }
 
+/* After a sanction the person signs the statement again, if the association has one.  A waiver from an
+ * earlier renewal does not cover it. */
+static bool lacks_statement(const struct standing *standing, const struct wf_edition *edition)
+{
+    return standing_is_after_sanction(standing) && edition->no_sanction_from != WF_NO_DATE &&
+           standing->return_on >= edition->no_sanction_from &&
+           standing->cycle.no_sanction_on == 0 &&
+           standing_waiver(standing, 0, "no-sanction") == NULL;
+}
+
 /* For the return itself, or for the renewal that it takes the place of. */
 static unsigned waived(const struct standing *standing)
 {
@@ -118,6 +128,8 @@ static uint16_t return_missing(const struct standing_work *work, int64_t *fee)
         needs |= WF_NEED_FEE;
     if (edition->code_of_ethics && standing->cycle.ethics_on == 0)
         needs |= WF_NEED_ETHICS;
+    if (lacks_statement(standing, edition))
+        needs |= WF_NEED_NO_SANCTION;
     if (edition->membership_required && standing->member_until < work->today)
         needs |= WF_NEED_MEMBERSHIP;
     if (standing_training_of_a_year(work) < training_owed(standing, edition))

@@ -124,6 +124,8 @@ void standing_rest_again(struct standing_work *work);
 void standing_lapse_all(struct standing_work *work);
 /* The state that the designations leave where none of them is active. */
 enum standing_phase standing_resting(const struct standing *standing);
+/* Whether a return would be the first one since a sanction. */
+bool standing_is_after_sanction(const struct standing *standing);
 /* The end of a leave. */
 struct wf_verdict standing_leave_time(struct standing_work *work);
 wf_time standing_leave_ends(const struct standing_work *work);
@@ -167,6 +169,8 @@ struct wf_verdict standing_refuse(enum standing_reason reason);
 struct standing_designation *standing_find(struct standing *standing, int32_t category,
                                            int32_t age_line);
 void standing_report(struct standing_work *work, const struct standing_designation *designation);
+/* Among the active designations; 0 if none is active. */
+wf_date standing_earliest_due(const struct standing *standing);
 /* The event names a day after tomorrow or later. */
 bool standing_is_future(const struct standing_work *work);
 

@@ -61,6 +61,11 @@ static bool holds_any(const struct standing *standing, unsigned statuses)
     return false;
 }
 
+bool standing_is_after_sanction(const struct standing *standing)
+{
+    return standing->lifted_on != 0 || holds_any(standing, bit(STANDING_IS_SANCTIONED));
+}
+
 static void tell(struct standing_work *work, enum standing_template template, uint16_t designations,
                  wf_date since)
 {
@@ -215,6 +220,8 @@ struct wf_verdict standing_lift(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
     bool is_held = holds_any(work->after, bit(STANDING_IS_SANCTIONED));
     rest_in(work, is_held ? STANDING_LIFTED : standing_resting(work->after));
+    work->after->lifted_on = since_of(work);
+    work->after->cycle.no_sanction_on = 0; /* a statement from before this sanction is void */
     return wf_applied();
 }
 
@@ -394,6 +401,8 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
     wf_date from = forget_all(work);
     if (from == WF_NO_DATE && !(is_sanction && is_held))
         return standing_refuse(STANDING_BECAUSE_CHANGE_UNKNOWN);
+    if (is_sanction)
+        after->lifted_on = 0;
     standing_rest_again(work);
     if (after->cycle.due != 0 && work->before->cycle.due == 0) {
         standing_give_time(work, from);

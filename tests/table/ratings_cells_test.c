@@ -1,58 +1,35 @@
-/* links: ratings_core ratings_kit */
-/* SPEC 2.2 of endorse-reference, every cell: what happens to a request in that state. */
+/* links: case_table_kit ratings_core ratings_kit */
+/* Plays ratings.cases, which must have a line for every cell.  services/reference/SPEC.md 2.2. */
+#include "case_table.h"
 #include "ratings_policy.h"
+#include "ratings_service.h"
 
 #include <check.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 static const char *const state_names[] = {
 #define RATINGS_STATE(symbol, name) name,
 #include "ratings_states.def"
 #undef RATINGS_STATE
 };
-static const char *const reason_codes[] = {
-#define WF_X(symbol, code, text) code,
-    RATINGS_REASONS(WF_X) WF_FORM_PROBLEMS(WF_X)
-#undef WF_X
+static const char *const event_names[] = {
+#define WF_CELLS(event, ...) #event,
+#include "ratings_cells.def"
+#undef WF_CELLS
 };
+static struct case_table cases;
 
-/* Written from the page, not from the code.  "-" ignored, "!code" refused, ">state" the new state,
- * which is reported; "=" applied without a new state.  Then +mail, +put or +drop of the paper. */
-static const char *const expected[RATINGS_STATE_COUNT][RATINGS_EVENT_COUNT] = {
-    /* tick asked waiver cancelled address mailed mail-failed begun draft submitted declined copied read late again */
-    [RATINGS_UNKNOWN] = {"-", ">requested+request", "!request-unknown", "!request-unknown", "-",
-                         "-", "-", "!link-not-valid", "!link-not-valid", "!link-not-valid",
-                         "!link-not-valid", "!request-unknown", "!request-unknown", "-", "-"},
-    [RATINGS_REQUESTED] = {">silent", "!request-exists", "=", ">cancelled", ">requested+request",
-                           "=", ">bounced", ">opened", ">opened+put", ">completed+thanks+put",
-                           ">declined+put", "=", "!not-answered", "=", "=+request"},
-    [RATINGS_BOUNCED] = {">silent", "!request-exists", "=", ">cancelled", ">requested+request", "-",
-                         "-", ">opened", ">opened+put", ">completed+thanks+put", ">declined+put",
-                         "=", "!not-answered", "-", ">requested+request"},
-    [RATINGS_OPENED] = {">silent+drop", "!request-exists", "=", ">cancelled+drop",
-                        ">requested+request+drop", "=", "-", "-", "=+put", ">completed+thanks+put",
-                        ">declined+put", "=", "!not-answered", "=", "=+request"},
-    [RATINGS_COMPLETED] = {">expired", "!request-exists", "!already-answered", "-", "-", "-", "-",
-                           "!link-not-valid", "!link-not-valid", "!link-not-valid",
-                           "!link-not-valid", "!link-not-valid", "=", "-", "-"},
-    [RATINGS_NOT_COUNTABLE] = {"-", "!request-exists", "!already-answered", "-", "-", "-", "-",
-                               "!link-not-valid", "!link-not-valid", "!link-not-valid",
-                               "!link-not-valid", "!link-not-valid", "=", "-", "-"},
-    [RATINGS_DECLINED] = {"-", "!request-exists", "-", "-", "-", "-", "-", "!link-not-valid",
-                          "!link-not-valid", "!link-not-valid", "!link-not-valid",
-                          "!link-not-valid", "=", "-", "-"},
-    [RATINGS_CANCELLED] = {"-", "!request-exists", "-", "-", "-", "-", "-", "!link-not-valid",
-                           "!link-not-valid", "!link-not-valid", "!link-not-valid",
-                           "!link-not-valid", "!not-answered", "-", "-"},
-    [RATINGS_SILENT] = {"-", "!request-exists", "=", ">cancelled", ">requested+request", "-", "-",
-                        "!link-not-valid", "!link-not-valid", "!link-not-valid", "!link-not-valid",
-                        "!link-not-valid", "!not-answered", "-", ">requested+request"},
-    [RATINGS_EXPIRED] = {"-", "!request-exists", "!already-answered", "-", "-", "-", "-",
-                         "!link-not-valid", "!link-not-valid", "!link-not-valid", "!link-not-valid",
-                         "!link-not-valid", "=", "-", "-"},
-};
+static int find(const char *const *names, int count, const char *word)
+{
+    for (int i = 0; i < count; i++) {
+        if (strcasecmp(names[i], word) == 0)
+            return i;
+    }
+    ck_abort_msg("ratings.cases: unknown word '%s'", word);
+}
 
 static bool has_paper(enum ratings_state_name state)
 {
@@ -117,23 +94,26 @@ static struct ratings_event event_of(enum ratings_event_kind kind)
 static void outcome_text(struct wf_verdict verdict, const struct ratings_state *after,
                          const struct ratings_effects *effects, char text[static 64])
 {
-    static const char *const mails[] = {"", "+request", "+reminder", "+thanks"};
-    static const char *const papers[] = {"", "+put", "+drop"};
+    static const char *const mails[] = {"", ", mail request", ", mail reminder", ", mail thanks"};
+    static const char *const papers[] = {"", ", put paper", ", drop paper"};
     const struct ratings_request *request = &after->requests[0];
     if (verdict.step == WF_IGNORED)
-        (void)snprintf(text, 64, "-");
+        (void)snprintf(text, 64, "ignored");
     else if (verdict.step == WF_REFUSED)
-        (void)snprintf(text, 64, "!%s", reason_codes[verdict.reason]);
+        (void)snprintf(text, 64, "refused %s", ratings_machine.reasons[verdict.reason].code);
     else
-        (void)snprintf(text, 64, "%s%s%s%s", effects->report[0] ? ">" : "=",
+        (void)snprintf(text, 64, "applied%s%s%s%s", effects->report[0] ? ", report " : "",
                        effects->report[0] ? state_names[request->state] : "",
                        mails[effects->mail[0]], papers[effects->paper[0]]);
 }
 
-START_TEST(every_cell)
+START_TEST(the_case_holds)
 {
-    enum ratings_state_name name = (enum ratings_state_name)(_i / RATINGS_EVENT_COUNT);
-    enum ratings_event_kind kind = (enum ratings_event_kind)(_i % RATINGS_EVENT_COUNT);
+    const struct case_row *row = &cases.rows[_i];
+    enum ratings_state_name name =
+        (enum ratings_state_name)find(state_names, RATINGS_STATE_COUNT, row->column[0]);
+    enum ratings_event_kind kind =
+        (enum ratings_event_kind)find(event_names, RATINGS_EVENT_COUNT, row->column[1]);
     struct ratings_state before = in_state(name), same = before, after = {0};
     static struct ratings_event event;
     struct ratings_effects effects = {0};
@@ -141,12 +121,11 @@ START_TEST(every_cell)
     char text[64];
     event = event_of(kind);
     ck_assert_msg(ratings_hold(&before, &broken), "%s: %s", state_names[name], broken);
-    wf_time now = kind == RATINGS_EVENT_TICK ? ratings_day(41) : ratings_day(3);
+    wf_time now = ratings_day((int)strtol(row->column[2], NULL, 10));
     struct wf_verdict verdict =
         ratings_step(ratings_policy_small(), &before, &event, now, &after, &effects);
     outcome_text(verdict, &after, &effects, text);
-    ck_assert_msg(!strcmp(text, expected[name][kind]), "%s, event %d: %s instead of %s",
-                  state_names[name], (int)kind, text, expected[name][kind]);
+    ck_assert_msg(!strcmp(text, row->column[3]), "ratings.cases:%d: got %s", row->line, text);
     ck_assert_msg(!memcmp(&before, &same, sizeof before), "before was changed");
     if (verdict.step == WF_APPLIED)
         ck_assert_msg(ratings_hold(&after, &broken), "%s", broken);
@@ -155,29 +134,44 @@ START_TEST(every_cell)
 }
 END_TEST
 
-START_TEST(the_table_of_the_code_is_the_page)
+START_TEST(every_cell_has_a_case_and_only_empty_cells_ignore)
 {
-    for (int state = 0; state < RATINGS_STATE_COUNT; state++)
-        for (int event = 0; event < RATINGS_EVENT_COUNT; event++) {
-            enum ratings_action action =
-                ratings_cell((enum ratings_state_name)state, (enum ratings_event_kind)event);
-            bool ignored = !strcmp(expected[state][event], "-");
-            ck_assert_msg(ignored == (action == RATINGS_DO_IGNORE), "state %d, event %d", state,
-                          event);
+    static const char *const rows[] = {
+#define WF_CELLS(event, ...) #__VA_ARGS__,
+#include "ratings_cells.def"
+#undef WF_CELLS
+    };
+    const char *outcomes[RATINGS_EVENT_COUNT][RATINGS_STATE_COUNT] = {{NULL}};
+    for (int i = 0; i < cases.count; i++) {
+        const struct case_row *row = &cases.rows[i];
+        int event = find(event_names, RATINGS_EVENT_COUNT, row->column[1]);
+        outcomes[event][find(state_names, RATINGS_STATE_COUNT, row->column[0])] = row->column[3];
+    }
+    for (int event = 0; event < RATINGS_EVENT_COUNT; event++) {
+        const char *cell = rows[event];
+        for (int state = 0; state < RATINGS_STATE_COUNT; state++) {
+            const char *outcome = outcomes[event][state];
+            ck_assert_msg(outcome && !strcmp(outcome, "ignored") == !strncmp(cell, "nothing", 7),
+                          "%s in %s", event_names[event], state_names[state]);
+            cell += strcspn(cell, " ");
+            cell += strspn(cell, " ");
         }
+    }
 }
 END_TEST
 
 int main(void)
 {
+    case_table_read(&cases, WF_SOURCE_DIR "/tests/table/ratings.cases");
     TCase *cells = tcase_create("cells");
-    tcase_add_loop_test(cells, every_cell, 0, RATINGS_STATE_COUNT * RATINGS_EVENT_COUNT);
-    tcase_add_test(cells, the_table_of_the_code_is_the_page);
+    tcase_add_loop_test(cells, the_case_holds, 0, cases.count);
+    tcase_add_test(cells, every_cell_has_a_case_and_only_empty_cells_ignore);
     Suite *suite = suite_create("ratings_cells");
     suite_add_tcase(suite, cells);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);
     int failed = srunner_ntests_failed(runner);
     srunner_free(runner);
+    case_table_free(&cases);
     return failed ? EXIT_FAILURE : EXIT_SUCCESS;
 }
