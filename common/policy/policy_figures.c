@@ -118,8 +118,10 @@ int wf_policy_figures(const struct wf_policy_files *files, const char *associati
                         .each = each,
                         .context = context};
     cfg_t *section = cfg_getnsec(walk.own.source->file, "association", 0);
-    for (size_t i = 0; i < wf_association_keys.count; i++)
-        tell(&walk, &walk.own, section, "", &wf_association_keys.rows[i], 0);
+    for (size_t i = 0; i < wf_association_keys.count; i++) {
+        if (gives(section, wf_association_keys.rows[i].name))
+            tell(&walk, &walk.own, section, "", &wf_association_keys.rows[i], 0);
+    }
     tell_keys(&walk, &wf_edition_keys, 0);
     for (int c = 1; c < WF_CATEGORIES; c++)
         tell_keys(&walk, &wf_category_keys, c);
@@ -151,7 +153,7 @@ static void section_unsourced(struct walk *walk, const struct view *view, cfg_t 
     inner.each = only_unsourced;
     inner.context = walk;
     for (size_t i = 0; i < keys->count; i++) {
-        if (gives(section, keys->rows[i].name))
+        if (gives(section, keys->rows[i].name) && !wf_policy_key_is_optional(&keys->rows[i]))
             tell(&inner, view, section, edition, &keys->rows[i], category);
     }
 }

@@ -128,7 +128,7 @@ static int section_complete(cfg_t *section, cfg_t *other, const struct wf_policy
         const char *name = keys->rows[i].name;
         bool given = (section != NULL && cfg_size(section, name) > 0) ||
                      (other != NULL && cfg_size(other, name) > 0);
-        if (!given)
+        if (!given && !wf_policy_key_is_optional(&keys->rows[i]))
             return wf_fail(error, WF_CONFIG, "%s: %s is missing", where, name);
     }
     return 0;

@@ -72,6 +72,8 @@ static void add_item(GString *text, const struct wf_policy_key *key, const char 
     case WF_KEY_DATE:
     case WF_KEY_DAY:
     case WF_KEY_TEXT:
+    case WF_KEY_EMAIL:
+    case WF_KEY_URL:
     case WF_KEY_DAYS:
     case WF_KEY_DATES:
     case WF_KEY_SET:

@@ -1,8 +1,10 @@
 #include "policy_words.h"
 
 #include "wf_policy_figures.h"
+#include "wf_text.h"
 #include "wf_validate.h"
 
+#include <glib.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -56,6 +58,12 @@ bool wf_policy_key_is_list(const struct wf_policy_key *key)
 {
     return key->kind == WF_KEY_DAYS || key->kind == WF_KEY_DATES || key->kind == WF_KEY_SET ||
            key->kind == WF_KEY_SLOTS;
+}
+
+bool wf_policy_key_is_optional(const struct wf_policy_key *key)
+{
+    return key->least == 0 &&
+           (key->kind == WF_KEY_TEXT || key->kind == WF_KEY_EMAIL || key->kind == WF_KEY_URL);
 }
 
 const struct wf_policy_key *wf_policy_key_find(const struct wf_policy_keys *keys, const char *name)
@@ -162,6 +170,36 @@ static int put_text(const struct wf_policy_key *key, char *field, const char *te
     memset(field, 0, (size_t)key->most + 1);
     memcpy(field, text, length);
     return 0;
+}
+
+/* It becomes the Reply-To header of every letter, which any relay must accept: so ASCII only. */
+static int put_email(const struct wf_policy_key *key, char *field, const char *text,
+                     struct wf_error *error)
+{
+    if (text[0] && (!wf_email_is_valid(text) || !g_str_is_ascii(text)))
+        return wf_fail(error, WF_INVALID, "%s: \"%.40s\" is not an email address in ASCII",
+                       key->name, text);
+    return put_text(key, field, text, error);
+}
+
+/* The key's words are the placeholders that the address may contain. */
+static int put_url(const struct wf_policy_key *key, char *field, const char *text,
+                   struct wf_error *error)
+{
+    g_autoptr(GString) filled = g_string_new(text);
+    g_autoptr(GString) hint = g_string_new("");
+    g_auto(GStrv) words = g_strsplit(key->words ? key->words : "", "|", -1);
+    for (char **word = words; *word; word++) {
+        g_autofree char *placeholder = g_strconcat("{{", *word, "}}", NULL);
+        (void)g_string_replace(filled, placeholder, "id", 0);
+        g_string_append_printf(hint, "%s %s", hint->len ? " and" : "; it may contain", placeholder);
+    }
+    (void)g_string_replace(filled, "#", "/", 1); /* a page for people may have a fragment */
+    if (text[0] && !wf_text_is_url(filled->str))
+        return wf_fail(error, WF_INVALID,
+                       "%s: \"%.40s\" is not a web address such as https://example.org/apply%s",
+                       key->name, text, hint->str);
+    return put_text(key, field, text, error);
 }
 
 /* The place for one more item of a list; -1 if it is full.  "none" before others takes no place. */
@@ -309,6 +347,10 @@ int wf_policy_key_put(const struct wf_policy_key *key, void *target, size_t item
         return read_day(key, text, field, error);
     case WF_KEY_TEXT:
         return put_text(key, field, text, error);
+    case WF_KEY_EMAIL:
+        return put_email(key, field, text, error);
+    case WF_KEY_URL:
+        return put_url(key, field, text, error);
     case WF_KEY_DAYS:
         return put_days(key, field, item, text, error);
     case WF_KEY_DATES:

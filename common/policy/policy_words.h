@@ -16,6 +16,8 @@ enum wf_key_kind {
     WF_KEY_DATE,
     WF_KEY_DAY,
     WF_KEY_TEXT,
+    WF_KEY_EMAIL,
+    WF_KEY_URL,
     WF_KEY_DAYS,
     WF_KEY_DATES,
     WF_KEY_SET,
@@ -38,6 +40,8 @@ struct wf_policy_keys {
 extern const struct wf_policy_keys wf_association_keys, wf_edition_keys, wf_category_keys;
 
 bool wf_policy_key_is_list(const struct wf_policy_key *key);
+/* A text that may be empty may also be left out. */
+bool wf_policy_key_is_optional(const struct wf_policy_key *key);
 /* NULL if there is none of the name. */
 const struct wf_policy_key *wf_policy_key_find(const struct wf_policy_keys *keys, const char *name);
 

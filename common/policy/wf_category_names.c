@@ -1,5 +1,9 @@
 #include "wf_category_names.h"
 
+#include "wf_policy.h"
+
+#include <glib.h>
+
 enum { CATEGORIES = 9, LINES = 3 }; /* 0 is none */
 
 static const struct {
@@ -52,4 +56,13 @@ const char *wf_category_name(int category, int age_line)
 const char *wf_category_short(int category, int age_line)
 {
     return categories[in_range(category, CATEGORIES)].brief[in_range(age_line, LINES)];
+}
+
+const char *wf_category_title(const struct wf_edition *edition, int category, int age_line)
+{
+    const char *name = wf_category_name(category, age_line);
+    const char *label = edition ? edition->categories[in_range(category, CATEGORIES)].label : "";
+    g_autoptr(GString) spelled = g_string_new(label);
+    (void)g_string_replace(spelled, " - ", ", ", 0); /* both are in use for the mentors */
+    return g_str_has_suffix(name, spelled->str) ? name : label;
 }

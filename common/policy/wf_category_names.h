@@ -10,4 +10,9 @@ const char *wf_category_code(int category);
 const char *wf_category_name(int category, int age_line);  /* "Infant Family Specialist" */
 const char *wf_category_short(int category, int age_line); /* "IFS" */
 
+/* The name for letters and pages: the association's own label, unless that is only the network's name
+ * without its age line ("Family Specialist").  `edition` may be NULL. */
+struct wf_edition;
+const char *wf_category_title(const struct wf_edition *edition, int category, int age_line);
+
 #endif

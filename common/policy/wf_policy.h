@@ -213,6 +213,14 @@ struct wf_edition {
     struct wf_category_policy categories[WF_CATEGORIES];
 };
 
+/* Whom letters name and where they send people.  Each is "" unless the association's file sets it. */
+struct wf_contact {
+    char name[96], phone[40], email[255]; /* of the Endorsement Coordinator */
+    char website[301];
+    /* Pages of the portal; they may contain {{application}} and {{person}}. */
+    char application_url[301], new_application_url[301], renewal_url[301];
+};
+
 struct wf_association {
     char id[32]; /* "MassAIMH" */
     /* Of the files that were read: the first digits of SHA-256 over network.conf and then the
@@ -223,6 +231,7 @@ struct wf_association {
     char locale[8];
     char disclaimer[600]; /* shown on the registry */
     char regions[96];     /* its own, "US-MA US-RI"; "elsewhere": wherever no association is */
+    struct wf_contact contact;
     bool shows_inactive;
     enum wf_judged_by judged_by;      /* requirements */
     enum wf_judged_by exam_judged_by; /* whether there is an exam */

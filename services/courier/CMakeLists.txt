@@ -9,5 +9,5 @@ wf_library(
   wf_courier
   SOURCES ${sources}
   DEPENDS wf_courier_core wf_record wf_ethics wf_policy wf_runtime wf_people
-  PRIVATE wf_conf PkgConfig::JANSSON)
+  PRIVATE wf_conf PkgConfig::GLIB PkgConfig::JANSSON)
 wf_program(endorse-courier LINKS wf_courier wf_program_main wf_redis_store wf_curl wf_maildir)

@@ -23,7 +23,7 @@ const struct wf_setting courier_settings[] = {
     {"desk_url", WF_SETTING_TEXT, "http://127.0.0.1:8081", 0, 0,
      "Where exam readers reach the desk; begins every sign-in link."},
     {"mail_from", WF_SETTING_TEXT, MAIL_NO_SENDER, 0, 0,
-     "From header of every mail: an address, or \"Name <address>\", in ASCII."},
+     "The address that letters come from, in ASCII. Each letter shows its association's name."},
     {"mail_bounce_domain", WF_SETTING_TEXT, "", 0, 0,
      "Return paths are <effect id>@ this domain; empty: the address of mail_from."},
     {"bounce_maildir", WF_SETTING_TEXT, "", 0, 0,
@@ -86,7 +86,6 @@ static int read_settings(struct courier *courier, const struct wf_config *config
                          struct wf_error *error)
 {
     courier->public_url = copy_of(wf_config_text(config, "public_url"));
-    courier->mail_from = copy_of(wf_config_text(config, "mail_from"));
     courier->bounce_domain = copy_of(wf_config_text(config, "mail_bounce_domain"));
     courier->in_hand_most = (unsigned)wf_config_number(config, "mails_in_hand_most");
     courier->desk_url = copy_of(wf_config_text(config, "desk_url"));
@@ -94,7 +93,7 @@ static int read_settings(struct courier *courier, const struct wf_config *config
         return wf_fail(error, WF_CONFIG,
                        "%s must be http:// or https://, without a slash at its end",
                        is_url(courier->public_url) ? "desk_url" : "public_url");
-    if (!mail_header_address(courier->mail_from, courier->mail_address))
+    if (!mail_header_address(wf_config_text(config, "mail_from"), courier->mail_address))
         return wf_fail(error, WF_CONFIG,
                        "mail_from must be an address or \"Name <address>\" in ASCII");
     (void)strcpy(courier->mail_domain, strchr(courier->mail_address, '@') + 1);
@@ -165,7 +164,6 @@ void courier_close(void **service)
     mail_templates_free(&courier->templates);
     free(courier->public_url);
     free(courier->desk_url);
-    free(courier->mail_from);
     free(courier->bounce_domain);
     explicit_bzero(courier, sizeof *courier);
     free(courier);

@@ -25,7 +25,6 @@ struct courier {
     const struct wf_config *config;  /* borrowed */
     char *public_url;
     char *desk_url;
-    char *mail_from;       /* header */
     char mail_domain[255]; /* of Message-IDs */
     char *bounce_domain;   /* "": bounces go to mail_from */
     char mail_address[255];

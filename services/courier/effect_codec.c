@@ -5,6 +5,7 @@
 #include "courier_payload.h"
 #include "mail_template.h"
 #include "record_collection.h"
+#include "wf_text.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -53,6 +54,17 @@ static const char *find_value(const mail_requested *message, const char *name)
     return NULL;
 }
 
+/* A value may be a list with one item on each line. */
+static void take_lines(struct wf_payload_reader *reader, struct effect_argument *to,
+                       const char *from, const char *member)
+{
+    wf_payload_text(reader, to->value, sizeof to->value, from, member);
+    if (reader->bad || (wf_text_is_readable(from, strlen(from), true) && !strpbrk(from, "\r\t")))
+        return;
+    reader->bad = true;
+    (void)wf_fail(reader->error, WF_INVALID, "%s: no clean text", member);
+}
+
 /* Keeps what the template uses, in its order; what it does not name is not kept. */
 static void take_arguments(struct wf_payload_reader *reader, const mail_requested *message,
                            const struct mail_template *which, struct effect_mail *kept)
@@ -69,7 +81,7 @@ static void take_arguments(struct wf_payload_reader *reader, const mail_requeste
         (void)snprintf(member, sizeof member, "arguments.%s", name);
         memcpy(one->name, name, strlen(name) + 1);
         if (value) {
-            courier_take_clean(reader, one->value, sizeof one->value, value, member);
+            take_lines(reader, one, value, member);
         } else {
             reader->bad = true;
             (void)wf_fail(reader->error, WF_INVALID, "arguments: template %s needs %s", which->name,

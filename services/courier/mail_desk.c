@@ -2,14 +2,11 @@
 
 #include "attempt_reports.h"
 #include "mail_history.h"
-#include "mail_message.h"
+#include "mail_letter.h"
 #include "mail_relay.h"
 #include "mail_returns.h"
-#include "mail_template.h"
 #include "wf_clock.h"
 #include "wf_config.h"
-#include "wf_link.h"
-#include "wf_locale.h"
 #include "wf_log.h"
 #include "wf_people.h"
 #include "wf_validate.h"
@@ -179,85 +176,6 @@ static void answered(void *context, const char *id, uint32_t attempt,
 
 /* ---- one mail ---- */
 
-static const char *name_or(const struct wf_person_card *card, const char *otherwise)
-{
-    size_t length = strlen(card->name);
-    return length && wf_text_is_clean(card->name, length, WF_NAME_MAX) ? card->name : otherwise;
-}
-
-static void make_link(const struct courier *courier, const struct effect_mail *mail, char *url,
-                      size_t size)
-{
-    char token[WF_LINK_TEXT];
-    struct wf_link link = {.request = mail->link_request, .generation = mail->link_generation};
-    url[0] = '\0';
-    if (!mail->link_application[0])
-        return;
-    memcpy(link.id, mail->link_application, sizeof link.id);
-    if (mail->link_purpose == ENDORSE__V1__LINK_PURPOSE__LINK_DESK) {
-        wf_link_make(courier->desk_link_key, &link, token);
-        (void)snprintf(url, size, "%s/enter/%s", courier->desk_url, token);
-        return;
-    }
-    wf_link_make(courier->link_key, &link, token);
-    (void)snprintf(url, size, "%s/rate/%s", courier->public_url, token);
-}
-
-/* An argument that is a date is written as people there write dates. */
-static const char *in_words(const char *value, const char *locale, char text[static WF_LOCALE_DATE])
-{
-    wf_date date;
-    if (strlen(value) != WF_DATE_TEXT - 1 || !wf_date_parse(value, &date))
-        return value;
-    wf_locale_date(locale, date, text);
-    return text;
-}
-
-static void write_message(const struct courier *courier, const struct job *job, const char *address,
-                          const struct wf_person_card *to, const struct wf_person_card *about,
-                          struct wf_buffer *message)
-{
-    const struct effect_mail *mail = &job->effect.mail;
-    const struct mail_template *which = mail_template_find(courier->templates, mail->template_name);
-    if (!which) /* of a release that had more letters: a letter of nothing is not sent */
-        return;
-    char url[512], code_url[512];
-    make_link(courier, mail, url, sizeof url);
-    const struct wf_ethics *code = wf_ethics_of(courier->ethics, mail->association);
-    (void)snprintf(code_url, sizeof code_url, "%s/ethics/%s", courier->public_url,
-                   mail->association);
-    const struct wf_association *association =
-        wf_policy_association(courier->policies, mail->association);
-    char dates[EFFECT_ARGUMENTS_MOST][WF_LOCALE_DATE];
-    struct wf_value values[EFFECT_ARGUMENTS_MOST + 8] = {
-        {"name", name_or(to, "colleague")},
-        {"about_name", name_or(about, "the applicant")},
-        {"association", mail->association},
-        {"association-name", association ? association->name : mail->association},
-        {"link", url},
-        {"code-text", code->text},
-        {"code-version", code->version},
-        {"code-link", code_url},
-    };
-    size_t count = 8;
-    for (int32_t i = 0; i < mail->argument_count && i < EFFECT_ARGUMENTS_MOST; i++)
-        values[count++] = (struct wf_value){
-            mail->arguments[i].name,
-            in_words(mail->arguments[i].value, association ? association->locale : "", dates[i])};
-    struct wf_buffer subject = {0}, body = {0};
-    mail_template_render(which, values, count, &subject, &body);
-    struct mail_parts parts = {.from = courier->mail_from,
-                               .to = address,
-                               .id = job->id,
-                               .domain = courier->mail_domain,
-                               .date = job->effect.requested,
-                               .subject = wf_buffer_bytes(&subject),
-                               .body = wf_buffer_bytes(&body)};
-    mail_message_write(&parts, message);
-    wf_buffer_fini(&subject);
-    wf_buffer_fini(&body);
-}
-
 static int write_return_path(const struct courier *courier, const char *id, char *path, size_t size)
 {
     if (courier->bounce_domain[0])
@@ -285,8 +203,8 @@ static bool send_one(struct mail_desk *desk, struct job *job, const struct wf_pe
     }
     (void)write_return_path(courier, job->id, return_path, sizeof return_path);
     struct wf_buffer message = {0};
-    write_message(courier, job, address, to, about, &message);
-    if (!message.length) {
+    struct mail_letter letter = {job->id, &job->effect, address, to->name, about->name};
+    if (!mail_letter_write(courier, &letter, &message)) {
         report(desk, job->id, attempt, ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_REJECTED,
                "no template");
         return false;

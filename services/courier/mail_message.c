@@ -63,6 +63,19 @@ static void write_subject(struct wf_bytes subject, struct wf_buffer *out)
     wf_buffer_text(out, "\r\n");
 }
 
+static void write_from(const char *name, const char *address, struct wf_buffer *out)
+{
+    struct wf_bytes bytes = {(const uint8_t *)name, strlen(name)};
+    wf_buffer_text(out, "From: ");
+    if (is_plain(bytes) && !strpbrk(name, "\"\\")) {
+        wf_buffer_format(out, "\"%s\"", name);
+    } else {
+        write_encoded_words(bytes, out);
+        wf_buffer_text(out, "\r\n");
+    }
+    wf_buffer_format(out, " <%s>\r\n", address);
+}
+
 /* RFC 2045 section 6.7. */
 static void write_quoted_printable(struct wf_bytes text, struct wf_buffer *out)
 {
@@ -101,7 +114,10 @@ static void write_date(wf_time date, struct wf_buffer *out)
 
 void mail_message_write(const struct mail_parts *parts, struct wf_buffer *message)
 {
-    wf_buffer_format(message, "From: %s\r\nTo: %s\r\n", parts->from, parts->to);
+    write_from(parts->from_name, parts->from, message);
+    if (parts->reply_to)
+        wf_buffer_format(message, "Reply-To: %s\r\n", parts->reply_to);
+    wf_buffer_format(message, "To: %s\r\n", parts->to);
     write_subject(parts->subject, message);
     write_date(parts->date, message);
     wf_buffer_format(message, "Message-ID: <%s@%s>\r\n", parts->id, parts->domain);

@@ -9,10 +9,12 @@
 #include <stdbool.h>
 
 struct mail_parts {
-    const char *from;   /* header: "Endorse <no-reply@example.org>" */
-    const char *to;     /* an address */
-    const char *id;     /* effect id */
-    const char *domain; /* right side of the Message-ID */
+    const char *from_name; /* UTF-8, one line */
+    const char *from;      /* an address */
+    const char *reply_to;  /* an address, or NULL */
+    const char *to;        /* an address */
+    const char *id;        /* effect id */
+    const char *domain;    /* right side of the Message-ID */
     wf_time date;
     struct wf_bytes subject; /* UTF-8, one line */
     struct wf_bytes body;    /* UTF-8, lines ended by LF */

@@ -3,6 +3,7 @@
 #include "wf_conf_text.h"
 #include "wf_validate.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -49,22 +50,22 @@ static bool has_argument(const struct mail_template *row, const char *wanted)
     return false;
 }
 
-static bool is_personal(const char *name)
-{
-    return strcmp(name, "name") == 0 || strcmp(name, "about_name") == 0 ||
-           strcmp(name, "link") == 0;
-}
+static const struct common_value {
+    const char *name;
+    bool in_subject;
+} common_values[] = {
+#define MAIL_VALUE(symbol, placeholder, in_subject) {placeholder, in_subject},
+#include "mail_values.def"
+#undef MAIL_VALUE
+};
 
-/* Of the association's code of ethics: the courier fills them in itself. */
-static bool is_of_code(const char *name)
+static const struct common_value *common_value(const char *name)
 {
-    return strcmp(name, "code-text") == 0 || strcmp(name, "code-version") == 0 ||
-           strcmp(name, "code-link") == 0;
-}
-
-static bool is_of_association(const char *name)
-{
-    return strcmp(name, "association") == 0 || strcmp(name, "association-name") == 0;
+    for (size_t i = 0; i < G_N_ELEMENTS(common_values); i++) {
+        if (strcmp(common_values[i].name, name) == 0)
+            return &common_values[i];
+    }
+    return NULL;
 }
 
 struct check {
@@ -80,12 +81,12 @@ static int check_line(struct check *check, const char *line, unsigned number,
     char name[WF_PLACEHOLDER_MAX + 1];
     for (const char *at = line; wf_next_placeholder(at, &begin, &end, name); at = end) {
         bool is_link = strcmp(name, "link") == 0;
-        if (!is_personal(name) && !is_of_code(name) && !is_of_association(name) &&
-            !has_argument(check->row, name))
+        const struct common_value *common = common_value(name);
+        if (!common && !has_argument(check->row, name))
             return wf_fail(error, WF_CONFIG,
                            "%s:%u: {{%s}} is no placeholder; arguments of this template: %s",
                            check->path, number, name, check->row->arguments);
-        if (number == 1 && (is_personal(name) || is_of_code(name)))
+        if (number == 1 && common && !common->in_subject)
             return wf_fail(error, WF_CONFIG, "%s:1: {{%s}} must not be in a subject", check->path,
                            name);
         if (is_link && !check->row->has_link)
@@ -192,9 +193,44 @@ const struct mail_template *mail_template_find(const struct mail_templates *temp
     return NULL;
 }
 
+/* Stands for a line break inside a sentence.  Neither templates nor values can contain it. */
+enum { SOFT_BREAK = '\v' };
+
+/* A sentence that ends in a colon belongs to the placeholder alone on the next line, so both go if
+ * that is empty. */
+static void join_headings(char *text)
+{
+    for (char *at = strstr(text, ":\n{{"); at; at = strstr(at + 1, ":\n{{")) {
+        const char *end = strstr(at, "}}");
+        if (end && (end[2] == '\n' || !end[2]))
+            at[1] = SOFT_BREAK;
+    }
+}
+
+static void replace(struct wf_buffer *text, uint8_t old, uint8_t with)
+{
+    for (size_t i = 0; i < text->length; i++)
+        text->data[i] = text->data[i] == old ? with : text->data[i];
+}
+
 void mail_template_render(const struct mail_template *which, const struct wf_value *values,
                           size_t count, struct wf_buffer *subject, struct wf_buffer *body)
 {
+    struct wf_buffer said = {0};
+    char **paragraphs = g_strsplit(which->body, "\n\n", -1);
     wf_say_values(subject, which->subject, values, count);
-    wf_say_values(body, which->body, values, count);
+    replace(subject, '\n', ' ');
+    for (char **paragraph = paragraphs; *paragraph; paragraph++) {
+        wf_buffer_clear(&said);
+        join_headings(*paragraph);
+        wf_say_values(&said, *paragraph, values, count);
+        while (said.length && said.data[said.length - 1] == '\n')
+            said.length--;
+        if (said.length)
+            wf_buffer_format(body, "%s%.*s\n", body->length ? "\n" : "", (int)said.length,
+                             (const char *)said.data);
+    }
+    replace(body, SOFT_BREAK, '\n');
+    wf_buffer_fini(&said);
+    g_strfreev(paragraphs);
 }

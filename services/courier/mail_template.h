@@ -32,7 +32,7 @@ const struct mail_template *mail_template_find(const struct mail_templates *temp
 /* Walks the argument names of a template: *at begins as template->arguments.  False at the end. */
 bool mail_template_next_argument(const char **at, char *name, size_t size, bool *optional);
 
-/* Appends subject and body (lines ended by LF) as wf_say does. */
+/* Fills the empty buffers as wf_say does; the lines of the body end in LF. */
 void mail_template_render(const struct mail_template *which, const struct wf_value *values,
                           size_t count, struct wf_buffer *subject, struct wf_buffer *body);
 

@@ -16,7 +16,8 @@ static struct wf_bytes bytes_of(const char *text)
 static const char *written(const char *subject, const char *body)
 {
     static struct wf_buffer message;
-    struct mail_parts parts = {.from = "Endorse <no-reply@endorse.example>",
+    struct mail_parts parts = {.from_name = "Example, Inc.",
+                               .from = "no-reply@endorse.example",
                                .to = "avery@mail.example",
                                .id = "00112233445566778899aabbccddeeff",
                                .domain = "endorse.example",
@@ -32,7 +33,7 @@ static const char *written(const char *subject, const char *body)
 START_TEST(spec_2_2_headers)
 {
     static const char expected[] =
-        "From: Endorse <no-reply@endorse.example>\r\n"
+        "From: \"Example, Inc.\" <no-reply@endorse.example>\r\n"
         "To: avery@mail.example\r\n"
         "Subject: Hello\r\n"
         "Date: Fri, 21 Nov 2025 07:58:11 +0000\r\n"

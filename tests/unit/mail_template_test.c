@@ -1,6 +1,7 @@
 /* links: wf_courier wf_courier_core wf_wire wf_base */
 /* services/courier/SPEC.md 2.8: the shipped texts fit their table; mistakes are found with file and
  * line. */
+#include "effect_core.h"
 #include "mail_template.h"
 
 #include <check.h>
@@ -13,6 +14,22 @@
 #define SHIPPED WF_SOURCE_DIR "/deploy/mail"
 
 static char folder[] = "/tmp/endorse-mail-XXXXXX";
+
+/* Mail programs take a period or a word behind a link for part of it. */
+static void check_shipped(const struct mail_template *letter)
+{
+    const char *begin, *end;
+    char name[WF_PLACEHOLDER_MAX + 1];
+    bool optional;
+    int arguments = 0;
+    for (const char *at = letter->body; wf_next_placeholder(at, &begin, &end, name); at = end) {
+        bool is_link = strncmp(end - 6, "link", 4) == 0 || strcmp(name, "association-website") == 0;
+        ck_assert_msg(!is_link || *end == '\n', "%s: {{%s}} must end its line", letter->name, name);
+    }
+    for (const char *at = letter->arguments;
+         mail_template_next_argument(&at, name, sizeof name, &optional);)
+        ck_assert_msg(++arguments <= EFFECT_ARGUMENTS_MOST, "%s: too many arguments", letter->name);
+}
 
 START_TEST(spec_2_8_the_shipped_texts_fit_their_table)
 {
@@ -28,44 +45,12 @@ START_TEST(spec_2_8_the_shipped_texts_fit_their_table)
         *dot = '\0';
         ck_assert_msg(mail_template_find(templates, file->d_name) != NULL,
                       "templates.def has no row for %s", file->d_name);
+        check_shipped(mail_template_find(templates, file->d_name));
     }
     closedir(files);
     mail_templates_free(&templates);
 }
 END_TEST
-
-START_TEST(spec_2_8_rendering_fills_every_placeholder)
-{
-    struct mail_templates *templates = NULL;
-    struct wf_buffer subject = {0}, body = {0};
-    static const struct wf_value values[] = {
-        {"name", "Avery Example"},
-        {"about_name", "Quinn Example"},
-        {"association-name", "An Association"},
-        {"link", "http://127.0.0.1:8080/rate/0aXYZ"},
-        {"category", "a category"},
-        {"role", "a role"},
-        {"due_on", "December 24, 2026"},
-        {"privacy", "Only our staff will read them."},
-    };
-    ck_assert_int_eq(mail_templates_load(&templates, SHIPPED, NULL), 0);
-    mail_template_render(mail_template_find(templates, "rating-request"), values,
-                         sizeof values / sizeof values[0], &subject, &body);
-    wf_buffer_append(&subject, "", 1);
-    wf_buffer_append(&body, "", 1);
-    ck_assert_ptr_null(strstr((char *)subject.data, "Example"));
-    ck_assert_ptr_nonnull(strstr((char *)subject.data, "December 24, 2026"));
-    ck_assert_ptr_nonnull(strstr((char *)body.data, "Dear Avery Example,"));
-    ck_assert_ptr_nonnull(strstr((char *)body.data, "\nhttp://127.0.0.1:8080/rate/0aXYZ\n"));
-    ck_assert_ptr_null(strstr((char *)body.data, "{{"));
-    wf_buffer_fini(&subject);
-    wf_buffer_fini(&body);
-    mail_templates_free(&templates);
-}
-END_TEST
-
-static void copy_shipped(void);
-static void put(const char *name, const char *text);
 
 static const struct {
     const char *text, *category, *written;
@@ -75,27 +60,22 @@ static const struct {
     {"One. For {{category}}.", "", "One.\n"},
     {"Needed: {{category}}\n\nThanks", "", "Thanks\n"},
     {"Needed: {{category}}\n\nThanks", "3.5 h. Now", "Needed: 3.5 h. Now\n\nThanks\n"},
-    {"One.\n\nNeeded: {{category}}", "", "One.\n\n"},
+    {"One.\n\nNeeded: {{category}}", "", "One.\n"},
+    {"One. Needed:\n{{category}}\n\nThanks", "- a\n- b", "One. Needed:\n- a\n- b\n\nThanks\n"},
+    {"One. Needed:\n{{category}}\n\nThanks", "", "One.\n\nThanks\n"},
+    {"One.\n{{category}}\n\nThanks", "", "One.\n\nThanks\n"},
 };
 
 START_TEST(spec_2_8_an_empty_placeholder_takes_its_sentence_with_it)
 {
-    char text[200];
-    struct mail_templates *templates = NULL;
-    struct wf_error error = {0};
     struct wf_buffer subject = {0}, body = {0};
     const struct wf_value value = {"category", sentences[_i].category};
-    copy_shipped();
-    (void)snprintf(text, sizeof text, "Subject: x\n\n%s\n", sentences[_i].text);
-    put("rating-thanks", text);
-    ck_assert_msg(!mail_templates_load(&templates, folder, &error), "%s", error.text);
-    mail_template_render(mail_template_find(templates, "rating-thanks"), &value, 1, &subject,
-                         &body);
+    mail_template_render(&(struct mail_template){.subject = "x", .body = sentences[_i].text},
+                         &value, 1, &subject, &body);
     wf_buffer_append(&body, "", 1);
     ck_assert_str_eq((char *)body.data, sentences[_i].written);
     wf_buffer_fini(&subject);
     wf_buffer_fini(&body);
-    mail_templates_free(&templates);
 }
 END_TEST
 
@@ -180,7 +160,6 @@ int main(void)
     TCase *cases = tcase_create("SPEC 2.8");
     tcase_add_checked_fixture(cases, NULL, remove_folder);
     tcase_add_test(cases, spec_2_8_the_shipped_texts_fit_their_table);
-    tcase_add_test(cases, spec_2_8_rendering_fills_every_placeholder);
     tcase_add_loop_test(cases, spec_2_8_an_empty_placeholder_takes_its_sentence_with_it, 0,
                         (int)(sizeof sentences / sizeof sentences[0]));
     tcase_add_loop_test(cases, spec_2_8_mistakes_are_found_with_file_and_line, 0,

@@ -68,8 +68,9 @@ static void teardown(void)
 /* "edition->due" and "wf_policy_edition(...)->due", but not the due day of somebody's standing. */
 static bool is_member_of_rules(const char *start, const char *at)
 {
-    static const char *const owners[] = {"edition", "category", "policy", "association", "then",
-                                         "latest",  "judged",   "own",    ")",           "]"};
+    static const char *const owners[] = {"edition", "category", "policy", "association",
+                                         "then",    "latest",   "judged", "own",
+                                         "contact", ")",        "]"};
     size_t arrow = at[-1] == '.' ? 1 : 2;
     if (at[-1] != '.' && (at[-2] != '-' || at[-1] != '>'))
         return false;
@@ -99,10 +100,12 @@ START_TEST(each_key_is_read_by_a_decision_or_is_for_people)
     ck_assert_uint_gt(cores->len, 100000);
     ck_assert(!is_read(cores, "no_such_field"));
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
-        bool is_word = g_strv_contains(for_people, keys[i].key);
+        const char *of_contact = strchr(keys[i].field, '.');
+        bool is_word = of_contact || g_strv_contains(for_people, keys[i].key);
         if (!g_strv_contains(settled, keys[i].key))
-            ck_assert_msg(is_read(is_word ? others : cores, keys[i].field), "nothing reads %s",
-                          keys[i].key);
+            ck_assert_msg(
+                is_read(is_word ? others : cores, of_contact ? of_contact + 1 : keys[i].field),
+                "nothing reads %s", keys[i].key);
     }
 }
 END_TEST
