@@ -91,25 +91,6 @@ static const struct record_member criterion[] = {
 static const struct record_member comment[] = {
     RECORD(1, TEXT, application_comment, code),
 };
-static const struct record_member entry[] = {
-    RECORD(1, TEXT, application_entry, id),
-    RECORD(2, BYTE, application_entry, kind),
-    RECORD(3, BOOL, application_entry, withdrawn),
-    RECORD(4, TEXT, application_entry, slug),
-    RECORD(5, TEXT, application_entry, provider),
-    RECORD(6, INT, application_entry, provider_category),
-    RECORD(7, INT, application_entry, provider_age_line),
-    RECORD(8, INT, application_entry, level),
-    RECORD(9, INT, application_entry, hours_hundredths),
-    RECORD(10, INT, application_entry, hours_per_week),
-    RECORD(11, DATE, application_entry, from),
-    RECORD(12, DATE, application_entry, until),
-    RECORD(13, BOOL, application_entry, paid),
-    RECORD(14, BOOL, application_entry, group),
-    RECORD(15, BOOL, application_entry, peer),
-    RECORD(16, BOOL, application_entry, about_given),
-    RECORD(17, INT, application_entry, families),
-};
 static const struct record_member provider[] = {
     RECORD(1, TEXT, application_provider, id),
     RECORD(2, BOOL, application_provider, known),
@@ -118,19 +99,6 @@ static const struct record_member span[] = {
     RECORD(1, TEXT, application_span, person),  RECORD(2, TEXT, application_span, association),
     RECORD(3, INT, application_span, category), RECORD(4, INT, application_span, age_line),
     RECORD(5, DATE, application_span, from),    RECORD(6, DATE, application_span, until),
-};
-static const struct record_member transcript[] = {
-    RECORD(1, TEXT, application_transcript, entry),
-    RECORD(2, BOOL, application_transcript, official),
-};
-static const struct record_member fee[] = {
-    RECORD(1, TEXT, application_fee, payment),
-    RECORD(2, INT, application_fee, kind),
-    RECORD(3, LONG, application_fee, amount_minor),
-    RECORD(4, TEXT, application_fee, currency),
-    RECORD(5, DATE, application_fee, paid_on),
-    RECORD(6, LONG, application_fee, refunded_minor),
-    RECORD(7, DATE, application_fee, refunded_on),
 };
 static const struct record_member foretold[] = {
     RECORD(1, TEXT, application_foretold, rater),
@@ -158,11 +126,11 @@ static const struct record_member rater[] = {
     RECORD(17, TEXT, application_rater, kept_by),
     RECORD(18, BOOL, application_rater, marked),
 };
-#define REASONS(first, object, path)                                                               \
-    RECORD(first, TEXT, object, path[0]), RECORD(first + 1, TEXT, object, path[1]),                \
-        RECORD(first + 2, TEXT, object, path[2]), RECORD(first + 3, TEXT, object, path[3]),        \
-        RECORD(first + 4, TEXT, object, path[4]), RECORD(first + 5, TEXT, object, path[5]),        \
-        RECORD(first + 6, TEXT, object, path[6]), RECORD(first + 7, TEXT, object, path[7])
+#define REASONS(ROW, first, object, path)                                                          \
+    ROW(first, TEXT, object, path[0]), ROW(first + 1, TEXT, object, path[1]),                      \
+        ROW(first + 2, TEXT, object, path[2]), ROW(first + 3, TEXT, object, path[3]),              \
+        ROW(first + 4, TEXT, object, path[4]), ROW(first + 5, TEXT, object, path[5]),              \
+        ROW(first + 6, TEXT, object, path[6]), ROW(first + 7, TEXT, object, path[7])
 _Static_assert(APPLICATION_REASONS == 8, "REASONS lists them one by one");
 static const struct record_member reviewer[] = {
     RECORD(1, TEXT, application_reviewer, id),
@@ -170,15 +138,7 @@ static const struct record_member reviewer[] = {
     RECORD(3, BYTE, application_reviewer, enrolled),
     RECORD(4, INT, application_reviewer, decision),
     RECORD(5, DATE, application_reviewer, decided_on),
-    REASONS(6, application_reviewer, reasons),
-};
-
-static const struct record_member exception[] = {
-    RECORD(1, TEXT, application_exception, id),
-    RECORD(2, TEXT, application_exception, requirement),
-    RECORD(3, TEXT, application_exception, entry),
-    RECORD(4, TEXT, application_exception, reason),
-    RECORD(5, TEXT, application_exception, by),
+    REASONS(RECORD, 6, application_reviewer, reasons),
 };
 
 /* A held event: what all have, and behind number 16 what its kind has. */
@@ -189,155 +149,46 @@ static const struct record_member held[] = {
     RECORD(4, TEXT, application_held, portal),
     RECORD_ENUM(5, application_held, kind, event_name, APPLICATION_EVENT_COUNT),
 };
-static const struct record_member held_entry[] = {
-    RECORD(16, TEXT, application_held, is.entry.id),
-    RECORD(17, BYTE, application_held, is.entry.kind),
-    RECORD(18, TEXT, application_held, is.entry.slug),
-    RECORD(19, TEXT, application_held, is.entry.provider),
-    RECORD(20, INT, application_held, is.entry.provider_category),
-    RECORD(21, INT, application_held, is.entry.provider_age_line),
-    RECORD(22, INT, application_held, is.entry.level),
-    RECORD(23, INT, application_held, is.entry.hours_hundredths),
-    RECORD(24, INT, application_held, is.entry.hours_per_week),
-    RECORD(25, DATE, application_held, is.entry.from),
-    RECORD(26, DATE, application_held, is.entry.until),
-    RECORD(27, BOOL, application_held, is.entry.paid),
-    RECORD(28, BOOL, application_held, is.entry.group),
-    RECORD(29, BOOL, application_held, is.entry.peer),
-    RECORD(30, BOOL, application_held, is.entry.about_given),
-    RECORD(31, INT, application_held, is.entry.families),
-};
-static const struct record_member held_category[] = {
-    RECORD(16, INT, application_held, is.category.category),
-    RECORD(17, INT, application_held, is.category.age_line),
-    RECORD(18, DATE, application_held, is.category.on),
-};
-static const struct record_member held_transcript[] = {
-    RECORD(16, TEXT, application_held, is.transcript.entry),
-    RECORD(17, BOOL, application_held, is.transcript.official),
-};
-static const struct record_member held_fee[] = {
-    RECORD(16, TEXT, application_held, is.fee.payment),
-    RECORD(17, INT, application_held, is.fee.kind),
-    RECORD(18, LONG, application_held, is.fee.amount_minor),
-    RECORD(19, TEXT, application_held, is.fee.currency),
-    RECORD(20, DATE, application_held, is.fee.paid_on),
-    RECORD(21, DATE, application_held, is.fee.refunded_on),
-};
-static const struct record_member held_signature[] = {
-    RECORD(16, TEXT, application_held, is.signature.version),
-    RECORD(17, DATE, application_held, is.signature.on),
-};
-static const struct record_member held_rater[] = {
-    RECORD(16, TEXT, application_held, is.rater.rater),
-    RECORD(17, TEXT, application_held, is.rater.new_rater),
-    RECORD(18, INT, application_held, is.rater.role),
-    RECORD(19, BOOL, application_held, is.rater.endorsed),
-    RECORD(20, INT, application_held, is.rater.endorsed_category),
-    RECORD(21, BOOL, application_held, is.rater.yes),
-    RECORD(22, DATE, application_held, is.rater.until),
-    RECORD(23, TEXT, application_held, is.rater.kept_by),
-};
-static const struct record_member held_person[] = {
-    RECORD(16, TEXT, application_held, is.person.id),
-};
-static const struct record_member held_decision[] = {
-    RECORD(16, TEXT, application_held, is.decision.reviewer),
-    RECORD(17, INT, application_held, is.decision.decision),
-    RECORD(18, DATE, application_held, is.decision.on),
-    REASONS(19, application_held, is.decision.reasons),
-};
-static const struct record_member held_submission[] = {
-    RECORD(16, DATE, application_held, is.submission.on),
-};
 
-static const struct record_member held_correction[] = {
-    RECORD(16, TEXT, application_held, is.correction.id),
-    RECORD(17, TEXT, application_held, is.correction.reason),
-    RECORD(18, TEXT, application_held, is.correction.by),
-    RECORD(19, DATE, application_held, is.correction.on),
-    RECORD(20, LONG, application_held, is.correction.amount_minor),
-    RECORD(21, INT, application_held, is.correction.part),
-};
-static const struct record_member held_exception[] = {
-    RECORD(16, TEXT, application_held, is.exception.id),
-    RECORD(17, TEXT, application_held, is.exception.requirement),
-    RECORD(18, TEXT, application_held, is.exception.entry),
-    RECORD(19, TEXT, application_held, is.exception.reason),
-    RECORD(20, TEXT, application_held, is.exception.by),
-};
+/* held_entry, listed_entry, and so on */
+/* clang-format off */
+#define HELD_ROW(number, type, object, member) \
+    {number, RECORD_##type, offsetof(struct application_held, is) + offsetof(struct object, member), \
+     sizeof(((struct object *)0)->member), NULL, 0}
+#define CONTENT(content) static const struct record_member held_##content[] = {
+#define FIELD(content, held, listed, type, name) HELD_ROW(held, type, application_##content, name),
+#define FIELD_TEXT(content, held, listed, most, name) FIELD(content, held, listed, TEXT, name)
+#define FIELD_CODES(content, held, listed, name) REASONS(HELD_ROW, held, application_##content, name),
+#define CONTENT_END };
+#include "application_fields.def"
 
-/* Which of them a kind has; kinds that are never held have none. */
-static struct record_table content_of(enum application_event_id kind)
-{
-    switch (kind) {
-    case APPLICATION_EVENT_ENTRY:
-    case APPLICATION_EVENT_ENTRY_WITHDRAWN:
-        return RECORD_TABLE(held_entry);
-    case APPLICATION_EVENT_CATEGORY:
-        return RECORD_TABLE(held_category);
-    case APPLICATION_EVENT_TRANSCRIPT:
-        return RECORD_TABLE(held_transcript);
-    case APPLICATION_EVENT_FEE:
-        return RECORD_TABLE(held_fee);
-    case APPLICATION_EVENT_ETHICS:
-    case APPLICATION_EVENT_AGREEMENT:
-        return RECORD_TABLE(held_signature);
-    case APPLICATION_EVENT_RATER_NAMED:
-    case APPLICATION_EVENT_RATER_REPLACED:
-    case APPLICATION_EVENT_RATER_VETTED:
-    case APPLICATION_EVENT_RATING_RECEIVED:
-    case APPLICATION_EVENT_WAIVER:
-        return RECORD_TABLE(held_rater);
-    case APPLICATION_EVENT_ADVISOR:
-    case APPLICATION_EVENT_REVIEWER_ASSIGNED:
-    case APPLICATION_EVENT_REVIEWER_WITHDRAWN:
-        return RECORD_TABLE(held_person);
-    case APPLICATION_EVENT_DECISION:
-        return RECORD_TABLE(held_decision);
-    case APPLICATION_EVENT_SUBMITTED:
-    case APPLICATION_EVENT_AMENDED:
-        return RECORD_TABLE(held_submission);
-    case APPLICATION_EVENT_FEE_WITHDRAWN:
-    case APPLICATION_EVENT_FEE_REFUNDED:
-    case APPLICATION_EVENT_DECISION_WITHDRAWN:
-    case APPLICATION_EVENT_REOPENED:
-    case APPLICATION_EVENT_EXTENDED:
-    case APPLICATION_EVENT_EXCEPTION_WITHDRAWN:
-        return RECORD_TABLE(held_correction);
-    case APPLICATION_EVENT_EXCEPTION:
-        return RECORD_TABLE(held_exception);
-    case APPLICATION_EVENT_PART_WITHDRAWN:
-    case APPLICATION_EVENT_TICK:
-    case APPLICATION_EVENT_REGISTERED:
-    case APPLICATION_EVENT_WITHDRAWN:
-    case APPLICATION_EVENT_CONFIRMATION:
-    case APPLICATION_EVENT_EXAM_SCHEDULED:
-    case APPLICATION_EVENT_EXAM_PART:
-    case APPLICATION_EVENT_EXAM_ESSAY:
-    case APPLICATION_EVENT_EXAM_RETAKE:
-    case APPLICATION_EVENT_EXAM_APPEAL:
-    case APPLICATION_EVENT_PAPER_RESULT:
-    case APPLICATION_EVENT_RATING_REPORTED:
-    case APPLICATION_EVENT_PERSON_FACTS:
-    case APPLICATION_EVENT_MAIL_REPORTED:
-    case APPLICATION_EVENT_COUNT:
-        break;
-    }
-    return (struct record_table){0};
-}
+#define CONTENT(content) static const struct record_member listed_##content[] __attribute__((unused)) = {
+#define FIELD(content, held, listed, type, name) RECORD(listed, type, application_##content, name),
+#define FIELD_TEXT(content, held, listed, most, name) FIELD(content, held, listed, TEXT, name)
+#define FIELD_CODES(content, held, listed, name) REASONS(RECORD, listed, application_##content, name),
+#define CONTENT_END };
+#include "application_fields.def"
+/* clang-format on */
 
 static struct record_table held_content(const void *item)
 {
-    return content_of(((const struct application_held *)item)->kind);
+    static const struct record_table contents[APPLICATION_EVENT_COUNT] = {
+#define HELD(content) held_##content, sizeof held_##content / sizeof held_##content[0]
+#define NEVER_HELD NULL, 0
+#define APPLICATION_EVENT(symbol, name, content) [APPLICATION_EVENT_##symbol] = {content},
+#include "application_events.def"
+#undef APPLICATION_EVENT
+    };
+    return contents[((const struct application_held *)item)->kind];
 }
 
 static const struct record_collection collections[] = {
-    RECORD_COLLECTION("entry", application_state, entry_count, entries, APPLICATION_ENTRIES, entry,
-                      NULL),
+    RECORD_COLLECTION("entry", application_state, entry_count, entries, APPLICATION_ENTRIES,
+                      listed_entry, NULL),
     RECORD_COLLECTION("transcript", application_state, transcript_count, transcripts,
-                      APPLICATION_TRANSCRIPTS, transcript, NULL),
-    RECORD_COLLECTION("fee", application_state, fee_count, fees, APPLICATION_FEES, fee, NULL),
+                      APPLICATION_TRANSCRIPTS, listed_transcript, NULL),
+    RECORD_COLLECTION("fee", application_state, fee_count, fees, APPLICATION_FEES, listed_fee,
+                      NULL),
     RECORD_COLLECTION("rater", application_state, rater_count, raters, APPLICATION_RATERS, rater,
                       NULL),
     RECORD_COLLECTION("foretold", application_state, foretold_count, foretold, APPLICATION_RATERS,
@@ -348,7 +199,7 @@ static const struct record_collection collections[] = {
                       APPLICATION_PROVIDERS, provider, NULL),
     RECORD_COLLECTION("span", application_state, span_count, spans, APPLICATION_SPANS, span, NULL),
     RECORD_COLLECTION("exception", application_state, exception_count, exceptions,
-                      APPLICATION_EXCEPTIONS, exception, NULL),
+                      APPLICATION_EXCEPTIONS, listed_exception, NULL),
     RECORD_COLLECTION("exam-criterion", application_state, exam.criterion_count, exam.criteria,
                       EXAM_CRITERIA, criterion, NULL),
     RECORD_COLLECTION("exam-comment", application_state, exam.comment_count, exam.comments,

@@ -1,6 +1,8 @@
 /* The application: the grid of states and events, registration, held events and ends.  SPEC 2. */
 #include "application_rules.h"
 
+#include "wf_grid.h"
+
 #include <string.h>
 
 const struct wf_reason application_reasons[APPLICATION_REASON_COUNT] = {
@@ -21,29 +23,10 @@ static const struct state_row states[APPLICATION_STATE_COUNT] = {
 #undef APPLICATION_STATE
 };
 
-struct event_row {
-    const char *name;
-    application_rule_f *rules[APPLICATION_STATE_COUNT];
-};
-static const struct event_row events[APPLICATION_EVENT_COUNT] = {
-#define APPLICATION_CELLS(symbol, its_name, none, held, registered, submitted, under_review, more, \
-                          deferred, emerging, eligible, endorsed, withdrawn, expired)              \
-    [APPLICATION_EVENT_##                                                                          \
-        symbol] = {.name = its_name,                                                               \
-                   .rules = {[APPLICATION_NONE] = application_rule_##none,                         \
-                             [APPLICATION_HELD] = application_rule_##held,                         \
-                             [APPLICATION_REGISTERED] = application_rule_##registered,             \
-                             [APPLICATION_SUBMITTED] = application_rule_##submitted,               \
-                             [APPLICATION_UNDER_REVIEW] = application_rule_##under_review,         \
-                             [APPLICATION_MORE_INFORMATION] = application_rule_##more,             \
-                             [APPLICATION_DEFERRED] = application_rule_##deferred,                 \
-                             [APPLICATION_EMERGING] = application_rule_##emerging,                 \
-                             [APPLICATION_EXAM_ELIGIBLE] = application_rule_##eligible,            \
-                             [APPLICATION_ENDORSED] = application_rule_##endorsed,                 \
-                             [APPLICATION_WITHDRAWN] = application_rule_##withdrawn,               \
-                             [APPLICATION_EXPIRED] = application_rule_##expired}},
+static application_rule_f *const cells[APPLICATION_EVENT_COUNT][APPLICATION_STATE_COUNT] = {
+#define WF_CELLS(event, ...) WF_ROW(APPLICATION_STATE_COUNT, application_rule_, __VA_ARGS__),
 #include "application_cells.def"
-#undef APPLICATION_CELLS
+#undef WF_CELLS
 };
 
 const char *application_state_name(enum application_state_id state)
@@ -58,7 +41,17 @@ bool application_state_is_final(enum application_state_id state)
 
 const char *application_event_name(enum application_event_id event)
 {
-    return events[event].name;
+    /* A switch, so that an event without a row does not compile. */
+    switch (event) {
+#define APPLICATION_EVENT(symbol, name, content)                                                   \
+    case APPLICATION_EVENT_##symbol:                                                               \
+        return name;
+#include "application_events.def"
+#undef APPLICATION_EVENT
+    case APPLICATION_EVENT_COUNT:
+        break;
+    }
+    return "";
 }
 
 /* ---- what rules share ---- */
@@ -137,12 +130,18 @@ const struct wf_association *application_association(const struct application_wo
     return wf_policy_association(work->policy->book, work->after->registration.association);
 }
 
-/* An association that left the policy folder still has cases; UTC and no rules are what is left. */
+wf_date application_day(const struct intake_policy *policy, const struct application_state *state,
+                        wf_time at)
+{
+    const struct wf_association *association =
+        wf_policy_association(policy->book, state->registration.association);
+    return association ? wf_policy_local_date(policy->book, association, at)
+                       : wf_time_to_utc_date(at);
+}
+
 wf_date application_today(const struct application_work *work)
 {
-    const struct wf_association *association = application_association(work);
-    return association ? wf_policy_local_date(work->policy->book, association, work->now)
-                       : wf_time_to_utc_date(work->now);
+    return application_day(work->policy, work->after, work->now);
 }
 
 bool application_is_ahead(const struct application_work *work, wf_date day)
@@ -202,11 +201,6 @@ struct wf_verdict application_rule_nothing_new(struct application_work *work)
     return wf_ignored();
 }
 
-struct wf_verdict application_rule_tick_early(struct application_work *work)
-{
-    return application_rule_nothing_new(work);
-}
-
 #define REFUSING(name, reason)                                                                     \
     struct wf_verdict application_rule_refuse_##name(struct application_work *work)                \
     {                                                                                              \
@@ -215,7 +209,8 @@ struct wf_verdict application_rule_tick_early(struct application_work *work)
     }
 REFUSING(submitted, SUBMITTED)
 REFUSING(not_submitted, NOT_SUBMITTED)
-REFUSING(not_assigned, NOT_ASSIGNED)
+REFUSING(not_eligible, NOT_ELIGIBLE)
+REFUSING(not_withdrawn, NOT_WITHDRAWN)
 REFUSING(not_under_review, NOT_UNDER_REVIEW)
 REFUSING(decided, DECIDED)
 REFUSING(ended, ENDED)
@@ -339,7 +334,7 @@ struct wf_verdict application_rule_registered_again(struct application_work *wor
     return application_unchanged(work, APPLICATION_REASON_KNOWN);
 }
 
-bool application_is_offered(const struct wf_edition *edition, int32_t category, int32_t age_line)
+static bool is_offered(const struct wf_edition *edition, int32_t category, int32_t age_line)
 {
     return category > 0 && category < WF_CATEGORIES && edition->categories[category].offered &&
            age_line > 0 && age_line <= 2 && (edition->age_lines >> age_line & 1);
@@ -357,7 +352,7 @@ static enum application_reason_id may_register(const struct application_work *wo
     if (*on > today + 1) /* application_is_ahead, before the application has an association */
         return APPLICATION_REASON_DATE_AHEAD;
     *edition = wf_policy_edition(association, *on);
-    if (!application_is_offered(*edition, wish->category, wish->age_line))
+    if (!is_offered(*edition, wish->category, wish->age_line))
         return APPLICATION_REASON_CATEGORY_NOT_OFFERED;
     if (strcmp(wish->transfer_from, wish->association) == 0)
         return APPLICATION_REASON_SAME_ASSOCIATION;
@@ -401,6 +396,53 @@ struct wf_verdict application_rule_registration(struct application_work *work)
     return wf_applied();
 }
 
+/* ---- another category for a draft, SPEC 2.2 ---- */
+
+struct wf_verdict application_rule_category(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    const struct application_category_change *wish = &work->event->is.category;
+    wf_date today = application_today(work);
+    wf_date on = wish->on == WF_NO_DATE ? today : wish->on;
+    const struct wf_edition *edition = application_edition(work, on);
+    if (wish->category == after->registration.category &&
+        wish->age_line == after->registration.age_line)
+        return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    if (application_is_ahead(work, on))
+        return application_refuse(APPLICATION_REASON_DATE_AHEAD);
+    if (!edition || !is_offered(edition, wish->category, wish->age_line))
+        return application_refuse(APPLICATION_REASON_CATEGORY_NOT_OFFERED);
+    if (after->rater_count > 0)
+        return application_refuse(APPLICATION_REASON_RATERS_ASKED);
+    after->registration.category = wish->category;
+    after->registration.age_line = wish->age_line;
+    memcpy(after->edition, edition->name, sizeof after->edition);
+    application_tell(work, INTAKE_OUTCOME_CATEGORY_RECORDED, 0);
+    return wf_applied();
+}
+
+/* ---- proof of registration, as often as someone needs it: SPEC 2.11 ---- */
+
+struct wf_verdict application_rule_confirmation(struct application_work *work)
+{
+    bool is_portal = strncmp(work->event->meta.actor, "portal/", 7) == 0;
+    struct application_effect *effect = application_push(work, APPLICATION_TELL);
+    effect->outcome = INTAKE_OUTCOME_CONFIRMED;
+    effect->day = application_today(work);
+    if (!is_portal) /* an operator's act is no event of the portal */
+        memset(effect->event, 0, sizeof effect->event);
+    application_mail(work, APPLICATION_MAIL_CONFIRMATION, application_today(work));
+    return wf_applied();
+}
+
+/* Before the registration an operator finds nothing to confirm; a portal's event waits for it. */
+struct wf_verdict application_rule_confirmation_early(struct application_work *work)
+{
+    if (strncmp(work->event->meta.actor, "operator/", 9) == 0)
+        return application_refuse(APPLICATION_REASON_NEVER_REGISTERED);
+    return application_rule_hold(work);
+}
+
 /* ---- ends, SPEC 2.7 ---- */
 
 static void tell_end(struct application_work *work, enum intake_outcome outcome,
@@ -434,7 +476,7 @@ struct wf_verdict application_rule_withdrawal(struct application_work *work)
     return wf_applied();
 }
 
-static struct wf_verdict expire(struct application_work *work)
+struct wf_verdict application_rule_expiry(struct application_work *work)
 {
     if (!application_is_over(work->after, work->after->due, work->now))
         return wf_ignored();
@@ -442,16 +484,6 @@ static struct wf_verdict expire(struct application_work *work)
     tell_end(work, INTAKE_OUTCOME_EXPIRED, APPLICATION_MAIL_EXPIRED, application_today(work));
     application_end(work, APPLICATION_EXPIRED, CANCEL_CLOSED);
     return wf_applied();
-}
-
-struct wf_verdict application_rule_tick_draft(struct application_work *work)
-{
-    return expire(work);
-}
-
-struct wf_verdict application_rule_tick_eligibility(struct application_work *work)
-{
-    return expire(work);
 }
 
 /* ---- the machine ---- */
@@ -468,7 +500,7 @@ struct wf_verdict application_apply(struct application_work *work)
 {
     if (is_of_other_portal(work))
         return application_refuse(APPLICATION_REASON_OTHER_PORTAL);
-    return application_judge_form(work, events[work->event->kind].rules[work->after->state](work));
+    return application_judge_form(work, cells[work->event->kind][work->after->state](work));
 }
 
 struct wf_verdict application_step(const void *policy, const void *before, const void *event,

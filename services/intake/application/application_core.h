@@ -1,7 +1,7 @@
-/* application_core.h - decides what happens to an application; touches nothing.  SPEC 2.
+/* application_core.h - decides what happens to an application; pure.  SPEC 2.
  *
- * When a struct of the state changes: add the member to the table of application_codec.c with a new
- * field number, and a case to tests/unit/intake_application_codec_test.c. */
+ * A new field of an event that can be held is a row in application_fields.def.  Any other new member of the state
+ * needs a row with a new number in application_codec.c. */
 #ifndef APPLICATION_CORE_H
 #define APPLICATION_CORE_H
 
@@ -33,9 +33,9 @@ enum application_state_id {
 };
 
 enum application_event_id {
-#define APPLICATION_CELLS(symbol, name, ...) APPLICATION_EVENT_##symbol,
+#define WF_CELLS(symbol, ...) APPLICATION_EVENT_##symbol,
 #include "application_cells.def"
-#undef APPLICATION_CELLS
+#undef WF_CELLS
     APPLICATION_EVENT_COUNT
 };
 
@@ -118,32 +118,22 @@ struct application_exam {
 };
 
 enum application_entry_kind { ENTRY_NONE, ENTRY_EDUCATION, ENTRY_WORK, ENTRY_TRAINING, ENTRY_RSC };
-struct application_entry {
-    char id[WF_ID_MAX + 1];
-    uint8_t kind;
-    bool withdrawn;
-    char slug[WF_ID_MAX + 1];     /* education: field; work: role */
-    char provider[WF_ID_MAX + 1]; /* RSC: person; work: its supervisor */
-    int32_t provider_category, provider_age_line;
-    int32_t level; /* education: level; training: topic; work: WORK_IS_... */
-    int32_t hours_hundredths;
-    int32_t hours_per_week, families;
-    wf_date from, until; /* until: also the day of completion; WF_NO_DATE while it lasts */
-    bool paid, group, peer, about_given;
-};
-struct application_transcript {
-    char entry[WF_ID_MAX + 1];
-    bool official;
-};
-struct application_fee {
-    char payment[WF_ID_MAX + 1];
-    int32_t kind;
-    int64_t amount_minor;
-    char currency[4];
-    wf_date paid_on;
-    int64_t refunded_minor; /* gone back: it counts all the same */
-    wf_date refunded_on;
-};
+
+/* struct application_entry, application_fee, and the other contents of events that can be held */
+#define APPLICATION_TYPE_BOOL bool
+#define APPLICATION_TYPE_BYTE uint8_t
+#define APPLICATION_TYPE_INT int32_t
+#define APPLICATION_TYPE_LONG int64_t
+#define APPLICATION_TYPE_DATE wf_date
+/* clang-format off */
+#define CONTENT(content) struct application_##content {
+#define FIELD(content, held, listed, type, name) APPLICATION_TYPE_##type name;
+#define FIELD_TEXT(content, held, listed, most, name) char name[(most) + 1];
+#define FIELD_CODES(content, held, listed, name) char name[APPLICATION_REASONS][APPLICATION_CODE + 1];
+#define CONTENT_END };
+#include "application_fields.def"
+/* clang-format on */
+
 struct application_rater {
     uint32_t request; /* position + 1 */
     char id[WF_ID_MAX + 1];
@@ -215,35 +205,14 @@ struct application_facts { /* from a person; the role says which members matter 
     struct application_span spans[APPLICATION_FACT_SPANS];
 };
 
-/* Somebody at the association decided beyond the rules.  SPEC 2.13 */
-struct application_exception {
-    char id[WF_ID_MAX + 1];
-    char requirement[APPLICATION_CODE + 1]; /* its code, which is waived; or */
-    char entry[WF_ID_MAX + 1]; /* an entry that counts though the rules do not count it */
-    char reason[APPLICATION_SENTENCE + 1];
-    char by[WF_ID_MAX + 1]; /* person */
-};
-
 /* What an event says beyond its meta; the kind tells which member holds. */
 union application_content {
     struct application_registration registration;
     struct application_entry entry; /* ENTRY; ENTRY_WITHDRAWN: only the id */
     struct application_transcript transcript;
     struct application_fee fee;
-    struct application_signature {
-        char version[APPLICATION_CODE + 1];
-        wf_date on;
-    } signature; /* ETHICS, AGREEMENT */
-    struct application_rating_change {
-        char rater[WF_ID_MAX + 1];
-        char new_rater[WF_ID_MAX + 1]; /* RATER_REPLACED */
-        int32_t role;
-        bool endorsed;
-        int32_t endorsed_category;
-        bool yes;                    /* RATER_VETTED, WAIVER; RATING_RECEIVED: recommended */
-        wf_date until;               /* RATING_RECEIVED: the day it was */
-        char kept_by[WF_ID_MAX + 1]; /* RATING_RECEIVED */
-    } rater;
+    struct application_signature signature;
+    struct application_rating_change rater;
     struct application_rating_report {
         uint32_t request;
         char rater[WF_ID_MAX + 1];
@@ -254,32 +223,12 @@ union application_content {
         wf_time at;
         wf_time valid_until;
     } report;
-    struct application_person_named {
-        char id[WF_ID_MAX + 1];
-    } person; /* ADVISOR, REVIEWER_ASSIGNED, REVIEWER_WITHDRAWN */
-    struct application_decision {
-        char reviewer[WF_ID_MAX + 1];
-        int32_t decision;
-        wf_date on;
-        char reasons[APPLICATION_REASONS][APPLICATION_CODE + 1];
-    } decision;
-    struct application_submission {
-        wf_date on; /* WF_NO_DATE: the day it is judged */
-    } submission;
-    /* FEE_WITHDRAWN, FEE_REFUNDED, DECISION_WITHDRAWN, REOPENED, EXTENDED, EXCEPTION_WITHDRAWN, PART_WITHDRAWN */
-    struct application_correction {
-        char id[WF_ID_MAX + 1]; /* of the payment, reviewer, exception or exam */
-        char reason[APPLICATION_SENTENCE + 1];
-        char by[WF_ID_MAX + 1]; /* who decided it */
-        wf_date on;             /* of the refund; the last day of the time that is given */
-        int64_t amount_minor;
-        int32_t part;
-    } correction;
-    struct application_exception exception; /* EXCEPTION */
-    struct application_category_change {
-        int32_t category, age_line;
-        wf_date on;
-    } category; /* CATEGORY */
+    struct application_person_named person;
+    struct application_decision decision;
+    struct application_submission submission;
+    struct application_correction correction;
+    struct application_exception exception;
+    struct application_category_change category;
     struct application_facts facts;
     struct application_mail {
         int32_t state;
@@ -501,6 +450,11 @@ bool application_was_vetted(const struct application_state *state, const char *p
                             wf_date until);
 /* Whether anything is known of the person's endorsements, of whatever time. */
 bool application_has_history(const struct application_state *state, const char *person);
+/* The association's date at an instant; the UTC date if the association has left the policy folder. */
+wf_date application_day(const struct intake_policy *policy, const struct application_state *state,
+                        wf_time at);
+/* The rater has been named and can still answer. */
+bool application_rating_is_open(const struct application_rater *rater);
 const char *application_event_name(enum application_event_id event);
 extern const struct wf_reason application_reasons[APPLICATION_REASON_COUNT];
 

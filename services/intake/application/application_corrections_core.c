@@ -12,12 +12,6 @@ void application_corrected(struct application_work *work)
     effect->about = work->event->kind;
 }
 
-struct wf_verdict application_rule_refuse_not_withdrawn(struct application_work *work)
-{
-    (void)work;
-    return application_refuse(APPLICATION_REASON_NOT_WITHDRAWN);
-}
-
 /* ---- payments ---- */
 
 static int32_t find_fee(const struct application_state *state, const char *payment)
@@ -99,33 +93,22 @@ static enum application_state_id state_left(const struct application_state *stat
     return state->round > 0 ? APPLICATION_UNDER_REVIEW : APPLICATION_REGISTERED;
 }
 
-static wf_date local_day(const struct application_work *work, wf_time at)
-{
-    const struct wf_association *association = application_association(work);
-    return association ? wf_policy_local_date(work->policy->book, association, at)
-                       : wf_time_to_utc_date(at);
-}
-
-static void put_off(wf_date *day, wf_date days)
-{
-    if (*day != WF_NO_DATE)
-        *day += days;
-}
-
 /* The days that it was away do not count against the applicant. */
 static void restore(struct application_work *work, struct application_left left, wf_date days)
 {
     struct application_state *after = work->after;
     application_enter(work, left.state);
     if (left.due != 0)
-        after->due = left.state == APPLICATION_SUBMITTED
-                         ? left.due /* the review's window does not move */
-                         : application_end_of(work, local_day(work, left.due - 1) + days);
-    put_off(&after->eligible_until, days);
+        after->due =
+            left.state == APPLICATION_SUBMITTED
+                ? left.due /* the review's window does not move */
+                : application_end_of(
+                      work, application_day(work->policy, work->after, left.due - 1) + days);
+    application_put_off(&after->eligible_until, days);
     if (!left.emerging)
         return;
     after->emerging = true;
-    put_off(&after->emerging_until, days);
+    application_put_off(&after->emerging_until, days);
     if (after->emerging_until != WF_NO_DATE)
         after->emerging_ends = application_end_of(work, after->emerging_until);
     application_push(work, APPLICATION_GRANT)->day = after->decided_on;
@@ -145,7 +128,8 @@ static void reopen(struct application_work *work)
 {
     struct application_state *after = work->after;
     struct application_left left = after->left;
-    wf_date days = application_today(work) - local_day(work, after->since);
+    wf_date days =
+        application_today(work) - application_day(work->policy, work->after, after->since);
     left.state = state_left(after);
     memset(&after->left, 0, sizeof after->left);
     restore(work, left, days);
@@ -161,6 +145,74 @@ struct wf_verdict application_rule_reopening(struct application_work *work)
     return wf_applied();
 }
 
+/* ---- exceptions: a waived requirement, or an entry that counts after all.  SPEC 2.13 ---- */
+
+static int32_t find_exception(const struct application_state *state, const char *id)
+{
+    for (int32_t i = 0; i < state->exception_count; i++) {
+        if (strcmp(state->exceptions[i].id, id) == 0)
+            return i;
+    }
+    return -1;
+}
+
+static bool is_requirement(const char *code)
+{
+    bool found = false;
+    for (int id = 0; id < REQUIREMENT_COUNT; id++)
+        found |= strcmp(requirement_row((enum requirement_id)id)->code, code) == 0;
+    return found;
+}
+
+static bool is_entry(const struct application_state *state, const char *id)
+{
+    bool found = false;
+    for (int32_t i = 0; i < state->entry_count; i++)
+        found |= strcmp(state->entries[i].id, id) == 0 && !state->entries[i].withdrawn;
+    return found;
+}
+
+static bool is_clear(const struct application_state *state,
+                     const struct application_exception *wish)
+{
+    if (wish->requirement[0] && wish->entry[0])
+        return false;
+    return wish->entry[0] ? is_entry(state, wish->entry) : is_requirement(wish->requirement);
+}
+
+struct wf_verdict application_rule_exception(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    const struct application_exception *wish = &work->event->is.exception;
+    int32_t place = find_exception(after, wish->id);
+    if (place >= 0)
+        return memcmp(&after->exceptions[place], wish, sizeof *wish) == 0
+                   ? application_unchanged(work, APPLICATION_REASON_KNOWN)
+                   : application_refuse(APPLICATION_REASON_EXCEPTION_DIFFERS);
+    if (!is_clear(after, wish))
+        return application_refuse(APPLICATION_REASON_EXCEPTION_UNCLEAR);
+    if (after->exception_count == APPLICATION_EXCEPTIONS)
+        return application_refuse(APPLICATION_REASON_EXCEPTIONS_FULL);
+    memcpy(&after->exceptions[after->exception_count++], wish, sizeof *wish);
+    application_corrected(work);
+    return wf_applied();
+}
+
+struct wf_verdict application_rule_exception_withdrawn(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    int32_t place = find_exception(after, work->event->is.correction.id);
+    if (place < 0)
+        return application_refuse(APPLICATION_REASON_EXCEPTION_UNKNOWN);
+    after->exception_count--;
+    memmove(&after->exceptions[place], &after->exceptions[place + 1],
+            (size_t)(after->exception_count - place) * sizeof after->exceptions[0]);
+    memset(&after->exceptions[after->exception_count], 0, sizeof after->exceptions[0]);
+    after->recheck |= is_reviewed(after);
+    application_corrected(work);
+    return wf_applied();
+}
+
 /* ---- more time, SPEC 2.13 ---- */
 
 /* What runs out next, and until when; WF_NO_DATE: nothing does. */
@@ -172,7 +224,7 @@ static wf_date last_day(const struct application_work *work)
                                        after->state == APPLICATION_EXAM_ELIGIBLE);
     if (ends && (!has_due || after->emerging_ends < after->due))
         return after->emerging_until;
-    return has_due ? local_day(work, after->due - 1) : WF_NO_DATE;
+    return has_due ? application_day(work->policy, work->after, after->due - 1) : WF_NO_DATE;
 }
 
 static void extend(struct application_work *work, wf_date last)

@@ -6,12 +6,6 @@
 #define BOTH_PARTS (1 << EXAM_PART_ONE | 1 << EXAM_PART_TWO)
 enum { APPEAL_RESCORE = 2 };
 
-struct wf_verdict application_rule_refuse_not_eligible(struct application_work *work)
-{
-    (void)work;
-    return application_refuse(APPLICATION_REASON_NOT_ELIGIBLE);
-}
-
 static int32_t *part_of(struct application_exam *exam, int32_t part)
 {
     return part == EXAM_PART_ONE ? &exam->part_one : &exam->part_two;
@@ -160,7 +154,7 @@ struct wf_verdict application_rule_tick_exam(struct application_work *work)
     if (!application_is_over(work->after, work->after->due, work->now))
         return over ? wf_applied() : wf_ignored();
     if (exam->step != EXAM_SCORING)
-        return application_rule_tick_eligibility(work);
+        return application_rule_expiry(work);
     if (exam->part_one == EXAM_OPEN)
         exam->part_one = EXAM_NOT_PASSED;
     if (exam->part_two == EXAM_OPEN && !exam->paper[0])

@@ -38,32 +38,18 @@ static wf_time announced(const struct application_state *state, const char *temp
     return 0;
 }
 
-static void put_off(wf_date *day, int32_t days)
-{
-    if (*day != WF_NO_DATE)
-        *day += days;
-}
-
-static wf_time later(const struct application_work *work, wf_time ends, int32_t days)
-{
-    const struct wf_association *association = application_association(work);
-    wf_date last = association ? wf_policy_local_date(work->policy->book, association, ends - 1)
-                               : wf_time_to_utc_date(ends - 1);
-    return application_end_of(work, last + days);
-}
-
 static void give_days(struct application_work *work, wf_time ends, int32_t days)
 {
     struct application_state *after = work->after;
     if (after->emerging && ends == after->emerging_ends) {
-        put_off(&after->emerging_until, days);
+        application_put_off(&after->emerging_until, days);
         after->emerging_ends = application_end_of(work, after->emerging_until);
         application_push(work, APPLICATION_GRANT)->day = after->decided_on;
         return;
     }
-    after->due = later(work, ends, days);
+    after->due = application_end_of(work, application_day(work->policy, after, ends - 1) + days);
     if (after->state == APPLICATION_EXAM_ELIGIBLE)
-        put_off(&after->eligible_until, days);
+        application_put_off(&after->eligible_until, days);
 }
 
 static struct wf_verdict wait_for_letter(struct application_work *work)

@@ -16,8 +16,6 @@ json_t *application_outcome(const struct intake_policy *policy,
 json_t *application_answer(const struct intake_policy *policy,
                            const struct application_state *state,
                            const struct application_effect *effect, const char *type, wf_time now);
-void application_say_requirements(json_t *data, const struct application_state *state,
-                                  const struct requirement_list *list);
 /* All that an applicant may hear of a rating that led to a decision, where she may not hear more. */
 #define REASON_RATING "reference-rating"
 bool application_waived_any(const struct application_state *state);

@@ -3,7 +3,6 @@
 
 #include "application_exam_plan.h"
 #include "application_outcomes.h"
-#include "application_record.h"
 #include "intake_service.h"
 #include "intake_watch.h"
 #include "telling.h"

@@ -8,6 +8,11 @@
 int application_plan(void *service, const void *before, const void *event,
                      struct wf_verdict verdict, const void *after, const void *effects,
                      struct wf_plan *plan, struct wf_error *error);
+/* Puts the judgement of a submission, correction, or review into the journal line, if the effects show one. */
+void application_record(struct wf_plan *plan, const struct intake_policy *policy,
+                        const struct application_state *after,
+                        const struct application_effects *effects);
+
 void application_describe(const void *event, char *text, size_t size);
 void application_waiting(const void *policy, const void *state, char *text, size_t size);
 void application_show(const void *state, struct wf_buffer *json);

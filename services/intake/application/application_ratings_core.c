@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-static bool is_open(const struct application_rater *rater)
+bool application_rating_is_open(const struct application_rater *rater)
 {
     return !rater->replaced &&
            (rater->state == RATING_IS_REQUESTED || rater->state == RATING_IS_BOUNCED ||
@@ -35,8 +35,8 @@ static enum application_reason_id may_ask(const struct application_state *state,
     int32_t place = application_find_rater(state, person);
     if (strcmp(person, state->registration.person) == 0)
         return APPLICATION_REASON_RATER_IS_APPLICANT;
-    if (place >= 0 &&
-        (is_open(&state->raters[place]) || state->raters[place].state == RATING_IS_COMPLETED))
+    if (place >= 0 && (application_rating_is_open(&state->raters[place]) ||
+                       state->raters[place].state == RATING_IS_COMPLETED))
         return APPLICATION_REASON_RATER_TWICE;
     if (application_find_reviewer(state, person) >= 0)
         return APPLICATION_REASON_CONFLICT;
@@ -162,7 +162,8 @@ struct wf_verdict application_rule_rating_received(struct application_work *work
         return application_refuse(APPLICATION_REASON_DATE_AHEAD);
     if (place >= 0 && strcmp(after->raters[place].kept_by, wish->kept_by) == 0)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
-    if (place >= 0 && is_open(&after->raters[place]) && after->rater_count < APPLICATION_RATERS)
+    if (place >= 0 && application_rating_is_open(&after->raters[place]) &&
+        after->rater_count < APPLICATION_RATERS)
         cancel(work, place, CANCEL_REPLACED);
     enum application_reason_id reason = may_ask(after, wish->rater);
     if (reason != APPLICATION_REASON_NONE)
@@ -267,7 +268,7 @@ void application_ask_again(struct application_work *work)
 void application_close_ratings(struct application_work *work, enum application_cancel cause)
 {
     for (int32_t i = 0; i < work->after->rater_count; i++) {
-        if (is_open(&work->after->raters[i]))
+        if (application_rating_is_open(&work->after->raters[i]))
             cancel(work, i, cause);
     }
 }

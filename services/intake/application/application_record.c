@@ -1,112 +1,74 @@
-#include "application_record.h"
+/* The judgement in the journal line of an event: what was decided, by which rules.  SPEC 4.5. */
+#include "application_plan.h"
 
 #include "application_judge.h"
 #include "application_outcomes.h"
 #include "requirements_words.h"
-
-#include "endorse/v1/events.pb-c.h"
-#include "endorse/v1/journal.pb-c.h"
+#include "wf_category_names.h"
 
 #include <stdio.h>
-#include <string.h>
 
-/* ---- how a review went on ---- */
-
-enum { RULES = 3, RULE_NAME = 32, REASONS = APPLICATION_REASONS * APPLICATION_REVIEWERS };
-
-struct review {
-    Endorse__V1__Judgement judgement;
-    Endorse__V1__JudgedRule rules[RULES];
-    Endorse__V1__JudgedRule *list[RULES];
-    char *by[RULES][APPLICATION_REVIEWERS];
-    char exam[RULE_NAME];
-    char on[WF_DATE_TEXT];
-    char *reasons[REASONS];
-};
-
-static Endorse__V1__JudgedRule *add_rule(struct review *review, const char *requirement,
-                                         const char *rule, int64_t needed, int64_t have)
+static void record(struct wf_plan *plan, Endorse__V1__Judgement *judgement)
 {
-    size_t place = review->judgement.n_rules++;
-    Endorse__V1__JudgedRule *added = &review->rules[place];
-    endorse__v1__judged_rule__init(added);
-    added->requirement = (char *)requirement;
-    added->rule = (char *)rule;
-    added->unit = (char *)"reviewers";
-    added->needed = needed;
-    added->have = have;
-    added->met = have >= needed;
-    added->by = review->by[place];
-    review->list[place] = added;
-    return added;
+    wf_plan_judgement(plan, &judgement->base);
+    wf_judgement_free(judgement);
 }
 
-/* Those whose decision counts; of one mind: 0 takes all. */
-static void name_reviewers(Endorse__V1__JudgedRule *rule, const struct application_state *state,
-                           int32_t mind)
+/* Names the reviewers whose decision counts and is `mind`; DECIDES_NOTHING takes any decision. */
+static void add_reviewers(Endorse__V1__Judgement *judgement, const char *key, int32_t needed,
+                          int32_t have, const struct application_state *state, int32_t mind)
 {
+    Endorse__V1__JudgedRule *rule =
+        wf_judgement_rule(judgement, key, key, "reviewers", needed, have, have >= needed);
     for (int32_t i = 0; i < state->reviewer_count; i++) {
         const struct application_reviewer *reviewer = &state->reviewers[i];
-        if (application_decision_counts(reviewer) && (mind == 0 || reviewer->decision == mind))
-            rule->by[rule->n_by++] = (char *)reviewer->id;
+        if (application_decision_counts(reviewer) &&
+            (mind == DECIDES_NOTHING || reviewer->decision == mind))
+            wf_judgement_by(rule, reviewer->id);
     }
 }
 
-static void add_exam(struct review *review, const struct application_state *state,
+static void add_exam(Endorse__V1__Judgement *judgement, int32_t category,
                      const struct wf_edition *edition)
 {
-    const ProtobufCEnumValue *category = protobuf_c_enum_descriptor_get_value(
-        &endorse__v1__category__descriptor, state->registration.category);
-    if (!category || state->registration.category >= WF_CATEGORIES)
+    char key[32];
+    if (category < 0 || category >= WF_CATEGORIES)
         return;
-    (void)snprintf(review->exam, sizeof review->exam, "%s.exam", category->name);
-    add_rule(review, "exam", review->exam, edition->categories[state->registration.category].exam,
-             0)
-        ->unit = (char *)"yes";
+    bool has_exam = edition->categories[category].exam;
+    (void)snprintf(key, sizeof key, "%s.exam", wf_category_code(category));
+    (void)wf_judgement_rule(judgement, "exam", key, "yes", has_exam, 0, !has_exam);
 }
 
-static void add_reasons(struct review *review, const json_t *codes)
-{
-    for (size_t i = 0; i < json_array_size(codes) && i < REASONS; i++)
-        review->reasons[review->judgement.n_reasons++] =
-            (char *)json_string_value(json_array_get(codes, i));
-    review->judgement.reasons = review->reasons;
-}
-
-/* The edition of the latest decision says how many reviewers decide; that in the state, whether an exam follows. */
+/* The edition of the latest decision sets the number of reviewers.  The application's own edition says whether an
+ * exam follows. */
 static void record_review(struct wf_plan *plan, const struct wf_association *association,
                           const struct application_state *after, int32_t mind, const char *result)
 {
     const struct application_registration *registration = &after->registration;
     struct application_tally tally = application_count_decisions(after);
     const struct wf_edition *edition = wf_policy_edition(association, tally.last);
-    int32_t agreeing = mind == 0 ? tally.of[DECIDES_APPROVE] : tally.of[mind];
-    struct review review = {.on = ""};
+    int32_t agreeing = tally.of[mind == DECIDES_NOTHING ? DECIDES_APPROVE : mind];
     json_t *codes = application_decision_reasons(after);
-    endorse__v1__judgement__init(&review.judgement);
-    wf_date_format(tally.last, review.on);
-    review.judgement.decision = (char *)"review";
-    review.judgement.result = (char *)result;
-    review.judgement.association = (char *)registration->association;
-    review.judgement.edition = (char *)edition->name;
-    review.judgement.category = (uint32_t)registration->category;
-    review.judgement.age_line = (uint32_t)registration->age_line;
-    review.judgement.judged_on = review.on;
-    review.judgement.at_ms = wf_plan_now(plan);
-    review.judgement.rules = review.list;
-    name_reviewers(add_rule(&review, "reviewers", "reviewers", edition->reviewers, agreeing), after,
-                   mind);
+    Endorse__V1__Judgement *judgement =
+        wf_judgement_new((struct wf_judgement_head){.decision = "review",
+                                                    .result = result,
+                                                    .association = registration->association,
+                                                    .edition = edition->name,
+                                                    .category = registration->category,
+                                                    .age_line = registration->age_line,
+                                                    .on = tally.last,
+                                                    .at = wf_plan_now(plan)});
+    add_reviewers(judgement, "reviewers", edition->reviewers, agreeing, after, mind);
     if (edition->consensus)
-        name_reviewers(add_rule(&review, "consensus", "consensus", tally.decided, agreeing), after,
-                       0);
+        add_reviewers(judgement, "consensus", tally.decided, agreeing, after, DECIDES_NOTHING);
     if (mind == DECIDES_APPROVE)
-        add_exam(&review, after, wf_policy_edition_named(association, after->edition));
-    add_reasons(&review, codes);
-    wf_plan_judgement(plan, &review.judgement.base);
+        add_exam(judgement, registration->category,
+                 wf_policy_edition_named(association, after->edition));
+    for (size_t i = 0; i < json_array_size(codes); i++)
+        wf_judgement_reason(judgement, json_string_value(json_array_get(codes, i)));
     json_decref(codes);
+    record(plan, judgement);
 }
-
-/* ---- which it is ---- */
 
 static void record_submission(struct wf_plan *plan, const struct intake_policy *policy,
                               const struct application_state *after, wf_date on, const char *result)
@@ -114,7 +76,7 @@ static void record_submission(struct wf_plan *plan, const struct intake_policy *
     struct requirement_list list;
     if (!application_judge_on(policy, after, on, wf_plan_now(plan), &list))
         return;
-    requirements_record(plan, after, &list, "submission", result);
+    record(plan, requirements_judgement(after, &list, "submission", result));
     wf_plan_edition(plan, list.edition);
 }
 
@@ -129,7 +91,7 @@ static bool record_overtaken(struct wf_plan *plan, const struct intake_policy *p
     if (association->judged_by != WF_JUDGED_BY_DECISION || tally.of[DECIDES_APPROVE] < needed ||
         !application_judge_on(policy, after, tally.last, wf_plan_now(plan), &list))
         return false;
-    requirements_record(plan, after, &list, "submission", "refused");
+    record(plan, requirements_judgement(after, &list, "submission", "refused"));
     return true;
 }
 
@@ -139,8 +101,8 @@ static void record_correction(struct wf_plan *plan, const struct intake_policy *
 {
     struct requirement_list list;
     if (application_judge(policy, after, wf_plan_now(plan), &list))
-        requirements_record(plan, after, &list, "correction",
-                            requirements_met(&list) ? "complete" : "short");
+        record(plan, requirements_judgement(after, &list, "correction",
+                                            requirements_met(&list) ? "complete" : "short"));
 }
 
 static void record_outcome(struct wf_plan *plan, const struct intake_policy *policy,

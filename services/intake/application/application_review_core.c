@@ -75,6 +75,40 @@ struct wf_verdict application_rule_reviewer_withdrawn(struct application_work *w
     return wf_applied();
 }
 
+/* ---- review windows, SPEC 2.6 ---- */
+
+static int32_t first_reviewer(const struct application_state *state)
+{
+    for (int32_t i = 0; i < state->reviewer_count; i++) {
+        if (!state->reviewers[i].withdrawn)
+            return i;
+    }
+    return -1;
+}
+
+/* The window opens: who was assigned before begins, else a reviewer is waited for. */
+struct wf_verdict application_rule_tick_window(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    bool over = application_emerging_over(work);
+    if (after->due == 0 || work->now < after->due)
+        return over ? wf_applied() : wf_ignored();
+    int32_t reviewer = first_reviewer(after);
+    after->due = 0;
+    if (reviewer >= 0) {
+        application_enter(work, APPLICATION_UNDER_REVIEW);
+        application_tell(work, INTAKE_OUTCOME_REVIEW_STARTED, reviewer);
+    }
+    return wf_applied();
+}
+
+struct wf_verdict application_rule_decision_early(struct application_work *work)
+{
+    int32_t place = application_find_reviewer(work->after, work->event->is.decision.reviewer);
+    return application_refuse(place < 0 ? APPLICATION_REASON_NOT_ASSIGNED
+                                        : APPLICATION_REASON_WINDOW_CLOSED);
+}
+
 /* ---- decisions ---- */
 
 static bool earlier_waits(const struct application_state *state, int32_t place)

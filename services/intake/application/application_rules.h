@@ -17,30 +17,50 @@ struct application_work {
 };
 typedef struct wf_verdict application_rule_f(struct application_work *work);
 
-/* Every rule that application_cells.def names. */
-application_rule_f application_rule_hold, application_rule_registration,
-    application_rule_registered_again, application_rule_advisor, application_rule_fee,
-    application_rule_entry, application_rule_entry_withdrawn, application_rule_transcript,
-    application_rule_ethics, application_rule_agreement, application_rule_rater_named,
-    application_rule_rater_replaced, application_rule_rater_vetted, application_rule_waiver,
-    application_rule_rating_reported, application_rule_submission, application_rule_amendment_noted,
-    application_rule_withdrawal, application_rule_reviewer_assigned,
-    application_rule_reviewer_withdrawn, application_rule_decision, application_rule_person_facts,
-    application_rule_mail_reported, application_rule_tick_early, application_rule_tick_held,
-    application_rule_tick_draft, application_rule_tick_eligibility, application_rule_nothing_new,
-    application_rule_refuse_submitted, application_rule_refuse_not_submitted,
-    application_rule_refuse_not_assigned, application_rule_refuse_not_under_review,
-    application_rule_refuse_decided, application_rule_refuse_ended, application_rule_tick_window,
-    application_rule_tick_emerging, application_rule_decision_early, application_rule_category,
-    application_rule_refuse_not_eligible, application_rule_exam_scheduled,
-    application_rule_exam_part, application_rule_exam_essay, application_rule_exam_retake,
-    application_rule_exam_appeal, application_rule_paper_result, application_rule_tick_exam,
-    application_rule_confirmation, application_rule_confirmation_early,
-    application_rule_submitted_again, application_rule_entry_late, application_rule_fee_withdrawn,
-    application_rule_fee_refunded, application_rule_decision_withdrawn, application_rule_reopening,
-    application_rule_extension, application_rule_extension_late, application_rule_exception,
-    application_rule_exception_withdrawn, application_rule_part_withdrawn,
-    application_rule_refuse_not_withdrawn, application_rule_rating_received;
+/* The rules that application_cells.def names, by file. */
+/* application_core.c */
+application_rule_f application_rule_nothing_new, application_rule_hold, application_rule_tick_held,
+    application_rule_registered_again, application_rule_registration, application_rule_category,
+    application_rule_confirmation, application_rule_confirmation_early, application_rule_withdrawal,
+    application_rule_expiry, application_rule_refuse_submitted,
+    application_rule_refuse_not_submitted, application_rule_refuse_not_eligible,
+    application_rule_refuse_not_withdrawn, application_rule_refuse_not_under_review,
+    application_rule_refuse_decided, application_rule_refuse_ended;
+/* application_corrections_core.c */
+application_rule_f application_rule_fee_withdrawn, application_rule_fee_refunded,
+    application_rule_reopening, application_rule_exception, application_rule_exception_withdrawn,
+    application_rule_extension, application_rule_extension_late,
+    application_rule_decision_withdrawn;
+/* application_endorse_core.c */
+application_rule_f application_rule_tick_emerging;
+/* application_evidence_core.c */
+application_rule_f application_rule_entry_late, application_rule_entry,
+    application_rule_entry_withdrawn, application_rule_transcript, application_rule_fee,
+    application_rule_ethics, application_rule_agreement, application_rule_advisor;
+/* application_exam_core.c */
+application_rule_f application_rule_exam_scheduled, application_rule_tick_exam,
+    application_rule_exam_part, application_rule_part_withdrawn, application_rule_exam_essay,
+    application_rule_paper_result, application_rule_exam_retake, application_rule_exam_appeal;
+/* application_letters_core.c */
+application_rule_f application_rule_mail_reported;
+/* application_people_core.c */
+application_rule_f application_rule_person_facts;
+/* application_ratings_core.c */
+application_rule_f application_rule_rater_named, application_rule_rater_replaced,
+    application_rule_rating_received, application_rule_rater_vetted, application_rule_waiver,
+    application_rule_rating_reported;
+/* application_review_core.c */
+application_rule_f application_rule_reviewer_assigned, application_rule_reviewer_withdrawn,
+    application_rule_tick_window, application_rule_decision_early, application_rule_decision;
+/* application_submission_core.c */
+application_rule_f application_rule_submission, application_rule_amendment_noted,
+    application_rule_submitted_again;
+
+static inline void application_put_off(wf_date *day, int32_t days)
+{
+    if (*day != WF_NO_DATE)
+        *day += days;
+}
 
 static inline struct wf_verdict application_refuse(enum application_reason_id reason)
 {
@@ -103,8 +123,6 @@ struct wf_verdict application_rater_linked(struct application_work *work, const 
 int32_t application_mind(const struct application_work *work);
 /* Moves on if they decide. */
 void application_resolve(struct application_work *work);
-/* Whether an edition offers a category for an age line. */
-bool application_is_offered(const struct wf_edition *edition, int32_t category, int32_t age_line);
 /* Approved: the exam follows, or the endorsement. */
 void application_approve(struct application_work *work, wf_date on);
 /* Endorsed by the association on a day, with all that follows. */

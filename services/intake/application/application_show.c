@@ -103,6 +103,15 @@ static json_t *refunds_json(const struct application_state *state)
     return list;
 }
 
+static void write_json(json_t *object, struct wf_buffer *json)
+{
+    char *text = json_dumps(object, JSON_COMPACT);
+    json_decref(object);
+    if (text)
+        wf_buffer_text(json, text);
+    free(text);
+}
+
 void application_show(const void *state, struct wf_buffer *json)
 {
     const struct application_state *application = state;
@@ -138,11 +147,7 @@ void application_show(const void *state, struct wf_buffer *json)
     json_member(object, "exam", application_exam_json(&application->exam));
     json_member(object, "raters", raters_json(application));
     json_member(object, "reviewers", reviewers_json(application));
-    char *text = json_dumps(object, JSON_COMPACT);
-    json_decref(object);
-    if (text)
-        wf_buffer_text(json, text);
-    free(text);
+    write_json(object, json);
 }
 
 void application_judged(const void *policy, const void *state, wf_time now, struct wf_buffer *json)
@@ -157,13 +162,6 @@ void application_judged(const void *policy, const void *state, wf_time now, stru
         !application_judge_on(policy, application, on, now, &list))
         return;
     json_t *object = json_object();
-    json_member(object, "requirements",
-                requirements_json(application, &list, REQUIREMENTS_ALL_BYTES));
-    json_member(object, "notCounted",
-                requirements_doubts_json(application, &list, REQUIREMENTS_ALL_BYTES));
-    char *text = json_dumps(object, JSON_COMPACT);
-    json_decref(object);
-    if (text)
-        wf_buffer_text(json, text);
-    free(text);
+    requirements_tell(object, application, &list, REQUIREMENTS_ALL_BYTES);
+    write_json(object, json);
 }

@@ -1,6 +1,8 @@
 /* Exam readers.  SPEC 12. */
 #include "reader_core.h"
 
+#include "wf_grid.h"
+
 #include <string.h>
 
 const struct wf_reason reader_reasons[1] = {{"none", "Nothing was refused."}};
@@ -114,10 +116,9 @@ static struct wf_verdict rule_link_wanted(struct work *work)
 
 typedef struct wf_verdict rule_f(struct work *work);
 static rule_f *const cells[READER_EVENT_COUNT][READER_STATE_COUNT] = {
-#define READER_CELLS(symbol, none, known)                                                          \
-    [READER_EVENT_##symbol] = {[READER_NONE] = rule_##none, [READER_KNOWN] = rule_##known},
+#define WF_CELLS(event, ...) WF_ROW(READER_STATE_COUNT, rule_, __VA_ARGS__),
 #include "reader_cells.def"
-#undef READER_CELLS
+#undef WF_CELLS
 };
 
 struct wf_verdict reader_step(const void *policy, const void *before, const void *event,

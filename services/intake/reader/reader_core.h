@@ -21,9 +21,9 @@ enum reader_state_id {
     READER_STATE_COUNT
 };
 enum reader_event_id {
-#define READER_CELLS(symbol, none, known) READER_EVENT_##symbol,
+#define WF_CELLS(symbol, ...) READER_EVENT_##symbol,
 #include "reader_cells.def"
-#undef READER_CELLS
+#undef WF_CELLS
     READER_EVENT_COUNT
 };
 enum reader_notice_id { /* the protocol's ReaderNoticeKind */

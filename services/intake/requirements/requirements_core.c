@@ -54,7 +54,7 @@ struct requirement_result *judging_add(struct judging *judging, enum requirement
 void judging_count(struct requirement_result *result, int32_t place)
 {
     result->items += !requirement_set_has(&result->by, place);
-    result->by.bits[place / 8] = (uint8_t)(result->by.bits[place / 8] | 1u << place % 8);
+    requirement_set_add(&result->by, place);
 }
 
 void judging_doubt(struct judging *judging, enum requirement_of of, int32_t place,
@@ -322,9 +322,5 @@ bool requirements_met_but(const struct requirement_list *list, uint16_t may_lack
 
 bool requirements_met(const struct requirement_list *list)
 {
-    for (int32_t i = 0; i < list->count; i++) {
-        if (!list->results[i].met)
-            return false;
-    }
-    return true;
+    return requirements_met_but(list, 0);
 }

@@ -123,7 +123,7 @@ static void sift(struct judging *judging, struct requirement_set *good)
             continue;
         enum requirement_doubt_id why = doubt_hours(judging, i, degree, &whose);
         if (why == REQUIREMENT_DOUBT_NONE)
-            good->bits[i / 8] = (uint8_t)(good->bits[i / 8] | 1u << i % 8);
+            requirement_set_add(good, i);
         else
             judging_doubt(judging, REQUIREMENT_OF_ENTRIES, i, why, whose);
     }
@@ -250,11 +250,6 @@ static bool is_taken(const struct rsc_providers *providers, int16_t number)
     return slot > 0 && providers->list[slot - 1].taken;
 }
 
-static void add_to(struct requirement_set *set, int32_t place)
-{
-    set->bits[place / 8] = (uint8_t)(set->bits[place / 8] | 1u << place % 8);
-}
-
 /* Names the entries of the window that won, and why the others do not count. */
 static void name_entries(struct judging *judging, const struct rsc_file *file,
                          const struct rsc_providers *providers, wf_date start, wf_date end,
@@ -269,9 +264,9 @@ static void name_entries(struct judging *judging, const struct rsc_file *file,
             judging_doubt(judging, REQUIREMENT_OF_ENTRIES, hours->place,
                           REQUIREMENT_DOUBT_PROVIDER_BEYOND, NULL);
         } else {
-            add_to(&window->by, hours->place);
+            requirement_set_add(&window->by, hours->place);
             if (hours->about_given)
-                add_to(&window->about, hours->place);
+                requirement_set_add(&window->about, hours->place);
         }
     }
 }

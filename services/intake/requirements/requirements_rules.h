@@ -16,6 +16,11 @@ static inline const struct wf_category_policy *judging_category(const struct jud
     return &judging->rules->edition->categories[judging->rules->category];
 }
 
+static inline void requirement_set_add(struct requirement_set *set, int32_t place)
+{
+    set->bits[place / 8] = (uint8_t)(set->bits[place / 8] | 1u << place % 8);
+}
+
 /* Appends a result without anything that meets it; `met` follows from the figures. */
 struct requirement_result *judging_add(struct judging *judging, enum requirement_id id,
                                        int64_t needed, int64_t have);

@@ -1,25 +1,25 @@
 #include "requirements_words.h"
 
 #include "telling.h"
+#include "wf_category_names.h"
 
 #include "endorse/v1/events.pb-c.h"
-#include "endorse/v1/journal.pb-c.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
-enum { RULE = 64, RATING_NAME = 16, EXCEPTION = 3 * WF_ID_MAX + APPLICATION_SENTENCE + 40 };
+/* ---- the message ---- */
 
-/* "FS.rsc_hours", "membership"; "" for a rule of no association. */
-static void name_rule(enum requirement_scope scope, const char *key, int32_t category,
-                      char rule[static RULE])
+enum { RULE = 64, RATING_NAME = 20 };
+
+/* The key in the policy file: "FS.rsc_hours", "membership", or "" for a rule that no policy sets. */
+static const char *name_rule(enum requirement_scope scope, const char *key, int32_t category,
+                             char rule[static RULE])
 {
-    const ProtobufCEnumValue *value =
-        protobuf_c_enum_descriptor_get_value(&endorse__v1__category__descriptor, category);
-    bool of_category = scope == REQUIREMENT_SCOPE_CATEGORY && value;
-    (void)snprintf(rule, RULE, "%s%s%s", of_category ? value->name : "", of_category ? "." : "",
-                   scope == REQUIREMENT_SCOPE_NONE ? "" : key);
+    if (scope != REQUIREMENT_SCOPE_CATEGORY)
+        return key;
+    (void)snprintf(rule, RULE, "%s.%s", wf_category_code(category), key);
+    return rule;
 }
 
 /* The id of what counts; ratings have none but their number. */
@@ -40,34 +40,66 @@ static const char *name_of(const struct application_state *state, enum requireme
     return "";
 }
 
-/* ---- JSON ---- */
-
-/* Appends the name unless the budget is used up. */
-static bool append_name(json_t *names, const char *name, size_t *budget)
+/* A replay compares these lines byte by byte, so they are data and are never reworded. */
+static void add_exceptions(Endorse__V1__Judgement *judgement, const struct application_state *state)
 {
-    size_t needed = strlen(name) + 3;
-    if (needed > *budget)
-        return false;
-    *budget -= needed;
-    (void)json_array_append_new(names, json_string(name));
-    return true;
-}
-
-static void say_what_counts(json_t *object, const struct application_state *state,
-                            const struct requirement_result *result, size_t *budget)
-{
-    const struct requirement_row *row = requirement_row(result->id);
-    json_t *names = json_array();
-    char rating[RATING_NAME];
-    json_int_t left_out = 0;
-    for (int32_t i = 0; i < APPLICATION_ENTRIES; i++) {
-        if (requirement_set_has(&result->by, i))
-            left_out += !append_name(names, name_of(state, row->of, i, rating), budget);
+    const struct application_extension *extension = &state->extension;
+    struct wf_buffer line = {0};
+    char until[WF_DATE_TEXT];
+    for (int32_t i = 0; i < state->exception_count; i++) {
+        const struct application_exception *from = &state->exceptions[i];
+        wf_buffer_format(&line, "exception %s: %s, by %s: %s", from->id,
+                         from->requirement[0] ? from->requirement : from->entry, from->by,
+                         from->reason);
+        wf_judgement_reason(judgement, wf_buffer_string(&line));
+        wf_buffer_clear(&line);
     }
-    json_member(object, "by", names);
-    if (left_out > 0)
-        json_member(object, "byLeftOut", json_integer(left_out));
+    wf_date_format(extension->until, until);
+    if (until[0]) {
+        wf_buffer_format(&line, "more time through %s, by %s: %s", until, extension->by,
+                         extension->reason);
+        wf_judgement_reason(judgement, wf_buffer_string(&line));
+    }
+    wf_buffer_fini(&line);
 }
+
+Endorse__V1__Judgement *requirements_judgement(const struct application_state *state,
+                                               const struct requirement_list *list,
+                                               const char *decision, const char *result)
+{
+    char key[RULE];
+    char rating[RATING_NAME];
+    Endorse__V1__Judgement *judgement =
+        wf_judgement_new((struct wf_judgement_head){.decision = decision,
+                                                    .result = result,
+                                                    .association = state->registration.association,
+                                                    .edition = list->edition,
+                                                    .category = list->category,
+                                                    .age_line = state->registration.age_line,
+                                                    .on = list->on,
+                                                    .at = list->at});
+    for (int32_t i = 0; i < list->count; i++) {
+        const struct requirement_result *from = &list->results[i];
+        const struct requirement_row *row = requirement_row(from->id);
+        Endorse__V1__JudgedRule *rule = wf_judgement_rule(
+            judgement, row->code, name_rule(row->scope, row->key, list->category, key), row->unit,
+            from->needed, from->have, from->met);
+        for (int32_t place = 0; row->of && place < APPLICATION_ENTRIES; place++) {
+            if (requirement_set_has(&from->by, place))
+                wf_judgement_by(rule, name_of(state, row->of, place, rating));
+        }
+    }
+    for (int32_t i = 0; i < list->doubt_count; i++) {
+        const struct requirement_doubt *from = &list->doubts[i];
+        const struct requirement_doubt_row *row = requirement_doubt_row(from->why);
+        wf_judgement_doubt(judgement, name_of(state, from->of, from->place, rating), row->code,
+                           name_rule(row->scope, row->key, list->category, key), from->edition);
+    }
+    add_exceptions(judgement, state);
+    return judgement;
+}
+
+/* ---- as JSON ---- */
 
 static json_t *role_names(uint16_t roles)
 {
@@ -108,184 +140,54 @@ static json_t *waiver_json(const struct application_exception *exception, size_t
     return object;
 }
 
-static json_t *requirement_json(const struct application_state *state,
-                                const struct requirement_list *list,
-                                const struct requirement_result *result, size_t *budget)
+/* How many of the rule's IDs fit the budget, which they use up. */
+static size_t spend_on_ids(const Endorse__V1__JudgedRule *rule, size_t *budget)
 {
-    const struct requirement_row *row = requirement_row(result->id);
-    int64_t lacking = result->have < result->needed ? result->needed - result->have : 0;
-    char rule[RULE];
-    json_t *object = json_object();
-    name_rule(row->scope, row->key, list->category, rule);
-    json_member(object, "requirement", json_string(row->code));
-    json_member(object, "met", json_boolean(result->met));
-    json_member(object, "needed", json_integer(result->needed));
-    json_member(object, "have", json_integer(result->have));
-    json_member(object, "short", json_integer(result->met ? 0 : lacking));
-    json_member(object, "unit", json_string(row->unit));
-    json_member(object, "items", json_integer(result->items));
-    if (result->exception)
-        json_member(object, "exception",
-                    waiver_json(&state->exceptions[result->exception - 1], budget));
-    if (result->elsewhere[0])
-        json_member(object, "elsewhere", json_string(result->elsewhere));
-    if (result->roles)
-        json_member(object, "roles", role_names(result->roles));
-    json_member(object, "text", json_string(row->text));
-    json_member(object, "rule", json_string(rule));
-    json_member(object, "edition", json_string(list->edition));
-    if (row->of != REQUIREMENT_OF_NOTHING)
-        say_what_counts(object, state, result, budget);
-    return object;
+    enum { QUOTES_AND_COMMA = 3 };
+    size_t count = 0;
+    while (count < rule->n_by && strlen(rule->by[count]) + QUOTES_AND_COMMA <= *budget)
+        *budget -= strlen(rule->by[count++]) + QUOTES_AND_COMMA;
+    return count;
 }
 
-json_t *requirements_json(const struct application_state *state,
+/* The list adds three hints that the journal does not keep: exception, elsewhere, and roles. */
+static json_t *rules_json(const Endorse__V1__Judgement *judgement,
+                          const struct application_state *state,
                           const struct requirement_list *list, size_t budget)
 {
-    json_t *array = json_array();
-    for (int32_t i = 0; i < list->count; i++)
-        (void)json_array_append_new(array,
-                                    requirement_json(state, list, &list->results[i], &budget));
-    return array;
-}
-
-json_t *requirements_doubts_json(const struct application_state *state,
-                                 const struct requirement_list *list, size_t budget)
-{
-    enum { ONE = 200 }; /* bytes of one without its id, about */
-    json_t *array = json_array();
-    char rating[RATING_NAME];
-    char rule[RULE];
-    for (int32_t i = 0; i < list->doubt_count && budget >= ONE; i++) {
-        const struct requirement_doubt *doubt = &list->doubts[i];
-        const struct requirement_doubt_row *row = requirement_doubt_row(doubt->why);
-        json_t *object = json_object();
-        budget -= ONE;
-        name_rule(row->scope, row->key, list->category, rule);
-        json_member(object, "id", json_string(name_of(state, doubt->of, doubt->place, rating)));
-        json_member(object, "why", json_string(row->code));
-        json_member(object, "text", json_string(row->text));
-        if (rule[0]) {
-            json_member(object, "rule", json_string(rule));
-            json_member(object, "edition", json_string(doubt->edition));
-        }
-        (void)json_array_append_new(array, object);
+    json_t *rules = json_array();
+    for (size_t i = 0; i < judgement->n_rules; i++) {
+        const Endorse__V1__JudgedRule *rule = judgement->rules[i];
+        const struct requirement_result *hints = &list->results[i];
+        json_t *object =
+            wf_judged_rule_json(rule, requirement_row(hints->id)->text, judgement->edition);
+        if (hints->exception)
+            json_member(object, "exception",
+                        waiver_json(&state->exceptions[hints->exception - 1], &budget));
+        if (hints->elsewhere[0])
+            json_member(object, "elsewhere", json_string(hints->elsewhere));
+        if (hints->roles)
+            json_member(object, "roles", role_names(hints->roles));
+        if (requirement_row(hints->id)->of == REQUIREMENT_OF_NOTHING)
+            json_member(object, "items", json_integer(0));
+        else
+            wf_judged_by_json(object, rule, spend_on_ids(rule, &budget));
+        (void)json_array_append_new(rules, object);
     }
-    return array;
+    return rules;
 }
 
-/* ---- the journal ---- */
-
-/* A judgement and all that its pointers point to. */
-struct record {
-    Endorse__V1__Judgement judgement;
-    Endorse__V1__JudgedRule rules[REQUIREMENT_RESULTS];
-    Endorse__V1__JudgedRule *rule_list[REQUIREMENT_RESULTS];
-    char rule_names[REQUIREMENT_RESULTS][RULE];
-    char *by[REQUIREMENT_RESULTS][APPLICATION_ENTRIES];
-    Endorse__V1__JudgedDoubt doubts[REQUIREMENT_DOUBTS];
-    Endorse__V1__JudgedDoubt *doubt_list[REQUIREMENT_DOUBTS];
-    char doubt_names[REQUIREMENT_DOUBTS][RULE];
-    char ratings[APPLICATION_RATERS][RATING_NAME];
-    char exceptions[APPLICATION_EXCEPTIONS + 1][EXCEPTION];
-    char *reasons[APPLICATION_EXCEPTIONS + 1];
-    char on[WF_DATE_TEXT];
-};
-
-static char *recorded_name(struct record *record, const struct application_state *state,
-                           enum requirement_of of, int32_t place)
+void requirements_tell(json_t *data, const struct application_state *state,
+                       const struct requirement_list *list, size_t budget)
 {
-    char *rating = record->ratings[of == REQUIREMENT_OF_RATERS ? place : 0];
-    return (char *)name_of(state, of, place, rating);
-}
-
-static void record_rules(struct record *record, const struct application_state *state,
-                         const struct requirement_list *list)
-{
-    for (int32_t i = 0; i < list->count; i++) {
-        const struct requirement_result *result = &list->results[i];
-        const struct requirement_row *row = requirement_row(result->id);
-        Endorse__V1__JudgedRule *rule = &record->rules[i];
-        endorse__v1__judged_rule__init(rule);
-        name_rule(row->scope, row->key, list->category, record->rule_names[i]);
-        rule->requirement = (char *)row->code;
-        rule->rule = record->rule_names[i];
-        rule->needed = result->needed;
-        rule->have = result->have;
-        rule->unit = (char *)row->unit;
-        rule->met = result->met;
-        rule->by = record->by[i];
-        for (int32_t place = 0; row->of && place < APPLICATION_ENTRIES; place++) {
-            if (requirement_set_has(&result->by, place))
-                rule->by[rule->n_by++] = recorded_name(record, state, row->of, place);
-        }
-        record->rule_list[i] = rule;
-    }
-    record->judgement.rules = record->rule_list;
-    record->judgement.n_rules = (size_t)list->count;
-}
-
-static void record_doubts(struct record *record, const struct application_state *state,
-                          const struct requirement_list *list)
-{
-    for (int32_t i = 0; i < list->doubt_count; i++) {
-        const struct requirement_doubt *from = &list->doubts[i];
-        const struct requirement_doubt_row *row = requirement_doubt_row(from->why);
-        Endorse__V1__JudgedDoubt *doubt = &record->doubts[i];
-        endorse__v1__judged_doubt__init(doubt);
-        name_rule(row->scope, row->key, list->category, record->doubt_names[i]);
-        doubt->id = recorded_name(record, state, from->of, from->place);
-        doubt->why = (char *)row->code;
-        doubt->rule = record->doubt_names[i];
-        doubt->edition = (char *)from->edition;
-        record->doubt_list[i] = doubt;
-    }
-    record->judgement.doubts = record->doubt_list;
-    record->judgement.n_doubts = (size_t)list->doubt_count;
-}
-
-/* Who decided what beyond the rules, and why. */
-static void record_exceptions(struct record *record, const struct application_state *state)
-{
-    const struct application_extension *extension = &state->extension;
-    char until[WF_DATE_TEXT];
-    size_t count = (size_t)state->exception_count;
-    for (size_t i = 0; i < count; i++) {
-        const struct application_exception *from = &state->exceptions[i];
-        (void)snprintf(record->exceptions[i], EXCEPTION, "exception %s: %s, by %s: %s", from->id,
-                       from->requirement[0] ? from->requirement : from->entry, from->by,
-                       from->reason);
-    }
-    wf_date_format(extension->until, until);
-    if (until[0])
-        (void)snprintf(record->exceptions[count++], EXCEPTION, "more time through %s, by %s: %s",
-                       until, extension->by, extension->reason);
-    for (size_t i = 0; i < count; i++)
-        record->reasons[i] = record->exceptions[i];
-    record->judgement.reasons = record->reasons;
-    record->judgement.n_reasons = count;
-}
-
-void requirements_record(struct wf_plan *plan, const struct application_state *state,
-                         const struct requirement_list *list, const char *decision,
-                         const char *result)
-{
-    const struct application_registration *registration = &state->registration;
-    struct record *record = calloc(1, sizeof *record); /* too large for the stack */
-    WF_ASSERT(record);
-    endorse__v1__judgement__init(&record->judgement);
-    wf_date_format(list->on, record->on);
-    record->judgement.decision = (char *)decision;
-    record->judgement.result = (char *)result;
-    record->judgement.association = (char *)registration->association;
-    record->judgement.edition = (char *)list->edition;
-    record->judgement.category = (uint32_t)registration->category;
-    record->judgement.age_line = (uint32_t)registration->age_line;
-    record->judgement.judged_on = record->on;
-    record->judgement.at_ms = list->at;
-    record_rules(record, state, list);
-    record_doubts(record, state, list);
-    record_exceptions(record, state);
-    wf_plan_judgement(plan, &record->judgement.base);
-    free(record);
+    enum { DOUBT_BYTES = 200 }; /* roughly, without the ID */
+    Endorse__V1__Judgement *judgement = requirements_judgement(state, list, "", "");
+    json_t *doubts = json_array();
+    for (size_t i = 0; i < judgement->n_doubts && i < budget / DOUBT_BYTES; i++)
+        (void)json_array_append_new(
+            doubts, wf_judged_doubt_json(judgement->doubts[i],
+                                         requirement_doubt_row(list->doubts[i].why)->text));
+    json_member(data, "requirements", rules_json(judgement, state, list, budget));
+    json_member(data, "notCounted", doubts);
+    wf_judgement_free(judgement);
 }

@@ -1,32 +1,22 @@
-/* requirements_words.h - a list of requirements for portals, operators and the journal.  SPEC 4.4. */
+/* requirements_words.h - judged requirements become a Judgement message.  The journal keeps it, and the JSON for portals
+ * and operators and the lists in letters are made from it.  SPEC 4.4. */
 #ifndef REQUIREMENTS_WORDS_H
 #define REQUIREMENTS_WORDS_H
 
 #include "requirements_core.h"
-#include "wf_domain.h"
+#include "wf_bytes.h"
+#include "wf_judgement.h"
 
-#include <jansson.h>
+/* Bytes to spend on IDs.  An outcome must fit its message; `endorsectl show` names everything. */
+enum { REQUIREMENTS_TOLD_BYTES = 3000, REQUIREMENTS_ALL_BYTES = 1 << 20 };
 
-enum {
-    /* Bytes of ids that an outcome may spend on naming what counts: an outcome is bounded, the
-     * journal and `endorsectl show` name all. */
-    REQUIREMENTS_TOLD_BYTES = 3000,
-    REQUIREMENTS_ALL_BYTES = 1 << 20
-};
-
-/* Array of requirements with what meets each; `budget` bounds the bytes of ids. */
-json_t *requirements_json(const struct application_state *state,
-                          const struct requirement_list *list, size_t budget);
-/* Array of what does not count, and why. */
-json_t *requirements_doubts_json(const struct application_state *state,
-                                 const struct requirement_list *list, size_t budget);
-
-/* What was judged, in the journal line of the event in hand.  `decision`, `result`: SPEC 4.5. */
-void requirements_record(struct wf_plan *plan, const struct application_state *state,
-                         const struct requirement_list *list, const char *decision,
-                         const char *result);
-
-/* What somebody decided beyond the rules: id, requirement or entry, reason, person. */
+/* Rules and doubts are in the order of the list.  SPEC 4.5 lists decisions and results.  The caller frees it. */
+Endorse__V1__Judgement *requirements_judgement(const struct application_state *state,
+                                               const struct requirement_list *list,
+                                               const char *decision, const char *result);
+/* Adds `requirements` and `notCounted` to an object. */
+void requirements_tell(json_t *data, const struct application_state *state,
+                       const struct requirement_list *list, size_t budget);
 json_t *exception_json(const struct application_exception *exception);
 
 #endif
