@@ -178,6 +178,11 @@ class System:
                               input=stdin, capture_output=True, check=True, timeout=PATIENCE)
         return done.stdout if raw else done.stdout.decode().strip()
 
+    def journal_lines(self, service):
+        """How many lines of a program's journals are in Redis."""
+        commands = "".join(f"XLEN {{{service}:{partition}}}:j\n" for partition in range(128))
+        return sum(map(int, self.redis(stdin=commands.encode()).split()))
+
     # ---- portals ----
 
     def add_portal(self, portal, *associations):
