@@ -9,7 +9,7 @@
 
 /* The version of deploy/redis/endorse.lua that this adapter speaks: its layout of keys and
  * arguments, and its results.  Raise both together. */
-enum { REDIS_FUNCTIONS_VERSION = 4 };
+enum { REDIS_FUNCTIONS_VERSION = 5 };
 
 /* Redis reads some 20 KiB of a connection at a time and flushes once for all that it has read.  Several
  * connections let one flush cover several times as many commits.  What fits into one goes into one, for
@@ -112,7 +112,8 @@ int redis_counts(struct wf_store *store, const char *name, uint64_t *counts,
 
 /* redis_values.c */
 int redis_secret(struct wf_store *store, unsigned partition, const char *name,
-                 struct wf_bytes fresh, struct wf_buffer *value, struct wf_error *error);
+                 struct wf_bytes fresh, bool must_fit, struct wf_buffer *value,
+                 struct wf_error *error);
 int redis_secrets(struct wf_store *store, struct wf_secret_read *reads, size_t count,
                   struct wf_error *error);
 int redis_forget(struct wf_store *store, unsigned partition, const char *name,

@@ -9,16 +9,24 @@ enum { SECRETS_BATCH = 512 };
 /* ---- keys of persons and papers ---- */
 
 int redis_secret(struct wf_store *store, unsigned partition, const char *name,
-                 struct wf_bytes fresh, struct wf_buffer *value, struct wf_error *error)
+                 struct wf_bytes fresh, bool must_fit, struct wf_buffer *value,
+                 struct wf_error *error)
 {
     struct redis_store *redis = redis_of(store);
     struct redis_link *link = redis_link_of(redis, partition);
     wf_buffer_clear(value);
     redis_put_head(link, fresh.length ? 5 : 2);
-    redis_put_text(link, fresh.length ? "SET" : "GET");
+    if (fresh.length && !must_fit) {
+        redis_put_text(link, "FCALL");
+        redis_put_text(link, "endorse_secret");
+        redis_put_text(link, "1");
+    } else {
+        redis_put_text(link, fresh.length ? "SET" : "GET");
+    }
     redis_put_key(redis, partition, "s:", name);
-    if (fresh.length) {
+    if (fresh.length)
         redis_put(link, fresh);
+    if (fresh.length && must_fit) {
         redis_put_text(link, "NX");
         redis_put_text(link, "GET");
     }

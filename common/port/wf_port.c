@@ -250,7 +250,13 @@ int wf_store_counts(struct wf_store *store, const char *name, uint64_t counts[st
 int wf_store_secret(struct wf_store *store, unsigned partition, const char *name,
                     struct wf_bytes fresh, struct wf_buffer *value, struct wf_error *error)
 {
-    return store->ops->secret(store, partition, name, fresh, value, error);
+    return store->ops->secret(store, partition, name, fresh, true, value, error);
+}
+
+int wf_store_accepted_secret(struct wf_store *store, unsigned partition, const char *name,
+                             struct wf_bytes fresh, struct wf_buffer *value, struct wf_error *error)
+{
+    return store->ops->secret(store, partition, name, fresh, false, value, error);
 }
 
 int wf_store_secrets(struct wf_store *store, struct wf_secret_read *reads, size_t count,

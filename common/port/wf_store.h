@@ -224,6 +224,11 @@ int wf_store_counts(struct wf_store *store, const char *name, uint64_t counts[st
 int wf_store_secret(struct wf_store *store, unsigned partition, const char *name,
                     struct wf_bytes fresh, struct wf_buffer *value,
                     struct wf_error *error) WF_MUST_CHECK;
+/* The same for a key that comes with work already accepted: it is stored even when the store is full,
+ * where wf_store_secret fails with WF_LIMIT. */
+int wf_store_accepted_secret(struct wf_store *store, unsigned partition, const char *name,
+                             struct wf_bytes fresh, struct wf_buffer *value,
+                             struct wf_error *error) WF_MUST_CHECK;
 /* Reads the values of many names in one round trip; `value` stays empty where there is none. */
 struct wf_secret_read {
     unsigned partition;
@@ -299,8 +304,8 @@ struct wf_store_ops {
     int (*zset)(struct wf_store *, unsigned, const char *, int64_t, size_t, wf_store_zset_f *,
                 void *, struct wf_error *);
     int (*counts)(struct wf_store *, const char *, uint64_t *, struct wf_error *);
-    int (*secret)(struct wf_store *, unsigned, const char *, struct wf_bytes, struct wf_buffer *,
-                  struct wf_error *);
+    int (*secret)(struct wf_store *, unsigned, const char *, struct wf_bytes, bool must_fit,
+                  struct wf_buffer *, struct wf_error *);
     int (*secrets)(struct wf_store *, struct wf_secret_read *, size_t, struct wf_error *);
     int (*forget)(struct wf_store *, unsigned, const char *, struct wf_error *);
     int (*rewrite)(struct wf_store *, unsigned, struct wf_error *);

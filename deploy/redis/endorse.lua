@@ -21,7 +21,7 @@
 
 -- The layout's version: raised together with REDIS_FUNCTIONS_VERSION of the adapter.  The library's
 -- own name stays, so that FUNCTION LOAD REPLACE exchanges it in one step.
-local VERSION = 4
+local VERSION = 5
 local HEADER = '>BBBBBBBBBBHHHHHBc0Bc0Bc0d'
 
 -- Must agree with enum wf_commit_result (common/port/wf_store.h).
@@ -207,6 +207,14 @@ end
 -- before the function begins.
 redis.register_function({ function_name = 'endorse_commit', callback = commit, flags = { 'allow-oom' } })
 redis.register_function({ function_name = 'endorse_accept', callback = commit })
+-- Stores a key that came with accepted work, unless there is one; returns the one that was there.
+redis.register_function({
+  function_name = 'endorse_secret',
+  callback = function(keys, args)
+    return redis.call('SET', keys[1], args[1], 'NX', 'GET')
+  end,
+  flags = { 'allow-oom' },
+})
 -- A worker shows that it lives also, and just then, when memory is short.
 redis.register_function({
   function_name = 'endorse_beat',

@@ -246,6 +246,11 @@ START_TEST(when_memory_is_short_doors_are_full_and_accepted_work_drains)
     struct wf_buffer value = {0};
     ck_assert_int_eq(wf_store_secret(store, 1, "person:P-1", text("key"), &value, &error), -1);
     ck_assert_int_eq(error.code, WF_LIMIT);
+    ck_assert_int_eq(wf_store_accepted_secret(store, 1, "text:C:1", text("one"), &value, &error),
+                     0);
+    ck_assert_int_eq(wf_store_accepted_secret(store, 1, "text:C:1", text("two"), &value, &error),
+                     0);
+    ck_assert_str_eq(wf_buffer_string(&value), "one");
     const struct wf_entry trim = {{1}};
     ck_assert_int_eq(wf_store_trim(store, 1, &trim, 1, &error), 0);
     wf_buffer_fini(&value);

@@ -374,9 +374,11 @@ static int mem_counts(struct wf_store *store, const char *name, uint64_t *counts
 }
 
 static int mem_secret(struct wf_store *store, unsigned partition, const char *name,
-                      struct wf_bytes fresh, struct wf_buffer *value, struct wf_error *error)
+                      struct wf_bytes fresh, bool must_fit, struct wf_buffer *value,
+                      struct wf_error *error)
 {
     struct mem_store *mem = mem_of(store);
+    (void)must_fit;
     if (mem_fails(mem, error))
         return -1;
     g_autofree char *key = mem_key(store, partition, "s:", MEM_TEXT(name));
@@ -409,7 +411,7 @@ static int mem_secrets(struct wf_store *store, struct wf_secret_read *reads, siz
 {
     for (size_t i = 0; i < count; i++) {
         struct wf_error absent = {0};
-        if (mem_secret(store, reads[i].partition, reads[i].name, (struct wf_bytes){0},
+        if (mem_secret(store, reads[i].partition, reads[i].name, (struct wf_bytes){0}, true,
                        &reads[i].value, &absent) &&
             absent.code != WF_NOT_FOUND) {
             *error = absent;
