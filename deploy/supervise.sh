@@ -426,6 +426,9 @@ start_all() {
     admin_redis FUNCTION LOAD REPLACE "$(cat "$root/deploy/redis/endorse.lua")" >/dev/null ||
         { stop_all; fail 78 "Redis refused deploy/redis/endorse.lua"; }
     refuse_newer "$(admin_redis GET wf:format)"
+    [ -n "$(admin_redis GET wf:format)" ] ||
+        admin_redis -e EVAL "$(cat "$root/deploy/redis/list-applications.lua")" 0 >/dev/null ||
+        { stop_all; fail 78 "Redis refused deploy/redis/list-applications.lua"; }
     mark_format
     for name in $spokes; do
         for folder in "$services_dir/$name".*; do
