@@ -1,21 +1,25 @@
 /* The portals' ZeroMQ door: frames in, acts and readings, replies out. */
 #include "door.h"
 
-#include "door_pages.h"
 #include "portal_cards.h"
 #include "wf_arena.h"
 #include "wf_cloudevent.h"
 #include "wf_config.h"
 #include "wf_log.h"
 #include "wf_messages.h"
+#include "wf_outcomes.h"
+#include "wf_say.h"
 #include "wf_share.h"
 #include "wf_validate.h"
 
 #include "endorse/v1/door.pb-c.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "door_texts.def"
 
 enum {
     DOOR_CREDIT = 256,
@@ -216,7 +220,7 @@ static void hand_in(struct door *door, const struct wf_peer *peer,
         return;
     card->unanswered--;
     free(pending);
-    refuse(door, peer, request, BUSY, "", "busy", "The service is busy; publish again.");
+    refuse(door, peer, request, BUSY, "", "busy", TEXT_BUSY);
 }
 
 static void publish_event(struct door *door, const struct wf_peer *peer,
@@ -229,12 +233,11 @@ static void publish_event(struct door *door, const struct wf_peer *peer,
     struct wf_error error = {0};
     char path[WF_PATH_MAX] = "";
     if (card->unanswered >= DOOR_CREDIT) {
-        refuse(door, peer, request, BUSY, "", "credit",
-               "256 publishes of this portal are unanswered; wait for receipts.");
+        refuse(door, peer, request, BUSY, "", "credit", TEXT_NO_CREDIT);
         return;
     }
     if (wf_worker_is_busy(door->worker)) {
-        refuse(door, peer, request, BUSY, "", "busy", "The service is busy; publish again.");
+        refuse(door, peer, request, BUSY, "", "busy", TEXT_BUSY);
         return;
     }
     char actor[WF_ID_MAX + 8];
@@ -244,8 +247,7 @@ static void publish_event(struct door *door, const struct wf_peer *peer,
         return;
     }
     if (!portal_card_allows_type(card, publish->type)) {
-        refuse(door, peer, request, DENIED, "type", "type-not-allowed",
-               "This portal may not publish events of this type.");
+        refuse(door, peer, request, DENIED, "type", "type-not-allowed", TEXT_TYPE_NOT_ALLOWED);
         return;
     }
     if (wf_door_event_from_protobuf(publish->type, publish->subject, data, &event, path, &error) <
@@ -253,10 +255,133 @@ static void publish_event(struct door *door, const struct wf_peer *peer,
         refuse(door, peer, request, INVALID, path, "invalid", error.text);
     else if (!wf_door_event_is_allowed(&event, allows_association, card))
         refuse(door, peer, request, DENIED, "association", "association-not-allowed",
-               "This portal may not publish for this association.");
+               TEXT_ASSOCIATION_NOT_ALLOWED);
     else
         hand_in(door, peer, request, portal, &event);
     wf_door_event_fini(&event);
+}
+
+enum { PAGE_DEFAULT = 100, PAGE_MOST = 500, PAGE_BYTES = 256 * 1024 };
+
+static size_t page_size(uint32_t asked)
+{
+    return asked == 0 ? PAGE_DEFAULT : asked > PAGE_MOST ? PAGE_MOST : asked;
+}
+
+/* ---- outcomes ---- */
+
+/* Appends an already packed message as a field of another one.  The field's number is below 16. */
+static void append_field(struct wf_buffer *bytes, unsigned field, struct wf_bytes item)
+{
+    uint8_t head[11] = {(uint8_t)(field << 3 | 2)};
+    size_t length = 1;
+    size_t rest = item.length;
+    do {
+        head[length++] = (uint8_t)((rest & 0x7f) | (rest > 0x7f ? 0x80 : 0));
+        rest >>= 7;
+    } while (rest);
+    wf_buffer_append(bytes, head, length);
+    wf_buffer_append(bytes, item.data, item.length);
+}
+
+/* Appends the packed OutcomesPage. */
+static void door_outcomes_page(const struct wf_outcome_rows *rows, struct wf_buffer *page)
+{
+    Endorse__V1__OutcomesPage end = ENDORSE__V1__OUTCOMES_PAGE__INIT;
+    for (size_t i = 0; i < rows->count; i++)
+        append_field(page, 1, rows->rows[i].value);
+    end.last = rows->last;
+    wf_pack(&end.base, page);
+}
+
+/* ---- held events ---- */
+
+/* Where a page ended: so many events of this instant have been given, in this partition. */
+struct held_place {
+    unsigned partition;
+    int64_t score;
+    size_t given;
+};
+struct held_page {
+    struct wf_buffer *bytes;
+    struct held_place place; /* of the next one */
+    size_t skip;             /* of the first instant */
+    int64_t first;           /* that instant */
+    size_t room;
+};
+
+static bool read_cursor(const char *text, struct held_place *place)
+{
+    int end = 0;
+    if (!text[0])
+        return true;
+    return sscanf(text, "%3u-%15" SCNd64 "-%9zu%n", &place->partition, &place->score, &place->given,
+                  &end) == 3 &&
+           text[end] == '\0' && place->partition < WF_PARTITIONS;
+}
+
+/* Member "<subject> <event id>". */
+static void take_held(void *context, struct wf_bytes member, int64_t score)
+{
+    struct held_page *page = context;
+    Endorse__V1__HeldEvent event = ENDORSE__V1__HELD_EVENT__INIT;
+    Endorse__V1__HeldEvent *events[] = {&event};
+    Endorse__V1__HeldPage one = ENDORSE__V1__HELD_PAGE__INIT;
+    char text[256];
+    if (page->skip > 0 && score == page->first) {
+        page->skip--;
+        return;
+    }
+    if (page->room == 0 || member.length >= sizeof text)
+        return;
+    memcpy(text, member.data, member.length);
+    text[member.length] = '\0';
+    char *space = strchr(text, ' ');
+    if (!space)
+        return;
+    *space = '\0';
+    event.subject = text;
+    event.id = space + 1;
+    event.accepted_ms = score;
+    one.n_events = 1;
+    one.events = events;
+    wf_pack(&one.base, page->bytes);
+    page->room--;
+    page->place.given = score == page->place.score ? page->place.given + 1 : 1;
+    page->place.score = score;
+}
+
+/* Appends the packed HeldPage: at most 500 events, partition by partition, in each by time of
+ * acceptance.  WF_INVALID: the cursor is none of ours. */
+static int door_held(struct wf_store *store, const char *portal,
+                     const Endorse__V1__HeldRequest *request, struct wf_buffer *page,
+                     struct wf_error *error)
+{
+    Endorse__V1__HeldPage end = ENDORSE__V1__HELD_PAGE__INIT;
+    struct held_page items = {.bytes = page, .room = page_size(request->limit)};
+    struct held_place *place = &items.place;
+    char name[WF_ID_MAX + 8];
+    char cursor[64] = "";
+    place->score = request->since_ms;
+    if (!read_cursor(request->cursor, place))
+        return wf_fail(error, WF_INVALID, "%s", TEXT_CURSOR_UNKNOWN);
+    (void)snprintf(name, sizeof name, "held:%s", portal);
+    while (place->partition < WF_PARTITIONS && items.room > 0) {
+        items.skip = place->given;
+        items.first = place->score;
+        if (wf_store_zset(store, place->partition, name, place->score, items.room + items.skip,
+                          take_held, &items, error) < 0)
+            return -1;
+        if (items.room > 0)
+            *place =
+                (struct held_place){.partition = place->partition + 1, .score = request->since_ms};
+    }
+    if (place->partition < WF_PARTITIONS)
+        (void)snprintf(cursor, sizeof cursor, "%u-%" PRId64 "-%zu", place->partition, place->score,
+                       place->given);
+    end.cursor = cursor;
+    wf_pack(&end.base, page);
+    return 0;
 }
 
 /* ---- readings ---- */
@@ -267,17 +392,9 @@ static void send_page(struct door *door, const struct wf_peer *peer, uint64_t re
 {
     Endorse__V1__DoorReply reply = ENDORSE__V1__DOOR_REPLY__INIT;
     struct wf_buffer packed = {0};
-    uint8_t head[12] = {(uint8_t)(body << 3 | 2)};
-    size_t length = 1;
-    size_t rest = page->length;
     reply.request = request;
     wf_pack(&reply.base, &packed);
-    do {
-        head[length++] = (uint8_t)((rest & 0x7f) | (rest > 0x7f ? 0x80 : 0));
-        rest >>= 7;
-    } while (rest);
-    wf_buffer_append(&packed, head, length);
-    wf_buffer_append(&packed, page->data, page->length);
+    append_field(&packed, body, wf_buffer_bytes(page));
     send_packed(door, peer, wf_buffer_bytes(&packed));
     wf_buffer_fini(&packed);
 }
@@ -297,8 +414,7 @@ static void tell_outcomes(void *context, const struct wf_outcome_rows *rows,
     struct wf_buffer page = {0};
     request.request = asked->request;
     if (error) {
-        refuse(asked->door, &asked->peer, &request, BUSY, "", "busy",
-               "The outcomes cannot be read just now; ask again.");
+        refuse(asked->door, &asked->peer, &request, BUSY, "", "busy", TEXT_OUTCOMES_UNREADABLE);
     } else {
         door_outcomes_page(rows, &page);
         send_page(asked->door, &asked->peer, asked->request, ENDORSE__V1__DOOR_REPLY__BODY_OUTCOMES,
@@ -314,7 +430,8 @@ static void read_outcomes(struct door *door, const struct wf_peer *peer,
     struct asked *asked = calloc(1, sizeof *asked);
     WF_ASSERT(asked);
     *asked = (struct asked){door, *peer, request->request};
-    door_outcomes(door->worker, portal, request->outcomes, tell_outcomes, asked);
+    wf_outcomes_read(door->worker, wf_worker_store(door->worker), portal, request->outcomes->after,
+                     page_size(request->outcomes->limit), PAGE_BYTES, tell_outcomes, asked);
 }
 
 static void read_held(struct door *door, const struct wf_peer *peer,
@@ -328,7 +445,7 @@ static void read_held(struct door *door, const struct wf_peer *peer,
     else if (error.code == WF_INVALID)
         refuse(door, peer, request, INVALID, "held.cursor", "invalid", error.text);
     else
-        refuse(door, peer, request, BUSY, "", "busy", "The store does not answer; ask again.");
+        refuse(door, peer, request, BUSY, "", "busy", TEXT_HELD_UNREADABLE);
     wf_buffer_fini(&page);
 }
 
@@ -382,7 +499,7 @@ static void serve(struct door *door, const struct wf_peer *peer,
     case _ENDORSE__V1__DOOR_REQUEST__BODY__CASE_IS_INT_SIZE:
         break;
     }
-    refuse(door, peer, request, INVALID, "", "invalid", "The request asks for nothing.");
+    refuse(door, peer, request, INVALID, "", "invalid", TEXT_EMPTY);
 }
 
 static void refresh_cards(struct door *door)
@@ -408,13 +525,12 @@ void door_frame(struct door *door, const struct wf_frame *frame)
         wf_log(WF_LOG_FRAME_BAD, "what=door bytes=%zu", frame->bytes.length);
         wf_worker_count(door->worker, WF_METRIC_FRAMES_BAD);
         refuse(door, &frame->peer, &unreadable, INVALID, "", "frame-unreadable",
-               "The frame is no DoorRequest of proto/endorse/v1/door.proto.");
+               TEXT_FRAME_UNREADABLE);
         return;
     }
     int portal = portal_cards_find(&door->cards, frame->identity);
     if (portal < 0)
-        refuse(door, &frame->peer, request, DENIED, "", "key-unknown",
-               "This key speaks for no portal any more.");
+        refuse(door, &frame->peer, request, DENIED, "", "key-unknown", TEXT_KEY_UNKNOWN);
     else if (wf_validate(&request->base, path, &error) < 0)
         refuse(door, &frame->peer, request, INVALID, path, "invalid", error.text);
     else

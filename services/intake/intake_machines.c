@@ -1,40 +1,57 @@
 #include "intake_machines.h"
 
-#include "intake_exam_machines.h"
-
 #include "application_codec.h"
 #include "application_essay.h"
+#include "operator_codec.h"
+#include "operator_seal.h"
+#include "paper_codec.h"
+#include "paper_gather.h"
 #include "person_codec.h"
 #include "person_plan.h"
 #include "portal_codec.h"
+#include "reader_codec.h"
 
 #include <string.h>
+
+static const struct {
+    const struct wf_machine *machine;
+    int (*decode)(void *service, const ProtobufCMessage *payload, void *event,
+                  struct wf_error *error);
+    bool needs_seal; /* an act from endorsectl must carry an operator's signature (SPEC 14) */
+} machines[] = {
+    {&application_machine, application_decode, false},
+    {&person_machine, person_decode, false},
+    {&page_machine, page_decode, false},
+    {&portal_machine, portal_decode, false},
+    {&paper_machine, paper_decode, true},
+    {&reader_machine, reader_decode, true},
+    {&operator_machine, operator_decode, true},
+};
+
+/* These are addressed to an aggregate but change nothing; intake_service.c lists their answers. */
+static bool is_question(enum wf_message message)
+{
+    return message == WF_MESSAGE_BADGE_ASKED || message == WF_MESSAGE_REDACTION_VIEW ||
+           message == WF_MESSAGE_UNBLIND_VIEW;
+}
 
 static bool fill(struct wf_handler *handler, enum wf_message message)
 {
     const struct wf_message_row *row = wf_message_row(message);
-    *handler = (struct wf_handler){.message = message};
-    if (row->to != WF_INTAKE || message == WF_MESSAGE_BADGE_ASKED) /* a question */
+    if (row->to != WF_INTAKE || is_question(message))
         return false;
-    if (strcmp(row->kind, application_machine.kind) == 0) {
-        handler->machine = &application_machine;
-        handler->decode = application_decode;
-        if (message == WF_MESSAGE_ESSAY_SUBMITTED) {
-            handler->decode = application_decode_essay;
-            handler->seal = application_seal_essay;
-        }
-    } else if (strcmp(row->kind, person_machine.kind) == 0) {
-        handler->machine = &person_machine;
-        handler->decode = person_decode;
-        handler->seal = person_sealing(message);
-    } else if (strcmp(row->kind, page_machine.kind) == 0) {
-        handler->machine = &page_machine;
-        handler->decode = page_decode;
-    } else if (strcmp(row->kind, portal_machine.kind) == 0) {
-        handler->machine = &portal_machine;
-        handler->decode = portal_decode;
-    } else if (message != WF_MESSAGE_REDACTION_VIEW && message != WF_MESSAGE_UNBLIND_VIEW) {
-        intake_exam_handler(row, handler); /* those two are questions */
+    *handler = (struct wf_handler){.message = message, .seal = person_sealing(message)};
+    for (size_t i = 0; i < sizeof machines / sizeof machines[0]; i++) {
+        if (strcmp(row->kind, machines[i].machine->kind) != 0)
+            continue;
+        handler->machine = machines[i].machine;
+        handler->decode = machines[i].decode;
+        if (machines[i].needs_seal && row->from & WF_FROM_ENDORSECTL)
+            handler->seal = operator_seal_act;
+    }
+    if (message == WF_MESSAGE_ESSAY_SUBMITTED) {
+        handler->decode = application_decode_essay;
+        handler->seal = application_seal_essay;
     }
     return handler->machine != NULL;
 }
@@ -46,4 +63,20 @@ const struct wf_handler *intake_handlers(size_t *count)
     for (unsigned message = 1; message < WF_MESSAGE_COUNT; message++)
         *count += fill(&handlers[*count], (enum wf_message)message);
     return handlers;
+}
+
+bool intake_exam_perform(struct intake *intake, const struct wf_address *aggregate, const void *job,
+                         size_t size)
+{
+    if (strcmp(aggregate->kind, paper_machine.kind) == 0) {
+        WF_ASSERT(size == sizeof(struct paper_job));
+        paper_perform(intake, aggregate, job);
+        return true;
+    }
+    if (strcmp(aggregate->kind, reader_machine.kind) == 0) {
+        WF_ASSERT(size == sizeof(struct reader_job));
+        reader_perform(intake, aggregate, job);
+        return true;
+    }
+    return false;
 }

@@ -3,8 +3,8 @@
  * it journals, every message for another program and every outcome must be what stands behind the input.  "? person/p"
  * shows a record and its index rows.  With PERSON_TOLD=file the text of today is written there.  intake SPEC 3. */
 #include "intake_world.h"
+#include "links_core.h"
 #include "person_codec.h"
-#include "person_page.h"
 #include "person_plan.h"
 #include "wf_json.h"
 #include "wf_messages.h"
@@ -222,7 +222,7 @@ static void tell_row(void *context, struct wf_bytes member, struct wf_bytes valu
 static void show(const char *input)
 {
     static const char *const hashes[] = {"people", "badge:MassAIMH", "badge-off:MassAIMH"};
-    char kind[20], id[WF_ID_MAX + 1], text[300];
+    char kind[20], id[WF_ID_MAX + 1];
     struct wf_error error = {0};
     uint64_t marks[WF_PARTITIONS];
     ck_assert_int_eq(sscanf(input, "? %19[a-z]/%64s", kind, id), 2);
@@ -235,8 +235,9 @@ static void show(const char *input)
     ck_assert_msg(result == 0, "%s", error.text);
     wf_buffer_text(&told, "  ");
     (is_page ? page_machine.show : person_show)(state, &told);
-    (is_page ? page_machine.waiting : person_waiting)(NULL, state, text, sizeof text);
-    wf_buffer_format(&told, "\n  %s\n", text);
+    wf_buffer_text(&told, "\n  ");
+    (is_page ? page_machine.say_waiting : person_say_waiting)(NULL, state, &told);
+    wf_buffer_text(&told, "\n");
     for (size_t i = 0; i < sizeof hashes / sizeof hashes[0]; i++)
         ck_assert_int_eq(wf_store_hash(world.store, wf_partition(id), hashes[i], tell_row,
                                        (void *)hashes[i], &error),

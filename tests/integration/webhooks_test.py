@@ -159,7 +159,7 @@ def check_pushed_again(receiver, system):
     rows = wait_for(receiver, "/ok", len(before) + OUTCOMES - 4)
     assert [row["body"] for row in rows[len(before):]] == [row["body"] for row in before[4:]], "the same bytes again"
     code, said = run(system, "portals", "push", "well", "--from", "99")
-    assert code == 1 and "no outcome of that number" in said, said
+    assert code == 1 and "no outcome with that number" in said, said
 
 
 def check_new_secret(receiver, system, keys):

@@ -1,8 +1,8 @@
 /* links: intake_kit wf_intake wf_intake_core wf_policy wf_port wf_base */
 /* Persons: who may say what, links and what goes out over them, standings.  intake SPEC 3. */
 #include "application_script.h"
+#include "links_core.h"
 #include "person_codec.h"
-#include "person_page.h"
 #include "wf_messages.h"
 
 #include <check.h>

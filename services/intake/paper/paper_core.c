@@ -1,6 +1,8 @@
 /* The essays of one attempt.  SPEC 11. */
 #include "paper_core.h"
 
+#include "wf_grid.h"
+
 #include <string.h>
 
 enum { ROLE_IS_COORDINATOR = 1, ROLE_IS_REDACTOR = 2 };
@@ -495,14 +497,9 @@ bool paper_is_unblinded_for(const struct paper_state *state, const char *operato
 
 typedef struct wf_verdict rule_f(struct work *work);
 static rule_f *const cells[PAPER_EVENT_COUNT][PAPER_STATE_COUNT] = {
-#define PAPER_CELLS(symbol, none, gathering, checking, sealed, resolved, voiding, void_)           \
-    [PAPER_EVENT_##                                                                                \
-        symbol] = {[PAPER_NONE] = rule_##none,         [PAPER_GATHERING] = rule_##gathering,       \
-                   [PAPER_CHECKING] = rule_##checking, [PAPER_SEALED] = rule_##sealed,             \
-                   [PAPER_RESOLVED] = rule_##resolved, [PAPER_VOIDING] = rule_##voiding,           \
-                   [PAPER_VOID] = rule_##void_},
+#define WF_CELLS(event, ...) WF_ROW(PAPER_STATE_COUNT, rule_, __VA_ARGS__),
 #include "paper_cells.def"
-#undef PAPER_CELLS
+#undef WF_CELLS
 };
 
 struct wf_verdict paper_step(const void *policy, const void *before, const void *event, wf_time now,

@@ -30,9 +30,9 @@ enum paper_state_id {
     PAPER_STATE_COUNT
 };
 enum paper_event_id {
-#define PAPER_CELLS(symbol, ...) PAPER_EVENT_##symbol,
+#define WF_CELLS(event, ...) PAPER_EVENT_##event,
 #include "paper_cells.def"
-#undef PAPER_CELLS
+#undef WF_CELLS
     PAPER_EVENT_COUNT
 };
 enum paper_reason_id {

@@ -1,15 +1,19 @@
-#include "paper_plan.h"
-
+/* What a decision about a paper sends, and its story.  SPEC 11. */
+#include "intake_machines.h"
 #include "paper_codec.h"
 #include "paper_gather.h"
 #include "telling.h"
+#include "wf_json.h"
 #include "wf_messages.h"
+#include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "paper_texts.def"
 
 struct planning {
     struct wf_plan *plan;
@@ -226,8 +230,9 @@ static void carry_out(struct planning *planning, const struct paper_effect *effe
     }
 }
 
-int paper_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
-               const void *after, const void *effects, struct wf_plan *plan, struct wf_error *error)
+static int paper_plan(void *service, const void *before, const void *event,
+                      struct wf_verdict verdict, const void *after, const void *effects,
+                      struct wf_plan *plan, struct wf_error *error)
 {
     const struct paper_event *told = event;
     const struct paper_effects *list = effects;
@@ -246,32 +251,30 @@ int paper_plan(void *service, const void *before, const void *event, struct wf_v
 
 /* ---- words ---- */
 
-void paper_describe(const void *event, char *text, size_t size)
+static void say_event(const void *event, const char *locale, struct wf_buffer *out)
 {
-    const struct paper_event *told = event;
-    (void)snprintf(text, size, "%s",
-                   told->kind == PAPER_EVENT_TICK
-                       ? "A deadline came."
-                       : wf_message_row((enum wf_message)told->meta.message)->type);
+    static const char *const texts[PAPER_EVENT_COUNT] = {
+#define WF_CELLS(event, ...) TEXT_##event,
+#include "paper_cells.def"
+#undef WF_CELLS
+    };
+    (void)locale;
+    wf_buffer_text(out, texts[((const struct paper_event *)event)->kind]);
 }
 
-void paper_waiting(const void *policy, const void *state, char *text, size_t size)
+static void say_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
-    static const char *const waits[PAPER_STATE_COUNT] = {
-        [PAPER_NONE] = "Nothing is known of it.",
-        [PAPER_GATHERING] = "Its redaction, tried again every minute.",
-        [PAPER_CHECKING] = "A human redactor; no deadline.",
-        [PAPER_SEALED] = "The readers' result; exam keeps the deadlines.",
-        [PAPER_RESOLVED] = "Nothing: resolved; an appeal is possible.",
-        [PAPER_VOIDING] = "The destruction of its key, tried again every minute.",
-        [PAPER_VOID] = "Nothing: void.",
+    static const char *const texts[PAPER_STATE_COUNT] = {
+#define PAPER_STATE(symbol, name) TEXT_IN_##symbol,
+#include "paper_states.def"
+#undef PAPER_STATE
     };
     (void)policy;
-    (void)snprintf(text, size, "%s", waits[((const struct paper_state *)state)->state]);
+    wf_buffer_text(out, texts[((const struct paper_state *)state)->state]);
 }
 
 /* Whose it is, this never says. */
-void paper_show(const void *state, struct wf_buffer *json)
+static void paper_show(const void *state, struct wf_buffer *json)
 {
     const struct paper_state *paper = state;
     json_t *object = json_object();
@@ -286,9 +289,25 @@ void paper_show(const void *state, struct wf_buffer *json)
     json_member(object, "spans", json_integer(paper->hit_count));
     json_member(object, "openSpans", json_integer(open));
     json_member(object, "questioned", json_boolean(paper->questioned[0] != '\0'));
-    char *text = json_dumps(object, JSON_COMPACT);
+    wf_json_dump(object, json);
     json_decref(object);
-    if (text)
-        wf_buffer_text(json, text);
-    free(text);
 }
+
+const struct wf_machine paper_machine = {
+    .kind = "paper",
+    .discreet = true, /* its story would join a handle with an application */
+    .state_size = sizeof(struct paper_state),
+    .event_size = sizeof(struct paper_event),
+    .effects_size = sizeof(struct paper_effects),
+    .step = paper_step,
+    .next_deadline = paper_next_deadline,
+    .holds = paper_holds,
+    .reasons = paper_reasons,
+    .reason_count = PAPER_REASON_COUNT,
+    .read = paper_read,
+    .write = paper_write,
+    .plan = paper_plan,
+    .say_event = say_event,
+    .say_waiting = say_waiting,
+    .show = paper_show,
+};

@@ -40,9 +40,9 @@ enum person_state_id {
     PERSON_STATE_COUNT
 };
 enum person_event_id {
-#define PERSON_CELLS(symbol, none, known, erased, joined) PERSON_EVENT_##symbol,
+#define WF_CELLS(event, ...) PERSON_EVENT_##event,
 #include "person_cells.def"
-#undef PERSON_CELLS
+#undef WF_CELLS
     PERSON_EVENT_COUNT
 };
 enum person_reason_id {
@@ -294,5 +294,9 @@ const char *person_earlier_application(const struct person_state *state,
 /* Of several enrolments the one that lasts longest. */
 const struct person_enrolment *person_enrolment_at(const struct person_state *state,
                                                    const char *association);
+/* Of a list; -1: not there. */
+int32_t person_find_link(const struct person_link *links, int32_t count,
+                         const struct person_link *link);
+void person_cut_link(struct person_link *links, int32_t *count, int32_t place);
 
 #endif

@@ -1,15 +1,531 @@
 /* What a decision of the person sends.  SPEC 3. */
 #include "person_plan.h"
 
+#include "badge.h"
+#include "intake_machines.h"
 #include "intake_service.h"
-#include "person_join.h"
-#include "person_profile.h"
-#include "person_registry.h"
-#include "person_tell.h"
+#include "person_codec.h"
+#include "telling.h"
+#include "wf_arena.h"
 #include "wf_messages.h"
+#include "wf_say.h"
 
+#include "endorse/v1/events.pb-c.h"
+#include "endorse/v1/internal.pb-c.h"
+
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "person_texts.def"
+
+struct person_telling {
+    struct telling telling;
+    const struct person_event *event;
+    const struct person_state *before, *after;
+    const char *id; /* of the person */
+    const struct wf_policy_book *book;
+};
+
+/* ---- applications, papers, and other people (SPEC 3.3, 3.6) ---- */
+
+/* What there is to say to somebody at an association; the texts live beside the message. */
+struct facts {
+    Endorse__V1__PersonFacts message;
+    Endorse__V1__EndorsedSpan rows[PERSON_SPANS];
+    Endorse__V1__EndorsedSpan *list[PERSON_SPANS];
+    char from[PERSON_SPANS][WF_DATE_TEXT], until[PERSON_SPANS][WF_DATE_TEXT];
+    char member_until[WF_DATE_TEXT], enrolled_until[WF_DATE_TEXT];
+};
+
+/* What she was endorsed as, and from when until when. */
+static void fill_spans(struct facts *facts, const struct person_state *state)
+{
+    for (int32_t i = 0; i < state->span_count; i++) {
+        Endorse__V1__EndorsedSpan *row = &facts->rows[i];
+        endorse__v1__endorsed_span__init(row);
+        wf_date_format(state->spans[i].from, facts->from[i]);
+        wf_date_format(state->spans[i].until, facts->until[i]);
+        row->category = (Endorse__V1__Category)state->spans[i].category;
+        row->age_line = (Endorse__V1__AgeLine)state->spans[i].age_line;
+        row->from_on = facts->from[i];
+        row->until_on = facts->until[i];
+        row->association = (char *)state->spans[i].association;
+        row->vetted = state->spans[i].category == 0;
+        facts->list[i] = row;
+    }
+    facts->message.endorsed = facts->list;
+    facts->message.n_endorsed = (size_t)state->span_count;
+}
+
+static void fill(struct facts *facts, const struct person_telling *person, const char *association)
+{
+    const struct person_state *state = person->after;
+    const struct person_enrolment *enrolment = person_enrolment_at(state, association);
+    Endorse__V1__PersonFacts *message = &facts->message;
+    endorse__v1__person_facts__init(message);
+    wf_date_format(person_member_until(person->book, state, association,
+                                       wf_time_to_utc_date(wf_plan_now(person->telling.plan))),
+                   facts->member_until);
+    wf_date_format(enrolment ? enrolment->until : WF_NO_DATE, facts->enrolled_until);
+    message->erased = state->state == PERSON_ERASED;
+    message->person_id = (char *)person->id;
+    message->member_until_on = facts->member_until;
+    message->residence_region = (char *)state->region;
+    message->residence_country = (char *)state->country;
+    message->enrolled = enrolment != NULL;
+    message->enrolled_until_on = facts->enrolled_until;
+    fill_spans(facts, state);
+}
+
+static void send_touched(struct wf_plan *plan, const Endorse__V1__PersonFacts *facts,
+                         const char *paper, bool answer)
+{
+    Endorse__V1__PersonTouched message = ENDORSE__V1__PERSON_TOUCHED__INIT;
+    message.person_id = facts->person_id;
+    message.answer = answer;
+    message.erased = facts->erased;
+    wf_plan_send(plan, WF_MESSAGE_PERSON_TOUCHED_PAPER, paper, &message.base);
+}
+
+void person_send_facts(struct wf_plan *plan, const Endorse__V1__PersonFacts *facts,
+                       const struct person_link *link)
+{
+    Endorse__V1__PersonFacts message = *facts;
+    Endorse__V1__ProviderTold told = ENDORSE__V1__PROVIDER_TOLD__INIT;
+    switch (link->role) {
+    case LINKED_PAPER:
+        send_touched(plan, facts, link->application, false);
+        break;
+    case LINKED_SUPERVISED:
+        told.provider_id = facts->person_id;
+        told.endorsed = facts->endorsed;
+        told.n_endorsed = facts->n_endorsed;
+        wf_plan_send(plan, WF_MESSAGE_PROVIDER_TOLD, link->application, &told.base);
+        break;
+    default:
+        message.role = (Endorse__V1__LinkRole)link->role;
+        message.member_of = (char *)link->association;
+        if (link->role == LINKED_REVIEWER)
+            message.n_endorsed = 0;
+        wf_plan_send(plan, WF_MESSAGE_PERSON_FACTS, link->application, &message.base);
+        break;
+    }
+}
+
+void person_send_moved(struct wf_plan *plan, const char *person, const struct person_link *link)
+{
+    Endorse__V1__RaterAddressChanged message = ENDORSE__V1__RATER_ADDRESS_CHANGED__INIT;
+    message.rater_id = (char *)person;
+    wf_plan_send(plan, WF_MESSAGE_RATER_ADDRESS_CHANGED, link->application, &message.base);
+}
+
+static const struct person_link *link_of(const struct person_telling *person, int32_t index)
+{
+    if (index >= 0)
+        return &person->after->links[index];
+    return person->event->kind == PERSON_EVENT_PROVIDER_ASKED ? &person->event->is.asked.link
+                                                              : &person->event->is.linked.link;
+}
+
+static void person_tell_facts(struct person_telling *person, const struct person_effect *effect)
+{
+    const struct person_link *link = link_of(person, effect->index);
+    struct facts facts;
+    fill(&facts, person, link->association);
+    if (person->event->kind == PERSON_EVENT_LINKED)
+        facts.message.asked = person->event->is.linked.asked;
+    if (link->role == LINKED_APPLICANT)
+        facts.message.earlier_application = (char *)person_earlier_application(person->after, link);
+    person_send_facts(person->telling.plan, &facts.message, link);
+}
+
+static void person_tell_moved(struct person_telling *person, const struct person_effect *effect)
+{
+    person_send_moved(person->telling.plan, person->id, link_of(person, effect->index));
+}
+
+static void person_tell_touched(struct person_telling *person, const struct person_effect *effect)
+{
+    struct facts facts;
+    fill(&facts, person, "");
+    send_touched(person->telling.plan, &facts.message, link_of(person, effect->index)->application,
+                 effect->categories != 0);
+}
+
+/* ---- pages ---- */
+
+static void tell_page(struct person_telling *person, int32_t page, Endorse__V1__LinksTold *message)
+{
+    char id[WF_ID_MAX + 1];
+    page_id(person->id, page, id);
+    message->person_id = (char *)person->id;
+    wf_plan_send(person->telling.plan, WF_MESSAGE_LINKS_TOLD, id, &message->base);
+}
+
+static void person_keep_on_page(struct person_telling *person, const struct person_effect *effect)
+{
+    const struct person_link *link = link_of(person, -1);
+    Endorse__V1__LinksTold message = ENDORSE__V1__LINKS_TOLD__INIT;
+    Endorse__V1__ApplicationLinked linked = ENDORSE__V1__APPLICATION_LINKED__INIT;
+    linked.application_id = (char *)link->application;
+    linked.association = (char *)link->association;
+    linked.role = (Endorse__V1__LinkRole)link->role;
+    linked.ended = person->event->kind == PERSON_EVENT_LINKED ? person->event->is.linked.ended
+                                                              : person->event->is.asked.ended;
+    message.link = &linked;
+    tell_page(person, effect->index, &message);
+}
+
+static void person_tell_pages(struct person_telling *person, const struct person_effect *effect)
+{
+    Endorse__V1__LinksTold message = ENDORSE__V1__LINKS_TOLD__INIT;
+    struct facts facts;
+    fill(&facts, person, effect->association);
+    message.facts = &facts.message;
+    message.association = (char *)effect->association;
+    message.roles = effect->categories & ~1u;
+    message.moved = (effect->categories & 1u) != 0;
+    for (int32_t page = 0; page < PERSON_PAGES; page++) {
+        if (person->after->pages >> page & 1)
+            tell_page(person, page, &message);
+    }
+}
+
+/* ---- who gave hours ---- */
+
+static void person_ask_provider(struct person_telling *person,
+                                const struct person_activity *activity)
+{
+    Endorse__V1__ProviderAsked message = ENDORSE__V1__PROVIDER_ASKED__INIT;
+    char on[WF_DATE_TEXT];
+    wf_date_format(activity->from, on);
+    message.person_id = (char *)person->id;
+    message.activity_id = (char *)activity->id;
+    message.on = on;
+    wf_plan_send(person->telling.plan, WF_MESSAGE_PROVIDER_ASKED, activity->provider,
+                 &message.base);
+}
+
+static void person_leave_provider(struct person_telling *person, const char *provider)
+{
+    Endorse__V1__ProviderAsked message = ENDORSE__V1__PROVIDER_ASKED__INIT;
+    message.person_id = (char *)person->id;
+    message.ended = true;
+    wf_plan_send(person->telling.plan, WF_MESSAGE_PROVIDER_ASKED, provider, &message.base);
+}
+
+/* ---- standings in renewal (SPEC 3.4, 3.5) ---- */
+
+static void standing_id(const struct person_telling *person, const char *association,
+                        char id[static WF_ID_MAX + 1])
+{
+    (void)snprintf(id, WF_ID_MAX + 1, "%s~%s", association, person->id);
+}
+
+static bool is_first_there(const struct person_state *state, int32_t place)
+{
+    for (int32_t i = 0; i < place; i++) {
+        if (strcmp(state->standings[i].association, state->standings[place].association) == 0)
+            return false;
+    }
+    return true;
+}
+
+/* A fact as a portal would tell it; `is_its_event`: the portal in hand hears of a refusal. */
+static void send(struct person_telling *person, const char *association, enum wf_message as,
+                 struct wf_bytes data, bool is_its_event, uint32_t provider_categories)
+{
+    Endorse__V1__StandingFact message = ENDORSE__V1__STANDING_FACT__INIT;
+    char standing[WF_ID_MAX + 1];
+    message.type = (char *)wf_message_row(as)->type;
+    message.data = (ProtobufCBinaryData){.data = (uint8_t *)data.data, .len = data.length};
+    message.provider_categories = provider_categories;
+    message.event_id = (char *)(is_its_event ? person->event->meta.message_id : "");
+    message.portal = (char *)(is_its_event ? person->event->meta.actor : "");
+    standing_id(person, association, standing);
+    wf_plan_send(person->telling.plan, WF_MESSAGE_STANDING_FACT, standing, &message.base);
+}
+
+/* `association` "": wherever she has a standing. */
+static void send_to(struct person_telling *person, const char *association, enum wf_message as,
+                    struct wf_bytes data, bool is_its_event, uint32_t provider_categories)
+{
+    const struct person_state *state = person->after;
+    if (association[0])
+        send(person, association, as, data, is_its_event, provider_categories);
+    for (int32_t i = 0; i < state->standing_count && !association[0]; i++) {
+        if (is_first_there(state, i))
+            send(person, state->standings[i].association, as, data, is_its_event,
+                 provider_categories);
+    }
+}
+
+/* The fact in hand, as it came. */
+static void person_pass_fact(struct person_telling *person)
+{
+    const struct person_event *event = person->event;
+    struct wf_bytes data = {.data = event->is.fact.data, .length = event->is.fact.size};
+    send(person, event->is.fact.association, (enum wf_message)event->meta.message, data, true, 0);
+}
+
+/* What counts as membership there now: until when, or that it is over. */
+static void person_pass_member(struct person_telling *person, const struct person_effect *effect)
+{
+    const struct person_event *event = person->event;
+    Endorse__V1__MembershipVerified verified = ENDORSE__V1__MEMBERSHIP_VERIFIED__INIT;
+    Endorse__V1__MembershipExpired expired = ENDORSE__V1__MEMBERSHIP_EXPIRED__INIT;
+    bool ended = event->kind == PERSON_EVENT_MEMBERSHIP_EXPIRED;
+    struct wf_buffer packed = {0};
+    char day[WF_DATE_TEXT];
+    wf_date first_without = effect->until == WF_NO_DATE ? event->is.fact.until : effect->until + 1;
+    wf_date_format(ended ? first_without : effect->until, day);
+    verified.association = expired.association = (char *)effect->association;
+    verified.until_on = expired.expired_on = day;
+    wf_pack(ended ? &expired.base : &verified.base, &packed);
+    send(person, effect->association,
+         ended ? WF_MESSAGE_MEMBERSHIP_EXPIRED : WF_MESSAGE_MEMBERSHIP_VERIFIED,
+         wf_buffer_bytes(&packed), false, 0);
+    wf_buffer_fini(&packed);
+}
+
+/* The hours as their event had them, with what the provider was endorsed as. */
+static void person_pass_hours(struct person_telling *person, const struct person_effect *effect)
+{
+    const struct person_activity *activity = &person->after->activities[effect->index];
+    Endorse__V1__ActivityAdded data = ENDORSE__V1__ACTIVITY_ADDED__INIT;
+    struct wf_buffer packed = {0};
+    char from[WF_DATE_TEXT];
+    char until[WF_DATE_TEXT];
+    wf_date_format(activity->from, from);
+    wf_date_format(activity->until, until);
+    data.activity_id = (char *)activity->id;
+    data.topic = (Endorse__V1__TrainingTopic)activity->topic;
+    data.training_hundredths = activity->training;
+    data.rsc_hundredths = activity->rsc;
+    data.peer = activity->peer;
+    data.reviewing = activity->reviewing;
+    data.from_on = from;
+    data.until_on = until;
+    data.provider_id = (char *)activity->provider;
+    wf_pack(&data.base, &packed);
+    send_to(person, effect->association, WF_MESSAGE_ACTIVITY_ADDED, wf_buffer_bytes(&packed),
+            person->event->kind == PERSON_EVENT_ACTIVITY, activity->categories);
+    wf_buffer_fini(&packed);
+}
+
+static void person_pass_withdrawn(struct person_telling *person)
+{
+    const struct person_event *event = person->event;
+    Endorse__V1__ActivityWithdrawn data = ENDORSE__V1__ACTIVITY_WITHDRAWN__INIT;
+    struct wf_buffer packed = {0};
+    data.activity_id = (char *)event->is.withdrawn.activity;
+    data.reason = (char *)event->is.withdrawn.reason;
+    wf_pack(&data.base, &packed);
+    send_to(person, "", WF_MESSAGE_ACTIVITY_WITHDRAWN, wf_buffer_bytes(&packed), true, 0);
+    wf_buffer_fini(&packed);
+}
+
+/* It goes on under the other record's id.  SPEC 3.8. */
+static void person_hand_standing(struct person_telling *person, const char *association)
+{
+    Endorse__V1__PersonJoined data = ENDORSE__V1__PERSON_JOINED__INIT;
+    struct wf_buffer packed = {0};
+    data.other_person_id = (char *)person->after->joined;
+    wf_pack(&data.base, &packed);
+    send(person, association, WF_MESSAGE_PERSON_JOINED, wf_buffer_bytes(&packed), false, 0);
+    wf_buffer_fini(&packed);
+}
+
+static void person_pass_erased(struct person_telling *person, const char *association)
+{
+    Endorse__V1__PersonErased message = ENDORSE__V1__PERSON_ERASED__INIT;
+    char standing[WF_ID_MAX + 1];
+    message.person_id = (char *)person->id;
+    standing_id(person, association, standing);
+    wf_plan_send(person->telling.plan, WF_MESSAGE_PERSON_ERASED, standing, &message.base);
+}
+
+/* ---- the exam reader (SPEC 12) ---- */
+
+enum { READER_ARENA = 512 * 1024 }; /* what 4 KiB can say at most: two thousand empty spans */
+
+static void touch_reader(struct wf_plan *plan, const struct person_state *after, const char *id)
+{
+    Endorse__V1__PersonTouched message = ENDORSE__V1__PERSON_TOUCHED__INIT;
+    message.person_id = (char *)id;
+    message.erased = after->state == PERSON_ERASED;
+    wf_plan_send(plan, WF_MESSAGE_PERSON_TOUCHED_READER, after->reader, &message.base);
+}
+
+static void put_reader(struct wf_plan *plan, const struct person_state *after,
+                       const struct person_event *event)
+{
+    Endorse__V1__ReaderPut message = ENDORSE__V1__READER_PUT__INIT;
+    struct wf_arena arena;
+    struct wf_bytes data = {.data = event->is.reader.data, .length = event->is.reader.size};
+    wf_arena_init(&arena, READER_ARENA);
+    message.person_id = (char *)event->meta.self.id;
+    message.enrolled = (Endorse__V1__ExamReaderEnrolled *)wf_unpack(
+        &endorse__v1__exam_reader_enrolled__descriptor, data, &arena);
+    if (message.enrolled) /* decode packed it */
+        wf_plan_send(plan, WF_MESSAGE_READER_PUT, after->reader, &message.base);
+    wf_arena_fini(&arena);
+}
+
+/* To the reader that a record joined with hers was: one person reads under one name. */
+static void person_end_reader(struct wf_plan *plan, const char *person_id, const char *reader)
+{
+    Endorse__V1__ReaderPut message = ENDORSE__V1__READER_PUT__INIT;
+    Endorse__V1__ExamReaderEnrolled none = ENDORSE__V1__EXAM_READER_ENROLLED__INIT; /* not active */
+    message.person_id = (char *)person_id;
+    message.enrolled = &none;
+    wf_plan_send(plan, WF_MESSAGE_READER_PUT, reader, &message.base);
+}
+
+/* To the reader that she is: the enrolment in hand, or that her record changed. */
+static void person_tell_reader(struct wf_plan *plan, const struct person_state *after,
+                               const struct person_event *event)
+{
+    if (event->kind == PERSON_EVENT_READER)
+        put_reader(plan, after, event);
+    else
+        touch_reader(plan, after, event->meta.self.id);
+}
+
+/* ---- the other record of a joined person (SPEC 3.8) ---- */
+
+static void person_send_joining(struct person_telling *person)
+{
+    Endorse__V1__PersonJoining message = ENDORSE__V1__PERSON_JOINING__INIT;
+    message.portal = (char *)person->event->meta.actor;
+    message.event_id = (char *)person->event->meta.message_id;
+    wf_plan_send(person->telling.plan, WF_MESSAGE_PERSON_JOINING, person->event->is.join.person,
+                 &message.base);
+}
+
+static bool is_told(struct wf_bytes name)
+{
+    static const char *const own[] = {"link:", "standing:", "other:"};
+    for (size_t i = 0; i < sizeof own / sizeof own[0]; i++) {
+        if (name.length > strlen(own[i]) && memcmp(name.data, own[i], strlen(own[i])) == 0)
+            return false;
+    }
+    return true;
+}
+
+/* All but links and standings. */
+static void person_send_said(struct person_telling *person, const struct person_state *state,
+                             const char *to)
+{
+    Endorse__V1__PersonSaid message = ENDORSE__V1__PERSON_SAID__INIT;
+    struct wf_fields fields = {0};
+    person_write(state, &fields);
+    Endorse__V1__StoredField *rows = calloc(fields.count, sizeof *rows);
+    Endorse__V1__StoredField **list = calloc(fields.count, sizeof *list);
+    WF_ASSERT(rows && list);
+    for (size_t i = 0; i < fields.count; i++) {
+        const struct wf_field *field = &fields.rows[i];
+        if (!is_told(field->name))
+            continue;
+        endorse__v1__stored_field__init(&rows[i]);
+        rows[i].name =
+            (ProtobufCBinaryData){.data = (uint8_t *)field->name.data, .len = field->name.length};
+        rows[i].value =
+            (ProtobufCBinaryData){.data = (uint8_t *)field->value.data, .len = field->value.length};
+        list[message.n_fields++] = &rows[i];
+    }
+    message.person_id = (char *)person->id;
+    message.fields = list;
+    wf_plan_send(person->telling.plan, WF_MESSAGE_PERSON_SAID, to, &message.base);
+    free(rows);
+    free(list);
+    wf_fields_fini(&fields);
+}
+
+static void person_send_forwarded(struct person_telling *person)
+{
+    const struct person_event *event = person->event;
+    Endorse__V1__PersonForwarded message = ENDORSE__V1__PERSON_FORWARDED__INIT;
+    message.person_id = (char *)person->id;
+    message.type = (char *)wf_message_row((enum wf_message)event->meta.message)->type;
+    message.data = (ProtobufCBinaryData){.data = (uint8_t *)event->raw, .len = event->raw_size};
+    message.event_id = (char *)event->meta.message_id;
+    message.portal = (char *)event->meta.actor;
+    message.happened_ms = event->meta.happened;
+    wf_plan_send(person->telling.plan, WF_MESSAGE_PERSON_FORWARDED, person->after->joined,
+                 &message.base);
+}
+
+/* ---- indexes for the registry and for imports (SPEC 3.9, 3.10) ---- */
+
+static struct wf_bytes bytes_of(const char *text)
+{
+    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
+}
+
+static bool name_changed(const struct person_state *before, const struct person_state *after)
+{
+    return before->name.length != after->name.length ||
+           memcmp(before->name.bytes, after->name.bytes, after->name.length) != 0;
+}
+
+/* What it was or is there; STANDING_WITHDRAWN: nothing. */
+static int32_t status_in(const struct person_state *state, const struct person_standing *standing)
+{
+    for (int32_t i = 0; i < state->standing_count; i++) {
+        const struct person_standing *one = &state->standings[i];
+        if (one->category == standing->category && one->age_line == standing->age_line &&
+            strcmp(one->association, standing->association) == 0)
+            return one->status;
+    }
+    return STANDING_WITHDRAWN;
+}
+
+/* Those whose status is another than before, that are new, or that are gone. */
+static void index_standings(const struct person_state *before, const struct person_state *after,
+                            const char *person, struct wf_plan *plan)
+{
+    for (int32_t i = 0; i < after->standing_count; i++) {
+        if (status_in(before, &after->standings[i]) != after->standings[i].status)
+            badge_index(&after->standings[i], person, plan);
+    }
+    for (int32_t i = 0; i < before->standing_count; i++) {
+        struct person_standing gone = before->standings[i];
+        gone.ended += gone.status == STANDING_ACTIVE;
+        gone.status = STANDING_WITHDRAWN;
+        if (status_in(after, &gone) == STANDING_WITHDRAWN)
+            badge_index(&gone, person, plan);
+    }
+}
+
+/* Whom an import may find.  SPEC 3.9. */
+static void list_person(const char *person, bool is_listed, struct wf_plan *plan)
+{
+    struct wf_index row = {.op = is_listed ? WF_INDEX_HASH_PUT : WF_INDEX_HASH_DROP,
+                           .name = bytes_of("people"),
+                           .member = bytes_of(person),
+                           .value = bytes_of(is_listed ? "1" : "")};
+    wf_plan_index(plan, &row);
+}
+
+/* Writes the credential's index for each standing whose status changed (SPEC 9.2).  Counts `name-mark` up when the name of somebody with a standing changed, or when a person gets a
+ * first or another standing: her name may have come before the gateway knew that she has one. */
+static void person_registry_plan(const struct person_state *before,
+                                 const struct person_state *after, const char *person,
+                                 struct wf_plan *plan)
+{
+    index_standings(before, after, person, plan);
+    if (before->is_listed != after->is_listed)
+        list_person(person, after->is_listed, plan);
+    bool renamed = after->standing_count > 0 && name_changed(before, after);
+    if (!renamed && after->standing_count <= before->standing_count)
+        return;
+    struct wf_index mark = {.op = WF_INDEX_COUNT_UP, .name = bytes_of("name-mark")};
+    wf_plan_index(plan, &mark);
+}
+
+/* ---- portals, and the plan ---- */
 
 /* SPEC 3.7 */
 static void destroy_key(struct person_telling *person)
@@ -52,13 +568,12 @@ static void tell_unchanged(struct person_telling *person)
 {
     const struct wf_event_meta *meta = &person->event->meta;
     const char *type = wf_message_row((enum wf_message)meta->message)->type;
-    telling_tell(
-        &person->telling,
-        (struct told){.outcome = INTAKE_OUTCOME_EVENT_UNCHANGED,
-                      .portal = meta->actor,
-                      .cause = meta->message_id,
-                      .data = telling_refusal(meta->message_id, type, "unchanged",
-                                              "This was known already, so nothing changed.")});
+    telling_tell(&person->telling,
+                 (struct told){
+                     .outcome = INTAKE_OUTCOME_EVENT_UNCHANGED,
+                     .portal = meta->actor,
+                     .cause = meta->message_id,
+                     .data = telling_refusal(meta->message_id, type, "unchanged", TEXT_UNCHANGED)});
 }
 
 /* What this record knew before it ended in another one. */
@@ -215,3 +730,21 @@ int person_plan(void *service, const void *before, const void *event, struct wf_
     person_registry_plan(before, after, told->meta.self.id, plan);
     return 0;
 }
+
+const struct wf_machine person_machine = {
+    .kind = "person",
+    .state_size = sizeof(struct person_state),
+    .event_size = sizeof(struct person_event),
+    .effects_size = sizeof(struct person_effects),
+    .step = person_step,
+    .next_deadline = person_next_deadline,
+    .holds = person_holds,
+    .reasons = person_reasons,
+    .reason_count = PERSON_REASON_COUNT,
+    .read = person_read,
+    .write = person_write,
+    .plan = person_plan,
+    .say_event = person_say_event,
+    .say_waiting = person_say_waiting,
+    .show = person_show,
+};

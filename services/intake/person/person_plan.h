@@ -5,14 +5,25 @@
 #include "person_core.h"
 #include "wf_domain.h"
 
+#include "endorse/v1/internal.pb-c.h"
+
+#include <jansson.h>
+
 int person_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
                 const void *after, const void *effects, struct wf_plan *plan,
                 struct wf_error *error);
-void person_describe(const void *event, char *text, size_t size);
-void person_waiting(const void *policy, const void *state, char *text, size_t size);
+void person_say_event(const void *event, const char *locale, struct wf_buffer *out);
+void person_say_waiting(const void *policy, const void *state, struct wf_buffer *out);
+void person_say_link(const struct person_link *link, bool ended, struct wf_buffer *out);
 void person_show(const void *state, struct wf_buffer *json);
+/* To one link, whoever keeps it: facts but for what belongs to the link. */
+void person_send_facts(struct wf_plan *plan, const Endorse__V1__PersonFacts *facts,
+                       const struct person_link *link);
+void person_send_moved(struct wf_plan *plan, const char *person, const struct person_link *link);
+json_t *person_standing_json(const struct person_standing *standing);
+json_t *person_links_json(const struct person_link *links, int32_t count);
 
-/* ---- her pages of links (person_page.c) ---- */
+/* ---- pages of links (links/links_plan.c) ---- */
 extern const struct wf_machine page_machine;
 int page_decode(void *service, const ProtobufCMessage *payload, void *event,
                 struct wf_error *error);

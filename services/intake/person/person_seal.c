@@ -5,44 +5,32 @@
 #include "person_codec.h"
 #include "portal_codec.h"
 #include "wf_arena.h"
+#include "wf_messages.h"
 #include "wf_people.h"
 
 #include "endorse/v1/events.pb-c.h"
+#include "endorse/v1/internal.pb-c.h"
 
+#include <sodium.h>
 #include <stdlib.h>
 #include <string.h>
 
-static const char hex_digits[] = "0123456789abcdef";
-
-void person_to_hex(struct wf_bytes bytes, struct wf_buffer *hex)
+/* Appends the digits and a NUL. */
+static void person_to_hex(struct wf_bytes bytes, struct wf_buffer *hex)
 {
-    for (size_t i = 0; i < bytes.length; i++) {
-        char pair[2] = {hex_digits[bytes.data[i] >> 4], hex_digits[bytes.data[i] & 15]};
-        wf_buffer_append(hex, pair, sizeof pair);
-    }
-    wf_buffer_append(hex, "", 1);
-}
-
-static int digit_of(char c)
-{
-    const char *at = c ? strchr(hex_digits, c) : NULL;
-    return at ? (int)(at - hex_digits) : -1;
+    size_t size = 2 * bytes.length + 1;
+    wf_buffer_reserve(hex, size);
+    (void)sodium_bin2hex((char *)hex->data + hex->length, size, bytes.data, bytes.length);
+    hex->length += size;
 }
 
 bool person_from_hex(const char *hex, struct person_sealed *sealed)
 {
-    size_t length = strlen(hex);
-    if (length == 0 || length % 2 || length / 2 > sizeof sealed->bytes)
+    size_t length = 0;
+    if (sodium_hex2bin(sealed->bytes, sizeof sealed->bytes, hex, strlen(hex), NULL, &length, NULL))
         return false;
-    for (size_t i = 0; i < length; i += 2) {
-        int high = digit_of(hex[i]);
-        int low = digit_of(hex[i + 1]);
-        if (high < 0 || low < 0)
-            return false;
-        sealed->bytes[i / 2] = (uint8_t)(high << 4 | low);
-    }
-    sealed->length = (uint16_t)(length / 2);
-    return true;
+    sealed->length = (uint16_t)length;
+    return length > 0;
 }
 
 static int read_state(struct wf_store *store, const char *kind, const char *id,
@@ -78,9 +66,12 @@ static int may_speak(struct wf_store *store, const struct wf_event_meta *meta,
                                    "portal does not speak");
 }
 
-int person_seal_text(const struct intake *intake, const struct wf_event_meta *meta,
-                     const char *what, struct wf_bytes text, struct wf_buffer *sealed,
-                     struct wf_error *error)
+/* Appends a text as it is kept of the person in hand; `what` is the stored field's name.
+ * WF_DENIED: an association brought her in, for which this portal does not speak, and nobody keeps
+ * her yet. */
+static int person_seal_text(const struct intake *intake, const struct wf_event_meta *meta,
+                            const char *what, struct wf_bytes text, struct wf_buffer *sealed,
+                            struct wf_error *error)
 {
     struct wf_store *store = wf_worker_store(intake->worker);
     struct wf_clock *clock = wf_worker_clock(intake->worker);
@@ -113,61 +104,185 @@ static int seal_text(const struct intake *intake, const struct wf_event_meta *me
     return result;
 }
 
-/* The unpacked payload in an arena that is wiped: the text must not stay in freed memory. */
-struct opened {
-    struct wf_arena arena;
-    const ProtobufCMessage *message;
-};
-
-static int open_payload(struct opened *opened, const ProtobufCMessageDescriptor *descriptor,
-                        struct wf_bytes payload, struct wf_error *error)
+/* Seals the one text of a name or address event.  The arena is wiped so that the text does not stay in freed memory. */
+static int seal_member(const struct intake *intake, const struct wf_event_meta *meta,
+                       const ProtobufCMessageDescriptor *descriptor, const char *what,
+                       struct wf_bytes payload, struct wf_buffer *kept, struct wf_error *error)
 {
-    wf_arena_init(&opened->arena, 4 * WF_KIB);
-    opened->message = wf_unpack(descriptor, payload, &opened->arena);
-    if (opened->message)
-        return 0;
-    wf_arena_fini(&opened->arena);
-    return wf_fail(error, WF_INVALID, "payload is no %s", descriptor->name);
+    struct wf_arena arena;
+    struct wf_buffer hex = {0};
+    WF_ASSERT(descriptor->n_fields == 1 && descriptor->fields[0].type == PROTOBUF_C_TYPE_STRING);
+    wf_arena_init(&arena, 4 * WF_KIB);
+    ProtobufCMessage *message = wf_unpack(descriptor, payload, &arena);
+    if (!message) {
+        wf_arena_fini(&arena);
+        return wf_fail(error, WF_INVALID, "the payload is not a %s", descriptor->name);
+    }
+    char **text = (void *)((char *)message + descriptor->fields[0].offset);
+    int result = seal_text(intake, meta, what, *text, &hex, error);
+    *text = (char *)hex.data;
+    message->n_unknown_fields = 0; /* they would stay unsealed */
+    if (result == 0)
+        wf_pack(message, kept);
+    wf_arena_clear(&arena);
+    wf_arena_fini(&arena);
+    wf_buffer_fini(&hex);
+    return result;
 }
 
 int person_seal_name(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
                      struct wf_buffer *kept, struct wf_error *error)
 {
-    Endorse__V1__PersonNameChanged sealed = ENDORSE__V1__PERSON_NAME_CHANGED__INIT;
-    struct wf_buffer hex = {0};
-    struct opened opened;
-    if (open_payload(&opened, &endorse__v1__person_name_changed__descriptor, payload, error) < 0)
-        return -1;
-    const Endorse__V1__PersonNameChanged *named =
-        (const Endorse__V1__PersonNameChanged *)opened.message;
-    int result = seal_text(service, meta, "name", named->display_name, &hex, error);
-    if (result == 0) {
-        sealed.display_name = (char *)hex.data;
-        wf_pack(&sealed.base, kept);
-    }
-    wf_arena_clear(&opened.arena);
-    wf_arena_fini(&opened.arena);
-    wf_buffer_fini(&hex);
-    return result;
+    return seal_member(service, meta, &endorse__v1__person_name_changed__descriptor, "name",
+                       payload, kept, error);
 }
 
 int person_seal_address(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
                         struct wf_buffer *kept, struct wf_error *error)
 {
-    Endorse__V1__PersonAddressChanged sealed = ENDORSE__V1__PERSON_ADDRESS_CHANGED__INIT;
-    struct wf_buffer hex = {0};
-    struct opened opened;
-    if (open_payload(&opened, &endorse__v1__person_address_changed__descriptor, payload, error) < 0)
+    return seal_member(service, meta, &endorse__v1__person_address_changed__descriptor, "email",
+                       payload, kept, error);
+}
+
+int person_seal_profile(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                        struct wf_buffer *kept, struct wf_error *error)
+{
+    Endorse__V1__PersonProfileChanged message = ENDORSE__V1__PERSON_PROFILE_CHANGED__INIT;
+    Endorse__V1__ProfileKept inside = ENDORSE__V1__PROFILE_KEPT__INIT;
+    struct wf_buffer sealed = {0};
+    if (person_seal_text(service, meta, "profile", payload, &sealed, error))
         return -1;
-    const Endorse__V1__PersonAddressChanged *moved =
-        (const Endorse__V1__PersonAddressChanged *)opened.message;
-    int result = seal_text(service, meta, "email", moved->email, &hex, error);
-    if (result == 0) {
-        sealed.email = (char *)hex.data;
-        wf_pack(&sealed.base, kept);
+    inside.sealed = (ProtobufCBinaryData){.len = sealed.length, .data = sealed.data};
+    message.kept = &inside;
+    wf_pack(&message.base, kept);
+    wf_buffer_fini(&sealed);
+    return 0;
+}
+
+enum { SAID_ARENA = 512 * 1024 };
+
+/* ---- resealing for a joined record, so that no plain text reaches a journal (SPEC 3.8) ---- */
+
+/* Appends nothing where it cannot be opened: its person was erased. */
+static int seal_anew(const struct intake *intake, const struct wf_event_meta *meta,
+                     const char *from, const char *what, struct wf_bytes sealed,
+                     struct wf_buffer *own, struct wf_error *error)
+{
+    struct wf_store *store = wf_worker_store(intake->worker);
+    struct wf_buffer text = {0};
+    int result = wf_people_open(store, intake->person_key, from, what, sealed, &text, error);
+    if (!result && text.length > 0)
+        result = person_seal_text(intake, meta, what, wf_buffer_bytes(&text), own, error);
+    if (text.data)
+        explicit_bzero(text.data, text.length);
+    wf_buffer_fini(&text);
+    return result;
+}
+
+static bool is_named(const ProtobufCBinaryData *name, const char *what)
+{
+    return name->len == strlen(what) && memcmp(name->data, what, name->len) == 0;
+}
+
+int person_seal_said(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                     struct wf_buffer *kept, struct wf_error *error)
+{
+    static const char *const sealed[] = {"name", "email", "profile"};
+    enum { SEALED = sizeof sealed / sizeof sealed[0] };
+    struct wf_buffer own[SEALED] = {0};
+    struct wf_arena arena;
+    int result = 0;
+    wf_arena_init(&arena, SAID_ARENA);
+    Endorse__V1__PersonSaid *said = (Endorse__V1__PersonSaid *)wf_unpack(
+        &endorse__v1__person_said__descriptor, payload, &arena);
+    if (!said) {
+        wf_arena_fini(&arena);
+        return wf_fail(error, WF_INVALID, "what another record says cannot be read");
     }
-    wf_arena_clear(&opened.arena);
-    wf_arena_fini(&opened.arena);
-    wf_buffer_fini(&hex);
+    for (size_t i = 0; !result && i < said->n_fields; i++) {
+        Endorse__V1__StoredField *field = said->fields[i];
+        for (size_t k = 0; !result && k < SEALED; k++) {
+            if (!is_named(&field->name, sealed[k]))
+                continue;
+            struct wf_bytes value = {.data = field->value.data, .length = field->value.len};
+            result = seal_anew(service, meta, said->person_id, sealed[k], value, &own[k], error);
+            field->value = (ProtobufCBinaryData){.data = own[k].data, .len = own[k].length};
+        }
+    }
+    if (!result)
+        wf_pack(&said->base, kept);
+    for (size_t k = 0; k < SEALED; k++)
+        wf_buffer_fini(&own[k]);
+    wf_arena_fini(&arena);
+    return result;
+}
+
+/* The text of a message, in hexadecimal. */
+static int seal_hex(const struct intake *intake, const struct wf_event_meta *meta, const char *from,
+                    const char *what, char **text, struct wf_buffer *hex, struct wf_error *error)
+{
+    struct person_sealed sealed = {0};
+    struct wf_buffer own = {0};
+    if (!person_from_hex(*text, &sealed))
+        return wf_fail(error, WF_INVALID, "a name or an address came unsealed");
+    int result =
+        seal_anew(intake, meta, from, what,
+                  (struct wf_bytes){.data = sealed.bytes, .length = sealed.length}, &own, error);
+    person_to_hex(wf_buffer_bytes(&own), hex);
+    *text = (char *)hex->data;
+    wf_buffer_fini(&own);
+    return result;
+}
+
+/* Of an event that was told of another record. */
+static int seal_inner(const struct intake *intake, const struct wf_event_meta *meta,
+                      const char *from, ProtobufCMessage *inner, struct wf_buffer *own,
+                      struct wf_error *error)
+{
+    if (inner->descriptor == &endorse__v1__person_name_changed__descriptor)
+        return seal_hex(intake, meta, from, "name",
+                        &((Endorse__V1__PersonNameChanged *)inner)->display_name, own, error);
+    if (inner->descriptor == &endorse__v1__person_address_changed__descriptor)
+        return seal_hex(intake, meta, from, "email",
+                        &((Endorse__V1__PersonAddressChanged *)inner)->email, own, error);
+    if (inner->descriptor != &endorse__v1__person_profile_changed__descriptor)
+        return 0;
+    Endorse__V1__ProfileKept *profile = ((Endorse__V1__PersonProfileChanged *)inner)->kept;
+    if (!profile)
+        return wf_fail(error, WF_INVALID, "a profile came unsealed");
+    struct wf_bytes sealed = {.data = profile->sealed.data, .length = profile->sealed.len};
+    int result = seal_anew(intake, meta, from, "profile", sealed, own, error);
+    profile->sealed = (ProtobufCBinaryData){.data = own->data, .len = own->length};
+    return result;
+}
+
+int person_seal_forwarded(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                          struct wf_buffer *kept, struct wf_error *error)
+{
+    struct wf_buffer own = {0}, packed = {0};
+    struct wf_arena arena;
+    ProtobufCMessage *inner = NULL;
+    wf_arena_init(&arena, SAID_ARENA);
+    Endorse__V1__PersonForwarded *from = (Endorse__V1__PersonForwarded *)wf_unpack(
+        &endorse__v1__person_forwarded__descriptor, payload, &arena);
+    if (!from) {
+        wf_arena_fini(&arena);
+        return wf_fail(error, WF_INVALID, "a forwarded event cannot be read");
+    }
+    const struct wf_message_row *row = wf_message_row(wf_message_find(from->type));
+    if (row->descriptor)
+        inner =
+            wf_unpack(row->descriptor,
+                      (struct wf_bytes){.data = from->data.data, .length = from->data.len}, &arena);
+    int result = inner ? seal_inner(service, meta, from->person_id, inner, &own, error)
+                       : wf_fail(error, WF_INVALID, "a forwarded event cannot be read");
+    if (!result) {
+        wf_pack(inner, &packed);
+        from->data = (ProtobufCBinaryData){.data = packed.data, .len = packed.length};
+        wf_pack(&from->base, kept);
+    }
+    wf_buffer_fini(&own);
+    wf_buffer_fini(&packed);
+    wf_arena_fini(&arena);
     return result;
 }

@@ -1,13 +1,18 @@
 /* A person in words, for those who look at her story and her state.  SPEC 3. */
-#include "person_plan.h"
-#include "person_tell.h"
 
+#include "person_plan.h"
+#include "telling.h"
+#include "wf_json.h"
 #include "wf_messages.h"
+#include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
+
+#include "person_texts.def"
 
 static json_t *status_name(int32_t status)
 {
@@ -32,124 +37,169 @@ json_t *person_standing_json(const struct person_standing *standing)
     return data;
 }
 
-const char *person_role_name(int32_t role)
+/* What a person is to an application. */
+static const char *person_role_name(int32_t role)
 {
     static const char *const roles[] = {"",         "applicant",    "rater",        "reviewer",
                                         "named in", "RSC provider", "supervisor of"};
     return role > 0 && role <= LINKED_SUPERVISED ? roles[role] : roles[0];
 }
 
-void person_describe(const void *event, char *text, size_t size)
+void person_say_link(const struct person_link *link, bool ended, struct wf_buffer *out)
+{
+    static const char *const texts[][2] = {
+        [LINKED_APPLICANT] = {TEXT_NOW_APPLICANT, TEXT_NO_LONGER_APPLICANT},
+        [LINKED_RATER] = {TEXT_NOW_RATER, TEXT_NO_LONGER_RATER},
+        [LINKED_REVIEWER] = {TEXT_NOW_REVIEWER, TEXT_NO_LONGER_REVIEWER},
+        [LINKED_PAPER] = {TEXT_NOW_PAPER, TEXT_NO_LONGER_PAPER},
+        [LINKED_PROVIDER] = {TEXT_NOW_PROVIDER, TEXT_NO_LONGER_PROVIDER},
+        [LINKED_SUPERVISED] = {TEXT_NOW_SUPERVISED, TEXT_NO_LONGER_SUPERVISED},
+    };
+    if (link->role >= LINKED_APPLICANT && link->role <= LINKED_SUPERVISED)
+        wf_say(out, texts[link->role][ended], {"id", link->application});
+}
+
+static void say_fact(const struct person_event *told, struct wf_buffer *out)
+{
+    static const char *const texts[WF_MESSAGE_COUNT] = {
+        [WF_MESSAGE_STANDING_FEE_PAID] = TEXT_STANDING_FEE_PAID,
+        [WF_MESSAGE_RENEWAL_SUBMITTED] = TEXT_RENEWAL_SUBMITTED,
+        [WF_MESSAGE_RENEWAL_ETHICS_SIGNED] = TEXT_RENEWAL_ETHICS_SIGNED,
+        [WF_MESSAGE_NO_SANCTION_ATTESTED] = TEXT_NO_SANCTION_ATTESTED,
+        [WF_MESSAGE_AUDIT_ANSWERED] = TEXT_AUDIT_ANSWERED,
+        [WF_MESSAGE_CATEGORY_ADDED] = TEXT_CATEGORY_ADDED,
+        [WF_MESSAGE_CATEGORY_ARCHIVED] = TEXT_CATEGORY_ARCHIVED,
+        [WF_MESSAGE_SANCTION_REPORTED] = TEXT_SANCTION_REPORTED,
+        [WF_MESSAGE_SANCTION_LIFTED] = TEXT_SANCTION_LIFTED,
+        [WF_MESSAGE_REINSTATEMENT_REQUESTED] = TEXT_REINSTATEMENT_REQUESTED,
+        [WF_MESSAGE_STANDING_FEE_WITHDRAWN] = TEXT_STANDING_FEE_WITHDRAWN,
+        [WF_MESSAGE_STANDING_FEE_REFUNDED] = TEXT_STANDING_FEE_REFUNDED,
+        [WF_MESSAGE_RENEWAL_WITHDRAWN] = TEXT_RENEWAL_WITHDRAWN,
+        [WF_MESSAGE_STANDING_CHANGE_WITHDRAWN] = TEXT_STANDING_CHANGE_WITHDRAWN,
+        [WF_MESSAGE_STANDING_EXTENDED] = TEXT_STANDING_EXTENDED,
+        [WF_MESSAGE_STANDING_EXCEPTION_GRANTED] = TEXT_STANDING_EXCEPTION_GRANTED,
+        [WF_MESSAGE_STANDING_EXCEPTION_WITHDRAWN] = TEXT_STANDING_EXCEPTION_WITHDRAWN,
+        [WF_MESSAGE_STANDING_IMPORTED] = TEXT_STANDING_IMPORTED,
+        [WF_MESSAGE_IMPORT_RELEASED] = TEXT_IMPORT_RELEASED,
+        [WF_MESSAGE_IMPORT_WITHDRAWN] = TEXT_IMPORT_WITHDRAWN,
+        [WF_MESSAGE_LEAVE_STARTED] = TEXT_LEAVE_STARTED,
+        [WF_MESSAGE_RETIRED] = TEXT_RETIRED,
+    };
+    if (texts[told->meta.message])
+        wf_say(out, texts[told->meta.message], {"association", told->is.fact.association});
+}
+
+void person_say_event(const void *event, const char *locale, struct wf_buffer *out)
 {
     const struct person_event *told = event;
+    (void)locale;
     switch (told->kind) {
+    case PERSON_EVENT_TICK:
+        wf_buffer_text(out, TEXT_TICK);
+        break;
     case PERSON_EVENT_NAME:
-        (void)snprintf(text, size, "name changed (sealed)");
+        wf_buffer_text(out, TEXT_NAME);
         break;
     case PERSON_EVENT_ADDRESS:
-        (void)snprintf(text, size, "address changed (sealed)");
+        wf_buffer_text(out, TEXT_ADDRESS);
         break;
     case PERSON_EVENT_RESIDENCE:
-        (void)snprintf(text, size, "residence changed");
+        wf_buffer_text(out, TEXT_RESIDENCE);
+        break;
+    case PERSON_EVENT_PROFILE:
+        wf_buffer_text(out, TEXT_PROFILE);
+        break;
+    case PERSON_EVENT_READER:
+        wf_buffer_text(out, TEXT_READER);
         break;
     case PERSON_EVENT_MEMBERSHIP_VERIFIED:
-        (void)snprintf(text, size, "member of %s", told->is.fact.association);
+        wf_say(out, TEXT_MEMBERSHIP_VERIFIED, {"association", told->is.fact.association});
         break;
     case PERSON_EVENT_MEMBERSHIP_EXPIRED:
-        (void)snprintf(text, size, "member of %s no longer", told->is.fact.association);
+        wf_say(out, TEXT_MEMBERSHIP_EXPIRED, {"association", told->is.fact.association});
         break;
     case PERSON_EVENT_ENROLLED:
-        (void)snprintf(text, size, "enrolled as reviewer of %s", told->is.enrolment.association);
+        wf_say(out, TEXT_ENROLLED, {"association", told->is.enrolment.association});
         break;
-    case PERSON_EVENT_LINKED:
-        (void)snprintf(
-            text, size, "%s %s of application %s", told->is.linked.ended ? "no longer" : "now",
-            person_role_name(told->is.linked.link.role), told->is.linked.link.application);
+    case PERSON_EVENT_TRANSFERRED:
+        wf_say(out, TEXT_TRANSFERRED, {"association", told->is.fact.association},
+               {"target", told->is.fact.target});
         break;
-    case PERSON_EVENT_STANDING_CHANGED:
-        (void)snprintf(text, size, "standing at %s changed", told->is.standing.association);
+    case PERSON_EVENT_VERIFIED:
+        wf_say(out, TEXT_VERIFIED, {"association", told->is.verified.association});
         break;
-    case PERSON_EVENT_FACT_REFUSED:
-        (void)snprintf(text, size, "renewal refused event %s: %s", told->is.refusal.event,
-                       told->is.refusal.reason);
+    case PERSON_EVENT_VERIFIED_WITHDRAWN:
+        wf_say(out, TEXT_VERIFIED_WITHDRAWN, {"association", told->is.verified.association});
         break;
     case PERSON_EVENT_ACTIVITY:
-        (void)snprintf(text, size, "hours added: %s", told->is.activity.id);
+        wf_say(out, TEXT_ACTIVITY, {"entry", told->is.activity.id});
+        break;
+    case PERSON_EVENT_ACTIVITY_WITHDRAWN:
+        wf_say(out, TEXT_ACTIVITY_WITHDRAWN, {"entry", told->is.withdrawn.activity},
+               {"reason", told->is.withdrawn.reason});
+        break;
+    case PERSON_EVENT_ERASURE:
+        wf_buffer_text(out, TEXT_ERASURE);
+        break;
+    case PERSON_EVENT_KEY_DESTROYED:
+        wf_buffer_text(out, TEXT_KEY_DESTROYED);
+        break;
+    case PERSON_EVENT_STANDING_CHANGED:
+        wf_say(out, TEXT_STANDING_CHANGED, {"association", told->is.standing.association});
+        break;
+    case PERSON_EVENT_JOINED:
+        wf_say(out, TEXT_JOINED, {"record", told->is.join.person});
+        break;
+    case PERSON_EVENT_JOINING:
+        wf_say(out, TEXT_JOINING, {"record", told->is.join.person});
+        break;
+    case PERSON_EVENT_SAID:
+        wf_say(out, TEXT_SAID, {"record", told->meta.from.id});
+        break;
+    case PERSON_EVENT_STANDING_FACT:
+        say_fact(told, out);
+        break;
+    case PERSON_EVENT_FACT_REFUSED:
+        wf_say(out, TEXT_FACT_REFUSED, {"event", told->is.refusal.event},
+               {"reason", told->is.refusal.text});
+        break;
+    case PERSON_EVENT_NOTED:
+        wf_say(out,
+               strcmp(told->is.note.about, "audit") == 0 ? TEXT_AUDIT_NOTED : TEXT_RENEWAL_NOTED,
+               {"association", told->is.note.association});
+        break;
+    case PERSON_EVENT_LINKED:
+        person_say_link(&told->is.linked.link, told->is.linked.ended, out);
         break;
     case PERSON_EVENT_PROVIDER_ASKED:
         if (told->is.asked.ended)
-            (void)snprintf(text, size, "no hours of hers are left with %s",
-                           told->is.asked.link.application);
+            person_say_link(&told->is.asked.link, true, out);
         else
-            (void)snprintf(text, size, "asked what she was endorsed as when giving hours %s",
-                           told->is.asked.activity);
+            wf_say(out, TEXT_PROVIDER_ASKED, {"entry", told->is.asked.activity});
         break;
     case PERSON_EVENT_PROVIDER_TOLD:
         if (told->is.told.provider[0])
-            (void)snprintf(text, size, "told of %d endorsements of her supervisor %s",
-                           told->is.told.span_count, told->is.told.provider);
+            wf_say(out, TEXT_PROVIDER_TOLD, {"provider", told->is.told.provider},
+                   {"count", wf_number(told->is.told.span_count)});
         else
-            (void)snprintf(text, size, "the provider of hours %s was %s", told->is.told.activity,
-                           told->is.told.categories ? "endorsed" : "not endorsed");
+            wf_say(out,
+                   told->is.told.categories ? TEXT_PROVIDER_ENDORSED : TEXT_PROVIDER_NOT_ENDORSED,
+                   {"entry", told->is.told.activity});
         break;
-    case PERSON_EVENT_NOTED:
-        (void)snprintf(text, size, "renewal at %s: %s", told->is.note.association,
-                       told->is.note.about);
-        break;
-    case PERSON_EVENT_ERASURE:
-        (void)snprintf(text, size, "erased");
-        break;
-    case PERSON_EVENT_KEY_DESTROYED:
-        (void)snprintf(text, size, "the key is destroyed");
-        break;
-    case PERSON_EVENT_ACTIVITY_WITHDRAWN:
-        (void)snprintf(text, size, "hours withdrawn: %s (%s)", told->is.withdrawn.activity,
-                       told->is.withdrawn.reason);
-        break;
-    case PERSON_EVENT_VERIFIED_WITHDRAWN:
-        (void)snprintf(text, size, "endorsement that %s had verified withdrawn",
-                       told->is.verified.association);
-        break;
-    case PERSON_EVENT_JOINED:
-        (void)snprintf(text, size, "record %s is the same person's and ends in this one",
-                       told->is.join.person);
-        break;
-    case PERSON_EVENT_JOINING:
-        (void)snprintf(text, size, "goes on as %s", told->is.join.person);
-        break;
-    case PERSON_EVENT_SAID:
-        (void)snprintf(text, size, "told what %s knows", told->meta.from.id);
-        break;
-    case PERSON_EVENT_PROFILE:
-    case PERSON_EVENT_READER:
-    case PERSON_EVENT_TICK:
-    case PERSON_EVENT_STANDING_FACT:
-    case PERSON_EVENT_TRANSFERRED:
-    case PERSON_EVENT_VERIFIED:
     case PERSON_EVENT_COUNT:
-        (void)snprintf(text, size, "%s", wf_message_row((enum wf_message)told->meta.message)->type);
         break;
     }
 }
 
-void person_waiting(const void *policy, const void *state, char *text, size_t size)
+void person_say_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
     const struct person_state *person = state;
-    char due[WF_TIME_TEXT];
     (void)policy;
-    if (person->key_due != 0) {
-        wf_time_format(person->key_due, due);
-        (void)snprintf(text, size,
-                       "The destruction of the key; at %s it is tried again if it "
-                       "is not done.",
-                       due);
-        return;
-    }
-    (void)snprintf(
-        text, size,
-        "Nothing: a person waits for nothing. Applications, papers and persons that hear "
-        "of her: %d%s.",
-        person->link_count, person->pages ? ", and those on her pages of links" : "");
+    if (person->key_due != 0)
+        wf_buffer_text(out, TEXT_ERASING);
+    else
+        wf_say(out, person->pages ? TEXT_IDLE_PAGED : TEXT_IDLE,
+               {"count", wf_number(person->link_count)});
 }
 
 json_t *person_links_json(const struct person_link *links, int32_t count)
@@ -206,9 +256,6 @@ void person_show(const void *state, struct wf_buffer *json)
     json_member(object, "applications", person_links_json(person->links, person->link_count));
     if (person->pages)
         json_member(object, "linkPages", pages_json(person->pages));
-    char *text = json_dumps(object, JSON_COMPACT);
+    wf_json_dump(object, json);
     json_decref(object);
-    if (text)
-        wf_buffer_text(json, text);
-    free(text);
 }

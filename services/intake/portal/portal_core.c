@@ -1,6 +1,8 @@
 /* Portals: keys, and the numbers of their outcomes.  SPEC 5. */
 #include "portal_core.h"
 
+#include "wf_grid.h"
+
 #include <string.h>
 
 const struct wf_reason portal_reasons[PORTAL_REASON_COUNT] = {
@@ -277,13 +279,10 @@ static struct wf_verdict rule_webhook_reported(struct work *work)
 }
 
 typedef struct wf_verdict rule_f(struct work *work);
-static rule_f *const rules[PORTAL_EVENT_COUNT][PORTAL_STATE_COUNT] = {
-#define PORTAL_CELLS(symbol, none, active, revoked)                                                \
-    [PORTAL_EVENT_##symbol] = {[PORTAL_NONE] = rule_##none,                                        \
-                               [PORTAL_ACTIVE] = rule_##active,                                    \
-                               [PORTAL_REVOKED] = rule_##revoked},
+static rule_f *const cells[PORTAL_EVENT_COUNT][PORTAL_STATE_COUNT] = {
+#define WF_CELLS(event, ...) WF_ROW(PORTAL_STATE_COUNT, rule_, __VA_ARGS__),
 #include "portal_cells.def"
-#undef PORTAL_CELLS
+#undef WF_CELLS
 };
 
 struct wf_verdict portal_step(const void *policy, const void *before, const void *event,
@@ -293,7 +292,7 @@ struct wf_verdict portal_step(const void *policy, const void *before, const void
     struct work work = {
         .policy = policy, .event = event, .after = after, .effects = effects, .now = now};
     *work.after = *portal;
-    struct wf_verdict verdict = rules[work.event->kind][portal->state](&work);
+    struct wf_verdict verdict = cells[work.event->kind][portal->state](&work);
     if (verdict.step != WF_APPLIED)
         memset(after, 0, sizeof *work.after);
     return verdict;

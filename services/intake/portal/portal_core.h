@@ -28,9 +28,9 @@ enum portal_state_id {
     PORTAL_STATE_COUNT
 };
 enum portal_event_id {
-#define PORTAL_CELLS(symbol, none, active, revoked) PORTAL_EVENT_##symbol,
+#define WF_CELLS(event, ...) PORTAL_EVENT_##event,
 #include "portal_cells.def"
-#undef PORTAL_CELLS
+#undef WF_CELLS
     PORTAL_EVENT_COUNT
 };
 enum portal_reason_id {

@@ -1,9 +1,13 @@
 /* What a decision of the portal writes and sends.  SPEC 5. */
 #include "portal_plan.h"
 
+#include "intake_machines.h"
+#include "portal_codec.h"
 #include "telling.h"
 #include "wf_arena.h"
+#include "wf_json.h"
 #include "wf_messages.h"
+#include "wf_say.h"
 
 #include "endorse/v1/door.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
@@ -11,6 +15,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "portal_texts.def"
 
 enum { LOG_KEPT = 1000, LOG_CUT_EVERY = 100 };
 
@@ -131,10 +137,7 @@ static void tell_given_up(struct planning *planning)
     json_t *data = json_object();
     json_member(data, "undeliveredFrom", json_integer((json_int_t)after->delivered + 1));
     json_member(data, "answer", json_string(after->webhook_answer));
-    json_member(data, "text",
-                json_string("Your webhook did not take outcomes from this number on. Nothing is "
-                            "lost: read them with GET /v1/outcomes, or have them pushed again once "
-                            "it answers."));
+    json_member(data, "text", json_string(TEXT_WEBHOOK_STOPPED));
     (void)snprintf(portal, sizeof portal, "portal/%s", planning->id);
     telling_tell(&telling, (struct told){.outcome = INTAKE_OUTCOME_WEBHOOK_STOPPED,
                                          .portal = portal,
@@ -186,27 +189,31 @@ int portal_plan(void *service, const void *before, const void *event, struct wf_
     return 0;
 }
 
-void portal_describe(const void *event, char *text, size_t size)
+static void say_event(const void *event, const char *locale, struct wf_buffer *out)
 {
+    static const char *const texts[PORTAL_EVENT_COUNT] = {
+#define WF_CELLS(event, ...) TEXT_##event,
+#include "portal_cells.def"
+#undef WF_CELLS
+    };
     const struct portal_event *told = event;
+    (void)locale;
     if (told->kind == PORTAL_EVENT_OUTCOME)
-        (void)snprintf(text, size, "told %s of %s", told->is.outcome.type,
-                       told->is.outcome.subject);
+        wf_say(out, TEXT_OUTCOME, {"type", told->is.outcome.type},
+               {"subject", told->is.outcome.subject});
     else
-        (void)snprintf(text, size, "%s", wf_message_row((enum wf_message)told->meta.message)->type);
+        wf_buffer_text(out, texts[told->kind]);
 }
 
-void portal_waiting(const void *policy, const void *state, char *text, size_t size)
+static void say_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
     const struct portal_state *portal = state;
     (void)policy;
-    (void)snprintf(text, size,
-                   "Nothing: a portal waits for nothing; %llu of %llu outcomes pushed%s.",
-                   (unsigned long long)portal->delivered, (unsigned long long)portal->outcomes,
-                   portal->webhook_off ? "; its webhook was given up" : "");
+    wf_say(out, portal->webhook_off ? TEXT_IDLE_STOPPED : TEXT_IDLE,
+           {"delivered", wf_number(portal->delivered)}, {"outcomes", wf_number(portal->outcomes)});
 }
 
-void portal_show(const void *state, struct wf_buffer *json)
+static void portal_show(const void *state, struct wf_buffer *json)
 {
     const struct portal_state *portal = state;
     json_t *object = json_object();
@@ -222,9 +229,24 @@ void portal_show(const void *state, struct wf_buffer *json)
     json_member(object, "readsRatings", json_boolean(portal->reads_ratings));
     json_member(object, "outcomes", json_integer((json_int_t)portal->outcomes));
     json_member(object, "delivered", json_integer((json_int_t)portal->delivered));
-    char *text = json_dumps(object, JSON_COMPACT);
+    wf_json_dump(object, json);
     json_decref(object);
-    if (text)
-        wf_buffer_text(json, text);
-    free(text);
 }
+
+const struct wf_machine portal_machine = {
+    .kind = "portal",
+    .state_size = sizeof(struct portal_state),
+    .event_size = sizeof(struct portal_event),
+    .effects_size = sizeof(struct portal_effects),
+    .step = portal_step,
+    .next_deadline = portal_next_deadline,
+    .holds = portal_holds,
+    .reasons = portal_reasons,
+    .reason_count = PORTAL_REASON_COUNT,
+    .read = portal_read,
+    .write = portal_write,
+    .plan = portal_plan,
+    .say_event = say_event,
+    .say_waiting = say_waiting,
+    .show = portal_show,
+};

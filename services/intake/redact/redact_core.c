@@ -371,11 +371,12 @@ static struct hit find_hit(const struct search *search, const struct redact_dict
 /* "A. Example": the letter before a name goes with it. */
 static uint32_t absorb_initial(const struct redact_text *text, uint32_t at, uint8_t kind)
 {
-    const struct redact_token *before = at > 0 ? &text->tokens[at - 1] : NULL;
-    bool named = kind == REDACT_NAME || kind == REDACT_PERSON;
-    bool initial = before && before->kind == REDACT_LETTERS && before->word.length == 1 &&
-                   before->capital && before->stop && text->tokens[at].gap <= REDACT_GAP_SPACE;
-    return before && named && initial ? before->begin : text->tokens[at].begin;
+    if (at == 0 || (kind != REDACT_NAME && kind != REDACT_PERSON))
+        return text->tokens[at].begin;
+    const struct redact_token *before = &text->tokens[at - 1];
+    bool initial = before->kind == REDACT_LETTERS && before->word.length == 1 && before->capital &&
+                   before->stop && text->tokens[at].gap <= REDACT_GAP_SPACE;
+    return initial ? before->begin : text->tokens[at].begin;
 }
 
 /* A certain span takes the place of uncertain ones that it meets; an uncertain one yields. */

@@ -1,7 +1,7 @@
-/* person_page.h - a page of a busy person's links: it remembers who hears of her, and passes on
+/* links_core.h - a page of a busy person's links: it remembers who hears of her, and passes on
  * what she tells it. A full page goes on in another one. SPEC 3.3. */
-#ifndef PERSON_PAGE_H
-#define PERSON_PAGE_H
+#ifndef LINKS_CORE_H
+#define LINKS_CORE_H
 
 #include "person_core.h"
 #include "wf_step.h"

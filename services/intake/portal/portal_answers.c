@@ -1,9 +1,12 @@
 /* All portals of this instance: the answer to PortalList, and what operators should know of their webhooks. */
+
+#include "application_core.h"
 #include "portal_codec.h"
 #include "portal_plan.h"
 #include "wf_arena.h"
 #include "wf_config.h"
 #include "wf_log.h"
+#include "wf_say.h"
 #include "wf_worker.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -11,6 +14,8 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+
+#include "portal_texts.def"
 
 enum { PORTALS_LISTED = 256 };
 
@@ -126,4 +131,36 @@ int portal_watch(struct wf_worker *worker, struct wf_error *error)
                             any ? (const char *)detail.data : NULL);
     wf_buffer_fini(&detail);
     return result;
+}
+
+/* ---- for whom a portal may read ratings ---- */
+
+static bool reviews(const struct application_state *application, const char *person)
+{
+    enum { IS_ENROLLED = 2 };
+    for (int32_t i = 0; i < application->reviewer_count; i++) {
+        const struct application_reviewer *reviewer = &application->reviewers[i];
+        if (strcmp(reviewer->id, person) == 0)
+            return !reviewer->withdrawn && reviewer->enrolled == IS_ENROLLED;
+    }
+    return false;
+}
+
+/* One sentence for every no: a portal that guesses learns nothing of an application that is not its own. */
+int portal_reviewer_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                           const char *id, const void *state, struct wf_buffer *reply,
+                           struct wf_error *error)
+{
+    const Endorse__V1__ReviewerAsked *asked = (const Endorse__V1__ReviewerAsked *)payload;
+    const struct application_state *application = state;
+    char owner[WF_ID_MAX + 8];
+    (void)service;
+    (void)worker;
+    (void)id;
+    (void)reply;
+    (void)snprintf(owner, sizeof owner, "portal/%s", asked->portal);
+    if (application && strcmp(application->portal, owner) == 0 &&
+        !application_state_is_final(application->state) && reviews(application, asked->reviewer_id))
+        return 0;
+    return wf_fail(error, WF_DENIED, "%s", TEXT_NOT_ASSIGNED);
 }

@@ -1,5 +1,4 @@
-#include "person_page.h"
-#include "person_rules.h"
+#include "links_core.h"
 
 #include <string.h>
 

@@ -1,18 +1,22 @@
 /* A page of links: stored fields, message, and what it sends.  SPEC 3.3. */
-#include "person_page.h"
 
+#include "links_core.h"
 #include "person_link_rows.h"
 #include "person_plan.h"
-#include "person_tell.h"
 #include "record_collection.h"
+#include "telling.h"
 #include "wf_arena.h"
+#include "wf_json.h"
 #include "wf_payload.h"
+#include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "person_texts.def"
 
 enum { PAGE_ARENA = 32 * 1024 };
 
@@ -48,7 +52,8 @@ int page_decode(void *service, const ProtobufCMessage *payload, void *event, str
     size_t size = protobuf_c_message_get_packed_size(payload);
     (void)service;
     if (size > sizeof told->data)
-        return wf_fail(error, WF_INVALID, "a person tells her links %zu bytes", size);
+        return wf_fail(error, WF_INVALID, "a message to a page of links is too long: %zu bytes",
+                       size);
     told->size = (uint32_t)protobuf_c_message_pack(payload, told->data);
     PAYLOAD_TEXT(&reader, told->person, from, person_id);
     PAYLOAD_TEXT(&reader, told->association, from, association);
@@ -111,22 +116,21 @@ static int plan_page(void *service, const void *before, const void *event,
     return 0;
 }
 
-static void describe(const void *event, char *text, size_t size)
+static void say_event(const void *event, const char *locale, struct wf_buffer *out)
 {
     const struct page_event *told = event;
+    (void)locale;
     if (told->link.application[0])
-        (void)snprintf(text, size, "%s %s of %s", told->ended ? "no longer" : "now",
-                       person_role_name(told->link.role), told->link.application);
+        person_say_link(&told->link, told->ended, out);
     else
-        (void)snprintf(text, size, "told what is new of %s", told->person);
+        wf_say(out, TEXT_PAGE_TOLD, {"person", told->person});
 }
 
-static void waiting(const void *policy, const void *state, char *text, size_t size)
+static void say_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
     const struct page_state *page = state;
     (void)policy;
-    (void)snprintf(text, size, "Nothing: a page of the links of person %s; %d of them.",
-                   page->person, page->link_count);
+    wf_say(out, TEXT_PAGE_IDLE, {"person", page->person}, {"count", wf_number(page->link_count)});
 }
 
 static void show(const void *state, struct wf_buffer *json)
@@ -135,11 +139,8 @@ static void show(const void *state, struct wf_buffer *json)
     json_t *object = json_object();
     json_member(object, "person", json_string(page->person));
     json_member(object, "applications", person_links_json(page->links, page->link_count));
-    char *text = json_dumps(object, JSON_COMPACT);
+    wf_json_dump(object, json);
     json_decref(object);
-    if (text)
-        wf_buffer_text(json, text);
-    free(text);
 }
 
 const struct wf_machine page_machine = {
@@ -153,7 +154,7 @@ const struct wf_machine page_machine = {
     .read = read_page,
     .write = write_page,
     .plan = plan_page,
-    .describe = describe,
-    .waiting = waiting,
+    .say_event = say_event,
+    .say_waiting = say_waiting,
     .show = show,
 };
