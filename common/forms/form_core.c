@@ -87,20 +87,6 @@ const char *wf_form_privacy(const struct wf_form *form, bool waived, enum wf_for
     return promise == WF_FORM_PROMISE_FORM ? form->privacy_form : form->privacy_not_waived;
 }
 
-const char *wf_form_problem_code(enum wf_form_problem problem)
-{
-    switch (problem) {
-#define WF_X(symbol, code, sentence)                                                               \
-    case symbol:                                                                                   \
-        return code;
-        WF_FORM_PROBLEMS(WF_X)
-#undef WF_X
-    case WF_FORM_PROBLEM_COUNT:
-        break;
-    }
-    return "";
-}
-
 const char *wf_form_problem_sentence(enum wf_form_problem problem)
 {
     switch (problem) {

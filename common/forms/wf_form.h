@@ -156,7 +156,6 @@ enum wf_form_problem {
 #undef WF_X
         WF_FORM_PROBLEM_COUNT
 };
-const char *wf_form_problem_code(enum wf_form_problem problem);
 const char *wf_form_problem_sentence(enum wf_form_problem problem);
 
 /* The first problem, in the order of the answers and then of the form; WF_FORM_OK if none.  A draft

@@ -3,6 +3,7 @@
 
 #include "wf_log.h"
 
+#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -215,8 +216,7 @@ static void make_key(struct doing *doing, char key[static KEY_TEXT])
     uint8_t random[(KEY_TEXT - 1) / 2];
     struct wf_clock *clock = doing->desk->service.clock;
     clock->entropy(clock, random, sizeof random);
-    for (size_t i = 0; i < sizeof random; i++)
-        (void)snprintf(key + 2 * i, 3, "%02x", random[i]);
+    (void)sodium_bin2hex(key, KEY_TEXT, random, sizeof random);
 }
 
 static void submit(struct doing *doing, const ProtobufCMessage *payload)

@@ -40,14 +40,14 @@ void desk_perform(void *service, struct wf_worker *worker, const struct wf_addre
 }
 
 static const struct wf_reason seat_reasons[] = {
-#define WF_X(symbol, code, text) {code, text},
-    SEAT_REASONS(WF_X)
-#undef WF_X
+#define SEAT_REASON(symbol, code, text) {code, text},
+#include "seat_reasons.def"
+#undef SEAT_REASON
 };
 static const struct wf_reason reader_reasons[] = {
-#define WF_X(symbol, code, text) {code, text},
-    READER_REASONS(WF_X)
-#undef WF_X
+#define READER_REASON(symbol, code, text) {code, text},
+#include "reader_reasons.def"
+#undef READER_REASON
 };
 
 const struct wf_machine seat_machine = {
@@ -64,8 +64,6 @@ const struct wf_machine seat_machine = {
     .read = seat_read,
     .write = seat_write,
     .plan = seat_plan,
-    .describe = seat_describe,
-    .waiting = seat_waiting,
     .show = seat_show,
 };
 const struct wf_machine reader_machine = {
@@ -82,8 +80,6 @@ const struct wf_machine reader_machine = {
     .read = reader_read,
     .write = reader_write,
     .plan = reader_plan,
-    .describe = reader_describe,
-    .waiting = reader_waiting,
     .show = reader_show,
 };
 

@@ -48,7 +48,7 @@ int seat_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes p
 /* Zeroes and frees. */
 void desk_wipe(struct wf_buffer *buffer);
 
-/* ---- codecs, fields, plans, words ---- */
+/* ---- codecs, fields, plans ---- */
 enum { SEAT_INDEX_MAX = WF_ID_MAX + 8 };
 #define SEAT_INDEX_TEXT "text"
 #define SEAT_INDEX_SHEET "sheet"
@@ -60,8 +60,6 @@ int seat_read(const struct wf_fields *fields, void *state, struct wf_error *erro
 void seat_write(const void *state, struct wf_fields *fields);
 int seat_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
               const void *after, const void *effects, struct wf_plan *plan, struct wf_error *error);
-void seat_describe(const void *event, char *text, size_t size);
-void seat_waiting(const void *policy, const void *state, char *text, size_t size);
 void seat_show(const void *state, struct wf_buffer *json);
 const char *seat_state_text(enum seat_state_name state);
 
@@ -72,8 +70,6 @@ void reader_write(const void *state, struct wf_fields *fields);
 int reader_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
                 const void *after, const void *effects, struct wf_plan *plan,
                 struct wf_error *error);
-void reader_describe(const void *event, char *text, size_t size);
-void reader_waiting(const void *policy, const void *state, char *text, size_t size);
 void reader_show(const void *state, struct wf_buffer *json);
 
 #endif

@@ -5,6 +5,7 @@
 #include "wf_seal.h"
 #include "wf_text.h"
 
+#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -104,8 +105,7 @@ enum { KEY_TEXT = 40 };
 static void key_of(const char *word, const uint8_t sha256[static 32], char key[static KEY_TEXT])
 {
     int length = snprintf(key, KEY_TEXT, "%s-", word);
-    for (int i = 0; i < 16; i++)
-        (void)snprintf(key + length + 2 * i, 3, "%02x", sha256[i]);
+    (void)sodium_bin2hex(key + length, KEY_TEXT - (size_t)length, sha256, 16);
 }
 
 static void on_signed_in(void *context, const struct wf_outcome *outcome)

@@ -1,23 +1,16 @@
 /* The machine `reader`.  DESK 3. */
 #include "reader_core.h"
 
+#include "wf_grid.h"
+
 #include <string.h>
 
-static const uint8_t cells[READER_STATE_COUNT][READER_EVENT_COUNT] = {
-#define READER_ROW(state, tick, listed, signed_in, signed_out, link_asked)                         \
-    [READER_##state] = {[READER_EVENT_TICK] = READER_DO_##tick,                                    \
-                        [READER_EVENT_LISTED] = READER_DO_##listed,                                \
-                        [READER_EVENT_SIGNED_IN] = READER_DO_##signed_in,                          \
-                        [READER_EVENT_SIGNED_OUT] = READER_DO_##signed_out,                        \
-                        [READER_EVENT_LINK_ASKED] = READER_DO_##link_asked},
-#include "reader_cells.def"
-#undef READER_ROW
+struct turn {
+    const struct reader_event *event;
+    wf_time now;
+    struct reader_state *after;
+    struct reader_effects *effects;
 };
-
-enum reader_action reader_cell(enum reader_state_name state, enum reader_event_kind event)
-{
-    return (enum reader_action)cells[state][event];
-}
 
 /* ---- the list ---- */
 
@@ -67,9 +60,10 @@ static bool make_room(struct reader_state *state)
     return oldest >= 0;
 }
 
-static struct wf_verdict list(struct reader_state *state, const struct reader_event *event)
+static struct wf_verdict rule_list(const struct turn *turn)
 {
-    const struct reader_seat *seat = &event->seat;
+    struct reader_state *state = turn->after;
+    const struct reader_seat *seat = &turn->event->seat;
     int32_t place = place_of(state, seat->code);
     bool known = is_at(state, place, seat->code);
     if (!seat->state[0])
@@ -133,82 +127,78 @@ static void end_session(struct reader_state *state, int32_t place)
     memset(&state->sessions[READER_SESSIONS_MAX - 1], 0, sizeof state->sessions[0]);
 }
 
-static struct wf_verdict sign_in(struct reader_state *state, const struct reader_event *event,
-                                 wf_time now)
+static struct wf_verdict rule_sign_in(const struct turn *turn)
 {
-    if (!reader_link_is_good(state, event->link, event->until_day, now))
+    struct reader_state *state = turn->after;
+    if (!reader_link_is_good(state, turn->event->link, turn->event->until_day, turn->now))
         return wf_refused(READER_LINK_NOT_VALID);
-    mark_used(state, event->link);
+    mark_used(state, turn->event->link);
     if (state->sessions[READER_SESSIONS_MAX - 1].until)
         end_session(state, 0);
     int32_t place = 0;
     while (state->sessions[place].until)
         place++;
-    memcpy(state->sessions[place].sha256, event->session_sha256, 32);
-    state->sessions[place].until = now + READER_SESSION;
+    memcpy(state->sessions[place].sha256, turn->event->session_sha256, 32);
+    state->sessions[place].until = turn->now + READER_SESSION;
     return wf_applied();
 }
 
-static struct wf_verdict sign_out(struct reader_state *state, const struct reader_event *event)
+static struct wf_verdict rule_sign_out(const struct turn *turn)
 {
+    struct reader_state *state = turn->after;
     for (int32_t i = 0; i < READER_SESSIONS_MAX; i++)
         if (state->sessions[i].until &&
-            memcmp(state->sessions[i].sha256, event->session_sha256, 32) == 0) {
+            memcmp(state->sessions[i].sha256, turn->event->session_sha256, 32) == 0) {
             end_session(state, i);
             return wf_applied();
         }
     return wf_ignored();
 }
 
-static struct wf_verdict expire(struct reader_state *state, wf_time now)
+static struct wf_verdict rule_expire(const struct turn *turn)
 {
+    struct reader_state *state = turn->after;
     bool any = false;
-    while (state->sessions[0].until && state->sessions[0].until <= now) {
+    while (state->sessions[0].until && state->sessions[0].until <= turn->now) {
         end_session(state, 0);
         any = true;
     }
     return any ? wf_applied() : wf_ignored();
 }
 
-static struct wf_verdict ask_link(struct reader_state *state, struct reader_effects *effects,
-                                  wf_time now)
+static struct wf_verdict rule_ask_link(const struct turn *turn)
 {
-    if (state->link_asked_at && now < state->link_asked_at + READER_LINK_PAUSE)
+    struct reader_state *state = turn->after;
+    if (state->link_asked_at && turn->now < state->link_asked_at + READER_LINK_PAUSE)
         return wf_ignored();
-    state->link_asked_at = now;
-    effects->want_link = true;
+    state->link_asked_at = turn->now;
+    turn->effects->want_link = true;
     return wf_applied();
 }
 
-/* ---- the table ---- */
+/* ---- the grid ---- */
 
-static struct wf_verdict act(struct reader_state *state, const struct reader_event *event,
-                             wf_time now, struct reader_effects *effects)
+static struct wf_verdict rule_nothing(const struct turn *turn)
 {
-    switch (reader_cell(state->state, event->kind)) {
-    case READER_DO_IGNORE:
-        return wf_ignored();
-    case READER_DO_LIST:
-        return list(state, event);
-    case READER_DO_SIGN_IN:
-        return sign_in(state, event, now);
-    case READER_DO_SIGN_OUT:
-        return sign_out(state, event);
-    case READER_DO_ASK_LINK:
-        return ask_link(state, effects, now);
-    case READER_DO_EXPIRE:
-        return expire(state, now);
-    }
+    (void)turn;
     return wf_ignored();
 }
+
+typedef struct wf_verdict rule_f(const struct turn *turn);
+static rule_f *const cells[READER_EVENT_COUNT][READER_STATE_COUNT] = {
+#define WF_CELLS(event, ...) WF_ROW(READER_STATE_COUNT, rule_, __VA_ARGS__),
+#include "reader_cells.def"
+#undef WF_CELLS
+};
 
 struct wf_verdict reader_step(const void *policy, const void *before, const void *event,
                               wf_time now, void *after, void *effects)
 {
     struct reader_state next = *(const struct reader_state *)before;
     struct reader_effects done = {0};
+    const struct turn turn = {.event = event, .now = now, .after = &next, .effects = &done};
     (void)policy;
-    struct wf_verdict verdict = act(&next, event, now, &done);
+    struct wf_verdict verdict = cells[turn.event->kind][next.state](&turn);
     if (verdict.step == WF_APPLIED) {
         next.state = READER_KNOWN;
         *(struct reader_state *)after = next;

@@ -18,42 +18,19 @@ enum {
 
 enum reader_state_name { READER_NEW, READER_KNOWN, READER_STATE_COUNT };
 
-/* Columns of DESK 3; a zeroed event is a tick. */
-#define READER_EVENTS(X)                                                                           \
-    X(TICK)                                                                                        \
-    X(LISTED)                                                                                      \
-    X(SIGNED_IN)                                                                                   \
-    X(SIGNED_OUT)                                                                                  \
-    X(LINK_ASKED)
+/* A zeroed event is a tick. */
 enum reader_event_kind {
-#define WF_X(symbol) READER_EVENT_##symbol,
-    READER_EVENTS(WF_X)
-#undef WF_X
-        READER_EVENT_COUNT
+#define WF_CELLS(event, ...) READER_EVENT_##event,
+#include "reader_cells.def"
+#undef WF_CELLS
+    READER_EVENT_COUNT
 };
 
-#define READER_ACTIONS(X)                                                                          \
-    X(IGNORE)                                                                                      \
-    X(LIST)                                                                                        \
-    X(SIGN_IN)                                                                                     \
-    X(SIGN_OUT)                                                                                    \
-    X(ASK_LINK)                                                                                    \
-    X(EXPIRE)
-enum reader_action {
-#define WF_X(symbol) READER_DO_##symbol,
-    READER_ACTIONS(WF_X)
-#undef WF_X
-};
-enum reader_action reader_cell(enum reader_state_name state, enum reader_event_kind event);
-
-#define READER_REASONS(X)                                                                          \
-    X(READER_NO_REASON, "", "")                                                                    \
-    X(READER_LINK_NOT_VALID, "link-not-valid", "This link is no longer valid.")
 enum reader_reason {
-#define WF_X(symbol, code, text) symbol,
-    READER_REASONS(WF_X)
-#undef WF_X
-        READER_REASON_COUNT
+#define READER_REASON(symbol, code, text) READER_##symbol,
+#include "reader_reasons.def"
+#undef READER_REASON
+    READER_REASON_COUNT
 };
 
 /* A line of the list. */

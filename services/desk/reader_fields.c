@@ -76,3 +76,10 @@ int reader_read(const struct wf_fields *fields, void *state, struct wf_error *er
     *(struct reader_state *)state = counted.reader;
     return result;
 }
+
+/* How many seats a reader has is for the reader alone. */
+void reader_show(const void *state, struct wf_buffer *json)
+{
+    const struct reader_state *reader = state;
+    wf_buffer_format(json, "{\"signedIn\":%s}", reader->sessions[0].until ? "true" : "false");
+}

@@ -1,6 +1,8 @@
 /* The machine `seat`.  DESK 2. */
 #include "seat_core.h"
 
+#include "wf_grid.h"
+
 #include <string.h>
 
 struct turn {
@@ -10,27 +12,6 @@ struct turn {
     struct seat_state *after;
     struct seat_effects *effects;
 };
-
-static const uint8_t cells[SEAT_STATE_COUNT][SEAT_EVENT_COUNT] = {
-#define SEAT_ROW(state, tick, offered, text, paused, closed, allowed, accept, decline, open, save, \
-                 submit, recuse, question, known, correct)                                         \
-    [SEAT_##state] = {                                                                             \
-        [SEAT_EVENT_TICK] = SEAT_DO_##tick,         [SEAT_EVENT_OFFERED] = SEAT_DO_##offered,      \
-        [SEAT_EVENT_TEXT] = SEAT_DO_##text,         [SEAT_EVENT_PAUSED] = SEAT_DO_##paused,        \
-        [SEAT_EVENT_CLOSED] = SEAT_DO_##closed,     [SEAT_EVENT_ALLOWED] = SEAT_DO_##allowed,      \
-        [SEAT_EVENT_ACCEPT] = SEAT_DO_##accept,     [SEAT_EVENT_DECLINE] = SEAT_DO_##decline,      \
-        [SEAT_EVENT_OPEN] = SEAT_DO_##open,         [SEAT_EVENT_SAVE] = SEAT_DO_##save,            \
-        [SEAT_EVENT_SUBMIT] = SEAT_DO_##submit,     [SEAT_EVENT_RECUSE] = SEAT_DO_##recuse,        \
-        [SEAT_EVENT_QUESTION] = SEAT_DO_##question, [SEAT_EVENT_KNOWN] = SEAT_DO_##known,          \
-        [SEAT_EVENT_CORRECT] = SEAT_DO_##correct},
-#include "seat_cells.def"
-#undef SEAT_ROW
-};
-
-enum seat_action seat_cell(enum seat_state_name state, enum seat_event_kind event)
-{
-    return (enum seat_action)cells[state][event];
-}
 
 bool seat_is_there(const struct seat_state *state)
 {
@@ -65,7 +46,7 @@ static void take_text(struct turn *turn)
     turn->effects->list = true;
 }
 
-static struct wf_verdict offer(struct turn *turn)
+static struct wf_verdict rule_offer(struct turn *turn)
 {
     const struct seat_event *event = turn->event;
     struct seat_state *seat = turn->after;
@@ -83,7 +64,7 @@ static struct wf_verdict offer(struct turn *turn)
     return wf_applied();
 }
 
-static struct wf_verdict replace_text(struct turn *turn)
+static struct wf_verdict rule_replace_text(struct turn *turn)
 {
     if (turn->event->text_version <= turn->after->text_version)
         return wf_ignored();
@@ -92,7 +73,7 @@ static struct wf_verdict replace_text(struct turn *turn)
     return wf_applied();
 }
 
-static struct wf_verdict pause_seat(struct turn *turn)
+static struct wf_verdict rule_pause(struct turn *turn)
 {
     if (turn->after->paused)
         return wf_ignored();
@@ -115,7 +96,7 @@ static struct wf_verdict leave(struct turn *turn, enum seat_state_name state)
 }
 
 /* A text that crossed the seat's end on its way: its key was laid down before anybody looked. */
-static struct wf_verdict drop_late_text(struct turn *turn)
+static struct wf_verdict rule_late_text(struct turn *turn)
 {
     struct seat_state *seat = turn->after;
     if (turn->event->text_version > seat->text_version)
@@ -125,7 +106,7 @@ static struct wf_verdict drop_late_text(struct turn *turn)
     return wf_applied();
 }
 
-static struct wf_verdict wipe(struct turn *turn)
+static struct wf_verdict rule_wipe(struct turn *turn)
 {
     if (!turn->after->wipe_at || turn->now < turn->after->wipe_at)
         return wf_ignored();
@@ -134,7 +115,7 @@ static struct wf_verdict wipe(struct turn *turn)
     return wf_applied();
 }
 
-static struct wf_verdict allow(struct turn *turn)
+static struct wf_verdict rule_allow(struct turn *turn)
 {
     struct seat_state *seat = turn->after;
     if (turn->event->sheet_version != seat->sheet_version + 1)
@@ -166,7 +147,7 @@ static bool is_one_of(const char *word, const char *const *words)
     return false;
 }
 
-static struct wf_verdict decline(struct turn *turn)
+static struct wf_verdict rule_decline(struct turn *turn)
 {
 #define WF_X(code, text) code,
     static const char *const reasons[] = {SEAT_DECLINE_REASONS(WF_X) NULL};
@@ -177,7 +158,7 @@ static struct wf_verdict decline(struct turn *turn)
     return leave(turn, SEAT_DECLINED);
 }
 
-static struct wf_verdict recuse(struct turn *turn)
+static struct wf_verdict rule_recuse(struct turn *turn)
 {
 #define WF_X(code, text) code,
     static const char *const reasons[] = {SEAT_RECUSE_REASONS(WF_X) NULL};
@@ -188,7 +169,7 @@ static struct wf_verdict recuse(struct turn *turn)
     return leave(turn, SEAT_RECUSED);
 }
 
-static struct wf_verdict open_text(struct turn *turn)
+static struct wf_verdict rule_open(struct turn *turn)
 {
     return turn->after->paused ? wf_refused(SEAT_PAUSED) : go(turn, SEAT_OPENED);
 }
@@ -245,7 +226,7 @@ static enum seat_reason why_not_taken(const struct turn *turn, bool draft)
     return seat_check_sheet(turn->form, &turn->event->entered, draft);
 }
 
-static struct wf_verdict save(struct turn *turn)
+static struct wf_verdict rule_save(struct turn *turn)
 {
     enum seat_reason reason = why_not_taken(turn, true);
     if (reason)
@@ -256,7 +237,7 @@ static struct wf_verdict save(struct turn *turn)
     return wf_applied();
 }
 
-static struct wf_verdict lock(struct turn *turn)
+static struct wf_verdict rule_lock(struct turn *turn)
 {
     enum seat_reason reason = why_not_taken(turn, false);
     if (reason)
@@ -269,7 +250,7 @@ static struct wf_verdict lock(struct turn *turn)
 }
 
 /* The button pressed twice: the very sheet that is locked. */
-static struct wf_verdict repeat(const struct turn *turn)
+static struct wf_verdict rule_repeat(struct turn *turn)
 {
     bool same = turn->event->sheet_version == turn->after->sheet_version &&
                 memcmp(turn->event->sheet_sha256, turn->after->sheet_sha256,
@@ -277,7 +258,7 @@ static struct wf_verdict repeat(const struct turn *turn)
     return same ? wf_ignored() : wf_refused(SEAT_IS_LOCKED);
 }
 
-static struct wf_verdict question(struct turn *turn)
+static struct wf_verdict rule_question(struct turn *turn)
 {
     if (turn->after->paused)
         return wf_ignored();
@@ -288,7 +269,7 @@ static struct wf_verdict question(struct turn *turn)
     return wf_applied();
 }
 
-static struct wf_verdict say_known(struct turn *turn)
+static struct wf_verdict rule_known(struct turn *turn)
 {
     if (turn->after->known)
         return turn->after->known == turn->event->known ? wf_ignored()
@@ -300,7 +281,7 @@ static struct wf_verdict say_known(struct turn *turn)
     return wf_applied();
 }
 
-static struct wf_verdict ask_correction(struct turn *turn)
+static struct wf_verdict rule_ask(struct turn *turn)
 {
     if (turn->after->correction_asked)
         return wf_refused(SEAT_ASKED_ALREADY);
@@ -309,62 +290,66 @@ static struct wf_verdict ask_correction(struct turn *turn)
     return wf_applied();
 }
 
-/* ---- the table ---- */
-
-static struct wf_verdict act(struct turn *turn, enum seat_action action)
+static struct wf_verdict rule_close(struct turn *turn)
 {
-    switch (action) {
-    case SEAT_DO_IGNORE:
-        return wf_ignored();
-    case SEAT_DO_GONE:
-        return wf_refused(SEAT_GONE);
-    case SEAT_DO_UNACCEPTED:
-        return wf_refused(SEAT_ACCEPT_FIRST);
-    case SEAT_DO_UNOPENED:
-        return wf_refused(SEAT_OPEN_FIRST);
-    case SEAT_DO_TOO_LATE:
-        return wf_refused(SEAT_RECUSE_INSTEAD);
-    case SEAT_DO_FINAL:
-        return wf_refused(SEAT_IS_LOCKED);
-    case SEAT_DO_REPEAT:
-        return repeat(turn);
-    case SEAT_DO_UNLOCKED:
-        return wf_refused(SEAT_NOT_LOCKED);
-    case SEAT_DO_OFFER:
-        return offer(turn);
-    case SEAT_DO_TEXT:
-        return replace_text(turn);
-    case SEAT_DO_LATE_TEXT:
-        return drop_late_text(turn);
-    case SEAT_DO_PAUSE:
-        return pause_seat(turn);
-    case SEAT_DO_CLOSE:
-        return leave(turn, SEAT_CLOSED);
-    case SEAT_DO_ALLOW:
-        return allow(turn);
-    case SEAT_DO_ACCEPT:
-        return go(turn, SEAT_ACCEPTED);
-    case SEAT_DO_DECLINE:
-        return decline(turn);
-    case SEAT_DO_OPEN:
-        return open_text(turn);
-    case SEAT_DO_SAVE:
-        return save(turn);
-    case SEAT_DO_LOCK:
-        return lock(turn);
-    case SEAT_DO_RECUSE:
-        return recuse(turn);
-    case SEAT_DO_QUESTION:
-        return question(turn);
-    case SEAT_DO_KNOWN:
-        return say_known(turn);
-    case SEAT_DO_ASK:
-        return ask_correction(turn);
-    case SEAT_DO_WIPE:
-        return wipe(turn);
-    }
+    return leave(turn, SEAT_CLOSED);
+}
+
+static struct wf_verdict rule_accept(struct turn *turn)
+{
+    return go(turn, SEAT_ACCEPTED);
+}
+
+/* ---- the grid ---- */
+
+static struct wf_verdict rule_nothing(struct turn *turn)
+{
+    (void)turn;
     return wf_ignored();
 }
+
+static struct wf_verdict rule_refuse_gone(struct turn *turn)
+{
+    (void)turn;
+    return wf_refused(SEAT_GONE);
+}
+
+static struct wf_verdict rule_refuse_unaccepted(struct turn *turn)
+{
+    (void)turn;
+    return wf_refused(SEAT_ACCEPT_FIRST);
+}
+
+static struct wf_verdict rule_refuse_unopened(struct turn *turn)
+{
+    (void)turn;
+    return wf_refused(SEAT_OPEN_FIRST);
+}
+
+static struct wf_verdict rule_refuse_accepted(struct turn *turn)
+{
+    (void)turn;
+    return wf_refused(SEAT_RECUSE_INSTEAD);
+}
+
+static struct wf_verdict rule_refuse_locked(struct turn *turn)
+{
+    (void)turn;
+    return wf_refused(SEAT_IS_LOCKED);
+}
+
+static struct wf_verdict rule_refuse_unlocked(struct turn *turn)
+{
+    (void)turn;
+    return wf_refused(SEAT_NOT_LOCKED);
+}
+
+typedef struct wf_verdict rule_f(struct turn *turn);
+static rule_f *const cells[SEAT_EVENT_COUNT][SEAT_STATE_COUNT] = {
+#define WF_CELLS(event, ...) WF_ROW(SEAT_STATE_COUNT, rule_, __VA_ARGS__),
+#include "seat_cells.def"
+#undef WF_CELLS
+};
 
 struct wf_verdict seat_step(const void *policy, const void *before, const void *event, wf_time now,
                             void *after, void *effects)
@@ -379,7 +364,7 @@ struct wf_verdict seat_step(const void *policy, const void *before, const void *
         wf_exam_form_named(rules->book, what->kind == SEAT_EVENT_OFFERED ? what->form : next.form);
     if (is_act && (strcmp(what->reader, next.reader) != 0 || !next.reader[0]))
         return wf_refused(SEAT_GONE);
-    struct wf_verdict verdict = act(&turn, seat_cell(next.state, what->kind));
+    struct wf_verdict verdict = cells[what->kind][next.state](&turn);
     if (verdict.step == WF_APPLIED) {
         *(struct seat_state *)after = next;
         *(struct seat_effects *)effects = done;

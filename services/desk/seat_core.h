@@ -22,95 +22,19 @@ enum seat_state_name {
     SEAT_STATE_COUNT
 };
 
-/* Columns of DESK 2.2; a zeroed event is a tick. */
-#define SEAT_EVENTS(X)                                                                             \
-    X(TICK)                                                                                        \
-    X(OFFERED)                                                                                     \
-    X(TEXT)                                                                                        \
-    X(PAUSED)                                                                                      \
-    X(CLOSED)                                                                                      \
-    X(ALLOWED)                                                                                     \
-    X(ACCEPT)                                                                                      \
-    X(DECLINE)                                                                                     \
-    X(OPEN)                                                                                        \
-    X(SAVE)                                                                                        \
-    X(SUBMIT)                                                                                      \
-    X(RECUSE)                                                                                      \
-    X(QUESTION)                                                                                    \
-    X(KNOWN)                                                                                       \
-    X(CORRECT)
+/* A zeroed event is a tick. */
 enum seat_event_kind {
-#define WF_X(symbol) SEAT_EVENT_##symbol,
-    SEAT_EVENTS(WF_X)
-#undef WF_X
-        SEAT_EVENT_COUNT
+#define WF_CELLS(event, ...) SEAT_EVENT_##event,
+#include "seat_cells.def"
+#undef WF_CELLS
+    SEAT_EVENT_COUNT
 };
 
-/* What a cell does. */
-#define SEAT_ACTIONS(X)                                                                            \
-    X(IGNORE)                                                                                      \
-    X(OFFER)                                                                                       \
-    X(TEXT)                                                                                        \
-    X(PAUSE)                                                                                       \
-    X(CLOSE)                                                                                       \
-    X(ALLOW)                                                                                       \
-    X(ACCEPT)                                                                                      \
-    X(DECLINE)                                                                                     \
-    X(OPEN)                                                                                        \
-    X(SAVE)                                                                                        \
-    X(LOCK)                                                                                        \
-    X(RECUSE)                                                                                      \
-    X(QUESTION)                                                                                    \
-    X(KNOWN)                                                                                       \
-    X(ASK)                                                                                         \
-    X(WIPE)                                                                                        \
-    X(LATE_TEXT)                                                                                   \
-    X(GONE)                                                                                        \
-    X(UNACCEPTED)                                                                                  \
-    X(UNOPENED)                                                                                    \
-    X(TOO_LATE)                                                                                    \
-    X(FINAL)                                                                                       \
-    X(REPEAT)                                                                                      \
-    X(UNLOCKED)
-enum seat_action {
-#define WF_X(symbol) SEAT_DO_##symbol,
-    SEAT_ACTIONS(WF_X)
-#undef WF_X
-};
-enum seat_action seat_cell(enum seat_state_name state, enum seat_event_kind event);
-
-#define SEAT_REASONS(X)                                                                            \
-    X(SEAT_NO_REASON, "", "")                                                                      \
-    X(SEAT_GONE, "not-yours", "There is no such assignment among yours.")                          \
-    X(SEAT_ACCEPT_FIRST, "accept-first", "Please accept the assignment first.")                    \
-    X(SEAT_OPEN_FIRST, "open-first", "Please open the text first.")                                \
-    X(SEAT_RECUSE_INSTEAD, "recuse-instead",                                                       \
-      "You have accepted this assignment. You can still step back from it, with a reason.")        \
-    X(SEAT_IS_LOCKED, "locked", "Your sheet is locked; nothing of it was changed.")                \
-    X(SEAT_NOT_LOCKED, "not-locked", "This is asked after your sheet is locked.")                  \
-    X(SEAT_PAUSED, "paused",                                                                       \
-      "The text is being looked at again. Your draft is kept, and you can go on when it is back.") \
-    X(SEAT_TEXT_CHANGED, "text-changed",                                                           \
-      "The text was replaced while you were working. Please read it again; your draft is kept.")   \
-    X(SEAT_SHEET_CHANGED, "sheet-changed",                                                         \
-      "This page belongs to an earlier sheet. Please open the assignment again.")                  \
-    X(SEAT_ASKED_ALREADY, "asked-already", "You have asked for a correction already.")             \
-    X(SEAT_ANSWERED_ALREADY, "answered-already", "You have answered this question already.")       \
-    X(SEAT_REASON_WANTED, "reason-wanted", "Please choose a reason.")                              \
-    X(SEAT_PROMPT_UNKNOWN, "prompt-unknown", "Please say in which answer it is.")                  \
-    X(SEAT_KNOWN_WANTED, "known-wanted", "Please choose one of the answers.")                      \
-    X(SEAT_CRITERION_UNKNOWN, "criterion-unknown", "The rubric has no such criterion.")            \
-    X(SEAT_CRITERION_TWICE, "criterion-twice", "A criterion is scored once.")                      \
-    X(SEAT_OUT_OF_RUBRIC, "out-of-rubric", "This score is outside the rubric.")                    \
-    X(SEAT_SCORE_MISSING, "score-missing", "Please score every criterion.")                        \
-    X(SEAT_COMMENT_UNKNOWN, "comment-unknown", "The comment bank has no such comment.")            \
-    X(SEAT_COMMENT_TWICE, "comment-twice", "A comment is chosen once.")                            \
-    X(SEAT_FORM_UNKNOWN, "form-unknown", "The form of this text is not here.")
 enum seat_reason {
-#define WF_X(symbol, code, text) symbol,
-    SEAT_REASONS(WF_X)
-#undef WF_X
-        SEAT_REASON_COUNT
+#define SEAT_REASON(symbol, code, text) SEAT_##symbol,
+#include "seat_reasons.def"
+#undef SEAT_REASON
+    SEAT_REASON_COUNT
 };
 
 /* Reasons that a reader may choose: DECLINE and RECUSE. */

@@ -64,3 +64,15 @@ int seat_read(const struct wf_fields *fields, void *state, struct wf_error *erro
                ? record_read_words(format_1, 1, fields, state, error)
                : record_read(RECORD_TABLE(head_rows), head->value, state, error);
 }
+
+void seat_show(const void *state, struct wf_buffer *json)
+{
+    const struct seat_state *seat = state;
+    char due[WF_DATE_TEXT];
+    wf_date_format(seat->due, due);
+    wf_buffer_format(json,
+                     "{\"state\":\"%s\",\"form\":\"%s\",\"paused\":%s,\"textVersion\":%u,"
+                     "\"sheetVersion\":%u,\"due\":\"%s\"}",
+                     seat_state_text(seat->state), seat->form, seat->paused ? "true" : "false",
+                     seat->text_version, seat->sheet_version, due);
+}

@@ -6,6 +6,7 @@
 #include "wf_seal.h"
 
 #include <jansson.h>
+#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -138,12 +139,6 @@ static json_t *workload_json(const struct pool *pool, int32_t from, int32_t unti
     return rows;
 }
 
-static void hex_of(const uint8_t *bytes, char text[static 65])
-{
-    for (size_t i = 0; i < 32; i++)
-        (void)snprintf(text + 2 * i, 3, "%02x", bytes[i]);
-}
-
 /* The seed in use is shown by its hash alone. */
 static json_t *seed_json(const struct pool *pool)
 {
@@ -153,11 +148,11 @@ static json_t *seed_json(const struct pool *pool)
         uint8_t digest[32];
         char text[65], since[WF_TIME_TEXT];
         wf_sha256((struct wf_bytes){seed->bytes, POOL_SEED}, digest);
-        hex_of(digest, text);
+        (void)sodium_bin2hex(text, sizeof text, digest, sizeof digest);
         wf_time_format(seed->since, since);
         json_t *row =
             json_pack("{s:s s:s s:i}", "sha256", text, "since", since, "plans", seed->plans);
-        hex_of(seed->bytes, text);
+        (void)sodium_bin2hex(text, sizeof text, seed->bytes, sizeof seed->bytes);
         if (i + 1 < pool->seed_count)
             (void)json_object_set_new(row, "seed", json_string(text));
         (void)json_array_append_new(rows, row);

@@ -6,6 +6,7 @@
 #include "wf_log.h"
 #include "wf_seal.h"
 
+#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -115,8 +116,7 @@ static int ask_gate(struct exam_service *service, struct wf_worker *worker,
 static void publish_seed(const uint8_t sha256[static 32])
 {
     char hex[65];
-    for (size_t i = 0; i < 32; i++)
-        (void)snprintf(hex + 2 * i, 3, "%02x", sha256[i]);
+    (void)sodium_bin2hex(hex, sizeof hex, sha256, 32);
     wf_log(WF_LOG_EXAM_SEED, "sha256=%s", hex);
 }
 

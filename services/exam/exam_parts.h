@@ -92,7 +92,5 @@ wf_time exam_end_of_day(wf_time now, int32_t days);
 /* SPEC 5.1: 12 characters of 60 random bits and one to check them. */
 void exam_code(const uint8_t random[static 8], char code[static EXAM_CODE + 1]);
 bool exam_code_is_valid(const char *code);
-bool exam_tokens_common(const struct exam_token *a, int32_t a_count, const struct exam_token *b,
-                        int32_t b_count);
 
 #endif

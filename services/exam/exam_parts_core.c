@@ -64,13 +64,3 @@ bool exam_code_is_valid(const char *code)
             return false;
     return check_of(code) == code[EXAM_CODE - 1];
 }
-
-bool exam_tokens_common(const struct exam_token *a, int32_t a_count, const struct exam_token *b,
-                        int32_t b_count)
-{
-    for (int32_t i = 0; i < a_count; i++)
-        for (int32_t j = 0; j < b_count; j++)
-            if (a[i].kind == b[j].kind && memcmp(a[i].bytes, b[j].bytes, EXAM_TOKEN) == 0)
-                return true;
-    return false;
-}

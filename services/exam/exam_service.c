@@ -54,11 +54,21 @@ void exam_service_fini(struct exam_service *service)
 
 /* ---- machines ---- */
 
-#define WF_X(symbol, its_code, its_text) {.code = its_code, .text = its_text},
-static const struct wf_reason paper_reasons[] = {PAPER_REASONS(WF_X)};
-static const struct wf_reason seat_reasons[] = {SEAT_REASONS(WF_X)};
-static const struct wf_reason pool_reasons[] = {POOL_REASONS(WF_X)};
-#undef WF_X
+static const struct wf_reason paper_reasons[] = {
+#define PAPER_REASON(symbol, code, text) {code, text},
+#include "paper_reasons.def"
+#undef PAPER_REASON
+};
+static const struct wf_reason seat_reasons[] = {
+#define SEAT_REASON(symbol, code, text) {code, text},
+#include "seat_reasons.def"
+#undef SEAT_REASON
+};
+static const struct wf_reason pool_reasons[] = {
+#define POOL_REASON(symbol, code, text) {code, text},
+#include "pool_reasons.def"
+#undef POOL_REASON
+};
 static const struct wf_reason operator_reasons[] = {{.code = "", .text = ""}};
 
 const struct wf_machine paper_machine = {

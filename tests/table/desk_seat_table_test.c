@@ -1,7 +1,9 @@
-/* links: desk_core */
+/* links: cells_kit desk_core */
 /* DESK 2.2 and 3, every cell: what happens to a seat and to a reader in that state. */
 #include "reader_core.h"
 #include "seat_core.h"
+
+#include "cells.h"
 
 #include <check.h>
 #include <stdio.h>
@@ -12,52 +14,32 @@ static const wf_time now = INT64_C(1800000000000);
 static struct wf_exam_book *book;
 static struct seat_policy policy;
 
-static const char *const state_names[] = {
+static const char *const states[] = {
 #define SEAT_STATE(symbol, name) name,
 #include "seat_states.def"
 #undef SEAT_STATE
-};
-static const char *const reason_codes[] = {
-#define WF_X(symbol, code, text) code,
-    SEAT_REASONS(WF_X)
-#undef WF_X
-};
-
-/* Written from the page, not from the code.  "-" ignored, "!code" refused, ">state" applied; then +list,
- * +report, +text or +sheet put, -text dropped, +forget. */
-#define GONE "!not-yours"
-#define LEFT                                                                                       \
-    {                                                                                              \
-        ">same+forget", "-", ">same+forget", "-", ">closed+forget", "-", GONE, GONE, GONE, GONE,   \
-            GONE, GONE, GONE, GONE, GONE                                                           \
-    }
-static const char *const expected[SEAT_STATE_COUNT][SEAT_EVENT_COUNT] = {
-    /* tick offered text paused closed allowed | accept decline open save submit recuse question known correct */
-    [SEAT_UNKNOWN] = {"-", ">offered+list+text", "-", "-", "-", "-", GONE, GONE, GONE, GONE, GONE,
-                      GONE, GONE, GONE, GONE},
-    [SEAT_OFFERED] = {"-", "-", ">offered+list+text+forget", ">offered+list",
-                      ">closed+list-text+forget", "-", ">accepted+list+report",
-                      ">declined+list+report-text+forget", "!accept-first", "!accept-first",
-                      "!accept-first", "!accept-first", "!accept-first", "!not-locked",
-                      "!not-locked"},
-    [SEAT_ACCEPTED] = {"-", "-", ">accepted+list+text+forget", ">accepted+list",
-                       ">closed+list-text+forget", "-", "-", "!recuse-instead",
-                       ">opened+list+report", "!open-first", "!open-first",
-                       ">recused+list+report-text+forget", "!open-first", "!not-locked",
-                       "!not-locked"},
-    [SEAT_OPENED] = {"-", "-", ">opened+list+text+forget", ">opened+list",
-                     ">closed+list-text+forget", "-", "-", "!recuse-instead", "-", ">opened+sheet",
-                     ">locked+list+report+sheet", ">recused+list+report-text+forget",
-                     ">opened+list+report", "!not-locked", "!not-locked"},
-    [SEAT_LOCKED] = {"-", "-", ">locked+list+text+forget", ">locked+list",
-                     ">closed+list-text+forget", ">opened+list", "-", "!locked", "-", "!locked",
-                     "!locked", "!locked", ">locked+list+report", ">locked+report",
-                     ">locked+report"},
-    [SEAT_DECLINED] = LEFT,
-    [SEAT_RECUSED] = LEFT,
-    [SEAT_CLOSED] = {">same+forget", "-", ">same+forget", "-", "-", "-", GONE, GONE, GONE, GONE,
-                     GONE, GONE, GONE, GONE, GONE},
-};
+    NULL};
+static const char *const events[] = {
+#define WF_CELLS(event, ...) #event,
+#include "seat_cells.def"
+#undef WF_CELLS
+    NULL};
+static const char *const codes[] = {
+#define SEAT_REASON(symbol, code, text) code,
+#include "seat_reasons.def"
+#undef SEAT_REASON
+    NULL};
+static const char *const reader_states[] = {"new", "known", NULL};
+static const char *const reader_events[] = {
+#define WF_CELLS(event, ...) #event,
+#include "reader_cells.def"
+#undef WF_CELLS
+    NULL};
+static const char *const reader_codes[] = {
+#define READER_REASON(symbol, code, text) code,
+#include "reader_reasons.def"
+#undef READER_REASON
+    NULL};
 
 static void setup(void)
 {
@@ -135,41 +117,30 @@ static struct wf_verdict step(const struct seat_state *before, const struct seat
     return seat_step(&policy, before, event, now, &after, &effects);
 }
 
-static void outcome_text(struct wf_verdict verdict, const struct seat_state *before,
-                         char text[static 64])
+static void play_seat(const struct cell *cell, struct wf_buffer *then)
 {
-    static const char *const texts[] = {"", "+text", "-text"};
-    static const char *const sheets[] = {"", "+sheet", "-sheet"};
-    if (verdict.step == WF_IGNORED)
-        (void)snprintf(text, 64, "-");
-    else if (verdict.step == WF_REFUSED)
-        (void)snprintf(text, 64, "!%s", reason_codes[verdict.reason]);
-    else
-        (void)snprintf(
-            text, 64, ">%s%s%s%s%s%s",
-            after.state == before->state && !seat_is_there(&after) ? "same"
-                                                                   : state_names[after.state],
-            effects.list ? "+list" : "", effects.report ? "+report" : "", texts[effects.text],
-            sheets[effects.sheet], effects.forget_below ? "+forget" : "");
+    const char *broken = "";
+    struct seat_state before = in_state((enum seat_state_name)cell->state), kept = before;
+    struct seat_event event = event_of((enum seat_event_kind)cell->event);
+    memset(&effects, 0, sizeof effects);
+    struct wf_verdict verdict =
+        seat_step(&policy, &before, &event, now + cell->day * WF_DAY, &after, &effects);
+    cell_verdict(then, verdict, codes, states[after.state]);
+    cell_effect(then, effects.list, "list");
+    cell_effect(then, effects.report, "report");
+    cell_effect(then, effects.text == SEAT_PUT, "put text");
+    cell_effect(then, effects.text == SEAT_DROP, "drop text");
+    cell_effect(then, effects.sheet == SEAT_PUT, "put sheet");
+    cell_effect(then, effects.sheet == SEAT_DROP, "drop sheet");
+    cell_effect(then, effects.forget_below > 0, "forget keys");
+    ck_assert(!memcmp(&before, &kept, sizeof kept));
+    ck_assert_msg(verdict.step != WF_APPLIED || seat_holds(&after, &broken), "line %d: %s",
+                  cell->line, broken);
 }
 
 START_TEST(every_cell_of_a_seat)
 {
-    for (int state = 0; state < SEAT_STATE_COUNT; state++)
-        for (int kind = 0; kind < SEAT_EVENT_COUNT; kind++) {
-            char text[64];
-            const char *broken = NULL;
-            struct seat_state before = in_state((enum seat_state_name)state), kept = before;
-            struct seat_event event = event_of((enum seat_event_kind)kind);
-            struct wf_verdict verdict = step(&before, &event);
-            outcome_text(verdict, &before, text);
-            ck_assert_msg(!strcmp(text, expected[state][kind]), "%s x %d: %s, not %s",
-                          state_names[state], kind, text, expected[state][kind]);
-            ck_assert(!memcmp(&before, &kept, sizeof kept));
-            if (verdict.step == WF_APPLIED)
-                ck_assert_msg(seat_holds(&after, &broken), "%s x %d: %s", state_names[state], kind,
-                              broken);
-        }
+    ck_assert(cells_hold(WF_SOURCE_DIR "/tests/table/desk_seat.cases", states, events, play_seat));
 }
 END_TEST
 
@@ -189,7 +160,7 @@ END_TEST
 static void sheet_is(enum seat_reason reason, const struct seat_sheet *sheet, bool draft)
 {
     enum seat_reason found = seat_check_sheet(&book->forms[0], sheet, draft);
-    ck_assert_msg(found == reason, "%s, not %s", reason_codes[found], reason_codes[reason]);
+    ck_assert_msg(found == reason, "%s, not %s", codes[found], codes[reason]);
 }
 
 /* DESK 2.4. */
@@ -228,8 +199,7 @@ static void refuses(const struct seat_state *before, const struct seat_event *ev
 {
     struct wf_verdict verdict = step(before, event);
     ck_assert_int_eq(verdict.step, WF_REFUSED);
-    ck_assert_msg(verdict.reason == reason, "%s, not %s", reason_codes[verdict.reason],
-                  reason_codes[reason]);
+    ck_assert_msg(verdict.reason == reason, "%s, not %s", codes[verdict.reason], codes[reason]);
 }
 
 /* DESK 2.3 to 2.6. */
@@ -323,25 +293,26 @@ static enum wf_step list(int number, const char *state)
     return tell(&event, now).step;
 }
 
+static void play_reader(const struct cell *cell, struct wf_buffer *then)
+{
+    struct reader_event event = {.kind = (enum reader_event_kind)cell->event,
+                                 .seat = {.code = "C1", .state = "offered"},
+                                 .link = 1,
+                                 .until_day = (uint32_t)(now / WF_DAY) + 1,
+                                 .session_sha256 = {7}};
+    memset(&reader, 0, sizeof reader);
+    reader.state = (enum reader_state_name)cell->state;
+    if (reader.state == READER_KNOWN)
+        reader.sessions[0] = (struct reader_session){.sha256 = {7}, .until = now};
+    struct wf_verdict verdict = tell(&event, now + cell->day * WF_DAY);
+    cell_verdict(then, verdict, reader_codes, reader_states[reader.state]);
+    cell_effect(then, wants.want_link, "ask for link");
+}
+
 START_TEST(every_cell_of_a_reader)
 {
-    static const enum wf_step cells[READER_STATE_COUNT][READER_EVENT_COUNT] = {
-        [READER_NEW] = {WF_IGNORED, WF_APPLIED, WF_APPLIED, WF_IGNORED, WF_APPLIED},
-        [READER_KNOWN] = {WF_APPLIED, WF_APPLIED, WF_APPLIED, WF_APPLIED, WF_APPLIED}};
-    for (int state = 0; state < READER_STATE_COUNT; state++)
-        for (int kind = 0; kind < READER_EVENT_COUNT; kind++) {
-            struct reader_event event = {.kind = (enum reader_event_kind)kind,
-                                         .seat = {.code = "C1", .state = "offered"},
-                                         .link = 1,
-                                         .until_day = (uint32_t)(now / WF_DAY) + 1,
-                                         .session_sha256 = {7}};
-            memset(&reader, 0, sizeof reader);
-            reader.state = (enum reader_state_name)state;
-            if (state == READER_KNOWN)
-                reader.sessions[0] = (struct reader_session){.sha256 = {7}, .until = now};
-            ck_assert_msg(tell(&event, now).step == cells[state][kind], "%d x %d", state, kind);
-            ck_assert(wants.want_link == (kind == READER_EVENT_LINK_ASKED));
-        }
+    ck_assert(cells_hold(WF_SOURCE_DIR "/tests/table/desk_reader.cases", reader_states,
+                         reader_events, play_reader));
 }
 END_TEST
 
@@ -407,7 +378,7 @@ int main(void)
 {
     Suite *suite = suite_create("desk");
     TCase *tests = tcase_create("cells");
-    tcase_add_checked_fixture(tests, setup, teardown);
+    tcase_add_unchecked_fixture(tests, setup, teardown);
     tcase_add_test(tests, every_cell_of_a_seat);
     tcase_add_test(tests, nobody_else_acts);
     tcase_add_test(tests, a_sheet_outside_the_rubric_is_refused);

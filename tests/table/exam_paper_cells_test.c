@@ -1,56 +1,31 @@
-/* links: wf_exam_service */
+/* links: cells_kit wf_exam_service */
 /* SPEC 6.1 of endorse-exam, every cell: what happens to a paper in that state, and who is told. */
 #include "paper_core.h"
+
+#include "cells.h"
 
 #include <check.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-static const char *const codes[] = {
-#define WF_X(symbol, code, text) code,
-    PAPER_REASONS(WF_X)
-#undef WF_X
-};
+static const char *const states[] = {
+#define PAPER_STATE(symbol, name, word) name,
+#include "paper_states.def"
+#undef PAPER_STATE
+    NULL};
 static const char *const events[] = {
-#define WF_X(symbol) #symbol,
-    PAPER_EVENTS(WF_X)
-#undef WF_X
-};
+#define WF_CELLS(event, ...) #event,
+#include "paper_cells.def"
+#undef WF_CELLS
+    NULL};
+static const char *const codes[] = {
+#define PAPER_REASON(symbol, code, text) code,
+#include "paper_reasons.def"
+#undef PAPER_REASON
+    NULL};
 
-/* Written from the page, not from the code.  "-" ignored, "!code" refused, ">state" the new state, "=" applied
- * without one; behind a colon what follows: d text forgotten, g gate asked, l lent as a calibration, n pool told, o seats told, q question
- * told, r released, s seat opened, t text kept, w word told.  In the order of PAPER_EVENTS: tick (after every
- * deadline), sealed, text, tokens, held, voided, appealed (rescore), chosen, lent, opened, submitted, gone, known (yes),
- * questioned, correction, split, pinned, excluded, gated (agrees). */
-static const char *const expected[PAPER_STATE_COUNT] = {
-    [PAPER_UNKNOWN] =
-        "- >assigning:ntw !paper-unknown !paper-unknown !paper-unknown !paper-unknown "
-        "!paper-unknown - - - - - - - - !paper-unknown !paper-unknown = -",
-    [PAPER_ASSIGNING] = "- !paper-exists =:ot =:n =:w >void:dno !not-released >in-review:s - =:n "
-                        "=:n =:n =:no =:oq =:o !no-committee = = -",
-    [PAPER_UNASSIGNABLE] = "- !paper-exists =:ot =:n =:w >void:dno !not-released >in-review:sw - "
-                           "=:n =:n =:n =:no =:oq =:o !no-committee = = -",
-    [PAPER_IN_REVIEW] = "- !paper-exists =:ot =:n =:w >void:dno !not-released =:n - =:n "
-                        ">resolved:no >assigning:n >assigning:no =:oq =:o !no-committee = = -",
-    [PAPER_NEEDS_THIRD] = "- !paper-exists =:ot =:n =:w >void:dno !not-released >in-third:s - - - "
-                          "- >assigning:no =:q - !no-committee = = -",
-    [PAPER_IN_THIRD] = "- !paper-exists =:ot =:n =:w >void:dno !not-released =:n - =:n "
-                       ">resolved:no >needs-third:n >assigning:no =:oq - !no-committee = = -",
-    [PAPER_COMMITTEE] = "- !paper-exists =:ot =:n =:w >void:dno !not-released =:n - - - - = =:q - "
-                        ">resolved:w = = -",
-    [PAPER_RESOLVED] = "=:g !paper-exists =:ot =:n =:w >void:dno !not-released =:n - - - - "
-                       ">assigning:no =:q - !no-committee = = >released:nrw",
-    [PAPER_HELD] = "=:g !paper-exists =:ot =:n = >void:dno !not-released =:n - - - - "
-                   ">assigning:now =:q - !no-committee = = >released:nrw",
-    [PAPER_RELEASED] =
-        "=:dno !paper-exists =:ot =:n =:no >void:dno >assigning:now - =:l - - - = =:noq "
-        "- !no-committee = = -",
-    [PAPER_VOID] =
-        "- !paper-exists - - - - !paper-ended - - - - - - - - !paper-ended !paper-ended - -",
-};
-
-enum { BEGUN_DAY = 100, LATER_DAYS = 40, KNOWN_YES = 3, COORDINATOR_BIT = 2 };
+enum { BEGUN_DAY = 100, KNOWN_YES = 3, COORDINATOR_BIT = 2 };
 static const struct exam_policy policy = {.respond_days = 5,
                                           .due_days = 21,
                                           .grace_days = 3,
@@ -164,68 +139,37 @@ static void fill(struct paper_event *event, enum paper_state_id state, enum pape
     (void)strcpy(event->operator_id, "ben");
 }
 
-static void follows(const struct paper_effects *done, char text[static 16])
+static void play(const struct cell *cell, struct wf_buffer *then)
 {
-    const struct {
-        bool done;
-        char letter;
-    } all[] = {{done->drop_text, 'd'},       {done->gate, 'g'},
-               {done->lends, 'l'},           {done->needs, 'n'},
-               {done->order_count > 0, 'o'}, {done->questioned, 'q'},
-               {done->released, 'r'},        {done->opened_count > 0, 's'},
-               {done->put_text, 't'},        {done->waiting, 'w'}};
-    size_t length = 0;
-    text[length++] = ':';
-    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++)
-        if (all[i].done)
-            text[length++] = all[i].letter;
-    text[length == 1 ? 0 : length] = '\0';
-}
-
-static void happened(const struct paper *before, const struct paper_event *event, char *text,
-                     size_t size)
-{
-    static struct paper after;
+    static struct paper before, after;
+    static struct paper_event event;
     struct paper_effects effects = {0};
-    const char *broken = NULL;
-    char letters[16];
-    wf_time now = (BEGUN_DAY + (event->kind == PAPER_EVENT_TICK ? LATER_DAYS : 0)) * WF_DAY;
-    struct wf_verdict verdict = paper_step(&policy, before, event, now, &after, &effects);
-    follows(&effects, letters);
-    if (verdict.step == WF_IGNORED)
-        (void)snprintf(text, size, "-");
-    else if (verdict.step == WF_REFUSED)
-        (void)snprintf(text, size, "!%s", codes[verdict.reason]);
-    else if (after.state == before->state)
-        (void)snprintf(text, size, "=%s", letters);
-    else
-        (void)snprintf(text, size, ">%s%s", paper_state_name(after.state), letters);
-    ck_assert_msg(verdict.step != WF_APPLIED || paper_holds(&after, &broken), "%s",
-                  broken ? broken : "");
+    const char *broken = "";
+    enum paper_state_id state = (enum paper_state_id)cell->state;
+    enum paper_event_kind kind = (enum paper_event_kind)cell->event;
+    memset(&event, 0, sizeof event);
+    paper_in(state, kind, &before);
+    fill(&event, state, kind);
+    struct wf_verdict verdict =
+        paper_step(&policy, &before, &event, (BEGUN_DAY + cell->day) * WF_DAY, &after, &effects);
+    cell_verdict(then, verdict, codes, states[after.state]);
+    cell_effect(then, effects.drop_text, "drop text");
+    cell_effect(then, effects.gate, "ask gate");
+    cell_effect(then, effects.lends, "lend");
+    cell_effect(then, effects.needs, "tell pool");
+    cell_effect(then, effects.order_count > 0, "order seats");
+    cell_effect(then, effects.questioned, "report question");
+    cell_effect(then, effects.released, "release");
+    cell_effect(then, effects.opened_count > 0, "open seat");
+    cell_effect(then, effects.put_text, "put text");
+    cell_effect(then, effects.waiting, "report status");
+    ck_assert_msg(verdict.step != WF_APPLIED || paper_holds(&after, &broken), "line %d: %s",
+                  cell->line, broken);
 }
 
 START_TEST(every_cell)
 {
-    static struct paper before;
-    struct paper_event *event = calloc(1, sizeof *event);
-    char cells[600], seen[64];
-    for (int state = 0; state < PAPER_STATE_COUNT; state++) {
-        char *rest = NULL;
-        (void)snprintf(cells, sizeof cells, "%s", expected[state]);
-        char *wanted = strtok_r(cells, " ", &rest);
-        for (int kind = 0; kind < PAPER_EVENT_COUNT; kind++) {
-            paper_in((enum paper_state_id)state, (enum paper_event_kind)kind, &before);
-            memset(event, 0, sizeof *event);
-            fill(event, (enum paper_state_id)state, (enum paper_event_kind)kind);
-            happened(&before, event, seen, sizeof seen);
-            ck_assert_msg(wanted && strcmp(wanted, seen) == 0, "%s, %s: %s, not %s",
-                          paper_state_name((enum paper_state_id)state), events[kind], seen,
-                          wanted ? wanted : "(none)");
-            wanted = strtok_r(NULL, " ", &rest);
-        }
-        ck_assert_ptr_null(wanted);
-    }
-    free(event);
+    ck_assert(cells_hold(WF_SOURCE_DIR "/tests/table/exam_paper.cases", states, events, play));
 }
 END_TEST
 

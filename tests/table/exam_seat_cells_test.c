@@ -1,45 +1,29 @@
-/* links: wf_exam_service */
+/* links: cells_kit wf_exam_service */
 /* SPEC 6.2 of endorse-exam, every cell: what happens to a seat in that state. */
 #include "seat_core.h"
+
+#include "cells.h"
 
 #include <check.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+static const char *const states[] = {
+#define SEAT_STATE(symbol, name) name,
+#include "seat_states.def"
+#undef SEAT_STATE
+    NULL};
+static const char *const events[] = {
+#define WF_CELLS(event, ...) #event,
+#include "seat_cells.def"
+#undef WF_CELLS
+    NULL};
 static const char *const codes[] = {
-#define WF_X(symbol, code, text) code,
-    SEAT_REASONS(WF_X)
-#undef WF_X
-};
-
-/* Written from the page, not from the code.  "-" ignored, "!code" refused, ">state" the new state, "=" applied
- * without one.  In the order of SEAT_EVENTS: tick (after every deadline), wanted, accepted, declined, opened,
- * recused, submitted, questioned, known, asked, approved, close, aside, count, pause, resume, correct,
- * withdraw. */
-#define GONE(state)                                                                                \
-    [SEAT_##state] = "- !seat-exists - - - - !seat-gone - - - !no-correction-wanted - - - - - - -"
-static const char *const expected[SEAT_STATE_COUNT] = {
-    [SEAT_UNKNOWN] = "- >offered - - - - !seat-gone - - - !no-correction-wanted - - - - - - -",
-    [SEAT_OFFERED] = ">expired !seat-exists >accepted >declined >opened >recused >submitted = - - "
-                     "!no-correction-wanted >closed >closed - = = - >closed",
-    [SEAT_ACCEPTED] = ">taken-over !seat-exists - >declined >opened >recused >submitted = - - "
-                      "!no-correction-wanted >closed >closed - = = - >closed",
-    [SEAT_OPENED] = ">taken-over !seat-exists - >declined - >recused >submitted = - - "
-                    "!no-correction-wanted >closed >set-aside - = = - >closed",
-    [SEAT_SUBMITTED] = "- !seat-exists - !seat-locked - !seat-locked !seat-locked = = = "
-                       ">correcting >closed >set-aside >counted - - - >counted",
-    [SEAT_CORRECTING] = "- !seat-exists - !seat-locked - !seat-locked !seat-locked - = - - "
-                        ">closed >set-aside >counted - - >opened -",
-    [SEAT_COUNTED] = "= !seat-exists - !seat-locked - !seat-locked !seat-locked = = - !compared "
-                     ">closed >set-aside - - - - -",
-    GONE(SET_ASIDE),
-    GONE(DECLINED),
-    GONE(RECUSED),
-    GONE(EXPIRED),
-    GONE(TAKEN_OVER),
-    GONE(CLOSED),
-};
+#define SEAT_REASON(symbol, code, text) code,
+#include "seat_reasons.def"
+#undef SEAT_REASON
+    NULL};
 
 enum { BEGUN_DAY = 100 };
 static const struct exam_policy policy = {
@@ -79,47 +63,27 @@ static void fill(struct seat_event *event, enum seat_event_kind kind)
     event->text.version = 2;
 }
 
-static void happened(const struct seat *before, const struct seat_event *event, char *text,
-                     size_t size)
+static void play(const struct cell *cell, struct wf_buffer *then)
 {
-    struct seat after = {0};
+    static struct seat before, after;
+    static struct seat_event event;
     struct seat_effects effects = {0};
-    const char *broken = NULL;
-    wf_time now = (BEGUN_DAY + (event->kind == SEAT_EVENT_TICK ? 40 : 0)) * WF_DAY;
-    struct wf_verdict verdict = seat_step(&policy, before, event, now, &after, &effects);
-    if (verdict.step == WF_IGNORED)
-        (void)snprintf(text, size, "-");
-    else if (verdict.step == WF_REFUSED)
-        (void)snprintf(text, size, "!%s", codes[verdict.reason]);
-    else if (after.state == before->state)
-        (void)snprintf(text, size, "=");
-    else
-        (void)snprintf(text, size, ">%s", seat_state_name(after.state));
-    ck_assert_msg(verdict.step != WF_APPLIED || seat_holds(&after, &broken), "%s",
-                  broken ? broken : "");
+    const char *broken = "";
+    enum seat_state_id state = (enum seat_state_id)cell->state;
+    enum seat_event_kind kind = (enum seat_event_kind)cell->event;
+    memset(&event, 0, sizeof event);
+    before = seat_in(state, kind);
+    fill(&event, kind);
+    struct wf_verdict verdict =
+        seat_step(&policy, &before, &event, (BEGUN_DAY + cell->day) * WF_DAY, &after, &effects);
+    cell_verdict(then, verdict, codes, states[after.state]);
+    ck_assert_msg(verdict.step != WF_APPLIED || seat_holds(&after, &broken), "line %d: %s",
+                  cell->line, broken);
 }
 
 START_TEST(every_cell)
 {
-    struct seat_event *event = calloc(1, sizeof *event);
-    char cells[600], seen[64];
-    for (int state = 0; state < SEAT_STATE_COUNT; state++) {
-        char *rest = NULL;
-        (void)snprintf(cells, sizeof cells, "%s", expected[state]);
-        char *wanted = strtok_r(cells, " ", &rest);
-        for (int kind = 0; kind < SEAT_EVENT_COUNT; kind++) {
-            struct seat before = seat_in((enum seat_state_id)state, (enum seat_event_kind)kind);
-            memset(event, 0, sizeof *event);
-            fill(event, (enum seat_event_kind)kind);
-            happened(&before, event, seen, sizeof seen);
-            ck_assert_msg(wanted && strcmp(wanted, seen) == 0, "%s, event %d: %s, not %s",
-                          seat_state_name((enum seat_state_id)state), kind, seen,
-                          wanted ? wanted : "(none)");
-            wanted = strtok_r(NULL, " ", &rest);
-        }
-        ck_assert_ptr_null(wanted);
-    }
-    free(event);
+    ck_assert(cells_hold(WF_SOURCE_DIR "/tests/table/exam_seat.cases", states, events, play));
 }
 END_TEST
 

@@ -1,2 +1,3 @@
 # Papers, seats and the pool of endorse-exam together, without a runtime.
 wf_library(exam_kit DEPENDS wf_exam_service wf_kit)
+add_subdirectory(cells)

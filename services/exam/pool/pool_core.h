@@ -29,28 +29,19 @@ enum {
 };
 #define POOL_NOBODY (-1)
 
-#define POOL_EVENTS(X)                                                                             \
-    X(TICK)                                                                                        \
-    X(CARD)                                                                                        \
-    X(NEEDS)                                                                                       \
-    X(NOTICE)                                                                                      \
-    X(CALIBRATION)                                                                                 \
-    X(PLANNED)
+/* A zeroed event is a tick. */
 enum pool_event_kind {
-#define WF_X(symbol) POOL_EVENT_##symbol,
-    POOL_EVENTS(WF_X)
-#undef WF_X
-        POOL_EVENT_COUNT
+#define WF_CELLS(event, ...) POOL_EVENT_##event,
+#include "pool_cells.def"
+#undef WF_CELLS
+    POOL_EVENT_COUNT
 };
 
-#define POOL_REASONS(X)                                                                            \
-    X(NONE, "", "")                                                                                \
-    X(CARD_TOO_LARGE, "card-too-large", "The card has more rows than a reader can have.")
 enum pool_reason {
-#define WF_X(symbol, code, text) POOL_BECAUSE_##symbol,
-    POOL_REASONS(WF_X)
-#undef WF_X
-        POOL_REASON_COUNT
+#define POOL_REASON(symbol, code, text) POOL_BECAUSE_##symbol,
+#include "pool_reasons.def"
+#undef POOL_REASON
+    POOL_REASON_COUNT
 };
 
 struct pool_qualification {

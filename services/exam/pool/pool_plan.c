@@ -1,4 +1,4 @@
-/* Decisions of the pool -> messages to papers and readers; the list of operators. */
+/* Decisions of the pool -> messages to papers and readers. */
 #include "exam_service.h"
 
 #include "wf_seal.h"
@@ -83,28 +83,5 @@ int pool_plan(void *service, const void *before, const void *event, struct wf_ve
                   job.seed_sha256);
         wf_plan_perform(plan, &job, sizeof job);
     }
-    return 0;
-}
-
-int operator_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
-                  const void *after, const void *effects, struct wf_plan *plan,
-                  struct wf_error *error)
-{
-    const struct operator_event *said = event;
-    struct wf_fields fields = {0};
-    (void)service;
-    (void)before;
-    (void)effects;
-    (void)error;
-    if (verdict.step != WF_APPLIED)
-        return 0;
-    operator_write(after, &fields);
-    struct wf_index index = {
-        .op = WF_INDEX_HASH_PUT,
-        .name = {(const uint8_t *)"operators", 9},
-        .member = {(const uint8_t *)said->meta.self.id, strlen(said->meta.self.id)},
-        .value = fields.rows[0].value};
-    wf_plan_index(plan, &index);
-    wf_fields_fini(&fields);
     return 0;
 }

@@ -1,37 +1,9 @@
 /* The machine `seat`.  SPEC 6.2. */
 #include "seat_core.h"
 
+#include "wf_grid.h"
+
 enum { KNOWN_YES = 3, COORDINATOR = 1, NOTICE_OFFERED = 1, NOTICE_REMINDER = 2, NOTICE_LAST = 3 };
-
-static const uint8_t cells[SEAT_STATE_COUNT][SEAT_EVENT_COUNT] = {
-#define SEAT_ROW(state, tick, wanted, accepted, declined, opened, recused, submitted, question,    \
-                 known, asked, approved, close, aside, count, pause, resume, correct, withdraw)    \
-    [SEAT_##state] = {[SEAT_EVENT_TICK] = SEAT_DO_##tick,                                          \
-                      [SEAT_EVENT_WANTED] = SEAT_DO_##wanted,                                      \
-                      [SEAT_EVENT_ACCEPTED] = SEAT_DO_##accepted,                                  \
-                      [SEAT_EVENT_DECLINED] = SEAT_DO_##declined,                                  \
-                      [SEAT_EVENT_OPENED] = SEAT_DO_##opened,                                      \
-                      [SEAT_EVENT_RECUSED] = SEAT_DO_##recused,                                    \
-                      [SEAT_EVENT_SUBMITTED] = SEAT_DO_##submitted,                                \
-                      [SEAT_EVENT_QUESTIONED] = SEAT_DO_##question,                                \
-                      [SEAT_EVENT_KNOWN] = SEAT_DO_##known,                                        \
-                      [SEAT_EVENT_ASKED] = SEAT_DO_##asked,                                        \
-                      [SEAT_EVENT_APPROVED] = SEAT_DO_##approved,                                  \
-                      [SEAT_EVENT_CLOSE] = SEAT_DO_##close,                                        \
-                      [SEAT_EVENT_ASIDE] = SEAT_DO_##aside,                                        \
-                      [SEAT_EVENT_COUNTED] = SEAT_DO_##count,                                      \
-                      [SEAT_EVENT_PAUSE] = SEAT_DO_##pause,                                        \
-                      [SEAT_EVENT_RESUME] = SEAT_DO_##resume,                                      \
-                      [SEAT_EVENT_CORRECT] = SEAT_DO_##correct,                                    \
-                      [SEAT_EVENT_WITHDRAW] = SEAT_DO_##withdraw},
-#include "seat_cells.def"
-#undef SEAT_ROW
-};
-
-enum seat_action seat_cell(enum seat_state_id state, enum seat_event_kind event)
-{
-    return (enum seat_action)cells[state][event];
-}
 
 const char *seat_state_name(enum seat_state_id state)
 {
@@ -135,7 +107,7 @@ static struct wf_verdict leave(const struct turn *turn, enum seat_state_id state
     return wf_applied();
 }
 
-static struct wf_verdict offer(const struct turn *turn)
+static struct wf_verdict rule_offer(const struct turn *turn)
 {
     const struct seat_event *event = turn->event;
     struct seat *seat = turn->after;
@@ -156,7 +128,7 @@ static struct wf_verdict offer(const struct turn *turn)
     return wf_applied();
 }
 
-static struct wf_verdict pass_time(const struct turn *turn)
+static struct wf_verdict rule_pass_time(const struct turn *turn)
 {
     struct seat *seat = turn->after;
     bool due = false;
@@ -186,7 +158,7 @@ static struct wf_verdict enter(const struct turn *turn, enum seat_state_id state
 }
 
 /* The desk knows whether it is paused; what was done there before it heard of a pause has been done. */
-static struct wf_verdict open_seat(const struct turn *turn)
+static struct wf_verdict rule_open(const struct turn *turn)
 {
     tell(turn, SEAT_TOLD_IT_OPENED, "");
     tell_pool(turn, SEAT_CALIBRATION_OPENED);
@@ -213,14 +185,14 @@ static struct wf_verdict judge(const struct turn *turn)
 }
 
 /* As long as a result would wait for what its readers say of the writer. */
-static struct wf_verdict judge_in_time(const struct turn *turn)
+static struct wf_verdict rule_judge(const struct turn *turn)
 {
     if (!turn->after->calibration || turn->now < turn->after->judge_at)
         return wf_ignored();
     return judge(turn);
 }
 
-static struct wf_verdict forget(const struct turn *turn)
+static struct wf_verdict rule_forget(const struct turn *turn)
 {
     if (turn->now < end_of_keeping(turn->policy, turn->after))
         return wf_ignored();
@@ -230,7 +202,7 @@ static struct wf_verdict forget(const struct turn *turn)
 
 /* The desk locks, and it alone knows which text its reader has before them: a sheet that was locked before a
  * pause or a new text reached the desk is locked, and its reader was told so. */
-static struct wf_verdict submit(const struct turn *turn)
+static struct wf_verdict rule_submit(const struct turn *turn)
 {
     static const uint16_t reasons[] = {[EXAM_SCORES_OK] = SEAT_BECAUSE_NONE,
                                        [EXAM_SCORES_UNKNOWN] = SEAT_BECAUSE_CRITERION,
@@ -253,14 +225,14 @@ static struct wf_verdict submit(const struct turn *turn)
     return enter(turn, SEAT_SUBMITTED);
 }
 
-static struct wf_verdict question(const struct turn *turn)
+static struct wf_verdict rule_question(const struct turn *turn)
 {
     tell(turn, SEAT_TOLD_IT_QUESTIONED, "");
     return wf_applied();
 }
 
 /* A calibration does by itself what the paper of another seat would order. */
-static struct wf_verdict know(const struct turn *turn)
+static struct wf_verdict rule_know(const struct turn *turn)
 {
     struct seat *seat = turn->after;
     if (seat->known == turn->event->known)
@@ -275,7 +247,7 @@ static struct wf_verdict know(const struct turn *turn)
     return end(turn, SEAT_SET_ASIDE);
 }
 
-static struct wf_verdict ask(const struct turn *turn)
+static struct wf_verdict rule_ask(const struct turn *turn)
 {
     if (turn->after->correction_wanted)
         return wf_ignored();
@@ -283,7 +255,7 @@ static struct wf_verdict ask(const struct turn *turn)
     return wf_applied();
 }
 
-static struct wf_verdict correct(const struct turn *turn)
+static struct wf_verdict rule_correct(const struct turn *turn)
 {
     turn->after->correction_wanted = false;
     turn->after->due_until = exam_end_of_day(turn->now, turn->policy->respond_days);
@@ -292,7 +264,7 @@ static struct wf_verdict correct(const struct turn *turn)
     return enter(turn, SEAT_OPENED);
 }
 
-static struct wf_verdict approve(const struct turn *turn)
+static struct wf_verdict rule_approve(const struct turn *turn)
 {
     if (!turn->event->by.roles)
         return wf_refused(SEAT_BECAUSE_NOT_AN_OPERATOR);
@@ -301,12 +273,12 @@ static struct wf_verdict approve(const struct turn *turn)
     if (!turn->after->correction_wanted)
         return wf_refused(SEAT_BECAUSE_NO_CORRECTION);
     if (turn->after->calibration)
-        return correct(turn);
+        return rule_correct(turn);
     tell(turn, SEAT_TOLD_IT_CORRECTION, "");
     return enter(turn, SEAT_CORRECTING);
 }
 
-static struct wf_verdict pause_reading(const struct turn *turn)
+static struct wf_verdict rule_pause(const struct turn *turn)
 {
     if (turn->after->paused_at)
         return wf_ignored();
@@ -316,7 +288,7 @@ static struct wf_verdict pause_reading(const struct turn *turn)
 }
 
 /* The days grow by the whole days of the pause, so that no two seats end at an odd instant. */
-static struct wf_verdict resume(const struct turn *turn)
+static struct wf_verdict rule_resume(const struct turn *turn)
 {
     struct seat *seat = turn->after;
     bool paused = seat->paused_at != 0; /* the desk too, also where its sheet crossed the pause */
@@ -335,63 +307,80 @@ static struct wf_verdict resume(const struct turn *turn)
     return wf_applied();
 }
 
-static struct wf_verdict act(const struct turn *turn, enum seat_action action)
+static struct wf_verdict rule_accept(const struct turn *turn)
 {
-    switch (action) {
-    case SEAT_DO_GONE:
-        return wf_refused(SEAT_BECAUSE_GONE);
-    case SEAT_DO_EXISTS:
-        return wf_refused(SEAT_BECAUSE_EXISTS);
-    case SEAT_DO_LOCKED:
-        return wf_refused(SEAT_BECAUSE_LOCKED);
-    case SEAT_DO_NOTHING:
-        return wf_refused(SEAT_BECAUSE_NO_CORRECTION);
-    case SEAT_DO_TOO_LATE:
-        return wf_refused(SEAT_BECAUSE_TOO_LATE);
-    case SEAT_DO_TIME:
-        return pass_time(turn);
-    case SEAT_DO_OFFER:
-        return offer(turn);
-    case SEAT_DO_ACCEPT:
-        return enter(turn, SEAT_ACCEPTED);
-    case SEAT_DO_DECLINE:
-        return leave(turn, SEAT_DECLINED, "declined");
-    case SEAT_DO_OPEN:
-        return open_seat(turn);
-    case SEAT_DO_RECUSE:
-        return leave(turn, SEAT_RECUSED, "recused");
-    case SEAT_DO_SUBMIT:
-        return submit(turn);
-    case SEAT_DO_QUESTION:
-        return question(turn);
-    case SEAT_DO_KNOW:
-        return know(turn);
-    case SEAT_DO_ASK:
-        return ask(turn);
-    case SEAT_DO_APPROVE:
-        return approve(turn);
-    case SEAT_DO_CLOSE:
-        return end(turn, SEAT_CLOSED);
-    case SEAT_DO_ASIDE:
-        return end(turn, SEAT_SET_ASIDE);
-    case SEAT_DO_COUNT:
-        return enter(turn, SEAT_COUNTED);
-    case SEAT_DO_JUDGE:
-        return judge_in_time(turn);
-    case SEAT_DO_FORGET:
-        return forget(turn);
-    case SEAT_DO_PAUSE:
-        return pause_reading(turn);
-    case SEAT_DO_RESUME:
-        return resume(turn);
-    case SEAT_DO_CORRECT:
-        return correct(turn);
-    case SEAT_DO_IGNORE:
-    case SEAT_ACTION_COUNT:
-        break;
-    }
+    return enter(turn, SEAT_ACCEPTED);
+}
+
+static struct wf_verdict rule_decline(const struct turn *turn)
+{
+    return leave(turn, SEAT_DECLINED, "declined");
+}
+
+static struct wf_verdict rule_recuse(const struct turn *turn)
+{
+    return leave(turn, SEAT_RECUSED, "recused");
+}
+
+static struct wf_verdict rule_close(const struct turn *turn)
+{
+    return end(turn, SEAT_CLOSED);
+}
+
+static struct wf_verdict rule_set_aside(const struct turn *turn)
+{
+    return end(turn, SEAT_SET_ASIDE);
+}
+
+static struct wf_verdict rule_count(const struct turn *turn)
+{
+    return enter(turn, SEAT_COUNTED);
+}
+
+/* ---- the grid ---- */
+
+static struct wf_verdict rule_nothing(const struct turn *turn)
+{
+    (void)turn;
     return wf_ignored();
 }
+
+static struct wf_verdict rule_refuse_gone(const struct turn *turn)
+{
+    (void)turn;
+    return wf_refused(SEAT_BECAUSE_GONE);
+}
+
+static struct wf_verdict rule_refuse_exists(const struct turn *turn)
+{
+    (void)turn;
+    return wf_refused(SEAT_BECAUSE_EXISTS);
+}
+
+static struct wf_verdict rule_refuse_locked(const struct turn *turn)
+{
+    (void)turn;
+    return wf_refused(SEAT_BECAUSE_LOCKED);
+}
+
+static struct wf_verdict rule_refuse_unasked(const struct turn *turn)
+{
+    (void)turn;
+    return wf_refused(SEAT_BECAUSE_NO_CORRECTION);
+}
+
+static struct wf_verdict rule_refuse_late(const struct turn *turn)
+{
+    (void)turn;
+    return wf_refused(SEAT_BECAUSE_TOO_LATE);
+}
+
+typedef struct wf_verdict rule_f(const struct turn *turn);
+static rule_f *const cells[SEAT_EVENT_COUNT][SEAT_STATE_COUNT] = {
+#define WF_CELLS(event, ...) WF_ROW(SEAT_STATE_COUNT, rule_, __VA_ARGS__),
+#include "seat_cells.def"
+#undef WF_CELLS
+};
 
 struct wf_verdict seat_step(const void *policy, const void *before, const void *event, wf_time now,
                             void *after, void *effects)
@@ -400,7 +389,7 @@ struct wf_verdict seat_step(const void *policy, const void *before, const void *
     struct seat_effects done = {0};
     struct turn turn = {
         .policy = policy, .event = event, .now = now, .after = &next, .effects = &done};
-    struct wf_verdict verdict = act(&turn, seat_cell(next.state, turn.event->kind));
+    struct wf_verdict verdict = cells[turn.event->kind][next.state](&turn);
     if (verdict.step == WF_APPLIED) {
         *(struct seat *)after = next;
         *(struct seat_effects *)effects = done;

@@ -115,3 +115,43 @@ int exam_seal_act(void *service, const struct wf_event_meta *meta, struct wf_byt
     wf_arena_clear(&exam->arena);
     return result;
 }
+
+int operator_decode(void *service, const ProtobufCMessage *payload, void *event,
+                    struct wf_error *error)
+{
+    const Endorse__V1__OperatorCard *from = (const void *)payload;
+    struct operator_event *operator_event = event;
+    struct operator_card *card = &operator_event->card;
+    (void)service;
+    if (from->public_key.len != OPERATOR_KEY)
+        return wf_fail(error, WF_INVALID, "publicKey has not %d bytes", OPERATOR_KEY);
+    card->known = true;
+    memcpy(card->public_key, from->public_key.data, OPERATOR_KEY);
+    for (size_t i = 0; i < from->n_roles; i++)
+        card->roles |= 1u << (unsigned)from->roles[i];
+    card->revoked = from->revoked;
+    return 0;
+}
+
+int operator_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
+                  const void *after, const void *effects, struct wf_plan *plan,
+                  struct wf_error *error)
+{
+    const struct operator_event *said = event;
+    struct wf_fields fields = {0};
+    (void)service;
+    (void)before;
+    (void)effects;
+    (void)error;
+    if (verdict.step != WF_APPLIED)
+        return 0;
+    operator_write(after, &fields);
+    struct wf_index index = {
+        .op = WF_INDEX_HASH_PUT,
+        .name = {(const uint8_t *)"operators", 9},
+        .member = {(const uint8_t *)said->meta.self.id, strlen(said->meta.self.id)},
+        .value = fields.rows[0].value};
+    wf_plan_index(plan, &index);
+    wf_fields_fini(&fields);
+    return 0;
+}

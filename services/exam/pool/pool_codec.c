@@ -1,4 +1,4 @@
-/* Messages -> events of the pool, and of an operator's card. */
+/* Messages -> events of the pool. */
 #include "exam_service.h"
 
 #include <string.h>
@@ -186,21 +186,4 @@ int pool_decode(void *service, const ProtobufCMessage *payload, void *event, str
         exam_complain(&reader, "no message for the pool");
     }
     return reader.bad ? -1 : 0;
-}
-
-int operator_decode(void *service, const ProtobufCMessage *payload, void *event,
-                    struct wf_error *error)
-{
-    const Endorse__V1__OperatorCard *from = (const void *)payload;
-    struct operator_event *operator_event = event;
-    struct operator_card *card = &operator_event->card;
-    (void)service;
-    if (from->public_key.len != OPERATOR_KEY)
-        return wf_fail(error, WF_INVALID, "publicKey has not %d bytes", OPERATOR_KEY);
-    card->known = true;
-    memcpy(card->public_key, from->public_key.data, OPERATOR_KEY);
-    for (size_t i = 0; i < from->n_roles; i++)
-        card->roles |= 1u << (unsigned)from->roles[i];
-    card->revoked = from->revoked;
-    return 0;
 }

@@ -5,6 +5,7 @@
 #include "wf_journal.h"
 
 #include <jansson.h>
+#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -65,9 +66,9 @@ static json_t *scores_json(Endorse__V1__SeatScore **rows, size_t count)
 
 static json_t *submitted_json(const Endorse__V1__SeatSubmitted *from)
 {
-    char hex[65] = "";
-    for (size_t i = 0; i < from->sheet_sha256.len && i < 32; i++)
-        (void)snprintf(hex + 2 * i, 3, "%02x", from->sheet_sha256.data[i]);
+    char hex[65];
+    (void)sodium_bin2hex(hex, sizeof hex, from->sheet_sha256.data,
+                         from->sheet_sha256.len < 32 ? from->sheet_sha256.len : 32);
     return json_pack("{s:s s:i s:o s:s}", "type", "submitted", "sheet_version",
                      (int)from->sheet_version, "scores", scores_json(from->scores, from->n_scores),
                      "sha256", hex);

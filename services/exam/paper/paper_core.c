@@ -1,0 +1,815 @@
+/* The machine `paper`.  SPEC 6.1. */
+#include "paper_core.h"
+
+#include "wf_grid.h"
+
+enum { KNOWN_YES = 3, COORDINATOR = 1 };
+
+struct paper_turn {
+    const struct exam_policy *policy;
+    const struct paper_event *event;
+    wf_time now;
+    struct paper *after;
+    struct paper_effects *effects;
+};
+
+const char *paper_state_name(enum paper_state_id state)
+{
+    static const char *const names[PAPER_STATE_COUNT] = {
+#define PAPER_STATE(symbol, name, word) [PAPER_##symbol] = name,
+#include "paper_states.def"
+#undef PAPER_STATE
+    };
+    return names[state];
+}
+
+static const char *word_of(enum paper_state_id state)
+{
+    static const char *const words[PAPER_STATE_COUNT] = {
+#define PAPER_STATE(symbol, name, word) [PAPER_##symbol] = word,
+#include "paper_states.def"
+#undef PAPER_STATE
+    };
+    return words[state];
+}
+
+/* Suspended is told like held, but for what is over. */
+static enum paper_state_id told_state(const struct paper *paper)
+{
+    bool over = paper->state == PAPER_RELEASED || paper->state == PAPER_VOID;
+    return paper->suspended && !over ? PAPER_HELD : paper->state;
+}
+
+const char *paper_word(const struct paper *paper)
+{
+    return word_of(told_state(paper));
+}
+
+/* ---- time ---- */
+
+static bool all_attested(const struct paper *paper)
+{
+    for (int32_t i = 0; i < paper->seat_count; i++) {
+        const struct paper_seat *seat = &paper->seats[i];
+        bool behind = seat->round == paper->round && seat->counted;
+        if (behind && seat->state == PAPER_SEAT_LOCKED && !seat->known)
+            return false;
+    }
+    return true;
+}
+
+static wf_time end_of_hold(const struct exam_policy *policy, const struct paper *paper)
+{
+    wf_time least = paper->resolved_at + policy->gate_hold_hours * WF_HOUR;
+    wf_time most = paper->resolved_at + policy->attestation_hours * WF_HOUR;
+    return all_attested(paper) || most < least ? least : most;
+}
+
+static wf_time end_of_keeping(const struct exam_policy *policy, const struct paper *paper)
+{
+    wf_time since =
+        paper->released_at > paper->resolved_at ? paper->released_at : paper->resolved_at;
+    return paper->forgotten || !policy->keep_text_days
+               ? WF_NEVER
+               : since + (policy->keep_text_days + EXAM_LATE_APPEAL_DAYS) * WF_DAY;
+}
+
+wf_time paper_next_deadline(const void *policy, const void *state)
+{
+    const struct paper *paper = state;
+    if (paper->suspended)
+        return WF_NEVER;
+    if (paper->state == PAPER_HELD)
+        return paper->gate_at + WF_DAY;
+    if (paper->state == PAPER_RELEASED)
+        return end_of_keeping(policy, paper);
+    if (paper->state != PAPER_RESOLVED)
+        return WF_NEVER;
+    wf_time hold = end_of_hold(policy, paper);
+    return paper->gate_at && paper->gate_at + WF_MINUTE > hold ? paper->gate_at + WF_MINUTE : hold;
+}
+
+/* ---- seats ---- */
+
+int32_t paper_seat_at(const struct paper *paper, int32_t place)
+{
+    for (int32_t i = paper->seat_count - 1; i >= 0; i--) {
+        const struct paper_seat *seat = &paper->seats[i];
+        if (seat->round == paper->round && seat->place == place && seat->state <= PAPER_SEAT_LOCKED)
+            return i;
+    }
+    return -1;
+}
+
+bool paper_ever_held(const struct paper *paper, const char *reader)
+{
+    for (int32_t i = 0; i < paper->seat_count; i++)
+        if (strcmp(paper->seats[i].reader, reader) == 0)
+            return true;
+    for (int32_t i = 0; i < paper->lent_count; i++)
+        if (strcmp(paper->lent[i].reader, reader) == 0)
+            return true;
+    return false;
+}
+
+bool paper_lacks(const struct paper *paper)
+{
+    bool pair = paper_seat_at(paper, 1) < 0 || paper_seat_at(paper, 2) < 0;
+    return pair || (paper->third && !paper->third_lost && paper_seat_at(paper, 3) < 0);
+}
+
+static void paper_order(const struct paper_turn *turn, const char *code, enum paper_order_kind kind,
+                        const char *why)
+{
+    struct paper_effects *effects = turn->effects;
+    if (effects->order_count == PAPER_ORDERS_MAX)
+        return;
+    struct paper_order *order = &effects->orders[effects->order_count++];
+    memcpy(order->code, code, sizeof order->code);
+    order->kind = kind;
+    memcpy(order->why, why, strlen(why) + 1);
+}
+
+/* The state of a round that has no result yet. */
+static void enter_reading(struct paper *paper)
+{
+    bool lacks = paper_lacks(paper);
+    if (!lacks)
+        paper->certified = false;
+    if (lacks && (paper->certified || paper->seat_count == PAPER_SEATS_MAX))
+        paper->state = PAPER_UNASSIGNABLE;
+    else if (paper_seat_at(paper, 1) < 0 || paper_seat_at(paper, 2) < 0)
+        paper->state = PAPER_ASSIGNING;
+    else if (paper->third)
+        paper->state = lacks ? PAPER_NEEDS_THIRD : PAPER_IN_THIRD;
+    else
+        paper->state = PAPER_IN_REVIEW;
+}
+
+static bool is_locked(const struct paper *paper, int32_t place)
+{
+    int32_t seat = paper_seat_at(paper, place);
+    return seat >= 0 && paper->seats[seat].state == PAPER_SEAT_LOCKED;
+}
+
+static bool pair_is_locked(const struct paper *paper)
+{
+    return is_locked(paper, 1) && is_locked(paper, 2);
+}
+
+/* The round has a result, and the hold before its release begins. */
+static void paper_resolve(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    paper_settle(paper);
+    paper->state = PAPER_RESOLVED;
+    paper->resolved_at = turn->now;
+    paper->gate_at = 0;
+}
+
+static void close_third(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    int32_t third = paper_seat_at(paper, 3);
+    if (third < 0 || paper->seats[third].counted)
+        return;
+    paper_order(turn, paper->seats[third].code, PAPER_ORDER_CLOSE, "not-needed");
+    paper->seats[third].state = PAPER_SEAT_GONE;
+}
+
+static void accept_result(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    for (int32_t place = 1; place <= EXAM_PLACES; place++) {
+        int32_t seat = paper_seat_at(paper, place);
+        if (seat >= 0 && paper->seats[seat].counted)
+            paper_order(turn, paper->seats[seat].code, PAPER_ORDER_COUNT, "");
+    }
+    close_third(turn);
+    turn->effects->needs = true; /* of nobody more, but the pool keeps whom it gave */
+    paper_resolve(turn);
+}
+
+/* E3: only when the pair is locked. */
+static void advance(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    struct adjudicate_result result = {0};
+    bool compared = pair_is_locked(paper);
+    if (compared)
+        paper_compare(paper, &result);
+    if (compared && result.decided) {
+        accept_result(turn);
+        return;
+    }
+    if (compared && (result.path == ADJUDICATE_PATH_COMMITTEE_WANTED || paper->third_lost)) {
+        paper->state = PAPER_COMMITTEE;
+        return;
+    }
+    if (compared && !paper->third) {
+        paper->third = true;
+        turn->effects->needs = true;
+    }
+    enter_reading(paper);
+}
+
+/* ---- the pool's choice ---- */
+
+static void open_place(const struct paper_turn *turn, const struct paper_slot *slot)
+{
+    struct paper *paper = turn->after;
+    struct paper_effects *effects = turn->effects;
+    struct paper_seat *seat = &paper->seats[paper->seat_count];
+    exam_code(turn->event->meta.entropy + 8 * effects->opened_count, seat->code);
+    memcpy(seat->reader, slot->reader, sizeof seat->reader);
+    seat->place = slot->place;
+    seat->round = paper->round;
+    seat->state = PAPER_SEAT_OFFERED;
+    effects->opened[effects->opened_count++] = paper->seat_count++;
+}
+
+static void set_aside(const struct paper_turn *turn, struct paper_seat *seat, const char *why)
+{
+    bool unopened = seat->state == PAPER_SEAT_OFFERED;
+    paper_order(turn, seat->code, unopened ? PAPER_ORDER_CLOSE : PAPER_ORDER_SET_ASIDE, why);
+    if (seat->place == 3 && seat->state == PAPER_SEAT_LOCKED)
+        turn->after->third_lost = true;
+    if (seat->counted)
+        turn->after->result = (struct paper_result){0};
+    seat->state = unopened ? PAPER_SEAT_GONE : PAPER_SEAT_ASIDE;
+    seat->counted = false;
+}
+
+/* False: this slot cannot be taken as it was chosen, and the pool must hear how things are. */
+static bool take_slot(const struct paper_turn *turn, const struct paper_slot *slot)
+{
+    struct paper *paper = turn->after;
+    int32_t held = paper_seat_at(paper, slot->place);
+    bool moved = strcmp(slot->why, "moved") == 0;
+    if (slot->why[0] && held >= 0) {
+        if (moved && paper->seats[held].state != PAPER_SEAT_OFFERED)
+            return false;
+        set_aside(turn, &paper->seats[held], slot->why);
+        held = -1;
+    }
+    if (!slot->reader[0])
+        return true;
+    bool wanted = slot->place < 3 || (paper->third && !paper->third_lost);
+    if (held >= 0 || !wanted || paper->paused || paper->seat_count == PAPER_SEATS_MAX ||
+        paper_ever_held(paper, slot->reader))
+        return false;
+    open_place(turn, slot);
+    return true;
+}
+
+static struct wf_verdict rule_choose(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    const struct paper_event *event = turn->event;
+    bool over = paper->state == PAPER_RESOLVED || paper->state == PAPER_HELD ||
+                paper->state == PAPER_COMMITTEE;
+    bool taken = true;
+    if (event->round != paper->round || event->choice <= paper->seen)
+        return wf_ignored();
+    paper->seen = event->choice;
+    int32_t before = turn->effects->order_count;
+    for (int32_t i = 0; i < event->slot_count; i++)
+        taken = take_slot(turn, &event->slots[i]) && !event->slots[i].why[0] && taken;
+    if (event->lacking[0]) {
+        memcpy(paper->certificate, event->lacking, sizeof paper->certificate);
+        paper->certified = true;
+    }
+    turn->effects->needs = !taken;
+    if (!over || turn->effects->order_count > before)
+        advance(turn);
+    return wf_applied();
+}
+
+/* ---- calibrations: kept apart from the seats behind the result.  SPEC 6.9 ---- */
+
+bool paper_calibrates(const struct paper *paper)
+{
+    const struct paper_result *result = &paper->result;
+    return paper->state == PAPER_RELEASED && !paper->suspended && !paper->forgotten &&
+           result->decided && !result->by_committee && !result->kept && paper->pack.unit_total;
+}
+
+int64_t paper_key(const struct paper *paper)
+{
+    return paper->result.score * paper->pack.total_most / paper_most(&paper->pack);
+}
+
+static int32_t lent_to(const struct paper *paper, const char *reader)
+{
+    for (int32_t i = 0; i < paper->lent_count; i++)
+        if (strcmp(paper->lent[i].reader, reader) == 0)
+            return i;
+    return -1;
+}
+
+static bool paper_has_lent(const struct paper *paper, const char *code)
+{
+    for (int32_t i = 0; i < paper->lent_count; i++)
+        if (strcmp(paper->lent[i].code, code) == 0)
+            return true;
+    return false;
+}
+
+static void paper_order_lent(const struct paper_turn *turn, enum paper_order_kind kind,
+                             const char *why)
+{
+    for (int32_t i = 0; i < turn->after->lent_count; i++)
+        paper_order(turn, turn->after->lent[i].code, kind, why);
+}
+
+/* What cannot be taken as it was chosen is answered with how things are, like a choice of readers. */
+static struct wf_verdict rule_lend(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    const struct paper_event *event = turn->event;
+    int32_t known = lent_to(paper, event->reader);
+    if (event->choice <= paper->seen)
+        return wf_ignored();
+    paper->seen = event->choice;
+    if (event->why[0]) {
+        if (known >= 0)
+            paper_order(turn, paper->lent[known].code, PAPER_ORDER_SET_ASIDE, event->why);
+        return wf_applied();
+    }
+    if (!paper_calibrates(paper) || paper->paused || paper->lent_count == EXAM_LENT_MAX ||
+        paper_ever_held(paper, event->reader)) {
+        turn->effects->needs = true;
+        return wf_applied();
+    }
+    struct paper_lent *lent = &paper->lent[paper->lent_count++];
+    exam_code(event->meta.entropy, lent->code);
+    memcpy(lent->reader, event->reader, sizeof lent->reader);
+    turn->effects->lends = true;
+    return wf_applied();
+}
+
+/* ---- reports from seats ---- */
+
+/* The seat that sent the event; NULL if it is a calibration or unknown. */
+static struct paper_seat *sender_of(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    for (int32_t i = 0; i < paper->seat_count; i++)
+        if (strcmp(paper->seats[i].code, turn->event->meta.from.id) == 0)
+            return &paper->seats[i];
+    return NULL;
+}
+
+static struct wf_verdict rule_open(const struct paper_turn *turn)
+{
+    struct paper_seat *seat = sender_of(turn);
+    if (!seat || seat->state != PAPER_SEAT_OFFERED)
+        return wf_ignored();
+    seat->state = PAPER_SEAT_OPENED;
+    turn->effects->needs = true; /* it is never moved from now on */
+    return wf_applied();
+}
+
+static struct wf_verdict rule_lock(const struct paper_turn *turn)
+{
+    struct paper_seat *seat = sender_of(turn);
+    struct exam_sheet sheet = turn->event->sheet;
+    if (!seat || seat->state > PAPER_SEAT_OPENED || seat->round != turn->after->round ||
+        exam_scores_take(&turn->after->pack, &turn->event->scores, sheet.points) != EXAM_SCORES_OK)
+        return wf_ignored();
+    turn->effects->needs = seat->state == PAPER_SEAT_OFFERED;
+    seat->sheet = sheet;
+    seat->state = PAPER_SEAT_LOCKED;
+    advance(turn);
+    return wf_applied();
+}
+
+static struct wf_verdict rule_lose(const struct paper_turn *turn)
+{
+    struct paper_seat *seat = sender_of(turn);
+    if (!seat || seat->state > PAPER_SEAT_OPENED)
+        return wf_ignored();
+    seat->state = PAPER_SEAT_GONE;
+    turn->effects->needs = true;
+    enter_reading(turn->after);
+    return wf_applied();
+}
+
+/* Too late to change the result, but the answer counts in the blindness index. */
+static struct wf_verdict rule_note(const struct paper_turn *turn)
+{
+    struct paper_seat *seat = sender_of(turn);
+    if (!seat)
+        return wf_ignored();
+    seat->known = turn->event->known;
+    return wf_applied();
+}
+
+/* A reader who knows the writer loses their sheet, and the place opens again.  SPEC 6.1. */
+static struct wf_verdict rule_know(const struct paper_turn *turn)
+{
+    struct paper_seat *seat = sender_of(turn);
+    if (!seat)
+        return wf_ignored();
+    seat->known = turn->event->known;
+    if (seat->known == KNOWN_YES && seat->state == PAPER_SEAT_LOCKED &&
+        seat->round == turn->after->round) {
+        set_aside(turn, seat, "knows-the-writer");
+        turn->effects->needs = true;
+        advance(turn);
+    }
+    return wf_applied();
+}
+
+static struct wf_verdict rule_pause(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    if (!sender_of(turn) && !paper_has_lent(paper, turn->event->meta.from.id))
+        return wf_ignored();
+    if (paper->paused || paper->forgotten || turn->event->text_version != paper->text_version)
+        return wf_ignored();
+    paper->paused = true;
+    turn->effects->questioned = true;
+    turn->effects->needs = paper->state == PAPER_RELEASED; /* it rests */
+    for (int32_t i = 0; i < paper->seat_count; i++)
+        if (paper->seats[i].state < PAPER_SEAT_LOCKED && paper->seats[i].round == paper->round)
+            paper_order(turn, paper->seats[i].code, PAPER_ORDER_PAUSE, "");
+    paper_order_lent(turn, PAPER_ORDER_PAUSE, "");
+    return wf_applied();
+}
+
+static struct wf_verdict rule_unlock(const struct paper_turn *turn)
+{
+    struct paper_seat *seat = sender_of(turn);
+    if (!seat || seat->state != PAPER_SEAT_LOCKED)
+        return wf_ignored();
+    seat->state = PAPER_SEAT_OPENED;
+    paper_order(turn, seat->code, PAPER_ORDER_CORRECT, "");
+    return wf_applied();
+}
+
+/* ---- operators' acts.  SPEC 6.6 ---- */
+
+static bool is_excluded(const struct paper *paper, const char *id)
+{
+    for (int32_t i = 0; i < paper->excluded_count; i++)
+        if (strcmp(paper->excluded[i].id, id) == 0)
+            return true;
+    return false;
+}
+
+static bool is_committee(const struct paper_turn *turn)
+{
+    const struct paper_event *event = turn->event;
+    if (event->member_count < turn->policy->committee_members || !event->by.members_known)
+        return false;
+    for (int32_t i = 0; i < event->member_count; i++)
+        for (int32_t j = 0; j < i; j++)
+            if (strcmp(event->members[i].id, event->members[j].id) == 0)
+                return false;
+    return true;
+}
+
+static struct wf_verdict rule_split(const struct paper_turn *turn)
+{
+    static const uint16_t reasons[] = {[EXAM_SCORES_OK] = PAPER_BECAUSE_NONE,
+                                       [EXAM_SCORES_UNKNOWN] = PAPER_BECAUSE_CRITERION,
+                                       [EXAM_SCORES_MISSING] = PAPER_BECAUSE_MISSING,
+                                       [EXAM_SCORES_RANGE] = PAPER_BECAUSE_RANGE};
+    const struct paper_event *event = turn->event;
+    struct paper *paper = turn->after;
+    if (!event->by.roles)
+        return wf_refused(PAPER_BECAUSE_NOT_AN_OPERATOR);
+    if (!(event->by.roles & 1u << COORDINATOR))
+        return wf_refused(PAPER_BECAUSE_WRONG_ROLE);
+    bool excluded = is_excluded(paper, event->by.id);
+    for (int32_t i = 0; i < event->member_count; i++)
+        excluded = excluded || is_excluded(paper, event->members[i].id);
+    if (excluded)
+        return wf_refused(PAPER_BECAUSE_OPERATOR_EXCLUDED);
+    if (!is_committee(turn))
+        return wf_refused(PAPER_BECAUSE_MEMBERS);
+    uint16_t reason = reasons[exam_scores_take(&paper->pack, &event->scores, paper->split)];
+    if (reason != PAPER_BECAUSE_NONE)
+        return wf_refused(reason);
+    paper->has_split = true;
+    paper_split(paper);
+    paper_resolve(turn);
+    return wf_applied();
+}
+
+/* Two keys of different roles; one operator with both roles is still one. */
+static struct wf_verdict rule_pin(const struct paper_turn *turn)
+{
+    const struct paper_event *event = turn->event;
+    struct paper *paper = turn->after;
+    if (!event->by.roles)
+        return wf_refused(PAPER_BECAUSE_NOT_AN_OPERATOR);
+    if (is_excluded(paper, event->by.id))
+        return wf_refused(PAPER_BECAUSE_OPERATOR_EXCLUDED);
+    for (int32_t i = 0; i < paper->pin_count; i++) {
+        struct paper_pin *before = &paper->pins[i];
+        if (strcmp(before->reader, event->reader) != 0)
+            continue;
+        if (before->settled)
+            return wf_ignored();
+        if (strcmp(before->by, event->by.id) == 0 || !(event->by.roles & ~before->roles))
+            return wf_refused(PAPER_BECAUSE_PIN_TWICE);
+        before->settled = true;
+        turn->effects->needs = true;
+        return wf_applied();
+    }
+    if (paper->pin_count == PAPER_PINS_MAX)
+        return wf_refused(PAPER_BECAUSE_PINS_FULL);
+    struct paper_pin *first = &paper->pins[paper->pin_count++];
+    memcpy(first->reader, event->reader, sizeof first->reader);
+    memcpy(first->by, event->by.id, sizeof first->by);
+    first->roles = event->by.roles;
+    return wf_applied();
+}
+
+static struct wf_verdict rule_exclude(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    if (is_excluded(paper, turn->event->operator_id) || paper->excluded_count == PAPER_EXCLUDED_MAX)
+        return wf_ignored();
+    memcpy(paper->excluded[paper->excluded_count++].id, turn->event->operator_id,
+           sizeof turn->event->operator_id);
+    return wf_applied();
+}
+
+/* ---- release ---- */
+
+/* The gate is a job; a minute later it is asked again, should it have been lost. */
+static struct wf_verdict rule_ask_gate(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    if (turn->now < paper_next_deadline(turn->policy, paper))
+        return wf_ignored();
+    paper->gate_at = turn->now;
+    turn->effects->gate = true;
+    return wf_applied();
+}
+
+static struct wf_verdict rule_pass_gate(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    const struct paper_event *event = turn->event;
+    bool asked = paper->gate_at && event->resolution == paper->resolution + 1;
+    if (!asked || paper->suspended)
+        return wf_ignored();
+    memcpy(paper->gate_why, event->gate_why, sizeof paper->gate_why);
+    if (!event->agrees) {
+        paper->state = PAPER_HELD;
+        return wf_applied();
+    }
+    paper->resolution++;
+    paper->state = PAPER_RELEASED;
+    paper->released_at = turn->now;
+    turn->effects->released = true;
+    turn->effects->needs = true; /* of nobody: it may calibrate now */
+    return wf_applied();
+}
+
+/* SPEC 5.4: nobody reads it again. */
+static struct wf_verdict rule_forget(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    if (turn->now < paper_next_deadline(turn->policy, paper))
+        return wf_ignored();
+    paper->forgotten = true;
+    paper->paused = false;
+    paper_order_lent(turn, PAPER_ORDER_WITHDRAW, "forgotten");
+    turn->effects->drop_text = turn->effects->needs = true;
+    return wf_applied();
+}
+
+/* ---- from intake ---- */
+
+static struct wf_verdict rule_seal(const struct paper_turn *turn)
+{
+    const struct paper_event *event = turn->event;
+    struct paper *paper = turn->after;
+    if (!event->pack.criteria_count || event->pack.total_column)
+        return wf_refused(PAPER_BECAUSE_PACK);
+    paper->category = event->category;
+    paper->age_line = event->age_line;
+    memcpy(paper->form, event->form, sizeof paper->form);
+    memcpy(paper->language, event->language, sizeof paper->language);
+    paper->pack = event->pack;
+    paper->text_version = event->text.version;
+    memcpy(paper->text_sha256, event->text.sha256, sizeof paper->text_sha256);
+    paper->token_count = event->token_count;
+    memcpy(paper->tokens, event->tokens, sizeof paper->tokens);
+    paper->sealed_at = turn->now;
+    paper->round = 1;
+    paper->state = PAPER_ASSIGNING;
+    turn->effects->put_text = true;
+    turn->effects->needs = true;
+    return wf_applied();
+}
+
+static struct wf_verdict rule_replace_text(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    if (turn->event->text.version <= paper->text_version || paper->forgotten)
+        return wf_ignored();
+    paper->text_version = turn->event->text.version;
+    memcpy(paper->text_sha256, turn->event->text.sha256, sizeof paper->text_sha256);
+    turn->effects->put_text = true;
+    turn->effects->needs = paper->paused; /* empty places may be filled again */
+    paper->paused = false;
+    for (int32_t i = 0; i < paper->seat_count; i++)
+        if (paper->seats[i].state <= PAPER_SEAT_LOCKED && paper->seats[i].round == paper->round)
+            paper_order(turn, paper->seats[i].code, PAPER_ORDER_RESUME, "");
+    paper_order_lent(turn, PAPER_ORDER_RESUME, "");
+    return wf_applied();
+}
+
+static struct wf_verdict rule_keep_tokens(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    paper->token_count = turn->event->token_count;
+    memcpy(paper->tokens, turn->event->tokens, sizeof paper->tokens);
+    turn->effects->needs = true;
+    return wf_applied();
+}
+
+static struct wf_verdict rule_hold(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    if (paper->suspended == turn->event->held)
+        return wf_ignored();
+    paper->suspended = turn->event->held;
+    if (paper->state != PAPER_RELEASED)
+        return wf_applied();
+    turn->effects->needs = true;
+    if (paper->suspended)
+        paper_order_lent(turn, PAPER_ORDER_WITHDRAW, "held");
+    return wf_applied();
+}
+
+static struct wf_verdict rule_void(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    for (int32_t i = 0; i < paper->seat_count; i++) {
+        if (paper->seats[i].state > PAPER_SEAT_LOCKED)
+            continue;
+        /* Those of earlier rounds too: the desk still has the key of the text for them. */
+        paper_order(turn, paper->seats[i].code, PAPER_ORDER_CLOSE, "void");
+        paper->seats[i].state = PAPER_SEAT_GONE;
+    }
+    paper_order_lent(turn, PAPER_ORDER_CLOSE, "void");
+    paper->state = PAPER_VOID;
+    turn->effects->needs = turn->effects->drop_text = true;
+    return wf_applied();
+}
+
+/* A clerical appeal computes again from the same sheets; a rescore begins a round. */
+static struct wf_verdict rule_appeal(const struct paper_turn *turn)
+{
+    struct paper *paper = turn->after;
+    if (turn->event->rescore && paper->forgotten)
+        return wf_refused(PAPER_BECAUSE_FORGOTTEN);
+    paper->earlier = paper->result;
+    turn->effects->needs = true; /* nobody is measured by what is in doubt */
+    paper_order_lent(turn, PAPER_ORDER_WITHDRAW, "appealed");
+    if (turn->event->rescore) {
+        paper->round++;
+        paper->result = (struct paper_result){0};
+        paper->third = paper->third_lost = paper->certified = paper->has_split = false;
+        paper->state = PAPER_ASSIGNING;
+        return wf_applied();
+    }
+    struct adjudicate_result result;
+    if (paper->result.by_committee)
+        paper_split(paper);
+    else
+        paper_compare(paper, &result);
+    paper_resolve(turn);
+    return wf_applied();
+}
+
+/* ---- the grid ---- */
+
+static struct wf_verdict rule_nothing(const struct paper_turn *turn)
+{
+    (void)turn;
+    return wf_ignored();
+}
+
+static struct wf_verdict rule_refuse_absent(const struct paper_turn *turn)
+{
+    (void)turn;
+    return wf_refused(PAPER_BECAUSE_ABSENT);
+}
+
+static struct wf_verdict rule_refuse_exists(const struct paper_turn *turn)
+{
+    (void)turn;
+    return wf_refused(PAPER_BECAUSE_EXISTS);
+}
+
+static struct wf_verdict rule_refuse_early(const struct paper_turn *turn)
+{
+    (void)turn;
+    return wf_refused(PAPER_BECAUSE_TOO_EARLY);
+}
+
+static struct wf_verdict rule_refuse_split(const struct paper_turn *turn)
+{
+    (void)turn;
+    return wf_refused(PAPER_BECAUSE_NO_SPLIT);
+}
+
+static struct wf_verdict rule_refuse_ended(const struct paper_turn *turn)
+{
+    (void)turn;
+    return wf_refused(PAPER_BECAUSE_ENDED);
+}
+
+typedef struct wf_verdict rule_f(const struct paper_turn *turn);
+static rule_f *const cells[PAPER_EVENT_COUNT][PAPER_STATE_COUNT] = {
+#define WF_CELLS(event, ...) WF_ROW(PAPER_STATE_COUNT, rule_, __VA_ARGS__),
+#include "paper_cells.def"
+#undef WF_CELLS
+};
+
+struct wf_verdict paper_step(const void *policy, const void *before, const void *event, wf_time now,
+                             void *after, void *effects)
+{
+    struct paper next = *(const struct paper *)before;
+    struct paper_effects done = {0};
+    struct paper_turn turn = {
+        .policy = policy, .event = event, .now = now, .after = &next, .effects = &done};
+    struct wf_verdict verdict = cells[turn.event->kind][next.state](&turn);
+    if (verdict.step != WF_APPLIED)
+        return verdict;
+    if (strcmp(paper_word(&next), word_of(next.told)) != 0) {
+        next.told = told_state(&next);
+        next.since = now;
+        done.waiting = paper_word(&next)[0] != '\0';
+    }
+    *(struct paper *)after = next;
+    *(struct paper_effects *)effects = done;
+    return verdict;
+}
+
+/* ---- invariants (SPEC 5.5) ---- */
+
+static const char *broken_seat(const struct paper *paper, int32_t at)
+{
+    const struct paper_seat *seat = &paper->seats[at];
+    if (seat->state == PAPER_SEAT_LOCKED && !seat->sheet.version)
+        return "what is locked has a sheet";
+    if (seat->place < 1 || seat->place > EXAM_PLACES || seat->round > paper->round)
+        return "a seat is of a place and a round";
+    for (int32_t i = 0; i < at; i++) {
+        const struct paper_seat *other = &paper->seats[i];
+        bool both_in = seat->state <= PAPER_SEAT_LOCKED && other->state <= PAPER_SEAT_LOCKED;
+        if (strcmp(seat->reader, other->reader) == 0)
+            return "E2: nobody holds two seats of a paper";
+        if (strcmp(seat->code, other->code) == 0)
+            return "a code is never used again";
+        if (both_in && seat->round == other->round && seat->place == other->place)
+            return "a place has one reader";
+    }
+    return NULL;
+}
+
+/* SPEC 6.9: who reads a paper as a calibration has nothing else to do with it. */
+static const char *broken_lent(const struct paper *paper)
+{
+    for (int32_t i = 0; i < paper->lent_count; i++) {
+        const struct paper_lent *lent = &paper->lent[i];
+        for (int32_t j = 0; j < paper->seat_count; j++)
+            if (strcmp(lent->reader, paper->seats[j].reader) == 0 ||
+                strcmp(lent->code, paper->seats[j].code) == 0)
+                return "E2: a calibration is no second seat of a paper";
+        for (int32_t j = 0; j < i; j++)
+            if (strcmp(lent->reader, paper->lent[j].reader) == 0 ||
+                strcmp(lent->code, paper->lent[j].code) == 0)
+                return "E2: nobody is measured twice by a paper";
+    }
+    return NULL;
+}
+
+bool paper_holds(const void *state, const char **broken)
+{
+    const struct paper *paper = state;
+    bool over = paper->state == PAPER_RESOLVED || paper->state == PAPER_HELD ||
+                paper->state == PAPER_RELEASED;
+    *broken = NULL;
+    for (int32_t i = 0; i < paper->seat_count && !*broken; i++)
+        *broken = broken_seat(paper, i);
+    if (!*broken)
+        *broken = broken_lent(paper);
+    if (!*broken && over && !paper->result.decided)
+        *broken = "what is resolved has a result";
+    if (!*broken && over && !paper->result.by_committee && !pair_is_locked(paper))
+        *broken = "E1, E3: behind a result stand two locked sheets";
+    if (!*broken && paper->third && paper->state != PAPER_VOID && !paper->third_lost &&
+        paper->state == PAPER_IN_REVIEW)
+        *broken = "a wanted third is waited for";
+    return !*broken;
+}

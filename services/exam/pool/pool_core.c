@@ -1,0 +1,974 @@
+/* The machine `pool`.  SPEC 6.3, 6.9. */
+#include "pool_core.h"
+
+#include "wf_grid.h"
+
+struct pool_turn {
+    const struct pool_event *event;
+    wf_time now;
+    wf_date today;
+    struct pool *pool;
+    struct pool_effects *effects;
+};
+
+/* ---- finding ---- */
+
+static int32_t pool_reader_of(const struct pool *pool, const char *id)
+{
+    for (int32_t i = 0; i < pool->reader_count; i++)
+        if (strcmp(pool->readers[i].id, id) == 0)
+            return i;
+    return POOL_NOBODY;
+}
+
+static int32_t pool_paper_of(const struct pool *pool, const char *handle)
+{
+    for (int32_t i = 0; i < pool->paper_count; i++)
+        if (strcmp(pool->papers[i].handle, handle) == 0)
+            return i;
+    return -1;
+}
+
+/* ---- when a plan is wanted ---- */
+
+static bool wants_plan(const struct pool *pool)
+{
+    for (int32_t i = 0; i < pool->paper_count; i++)
+        if (pool->papers[i].handle[0] && !pool->papers[i].lacking && pool_is_open(&pool->papers[i]))
+            return true;
+    return false;
+}
+
+/* A plan about the state before is stale; the night looks at everything. */
+static void pool_changed(const struct pool_turn *turn)
+{
+    turn->pool->changes++;
+    turn->pool->dirty = true;
+}
+
+/* Those that lacked are looked at again: a card changed, or room was freed. */
+static void pool_look_again(struct pool *pool)
+{
+    for (int32_t i = 0; i < pool->paper_count; i++)
+        pool->papers[i].lacking = false;
+}
+
+static void pool_ask_plan(const struct pool_turn *turn, bool repair)
+{
+    struct pool *pool = turn->pool;
+    if (!repair && !wants_plan(pool)) {
+        pool->planning = false;
+        return;
+    }
+    pool->planning = true;
+    pool->repairing = repair;
+    pool->planning_since = turn->now;
+    turn->effects->plan = true;
+    turn->effects->repair = repair;
+}
+
+static void pool_new_seed(const struct pool_turn *turn)
+{
+    struct pool *pool = turn->pool;
+    if (pool->seed_count == POOL_SEEDS_MAX) {
+        memmove(pool->seeds, pool->seeds + 1, sizeof pool->seeds - sizeof pool->seeds[0]);
+        pool->seed_count--;
+    }
+    if (pool->seed_count > 0)
+        pool->seeds[pool->seed_count - 1].until = turn->now;
+    struct pool_seed *seed = &pool->seeds[pool->seed_count++];
+    *seed = (struct pool_seed){.since = turn->now};
+    memcpy(seed->bytes, turn->event->meta.entropy, POOL_SEED);
+    turn->effects->seeded = true;
+}
+
+/* ---- giving and taking ---- */
+
+/* Takes the row out; behind the last one nothing is left. */
+static void drop_day(struct pool_reader *reader, int32_t at)
+{
+    reader->given_count--;
+    memmove(&reader->given[at], &reader->given[at + 1],
+            (size_t)(reader->given_count - at) * sizeof reader->given[0]);
+    reader->given[reader->given_count] = (struct pool_given){0};
+}
+
+/* Of a long window a few days stand together under the last of them: their room comes back with it. */
+static void note_day(struct pool_reader *reader, wf_date today)
+{
+    int32_t together = 1 + reader->card.window_days / (POOL_DAYS_MAX - 1);
+    while (reader->given_count > 0 && reader->given[0].on <= today - reader->card.window_days)
+        drop_day(reader, 0);
+    int32_t last = reader->given_count - 1;
+    if (last >= 0 && (reader->given[last].on / together >= today / together ||
+                      reader->given_count == POOL_DAYS_MAX)) {
+        reader->given[last].on = reader->given[last].on > today ? reader->given[last].on : today;
+        reader->given[last].seats++;
+        return;
+    }
+    reader->given[reader->given_count++] = (struct pool_given){.on = today, .seats = 1};
+}
+
+/* Behind the reader's others; those of later readers move on. */
+static void add_author(struct pool *pool, int32_t who, const struct pool_token *author)
+{
+    struct pool_reader *reader = &pool->readers[who];
+    int32_t at = reader->author_at + reader->author_count;
+    if (pool->author_count == POOL_AUTHORS_MAX ||
+        pool_tokens_common(&pool->authors[reader->author_at], reader->author_count, author, 1))
+        return;
+    memmove(&pool->authors[at + 1], &pool->authors[at],
+            (size_t)(pool->author_count - at) * sizeof *author);
+    pool->authors[at] = *author;
+    pool->author_count++;
+    reader->author_count++;
+    for (int32_t i = who + 1; i < pool->reader_count; i++)
+        pool->readers[i].author_at++;
+}
+
+static void pool_note_held(struct pool_paper *paper, int32_t reader)
+{
+    for (int32_t i = 0; i < paper->held_count; i++)
+        if (paper->held[i].reader == reader)
+            return;
+    if (paper->held_count < POOL_HELD_MAX)
+        paper->held[paper->held_count++].reader = reader;
+}
+
+/* The reader's room and E2, for work and for a calibration. */
+static void pool_note_seat(const struct pool_turn *turn, struct pool_paper *paper, int32_t who)
+{
+    struct pool_reader *reader = &turn->pool->readers[who];
+    note_day(reader, turn->today);
+    reader->seats++;
+    for (int32_t i = 0; i < paper->token_count; i++)
+        if (paper->tokens[i].kind == EXAM_TOKEN_AUTHOR)
+            add_author(turn->pool, who, &paper->tokens[i]);
+    pool_note_held(paper, who);
+}
+
+static void give(const struct pool_turn *turn, int32_t at, int32_t place, int32_t who)
+{
+    struct pool_paper *paper = &turn->pool->papers[at];
+    pool_note_seat(turn, paper, who);
+    paper->slots[place] = (struct pool_slot){
+        .wanted = true, .reader = who, .choice = paper->choice + 1, .on = turn->today};
+    turn->effects->chosen[at] = turn->effects->changed[at][place] = true;
+}
+
+/* A seat given on that day ended unopened. */
+static void pool_give_room_back(struct pool_reader *reader, wf_date on)
+{
+    for (int32_t i = 0; i < reader->given_count; i++) {
+        if (reader->given[i].on < on)
+            continue;
+        if (--reader->given[i].seats == 0)
+            drop_day(reader, i);
+        return;
+    }
+}
+
+/* A seat that ended unopened gives its room back. */
+static void pool_take(struct pool *pool, struct pool_slot *slot)
+{
+    if (!slot->opened)
+        pool_give_room_back(&pool->readers[slot->reader], slot->on);
+    slot->reader = POOL_NOBODY;
+    slot->opened = false;
+}
+
+/* ---- calibration: released papers measure readers.  SPEC 6.9 ---- */
+
+enum {
+    FIRST_SEATS = 5,    /* one of them is a calibration */
+    APPEAL_READERS = 3, /* a pair and a third: as many must be left */
+    OUT_OF_LAST = 2,
+    GOOD_AGAIN = 2
+};
+
+/* What is drawn for: no two draws of a step are alike. */
+enum purpose { PURPOSE_DUE = 1, PURPOSE_PAPER, PURPOSE_LEAVER };
+
+struct pool_placed {
+    int32_t paper, reader;
+};
+
+/* The finish of SplitMix64: every bit of the number moves about half of the result's. */
+static uint64_t mixed(uint64_t number)
+{
+    number = (number ^ number >> 30) * UINT64_C(0xbf58476d1ce4e5b9);
+    number = (number ^ number >> 27) * UINT64_C(0x94d049bb133111eb);
+    return number ^ number >> 31;
+}
+
+/* From the event's entropy: a replay draws the same, and nobody knows it before. */
+static uint32_t draw(const struct pool_turn *turn, enum purpose purpose, int32_t who,
+                     int32_t turn_of, uint32_t below)
+{
+    uint64_t words[2];
+    memcpy(words, turn->event->meta.entropy, sizeof words);
+    uint64_t place =
+        (uint64_t)purpose << 60 | (uint64_t)(uint32_t)who << 32 | (uint64_t)(uint32_t)turn_of;
+    return (uint32_t)(mixed(words[0] ^ mixed(words[1] ^ mixed(place))) % below);
+}
+
+/* ---- calibration: the shelf ---- */
+
+static bool is_lent(const struct pool *pool, int32_t at)
+{
+    for (int32_t i = 0; i < pool->reader_count; i++)
+        if (pool->readers[i].lent.paper == at + 1)
+            return true;
+    return false;
+}
+
+static void forget_lent(struct pool_reader *reader)
+{
+    if (!reader->lent.opened)
+        pool_give_room_back(reader, reader->lent.on);
+    reader->lent = (struct pool_lent){0};
+}
+
+/* The paper leaves the shelf: whoever has it loses it. */
+static void pool_unshelve(struct pool *pool, int32_t at)
+{
+    for (int32_t i = 0; i < pool->reader_count; i++)
+        if (pool->readers[i].lent.paper == at + 1)
+            forget_lent(&pool->readers[i]);
+    pool->papers[at].calibrates = false;
+}
+
+/* A place of the shelf for a paper that wants readers; -1: none. */
+static int32_t pool_clear_shelf(struct pool *pool)
+{
+    for (int32_t i = 0; i < pool->paper_count; i++) {
+        if (!pool->papers[i].calibrates || is_lent(pool, i))
+            continue;
+        pool->papers[i] = (struct pool_paper){0};
+        return i;
+    }
+    return -1;
+}
+
+static bool is_alike(const struct pool_paper *a, const struct pool_paper *b)
+{
+    return a->category == b->category && strcmp(a->form, b->form) == 0 &&
+           strcmp(a->language, b->language) == 0;
+}
+
+/* How many stand there, of those alike or of all, and which of them may leave. */
+static int32_t on_shelf(const struct pool *pool, int32_t at, bool alike,
+                        int32_t leavers[static POOL_SHELF_MAX], int32_t *leaver_count)
+{
+    int32_t count = 0;
+    *leaver_count = 0;
+    for (int32_t i = 0; i < pool->paper_count; i++) {
+        const struct pool_paper *paper = &pool->papers[i];
+        if (!paper->calibrates || (alike && !is_alike(paper, &pool->papers[at])))
+            continue;
+        if (!is_lent(pool, i) && *leaver_count < POOL_SHELF_MAX)
+            leavers[(*leaver_count)++] = i;
+        count++;
+    }
+    return count;
+}
+
+/* Where there are as many as may be, one goes: any of those that nobody reads now, or the new one. */
+static bool admit(const struct pool_turn *turn, int32_t at)
+{
+    int32_t leavers[POOL_SHELF_MAX], count;
+    bool full = on_shelf(turn->pool, at, true, leavers, &count) >= POOL_SHELF_FORM_MAX ||
+                on_shelf(turn->pool, at, false, leavers, &count) >= POOL_SHELF_MAX;
+    if (!full)
+        return true;
+    uint32_t drawn = draw(turn, PURPOSE_LEAVER, at, 0, (uint32_t)count + 1);
+    if (drawn == (uint32_t)count)
+        return false;
+    turn->pool->papers[leavers[drawn]] = (struct pool_paper){0};
+    return true;
+}
+
+static bool is_among_held(const struct pool_event *event, const char *reader)
+{
+    for (int32_t i = 0; i < event->held_count; i++)
+        if (strcmp(event->held[i].id, reader) == 0)
+            return true;
+    return false;
+}
+
+/* The paper has heard of these choices and did not take them: it was paused, or in doubt. */
+static void settle(const struct pool_turn *turn, int32_t at)
+{
+    for (int32_t i = 0; i < turn->pool->reader_count; i++) {
+        struct pool_reader *reader = &turn->pool->readers[i];
+        if (reader->lent.paper == at + 1 && reader->lent.choice <= turn->event->seen &&
+            !is_among_held(turn->event, reader->id)) {
+            forget_lent(reader);
+            reader->owed = true;
+        }
+    }
+}
+
+/* A paper that calibrates has said how it is; false: it gets no place on the shelf. */
+static bool pool_shelve(const struct pool_turn *turn, int32_t at)
+{
+    struct pool_paper *paper = &turn->pool->papers[at];
+    if (!paper->calibrates && !admit(turn, at))
+        return false;
+    paper->calibrates = true;
+    paper->resting = turn->event->resting;
+    paper->lent = paper->lent > turn->event->lent ? paper->lent : turn->event->lent;
+    settle(turn, at);
+    return true;
+}
+
+/* ---- calibration: giving ---- */
+
+/* Who has read it reads no appeal of it. */
+static bool leaves_readers(const struct pool_turn *turn, const struct pool_paper *paper,
+                           int32_t who)
+{
+    int32_t left = 0;
+    for (int32_t i = 0; i < turn->pool->reader_count && left < APPEAL_READERS; i++)
+        left += i != who && pool_may_read(turn->pool, paper, i, turn->today);
+    return left == APPEAL_READERS;
+}
+
+static bool is_fit(const struct pool_turn *turn, int32_t at, int32_t who)
+{
+    const struct pool_paper *paper = &turn->pool->papers[at];
+    return paper->calibrates && !paper->resting && paper->lent < EXAM_LENT_MAX &&
+           pool_may_calibrate(turn->pool, paper, who, turn->today) &&
+           leaves_readers(turn, paper, who);
+}
+
+/* The first that fits, from a drawn place on; -1: none.  A form that is in use no more would be noticed: it comes
+ * with work of the same form, if with work. */
+static int32_t choose_paper(const struct pool_turn *turn, int32_t who, int32_t work)
+{
+    const struct pool_paper *papers = turn->pool->papers;
+    int32_t count = turn->pool->paper_count;
+    if (count == 0)
+        return -1;
+    int32_t first = (int32_t)draw(turn, PURPOSE_PAPER, who, 0, (uint32_t)count);
+    for (int32_t i = 0; i < count; i++) {
+        int32_t at = (first + i) % count;
+        if ((work < 0 || is_alike(&papers[at], &papers[work])) && is_fit(turn, at, who))
+            return at;
+    }
+    return -1;
+}
+
+static void tell(const struct pool_turn *turn, int32_t at, int32_t who, enum pool_why why)
+{
+    struct pool_effects *effects = turn->effects;
+    uint64_t choice = ++turn->pool->papers[at].choice;
+    if (effects->lending_count < POOL_LENDINGS_MAX)
+        effects->lendings[effects->lending_count++] =
+            (struct pool_lending){.paper = at, .reader = who, .why = why, .choice = choice};
+}
+
+/* False: there is no room, or nothing on the shelf for this reader.  `work`: the paper it comes with, or -1. */
+static bool lend(const struct pool_turn *turn, int32_t who, int32_t work)
+{
+    struct pool_reader *reader = &turn->pool->readers[who];
+    int32_t at = pool_room(reader, turn->today) > 0 ? choose_paper(turn, who, work) : -1;
+    if (at < 0)
+        return false;
+    struct pool_paper *paper = &turn->pool->papers[at];
+    pool_note_seat(turn, paper, who);
+    paper->lent++;
+    tell(turn, at, who, POOL_WHY_NONE);
+    reader->lent = (struct pool_lent){.paper = at + 1, .choice = paper->choice, .on = turn->today};
+    reader->owed = false;
+    return true;
+}
+
+/* After the reader's n-th seat of the first ones it is due with 1 / (5 - n): each of the places after it is as
+ * likely, and the fifth is the last. */
+static bool is_due(const struct pool_turn *turn, int32_t who, int32_t turn_of)
+{
+    const struct pool_reader *reader = &turn->pool->readers[who];
+    int32_t percent = turn->event->calibration_percent;
+    int32_t left = FIRST_SEATS - reader->seats;
+    if (percent <= 0 || percent >= 100)
+        return false;
+    if (reader->calibrations == 0 && !reader->lent.paper)
+        return left <= 1 || draw(turn, PURPOSE_DUE, who, turn_of, (uint32_t)left) == 0;
+    return draw(turn, PURPOSE_DUE, who, turn_of, 100 - (uint32_t)percent) < (uint32_t)percent;
+}
+
+static void pool_calibrate(const struct pool_turn *turn, const struct pool_placed *placed,
+                           int32_t count)
+{
+    for (int32_t i = 0; i < count; i++) {
+        struct pool_reader *reader = &turn->pool->readers[placed[i].reader];
+        reader->owed = reader->owed || is_due(turn, placed[i].reader, i);
+        if (reader->owed && !reader->lent.paper)
+            (void)lend(turn, placed[i].reader, placed[i].paper);
+    }
+}
+
+/* Who is recalibrating and reads none gets one. */
+static void pool_recalibrate(const struct pool_turn *turn)
+{
+    for (int32_t i = 0; i < turn->pool->reader_count; i++)
+        if (turn->pool->readers[i].recalibrating && !turn->pool->readers[i].lent.paper)
+            (void)lend(turn, i, -1);
+}
+
+/* Who has a calibration and may not read it any more, loses it. */
+static void pool_vacate_lent(const struct pool_turn *turn)
+{
+    for (int32_t i = 0; i < turn->pool->reader_count; i++) {
+        struct pool_reader *reader = &turn->pool->readers[i];
+        int32_t at = reader->lent.paper - 1;
+        if (at < 0)
+            continue;
+        enum pool_why why = pool_why_not(turn->pool, &turn->pool->papers[at], i, turn->today);
+        if (why == POOL_WHY_NONE || (why == POOL_WHY_UNQUALIFIED && reader->lent.opened))
+            continue;
+        tell(turn, at, i, why);
+        forget_lent(reader);
+    }
+}
+
+/* ---- calibration: what seats tell ---- */
+
+static int32_t count_bits(int32_t bits)
+{
+    int32_t count = 0;
+    for (; bits; bits &= bits - 1)
+        count++;
+    return count;
+}
+
+static void judge(const struct pool_turn *turn, struct pool_reader *reader, bool within)
+{
+    reader->calibrations++;
+    reader->within += within;
+    reader->outside = (reader->outside << 1 | !within) & ((1 << POOL_CALIBRATIONS) - 1);
+    reader->good_in_a_row = within ? reader->good_in_a_row + 1 : 0;
+    if (reader->recalibrating && reader->good_in_a_row >= GOOD_AGAIN) {
+        reader->recalibrating = false;
+        reader->outside = 0;
+        pool_look_again(turn->pool);
+    } else if (count_bits(reader->outside) >= OUT_OF_LAST) {
+        reader->recalibrating = true;
+    }
+}
+
+/* The calibration that the pool knows of, and no other: one that left the shelf measures nobody. */
+static struct wf_verdict rule_take_told(const struct pool_turn *turn)
+{
+    const struct pool_event *event = turn->event;
+    int32_t who = pool_reader_of(turn->pool, event->reader);
+    int32_t at = pool_paper_of(turn->pool, event->handle);
+    struct pool_reader *reader = who == POOL_NOBODY ? NULL : &turn->pool->readers[who];
+    if (!reader || at < 0 || reader->lent.paper != at + 1 ||
+        (event->told == POOL_TOLD_OPENED && reader->lent.opened))
+        return wf_ignored();
+    if (event->told == POOL_TOLD_OPENED) {
+        reader->lent.opened = true;
+        return wf_applied();
+    }
+    if (event->told != POOL_TOLD_GONE) {
+        reader->lent.opened = true; /* the room is used */
+        judge(turn, reader, event->told == POOL_TOLD_WITHIN);
+    }
+    forget_lent(reader);
+    pool_changed(turn);
+    pool_look_again(turn->pool);
+    pool_recalibrate(turn);
+    pool_ask_plan(turn, false);
+    return wf_applied();
+}
+
+/* ---- plans: every row is checked again ---- */
+
+static struct pool_slot *slot_of(struct pool *pool, const struct pool_row *row, int32_t *at)
+{
+    *at = pool_paper_of(pool, row->handle);
+    if (*at < 0 || row->place < 1 || row->place > EXAM_PLACES)
+        return NULL;
+    struct pool_slot *slot = &pool->papers[*at].slots[row->place - 1];
+    return slot->wanted && !slot->opened ? slot : NULL;
+}
+
+/* First everybody who is to be moved goes, then everybody comes who may: a wrong row leaves an empty
+ * place, which is planned again. */
+static void release_moved(const struct pool_turn *turn)
+{
+    for (int32_t i = 0; i < turn->event->row_count; i++) {
+        int32_t at;
+        const struct pool_row *row = &turn->event->rows[i];
+        struct pool_slot *slot = slot_of(turn->pool, row, &at);
+        int32_t reader = pool_reader_of(turn->pool, row->reader);
+        if (!slot || slot->reader == POOL_NOBODY || slot->reader == reader ||
+            reader == POOL_NOBODY ||
+            !pool_may_read(turn->pool, &turn->pool->papers[at], reader, turn->today))
+            continue;
+        pool_take(turn->pool, slot);
+        slot->choice = turn->pool->papers[at].choice + 1;
+        turn->effects->chosen[at] = turn->effects->changed[at][row->place - 1] = true;
+        turn->effects->why[at][row->place - 1] = POOL_WHY_MOVED;
+    }
+}
+
+/* How many were placed, and where. */
+static int32_t place_rows(const struct pool_turn *turn,
+                          struct pool_placed placed[static POOL_ROWS_MAX])
+{
+    int32_t count = 0;
+    for (int32_t i = 0; i < turn->event->row_count; i++) {
+        int32_t at;
+        const struct pool_row *row = &turn->event->rows[i];
+        struct pool_slot *slot = slot_of(turn->pool, row, &at);
+        int32_t reader = pool_reader_of(turn->pool, row->reader);
+        if (!slot || slot->reader != POOL_NOBODY || reader == POOL_NOBODY ||
+            pool_room(&turn->pool->readers[reader], turn->today) == 0 ||
+            !pool_may_read(turn->pool, &turn->pool->papers[at], reader, turn->today))
+            continue;
+        give(turn, at, row->place - 1, reader);
+        placed[count++] = (struct pool_placed){.paper = at, .reader = reader};
+    }
+    return count;
+}
+
+static void note_lacks(const struct pool_turn *turn)
+{
+    for (int32_t i = 0; i < turn->event->lack_count; i++) {
+        int32_t at = pool_paper_of(turn->pool, turn->event->lacks[i].handle);
+        if (at < 0 || !pool_is_open(&turn->pool->papers[at]))
+            continue;
+        turn->pool->papers[at].lacking = true;
+        turn->effects->chosen[at] = true;
+        turn->effects->lack[at] = (int16_t)(i + 1);
+    }
+}
+
+bool pool_is_stale(const struct pool *pool, const struct pool_event *planned, wf_date today)
+{
+    return planned->plan != pool->changes ||
+           (planned->made_on != WF_NO_DATE && planned->made_on != today);
+}
+
+static struct wf_verdict rule_take_plan(const struct pool_turn *turn)
+{
+    struct pool *pool = turn->pool;
+    if (pool_is_stale(pool, turn->event, turn->today)) { /* made anew */
+        if (!pool->planning)
+            return wf_ignored();
+        pool_ask_plan(turn, pool->repairing);
+        return wf_applied();
+    }
+    release_moved(turn);
+    struct pool_placed placed[POOL_ROWS_MAX];
+    int32_t count = place_rows(turn, placed);
+    pool_calibrate(turn, placed, count);
+    note_lacks(turn);
+    pool->changes++; /* even where nobody moved: the same outcome is not counted on the next seed */
+    if (pool->seed_count > 0)
+        pool->seeds[pool->seed_count - 1].plans++;
+    if (turn->event->repaired) {
+        pool->repaired_at = turn->now;
+        pool->dirty = false;
+        pool_new_seed(turn);
+    } else if (count > 0) {
+        pool->dirty = true;
+    }
+    pool_ask_plan(turn, false);
+    return wf_applied();
+}
+
+/* ---- cards ---- */
+
+/* Who holds a place and may not any more, loses it. */
+static void vacate(const struct pool_turn *turn, int32_t at)
+{
+    struct pool_paper *paper = &turn->pool->papers[at];
+    for (int32_t place = 0; place < EXAM_PLACES; place++) {
+        struct pool_slot *slot = &paper->slots[place];
+        if (slot->reader == POOL_NOBODY)
+            continue;
+        enum pool_why why = pool_why_not(turn->pool, paper, slot->reader, turn->today);
+        if (why == POOL_WHY_NONE || (why == POOL_WHY_UNQUALIFIED && slot->opened))
+            continue;
+        pool_take(turn->pool, slot);
+        slot->choice = paper->choice + 1;
+        paper->lacking = false;
+        turn->effects->chosen[at] = turn->effects->changed[at][place] = true;
+        turn->effects->why[at][place] = (uint8_t)why;
+    }
+}
+
+static bool has(const struct pool_held *rows, int32_t count, int32_t reader)
+{
+    for (int32_t i = 0; i < count; i++)
+        if (rows[i].reader == reader)
+            return true;
+    return false;
+}
+
+static bool is_named(const struct pool *pool, int32_t reader)
+{
+    for (int32_t i = 0; i < pool->paper_count; i++) {
+        const struct pool_paper *paper = &pool->papers[i];
+        for (int32_t place = 0; paper->handle[0] && place < EXAM_PLACES; place++)
+            if (paper->slots[place].reader == reader)
+                return true;
+        if (has(paper->held, paper->held_count, reader) ||
+            has(paper->pinned, paper->pinned_count, reader))
+            return true;
+    }
+    return false;
+}
+
+/* Who left without ever having had a seat leaves the place; whose papers were read is never forgotten (E2). */
+static int32_t free_reader(struct pool *pool)
+{
+    int32_t place = pool->reader_count;
+    for (int32_t i = 0; i < pool->reader_count && place == POOL_READERS_MAX; i++)
+        if (!pool->readers[i].card.active && pool->readers[i].seats == 0 && !is_named(pool, i))
+            place = i;
+    if (place == POOL_READERS_MAX)
+        return POOL_NOBODY;
+    pool->readers[place] = (struct pool_reader){.author_at = place < pool->reader_count
+                                                                 ? pool->readers[place].author_at
+                                                                 : pool->author_count};
+    pool->reader_count += place == pool->reader_count;
+    return place;
+}
+
+static struct wf_verdict rule_take_card(const struct pool_turn *turn)
+{
+    struct pool *pool = turn->pool;
+    const struct pool_event *event = turn->event;
+    int32_t at = pool_reader_of(pool, event->reader);
+    if (event->too_large)
+        return wf_refused(POOL_BECAUSE_CARD_TOO_LARGE);
+    if (at == POOL_NOBODY)
+        at = free_reader(pool);
+    if (at == POOL_NOBODY) /* the card waits for a place, and nothing else does */
+        return wf_later(60000);
+    memcpy(pool->readers[at].id, event->reader, sizeof event->reader);
+    pool->readers[at].card = event->card;
+    if (pool->seed_count == 0)
+        pool_new_seed(turn);
+    pool_changed(turn);
+    pool_look_again(pool);
+    for (int32_t i = 0; i < pool->paper_count; i++)
+        if (pool->papers[i].handle[0])
+            vacate(turn, i);
+    pool_vacate_lent(turn);
+    pool_recalibrate(turn);
+    pool_ask_plan(turn, false);
+    return wf_applied();
+}
+
+/* ---- what a paper wants ---- */
+
+static void take_names(const struct pool *pool, const struct pool_name *names, int32_t count,
+                       struct pool_held *rows, int32_t *row_count, int32_t most)
+{
+    *row_count = 0;
+    for (int32_t i = 0; i < count && *row_count < most; i++) {
+        int32_t reader = pool_reader_of(pool, names[i].id);
+        if (reader != POOL_NOBODY)
+            rows[(*row_count)++].reader = reader;
+    }
+}
+
+static const struct pool_wish *wish_of(const struct pool_event *event, int32_t place)
+{
+    for (int32_t i = 0; i < event->wish_count; i++)
+        if (event->wishes[i].place == place + 1)
+            return &event->wishes[i];
+    return NULL;
+}
+
+/* The paper knows better, but for what was chosen since it spoke: it answers that when it has it. */
+static void take_wish(const struct pool_turn *turn, int32_t at, int32_t place)
+{
+    struct pool_slot *slot = &turn->pool->papers[at].slots[place];
+    const struct pool_wish *wish = wish_of(turn->event, place);
+    int32_t reader = wish ? pool_reader_of(turn->pool, wish->reader) : POOL_NOBODY;
+    if (slot->choice > turn->event->seen)
+        return;
+    if (slot->reader != POOL_NOBODY && slot->reader != reader)
+        pool_take(turn->pool, slot);
+    slot->wanted = wish != NULL;
+    if (reader == POOL_NOBODY)
+        return;
+    if (slot->reader == POOL_NOBODY)
+        slot->on = turn->today;
+    slot->reader = reader;
+    slot->opened = wish->opened;
+    slot->choice = turn->event->seen;
+}
+
+/* Nobody is wanted any more. */
+static void empty_places(const struct pool_turn *turn, struct pool_paper *paper)
+{
+    for (int32_t place = 0; place < EXAM_PLACES; place++) {
+        if (paper->handle[0] && paper->slots[place].reader != POOL_NOBODY)
+            pool_take(turn->pool, &paper->slots[place]);
+        paper->slots[place] = (struct pool_slot){.reader = POOL_NOBODY};
+    }
+}
+
+static void end_paper(const struct pool_turn *turn, int32_t at)
+{
+    empty_places(turn, &turn->pool->papers[at]);
+    pool_unshelve(turn->pool, at);
+    turn->pool->papers[at] = (struct pool_paper){0};
+}
+
+static void describe_paper(const struct pool_turn *turn, struct pool_paper *paper)
+{
+    const struct pool_event *event = turn->event;
+    memcpy(paper->handle, event->meta.from.id, sizeof paper->handle - 1);
+    if (paper->round != event->round)
+        for (int32_t place = 0; place < EXAM_PLACES; place++)
+            paper->slots[place] = (struct pool_slot){.reader = POOL_NOBODY};
+    paper->round = event->round;
+    paper->category = event->category;
+    memcpy(paper->form, event->form, sizeof paper->form);
+    memcpy(paper->language, event->language, sizeof paper->language);
+    paper->token_count = event->token_count;
+    memcpy(paper->tokens, event->tokens, sizeof paper->tokens);
+    paper->choice = paper->choice > event->seen ? paper->choice : event->seen;
+    paper->lacking = false;
+    for (int32_t i = 0; i < event->held_count; i++) {
+        int32_t reader = pool_reader_of(turn->pool, event->held[i].id);
+        if (reader != POOL_NOBODY)
+            pool_note_held(paper, reader);
+    }
+    take_names(turn->pool, event->pinned, event->pinned_count, paper->pinned, &paper->pinned_count,
+               POOL_PINNED_MAX);
+}
+
+static void want_readers(const struct pool_turn *turn, int32_t at)
+{
+    pool_unshelve(turn->pool, at);
+    describe_paper(turn, &turn->pool->papers[at]);
+    for (int32_t place = 0; place < EXAM_PLACES; place++)
+        take_wish(turn, at, place);
+    vacate(turn, at);
+}
+
+static void want_nobody(const struct pool_turn *turn, int32_t at)
+{
+    struct pool_paper *paper = &turn->pool->papers[at];
+    if (!turn->event->calibrates) {
+        end_paper(turn, at);
+        return;
+    }
+    empty_places(turn, paper);
+    describe_paper(turn, paper);
+    if (!pool_shelve(turn, at))
+        end_paper(turn, at);
+}
+
+static int32_t free_paper(struct pool *pool)
+{
+    int32_t place = pool_paper_of(pool, "");
+    if (place < 0 && pool->paper_count < POOL_PAPERS_MAX)
+        place = pool->paper_count++;
+    return place < 0 ? pool_clear_shelf(pool) : place;
+}
+
+static struct wf_verdict rule_take_needs(const struct pool_turn *turn)
+{
+    struct pool *pool = turn->pool;
+    bool over = turn->event->round == 0;
+    int32_t at = pool_paper_of(pool, turn->event->meta.from.id);
+    if (at < 0 && over && !turn->event->calibrates)
+        return wf_ignored();
+    if (at < 0)
+        at = free_paper(pool);
+    if (at < 0)
+        return over ? wf_ignored() : wf_later(60000);
+    if (over)
+        want_nobody(turn, at);
+    else
+        want_readers(turn, at);
+    pool_changed(turn);
+    pool_look_again(pool);
+    pool_vacate_lent(turn);
+    pool_recalibrate(turn);
+    pool_ask_plan(turn, false);
+    return wf_applied();
+}
+
+/* ---- notices ---- */
+
+/* Several seats of a day are one mail: its count would tell how much came. */
+static struct wf_verdict rule_notice(const struct pool_turn *turn)
+{
+    const struct pool_event *event = turn->event;
+    int32_t at = pool_reader_of(turn->pool, event->reader);
+    if (at == POOL_NOBODY)
+        return wf_ignored();
+    struct pool_reader *reader = &turn->pool->readers[at];
+    if (reader->noticed_kind == event->notice && reader->noticed_on == turn->today &&
+        reader->noticed_due == event->due)
+        return wf_ignored();
+    reader->noticed_kind = event->notice;
+    reader->noticed_on = turn->today;
+    reader->noticed_due = event->due;
+    turn->effects->notice = true;
+    return wf_applied();
+}
+
+/* ---- time ---- */
+
+static wf_time next_night(wf_time after)
+{
+    wf_time night = after / WF_DAY * WF_DAY + EXAM_NIGHT_HOUR * WF_HOUR;
+    return night > after ? night : night + WF_DAY;
+}
+
+static wf_time night_of(const struct pool *pool)
+{
+    wf_time since = pool->repaired_at;
+    if (pool->seed_count > 0 && pool->seeds[0].since > since)
+        since = pool->seeds[0].since;
+    return pool->dirty ? next_night(since) : WF_NEVER;
+}
+
+wf_time pool_next_deadline(const void *policy, const void *state)
+{
+    const struct pool *pool = state;
+    wf_time night = night_of(pool);
+    (void)policy;
+    if (!pool->planning)
+        return night;
+    wf_time again = pool->planning_since + WF_MINUTE;
+    return again < night ? again : night;
+}
+
+static struct wf_verdict rule_pass_time(const struct pool_turn *turn)
+{
+    struct pool *pool = turn->pool;
+    if (turn->now < pool_next_deadline(NULL, pool))
+        return wf_ignored();
+    bool night = turn->now >= night_of(pool);
+    if (night) { /* qualifications and windows end by themselves: who lacked is looked at again */
+        pool->repaired_at = turn->now;
+        pool->changes++;
+        pool_look_again(pool);
+        pool_recalibrate(turn);
+    }
+    pool_ask_plan(turn, night || pool->repairing);
+    return wf_applied();
+}
+
+/* ---- the grid ---- */
+
+enum { POOL_STATE_COUNT = 1 };
+typedef struct wf_verdict rule_f(const struct pool_turn *turn);
+static rule_f *const cells[POOL_EVENT_COUNT][POOL_STATE_COUNT] = {
+#define WF_CELLS(event, ...) WF_ROW(POOL_STATE_COUNT, rule_, __VA_ARGS__),
+#include "pool_cells.def"
+#undef WF_CELLS
+};
+
+static void copy_rows(void *to, int32_t before, const void *from, int32_t count, size_t size)
+{
+    memcpy(to, from, (size_t)count * size);
+    if (before > count)
+        memset((uint8_t *)to + (size_t)count * size, 0, (size_t)(before - count) * size);
+}
+
+void pool_copy(const struct pool *from, struct pool *to)
+{
+    copy_rows(to->readers, to->reader_count, from->readers, from->reader_count,
+              sizeof to->readers[0]);
+    copy_rows(to->papers, to->paper_count, from->papers, from->paper_count, sizeof to->papers[0]);
+    copy_rows(to->authors, to->author_count, from->authors, from->author_count,
+              sizeof to->authors[0]);
+    memcpy(to, from, offsetof(struct pool, readers));
+    to->paper_count = from->paper_count;
+    to->author_count = from->author_count;
+}
+
+static void clear_pool(struct pool *pool)
+{
+    memset(pool->readers, 0, (size_t)pool->reader_count * sizeof pool->readers[0]);
+    memset(pool->papers, 0, (size_t)pool->paper_count * sizeof pool->papers[0]);
+    memset(pool->authors, 0, (size_t)pool->author_count * sizeof pool->authors[0]);
+    memset(pool, 0, offsetof(struct pool, readers));
+    pool->paper_count = pool->author_count = 0;
+}
+
+/* The state is too large for a copy of our own: `after` is changed in place, and blank again when
+ * nothing is applied. */
+struct wf_verdict pool_step(const void *policy, const void *before, const void *event, wf_time now,
+                            void *after, void *effects)
+{
+    struct pool_turn turn = {.event = event,
+                             .now = now,
+                             .today = (wf_date)(now / WF_DAY),
+                             .pool = after,
+                             .effects = effects};
+    (void)policy;
+    pool_copy(before, after);
+    struct wf_verdict verdict = cells[turn.event->kind][0](&turn);
+    if (verdict.step != WF_APPLIED) {
+        clear_pool(after);
+        memset(effects, 0, sizeof *turn.effects);
+    }
+    for (int32_t i = 0; verdict.step == WF_APPLIED && i < turn.pool->paper_count; i++)
+        turn.pool->papers[i].choice += turn.effects->chosen[i];
+    return verdict;
+}
+
+/* ---- invariants ---- */
+
+static const char *broken_paper(const struct pool *pool, const struct pool_paper *paper)
+{
+    for (int32_t i = 0; i < EXAM_PLACES; i++) {
+        int32_t reader = paper->slots[i].reader;
+        if (paper->calibrates && (reader != POOL_NOBODY || paper->slots[i].wanted))
+            return "what calibrates wants nobody";
+        if (reader >= pool->reader_count)
+            return "a place has a reader of the pool";
+        for (int32_t j = 0; j < i && reader != POOL_NOBODY; j++)
+            if (paper->slots[j].reader == reader)
+                return "E2: nobody holds two places of a paper";
+        if (reader != POOL_NOBODY && !paper->slots[i].opened &&
+            pool_has_conflict(pool, paper, reader))
+            return "E1: nobody reads who has a conflict";
+    }
+    return NULL;
+}
+
+static const char *broken_lent(const struct pool *pool, int32_t who)
+{
+    const struct pool_lent *lent = &pool->readers[who].lent;
+    if (!lent->paper)
+        return NULL;
+    if (lent->paper > pool->paper_count || !pool->papers[lent->paper - 1].calibrates)
+        return "a calibration is of a paper on the shelf";
+    return !lent->opened && pool_has_conflict(pool, &pool->papers[lent->paper - 1], who)
+               ? "E1: nobody is measured by a paper with a conflict"
+               : NULL;
+}
+
+bool pool_holds(const void *state, const char **broken)
+{
+    const struct pool *pool = state;
+    int32_t authors = 0;
+    *broken = NULL;
+    for (int32_t i = 0; i < pool->paper_count && !*broken; i++)
+        if (pool->papers[i].handle[0])
+            *broken = broken_paper(pool, &pool->papers[i]);
+    for (int32_t i = 0; i < pool->reader_count && !*broken; i++)
+        if (pool->readers[i].author_at != authors ||
+            (authors += pool->readers[i].author_count) > pool->author_count)
+            *broken = "E2: whose papers were read stands reader by reader";
+    for (int32_t i = 0; i < pool->reader_count && !*broken; i++)
+        *broken = broken_lent(pool, i);
+    return !*broken;
+}
