@@ -19,5 +19,5 @@ wf_library(
   wf_desk
   SOURCES ${sources} ${assets}
   DEPENDS desk_core wf_record wf_wire wf_port wf_runtime wf_http
-  PRIVATE PkgConfig::SODIUM)
+  PRIVATE wf_policy PkgConfig::SODIUM)
 wf_program(endorse-desk LINKS wf_desk wf_program_main)

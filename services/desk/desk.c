@@ -69,11 +69,11 @@ int desk_reload(struct desk *desk, struct wf_error *error)
 static void send_nowhere(struct desk *desk, const struct wf_http_request *request, unsigned status)
 {
     const char *other = request->method == WF_HTTP_POST ? "GET, HEAD" : "POST";
-    const struct desk_page page = {.title = "Not found", .allow = status == 405 ? other : NULL};
-    desk_send_message(desk, request->ticket, status,
-                      &(struct desk_message){.heading = "There is nothing here",
-                                             .first = "The address is not one of this desk's."},
-                      &page);
+    const struct desk_page page = {.title = TEXT_TITLE_NOWHERE,
+                                   .allow = status == 405 ? other : NULL};
+    desk_send_message(
+        desk, request->ticket, status,
+        &(struct desk_message){.heading = TEXT_NOWHERE_HEADING, .first = TEXT_NOWHERE}, &page);
 }
 
 static void on_request(void *context, const struct wf_http_request *request)

@@ -123,25 +123,21 @@ static void send_seat(struct doing *doing, struct desk_shown shown)
 static void send_left(struct doing *doing)
 {
     bool declined = doing->deed == DEED_DECLINE;
-    const struct desk_page page = {.title = declined ? "Declined" : "Stepped back",
+    const struct desk_page page = {.title = declined ? TEXT_TITLE_DECLINED : TEXT_TITLE_RECUSED,
                                    .visit = &doing->visit};
-    desk_send_message(doing->desk, doing->ticket, 200,
-                      &(struct desk_message){
-                          .heading = declined ? "You have declined" : "You have stepped back",
-                          .first = "Thank you for saying so. The paper goes to somebody else, and "
-                                   "leaves your list in a moment."},
-                      &page);
+    desk_send_message(
+        doing->desk, doing->ticket, 200,
+        &(struct desk_message){.heading = declined ? TEXT_DECLINED_HEADING : TEXT_RECUSED_HEADING,
+                               .first = TEXT_LEFT},
+        &page);
 }
 
 /* Whoever knows the writer is not sent back to a page that may be gone by then. */
 static void send_thanks(struct doing *doing)
 {
-    const struct desk_page page = {.title = "Thank you", .visit = &doing->visit};
+    const struct desk_page page = {.title = TEXT_TITLE_THANKS, .visit = &doing->visit};
     desk_send_message(doing->desk, doing->ticket, 200,
-                      &(struct desk_message){
-                          .heading = "Thank you for saying so",
-                          .first = "Your sheet may then not be used, and the assignment may leave "
-                                   "your list. There is nothing more for you to do."},
+                      &(struct desk_message){.heading = TEXT_THANKS_HEADING, .first = TEXT_THANKS},
                       &page);
 }
 
@@ -345,8 +341,7 @@ static bool admit(struct doing *doing, const struct wf_http_request *request)
     else if (!reader_seat_find(&doing->visit.state, doing->code))
         desk_send_gone(desk, doing->ticket, &doing->visit, &doing->post);
     else if (!find_deed(posted(doing, "do"), &doing->deed))
-        send_seat(doing,
-                  (struct desk_shown){.status = 422, .problem = "Please use the page's buttons."});
+        send_seat(doing, (struct desk_shown){.status = 422, .problem = TEXT_USE_BUTTONS});
     else
         return true;
     return false;

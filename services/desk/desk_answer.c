@@ -12,10 +12,11 @@
 
 static json_t *frame_model(const struct desk_page *page, const struct wf_buffer *content)
 {
-    char title[120];
+    struct wf_buffer title = {0};
     json_t *model = json_object();
-    (void)snprintf(title, sizeof title, "%s - Exam desk", page->title);
-    model_text(model, "title", title);
+    wf_say(&title, TEXT_TITLE, {"page", page->title});
+    model_text(model, "title", wf_buffer_string(&title));
+    wf_buffer_fini(&title);
     model_text(model, "kind", page->wide ? "wide" : "");
     model_flag(model, "script", page->script);
     model_flag(model, "home", page->home);
@@ -70,7 +71,7 @@ void desk_send(struct desk *desk, uint64_t ticket, unsigned status, const char *
     if (made) {
         wf_log(WF_LOG_PAGE_BROKEN, "why=%s", error.text);
         wf_buffer_clear(&html);
-        wf_buffer_text(&html, "The page could not be made.\n");
+        wf_buffer_text(&html, TEXT_BROKEN);
     }
     response.body = wf_buffer_bytes(&html);
     if (page->cookie)
@@ -95,17 +96,16 @@ static bool is_shown_back(const struct http_pair *pair)
 
 /* A field's name for people.  What a criterion is called is not known here, but its number is: its id
  * is trait1 to trait6. */
-static void write_name(const char *name, char text[static WF_EXAM_ID_MAX + 32])
+static void write_name(const char *name, struct wf_buffer *text)
 {
     static const char trait[] = "trait";
     const char *id = strchr(name, ':');
     if (!id) {
-        (void)strcpy(text, "Notes on the whole paper");
+        wf_buffer_text(text, TEXT_KEPT_NOTES);
         return;
     }
     id += strncmp(id + 1, trait, sizeof trait - 1) == 0 ? sizeof trait : 1;
-    (void)snprintf(text, WF_EXAM_ID_MAX + 32, "%s, criterion %.*s", *name == 's' ? "Score" : "Note",
-                   WF_EXAM_ID_MAX, id);
+    wf_say(text, *name == 's' ? TEXT_KEPT_SCORE : TEXT_KEPT_NOTE, {"number", id});
 }
 
 static json_t *kept_model(const struct http_form *post)
@@ -114,10 +114,11 @@ static json_t *kept_model(const struct http_form *post)
     for (size_t i = 0; i < post->count; i++) {
         if (!is_shown_back(&post->pairs[i]))
             continue;
-        char name[WF_EXAM_ID_MAX + 32];
+        struct wf_buffer name = {0};
         json_t *row = json_object();
-        write_name(post->pairs[i].name, name);
-        model_text(row, "name", name);
+        write_name(post->pairs[i].name, &name);
+        model_text(row, "name", wf_buffer_string(&name));
+        wf_buffer_fini(&name);
         model_text(row, "value", post->pairs[i].value);
         (void)json_array_append_new(rows, row);
     }
@@ -148,43 +149,35 @@ void desk_send_message(struct desk *desk, uint64_t ticket, unsigned status,
 void desk_send_gone(struct desk *desk, uint64_t ticket, const struct desk_visit *visit,
                     const struct http_form *post)
 {
-    const struct desk_page page = {.title = "Not among yours", .visit = visit};
-    desk_send_message(desk, ticket, 404,
-                      &(struct desk_message){
-                          .heading = "There is no such assignment among yours",
-                          .first = "It may have been given back, or its time has passed. Nothing "
-                                   "was changed.",
-                          .post = post},
-                      &page);
+    const struct desk_page page = {.title = TEXT_TITLE_GONE, .visit = visit};
+    desk_send_message(
+        desk, ticket, 404,
+        &(struct desk_message){.heading = TEXT_GONE_HEADING, .first = TEXT_GONE, .post = post},
+        &page);
 }
 
 void desk_send_denied(struct desk *desk, uint64_t ticket, const struct http_form *post)
 {
-    const struct desk_page page = {.title = "Please sign in again"};
+    const struct desk_page page = {.title = TEXT_DENIED_HEADING};
     desk_send_message(desk, ticket, 403,
-                      &(struct desk_message){
-                          .heading = "Please sign in again",
-                          .first = "Your session is over, or this page belongs to another one. "
-                                   "Nothing was changed.",
-                          .second = "Use the link in your newest mail. If it has been used, it "
-                                    "offers to send you a new one.",
-                          .post = post},
+                      &(struct desk_message){.heading = TEXT_DENIED_HEADING,
+                                             .first = TEXT_DENIED,
+                                             .second = TEXT_DENIED_NEXT,
+                                             .post = post},
                       &page);
 }
 
 void desk_send_again(struct desk *desk, uint64_t ticket, const char *action,
                      const struct http_form *post)
 {
-    const struct desk_page page = {.title = "Please try again"};
+    const struct desk_page page = {.title = TEXT_TITLE_AGAIN};
     json_t *model = json_object(), *fields = json_array();
     if (!post) {
         json_decref(fields);
         json_decref(model);
-        desk_send_message(desk, ticket, 503,
-                          &(struct desk_message){.heading = "Please try again in a moment",
-                                                 .first = "The desk cannot show this page just "
-                                                          "now. What you have saved is safe."},
-                          &page);
+        desk_send_message(
+            desk, ticket, 503,
+            &(struct desk_message){.heading = TEXT_AGAIN_HEADING, .first = TEXT_AGAIN}, &page);
         return;
     }
     for (size_t i = 0; i < post->count; i++) {
@@ -220,15 +213,14 @@ bool desk_read_post(struct desk *desk, const struct wf_http_request *request,
                     struct http_form *post)
 {
     struct wf_error error = {0};
-    const struct desk_page page = {.title = "Not read"};
+    const struct desk_page page = {.title = TEXT_TITLE_UNREADABLE};
     const char *type = wf_http_header(request, "Content-Type");
     bool is_form = type && strncasecmp(type, "application/x-www-form-urlencoded", 33) == 0;
     if ((is_form || !request->body.length) && !http_form_read(post, request->body, &error))
         return true;
     desk_send_message(
         desk, request->ticket, is_form ? 400 : 415,
-        &(struct desk_message){.heading = "This form could not be read",
-                               .first = "Please go back, and send it again from the page."},
+        &(struct desk_message){.heading = TEXT_UNREADABLE_HEADING, .first = TEXT_UNREADABLE},
         &page);
     return false;
 }

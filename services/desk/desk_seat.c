@@ -131,8 +131,8 @@ static const char *template_of(const struct seat_state *seat, bool review)
 static const char *title_of(const struct desk_shown *shown)
 {
     if (shown->findings && shown->findings->count)
-        return "Please check your sheet";
-    return shown->problem ? "Please look again" : "Assignment";
+        return TEXT_TITLE_FINDINGS;
+    return shown->problem ? TEXT_TITLE_PROBLEM : TEXT_TITLE_SEAT;
 }
 
 void desk_seat_send(struct desk *desk, uint64_t ticket, const struct desk_visit *visit,

@@ -6,7 +6,10 @@
 #include "seat_core.h"
 #include "wf_arena.h"
 #include "wf_domain.h"
+#include "wf_say.h"
 #include "wf_worker.h"
+
+#include "desk_texts.def"
 
 #include "endorse/v1/exam.pb-c.h"
 

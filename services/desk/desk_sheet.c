@@ -39,12 +39,12 @@ static void take_score(const struct wf_exam_form *form, const char *id, const ch
 {
     int32_t place = wf_exam_criterion_find(form, id), points = SEAT_NO_POINTS;
     if (place < 0 || sheet->points[place] != SEAT_NO_POINTS) {
-        find(findings, "", "The page sent a score that the rubric does not have.");
+        find(findings, "", TEXT_SCORE_UNKNOWN);
         return;
     }
     const struct wf_exam_criterion *criterion = &form->criteria[place];
     if (!read_points(value, &points) || points < criterion->least || points > criterion->most)
-        find(findings, criterion->id, "This score is outside the rubric.");
+        find(findings, criterion->id, TEXT_SCORE_OUTSIDE);
     else
         sheet->points[place] = points;
 }
@@ -75,7 +75,7 @@ static void take(const struct wf_exam_form *form, const struct http_pair *pair,
     } else if (strcmp(pair->name, "comment") == 0 && wf_exam_comment_find(form, pair->value) >= 0) {
         sheet->comments |= UINT64_C(1) << wf_exam_comment_find(form, pair->value);
     } else { /* the name is not repeated: it is not one of ours */
-        find(findings, "", "The page sent something that this form does not have.");
+        find(findings, "", TEXT_FIELD_UNKNOWN);
     }
 }
 
@@ -121,12 +121,12 @@ void desk_sheet_check(const struct wf_exam_form *form, const struct desk_sheet *
     for (int32_t i = 0; i < form->criterion_count; i++) {
         if (!draft && sheet->points[i] == SEAT_NO_POINTS &&
             !is_found(findings, form->criteria[i].id))
-            find(findings, form->criteria[i].id, "Please choose a score.");
+            find(findings, form->criteria[i].id, TEXT_SCORE_MISSING);
         if (strlen(sheet->notes[i]) > WF_EXAM_REMARK_MAX)
-            find(findings, form->criteria[i].id, "This note is longer than 1,000 bytes.");
+            find(findings, form->criteria[i].id, TEXT_NOTE_LONG);
     }
     if (strlen(sheet->remarks) > WF_EXAM_REMARKS_MAX)
-        find(findings, "remarks", "The notes are longer than 4,000 bytes.");
+        find(findings, "remarks", TEXT_NOTES_LONG);
 }
 
 /* protobuf-c's texts are char * and are only read; the cast is its convention, not a change. */

@@ -36,7 +36,7 @@ static void send_link_page(struct desk *desk, uint64_t ticket, const char *token
     desk_first_form_make(desk, form, cookie);
     model_text(model, "token", kept);
     model_text(model, "form", form);
-    const struct desk_page page = {.title = good ? "Sign in" : "Link no longer valid",
+    const struct desk_page page = {.title = good ? TEXT_TITLE_SIGN_IN : TEXT_TITLE_DEAD_LINK,
                                    .cookie = cookie};
     desk_send(desk, ticket, good ? 200 : 404, good ? "sign_in.html" : "dead_link.html", model,
               &page);
@@ -166,14 +166,12 @@ void serve_sign_in_post(void *context, const struct wf_http_request *request,
 
 static void send_link_answer(struct desk *desk, uint64_t ticket)
 {
-    const struct desk_page page = {.title = "A new link"};
-    desk_send_message(
-        desk, ticket, 200,
-        &(struct desk_message){.heading = "Please look into your mail",
-                               .first = "If the link was once yours, a new one is on its way to "
-                                        "the address that we have of you.",
-                               .second = "It can take some minutes."},
-        &page);
+    const struct desk_page page = {.title = TEXT_TITLE_NEW_LINK};
+    desk_send_message(desk, ticket, 200,
+                      &(struct desk_message){.heading = TEXT_NEW_LINK_HEADING,
+                                             .first = TEXT_NEW_LINK,
+                                             .second = TEXT_NEW_LINK_WAIT},
+                      &page);
 }
 
 void serve_link_post(void *context, const struct wf_http_request *request,
@@ -263,13 +261,13 @@ void serve_front(void *context, const struct wf_http_request *request,
     struct desk_visit visit;
     (void)params;
     enum desk_visitor visitor = desk_visit(desk, request, &visit);
-    struct desk_page page = {.title = "Welcome"};
+    struct desk_page page = {.title = TEXT_TITLE_WELCOME};
     if (visitor == DESK_UNKNOWN) {
         desk_send_again(desk, request->ticket, "", NULL);
     } else if (visitor == DESK_STRANGER) {
         desk_send(desk, request->ticket, 200, "welcome.html", json_object(), &page);
     } else {
-        page = (struct desk_page){.title = "My assignments", .visit = &visit, .home = true};
+        page = (struct desk_page){.title = TEXT_TITLE_LIST, .visit = &visit, .home = true};
         desk_send(desk, request->ticket, 200, "list.html",
                   desk_list_model(&visit.state, visit.csrf), &page);
     }

@@ -1,6 +1,7 @@
 /* The models of the pages: desk_view.def is all that they hold.  DESK 5. */
 #include "desk_view.h"
 
+#include "wf_locale.h"
 #include "wf_model.h"
 #include "wf_seal.h"
 
@@ -8,38 +9,27 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { DAY_TEXT = 32 };
-
-/* "5 December 2026". */
-static void write_day(wf_date date, char text[static DAY_TEXT])
-{
-    static const char *const months[] = {"January",   "February", "March",    "April",
-                                         "May",       "June",     "July",     "August",
-                                         "September", "October",  "November", "December"};
-    text[0] = '\0';
-    if (date == WF_NO_DATE)
-        return;
-    struct wf_civil civil = wf_date_to_civil(date);
-    (void)snprintf(text, DAY_TEXT, "%d %s %d", civil.day, months[civil.month - 1], civil.year);
-}
+/* The desk is never told the association: its locale would hint at the writer. */
+static const char locale[] = "en-US";
 
 static void model_day(json_t *object, const char *name, wf_date date)
 {
-    char text[DAY_TEXT];
-    write_day(date, text);
-    model_optional(object, name, text);
+    model_optional(object, name, wf_day(locale, date));
 }
 
 /* The reader's own acts are shown to the minute, in UTC. */
 static void model_time(json_t *object, const char *name, wf_time time)
 {
-    char day[DAY_TEXT], text[DAY_TEXT + 24];
+    struct wf_buffer text = {0};
+    char clock[24];
     if (!time)
         return;
-    write_day(wf_time_to_utc_date(time), day);
-    int minutes = (int)(time % WF_DAY / WF_MINUTE);
-    (void)snprintf(text, sizeof text, "%s, %02d:%02d UTC", day, minutes / 60, minutes % 60);
-    model_text(object, name, text);
+    int minutes = (int)(time % WF_DAY / WF_MINUTE), hour = minutes / 60;
+    (void)snprintf(clock, sizeof clock, "%d:%02d", (hour + 11) % 12 + 1, minutes % 60);
+    wf_say(&text, TEXT_TIME, {"date", wf_day(locale, wf_time_to_utc_date(time))}, {"clock", clock},
+           {"half", hour < 12 ? TEXT_BEFORE_NOON : TEXT_AFTER_NOON});
+    model_text(object, name, wf_buffer_string(&text));
+    wf_buffer_fini(&text);
 }
 
 /* ---- text as headings and paragraphs ---- */
@@ -160,23 +150,21 @@ static json_t *criteria_model(const struct desk_view *view)
 
 static json_t *reasons_model(enum seat_state_name state)
 {
-    static const char *const decline[][2] = {
-#define WF_X(code, text) {code, text},
-        SEAT_DECLINE_REASONS(WF_X)
-#undef WF_X
+    static const struct {
+        enum seat_event_kind kind;
+        const char *code, *label;
+    } choices[] = {
+#define SEAT_CHOICE(event, code, label) {SEAT_EVENT_##event, code, label},
+#include "seat_choices.def"
+#undef SEAT_CHOICE
     };
-    static const char *const recuse[][2] = {
-#define WF_X(code, text) {code, text},
-        SEAT_RECUSE_REASONS(WF_X)
-#undef WF_X
-    };
-    bool declines = state == SEAT_OFFERED;
-    size_t count = declines ? sizeof decline / sizeof decline[0] : sizeof recuse / sizeof recuse[0];
     json_t *reasons = json_array();
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < sizeof choices / sizeof choices[0]; i++) {
+        if (choices[i].kind != (state == SEAT_OFFERED ? SEAT_EVENT_DECLINE : SEAT_EVENT_RECUSE))
+            continue;
         json_t *row = json_object();
-        model_text(row, "reason", declines ? decline[i][0] : recuse[i][0]);
-        model_text(row, "text", declines ? decline[i][1] : recuse[i][1]);
+        model_text(row, "reason", choices[i].code);
+        model_text(row, "text", choices[i].label);
         (void)json_array_append_new(reasons, row);
     }
     return reasons;
@@ -206,11 +194,11 @@ static const char *status_words(const char *state)
 {
     static const struct {
         const char *state, *words;
-    } rows[] = {{"offered", "Waiting for your answer"},
-                {"accepted", "Accepted, not yet opened"},
-                {"opened", "Being scored"},
-                {"paused", "Being looked at again; please wait"},
-                {"locked", "Locked; nothing more to do"}};
+    } rows[] = {{"offered", TEXT_OFFERED},
+                {"accepted", TEXT_ACCEPTED},
+                {"opened", TEXT_OPENED},
+                {"paused", TEXT_PAUSED},
+                {"locked", TEXT_LOCKED}};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
         if (strcmp(rows[i].state, state) == 0)
             return rows[i].words;
@@ -219,8 +207,7 @@ static const char *status_words(const char *state)
 
 static void add_locked(json_t *model, const struct seat_state *seat)
 {
-    static const char *const said[] = {"", "You said: no.", "You said: I suspect it.",
-                                       "You said: I know it."};
+    static const char *const said[] = {"", TEXT_SAID_NO, TEXT_SAID_SUSPECT, TEXT_SAID_YES};
     model_time(model, "locked", seat->locked_at);
     model_flag(model, "ask_known", seat->state == SEAT_LOCKED && !seat->known);
     model_optional(model, "said_known", said[seat->known]);

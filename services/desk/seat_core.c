@@ -139,34 +139,33 @@ static struct wf_verdict go(struct turn *turn, enum seat_state_name state)
     return wf_applied();
 }
 
-static bool is_one_of(const char *word, const char *const *words)
+static struct wf_verdict give_back(struct turn *turn, enum seat_state_name state)
 {
-    for (; *words; words++)
-        if (strcmp(word, *words) == 0)
-            return true;
-    return false;
+    static const struct {
+        enum seat_event_kind kind;
+        const char *code;
+    } choices[] = {
+#define SEAT_CHOICE(event, code, label) {SEAT_EVENT_##event, code},
+#include "seat_choices.def"
+#undef SEAT_CHOICE
+    };
+    for (size_t i = 0; i < sizeof choices / sizeof choices[0]; i++)
+        if (choices[i].kind == turn->event->kind &&
+            strcmp(choices[i].code, turn->event->reason) == 0) {
+            turn->effects->report = true;
+            return leave(turn, state);
+        }
+    return wf_refused(SEAT_REASON_WANTED);
 }
 
 static struct wf_verdict rule_decline(struct turn *turn)
 {
-#define WF_X(code, text) code,
-    static const char *const reasons[] = {SEAT_DECLINE_REASONS(WF_X) NULL};
-#undef WF_X
-    if (!is_one_of(turn->event->reason, reasons))
-        return wf_refused(SEAT_REASON_WANTED);
-    turn->effects->report = true;
-    return leave(turn, SEAT_DECLINED);
+    return give_back(turn, SEAT_DECLINED);
 }
 
 static struct wf_verdict rule_recuse(struct turn *turn)
 {
-#define WF_X(code, text) code,
-    static const char *const reasons[] = {SEAT_RECUSE_REASONS(WF_X) NULL};
-#undef WF_X
-    if (!is_one_of(turn->event->reason, reasons))
-        return wf_refused(SEAT_REASON_WANTED);
-    turn->effects->report = true;
-    return leave(turn, SEAT_RECUSED);
+    return give_back(turn, SEAT_RECUSED);
 }
 
 static struct wf_verdict rule_open(struct turn *turn)

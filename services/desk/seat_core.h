@@ -37,18 +37,6 @@ enum seat_reason {
     SEAT_REASON_COUNT
 };
 
-/* Reasons that a reader may choose: DECLINE and RECUSE. */
-#define SEAT_DECLINE_REASONS(X)                                                                    \
-    X("time", "I do not have the time")                                                            \
-    X("conflict", "I have a conflict of interest")                                                 \
-    X("language", "I cannot read this language or form well enough")                               \
-    X("other", "Another reason")
-#define SEAT_RECUSE_REASONS(X)                                                                     \
-    X("know-the-writer", "I know or suspect who wrote it")                                         \
-    X("employer", "It is about a place where I work or have worked")                               \
-    X("family", "It is about somebody close to me")                                                \
-    X("other", "Another reason")
-
 enum seat_known { SEAT_KNOWN_NONE = 0, SEAT_KNOWN_NO, SEAT_KNOWN_SUSPECT, SEAT_KNOWN_YES };
 
 /* Bytes that lie in the index. */

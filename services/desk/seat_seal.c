@@ -114,7 +114,7 @@ static int seal_sheet(struct desk_service *service, const char *code, struct wf_
     char name[SECRET_NAME], place[SECRET_NAME];
     uint8_t key[KEY_SIZE];
     if (sheet.length > SEAT_SHEET_MAX - WF_SEAL_EXTRA)
-        return wf_fail(error, WF_INVALID, "The sheet is longer than one can be.");
+        return wf_fail(error, WF_INVALID, "%s", TEXT_SHEET_LONG);
     if (make_sheet_key(service, code, key, error))
         return -1;
     sheet_names(code, name, place);

@@ -7,7 +7,10 @@
 #include "wf_arena.h"
 #include "wf_domain.h"
 #include "wf_payload.h"
+#include "wf_say.h"
 #include "wf_worker.h"
+
+#include "exam_texts.def"
 
 #include "endorse/v1/exam.pb-c.h"
 

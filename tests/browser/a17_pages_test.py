@@ -78,7 +78,7 @@ def read(exams, reader, points, typing):
     kill(exams)
     press_twice(reader, "Accept")
     kill(exams, "desk.0")
-    press_twice(reader, "Open the text")
+    press_twice(reader, "Open the paper")
     reader.fill(points)
     if typing:
         check_typing(exams, reader, code)
@@ -88,8 +88,8 @@ def read(exams, reader, points, typing):
     assert len(reader.all("input[name^=score]:checked")) == 4, "the draft is gone"
     reader.press("Review and lock")
     kill(exams, "exam.0")
-    press_twice(reader, "Lock my sheet")
-    assert reader.heading() == "Your sheet is locked" and not reader.all("#problem"), reader.text()
+    press_twice(reader, "Lock my scores")
+    assert reader.heading() == "Your scores are locked" and not reader.all("#problem"), reader.text()
     kill(exams)
     reader.open(f"/seat/{code}")
     reader.choose("known", "no")

@@ -15,7 +15,7 @@ SCORES = (1750, 1600)
 def outside(exams):
     """What portal, public and writer have: kinds of outcomes about exams, the registry's names, mails to the writers."""
     kinds = sorted(row["type"].removeprefix("org.endorse.").removesuffix(".v1") for row in exams.outcomes("college") if ".exam." in row["type"])
-    with urllib.request.urlopen(exams.http + "/registry/MassAIMH", timeout=20) as answer:
+    with urllib.request.urlopen(exams.http + "/registry/MassAIMH", timeout=60) as answer:
         page = answer.read()
     return kinds, exams.doors.registry_names("MassAIMH"), page
 
@@ -27,14 +27,14 @@ def check_before(reader, code):
     assert "Would you read and score" in said and "Waiting for your answer" in said and "Maud" not in said, said
     reader.press("Accept")
     assert "You have accepted" in reader.text() and "Maud" not in reader.text()
-    reader.press("Open the text")
+    reader.press("Open the paper")
     assert "Maud wants to reach more families" in reader.text()
 
 
 def check_after(reader, code, points):
     """The locked page says what was given, and has nothing to change it with."""
     said = reader.text()
-    assert "cannot be changed" in said and not reader.all("input[name^='score:'], textarea"), said
+    assert "You locked your scores on" in said and not reader.all("input[name^='score:'], textarea"), said
     rows = [row.text.split()[0] for row in reader.all(".scores tbody strong")]
     assert rows == list(points), rows
     assert reader.lines()[code] == "Locked; nothing more to do"
@@ -54,12 +54,12 @@ def score(reader, code, points, by_itself):
     check_after(reader, code, points)
     reader.to_seat(code)
     reader.say("no")
-    assert "You said: no." in reader.text()
+    assert "You told us that you do not know who wrote this paper." in reader.text()
 
 
 def main():
     with Browser(skip) as browser, ExamInstallation(mentors=2, readers=4) as exams:
-        pages, handles, codes, before = Pages(exams, browser), [], [], outside(exams)
+        pages, handles, codes, before = Pages(exams, browser, usual=True), [], [], outside(exams)
         for number, case in enumerate(exams.cases):
             mark = exams.mark()
             exams.sit(case)

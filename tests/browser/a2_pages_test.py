@@ -5,16 +5,11 @@ import datetime
 import re
 
 from browser import Browser
-from desk_pages import Pages, assert_same
+from desk_pages import Pages, assert_same, timeless
 from exam_installation import ExamInstallation
 from system import skip, wait_until
 
 SAME, OTHER, HIGHER = "5333", "3333", "5343"
-
-
-def timeless(seen):
-    """Without the minute of the reader's own acts."""
-    return {part: re.sub(r"\b\d\d:\d\d UTC", "MINUTE", str(value)) for part, value in seen.items()}
 
 
 def mail_of(exams, reader):
@@ -36,7 +31,7 @@ def journey(exams, pages, examiner, points):
     reader.fill(points)
     reader.press("Review and lock")
     seen["review"] = {"dom": reader.normal_dom(), "tree": reader.tree()}
-    reader.press("Lock my sheet")
+    reader.press("Lock my scores")
     seen["locked"] = reader.shape(path)
     reader.say("no")
     seen["answered"] = reader.shape(path)

@@ -21,7 +21,7 @@ def set_aside(exams, first, code):
     exams.publish(exams.cases[0].event("person.profile.changed", {"employers": [f"The {AGENCY}, Inc."]},
                                        f"person/{first.examiner.key}"))
     exams.wait_quiet()
-    first.unfold("Something in my sheet is wrong")
+    first.unfold("I made a mistake in my scores")
     first.press("Ask for a correction")
     assert first.heading() == GONE, first.heading()
     first.check_gone(code)

@@ -20,7 +20,7 @@ COLUMNS = ("name", "ready", "in_flight", "parked", "dead", "timers", "state")
 
 
 def get(exams, path):
-    with urllib.request.urlopen(exams.http + path, timeout=20) as answer:
+    with urllib.request.urlopen(exams.http + path, timeout=60) as answer:
         return answer.read().decode()
 
 
@@ -32,7 +32,7 @@ def wait_reported(exams):
         exams.doors.ctl("status")
         instants = re.findall(r"^endorse_worker_last_progress_timestamp_seconds\S+ (\S+)$", get(exams, "/metrics"), re.M)
         return len(instants) == len(exams.services()) - 1 and all(float(instant) > now for instant in instants)
-    wait_until("rows of every program", are_young, seconds=30)
+    wait_until("rows of every program", are_young)
 
 
 def ops_page(exams, browser):

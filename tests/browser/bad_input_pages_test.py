@@ -37,7 +37,7 @@ def kept(reader, points):
 
 def errors(reader):
     """The list above the form has the focus, and is named."""
-    assert focus(reader) == "errors" and reader.driver.title == "Please check your sheet - Exam desk", reader.driver.title
+    assert focus(reader) == "errors" and reader.driver.title == "Please check your scores - Exam desk", reader.driver.title
     return [line.text for line in reader.all("#errors li")]
 
 
@@ -52,7 +52,7 @@ def fill(reader, code, points="4444"):
 def check_nothing_chosen(reader, code):
     """Declining without a reason, though the page asks for one."""
     reader.to_seat(code)
-    reader.unfold("I would rather not")
+    reader.unfold("I need to decline")
     for box in reader.all("input[name=reason]"):
         reader.driver.execute_script("arguments[0].removeAttribute('required')", box)
     reader.press("Decline")
@@ -96,7 +96,7 @@ def check_forged(reader, code):
         kept(reader, points)
     forge(reader, "button[value=review]", value="nonsense")
     reader.press("Review and lock")
-    assert focus(reader) == "problem" and "Please use the page's buttons." in reader.text()
+    assert focus(reader) == "problem" and "Please use the buttons on the page." in reader.text()
 
 
 def check_too_much(reader, code):
@@ -104,7 +104,7 @@ def check_too_much(reader, code):
     forge(reader, "#remarks", maxlength=None)
     reader.driver.execute_script("arguments[0].value = 'n'.repeat(4001)", reader.find("#remarks"))
     reader.press("Save the draft")
-    assert errors(reader) == ["The notes are longer than 4,000 bytes."]
+    assert errors(reader) == ["Your notes are too long. There is room for 4,000 characters, or fewer with accents and symbols."]
     assert reader.find("#remarks-error").is_displayed() and reader.find("#remarks").get_attribute("aria-invalid") == "true"
     assert len(reader.find("#remarks").get_attribute("value")) == 4001
 
@@ -132,9 +132,9 @@ def check_two_tabs(reader, code):
     with other:
         fill(reader, code, "4444")
         reader.lock()
-    reader.press("Lock my sheet")
-    assert reader.heading() == "Your sheet is locked" and focus(reader) == "problem"
-    assert "Your sheet is locked; nothing of it was changed." in reader.text()
+    reader.press("Lock my scores")
+    assert reader.heading() == "Your scores are locked" and focus(reader) == "problem"
+    assert "Your scores are locked; nothing of it was changed." in reader.text()
     assert [row.text for row in reader.all(".scores tbody strong")] == ["4"] * 4, "the second sheet went through"
     reader.look("locked-already")
     forge(reader, "input[name=known]", value="perhaps")
@@ -143,7 +143,7 @@ def check_two_tabs(reader, code):
     assert reader.find("#known-error").text == "Please choose one of the answers." and focus(reader) == "known-error"
     reader.look("known-without-answer")
     reader.say("suspect")
-    assert "You said: I suspect it." in reader.text()
+    assert "You told us that you may know who wrote this paper." in reader.text()
 
 
 def main():

@@ -4,7 +4,7 @@ and locked sheet are the same for each, in DOM, bytes and accessible names: the 
 import re
 
 from browser import Browser
-from desk_pages import Pages, assert_same
+from desk_pages import Pages, assert_same, timeless
 from exam_installation import ExamInstallation
 from system import skip, wait_until
 
@@ -26,10 +26,6 @@ def release_one(exams):
     exams.wait_quiet()
 
 
-def timeless(shape):
-    return {part: re.sub(r"\b\d\d:\d\d UTC", "MINUTE", str(value)) for part, value in shape.items()}
-
-
 def seats(reader):
     """Each line of the list without its code, and each seat's pages up to the locked sheet."""
     found = {}
@@ -40,7 +36,7 @@ def seats(reader):
         reader.open(path)
         seen["offer"] = reader.shape(path)
         reader.press("Accept")
-        reader.press("Open the text")
+        reader.press("Open the paper")
         seen["text"] = reader.shape(path)
         reader.fill(POINTS)
         reader.lock()

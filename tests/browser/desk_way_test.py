@@ -65,10 +65,10 @@ def to_the_text(walk, code):
     walk.look()
     assert "Would you read and score" in walk.driver.page_source
     walk.press("Accept")
-    walk.press("Open the text")
+    walk.press("Open the paper")
     walk.open(f"/seat/{code}")
     titles = [element.text for element in walk.all(".reading h2")]
-    assert titles == ["A visit that nobody wants to end", "Two homes, two lullabies"], titles
+    assert titles == ["A visit that no one wants to end", "Two homes, two lullabies"], titles
     assert [each.tag_name for each in walk.all(".reading .none")] == ["p"], "an emptied answer is shown as such"
 
 
@@ -77,7 +77,7 @@ def mistakes_come_back(walk):
     walk.press("Review and lock")
     links = walk.all("#errors a")
     assert len(links) == 3, [link.text for link in links]
-    assert walk.driver.title.startswith("Please check your sheet"), walk.driver.title
+    assert walk.driver.title.startswith("Please check your scores"), walk.driver.title
     if walk.script:
         assert walk.driver.execute_script("return document.activeElement.id") == "errors", "it is read out first"
     links[0].click()
@@ -96,12 +96,12 @@ def lock(walk):
         walk.choose(f"score:{criterion}", "3")
     walk.choose("comment", "steps-order")
     walk.press("Review and lock")
-    assert walk.heading() == "Lock this sheet?" and "Say what comes first and why" in walk.driver.page_source
-    walk.press("Lock my sheet")
-    assert walk.heading() == "Your sheet is locked"
+    assert walk.heading() == "Ready to lock your scores?" and "Say what comes first and why" in walk.driver.page_source
+    walk.press("Lock my scores")
+    assert walk.heading() == "Your scores are locked"
     walk.choose("known", "no")
     walk.press("Answer")
-    assert "You said: no." in walk.driver.page_source
+    assert "You told us that you do not know who wrote this paper." in walk.driver.page_source
 
 
 def whole_way(house, browser, script):
@@ -130,7 +130,7 @@ def other_pages(house, browser):
     walk.open("/")
     walk.open(house.link(reader, 1, today() - 2))
     walk.press("Send me a new link")
-    assert walk.heading() == "Please look into your mail"
+    assert walk.heading() == "Please check your email"
     sign_in(walk, reader, 2)
     walk.open("/")
     assert "Nothing is waiting for you" in walk.driver.page_source
@@ -140,14 +140,14 @@ def other_pages(house, browser):
     walk.open(f"/seat/{code}")
     walk.press("Accept")
     walk.open(f"/seat/{code}")
-    walk.press("Open the text")
+    walk.press("Open the paper")
     for summary in walk.all("summary"):
         walk.driver.execute_script("arguments[0].parentNode.open = true", summary)
     walk.look()
     walk.choose("prompt", "vignette-1")
     walk.press("Report it")
     walk.open(f"/seat/{code}")
-    assert "The text is not here for now" in walk.driver.page_source
+    assert "This paper is on hold" in walk.driver.page_source
     for summary in walk.all("summary"):
         walk.driver.execute_script("arguments[0].parentNode.open = true", summary)
     walk.choose("reason", "family")

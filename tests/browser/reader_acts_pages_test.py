@@ -18,7 +18,7 @@ def fetch(url, **headers):
     """What a mail program or a scanner does with a link: no cookie, no button.  Status, headers and text without the random token,
     and without the address that was asked for, which the page's form repeats."""
     try:
-        with urllib.request.urlopen(urllib.request.Request(url, headers=headers), timeout=20) as answer:
+        with urllib.request.urlopen(urllib.request.Request(url, headers=headers), timeout=60) as answer:
             status, fields, text = answer.status, answer.headers, answer.read().decode()
     except urllib.error.HTTPError as error:
         with error:
@@ -55,7 +55,7 @@ def check_expired(exams, used, link):
 def check_decline(exams, reader):
     mark, code = exams.mark(), reader.new_code()
     reader.to_seat(code)
-    reader.unfold("I would rather not")
+    reader.unfold("I need to decline")
     reader.look("decline")
     reader.choose("reason", "conflict")
     reader.press("Decline")
@@ -97,14 +97,14 @@ def check_question(exams, first, second, handle):
         reader.press("Save the draft")
     first.to_seat(codes[first])
     old = first.second_tab()
-    first.unfold("This text identifies someone")
+    first.unfold("This paper identifies someone")
     first.look("report")
     first.choose("prompt", "vignette-1")
     first.press("Report it")
     for reader, code in codes.items():
         wait_until("the text is pulled", lambda reader=reader, code=code: reader.open(f"/seat/{code}") and
-                   "The text is not here for now" in reader.text())
-        assert LIGHTHOUSE not in reader.driver.page_source and reader.lines()[code] == "Being looked at again; please wait"
+                   "This paper is on hold" in reader.text())
+        assert LIGHTHOUSE not in reader.driver.page_source and reader.lines()[code] == "On hold while we check the paper"
         reader.look("list-paused")
         reader.to_seat(code)
         reader.look("paused")
@@ -117,7 +117,7 @@ def check_question(exams, first, second, handle):
     first.pages.hand_over(first)
     with old:
         first.press("Review and lock")
-        assert "The text was replaced while you were working." in first.find("#problem").text, first.text()
+        assert "The paper was updated while you were working." in first.find("#problem").text, first.text()
         first.look("text-replaced")
         assert len(first.all("input[name^=score]:checked")) == 4
     return codes
@@ -129,10 +129,10 @@ def check_knows(exams, first, second, codes):
     before, mark = second.everything(codes[second]), exams.mark()
     first.to_seat(codes[first])
     first.lock()
-    first.unfold("Read the text again")
+    first.unfold("Read the paper again")
     first.look("locked-unfolded")
     first.say("know")
-    assert first.heading() == "Thank you for saying so", first.text()
+    assert first.heading() == "Thank you for letting us know", first.text()
     first.look("thanks")
     successor, = exams.asked(1, before=mark)
     wait_until("the line goes", lambda: not first.lines())

@@ -16,7 +16,7 @@ def check_no_script(browser):
 def decline(exams, reader):
     mark, code = exams.mark(), reader.enter().new_code()
     reader.to_seat(code)
-    reader.unfold("I would rather not")
+    reader.unfold("I need to decline")
     reader.choose("reason", "time")
     reader.press("Decline")
     assert reader.heading() == "You have declined"
@@ -42,13 +42,13 @@ def read(reader):
     assert reader.find("#note-trait1").get_attribute("value") == "Kept without a script."
     reader.lock()
     reader.say("no")
-    assert "You said: no." in reader.text()
+    assert "You told us that you do not know who wrote this paper." in reader.text()
 
 
 def main():
     with Browser(skip, javascript=False) as browser, ExamInstallation(readers=3) as exams:
         check_no_script(browser)
-        pages, mark = Pages(exams, browser, script=False), exams.mark()
+        pages, mark = Pages(exams, browser, script=False, usual=True), exams.mark()
         exams.sit(exams.cases[0])
         one, two = (pages.reader(each) for each in exams.asked(2, before=mark))
         successor = decline(exams, one)

@@ -9,7 +9,7 @@ from system import wait_until
 
 
 def wait_listed(reader, code):
-    wait_until("the list", lambda: code in reader.get("/").text, seconds=20)
+    wait_until("the list", lambda: code in reader.get("/").text)
 
 
 def seen(answer, code=""):
@@ -64,7 +64,7 @@ def check_not_yours(house, trace):
     # Controls: the own code is another answer, and other commands; and the trace does see a code that is looked at.
     answer, ours = commands(house, trace, lambda: reader.get(f"/seat/{own}"))
     assert answer.status == 200 and len(ours) > 1 and own in str(ours), ours
-    assert "my words" in answers[foreign][2][0].text and "Nothing was changed" in answers[foreign][2][0].text
+    assert "my words" in answers[foreign][2][0].text and "We did not change anything" in answers[foreign][2][0].text
     assert stranger.get(f"/seat/{foreign}").text.count(" checked>") == 4, "somebody else's draft was touched"
     for path in (f"/seat/{foreign}", f"/seat/{absent}"):
         assert seen(Reader(house).get(path), path)[:2] == seen(Reader(house).get("/seat/x"), "/seat/x")[:2]

@@ -14,7 +14,7 @@ def listed(reader, code):
 
 
 def wait_listed(reader, code, there=True):
-    wait_until("the list", lambda: listed(reader, code) == there, seconds=20)
+    wait_until("the list", lambda: listed(reader, code) == there)
 
 
 def check_links(house):
@@ -36,7 +36,7 @@ def check_links(house):
         page = other.get(dead)
         assert page.status == 404 and "no longer valid" in page.text, dead
         answer = other.post(dead.replace("/enter/", "/link/"), {"form": other.hidden("form")})
-        assert answer.status == 200 and "Please look into your mail" in answer.text
+        assert answer.status == 200 and "Please check your email" in answer.text
     assert len(house.intake.wait_for("endorse.desk.reader.link.wanted.v1")) == 1, "asked once within ten minutes"
     assert Reader(house).sign_in(house.link(name, 2)).status == 303, "an older link that was not used is good"
     reader.get("/")
@@ -71,7 +71,7 @@ def check_way(house):
         refused = reader.act(code, "save", remarks="kept words", **wrong)
         assert refused.status == 422 and "kept words" in refused.text, wrong
     review = reader.act(code, "review", **sheet(4, comment="thinking-strong", remarks="for me"))
-    assert review.status == 200 and "Lock this sheet?" in review.text
+    assert review.status == 200 and "Ready to lock your scores?" in review.text
     reader.page = review
     fields = {key: reader.hidden(key) for key in ("csrf", "text_version", "sheet_version")}
     fields.update({f"score:{each}": "4" for each in RUBRIC}, comment="thinking-strong", remarks="for me", do="submit")
@@ -82,14 +82,14 @@ def check_way(house):
     changed = dict(fields)
     changed["score:trait1"] = "5"
     again = reader.post(f"/seat/{code}", changed)
-    assert again.status == 422 and "Your sheet is locked; nothing of it was changed." in again.text
+    assert again.status == 422 and "Your scores are locked, so we did not change them." in again.text
     told = house.exam_pb2.SeatSubmitted.FromString(house.exam.wait_for("endorse.exam.seat.submitted.v1")[0])
     assert [(s.criterion, s.points) for s in told.scores] == [(each, 4) for each in RUBRIC]
     assert list(told.comments) == ["thinking-strong"] and b"for me" not in told.SerializeToString()
     assert len(told.sheet_sha256) == 32 and told.sheet_version == 1 and told.text_version == 1
     assert reader.act(code, "known").status == 422
     assert reader.act(code, "known", known="suspect").status == 303
-    assert "You said: I suspect it." in reader.get(f"/seat/{code}").text
+    assert "You told us that you may know who wrote this paper." in reader.get(f"/seat/{code}").text
     assert reader.act(code, "known", known="no").status == 422
     assert house.exam.wait_for("endorse.exam.seat.writer.known.v1")
     assert reader.act(code, "correct").status == 303
@@ -117,7 +117,7 @@ def check_leaving(house):
     fields = {key: reader.hidden(key) for key in ("csrf", "text_version", "sheet_version")}
     assert house.exam.send("closed", closed, house.exam_pb2.SeatClosed()) == "applied"
     late = reader.post(f"/seat/{closed}", {**fields, "do": "save", "remarks": "an hour of work"})
-    assert late.status == 404 and "an hour of work" in late.text and "Nothing was changed" in late.text
+    assert late.status == 404 and "an hour of work" in late.text and "We did not change anything" in late.text
     for code in (declined, recused, closed):
         wait_listed(reader, code, there=False)
         assert reader.get(f"/seat/{code}").status == 404
@@ -131,7 +131,7 @@ def check_leaving(house):
 
 
 def check_question(house):
-    """"This text identifies someone": the text is gone at once, the draft is not; the new text comes back."""
+    """"This paper identifies someone": the text is gone at once, the draft is not; the new text comes back."""
     name = random_name(26)
     code = house.offer(name)
     reader = house.signed_in(name)
@@ -142,19 +142,19 @@ def check_question(house):
     told = house.exam_pb2.SeatQuestioned.FromString(house.exam.wait_for("endorse.exam.seat.questioned.v1")[0])
     assert told.prompt == "vignette-1"
     page = reader.get(f"/seat/{code}")
-    assert "I would begin" not in page.text and "The text is not here for now" in page.text
+    assert "I would begin" not in page.text and "This paper is on hold" in page.text
     assert reader.act(code, "save", **sheet(2)).status == 303
     paused = reader.act(code, "submit", **sheet(2))
-    assert paused.status == 422 and "Your draft is kept" in paused.text
+    assert paused.status == 422 and "Your draft is saved" in paused.text
     old = {"csrf": reader.hidden("csrf"), "do": "review", "text_version": "1", "sheet_version": reader.hidden("sheet_version"),
            **{key.replace("__", ":"): value for key, value in sheet(2).items()}}
-    assert "Your draft is kept" in reader.post(f"/seat/{code}", old).text, "reviewed while the text was not there"
+    assert "Your draft is saved" in reader.post(f"/seat/{code}", old).text, "reviewed while the text was not there"
     text = house.text(2, {"vignette-1": "I would begin with somebody.", "vignette-2": "Yes."})
     assert house.exam.send("text.replaced", code, house.exam_pb2.SeatTextReplaced(**text)) == "applied"
     page = reader.get(f"/seat/{code}")
     assert "I would begin with somebody." in page.text and page.text.count(" checked>") == 4
     stale = reader.post(f"/seat/{code}", old)
-    assert stale.status == 422 and "The text was replaced" in stale.text and "Lock this sheet?" not in stale.text, \
+    assert stale.status == 422 and "The paper was updated" in stale.text and "Ready to lock your scores?" not in stale.text, \
         "a page of the old text reviewed its way to the new one"
     assert reader.act(code, "submit", **sheet(2)).status == 303
 
@@ -200,7 +200,7 @@ def check_demo_reader(house):
     wait_until("the list", lambda: set(desk.codes(waiting=True)) == codes)
     before = len(house.exam.wait_for("endorse.exam.seat.submitted.v1"))
     for code in codes:
-        assert "You said: no." in desk.score(code, {each: 4 for each in RUBRIC}, ["steps-strong", "thinking-strong"])
+        assert "You told us that you do not know who wrote this paper." in desk.score(code, {each: 4 for each in RUBRIC}, ["steps-strong", "thinking-strong"])
     told = house.exam.wait_for("endorse.exam.seat.submitted.v1", before + 2)[before:]
     assert [len(house.exam_pb2.SeatSubmitted.FromString(each).comments) for each in told] == [2, 2]
     wait_until("the list", lambda: not desk.codes(waiting=True))

@@ -41,7 +41,7 @@ class Exam(ExamHouse):
         return [code for code, offer in self.offers().items() if offer.reader == name]
 
     def wait_pair(self, handle):
-        wait_until("a pair", lambda: len(self.seats_of(handle)) >= 2, seconds=20)
+        wait_until("a pair", lambda: len(self.seats_of(handle)) >= 2)
         return sorted(self.seats_of(handle))
 
     def release(self, handle, points=GOOD):
@@ -71,7 +71,7 @@ class Exam(ExamHouse):
         def same():
             seen.append(self.ctl("exam", "workload"))
             return len(seen) > 2 and seen[-1] == seen[-2] == seen[-3]
-        wait_until("rest", same, seconds=20)
+        wait_until("rest", same)
         self.desk_peer.turn()
 
     def workload(self, name):
@@ -138,7 +138,7 @@ def page_life(desk, offered, due_on):
     message.due_on = due_on or message.due_on
     assert desk.exam.send("offered", code, message) == "applied"
     reader = desk.signed_in(name)
-    wait_until("listed", lambda: code in reader.get("/").text, seconds=20)
+    wait_until("listed", lambda: code in reader.get("/").text)
     pages = [reader.get("/"), reader.get(f"/seat/{code}")]
     for do, fields in (("accept", {}), ("open", {}), ("save", sheet(3)), ("submit", sheet(4)), ("known", {"known": "no"}),
                        ("correct", {})):
@@ -261,7 +261,7 @@ def check_appeal(house, done):
     known = house.seats_of(handle)
     assert house.of_paper(handle, "paper.appealed", house.exam_pb2.PaperAppealed(kind=2)) == "applied"
     wait_until("closed", lambda: code in house.closed())
-    wait_until("read anew", lambda: len(house.seats_of(handle) - known) == 2, seconds=20)
+    wait_until("read anew", lambda: len(house.seats_of(handle) - known) == 2)
     again = house.seats_of(handle) - known
     assert not lent_to & {house.offers()[each].reader for each in again}, "E2"
     for each in again:

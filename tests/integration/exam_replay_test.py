@@ -37,7 +37,7 @@ def live(house):
         house.wait_seats(7, known)
         seeds = len(house.ctl("exam", "seed"))
         house.advance(1)
-        wait_until("the night's repair", lambda: len(house.ctl("exam", "seed")) > seeds, seconds=20)
+        wait_until("the night's repair", lambda: len(house.ctl("exam", "seed")) > seeds)
     seeds = house.ctl("exam", "seed")
     wait_until("its announcement", lambda: len(noted(house)) == len(seeds))
     house.kill_exam()  # could have taken an announcement with it: a start tells the seed in use again

@@ -173,8 +173,8 @@ def check_a12(house):
     house.wait_seats(4, known)
     lacking = wait_until("a certificate", lambda: [h for h in handles if house.words(h)[-1:] == ["unassignable"]])
     shown = house.ctl("exam", "show", lacking[0])
-    assert "2 lack" in shown["certificate"], shown
-    assert "2 readers" in shown["certificate"] and "3 papers want 6" in shown["certificate"], shown
+    assert "Readings short: 2." in shown["certificate"], shown
+    assert "2 eligible readers" in shown["certificate"] and "for 3 papers: 6." in shown["certificate"], shown
     states = {row["handle"]: row["state"] for row in house.ctl("exam", "list")}
     assert shown["category"] == "MHM_RF" and {row["category"] for row in house.ctl("exam", "list")} >= {"MHM_P", "MHM_RF"}
     assert ["MHM_RF"] in [reader["categories"] for reader in house.ctl("exam", "workload")]
@@ -221,10 +221,10 @@ def check_reasons(house):
 
     def certificate():
         text = house.ctl("exam", "show", handle).get("certificate", "")
-        return text if ": 2 lack" in text else None
+        return text if "Readings short: 2." in text else None
     shown = wait_until("a certificate of both readings", certificate)
-    assert "1 paper wants 2 readings" in shown and "2 are qualified: 0 of them have a conflict" in shown, shown
-    assert "2 had a seat of it or of an earlier attempt, 0 are away" in shown and "Places for 2 more" in shown, shown
+    assert "for 1 paper: 2." in shown and "for this paper: 2. With a conflict: 0." in shown, shown
+    assert "Assigned to this writer before: 2. Away: 0." in shown and "capacity for 2 more" in shown, shown
 
 
 def check_a10(house):
@@ -267,10 +267,10 @@ def check_kept(house):
     house.advance(399)
     assert text_is_there() and first not in house.closed()
     house.advance(1.1)
-    wait_until("the desk has it no more", lambda: {first, second} <= set(house.closed()), seconds=20)
+    wait_until("the desk has it no more", lambda: {first, second} <= set(house.closed()))
     assert text_is_there()
     house.advance(7)
-    wait_until("kept no more", lambda: not text_is_there(), seconds=20)
+    wait_until("kept no more", lambda: not text_is_there())
     appeal = house.exam_pb2.PaperAppealed
     assert house.of_paper(handle, "paper.appealed", appeal(kind=2)) == "refused"
     text = house.exam_pb2.PaperTextReplaced(text_version=2, text_sha256=b"2" * 32, sealed_text=b"late", sealed_key=b"k" * 72)
@@ -307,7 +307,7 @@ def check_pin(house):
     first, = house.wait_seats(1, known)
     assert house.offers()[first].reader == free
     wait_until("a certificate", lambda: house.words(handle)[-1] == "unassignable")
-    assert "the same employer" in house.ctl("exam", "show", handle)["certificate"]
+    assert "same employer: " in house.ctl("exam", "show", handle)["certificate"]
 
     def pin(operator, reader=colleague):
         answer = house.ctl("exam", "pin", handle, reader, "--reason", "left years ago", "--as", operator, check=False)

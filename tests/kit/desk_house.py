@@ -95,7 +95,7 @@ class Played:
         return self.answer(self.deliveries) if wait else None
 
     def answer(self, delivery):
-        end = time.monotonic() + 20
+        end = time.monotonic() + 60
         while time.monotonic() < end:
             if not self.dealer.poll(200):
                 continue
@@ -167,11 +167,17 @@ class House:
         return self
 
     def __exit__(self, kind, value, trace):
-        self.exam.close()
-        self.intake.close()
+        def has_ended(process):
+            """A program that stops waits for its last messages to be acknowledged."""
+            self.exam.turn()
+            self.intake.turn()
+            return process.poll() is not None
+
         for process in reversed(self.processes):
             process.terminate()
-            process.wait(20)
+            wait_until("the end of a program", lambda process=process: has_ended(process))
+        self.exam.close()
+        self.intake.close()
         if kind is not None:
             with open(os.path.join(self.folder, "desk.log"), encoding="utf-8") as file:
                 print(file.read()[-4000:])

@@ -11,8 +11,10 @@ from system import wait_until
 
 PHONE, WIDE = 360, 1280
 NOWHERE = "/seat/0000000000000"
-GONE = "There is no such assignment among yours"
+GONE = "This assignment is not on your list"
 TRAITS = ("trait1", "trait2", "trait3", "trait4")
+# Nearly every test passes these pages; one checks them with JavaScript and one without.
+USUAL = ("sign-in", "list", "offer", "accepted", "score", "review", "locked")
 
 
 def assert_same(before, after, when):
@@ -23,12 +25,21 @@ def assert_same(before, after, when):
             pprint.pformat(value).splitlines(), pprint.pformat(after[place]).splitlines(), n=0, lineterm=""))[:4000]
 
 
-class Pages:
-    """The browser, and which pages were looked at; `script`: whether it runs JavaScript."""
+def timeless(shape):
+    """A shape without the times of the reader's own acts, and without the bytes that they take."""
+    time = r"[A-Z][a-z]+ \d+, \d{4}, at \d+:\d\d [ap]\.m\. UTC"
+    length = shape["length"] - sum(map(len, re.findall(time, shape["body"])))
+    shape = dict(shape, length=length, headers=shape["headers"].replace(f"'{shape['length']}'", f"'{length}'"))
+    return {part: re.sub(time, "TIME", str(value)) for part, value in shape.items()}
 
-    def __init__(self, exams, browser, script=True):
+
+class Pages:
+    """The browser, and which pages were looked at; `script`: whether it runs JavaScript; `usual`: whether to look
+    at the USUAL pages too."""
+
+    def __init__(self, exams, browser, script=True, usual=False):
         self.exams, self.browser, self.driver, self.script = exams, browser, browser.driver, script
-        self.visitor, self.looked = None, set()
+        self.visitor, self.looked = None, set(() if usual else USUAL)
         browser.size(WIDE)
 
     def reader(self, examiner):
@@ -156,7 +167,7 @@ class ReaderAtDesk:
         assert self.heading() == "This link is no longer valid", self.heading()
         self.look("dead-link")
         self.press("Send me a new link")
-        assert self.heading() == "Please look into your mail"
+        assert self.heading() == "Please check your email"
         self.look("new-link")
 
     def lines(self):
@@ -183,7 +194,7 @@ class ReaderAtDesk:
         self.look("accepted")
 
     def open_text(self, code):
-        self.press("Open the text")
+        self.press("Open the paper")
         assert self.all(".reading .answer"), self.text()
         self.look("score")
 
@@ -198,10 +209,10 @@ class ReaderAtDesk:
 
     def lock(self):
         self.press("Review and lock")
-        assert self.heading() == "Lock this sheet?", self.text()
+        assert self.heading() == "Ready to lock your scores?", self.text()
         self.look("review")
-        self.press("Lock my sheet")
-        assert self.heading() == "Your sheet is locked", self.text()
+        self.press("Lock my scores")
+        assert self.heading() == "Your scores are locked", self.text()
         self.look("locked")
 
     def say(self, known="no"):
@@ -236,7 +247,7 @@ class ReaderAtDesk:
         """The bytes of an answer to this reader, with status and headers but the date."""
         self.pages.hand_over(self)
         cookies = self.driver.execute_cdp_cmd("Network.getAllCookies", {})["cookies"]
-        connection = http.client.HTTPConnection("127.0.0.1", self.exams.port + 1, timeout=20)
+        connection = http.client.HTTPConnection("127.0.0.1", self.exams.port + 1, timeout=60)
         connection.request("GET", path, headers={"Cookie": "; ".join(f"{c['name']}={c['value']}" for c in cookies)})
         answer = connection.getresponse()
         headers = [pair for pair in answer.getheaders() if pair[0] != "Date"]

@@ -94,7 +94,7 @@ class ExamHouse(House):
                  "--calibration-percent", str(self.calibration_percent), *flags],
                 stdout=log, stderr=log)
         self.processes.append(self.exam_process)
-        wait_until("endorse-exam", lambda: os.path.exists(os.path.join(self.run, "exam.0.sock")), seconds=20)
+        wait_until("endorse-exam", lambda: os.path.exists(os.path.join(self.run, "exam.0.sock")))
 
     def kill_exam(self):
         self.exam_process.kill()
@@ -110,7 +110,7 @@ class ExamHouse(House):
         def seen():
             row = self.redis("HGET", "wf:workers", "endorse-exam.0").stdout
             return row and json.loads(row)["clock_offset_ms"] == self.offset
-        wait_until("the new time", seen, seconds=20)
+        wait_until("the new time", seen)
 
     def now_ms(self):
         return int(time.time() * 1000) + self.offset
@@ -156,7 +156,7 @@ class ExamHouse(House):
                 for _, p in self.intake.of("endorse.exam.resolved.v1", f"intake/paper/{handle}")]
 
     def wait_result(self, handle, count=1):
-        wait_until("a result", lambda: len(self.results(handle)) >= count, seconds=20)
+        wait_until("a result", lambda: len(self.results(handle)) >= count)
         return self.results(handle)[count - 1]
 
     # ---- desk ----
@@ -170,7 +170,7 @@ class ExamHouse(House):
 
     def wait_seats(self, count, known=()):
         """Codes of `count` seats that are not among `known`."""
-        wait_until(f"{count} seats", lambda: len(set(self.offers()) - set(known)) >= count, seconds=20)
+        wait_until(f"{count} seats", lambda: len(set(self.offers()) - set(known)) >= count)
         return sorted(set(self.offers()) - set(known))
 
     def closed(self):
@@ -226,7 +226,7 @@ class ExamHouse(House):
         def is_copied():
             return os.path.isdir(copy) and len(audit_folder.lines(copy)) >= sum(
                 int(self.redis("XLEN", key).stdout) for key in keys)
-        wait_until("the copy", is_copied, seconds=20, pause=0.2)
+        wait_until("the copy", is_copied, pause=0.2)
         return copy
 
     def announced(self):

@@ -444,6 +444,43 @@ START_TEST(a_plan_that_does_not_say_its_day_is_of_the_day_on_which_it_was_taken)
 }
 END_TEST
 
+/* ---- certificates ---- */
+
+static size_t faults_with_certificate(const char *text)
+{
+    close_world();
+    world = exam_world_open(7);
+    struct wf_error error = {0};
+    ck_assert_int_eq(
+        rules_file_read(WF_SOURCE_DIR "/deploy/exam/rules/endorsement.conf", &world->pack, &error),
+        0);
+    give_card(world, 0, true); /* works for the writer's employer */
+    seal(world);
+    while (exam_world_deliver(world))
+        ;
+    struct pool_event *planned = exam_world_event(WORLD_POOL);
+    pool_choose(world->pool, wf_time_to_utc_date(world->now), false, planned);
+    ck_assert_int_eq(planned->lack_count, 1);
+    (void)snprintf(planned->lacks[0].certificate, sizeof planned->lacks[0].certificate, "%s", text);
+    ck_assert_int_eq(exam_world_give(world, WORLD_POOL, 0, planned).step, WF_APPLIED);
+    pool_lines_make(world, &lines);
+    return replay_lines().fault_count;
+}
+
+START_TEST(a_certificate_repeats_in_other_words_but_not_with_other_numbers)
+{
+    char released[] =
+        "1 paper wants 2 readings; the 0 readers who may have room for 0: 2 lack. For the first of "
+        "these papers 1 are qualified: 1 of them have a conflict (1: the same employer), 0 had a "
+        "seat of it or of an earlier attempt, 0 are away, 0 calibrate anew. Places for 2 more, "
+        "with qualified readers whom nothing of this bars, would do.";
+    ck_assert_uint_eq(faults_with_certificate(released), 0);
+    *strstr(released, "0 are away") = '1';
+    ck_assert_uint_eq(faults_with_certificate(released), 1);
+    ck_assert_uint_eq(faults_with_certificate("1 paper wants 2 readings."), 1);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("the pool's journal");
@@ -462,6 +499,7 @@ int main(void)
     tcase_add_test(tests, a_seat_that_no_plan_gave_is_told);
     tcase_add_test(tests, a_plan_that_came_over_midnight_is_made_anew_and_repeats);
     tcase_add_test(tests, a_plan_that_does_not_say_its_day_is_of_the_day_on_which_it_was_taken);
+    tcase_add_test(tests, a_certificate_repeats_in_other_words_but_not_with_other_numbers);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

@@ -1,4 +1,4 @@
-/* Saves the draft while one types.  Everything works without it. */
+/* Saves the draft while the reader types; its messages are in score.html.  Everything works without it. */
 (function () {
   "use strict";
   var form = document.querySelector("form[data-autosave]");
@@ -11,7 +11,7 @@
     fields.set("do", "autosave");
     return fields.toString();
   }
-  function say(text) { stamp.textContent = text; }
+  function say(what) { stamp.textContent = stamp.dataset[what]; }
   function later() { clearTimeout(timer); timer = setTimeout(save, 2500); }
   function save() {
     var now = body();
@@ -24,15 +24,15 @@
     }).then(function (answer) {
       if (answer.status === 204) {
         sent = now;
-        say("Draft saved a moment ago.");
+        say("saved");
       } else {
-        say("The draft could not be saved. Please use the button.");
+        say("refused");
       }
     }).catch(function () {
-      say("The draft could not be saved: no connection. It is tried again as you go on.");
+      say("offline");
     }).then(function () { busy = false; });
   }
   sent = body();
-  form.addEventListener("input", function () { say("Not saved yet."); later(); });
+  form.addEventListener("input", function () { say("unsaved"); later(); });
   form.addEventListener("submit", function () { clearTimeout(timer); });
 }());

@@ -275,8 +275,7 @@ static json_t *own_result(const struct paper *paper)
                      paper->result.passed);
 }
 
-static bool compare(const struct paper *paper, const char *answer,
-                    char why[static EXAM_CERTIFICATE_MAX + 1])
+static bool compare(const struct paper *paper, const char *answer, struct wf_buffer *why)
 {
     json_t *theirs = json_loads(answer, 0, NULL);
     json_t *ours = own_result(paper);
@@ -285,15 +284,13 @@ static bool compare(const struct paper *paper, const char *answer,
     bool same = json_is_true(json_object_get(theirs, "sound"));
     if (!same) {
         const char *said = json_string_value(json_object_get(theirs, "why"));
-        (void)snprintf(why, EXAM_CERTIFICATE_MAX + 1, "the events are unsound: %.200s",
-                       said ? said : "no answer that can be read");
+        wf_say(why, TEXT_GATE_UNSOUND, {"reason", said});
     }
     json_object_foreach(ours, member, value)
     {
         if (!same || json_equal(value, json_object_get(theirs, member)))
             continue;
-        (void)snprintf(why, EXAM_CERTIFICATE_MAX + 1, "the second implementation gives another %s",
-                       member);
+        wf_say(why, TEXT_GATE_DIFFERS, {"member", member});
         same = false;
     }
     json_decref(theirs);
@@ -304,19 +301,20 @@ static bool compare(const struct paper *paper, const char *answer,
 bool exam_gate_agrees(struct exam_service *service, const char *handle, const struct paper *paper,
                       char why[static EXAM_CERTIFICATE_MAX + 1])
 {
-    struct wf_buffer json = {0};
+    struct wf_buffer json = {0}, said = {0};
     struct wf_error error = {0};
     bool agrees = false;
-    why[0] = '\0';
     if (!service->recheck)
-        (void)snprintf(why, EXAM_CERTIFICATE_MAX + 1, "there is no second implementation");
+        wf_buffer_text(&said, TEXT_GATE_MISSING);
     else if (exam_gate_input(service, handle, paper, &json, &error))
-        (void)snprintf(why, EXAM_CERTIFICATE_MAX + 1, "%s", error.text);
+        wf_say(&said, TEXT_GATE_UNREADABLE, {"reason", error.text});
     else {
         char *answer = service->recheck((const char *)json.data);
-        agrees = answer && compare(paper, answer, why);
+        agrees = answer && compare(paper, answer, &said);
         free(answer);
     }
+    (void)snprintf(why, EXAM_CERTIFICATE_MAX + 1, "%s", wf_buffer_string(&said));
+    wf_buffer_fini(&said);
     wf_buffer_fini(&json);
     return agrees;
 }

@@ -235,39 +235,53 @@ static struct barred count_barred(const struct problem *problem, const struct po
     return barred;
 }
 
+static void say_conflicts(const struct barred *barred, struct wf_buffer *out)
+{
+    static const char *const texts[8] = {
+        [ENDORSE__V1__TOKEN_KIND__TOKEN_PERSON] = TEXT_SAME_PERSON,
+        [ENDORSE__V1__TOKEN_KIND__TOKEN_EMPLOYER] = TEXT_SAME_EMPLOYER,
+        [ENDORSE__V1__TOKEN_KIND__TOKEN_ADDRESS] = TEXT_SAME_ADDRESS,
+        [ENDORSE__V1__TOKEN_KIND__TOKEN_PHONE] = TEXT_SAME_PHONE,
+        [ENDORSE__V1__TOKEN_KIND__TOKEN_MAIL_DOMAIN] = TEXT_SAME_DOMAIN,
+        [ENDORSE__V1__TOKEN_KIND__TOKEN_AUTHOR] = TEXT_SAME_AUTHOR,
+    };
+    struct wf_buffer kinds = {0};
+    for (int32_t kind = 1; kind < 8; kind++) {
+        if (!barred->kinds[kind] || !texts[kind])
+            continue;
+        if (kinds.length)
+            wf_buffer_text(&kinds, ", ");
+        wf_say(&kinds, texts[kind], {"count", wf_number(barred->kinds[kind])});
+    }
+    wf_say(out, kinds.length ? TEXT_CONFLICTS_BY_KIND : TEXT_CONFLICTS,
+           {"count", wf_number(barred->conflict)}, {"kinds", wf_buffer_string(&kinds)});
+    wf_buffer_fini(&kinds);
+}
+
 static void write_certificate(const struct problem *problem,
                               const struct assignment_certificate *found,
                               const struct pool_paper *paper, char *text, size_t size)
 {
-    static const char *const kinds[8] = {
-        [ENDORSE__V1__TOKEN_KIND__TOKEN_PERSON] = "a person in common",
-        [ENDORSE__V1__TOKEN_KIND__TOKEN_EMPLOYER] = "the same employer",
-        [ENDORSE__V1__TOKEN_KIND__TOKEN_ADDRESS] = "the same address",
-        [ENDORSE__V1__TOKEN_KIND__TOKEN_PHONE] = "the same phone",
-        [ENDORSE__V1__TOKEN_KIND__TOKEN_MAIL_DOMAIN] = "the same mail domain",
-        [ENDORSE__V1__TOKEN_KIND__TOKEN_AUTHOR] = "an earlier attempt read",
-    };
     struct barred barred = count_barred(problem, paper);
-    int length = snprintf(
-        text, size,
-        "%u paper%s want%s %llu readings; the %u reader%s who may have room for %llu%s: %llu "
-        "lack%s. For the first of these papers %d are qualified: %d of them have a conflict",
-        found->exam_count, found->exam_count == 1 ? "" : "s", found->exam_count == 1 ? "s" : "",
-        (unsigned long long)found->wanted, found->reviewer_count,
-        found->reviewer_count == 1 ? "" : "s", (unsigned long long)found->room,
-        found->elsewhere ? ", others give some" : "", (unsigned long long)found->shortage,
-        found->shortage == 1 ? "s" : "", barred.qualified, barred.conflict);
-    for (int32_t kind = 1; kind < 8 && length > 0 && (size_t)length < size; kind++)
-        if (barred.kinds[kind] && kinds[kind])
-            length += snprintf(text + length, size - (size_t)length, " (%d: %s)",
-                               barred.kinds[kind], kinds[kind]);
-    if (length > 0 && (size_t)length < size)
-        (void)snprintf(text + length, size - (size_t)length,
-                       ", %d had a seat of it or of an earlier attempt, %d are away, %d calibrate "
-                       "anew. Places "
-                       "for %llu more, with qualified readers whom nothing of this bars, would do.",
-                       barred.held, barred.away, barred.recalibrating,
-                       (unsigned long long)found->shortage);
+    struct wf_buffer out = {0};
+    wf_say(&out, TEXT_NEEDED, {"papers", wf_counted(found->exam_count, TEXT_PAPER, TEXT_PAPERS)},
+           {"readings", wf_number(found->wanted)},
+           {"readers", wf_counted(found->reviewer_count, TEXT_READER, TEXT_READERS)},
+           {"capacity", wf_number(found->room)});
+    if (found->elsewhere)
+        wf_buffer_format(&out, " %s", TEXT_ELSEWHERE);
+    wf_buffer_text(&out, " ");
+    wf_say(&out, TEXT_SHORT, {"short", wf_number(found->shortage)},
+           {"qualified", wf_number(barred.qualified)});
+    wf_buffer_text(&out, " ");
+    say_conflicts(&barred, &out);
+    wf_buffer_text(&out, " ");
+    wf_say(&out, TEXT_BARRED, {"held", wf_number(barred.held)}, {"away", wf_number(barred.away)},
+           {"recalibrating", wf_number(barred.recalibrating)});
+    wf_buffer_text(&out, " ");
+    wf_say(&out, TEXT_REMEDY, {"short", wf_number(found->shortage)});
+    (void)snprintf(text, size, "%s", wf_buffer_string(&out));
+    wf_buffer_fini(&out);
 }
 
 static void take_lacks(const struct problem *problem, struct pool_event *planned)

@@ -184,6 +184,22 @@ static bool has_lack(const struct pool_event *plan, const char *handle)
     return false;
 }
 
+/* The words of a certificate depend on the release and its translation; its numbers do not. */
+static bool have_same_numbers(const char *one, const char *other)
+{
+    static const char digits[] = "0123456789";
+    while (*one || *other) {
+        one += strcspn(one, digits);
+        other += strcspn(other, digits);
+        size_t length = strspn(one, digits);
+        if (length != strspn(other, digits) || memcmp(one, other, length) != 0)
+            return false;
+        one += length;
+        other += length;
+    }
+    return true;
+}
+
 /* A paper can lack twice, each time with a certificate of its own. */
 static void compare_lacks(struct pool_replay *replay, const struct pool_event *said,
                           const struct pool_event *makes)
@@ -192,7 +208,7 @@ static void compare_lacks(struct pool_replay *replay, const struct pool_event *s
     int32_t same = 0;
     while (same < said->lack_count && same < makes->lack_count &&
            strcmp(said->lacks[same].handle, makes->lacks[same].handle) == 0 &&
-           strcmp(said->lacks[same].certificate, makes->lacks[same].certificate) == 0)
+           have_same_numbers(said->lacks[same].certificate, makes->lacks[same].certificate))
         same++;
     if (same == said->lack_count && same == makes->lack_count)
         return;
