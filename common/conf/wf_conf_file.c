@@ -5,9 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Put behind the text of every file: a section that is not closed has no such key, and so does not
- * pass in silence, which libconfuse would allow. */
-#define END_KEY "end_of_file"
 #define TOP_LEVEL "root" /* what libconfuse calls it */
 
 enum { REASON_MAX = 160 };
@@ -32,7 +29,7 @@ __attribute__((format(printf, 2, 0))) static void report(cfg_t *section, const c
     if (reading->error.code != WF_OK)
         return; /* the first error is the cause of the others */
     (void)vsnprintf(reason, sizeof reason, format, arguments);
-    bool unclosed = strstr(reason, END_KEY) != NULL;
+    bool unclosed = strstr(reason, WF_CONF_END_KEY) != NULL;
     (void)wf_fail(&reading->error, WF_CONFIG, "%s:%d: %s", section->filename, section->line,
                   unclosed ? "a brace before it is not closed" : reason);
 }
@@ -58,7 +55,7 @@ static cfg_t *open_file(const struct wf_conf_kind *kind, const char *name)
     cfg_opt_t *options = calloc(count + 2, sizeof *options);
     WF_ASSERT(options);
     memcpy(options, kind->options, count * sizeof *options);
-    options[count] = (cfg_opt_t)CFG_STR(END_KEY, NULL, CFGF_NODEFAULT);
+    options[count] = (cfg_opt_t)CFG_STR(WF_CONF_END_KEY, NULL, CFGF_NODEFAULT);
     cfg_t *file = cfg_init(options, CFGF_NONE);
     WF_ASSERT(file);
     free(options);
@@ -121,7 +118,7 @@ int wf_conf_file_read(const char *path, const char *name, const struct wf_conf_k
     int result = wf_conf_text_load(path, name, &text, error);
     if (!result) {
         wf_conf_text_blank((char *)text.data);
-        wf_buffer_text(&text, "\n" END_KEY " = yes\n");
+        wf_buffer_text(&text, "\n" WF_CONF_END_KEY " = yes\n");
         *file = open_file(kind, name);
         result = parse(*file, &text, context, error);
         if (!result)

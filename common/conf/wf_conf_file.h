@@ -11,6 +11,10 @@
 
 #include <confuse.h>
 
+/* Appended to every text.  libconfuse would accept a section that is never closed; with this top-level
+ * key inside it, that is an error. */
+#define WF_CONF_END_KEY "end_of_file"
+
 /* What a kind of file looks like. */
 struct wf_conf_kind {
     const cfg_opt_t *options;     /* of the top level, ended by CFG_END() */

@@ -96,12 +96,3 @@ int wf_conf_text_load(const char *path, const char *name, struct wf_buffer *text
     text->length = start + length;
     return 0;
 }
-
-int wf_conf_text_read(const char *path, struct wf_buffer *text, struct wf_error *error)
-{
-    size_t start = text->length;
-    if (wf_conf_text_load(path, path, text, error) != 0)
-        return -1;
-    wf_conf_text_blank((char *)text->data + start);
-    return 0;
-}

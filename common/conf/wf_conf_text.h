@@ -18,9 +18,6 @@ enum { WF_CONF_TEXT_MAX = 512 * 1024 };
  * WF_CONFIG: it cannot be read, is larger than WF_CONF_TEXT_MAX, or "<name>:<line>: not UTF-8; ...". */
 int wf_conf_text_load(const char *path, const char *name, struct wf_buffer *text,
                       struct wf_error *error) WF_MUST_CHECK;
-/* The same for libconfuse: comments are blanked, errors call the file by its path. */
-int wf_conf_text_read(const char *path, struct wf_buffer *text,
-                      struct wf_error *error) WF_MUST_CHECK;
 /* Blanks the comments of a text: "#" and "//" to the end of the line, and C comments, outside
  * quotes. */
 void wf_conf_text_blank(char *text);

@@ -32,7 +32,6 @@ static const struct {
 
 struct place {
     const struct wf_policy_source *source;
-    const char *file;
     const struct wf_association *association; /* NULL: network.conf, which must give every key */
     wf_policy_idle_f *each;
     void *context;
@@ -40,8 +39,8 @@ struct place {
 
 static void tell(const struct place *place, cfg_t *section, const char *key, const char *why)
 {
-    place->each(place->context, place->file, wf_policy_source_line(place->source, section, key),
-                key, why);
+    place->each(place->context, place->source->name,
+                wf_policy_source_line(place->source, section, key), key, why);
 }
 
 static bool is_word(const char *words, const char *value)
@@ -52,20 +51,10 @@ static bool is_word(const char *words, const char *value)
     return found;
 }
 
-/* A section has the keys of its kind alone. */
-static bool gives(cfg_t *section, const char *key)
-{
-    for (const cfg_opt_t *option = section->opts; option->name != NULL; option++) {
-        if (strcmp(option->name, key) == 0)
-            return cfg_size(section, key) > 0;
-    }
-    return false;
-}
-
 static void check_only(const struct place *place, cfg_t *section)
 {
     for (size_t i = 0; i < sizeof only / sizeof only[0]; i++) {
-        if (gives(section, only[i].key) &&
+        if (wf_policy_gives(section, only[i].key) &&
             !is_word(only[i].words, cfg_getstr(section, only[i].key)))
             tell(place, section, only[i].key, only[i].why);
     }
@@ -86,7 +75,7 @@ static void check_section(const struct place *place, cfg_t *section, wf_date fro
 {
     check_only(place, section);
     for (size_t i = 0; place->association != NULL && i < sizeof idle / sizeof idle[0]; i++) {
-        if (gives(section, idle[i].key) &&
+        if (wf_policy_gives(section, idle[i].key) &&
             is_idle(i, wf_policy_edition(place->association, from), category))
             tell(place, section, idle[i].key, idle[i].why);
     }
@@ -95,6 +84,12 @@ static void check_section(const struct place *place, cfg_t *section, wf_date fro
 static void check_file(const struct place *place)
 {
     cfg_t *file = place->source->file;
+    for (guint i = 0; i < place->source->skipped->len; i++) {
+        const struct wf_policy_skipped *one =
+            &g_array_index(place->source->skipped, struct wf_policy_skipped, i);
+        place->each(place->context, place->source->name, one->line, one->key,
+                    "new_keys lists it, but this version of Endorse does not know it");
+    }
     for (unsigned i = 0; i < cfg_size(file, "association"); i++)
         check_only(place, cfg_getnsec(file, "association", i));
     for (unsigned i = 0; i < cfg_size(file, "edition"); i++) {
@@ -111,15 +106,12 @@ static void check_file(const struct place *place)
 void wf_policy_idle(const struct wf_policy_files *files, wf_policy_idle_f *each, void *context)
 {
     struct place place = {.source = &files->network,
-                          .file = WF_POLICY_NETWORK_FILE,
+
                           .each = each,
                           .context = context};
     check_file(&place);
     for (int32_t i = 0; i < files->book.count; i++) {
-        char name[sizeof files->book.associations[i].id + sizeof ".conf"];
-        (void)g_snprintf(name, sizeof name, "%s.conf", files->book.associations[i].id);
         place.source = &files->own[i];
-        place.file = name;
         place.association = &files->book.associations[i];
         check_file(&place);
     }

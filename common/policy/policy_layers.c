@@ -1,23 +1,23 @@
-/* The layers network.conf and <association>.conf, laid over each other for every date on which one of them
- * changes something. */
+/* Lays <association>.conf over network.conf, for every date on which one of them changes something. */
 #include "policy_layers.h"
 
 #include "policy_words.h"
 #include "policy_zone.h"
+#include "wf_category_names.h"
+#include "wf_text.h"
 
-#include <glib.h>
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 enum { CODE_MAX = 16 };
 
-/* The values were checked while the file was read. */
-static void section_apply(cfg_t *section, const struct wf_policy_keys *keys, void *target)
+/* Leaves out the values that were refused, so that the rest of a file with mistakes is still checked. */
+static void section_apply(const struct wf_policy_source *source, cfg_t *section,
+                          const struct wf_policy_keys *keys, void *target)
 {
-    for (size_t i = 0; i < keys->count; i++) {
-        cfg_opt_t *option = cfg_getopt(section, keys->rows[i].name);
-        for (unsigned n = 0; n < cfg_opt_size(option); n++) {
+    for (size_t i = 0; section != NULL && i < keys->count; i++) {
+        cfg_opt_t *option = cfg_getnopt(section, (unsigned)i); /* made from these rows, in order */
+        for (unsigned n = 0;
+             n < cfg_opt_size(option) && !g_hash_table_contains(source->refused, option); n++) {
             int status =
                 wf_policy_key_put(&keys->rows[i], target, n, cfg_opt_getnstr(option, n), NULL);
             WF_ASSERT(status == 0);
@@ -25,192 +25,208 @@ static void section_apply(cfg_t *section, const struct wf_policy_keys *keys, voi
     }
 }
 
-/* "every" goes first, whatever its place in the file, so that a category's own figure wins. */
-static void categories_apply(cfg_t *section, struct wf_edition *edition)
-{
-    cfg_t *every = cfg_gettsec(section, "category", WF_POLICY_EVERY);
-    for (int c = 1; every != NULL && c < WF_CATEGORIES; c++)
-        section_apply(every, &wf_category_keys, &edition->categories[c]);
-    for (unsigned i = 0; i < cfg_size(section, "category"); i++) {
-        cfg_t *category = cfg_getnsec(section, "category", i);
-        int c = wf_policy_category_find(cfg_title(category));
-        if (c > 0)
-            section_apply(category, &wf_category_keys, &edition->categories[c]);
-    }
-}
-
 wf_date wf_policy_edition_date(cfg_t *section)
 {
     wf_date date = WF_NO_DATE;
-    WF_ASSERT(wf_date_parse(cfg_title(section), &date));
-    return date;
+    return wf_date_parse(cfg_title(section), &date) ? date : WF_NO_DATE;
 }
 
-wf_date wf_policy_next_date(cfg_t *file, wf_date after, wf_date best)
+/* The file's first edition after a date; NULL if there is none. */
+static cfg_t *edition_after(cfg_t *file, wf_date after)
 {
+    cfg_t *best = NULL;
     for (unsigned i = 0; i < cfg_size(file, "edition"); i++) {
-        wf_date date = wf_policy_edition_date(cfg_getnsec(file, "edition", i));
-        if (date > after && (best == WF_NO_DATE || date < best))
-            best = date;
+        cfg_t *section = cfg_getnsec(file, "edition", i);
+        wf_date date = wf_policy_edition_date(section);
+        if (date > after && (best == NULL || date < wf_policy_edition_date(best)))
+            best = section;
     }
     return best;
 }
 
-/* The editions of a file up to a date, in the order of their dates. */
-static void layer_apply(cfg_t *file, wf_date until, struct wf_edition *edition)
+/* Walks the editions that are in force on a date, earliest first; `last` starts as NULL. */
+static cfg_t *edition_next(cfg_t *file, cfg_t *last, wf_date on)
 {
-    for (wf_date date = wf_policy_next_date(file, WF_NO_DATE, WF_NO_DATE);
-         date != WF_NO_DATE && date <= until; date = wf_policy_next_date(file, date, WF_NO_DATE)) {
-        char title[WF_DATE_TEXT];
-        wf_date_format(date, title);
-        cfg_t *section = cfg_gettsec(file, "edition", title);
-        section_apply(section, &wf_edition_keys, edition);
-        categories_apply(section, edition);
+    cfg_t *next = edition_after(file, last ? wf_policy_edition_date(last) : WF_NO_DATE);
+    return next && wf_policy_edition_date(next) <= on ? next : NULL;
+}
+
+/* "every" goes first, wherever it stands in the file, so that a category's own figure wins. */
+static void layer_apply(const struct wf_policy_source *source, struct wf_edition *edition)
+{
+    for (cfg_t *section = NULL; (section = edition_next(source->file, section, edition->from));) {
+        cfg_t *every = cfg_gettsec(section, "category", WF_POLICY_EVERY);
+        section_apply(source, section, &wf_edition_keys, edition);
+        for (int c = 1; c < WF_CATEGORIES; c++) {
+            section_apply(source, every, &wf_category_keys, &edition->categories[c]);
+            section_apply(source, cfg_gettsec(section, "category", wf_category_code(c)),
+                          &wf_category_keys, &edition->categories[c]);
+        }
     }
 }
 
-/* What no single value can show to be wrong. */
-static int edition_check(const char *file, const struct wf_edition *edition, struct wf_error *error)
+cfg_t *wf_policy_giver(cfg_t *file, wf_date on, int category, const char *key, cfg_t **edition)
 {
-    const char *wrong = NULL;
+    cfg_t *found = NULL;
+    for (cfg_t *section = NULL; (section = edition_next(file, section, on));) {
+        cfg_t *giver =
+            category ? cfg_gettsec(section, "category", wf_category_code(category)) : section;
+        if (category && !wf_policy_gives(giver, key))
+            giver = cfg_gettsec(section, "category", WF_POLICY_EVERY);
+        if (wf_policy_gives(giver, key)) {
+            found = giver;
+            *edition = section;
+        }
+    }
+    return found;
+}
+
+/* ---- values that contradict each other ---- */
+
+/* Later editions inherit a mistake; it is reported for the first one only. */
+static void contradiction(struct wf_policy_source *own, const struct wf_edition *edition,
+                          int category, const char *what)
+{
+    g_autofree char *reason =
+        category ? g_strdup_printf("category %s has %s", wf_category_code(category), what)
+                 : g_strdup(what);
+    for (guint i = 0; i < own->mistakes->len; i++) {
+        if (g_str_has_suffix(own->mistakes->pdata[i], reason))
+            return;
+    }
+    wf_policy_mistake(own, 0, "edition %s: %s", edition->name, reason);
+}
+
+static void edition_check(struct wf_policy_source *own, const struct wf_edition *edition)
+{
     if (edition->exam_part1_pass > edition->exam_part1_items)
-        wrong = "exam_part1_pass is more than there are items";
-    else if (edition->renewal == WF_RENEWAL_ANNUAL && edition->cycle_years != 1)
-        wrong = "an annual renewal has cycle_years = 1";
-    else if (edition->review_windows == WF_WINDOWS_DATES && edition->review_date_count == 0)
-        wrong = "review_windows = dates needs review_dates";
-    for (int c = 1; wrong == NULL && c < WF_CATEGORIES; c++) {
+        contradiction(own, edition, 0, "exam_part1_pass is more than exam_part1_items");
+    if (edition->renewal == WF_RENEWAL_ANNUAL && edition->cycle_years != 1)
+        contradiction(own, edition, 0, "an annual renewal has cycle_years = 1");
+    if (edition->review_windows == WF_WINDOWS_DATES && edition->review_date_count == 0)
+        contradiction(own, edition, 0, "review_windows = dates needs review_dates");
+    for (int c = 1; c < WF_CATEGORIES; c++) {
         const struct wf_category_policy *category = &edition->categories[c];
         if (category->role_slots > category->ratings)
-            wrong = "a category has more rater_roles than ratings";
-        else if (category->rsc_months_max != 0 &&
-                 category->rsc_months_min > category->rsc_months_max)
-            wrong = "a category has rsc_months_min above rsc_months_max";
+            contradiction(own, edition, c, "more rater_roles than ratings");
+        if (category->rsc_months_max != 0 && category->rsc_months_min > category->rsc_months_max)
+            contradiction(own, edition, c, "rsc_months_min above rsc_months_max");
     }
-    for (int32_t i = 1; wrong == NULL && i < edition->renewal_reminders; i++) {
+    for (int32_t i = 1; i < edition->renewal_reminders; i++) {
         if (edition->renewal_reminder_days[i] >= edition->renewal_reminder_days[i - 1])
-            wrong = "renewal_reminder_days must fall";
+            contradiction(own, edition, 0, "renewal_reminder_days must fall, as in {60, 30, 7}");
     }
-    if (wrong != NULL)
-        return wf_fail(error, WF_CONFIG, "%s: edition %s: %s", file, edition->name, wrong);
-    return 0;
 }
 
-static int editions_make(cfg_t *network, cfg_t *own, const char *name,
-                         struct wf_association *association, struct wf_error *error)
+static void editions_make(const struct wf_policy_source *network, struct wf_policy_source *own,
+                          struct wf_association *association)
 {
-    wf_date date = WF_NO_DATE;
-    for (;;) {
-        wf_date next =
-            wf_policy_next_date(own, date, wf_policy_next_date(network, date, WF_NO_DATE));
-        if (next == WF_NO_DATE)
-            return 0;
-        if (association->edition_count == WF_EDITIONS_MAX)
-            return wf_fail(error, WF_CONFIG, "%s: more than %d editions with those of %s", name,
-                           WF_EDITIONS_MAX, WF_POLICY_NETWORK_FILE);
+    for (wf_date date = WF_NO_DATE;;) {
+        cfg_t *shared = edition_after(network->file, date), *next = edition_after(own->file, date);
+        if (!next || (shared && wf_policy_edition_date(shared) < wf_policy_edition_date(next)))
+            next = shared;
+        if (!next)
+            return;
+        if (association->edition_count == WF_EDITIONS_MAX) {
+            wf_policy_mistake(own, 0, "more than %d editions with those of %s", WF_EDITIONS_MAX,
+                              WF_POLICY_NETWORK_FILE);
+            return;
+        }
         struct wf_edition *edition = &association->editions[association->edition_count++];
-        edition->from = date = next;
+        edition->from = date = wf_policy_edition_date(next);
         wf_date_format(date, edition->name);
-        layer_apply(network, date, edition);
-        layer_apply(own, date, edition);
-        if (edition_check(name, edition, error) != 0)
-            return -1;
+        layer_apply(network, edition);
+        layer_apply(own, edition);
+        edition_check(own, edition);
         edition->membership_required = edition->membership != WF_MEMBER_ENCOURAGED;
     }
 }
 
-/* ---- completeness: nothing is decided by a default that no file shows ---- */
+/* ---- completeness ---- */
 
-static int section_complete(cfg_t *section, cfg_t *other, const struct wf_policy_keys *keys,
-                            const char *where, struct wf_error *error)
+/* One of the two sections must set each key that has no default. */
+static void section_complete(struct wf_policy_source *source, cfg_t *section, cfg_t *other,
+                             const struct wf_policy_keys *keys, const char *where)
 {
     for (size_t i = 0; i < keys->count; i++) {
-        const char *name = keys->rows[i].name;
-        bool given = (section != NULL && cfg_size(section, name) > 0) ||
-                     (other != NULL && cfg_size(other, name) > 0);
-        if (!given && !wf_policy_key_is_optional(&keys->rows[i]))
-            return wf_fail(error, WF_CONFIG, "%s: %s is missing", where, name);
-    }
-    return 0;
-}
-
-/* Keys of an edition that came after the first release: a network.conf without them goes on as it did. */
-static void later_keys_fill(cfg_t *edition)
-{
-    static const char *const later[][2] = {{"grace_listed", "true"}, {"rating_low_points", "2"}};
-    for (size_t i = 0; i < sizeof later / sizeof later[0]; i++) {
-        if (cfg_size(edition, later[i][0]) == 0)
-            (void)cfg_setstr(edition, later[i][0], later[i][1]);
+        const struct wf_policy_key *key = &keys->rows[i];
+        const char *fallback = wf_policy_key_default(key);
+        if (wf_policy_gives(section, key->name) || wf_policy_gives(other, key->name))
+            continue;
+        if (fallback && (section || other))
+            (void)cfg_setstr(section ? section : other, key->name, fallback);
+        else if (key->kind == WF_KEY_CHOICE)
+            wf_policy_mistake(source, 0, "%s%s is missing; use one of %s", where, key->name,
+                              key->words);
+        else
+            wf_policy_mistake(source, 0, "%s%s is missing", where, key->name);
     }
 }
 
-int wf_policy_network_check(cfg_t *network, struct wf_error *error)
+void wf_policy_network_check(struct wf_policy_source *network)
 {
-    wf_date first = wf_policy_next_date(network, WF_NO_DATE, WF_NO_DATE);
-    if (first == WF_NO_DATE)
-        return wf_fail(error, WF_CONFIG, "%s: there is no edition", WF_POLICY_NETWORK_FILE);
-    char title[WF_DATE_TEXT];
-    wf_date_format(first, title);
-    cfg_t *edition = cfg_gettsec(network, "edition", title);
-    char where[64];
-    later_keys_fill(edition);
-    (void)snprintf(where, sizeof where, "%s: edition %s", WF_POLICY_NETWORK_FILE, title);
-    if (section_complete(edition, NULL, &wf_edition_keys, where, error) != 0)
-        return -1;
-    cfg_t *every = cfg_gettsec(edition, "category", WF_POLICY_EVERY);
+    cfg_t *edition = edition_after(network->file, WF_NO_DATE);
+    if (edition == NULL) {
+        wf_policy_mistake(network, 0, "there is no edition");
+        return;
+    }
+    g_autofree char *where = g_strdup_printf("edition %s: ", cfg_title(edition));
+    section_complete(network, edition, NULL, &wf_edition_keys, where);
     for (int c = 1; c < WF_CATEGORIES; c++) {
-        const char *name = wf_policy_category_name(c);
-        (void)snprintf(where, sizeof where, "%s: edition %s: category %s", WF_POLICY_NETWORK_FILE,
-                       title, name);
-        cfg_t *category = cfg_gettsec(edition, "category", name);
-        if (section_complete(category, every, &wf_category_keys, where, error) != 0)
-            return -1;
+        g_autofree char *inner = g_strdup_printf("%scategory %s: ", where, wf_category_code(c));
+        section_complete(network, cfg_gettsec(edition, "category", wf_category_code(c)),
+                         cfg_gettsec(edition, "category", WF_POLICY_EVERY), &wf_category_keys,
+                         inner);
     }
-    return 0;
 }
 
 /* ---- an association ---- */
 
-/* What events may name (proto/SPEC.md 5.2). */
-static bool is_association_code(const char *id)
+int wf_policy_id_check(const char *id, struct wf_error *error)
 {
-    size_t length = strlen(id);
-    static const char allowed[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-";
     _Static_assert(CODE_MAX < sizeof((struct wf_association *)0)->id, "a code fits");
-    return length > 0 && length <= CODE_MAX && strspn(id, allowed) == length &&
-           g_ascii_isalpha(id[0]);
+    if (strlen(id) <= CODE_MAX && wf_text_is_code(id))
+        return 0;
+    return wf_fail(error, WF_CONFIG,
+                   "association \"%.40s\": 1 to %d letters, digits or hyphens, the first a letter",
+                   id, CODE_MAX);
 }
 
-int wf_policy_association_make(cfg_t *network, cfg_t *own, const char *name,
-                               struct wf_policy_book *book, struct wf_error *error)
+static void head_make(struct wf_policy_source *own, struct wf_association *association,
+                      struct wf_zone *zone)
 {
-    if (book->count == WF_ASSOCIATIONS_MAX)
-        return wf_fail(error, WF_CONFIG, "%s: more than %d associations", name,
-                       WF_ASSOCIATIONS_MAX);
-    struct wf_association *association = &book->associations[book->count];
-    cfg_t *section = cfg_size(own, "association") == 1 ? cfg_getnsec(own, "association", 0) : NULL;
-    if (section == NULL)
-        return wf_fail(error, WF_CONFIG, "%s: there is no association", name);
-    const char *id = cfg_title(section);
-    if (!is_association_code(id))
-        return wf_fail(
-            error, WF_CONFIG,
-            "%s:%d: association \"%.40s\": 1 to %d letters, digits or hyphens, the first "
-            "a letter",
-            name, section->line, id, CODE_MAX);
-    if (strlen(id) + strlen(".conf") != strlen(name) || strncmp(id, name, strlen(id)) != 0)
-        return wf_fail(error, WF_CONFIG,
-                       "%s:%d: association \"%s\" belongs into a file of its name", name,
-                       section->line, id);
-    memcpy(association->id, id, strlen(id) + 1);
     struct wf_error reason = {.code = WF_OK};
-    if (section_complete(section, NULL, &wf_association_keys, name, error) != 0)
-        return -1;
-    section_apply(section, &wf_association_keys, association);
-    if (wf_policy_zone_read(association->time_zone, &book->zones[book->count], &reason) != 0)
-        return wf_fail(error, WF_CONFIG, "%s:%d: %s", name, section->line, reason.text);
-    if (editions_make(network, own, name, association, error) != 0)
-        return -1;
-    book->count++;
-    return 0;
+    cfg_t *section = cfg_getnsec(own->file, "association", 0);
+    const char *id = cfg_title(section);
+    g_autofree char *name = g_strconcat(id, ".conf", NULL);
+    if (wf_policy_id_check(id, &reason) != 0)
+        wf_policy_mistake(own, section->line, "%s", reason.text);
+    else if (strcmp(name, own->name) != 0)
+        wf_policy_mistake(own, section->line, "association \"%s\" belongs in a file named %s", id,
+                          name);
+    (void)g_strlcpy(association->id, id, sizeof association->id);
+    section_complete(own, section, NULL, &wf_association_keys, "");
+    section_apply(own, section, &wf_association_keys, association);
+    if (association->time_zone[0] &&
+        wf_policy_zone_read(association->time_zone, zone, &reason) != 0)
+        wf_policy_mistake(own, wf_policy_source_line(own, section, "time_zone"), "%s", reason.text);
+}
+
+void wf_policy_association_make(const struct wf_policy_source *network,
+                                struct wf_policy_source *own, struct wf_policy_book *book)
+{
+    if (book->count == WF_ASSOCIATIONS_MAX) {
+        wf_policy_mistake(own, 0, "more than %d associations", WF_ASSOCIATIONS_MAX);
+        return;
+    }
+    struct wf_association *association = &book->associations[book->count];
+    if (cfg_size(own->file, "association") == 0)
+        wf_policy_mistake(own, 0, "there is no association");
+    else
+        head_make(own, association, &book->zones[book->count]);
+    editions_make(network, own, association);
+    if (own->mistakes->len == 0)
+        book->count++;
+    else
+        memset(association, 0, sizeof *association); /* the next file gets its place */
 }

@@ -1,4 +1,4 @@
-/* policy_layers.h - from the files as they stand to the editions that decide; for this folder alone. */
+/* policy_layers.h - from the parsed files to the editions that decide.  Private to this folder. */
 #ifndef WF_POLICY_LAYERS_H
 #define WF_POLICY_LAYERS_H
 
@@ -8,21 +8,23 @@
 
 #define WF_POLICY_NETWORK_FILE "network.conf"
 
-/* The earliest edition of network.conf gives every key, for every category. */
-int wf_policy_network_check(cfg_t *network, struct wf_error *error) WF_MUST_CHECK;
-/* Adds the association of a file, which is called `name`, to the book. */
-int wf_policy_association_make(cfg_t *network, cfg_t *own, const char *name,
-                               struct wf_policy_book *book, struct wf_error *error) WF_MUST_CHECK;
-/* The date from which a section `edition` is in force. */
-wf_date wf_policy_edition_date(cfg_t *section);
-/* The first date after `after` on which the file has an edition, if that is before `best`; else `best`. */
-wf_date wf_policy_next_date(cfg_t *file, wf_date after, wf_date best);
-
-/* The folder: network.conf, the associations' files in the order of their names, and the book made of them. */
 struct wf_policy_files {
     struct wf_policy_source network;
-    struct wf_policy_source own[WF_ASSOCIATIONS_MAX]; /* as the associations of the book */
+    struct wf_policy_source own[WF_ASSOCIATIONS_MAX]; /* in the order of the book's associations */
     struct wf_policy_book book;
 };
+
+/* Checks that the first edition of network.conf sets every key, for every category. */
+void wf_policy_network_check(struct wf_policy_source *network);
+/* Adds the file's association to the book, unless the file has mistakes; adds those it finds. */
+void wf_policy_association_make(const struct wf_policy_source *network,
+                                struct wf_policy_source *own, struct wf_policy_book *book);
+/* An ID must be one that events can name (proto/SPEC.md 5.2). */
+int wf_policy_id_check(const char *id, struct wf_error *error) WF_MUST_CHECK;
+/* The day an `edition` section takes effect; WF_NO_DATE if its title is not a date. */
+wf_date wf_policy_edition_date(cfg_t *section);
+/* The section of a file whose value of `key` counts on a date, and its edition; NULL if there is none.
+ * Category 0 asks for a key of the edition itself. */
+cfg_t *wf_policy_giver(cfg_t *file, wf_date on, int category, const char *key, cfg_t **edition);
 
 #endif

@@ -90,6 +90,8 @@ void wf_policy_plain_value(const struct wf_policy_key *key, cfg_opt_t *option, c
         g_string_append(value, i > 0 ? ", " : "");
         add_item(value, key, cfg_opt_getnstr(option, i));
     }
+    if (value->len == 0)
+        g_string_append(value, "none");
     bool is_none = strcmp(value->str, "none") == 0;
     if (key->kind == WF_KEY_MONEY && currency[0] != '\0')
         g_string_prepend(g_string_prepend_c(value, ' '), currency);

@@ -1,17 +1,115 @@
 #include "policy_source.h"
 
 #include "policy_words.h"
+#include "wf_category_names.h"
 
-#include <stdlib.h>
 #include <string.h>
 
-/* ---- checks while the file is read, so that the error has its line ---- */
+enum { KEY_MAX = 63, TYPING_ERRORS_MOST = 3, STRANGERS_MOST = 500, INFANT_LINE = 1 };
+
+void wf_policy_mistake(struct wf_policy_source *source, int line, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    g_autofree char *reason = g_strdup_vprintf(format, arguments);
+    va_end(arguments);
+    g_autofree char *text = line ? g_strdup_printf("%s:%d: %s", source->name, line, reason)
+                                 : g_strdup_printf("%s: %s", source->name, reason);
+    /* A quoted value may have been cut inside a character. */
+    g_ptr_array_add(source->mistakes, g_utf8_make_valid(text, -1));
+}
+
+static const struct wf_policy_keys no_keys;
+static const struct {
+    const char *name;
+    const struct wf_policy_keys *keys;
+} sections[] = {{"association", &wf_association_keys},
+                {"edition", &wf_edition_keys},
+                {"category", &wf_category_keys}};
 
 static const struct wf_policy_keys *keys_of(const cfg_t *section)
 {
-    if (strcmp(section->name, "association") == 0)
-        return &wf_association_keys;
-    return strcmp(section->name, "edition") == 0 ? &wf_edition_keys : &wf_category_keys;
+    for (size_t i = 0; i < G_N_ELEMENTS(sections); i++) {
+        if (strcmp(section->name, sections[i].name) == 0)
+            return sections[i].keys;
+    }
+    return &no_keys;
+}
+
+/* ---- unknown keys ---- */
+
+/* Levenshtein distance, ignoring the case of what was typed. */
+static size_t distance(const char *typed, const char *key)
+{
+    size_t row[KEY_MAX + 1] = {0}, length = strnlen(key, KEY_MAX);
+    for (size_t k = 0; k <= length; k++)
+        row[k] = k;
+    for (; *typed; typed++) {
+        size_t diagonal = row[0]++;
+        for (size_t k = 1; k <= length; k++) {
+            size_t replaced = diagonal + (g_ascii_tolower(*typed) != key[k - 1]);
+            diagonal = row[k];
+            row[k] = MIN(replaced, MIN(row[k], row[k - 1]) + 1);
+        }
+    }
+    return row[length];
+}
+
+static char *advice_for(const char *typed, const struct wf_policy_keys *keys)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(sections); i++) {
+        if (wf_policy_key_find(sections[i].keys, typed))
+            return g_strdup_printf("it belongs in %s \"...\" { }", sections[i].name);
+    }
+    g_autoptr(GString) all = g_string_new(keys->count ? "" : "association, edition, new_keys");
+    const char *nearest = NULL;
+    for (size_t i = 0; i < keys->count; i++) {
+        const char *key = keys->rows[i].name;
+        g_string_append_printf(all, "%s%s", i ? ", " : "", key);
+        if (!nearest || distance(typed, key) < distance(typed, nearest))
+            nearest = key;
+    }
+    return nearest && distance(typed, nearest) <= MIN(TYPING_ERRORS_MOST, strlen(typed) / 3)
+               ? g_strdup_printf("did you mean %s?", nearest)
+               : g_strdup_printf("the keys here are %s", all->str);
+}
+
+static bool is_known(const char *key)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(sections); i++) {
+        if (wf_policy_key_find(sections[i].keys, key))
+            return true;
+    }
+    return false;
+}
+
+/* ---- callbacks of the parser, which know the line ---- */
+
+static int check_stranger(cfg_t *section, cfg_opt_t *option, const char *value, void *result)
+{
+    struct wf_policy_source *source = wf_conf_context();
+    *(const char **)result = value;
+    if (cfg_opt_size(option) > 1) /* a list is reported once */
+        return 0;
+    if (g_hash_table_contains(source->new_keys, option->name) && !is_known(option->name)) {
+        struct wf_policy_skipped skipped = {.line = section->line};
+        (void)g_strlcpy(skipped.key, option->name, sizeof skipped.key);
+        g_array_append_val(source->skipped, skipped);
+        return 0;
+    }
+    g_autofree char *advice = advice_for(option->name, keys_of(section));
+    wf_policy_mistake(source, section->line, "no such option '%s'; %s", option->name, advice);
+    return 0;
+}
+
+static int announce(cfg_t *section, cfg_opt_t *option, const char *value, void *result)
+{
+    struct wf_policy_source *source = wf_conf_context();
+    (void)section;
+    (void)option;
+    (void)g_hash_table_add(source->new_keys, g_strdup(value));
+    *(const char **)result = value;
+    return 0;
 }
 
 static int check_value(cfg_t *section, cfg_opt_t *option, const char *value, void *result)
@@ -26,121 +124,174 @@ static int check_value(cfg_t *section, cfg_opt_t *option, const char *value, voi
     const struct wf_policy_key *key = wf_policy_key_find(keys_of(section), option->name);
     WF_ASSERT(key != NULL);
     unsigned item = wf_policy_key_is_list(key) ? cfg_opt_size(option) - 1 : 0;
-    int status = 0;
     if (item == 0 && !g_hash_table_insert(source->lines, option, GINT_TO_POINTER(section->line)))
-        status = wf_fail(&error, WF_INVALID, "%s: given twice", key->name);
-    else
-        status = wf_policy_key_put(key, &scratch, item, value, &error);
-    if (status != 0)
-        cfg_error(section, "%s", error.text);
+        wf_policy_mistake(source, section->line, "%s: given twice", key->name);
+    /* After "+=", other keys have used the scratch space since the earlier items. */
+    for (unsigned n = 0; n < item; n++)
+        (void)!wf_policy_key_put(key, &scratch, n, cfg_opt_getnstr(option, n), NULL);
+    if (wf_policy_key_put(key, &scratch, item, value, &error) != 0) {
+        wf_policy_mistake(source, section->line, "%s", error.text);
+        (void)g_hash_table_add(source->refused, option);
+    }
     *(const char **)result = value;
-    return status;
+    return 0;
+}
+
+static const char *last_title(cfg_opt_t *option)
+{
+    return cfg_title(cfg_opt_getnsec(option, cfg_opt_size(option) - 1));
 }
 
 static int check_edition(cfg_t *file, cfg_opt_t *option)
 {
-    const char *title = cfg_title(cfg_opt_getnsec(option, cfg_opt_size(option) - 1));
     wf_date date = 0;
-    if (wf_date_parse(title, &date))
-        return 0;
-    cfg_error(file, "edition \"%s\": its title must be the date from which it is in force", title);
-    return -1;
+    if (!wf_date_parse(last_title(option), &date))
+        wf_policy_mistake(
+            wf_conf_context(), file->line,
+            "edition \"%s\": its title must be the date it takes effect, such as 2026-01-01",
+            last_title(option));
+    return 0;
 }
 
 static int check_category(cfg_t *edition, cfg_opt_t *option)
 {
-    const char *title = cfg_title(cfg_opt_getnsec(option, cfg_opt_size(option) - 1));
+    const char *title = last_title(option);
     if (strcmp(title, WF_POLICY_EVERY) == 0 || wf_policy_category_find(title) != 0)
         return 0;
-    cfg_error(edition, "category \"%s\": there is no such category", title);
-    return -1;
+    g_autoptr(GString) all = g_string_new("");
+    for (int c = 1; c < WF_CATEGORIES; c++)
+        g_string_append_printf(all, "%s (%s), ", wf_category_code(c),
+                               wf_category_name(c, INFANT_LINE));
+    wf_policy_mistake(wf_conf_context(), edition->line,
+                      "category \"%s\": there is no such category; for both age lines, use %sor %s",
+                      title, all->str, WF_POLICY_EVERY);
+    return 0;
 }
 
 static int check_association(cfg_t *file, cfg_opt_t *option)
 {
-    if (cfg_opt_size(option) == 1)
-        return 0;
-    cfg_error(file, "a file describes one association");
-    return -1;
+    if (cfg_opt_size(option) > 1)
+        wf_policy_mistake(wf_conf_context(), file->line, "a file describes only one association");
+    return 0;
 }
 
 /* ---- libconfuse's tables, made from ours ---- */
 
-struct grammar {
-    cfg_opt_t *association, *edition, *category, *file;
-};
-
-/* The rows as options, with room for `more` sections behind them and the end. */
-static cfg_opt_t *options_make(const struct wf_policy_keys *keys, size_t more)
+static void add_option(GArray *options, const char *name, bool is_list, cfg_callback_t check)
 {
-    cfg_opt_t *options = calloc(keys->count + more + 1, sizeof *options);
-    WF_ASSERT(options != NULL);
-    for (size_t i = 0; i < keys->count; i++) {
-        const struct wf_policy_key *key = &keys->rows[i];
-        cfg_opt_t scalar = CFG_STR(key->name, NULL, CFGF_NODEFAULT);
-        cfg_opt_t list = CFG_STR_LIST(key->name, NULL, CFGF_NODEFAULT);
-        options[i] = wf_policy_key_is_list(key) ? list : scalar;
-        options[i].parsecb = check_value;
+    cfg_opt_t scalar = CFG_STR_CB(name, NULL, CFGF_NODEFAULT, check);
+    cfg_opt_t list = CFG_STR_LIST_CB(name, NULL, CFGF_NODEFAULT, check);
+    g_array_append_vals(options, is_list ? &list : &scalar, 1);
+}
+
+static GArray *options_make(const struct wf_policy_keys *keys, const GPtrArray *strangers)
+{
+    GArray *options = g_array_new(TRUE, TRUE, sizeof(cfg_opt_t));
+    for (size_t i = 0; i < keys->count; i++)
+        add_option(options, keys->rows[i].name, wf_policy_key_is_list(&keys->rows[i]), check_value);
+    for (guint i = 0; i < strangers->len; i++) {
+        if (!wf_policy_key_find(keys, strangers->pdata[i]))
+            add_option(options, strangers->pdata[i], true, check_stranger);
     }
     return options;
 }
 
-static void section_add(cfg_opt_t *options, size_t place, const char *name, cfg_opt_t *inner,
+static void add_section(GArray *options, const char *name, GArray *inner,
                         cfg_validate_callback_t check)
 {
-    cfg_opt_t section =
-        CFG_SEC(name, inner, CFGF_MULTI | CFGF_TITLE | CFGF_NO_TITLE_DUPES | CFGF_NODEFAULT);
+    cfg_opt_t section = CFG_SEC(name, (void *)inner->data,
+                                CFGF_MULTI | CFGF_TITLE | CFGF_NO_TITLE_DUPES | CFGF_NODEFAULT);
     section.validcb = check;
-    options[place] = section;
+    g_array_append_val(options, section);
 }
 
-static void grammar_make(struct grammar *grammar)
+static int parse(const char *path, const GPtrArray *strangers, struct wf_policy_source *source,
+                 struct wf_error *error)
 {
-    static const struct wf_policy_keys no_keys;
-    grammar->association = options_make(&wf_association_keys, 0);
-    grammar->category = options_make(&wf_category_keys, 0);
-    grammar->edition = options_make(&wf_edition_keys, 1);
-    section_add(grammar->edition, wf_edition_keys.count, "category", grammar->category,
-                check_category);
-    grammar->file = options_make(&no_keys, 2);
-    section_add(grammar->file, 0, "association", grammar->association, check_association);
-    section_add(grammar->file, 1, "edition", grammar->edition, check_edition);
+    g_autoptr(GArray) association = options_make(&wf_association_keys, strangers);
+    g_autoptr(GArray) category = options_make(&wf_category_keys, strangers);
+    g_autoptr(GArray) edition = options_make(&wf_edition_keys, strangers);
+    g_autoptr(GArray) file = options_make(&no_keys, strangers);
+    add_section(edition, "category", category, check_category);
+    add_section(file, "association", association, check_association);
+    add_section(file, "edition", edition, check_edition);
+    add_option(file, "new_keys", true, announce);
+    g_hash_table_remove_all(source->lines);
+    g_hash_table_remove_all(source->refused);
+    g_ptr_array_set_size(source->mistakes, 0);
+    return wf_conf_file_read(path, source->name,
+                             &(struct wf_conf_kind){.options = (void *)file->data}, source,
+                             &source->file, error);
 }
 
-static void grammar_free(struct grammar *grammar)
+/* Every word before an "=".  One from a comment or a text does no harm. */
+static void find_keys(const char *text, GPtrArray *keys)
 {
-    free(grammar->file);
-    free(grammar->edition);
-    free(grammar->category);
-    free(grammar->association);
+    static const char *const taken[] = {"association", "edition",       "category",
+                                        "new_keys",    WF_CONF_END_KEY, NULL};
+    g_autoptr(GRegex) pattern =
+        g_regex_new("([A-Za-z0-9_.-]{1,63}+)\\s*+\\+?=", G_REGEX_RAW, 0, NULL);
+    g_autoptr(GMatchInfo) match = NULL;
+    for (gboolean found = g_regex_match(pattern, text, 0, &match);
+         found && keys->len < STRANGERS_MOST; found = g_match_info_next(match, NULL)) {
+        g_autofree char *key = g_match_info_fetch(match, 1);
+        if (!g_strv_contains(taken, key) &&
+            !g_ptr_array_find_with_equal_func(keys, key, g_str_equal, NULL))
+            g_ptr_array_add(keys, g_strdup(key));
+    }
 }
 
-int wf_policy_source_read(const char *folder, const char *name, struct wf_policy_source *source,
-                          struct wf_error *error)
+void wf_policy_source_read(const char *folder, const char *name,
+                           const struct wf_policy_source *network, struct wf_policy_source *source)
 {
-    struct grammar grammar;
-    grammar_make(&grammar);
-    struct wf_conf_kind kind = {.options = grammar.file};
-    char *path = g_build_filename(folder, name, NULL);
-    *source = (struct wf_policy_source){.lines = g_hash_table_new(NULL, NULL)};
-    int status = wf_conf_file_read(path, name, &kind, source, &source->file, error);
-    if (status == 0 && !g_file_get_contents(path, &source->text, NULL, NULL))
-        status = wf_fail(error, WF_CONFIG, "%s cannot be read", path);
-    g_free(path);
-    grammar_free(&grammar);
-    if (status != 0)
-        wf_policy_source_free(source);
-    return status;
+    struct wf_error error = {0};
+    g_autofree char *path = g_build_filename(folder, name, NULL);
+    g_autoptr(GPtrArray) strangers = g_ptr_array_new_with_free_func(g_free);
+    *source = (struct wf_policy_source){
+        .name = g_strdup(name),
+        .lines = g_hash_table_new(NULL, NULL),
+        .refused = g_hash_table_new(NULL, NULL),
+        .new_keys = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
+        .skipped = g_array_new(FALSE, FALSE, sizeof(struct wf_policy_skipped)),
+        .mistakes = g_ptr_array_new_with_free_func(g_free)};
+    for (unsigned i = 0; network && i < cfg_size(network->file, "new_keys"); i++)
+        (void)g_hash_table_add(source->new_keys,
+                               g_strdup(cfg_getnstr(network->file, "new_keys", i)));
+    bool failed = parse(path, strangers, source, &error) != 0;
+    if (!g_file_get_contents(path, &source->text, NULL, NULL)) {
+        if (!failed)
+            wf_policy_mistake(source, 0, "it cannot be read");
+    } else if (failed) {
+        /* libconfuse stops at an unknown key, so a second pass makes every key of the text known to it.
+         * If that finds nothing (an empty list has no callback), the first error stands. */
+        find_keys(source->text, strangers);
+        failed = parse(path, strangers, source, &error) != 0 ||
+                 source->mistakes->len + source->skipped->len == 0;
+    }
+    if (failed)
+        g_ptr_array_add(source->mistakes, g_utf8_make_valid(error.text, -1));
 }
 
 void wf_policy_source_free(struct wf_policy_source *source)
 {
+    if (source->name == NULL)
+        return;
     if (source->file != NULL)
         (void)cfg_free(source->file);
-    if (source->lines != NULL)
-        g_hash_table_destroy(source->lines);
+    g_hash_table_destroy(source->lines);
+    g_hash_table_destroy(source->refused);
+    g_hash_table_destroy(source->new_keys);
+    g_array_unref(source->skipped);
+    g_ptr_array_unref(source->mistakes);
     g_free(source->text);
+    g_free(source->name);
     *source = (struct wf_policy_source){.file = NULL};
+}
+
+bool wf_policy_gives(cfg_t *section, const char *key)
+{
+    return section != NULL && wf_policy_key_find(keys_of(section), key) &&
+           cfg_size(section, key) > 0;
 }
 
 int wf_policy_source_line(const struct wf_policy_source *source, cfg_t *section, const char *key)

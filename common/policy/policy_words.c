@@ -60,10 +60,22 @@ bool wf_policy_key_is_list(const struct wf_policy_key *key)
            key->kind == WF_KEY_SLOTS;
 }
 
+const char *wf_policy_key_default(const struct wf_policy_key *key)
+{
+    static const char *const defaults[][2] = {
+#define WF_KEY_DEFAULT(key, value) {#key, value},
+#include "policy_keys.def"
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(defaults); i++) {
+        if (strcmp(defaults[i][0], key->name) == 0)
+            return defaults[i][1];
+    }
+    return NULL;
+}
+
 bool wf_policy_key_is_optional(const struct wf_policy_key *key)
 {
-    return key->least == 0 &&
-           (key->kind == WF_KEY_TEXT || key->kind == WF_KEY_EMAIL || key->kind == WF_KEY_URL);
+    return g_strcmp0(wf_policy_key_default(key), "") == 0;
 }
 
 const struct wf_policy_key *wf_policy_key_find(const struct wf_policy_keys *keys, const char *name)
@@ -121,21 +133,44 @@ static int read_number(const struct wf_policy_key *key, const char *text, int64_
     return 0;
 }
 
-/* "25" or "25.50" in minor units; every currency of the network has hundredths. */
-static int read_money(const struct wf_policy_key *key, const char *text, int64_t *minor,
-                      struct wf_error *error)
+/* "7", "7.5", or "7.25" in hundredths; -1 for anything else, and for a fraction that is too short. */
+static int64_t hundredths_of(const char *text, size_t decimals_least)
 {
     size_t whole = strspn(text, "0123456789");
     size_t part = text[whole] == '.' ? strspn(text + whole + 1, "0123456789") : 0;
-    bool shaped = text[whole] == '\0' || (part == 2 && text[whole + 3] == '\0');
+    bool shaped = text[whole] == '\0' ||
+                  (part >= decimals_least && part <= 2 && text[whole + 1 + part] == '\0');
     if (whole == 0 || whole > 9 || !shaped)
+        return -1;
+    int64_t fraction = part ? strtol(text + whole + 1, NULL, 10) : 0;
+    return strtoll(text, NULL, 10) * 100 + fraction * (part == 1 ? 10 : 1);
+}
+
+/* Every currency of the network has hundredths. */
+static int read_money(const struct wf_policy_key *key, const char *text, int64_t *minor,
+                      struct wf_error *error)
+{
+    *minor = hundredths_of(text, 2);
+    if (*minor < 0)
         return wf_fail(error, WF_INVALID, "%s: \"%.40s\" is not an amount such as 25 or 25.00",
                        key->name, text);
-    int64_t units = strtol(text, NULL, 10);
-    if (units > key->most)
+    if (*minor / 100 > key->most)
         return wf_fail(error, WF_INVALID, "%s: %s is more than %lld", key->name, text,
                        (long long)key->most);
-    *minor = units * 100 + (part == 2 ? strtol(text + whole + 1, NULL, 10) : 0);
+    return 0;
+}
+
+static int put_hours(const struct wf_policy_key *key, int32_t *field, const char *text,
+                     struct wf_error *error)
+{
+    int64_t value = hundredths_of(text, 1);
+    if (value < 0)
+        return wf_fail(error, WF_INVALID,
+                       "%s: \"%.40s\" is not a number of hours such as 12 or 7.5", key->name, text);
+    if (value < key->least * 100 || value > key->most * 100)
+        return wf_fail(error, WF_INVALID, "%s: %s is not within %lld to %lld", key->name, text,
+                       (long long)key->least, (long long)key->most);
+    *field = (int32_t)value;
     return 0;
 }
 
@@ -316,13 +351,13 @@ static int put_date(const struct wf_policy_key *key, wf_date *field, const char 
     return 0;
 }
 
-static int put_number(const struct wf_policy_key *key, int32_t *field, int32_t scale,
-                      const char *text, struct wf_error *error)
+static int put_number(const struct wf_policy_key *key, int32_t *field, const char *text,
+                      struct wf_error *error)
 {
     int64_t value = 0;
     if (read_number(key, text, &value, error) != 0)
         return -1;
-    *field = (int32_t)value * scale;
+    *field = (int32_t)value;
     return 0;
 }
 
@@ -332,9 +367,9 @@ int wf_policy_key_put(const struct wf_policy_key *key, void *target, size_t item
     void *field = (char *)target + key->offset;
     switch (key->kind) {
     case WF_KEY_NUMBER:
-        return put_number(key, field, 1, text, error);
+        return put_number(key, field, text, error);
     case WF_KEY_HOURS:
-        return put_number(key, field, 100, text, error);
+        return put_hours(key, field, text, error);
     case WF_KEY_FLAG:
         return put_flag(key, field, text, error);
     case WF_KEY_CHOICE:

@@ -40,7 +40,9 @@ struct wf_policy_keys {
 extern const struct wf_policy_keys wf_association_keys, wf_edition_keys, wf_category_keys;
 
 bool wf_policy_key_is_list(const struct wf_policy_key *key);
-/* A text that may be empty may also be left out. */
+/* The value for files that do not set the key; NULL if they must. */
+const char *wf_policy_key_default(const struct wf_policy_key *key);
+/* Whether it may be empty. */
 bool wf_policy_key_is_optional(const struct wf_policy_key *key);
 /* NULL if there is none of the name. */
 const struct wf_policy_key *wf_policy_key_find(const struct wf_policy_keys *keys, const char *name);

@@ -55,7 +55,8 @@ int wf_policy_zone_read(const char *name, struct wf_zone *zone, struct wf_error 
     GTimeZone *found = g_time_zone_new_identifier(name);
     if (found == NULL)
         return wf_fail(error, WF_INVALID,
-                       "time_zone: the time zone database has no \"%s\" (is tzdata installed?)",
+                       "time_zone: the time zone database has no \"%s\"; use a name such as "
+                       "America/Chicago (is tzdata installed?)",
                        name);
     int result = fill(found, name, zone, error);
     g_time_zone_unref(found);

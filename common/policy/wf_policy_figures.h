@@ -3,6 +3,7 @@
 #ifndef WF_POLICY_FIGURES_H
 #define WF_POLICY_FIGURES_H
 
+#include "wf_bytes.h"
 #include "wf_policy.h"
 
 struct wf_policy_files; /* a folder as it was read, all files */
@@ -35,10 +36,10 @@ int wf_policy_figures(const struct wf_policy_files *files, const char *associati
                       wf_policy_figure_f *each, void *context,
                       struct wf_error *error) WF_MUST_CHECK;
 
-/* Each association's file, read alone beside network.conf, so that one mistake does not hide another's.
- * `only` is the name of a file, or NULL for all of them; `error` is NULL for a good one.  The result counts
- * the files that are not good; -1 with `error`: the folder cannot be read. */
-typedef void wf_policy_checked_f(void *context, const char *file, const struct wf_error *error);
+/* Calls `each` with all mistakes of each file; a good file has none.  `only` is the name of a file, or
+ * NULL for all.  Returns the number of bad files, or -1 if the folder cannot be read. */
+typedef void wf_policy_checked_f(void *context, const char *file, const char *const *mistakes,
+                                 size_t count);
 int wf_policy_check(const char *folder, const char *only, wf_policy_checked_f *each, void *context,
                     struct wf_error *error) WF_MUST_CHECK;
 /* Every value of the folder's files that has no source and is not marked as assumed. */
@@ -50,6 +51,10 @@ void wf_policy_unsourced(const struct wf_policy_files *files, wf_policy_figure_f
 typedef void wf_policy_idle_f(void *context, const char *file, int line, const char *key,
                               const char *why);
 void wf_policy_idle(const struct wf_policy_files *files, wf_policy_idle_f *each, void *context);
+
+/* Appends a commented policy file for a new association, with the network's values on that date. */
+int wf_policy_template(const struct wf_policy_files *files, const char *id, wf_date on,
+                       struct wf_buffer *out, struct wf_error *error) WF_MUST_CHECK;
 
 /* "FS" for 2; "" for 0. */
 const char *wf_policy_category_name(int category);

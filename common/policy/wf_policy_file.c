@@ -1,6 +1,7 @@
 /* The folder deploy/policy: policy_source.c parses a file, policy_layers.c makes an association of it. */
 #include "policy_layers.h"
 #include "wf_conf_folder.h"
+#include "wf_log.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -12,13 +13,6 @@ static int add_name(void *names, const char *path, const char *name, struct wf_e
     if (strcmp(name, WF_POLICY_NETWORK_FILE) != 0)
         g_ptr_array_add(names, g_strdup(name));
     return 0;
-}
-
-/* The names of the association files, sorted.  The files are read after network.conf, on which each
- * of them rests. */
-static int folder_list(const char *folder, GPtrArray *names, struct wf_error *error)
-{
-    return wf_conf_folder_read(folder, ".conf", add_name, names, error);
 }
 
 /* The first 16 digits of SHA-256 over network.conf and then the association's file, byte by byte. */
@@ -42,51 +36,101 @@ static void book_digest(struct wf_policy_book *book)
     g_checksum_free(sum);
 }
 
-static int own_read(const char *folder, const char *name, struct wf_policy_files *files,
-                    struct wf_error *error)
+/* One reading of a folder. */
+struct reading {
+    const char *folder;
+    const char *only;
+    wf_policy_checked_f *each;
+    void *context;
+    struct wf_policy_files *files;
+    int wrong;
+};
+
+static bool is_good(struct reading *reading, const struct wf_policy_source *source)
 {
+    reading->each(reading->context, source->name, (const char *const *)source->mistakes->pdata,
+                  source->mistakes->len);
+    reading->wrong += source->mistakes->len > 0;
+    return source->mistakes->len == 0;
+}
+
+static void own_read(struct reading *reading, const char *name)
+{
+    struct wf_policy_files *files = reading->files;
     struct wf_policy_source own;
     int32_t place = files->book.count;
-    if (wf_policy_source_read(folder, name, &own, error) != 0)
-        return -1;
-    if (wf_policy_association_make(files->network.file, own.file, name, &files->book, error) != 0) {
+    wf_policy_source_read(reading->folder, name, &files->network, &own);
+    if (own.file != NULL)
+        wf_policy_association_make(&files->network, &own, &files->book);
+    if (!is_good(reading, &own)) {
         wf_policy_source_free(&own);
-        return -1;
+        return;
     }
     files->own[place] = own;
     digest_make(files, &own, files->book.associations[place].digest);
-    return 0;
 }
 
-static struct wf_policy_files *files_new(void)
+/* The associations' files build on network.conf, so they are read only if it is good. */
+static int folder_read(struct reading *reading, struct wf_error *error)
 {
-    struct wf_policy_files *files = calloc(1, sizeof *files);
-    WF_ASSERT(files != NULL);
-    return files;
-}
-
-static int network_read(const char *folder, struct wf_policy_files *files, struct wf_error *error)
-{
-    if (wf_policy_source_read(folder, WF_POLICY_NETWORK_FILE, &files->network, error) != 0)
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    if (wf_conf_folder_read(reading->folder, ".conf", add_name, names, error) != 0)
         return -1;
-    return wf_policy_network_check(files->network.file, error);
+    reading->files = calloc(1, sizeof *reading->files);
+    WF_ASSERT(reading->files != NULL);
+    struct wf_policy_source *network = &reading->files->network;
+    wf_policy_source_read(reading->folder, WF_POLICY_NETWORK_FILE, NULL, network);
+    if (network->file != NULL)
+        wf_policy_network_check(network);
+    bool has_base = is_good(reading, network);
+    for (guint i = 0; has_base && i < names->len; i++) {
+        if (reading->only == NULL || strcmp(reading->only, names->pdata[i]) == 0)
+            own_read(reading, names->pdata[i]);
+    }
+    book_digest(&reading->files->book);
+    return reading->wrong;
+}
+
+int wf_policy_check(const char *folder, const char *only, wf_policy_checked_f *each, void *context,
+                    struct wf_error *error)
+{
+    struct reading reading = {.folder = folder, .only = only, .each = each, .context = context};
+    int wrong = folder_read(&reading, error);
+    wf_policy_files_close(&reading.files);
+    return wrong;
+}
+
+static void collect(void *all, const char *file, const char *const *mistakes, size_t count)
+{
+    (void)file;
+    for (size_t i = 0; i < count; i++)
+        g_ptr_array_add(all, g_strdup(mistakes[i]));
+}
+
+/* An error holds one mistake.  Advice behind its ";" that does not fit is left out whole. */
+static int fail_with_first(const GPtrArray *mistakes, struct wf_error *error)
+{
+    const char *first = mistakes->pdata[0];
+    if (mistakes->len == 1 && strlen(first) < sizeof error->text)
+        return wf_fail(error, WF_CONFIG, "%s", first);
+    g_autofree char *more =
+        mistakes->len > 1 ? g_strdup_printf("and %u more; ", mistakes->len - 1) : g_strdup("");
+    g_autofree char *hint = g_strdup_printf(" (%ssee `endorsectl policy check`)", more);
+    bool fits = strlen(first) + strlen(hint) < sizeof error->text;
+    return wf_fail(error, WF_CONFIG, "%.*s%s", (int)strcspn(first, fits ? "" : ";"), first, hint);
 }
 
 int wf_policy_files_open(const char *folder, struct wf_policy_files **files, struct wf_error *error)
 {
-    GPtrArray *names = g_ptr_array_new_with_free_func(g_free);
-    struct wf_policy_files *fresh = files_new();
-    int status = folder_list(folder, names, error);
-    if (status == 0)
-        status = network_read(folder, fresh, error);
-    for (guint i = 0; status == 0 && i < names->len; i++)
-        status = own_read(folder, names->pdata[i], fresh, error);
-    (void)g_ptr_array_free(names, TRUE);
-    book_digest(&fresh->book);
-    if (status != 0)
-        wf_policy_files_close(&fresh);
-    *files = fresh;
-    return status;
+    g_autoptr(GPtrArray) mistakes = g_ptr_array_new_with_free_func(g_free);
+    struct reading reading = {.folder = folder, .each = collect, .context = mistakes};
+    int wrong = folder_read(&reading, error);
+    if (wrong > 0)
+        (void)fail_with_first(mistakes, error);
+    if (wrong != 0)
+        wf_policy_files_close(&reading.files);
+    *files = reading.files;
+    return wrong == 0 ? 0 : -1;
 }
 
 void wf_policy_files_close(struct wf_policy_files **result)
@@ -106,12 +150,25 @@ const struct wf_policy_book *wf_policy_files_book(const struct wf_policy_files *
     return &files->book;
 }
 
+static void log_skipped(const struct wf_policy_source *source)
+{
+    for (guint i = 0; i < source->skipped->len; i++) {
+        const struct wf_policy_skipped *one =
+            &g_array_index(source->skipped, struct wf_policy_skipped, i);
+        wf_log(WF_LOG_POLICY_KEY_SKIPPED, "key=%s file=%s line=%d", one->key, source->name,
+               one->line);
+    }
+}
+
 int wf_policy_read(const char *folder, struct wf_policy_book *book, struct wf_error *error)
 {
     struct wf_policy_files *files = NULL;
     if (wf_policy_files_open(folder, &files, error) != 0)
         return -1;
     size_t count = (size_t)files->book.count;
+    log_skipped(&files->network);
+    for (size_t i = 0; i < count; i++)
+        log_skipped(&files->own[i]);
     book->count = files->book.count;
     memcpy(book->digest, files->book.digest, sizeof book->digest);
     memcpy(book->associations, files->book.associations, count * sizeof book->associations[0]);
@@ -129,38 +186,4 @@ int wf_policy_open(const char *folder, struct wf_policy_book **book, struct wf_e
     free(*book);
     *book = NULL;
     return -1;
-}
-
-/* ---- checking file by file ---- */
-
-static int report(wf_policy_checked_f *each, void *context, const char *name, int status,
-                  const struct wf_error *error)
-{
-    each(context, name, status == 0 ? NULL : error);
-    return status == 0 ? 0 : 1;
-}
-
-int wf_policy_check(const char *folder, const char *only, wf_policy_checked_f *each, void *context,
-                    struct wf_error *error)
-{
-    GPtrArray *names = g_ptr_array_new_with_free_func(g_free);
-    if (folder_list(folder, names, error) != 0) {
-        (void)g_ptr_array_free(names, TRUE);
-        return -1;
-    }
-    struct wf_policy_files *files = files_new();
-    struct wf_error reason = {.code = WF_OK};
-    int wrong = report(each, context, WF_POLICY_NETWORK_FILE, network_read(folder, files, &reason),
-                       &reason);
-    bool base = wrong == 0;
-    for (guint i = 0; i < names->len; i++) {
-        bool wanted = only == NULL || strcmp(only, names->pdata[i]) == 0;
-        reason = (struct wf_error){.code = WF_OK};
-        if (wanted && base)
-            wrong += report(each, context, names->pdata[i],
-                            own_read(folder, names->pdata[i], files, &reason), &reason);
-    }
-    wf_policy_files_close(&files);
-    (void)g_ptr_array_free(names, TRUE);
-    return wrong;
 }

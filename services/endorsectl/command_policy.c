@@ -3,6 +3,8 @@
 
 #include "ctl_rows.h"
 
+#include <errno.h>
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,16 +16,17 @@ static const struct {
     const char *arguments;
     const char *sentence;
 } policy_commands[] = {
+    {"new", ctl_policy_new, "ID", "Write a commented policy file for a new association"},
     {"check", ctl_policy_check, "[FILE|FOLDER] [--strict]",
-     "Mistakes with file, line and reason; values that change nothing"},
+     "List every mistake with its file and line, and values that have no effect"},
     {"show", ctl_policy_show, "ASSOCIATION [--on DATE] [--category C]",
-     "Every figure in force on a date, and where it comes from"},
+     "Show every rule in force on a date, and where it comes from"},
     {"diff", ctl_policy_diff, "ASSOCIATION --from DATE --to DATE | OLD-FOLDER NEW-FOLDER",
-     "What changes between two dates, or two folders of files"},
+     "Show what changes between two dates or two folders"},
     {"reload", ctl_policy_reload, "",
-     "Has every program read its files anew; one with a mistake stays with those it has"},
+     "Reload the policy files. A program that finds a mistake keeps its old rules"},
     {"dry-run", ctl_policy_dry_run, "--policy FOLDER [--association A]",
-     "Replays every case under other files, and lists whose decision would change"},
+     "Replay every case under other files, and list the decisions that would change"},
 };
 enum { POLICY_COMMANDS = sizeof policy_commands / sizeof *policy_commands };
 
@@ -74,7 +77,7 @@ const char *ctl_policy_text(const json_t *row, const char *name)
 
 static void add_row(void *context, const struct wf_policy_figure *figure)
 {
-    const char *category = wf_policy_category_name(figure->category);
+    const char *category = wf_category_code(figure->category);
     json_t *row = json_pack("{s:s,s:s,s:s,s:s,s:s,s:s,s:s,s:i,s:s}", "category", category, "key",
                             figure->key, "words", figure->words, "whole", figure->whole, "value",
                             figure->value, "file", figure->file, "edition", figure->edition, "line",
@@ -87,7 +90,14 @@ static void add_row(void *context, const struct wf_policy_figure *figure)
 int ctl_policy_rows(const struct wf_policy_files *files, const char *association, wf_date on,
                     json_t *rows, struct wf_error *error)
 {
-    return wf_policy_figures(files, association, on, add_row, rows, error);
+    const struct wf_policy_book *book = wf_policy_files_book(files);
+    if (wf_policy_figures(files, association, on, add_row, rows, error) == 0)
+        return 0;
+    for (int32_t i = 0; i < book->count; i++) /* too many for the text of an error */
+        (void)fprintf(stderr, "%s%s%s",
+                      i ? "" : "Associations with a policy: ", book->associations[i].id,
+                      i + 1 < book->count ? ", " : ".\n");
+    return -1;
 }
 
 const char *ctl_policy_label(const struct wf_policy_files *files, const char *association,
@@ -98,6 +108,45 @@ const char *ctl_policy_label(const struct wf_policy_files *files, const char *as
     return found ? wf_policy_edition(found, on)->categories[category].label : "";
 }
 
+/* ---- new ---- */
+
+static int create_file(const char *path, const struct wf_buffer *text, struct wf_error *error)
+{
+    FILE *file = fopen(path, "wxe");
+    if (!file)
+        return wf_fail(error, WF_CONFIG, "cannot create %s: %s", path, strerror(errno));
+    bool written = fwrite(text->data, 1, text->length, file) == text->length;
+    if (fclose(file) == 0 && written)
+        return 0;
+    (void)wf_fail(error, WF_CONFIG, "cannot write %s: %s", path, strerror(errno));
+    (void)remove(path); /* half a file would keep the programs from starting */
+    return -1;
+}
+
+int ctl_policy_new(struct ctl *ctl, int argc, char **argv)
+{
+    struct wf_error error = {0};
+    struct wf_policy_files *files = NULL;
+    struct wf_buffer text = {0};
+    const char *folder = ctl_policy_folder(&argc, argv);
+    if (argc != 1) {
+        (void)fputs("endorsectl: policy new needs the new association's ID, such as XY-AIMH\n",
+                    stderr);
+        return CTL_USAGE;
+    }
+    g_autofree char *path = g_strdup_printf("%s/%s.conf", folder, argv[0]);
+    g_autofree char *said = g_strdup_printf("Wrote %s. Edit it, starting with the name, time zone, "
+                                            "and regions. Then run `endorsectl policy check`.",
+                                            path);
+    bool failed =
+        wf_policy_files_open(folder, &files, &error) ||
+        wf_policy_template(files, argv[0], wf_time_to_utc_date(ctl_wall_clock()), &text, &error) ||
+        create_file(path, &text, &error);
+    wf_policy_files_close(&files);
+    wf_buffer_fini(&text);
+    return failed ? ctl_complain(&error) : ctl_done(ctl, said);
+}
+
 /* ---- check ---- */
 
 struct check {
@@ -105,13 +154,16 @@ struct check {
     int wrong;
 };
 
-static void add_checked(void *context, const char *file, const struct wf_error *error)
+static void add_checked(void *context, const char *file, const char *const *mistakes, size_t count)
 {
     struct check *check = context;
-    check->wrong += error != NULL;
+    json_t *errors = json_array();
+    check->wrong += count > 0;
+    for (size_t i = 0; i < count; i++)
+        (void)json_array_append_new(errors, json_string(mistakes[i]));
     (void)json_array_append_new(check->files,
-                                json_pack("{s:s,s:b,s:s}", "file", file, "good", error == NULL,
-                                          "error", error ? error->text : ""));
+                                json_pack("{s:s,s:b,s:s,s:o}", "file", file, "good", count == 0,
+                                          "error", count ? mistakes[0] : "", "errors", errors));
 }
 
 static void add_idle(void *context, const char *file, int line, const char *key, const char *why)
@@ -139,8 +191,9 @@ static void print_check(const char *folder, const json_t *files, const json_t *u
     const json_t *row = NULL;
     json_array_foreach(files, index, row)
     {
-        if (!json_is_true(json_object_get(row, "good")))
-            (void)printf("%s\n", ctl_policy_text(row, "error"));
+        const json_t *errors = json_object_get(row, "errors");
+        for (size_t i = 0; i < json_array_size(errors); i++)
+            (void)puts(json_string_value(json_array_get(errors, i)));
     }
     json_array_foreach(unsourced, index, row)
     {

@@ -5,8 +5,10 @@
 
 #include "ctl.h"
 
+#include "wf_category_names.h"
 #include "wf_policy_figures.h"
 
+int ctl_policy_new(struct ctl *ctl, int argc, char **argv);
 int ctl_policy_check(struct ctl *ctl, int argc, char **argv);
 int ctl_policy_show(struct ctl *ctl, int argc, char **argv);
 int ctl_policy_diff(struct ctl *ctl, int argc, char **argv);

@@ -64,7 +64,7 @@ static int compare(const struct side *old, const struct side *new, const char *a
         const json_t *other = json_array_get(after, i);
         int category = 0;
         for (int c = 1; c < WF_CATEGORIES; c++)
-            if (strcmp(wf_policy_category_name(c), ctl_policy_text(other, "category")) == 0)
+            if (strcmp(wf_category_code(c), ctl_policy_text(other, "category")) == 0)
                 category = c;
         if (json_equal(json_object_get(one, "value"), json_object_get(other, "value")) ||
             is_told(changes, association, one, other))

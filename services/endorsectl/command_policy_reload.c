@@ -7,7 +7,8 @@
 #include <stdio.h>
 #include <string.h>
 
-static const enum wf_service deciders[] = {WF_INTAKE, WF_REFERENCE, WF_RENEWAL, WF_GATEWAY};
+static const enum wf_service deciders[] = {WF_INTAKE, WF_REFERENCE, WF_RENEWAL, WF_GATEWAY,
+                                           WF_COURIER};
 
 static void take_row(json_t *row, struct wf_bytes payload)
 {
@@ -48,7 +49,8 @@ static bool is_one_digest(const json_t *rows)
 {
     const char *first = ctl_policy_text(json_array_get(rows, 0), "digest");
     for (size_t i = 1; i < json_array_size(rows); i++)
-        if (strcmp(first, ctl_policy_text(json_array_get(rows, i), "digest")) != 0)
+        if (json_object_get(json_array_get(rows, i), "digest") &&
+            strcmp(first, ctl_policy_text(json_array_get(rows, i), "digest")) != 0)
             return false;
     return true;
 }
@@ -60,7 +62,7 @@ int ctl_policy_reload(struct ctl *ctl, int argc, char **argv)
     struct wf_error error = {0};
     (void)argv;
     if (argc > 0) {
-        (void)fputs("endorsectl: policy reload takes nothing: each program knows its folder\n",
+        (void)fputs("endorsectl: policy reload takes no arguments; each program knows its folder\n",
                     stderr);
         return CTL_USAGE;
     }
@@ -73,7 +75,7 @@ int ctl_policy_reload(struct ctl *ctl, int argc, char **argv)
             good = reload_one(ctl, deciders[i], instance, rows) && good;
     ctl_table(ctl, rows, "No program runs here.", columns);
     if (good && !is_one_digest(rows)) {
-        (void)fputs("endorsectl: the files changed meanwhile: the programs differ; reload again\n",
+        (void)fputs("endorsectl: the files changed during the reload; please reload again\n",
                     stderr);
         good = false;
     }

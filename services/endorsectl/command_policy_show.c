@@ -12,9 +12,10 @@ static void print_row(const json_t *row)
 {
     const char *value = ctl_policy_text(row, "value");
     const char *edition = ctl_policy_text(row, "edition");
-    char place[64];
-    (void)snprintf(place, sizeof place, "%s:%lld", ctl_policy_text(row, "file"),
-                   (long long)json_integer_value(json_object_get(row, "line")));
+    long long line = json_integer_value(json_object_get(row, "line"));
+    char place[64] = "not set";
+    if (line)
+        (void)snprintf(place, sizeof place, "%s:%lld", ctl_policy_text(row, "file"), line);
     bool is_long = strlen(value) > 2 * VALUE_WIDTH;
     (void)printf("  %-*s  %-*.*s%s  %-*s  %-10s  %s\n", WORDS_WIDTH, ctl_policy_text(row, "words"),
                  is_long ? VALUE_WIDTH - 3 : VALUE_WIDTH, is_long ? VALUE_WIDTH - 3 : INT_MAX,
@@ -39,7 +40,7 @@ static bool is_shown(const struct page *page, const json_t *row)
         wf_policy_association(wf_policy_files_book(page->files), page->association);
     const struct wf_edition *edition = wf_policy_edition(association, page->on);
     for (int c = 1; c < WF_CATEGORIES; c++)
-        if (strcmp(category, wf_policy_category_name(c)) == 0)
+        if (strcmp(category, wf_category_code(c)) == 0)
             return edition->categories[c].offered;
     return true;
 }
@@ -47,11 +48,11 @@ static bool is_shown(const struct page *page, const json_t *row)
 static void print_heading(const struct page *page, const char *category)
 {
     for (int c = 1; c < WF_CATEGORIES; c++)
-        if (strcmp(category, wf_policy_category_name(c)) == 0)
+        if (strcmp(category, wf_category_code(c)) == 0)
             (void)printf("\n%s (%s)\n",
                          ctl_policy_label(page->files, page->association, page->on, c), category);
     if (!category[0])
-        (void)puts("\nFor everybody");
+        (void)puts("\nFor everyone");
 }
 
 static void print_page(const struct page *page, const json_t *rows)
@@ -106,7 +107,7 @@ static void print_json(const struct page *page, json_t *rows)
 static bool is_category(const char *name)
 {
     for (int c = 1; c < WF_CATEGORIES; c++)
-        if (strcmp(name, wf_policy_category_name(c)) == 0)
+        if (strcmp(name, wf_category_code(c)) == 0)
             return true;
     return false;
 }

@@ -13,6 +13,7 @@ from system import ROOT, System, wait_until
 
 PORTAL = "ruled"
 DECIDERS = ("intake.0", "reference.0", "renewal.0", "gateway.0")
+READERS = {*DECIDERS, "courier.0"}
 GOOD, REFUSED = 0, 1
 
 
@@ -59,6 +60,20 @@ def check_registry_stands(system, rules):
     assert all(seen), f"{seen.count(False)} of {len(seen)} looks missed a name"
 
 
+def check_newer_key(system, rules):
+    """Programs that are older than a key reload and start, and say what they skip."""
+    edit(rules, "MassAIMH.conf", "shows_inactive", "motto = later\n  shows_inactive")
+    assert reload(system)[0] == REFUSED
+    edit(rules, "network.conf", '\nedition "', '\nnew_keys = {motto}\nedition "')
+    assert reload(system)[0] == GOOD
+    for name in READERS:
+        wait_until(f"{name} names the key", lambda name=name: any(
+            "POLICY-KEY-SKIPPED" in line and "motto" in line for line in system.log(name).splitlines()))
+    pid = system.pid("renewal.0")
+    assert system.kill("renewal.0")
+    wait_until("renewal has started again", lambda: system.pid("renewal.0") not in (pid, -1) and reload(system)[0] == GOOD)
+
+
 def main():
     folder = tempfile.mkdtemp(prefix="endorse-test-policy-")
     rules = os.path.join(folder, "policy")
@@ -69,7 +84,7 @@ def main():
         system.add_portal(PORTAL, "MassAIMH")
         portal = HttpPortal(system, PORTAL)
         before = rules_of(system)
-        assert set(before) == set(DECIDERS), before
+        assert set(DECIDERS) <= set(before) <= READERS, before
         digests = {row["digest"] for row in before.values()}
         assert len(digests) == 1, before
 
@@ -82,7 +97,7 @@ def main():
         assert {told["digest"]} == digests
         assert '"id":"RELOAD-REFUSED"' in system.log("intake.0")
         code, said = reload(system)
-        assert code == REFUSED and said.count("kept the old rules") == len(DECIDERS) and "MassAIMH.conf:6" in said, said
+        assert code == REFUSED and said.count("kept the old rules") == len(READERS) and "MassAIMH.conf:6" in said, said
         status = system.doors.ctl("status", may_fail=True)
         assert not status["well"] and "MassAIMH.conf:6" in status["rules"], status["rules"]
         wait_until("/ops shows it", lambda: b"MassAIMH.conf:6" in fetch(system.http + "/ops").body)
@@ -92,7 +107,7 @@ def main():
         # Mended, and changed: in force at once, everywhere.
         edit(rules, "MassAIMH.conf", "shows_inactive = perhaps", "shows_inactive = true")
         code, said = reload(system)
-        assert code == GOOD and said.count("in force") == len(DECIDERS), said
+        assert code == GOOD and said.count("in force") == len(READERS), said
         after = rules_of(system)
         assert len({row["digest"] for row in after.values()}) == 1 and not digests & {row["digest"] for row in after.values()}
         assert not any(row["error"] for row in after.values()), after
@@ -109,6 +124,7 @@ def main():
         assert reload(system)[0] == GOOD
         assert {row["digest"] for row in rules_of(system).values()} == digests
         check_registry_stands(system, rules)
+        check_newer_key(system, rules)
     shutil.rmtree(folder, ignore_errors=True)
 
 

@@ -97,7 +97,7 @@ int main(void)
 {
     Suite *suite = suite_create("policy: applications");
     TCase *tests = tcase_create("applications");
-    tcase_add_checked_fixture(tests, setup, teardown);
+    tcase_add_unchecked_fixture(tests, setup, teardown);
     tcase_add_test(tests, rolling_reviews_begin_at_once);
     tcase_add_test(tests, quarters_begin_with_their_first_month);
     tcase_add_test(tests, first_fridays_end_in_october);

@@ -182,14 +182,14 @@ END_TEST
 
 static char reasons[4000];
 
-static void count(void *context, const char *file, const struct wf_error *reason)
+static void count(void *context, const char *file, const char *const *mistakes, size_t many)
 {
     (void)context;
     (void)file;
     checked++;
-    wrong += reason != NULL;
-    if (reason != NULL)
-        strncat(reasons, reason->text, sizeof reasons - strlen(reasons) - 1);
+    wrong += many > 0;
+    if (many > 0)
+        strncat(reasons, mistakes[0], sizeof reasons - strlen(reasons) - 1);
 }
 
 START_TEST(check_tells_the_mistake_of_every_file_and_not_of_the_first_alone)

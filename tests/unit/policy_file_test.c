@@ -81,8 +81,9 @@ static void fails(const char *own, const char *expected)
 
 START_TEST(own_figure_wins_and_the_rest_is_inherited)
 {
-    file_write("Own.conf", OWN_HEAD "edition \"2024-06-01\" {\n reviewers = 2\n category \"FS\" "
-                                    "{\n training_hours = 40\n }\n}\n");
+    file_write("Own.conf", OWN_HEAD
+               "edition \"2024-06-01\" {\n reviewers = 2\n category \"FS\" "
+               "{\n training_hours = 40\n rsc_hours = 7.5\n training_dei_hours = 1.05\n }\n}\n");
     ck_assert_msg(wf_policy_read(folder, book, &error) == 0, "%s", error.text);
     const struct wf_association *own = wf_policy_association(book, "Own");
     ck_assert_ptr_nonnull(own);
@@ -96,6 +97,8 @@ START_TEST(own_figure_wins_and_the_rest_is_inherited)
     ck_assert_str_eq(new->name, "2025-01-01"); /* the network's, with the own figures over it */
     ck_assert_int_eq(new->reviewers, 2);
     ck_assert_int_eq(new->categories[2].training_hundredths, 4000);
+    ck_assert_int_eq(new->categories[2].rsc_hundredths, 750);
+    ck_assert_int_eq(new->categories[2].training_dei_hundredths, 105);
     ck_assert(old->categories[5].exam && !new->categories[5].exam);
     ck_assert_ptr_null(wf_policy_association(book, "Nobody"));
 }
@@ -146,6 +149,10 @@ static const struct {
     {OWN_HEAD "edition \"2024-01-01\" {\n}\nedition \"2024-01-01\" {\n}\n",
      "Own.conf:12: found duplicate title '2024-01-01'"},
     {OWN_HEAD "edition \"soon\" {\n}\n", "Own.conf:11: edition \"soon\": its title must be"},
+    {OWN_HEAD "edition \"2024-01-01\" {\n surprise = {}\n}\n", "Own.conf:11: no such option"},
+    {OWN_HEAD "new_keys = {due}\n due = 12-31\n", "Own.conf:11: no such option 'due'; it belongs"},
+    {OWN_HEAD "edition \"2024-01-01\" {\n reviewer_credit_hours = 1000.5\n}\n",
+     "Own.conf:11: reviewer_credit_hours: 1000.5 is not within"},
     {OWN_HEAD OWN_HEAD, "Own.conf:"},
     {OWN_HEAD "surprise = 1\n", "Own.conf:10: no such option"},
     {OWN_HEAD "edition \"2024-01-01\" {\n renewal = annual\n cycle_years = 3\n}\n",
@@ -175,7 +182,9 @@ START_TEST(network_must_give_every_key)
     file_write("Own.conf", OWN_HEAD);
     file_write("network.conf", "edition \"2000-01-01\" {\n currency = USD\n}\n");
     ck_assert_int_eq(wf_policy_read(folder, book, &error), -1);
-    ck_assert_str_eq(error.text, "network.conf: edition 2000-01-01: age_lines is missing");
+    ck_assert_ptr_eq(
+        strstr(error.text, "network.conf: edition 2000-01-01: age_lines is missing (and "),
+        error.text);
 }
 END_TEST
 

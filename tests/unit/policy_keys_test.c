@@ -1,7 +1,7 @@
-/* links: wf_policy wf_runtime */
+/* links: wf_policy wf_conf wf_runtime */
 /* No key without an effect: each is read by a decision, or by the words and pages that it is for, or the check
  * says which values change nothing. */
-#include "policy_words.h"
+#include "policy_plain.h"
 #include "wf_policy_figures.h"
 
 #include <check.h>
@@ -110,6 +110,21 @@ START_TEST(each_key_is_read_by_a_decision_or_is_for_people)
 }
 END_TEST
 
+/* Files that operators already have do not set a new key. */
+START_TEST(a_new_key_has_a_label_and_a_default)
+{
+    enum { KEYS_OF_THE_FIRST_RELEASE = 122 };
+    int required = 0;
+    for (size_t i = 0; i < G_N_ELEMENTS(keys); i++) {
+        ck_assert_msg(strcmp(wf_policy_plain_key(keys[i].key), keys[i].key) != 0,
+                      "policy_labels.def lacks %s", keys[i].key);
+        required += !wf_policy_key_default(&(struct wf_policy_key){.name = keys[i].key});
+    }
+    ck_assert_msg(required == KEYS_OF_THE_FIRST_RELEASE,
+                  "a new key needs a WF_KEY_DEFAULT in policy_keys.def");
+}
+END_TEST
+
 /* ---- what the check says of values without an effect ---- */
 
 #define OWN_HEAD                                                                                   \
@@ -196,7 +211,8 @@ int main(void)
 {
     Suite *suite = suite_create("policy: keys");
     TCase *cases = tcase_create("keys");
-    tcase_add_checked_fixture(cases, setup, teardown);
+    tcase_add_unchecked_fixture(cases, setup, teardown);
+    tcase_add_test(cases, a_new_key_has_a_label_and_a_default);
     tcase_add_test(cases, each_key_is_read_by_a_decision_or_is_for_people);
     tcase_add_test(cases, shipped_values_have_an_effect);
     tcase_add_test(cases, values_without_an_effect_are_told_and_still_load);
