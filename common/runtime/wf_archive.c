@@ -1,11 +1,13 @@
 #include "wf_archive.h"
 
+#include "wf_journal.h"
+
 #include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { BYTES_MOST = 4 << 20 }; /* of one question */
+enum { BYTES_MOST = 4 << 20, CANDIDATES_MOST = 1000 }; /* per question */
 static const wf_time patience = 3 * WF_SECOND;
 
 /* A kept question; its texts and payload are behind it in the same piece of memory. */
@@ -19,6 +21,7 @@ struct wf_archive_kept {
     uint32_t partition;
     char aggregate[WF_ADDRESS_MAX + 1];
     uint64_t until_ms, until_n;
+    bool (*is_candidate)(enum wf_message message); /* NULL: all lines are kept */
 };
 
 /* ---- lines ---- */
@@ -45,6 +48,30 @@ static void add_line(struct wf_archived *archived, const ProtobufCBinaryData *li
     }
     wf_buffer_append(&archived->bytes, line->data, line->len);
     archived->ends[archived->count++] = archived->bytes.length;
+}
+
+/* Returns NULL unless the line applied a message of the wanted kind.  The caller frees the line. */
+static Endorse__V1__JournalLine *unpack_candidate(struct wf_bytes bytes,
+                                                  bool (*is_candidate)(enum wf_message))
+{
+    Endorse__V1__JournalLine *line =
+        endorse__v1__journal_line__unpack(NULL, bytes.length, bytes.data);
+    if (line && line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_APPLIED &&
+        is_candidate(wf_message_find(line->type)))
+        return line;
+    endorse__v1__journal_line__free_unpacked(line, NULL);
+    return NULL;
+}
+
+static bool keeps(const struct wf_archive_kept *kept, const ProtobufCBinaryData *bytes)
+{
+    if (!kept->is_candidate)
+        return true;
+    Endorse__V1__JournalLine *line =
+        unpack_candidate((struct wf_bytes){bytes->data, bytes->len}, kept->is_candidate);
+    bool is_kept = line != NULL;
+    endorse__v1__journal_line__free_unpacked(line, NULL);
+    return is_kept;
 }
 
 /* ---- asking ---- */
@@ -101,11 +128,13 @@ static void ask_page(struct wf_archive_kept *kept)
     wf_buffer_fini(&packed);
 }
 
-static void take_page(struct wf_archived *archived, const Endorse__V1__LinesGiven *page)
+static void take_page(struct wf_archive_kept *kept, const Endorse__V1__LinesGiven *page)
 {
+    struct wf_archived *archived = &kept->archived;
     bool is_first = !archived->through_ms;
     for (size_t i = 0; i < page->n_lines; i++)
-        add_line(archived, &page->lines[i]);
+        if (keeps(kept, &page->lines[i]))
+            add_line(archived, &page->lines[i]);
     archived->has_next = page->next != NULL;
     if (page->next) {
         archived->next.aggregate = page->next->aggregate;
@@ -126,7 +155,7 @@ static void take_answer(void *context, const struct wf_outcome *outcome)
             ? endorse__v1__lines_given__unpack(NULL, outcome->payload.length, outcome->payload.data)
             : NULL;
     if (page)
-        take_page(archived, page);
+        take_page(kept, page);
     else if (outcome->reply == WF_REPLY_DENIED)
         archived->is_refused = true;
     else
@@ -153,8 +182,8 @@ static const char *copy(uint8_t **at, const void *data, size_t length)
     return (const char *)begin;
 }
 
-void wf_archive_keep(struct wf_worker *worker, const struct wf_ask_in *ask,
-                     const Endorse__V1__LinesWanted *wanted, size_t lines)
+static struct wf_archive_kept *keep(struct wf_worker *worker, const struct wf_ask_in *ask,
+                                    const Endorse__V1__LinesWanted *wanted, size_t lines)
 {
     size_t actor = strlen(ask->actor), key = strlen(ask->key);
     struct wf_archive_kept *kept = calloc(1, sizeof *kept + actor + key + ask->payload.length + 3);
@@ -176,7 +205,75 @@ void wf_archive_keep(struct wf_worker *worker, const struct wf_ask_in *ask,
         kept->archived.next.aggregate = wanted->after->aggregate;
         kept->archived.next.line = wanted->after->line;
     }
+    return kept;
+}
+
+void wf_archive_keep(struct wf_worker *worker, const struct wf_ask_in *ask,
+                     const Endorse__V1__LinesWanted *wanted, size_t lines)
+{
+    ask_page(keep(worker, ask, wanted, lines));
+}
+
+/* ---- one payload ---- */
+
+struct searching {
+    const struct wf_payload_search *search;
+    char aggregate[WF_KIND_MAX + WF_ID_MAX + 2];
+    bool is_found;
+};
+
+static bool search_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes bytes)
+{
+    struct searching *searching = context;
+    const struct wf_payload_search *search = searching->search;
+    Endorse__V1__JournalLine *line = unpack_candidate(bytes, search->is_candidate);
+    (void)ms;
+    (void)n;
+    if (line && strcmp(line->aggregate, searching->aggregate) == 0)
+        searching->is_found =
+            search->take(search->context, wf_message_find(line->type),
+                         (struct wf_bytes){line->payload.data, line->payload.len});
+    endorse__v1__journal_line__free_unpacked(line, NULL);
+    return !searching->is_found;
+}
+
+static void wait_for_candidates(struct wf_worker *worker, struct searching *searching)
+{
+    Endorse__V1__LinesWanted wanted = ENDORSE__V1__LINES_WANTED__INIT;
+    wanted.partition = wf_partition(worker->asking->to.id);
+    wanted.aggregate = searching->aggregate;
+    struct wf_archive_kept *kept = keep(worker, worker->asking, &wanted, CANDIDATES_MOST);
+    kept->is_candidate = searching->search->is_candidate;
+    worker->asking = NULL;
     ask_page(kept);
+}
+
+/* Redis comes first, so recent lines never depend on endorse-audit.  A line that is not there any more is in
+ * the copy: only signed lines are trimmed. */
+int wf_worker_find_payload(struct wf_worker *worker, const struct wf_payload_search *search,
+                           struct wf_error *error)
+{
+    const struct wf_ask_in *ask = worker->asking;
+    WF_ASSERT(ask);
+    const struct wf_archived *old = ask->archived;
+    struct searching searching = {.search = search};
+    (void)snprintf(searching.aggregate, sizeof searching.aggregate, "%s/%s", ask->to.kind,
+                   ask->to.id);
+    for (size_t i = 0; old && i < old->count && !searching.is_found; i++)
+        (void)search_line(&searching, 0, 0, wf_archived_line(old, i));
+    if (!searching.is_found && wf_store_journal(worker->store, wf_partition(ask->to.id), 0,
+                                                search_line, &searching, error))
+        return -1;
+    if (searching.is_found)
+        return 0;
+    if (old ? !old->is_away : !wf_archive_is_there(worker))
+        return wf_fail(error, WF_BROKEN, "a line is missing from the journal of %s",
+                       searching.aggregate);
+    if (!old)
+        wait_for_candidates(worker, &searching);
+    return wf_fail(
+        error, WF_AGAIN,
+        "Older records come from endorse-audit, which is not answering. Please try again.");
 }
 
 /* ---- for the loop ---- */

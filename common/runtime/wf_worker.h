@@ -101,6 +101,18 @@ struct wf_ask {
 };
 void wf_worker_ask(struct wf_worker *worker, const struct wf_ask *ask);
 
+/* A search for one applied message in an aggregate's journal. */
+struct wf_payload_search {
+    bool (*is_candidate)(enum wf_message message); /* the same for all searches of one question */
+    bool (*take)(void *context, enum wf_message message, struct wf_bytes payload); /* true: found */
+    void *context;
+};
+/* Only inside wf_question.answer: searches the journal of the question's aggregate, in Redis and in the
+ * audit copy.  WF_BROKEN: no line has it.  On WF_AGAIN the answer must fail at once; the question runs again
+ * when the old lines have arrived, or is answered BUSY if they cannot be had. */
+int wf_worker_find_payload(struct wf_worker *worker, const struct wf_payload_search *search,
+                           struct wf_error *error) WF_MUST_CHECK;
+
 /* Takes nothing new and finishes what is in hand. */
 bool wf_worker_is_draining(const struct wf_worker *worker);
 /* The heartbeat row is written anew in this turn or the next: something in it has changed that a person

@@ -33,12 +33,20 @@ static int open_reference(struct wf_worker *worker, void **service, struct wf_er
                                 wf_config_text(reference->config, "forms_dir"), error);
 }
 
+static int find_payload(void *worker, const struct wf_payload_search *search,
+                        struct wf_error *error)
+{
+    return wf_worker_find_payload(worker, search, error);
+}
+
 /* The store is open only now. */
 static int start(void *service, struct wf_worker *worker, struct wf_error *error)
 {
     struct reference *reference = service;
     (void)error;
     reference->ratings.store = wf_worker_store(worker);
+    reference->ratings.find_payload = find_payload;
+    reference->ratings.journal = worker;
     return 0;
 }
 

@@ -111,6 +111,9 @@ static void change_paper(const struct outgoing *out, enum ratings_paper_change c
     char name[RATINGS_INDEX_MAX], member[12];
     if (change == RATINGS_PAPER_KEEP)
         return;
+    /* Only drafts are indexed.  A final answer is read from its journal line, and leaves Redis with it. */
+    if (out->event->kind != RATINGS_EVENT_DRAFT)
+        change = RATINGS_PAPER_DROP;
     ratings_paper_index(out->application, name);
     (void)snprintf(member, sizeof member, "%u", out->request->number);
     struct wf_index index = {.op = change == RATINGS_PAPER_PUT ? WF_INDEX_HASH_PUT

@@ -105,42 +105,62 @@ int ratings_unseal_text(struct ratings_service *service, const char *application
 /* ---- papers ---- */
 
 struct wanted_paper {
-    const char *member;
-    struct wf_buffer sealed;
+    const struct ratings_paper *paper;
+    struct wf_arena *arena;
+    struct wf_buffer *sealed;
 };
+
+/* The state names its paper by length and hash. */
+static void take_if_same(struct wanted_paper *wanted, struct wf_bytes bytes)
+{
+    uint8_t sha256[32];
+    if (wanted->sealed->length || bytes.length != wanted->paper->length)
+        return;
+    wf_sha256(bytes, sha256);
+    if (memcmp(sha256, wanted->paper->sha256, sizeof sha256) == 0)
+        wf_buffer_append(wanted->sealed, bytes.data, bytes.length);
+}
 
 static void take_member(void *context, struct wf_bytes member, struct wf_bytes value)
 {
-    struct wanted_paper *wanted = context;
-    size_t length = strlen(wanted->member);
-    if (member.length != length || memcmp(member.data, wanted->member, length) != 0)
-        return;
-    wf_buffer_clear(&wanted->sealed);
-    wf_buffer_append(&wanted->sealed, value.data, value.length);
+    (void)member;
+    take_if_same(context, value);
 }
 
-/* The sealed paper that belongs to this state; another one means that a commit is between. */
-static int read_paper(struct ratings_service *service, const char *application,
-                      const struct ratings_request *request, struct wf_buffer *sealed,
-                      struct wf_error *error)
+static bool is_final_answer(enum wf_message message)
 {
-    char name[RATINGS_INDEX_MAX], member[12];
-    uint8_t sha256[32];
-    struct wanted_paper wanted = {.member = member};
-    (void)snprintf(member, sizeof member, "%u", request->number);
+    return message == WF_MESSAGE_RATING_SUBMITTED || message == WF_MESSAGE_RATING_DECLINED;
+}
+
+static bool take_payload(void *context, enum wf_message message, struct wf_bytes bytes)
+{
+    struct wanted_paper *wanted = context;
+    const ProtobufCMessage *payload =
+        wf_unpack(wf_message_row(message)->descriptor, bytes, wanted->arena);
+    const Endorse__V1__RatingKept *kept = payload ? ratings_kept(payload) : NULL;
+    if (kept)
+        take_if_same(wanted, (struct wf_bytes){kept->sealed.data, kept->sealed.len});
+    wf_arena_clear(wanted->arena);
+    return wanted->sealed->length > 0;
+}
+
+/* The index has drafts, and the final answers that earlier releases stored. */
+int ratings_read_paper(struct ratings_service *service, const char *application,
+                       const struct ratings_request *request, struct wf_buffer *sealed,
+                       struct wf_error *error)
+{
+    char name[RATINGS_INDEX_MAX];
+    struct wanted_paper wanted = {&request->paper, &service->arena, sealed};
     ratings_paper_index(application, name);
-    if (wf_store_hash(service->store, wf_partition(application), name, take_member, &wanted,
-                      error)) {
-        wf_buffer_fini(&wanted.sealed);
+    if (wf_store_hash(service->store, wf_partition(application), name, take_member, &wanted, error))
         return -1;
-    }
-    wf_sha256(wf_buffer_bytes(&wanted.sealed), sha256);
-    *sealed = wanted.sealed;
-    if (sealed->length != request->paper.length ||
-        memcmp(sha256, request->paper.sha256, sizeof sha256) != 0)
+    if (sealed->length)
+        return 0;
+    if (!request->answered_at) /* a commit with a newer draft came in between */
         return wf_fail(error, WF_AGAIN, "request %u of %s is being changed", request->number,
                        application);
-    return 0;
+    const struct wf_payload_search search = {is_final_answer, take_payload, &wanted};
+    return service->find_payload(service->journal, &search, error);
 }
 
 int ratings_open_paper(struct ratings_service *service, const char *application,
@@ -148,7 +168,7 @@ int ratings_open_paper(struct ratings_service *service, const char *application,
                        struct wf_error *error)
 {
     struct wf_buffer sealed = {0};
-    int result = read_paper(service, application, request, &sealed, error);
+    int result = ratings_read_paper(service, application, request, &sealed, error);
     if (!result)
         result = ratings_unseal_text(service, application, request->number,
                                      wf_buffer_bytes(&sealed), plain, error);

@@ -6,13 +6,17 @@
 
 #include "wf_arena.h"
 #include "wf_clock.h"
-#include "wf_domain.h"
+#include "wf_worker.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
 struct ratings_service {
     struct wf_store *store; /* borrowed: keys and papers */
     struct wf_clock *clock; /* borrowed: fresh keys */
+    /* Finds a final answer in the journal: wf_worker_find_payload, or a test's stand-in. */
+    int (*find_payload)(void *journal, const struct wf_payload_search *search,
+                        struct wf_error *error);
+    void *journal;
     uint8_t link_key[32];
     uint8_t answers_key[32]; /* wraps the keys of the applications */
     struct wf_policy_book *book;
@@ -57,6 +61,10 @@ int ratings_unseal_text(struct ratings_service *service, const char *application
 int ratings_open_paper(struct ratings_service *service, const char *application,
                        const struct ratings_request *request, struct wf_buffer *plain,
                        struct wf_error *error);
+/* The same, still sealed.  The caller frees `sealed`, also after an error. */
+int ratings_read_paper(struct ratings_service *service, const char *application,
+                       const struct ratings_request *request, struct wf_buffer *sealed,
+                       struct wf_error *error) WF_MUST_CHECK;
 /* wf_handler.seal of begin, draft, submit and decline. */
 int ratings_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
                  struct wf_buffer *kept, struct wf_error *error);

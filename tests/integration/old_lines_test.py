@@ -19,11 +19,6 @@ def settings(days):
     return f'sandbox = "yes"\naudit_cycle_seconds = "1"\njournal_days = "{days}"\n'
 
 
-def length(system, service):
-    return sum(int(system.redis("XLEN", key)) for key in
-               system.redis("--scan", "--pattern", "{%s:*}:j" % service).split())
-
-
 def followed(system):
     """Everything written so far is in the copy, and can be asked for."""
     for _ in range(3):
@@ -89,17 +84,27 @@ def check_outcomes(system, before):
     assert [row["sequence"] for row in system.outcomes(PORTAL)] == [row["sequence"] for row in before]
 
 
-def check_audit_away(system, case, before):
+def check_audit_away(system, case, rated, before):
     """Without the program that has them, what is left is told, and that there is more."""
     folder = os.path.join(system.state, "run", "service", "audit.0")
-    subprocess.run(["s6-svc", "-wD", "-T", "20000", "-d", folder], check=True)
+    subprocess.run(["s6-svc", "-wD", "-T", "120000", "-d", folder], check=True)
     lines = system.story(case.id)["lines"]
     assert len(lines) < len(before[f"show {case.id}"]["lines"]) / 2, dump(lines)
     code = subprocess.run([system.doors.endorsectl, "--state", system.state, "decision", "explain", case.id],
                           capture_output=True, text=True, check=False)
     assert code.returncode == 1 and "endorse-audit" in code.stderr, code
-    subprocess.run(["s6-svc", "-wU", "-T", "20000", "-u", folder], check=True)
+    code = subprocess.run([system.doors.endorsectl, "--state", system.state, "ratings", "show", rated.id],
+                          capture_output=True, text=True, check=False)
+    assert code.returncode and "endorse-audit" in code.stderr, code
+    subprocess.run(["s6-svc", "-wU", "-T", "120000", "-u", folder], check=True)
     wait_until("all lines again", lambda: system.story(case.id) == before[f"show {case.id}"], 30)
+
+
+def ratings(system, case):
+    """What the raters wrote.  Reading it adds a line to the story."""
+    found = system.doors.ctl("ratings", "show", case.id)
+    assert json.dumps(found).count('"readable": true') == len(case.raters), dump(found)
+    return found
 
 
 def main():
@@ -110,6 +115,8 @@ def main():
     with System(settings=settings(36500), state=state) as system:
         system.add_portal(PORTAL, "MassAIMH")
         endorse(system, *cases)
+        assert not system.redis("--scan", "--pattern", "*:papers:*"), "final answers would stay in Redis for good"
+        written = ratings(system, cases[1])
         early = all_outcomes(system, 500)
         tell_much(system)
         system.doors.ctl("clock", "advance", "3d")
@@ -119,12 +126,12 @@ def main():
         assert outcomes[:len(early)] == early, "the first ones are as the log had them"
         check_outcomes(system, outcomes)
         before = told(system, cases, stricter_policy(policy))
-        lengths = {service: length(system, service) for service in ("intake", "reference", "renewal", "courier")}
+        lengths = {service: system.journal_lines(service) for service in ("intake", "reference", "renewal", "courier")}
     with System(settings=settings(1), state=state) as system:
-        wait_until("old lines have left", lambda: length(system, "intake") < lengths["intake"] / 10, 60)
+        wait_until("old lines have left", lambda: system.journal_lines("intake") < lengths["intake"] / 10, 60)
         followed(system)
         for service, lines in lengths.items():
-            assert length(system, service) < max(lines / 5, 10), f"{service}: {length(system, service)} of {lines}"
+            assert system.journal_lines(service) < max(lines / 5, 10), f"{service}: {system.journal_lines(service)} of {lines}"
         after = told(system, cases, policy)
         for name, answer in before.items():
             assert after[name] == answer, f"{name}:\n{dump(answer)}\n--- became\n{dump(after[name])}"
@@ -132,7 +139,8 @@ def main():
         status = system.doors.ctl("status", may_fail=True)
         assert "no alarm" in status["audit"], dump(status)
         assert system.doors.ctl("audit", "verify")["whole"]
-        check_audit_away(system, cases[0], before)
+        assert ratings(system, cases[1]) == written
+        check_audit_away(system, cases[0], cases[1], before)
     shutil.rmtree(state)
     shutil.rmtree(policy)
     print(f"ok: {sum(lengths.values())} lines left Redis, and {len(before)} answers are as they were")

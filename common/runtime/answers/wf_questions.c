@@ -170,9 +170,13 @@ void wf_questions_run(struct wf_worker *worker)
             wf_operator_run(worker, ask);
             continue;
         }
+        worker->asking = ask;
         if (answer(worker, ask, &reply, &error) == 0)
             error = (struct wf_error){0};
-        send_reply(worker, ask, wf_buffer_bytes(&reply), &error);
+        if (worker->asking)
+            send_reply(worker, ask, wf_buffer_bytes(&reply), &error);
+        worker->asking = NULL;
+        wf_archive_release(ask);
         wf_buffer_fini(&reply);
     }
     worker->ask_count = 0;

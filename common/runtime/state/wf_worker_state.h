@@ -159,6 +159,7 @@ struct wf_worker {
     wf_time rules_since;
     char rules_error[200];
     struct wf_replay *replay;              /* the one under way, or NULL */
+    const struct wf_ask_in *asking;        /* being answered; NULL once it waits for old lines */
     struct wf_archive_kept *archive_ready; /* questions whose old lines have come */
     struct wf_buffer over_share;           /* names of the portals that are held back (wf_share) */
     wf_time next_share;

@@ -16,6 +16,19 @@ static void count_up(struct wf_clock *clock, void *bytes, size_t length)
     memset(bytes, next++, length);
 }
 
+static int find_payload(void *journal, const struct wf_payload_search *search,
+                        struct wf_error *error)
+{
+    const struct ratings_world *world = journal;
+    for (size_t i = 0; i < world->line_count; i++) {
+        const struct ratings_line *line = &world->lines[i];
+        if (search->is_candidate(line->message) &&
+            search->take(search->context, line->message, wf_buffer_bytes(&line->kept)))
+            return 0;
+    }
+    return wf_fail(error, WF_BROKEN, "no line has it");
+}
+
 struct ratings_world *ratings_world_create(void)
 {
     static struct wf_clock clock = {.entropy = count_up};
@@ -23,6 +36,8 @@ struct ratings_world *ratings_world_create(void)
     WF_ASSERT(world);
     world->service.store = mem_store_create(WF_REFERENCE);
     world->service.clock = &clock;
+    world->service.find_payload = find_payload;
+    world->service.journal = world;
     world->service.policy = *ratings_policy_small();
     memset(world->service.link_key, 0x11, 32);
     memset(world->service.answers_key, 0x22, 32);
@@ -277,6 +292,14 @@ void ratings_world_paper(struct ratings_world *world, uint32_t request, struct w
     ratings_paper_index(RATINGS_WORLD_APPLICATION, name);
     int read = wf_store_hash(world->service.store, wf_partition(RATINGS_WORLD_APPLICATION), name,
                              take, &wanted, &world->error);
+    for (int32_t i = 0; i < world->state.request_count; i++) {
+        const struct ratings_request *known = &world->state.requests[i];
+        if (known->number != request || !known->answered_at || !known->paper.length)
+            continue;
+        WF_ASSERT(!sealed->length); /* a final answer is in the journal only */
+        read |= ratings_read_paper(&world->service, RATINGS_WORLD_APPLICATION, known, sealed,
+                                   &world->error);
+    }
     WF_ASSERT(!read);
 }
 
