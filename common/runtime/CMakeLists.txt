@@ -1,6 +1,5 @@
 # This folder holds what a service sees: wf_domain.h, wf_worker.h, settings, metrics.
-wf_library(wf_runtime_api SOURCES wf_config.c wf_config_secrets.c wf_metrics.c wf_ready.c wf_signal.c
-           DEPENDS wf_port wf_wire wf_core PkgConfig::GLIB PRIVATE wf_conf PkgConfig::JANSSON PkgConfig::SODIUM)
+wf_library(wf_runtime_api DEPENDS wf_port wf_wire wf_core PkgConfig::GLIB PRIVATE wf_conf PkgConfig::JANSSON PkgConfig::SODIUM)
 target_compile_definitions(wf_runtime_api PUBLIC WF_VERSION="${PROJECT_VERSION}")
 
 # The inside, from the bottom up.  A layer can include only the headers of those before it.
@@ -18,7 +17,6 @@ foreach(layer ${layers})
   target_include_directories(wf_runtime_${layer} PUBLIC ${layer})
   set(below wf_runtime_${layer})
 endforeach()
-target_sources(wf_runtime_answers PRIVATE wf_archive.c wf_outcomes.c wf_share.c)
 add_library(wf_runtime ALIAS wf_runtime_loop)
 
 # The main() of a service names the adapters, which the runtime itself must not see.
