@@ -3,7 +3,6 @@
 
 #include "application_essay.h"
 #include "door.h"
-#include "intake_exam_machines.h"
 #include "intake_machines.h"
 #include "intake_watch.h"
 #include "operator_codec.h"
