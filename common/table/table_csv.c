@@ -67,6 +67,8 @@ static void find_separator(struct csv *csv)
             csv->separator = (uint8_t)*each;
         }
     }
+    if (!best && text.length && *text.data == '"' && score(text, ' '))
+        csv->separator = ' '; /* R's write.table */
 }
 
 /* What stands in quotes, which may hold separators, line ends and doubled quotes. */
@@ -97,6 +99,9 @@ static int read_cell(struct csv *csv, struct wf_error *error)
         csv->at = first;
         if (read_quoted(csv, error))
             return -1;
+        if (csv->at < csv->end && *csv->at >= '0' && *csv->at <= '9') /* "2"3 is not 23 */
+            return wf_fail(error, WF_INVALID,
+                           "row %u has a digit right after a closing quotation mark", csv->row);
     }
     const uint8_t *rest = csv->at;
     while (csv->at < csv->end && *csv->at != csv->separator && !is_line_end(*csv->at))

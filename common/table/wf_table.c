@@ -9,11 +9,14 @@
 struct row {
     unsigned number;
     size_t first, count; /* in `cells` */
+    size_t written;      /* cells in the file, including empty ones at the end */
 };
 struct wf_table {
     GStringChunk *texts;
     GPtrArray *cells;
     GArray *rows;
+    unsigned rows_max;
+    bool is_csv;
 };
 
 /* ---- filling ---- */
@@ -61,9 +64,9 @@ void table_clear(struct wf_table *table)
 int table_row(struct wf_table *table, unsigned number, struct wf_error *error)
 {
     table_end(table);
-    if (table->rows->len == WF_TABLE_ROWS_MAX)
-        return wf_fail(error, WF_INVALID, "the file has more than %d rows: divide it",
-                       WF_TABLE_ROWS_MAX);
+    if (table->rows->len == table->rows_max)
+        return wf_fail(error, WF_INVALID, "the file has more than %u rows; please split it",
+                       table->rows_max);
     struct row row = {.number = number, .first = table->cells->len};
     g_array_append_val(table->rows, row);
     return 0;
@@ -71,7 +74,8 @@ int table_row(struct wf_table *table, unsigned number, struct wf_error *error)
 
 int table_cell(struct wf_table *table, size_t column, struct wf_bytes text, struct wf_error *error)
 {
-    const struct row *row = &g_array_index(table->rows, struct row, table->rows->len - 1);
+    struct row *row = &g_array_index(table->rows, struct row, table->rows->len - 1);
+    row->written = column + 1;
     text = trim(text);
     if (!text.length)
         return 0;
@@ -114,6 +118,7 @@ static int read_any(struct wf_bytes file, struct wf_table *table, struct wf_erro
                        "save it as .xlsx without a password");
     if (begins_with(file, "%PDF", 4))
         return wf_fail(error, WF_INVALID, "this is a PDF: save the list as .xlsx or .csv");
+    table->is_csv = true;
     int result = table_text(file, &text, error);
     if (!result)
         result = table_csv(wf_buffer_bytes(&text), table, error);
@@ -121,7 +126,8 @@ static int read_any(struct wf_bytes file, struct wf_table *table, struct wf_erro
     return result;
 }
 
-int wf_table_read(struct wf_bytes file, struct wf_table **result, struct wf_error *error)
+static int read_table(struct wf_bytes file, unsigned rows_max, struct wf_table **result,
+                      struct wf_error *error)
 {
     struct wf_table *table = calloc(1, sizeof *table);
     WF_ASSERT(table);
@@ -129,12 +135,8 @@ int wf_table_read(struct wf_bytes file, struct wf_table **result, struct wf_erro
     table->cells = g_ptr_array_new();
     table->rows = g_array_new(FALSE, FALSE, sizeof(struct row));
     *result = table;
-    int status = 0;
-    if (file.length > WF_TABLE_FILE_MAX)
-        status = wf_fail(error, WF_INVALID, "the file has more than %d MiB: divide it",
-                         WF_TABLE_FILE_MAX >> 20);
-    else
-        status = read_any(file, table, error);
+    table->rows_max = rows_max;
+    int status = read_any(file, table, error);
     table_end(table);
     if (!status && !table->rows->len)
         status = wf_fail(error, WF_INVALID, "the file has no rows");
@@ -143,18 +145,68 @@ int wf_table_read(struct wf_bytes file, struct wf_table **result, struct wf_erro
     return status;
 }
 
-int wf_table_read_file(const char *path, struct wf_table **table, struct wf_error *error)
+static int check_size(size_t size, size_t most, struct wf_error *error)
 {
-    struct wf_buffer bytes = {0};
-    FILE *file = fopen(path, "rbe");
+    return size <= most ? 0
+                        : wf_fail(error, WF_INVALID,
+                                  "the file has more than %zu MiB; please split it", most >> 20);
+}
+
+int wf_table_read(struct wf_bytes file, struct wf_table **table, struct wf_error *error)
+{
     *table = NULL;
+    return check_size(file.length, WF_TABLE_FILE_MAX, error)
+               ? -1
+               : read_table(file, WF_TABLE_ROWS_MAX, table, error);
+}
+
+static int load(const char *path, size_t most, struct wf_buffer *bytes, struct wf_error *error)
+{
+    enum { PIECE = 1 << 16 };
+    FILE *file = fopen(path, "rbe");
     if (!file)
         return wf_fail(error, WF_CONFIG, "cannot open %.120s: %s", path, strerror(errno));
-    wf_buffer_reserve(&bytes, WF_TABLE_FILE_MAX + 1);
-    bytes.length = fread(bytes.data, 1, WF_TABLE_FILE_MAX + 1, file);
-    int result = ferror(file) ? wf_fail(error, WF_CONFIG, "cannot read %.120s", path)
-                              : wf_table_read(wf_buffer_bytes(&bytes), table, error);
+    while (bytes->length <= most && !feof(file) && !ferror(file)) {
+        wf_buffer_reserve(bytes, PIECE);
+        bytes->length += fread(bytes->data + bytes->length, 1, PIECE, file);
+    }
+    int result = ferror(file)
+                     ? wf_fail(error, WF_CONFIG, "cannot read %.120s: %s", path, strerror(errno))
+                     : check_size(bytes->length, most, error);
     (void)fclose(file);
+    return result;
+}
+
+static int read_path(const char *path, size_t bytes_max, unsigned rows_max, struct wf_table **table,
+                     struct wf_error *error)
+{
+    struct wf_buffer bytes = {0};
+    *table = NULL;
+    int result = load(path, bytes_max, &bytes, error);
+    if (!result)
+        result = read_table(wf_buffer_bytes(&bytes), rows_max, table, error);
+    wf_buffer_fini(&bytes);
+    return result;
+}
+
+int wf_table_read_file(const char *path, struct wf_table **table, struct wf_error *error)
+{
+    return read_path(path, WF_TABLE_FILE_MAX, WF_TABLE_ROWS_MAX, table, error);
+}
+
+int wf_table_read_large(const char *path, struct wf_table **table, struct wf_error *error)
+{
+    return read_path(path, WF_TABLE_LARGE_FILE_MAX, WF_TABLE_LARGE_ROWS_MAX, table, error);
+}
+
+int wf_table_read_text(const char *path, struct wf_buffer *text, struct wf_error *error)
+{
+    struct wf_buffer bytes = {0};
+    int result = load(path, WF_TABLE_LARGE_FILE_MAX, &bytes, error);
+    if (!result && table_text(wf_buffer_bytes(&bytes), text, NULL))
+        result = wf_fail(error, WF_INVALID, "%.120s is not a text file", path);
+    if (bytes.data)
+        explicit_bzero(bytes.data, bytes.length); /* it may be a key file */
     wf_buffer_fini(&bytes);
     return result;
 }
@@ -198,4 +250,9 @@ const char *wf_table_cell(const struct wf_table *table, size_t row, size_t colum
 {
     const struct row *found = row_at(table, row);
     return column < found->count ? table->cells->pdata[found->first + column] : "";
+}
+
+bool wf_table_is_short(const struct wf_table *table, size_t row, size_t cells)
+{
+    return table->is_csv && row_at(table, row)->written < cells;
 }

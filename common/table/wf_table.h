@@ -14,6 +14,8 @@
 enum {
     WF_TABLE_FILE_MAX = 16 << 20,
     WF_TABLE_ROWS_MAX = 50000,
+    WF_TABLE_LARGE_FILE_MAX = 256 << 20,
+    WF_TABLE_LARGE_ROWS_MAX = 1 << 20, /* as many as a spreadsheet holds */
     WF_TABLE_COLUMNS_MAX = 256,
     WF_TABLE_CELL_MAX = 8000 /* bytes */
 };
@@ -26,14 +28,23 @@ int wf_table_read(struct wf_bytes file, struct wf_table **table,
 /* The same from a path.  WF_CONFIG: it cannot be opened. */
 int wf_table_read_file(const char *path, struct wf_table **table,
                        struct wf_error *error) WF_MUST_CHECK;
+/* The same with the LARGE limits, for data sets. */
+int wf_table_read_large(const char *path, struct wf_table **table,
+                        struct wf_error *error) WF_MUST_CHECK;
 void wf_table_free(struct wf_table **table);
+
+/* For files that are not tables: appends the text, in any of these encodings, as UTF-8 without a byte order mark. */
+int wf_table_read_text(const char *path, struct wf_buffer *text,
+                       struct wf_error *error) WF_MUST_CHECK;
 
 size_t wf_table_rows(const struct wf_table *table);
 /* As the person sees it, from 1. */
 unsigned wf_table_row_number(const struct wf_table *table, size_t row);
 /* How many cells the row has, up to the last that is not empty. */
 size_t wf_table_cells(const struct wf_table *table, size_t row);
-/* "" beyond them.  Lives as long as the table. */
+/* Whether a CSV row ends before `cells` cells, counting empty ones.  Spreadsheet rows are never short. */
+bool wf_table_is_short(const struct wf_table *table, size_t row, size_t cells);
+/* "" past the end of the row.  Lives as long as the table. */
 const char *wf_table_cell(const struct wf_table *table, size_t row, size_t column);
 
 #endif

@@ -3,8 +3,9 @@
 
 #include "wf_arena.h"
 #include "wf_journal.h"
+#include "wf_table.h"
 
-#include <errno.h>
+#include <glib.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -16,15 +17,16 @@ enum { LINE_MEMORY = 2 * AUDIT_BODY_MOST };
 /* The first line of a file, without its end. */
 static int read_line(const char *path, char *line, size_t size, struct wf_error *error)
 {
-    FILE *file = fopen(path, "re");
-    if (!file)
-        return wf_fail(error, WF_NOT_FOUND, "cannot read %.120s: %s", path, strerror(errno));
-    bool is_read = fgets(line, (int)size, file) != NULL;
-    (void)fclose(file);
-    if (!is_read)
-        return wf_fail(error, WF_INVALID, "%.140s is empty", path);
-    line[strcspn(line, "\r\n")] = '\0';
-    return 0;
+    struct wf_buffer text = {0};
+    int result = wf_table_read_text(path, &text, error);
+    (void)g_strlcpy(line, wf_buffer_string(&text), size);
+    wf_buffer_fini(&text);
+    if (result) {
+        error->code = WF_NOT_FOUND; /* exit code 1: the copy is not proved */
+        return -1;
+    }
+    line[strcspn(g_strchug(line), "\r\n")] = '\0';
+    return *g_strchomp(line) ? 0 : wf_fail(error, WF_INVALID, "The file %.140s is empty.", path);
 }
 
 /* Given as it is, in a file, or lying beside the copy. */

@@ -2,6 +2,9 @@
  * running one, and operators' acts on them (services/exam/SPEC.md). */
 #include "command_exam.h"
 
+#include "scores_file.h"
+
+#include <glib.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -76,6 +79,20 @@ int ctl_exam(struct ctl *ctl, int argc, char **argv)
     bool is_asked = ctl->help || (argc == 1 && strcmp(argv[0], "help") == 0);
     exam_usage(is_asked ? stdout : stderr);
     return is_asked ? CTL_OK : CTL_USAGE;
+}
+
+void ctl_exam_warn(struct scores_file *file, json_t *answer)
+{
+    if (!file->warnings.length)
+        return;
+    json_t *warnings = json_array();
+    char *text = g_utf8_make_valid(wf_buffer_string(&file->warnings), -1), *rest = NULL;
+    for (char *line = strtok_r(text, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
+        (void)fprintf(stderr, "endorsectl: warning: %s\n", line);
+        (void)json_array_append_new(warnings, json_string(line));
+    }
+    (void)json_object_set_new(answer, "warnings", warnings);
+    g_free(text);
 }
 
 void ctl_exam_set(json_t *object, const char *key, double value)

@@ -31,6 +31,10 @@ int ctl_exam_unblind(struct ctl *ctl, int argc, char **argv);
 /* Writes what `stats --json` prints as a page with plots. */
 int ctl_exam_page(const json_t *value, const char *path, struct wf_error *error) WF_MUST_CHECK;
 
+struct scores_file;
+/* Prints the file's warnings on standard error and, if there are any, adds them to `answer` as "warnings". */
+void ctl_exam_warn(struct scores_file *file, json_t *answer);
+
 /* A coefficient; null where the data do not define it. */
 void ctl_exam_set(json_t *object, const char *key, double value);
 /* CTL_OK, or CTL_USAGE with what is missing said; `what` NULL: nothing is. */

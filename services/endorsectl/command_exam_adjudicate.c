@@ -4,10 +4,11 @@
 #include "rules_apply.h"
 #include "rules_file.h"
 
-#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "exam_files_texts.def"
 
 static const char *const path_names[] = {
 #define X(symbol, name) name,
@@ -49,38 +50,31 @@ static json_t *counts_json(const struct adjudicate_pack *pack, const struct rule
     return value;
 }
 
-/* Why the path was taken, for a person. */
-static void explain(const struct adjudicate_pack *pack, const struct adjudicate_result *result,
-                    char *text, size_t size)
+static const char *const path_texts[PATHS] = {TEXT_PATH_INCOMPLETE,  TEXT_PATH_PAIR,
+                                              TEXT_PATH_PAIR_STANDS, TEXT_PATH_THIRD_WANTED,
+                                              TEXT_PATH_THIRD,       TEXT_PATH_COMMITTEE};
+
+/* Why the path was taken. */
+static const char *explain(const struct adjudicate_pack *pack,
+                           const struct adjudicate_result *result)
 {
-    static const char *const sentences[PATHS] = {
-        "A score is missing.",
-        "Two sheets within the rules",
-        "A third sheet was wanted and is not recorded; the pair stands",
-        "A third sheet is wanted",
-        "Three sheets",
-        "Three sheets too far apart: a committee decides"};
-    (void)snprintf(
-        text, size, "%s%s%s%s%s.", sentences[result->path],
-        result->triggers & ADJUDICATE_BY_CRITERION ? "; a criterion differs too much" : "",
-        result->triggers & ADJUDICATE_BY_TOTAL ? "; the totals differ too much" : "",
-        result->triggers & ADJUDICATE_BY_CUSP ? "; the pair is split at the pass mark" : "",
-        result->path == ADJUDICATE_PATH_THIRD && pack->combine == ADJUDICATE_COMBINE_REPLACE
-            ? "; the third replaces both"
-            : "");
-    if (result->path == ADJUDICATE_PATH_INCOMPLETE)
-        text[strlen(text) - 1] = '\0';
+    const char *text = path_texts[result->path];
+    if (result->triggers & ADJUDICATE_BY_CRITERION)
+        text = ctl_format("%s %s", text, TEXT_BY_CRITERION);
+    if (result->triggers & ADJUDICATE_BY_TOTAL)
+        text = ctl_format("%s %s", text, TEXT_BY_TOTAL);
+    if (result->triggers & ADJUDICATE_BY_CUSP)
+        text = ctl_format("%s %s", text, TEXT_BY_CUSP);
+    if (result->path == ADJUDICATE_PATH_THIRD && pack->combine == ADJUDICATE_COMBINE_REPLACE)
+        text = ctl_format("%s %s", text, TEXT_THIRD_REPLACES);
+    return text;
 }
 
 static json_t *result_json(const struct adjudicate_pack *pack, const struct scores_row *row,
                            const struct adjudicate_result *result)
 {
-    char text[240];
-    explain(pack, result, text, sizeof text);
-    char *essay = g_utf8_make_valid(row->essay, -1); /* the file may be in other letters */
-    json_t *line = json_pack("{s:s,s:i,s:s,s:s}", "essay", essay, "set", row->set, "path",
-                             path_names[result->path], "explanation", text);
-    g_free(essay);
+    json_t *line = json_pack("{s:s,s:i,s:s,s:s}", "essay", row->essay, "set", row->set, "path",
+                             path_names[result->path], "explanation", explain(pack, result));
     if (!result->decided)
         return line;
     json_t *criteria = json_object();
@@ -98,19 +92,23 @@ static json_t *result_json(const struct adjudicate_pack *pack, const struct scor
 
 static void print_counts(const struct adjudicate_pack *pack, const struct rules_counts *counts)
 {
-    (void)printf("%s version %d: %zu rows, %zu resolved\n", pack->name, pack->version, counts->rows,
-                 counts->resolved);
+    ctl_say(TEXT_RESOLVED, {"name", pack->name}, {"version", wf_number(pack->version)},
+            {"count", wf_number(counts->resolved)},
+            {"exams", wf_counted(counts->rows, "exam", "exams")});
     for (size_t i = 0; i < PATHS; i++)
         if (counts->paths[i])
-            (void)printf("  %-17s %zu\n", path_names[i], counts->paths[i]);
-    (void)printf("third sheets: %zu wanted, %zu read, %zu wanted and read, %zu unasked\n",
-                 counts->third_wanted, counts->third_read, counts->third_wanted_and_read,
-                 counts->third_unasked);
-    (void)printf("same as recorded: %zu of %zu\n", counts->matched, counts->compared);
+            (void)printf("%7zu  %s\n", counts->paths[i], path_texts[i]);
+    ctl_say(TEXT_THIRD_READINGS, {"needed", wf_number(counts->third_wanted)},
+            {"recorded", wf_number(counts->third_read)},
+            {"both", wf_number(counts->third_wanted_and_read)},
+            {"unasked", wf_number(counts->third_unasked)});
+    if (counts->compared)
+        ctl_say(TEXT_MATCHED, {"count", wf_number(counts->matched)},
+                {"total", wf_number(counts->compared)});
 }
 
 static int answer(const struct ctl *ctl, const struct adjudicate_pack *pack,
-                  const struct scores_file *file)
+                  struct scores_file *file)
 {
     struct wf_error error = {0};
     struct rules_counts counts;
@@ -121,6 +119,7 @@ static int answer(const struct ctl *ctl, const struct adjudicate_pack *pack,
     if (rules_apply(pack, file, results, places, &counts, &error)) {
         code = ctl_complain(&error);
     } else if (!ctl->json) {
+        ctl_exam_warn(file, NULL);
         print_counts(pack, &counts);
     } else {
         json_t *value = counts_json(pack, &counts), *lines = json_array();
@@ -128,6 +127,7 @@ static int answer(const struct ctl *ctl, const struct adjudicate_pack *pack,
             (void)json_array_append_new(lines,
                                         result_json(pack, &file->rows[places[i]], &results[i]));
         (void)json_object_set_new(value, "results", lines);
+        ctl_exam_warn(file, value);
         ctl_json(value);
         json_decref(value);
     }

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { SENTENCES_MAX = 20, NAMES_MAX = 5 };
+#include "exam_files_texts.def"
 
 static json_t *quality_json(const struct assignment_plan *plan,
                             const struct assignment_problem *problem,
@@ -34,74 +34,39 @@ static json_t *quality_json(const struct assignment_plan *plan,
     return value;
 }
 
-/* "E1, E2, E3 and 49 more" */
-static void append_names(struct wf_buffer *text, const struct assignment_problem *problem,
-                         const uint32_t *items, uint32_t count,
-                         const char *(*name)(const struct assignment_problem *, uint32_t))
+static const char *shortage_text(const struct assignment_problem *problem,
+                                 const struct assignment_certificate *found, const json_t *exams,
+                                 const json_t *reviewers)
 {
-    for (uint32_t i = 0; i < count && i < NAMES_MAX; i++)
-        wf_buffer_format(text, "%s%s", i ? ", " : "", name(problem, items[i]));
-    if (count > NAMES_MAX)
-        wf_buffer_format(text, " and %u more", count - NAMES_MAX);
-}
-
-static void append_sentences(struct wf_buffer *text, const struct assignment_problem *problem,
-                             const struct assignment_certificate *certificate)
-{
-    const char *category = assignment_problem_category(problem, certificate->exams[0]);
-    for (uint32_t i = 1; i < certificate->exam_count; i++)
-        if (problem->exams[certificate->exams[i]].category !=
-            problem->exams[certificate->exams[0]].category)
+    const char *category = assignment_problem_category(problem, found->exams[0]);
+    for (uint32_t i = 1; i < found->exam_count; i++)
+        if (problem->exams[found->exams[i]].category != problem->exams[found->exams[0]].category)
             category = "";
-    wf_buffer_format(text, "%u%s%s exam%s (", certificate->exam_count, *category ? " " : "",
-                     category, certificate->exam_count == 1 ? "" : "s");
-    append_names(text, problem, certificate->exams, certificate->exam_count,
-                 assignment_problem_exam);
-    wf_buffer_format(text, ") want%s %llu readings", certificate->exam_count == 1 ? "s" : "",
-                     (unsigned long long)certificate->wanted);
-    if (certificate->elsewhere)
-        wf_buffer_format(text, "; readers who can take no more of them have %llu",
-                         (unsigned long long)certificate->elsewhere);
-    if (certificate->reviewer_count) {
-        wf_buffer_format(text, "; for the rest there %s only %u reviewer%s (",
-                         certificate->reviewer_count == 1 ? "is" : "are",
-                         certificate->reviewer_count, certificate->reviewer_count == 1 ? "" : "s");
-        append_names(text, problem, certificate->reviewers, certificate->reviewer_count,
-                     assignment_problem_reviewer);
-        wf_buffer_format(text, ") with room for %llu", (unsigned long long)certificate->room);
-    } else {
-        wf_buffer_text(text, "; nobody else may read them");
-    }
-    wf_buffer_format(text, ": %llu reading%s short.", (unsigned long long)certificate->shortage,
-                     certificate->shortage == 1 ? " is" : "s are");
-    if (certificate->barred)
-        wf_buffer_format(text, " A conflict keeps apart %llu pairs of these exams and reviewers.",
-                         (unsigned long long)certificate->barred);
-    wf_buffer_format(text,
-                     " Places for %llu more, with reviewers who are qualified and not in conflict, "
-                     "would do.",
-                     (unsigned long long)certificate->shortage);
+    return ctl_fill(
+        TEXT_SHORTAGE, {"exams", ctl_list(exams)},
+        {"shortage", wf_counted(found->shortage, "reading is", "readings are")},
+        {"wanted", wf_number(found->wanted)}, {"category", category},
+        {"elsewhere", found->elsewhere ? wf_number(found->elsewhere) : ""},
+        {"names", ctl_list(reviewers)}, {"room", wf_number(found->room)},
+        {"pairings", found->barred ? wf_counted(found->barred, "assignment", "assignments") : ""});
 }
 
 static json_t *certificate_json(const struct assignment_problem *problem,
                                 const struct assignment_certificate *certificate)
 {
-    struct wf_buffer text = {0};
     json_t *exams = json_array(), *reviewers = json_array();
-    append_sentences(&text, problem, certificate);
     for (uint32_t i = 0; i < certificate->exam_count; i++)
         (void)json_array_append_new(
             exams, json_string(assignment_problem_exam(problem, certificate->exams[i])));
     for (uint32_t i = 0; i < certificate->reviewer_count; i++)
         (void)json_array_append_new(reviewers, json_string(assignment_problem_reviewer(
                                                    problem, certificate->reviewers[i])));
-    json_t *value = json_pack(
-        "{s:s%,s:I,s:I,s:I,s:I,s:I,s:o,s:o}", "text", text.data, text.length, "shortage",
-        (json_int_t)certificate->shortage, "wanted", (json_int_t)certificate->wanted, "elsewhere",
-        (json_int_t)certificate->elsewhere, "room", (json_int_t)certificate->room, "barred_pairs",
-        (json_int_t)certificate->barred, "exams", exams, "reviewers", reviewers);
-    wf_buffer_fini(&text);
-    return value;
+    return json_pack("{s:s,s:I,s:I,s:I,s:I,s:I,s:o,s:o}", "text",
+                     shortage_text(problem, certificate, exams, reviewers), "shortage",
+                     (json_int_t)certificate->shortage, "wanted", (json_int_t)certificate->wanted,
+                     "elsewhere", (json_int_t)certificate->elsewhere, "room",
+                     (json_int_t)certificate->room, "barred_pairs", (json_int_t)certificate->barred,
+                     "exams", exams, "reviewers", reviewers);
 }
 
 /* Whether every exam of a certificate is marked; marks them. */
@@ -183,26 +148,37 @@ static json_t *lottery_json(const struct assignment_problem *problem, const stru
     return value;
 }
 
-static void print_plan(const struct assignment_quality *quality, const json_t *certificates)
+static void print_readers(const struct ctl *ctl, const struct assignment_plan *plan,
+                          const struct assignment_problem *problem)
 {
-    size_t index;
-    json_t *value;
-    (void)printf("%llu readings, %llu unfilled, %llu violations\n"
-                 "fullest reviewer %.4f of capacity; the least possible is %.4f\n"
-                 "Jain %.4f; the same two read together %u times at most; %llu moves, %llu swaps\n",
-                 (unsigned long long)quality->readings, (unsigned long long)quality->unfilled,
-                 (unsigned long long)quality->violations, quality->max_utilisation,
-                 quality->optimum, quality->jain, quality->max_pair,
-                 (unsigned long long)quality->moves, (unsigned long long)quality->swaps);
-    json_array_foreach(certificates, index, value)
+    static const char *const columns[] = {"exam", "exam", "names", "readers", NULL};
+    json_t *lines = assignment_json(plan, problem), *line;
+    size_t exam;
+    json_array_foreach(lines, exam, line)
     {
-        if (index == SENTENCES_MAX) {
-            (void)printf("%zu more certificates: --json has them all\n",
-                         json_array_size(certificates) - index);
-            break;
-        }
-        (void)printf("%s\n", json_string_value(json_object_get(value, "text")));
+        const json_t *readers = json_object_get(line, "readers");
+        const char *names = json_array_size(readers) ? ctl_list(readers) : TEXT_NO_ONE;
+        size_t missing = problem->exams[exam].demand - json_array_size(readers);
+        if (missing)
+            names = ctl_fill(TEXT_READERS_SHORT, {"names", names}, {"count", wf_number(missing)});
+        ctl_set_text(line, "names", names);
     }
+    ctl_table(ctl, lines, TEXT_NO_EXAMS, columns);
+    (void)puts("");
+    json_decref(lines);
+}
+
+static void print_quality(const struct assignment_quality *quality, const json_t *certificates)
+{
+    ctl_say(TEXT_ASSIGNED, {"count", wf_number(quality->readings - quality->unfilled)},
+            {"readings", wf_counted(quality->readings, "reading", "readings")},
+            {"violations", wf_counted(quality->violations, "violation", "violations")});
+    ctl_say(TEXT_LOAD, {"percent", ctl_format("%.4g", 100 * quality->max_utilisation)},
+            {"least", ctl_format("%.4g", 100 * quality->optimum)});
+    ctl_say(TEXT_FAIRNESS, {"index", ctl_format("%.4f", quality->jain)},
+            {"exams", quality->max_pair ? wf_counted(quality->max_pair, "exam", "exams") : ""});
+    for (size_t i = 0; i < json_array_size(certificates); i++)
+        (void)puts(ctl_text(json_array_get(certificates, i), "text"));
 }
 
 static int answer(const struct ctl *ctl, const struct assignment_problem *problem)
@@ -213,6 +189,7 @@ static int answer(const struct ctl *ctl, const struct assignment_problem *proble
                                                   problem->exam_count, problem->seed);
     for (uint32_t exam = 0; exam < problem->exam_count; exam++)
         (void)assignment_add(plan, &problem->exams[exam]);
+    assignment_gather(plan);
     assignment_repair(plan);
     if (problem->severity_given) {
         lottery.before = assignment_lottery(plan, problem->severities);
@@ -230,10 +207,11 @@ static int answer(const struct ctl *ctl, const struct assignment_problem *proble
         ctl_json(value);
         json_decref(value);
     } else {
-        print_plan(&quality, certificates);
+        print_readers(ctl, plan, problem);
+        print_quality(&quality, certificates);
         if (problem->severity_given)
-            (void)printf("severity lottery %.2f points, %.2f before %llu swaps\n", lottery.after,
-                         lottery.before, (unsigned long long)lottery.swaps);
+            ctl_say(TEXT_BALANCED, {"after", ctl_format("%.2f", lottery.after)},
+                    {"before", ctl_format("%.2f", lottery.before)});
         json_decref(certificates);
     }
     assignment_free(plan);

@@ -6,6 +6,7 @@
 #include "audit_copy.h"
 #include "exam_service.h"
 #include "pool_replay.h"
+#include "wf_table.h"
 
 #include <glib.h>
 #include <inttypes.h>
@@ -14,7 +15,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { HEX = 2 * POOL_SEED, LINE_MOST = 4096, PATH_MOST = 4096, PROGRESS_LINES = 10000 };
+enum { HEX = 2 * POOL_SEED, PATH_MOST = 4096, PROGRESS_LINES = 10000 };
 
 /* ---- the hashes that were noted when they were announced ---- */
 
@@ -40,16 +41,13 @@ static bool find_hash(const char *line, char hex[static HEX + 1])
 /* A hash a line; a line of the log is one too.  NULL with the error filled. */
 static GHashTable *read_announced(const char *path, struct wf_error *error)
 {
-    FILE *file = fopen(path, "r");
-    char line[LINE_MOST], hex[HEX + 1];
-    if (!file) {
-        (void)wf_fail(error, WF_CONFIG, "cannot read the announced hashes %s", path);
-        return NULL;
-    }
+    struct wf_buffer text = {0};
+    char hex[HEX + 1];
+    int result = wf_table_read_text(path, &text, error);
+    char **lines = g_strsplit(wf_buffer_string(&text), "\n", -1);
     GHashTable *hashes = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    int number = 0, result = 0;
-    while (result == 0 && fgets(line, sizeof line, file)) {
-        number++;
+    for (int number = 1; result == 0 && lines[number - 1]; number++) {
+        const char *line = lines[number - 1];
         if (line[strspn(line, " \t\r\n")] == '\0' || line[0] == '#')
             continue;
         if (find_hash(line, hex))
@@ -60,9 +58,8 @@ static GHashTable *read_announced(const char *path, struct wf_error *error)
                              "the log's EXAM-SEED line with it",
                              path, number);
     }
-    if (result == 0 && ferror(file))
-        result = wf_fail(error, WF_CONFIG, "cannot read the announced hashes %s", path);
-    (void)fclose(file);
+    g_strfreev(lines);
+    wf_buffer_fini(&text);
     if (result == 0)
         return hashes;
     g_hash_table_destroy(hashes);

@@ -8,6 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "exam_files_texts.def"
+
 /* The scores of a row that two readers gave: two domains, six traits. */
 enum { SCORES_OF_A_ROW = 2 + SCORES_TRAITS };
 
@@ -143,9 +145,9 @@ static json_t *crossed(const struct scores_file *file, double cut)
 {
     json_t *value = json_pack("{s:I,s:i,s:f,s:b}", "exams", (json_int_t)file->count, "readers",
                               (int)file->readers, "cut", cut, "few", file->count < STATS_FEW);
-    json_t *lines = json_array();
     if (file->count < STATS_FEW)
         return value;
+    json_t *lines = json_array();
     struct stats_severity *severity = severities(file);
     struct place *places = calloc(file->readers, sizeof *places);
     uint32_t *order = calloc(file->readers, sizeof *order);
@@ -174,44 +176,103 @@ static json_t *crossed(const struct scores_file *file, double cut)
     return value;
 }
 
-/* The same numbers as text, three places; "-" where there are too few readings. */
-static void print_lines(const struct ctl *ctl, json_t *lines)
+/* Replaces coefficients by their text for a table. */
+static void round_figures(json_t *line, const char *const *columns)
 {
-    static const char *const columns[] = {"set",
-                                          "set",
-                                          "score",
-                                          "score",
-                                          "n",
-                                          "n",
-                                          "exact",
-                                          "exact",
-                                          "adjacent",
-                                          "adjacent",
-                                          "kappa_linear",
-                                          "kappa (linear)",
-                                          "kappa_quadratic",
-                                          "kappa (quadratic)",
-                                          "icc_1_1",
-                                          "ICC(1,1)",
-                                          "icc_1_2",
-                                          "ICC(1,2)",
-                                          "smd",
-                                          "SMD",
-                                          NULL};
-    size_t index;
+    for (size_t i = 0; columns[i]; i += 2) {
+        const json_t *value = json_object_get(line, columns[i]);
+        if (json_is_real(value))
+            ctl_set_text(line, columns[i], ctl_format("%.4f", json_real_value(value)));
+        else if (!value || json_is_null(value))
+            ctl_set_text(line, columns[i], value ? TEXT_UNDEFINED : TEXT_TOO_FEW);
+    }
+}
+
+static const char *out_of(const json_t *line, const char *name)
+{
+    return ctl_fill(TEXT_OUT_OF, {"count", wf_number(ctl_number(line, name))},
+                    {"total", wf_number(ctl_number(line, "n"))});
+}
+
+static void print_pairs(const struct ctl *ctl, json_t *lines)
+{
+    enum { COUNT_COLUMNS = 5 };
+    const char *columns[] = {"set",
+                             "set",
+                             "score",
+                             "score",
+                             "n",
+                             "n",
+                             "exact",
+                             "exact",
+                             "adjacent",
+                             "adjacent",
+                             "kappa_linear",
+                             "kappa (linear)",
+                             "kappa_quadratic",
+                             "kappa (quadratic)",
+                             "icc_1_1",
+                             "ICC(1,1)",
+                             "icc_1_2",
+                             "ICC(1,2)",
+                             "smd",
+                             "SMD",
+                             NULL};
+    size_t index, few = 0;
     json_t *line;
-    char text[32];
     json_array_foreach(lines, index, line)
     {
-        for (size_t i = 6; columns[i]; i += 2) {
-            const json_t *value = json_object_get(line, columns[i]);
-            if (!json_is_real(value))
-                continue;
-            (void)snprintf(text, sizeof text, "%.4f", json_real_value(value));
-            (void)json_object_set_new(line, columns[i], json_string(text));
-        }
+        round_figures(line, columns);
+        if (!ctl_is(line, "few"))
+            continue;
+        few++;
+        ctl_set_text(line, "exact", out_of(line, "exact_count"));
+        ctl_set_text(line, "adjacent", out_of(line, "adjacent_count"));
     }
-    ctl_table(ctl, lines, "No essay has two readings.", columns);
+    if (few == json_array_size(lines))
+        columns[2 * COUNT_COLUMNS] = NULL;
+    ctl_table(ctl, lines, TEXT_NO_PAIRS, columns);
+    if (few)
+        ctl_say(TEXT_WHY_FEW, {"count", wf_number(STATS_FEW)});
+}
+
+static const char *percent(const json_t *lottery, const char *name)
+{
+    return ctl_format("%.1f", 100 * json_real_value(json_object_get(lottery, name)));
+}
+
+static void print_figures(const struct ctl *ctl, json_t *lines, const char *const *columns)
+{
+    for (size_t i = 0; i < json_array_size(lines); i++)
+        round_figures(json_array_get(lines, i), columns);
+    (void)puts("");
+    ctl_table(ctl, lines, "", columns);
+}
+
+static void print_crossed(const struct ctl *ctl, json_t *value, double cut)
+{
+    static const char *const icc[] = {"icc_1_1",  "ICC(1,1)", "icc_2_1",  "ICC(2,1)", "icc_3_1",
+                                      "ICC(3,1)", "icc_1_k",  "ICC(1,k)", "icc_2_k",  "ICC(2,k)",
+                                      "icc_3_k",  "ICC(3,k)", NULL};
+    static const char *const severity[] = {"reader",   "reader", "severity", "severity", "least",
+                                           "95% from", "most",   "to",       NULL};
+    const json_t *any = json_object_get(value, "lottery");
+    const json_t *balanced = json_object_get(value, "lottery_severe_with_lenient");
+    ctl_say(TEXT_CROSSED, {"exams", wf_counted(ctl_number(value, "exams"), "exam", "exams")},
+            {"readers", wf_counted(ctl_number(value, "readers"), "reader", "readers")});
+    if (ctl_is(value, "few")) {
+        ctl_say(TEXT_WHY_FEW, {"count", wf_number(STATS_FEW)});
+        return;
+    }
+    json_t *lines = json_pack("[O]", json_object_get(value, "icc"));
+    print_figures(ctl, lines, icc);
+    json_decref(lines);
+    print_figures(ctl, json_object_get(value, "severity"), severity);
+    (void)printf("%s\n\n", TEXT_SEVERITY);
+    ctl_say(TEXT_LOTTERY, {"points", ctl_format("%g", cut)},
+            {"least", percent(any, "pass_rate_least")}, {"most", percent(any, "pass_rate_most")});
+    ctl_say(TEXT_LOTTERY_BALANCED, {"least", percent(balanced, "pass_rate_least")},
+            {"most", percent(balanced, "pass_rate_most")});
 }
 
 static json_t *pairs(const struct scores_file *file)
@@ -220,20 +281,22 @@ static json_t *pairs(const struct scores_file *file)
                      "agreement", agreements(file));
 }
 
-static int answer(const struct ctl *ctl, const struct scores_file *file, double cut,
-                  const char *page)
+static int answer(const struct ctl *ctl, struct scores_file *file, double cut, const char *page)
 {
     struct wf_error error = {0};
     json_t *value = file->crossed ? crossed(file, cut) : pairs(file);
     int code = CTL_OK;
+    ctl_exam_warn(file, value);
     if (page && ctl_exam_page(value, page, &error))
         code = ctl_complain(&error);
     else if (page && !ctl->json)
         (void)printf("Written: %s\n", page);
-    else if (file->crossed || ctl->json)
-        ctl_json(value); /* a crossed table has few numbers of many kinds: the same for people */
+    else if (ctl->json)
+        ctl_json(value);
+    else if (file->crossed)
+        print_crossed(ctl, value, cut);
     else
-        print_lines(ctl, json_object_get(value, "agreement"));
+        print_pairs(ctl, json_object_get(value, "agreement"));
     json_decref(value);
     return code;
 }

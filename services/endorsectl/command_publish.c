@@ -5,11 +5,13 @@
 #include "ctl_installation.h"
 
 #include "wf_cloudevent.h"
+#include "wf_table.h"
 #include "zmq_portal.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <time.h>
 
 enum { WINDOW_MAX = 256, LINE_MAX_BYTES = 70000, ANSWER_MS = 5000, TRIES_MAX = 8 };
@@ -242,6 +244,21 @@ static int say_hello(struct publisher *publisher, struct wf_error *error)
                : wf_fail(error, WF_AGAIN, "the door did not answer; is endorse-intake running?");
 }
 
+/* A saved file is converted to UTF-8 in `text`.  Pipes, and files that cannot be converted whole (too large, or
+ * damaged in one line), are read as they come. */
+static FILE *open_events(const char *path, struct wf_buffer *text)
+{
+    struct stat status;
+    if (strcmp(path, "-") == 0)
+        return stdin;
+    if (stat(path, &status) == 0 && S_ISREG(status.st_mode) &&
+        status.st_size <= WF_TABLE_LARGE_FILE_MAX && wf_table_read_text(path, text, NULL) == 0 &&
+        text->length)
+        return fmemopen(text->data, text->length, "r");
+    wf_buffer_fini(text);
+    return fopen(path, "re");
+}
+
 int ctl_publish(struct ctl *ctl, int argc, char **argv)
 {
     static struct publisher publisher;
@@ -253,7 +270,8 @@ int ctl_publish(struct ctl *ctl, int argc, char **argv)
                     stderr);
         return CTL_USAGE;
     }
-    FILE *in = strcmp(argv[0], "-") == 0 ? stdin : fopen(argv[0], "re");
+    struct wf_buffer text = {0};
+    FILE *in = open_events(argv[0], &text);
     if (!in) {
         (void)fprintf(stderr, "endorsectl: cannot read %s\n", argv[0]);
         return CTL_USAGE;
@@ -282,6 +300,7 @@ int ctl_publish(struct ctl *ctl, int argc, char **argv)
     json_decref(publisher.receipts);
     if (in != stdin)
         (void)fclose(in);
+    wf_buffer_fini(&text);
     return code;
 }
 

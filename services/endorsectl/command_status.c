@@ -29,9 +29,12 @@ static void explain(json_t *rows)
         int64_t oldest = number(row, "oldest_ms");
         int64_t progress = number(row, "progress_ms");
         set_text(row, "oldest", oldest > 0 ? ctl_duration(oldest) : "-");
+        int64_t started = number(row, "started"); /* a silent instance has reported neither time */
         set_text(row, "progress",
-                 progress > 0 && now > progress ? ctl_duration(now - progress) : "now");
-        set_text(row, "up", ctl_duration(now - number(row, "started")));
+                 !started                         ? "-"
+                 : progress > 0 && now > progress ? ctl_duration(now - progress)
+                                                  : "now");
+        set_text(row, "up", started ? ctl_duration(now - started) : "-");
         set_text(row, "next_due", ctl_moment(number(row, "next_due_ms")));
     }
 }

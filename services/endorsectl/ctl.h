@@ -10,6 +10,7 @@
 #include "wf_bytes.h"
 #include "wf_error.h"
 #include "wf_messages.h"
+#include "wf_say.h"
 
 #include <jansson.h>
 #include <protobuf-c/protobuf-c.h>
@@ -142,9 +143,29 @@ int ctl_complain(const struct wf_error *error);
 void ctl_table(const struct ctl *ctl, const json_t *rows, const char *empty,
                const char *const *columns);
 void ctl_json(const json_t *value);
+/* Prints the value and releases it. */
+void ctl_json_new(json_t *value);
+
+/* A text with its placeholders filled (wf_say.h).  Like all strings below, it lives until the program ends. */
+#define ctl_fill(text, ...)                                                                        \
+    ctl_fill_values(text, (const struct wf_value[]){__VA_ARGS__},                                  \
+                    sizeof(const struct wf_value[]){__VA_ARGS__} / sizeof(struct wf_value))
+const char *ctl_fill_values(const char *text, const struct wf_value *values, size_t count);
+/* Prints a filled text as a line of its own, or nothing if no sentence is left. */
+#define ctl_say(text, ...) ctl_line(0, ctl_fill(text, __VA_ARGS__))
+void ctl_line(int margin, const char *text);
+const char *ctl_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
+/* "a, b, and c" from an array of strings. */
+const char *ctl_list(const json_t *texts);
 /* "3 s", "12 min", "5 h", "40 d" into one of a few rotating buffers. */
 const char *ctl_duration(int64_t milliseconds);
 const char *ctl_moment(int64_t milliseconds);
+
+/* Members of a JSON object; "", 0 or false if absent. */
+const char *ctl_text(const json_t *object, const char *name);
+json_int_t ctl_number(const json_t *object, const char *name);
+bool ctl_is(const json_t *object, const char *name);
+void ctl_set_text(json_t *object, const char *name, const char *text);
 
 /* Finds "--name value" or "--name" in the arguments, takes it out, and returns the value ("" for a flag
  * that is there, NULL if it is not). */

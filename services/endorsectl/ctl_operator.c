@@ -3,6 +3,7 @@
 #include "ctl_installation.h"
 #include "ctl_rows.h"
 #include "wf_operator_seal.h"
+#include "wf_table.h"
 
 #include "endorse/v1/exam.pb-c.h"
 
@@ -30,18 +31,20 @@ int ctl_operator_option(struct ctl *ctl, int *argc, char **argv, struct ctl_oper
 static int read_key(const struct ctl_operator *who, uint8_t secret[static WF_OPERATOR_SECRET],
                     struct wf_error *error)
 {
-    char line[300] = "";
+    struct wf_buffer text = {0};
     char hex[260] = "";
     size_t length = 0;
-    FILE *file = fopen(who->key_file, "re");
-    if (!file)
-        return wf_fail(error, WF_CONFIG, "cannot read %s: say --key FILE", who->key_file);
-    while (!hex[0] && fgets(line, sizeof line, file))
-        (void)sscanf(line, "secret %259s", hex);
-    (void)fclose(file);
+    int unread = wf_table_read_text(who->key_file, &text, error);
+    for (const char *line = wf_buffer_string(&text); line && *line && !hex[0];
+         line = strchr(line + 1, '\n'))
+        (void)sscanf(line, " secret %259s", hex);
+    sodium_memzero(text.data, text.length);
+    wf_buffer_fini(&text);
+    if (unread)
+        return wf_fail(error, WF_CONFIG, "Cannot read %s. Name your key with --key FILE.",
+                       who->key_file);
     int bad = sodium_hex2bin(secret, WF_OPERATOR_SECRET, hex, strlen(hex), NULL, &length, NULL);
     sodium_memzero(hex, sizeof hex);
-    sodium_memzero(line, sizeof line);
     if (bad || length != WF_OPERATOR_SECRET)
         return wf_fail(error, WF_CONFIG, "%s holds no key of an operator", who->key_file);
     return 0;

@@ -2,6 +2,7 @@
 
 #include "wf_time.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,6 +12,77 @@ void ctl_json(const json_t *value)
     char *text = json_dumps(value, JSON_INDENT(2) | JSON_PRESERVE_ORDER);
     (void)puts(text ? text : "null");
     free(text);
+}
+
+void ctl_json_new(json_t *value)
+{
+    ctl_json(value);
+    json_decref(value);
+}
+
+const char *ctl_text(const json_t *object, const char *name)
+{
+    const char *text = json_string_value(json_object_get(object, name));
+    return text ? text : "";
+}
+
+json_int_t ctl_number(const json_t *object, const char *name)
+{
+    return json_integer_value(json_object_get(object, name));
+}
+
+bool ctl_is(const json_t *object, const char *name)
+{
+    return json_is_true(json_object_get(object, name));
+}
+
+void ctl_set_text(json_t *object, const char *name, const char *text)
+{
+    (void)json_object_set_new(object, name, json_string(text));
+}
+
+/* A command is short-lived, so its sentences are interned and no caller manages a buffer. */
+static const char *keep(struct wf_buffer *text)
+{
+    const char *kept = g_intern_string(wf_buffer_string(text));
+    wf_buffer_fini(text);
+    return kept;
+}
+
+const char *ctl_fill_values(const char *text, const struct wf_value *values, size_t count)
+{
+    struct wf_buffer out = {0};
+    wf_say_values(&out, text, values, count);
+    return keep(&out);
+}
+
+const char *ctl_format(const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    char *text = g_strdup_vprintf(format, arguments);
+    va_end(arguments);
+    const char *kept = g_intern_string(text);
+    g_free(text);
+    return kept;
+}
+
+const char *ctl_list(const json_t *texts)
+{
+    struct wf_buffer out = {0};
+    size_t count = json_array_size(texts);
+    const char **parts = g_new0(const char *, count + 1);
+    for (size_t i = 0; i < count; i++)
+        parts[i] = json_string_value(json_array_get(texts, i));
+    wf_say_list(&out, parts, count);
+    g_free(parts);
+    return keep(&out);
+}
+
+void ctl_line(int margin, const char *text)
+{
+    if (*text)
+        (void)printf("%*s%s\n", margin, "", text);
 }
 
 /* A cell as text, in a buffer of the caller. */

@@ -60,6 +60,9 @@ void assignment_keep(struct assignment_plan *plan, const struct assignment_exam 
 uint32_t assignment_complete(struct assignment_plan *plan, uint32_t exam);
 /* SPEC 4.2: an opened reading is never moved. */
 void assignment_open(struct assignment_plan *plan, uint32_t exam, uint32_t place);
+/* When readers are short, takes them from exams that cannot be completed and completes others with them.
+ * Call assignment_repair next, which hands out what is left.  SPEC 4.8. */
+void assignment_gather(struct assignment_plan *plan);
 /* SPEC 4.2: fills what can be filled and lowers the maximum utilisation until no lower one is
  * possible; then swaps pairs (SPEC 4.3). */
 void assignment_repair(struct assignment_plan *plan);

@@ -259,6 +259,25 @@ void assignment_keep(struct assignment_plan *plan, const struct assignment_exam 
             assignment_give(plan, plan->first[number] + i, readers[i]);
 }
 
+static void release_if_incomplete(struct assignment_plan *plan, uint32_t exam)
+{
+    uint32_t first = plan->first[exam];
+    if (!assignment_holds(plan, exam, NONE))
+        return;
+    for (uint32_t place = first; place < first + plan->exams[exam].demand; place++)
+        if (plan->reader[place] != NONE && !plan->places[place].opened)
+            assignment_take(plan, place);
+}
+
+void assignment_gather(struct assignment_plan *plan)
+{
+    for (uint32_t exam = 0; exam < plan->exam_count; exam++)
+        release_if_incomplete(plan, exam);
+    for (uint32_t exam = 0; exam < plan->exam_count; exam++)
+        if (assignment_holds(plan, exam, NONE) && assignment_complete(plan, exam))
+            release_if_incomplete(plan, exam);
+}
+
 void assignment_repair(struct assignment_plan *plan)
 {
     for (uint32_t exam = 0; exam < plan->exam_count; exam++) {

@@ -1,5 +1,8 @@
 #include "assignment_problem.h"
 
+#include "wf_table.h"
+
+#include <glib.h>
 #include <math.h>
 #include <sodium.h>
 #include <stdlib.h>
@@ -53,10 +56,14 @@ static int take_number(const struct where *where, const json_t *object, const ch
                        json_int_t otherwise, json_int_t least, json_int_t most, uint32_t *number)
 {
     const json_t *value = json_object_get(object, key);
-    json_int_t given = value ? json_integer_value(value) : otherwise;
-    if ((value && !json_is_integer(value)) || given < least || given > most)
-        return wf_fail(where->error, WF_INVALID, "%s[%zu].%s must be %lld to %lld", where->array,
-                       where->index, key, (long long)least, (long long)most);
+    double given =
+        value ? json_number_value(value) : (double)otherwise; /* some programs write 2.0 */
+    if ((value && !json_is_number(value)) || given > floor(given) || given < (double)least ||
+        given > (double)most)
+        return wf_fail(
+            where->error, WF_INVALID,
+            "%s[%zu].%s must be a whole number from %lld to %lld, without quotation marks",
+            where->array, where->index, key, (long long)least, (long long)most);
     *number = (uint32_t)given;
     return 0;
 }
@@ -73,6 +80,21 @@ static int number_of(json_t *words, const char *word, json_int_t most, uint32_t 
     }
     *number = (uint32_t)json_integer_value(value);
     return 0;
+}
+
+/* The same for a conflict token.  Capitals, spaces and the encoding of accents must not hide a conflict. */
+static int number_of_token(json_t *tokens, const char *token, uint32_t *number)
+{
+    char *normal = g_utf8_normalize(token, -1, G_NORMALIZE_ALL);
+    char *folded = g_utf8_casefold(normal, -1), *to = folded;
+    for (const char *at = folded; *at; at++)
+        if (!g_ascii_isspace(*at))
+            *to++ = *at;
+    *to = '\0';
+    int result = number_of(tokens, folded, UINT32_MAX, number);
+    g_free(folded);
+    g_free(normal);
+    return result;
 }
 
 static int by_value(const void *left, const void *right)
@@ -99,7 +121,9 @@ static int take_list(struct assignment_problem *problem, const struct where *whe
         if (fixed && !json_object_get(words, word))
             return wf_fail(where->error, WF_INVALID, "%s[%zu].%s[%zu]: there is no reviewer \"%s\"",
                            where->array, where->index, key, index, word);
-        if (number_of(words, word, UINT32_MAX, &problem->lists[problem->listed++]))
+        uint32_t *number = &problem->lists[problem->listed++];
+        if (fixed ? number_of(words, word, UINT32_MAX, number)
+                  : number_of_token(words, word, number))
             return wrong(where, key, "is too long");
     }
     uint32_t *items = problem->lists + first;
@@ -183,7 +207,7 @@ static int take_exam(struct assignment_problem *problem, const struct where *whe
                              strlen(id), problem->seed, sizeof problem->seed);
     if (take_number(where, object, "demand",
                     json_object_get(problem->root, "demand")
-                        ? json_integer_value(json_object_get(problem->root, "demand"))
+                        ? (json_int_t)json_number_value(json_object_get(problem->root, "demand"))
                         : DEMAND_DEFAULT,
                     1, ASSIGNMENT_DEMAND_MAX, &exam->demand) ||
         take_list(problem, where, object, "eligible", problem->reviewer_places, true,
@@ -262,10 +286,16 @@ int assignment_problem_read(const char *path, struct assignment_problem *problem
 {
     json_error_t json_error;
     *problem = (struct assignment_problem){0};
-    problem->root = json_load_file(path, JSON_REJECT_DUPLICATES, &json_error);
+    struct wf_buffer text = {0};
+    int result = wf_table_read_text(path, &text, error);
+    if (!result)
+        problem->root = json_loads(wf_buffer_string(&text), JSON_REJECT_DUPLICATES, &json_error);
+    wf_buffer_fini(&text);
+    if (result)
+        return -1;
     if (!problem->root)
-        return wf_fail(error, json_error.line > 0 ? WF_INVALID : WF_CONFIG, "%.80s:%d: %.100s",
-                       path, json_error.line > 0 ? json_error.line : 0, json_error.text);
+        return wf_fail(error, WF_INVALID, "%.80s:%d: %.100s", path, json_error.line,
+                       json_error.text);
     problem->exam_places = json_object();
     problem->reviewer_places = json_object();
     problem->categories = json_object();

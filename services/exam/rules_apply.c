@@ -15,7 +15,7 @@ static int check_points(const struct scores_file *file, const struct scores_row 
 
 /* A sheet is whole when it has the total and, where the rules look at them, every criterion; of a
  * third sheet that replaces the others only the total is needed. */
-static int take_sheet(const struct adjudicate_pack *pack, const struct scores_file *file,
+static int take_sheet(const struct adjudicate_pack *pack, struct scores_file *file,
                       const struct scores_row *row, int reader, struct adjudicate_sheet *sheet,
                       struct wf_error *error)
 {
@@ -31,14 +31,21 @@ static int take_sheet(const struct adjudicate_pack *pack, const struct scores_fi
         criteria = criteria && points != SCORES_MISSING;
         sheet->criteria[i] = points == SCORES_MISSING ? 0 : points;
     }
-    int32_t total = pack->total_column ? row->domain[reader][pack->total_column - 1]
-                    : criteria         ? adjudicate_total(pack, sheet->criteria)
-                                       : SCORES_MISSING;
+    bool replaces = reader == 2 && !floors && pack->combine == ADJUDICATE_COMBINE_REPLACE;
+    bool looked_at = floors || pack->unit_criterion || pack->cusp == ADJUDICATE_CUSP_CORE;
+    int32_t written = row->domain[reader][pack->total_column == 2 ? 1 : 0], total = written;
+    if (!pack->total_column && criteria)
+        total = adjudicate_total(pack, sheet->criteria);
+    else if (!pack->total_column && looked_at && !replaces)
+        return 0;
+    if (written != SCORES_MISSING && written != total)
+        scores_file_warn(
+            file, row->line,
+            "The total of reader %d is %d, but their traits add up to %d. The traits count.",
+            reader + 1, written, total);
     if (check_points(file, row, "the total", reader, total, pack->total_least, pack->total_most,
                      error))
         return -1;
-    bool replaces = reader == 2 && !floors && pack->combine == ADJUDICATE_COMBINE_REPLACE;
-    bool looked_at = floors || pack->unit_criterion || pack->cusp == ADJUDICATE_CUSP_CORE;
     sheet->whole = total != SCORES_MISSING && (criteria || replaces || !looked_at);
     sheet->detailed = criteria;
     sheet->total = sheet->whole ? total : 0;
@@ -71,7 +78,7 @@ static void count(const struct adjudicate_pack *pack, const struct scores_row *r
     counts->pairs_matched += pair && same;
 }
 
-int rules_apply(const struct adjudicate_pack *pack, const struct scores_file *file,
+int rules_apply(const struct adjudicate_pack *pack, struct scores_file *file,
                 struct adjudicate_result *results, size_t *places, struct rules_counts *counts,
                 struct wf_error *error)
 {

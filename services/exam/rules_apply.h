@@ -15,8 +15,9 @@ struct rules_counts {
 };
 
 /* The rows of the pack's set, one result each; `results` has file->count entries, of which
- * counts->rows are filled, `places` the places in file->rows.  WF_INVALID: a score outside the rubric. */
-int rules_apply(const struct adjudicate_pack *pack, const struct scores_file *file,
+ * counts->rows are filled, `places` the places in file->rows.  WF_INVALID: a score outside the rubric.
+ * A total that contradicts its traits is added to the file's warnings. */
+int rules_apply(const struct adjudicate_pack *pack, struct scores_file *file,
                 struct adjudicate_result *results, size_t *places, struct rules_counts *counts,
                 struct wf_error *error) WF_MUST_CHECK;
 

@@ -1,302 +1,341 @@
 #include "scores_file.h"
 
+#include "wf_table.h"
+
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { LINE_MAX_BYTES = 4096, CELLS_MAX = 160 };
+enum { TITLE_ROWS = 30, WORD = 32 };
 
-/* Where a column of recorded readings goes, by its offset in a row of 32-bit points. */
 struct column {
-    bool known, id;
-    size_t offset;
+    enum { COLUMN_OTHER, COLUMN_ID, COLUMN_SET, COLUMN_SCORE, COLUMN_READER } kind;
+    size_t place; /* SET, SCORE: offset in struct scores_row; READER: the reader, from 0 */
 };
 
 struct reading {
     struct scores_file *file;
+    const struct wf_table *table;
     struct wf_error *error;
-    uint32_t line;
-    struct column columns[CELLS_MAX];
-    size_t column_count, capacity;
-    size_t reader_columns[SCORES_READERS_MAX];
+    size_t header, row;
+    size_t label; /* the column that names an exam; column_count if there is none */
+    size_t column_count;
+    struct column columns[WF_TABLE_COLUMNS_MAX];
+    int64_t sums[WF_TABLE_COLUMNS_MAX]; /* of the rows read so far */
+    GHashTable *exams;                  /* set and name -> number of the first row with them */
 };
 
-static int bad(const struct reading *reading, const char *what, const char *cell)
+void scores_file_warn(struct scores_file *file, uint32_t line, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    char *text = g_strdup_vprintf(format, arguments);
+    va_end(arguments);
+    wf_buffer_format(&file->warnings, "%s:%u: %s\n", file->path, line,
+                     g_strdelimit(text, "\r\n", ' '));
+    g_free(text);
+}
+
+static const char *cell(const struct reading *reading, size_t column)
+{
+    return wf_table_cell(reading->table, reading->row, column);
+}
+
+static uint32_t line_of(const struct reading *reading)
+{
+    return wf_table_row_number(reading->table, reading->row);
+}
+
+static int bad(const struct reading *reading, const char *what, const char *text)
 {
     return wf_fail(reading->error, WF_INVALID, "%s:%u: %s%s%.40s%s", reading->file->path,
-                   reading->line, what, cell ? " \"" : "", cell ? cell : "", cell ? "\"" : "");
+                   line_of(reading), what, text ? " \"" : "", text ? text : "", text ? "\"" : "");
 }
 
-/* The end of a quoted cell whose first byte is `at`; two quotes in it stand for one and become it.  NULL: it has
- * no end. */
-static char *close_quote(char *at)
+/* "Rater 1_Domain1" becomes "rater1domain1". */
+static const char *plain(const char *text, char word[static WORD])
 {
-    char *to = at;
-    for (; *at; at++) {
-        if (*at == '"' && at[1] != '"') {
-            memset(to, '\0', (size_t)(at - to)); /* the cell has grown shorter by its quotes */
-            return at;
-        }
-        at += *at == '"';
-        *to++ = *at;
-    }
-    return NULL;
+    size_t length = 0;
+    for (; *text && length + 1 < WORD; text++)
+        if (g_ascii_isalnum(*text) || (unsigned char)*text >= 0x80)
+            word[length++] = g_ascii_tolower(*text);
+    word[length] = '\0';
+    return word;
 }
 
-/* Cuts a line into cells in place; quotes around a cell are taken off (RFC 4180). */
-static int split(const struct reading *reading, char *line, char **cells, size_t *count)
+/* ---- the header ---- */
+
+static struct column score_at(size_t array, int index)
 {
-    *count = 0;
-    for (char *at = line;;) {
-        if (*count == CELLS_MAX)
-            return bad(reading, "the line has too many cells", NULL);
-        bool quoted = *at == '"';
-        char *start = at + (quoted ? 1 : 0);
-        at = quoted ? close_quote(start) : start + strcspn(start, ",\"");
-        if (!at)
-            return bad(reading, "a quote is not closed", NULL);
-        if (*at == '"' && !quoted)
-            return bad(reading, "a quote is inside a cell", NULL);
-        char *end = at;
-        if (quoted)
-            at++;
-        if (*at != ',' && *at != '\0')
-            return bad(reading, "there is text after a closing quote", NULL);
-        bool more = *at == ',';
-        *end = '\0';
-        cells[(*count)++] = start;
-        if (!more)
-            return 0;
-        at++;
-    }
+    return (struct column){COLUMN_SCORE, array + sizeof(int32_t) * (size_t)index};
 }
 
-/* A whole number, or what spreadsheets make of it ("4.0"); empty is missing. */
-static int read_points(const struct reading *reading, const char *cell, int32_t *points)
-{
-    *points = SCORES_MISSING;
-    if (!*cell)
-        return 0;
-    size_t digits = strspn(cell, "0123456789");
-    const char *rest = cell + digits;
-    if (*rest == '.' && rest[1])
-        rest += 1 + strspn(rest + 1, "0");
-    if (digits < 1 || digits > 4 || *rest)
-        return bad(reading, "a score is a whole number, not", cell);
-    *points = (int32_t)strtol(cell, NULL, 10);
-    if (*points > SCORES_POINTS_MAX)
-        return bad(reading, "a score is 1000 points at most, not", cell);
-    return 0;
-}
-
-static bool find_column(const char *name, struct column *column)
+static struct column column_named(const char *heading)
 {
     int reader = 0, number = 0, used = 0;
-    *column = (struct column){.known = true};
-    if (strcmp(name, "essay_id") == 0) {
-        column->id = true;
-        return true;
-    }
-    if (strcmp(name, "essay_set") == 0) {
-        column->offset = offsetof(struct scores_row, set);
-        return true;
-    }
-    if (sscanf(name, "rater%1d_domain%1d%n", &reader, &number, &used) == 2 && !name[used] &&
-        reader >= 1 && reader <= 3 && number >= 1 && number <= 2) {
-        column->offset = offsetof(struct scores_row, domain) +
-                         sizeof(int32_t) * (size_t)(2 * (reader - 1) + number - 1);
-        return true;
-    }
-    if (sscanf(name, "rater%1d_trait%1d%n", &reader, &number, &used) == 2 && !name[used] &&
-        reader >= 1 && reader <= 3 && number >= 1 && number <= SCORES_TRAITS) {
-        column->offset = offsetof(struct scores_row, trait) +
-                         sizeof(int32_t) * (size_t)(SCORES_TRAITS * (reader - 1) + number - 1);
-        return true;
-    }
-    if (sscanf(name, "domain%1d_score%n", &number, &used) == 1 && used > 0 && !name[used] &&
-        number >= 1 && number <= 2) {
-        column->offset =
-            offsetof(struct scores_row, recorded) + sizeof(int32_t) * (size_t)(number - 1);
-        return true;
-    }
-    column->known = false;
-    return false;
+    const char *name = plain(heading, (char[WORD]){0});
+    if (strcmp(name, "essayid") == 0)
+        return (struct column){COLUMN_ID, 0};
+    if (strcmp(name, "essayset") == 0)
+        return (struct column){COLUMN_SET, offsetof(struct scores_row, set)};
+    if (strcmp(name, "domain1score") == 0 || strcmp(name, "domain2score") == 0)
+        return score_at(offsetof(struct scores_row, recorded), name[6] - '1');
+    if (sscanf(name, "rater%3d%n", &reader, &used) != 1 || reader < 1)
+        return (struct column){0};
+    name += used;
+    if (!*name)
+        return (struct column){COLUMN_READER, (size_t)reader - 1};
+    if (reader <= 3 && (strcmp(name, "domain1") == 0 || strcmp(name, "domain2") == 0))
+        return score_at(offsetof(struct scores_row, domain), 2 * (reader - 1) + name[6] - '1');
+    if (reader <= 3 && sscanf(name, "trait%1d%n", &number, &used) == 1 && !name[used] &&
+        number >= 1 && number <= SCORES_TRAITS)
+        return score_at(offsetof(struct scores_row, trait),
+                        SCORES_TRAITS * (reader - 1) + number - 1);
+    return (struct column){0};
 }
 
-static bool find_crossed(const char *name, uint32_t readers)
+/* The first column with the same meaning as `heading`, or column_count. */
+static size_t find_column(const struct reading *reading, const char *heading)
 {
-    char wanted[16];
-    (void)snprintf(wanted, sizeof wanted, "rater_%u", readers + 1);
-    return strcmp(name, wanted) == 0;
+    struct column wanted = column_named(heading);
+    size_t i = 0;
+    while (i < reading->column_count &&
+           (reading->columns[i].kind != wanted.kind || reading->columns[i].place != wanted.place))
+        i++;
+    return i;
 }
 
-static int check_recorded(const struct reading *reading, unsigned ids)
+static int require(const struct reading *reading, const char *heading)
 {
-    static const char *const needed[] = {"essay_set", "rater1_domain1", "rater2_domain1"};
-    if (ids == 0)
-        return bad(reading, "the column is missing:", "essay_id");
-    for (size_t i = 0; i < sizeof needed / sizeof *needed; i++) {
-        struct column wanted;
-        bool there = false;
-        (void)find_column(needed[i], &wanted);
-        for (size_t j = 0; j < reading->column_count; j++)
-            there = there || (reading->columns[j].known && !reading->columns[j].id &&
-                              reading->columns[j].offset == wanted.offset);
-        if (!there)
-            return bad(reading, "the column is missing:", needed[i]);
+    return find_column(reading, heading) < reading->column_count
+               ? 0
+               : bad(reading, "the column is missing:", heading);
+}
+
+/* The header is the first row with two known headings; a title may come before it. */
+static size_t find_header(const struct wf_table *table)
+{
+    for (size_t row = 0; row < wf_table_rows(table) && row < TITLE_ROWS; row++) {
+        unsigned known = 0;
+        for (size_t i = 0; i < wf_table_cells(table, row); i++)
+            known += column_named(wf_table_cell(table, row, i)).kind != COLUMN_OTHER;
+        if (known >= 2)
+            return row;
     }
     return 0;
 }
 
-static int read_header(struct reading *reading, char *line)
+static int check_crossed(struct reading *reading)
 {
-    char *cells[CELLS_MAX];
-    size_t count;
-    unsigned ids = 0;
-    if (strncmp(line, "\xef\xbb\xbf", 3) == 0)
-        line += 3;
-    if (split(reading, line, cells, &count))
-        return -1;
-    reading->column_count = count;
-    for (size_t i = 0; i < count; i++) {
-        struct column *column = &reading->columns[i];
-        if (find_crossed(cells[i], reading->file->readers)) {
-            if (reading->file->readers == SCORES_READERS_MAX)
-                return bad(reading, "there are too many readers", NULL);
-            reading->reader_columns[reading->file->readers++] = i;
-        }
-        if (!find_column(cells[i], column))
-            continue;
-        ids += column->id;
-        for (size_t j = 0; j < i; j++)
-            if (reading->columns[j].known && reading->columns[j].id == column->id &&
-                reading->columns[j].offset == column->offset)
-                return bad(reading, "the column is there twice:", cells[i]);
-    }
-    reading->file->crossed = reading->file->readers >= 2;
-    return reading->file->crossed ? 0 : check_recorded(reading, ids);
-}
-
-static void grow(struct reading *reading)
-{
-    struct scores_file *file = reading->file;
-    if (file->count < reading->capacity)
-        return;
-    reading->capacity = reading->capacity ? 2 * reading->capacity : 1024;
-    if (file->crossed)
-        file->crossed_scores =
-            reallocarray(file->crossed_scores, reading->capacity, file->readers * sizeof(int32_t));
-    else
-        file->rows = reallocarray(file->rows, reading->capacity, sizeof *file->rows);
-    WF_ASSERT(file->crossed ? (void *)file->crossed_scores : (void *)file->rows);
-}
-
-static int read_crossed(struct reading *reading, char **cells)
-{
-    struct scores_file *file = reading->file;
-    int32_t *to = file->crossed_scores + file->count * file->readers;
-    for (uint32_t i = 0; i < file->readers; i++) {
-        if (read_points(reading, cells[reading->reader_columns[i]], &to[i]))
+    if (reading->file->readers > SCORES_READERS_MAX)
+        return bad(reading, "a table has at most 100 readers", NULL);
+    for (uint32_t i = 1; i <= reading->file->readers; i++) {
+        char heading[WORD];
+        (void)snprintf(heading, sizeof heading, "rater_%u", i);
+        if (require(reading, heading))
             return -1;
-        if (to[i] == SCORES_MISSING)
-            return bad(reading, "a score of a fully crossed table is missing", NULL);
     }
+    if (reading->label == reading->column_count)
+        reading->label = find_column(reading, "");
     return 0;
 }
 
-/* Ids go into answers as they are. */
-static bool is_id(const char *text)
+static int read_header(struct reading *reading)
 {
-    while (*text > ' ' && *text <= '~')
-        text++;
-    return !*text;
+    static const char *const needed[] = {"essay_id", "essay_set", "rater1_domain1",
+                                         "rater2_domain1"};
+    size_t found = 0;
+    reading->row = reading->header = find_header(reading->table);
+    reading->column_count = wf_table_cells(reading->table, reading->row);
+    for (size_t i = 0; i < reading->column_count; i++) {
+        reading->columns[i] = column_named(cell(reading, i));
+        reading->file->readers += reading->columns[i].kind == COLUMN_READER;
+        if (reading->columns[i].kind != COLUMN_OTHER && find_column(reading, cell(reading, i)) < i)
+            return bad(reading, "the column is there twice:", cell(reading, i));
+    }
+    reading->label = find_column(reading, "essay_id");
+    while (found < G_N_ELEMENTS(needed) &&
+           find_column(reading, needed[found]) < reading->column_count)
+        found++;
+    if (found == G_N_ELEMENTS(needed))
+        return 0; /* columns such as "Rater 1" then hold the readers' names */
+    reading->file->crossed = reading->file->readers >= 2;
+    return reading->file->crossed ? check_crossed(reading) : require(reading, needed[found]);
 }
 
-static int read_row(struct reading *reading, char **cells)
+/* ---- the rows ---- */
+
+/* "4", "4.0" or "4,0".  SCORES_MISSING for the ways of writing "no value"; -1 for anything else. */
+static int32_t points_in(const char *text)
+{
+    static const char *const missing[] = {"", "NA", "N/A", "#N/A", "NaN", "NULL", "-", "."};
+    size_t digits = strspn(text, "0123456789");
+    const char *rest = text + digits;
+    for (size_t i = 0; !digits && i < G_N_ELEMENTS(missing); i++)
+        if (g_ascii_strcasecmp(text, missing[i]) == 0)
+            return SCORES_MISSING;
+    if ((*rest == '.' || *rest == ',') && rest[1] && strcmp(rest, ",000") != 0)
+        rest += 1 + strspn(rest + 1, "0");
+    return digits < 1 || digits > 9 || *rest ? -1 : (int32_t)strtol(text, NULL, 10);
+}
+
+static bool is_score(const struct reading *reading, size_t column)
+{
+    return reading->columns[column].kind == (reading->file->crossed ? COLUMN_READER : COLUMN_SCORE);
+}
+
+/* A summary row is known by its label, or by holding the sums of the rows above and no exam number. */
+static bool is_summary(const struct reading *reading)
+{
+    static const char *const labels[] = {"total",   "totals", "subtotal", "grandtotal", "sum",
+                                         "average", "mean",   "median",   "count",      "minimum",
+                                         "maximum", "stdev",  NULL};
+    const char *label = cell(reading, reading->label);
+    char word[WORD];
+    unsigned sums = 0;
+    if (g_strv_contains(labels, plain(label, word)))
+        return true;
+    if (strpbrk(label, "0123456789"))
+        return false;
+    if (!*label && g_strv_contains(labels, plain(cell(reading, 0), word)))
+        return true;
+    for (size_t i = 0; i < reading->column_count; i++) {
+        if (!is_score(reading, i) || !*cell(reading, i))
+            continue;
+        if (points_in(cell(reading, i)) != reading->sums[i])
+            return false;
+        sums += reading->sums[i] > 0;
+    }
+    return sums >= 2 && reading->file->count >= 5; /* fewer rows add up by chance */
+}
+
+static int read_points(struct reading *reading, size_t column, int32_t *points)
+{
+    *points = points_in(cell(reading, column));
+    if (*points == -1)
+        return bad(reading, "a score is a whole number, not", cell(reading, column));
+    if (*points > SCORES_POINTS_MAX)
+        return bad(reading, "a score is 1000 points at most, not", cell(reading, column));
+    reading->sums[column] += *points == SCORES_MISSING ? 0 : *points;
+    return 0;
+}
+
+/* A repeated exam still counts, because resampled files repeat exams on purpose. */
+static void note_exam(struct reading *reading, int32_t set)
+{
+    const char *label = cell(reading, reading->label);
+    char *key = g_strdup_printf("%d %s", set, label);
+    unsigned first = GPOINTER_TO_UINT(g_hash_table_lookup(reading->exams, key));
+    if (first && *label)
+        scores_file_warn(reading->file, line_of(reading),
+                         "Exam %s is also in row %u. Both rows count.", label, first);
+    (void)g_hash_table_insert(reading->exams, key,
+                              GUINT_TO_POINTER(first ? first : line_of(reading)));
+}
+
+static int read_crossed(struct reading *reading)
+{
+    struct scores_file *file = reading->file;
+    for (size_t i = 0; i < reading->column_count; i++) {
+        if (!is_score(reading, i))
+            continue;
+        int32_t *to =
+            &file->crossed_scores[file->count * file->readers + reading->columns[i].place];
+        if (read_points(reading, i, to))
+            return -1;
+        if (*to == SCORES_MISSING)
+            return bad(reading, "a fully crossed table needs every score, also that of",
+                       wf_table_cell(reading->table, reading->header, i));
+    }
+    note_exam(reading, 0);
+    return 0;
+}
+
+static int read_recorded(struct reading *reading)
 {
     struct scores_row *row = &reading->file->rows[reading->file->count];
-    for (size_t i = 0; i < sizeof row->domain / sizeof(int32_t); i++)
-        (&row->domain[0][0])[i] = SCORES_MISSING;
-    for (size_t i = 0; i < sizeof row->trait / sizeof(int32_t); i++)
-        (&row->trait[0][0])[i] = SCORES_MISSING;
-    row->recorded[0] = row->recorded[1] = row->set = SCORES_MISSING;
-    row->line = reading->line;
+    const char *id = cell(reading, reading->label);
+    for (size_t reader = 0; reader < 3; reader++) {
+        row->domain[reader][0] = row->domain[reader][1] = SCORES_MISSING;
+        for (size_t i = 0; i < SCORES_TRAITS; i++)
+            row->trait[reader][i] = SCORES_MISSING;
+    }
+    row->recorded[0] = row->recorded[1] = SCORES_MISSING;
+    row->line = line_of(reading);
+    if (!*id || g_strlcpy(row->essay, id, sizeof row->essay) > SCORES_ID)
+        return bad(reading, "essay_id has 1 to 32 characters, not", id);
     for (size_t i = 0; i < reading->column_count; i++) {
-        const struct column *column = &reading->columns[i];
-        if (column->id) {
-            if (!*cells[i] || strlen(cells[i]) > SCORES_ID || !is_id(cells[i]))
-                return bad(reading, "essay_id is 1 to 32 ASCII letters, digits or marks, not",
-                           cells[i]);
-            (void)snprintf(row->essay, sizeof row->essay, "%s", cells[i]);
-        } else if (column->known) {
-            int32_t points;
-            if (read_points(reading, cells[i], &points))
-                return -1;
-            memcpy((char *)row + column->offset, &points, sizeof points);
-        }
+        int32_t points;
+        if (reading->columns[i].kind == COLUMN_SET)
+            row->set = points_in(cell(reading, i));
+        if (!is_score(reading, i))
+            continue;
+        if (read_points(reading, i, &points))
+            return -1;
+        memcpy((char *)row + reading->columns[i].place, &points, sizeof points);
     }
     if (row->set < 1 || row->set > SCORES_SETS_MAX)
-        return bad(reading, "essay_set is a whole number from 1 to 64", NULL);
+        return bad(reading, "essay_set is a whole number from 1 to 64, not",
+                   cell(reading, find_column(reading, "essay_set")));
+    note_exam(reading, row->set);
     return 0;
 }
 
-static int read_line(struct reading *reading, char *line)
+static int read_row(struct reading *reading)
 {
-    char *cells[CELLS_MAX];
-    size_t count = 0;
-    if (reading->line == 1)
-        return read_header(reading, line);
-    if (!*line)
+    struct scores_file *file = reading->file;
+    if (is_summary(reading)) {
+        scores_file_warn(file, line_of(reading),
+                         "This row sums up other rows, so it does not count as an exam.");
         return 0;
-    if (reading->file->count == SCORES_ROWS_MAX)
-        return bad(reading, "a file has at most 1000000 rows", NULL);
-    if (split(reading, line, cells, &count))
+    }
+    if (wf_table_cells(reading->table, reading->row) > reading->column_count)
+        return bad(reading, "a cell has no heading; add one (in R, use row.names = FALSE)", NULL);
+    if (wf_table_is_short(reading->table, reading->row, reading->column_count))
+        scores_file_warn(file, line_of(reading),
+                         "This row has fewer cells than the header. The last ones count as empty.");
+    if (file->crossed ? read_crossed(reading) : read_recorded(reading))
         return -1;
-    if (count != reading->column_count)
-        return wf_fail(reading->error, WF_INVALID, "%s:%u: the line has %zu cells, the header %zu",
-                       reading->file->path, reading->line, count, reading->column_count);
-    grow(reading);
-    if (reading->file->crossed ? read_crossed(reading, cells) : read_row(reading, cells))
-        return -1;
-    reading->file->count++;
+    file->count++;
     return 0;
 }
 
-static int read_stream(struct reading *reading, FILE *stream)
+static int read_rows(struct reading *reading)
 {
-    char line[LINE_MAX_BYTES + 2];
-    for (reading->line = 1; fgets(line, sizeof line, stream); reading->line++) {
-        size_t length = strlen(line);
-        if (length > LINE_MAX_BYTES)
-            return bad(reading, "a line has more than 4096 bytes", NULL);
-        if (length == 0 || (line[length - 1] != '\n' && !feof(stream)))
-            return bad(reading, "the line holds a NUL", NULL);
-        while (length && (line[length - 1] == '\n' || line[length - 1] == '\r'))
-            line[--length] = '\0';
-        for (size_t i = 0; i < length; i++)
-            if ((unsigned char)line[i] < ' ' || line[i] == 0x7f)
-                return bad(reading, "the line holds a control character", NULL);
-        if (read_line(reading, line))
+    struct scores_file *file = reading->file;
+    size_t rows = wf_table_rows(reading->table);
+    if (read_header(reading))
+        return -1;
+    if (file->crossed)
+        file->crossed_scores = g_new0(int32_t, rows * file->readers);
+    else
+        file->rows = g_new0(struct scores_row, rows);
+    while (++reading->row < rows)
+        if (read_row(reading))
             return -1;
-    }
-    if (ferror(stream))
-        return wf_fail(reading->error, WF_CONFIG, "%s cannot be read", reading->file->path);
-    if (reading->file->count == 0)
-        return wf_fail(reading->error, WF_INVALID, "%s holds no row of scores",
-                       reading->file->path);
-    return 0;
+    return file->count
+               ? 0
+               : wf_fail(reading->error, WF_INVALID, "%s has no rows of scores", file->path);
 }
 
 int scores_file_read(const char *path, struct scores_file *file, struct wf_error *error)
 {
-    struct reading reading = {.file = file, .error = error};
-    memset(file, 0, sizeof *file);
-    (void)snprintf(file->path, sizeof file->path, "%s", path);
-    FILE *stream = fopen(path, "re");
-    if (!stream)
-        return wf_fail(error, WF_CONFIG, "%s cannot be opened", file->path);
-    int result = read_stream(&reading, stream);
-    (void)fclose(stream);
+    struct wf_table *table = NULL;
+    struct wf_error cause;
+    *file = (struct scores_file){0};
+    (void)g_strlcpy(file->path, path, sizeof file->path);
+    if (wf_table_read_large(path, &table, &cause))
+        return cause.code == WF_CONFIG ? wf_fail(error, cause.code, "%s", cause.text)
+                                       : wf_fail(error, cause.code, "%s: %s", path, cause.text);
+    struct reading reading = {.file = file,
+                              .table = table,
+                              .error = error,
+                              .exams =
+                                  g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL)};
+    int result = read_rows(&reading);
+    g_hash_table_destroy(reading.exams);
+    wf_table_free(&table);
     if (result)
         scores_file_free(file);
     return result;
@@ -304,7 +343,8 @@ int scores_file_read(const char *path, struct scores_file *file, struct wf_error
 
 void scores_file_free(struct scores_file *file)
 {
-    free(file->rows);
-    free(file->crossed_scores);
-    memset(file, 0, sizeof *file);
+    g_free(file->rows);
+    g_free(file->crossed_scores);
+    wf_buffer_fini(&file->warnings);
+    *file = (struct scores_file){0};
 }

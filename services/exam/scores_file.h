@@ -6,6 +6,7 @@
 #ifndef SCORES_FILE_H
 #define SCORES_FILE_H
 
+#include "wf_bytes.h"
 #include "wf_error.h"
 
 #include <stdbool.h>
@@ -15,7 +16,6 @@
 enum {
     SCORES_MISSING = INT32_MIN,
     SCORES_POINTS_MAX = 1000,
-    SCORES_ROWS_MAX = 1000000,
     SCORES_SETS_MAX = 64,
     SCORES_READERS_MAX = 100,
     SCORES_ID = 32,
@@ -38,11 +38,14 @@ struct scores_file {
     struct scores_row *rows;
     uint32_t readers;
     int32_t *crossed_scores;
+    struct wf_buffer warnings; /* one per line, each with the file and the row */
 };
 
-/* Zero-initialise; free with scores_file_free.  WF_CONFIG: unreadable; WF_INVALID: a line is wrong. */
+/* Free with scores_file_free.  WF_CONFIG: unreadable; WF_INVALID: a line is wrong. */
 int scores_file_read(const char *path, struct scores_file *file,
                      struct wf_error *error) WF_MUST_CHECK;
+void scores_file_warn(struct scores_file *file, uint32_t line, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
 void scores_file_free(struct scores_file *file);
 
 #endif

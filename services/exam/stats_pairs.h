@@ -38,6 +38,8 @@ struct stats_icc {
     double one_mean, two_mean, three_mean;
     struct stats_interval one_single_within, one_mean_within;
 };
+/* The quantile of the F distribution with these degrees of freedom. */
+double stats_f_quantile(double share, double first, double second);
 /* Of the one-way coefficients, from the mean squares between n subjects and within their k readings
  * (Shrout and Fleiss 1979: limits of the variance ratio). */
 void stats_icc_intervals(double between, double within, size_t n, size_t k,

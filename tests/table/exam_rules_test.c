@@ -205,14 +205,14 @@ static const struct {
     {TEXT(COLUMNS "1,1,2,2.5,,4\n"), ":2: a score is a whole number"},
     {TEXT(COLUMNS "1,1,2,-1,,4\n"), ":2: a score is a whole number"},
     {TEXT(COLUMNS "1,1,2,1001,,4\n"), "1000 points at most"},
-    {TEXT(COLUMNS "1,1,2,2\n"), ":2: the line has 4 cells, the header 6"},
+    {TEXT(COLUMNS "1,1,2,2,,4,5\n"), ":2: a cell has no heading"},
     {TEXT(COLUMNS "1,0,2,2,,4\n"), "essay_set"},
     {TEXT(COLUMNS ",1,2,2,,4\n"), "essay_id"},
-    {TEXT(COLUMNS "\"1,1,2,2,,4\n"), "a quote is not closed"},
-    {TEXT(COLUMNS "1,1,2,\"2\"\",,4\n"), "a quote is not closed"},
-    {TEXT(COLUMNS "1,1,2,\"2\"3,,4\n"), "text after a closing quote"},
-    {TEXT(COLUMNS "1,1,2\0,2,,4\n"), ":2: the line holds a NUL"},
-    {TEXT(COLUMNS), "holds no row"},
+    {TEXT(COLUMNS "\"1,1,2,2,,4\n"), "row 2 has a quotation mark"},
+    {TEXT(COLUMNS "1,1,2,\"2\"\",,4\n"), "row 2 has a quotation mark"},
+    {TEXT(COLUMNS "1,1,2,\"2\"3,,4\n"), "row 2 has a digit right after"},
+    {TEXT(COLUMNS "1,1,2\0,2,,4\n"), "save the list as .xlsx or .csv"},
+    {TEXT(COLUMNS), "has no rows of scores"},
 };
 
 START_TEST(spec_2_1_files_that_are_refused)

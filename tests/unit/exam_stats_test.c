@@ -160,6 +160,25 @@ START_TEST(spec_3_7_gauge_by_hand)
 }
 END_TEST
 
+/* The expected values were computed with the GNU Scientific Library. */
+START_TEST(spec_3_2_quantiles)
+{
+    static const double rows[][3] = {
+        {1, 2, 38.506329113924},           {2, 1, 799.5},
+        {5, 18, 3.38196780587524},         {18, 5, 6.36188320465435},
+        {29, 30, 2.0826605899402},         {30, 29, 2.09231663615734},
+        {31, 352, 1.59834483320908},       {352, 31, 1.79580578023391},
+        {1782, 1783, 1.09732469137405},    {29, 2970, 1.58159990063418},
+        {2970, 29, 1.81050919774373},      {49999, 50000, 1.01768530285417},
+        {999999, 1000000, 1.0039276241599}};
+    const double z = 1.9599639845400536;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
+        ck_assert_double_eq_tol(stats_f_quantile(.975, rows[i][0], rows[i][1]) / rows[i][2], 1,
+                                1e-9);
+    ck_assert_double_eq_tol(stats_share_interval(0, 1).most, z * z / (1 + z * z), 1e-14);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("exam_stats");
@@ -173,6 +192,7 @@ int main(void)
     tcase_add_test(tests, spec_3_5_lottery_by_hand);
     tcase_add_test(tests, spec_3_6_blindness_by_hand);
     tcase_add_test(tests, spec_3_7_gauge_by_hand);
+    tcase_add_test(tests, spec_3_2_quantiles);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);
