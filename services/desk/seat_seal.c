@@ -50,7 +50,9 @@ static int keep_text_key(struct desk_service *service, const char *code, uint32_
     if (!fresh.length || fresh.length > 128 || !version)
         return wf_fail(error, WF_INVALID, "sealedKey or textVersion is missing");
     text_key_name(code, version, name);
-    int result = wf_store_secret(service->store, wf_partition(code), name, fresh, &stored, error);
+    /* Offers and new texts are accepted work, which must drain even from a full store. */
+    int result =
+        wf_store_accepted_secret(service->store, wf_partition(code), name, fresh, &stored, error);
     wf_buffer_fini(&stored);
     return result;
 }

@@ -221,10 +221,26 @@ def check_restart(house):
     assert "before the fall" in reader.get(f"/seat/{code}").text
 
 
+def check_full_store(house):
+    """An offer and a new text are accepted work: they get through, with their keys, while Redis is full."""
+    name = random_name(26)
+    limit = house.redis("CONFIG", "GET", "maxmemory").stdout.split()[-1]
+    house.redis("CONFIG", "SET", "maxmemory", "1")
+    assert "OOM" in house.redis("SET", "probe", "1", check=False).stdout
+    code = house.offer(name)
+    assert house.exam.send("text.replaced", code, house.exam_pb2.SeatTextReplaced(**house.text(2))) == "applied"
+    house.redis("CONFIG", "SET", "maxmemory", limit)
+    reader = house.signed_in(name)
+    wait_listed(reader, code)
+    wait_until("the desk has room again", lambda: reader.get("/readyz").status == 200)
+    reader.open(code)
+    assert "prose-text" in reader.get(f"/seat/{code}").text
+
+
 def main():
     with House() as house:
         for check in (check_links, check_way, check_leaving, check_question, check_bad_offers, check_script, check_demo_reader,
-                      check_restart):
+                      check_restart, check_full_store):
             check(house)
             print(f"{check.__name__}: ok", flush=True)
 
