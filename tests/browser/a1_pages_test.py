@@ -4,7 +4,7 @@ writer hear "in review" and nothing else until both are released."""
 import urllib.request
 
 from browser import Browser
-from desk_pages import Pages
+from desk_pages import USUAL, Pages
 from exam_installation import ExamInstallation
 from system import skip, wait_until
 
@@ -25,9 +25,12 @@ def check_before(reader, code):
     reader.to_seat(code)
     said = reader.text()
     assert "Would you read and score" in said and "Waiting for your answer" in said and "Maud" not in said, said
+    reader.look("offer")
     reader.press("Accept")
     assert "You have accepted" in reader.text() and "Maud" not in reader.text()
+    reader.look("accepted")
     reader.press("Open the paper")
+    reader.look("score")
     assert "Maud wants to reach more families" in reader.text()
 
 
@@ -78,6 +81,7 @@ def main():
             assert (shown["score_hundredths"], shown["most"]) == (SCORES[number], 20), shown
             assert outside(exams) != in_review, "the control: the comparison sees nothing"
         assert len(set(codes)) == 4 and not set(codes) & set(handles)
+        assert pages.looked >= set(USUAL), pages.looked
         pages.check_console()
     print("a1_pages_test: ok")
 

@@ -28,8 +28,9 @@ def assert_same(before, after, when):
 def timeless(shape):
     """A shape without the times of the reader's own acts, and without the bytes that they take."""
     time = r"[A-Z][a-z]+ \d+, \d{4}, at \d+:\d\d [ap]\.m\. UTC"
-    length = shape["length"] - sum(map(len, re.findall(time, shape["body"])))
-    shape = dict(shape, length=length, headers=shape["headers"].replace(f"'{shape['length']}'", f"'{length}'"))
+    if "body" in shape:
+        length = shape["length"] - sum(map(len, re.findall(time, shape["body"])))
+        shape = dict(shape, length=length, headers=shape["headers"].replace(f"'{shape['length']}'", f"'{length}'"))
     return {part: re.sub(time, "TIME", str(value)) for part, value in shape.items()}
 
 
