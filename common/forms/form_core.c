@@ -16,7 +16,7 @@ bool wf_form_recommendation_find(const char *name, enum wf_form_recommendation *
     return true;
 }
 
-/* How closely a form is meant for a category and age line: -1 not at all, 0 the default. */
+/* How closely a form fits a category and age line: -1 not at all, 0 as the default. */
 static int fit(const struct wf_form *form, int category, int age_line)
 {
     bool names_category = form->categories != 0, names_line = form->age_lines != 0;
@@ -27,7 +27,7 @@ static int fit(const struct wf_form *form, int category, int age_line)
     return (names_category ? 2 : 0) + (names_line ? 1 : 0);
 }
 
-/* In force beats not yet; then the closer fit; then the later in force or the earlier to come. */
+/* Prefers a form in force, then the closer fit, then the date nearest to today. */
 static bool is_better(const struct wf_form *form, int form_fit, const struct wf_form *best,
                       int best_fit, wf_date on)
 {

@@ -22,14 +22,14 @@ enum {
     WF_EXAM_TEXT_MAX = 4000,    /* bytes of a vignette */
     WF_EXAM_ANSWER_MAX = 60000, /* bytes of all answers together */
     WF_EXAM_REMARK_MAX = 1000,  /* bytes of a remark on one criterion */
-    WF_EXAM_REMARKS_MAX = 4000  /* bytes of the remarks on the whole */
+    WF_EXAM_REMARKS_MAX = 4000  /* bytes of the notes on the whole paper */
 };
 
 /* Something to answer; the order is that of EssaySubmitted.answers. */
 struct wf_exam_prompt {
     char id[WF_EXAM_ID_MAX + 1];
     char title[WF_EXAM_TITLE_MAX + 1];
-    char vignette[WF_EXAM_TEXT_MAX + 1]; /* paragraphs, parted by an empty line */
+    char vignette[WF_EXAM_TEXT_MAX + 1]; /* paragraphs, separated by an empty line */
     char question[WF_EXAM_TEXT_MAX + 1];
     /* Invented people and places of the vignette: never redacted. */
     char names[WF_EXAM_NAMES_MAX][WF_EXAM_NAME_MAX + 1];
@@ -44,7 +44,7 @@ struct wf_exam_criterion {
     char levels[WF_EXAM_LEVELS_MAX][301]; /* what each score means, from least to most */
 };
 
-/* A sentence that a reader may choose; it stands in the letter to the examinee. */
+/* A sentence that a reader can choose for the writer's results letter. */
 struct wf_exam_comment {
     char id[WF_EXAM_ID_MAX + 1];
     char criterion[WF_EXAM_ID_MAX + 1];

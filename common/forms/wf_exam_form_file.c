@@ -161,7 +161,7 @@ static int read_categories(cfg_t *cfg, struct wf_exam_form *form, struct wf_erro
         form->categories = (uint16_t)(form->categories | 1u << value->value);
     }
     if (!count)
-        return wf_conf_wrong(cfg, error, "categories must name one at least");
+        return wf_conf_wrong(cfg, error, "categories must name at least one");
     return 0;
 }
 

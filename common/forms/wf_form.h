@@ -68,14 +68,13 @@ struct wf_form {
     uint8_t age_lines;   /* bits by the proto enum AgeLine; 0: both */
     char title[120];
     char introduction[800];
-    char privacy_waived[500]; /* told when the applicant gave up the right to know the content */
-    char
-        privacy_not_waived[500]; /* told when not, and the reasons of a deferral may be passed on */
-    /* Told instead where the association passes on nothing, or the form itself; empty: such a rule
-     * does not hold for answers to this form. */
+    char privacy_waived[500];     /* shown if the applicant waived the right to see it */
+    char privacy_not_waived[500]; /* shown if not, and reasons for a deferral may be shared */
+    /* Shown instead if the association shares nothing, or shares the whole form.  Empty: that rule
+     * does not apply to answers on this form. */
     char privacy_nothing[500];
     char privacy_form[500];
-    bool reviewers_read_declines; /* so the raters were told; else the association's staff alone */
+    bool reviewers_read_declines; /* as promised to raters; otherwise only staff */
     char not_enough_label[80];
     bool item_remarks; /* each item has room for a remark */
     char item_remark_label[80];
@@ -100,7 +99,7 @@ enum wf_form_promise {
     WF_FORM_PROMISE_REASONS,
     WF_FORM_PROMISE_FORM
 };
-/* Who will read the answers, as a rater is told it. */
+/* Tells the rater who will read their answers. */
 const char *wf_form_privacy(const struct wf_form *form, bool waived, enum wf_form_promise promise);
 
 /* Every form of the folder; about 350 KB, so it lives on the heap of whoever reads it. */
@@ -114,7 +113,7 @@ struct wf_form_book {
  * earliest to come.  NULL only if the book has none that fits. */
 const struct wf_form *wf_form_for(const struct wf_form_book *book, int category, int age_line,
                                   wf_date on);
-/* Exactly this one; NULL if the folder has it no longer. */
+/* This exact form; NULL if it is no longer in the folder. */
 const struct wf_form *wf_form_named(const struct wf_form_book *book, const char *name,
                                     int32_t version);
 /* NULL if the form has no such item. */

@@ -46,7 +46,7 @@ enum {
 #undef X
 };
 
-/* A text that is empty, or holds what a page must not show, is refused where it stands. */
+/* Refuses, with its line, a text that is empty or has characters that a page must not show. */
 static int check_text(cfg_t *cfg, cfg_opt_t *option)
 {
     const char *text = cfg_opt_getnstr(option, cfg_opt_size(option) - 1);

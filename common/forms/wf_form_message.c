@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* A length that no limit allows, for texts longer than an int32 would say. */
+/* Clamps a length that does not fit an int32 to one that every limit refuses. */
 static int32_t bytes_of(const char *text)
 {
     size_t length = strlen(text);

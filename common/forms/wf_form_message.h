@@ -1,4 +1,4 @@
-/* wf_form_message.h - a rating form as it travels (RatingForm) against its definition. */
+/* wf_form_message.h - checks a RatingForm message against its form. */
 #ifndef WF_FORM_MESSAGE_H
 #define WF_FORM_MESSAGE_H
 

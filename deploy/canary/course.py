@@ -10,13 +10,13 @@ import reader
 import scanner
 import watch
 
-FORM, LANGUAGE = "canary-1", "qaa"  # deploy/exam/forms/canary-1.conf; "qaa" is nobody's language (ISO 639: private use)
-FAILS = {f"trait{i}": 1 for i in range(1, 5)}  # nobody whom the canary could endorse
+FORM, LANGUAGE = "canary-1", "qaa"  # deploy/exam/forms/canary-1.conf; "qaa" is a private-use code in ISO 639
+FAILS = {f"trait{i}": 1 for i in range(1, 5)}  # the canary must never be endorsed
 READERS = 2
 
 
 class Stopped(Exception):
-    """The canary did not come through: nothing is said about leaks."""
+    """The run did not finish, so it proves nothing about leaks."""
 
 
 def wait_until(what, condition, seconds):
@@ -30,8 +30,8 @@ def wait_until(what, condition, seconds):
 
 
 class Canary(cast.Application):
-    """fields: name of the field -> words that the scanner looks for.  mail_domain: where all its addresses are, so that mail to
-    them arrives somewhere; None: each at a word of its own, as nobody is to get it."""
+    """fields: name of the field -> words that the scanner looks for.  mail_domain: the domain of all its addresses, so that
+    emails arrive; with None, each address gets a random domain."""
 
     def __init__(self, association, region, association_words=(), mail_domain=None):
         super().__init__(9000, (association, "canary-" + scanner.new_word().lower(), region), "mentor")
@@ -74,7 +74,7 @@ class Canary(cast.Application):
         self.fields[field] = [digits]
         return f"+1 {digits[:3]} {digits[3:6]} {digits[6:]}"
 
-    # Words that may stand in an essay: what the redactor learns (intake SPEC 10.1).
+    # Words that may appear in an essay: what the redactor learns (intake SPEC 10.1).
     REDACTED = ("name", "former name", "nickname", "employer", "supervisor", "place", "programme", "phone", "rater", "advisor",
                 "reviewer 1", "reviewer 2", "address")
 
@@ -107,7 +107,7 @@ class Canary(cast.Application):
             "capacity": 0, "windowDays": 1, "active": False}, f"person/{key}") for key, _, _ in self.readers]
 
     def essays(self):
-        """Whole names, as the redactor is certain of them: no person has to look."""
+        """Uses full names, which the redactor removes without asking a person."""
         p = self.profile
         return [f"This is what {self.name} thinks, whom they call {p['nicknames'][0]} and once {p['formerNames'][0]}. "
                 f"Write to {self.email} or call {p['phones'][0]}. In {p['places'][0]} there was {p['employers'][0]}. "

@@ -21,7 +21,7 @@ def new_phone():
 
 
 def _base64_forms(text):
-    """What every base64 of a text that contains this one contains: without the letters at both ends that neighbours change."""
+    """The base64 of a text at each offset, without the end letters that depend on its neighbors."""
     for offset in range(3):
         whole = base64.b64encode(b"\0" * offset + text).rstrip(b"=")
         begin = (offset * 8 + 5) // 6
@@ -51,7 +51,7 @@ class Scanner:
         self.folded += [(field, "as written", low.encode()), (field, "UTF-16", low.encode("utf-16-le"))]
 
     def find(self, data):
-        """[(field, form)] of what stands in the bytes, each field once."""
+        """[(field, form)] of what appears in the bytes, each field once."""
         found = {}
         for text in (data, data.replace(b"=\r\n", b"").replace(b"=\n", b"")):
             low = text.lower()
@@ -72,10 +72,10 @@ _URL_SAFE = bytes.maketrans(b"+/", b"-_")
 
 
 class Report:
-    """Collects what was looked at, and what was found where; what may stand somewhere is said here, once."""
+    """Collects what was looked at, and what was found where; also lists the few allowed places."""
 
-    # (place, fields): by these ids the programs on the identity side name what is theirs.  What somebody is called, or can be
-    # reached by, may stand nowhere but sealed.
+    # (place, fields): programs that know identities use these IDs in their key names.  Names and contact details
+    # may only be stored sealed.
     ALLOWED = (
         (re.compile(r"^redis key \{intake:"), {"application", "person", "portal", "supporter"}),
         (re.compile(r"^redis key \{reference:"), {"application"}),

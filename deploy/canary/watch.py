@@ -57,7 +57,7 @@ class Redis:
         """As it was stored: a DUMP could be compressed, and hide what it holds."""
         kind = self.ask("TYPE", key)
         if kind == b"none":
-            return b""  # it ended meanwhile
+            return b""  # deleted in the meantime
         command, *more = self.READ[kind]
         return _flat(self.ask(command, key, *more))
 
@@ -67,7 +67,7 @@ def _flat(answer):
 
 
 class Recorder(urllib.request.BaseHandler):
-    """Sits in a reader's opener and hears every answer, whatever its status."""
+    """Records every response to a reader, whatever its status."""
     handler_order = 100  # before the one that turns a status into an error
 
     def __init__(self, report):
@@ -98,7 +98,7 @@ def look_at_desk(desk, codes):
 
 
 def look_at_mails(report, maildir, addresses):
-    """Mails to readers: as they lie there, and every header and part decoded.  How many there were."""
+    """Scans emails to readers, raw and decoded, and returns their number."""
     count = 0
     for path in mailbox_reader.files(maildir):
         name = os.path.basename(path)
@@ -124,7 +124,7 @@ def look_at_exports(report, doors, handles):
         done = subprocess.run([doors.endorsectl, "--state", doors.state, "exam", "stats", "--page", page],
                               capture_output=True, check=False)
         report.look("exports", "endorsectl exam stats --page, what it says", done.stdout + done.stderr)
-        with open(page, "rb") as file:  # no page at all is no clean page
+        with open(page, "rb") as file:  # a missing page must not count as clean
             report.look("exports", "endorsectl exam stats --page", file.read())
 
 

@@ -1,4 +1,4 @@
-/* The desk's life: settings, the door, routes, files and health. */
+/* Starting and stopping the desk: settings, routes, static files, and health checks. */
 #include "desk.h"
 
 #include "desk_assets.h"
@@ -12,9 +12,9 @@ enum { DESK_PLACES = 512 }; /* GATEWAY 1.3 */
 
 const struct wf_setting desk_settings[] = {
     {"http_address", WF_SETTING_TEXT, "127.0.0.1", 0, 0,
-     "Numeric address to listen on; put a TLS proxy in front of what the world may see."},
+     "Numeric address to listen on; put a TLS proxy in front of a public one."},
     {"trusted_proxies", WF_SETTING_TEXT, "127.0.0.1, ::1", 0, 0,
-     "Addresses and networks of proxies that are believed whom they speak for (X-Forwarded-For)."},
+     "Addresses and networks of proxies whose X-Forwarded-For header is trusted."},
     {"desk_port", WF_SETTING_NUMBER, "8081", 0, 65535, "Port of the readers' pages."},
     {"desk_url", WF_SETTING_TEXT, "http://127.0.0.1:8081", 0, 0,
      "Where readers reach the desk; with https their cookies are for https only."},
@@ -65,7 +65,7 @@ int desk_reload(struct desk *desk, struct wf_error *error)
                                error);
 }
 
-/* Whatever leads nowhere leads there in the same way; a code that is too long for one as well. */
+/* Every unknown address gets the same page, including one with an overlong seat code. */
 static void send_nowhere(struct desk *desk, const struct wf_http_request *request, unsigned status)
 {
     const char *other = request->method == WF_HTTP_POST ? "GET, HEAD" : "POST";

@@ -1,4 +1,4 @@
-/* desk.h - the running desk, shared by its handlers.  DESK. */
+/* desk.h - the running desk, shared by its handlers. */
 #ifndef DESK_H
 #define DESK_H
 
@@ -15,12 +15,12 @@ struct desk {
     struct wf_http *http;
     const struct wf_config *config;
     uint8_t link_key[32];
-    bool secure; /* the world reaches us by https */
+    bool secure; /* readers reach the desk over https */
     wf_time monotonic;
 };
 
 int desk_create(struct desk **desk, struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
-/* The store is open now: listens. */
+/* Starts listening; call it once the store is open. */
 int desk_start(struct desk *desk, struct wf_error *error) WF_MUST_CHECK;
 void desk_destroy(struct desk **desk);
 int desk_reload(struct desk *desk, struct wf_error *error) WF_MUST_CHECK;
@@ -31,9 +31,9 @@ uint16_t desk_port(const struct desk *desk);
 extern const struct wf_setting desk_settings[];
 extern const size_t desk_setting_count;
 
-/* ---- desk_session.c: who asks.  DESK 4 ---- */
+/* ---- desk_session.c: sessions.  DESK 4 ---- */
 
-/* A request of somebody who is signed in. */
+/* A request from a reader who is signed in. */
 struct desk_visit {
     char reader[WF_ID_MAX + 1];
     uint8_t session_sha256[32];
@@ -42,12 +42,12 @@ struct desk_visit {
 };
 enum desk_visitor {
     DESK_SIGNED_IN,
-    DESK_STRANGER, /* no session, or one that is over */
+    DESK_STRANGER, /* no session, or an expired one */
     DESK_UNKNOWN   /* the store did not answer */
 };
 enum desk_visitor desk_visit(struct desk *desk, const struct wf_http_request *request,
                              struct desk_visit *visit);
-/* DESK 4.4: was the form made for this session, by a page of ours? */
+/* Whether one of our pages made this form for this session.  DESK 4.4. */
 bool desk_form_is_ours(const struct wf_http_request *request, const struct http_form *post,
                        const struct desk_visit *visit);
 /* The same before there is a session. */
@@ -59,7 +59,7 @@ enum { DESK_COOKIE_MAX = 256 };
 void desk_session_make(struct desk *desk, const char *reader, char cookie[static DESK_COOKIE_MAX],
                        uint8_t sha256[static 32]);
 void desk_session_drop(const struct desk *desk, char cookie[static DESK_COOKIE_MAX]);
-/* The random text of a form before a session, and its cookie. */
+/* Makes the token and cookie for a form that is shown before sign-in. */
 void desk_first_form_make(struct desk *desk, char form[static DESK_SECRET_TEXT],
                           char cookie[static DESK_COOKIE_MAX]);
 
@@ -70,7 +70,7 @@ int desk_reader_load(struct desk *desk, const char *reader, struct reader_state 
 /* ---- desk_answer.c ---- */
 struct desk_page {
     const char *title;              /* the kind of page, nothing else.  DESK 5.7 */
-    const struct desk_visit *visit; /* NULL: nobody is signed in */
+    const struct desk_visit *visit; /* NULL: no one is signed in */
     bool wide, script, home;
     const char *cookie; /* to set, or NULL */
     const char *allow;  /* methods, of a 405; or NULL */
@@ -78,7 +78,7 @@ struct desk_page {
 /* Takes the model. */
 void desk_send(struct desk *desk, uint64_t ticket, unsigned status, const char *template_name,
                json_t *model, const struct desk_page *page);
-/* Adds what a template made of the model to the model itself, for {{&name}}. */
+/* Renders a template and adds the HTML to the model, for {{&name}}. */
 void desk_embed(json_t *model, const char *name, const char *template_name);
 /* One heading, up to two paragraphs; `post`, if any, is shown back. */
 struct desk_message {
@@ -87,17 +87,17 @@ struct desk_message {
 };
 void desk_send_message(struct desk *desk, uint64_t ticket, unsigned status,
                        const struct desk_message *message, const struct desk_page *page);
-/* DESK 5.4: the one answer for what is not among one's own. */
+/* The same 404 for every code that is not on the reader's list.  DESK 5.4. */
 void desk_send_gone(struct desk *desk, uint64_t ticket, const struct desk_visit *visit,
                     const struct http_form *post);
 /* 503; a post is kept to be sent again. */
 void desk_send_again(struct desk *desk, uint64_t ticket, const char *action,
                      const struct http_form *post);
-/* The page was not ours, or the session is over: 403, shown back. */
+/* 403 for a foreign form or an expired session; shows what was posted. */
 void desk_send_denied(struct desk *desk, uint64_t ticket, const struct http_form *post);
 void desk_redirect(struct desk *desk, uint64_t ticket, const char *location, const char *cookie);
 void desk_send_plain(struct desk *desk, uint64_t ticket, unsigned status, const char *text);
-/* Reads a posted form; false: it has been answered. */
+/* Reads a posted form; false: an error page was sent. */
 bool desk_read_post(struct desk *desk, const struct wf_http_request *request,
                     struct http_form *post);
 
@@ -113,7 +113,7 @@ struct desk_seat {
 int desk_seat_load(struct desk *desk, const char *code, struct desk_seat *seat,
                    struct wf_error *error) WF_MUST_CHECK;
 void desk_seat_free(struct desk_seat *seat);
-/* The page that its state wants, with what was posted and what is wrong with it. */
+/* How to show a seat: with what was posted, and what is wrong with it. */
 struct desk_shown {
     unsigned status;
     bool review;                         /* the page before locking */

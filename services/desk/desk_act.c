@@ -81,8 +81,8 @@ static uint32_t number_of(const char *text)
     return digits && digits <= 6 && !text[digits] ? (uint32_t)strtoul(text, NULL, 10) : 0;
 }
 
-/* The page before locking carries the versions that are there now: who has read another text would lock
- * without having seen this one.  DESK 5.6. */
+/* The review page carries the current versions.  Without this check, a reader of an older text could
+ * lock without seeing the new one.  DESK 5.6. */
 static enum seat_reason why_no_review(const struct doing *doing, const struct seat_state *seat)
 {
     if (seat->paused)
@@ -93,7 +93,7 @@ static enum seat_reason why_no_review(const struct doing *doing, const struct se
                                                                             : SEAT_SHEET_CHANGED;
 }
 
-/* The seat's page as it is now, with the sheet as it was posted.  false: it has gone meanwhile. */
+/* Sends the seat's current page, with the sheet as it was posted. */
 static void send_seat(struct doing *doing, struct desk_shown shown)
 {
     struct desk *desk = doing->desk;
@@ -132,7 +132,7 @@ static void send_left(struct doing *doing)
         &page);
 }
 
-/* Whoever knows the writer is not sent back to a page that may be gone by then. */
+/* No redirect: once a reader knows the writer, the seat may close at any moment. */
 static void send_thanks(struct doing *doing)
 {
     const struct desk_page page = {.title = TEXT_TITLE_THANKS, .visit = &doing->visit};
@@ -157,7 +157,7 @@ static void send_taken(struct doing *doing)
         desk_redirect(doing->desk, doing->ticket, location, NULL);
 }
 
-/* The field in which a choice is missing; NULL: it is about the whole. */
+/* The field that lacks a choice; NULL if the refusal is not about one field. */
 static const char *field_of(const char *reason)
 {
     static const char *const rows[][2] = {
@@ -205,8 +205,8 @@ static Endorse__V1__WriterKnown known_of(const char *word)
 
 enum { KEY_TEXT = 33 };
 
-/* Each pressing is an act of its own: the state says what a second one means (DESK 2.4), and what was
- * refused once may be right later. */
+/* Each press of a button gets a new dedupe key: the core handles repeats, and an act that was
+ * refused may be valid later.  DESK 2.4. */
 static void make_key(struct doing *doing, char key[static KEY_TEXT])
 {
     uint8_t random[(KEY_TEXT - 1) / 2];
@@ -285,7 +285,7 @@ static void send_findings(struct doing *doing, const struct desk_seat *seat,
     finish(doing);
 }
 
-/* In another state than this the core says why not. */
+/* Findings are shown only for an opened seat; in other states the core gives the refusal. */
 static void act_on_sheet(struct doing *doing, const struct desk_seat *seat)
 {
     struct desk_sheet sheet;
@@ -329,7 +329,7 @@ static bool find_deed(const char *word, enum deed *deed)
     return false;
 }
 
-/* false: it has been answered. */
+/* false: an error page was sent. */
 static bool admit(struct doing *doing, const struct wf_http_request *request)
 {
     struct desk *desk = doing->desk;
@@ -354,7 +354,7 @@ void serve_seat_post(void *context, const struct wf_http_request *request,
     WF_ASSERT(doing);
     doing->desk = context;
     doing->ticket = request->ticket;
-    /* What is too long for a code stays empty, and so is nobody's. */
+    /* An overlong code stays empty, so it matches no seat. */
     if (strlen(params->values[0]) <= WF_ID_MAX)
         memcpy(doing->code, params->values[0], strlen(params->values[0]) + 1);
     if (!desk_read_post(doing->desk, request, &doing->post)) {

@@ -86,7 +86,7 @@ void desk_send(struct desk *desk, uint64_t ticket, unsigned status, const char *
 
 /* ---- what was posted, shown back ---- */
 
-/* What a person has thought about; the sentences of the letter are chosen again in a moment. */
+/* Scores and notes are worth copying; comments take only a moment to choose again. */
 static bool is_shown_back(const struct http_pair *pair)
 {
     return *pair->value &&
@@ -94,8 +94,8 @@ static bool is_shown_back(const struct http_pair *pair)
             strcmp(pair->name, "remarks") == 0);
 }
 
-/* A field's name for people.  What a criterion is called is not known here, but its number is: its id
- * is trait1 to trait6. */
+/* Labels a field.  The form is not known here, so a criterion goes by the number in its ID, trait1
+ * to trait6. */
 static void write_name(const char *name, struct wf_buffer *text)
 {
     static const char trait[] = "trait";

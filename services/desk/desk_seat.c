@@ -1,4 +1,4 @@
-/* A seat as it is stored, and the page that its state wants.  DESK 5. */
+/* Loads a seat and sends the page for its state.  DESK 5. */
 #include "desk.h"
 
 #include "wf_log.h"
@@ -24,7 +24,7 @@ static void take_member(void *context, struct wf_bytes member, struct wf_bytes v
     wf_buffer_append(to, value.data, value.length);
 }
 
-/* The bytes that belong to this state; others mean that a commit is between. */
+/* State and index are read separately; a different hash means a commit came in between. */
 static int check_paper(const struct seat_paper *wanted, const struct wf_buffer *found,
                        struct wf_error *error)
 {
@@ -162,7 +162,8 @@ void desk_seat_send(struct desk *desk, uint64_t ticket, const struct desk_visit 
     desk_send(desk, ticket, shown->status, template_of(state, shown->review), model, &page);
 }
 
-/* DESK 5.4: the own list decides before anything of a seat is read. */
+/* Checks the reader's list before reading the seat, so a foreign code looks like an unknown one.
+ * DESK 5.4. */
 void serve_seat(void *context, const struct wf_http_request *request,
                 const struct http_params *params)
 {

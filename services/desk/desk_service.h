@@ -20,7 +20,7 @@ struct desk_service {
     uint8_t desk_key[32];
     struct wf_exam_book *book;
     struct seat_policy policy;
-    struct wf_arena arena; /* for what is opened from a seal */
+    struct wf_arena arena; /* for unsealed messages */
 };
 
 int desk_service_init(struct desk_service *service, const char *forms_folder,

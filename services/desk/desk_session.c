@@ -1,4 +1,4 @@
-/* Who asks: cookies, sessions, and the tokens of forms.  DESK 4. */
+/* Cookies, sessions, and form tokens.  DESK 4. */
 #include "desk.h"
 
 #include "wf_seal.h"
@@ -126,7 +126,7 @@ enum desk_visitor desk_visit(struct desk *desk, const struct wf_http_request *re
 
 /* ---- forms ---- */
 
-/* Browsers say where a request began; whoever says nothing is judged by the token alone. */
+/* A client that sends no Sec-Fetch-Site is checked by its token alone. */
 static bool is_same_site(const struct wf_http_request *request)
 {
     const char *site = wf_http_header(request, "Sec-Fetch-Site");

@@ -1,4 +1,4 @@
-/* A reader's sheet: from a post, from what is stored, to a message.  DESK 2.4, 5. */
+/* Converts a reader's sheet between posted forms and messages.  DESK 2.4, 5. */
 #include "desk_view.h"
 
 #include <stdlib.h>
@@ -49,7 +49,7 @@ static void take_score(const struct wf_exam_form *form, const char *id, const ch
         sheet->points[place] = points;
 }
 
-/* Fields of the page that are no part of a sheet. */
+/* Form fields that are not part of the sheet. */
 static bool is_about_the_page(const char *name)
 {
     static const char *const names[] = {"do", "csrf", "text_version", "sheet_version", NULL};
@@ -74,7 +74,7 @@ static void take(const struct wf_exam_form *form, const struct http_pair *pair,
         sheet->notes[wf_exam_criterion_find(form, id)] = pair->value;
     } else if (strcmp(pair->name, "comment") == 0 && wf_exam_comment_find(form, pair->value) >= 0) {
         sheet->comments |= UINT64_C(1) << wf_exam_comment_find(form, pair->value);
-    } else { /* the name is not repeated: it is not one of ours */
+    } else { /* never echo an unknown name */
         find(findings, "", TEXT_FIELD_UNKNOWN);
     }
 }

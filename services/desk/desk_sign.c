@@ -1,4 +1,4 @@
-/* Signing in by a link, signing out, and the own list.  DESK 4, 5.3. */
+/* Signing in by a link, signing out, and the reader's list.  DESK 4, 5.3. */
 #include "desk.h"
 
 #include "wf_model.h"
@@ -20,7 +20,7 @@ struct signing {
 
 /* ---- pages of a link ---- */
 
-/* What may stand in a form's address: the token as it came, if it is shaped like one. */
+/* Only a well-formed token is echoed into a form's address. */
 static void keep_token(const char *text, char token[static WF_LINK_TEXT])
 {
     unsigned partition = 0;
@@ -191,7 +191,7 @@ void serve_link_post(void *context, const struct wf_http_request *request,
         char key[KEY_TEXT];
         desk->service.clock->entropy(desk->service.clock, random, sizeof random);
         key_of("link", random, key);
-        /* Nobody waits for it: the answer must not depend on what it does. */
+        /* Do not wait for the result: the answer must not reveal whether the link is real. */
         if (strlen(params->values[0]) < WF_LINK_TEXT &&
             wf_link_open(desk->link_key, params->values[0], &link))
             (void)submit(desk, WF_MESSAGE_READER_LINK_ASKED, link.id, key, &message.base, NULL,
@@ -252,7 +252,7 @@ void serve_sign_out(void *context, const struct wf_http_request *request,
     http_form_fini(&post);
 }
 
-/* ---- the own list ---- */
+/* ---- the reader's list ---- */
 
 void serve_front(void *context, const struct wf_http_request *request,
                  const struct http_params *params)

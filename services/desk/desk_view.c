@@ -34,7 +34,7 @@ static void model_time(json_t *object, const char *name, wf_time time)
 
 /* ---- text as headings and paragraphs ---- */
 
-/* An empty line parts paragraphs.  Nothing left: the array is empty, and the page says so. */
+/* Splits at empty lines.  A blank text gives an empty array, and the page says so. */
 static json_t *paragraphs_of(const char *text)
 {
     json_t *paragraphs = json_array();
@@ -74,7 +74,7 @@ static json_t *answers_model(const struct desk_view *view)
     return answers;
 }
 
-/* ---- the rubric with the own sheet in it ---- */
+/* ---- the rubric with the reader's sheet in it ---- */
 
 static json_t *levels_model(const struct wf_exam_criterion *criterion, int32_t points)
 {
@@ -189,7 +189,7 @@ static json_t *errors_model(const struct desk_view *view)
     return errors;
 }
 
-/* A word of the list or of a seat, for people. */
+/* The label of a listed state. */
 static const char *status_words(const char *state)
 {
     static const struct {
@@ -215,7 +215,7 @@ static void add_locked(json_t *model, const struct seat_state *seat)
     model_flag(model, "asked", seat->correction_asked);
 }
 
-/* Where it is to be mended, or above all. */
+/* Shows the problem at its field, or at the top of the page. */
 static void add_problem(json_t *model, const struct desk_view *view)
 {
     char name[32] = "problem";
@@ -252,7 +252,7 @@ json_t *desk_view_model(const struct desk_view *view)
     return model;
 }
 
-/* ---- the own list ---- */
+/* ---- the reader's list ---- */
 
 struct line {
     const struct reader_seat *seat;

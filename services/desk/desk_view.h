@@ -35,14 +35,14 @@ struct desk_view {
     const Endorse__V1__PaperText *text; /* NULL: not shown */
     struct desk_sheet sheet;
     const char *problem;       /* NULL: none */
-    const char *problem_field; /* "reason", "prompt" or "known": it stands there; NULL: above all */
+    const char *problem_field; /* "reason", "prompt", or "known"; NULL: top of the page */
     const struct desk_findings *findings;
 };
 
 /* The model of every page of a seat; desk_view.def lists its fields. */
 json_t *desk_view_model(const struct desk_view *view);
 
-/* The own list.  DESK 5.3. */
+/* The reader's list.  DESK 5.3. */
 json_t *desk_list_model(const struct reader_state *reader, const char *csrf);
 
 /* ---- what was posted ---- */
@@ -51,7 +51,7 @@ void desk_sheet_from_post(const struct wf_exam_form *form, const struct http_for
                           struct desk_sheet *sheet, struct desk_findings *findings);
 void desk_sheet_from_message(const struct wf_exam_form *form, const Endorse__V1__SeatSheet *from,
                              struct desk_sheet *sheet);
-/* What is too long; and for locking, what is missing. */
+/* Finds notes that are too long and, unless it is a draft, missing scores. */
 void desk_sheet_check(const struct wf_exam_form *form, const struct desk_sheet *sheet, bool draft,
                       struct desk_findings *findings);
 

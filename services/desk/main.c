@@ -44,7 +44,7 @@ int main(int argc, char **argv)
         .service = WF_DESK,
         .program = "endorse-desk",
         .is_discreet = true,
-        .summary = "Where the blind readers of exams read and score.",
+        .summary = "Where exam readers score anonymous papers.",
         .handlers = desk_handlers,
         .handler_count = desk_handler_count,
         .settings = desk_settings,

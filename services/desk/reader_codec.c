@@ -18,7 +18,7 @@ static int decode_listed(const Endorse__V1__SeatListed *from, struct reader_even
     PAYLOAD_DATE(&reader, seat->due, from, due_on);
     PAYLOAD_DATE(&reader, seat->respond_by, from, respond_by_on);
     if (!reader.bad && !wf_id_is_valid(seat->code))
-        return wf_fail(error, WF_INVALID, "code is no code");
+        return wf_fail(error, WF_INVALID, "code is not valid");
     return reader.bad ? -1 : 0;
 }
 

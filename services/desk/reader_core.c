@@ -44,8 +44,7 @@ static struct wf_verdict take_away(struct reader_state *state, int32_t place)
     return wf_applied();
 }
 
-/* Makes room by the locked line that was due first: its reader has nothing more to do there.  False:
- * every line is work. */
+/* If the list is full, drops the locked paper that was due first.  False: every line is still open. */
 static bool make_room(struct reader_state *state)
 {
     int32_t oldest = -1;
@@ -108,7 +107,7 @@ const struct reader_session *reader_session_find(const struct reader_state *stat
                                                  const uint8_t sha256[static 32], wf_time now)
 {
     const struct reader_session *found = NULL;
-    /* Every place is compared, so that time does not tell which one it was. */
+    /* Compares every session in constant time. */
     for (int32_t i = 0; i < READER_SESSIONS_MAX; i++) {
         uint8_t differs = 0;
         for (int32_t b = 0; b < 32; b++)

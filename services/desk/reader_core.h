@@ -77,7 +77,7 @@ bool reader_link_is_good(const struct reader_state *state, uint32_t link, uint32
 /* The session of a digest that is still good, or NULL. */
 const struct reader_session *reader_session_find(const struct reader_state *state,
                                                  const uint8_t sha256[static 32], wf_time now);
-/* The line of a code in the own list, or NULL. */
+/* The line of a code in the reader's list, or NULL. */
 const struct reader_seat *reader_seat_find(const struct reader_state *state, const char *code);
 
 #endif

@@ -3,7 +3,7 @@
 
 #include "record_words.h"
 
-/* The lists of a reader end where a place is free; tables want them counted. */
+/* A reader's lists end at the first free place; record tables need counts. */
 struct counted {
     struct reader_state reader;
     int32_t line_count, session_count;
@@ -47,7 +47,7 @@ void reader_write(const void *state, struct wf_fields *fields)
     record_write_collections(lists, LISTS, &counted, fields);
 }
 
-/* Releases before record tables: words, "s0" to "s3", and the code of a line in its name, "c<code>". */
+/* Format 1: words, sessions in "s0" to "s3", and each line in "c<code>". */
 static const uint32_t head_words[] = {RECORD_FORMAT, 2, 3, 4};
 static const uint32_t session_words[] = {1, 2};
 static const uint32_t line_words[] = {1 | RECORD_KEY, 2, 3, 4};
@@ -77,7 +77,7 @@ int reader_read(const struct wf_fields *fields, void *state, struct wf_error *er
     return result;
 }
 
-/* How many seats a reader has is for the reader alone. */
+/* Leaves out the list: only the reader may know how many seats they have. */
 void reader_show(const void *state, struct wf_buffer *json)
 {
     const struct reader_state *reader = state;

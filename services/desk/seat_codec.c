@@ -1,5 +1,5 @@
-/* Messages -> events of a seat.  From exam a bad field is somebody's mistake and parks the seat; what
- * a reader entered wrongly is left to the core, which refuses it with its reason. */
+/* Messages -> events of a seat.  A bad field from exam is a bug and parks the seat.  A reader's
+ * mistake goes on to the core, which refuses it with a reason. */
 #include "desk_service.h"
 
 #include "wf_payload.h"
@@ -9,11 +9,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* DESK 1.2. */
+/* Only exam's seat with the same code may send: any other address could carry a handle.  DESK 1.2. */
 static int check_sender(const struct wf_event_meta *meta, struct wf_error *error)
 {
     if (strcmp(meta->from.kind, "seat") != 0 || strcmp(meta->from.id, meta->self.id) != 0)
-        return wf_fail(error, WF_INVALID, "a seat hears of its own seat at exam alone");
+        return wf_fail(error, WF_INVALID, "only exam's seat with the same code may send this");
     return 0;
 }
 
@@ -32,7 +32,8 @@ static int check_prompts(const struct wf_exam_form *form, const Endorse__V1__Pap
     return 0;
 }
 
-/* DESK 2.9: opened once here, so that what cannot be shown never reaches a reader. */
+/* Opens the text on arrival, so one that cannot be shown is parked before a reader gets it.  DESK
+ * 2.9. */
 static int check_text(struct desk_service *service, const struct seat_event *event,
                       const struct wf_exam_form *form, struct wf_error *error)
 {
@@ -59,7 +60,7 @@ static int take_text(struct seat_event *event, uint32_t version, ProtobufCBinary
                      ProtobufCBinaryData sealed, struct wf_error *error)
 {
     if (sha256.len != sizeof event->text_sha256 || !sealed.len || sealed.len > SEAT_TEXT_MAX)
-        return wf_fail(error, WF_INVALID, "textSha256 or sealedText has no size of ours");
+        return wf_fail(error, WF_INVALID, "textSha256 or sealedText has an invalid size");
     event->text_version = version;
     memcpy(event->text_sha256, sha256.data, sha256.len);
     memcpy(event->bytes, sealed.data, sealed.len);
@@ -79,15 +80,15 @@ static int decode_offer(struct desk_service *service, const Endorse__V1__SeatOff
     PAYLOAD_DATE(&reader, event->respond_by, from, respond_by_on);
     PAYLOAD_DATE(&reader, event->due, from, due_on);
     if (!reader.bad && !wf_id_is_valid(event->reader))
-        return wf_fail(error, WF_INVALID, "reader is no name of ours");
+        return wf_fail(error, WF_INVALID, "reader is not a valid ID");
     if (reader.bad ||
         take_text(event, from->text_version, from->text_sha256, from->sealed_text, error))
         return -1;
     const struct wf_exam_form *form = wf_exam_form_named(service->book, event->form);
     if (!form)
-        return wf_fail(error, WF_INVALID, "the form %s is not among the desk's", event->form);
+        return wf_fail(error, WF_INVALID, "the desk has no form %s", event->form);
     if (strlen(event->meta.self.id) > READER_CODE_MAX)
-        return wf_fail(error, WF_INVALID, "this is no code of a seat");
+        return wf_fail(error, WF_INVALID, "the seat's code is too long");
     return check_text(service, event, form, error);
 }
 
@@ -121,7 +122,7 @@ static int open_sheet(struct desk_service *service, ProtobufCBinaryData sealed,
 {
     struct wf_buffer plain = {0};
     if (!sealed.len || sealed.len > SEAT_SHEET_MAX)
-        return wf_fail(error, WF_INVALID, "kept.sealed has no size of ours");
+        return wf_fail(error, WF_INVALID, "kept.sealed has an invalid size");
     memcpy(event->bytes, sealed.data, sealed.len);
     event->sheet.length = (uint32_t)sealed.len;
     struct wf_bytes bytes = {event->bytes, sealed.len};
@@ -135,7 +136,7 @@ static int open_sheet(struct desk_service *service, ProtobufCBinaryData sealed,
         if (sheet)
             take_sheet(&reader, sheet, &event->entered);
         else
-            result = wf_fail(error, WF_BROKEN, "the sealed sheet is no sheet");
+            result = wf_fail(error, WF_BROKEN, "the sealed sheet cannot be read");
         result = reader.bad ? -1 : result;
         wf_arena_clear(&service->arena);
     }
@@ -177,7 +178,7 @@ static int decode_act(struct desk_service *service, const Endorse__V1__SeatAct *
     struct wf_payload_reader reader = {.error = error};
     event->kind = kind_of(from->kind);
     if (event->kind == SEAT_EVENT_TICK)
-        return wf_fail(error, WF_INVALID, "kind is none of ours");
+        return wf_fail(error, WF_INVALID, "kind is unknown");
     PAYLOAD_FIELD(&reader, event->reader, seat_act, from, reader);
     PAYLOAD_FIELD(&reader, event->reason, seat_act, from, reason);
     PAYLOAD_FIELD(&reader, event->prompt, seat_act, from, prompt);

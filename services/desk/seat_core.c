@@ -82,7 +82,7 @@ static struct wf_verdict rule_pause(struct turn *turn)
     return wf_applied();
 }
 
-/* Gone for its reader: the text, its key, and the line in the list. */
+/* Ends the seat for its reader: drops the text, its key, and the line on the list. */
 static struct wf_verdict leave(struct turn *turn, enum seat_state_name state)
 {
     struct seat_state *seat = turn->after;
@@ -95,7 +95,7 @@ static struct wf_verdict leave(struct turn *turn, enum seat_state_name state)
     return wf_applied();
 }
 
-/* A text that crossed the seat's end on its way: its key was laid down before anybody looked. */
+/* A text arrived after the seat ended.  Its key was stored before this step, so delete it. */
 static struct wf_verdict rule_late_text(struct turn *turn)
 {
     struct seat_state *seat = turn->after;
@@ -248,7 +248,7 @@ static struct wf_verdict rule_lock(struct turn *turn)
     return go(turn, SEAT_LOCKED);
 }
 
-/* The button pressed twice: the very sheet that is locked. */
+/* The same sheet again is a double click, not an attempt to change it. */
 static struct wf_verdict rule_repeat(struct turn *turn)
 {
     bool same = turn->event->sheet_version == turn->after->sheet_version &&

@@ -10,7 +10,7 @@ enum {
     SEAT_TEXT_MAX = 92 * 1024,  /* of a sealed text, as exam passes it on */
     SEAT_SHEET_MAX = 16 * 1024, /* of a sealed sheet */
     SEAT_WORD_MAX = 40,
-    SEAT_LANGUAGE_MAX = 35, /* of a tag of BCP 47, as the doors take it */
+    SEAT_LANGUAGE_MAX = 35, /* a BCP 47 tag; same limit as the doors */
     SEAT_NO_POINTS = -1
 };
 #define SEAT_WIPE_AGAIN WF_MINUTE
@@ -39,7 +39,7 @@ enum seat_reason {
 
 enum seat_known { SEAT_KNOWN_NONE = 0, SEAT_KNOWN_NO, SEAT_KNOWN_SUSPECT, SEAT_KNOWN_YES };
 
-/* Bytes that lie in the index. */
+/* Length and hash of bytes stored in the index. */
 struct seat_paper {
     uint32_t length; /* 0: none */
     uint8_t sha256[32];
@@ -101,8 +101,8 @@ struct seat_event {
 enum seat_change { SEAT_KEEP = 0, SEAT_PUT, SEAT_DROP };
 
 struct seat_effects {
-    bool list;   /* the reader's list shows something else */
-    bool report; /* exam is told: the event's own message */
+    bool list;   /* the reader's list changes */
+    bool report; /* the event is reported to exam */
     enum seat_change text, sheet;
     uint32_t forget_below; /* keys of texts of a lower version are forgotten; 0: none */
 };

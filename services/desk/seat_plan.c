@@ -1,4 +1,4 @@
-/* Decisions of a seat -> messages to exam and to the own reader, and the index.  DESK 2.7. */
+/* Decisions of a seat -> messages to exam and to its reader, and index changes.  DESK 2.7. */
 #include "desk_service.h"
 
 #include <stdio.h>

@@ -64,7 +64,7 @@ void seat_forget_texts(struct desk_service *service, const char *code, uint32_t 
         char name[SECRET_NAME];
         struct wf_error error = {0};
         text_key_name(code, version, name);
-        /* The deadline of what is gone repeats it. */
+        /* For a seat that has ended, its deadline retries this. */
         if (wf_store_forget(service->store, wf_partition(code), name, &error))
             wf_log(WF_LOG_STORE_LOST, "why=%s", error.text);
     }

@@ -98,7 +98,7 @@ static int64_t combine_two(const struct adjudicate_pack *pack, int32_t a, int32_
     return share(a + b, 2);
 }
 
-/* What one full reading is worth on the scale of the result: a sum counts everybody once. */
+/* The weight of one reading in the result: a sum has room for two. */
 static int64_t scale_of(const struct adjudicate_pack *pack)
 {
     return pack->within == ADJUDICATE_WITHIN_SUM ? 2 : 1;
@@ -109,14 +109,14 @@ static int64_t combine_three(const struct adjudicate_pack *pack, int32_t a, int3
     int32_t high = greater(a, b), low = lesser(a, b);
     int64_t scale = scale_of(pack);
     switch (pack->combine) {
-    case ADJUDICATE_COMBINE_NONE: /* nothing but an unasked third brings us here */
+    case ADJUDICATE_COMBINE_NONE: /* only reached for an unrequested third sheet */
     case ADJUDICATE_COMBINE_MEDIAN:
         return PLACES * scale * greater(low, lesser(high, c));
     case ADJUDICATE_COMBINE_REPLACE:
         break;
     case ADJUDICATE_COMBINE_MEAN3:
         return share(scale * (a + b + c), 3);
-    case ADJUDICATE_COMBINE_NEAREST_PAIR: /* two as near: the one that is better for the examinee */
+    case ADJUDICATE_COMBINE_NEAREST_PAIR: /* a tie goes to the higher score */
         return share(scale * (c + (distance(c, high) <= distance(c, low) ? high : low)), 2);
     }
     return PLACES * scale * c;
@@ -145,7 +145,7 @@ static bool too_far_apart(const struct adjudicate_pack *pack,
     return false;
 }
 
-/* The sides of a committee's or a resolved score are judged on the result, not on the sheets. */
+/* Pass or fail is decided on the combined result, not on single sheets. */
 static bool result_passes(const struct adjudicate_pack *pack,
                           const struct adjudicate_result *result)
 {

@@ -31,12 +31,12 @@ enum { ADJUDICATE_CRITERIA_MAX = 6, ADJUDICATE_NAME = 48, ADJUDICATE_POINTS_MAX 
     X(ADJUDICATE_COMBINE_MEAN3, "mean3")                                                           \
     X(ADJUDICATE_COMBINE_NEAREST_PAIR, "nearest_pair")
 
-/* SPEC 1.4: a third sheet is wanted and the file of scores has none. */
+/* SPEC 1.4: what to do when a score file lacks a required third sheet. */
 #define ADJUDICATE_ABSENT(X)                                                                       \
     X(ADJUDICATE_ABSENT_WAIT, "wait")                                                              \
     X(ADJUDICATE_ABSENT_PAIR, "pair")
 
-/* SPEC 1.4: a third sheet is there although no rule wanted it. */
+/* SPEC 1.4: what to do with a third sheet that no rule required. */
 #define ADJUDICATE_UNASKED(X)                                                                      \
     X(ADJUDICATE_UNASKED_COUNTS, "counts")                                                         \
     X(ADJUDICATE_UNASKED_IGNORED, "ignored")
@@ -85,7 +85,7 @@ struct adjudicate_pack {
     enum adjudicate_absent absent;
     enum adjudicate_unasked unasked;
     int32_t committee_span;   /* times the tolerance, in hundredths; 0: never a committee */
-    int32_t pass_percent;     /* of the most points; -1: the pack decides no pass */
+    int32_t pass_percent;     /* of the maximum; -1: no pass mark */
     int32_t part_one_percent; /* -1: there is no Part One */
     bool carry_forward;
     bool never_lower;
@@ -108,16 +108,17 @@ struct adjudicate_result {
     bool third_read; /* a whole third sheet was there */
     bool decided;
     int64_t score; /* hundredths; of the scale that `within` makes */
-    bool detailed; /* the sheets that decided have every criterion, and so the result */
+    bool detailed; /* the deciding sheets have every criterion */
     int64_t criteria[ADJUDICATE_CRITERIA_MAX];
-    bool passed; /* meant only when the pack has a pass mark */
+    bool passed; /* valid only with a pass mark */
 };
 
-/* SPEC 1.1: a total that the criteria give. */
+/* The sum of each criterion times its weight.  SPEC 1.1. */
 int32_t adjudicate_total(const struct adjudicate_pack *pack, const int32_t *criteria);
-/* SPEC 1.5: a total and criteria of one reader on the passing side? */
+/* Whether one sheet reaches the pass mark and every floor.  SPEC 1.5. */
 bool adjudicate_passes(const struct adjudicate_pack *pack, const struct adjudicate_sheet *sheet);
-/* SPEC 1.2 to 1.5.  sheets: reader 1, reader 2 and the third, whole or not. */
+/* Combines the sheets, or says that a third reader or a committee is needed.  sheets: reader 1,
+ * reader 2, and the third, complete or not.  SPEC 1.2 to 1.5. */
 void adjudicate(const struct adjudicate_pack *pack, const struct adjudicate_sheet sheets[3],
                 struct adjudicate_result *result);
 /* SPEC 1.6: the whole exam.  A part passed at an earlier attempt counts where the pack carries it. */

@@ -1,4 +1,4 @@
-/* SPEC 3.7. */
+/* Counts how many writers of a cohort each reader may read.  SPEC 3.7. */
 #include "exam_anonymity.h"
 
 #include "wf_error.h"

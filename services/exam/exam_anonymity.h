@@ -1,5 +1,5 @@
-/* exam_anonymity.h - how many writers a reader could mean: counted from the readers' cards and the papers' conflict
- * tokens, without a name of either.  SPEC 3.7. */
+/* exam_anonymity.h - among how many writers a reader would have to guess.  Counted from readers'
+ * cards and conflict tokens, without names.  SPEC 3.7. */
 #ifndef EXAM_ANONYMITY_H
 #define EXAM_ANONYMITY_H
 
@@ -11,10 +11,10 @@ struct exam_anonymity;
 
 /* `pool` is borrowed until exam_anonymity_free. */
 struct exam_anonymity *exam_anonymity_new(const struct pool *pool, wf_date today);
-/* One writer more.  `cohort` and `shared`: stats_blind.h's cohort and pool, 0, 1, 2, ... */
+/* Adds a writer.  `cohort` and `shared` are stats_blind.h's cohort and pool, numbered from 0. */
 void exam_anonymity_add(struct exam_anonymity *anonymity, const struct paper *paper,
                         uint32_t cohort, uint32_t shared);
-/* `result` has an entry a cohort. */
+/* `result` has one entry per cohort. */
 void exam_anonymity_gauge(const struct exam_anonymity *anonymity, uint32_t cohorts,
                           struct stats_gauge *result);
 void exam_anonymity_free(struct exam_anonymity **anonymity);

@@ -1,5 +1,5 @@
-/* Answers to `endorsectl exam`: handles, words and loads; never a reader with a paper, never how many
- * sheets are in.  SPEC 6.1, 6.3. */
+/* Answers to `endorsectl exam`.  They never link a reader to a paper or say how many sheets are in.
+ * SPEC 6.7. */
 #include "exam_service.h"
 
 #include "wf_config.h"
@@ -99,7 +99,7 @@ static int answer_show(void *service, struct wf_worker *worker, const ProtobufCM
     (void)worker;
     (void)payload;
     if (!paper || paper->state == PAPER_UNKNOWN)
-        return wf_fail(error, WF_NOT_FOUND, "there is no paper of this handle");
+        return wf_fail(error, WF_NOT_FOUND, "there is no paper with this handle");
     wf_date_format(wf_time_to_utc_date(paper->since), since);
     json_t *answer = json_pack(
         "{s:s s:s s:s s:i s:s s:s s:s s:i s:b s:b s:i s:i}", "handle", id, "state",

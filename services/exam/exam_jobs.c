@@ -1,5 +1,5 @@
-/* Jobs that a commit leaves behind: choosing readers, asking the gate, publishing a seed's hash.  Their
- * results come back as acts; a job that a crash took is given again by its machine's deadline. */
+/* Jobs that run after a commit: choosing readers, checking a result, logging a seed's hash.  Results
+ * come back as acts.  If a crash loses a job, the machine's deadline starts it again. */
 #include "exam_service.h"
 
 #include "wf_config.h"
@@ -32,7 +32,7 @@ static void submit(struct wf_worker *worker, enum wf_message message, const stru
                                .key = "",
                                .message_id = "job",
                                .payload = wf_buffer_bytes(packed)};
-    (void)wf_worker_submit(worker, &act); /* full: the deadline comes again */
+    (void)wf_worker_submit(worker, &act); /* if the queue is full, the deadline retries */
 }
 
 /* ---- choosing readers ---- */
@@ -154,7 +154,7 @@ void exam_perform(void *service, struct wf_worker *worker, const struct wf_addre
         result = ask_gate(service, worker, aggregate, &error);
     else
         publish_seed(given.seed_sha256);
-    if (result < 0) /* the deadline of the machine gives the job again */
+    if (result < 0) /* the machine's deadline retries the job */
         wf_log(WF_LOG_EFFECT_FAILED, "job=%d reason=%s", (int)given.kind,
                wf_error_name(error.code));
 }

@@ -10,7 +10,7 @@
 
 enum {
     EXAM_NAME_MAX = 40,     /* of a form, a prompt, a comment */
-    EXAM_LANGUAGE_MAX = 35, /* of a tag of BCP 47, as the doors take it */
+    EXAM_LANGUAGE_MAX = 35, /* a BCP 47 tag; same limit as the doors */
     EXAM_WHY_MAX = 40,      /* codes of reasons */
     EXAM_ID_MAX = 32,       /* handles and readers: 26 characters in use */
     EXAM_CODE = 13,         /* 12 characters and one to check */
@@ -20,7 +20,7 @@ enum {
     EXAM_TEXT_MAX = 92 * 1024,
     EXAM_KEY_MAX = 256,
     EXAM_PLACES = 3,   /* the pair and the third */
-    EXAM_LENT_MAX = 8, /* calibration seats of a paper, ever: who had one reads no appeal of it */
+    EXAM_LENT_MAX = 8, /* calibrations per paper: each bars a reader from its appeal */
     EXAM_CERTIFICATE_MAX = 480,
     EXAM_NIGHT_HOUR = 2,    /* of the repair, UTC */
     EXAM_REMINDER_HOUR = 9, /* of reminders, UTC */
@@ -28,7 +28,7 @@ enum {
     EXAM_LATE_APPEAL_DAYS = 7 /* for an appeal that intake accepted on the last day */
 };
 
-enum { EXAM_TOKEN_AUTHOR = 6 }; /* TOKEN_AUTHOR: a core reads no wire; exam_taking.c asserts it */
+enum { EXAM_TOKEN_AUTHOR = 6 }; /* TOKEN_AUTHOR; exam_taking.c asserts that they match */
 struct exam_token {
     int32_t kind; /* proto enum TokenKind */
     uint8_t bytes[EXAM_TOKEN];
@@ -49,13 +49,13 @@ struct exam_sheet {
 
 /* Points by name, as they come. */
 struct exam_scores {
-    int32_t count; /* of what came; beyond the rubric's most it is refused anyway */
+    int32_t count; /* as received; the core refuses extra ones */
     char criterion[ADJUDICATE_CRITERIA_MAX + 2][EXAM_NAME_MAX + 1];
     int32_t points[ADJUDICATE_CRITERIA_MAX + 2];
 };
 enum exam_scores_problem {
     EXAM_SCORES_OK = 0,
-    EXAM_SCORES_UNKNOWN, /* a criterion that the rubric has not, or twice */
+    EXAM_SCORES_UNKNOWN, /* not in the rubric, or scored twice */
     EXAM_SCORES_MISSING,
     EXAM_SCORES_RANGE
 };
@@ -71,7 +71,7 @@ struct exam_text {
     uint8_t sealed[EXAM_TEXT_MAX];
 };
 
-/* What an operator's act brings, checked by the shell (SPEC 6.6). */
+/* Who signed an act, as verified by the shell.  SPEC 6.6. */
 struct exam_operator {
     char id[WF_ID_MAX + 1];
     uint32_t roles; /* bit per proto enum OperatorRole */
@@ -84,10 +84,10 @@ struct exam_policy {
     int32_t attestation_hours, gate_hold_hours;
     int32_t committee_members;
     int32_t calibration_percent; /* of a reader's seats; 0: none */
-    int32_t keep_text_days;      /* 0: without end */
+    int32_t keep_text_days;      /* 0: forever */
 };
 
-/* 00:00 UTC after the day that is `days` after the one of `now`: that day is the last. */
+/* Midnight UTC at the end of the day that is `days` after `now`. */
 wf_time exam_end_of_day(wf_time now, int32_t days);
 /* SPEC 5.1: 12 characters of 60 random bits and one to check them. */
 void exam_code(const uint8_t random[static 8], char code[static EXAM_CODE + 1]);

@@ -1,4 +1,4 @@
-/* exam_records.h - stored fields <-> the states of endorse-exam.  Numbers and names are kept for ever. */
+/* exam_records.h - stored fields <-> the states of endorse-exam.  Never change a number or a name. */
 #ifndef EXAM_RECORDS_H
 #define EXAM_RECORDS_H
 

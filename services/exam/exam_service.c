@@ -9,7 +9,7 @@
 
 enum { ARENA_SIZE = 512 * 1024 };
 
-/* Rule packs on their way in. */
+/* Rule packs being loaded. */
 struct reading {
     struct adjudicate_pack *packs;
     size_t count;

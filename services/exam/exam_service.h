@@ -61,12 +61,12 @@ int exam_seal_act(void *service, const struct wf_event_meta *meta, struct wf_byt
 
 /* ---- parts of messages (exam_taking.c): by wf_payload.h, whose reader keeps the first thing that is wrong ---- */
 void exam_complain(struct wf_payload_reader *reader, const char *what);
-/* A name that must be there: it may become part of an address. */
+/* A required ID.  It must be valid, because it may become part of an address. */
 #define EXAM_NEED(reader, to, message, member)                                                     \
     do {                                                                                           \
         PAYLOAD_TEXT(reader, to, message, member);                                                 \
         if (!wf_id_is_valid((message)->member))                                                    \
-            exam_complain(reader, #member " is no name of ours");                                  \
+            exam_complain(reader, #member " is not a valid ID");                                   \
     } while (0)
 void exam_take_tokens(struct wf_payload_reader *reader, Endorse__V1__ConflictToken **rows,
                       size_t count, struct exam_token *tokens, int32_t *token_count);
@@ -103,20 +103,20 @@ struct exam_job {
 };
 void exam_perform(void *service, struct wf_worker *worker, const struct wf_address *aggregate,
                   const void *job, size_t size);
-/* The hash of the seed in use, to the log: a crash may have taken the job that was to say it.  At the start. */
+/* Logs the current seed's hash at startup, in case a crash lost the job that announces it. */
 void exam_announce_seed(struct exam_service *service, struct wf_worker *worker);
 /* The choice for this state, packed as PoolPlanned rows; deterministic (SPEC 4, 6.3). */
 void pool_choose(const struct pool *pool, wf_date today, bool repair, struct pool_event *planned);
 /* Appends the packed PoolPlanned. */
 void exam_pack_plan(struct pool_event *planned, struct wf_buffer *packed);
-/* What the raw events say, as SPEC 7.1 has it; WF_NOT_FOUND: there is no such paper. */
+/* Appends the raw events of a paper and its seats as JSON (SPEC 7.1).  WF_NOT_FOUND: no such paper. */
 int exam_gate_input(struct exam_service *service, const char *handle, const struct paper *paper,
                     struct wf_buffer *json, struct wf_error *error) WF_MUST_CHECK;
 /* SPEC 6.5, 7.5: true if the second implementation gives the same; *why says what differs. */
 bool exam_gate_agrees(struct exam_service *service, const char *handle, const struct paper *paper,
                       char why[static EXAM_CERTIFICATE_MAX + 1]);
 
-/* SPEC 6.7: of what is released; an array with a row for each form.  NULL: the store did not answer. */
+/* Statistics of released papers, one row per form; NULL if the store did not answer.  SPEC 6.7. */
 json_t *exam_stats(struct exam_service *service, struct wf_worker *worker, struct wf_error *error);
 
 /* Name of the index that holds the sealed text of a paper and its wrapped key: members "text" and "key". */

@@ -1,5 +1,5 @@
-/* Statistics of the released papers: agreement, severity, blindness, anonymity.  SPEC 3, 6.7.  Nothing that
- * is not released is counted, so that no figure moves with a single sheet. */
+/* Agreement, severity, blindness, and anonymity.  Only released papers count, so no figure reveals
+ * that one sheet has come in.  SPEC 3, 6.7. */
 #include "exam_service.h"
 
 #include "exam_anonymity.h"
@@ -86,7 +86,7 @@ static uint32_t reader_of(struct gathering *gathering, const char *id)
     return gathering->reader_count++;
 }
 
-/* Forms of one category and language may be read together: they share the number of the first of them. */
+/* Forms of the same category and language can share readers, so they share the first one's number. */
 static uint32_t pool_of(const struct gathering *gathering, const struct form_stats *form)
 {
     uint32_t first = 0;
@@ -188,7 +188,7 @@ static json_t *agreement_json(const struct form_stats *form, size_t score)
     return line;
 }
 
-/* Only of readers with enough readings, and random names. */
+/* Lists only readers with enough readings, by their random names. */
 static json_t *severity_json(const struct gathering *gathering, const struct form_stats *form)
 {
     json_t *rows = json_array();

@@ -1,5 +1,5 @@
-/* Parts of messages, taken over into fixed-size structs.  Between programs a bad field is somebody's
- * mistake: it parks the aggregate. */
+/* Copies parts of messages into fixed-size structs.  A bad field from another program is a bug and
+ * parks the aggregate. */
 #include "exam_service.h"
 
 #include <string.h>
@@ -19,10 +19,10 @@ void exam_take_tokens(struct wf_payload_reader *reader, Endorse__V1__ConflictTok
                       size_t count, struct exam_token *tokens, int32_t *token_count)
 {
     if (count > EXAM_TOKENS_MAX)
-        exam_complain(reader, "tokens are more than intake sends");
+        exam_complain(reader, "there are too many tokens");
     for (size_t i = 0; i < count && !reader->bad; i++) {
         if (rows[i]->token.len != EXAM_TOKEN) {
-            exam_complain(reader, "a token has not 16 bytes");
+            exam_complain(reader, "a token must have 16 bytes");
             return;
         }
         tokens[i].kind = (int32_t)rows[i]->kind;
@@ -35,9 +35,9 @@ void exam_take_text(struct wf_payload_reader *reader, uint32_t version, Protobuf
                     ProtobufCBinaryData text, struct exam_text *to)
 {
     if (!version || sha256.len != sizeof to->sha256)
-        exam_complain(reader, "textVersion or textSha256 is none");
+        exam_complain(reader, "textVersion or textSha256 is missing");
     if (!text.len || text.len > EXAM_TEXT_MAX)
-        exam_complain(reader, "sealedText has no size of ours");
+        exam_complain(reader, "sealedText has an invalid size");
     if (reader->bad)
         return;
     to->version = version;
@@ -73,7 +73,7 @@ int exam_lay_aside(void *service, enum wf_message message, ProtobufCMessage *pay
     if (!key)
         return 0;
     if (!key->len || key->len > EXAM_KEY_MAX)
-        return wf_fail(error, WF_INVALID, "sealedKey has no size of ours");
+        return wf_fail(error, WF_INVALID, "sealedKey has an invalid size");
     wf_buffer_append(aside, key->data, key->len);
     *key = (ProtobufCBinaryData){0};
     return 0;
@@ -84,7 +84,7 @@ void exam_take_scores(struct wf_payload_reader *reader, Endorse__V1__SeatScore *
 {
     enum { MOST = sizeof scores->points / sizeof scores->points[0] };
     if (count > MOST)
-        exam_complain(reader, "scores are more than a rubric has criteria");
+        exam_complain(reader, "there are too many scores");
     for (size_t i = 0; i < count && !reader->bad; i++) {
         EXAM_NEED(reader, scores->criterion[i], rows[i], criterion);
         scores->points[i] = rows[i]->points;
@@ -96,11 +96,11 @@ void exam_take_sheet(struct wf_payload_reader *reader, const Endorse__V1__SeatSu
                      struct exam_sheet *sheet, struct exam_scores *scores)
 {
     if (!from->sheet_version || from->sheet_sha256.len != sizeof sheet->sha256) {
-        exam_complain(reader, "sheetVersion or sheetSha256 is none");
+        exam_complain(reader, "sheetVersion or sheetSha256 is missing");
         return;
     }
     if (from->n_comments > EXAM_COMMENTS_MAX)
-        exam_complain(reader, "comments are more than a form has");
+        exam_complain(reader, "there are too many comments");
     sheet->version = from->sheet_version;
     sheet->text_version = from->text_version;
     memcpy(sheet->sha256, from->sheet_sha256.data, sizeof sheet->sha256);

@@ -11,18 +11,18 @@
 static const struct wf_setting settings[] = {
     {"rules_dir", WF_SETTING_TEXT, "deploy/exam/rules", 0, 0, "folder of the rule packs"},
     {"respond_days", WF_SETTING_NUMBER, "5", 1, 90, "days a reader has to accept a seat"},
-    {"due_days", WF_SETTING_NUMBER, "21", 1, 365, "days a reader has to hand the sheet in"},
+    {"due_days", WF_SETTING_NUMBER, "21", 1, 365, "days a reader has to lock their scores"},
     {"grace_days", WF_SETTING_NUMBER, "3", 0, 60,
-     "days after the due day before somebody else takes over"},
+     "days after the due date before another reader takes over"},
     {"attestation_hours", WF_SETTING_NUMBER, "72", 0, 720,
      "longest wait for a reader to say whether they know the writer"},
     {"gate_hold_hours", WF_SETTING_NUMBER, "0", 0, 8760,
      "shortest time between a result and its release"},
     {"committee_members", WF_SETTING_NUMBER, "3", 1, 8, "fewest members of a committee"},
     {"calibration_percent", WF_SETTING_NUMBER, "5", 0, 50,
-     "share of a reader's seats that measure the reader by a released paper; 0: none"},
+     "percentage of a reader's papers that are calibrations; 0: none"},
     {"keep_text_days", WF_SETTING_NUMBER, "400", 0, 3650,
-     "days after a result for which its text is kept for an appeal; 0: without end"},
+     "days to keep a paper for appeals after its result; 0: forever"},
 };
 
 static int open_exam(struct wf_worker *worker, void **service, struct wf_error *error)
@@ -30,8 +30,7 @@ static int open_exam(struct wf_worker *worker, void **service, struct wf_error *
     const struct wf_config *config = wf_worker_config(worker);
     struct exam_service *exam = calloc(1, sizeof *exam);
     WF_ASSERT(exam != NULL);
-    (void)mallopt(M_MMAP_THRESHOLD,
-                  1 << 20); /* a job's copy of the pool is given back when it ends */
+    (void)mallopt(M_MMAP_THRESHOLD, 1 << 20); /* return a job's copy of the pool to the system */
     *service = exam;
     exam->worker = worker;
     exam->policy = (struct exam_policy){
@@ -83,8 +82,7 @@ int main(int argc, char **argv)
         .service = WF_EXAM,
         .program = "endorse-exam",
         .is_discreet = true,
-        .summary =
-            "gives sealed papers to blind readers and makes one proved result of their sheets",
+        .summary = "assigns anonymous papers to exam readers and releases a verified result",
         .handlers = exam_handlers,
         .handler_count = exam_handler_count,
         .questions = exam_questions,

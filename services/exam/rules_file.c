@@ -8,7 +8,7 @@
 
 enum { UNSET = -1, YES_NO_UNSET = 2 };
 
-/* The whole numbers of a pack, with what they may be. */
+/* The integer keys of a pack and their ranges. */
 #define NUMBERS(X)                                                                                 \
     X("version", 1, 1000000)                                                                       \
     X("set", 0, 64)                                                                                \
@@ -19,7 +19,7 @@ enum { UNSET = -1, YES_NO_UNSET = 2 };
     X("pass_percent", 0, 100)                                                                      \
     X("part_one_percent", 0, 100)
 
-/* The words of a pack; a word stands for its place in the list. */
+/* The enumerated keys of a pack; a word's value is its index. */
 #define X(symbol, name) name,
 static const char *const within_words[] = {ADJUDICATE_WITHIN(X) NULL};
 static const char *const cusp_words[] = {ADJUDICATE_CUSP(X) NULL};
@@ -112,7 +112,7 @@ static int needed(cfg_t *cfg, const char *key, bool wanted, struct wf_error *err
     return gap(cfg, error, text);
 }
 
-/* A yes or no: what a file does not say is not "no". */
+/* A boolean; a missing key is not the same as false. */
 static int needed_flag(cfg_t *cfg, const char *key, struct wf_error *error)
 {
     char text[80];

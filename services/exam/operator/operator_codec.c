@@ -1,4 +1,5 @@
-/* Seals under operators' acts: checked before the journal, against the cards that intake sent.  SPEC 6.6. */
+/* Operators' cards from intake, and the check of signed acts against them before they are journaled.
+ * SPEC 6.6. */
 #include "exam_service.h"
 
 #include "wf_operator_seal.h"
@@ -49,7 +50,7 @@ static int know_members(const struct exam_service *service, const ProtobufCMessa
     return 0;
 }
 
-/* Where the seal and what was checked stand in the three acts. */
+/* Finds the seal and `checked` in each of the three signed acts. */
 static Endorse__V1__OperatorSeal **seal_of(ProtobufCMessage *act,
                                            Endorse__V1__OperatorChecked ***checked)
 {
@@ -124,7 +125,7 @@ int operator_decode(void *service, const ProtobufCMessage *payload, void *event,
     struct operator_card *card = &operator_event->card;
     (void)service;
     if (from->public_key.len != OPERATOR_KEY)
-        return wf_fail(error, WF_INVALID, "publicKey has not %d bytes", OPERATOR_KEY);
+        return wf_fail(error, WF_INVALID, "publicKey must have %d bytes", OPERATOR_KEY);
     card->known = true;
     memcpy(card->public_key, from->public_key.data, OPERATOR_KEY);
     for (size_t i = 0; i < from->n_roles; i++)

@@ -1,4 +1,4 @@
-/* operator_core.h - the machine `operator`: the card that intake sends of somebody who may sign acts.
+/* operator_core.h - the machine `operator`: the public key and roles of someone who may sign acts.
  * SPEC 5.6, 6.6.  Pure (wf_step.h). */
 #ifndef OPERATOR_CORE_H
 #define OPERATOR_CORE_H

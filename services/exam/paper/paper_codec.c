@@ -9,7 +9,7 @@ static void take_pack(struct wf_payload_reader *reader, const struct exam_servic
     for (size_t i = 0; i < service->pack_count; i++)
         if (strcmp(service->packs[i].name, name) == 0) {
             *pack = service->packs[i];
-            pack->absent = ADJUDICATE_ABSENT_WAIT; /* here a wanted third is read, always */
+            pack->absent = ADJUDICATE_ABSENT_WAIT; /* a live paper always waits for its third */
             return;
         }
     if (!reader->bad)
@@ -26,7 +26,7 @@ static void decode_sealed(struct wf_payload_reader *reader, const struct exam_se
     event->age_line = (int32_t)from->age_line;
     if (!wf_id_is_valid(from->form) || !wf_id_is_valid(from->language) ||
         strlen(event->meta.self.id) > EXAM_ID_MAX)
-        exam_complain(reader, "handle, form or language is no name of ours");
+        exam_complain(reader, "handle, form or language is not a valid ID");
     PAYLOAD_FIELD(reader, event->form, reader_qualification, from, form);
     PAYLOAD_FIELD(reader, event->language, essay_submitted, from, language);
     take_pack(reader, service, from->rule_pack, &event->pack);
@@ -41,12 +41,12 @@ static void decode_chosen(struct wf_payload_reader *reader, const Endorse__V1__R
     event->choice = from->choice;
     event->round = from->round;
     if (from->n_slots > EXAM_PLACES)
-        exam_complain(reader, "slots are more than places");
+        exam_complain(reader, "there are more slots than places");
     for (size_t i = 0; i < from->n_slots && !reader->bad; i++) {
         struct paper_slot *slot = &event->slots[event->slot_count++];
         slot->place = (int32_t)from->slots[i]->place;
         if (slot->place < 1 || slot->place > EXAM_PLACES)
-            exam_complain(reader, "a slot has no place of ours");
+            exam_complain(reader, "a slot has an invalid place");
         PAYLOAD_TEXT(reader, slot->reader, from->slots[i], reader);
         PAYLOAD_TEXT(reader, slot->why, from->slots[i], why);
     }
@@ -76,7 +76,7 @@ static void decode_told(struct wf_payload_reader *reader, const Endorse__V1__Sea
     };
     if ((size_t)from->kind >= sizeof kinds / sizeof kinds[0] ||
         kinds[from->kind] == PAPER_EVENT_COUNT) {
-        exam_complain(reader, "kind is none");
+        exam_complain(reader, "kind is missing or unknown");
         return;
     }
     event->kind = kinds[from->kind];
@@ -97,7 +97,7 @@ static void decode_split(struct wf_payload_reader *reader, const Endorse__V1__Sp
 {
     event->kind = PAPER_EVENT_SPLIT;
     if (from->n_members > PAPER_MEMBERS_MAX)
-        exam_complain(reader, "members are more than a committee has");
+        exam_complain(reader, "the committee has too many members");
     for (size_t i = 0; i < from->n_members && !reader->bad; i++)
         PAYLOAD_ITEM(reader, event->members[event->member_count++].id, split_decided, from, members,
                      i);
@@ -126,7 +126,7 @@ static void decode_appealed(struct wf_payload_reader *reader,
     event->kind = PAPER_EVENT_APPEALED;
     event->rescore = from->kind == ENDORSE__V1__APPEAL_KIND__APPEAL_RESCORE;
     if (from->kind == ENDORSE__V1__APPEAL_KIND__APPEAL_KIND_UNSPECIFIED)
-        exam_complain(reader, "kind is none");
+        exam_complain(reader, "kind is missing or unknown");
 }
 
 static void decode_gated(struct wf_payload_reader *reader, const Endorse__V1__PaperGated *from,
@@ -199,7 +199,7 @@ int paper_decode(void *service, const ProtobufCMessage *payload, void *event,
         decode_gated(&reader, (const void *)payload, paper);
         break;
     default:
-        exam_complain(&reader, "no message for a paper");
+        exam_complain(&reader, "this message is not for a paper");
     }
     return reader.bad ? -1 : 0;
 }

@@ -33,7 +33,7 @@ static const char *word_of(enum paper_state_id state)
     return words[state];
 }
 
-/* Suspended is told like held, but for what is over. */
+/* A suspended paper is reported as held, unless it is released or void. */
 static enum paper_state_id told_state(const struct paper *paper)
 {
     bool over = paper->state == PAPER_RELEASED || paper->state == PAPER_VOID;
@@ -186,11 +186,11 @@ static void accept_result(const struct paper_turn *turn)
             paper_order(turn, paper->seats[seat].code, PAPER_ORDER_COUNT, "");
     }
     close_third(turn);
-    turn->effects->needs = true; /* of nobody more, but the pool keeps whom it gave */
+    turn->effects->needs = true; /* no more readers; the pool keeps the current ones */
     paper_resolve(turn);
 }
 
-/* E3: only when the pair is locked. */
+/* Moves the round on.  Sheets are compared only when both are locked (E3). */
 static void advance(const struct paper_turn *turn)
 {
     struct paper *paper = turn->after;
@@ -240,7 +240,7 @@ static void set_aside(const struct paper_turn *turn, struct paper_seat *seat, co
     seat->counted = false;
 }
 
-/* False: this slot cannot be taken as it was chosen, and the pool must hear how things are. */
+/* False: the choice is out of date, and the pool needs the paper's current state. */
 static bool take_slot(const struct paper_turn *turn, const struct paper_slot *slot)
 {
     struct paper *paper = turn->after;
@@ -322,7 +322,7 @@ static void paper_order_lent(const struct paper_turn *turn, enum paper_order_kin
         paper_order(turn, turn->after->lent[i].code, kind, why);
 }
 
-/* What cannot be taken as it was chosen is answered with how things are, like a choice of readers. */
+/* Opens or sets aside a calibration.  An outdated choice is answered with the paper's current state. */
 static struct wf_verdict rule_lend(const struct paper_turn *turn)
 {
     struct paper *paper = turn->after;
@@ -430,7 +430,7 @@ static struct wf_verdict rule_pause(const struct paper_turn *turn)
         return wf_ignored();
     paper->paused = true;
     turn->effects->questioned = true;
-    turn->effects->needs = paper->state == PAPER_RELEASED; /* it rests */
+    turn->effects->needs = paper->state == PAPER_RELEASED; /* no new calibrations */
     for (int32_t i = 0; i < paper->seat_count; i++)
         if (paper->seats[i].state < PAPER_SEAT_LOCKED && paper->seats[i].round == paper->round)
             paper_order(turn, paper->seats[i].code, PAPER_ORDER_PAUSE, "");
@@ -498,7 +498,7 @@ static struct wf_verdict rule_split(const struct paper_turn *turn)
     return wf_applied();
 }
 
-/* Two keys of different roles; one operator with both roles is still one. */
+/* Clearing a conflict takes two operators with different roles; one with both roles counts once. */
 static struct wf_verdict rule_pin(const struct paper_turn *turn)
 {
     const struct paper_event *event = turn->event;
@@ -540,7 +540,7 @@ static struct wf_verdict rule_exclude(const struct paper_turn *turn)
 
 /* ---- release ---- */
 
-/* The gate is a job; a minute later it is asked again, should it have been lost. */
+/* Starts the gate's job.  If no answer comes in a minute, the deadline retries it. */
 static struct wf_verdict rule_ask_gate(const struct paper_turn *turn)
 {
     struct paper *paper = turn->after;
@@ -567,11 +567,11 @@ static struct wf_verdict rule_pass_gate(const struct paper_turn *turn)
     paper->state = PAPER_RELEASED;
     paper->released_at = turn->now;
     turn->effects->released = true;
-    turn->effects->needs = true; /* of nobody: it may calibrate now */
+    turn->effects->needs = true; /* offer it for calibration */
     return wf_applied();
 }
 
-/* SPEC 5.4: nobody reads it again. */
+/* The time for appeals is over: drop the text.  SPEC 5.4. */
 static struct wf_verdict rule_forget(const struct paper_turn *turn)
 {
     struct paper *paper = turn->after;
@@ -665,14 +665,14 @@ static struct wf_verdict rule_void(const struct paper_turn *turn)
     return wf_applied();
 }
 
-/* A clerical appeal computes again from the same sheets; a rescore begins a round. */
+/* A clerical appeal recomputes from the same sheets; a rescore starts a new round. */
 static struct wf_verdict rule_appeal(const struct paper_turn *turn)
 {
     struct paper *paper = turn->after;
     if (turn->event->rescore && paper->forgotten)
         return wf_refused(PAPER_BECAUSE_FORGOTTEN);
     paper->earlier = paper->result;
-    turn->effects->needs = true; /* nobody is measured by what is in doubt */
+    turn->effects->needs = true; /* a result in doubt cannot calibrate */
     paper_order_lent(turn, PAPER_ORDER_WITHDRAW, "appealed");
     if (turn->event->rescore) {
         paper->round++;
@@ -777,7 +777,7 @@ static const char *broken_seat(const struct paper *paper, int32_t at)
     return NULL;
 }
 
-/* SPEC 6.9: who reads a paper as a calibration has nothing else to do with it. */
+/* A reader who calibrates on a paper holds no other seat of it.  SPEC 6.9. */
 static const char *broken_lent(const struct paper *paper)
 {
     for (int32_t i = 0; i < paper->lent_count; i++) {

@@ -6,7 +6,7 @@
 #include "exam_parts.h"
 
 enum {
-    PAPER_SEATS_MAX = 24, /* ever; then nobody is asked any more and a committee decides */
+    PAPER_SEATS_MAX = 24, /* over all rounds; after that no reader is asked */
     PAPER_EXCLUDED_MAX = 16,
     PAPER_PINS_MAX = 8,
     PAPER_MEMBERS_MAX = 8,
@@ -64,7 +64,7 @@ struct paper_lent {
 struct paper_result {
     bool decided;
     enum adjudicate_path path;
-    bool by_committee, kept; /* kept: the one before stands, which is better */
+    bool by_committee, kept; /* kept: the earlier, higher result stands */
     int64_t score;           /* hundredths */
     int64_t criteria[ADJUDICATE_CRITERIA_MAX];
     bool passed;
@@ -93,13 +93,13 @@ struct paper {
     uint64_t seen; /* the pool's last choice */
     bool suspended, paused;
     bool third;      /* wanted in this round */
-    bool third_lost; /* set aside: a committee */
-    bool certified;  /* the pool has said why nobody can be found */
+    bool third_lost; /* set aside, so a committee decides */
+    bool certified;  /* the pool has said why no one can be found */
     char certificate[EXAM_CERTIFICATE_MAX + 1];
-    enum paper_state_id told;     /* whose word intake has heard last */
-    wf_time since;                /* of the word */
-    wf_time released_at;          /* for the last time */
-    bool forgotten;               /* the text is kept no more */
+    enum paper_state_id told;     /* the state last reported to intake */
+    wf_time since;                /* of that status */
+    wf_time released_at;          /* the latest release */
+    bool forgotten;               /* the text was deleted */
     wf_time resolved_at, gate_at; /* gate_at: when the gate was last asked, 0: not yet */
     char gate_why[EXAM_CERTIFICATE_MAX + 1];
     bool has_split;
@@ -178,12 +178,12 @@ struct paper_order {
     char why[EXAM_WHY_MAX + 1];
 };
 struct paper_effects {
-    bool needs;                                /* the pool is told what is wanted */
-    int32_t opened_count, opened[EXAM_PLACES]; /* seats to be wanted */
-    bool lends;                                /* the last one of lent[] is to be wanted */
+    bool needs;                                /* send PaperNeeds to the pool */
+    int32_t opened_count, opened[EXAM_PLACES]; /* seats to open */
+    bool lends;                                /* open a seat for the last of lent[] */
     int32_t order_count;
     struct paper_order orders[PAPER_ORDERS_MAX];
-    bool waiting;    /* the word for intake changed */
+    bool waiting;    /* the status for intake changed */
     bool released;   /* ExamResolved */
     bool questioned; /* PaperQuestioned */
     bool gate;       /* the gate is asked */
@@ -194,27 +194,27 @@ struct wf_verdict paper_step(const void *policy, const void *before, const void 
                              void *after, void *effects);
 wf_time paper_next_deadline(const void *policy, const void *state);
 bool paper_holds(const void *state, const char **broken);
-/* The word that intake hears: of the state and the mark "suspended". */
+/* The status reported to intake, from the state and `suspended`. */
 const char *paper_word(const struct paper *paper);
-/* The seat of this round at a place that is not gone nor aside; -1: none. */
+/* This round's seat at a place, unless it is gone or set aside; -1: none. */
 int32_t paper_seat_at(const struct paper *paper, int32_t place);
-/* Who ever held a seat of it, a calibration seat too. */
+/* Whether the reader ever held a seat of it, including a calibration. */
 bool paper_ever_held(const struct paper *paper, const char *reader);
-/* SPEC 6.9: others may be measured by its result. */
+/* Whether its result can be used to measure other readers.  SPEC 6.9. */
 bool paper_calibrates(const struct paper *paper);
 /* Its result in hundredths, on the scale of one sheet. */
 int64_t paper_key(const struct paper *paper);
-/* Points of the largest score on the scale of the result. */
+/* The highest possible result, in points. */
 int32_t paper_most(const struct adjudicate_pack *pack);
-/* Any place that has no reader now (and should). */
+/* Whether any place needs a reader. */
 bool paper_lacks(const struct paper *paper);
 
 /* ---- paper_result_core.c ---- */
-/* SPEC 1, 6.1 *lock*: what the locked sheets of this round give; seats that take part are marked. */
+/* Adjudicates this round's locked sheets and marks the seats that count.  SPEC 1, 6.1. */
 void paper_compare(struct paper *paper, struct adjudicate_result *result);
-/* SPEC 7.3 (9): the committee's. */
+/* Makes the committee's scores the result.  SPEC 7.3 (9). */
 void paper_split(struct paper *paper);
-/* Never lower than what was released before (SPEC 7.4). */
+/* Keeps the earlier result if an appeal would lower it and the pack forbids that.  SPEC 7.4. */
 void paper_settle(struct paper *paper);
 
 #endif

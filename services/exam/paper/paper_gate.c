@@ -94,7 +94,7 @@ static json_t *ordered_json(const Endorse__V1__SeatOrdered *from)
         return plain("resumed");
     case ENDORSE__V1__SEAT_ORDER_KIND__SEAT_ORDER_CORRECT:
         return plain("correct");
-    case ENDORSE__V1__SEAT_ORDER_KIND__SEAT_ORDER_WITHDRAW: /* of calibrations, which are no seats here */
+    case ENDORSE__V1__SEAT_ORDER_KIND__SEAT_ORDER_WITHDRAW: /* only calibrations get it */
     case ENDORSE__V1__SEAT_ORDER_KIND__SEAT_ORDER_UNSPECIFIED:
     case _ENDORSE__V1__SEAT_ORDER_KIND_IS_INT_SIZE:
         break;
@@ -182,7 +182,7 @@ static bool take_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes by
     size_t length = strlen(history->aggregate);
     (void)ms;
     (void)n;
-    /* The first field of a line is its aggregate: most lines are another's and need no unpacking. */
+    /* A line starts with its aggregate, so lines of other aggregates are skipped without unpacking. */
     if (bytes.length < length + 2 || bytes.data[1] != length ||
         memcmp(bytes.data + 2, history->aggregate, length) != 0)
         return true;
@@ -244,7 +244,7 @@ int exam_gate_input(struct exam_service *service, const char *handle, const stru
     char *text = json_dumps(whole, JSON_COMPACT);
     json_decref(whole);
     if (!text)
-        return wf_fail(error, WF_BROKEN, "the events of a paper are no JSON");
+        return wf_fail(error, WF_BROKEN, "the events of a paper cannot be written as JSON");
     wf_buffer_append(json, text, strlen(text) + 1);
     free(text);
     return 0;
@@ -259,7 +259,7 @@ static const char *path_of(const struct paper *paper)
     return paper->result.path == ADJUDICATE_PATH_THIRD ? "third" : "pair";
 }
 
-/* In the form of SPEC 7.4, of what the paper computed. */
+/* The paper's own result, in the format of SPEC 7.4. */
 static json_t *own_result(const struct paper *paper)
 {
     json_t *counted = json_array(), *criteria = json_array();

@@ -100,7 +100,7 @@ static Endorse__V1__SeatTextReplaced *stored_text(const struct outgoing *out, st
 
 /* ---- seats ---- */
 
-/* What every seat of the paper is told alike. */
+/* The fields that are the same for every seat of the paper. */
 static Endorse__V1__SeatWanted wanted_seat(const struct outgoing *out,
                                            const Endorse__V1__SeatTextReplaced *text,
                                            const struct wf_buffer *pack)
@@ -176,7 +176,7 @@ static bool is_reading(const struct paper *paper)
            paper->state == PAPER_IN_THIRD;
 }
 
-/* The whole wish: who holds a place, and which places want somebody. */
+/* Lists every place that has a reader or needs one. */
 static size_t fill_slots(const struct paper *paper, Endorse__V1__PaperSlot *slots,
                          Endorse__V1__PaperSlot **rows)
 {
@@ -199,7 +199,7 @@ static size_t fill_slots(const struct paper *paper, Endorse__V1__PaperSlot *slot
     return count;
 }
 
-/* Rows behind a message to the pool. */
+/* Storage for the lists in a PaperNeeds. */
 struct needs_rows {
     Endorse__V1__PaperSlot slots[EXAM_PLACES], *slot_rows[EXAM_PLACES];
     Endorse__V1__ConflictToken tokens[EXAM_TOKENS_MAX], *token_rows[EXAM_TOKENS_MAX];
@@ -267,7 +267,7 @@ static void prove(const struct outgoing *out, uint8_t digest[static 32])
     wf_buffer_fini(&bytes);
 }
 
-/* Of the sheets behind the result, each code once. */
+/* Collects the comments of the counted sheets, without duplicates. */
 static size_t fill_comments(const struct paper *paper, char **codes, size_t most)
 {
     size_t count = 0;
@@ -335,7 +335,7 @@ static void tell_intake(const struct outgoing *out)
         resolve(out);
 }
 
-/* What `exam list` reads: a word, never how many sheets are in. */
+/* The entry for `exam list`: a status, never how many sheets are in. */
 static void list(const struct outgoing *out)
 {
     char value[WF_ID_MAX + EXAM_NAME_MAX + 64];

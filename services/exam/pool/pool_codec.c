@@ -60,13 +60,13 @@ static void decode_card(struct wf_payload_reader *reader, const Endorse__V1__Rea
                      from, languages, i);
 }
 
-/* ---- what a paper wants ---- */
+/* ---- what a paper needs ---- */
 
 static void take_names(struct wf_payload_reader *reader, char **from, size_t count,
                        struct pool_name *to, int32_t *to_count, int32_t most)
 {
     if (count > (size_t)most)
-        exam_complain(reader, "names are more than a paper has");
+        exam_complain(reader, "a paper names too many readers");
     for (size_t i = 0; i < count && !reader->bad; i++)
         wf_payload_text(reader, to[(*to_count)++].id, sizeof to->id, from[i], "held");
 }
@@ -82,7 +82,7 @@ static void decode_needs(struct wf_payload_reader *reader, const Endorse__V1__Pa
     event->lent = from->lent > EXAM_LENT_MAX ? EXAM_LENT_MAX : (int32_t)from->lent;
     event->category = (int32_t)from->category;
     if (strlen(event->meta.from.id) > EXAM_ID_MAX || from->n_slots > EXAM_PLACES)
-        exam_complain(reader, "no paper of ours");
+        exam_complain(reader, "the handle is too long, or there are too many slots");
     PAYLOAD_TEXT(reader, event->form, from, form);
     PAYLOAD_TEXT(reader, event->language, from, language);
     take_tokens(reader, from->tokens, from->n_tokens, event->tokens, &event->token_count);
@@ -131,7 +131,7 @@ static void decode_told(struct wf_payload_reader *reader, const Endorse__V1__Rea
         return;
     case ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_UNSPECIFIED:
     case _ENDORSE__V1__READER_TOLD_KIND_IS_INT_SIZE:
-        exam_complain(reader, "kind is none");
+        exam_complain(reader, "kind is missing or unknown");
     }
     EXAM_NEED(reader, event->handle, from, handle);
 }
@@ -183,7 +183,7 @@ int pool_decode(void *service, const ProtobufCMessage *payload, void *event, str
         decode_planned(&reader, (const void *)payload, pool);
         break;
     default:
-        exam_complain(&reader, "no message for the pool");
+        exam_complain(&reader, "this message is not for the pool");
     }
     return reader.bad ? -1 : 0;
 }

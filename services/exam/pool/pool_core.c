@@ -39,14 +39,14 @@ static bool wants_plan(const struct pool *pool)
     return false;
 }
 
-/* A plan about the state before is stale; the night looks at everything. */
+/* Makes pending plans stale and schedules the nightly repair. */
 static void pool_changed(const struct pool_turn *turn)
 {
     turn->pool->changes++;
     turn->pool->dirty = true;
 }
 
-/* Those that lacked are looked at again: a card changed, or room was freed. */
+/* Retries papers that lacked readers, after a card changed or capacity was freed. */
 static void pool_look_again(struct pool *pool)
 {
     for (int32_t i = 0; i < pool->paper_count; i++)
@@ -84,7 +84,7 @@ static void pool_new_seed(const struct pool_turn *turn)
 
 /* ---- giving and taking ---- */
 
-/* Takes the row out; behind the last one nothing is left. */
+/* Removes the row and zeroes the freed one at the end. */
 static void drop_day(struct pool_reader *reader, int32_t at)
 {
     reader->given_count--;
@@ -93,7 +93,8 @@ static void drop_day(struct pool_reader *reader, int32_t at)
     reader->given[reader->given_count] = (struct pool_given){0};
 }
 
-/* Of a long window a few days stand together under the last of them: their room comes back with it. */
+/* In a long window, several days share one row under the latest date, so their capacity can come
+ * back a few days late. */
 static void note_day(struct pool_reader *reader, wf_date today)
 {
     int32_t together = 1 + reader->card.window_days / (POOL_DAYS_MAX - 1);
@@ -109,7 +110,7 @@ static void note_day(struct pool_reader *reader, wf_date today)
     reader->given[reader->given_count++] = (struct pool_given){.on = today, .seats = 1};
 }
 
-/* Behind the reader's others; those of later readers move on. */
+/* Inserts after the reader's other writers and shifts those of later readers. */
 static void add_author(struct pool *pool, int32_t who, const struct pool_token *author)
 {
     struct pool_reader *reader = &pool->readers[who];
@@ -135,7 +136,7 @@ static void pool_note_held(struct pool_paper *paper, int32_t reader)
         paper->held[paper->held_count++].reader = reader;
 }
 
-/* The reader's room and E2, for work and for a calibration. */
+/* Charges a seat, work or calibration, to the reader's capacity and remembers the writer (E2). */
 static void pool_note_seat(const struct pool_turn *turn, struct pool_paper *paper, int32_t who)
 {
     struct pool_reader *reader = &turn->pool->readers[who];
@@ -181,19 +182,19 @@ static void pool_take(struct pool *pool, struct pool_slot *slot)
 
 enum {
     FIRST_SEATS = 5,    /* one of them is a calibration */
-    APPEAL_READERS = 3, /* a pair and a third: as many must be left */
+    APPEAL_READERS = 3, /* keep a pair and a third for an appeal */
     OUT_OF_LAST = 2,
     GOOD_AGAIN = 2
 };
 
-/* What is drawn for: no two draws of a step are alike. */
+/* Keeps the draws of one step independent. */
 enum purpose { PURPOSE_DUE = 1, PURPOSE_PAPER, PURPOSE_LEAVER };
 
 struct pool_placed {
     int32_t paper, reader;
 };
 
-/* The finish of SplitMix64: every bit of the number moves about half of the result's. */
+/* The SplitMix64 finalizer: each input bit flips about half of the output bits. */
 static uint64_t mixed(uint64_t number)
 {
     number = (number ^ number >> 30) * UINT64_C(0xbf58476d1ce4e5b9);
@@ -201,7 +202,7 @@ static uint64_t mixed(uint64_t number)
     return number ^ number >> 31;
 }
 
-/* From the event's entropy: a replay draws the same, and nobody knows it before. */
+/* Draws from the event's entropy: unpredictable, but the same in a replay. */
 static uint32_t draw(const struct pool_turn *turn, enum purpose purpose, int32_t who,
                      int32_t turn_of, uint32_t below)
 {
@@ -229,7 +230,7 @@ static void forget_lent(struct pool_reader *reader)
     reader->lent = (struct pool_lent){0};
 }
 
-/* The paper leaves the shelf: whoever has it loses it. */
+/* Takes the paper off the shelf and ends its calibrations. */
 static void pool_unshelve(struct pool *pool, int32_t at)
 {
     for (int32_t i = 0; i < pool->reader_count; i++)
@@ -238,7 +239,7 @@ static void pool_unshelve(struct pool *pool, int32_t at)
     pool->papers[at].calibrates = false;
 }
 
-/* A place of the shelf for a paper that wants readers; -1: none. */
+/* Evicts a shelved paper to make room for one that needs readers; -1: none can go. */
 static int32_t pool_clear_shelf(struct pool *pool)
 {
     for (int32_t i = 0; i < pool->paper_count; i++) {
@@ -256,7 +257,7 @@ static bool is_alike(const struct pool_paper *a, const struct pool_paper *b)
            strcmp(a->language, b->language) == 0;
 }
 
-/* How many stand there, of those alike or of all, and which of them may leave. */
+/* Counts shelved papers, all or only those alike, and lists the ones that can be evicted. */
 static int32_t on_shelf(const struct pool *pool, int32_t at, bool alike,
                         int32_t leavers[static POOL_SHELF_MAX], int32_t *leaver_count)
 {
@@ -273,7 +274,7 @@ static int32_t on_shelf(const struct pool *pool, int32_t at, bool alike,
     return count;
 }
 
-/* Where there are as many as may be, one goes: any of those that nobody reads now, or the new one. */
+/* On a full shelf, drops a random paper: one that no one is reading, or the new one. */
 static bool admit(const struct pool_turn *turn, int32_t at)
 {
     int32_t leavers[POOL_SHELF_MAX], count;
@@ -296,7 +297,7 @@ static bool is_among_held(const struct pool_event *event, const char *reader)
     return false;
 }
 
-/* The paper has heard of these choices and did not take them: it was paused, or in doubt. */
+/* Takes back calibrations that the paper turned down because it was paused or in doubt. */
 static void settle(const struct pool_turn *turn, int32_t at)
 {
     for (int32_t i = 0; i < turn->pool->reader_count; i++) {
@@ -309,7 +310,7 @@ static void settle(const struct pool_turn *turn, int32_t at)
     }
 }
 
-/* A paper that calibrates has said how it is; false: it gets no place on the shelf. */
+/* Puts a paper on the shelf, or updates it there; false: it gets no place. */
 static bool pool_shelve(const struct pool_turn *turn, int32_t at)
 {
     struct pool_paper *paper = &turn->pool->papers[at];
@@ -324,7 +325,7 @@ static bool pool_shelve(const struct pool_turn *turn, int32_t at)
 
 /* ---- calibration: giving ---- */
 
-/* Who has read it reads no appeal of it. */
+/* A calibration bars its reader from the paper's appeal, so enough others must remain. */
 static bool leaves_readers(const struct pool_turn *turn, const struct pool_paper *paper,
                            int32_t who)
 {
@@ -342,8 +343,8 @@ static bool is_fit(const struct pool_turn *turn, int32_t at, int32_t who)
            leaves_readers(turn, paper, who);
 }
 
-/* The first that fits, from a drawn place on; -1: none.  A form that is in use no more would be noticed: it comes
- * with work of the same form, if with work. */
+/* The first suitable paper from a random start; -1: none.  It must match the work it comes with,
+ * because a reader would notice a retired form. */
 static int32_t choose_paper(const struct pool_turn *turn, int32_t who, int32_t work)
 {
     const struct pool_paper *papers = turn->pool->papers;
@@ -384,8 +385,8 @@ static bool lend(const struct pool_turn *turn, int32_t who, int32_t work)
     return true;
 }
 
-/* After the reader's n-th seat of the first ones it is due with 1 / (5 - n): each of the places after it is as
- * likely, and the fifth is the last. */
+/* The first calibration follows seat n with probability 1 / (5 - n), so it is equally likely to be
+ * the second to fifth seat.  Later ones follow the configured percentage. */
 static bool is_due(const struct pool_turn *turn, int32_t who, int32_t turn_of)
 {
     const struct pool_reader *reader = &turn->pool->readers[who];
@@ -409,7 +410,7 @@ static void pool_calibrate(const struct pool_turn *turn, const struct pool_place
     }
 }
 
-/* Who is recalibrating and reads none gets one. */
+/* Gives a calibration to each recalibrating reader who has none. */
 static void pool_recalibrate(const struct pool_turn *turn)
 {
     for (int32_t i = 0; i < turn->pool->reader_count; i++)
@@ -417,7 +418,7 @@ static void pool_recalibrate(const struct pool_turn *turn)
             (void)lend(turn, i, -1);
 }
 
-/* Who has a calibration and may not read it any more, loses it. */
+/* Takes calibrations away from readers who may no longer read them. */
 static void pool_vacate_lent(const struct pool_turn *turn)
 {
     for (int32_t i = 0; i < turn->pool->reader_count; i++) {
@@ -458,7 +459,7 @@ static void judge(const struct pool_turn *turn, struct pool_reader *reader, bool
     }
 }
 
-/* The calibration that the pool knows of, and no other: one that left the shelf measures nobody. */
+/* Only the reader's current calibration counts; one whose paper left the shelf is ignored. */
 static struct wf_verdict rule_take_told(const struct pool_turn *turn)
 {
     const struct pool_event *event = turn->event;
@@ -495,8 +496,8 @@ static struct pool_slot *slot_of(struct pool *pool, const struct pool_row *row, 
     return slot->wanted && !slot->opened ? slot : NULL;
 }
 
-/* First everybody who is to be moved goes, then everybody comes who may: a wrong row leaves an empty
- * place, which is planned again. */
+/* Frees all moved places before any is filled.  An invalid row then leaves an empty place, which is
+ * planned again. */
 static void release_moved(const struct pool_turn *turn)
 {
     for (int32_t i = 0; i < turn->event->row_count; i++) {
@@ -556,7 +557,7 @@ bool pool_is_stale(const struct pool *pool, const struct pool_event *planned, wf
 static struct wf_verdict rule_take_plan(const struct pool_turn *turn)
 {
     struct pool *pool = turn->pool;
-    if (pool_is_stale(pool, turn->event, turn->today)) { /* made anew */
+    if (pool_is_stale(pool, turn->event, turn->today)) { /* plan again */
         if (!pool->planning)
             return wf_ignored();
         pool_ask_plan(turn, pool->repairing);
@@ -567,7 +568,7 @@ static struct wf_verdict rule_take_plan(const struct pool_turn *turn)
     int32_t count = place_rows(turn, placed);
     pool_calibrate(turn, placed, count);
     note_lacks(turn);
-    pool->changes++; /* even where nobody moved: the same outcome is not counted on the next seed */
+    pool->changes++; /* always, so a duplicate of this plan is stale */
     if (pool->seed_count > 0)
         pool->seeds[pool->seed_count - 1].plans++;
     if (turn->event->repaired) {
@@ -583,7 +584,7 @@ static struct wf_verdict rule_take_plan(const struct pool_turn *turn)
 
 /* ---- cards ---- */
 
-/* Who holds a place and may not any more, loses it. */
+/* Takes places away from readers who may no longer read the paper. */
 static void vacate(const struct pool_turn *turn, int32_t at)
 {
     struct pool_paper *paper = &turn->pool->papers[at];
@@ -624,7 +625,8 @@ static bool is_named(const struct pool *pool, int32_t reader)
     return false;
 }
 
-/* Who left without ever having had a seat leaves the place; whose papers were read is never forgotten (E2). */
+/* Finds a place for a new reader.  Only one who left without ever having a seat is replaced, because
+ * the pool must remember whose papers a reader saw (E2). */
 static int32_t free_reader(struct pool *pool)
 {
     int32_t place = pool->reader_count;
@@ -649,7 +651,7 @@ static struct wf_verdict rule_take_card(const struct pool_turn *turn)
         return wf_refused(POOL_BECAUSE_CARD_TOO_LARGE);
     if (at == POOL_NOBODY)
         at = free_reader(pool);
-    if (at == POOL_NOBODY) /* the card waits for a place, and nothing else does */
+    if (at == POOL_NOBODY) /* only this card waits for a place */
         return wf_later(60000);
     memcpy(pool->readers[at].id, event->reader, sizeof event->reader);
     pool->readers[at].card = event->card;
@@ -666,7 +668,7 @@ static struct wf_verdict rule_take_card(const struct pool_turn *turn)
     return wf_applied();
 }
 
-/* ---- what a paper wants ---- */
+/* ---- what a paper needs ---- */
 
 static void take_names(const struct pool *pool, const struct pool_name *names, int32_t count,
                        struct pool_held *rows, int32_t *row_count, int32_t most)
@@ -687,7 +689,7 @@ static const struct pool_wish *wish_of(const struct pool_event *event, int32_t p
     return NULL;
 }
 
-/* The paper knows better, but for what was chosen since it spoke: it answers that when it has it. */
+/* The paper's view wins, except for a choice it has not seen yet; it will answer that one later. */
 static void take_wish(const struct pool_turn *turn, int32_t at, int32_t place)
 {
     struct pool_slot *slot = &turn->pool->papers[at].slots[place];
@@ -707,7 +709,7 @@ static void take_wish(const struct pool_turn *turn, int32_t at, int32_t place)
     slot->choice = turn->event->seen;
 }
 
-/* Nobody is wanted any more. */
+/* The paper needs no more readers. */
 static void empty_places(const struct pool_turn *turn, struct pool_paper *paper)
 {
     for (int32_t place = 0; place < EXAM_PLACES; place++) {
@@ -803,7 +805,7 @@ static struct wf_verdict rule_take_needs(const struct pool_turn *turn)
 
 /* ---- notices ---- */
 
-/* Several seats of a day are one mail: its count would tell how much came. */
+/* Seats on the same day share one email: the number of emails would reveal how many papers came. */
 static struct wf_verdict rule_notice(const struct pool_turn *turn)
 {
     const struct pool_event *event = turn->event;
@@ -854,7 +856,7 @@ static struct wf_verdict rule_pass_time(const struct pool_turn *turn)
     if (turn->now < pool_next_deadline(NULL, pool))
         return wf_ignored();
     bool night = turn->now >= night_of(pool);
-    if (night) { /* qualifications and windows end by themselves: who lacked is looked at again */
+    if (night) { /* qualifications and windows expire without an event */
         pool->repaired_at = turn->now;
         pool->changes++;
         pool_look_again(pool);
@@ -902,8 +904,8 @@ static void clear_pool(struct pool *pool)
     pool->paper_count = pool->author_count = 0;
 }
 
-/* The state is too large for a copy of our own: `after` is changed in place, and blank again when
- * nothing is applied. */
+/* The state is too large for a local copy, so `after` is changed in place and cleared if the event
+ * is not applied. */
 struct wf_verdict pool_step(const void *policy, const void *before, const void *event, wf_time now,
                             void *after, void *effects)
 {

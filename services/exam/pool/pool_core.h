@@ -1,5 +1,5 @@
-/* pool_core.h - the machine `pool`: who may read, who has room, and who reads what.  SPEC 6.3.
- * Pure (wf_step.h); the choosing itself is a job (pool_job.h) whose result is checked here row by row. */
+/* pool_core.h - the machine `pool`: who may read, who has capacity, and who reads what.  SPEC 6.3.
+ * Pure (wf_step.h).  A job (pool_job.c) chooses the readers, and the core checks each row. */
 #ifndef POOL_CORE_H
 #define POOL_CORE_H
 
@@ -8,15 +8,13 @@
 enum {
     POOL_READERS_MAX = 2048,
     POOL_PAPERS_MAX = 2048,       /* at a time: those that want readers, and the shelf */
-    POOL_QUALIFICATIONS_MAX = 16, /* these three: as many as the doors take */
+    POOL_QUALIFICATIONS_MAX = 16, /* these three: same limits as the doors */
     POOL_LANGUAGES_MAX = 8,
     POOL_SPANS_MAX = 16,
-    POOL_AUTHORS_MAX =
-        256 * 1024, /* writers read, of all readers together: some hundred years of work */
-    POOL_AUTHORS_SPARE = 4096, /* of these: nobody begins to read when only so many are left */
-    POOL_DAYS_MAX =
-        32, /* on which a reader got seats within the window; then days are put together */
-    POOL_HELD_MAX = 32, /* every seat of a paper, its calibrations too */
+    POOL_AUTHORS_MAX = 256 * 1024, /* readings of all readers: centuries of work */
+    POOL_AUTHORS_SPARE = 4096,     /* no new readings when only this many are left */
+    POOL_DAYS_MAX = 32,            /* rows per window; longer windows merge days */
+    POOL_HELD_MAX = 32,            /* every seat of a paper, its calibrations too */
     POOL_PINNED_MAX = 8,
     POOL_ROWS_MAX = 400, /* of one plan */
     POOL_LACKS_MAX = 64,
@@ -59,14 +57,14 @@ struct pool_given {
     wf_date on;
     int32_t seats;
 };
-/* A conflict token as the pool compares it: 56 bits of the keyed digest are alike for two facts once in some
- * thousand years, and then only keep a reader from a paper. */
+/* A conflict token cut to 56 bits.  Two facts collide about once in thousands of years, and a
+ * collision only keeps one reader from one paper. */
 struct pool_token {
     uint8_t kind; /* proto enum TokenKind */
     uint8_t bytes[7];
 };
 
-/* What intake says of a reader, whole each time. */
+/* Intake's record of a reader; each card replaces the last. */
 struct pool_card {
     bool active;
     int32_t capacity, window_days;
@@ -99,7 +97,7 @@ struct pool_reader {
     bool owed;            /* one was due and could not be given yet */
     int32_t calibrations; /* judged, ever */
     int32_t within;       /* of them */
-    int32_t outside;      /* of the last five: bits of those outside */
+    int32_t outside;      /* the last five as bits; 1: outside the tolerance */
     int32_t good_in_a_row;
     bool recalibrating;
     int32_t noticed_kind; /* proto enum ReaderNoticeKind, of the last notice */
@@ -124,7 +122,7 @@ struct pool_paper {
     char form[EXAM_NAME_MAX + 1];
     char language[EXAM_LANGUAGE_MAX + 1];
     uint64_t choice; /* the last one */
-    bool lacking;    /* nobody can be found as things are; the paper was told */
+    bool lacking;    /* no reader can be found; the paper was told */
     int32_t token_count;
     struct pool_token tokens[EXAM_TOKENS_MAX];
     struct pool_slot slots[EXAM_PLACES];
@@ -132,8 +130,8 @@ struct pool_paper {
     struct pool_held held[POOL_HELD_MAX];
     int32_t pinned_count;
     struct pool_held pinned[POOL_PINNED_MAX];
-    bool calibrates; /* released and on the shelf: it wants nobody */
-    bool resting;    /* nobody gets it now */
+    bool calibrates; /* released and on the shelf */
+    bool resting;    /* no one gets it now */
     int32_t lent;    /* calibration seats, ever */
 };
 
@@ -144,11 +142,11 @@ struct pool_seed {
 };
 
 struct pool {
-    uint64_t changes; /* a plan is about the state after so many */
+    uint64_t changes; /* a plan is valid only for this count */
     bool dirty;       /* something changed since the last repair */
     bool planning;    /* a job is out */
     wf_time planning_since;
-    bool repairing; /* it is the night's */
+    bool repairing; /* the nightly repair */
     wf_time repaired_at;
     int32_t seed_count; /* the last one is in use, those before are shown */
     struct pool_seed seeds[POOL_SEEDS_MAX];
@@ -209,7 +207,7 @@ struct pool_event {
     enum pool_told told;
     /* planned */
     uint64_t plan;
-    wf_date made_on; /* WF_NO_DATE: a line that does not say; then the day on which it was taken */
+    wf_date made_on; /* WF_NO_DATE: the day it was committed */
     bool repaired;
     int32_t calibration_percent;
     int32_t row_count;
@@ -229,7 +227,7 @@ struct pool_lending {
 };
 
 struct pool_effects {
-    bool plan, repair;            /* the job is given */
+    bool plan, repair;            /* start the job */
     bool notice;                  /* to the event's reader */
     bool chosen[POOL_PAPERS_MAX]; /* the paper is told */
     bool changed[POOL_PAPERS_MAX][EXAM_PLACES];
@@ -244,29 +242,29 @@ struct wf_verdict pool_step(const void *policy, const void *before, const void *
                             void *after, void *effects);
 wf_time pool_next_deadline(const void *policy, const void *state);
 bool pool_holds(const void *state, const char **broken);
-/* Copies what is in use: a hall is seldom full.  `to` was zeroed once, and may hold another pool. */
+/* Copies only the rows in use.  `to` must be zeroed or hold another pool. */
 void pool_copy(const struct pool *from, struct pool *to);
-/* The plan is about another state, or was made before midnight and came after it, when others may read. */
+/* Whether the plan was made for another state or another day; eligibility changes at midnight. */
 bool pool_is_stale(const struct pool *pool, const struct pool_event *planned, wf_date today);
 
 /* ---- pool_rules_core.c: the rules, also for the job (SPEC 6.3) ---- */
 struct pool_token pool_token_of(const struct exam_token *token);
 bool pool_tokens_common(const struct pool_token *a, int32_t a_count, const struct pool_token *b,
                         int32_t b_count);
-/* Everything but room; what the reader holds of the paper now counts as not held. */
+/* Checks every rule except capacity. */
 bool pool_may_read(const struct pool *pool, const struct pool_paper *paper, int32_t reader,
                    wf_date today);
-/* The same but for the reader's own calibration: who is recalibrating reads calibrations alone. */
+/* The same, but also true for a reader who is recalibrating. */
 bool pool_may_calibrate(const struct pool *pool, const struct pool_paper *paper, int32_t reader,
                         wf_date today);
-/* POOL_WHY_NONE: who holds a place may go on. */
+/* POOL_WHY_NONE: the reader can keep their place. */
 enum pool_why pool_why_not(const struct pool *pool, const struct pool_paper *paper, int32_t reader,
                            wf_date today);
 /* Held a seat of it, or of another attempt of its writer (E2). */
 bool pool_has_held(const struct pool *pool, const struct pool_paper *paper, int32_t reader);
 int32_t pool_room(const struct pool_reader *reader, wf_date today);
 int32_t pool_load(const struct pool_reader *reader, wf_date today); /* seats within the window */
-bool pool_is_open(const struct pool_paper *paper);                  /* a wanted place has nobody */
+bool pool_is_open(const struct pool_paper *paper);                  /* a place needs a reader */
 bool pool_has_conflict(const struct pool *pool, const struct pool_paper *paper, int32_t reader);
 bool pool_is_qualified(const struct pool_reader *reader, const struct pool_paper *paper,
                        wf_date today);

@@ -1,5 +1,5 @@
-/* Who is to read what: the assignment library (SPEC 4) over the pool as it is.  SPEC 6.3.  The core checks
- * every row again. */
+/* Chooses readers by running the assignment library (SPEC 4) on the pool.  The core checks every row
+ * again.  SPEC 6.3. */
 #include "assignment.h"
 #include "exam_service.h"
 
@@ -16,11 +16,10 @@ struct problem {
     const struct pool *pool;
     wf_date today;
     struct assignment_reviewer *reviewers;
-    uint32_t *lists; /* behind the eligible lists */
+    uint32_t *lists; /* storage for the eligible lists */
     size_t listed;
     int32_t *live; /* reader -> places held now */
-    bool
-        whole; /* every paper may give a reader away: else only those that lack one are looked at */
+    bool whole;    /* include all papers, not only those that lack a reader */
     int32_t
         *papers; /* exam -> place in pool->papers; those behind exam_count are closed readings */
     uint32_t exam_count, closed_count;
@@ -104,7 +103,7 @@ static void add_paper(struct problem *problem, int32_t at)
     }
 }
 
-/* What was read within the window and is over: a plan has room for so many of each reader. */
+/* Finished readings within the window, which still count against each reader's capacity. */
 static int32_t closed_of(const struct problem *problem, int32_t reader)
 {
     int32_t closed =
@@ -163,7 +162,7 @@ static void end(struct problem *problem)
     *problem = (struct problem){.pool = problem->pool, .today = problem->today};
 }
 
-/* False: somebody lacks a reader. */
+/* False: a paper still lacks a reader. */
 static bool complete(const struct problem *problem)
 {
     bool whole = true;
@@ -196,7 +195,7 @@ static void take_rows(const struct problem *problem, struct pool_event *planned)
     }
 }
 
-/* How many readers a rule keeps from the first paper of a certificate. */
+/* How many readers each rule keeps from a paper. */
 struct barred {
     int32_t qualified, conflict, held, away, recalibrating, kinds[8];
 };
@@ -317,7 +316,7 @@ void pool_choose(const struct pool *pool, wf_date today, bool repair, struct poo
     planned->made_on = today;
     planned->repaired = repair;
     pose(&problem);
-    if (!complete(&problem) && !repair) { /* others must give a reader away */
+    if (!complete(&problem) && !repair) { /* try moving other papers' readers */
         end(&problem);
         problem.whole = true;
         pose(&problem);

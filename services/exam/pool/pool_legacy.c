@@ -5,7 +5,7 @@
 
 enum { NEWEST = 2, AUTHORS_MOST = 256, GIVEN_MOST = 64, TOKEN = 16 };
 
-/* Where the reading is; once bad, everything is 0. */
+/* A cursor; after an error every read gives 0. */
 struct cursor {
     const uint8_t *at, *end;
     uint8_t format;
@@ -102,7 +102,7 @@ static void take_card(struct cursor *cursor, struct pool_card *card)
     }
 }
 
-/* It was a day for each seat, in no order. */
+/* This format has one day per seat, unsorted. */
 static void take_given(struct cursor *cursor, struct pool_reader *reader)
 {
     int32_t count = take_count(cursor, GIVEN_MOST);

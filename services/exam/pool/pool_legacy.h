@@ -1,5 +1,5 @@
-/* pool_legacy.h - the pool as releases before record tables stored it: runs of numbers and texts behind a format
- * number, 1 or 2 (which has calibrations). */
+/* pool_legacy.h - reads pools stored in format 1, or format 2, which adds calibrations: a format
+ * number, then runs of numbers and texts. */
 #ifndef POOL_LEGACY_H
 #define POOL_LEGACY_H
 

@@ -1,5 +1,5 @@
-/* Stored fields <-> the pool: "head", "seed:000" and further, and one field for each reader and paper ("r0000",
- * "p0000"), by tables.  Of a list as many rows of its table count as the list has. */
+/* Stored fields <-> the pool: "head", "seed:000" and up, and one field per reader ("r0000") and
+ * paper ("p0000").  A list uses as many rows of its table as it has items. */
 #include "exam_records.h"
 #include "pool_legacy.h"
 

@@ -11,7 +11,7 @@
 enum { REPLAY_ARENA = 2 << 20, GIFT_TEXT = WF_ID_MAX + EXAM_ID_MAX + 32 };
 static const char pool_aggregate[] = "pool/" EXAM_POOL, seat_aggregate[] = "seat/";
 
-/* As its first line says; whether a plan gave it is known when all lines were there. */
+/* A seat, from its first line.  It is compared with the plans after all lines are read. */
 struct opened_seat {
     char code[EXAM_CODE + 1], handle[EXAM_ID_MAX + 1], reader[EXAM_ID_MAX + 1];
     uint32_t round;
@@ -122,7 +122,7 @@ static void find_row(struct pool_replay *replay, enum pool_replay_kind kind, con
     (void)g_strlcpy(fault->makes, makes, sizeof fault->makes);
 }
 
-/* Of the seed in use; made where none is: papers came before the first reader. */
+/* The current seed's period.  Creates one without a seed if papers came before the first reader. */
 static struct pool_replay_period *period_of(struct pool_replay *replay)
 {
     if (replay->periods->len == 0) {
@@ -200,7 +200,7 @@ static bool have_same_numbers(const char *one, const char *other)
     return true;
 }
 
-/* A paper can lack twice, each time with a certificate of its own. */
+/* A paper can be listed twice, each time with its own certificate. */
 static void compare_lacks(struct pool_replay *replay, const struct pool_event *said,
                           const struct pool_event *makes)
 {
@@ -265,7 +265,7 @@ static void note_gifts(struct pool_replay *replay)
         }
 }
 
-/* A paper says who sits at its places: nobody whom no plan put there. */
+/* Every reader that a paper reports must come from a plan. */
 static void check_wishes(struct pool_replay *replay, const struct pool_event *needs)
 {
     char text[GIFT_TEXT];
@@ -324,7 +324,7 @@ void pool_replay_finish(struct pool_replay *replay)
 
 static void step(struct pool_replay *replay, const struct pool_event *event, const char *reason)
 {
-    static const struct exam_policy no_settings; /* the pool decides by none */
+    static const struct exam_policy no_settings; /* the pool uses no settings */
     memset(replay->effects, 0, sizeof *replay->effects);
     struct wf_verdict verdict =
         pool_step(&no_settings, replay->pool, event, replay->last, replay->after, replay->effects);
@@ -365,7 +365,7 @@ void pool_replay_event(struct pool_replay *replay, const struct pool_event *even
 
 /* ---- one line ---- */
 
-/* The first field of a line is its aggregate: most lines are another's and need no unpacking. */
+/* A line starts with its aggregate, so lines of other aggregates are skipped without unpacking. */
 static bool begins_with(struct wf_bytes line, const char *aggregate)
 {
     size_t length = strlen(aggregate);
@@ -395,13 +395,13 @@ static const struct wf_handler *handler_of(const char *type)
     return NULL;
 }
 
-/* Days are counted in 32 bits, and added to. */
+/* Keeps day arithmetic within 32 bits. */
 static bool is_in_time(wf_time time)
 {
     return time >= 0 && time < 100000 * 366 * WF_DAY;
 }
 
-/* False: no line of this release. */
+/* False: this release cannot read the line. */
 static bool decode(struct pool_replay *replay, const Endorse__V1__JournalLine *line)
 {
     struct wf_error error = {0};
@@ -423,7 +423,7 @@ static bool decode(struct pool_replay *replay, const Endorse__V1__JournalLine *l
     return payload && handler->decode(NULL, payload, replay->event, &error) == 0;
 }
 
-/* What does not follow is told once: behind it the chain is taken up as the line says it. */
+/* Reports a break once, then continues the chain from this line's hash. */
 static void check_chain(struct pool_replay *replay, struct wf_bytes bytes,
                         const Endorse__V1__JournalLine *line)
 {

@@ -1,5 +1,5 @@
-/* pool_replay.h - what an auditor does with the pool's journal: every line is stepped once more, every plan made
- * again from the state and the seed before it.  SPEC 6.8.  Needs no running program and no secret. */
+/* pool_replay.h - the auditor's replay: steps each line of the pool's journal and recomputes each
+ * plan from the state and seed before it.  Needs no running program and no secret.  SPEC 6.8. */
 #ifndef POOL_REPLAY_H
 #define POOL_REPLAY_H
 
@@ -7,15 +7,15 @@
 
 #include "wf_bytes.h"
 
-/* What does not repeat.       name           what it means, behind "line 7: " */
+/* Symbol, code, and the words that follow "line 7: ". */
 #define POOL_REPLAY_FAULTS(X)                                                                      \
     X(CHAIN, "chain", "it was changed, or a line before it was changed, taken out or moved")       \
-    X(UNREADABLE, "unreadable", "it is no line of this release")                                   \
-    X(STEP, "step", "the rules make something else of it")                                         \
+    X(UNREADABLE, "unreadable", "this release cannot read it")                                     \
+    X(STEP, "step", "the rules give a different outcome")                                          \
     X(READER, "reader", "the seed gives another reader")                                           \
     X(ORDER, "order", "the seed gives its rows in another order or number")                        \
     X(LACK, "lack", "the seed does not find the same papers without a reader")                     \
-    X(CERTIFICATE, "certificate", "the reason why nobody can be found is another")                 \
+    X(CERTIFICATE, "certificate", "the figures for the shortage of readers differ")                \
     X(UNPLANNED, "unplanned", "a reader holds a place that no plan gave")                          \
     X(SEAT, "seat", "a seat was opened for a reader to whom no plan gave the paper")
 enum pool_replay_kind {
@@ -34,20 +34,20 @@ struct pool_replay_fault {
     /* From READER on: */
     char handle[EXAM_ID_MAX + 1];
     int32_t place;               /* 0: about the paper */
-    char said[EXAM_ID_MAX + 1];  /* reader in the journal; empty: nobody */
-    char makes[EXAM_ID_MAX + 1]; /* reader by the seed; empty: nobody */
+    char said[EXAM_ID_MAX + 1];  /* reader in the journal; empty: no one */
+    char makes[EXAM_ID_MAX + 1]; /* reader by the seed; empty: no one */
     char seat[EXAM_CODE + 1];    /* of SEAT */
 };
 
-/* The time of one seed; the first one has none when plans were made before the first reader came. */
+/* The period of one seed.  The first has no seed if plans were made before any reader enrolled. */
 struct pool_replay_period {
     bool is_seeded;
     uint8_t seed[POOL_SEED], sha256[POOL_SEED];
-    wf_time since, until; /* until: WF_NEVER while it is in use, and then it is not to be shown */
+    wf_time since, until; /* until: WF_NEVER while in use; then keep the seed hidden */
     uint64_t plans, nights;
     uint64_t readings; /* rows: readers given */
     uint64_t lacks;
-    uint64_t stale;  /* outcomes about another state, which nobody took */
+    uint64_t stale;  /* plans that were dropped as out of date */
     uint64_t unlike; /* plans that do not repeat */
 };
 
@@ -65,15 +65,15 @@ struct pool_replay_report {
 struct pool_replay;
 struct pool_replay *pool_replay_open(void);
 void pool_replay_close(struct pool_replay **replay);
-/* The next line of a journal of endorse-exam, as it is stored.  Those of the pool come in order, those of seats
- * anywhere between; other aggregates' are passed over. */
+/* Takes the next stored line of an exam journal.  The pool's lines must come in order, seats' lines
+ * can come at any point, and others are skipped. */
 void pool_replay_line(struct pool_replay *replay, struct wf_bytes line);
 /* The same for an event that was decoded; `reason` "": it was applied, else the code of its refusal. */
 void pool_replay_event(struct pool_replay *replay, const struct pool_event *event, wf_time now,
                        const char *reason);
-/* All lines were there: the seats are compared with the plans.  Once, before the report. */
+/* Compares the seats with the plans.  Call it once, after the last line and before the report. */
 void pool_replay_finish(struct pool_replay *replay);
-/* Good until the next line. */
+/* Valid until the next line. */
 struct pool_replay_report pool_replay_report(const struct pool_replay *replay);
 
 #endif

@@ -102,7 +102,7 @@ enum pool_why pool_why_not(const struct pool *pool, const struct pool_paper *pap
 int32_t pool_load(const struct pool_reader *reader, wf_date today)
 {
     int32_t load = 0;
-    if (today == WF_NO_DATE) /* a plan that is good on any day: no window holds anything */
+    if (today == WF_NO_DATE) /* no date, so no window */
         return 0;
     for (int32_t i = 0; i < reader->given_count; i++)
         if (reader->given[i].on > today - reader->card.window_days)

@@ -1,7 +1,6 @@
-/* recheck.h - the second implementation of the result of an exam, from its raw events.
- *
- * Written from services/exam/SPEC.md 7 alone and sharing no source with the first: what both get
- * wrong in the same way must be wrong in the SPEC.  The release gate asks it (SPEC 6.5, E4). */
+/* recheck.h - the second implementation of an exam's result, computed from raw events.  It is
+ * written from SPEC.md in this folder and shares no source with the first, so a mistake in both must
+ * be a mistake in the SPEC.  The release gate calls it (SPEC 6.5, E4). */
 #ifndef RECHECK_H
 #define RECHECK_H
 

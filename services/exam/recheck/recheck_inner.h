@@ -1,4 +1,4 @@
-/* recheck_inner.h - what the reader hands to the rules.  SPEC 7.1, 7.2. */
+/* recheck_inner.h - what the parser hands to the rules.  SPEC 7.1, 7.2. */
 #ifndef RECHECK_INNER_H
 #define RECHECK_INNER_H
 
@@ -13,7 +13,7 @@ enum {
     RECHECK_ROUNDS = 16,
     RECHECK_SEATS = 256, /* far more than rounds times places: takeovers, declines */
     RECHECK_NAME = 80,
-    RECHECK_POINTS = 1000000 /* no number of a pack or sheet is further from 0 */
+    RECHECK_POINTS = 1000000 /* largest absolute value in a pack or sheet */
 };
 
 struct recheck_criterion {
@@ -45,7 +45,7 @@ struct recheck_seat {
 struct recheck_round {
     bool has_split;
     struct recheck_points split;
-    const struct recheck_seat *in[RECHECK_PLACES]; /* NULL: nobody's sheet counts there */
+    const struct recheck_seat *in[RECHECK_PLACES]; /* NULL: no sheet counts there */
 };
 
 struct recheck_exam {
@@ -67,10 +67,10 @@ struct recheck_result {
     size_t counted_count;
 };
 
-/* Says once why the input is unsound; false, so that it can be returned. */
+/* Records the first reason why the input is unsound.  Always returns false. */
 bool recheck_unsound(struct recheck_exam *exam, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-/* SPEC 7.1: false with exam->why where it cannot be understood. */
+/* Reads the rule pack; on failure, sets exam->why.  SPEC 7.1. */
 bool recheck_read(const json_t *json, struct recheck_exam *exam);
 bool recheck_read_pack(const json_t *json, struct recheck_exam *exam);
 /* Points for every criterion of the pack, in its range, and for nothing else. */
@@ -78,7 +78,7 @@ bool recheck_read_points(const json_t *json, struct recheck_exam *exam,
                          struct recheck_points *points);
 /* SPEC 7.2: puts the sheets that count into their rounds. */
 bool recheck_settle(struct recheck_exam *exam);
-/* SPEC 7.3 and 7.4: of the last round and the paper. */
+/* Computes the result of the last round and of the paper.  SPEC 7.3, 7.4. */
 struct recheck_result recheck_rules(const struct recheck_exam *exam);
 
 #endif

@@ -25,7 +25,7 @@ static bool take_flag(const json_t *json, const char *name, struct recheck_exam 
     return true;
 }
 
-/* One of the words, which are separated by blanks. */
+/* One of that statuss, which are separated by blanks. */
 static bool take_word(const json_t *json, const char *name, const char *words,
                       struct recheck_exam *exam, char word[static RECHECK_NAME])
 {

@@ -107,7 +107,7 @@ static bool wants_committee(const struct recheck_pack *pack,
 
 /* ---- step 6: one amount of two or three ---- */
 
-/* p / q in hundredths, half up.  q is positive; p may be below 0, where C would cut to the wrong side. */
+/* p / q in hundredths, half up.  q is positive; p can be negative, where C would round toward zero. */
 static int64_t share(int64_t p, int64_t q)
 {
     int64_t over = 200 * p + q, under = 2 * q, whole = over / under;

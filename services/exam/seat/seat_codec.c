@@ -37,7 +37,7 @@ static void decode_ordered(struct wf_payload_reader *reader, const Endorse__V1__
     const Endorse__V1__SeatTextReplaced *text = from->text;
     if ((size_t)from->kind >= sizeof kinds / sizeof kinds[0] ||
         kinds[from->kind] == SEAT_EVENT_COUNT) {
-        exam_complain(reader, "kind is none");
+        exam_complain(reader, "kind is missing or unknown");
         return;
     }
     event->kind = kinds[from->kind];

@@ -15,7 +15,7 @@ const char *seat_state_name(enum seat_state_id state)
     return names[state];
 }
 
-/* One step: what it is decided by, and where it is changed. */
+/* The inputs and outputs of one step. */
 struct turn {
     const struct exam_policy *policy;
     const struct seat_event *event;
@@ -34,7 +34,7 @@ bool seat_is_live(const struct seat *seat)
 
 enum { POINTS = 4 };
 
-/* The reminder points of a seat; WF_NEVER: not one of its present state. */
+/* When a reminder is due; WF_NEVER if it does not apply in this state. */
 static wf_time reminder_at(const struct seat *seat, int point)
 {
     static const int32_t days[POINTS] = {2, 5, 1, -1}; /* before the last day */
@@ -61,7 +61,7 @@ static wf_time end_of(const struct exam_policy *policy, const struct seat *seat)
                                        : seat->due_until + policy->grace_days * WF_DAY;
 }
 
-/* Counted from the locking, of work and calibrations alike: the paper's own time would tell them apart. */
+/* Counts from locking.  Counting from the paper's release would reveal which seats are calibrations. */
 static wf_time end_of_keeping(const struct exam_policy *policy, const struct seat *seat)
 {
     bool kept = !seat->locked_at || seat->forgotten || !policy->keep_text_days;
@@ -83,7 +83,7 @@ wf_time seat_next_deadline(const void *policy, const void *state)
 
 /* ---- actions ---- */
 
-/* Of a calibration its paper hears nothing but what is about the text. */
+/* Reports to the paper.  A calibration reports only a text that identifies someone. */
 static void tell(const struct turn *turn, enum seat_told told, const char *why)
 {
     if (turn->after->calibration && told != SEAT_TOLD_IT_QUESTIONED)
@@ -157,7 +157,7 @@ static struct wf_verdict enter(const struct turn *turn, enum seat_state_id state
     return wf_applied();
 }
 
-/* The desk knows whether it is paused; what was done there before it heard of a pause has been done. */
+/* Accepted even while paused: the desk enforces pauses, and may not have heard of this one yet. */
 static struct wf_verdict rule_open(const struct turn *turn)
 {
     tell(turn, SEAT_TOLD_IT_OPENED, "");
@@ -165,14 +165,15 @@ static struct wf_verdict rule_open(const struct turn *turn)
     return enter(turn, SEAT_OPENED);
 }
 
-/* By the paper, which needs not be told. */
+/* Closes the seat at the desk without reporting to the paper. */
 static struct wf_verdict end(const struct turn *turn, enum seat_state_id state)
 {
     turn->effects->desk = SEAT_DESK_CLOSED;
     return enter(turn, state);
 }
 
-/* SPEC 6.9. */
+/* A calibration is good if its total is within the pack's tolerance of the released result.  SPEC
+ * 6.9. */
 static struct wf_verdict judge(const struct turn *turn)
 {
     const struct seat *seat = turn->after;
@@ -184,7 +185,7 @@ static struct wf_verdict judge(const struct turn *turn)
     return enter(turn, SEAT_COUNTED);
 }
 
-/* As long as a result would wait for what its readers say of the writer. */
+/* A calibration waits as long as a real result would for the reader to say if they know the writer. */
 static struct wf_verdict rule_judge(const struct turn *turn)
 {
     if (!turn->after->calibration || turn->now < turn->after->judge_at)
@@ -200,8 +201,8 @@ static struct wf_verdict rule_forget(const struct turn *turn)
     return end(turn, SEAT_COUNTED);
 }
 
-/* The desk locks, and it alone knows which text its reader has before them: a sheet that was locked before a
- * pause or a new text reached the desk is locked, and its reader was told so. */
+/* Accepts a sheet that the desk locked before a pause or a new text reached it: the reader has
+ * already been told that it is locked. */
 static struct wf_verdict rule_submit(const struct turn *turn)
 {
     static const uint16_t reasons[] = {[EXAM_SCORES_OK] = SEAT_BECAUSE_NONE,
@@ -287,11 +288,11 @@ static struct wf_verdict rule_pause(const struct turn *turn)
     return wf_applied();
 }
 
-/* The days grow by the whole days of the pause, so that no two seats end at an odd instant. */
+/* Extends the deadlines by the pause, rounded up to whole days, so that they still end at midnight. */
 static struct wf_verdict rule_resume(const struct turn *turn)
 {
     struct seat *seat = turn->after;
-    bool paused = seat->paused_at != 0; /* the desk too, also where its sheet crossed the pause */
+    bool paused = seat->paused_at != 0; /* then the desk is paused too, even if locked */
     if (turn->event->text.version <= seat->text_version)
         return wf_ignored();
     if (paused) {
@@ -300,7 +301,7 @@ static struct wf_verdict rule_resume(const struct turn *turn)
         seat->due_until += longer;
         seat->paused_at = 0;
     }
-    if (!seat_is_live(seat) && !paused) /* a locked sheet was about the text as it was then */
+    if (!seat_is_live(seat) && !paused) /* a locked sheet keeps its text */
         return wf_ignored();
     seat->text_version = turn->event->text.version;
     turn->effects->desk = SEAT_DESK_TEXT;

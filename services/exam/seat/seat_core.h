@@ -30,14 +30,14 @@ enum seat_reason {
 
 struct seat {
     enum seat_state_id state;
-    char handle[EXAM_ID_MAX + 1]; /* this machine alone knows it beside the paper's */
+    char handle[EXAM_ID_MAX + 1]; /* never sent to the desk */
     char reader[EXAM_ID_MAX + 1];
     uint32_t place, round;
     bool calibration;
     int64_t key_hundredths;
-    wf_time judge_at; /* of a locked calibration, at the latest */
+    wf_time judge_at; /* latest time to judge a locked calibration */
     wf_time locked_at;
-    bool forgotten; /* the desk has neither text nor sheet any more */
+    bool forgotten; /* closed at the desk */
     struct adjudicate_pack pack;
     uint32_t text_version;
     wf_time offered_at;
@@ -111,7 +111,7 @@ struct wf_verdict seat_step(const void *policy, const void *before, const void *
                             void *after, void *effects);
 wf_time seat_next_deadline(const void *policy, const void *state);
 bool seat_holds(const void *state, const char **broken);
-/* Read by its reader, or to be. */
+/* Offered, accepted, or opened. */
 bool seat_is_live(const struct seat *seat);
 
 #endif

@@ -1,5 +1,5 @@
-/* Decisions of a seat -> messages.  Whatever the desk hears comes from the seat: no address that it
- * sees names a paper. */
+/* Decisions of a seat -> messages.  Only seats write to the desk, so no address that it sees names a
+ * paper. */
 #include "exam_service.h"
 
 #include <string.h>
@@ -17,7 +17,7 @@ static ProtobufCBinaryData binary(const void *data, size_t length)
     return (ProtobufCBinaryData){.data = (uint8_t *)(uintptr_t)data, .len = length};
 }
 
-/* The text's key came with this very message, and stays nowhere here. */
+/* The text's key is passed on from the incoming message and never stored here. */
 static ProtobufCBinaryData aside_key(const struct outgoing *out)
 {
     struct wf_bytes aside = wf_plan_aside(out->plan);
