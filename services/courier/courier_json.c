@@ -6,12 +6,12 @@
 #include <string.h>
 
 static const char *const effect_states[] = {
-#define EFFECT_STATE(symbol, name, waits) name,
+#define EFFECT_STATE(symbol, name) name,
 #include "effect_states.def"
 #undef EFFECT_STATE
 };
 static const char *const endpoint_states[] = {
-#define ENDPOINT_STATE(symbol, name, waits) name,
+#define ENDPOINT_STATE(symbol, name) name,
 #include "endpoint_states.def"
 #undef ENDPOINT_STATE
 };

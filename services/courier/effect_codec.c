@@ -1,30 +1,26 @@
 #include "effect_codec.h"
 
 #include "courier.h"
+#include "courier_codec.h"
 #include "courier_json.h"
-#include "courier_payload.h"
 #include "mail_template.h"
 #include "record_collection.h"
+#include "wf_say.h"
 #include "wf_text.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
-#include <inttypes.h>
 #include <jansson.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
+
+#include "courier_texts.def"
 
 typedef Endorse__V1__MailRequested mail_requested;
 typedef Endorse__V1__MailAttempted mail_attempted;
 
 static const char *const state_names[] = {
-#define EFFECT_STATE(symbol, name, waits) name,
-#include "effect_states.def"
-#undef EFFECT_STATE
-};
-static const char *const state_waits[] = {
-#define EFFECT_STATE(symbol, name, waits) waits,
+#define EFFECT_STATE(symbol, name) name,
 #include "effect_states.def"
 #undef EFFECT_STATE
 };
@@ -321,48 +317,34 @@ static json_t *mail_json(const struct effect_mail *sent)
 
 /* ---- stories ---- */
 
-static void describe(const void *event_at, char *text, size_t size)
+static void say_event(const void *event_at, const char *locale, struct wf_buffer *out)
 {
-    static const char *const ended[EFFECT_KIND_COUNT] = {
-        [EFFECT_ON_ACCEPTED] = "was accepted",
-        [EFFECT_ON_FAILED] = "failed",
-        [EFFECT_ON_REJECTED] = "was rejected",
-        [EFFECT_ON_NO_ADDRESS] = "found no address",
-        [EFFECT_ON_UNCERTAIN] = "may have arrived",
-        [EFFECT_ON_REFUSED_US] = "found a relay that refuses us",
-        [EFFECT_ON_UNDERWAY] = "is still in hand"};
-    static const char *const said[EFFECT_KIND_COUNT] = {
-        [EFFECT_ON_TICK] = "A deadline of the mail came due.",
-        [EFFECT_ON_RELEASED] = "The relay is asked whether it takes the mail now.",
-        [EFFECT_ON_WITHDRAWN] = "Who asked for the mail wants it no more.",
-        [EFFECT_ON_RETRIED] = "The mail is to be sent again.",
-        [EFFECT_ON_REPLACED] = "The mail in its place has ended."};
+    static const char *const texts[] = {
+#define WF_CELLS(event, ...) TEXT_MAIL_ON_##event,
+#include "effect_cells.def"
+#undef WF_CELLS
+    };
     const struct effect_event *event = event_at;
-    if (event->kind == EFFECT_ON_REQUESTED)
-        (void)snprintf(text, size, "Mail %s to person %s was asked for.", event->mail.template_name,
-                       event->mail.to_person);
-    else if (event->kind == EFFECT_ON_RETURNED)
-        (void)snprintf(text, size, "The mail came back: %s.", event->detail);
-    else if (said[event->kind])
-        (void)snprintf(text, size, "%s", said[event->kind]);
-    else
-        (void)snprintf(text, size, "Attempt %" PRIu32 " %s%s%s.", event->attempt,
-                       ended[event->kind], event->detail[0] ? ": " : "", event->detail);
+    (void)locale;
+    wf_say(out, texts[event->kind], {"template", event->mail.template_name},
+           {"person", event->mail.to_person}, {"attempt", wf_number(event->attempt)},
+           {"result", event->detail});
 }
 
-static void waiting(const void *policy, const void *state, char *text, size_t size)
+static void say_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
-    (void)policy;
+    static const char *const texts[] = {
+#define EFFECT_STATE(symbol, name) TEXT_MAIL_IN_##symbol,
+#include "effect_states.def"
+#undef EFFECT_STATE
+    };
     const struct effect *effect = state;
-    char until[WF_TIME_TEXT];
-    if (effect->state == EFFECT_NONE) {
-        (void)snprintf(text, size, "Waits for nothing: there is no such mail.");
-        return;
-    }
-    wf_time_format(effect->due, until);
-    (void)snprintf(text, size, "Waits for %s, until %s; attempt %" PRIu32 " of %d.",
-                   state_waits[effect->state], until, effect->attempt - effect->uncounted,
-                   EFFECT_ATTEMPTS_MOST);
+    struct wf_buffer time = {0};
+    (void)policy;
+    wf_say(out, texts[effect->state], {"time", courier_moment(effect->due, &time)},
+           {"attempt", wf_number(effect->attempt - effect->uncounted)},
+           {"attempts", wf_number(EFFECT_ATTEMPTS_MOST)});
+    wf_buffer_fini(&time);
 }
 
 const char *effect_state_name(enum effect_state state)
@@ -375,11 +357,7 @@ static void show(const void *state, struct wf_buffer *json)
     const struct effect *effect = state;
     json_t *object = head_json(effect);
     json_object_set_new(object, "mail", mail_json(&effect->mail));
-    char *text = json_dumps(object, JSON_COMPACT | JSON_SORT_KEYS);
-    WF_ASSERT(text);
-    wf_buffer_text(json, text);
-    free(text);
-    json_decref(object);
+    courier_show(object, json);
 }
 
 const struct wf_machine effect_machine = {
@@ -394,7 +372,7 @@ const struct wf_machine effect_machine = {
     .read = read_effect,
     .write = write_effect,
     .plan = effect_plan,
-    .describe = describe,
-    .waiting = waiting,
+    .say_event = say_event,
+    .say_waiting = say_waiting,
     .show = show,
 };

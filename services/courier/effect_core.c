@@ -2,50 +2,14 @@
 
 #include "courier_schedule.h"
 #include "wf_days.h"
+#include "wf_grid.h"
 
 #include <string.h>
 
-/* SPEC 2.3: waiting time after attempt 1, 2, ... */
+/* The wait after attempt 1, 2, and so on.  SPEC 2.3. */
 static const wf_time delays[EFFECT_ATTEMPTS_MOST - 1] = {
     1 * WF_MINUTE, 5 * WF_MINUTE, 30 * WF_MINUTE, 2 * WF_HOUR,
     5 * WF_HOUR,   10 * WF_HOUR,  14 * WF_HOUR,   24 * WF_HOUR,
-};
-
-enum action {
-    IGNORE = 1,
-    BEGIN,
-    SEND_DUE,
-    SEND_NOW,
-    ACCEPT,
-    RETRY,
-    BOUNCE,
-    MISS,
-    DOUBT,
-    STAND_BACK,
-    GO_ON,
-    RETURN,
-    TAKE_BACK,
-    SAY_SENT,
-    AGAIN,
-    LET_GO,
-    REPLACE,
-    OVERDUE,
-    REMOVE
-};
-
-/* SPEC 2.1 */
-static const uint8_t cells[EFFECT_STATE_COUNT][EFFECT_KIND_COUNT] = {
-#define EFFECT_ROW(state, tick, requested, accepted, failed, rejected, no_address, uncertain,      \
-                   refused_us, underway, returned, released, withdrawn, retried, replaced)         \
-    [EFFECT_##state] = {[EFFECT_ON_TICK] = tick,           [EFFECT_ON_REQUESTED] = requested,      \
-                        [EFFECT_ON_ACCEPTED] = accepted,   [EFFECT_ON_FAILED] = failed,            \
-                        [EFFECT_ON_REJECTED] = rejected,   [EFFECT_ON_NO_ADDRESS] = no_address,    \
-                        [EFFECT_ON_UNCERTAIN] = uncertain, [EFFECT_ON_REFUSED_US] = refused_us,    \
-                        [EFFECT_ON_UNDERWAY] = underway,   [EFFECT_ON_RETURNED] = returned,        \
-                        [EFFECT_ON_RELEASED] = released,   [EFFECT_ON_WITHDRAWN] = withdrawn,      \
-                        [EFFECT_ON_RETRIED] = retried,     [EFFECT_ON_REPLACED] = replaced},
-#include "effect_cells.def"
-#undef EFFECT_ROW
 };
 
 bool effect_ended(enum effect_state state)
@@ -64,8 +28,8 @@ int32_t effect_days_late(const struct effect *effect)
     return effect->mail.announces && effect->asked ? wf_days_lost(effect->asked, effect->begun) : 0;
 }
 
-/* One step in hand. */
 struct work {
+    const struct effect_policy *policy;
     const struct effect_event *event;
     wf_time now;
     struct effect *after;
@@ -92,7 +56,7 @@ static struct wf_verdict finish(const struct work *work, enum effect_state state
     return wf_applied();
 }
 
-/* SPEC 2.11 */
+/* The asker is told once that the letter is late; the deadline it announces then waits.  SPEC 2.11. */
 static void mind_deadline(const struct work *work, bool is_late)
 {
     struct effect *after = work->after;
@@ -102,7 +66,7 @@ static void mind_deadline(const struct work *work, bool is_late)
     work->effects->say_late = true;
 }
 
-/* SPEC 2.3 */
+/* After a temporary failure, retry on the schedule; give up after the last attempt.  SPEC 2.3. */
 static struct wf_verdict wait_or_give_up(const struct work *work)
 {
     struct effect *after = work->after;
@@ -117,20 +81,7 @@ static struct wf_verdict wait_or_give_up(const struct work *work)
     return wf_applied();
 }
 
-/* SPEC 2.10: nothing is known of this letter, so nothing is counted. */
-static struct wf_verdict stand_back(const struct work *work)
-{
-    struct effect *after = work->after;
-    after->uncounted++;
-    if (after->unwanted)
-        return finish(work, EFFECT_WITHDRAWN);
-    after->state = EFFECT_REFUSED;
-    after->due = work->now + courier_jittered(EFFECT_REFUSED_MOST, work->event->meta.entropy);
-    mind_deadline(work, true);
-    return wf_applied();
-}
-
-/* SPEC 2.4 */
+/* The letter may have arrived.  Send it again unless its template forbids that.  SPEC 2.4. */
 static struct wf_verdict doubt(const struct work *work)
 {
     work->after->possibly_twice++;
@@ -139,20 +90,39 @@ static struct wf_verdict doubt(const struct work *work)
     return wait_or_give_up(work);
 }
 
-/* SPEC 2.5 */
-static struct wf_verdict miss(const struct work *work)
+static bool is_due(const struct work *work)
 {
-    struct effect *after = work->after;
-    after->missing++;
-    if (after->mail.link_application[0] || after->missing >= EFFECT_MISSING_MOST)
-        return finish(work, EFFECT_NO_ADDRESS);
-    return wait_or_give_up(work);
+    return work->now >= work->after->due;
 }
 
-static struct wf_verdict begin(const struct work *work)
+static void take_detail(const struct work *work)
+{
+    memcpy(work->after->detail, work->event->detail, sizeof work->after->detail);
+}
+
+/* A failure counts only for the current attempt.  SPEC 2.1. */
+static bool take_result(const struct work *work)
+{
+    if (work->event->attempt != work->after->attempt)
+        return false;
+    take_detail(work);
+    return true;
+}
+
+/* ---- the cells ---- */
+
+static struct wf_verdict rule_nothing(const struct work *work)
+{
+    (void)work;
+    return wf_ignored();
+}
+
+static struct wf_verdict rule_begin(const struct work *work)
 {
     struct effect *after = work->after;
     wf_time said = work->event->meta.happened;
+    if (work->policy->full)
+        return wf_later(EFFECT_LATER_MS);
     after->mail = work->event->mail;
     after->requested = work->now;
     after->asked = said > 0 && said < work->now ? said : work->now;
@@ -165,9 +135,98 @@ static struct wf_verdict begin(const struct work *work)
     return wf_applied();
 }
 
-/* SPEC 2.13: what is in hand may be leaving; its result says so.  A word that overtook the request is kept, so
- * that the letter never leaves. */
-static struct wf_verdict take_back(const struct work *work)
+static struct wf_verdict rule_send_now(const struct work *work)
+{
+    return attempt(work);
+}
+
+static struct wf_verdict rule_send_due(const struct work *work)
+{
+    return is_due(work) ? attempt(work) : wf_ignored();
+}
+
+/* "Accepted" counts for any attempt, because the letter has arrived.  SPEC 2.1. */
+static struct wf_verdict rule_accept(const struct work *work)
+{
+    struct effect *after = work->after;
+    if (work->event->attempt < 1 || work->event->attempt > after->attempt)
+        return wf_ignored();
+    take_detail(work);
+    if (after->state == EFFECT_SENDING && work->event->attempt != after->attempt)
+        after->possibly_twice++; /* the current attempt may arrive too */
+    return finish(work, EFFECT_SENT);
+}
+
+static struct wf_verdict rule_retry(const struct work *work)
+{
+    return take_result(work) ? wait_or_give_up(work) : wf_ignored();
+}
+
+static struct wf_verdict rule_bounce(const struct work *work)
+{
+    return take_result(work) ? finish(work, EFFECT_BOUNCED) : wf_ignored();
+}
+
+static struct wf_verdict rule_doubt(const struct work *work)
+{
+    return take_result(work) ? doubt(work) : wf_ignored();
+}
+
+static struct wf_verdict rule_overdue(const struct work *work)
+{
+    if (!is_due(work))
+        return wf_ignored();
+    memcpy(work->after->detail, "no result", sizeof "no result");
+    return doubt(work);
+}
+
+/* The address may still arrive, so try three times.  A letter with a link does not wait: a first
+ * address makes its asker issue a new link.  SPEC 2.5. */
+static struct wf_verdict rule_miss(const struct work *work)
+{
+    struct effect *after = work->after;
+    if (!take_result(work))
+        return wf_ignored();
+    after->missing++;
+    if (after->mail.link_application[0] || after->missing >= EFFECT_MISSING_MOST)
+        return finish(work, EFFECT_NO_ADDRESS);
+    return wait_or_give_up(work);
+}
+
+/* A relay that refuses us says nothing about this letter, so the attempt does not count.  SPEC 2.10. */
+static struct wf_verdict rule_stand_back(const struct work *work)
+{
+    struct effect *after = work->after;
+    if (!take_result(work))
+        return wf_ignored();
+    after->uncounted++;
+    if (after->unwanted)
+        return finish(work, EFFECT_WITHDRAWN);
+    after->state = EFFECT_REFUSED;
+    after->due = work->now + courier_jittered(EFFECT_REFUSED_MOST, work->event->meta.entropy);
+    mind_deadline(work, true);
+    return wf_applied();
+}
+
+static struct wf_verdict rule_go_on(const struct work *work)
+{
+    if (work->event->attempt != work->after->attempt)
+        return wf_ignored();
+    work->after->due = work->now + EFFECT_OVERDUE;
+    return wf_applied();
+}
+
+static struct wf_verdict rule_returned(const struct work *work)
+{
+    if (work->after->attempt <= 1 && work->after->state == EFFECT_SENDING)
+        return wf_ignored(); /* it has not left yet */
+    take_detail(work);
+    return finish(work, EFFECT_BOUNCED);
+}
+
+/* During an attempt, its result decides.  A withdrawal that overtook its request is stored, so the
+ * letter never leaves.  SPEC 2.13. */
+static struct wf_verdict rule_take_back(const struct work *work)
 {
     struct effect *after = work->after;
     if (after->state != EFFECT_SENDING)
@@ -178,8 +237,15 @@ static struct wf_verdict take_back(const struct work *work)
     return wf_applied();
 }
 
-/* SPEC 2.12: from the beginning, with the days counted from now on. */
-static struct wf_verdict again(const struct work *work)
+static struct wf_verdict rule_say_sent(const struct work *work)
+{
+    work->effects->report = true;
+    return wf_applied();
+}
+
+/* An operator's retry restarts the schedule and the count of lost days.  A rater's link may have
+ * expired, so reference writes a new letter instead.  SPEC 2.12. */
+static struct wf_verdict rule_again(const struct work *work)
 {
     struct effect *after = work->after;
     after->asked = work->now;
@@ -195,110 +261,40 @@ static struct wf_verdict again(const struct work *work)
     return attempt(work);
 }
 
-/* How the letter in its place ended is how this one did; only the other one can be sent again. */
-static struct wf_verdict replace(const struct work *work)
+/* If the replacement failed, only the replacement can be retried. */
+static struct wf_verdict rule_replace(const struct work *work)
 {
-    bool is_sent = work->event->state == EFFECT_SENT;
-    work->after->state = is_sent ? EFFECT_SENT : EFFECT_WITHDRAWN;
+    take_detail(work);
+    work->after->state = work->event->state == EFFECT_SENT ? EFFECT_SENT : EFFECT_WITHDRAWN;
     work->after->due = work->now + EFFECT_RETENTION;
     return wf_applied();
 }
 
-static bool counts(const struct effect *before, const struct effect_event *event,
-                   enum action action, wf_time now)
+static struct wf_verdict rule_let_go(const struct work *work)
 {
-    switch (action) {
-    case RETRY:
-    case BOUNCE:
-    case MISS:
-    case DOUBT:
-    case STAND_BACK:
-    case GO_ON:
-        return event->attempt == before->attempt;
-    case ACCEPT:
-        return event->attempt >= 1 && event->attempt <= before->attempt;
-    case SEND_DUE:
-    case OVERDUE:
-    case LET_GO:
-    case REMOVE:
-        return now >= before->due;
-    case RETURN: /* one that never left cannot come back */
-        return before->attempt > 1 || before->state != EFFECT_SENDING;
-    case IGNORE:
-        return false;
-    case BEGIN:
-    case SEND_NOW:
-    case TAKE_BACK:
-    case SAY_SENT:
-    case AGAIN:
-    case REPLACE:
-        return true;
-    }
-    return false;
+    if (!is_due(work))
+        return wf_ignored();
+    work->after->state = EFFECT_WITHDRAWN;
+    work->after->due = work->now + EFFECT_RETENTION;
+    return wf_applied();
 }
 
-static struct wf_verdict carry_out(enum action action, const struct work *work)
+static struct wf_verdict rule_remove(const struct work *work)
 {
-    struct effect *after = work->after;
-    switch (action) {
-    case BEGIN:
-        return begin(work);
-    case SEND_DUE:
-    case SEND_NOW:
-        return attempt(work);
-    case ACCEPT:
-        /* An earlier attempt arrived after all, and the one in hand may arrive too. */
-        if (after->state == EFFECT_SENDING && work->event->attempt != after->attempt)
-            after->possibly_twice++;
-        return finish(work, EFFECT_SENT);
-    case RETRY:
-        return wait_or_give_up(work);
-    case BOUNCE:
-    case RETURN:
-        return finish(work, EFFECT_BOUNCED);
-    case MISS:
-        return miss(work);
-    case DOUBT:
-    case OVERDUE:
-        return doubt(work);
-    case STAND_BACK:
-        return stand_back(work);
-    case GO_ON:
-        after->due = work->now + EFFECT_OVERDUE;
-        return wf_applied();
-    case TAKE_BACK:
-        return take_back(work);
-    case SAY_SENT:
-        work->effects->report = true;
-        return wf_applied();
-    case AGAIN:
-        return again(work);
-    case LET_GO:
-        after->state = EFFECT_WITHDRAWN;
-        after->due = work->now + EFFECT_RETENTION;
-        return wf_applied();
-    case REPLACE:
-        return replace(work);
-    case REMOVE:
-        work->effects->end = true;
-        return wf_applied();
-    case IGNORE:
-        break;
-    }
-    return wf_ignored();
+    if (!is_due(work))
+        return wf_ignored();
+    work->effects->end = true;
+    return wf_applied();
 }
 
-/* Only how an attempt ended has a code. */
-static void note_detail(struct effect *after, const struct effect_event *event, enum action action)
-{
-    bool is_result = event->kind >= EFFECT_ON_ACCEPTED && event->kind <= EFFECT_ON_RETURNED;
-    if (action == OVERDUE)
-        memcpy(after->detail, "no result", sizeof "no result");
-    else if ((is_result && action != GO_ON) || action == REPLACE)
-        memcpy(after->detail, event->detail, sizeof after->detail);
-}
+typedef struct wf_verdict rule_f(const struct work *work);
+static rule_f *const cells[EFFECT_KIND_COUNT][EFFECT_STATE_COUNT] = {
+#define WF_CELLS(event, ...) WF_ROW(EFFECT_STATE_COUNT, rule_, __VA_ARGS__),
+#include "effect_cells.def"
+#undef WF_CELLS
+};
 
-/* What the core does for the list: a letter that did not leave at once has a row until it has left. */
+/* A letter that did not leave at once is listed for operators until it has left.  SPEC 2.12. */
 static void mind_list(struct effect *after)
 {
     bool is_over = after->state == EFFECT_SENT || after->state == EFFECT_WITHDRAWN;
@@ -309,20 +305,11 @@ static void mind_list(struct effect *after)
 struct wf_verdict effect_step(const void *policy, const void *before, const void *event,
                               wf_time now, void *after, void *effects)
 {
-    const struct effect_policy *known = policy;
-    const struct effect *was = before;
-    const struct effect_event *what = event;
-    enum action action = cells[was->state][what->kind];
-    if (!counts(was, what, action, now))
-        return wf_ignored();
-    if (action == BEGIN && known->full)
-        return wf_later(EFFECT_LATER_MS);
-
-    struct effect next = *was;
+    struct effect next = *(const struct effect *)before;
     struct effect_effects done = {0};
-    struct work work = {.event = what, .now = now, .after = &next, .effects = &done};
-    note_detail(&next, what, action);
-    struct wf_verdict verdict = carry_out(action, &work);
+    struct work work = {
+        .policy = policy, .event = event, .now = now, .after = &next, .effects = &done};
+    struct wf_verdict verdict = cells[work.event->kind][next.state](&work);
     if (verdict.step != WF_APPLIED)
         return verdict;
     mind_list(&next);

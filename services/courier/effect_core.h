@@ -22,33 +22,17 @@ enum {
 #define EFFECT_LATE_AFTER (30 * WF_MINUTE)
 
 enum effect_state {
-#define EFFECT_STATE(symbol, name, waits) EFFECT_##symbol,
+#define EFFECT_STATE(symbol, name) EFFECT_##symbol,
 #include "effect_states.def"
 #undef EFFECT_STATE
     EFFECT_STATE_COUNT
 };
 
-/* Columns of effect_cells.def; a zeroed event is a tick. */
-#define EFFECT_EVENTS(X)                                                                           \
-    X(TICK)                                                                                        \
-    X(REQUESTED)                                                                                   \
-    X(ACCEPTED)                                                                                    \
-    X(FAILED)                                                                                      \
-    X(REJECTED)                                                                                    \
-    X(NO_ADDRESS)                                                                                  \
-    X(UNCERTAIN)                                                                                   \
-    X(REFUSED_US)                                                                                  \
-    X(UNDERWAY)                                                                                    \
-    X(RETURNED)                                                                                    \
-    X(RELEASED)                                                                                    \
-    X(WITHDRAWN)                                                                                   \
-    X(RETRIED)                                                                                     \
-    X(REPLACED)
 enum effect_kind {
-#define EFFECT_X(symbol) EFFECT_ON_##symbol,
-    EFFECT_EVENTS(EFFECT_X)
-#undef EFFECT_X
-        EFFECT_KIND_COUNT
+#define WF_CELLS(event, ...) EFFECT_ON_##event,
+#include "effect_cells.def"
+#undef WF_CELLS
+    EFFECT_KIND_COUNT
 };
 
 struct effect_argument {

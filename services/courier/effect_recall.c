@@ -4,11 +4,14 @@
  * again is a duplicate.  It passes the word on, and is gone after a day. */
 #include "effect_codec.h"
 #include "record_collection.h"
+#include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
 #include <stdio.h>
 #include <string.h>
+
+#include "courier_texts.def"
 
 struct recall {
     wf_time due; /* 0: nothing was withdrawn */
@@ -82,19 +85,18 @@ static int plan_recall(void *service, const void *before, const void *event_at,
     return 0;
 }
 
-static void describe(const void *event, char *text, size_t size)
+static void say_event(const void *event_at, const char *locale, struct wf_buffer *out)
 {
-    (void)snprintf(text, size, "%s",
-                   ((const struct recall_event *)event)->is_withdrawn
-                       ? "Who asked for the mail wants it no more."
-                       : "The word about the mail is forgotten.");
+    const struct recall_event *event = event_at;
+    (void)locale;
+    wf_buffer_text(out, event->is_withdrawn ? TEXT_MAIL_ON_WITHDRAWN : TEXT_MAIL_ON_TICK);
 }
 
-static void waiting(const void *policy, const void *state, char *text, size_t size)
+static void say_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
     (void)policy;
     (void)state;
-    (void)snprintf(text, size, "Nothing: the mail was told.");
+    wf_buffer_text(out, TEXT_RECALL_DONE);
 }
 
 static void show(const void *state, struct wf_buffer *json)
@@ -125,7 +127,7 @@ const struct wf_machine recall_machine = {
     .read = read_recall,
     .write = write_recall,
     .plan = plan_recall,
-    .describe = describe,
-    .waiting = waiting,
+    .say_event = say_event,
+    .say_waiting = say_waiting,
     .show = show,
 };

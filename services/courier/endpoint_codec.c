@@ -1,26 +1,22 @@
 #include "endpoint_codec.h"
 
+#include "courier_codec.h"
 #include "courier_json.h"
-#include "courier_payload.h"
 #include "record_collection.h"
+#include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
-#include <inttypes.h>
 #include <jansson.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
+
+#include "courier_texts.def"
 
 typedef Endorse__V1__WebhookAttempted webhook_attempted;
 
 static const char *const state_names[] = {
-#define ENDPOINT_STATE(symbol, name, waits) name,
-#include "endpoint_states.def"
-#undef ENDPOINT_STATE
-};
-static const char *const state_waits[] = {
-#define ENDPOINT_STATE(symbol, name, waits) waits,
+#define ENDPOINT_STATE(symbol, name) name,
 #include "endpoint_states.def"
 #undef ENDPOINT_STATE
 };
@@ -169,41 +165,32 @@ static int plan_endpoint(void *service, const void *before, const void *event_at
 
 /* ---- stories ---- */
 
-static void describe(const void *event_at, char *text, size_t size)
+static void say_event(const void *event_at, const char *locale, struct wf_buffer *out)
 {
+    static const char *const texts[] = {
+#define WF_CELLS(event, ...) TEXT_HOOK_ON_##event,
+#include "endpoint_cells.def"
+#undef WF_CELLS
+    };
     const struct endpoint_event *event = event_at;
-    switch (event->kind) {
-    case ENDPOINT_ON_SET_ON:
-        (void)snprintf(text, size, "The endpoint was set.");
-        break;
-    case ENDPOINT_ON_SET_OFF:
-        (void)snprintf(text, size, "The endpoint was switched off.");
-        break;
-    case ENDPOINT_ON_REQUESTED:
-        (void)snprintf(text, size, "There is outcome %" PRIu64 ".", event->sequence);
-        break;
-    case ENDPOINT_ON_TICK:
-        (void)snprintf(text, size, "A deadline of the endpoint came due.");
-        break;
-    case ENDPOINT_ON_ACCEPTED:
-    case ENDPOINT_ON_FAILED:
-    case ENDPOINT_ON_REJECTED:
-    case ENDPOINT_KIND_COUNT:
-        (void)snprintf(text, size, "Attempt %" PRIu32 " ended: %s.", event->attempt, event->detail);
-        break;
-    }
+    (void)locale;
+    wf_say(out, texts[event->kind], {"number", wf_number(event->sequence)},
+           {"attempt", wf_number(event->attempt)}, {"result", event->detail});
 }
 
-static void waiting(const void *policy, const void *state, char *text, size_t size)
+static void say_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
+    static const char *const texts[] = {
+#define ENDPOINT_STATE(symbol, name) TEXT_HOOK_IN_##symbol,
+#include "endpoint_states.def"
+#undef ENDPOINT_STATE
+    };
     const struct endpoint *endpoint = state;
-    wf_time deadline = endpoint_next_deadline(policy, state);
-    char until[WF_TIME_TEXT] = "";
-    if (deadline != WF_NEVER)
-        wf_time_format(deadline, until);
-    (void)snprintf(text, size, "Waits for %s%s%s; delivered up to %" PRIu64 " of %" PRIu64 ".",
-                   state_waits[endpoint->state], until[0] ? ", until " : "", until,
-                   endpoint->delivered, endpoint->latest);
+    struct wf_buffer time = {0};
+    (void)policy;
+    wf_say(out, texts[endpoint->state], {"time", courier_moment(endpoint->due, &time)},
+           {"delivered", wf_number(endpoint->delivered)}, {"latest", wf_number(endpoint->latest)});
+    wf_buffer_fini(&time);
 }
 
 static void show(const void *state, struct wf_buffer *json)
@@ -213,11 +200,7 @@ static void show(const void *state, struct wf_buffer *json)
     uint64_t behind =
         endpoint->latest > endpoint->delivered ? endpoint->latest - endpoint->delivered : 0;
     json_object_set_new(object, "queued", json_integer((json_int_t)behind));
-    char *text = json_dumps(object, JSON_COMPACT | JSON_SORT_KEYS);
-    WF_ASSERT(text);
-    wf_buffer_text(json, text);
-    free(text);
-    json_decref(object);
+    courier_show(object, json);
 }
 
 const struct wf_machine endpoint_machine = {
@@ -231,7 +214,7 @@ const struct wf_machine endpoint_machine = {
     .read = read_endpoint,
     .write = write_endpoint,
     .plan = plan_endpoint,
-    .describe = describe,
-    .waiting = waiting,
+    .say_event = say_event,
+    .say_waiting = say_waiting,
     .show = show,
 };

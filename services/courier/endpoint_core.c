@@ -1,63 +1,20 @@
 #include "endpoint_core.h"
 
 #include "courier_schedule.h"
+#include "wf_grid.h"
 
 #include <string.h>
 
-/* SPEC 3.3: waiting time after the first, second, ... failure in a row; the last one repeats: a receiver that is back
- * should not wait for half a day. */
+/* The wait after each failure in a row.  The last one repeats, so that a receiver that is back does not
+ * wait half a day.  SPEC 3.3. */
 static const wf_time delays[] = {5 * WF_SECOND, 5 * WF_MINUTE, 30 * WF_MINUTE, 2 * WF_HOUR};
 enum { DELAY_COUNT = sizeof delays / sizeof delays[0] };
 
-enum action {
-    IGNORE = 1,
-    SET_ON,
-    SWITCH_OFF,
-    HEAR,
-    DELIVERED,
-    FAILED,
-    REJECTED,
-    OVERDUE,
-    SEND_AGAIN
-};
-
-/* SPEC 3.1 */
-static const uint8_t cells[ENDPOINT_STATE_COUNT][ENDPOINT_KIND_COUNT] = {
-    [ENDPOINT_NONE] = {[ENDPOINT_ON_SET_ON] = SET_ON,
-                       [ENDPOINT_ON_SET_OFF] = SWITCH_OFF,
-                       [ENDPOINT_ON_REQUESTED] = IGNORE,
-                       [ENDPOINT_ON_ACCEPTED] = IGNORE,
-                       [ENDPOINT_ON_FAILED] = IGNORE,
-                       [ENDPOINT_ON_REJECTED] = IGNORE,
-                       [ENDPOINT_ON_TICK] = IGNORE},
-    [ENDPOINT_OFF] = {[ENDPOINT_ON_SET_ON] = SET_ON,
-                      [ENDPOINT_ON_SET_OFF] = IGNORE,
-                      [ENDPOINT_ON_REQUESTED] = IGNORE,
-                      [ENDPOINT_ON_ACCEPTED] = IGNORE,
-                      [ENDPOINT_ON_FAILED] = IGNORE,
-                      [ENDPOINT_ON_REJECTED] = IGNORE,
-                      [ENDPOINT_ON_TICK] = IGNORE},
-    [ENDPOINT_IDLE] = {[ENDPOINT_ON_SET_ON] = SET_ON,
-                       [ENDPOINT_ON_SET_OFF] = SWITCH_OFF,
-                       [ENDPOINT_ON_REQUESTED] = HEAR,
-                       [ENDPOINT_ON_ACCEPTED] = IGNORE,
-                       [ENDPOINT_ON_FAILED] = IGNORE,
-                       [ENDPOINT_ON_REJECTED] = IGNORE,
-                       [ENDPOINT_ON_TICK] = IGNORE},
-    [ENDPOINT_SENDING] = {[ENDPOINT_ON_SET_ON] = SET_ON,
-                          [ENDPOINT_ON_SET_OFF] = SWITCH_OFF,
-                          [ENDPOINT_ON_REQUESTED] = HEAR,
-                          [ENDPOINT_ON_ACCEPTED] = DELIVERED,
-                          [ENDPOINT_ON_FAILED] = FAILED,
-                          [ENDPOINT_ON_REJECTED] = REJECTED,
-                          [ENDPOINT_ON_TICK] = OVERDUE},
-    [ENDPOINT_WAITING] = {[ENDPOINT_ON_SET_ON] = SET_ON,
-                          [ENDPOINT_ON_SET_OFF] = SWITCH_OFF,
-                          [ENDPOINT_ON_REQUESTED] = HEAR,
-                          [ENDPOINT_ON_ACCEPTED] = DELIVERED,
-                          [ENDPOINT_ON_FAILED] = FAILED,
-                          [ENDPOINT_ON_REJECTED] = IGNORE,
-                          [ENDPOINT_ON_TICK] = SEND_AGAIN},
+struct work {
+    const struct endpoint_event *event;
+    wf_time now;
+    struct endpoint *after;
+    struct endpoint_effects *effects;
 };
 
 static wf_time delay_after(uint32_t failures)
@@ -65,25 +22,24 @@ static wf_time delay_after(uint32_t failures)
     return delays[failures < DELAY_COUNT ? failures : DELAY_COUNT - 1];
 }
 
-/* Its result may be lost in a crash: then it is made again, not sooner than after a failure. */
-static struct wf_verdict attempt(struct endpoint *after, struct endpoint_effects *effects,
-                                 wf_time now)
+/* If a crash loses the result, the attempt is repeated, but no sooner than after a failure.  SPEC 3.4. */
+static struct wf_verdict attempt(const struct work *work)
 {
+    struct endpoint *after = work->after;
     wf_time patience = after->failures ? delay_after(after->failures - 1) : 0;
     after->state = ENDPOINT_SENDING;
     after->attempt++;
-    after->due = now + (patience < ENDPOINT_OVERDUE ? ENDPOINT_OVERDUE : patience);
-    effects->send = true;
+    after->due = work->now + (patience < ENDPOINT_OVERDUE ? ENDPOINT_OVERDUE : patience);
+    work->effects->send = true;
     return wf_applied();
 }
 
-static struct wf_verdict go_on(struct endpoint *after, struct endpoint_effects *effects,
-                               wf_time now)
+static struct wf_verdict go_on(const struct work *work)
 {
-    if (after->delivered < after->latest)
-        return attempt(after, effects, now);
-    after->state = ENDPOINT_IDLE;
-    after->due = 0;
+    if (work->after->delivered < work->after->latest)
+        return attempt(work);
+    work->after->state = ENDPOINT_IDLE;
+    work->after->due = 0;
     return wf_applied();
 }
 
@@ -93,37 +49,71 @@ static void forgive(struct endpoint *after)
     after->failing_since = 0;
 }
 
-static void report(struct endpoint *after, struct endpoint_effects *effects)
+static void report(const struct work *work)
 {
-    after->unreported = 0;
-    effects->report = true;
+    work->after->unreported = 0;
+    work->effects->report = true;
 }
 
-/* The cursor stays: set again, it goes on from there. */
-static struct wf_verdict switch_off(struct endpoint *after, struct endpoint_effects *effects)
+static void take_detail(const struct work *work)
 {
-    after->state = ENDPOINT_OFF;
-    after->due = 0;
-    forgive(after);
-    if (after->unreported)
-        report(after, effects);
+    memcpy(work->after->detail, work->event->detail, sizeof work->after->detail);
+}
+
+/* The cursor stays, so a webhook that is set again gets what it missed. */
+static struct wf_verdict switch_off(const struct work *work)
+{
+    work->after->state = ENDPOINT_OFF;
+    work->after->due = 0;
+    forgive(work->after);
+    if (work->after->unreported)
+        report(work);
     return wf_applied();
 }
 
-/* What release 0.1 stored says nothing of what there is: what it had not queued, it had dropped, or it came before
- * there was a webhook. */
-static void hear(struct endpoint *after, uint64_t sequence)
+static struct wf_verdict disable(const struct work *work)
 {
-    if (!after->latest && after->delivered < sequence - 1)
-        after->delivered = sequence - 1;
-    after->latest = sequence;
+    take_detail(work);
+    report(work);
+    work->effects->disabled = true;
+    return switch_off(work);
 }
 
-/* An attempt on the way goes on being the one in hand only if it was made to this address, and of what comes next:
- * what an address that was wrong answers counts no more. */
-static struct wf_verdict set_on(struct endpoint *after, const struct endpoint_event *event,
-                                struct endpoint_effects *effects, wf_time now)
+static void count_failure(const struct work *work)
 {
+    struct endpoint *after = work->after;
+    if (!after->failing_since)
+        after->failing_since = work->now;
+    after->failures++;
+    if (after->failures == ENDPOINT_TOLD_AFTER) {
+        report(work);
+        work->effects->failing = true;
+    }
+}
+
+static bool is_current_attempt(const struct work *work)
+{
+    return work->after->state == ENDPOINT_SENDING && work->event->attempt == work->after->attempt;
+}
+
+static bool is_next_outcome(const struct work *work)
+{
+    return work->event->sequence == work->after->delivered + 1;
+}
+
+/* ---- the cells ---- */
+
+static struct wf_verdict rule_nothing(const struct work *work)
+{
+    (void)work;
+    return wf_ignored();
+}
+
+/* A new address or cursor starts a new attempt, so a failure at the old address no longer counts. */
+static struct wf_verdict rule_set_on(const struct work *work)
+{
+    struct endpoint *after = work->after;
+    const struct endpoint_event *event = work->event;
     bool same = !event->next && strcmp(after->url, event->url) == 0;
     memcpy(after->url, event->url, sizeof after->url);
     forgive(after);
@@ -131,151 +121,111 @@ static struct wf_verdict set_on(struct endpoint *after, const struct endpoint_ev
         after->latest = event->latest;
     if (event->next) {
         after->delivered = event->next - 1;
-        report(after, effects);
+        report(work);
     }
-    return same && after->state == ENDPOINT_SENDING ? wf_applied() : go_on(after, effects, now);
+    return same && after->state == ENDPOINT_SENDING ? wf_applied() : go_on(work);
 }
 
-static struct wf_verdict delivered(struct endpoint *after, const struct endpoint_event *event,
-                                   struct endpoint_effects *effects, wf_time now)
+static struct wf_verdict rule_switch_off(const struct work *work)
 {
+    memset(work->after->url, 0, sizeof work->after->url);
+    return switch_off(work);
+}
+
+static struct wf_verdict rule_hear(const struct work *work)
+{
+    struct endpoint *after = work->after;
+    uint64_t sequence = work->event->sequence;
+    if (sequence <= after->latest)
+        return wf_ignored();
+    /* Release 0.1 stored no `latest`; such an endpoint continues with this outcome. */
+    if (!after->latest && after->delivered < sequence - 1)
+        after->delivered = sequence - 1;
+    after->latest = sequence;
+    return after->state == ENDPOINT_IDLE ? go_on(work) : wf_applied();
+}
+
+/* An earlier attempt of the same outcome counts too, because it has arrived.  SPEC 3.1. */
+static struct wf_verdict rule_delivered(const struct work *work)
+{
+    struct endpoint *after = work->after;
+    const struct endpoint_event *event = work->event;
+    if (event->sequence <= after->delivered ||
+        (event->attempt != after->attempt && !is_next_outcome(work)))
+        return wf_ignored();
     bool was_told = after->failures >= ENDPOINT_TOLD_AFTER;
+    take_detail(work);
     after->delivered = event->sequence;
     if (after->latest < event->sequence)
         after->latest = event->sequence;
     after->unreported++;
     forgive(after);
     if (after->delivered == after->latest || after->unreported >= ENDPOINT_REPORT_EVERY || was_told)
-        report(after, effects);
-    return go_on(after, effects, now);
+        report(work);
+    return go_on(work);
 }
 
-static struct wf_verdict disable(struct endpoint *after, struct endpoint_effects *effects)
+/* Retry on the schedule, or later if the receiver asks; give up after three days.  For giving up, an
+ * earlier attempt counts too, because a sandbox's clock can overtake every attempt.  SPEC 3.3. */
+static struct wf_verdict rule_failed(const struct work *work)
 {
-    struct wf_verdict verdict = switch_off(after, effects);
-    report(after, effects);
-    effects->disabled = true;
-    return verdict;
-}
-
-static bool is_hopeless(const struct endpoint *endpoint, const struct endpoint_event *event,
-                        wf_time now)
-{
-    return event->kind == ENDPOINT_ON_FAILED && endpoint->failing_since &&
-           now - endpoint->failing_since >= ENDPOINT_PATIENCE;
-}
-
-static void count_failure(struct endpoint *after, struct endpoint_effects *effects, wf_time now)
-{
-    if (!after->failing_since)
-        after->failing_since = now;
-    after->failures++;
-    if (after->failures == ENDPOINT_TOLD_AFTER) {
-        report(after, effects);
-        effects->failing = true;
-    }
-}
-
-/* SPEC 3.3 */
-static struct wf_verdict failed(struct endpoint *after, const struct endpoint_event *event,
-                                struct endpoint_effects *effects, wf_time now)
-{
-    if (is_hopeless(after, event, now))
-        return disable(after, effects);
+    struct endpoint *after = work->after;
+    bool is_hopeless =
+        after->failing_since && work->now - after->failing_since >= ENDPOINT_PATIENCE;
+    if (is_hopeless && (is_current_attempt(work) || is_next_outcome(work)))
+        return disable(work);
+    if (!is_current_attempt(work))
+        return wf_ignored();
     wf_time delay = delay_after(after->failures);
-    wf_time asked = (wf_time)event->retry_after_s * WF_SECOND;
+    wf_time asked = (wf_time)work->event->retry_after_s * WF_SECOND;
     if (asked > ENDPOINT_RETRY_AFTER_MOST)
         asked = ENDPOINT_RETRY_AFTER_MOST;
     if (delay < asked)
         delay = asked;
-    count_failure(after, effects, now);
+    take_detail(work);
+    count_failure(work);
     after->state = ENDPOINT_WAITING;
-    after->due = now + courier_jittered(delay, event->meta.entropy);
+    after->due = work->now + courier_jittered(delay, work->event->meta.entropy);
     return wf_applied();
 }
 
-/* SPEC 3.4.  Without a result nothing is given up: the clock may have jumped, or we were not there. */
-static struct wf_verdict overdue(struct endpoint *after, struct endpoint_effects *effects,
-                                 wf_time now)
+static struct wf_verdict rule_rejected(const struct work *work)
 {
-    count_failure(after, effects, now);
-    return attempt(after, effects, now);
+    return is_current_attempt(work) ? disable(work) : wf_ignored();
 }
 
-static bool counts(const struct endpoint *before, const struct endpoint_event *event,
-                   enum action action, wf_time now)
+/* Never give up without a result: we may have crashed, or the clock may have jumped.  SPEC 3.4. */
+static struct wf_verdict rule_overdue(const struct work *work)
 {
-    if (action == IGNORE)
-        return false;
-    if (event->kind == ENDPOINT_ON_TICK)
-        return now >= before->due;
-    if (action == HEAR)
-        return event->sequence > before->latest;
-    /* The attempt in hand, or an earlier one of the same outcome: it has arrived. */
-    if (action == DELIVERED)
-        return event->sequence > before->delivered &&
-               (event->attempt == before->attempt || event->sequence == before->delivered + 1);
-    /* Of a failure that comes late, because the clock went over it, only this is left to learn. */
-    if (action == FAILED && event->sequence == before->delivered + 1 &&
-        is_hopeless(before, event, now))
-        return true;
-    if (action == FAILED || action == REJECTED)
-        return before->state == ENDPOINT_SENDING && event->attempt == before->attempt;
-    return true;
+    if (work->now < work->after->due)
+        return wf_ignored();
+    memcpy(work->after->detail, "no result", sizeof "no result");
+    count_failure(work);
+    return attempt(work);
 }
 
-static void note(struct endpoint *after, const struct endpoint_event *event, enum action action)
+static struct wf_verdict rule_send_again(const struct work *work)
 {
-    if (action == OVERDUE)
-        memcpy(after->detail, "no result", sizeof "no result");
-    else if (action == DELIVERED || action == FAILED || action == REJECTED)
-        memcpy(after->detail, event->detail, sizeof after->detail);
-    else if (event->kind == ENDPOINT_ON_SET_OFF)
-        memset(after->url, 0, sizeof after->url);
+    return work->now >= work->after->due ? attempt(work) : wf_ignored();
 }
 
-static struct wf_verdict carry_out(enum action action, const struct endpoint_event *event,
-                                   wf_time now, struct endpoint *after,
-                                   struct endpoint_effects *effects)
-{
-    switch (action) {
-    case SET_ON:
-        return set_on(after, event, effects, now);
-    case SWITCH_OFF:
-        return switch_off(after, effects);
-    case HEAR:
-        hear(after, event->sequence);
-        return after->state == ENDPOINT_IDLE ? go_on(after, effects, now) : wf_applied();
-    case DELIVERED:
-        return delivered(after, event, effects, now);
-    case FAILED:
-        return failed(after, event, effects, now);
-    case REJECTED:
-        return disable(after, effects);
-    case OVERDUE:
-        return overdue(after, effects, now);
-    case SEND_AGAIN:
-        return attempt(after, effects, now);
-    case IGNORE:
-        break;
-    }
-    return wf_ignored();
-}
+typedef struct wf_verdict rule_f(const struct work *work);
+static rule_f *const cells[ENDPOINT_KIND_COUNT][ENDPOINT_STATE_COUNT] = {
+#define WF_CELLS(event, ...) WF_ROW(ENDPOINT_STATE_COUNT, rule_, __VA_ARGS__),
+#include "endpoint_cells.def"
+#undef WF_CELLS
+};
 
 struct wf_verdict endpoint_step(const void *policy, const void *before, const void *event,
                                 wf_time now, void *after, void *effects)
 {
     (void)policy;
-    const struct endpoint *was = before;
-    const struct endpoint_event *what = event;
-    enum action action = cells[was->state][what->kind];
-    if (!counts(was, what, action, now))
-        return wf_ignored();
-
-    struct endpoint *next = after;
-    *next = *was;
-    note(next, what, action);
-    return carry_out(action, what, now, next, effects);
+    struct endpoint next = *(const struct endpoint *)before;
+    struct work work = {.event = event, .now = now, .after = &next, .effects = effects};
+    struct wf_verdict verdict = cells[work.event->kind][next.state](&work);
+    if (verdict.step == WF_APPLIED)
+        *(struct endpoint *)after = next;
+    return verdict;
 }
 
 wf_time endpoint_next_deadline(const void *policy, const void *state)

@@ -15,20 +15,16 @@ enum {
 #define ENDPOINT_RETRY_AFTER_MOST WF_DAY
 
 enum endpoint_state {
-#define ENDPOINT_STATE(symbol, name, waits) ENDPOINT_##symbol,
+#define ENDPOINT_STATE(symbol, name) ENDPOINT_##symbol,
 #include "endpoint_states.def"
 #undef ENDPOINT_STATE
     ENDPOINT_STATE_COUNT
 };
 
 enum endpoint_kind {
-    ENDPOINT_ON_TICK, /* first: a tick comes as a zeroed event */
-    ENDPOINT_ON_SET_ON,
-    ENDPOINT_ON_SET_OFF,
-    ENDPOINT_ON_REQUESTED,
-    ENDPOINT_ON_ACCEPTED,
-    ENDPOINT_ON_FAILED,
-    ENDPOINT_ON_REJECTED,
+#define WF_CELLS(event, ...) ENDPOINT_ON_##event,
+#include "endpoint_cells.def"
+#undef WF_CELLS
     ENDPOINT_KIND_COUNT
 };
 

@@ -104,6 +104,7 @@ static void write_values(const struct courier *courier, const struct mail_letter
     const struct wf_contact *contact = sender->contact;
     wf_buffer_text(&out[VALUE_NAME], name_or(letter->name, TEXT_NO_NAME));
     wf_buffer_text(&out[VALUE_ABOUT_NAME], name_or(letter->about_name, TEXT_NO_APPLICANT_NAME));
+    wf_buffer_text(&out[VALUE_ABOUT_NAME_IF_KNOWN], name_or(letter->about_name, ""));
     write_secure_link(courier, mail, &out[VALUE_LINK]);
     wf_buffer_text(&out[VALUE_ASSOCIATION], mail->association);
     wf_buffer_text(&out[VALUE_ASSOCIATION_NAME], sender->name);

@@ -1,12 +1,15 @@
 #include "mail_template.h"
 
+#include "courier_assets.h"
 #include "wf_conf_text.h"
 #include "wf_validate.h"
 
+#include <errno.h>
 #include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 enum { TEXT_MAX = 16 * 1024, PATH_SIZE = 512 };
 enum { RESEND = false, HOLD = true };
@@ -142,13 +145,26 @@ static int read_text(struct mail_template *row, const char *path, struct wf_erro
     return result;
 }
 
+/* An operator's own folder lacks the letters that came with a later release. */
+static bool take_shipped(struct mail_template *row, const char *folder, const char *path)
+{
+    if (!g_file_test(folder, G_FILE_TEST_IS_DIR) || access(path, F_OK) == 0 || errno != ENOENT)
+        return false;
+    for (const struct wf_asset *asset = courier_assets; asset->name && !row->text; asset++) {
+        if (strcmp(asset->name, path + strlen(folder) + 1) == 0)
+            row->text = strndup((const char *)asset->bytes.data, asset->bytes.length);
+    }
+    return row->text != NULL;
+}
+
 static int load(struct mail_template *row, const char *folder, struct wf_error *error)
 {
     char path[PATH_SIZE];
     int length = snprintf(path, sizeof path, "%s/%s.txt", folder, row->name);
     if (length < 0 || (size_t)length >= sizeof path)
         return wf_fail(error, WF_CONFIG, "mail_dir is too long");
-    if (read_text(row, path, error) || check_text(row, path, error))
+    if ((!take_shipped(row, folder, path) && read_text(row, path, error)) ||
+        check_text(row, path, error))
         return -1;
     char *line_end = strchr(row->text, '\n');
     *line_end = '\0';

@@ -352,8 +352,7 @@ END_TEST
 
 START_TEST(stories_hold_references_only)
 {
-    char text[200];
-    struct wf_buffer json = {0};
+    struct wf_buffer json = {0}, text = {0};
     struct effect_event event;
     struct effect after = {0};
     struct effect_effects effects = {0};
@@ -361,11 +360,15 @@ START_TEST(stories_hold_references_only)
     Endorse__V1__MailRequested request = good_request();
     ck_assert_int_eq(decode(&request, &event), 0);
     (void)effect_step(&policy, &(struct effect){0}, &event, 1700000000000, &after, &effects);
-    effect_machine.describe(&event, text, sizeof text);
-    ck_assert_str_eq(text, "Mail rating-request to person p-1 was asked for.");
-    effect_machine.waiting(&policy, &after, text, sizeof text);
-    ck_assert_str_eq(text, "Waits for the mail server's answer, until 2023-11-14T22:15:20.000Z; "
-                           "attempt 1 of 9.");
+    effect_machine.say_event(&event, "en-US", &text);
+    wf_buffer_text(&text, " ");
+    effect_machine.say_waiting(&policy, &after, &text);
+    wf_buffer_append(&text, "", 1);
+    ck_assert_str_eq(
+        (char *)text.data,
+        "The email `rating-request` was requested for person p-1. Waiting for the mail server to "
+        "answer by November 14, 2023, at 10:15 p.m. UTC. This is attempt 1 of 9.");
+    wf_buffer_fini(&text);
     effect_machine.show(&after, &json);
     wf_buffer_append(&json, "", 1);
     ck_assert_ptr_nonnull(strstr((char *)json.data, "\"state\":\"sending\""));

@@ -1,9 +1,11 @@
-/* links: wf_courier_core wf_base */
+/* links: courier_cases wf_courier_core wf_base */
 /* services/courier/SPEC.md 2.1 to 2.7, case by case. */
+#include "courier_cases.h"
 #include "effect_core.h"
 #include "wf_days.h"
 
 #include <check.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -33,93 +35,47 @@ static struct effect_event event_of(enum effect_kind kind, uint32_t attempt)
     return event;
 }
 
-/* SPEC 2.1: the table of states and events, for the attempt in hand, at the due time.  What is not here is ignored. */
-enum { SEND = 1, REPORT = 2, LATE = 4, ANEW = 8, END = 16 };
-static const struct cell {
-    enum effect_state before;
-    enum effect_kind kind;
-    enum effect_state after;
-    int effects;
-} cells[] = {
-    {EFFECT_NONE, EFFECT_ON_REQUESTED, EFFECT_SENDING, SEND},
-    {EFFECT_NONE, EFFECT_ON_WITHDRAWN, EFFECT_WITHDRAWN, REPORT},
-    {EFFECT_HELD, EFFECT_ON_TICK, EFFECT_SENDING, SEND},
-    {EFFECT_HELD, EFFECT_ON_WITHDRAWN, EFFECT_WITHDRAWN, REPORT},
-    {EFFECT_SENDING, EFFECT_ON_ACCEPTED, EFFECT_SENT, REPORT},
-    {EFFECT_SENDING, EFFECT_ON_FAILED, EFFECT_WAITING, 0},
-    {EFFECT_SENDING, EFFECT_ON_REJECTED, EFFECT_BOUNCED, REPORT},
-    {EFFECT_SENDING, EFFECT_ON_NO_ADDRESS, EFFECT_WAITING, 0},
-    {EFFECT_SENDING, EFFECT_ON_UNCERTAIN, EFFECT_WAITING, 0},
-    {EFFECT_SENDING, EFFECT_ON_TICK, EFFECT_WAITING, 0},
-    {EFFECT_SENDING, EFFECT_ON_REFUSED_US, EFFECT_REFUSED, LATE},
-    {EFFECT_SENDING, EFFECT_ON_UNDERWAY, EFFECT_SENDING, 0},
-    {EFFECT_SENDING, EFFECT_ON_RETURNED, EFFECT_BOUNCED, REPORT},
-    {EFFECT_SENDING, EFFECT_ON_WITHDRAWN, EFFECT_SENDING, 0},
-    {EFFECT_WAITING, EFFECT_ON_ACCEPTED, EFFECT_SENT, REPORT},
-    {EFFECT_WAITING, EFFECT_ON_TICK, EFFECT_SENDING, SEND},
-    {EFFECT_WAITING, EFFECT_ON_RETURNED, EFFECT_BOUNCED, REPORT},
-    {EFFECT_WAITING, EFFECT_ON_WITHDRAWN, EFFECT_WITHDRAWN, REPORT},
-    {EFFECT_WAITING, EFFECT_ON_RETRIED, EFFECT_SENDING, SEND},
-    {EFFECT_REFUSED, EFFECT_ON_ACCEPTED, EFFECT_SENT, REPORT},
-    {EFFECT_REFUSED, EFFECT_ON_TICK, EFFECT_SENDING, SEND},
-    {EFFECT_REFUSED, EFFECT_ON_RETURNED, EFFECT_BOUNCED, REPORT},
-    {EFFECT_REFUSED, EFFECT_ON_RELEASED, EFFECT_SENDING, SEND},
-    {EFFECT_REFUSED, EFFECT_ON_WITHDRAWN, EFFECT_WITHDRAWN, REPORT},
-    {EFFECT_REFUSED, EFFECT_ON_RETRIED, EFFECT_SENDING, SEND},
-    {EFFECT_SENT, EFFECT_ON_TICK, EFFECT_SENT, END},
-    {EFFECT_SENT, EFFECT_ON_RETURNED, EFFECT_BOUNCED, REPORT},
-    {EFFECT_SENT, EFFECT_ON_WITHDRAWN, EFFECT_SENT, REPORT},
-    {EFFECT_BOUNCED, EFFECT_ON_TICK, EFFECT_BOUNCED, END},
-    {EFFECT_BOUNCED, EFFECT_ON_WITHDRAWN, EFFECT_WITHDRAWN, REPORT},
-    {EFFECT_BOUNCED, EFFECT_ON_RETRIED, EFFECT_SENDING, SEND},
-    {EFFECT_GIVEN_UP, EFFECT_ON_TICK, EFFECT_GIVEN_UP, END},
-    {EFFECT_GIVEN_UP, EFFECT_ON_WITHDRAWN, EFFECT_WITHDRAWN, REPORT},
-    {EFFECT_GIVEN_UP, EFFECT_ON_RETRIED, EFFECT_SENDING, SEND},
-    {EFFECT_NO_ADDRESS, EFFECT_ON_TICK, EFFECT_NO_ADDRESS, END},
-    {EFFECT_NO_ADDRESS, EFFECT_ON_WITHDRAWN, EFFECT_WITHDRAWN, REPORT},
-    {EFFECT_NO_ADDRESS, EFFECT_ON_RETRIED, EFFECT_SENDING, SEND},
-    {EFFECT_UNCERTAIN, EFFECT_ON_TICK, EFFECT_UNCERTAIN, END},
-    {EFFECT_UNCERTAIN, EFFECT_ON_RETURNED, EFFECT_BOUNCED, REPORT},
-    {EFFECT_UNCERTAIN, EFFECT_ON_WITHDRAWN, EFFECT_WITHDRAWN, REPORT},
-    {EFFECT_UNCERTAIN, EFFECT_ON_RETRIED, EFFECT_SENDING, SEND},
-    {EFFECT_ASKED_ANEW, EFFECT_ON_TICK, EFFECT_WITHDRAWN, 0},
-    {EFFECT_ASKED_ANEW, EFFECT_ON_WITHDRAWN, EFFECT_WITHDRAWN, REPORT},
-    {EFFECT_ASKED_ANEW, EFFECT_ON_REPLACED, EFFECT_SENT, 0},
-    {EFFECT_WITHDRAWN, EFFECT_ON_TICK, EFFECT_WITHDRAWN, END},
+static const char *const states[] = {
+#define EFFECT_STATE(symbol, name) name,
+#include "effect_states.def"
+#undef EFFECT_STATE
 };
+static const char *const events[] = {
+#define WF_CELLS(event, ...) #event,
+#include "effect_cells.def"
+#undef WF_CELLS
+};
+static struct case_table table;
 
-static const struct cell *cell_of(enum effect_state before, enum effect_kind kind)
+START_TEST(every_cell_has_a_case)
 {
-    for (size_t i = 0; i < sizeof cells / sizeof cells[0]; i++) {
-        if (cells[i].before == before && cells[i].kind == kind)
-            return &cells[i];
-    }
-    return NULL;
+    courier_cases_cover(&table, states, EFFECT_STATE_COUNT, events, EFFECT_KIND_COUNT);
 }
+END_TEST
 
-START_TEST(spec_2_1_cells)
+START_TEST(a_case_holds)
 {
-    enum effect_state state = (enum effect_state)(_i / EFFECT_KIND_COUNT);
-    enum effect_kind kind = (enum effect_kind)(_i % EFFECT_KIND_COUNT);
-    const struct cell *cell = cell_of(state, kind);
+    const struct case_row *row = &table.rows[_i];
+    const char *was = row->column[0], *what = row->column[1];
+    enum effect_state state = courier_case_word(was, states, EFFECT_STATE_COUNT);
+    enum effect_kind kind = courier_case_word(what, events, EFFECT_KIND_COUNT);
+    wf_time now = AT + strtoll(row->column[2], NULL, 10);
+    char found[200] = "ignored";
     struct effect before = given(state, 2), after = {0};
-    struct effect_event event = event_of(kind, 2);
+    struct effect_event event = event_of(kind, courier_case_number(what, "attempt", 2));
     struct effect_effects effects = {0};
-    before.mail.announces = state != EFFECT_NONE;
-    struct wf_verdict verdict = effect_step(&open_policy, &before, &event, AT, &after, &effects);
-    ck_assert_msg(verdict.step == (cell ? WF_APPLIED : WF_IGNORED), "state %d, event %d",
-                  (int)state, (int)kind);
-    if (!cell)
-        return;
-    ck_assert_msg(after.state == cell->after, "state %d, event %d: %d", (int)state, (int)kind,
-                  (int)after.state);
-    int done = (effects.send ? SEND : 0) | (effects.report ? REPORT : 0) |
-               (effects.say_late ? LATE : 0) | (effects.ask_anew ? ANEW : 0) |
-               (effects.end ? END : 0);
-    ck_assert_msg(done == cell->effects, "state %d, event %d: effects %d", (int)state, (int)kind,
-                  done);
     const char *broken = NULL;
-    ck_assert_msg(effect_holds(&after, &broken), "%s", broken);
+    before.mail.announces = state != EFFECT_NONE;
+    enum wf_step step = effect_step(&open_policy, &before, &event, now, &after, &effects).step;
+    if (step != WF_IGNORED) {
+        ck_assert_int_eq(step, WF_APPLIED);
+        ck_assert_msg(effect_holds(&after, &broken), "line %d: %s", row->line, broken);
+        (void)snprintf(found, sizeof found, "applied %s%s%s%s%s%s", states[after.state],
+                       effects.send ? " send" : "", effects.report ? " report" : "",
+                       effects.say_late ? " late" : "", effects.ask_anew ? " anew" : "",
+                       effects.end ? " end" : "");
+    }
+    ck_assert_msg(strcmp(found, row->column[3]) == 0, "line %d: %s", row->line, found);
 }
 END_TEST
 
@@ -386,7 +342,9 @@ int main(void)
 {
     Suite *suite = suite_create("courier_effect_table");
     TCase *cases = tcase_create("SPEC 2");
-    tcase_add_loop_test(cases, spec_2_1_cells, 0, EFFECT_STATE_COUNT * EFFECT_KIND_COUNT);
+    case_table_read(&table, WF_SOURCE_DIR "/tests/table/courier_effect.cases");
+    tcase_add_test(cases, every_cell_has_a_case);
+    tcase_add_loop_test(cases, a_case_holds, 0, table.count);
     tcase_add_test(cases, spec_2_10_a_refusal_of_us_is_never_an_attempt_of_the_letter);
     tcase_add_test(cases, spec_2_11_who_asked_hears_once_that_it_is_late_and_then_by_how_many_days);
     tcase_add_test(cases, spec_2_11_half_a_day_is_not_late);
@@ -405,5 +363,6 @@ int main(void)
     srunner_run_all(runner, CK_NORMAL);
     int failed = srunner_ntests_failed(runner);
     srunner_free(runner);
+    case_table_free(&table);
     return failed ? EXIT_FAILURE : EXIT_SUCCESS;
 }

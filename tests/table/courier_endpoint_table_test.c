@@ -1,8 +1,10 @@
-/* links: wf_courier_core wf_base */
+/* links: courier_cases wf_courier_core wf_base */
 /* services/courier/SPEC.md 3.1, 3.3 and 3.5, case by case. */
+#include "courier_cases.h"
 #include "endpoint_core.h"
 
 #include <check.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -48,53 +50,63 @@ static enum wf_step when(enum endpoint_kind kind, wf_time now)
     return step(now);
 }
 
-/* SPEC 3.1: the table of states and events, one outcome in hand, at the due time. */
-static const struct cell {
-    enum endpoint_state before;
-    enum wf_step steps[ENDPOINT_KIND_COUNT];
-    enum endpoint_state after[ENDPOINT_KIND_COUNT];
-} rows[] = {
-    /* tick, set on, set off, requested, accepted, failed, rejected */
-    {ENDPOINT_NONE,
-     {WF_IGNORED, WF_APPLIED, WF_APPLIED, WF_IGNORED, WF_IGNORED, WF_IGNORED, WF_IGNORED},
-     {0, ENDPOINT_IDLE, ENDPOINT_OFF, 0, 0, 0, 0}},
-    {ENDPOINT_OFF,
-     {WF_IGNORED, WF_APPLIED, WF_IGNORED, WF_IGNORED, WF_IGNORED, WF_IGNORED, WF_IGNORED},
-     {0, ENDPOINT_IDLE, 0, 0, 0, 0, 0}},
-    {ENDPOINT_IDLE,
-     {WF_IGNORED, WF_APPLIED, WF_APPLIED, WF_APPLIED, WF_IGNORED, WF_IGNORED, WF_IGNORED},
-     {0, ENDPOINT_IDLE, ENDPOINT_OFF, ENDPOINT_SENDING, 0, 0, 0}},
-    {ENDPOINT_SENDING,
-     {WF_APPLIED, WF_APPLIED, WF_APPLIED, WF_APPLIED, WF_APPLIED, WF_APPLIED, WF_APPLIED},
-     {ENDPOINT_SENDING, ENDPOINT_SENDING, ENDPOINT_OFF, ENDPOINT_SENDING, ENDPOINT_IDLE,
-      ENDPOINT_WAITING, ENDPOINT_OFF}},
-    {ENDPOINT_WAITING,
-     {WF_APPLIED, WF_APPLIED, WF_APPLIED, WF_APPLIED, WF_APPLIED, WF_IGNORED, WF_IGNORED},
-     {ENDPOINT_SENDING, ENDPOINT_SENDING, ENDPOINT_OFF, ENDPOINT_WAITING, ENDPOINT_IDLE, 0, 0}},
-};
-
-START_TEST(spec_3_1_cells)
+static bool figures_hold(const char *then)
 {
-    const struct cell *row = &rows[_i];
-    bool busy = row->before == ENDPOINT_SENDING || row->before == ENDPOINT_WAITING;
-    for (unsigned kind = 0; kind < ENDPOINT_KIND_COUNT; kind++) {
-        given(row->before, busy ? 1 : 0);
-        ck_assert_msg(when((enum endpoint_kind)kind, AT) == row->steps[kind], "event %u", kind);
-        if (row->steps[kind] == WF_APPLIED)
-            ck_assert_msg(after.state == row->after[kind], "event %u gives state %d", kind,
-                          (int)after.state);
-    }
+    wf_time least = courier_case_number(then, "waits", 0) * WF_SECOND, wait = after.due - AT;
+    return after.delivered == courier_case_number(then, "delivered", (uint32_t)after.delivered) &&
+           (!least || (wait >= least && wait <= least + least / 4 && after.failing_since == AT)) &&
+           (!strstr(then, "forgiven") || (!after.failures && !after.failing_since));
+}
+
+static const char *const states[] = {
+#define ENDPOINT_STATE(symbol, name) name,
+#include "endpoint_states.def"
+#undef ENDPOINT_STATE
+};
+static const char *const events[] = {
+#define WF_CELLS(event, ...) #event,
+#include "endpoint_cells.def"
+#undef WF_CELLS
+};
+static struct case_table table;
+
+START_TEST(every_cell_has_a_case)
+{
+    courier_cases_cover(&table, states, ENDPOINT_STATE_COUNT, events, ENDPOINT_KIND_COUNT);
 }
 END_TEST
 
-START_TEST(spec_3_1_what_was_heard_before_is_ignored)
+START_TEST(a_case_holds)
 {
-    given(ENDPOINT_WAITING, 2);
-    event = (struct endpoint_event){.kind = ENDPOINT_ON_REQUESTED, .sequence = 102};
-    ck_assert_int_eq(step(AT), WF_IGNORED);
-    given(ENDPOINT_IDLE, 0);
-    event = (struct endpoint_event){.kind = ENDPOINT_ON_REQUESTED, .sequence = 100};
-    ck_assert_int_eq(step(AT), WF_IGNORED);
+    const struct case_row *row = &table.rows[_i];
+    const char *was = row->column[0], *what = row->column[1];
+    enum endpoint_state state = courier_case_word(was, states, ENDPOINT_STATE_COUNT);
+    enum endpoint_kind kind = courier_case_word(what, events, ENDPOINT_KIND_COUNT);
+    wf_time now = AT + strtoll(row->column[2], NULL, 10);
+    char found[200] = "ignored";
+    uint32_t days = courier_case_number(was, "days", 0);
+    given(state, courier_case_number(was, "behind", state >= ENDPOINT_SENDING));
+    before.failures = courier_case_number(was, "failures", 0);
+    before.failing_since = days ? AT - days * WF_DAY : 0;
+    uint32_t outcome = kind == ENDPOINT_ON_REQUESTED ? (uint32_t)before.latest + 1 : 101;
+    event = (struct endpoint_event){.kind = kind,
+                                    .url = "https://portal.example/new",
+                                    .attempt = courier_case_number(what, "attempt", 7),
+                                    .sequence = courier_case_number(what, "outcome", outcome),
+                                    .next = courier_case_number(what, "next", 0),
+                                    .latest = courier_case_number(what, "latest", 0),
+                                    .retry_after_s = courier_case_number(what, "retry-after", 0)};
+    memset(event.meta.entropy, 0xa5, sizeof event.meta.entropy);
+    enum wf_step verdict = step(now);
+    ck_assert(verdict == WF_APPLIED || verdict == WF_IGNORED);
+    if (verdict == WF_APPLIED)
+        (void)snprintf(found, sizeof found, "applied %s%s%s%s%s", states[after.state],
+                       effects.send ? " send" : "", effects.report ? " report" : "",
+                       effects.disabled ? " disabled" : "", effects.failing ? " failing" : "");
+    const char *then = row->column[3];
+    ck_assert_msg(strlen(found) == strcspn(then, ",") && strstr(then, found) == then, "line %d: %s",
+                  row->line, found);
+    ck_assert_msg(figures_hold(then), "line %d: its figures differ", row->line);
 }
 END_TEST
 
@@ -115,70 +127,6 @@ START_TEST(spec_3_1_delivery_goes_on_in_order)
     ck_assert_uint_eq(after.delivered, 101);
     ck_assert_uint_eq(after.attempt, 8);
     ck_assert(effects.send && !effects.report);
-}
-END_TEST
-
-START_TEST(spec_3_1_results_of_earlier_attempts)
-{
-    static const struct {
-        enum endpoint_kind kind;
-        uint64_t sequence;
-        enum wf_step step;
-    } cases[] = {
-        {ENDPOINT_ON_ACCEPTED, 101, WF_APPLIED}, /* it has arrived, whichever attempt it was */
-        {ENDPOINT_ON_ACCEPTED, 100, WF_IGNORED}, {ENDPOINT_ON_ACCEPTED, 102, WF_IGNORED},
-        {ENDPOINT_ON_FAILED, 101, WF_IGNORED},   {ENDPOINT_ON_REJECTED, 101, WF_IGNORED},
-    };
-    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        for (enum endpoint_state state = ENDPOINT_SENDING; state <= ENDPOINT_WAITING; state++) {
-            given(state, 5);
-            event = (struct endpoint_event){
-                .kind = cases[i].kind, .attempt = 6, .sequence = cases[i].sequence};
-            ck_assert_msg(step(AT) == cases[i].step, "case %zu", i);
-        }
-    }
-}
-END_TEST
-
-START_TEST(spec_3_3_retry_after_is_kept_to)
-{
-    static const struct {
-        uint32_t failures, asked_s;
-        wf_time least;
-    } cases[] = {
-        {0, 0, 5 * WF_SECOND},   {1, 0, 5 * WF_MINUTE},   {0, 120, 120 * WF_SECOND},
-        {2, 60, 30 * WF_MINUTE}, {0, UINT32_MAX, WF_DAY}, {50, 0, 2 * WF_HOUR},
-    };
-    for (unsigned i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        given(ENDPOINT_SENDING, 1);
-        before.failures = cases[i].failures;
-        event.retry_after_s = cases[i].asked_s;
-        memset(event.meta.entropy, 0xa5, sizeof event.meta.entropy);
-        ck_assert_int_eq(when(ENDPOINT_ON_FAILED, AT), WF_APPLIED);
-        wf_time wait = after.due - AT;
-        ck_assert(wait >= cases[i].least && wait <= cases[i].least + cases[i].least / 4);
-        ck_assert_int_eq(after.failing_since, AT);
-    }
-}
-END_TEST
-
-START_TEST(spec_3_3_a_success_and_a_new_address_forgive)
-{
-    static const struct {
-        enum endpoint_state state;
-        enum endpoint_kind kind;
-    } cases[] = {{ENDPOINT_SENDING, ENDPOINT_ON_ACCEPTED},
-                 {ENDPOINT_SENDING, ENDPOINT_ON_SET_ON},
-                 {ENDPOINT_WAITING, ENDPOINT_ON_SET_ON},
-                 {ENDPOINT_WAITING, ENDPOINT_ON_SET_OFF}};
-    for (unsigned i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        given(cases[i].state, 2);
-        before.failures = 4;
-        before.failing_since = AT - WF_DAY;
-        ck_assert_int_eq(when(cases[i].kind, AT), WF_APPLIED);
-        ck_assert_uint_eq(after.failures, 0);
-        ck_assert_int_eq(after.failing_since, 0);
-    }
 }
 END_TEST
 
@@ -212,15 +160,6 @@ START_TEST(spec_3_1_switched_off_nothing_is_sent)
     before = after;
     ck_assert_int_eq(when(ENDPOINT_ON_REQUESTED, AT), WF_IGNORED);
     ck_assert_int_eq(when(ENDPOINT_ON_TICK, AT + WF_DAY), WF_IGNORED);
-}
-END_TEST
-
-START_TEST(spec_3_1_nothing_before_its_time)
-{
-    for (enum endpoint_state state = ENDPOINT_SENDING; state <= ENDPOINT_WAITING; state++) {
-        given(state, 1);
-        ck_assert_int_eq(when(ENDPOINT_ON_TICK, AT - 1), WF_IGNORED);
-    }
 }
 END_TEST
 
@@ -273,32 +212,6 @@ START_TEST(spec_3_3_a_late_failure_gives_up_what_has_failed_long_enough)
 }
 END_TEST
 
-START_TEST(spec_3_1_the_cursor_goes_where_the_portal_wants_it)
-{
-    static const struct {
-        enum endpoint_state before;
-        uint64_t next;
-        enum endpoint_state after;
-    } cases[] = {
-        {ENDPOINT_IDLE, 1, ENDPOINT_SENDING},    {ENDPOINT_OFF, 50, ENDPOINT_SENDING},
-        {ENDPOINT_SENDING, 1, ENDPOINT_SENDING}, {ENDPOINT_WAITING, 101, ENDPOINT_SENDING},
-        {ENDPOINT_WAITING, 102, ENDPOINT_IDLE}, /* leaves out what could not be delivered */
-        {ENDPOINT_NONE, 102, ENDPOINT_IDLE},
-    };
-    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        bool busy = cases[i].before >= ENDPOINT_SENDING;
-        given(cases[i].before, busy ? 1 : 0);
-        event.next = cases[i].next;
-        event.latest = 101;
-        ck_assert_int_eq(when(ENDPOINT_ON_SET_ON, AT), WF_APPLIED);
-        ck_assert_msg(after.state == cases[i].after, "case %zu: %d", i, (int)after.state);
-        ck_assert_uint_eq(after.delivered, cases[i].next - 1);
-        ck_assert(effects.report);
-        ck_assert(effects.send == (cases[i].after == ENDPOINT_SENDING));
-    }
-}
-END_TEST
-
 /* Release 0.1 dropped what it could not send and knew no newest outcome: what comes next is what is new. */
 START_TEST(what_release_0_1_knew_goes_on_with_the_next_one)
 {
@@ -344,20 +257,16 @@ int main(void)
 {
     Suite *suite = suite_create("courier_endpoint_table");
     TCase *cases = tcase_create("SPEC 3");
-    tcase_add_loop_test(cases, spec_3_1_cells, 0, (int)(sizeof rows / sizeof rows[0]));
-    tcase_add_test(cases, spec_3_1_what_was_heard_before_is_ignored);
+    case_table_read(&table, WF_SOURCE_DIR "/tests/table/courier_endpoint.cases");
+    tcase_add_test(cases, every_cell_has_a_case);
+    tcase_add_loop_test(cases, a_case_holds, 0, table.count);
     tcase_add_test(cases, spec_3_1_however_much_waits_nothing_waits_at_the_sender);
     tcase_add_test(cases, spec_3_1_delivery_goes_on_in_order);
-    tcase_add_test(cases, spec_3_1_results_of_earlier_attempts);
-    tcase_add_test(cases, spec_3_3_retry_after_is_kept_to);
-    tcase_add_test(cases, spec_3_3_a_success_and_a_new_address_forgive);
     tcase_add_test(cases, spec_3_1_a_corrected_address_is_tried_at_once);
     tcase_add_test(cases, spec_3_1_switched_off_nothing_is_sent);
-    tcase_add_test(cases, spec_3_1_nothing_before_its_time);
     tcase_add_test(cases, spec_3_3_three_days_of_failure_switch_off_and_lose_nothing);
     tcase_add_test(cases, spec_3_3_without_an_answer_nothing_is_given_up);
     tcase_add_test(cases, spec_3_3_a_late_failure_gives_up_what_has_failed_long_enough);
-    tcase_add_test(cases, spec_3_1_the_cursor_goes_where_the_portal_wants_it);
     tcase_add_test(cases, what_release_0_1_knew_goes_on_with_the_next_one);
     tcase_add_test(cases, spec_3_5_reports_when_all_is_sent_or_after_eight);
     tcase_add_test(cases, spec_3_5_the_third_failure_is_reported_and_so_is_its_end);
@@ -366,5 +275,6 @@ int main(void)
     srunner_run_all(runner, CK_NORMAL);
     int failed = srunner_ntests_failed(runner);
     srunner_free(runner);
+    case_table_free(&table);
     return failed ? EXIT_FAILURE : EXIT_SUCCESS;
 }

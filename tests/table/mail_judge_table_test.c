@@ -1,52 +1,17 @@
-/* links: wf_courier wf_courier_core wf_port wf_wire wf_base */
+/* links: courier_cases wf_courier wf_courier_core wf_port wf_wire wf_base */
 /* services/courier/SPEC.md 5.1: what a refusal says about the recipient, and what only others' letters can tell. */
+#include "case_table.h"
 #include "mail_history.h"
 #include "wf_mail_judge.h"
 
 #include <check.h>
+#include <glib.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { US = WF_MAIL_REFUSED_US, DEAD = WF_MAIL_REJECTED, LATER = WF_MAIL_FAILED, EITHER = -1 };
+enum { US = WF_MAIL_REFUSED_US, DEAD = WF_MAIL_REJECTED, LATER = WF_MAIL_FAILED };
 
-/* As servers say it to RCPT. */
-static const struct refusal {
-    const char *line;
-    int means;
-} refusals[] = {
-    /* Postfix */
-    {"550 5.1.1 <a@b.example>: Recipient address rejected: User unknown", DEAD},
-    {"550 5.1.1 <relay@b.example>: Recipient address rejected", DEAD},
-    {"554 5.7.1 <a@b.example>: Relay access denied", US},
-    {"454 4.7.1 <a@b.example>: Relay access denied", US},
-    {"450 4.7.25 Client host rejected: cannot find your hostname, [192.0.2.1]", US},
-    {"553 5.7.1 <no-reply@c.example>: Sender address rejected: not owned by user endorse", US},
-    {"530 5.7.0 Must issue a STARTTLS command first", US},
-    {"451 4.3.5 Server configuration error", US},
-    {"452 4.3.1 Insufficient system storage", US},
-    {"450 4.2.0 <a@b.example>: Recipient address rejected: Greylisted", LATER},
-    {"504 5.5.2 <a@b>: Recipient address rejected: need fully-qualified address", DEAD},
-    /* Exim, which Debian brings */
-    {"550 relay not permitted", US},
-    {"550 Unrouteable address", DEAD},
-    {"550 Unknown user", DEAD},
-    {"550-Verification failed for <no-reply@c.example>\r\n550 Sender verify failed", US},
-    {"550 Administrative prohibition", EITHER},
-    /* Exchange, Gmail, others */
-    {"550 5.7.60 SMTP; Client does not have permissions to send as this sender", US},
-    {"550 5.4.1 Recipient address rejected: Access denied", DEAD},
-    {"530 5.5.1 Authentication Required", US},
-    {"552 5.2.2 The email account that you tried to reach is over quota", LATER},
-    {"552 5.3.4 Message size exceeds fixed limit", DEAD},
-    {"554 5.6.0 not this one", DEAD},
-    {"556 5.1.10 Recipient address has a null MX", DEAD},
-    {"553 sorry, that domain isn't in my list of allowed rcpthosts (#5.7.1)", US},
-    {"550 mailbox unavailable", EITHER},
-    {"554 Transaction failed", EITHER},
-    {"550", EITHER},
-    {"421 too many connections", US},
-    {"451 4.7.1 Greylisting in action, please come back later", LATER},
-};
+static struct case_table table;
 
 static struct wf_mail_reply read_reply(const char *text)
 {
@@ -62,30 +27,20 @@ static struct wf_mail_reply read_reply(const char *text)
     return reply;
 }
 
-START_TEST(spec_5_1_refusals_of_a_recipient)
+START_TEST(spec_5_1_refusals)
 {
-    struct wf_mail_reply reply = read_reply(refusals[_i].line);
-    struct wf_mail_answer answer = wf_mail_judge(WF_MAIL_RECIPIENT_NAMED, &reply);
-    int expected = refusals[_i].means;
-    ck_assert_msg((int)answer.result == (expected == EITHER ? US : expected), "%s: %d",
-                  refusals[_i].line, (int)answer.result);
-    ck_assert_msg(answer.is_unsure == (expected == EITHER), "%s", refusals[_i].line);
+    static const char *const meanings[] = {[US] = "us", [DEAD] = "dead", [LATER] = "later"};
+    const struct case_row *row = &table.rows[_i];
+    g_autofree char *lines = g_strcompress(row->column[1]);
+    struct wf_mail_reply reply = read_reply(lines);
+    bool named = strcmp(row->column[2], "RCPT") == 0,
+         either = strcmp(row->column[3], "either") == 0;
+    struct wf_mail_answer answer =
+        wf_mail_judge(named ? WF_MAIL_RECIPIENT_NAMED : WF_MAIL_BEFORE_RECIPIENT, &reply);
+    ck_assert_msg(g_strcmp0(meanings[answer.result], either ? "us" : row->column[3]) == 0 &&
+                      answer.is_unsure == either,
+                  "line %d: result %d", row->line, (int)answer.result);
     ck_assert_ptr_null(strchr(answer.detail, '@'));
-}
-END_TEST
-
-START_TEST(spec_5_1_before_a_recipient_is_named_it_is_us)
-{
-    static const char *const lines[] = {"550 5.1.1 unknown user", "451 4.2.0 later",
-                                        "554 no SMTP service here", "535 5.7.8 wrong password"};
-    for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
-        struct wf_mail_reply reply = read_reply(lines[i]);
-        struct wf_mail_answer answer = wf_mail_judge(WF_MAIL_BEFORE_RECIPIENT, &reply);
-        ck_assert_msg(answer.result == WF_MAIL_REFUSED_US && !answer.is_unsure, "%s", lines[i]);
-    }
-    /* we announce the length with the sender */
-    struct wf_mail_reply reply = read_reply("552 5.3.4 Message size exceeds fixed limit");
-    ck_assert_int_eq(wf_mail_judge(WF_MAIL_BEFORE_RECIPIENT, &reply).result, WF_MAIL_REJECTED);
 }
 END_TEST
 
@@ -169,9 +124,8 @@ int main(void)
     Suite *suite = suite_create("mail_judge");
     TCase *cases = tcase_create("SPEC 5.1");
     tcase_add_checked_fixture(cases, forget, NULL);
-    tcase_add_loop_test(cases, spec_5_1_refusals_of_a_recipient, 0,
-                        sizeof refusals / sizeof refusals[0]);
-    tcase_add_test(cases, spec_5_1_before_a_recipient_is_named_it_is_us);
+    case_table_read(&table, WF_SOURCE_DIR "/tests/table/mail_judge.cases");
+    tcase_add_loop_test(cases, spec_5_1_refusals, 0, table.count);
     tcase_add_test(cases, spec_5_1_codes_are_told_and_words_are_not);
     tcase_add_test(cases, spec_5_1_a_doubtful_refusal_is_believed_when_others_have_left_since);
     tcase_add_test(cases, spec_5_1_the_same_refusal_for_everybody_is_about_us);
@@ -181,5 +135,6 @@ int main(void)
     srunner_run_all(runner, CK_NORMAL);
     int failed = srunner_ntests_failed(runner);
     srunner_free(runner);
+    case_table_free(&table);
     return failed ? EXIT_FAILURE : EXIT_SUCCESS;
 }

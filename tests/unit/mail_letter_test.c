@@ -89,7 +89,7 @@ static void run_on_folder(const char *command)
 int main(void)
 {
     WF_ASSERT(mkdtemp(folder));
-    run_on_folder("cd '" WF_SOURCE_DIR "/deploy' && cp mail/*.txt policy/network.conf");
+    run_on_folder("cd '" WF_SOURCE_DIR "/deploy' && cp policy/network.conf");
     Suite *suite = suite_create("mail_letter");
     TCase *cases = tcase_create("SPEC 2.8");
     tcase_add_loop_test(cases, a_letter_says_what_the_policy_has, 0, G_N_ELEMENTS(letters));

@@ -132,7 +132,7 @@ START_TEST(spec_2_8_mistakes_are_found_with_file_and_line)
 }
 END_TEST
 
-START_TEST(spec_2_8_a_missing_file_is_named)
+START_TEST(spec_2_8_a_missing_file_is_the_shipped_one_and_a_missing_folder_is_named)
 {
     struct mail_templates *templates = NULL;
     struct wf_error error = {0};
@@ -140,8 +140,11 @@ START_TEST(spec_2_8_a_missing_file_is_named)
     copy_shipped();
     (void)snprintf(path, sizeof path, "%s/rating-thanks.txt", folder);
     ck_assert_int_eq(unlink(path), 0);
-    ck_assert_int_eq(mail_templates_load(&templates, folder, &error), -1);
-    ck_assert_ptr_nonnull(strstr(error.text, "rating-thanks.txt"));
+    ck_assert_msg(mail_templates_load(&templates, folder, &error) == 0, "%s", error.text);
+    ck_assert_ptr_nonnull(strstr(mail_template_find(templates, "rating-thanks")->body, "{{name}}"));
+    mail_templates_free(&templates);
+    ck_assert_int_eq(mail_templates_load(&templates, path, &error), -1);
+    ck_assert_ptr_nonnull(strstr(error.text, path));
 }
 END_TEST
 
@@ -164,7 +167,7 @@ int main(void)
                         (int)(sizeof sentences / sizeof sentences[0]));
     tcase_add_loop_test(cases, spec_2_8_mistakes_are_found_with_file_and_line, 0,
                         (int)(sizeof mistakes / sizeof mistakes[0]));
-    tcase_add_test(cases, spec_2_8_a_missing_file_is_named);
+    tcase_add_test(cases, spec_2_8_a_missing_file_is_the_shipped_one_and_a_missing_folder_is_named);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);
