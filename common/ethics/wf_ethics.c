@@ -48,13 +48,14 @@ static int take_text(struct wf_ethics *code, char *text, const char *path, struc
     text++;
     length = strlen(text);
     if (length > WF_ETHICS_TEXT || text[length - 1] != '\n')
-        return wf_fail(error, WF_CONFIG, "%s: the text has %d bytes at most and ends with a line",
+        return wf_fail(error, WF_CONFIG,
+                       "%s: the text can have at most %d bytes and must end with a line break",
                        path, WF_ETHICS_TEXT);
     memcpy(code->text, text, length + 1);
     for (const char *at = text; *at; number++) {
         size_t size = strcspn(at, "\n");
         if (size && !wf_text_is_clean(at, size, WF_ETHICS_TEXT))
-            return wf_fail(error, WF_CONFIG, "%s:%u: a control character", path,
+            return wf_fail(error, WF_CONFIG, "%s:%u: this line contains a control character", path,
                            number + 3 + has_earlier);
         at += size + 1;
     }

@@ -59,10 +59,11 @@ int http_networks_read(const char *text, struct http_networks *networks, struct 
         size_t length = strcspn(text, between);
         (void)snprintf(one, sizeof one, "%.*s", (int)length, text);
         if (length >= sizeof one || !read_network(one, networks))
-            return wf_fail(error, WF_CONFIG,
-                           "trusted_proxies: '%.*s' is no address or network such as 10.0.0.0/8, "
-                           "or there are more than %d",
-                           (int)length, text, HTTP_NETWORKS_MAX);
+            return wf_fail(
+                error, WF_CONFIG,
+                "trusted_proxies: '%.*s' is not an address or a network such as 10.0.0.0/8, "
+                "or there are more than %d",
+                (int)length, text, HTTP_NETWORKS_MAX);
         text += length;
     }
     return 0;

@@ -1,7 +1,11 @@
 #include "http_guard.h"
 
+#include "wf_say.h"
+
 #include <string.h>
 #include <strings.h>
+
+#include "http_texts.def"
 
 /* A run of the block; never empty pointers, never beyond it. */
 struct slice {
@@ -139,31 +143,31 @@ static bool path_is_clean(struct slice path)
 static struct http_guard_verdict judge_target(struct slice target)
 {
     if (!target.length || target.at[0] != '/')
-        return refuse(400, "The request target must begin with '/'.");
+        return refuse(400, TEXT_BAD_TARGET);
     const uint8_t *mark = memchr(target.at, '?', target.length);
     struct slice path = {target.at, mark ? (size_t)(mark - target.at) : target.length};
     struct slice query = {target.at + path.length, target.length - path.length};
     if (!path_is_clean(path))
-        return refuse(400, "The path holds a character or segment that is not allowed.");
+        return refuse(400, TEXT_BAD_PATH);
     if (!query_is_clean(query))
-        return refuse(400, "The query holds a character that is not allowed.");
+        return refuse(400, TEXT_BAD_QUERY);
     return pass;
 }
 
 static struct http_guard_verdict judge_method(struct slice method, struct head *head)
 {
     if (!method.length)
-        return refuse(400, "The request line has no method.");
+        return refuse(400, TEXT_NO_METHOD);
     for (size_t i = 0; i < method.length; i++) {
         if (!is_token_character(method.at[i]))
-            return refuse(400, "The request line is malformed.");
+            return refuse(400, TEXT_BAD_REQUEST_LINE);
     }
     if (slice_is(method, "POST"))
         head->method = METHOD_POST;
     else if (slice_is(method, "GET") || slice_is(method, "HEAD"))
         head->method = METHOD_READ;
     else
-        return refuse(405, "Only GET, HEAD and POST are served.");
+        return refuse(405, TEXT_BAD_METHOD);
     return pass;
 }
 
@@ -171,13 +175,13 @@ static struct http_guard_verdict judge_request_line(struct slice line, struct he
 {
     const uint8_t *first = memchr(line.at, ' ', line.length);
     if (!first)
-        return refuse(400, "The request line is malformed.");
+        return refuse(400, TEXT_BAD_REQUEST_LINE);
     struct slice method = {line.at, (size_t)(first - line.at)};
     const uint8_t *rest = first + 1;
     size_t left = line.length - method.length - 1;
     const uint8_t *second = memchr(rest, ' ', left);
     if (!second)
-        return refuse(400, "The request line is malformed.");
+        return refuse(400, TEXT_BAD_REQUEST_LINE);
     struct slice target = {rest, (size_t)(second - rest)};
     struct slice version = {second + 1, left - target.length - 1};
     struct http_guard_verdict verdict = judge_method(method, head);
@@ -186,8 +190,8 @@ static struct http_guard_verdict judge_request_line(struct slice line, struct he
     head->version_1_1 = slice_is(version, "HTTP/1.1");
     if (!head->version_1_1 && !slice_is(version, "HTTP/1.0"))
         return version.length >= 5 && memcmp(version.at, "HTTP/", 5) == 0
-                   ? refuse(505, "Only HTTP/1.0 and HTTP/1.1 are served.")
-                   : refuse(400, "The request line is malformed.");
+                   ? refuse(505, TEXT_BAD_VERSION)
+                   : refuse(400, TEXT_BAD_REQUEST_LINE);
     return judge_target(target);
 }
 
@@ -247,14 +251,14 @@ static struct http_guard_verdict note_header(struct slice name, struct slice val
         if (!slice_is_any_case(name, single_names[i]))
             continue;
         if (head->seen[i])
-            return refuse(400, "A header that may stand once stands twice.");
+            return refuse(400, TEXT_HEADER_TWICE);
         head->seen[i] = true;
         head->values[i] = value;
         return pass;
     }
     bool event = name.length > 3 && strncasecmp((const char *)name.at, "ce-", 3) == 0;
     if (event && !event_name_is_new(head, name))
-        return refuse(400, "A header that may stand once stands twice.");
+        return refuse(400, TEXT_HEADER_TWICE);
     return pass;
 }
 
@@ -262,44 +266,43 @@ static struct http_guard_verdict judge_header(struct slice line, struct head *he
 {
     const uint8_t *colon = memchr(line.at, ':', line.length);
     if (!colon || colon == line.at)
-        return refuse(400, "A header line has no name.");
+        return refuse(400, TEXT_NO_HEADER_NAME);
     struct slice name = {line.at, (size_t)(colon - line.at)};
     for (size_t i = 0; i < name.length; i++) {
         if (!is_token_character(name.at[i]))
-            return refuse(400, "A header name is malformed, or its line is folded.");
+            return refuse(400, TEXT_BAD_HEADER_NAME);
     }
     struct slice value = {colon + 1, line.length - name.length - 1};
     if (!value_is_clean(value))
-        return refuse(400, "A header value holds a control character.");
+        return refuse(400, TEXT_BAD_HEADER_VALUE);
     return note_header(name, trimmed(value), head);
 }
 
 static struct http_guard_verdict judge_host(const struct head *head)
 {
     if (!head->seen[SINGLE_HOST])
-        return head->version_1_1 ? refuse(400, "HTTP/1.1 needs a Host header.") : pass;
+        return head->version_1_1 ? refuse(400, TEXT_NO_HOST) : pass;
     struct slice host = head->values[SINGLE_HOST];
     for (size_t i = 0; i < host.length; i++) {
         uint8_t c = host.at[i];
         if (!is_alphanumeric(c) && (c == '\0' || !strchr(".-:[]_", c)))
-            return refuse(400, "The Host header is malformed.");
+            return refuse(400, TEXT_BAD_HOST);
     }
-    return host.length ? pass : refuse(400, "The Host header is empty.");
+    return host.length ? pass : refuse(400, TEXT_EMPTY_HOST);
 }
 
 const char *http_guard_too_large(size_t most)
 {
-    return most > HTTP_BODY_MAX ? "The batch is larger than 1 MiB."
-                                : "The body is larger than 128 KiB.";
+    return most > HTTP_BODY_MAX ? TEXT_BATCH_TOO_LARGE : TEXT_BODY_TOO_LARGE;
 }
 
 static struct http_guard_verdict judge_length(struct slice value, struct http_frame *frame)
 {
     if (!value.length || value.length > 10)
-        return refuse(400, "Content-Length is not a number.");
+        return refuse(400, TEXT_BAD_LENGTH);
     for (size_t i = 0; i < value.length; i++) {
         if (!is_digit(value.at[i]))
-            return refuse(400, "Content-Length is not a number.");
+            return refuse(400, TEXT_BAD_LENGTH);
         frame->length = frame->length * 10 + (size_t)(value.at[i] - '0');
     }
     return frame->length > frame->most ? refuse(413, http_guard_too_large(frame->most)) : pass;
@@ -318,11 +321,11 @@ static struct http_guard_verdict judge_body(const struct head *head, struct http
 {
     bool coded = head->seen[SINGLE_CODING], counted = head->seen[SINGLE_LENGTH];
     if (coded && counted)
-        return refuse(400, "Content-Length and Transfer-Encoding contradict each other.");
+        return refuse(400, TEXT_LENGTH_AND_CODING);
     if (coded && !head->version_1_1)
-        return refuse(400, "HTTP/1.0 has no Transfer-Encoding.");
+        return refuse(400, TEXT_CODING_IN_1_0);
     if (coded && !slice_is_any_case(head->values[SINGLE_CODING], "chunked"))
-        return refuse(501, "The only transfer coding served is chunked.");
+        return refuse(501, TEXT_BAD_CODING);
     frame->most = longest_body(head);
     if (counted) {
         struct http_guard_verdict verdict = judge_length(head->values[SINGLE_LENGTH], frame);
@@ -330,12 +333,12 @@ static struct http_guard_verdict judge_body(const struct head *head, struct http
             return verdict;
     }
     if (head->method == METHOD_READ && (coded || frame->length))
-        return refuse(400, "GET and HEAD carry no body.");
+        return refuse(400, TEXT_BODY_NOT_ALLOWED);
     if (head->method == METHOD_POST && !coded && !counted)
-        return refuse(411, "POST needs a Content-Length.");
+        return refuse(411, TEXT_NO_LENGTH);
     if (head->seen[SINGLE_EXPECT] &&
         !slice_is_any_case(head->values[SINGLE_EXPECT], "100-continue"))
-        return refuse(417, "The only expectation served is 100-continue.");
+        return refuse(417, TEXT_BAD_EXPECT);
     frame->chunked = coded;
     frame->expects = head->seen[SINGLE_EXPECT] && head->version_1_1;
     frame->keeps = head->version_1_1 && !head->closes;
@@ -352,7 +355,7 @@ static struct http_guard_verdict judge_block(struct slice block)
         size_t length = (size_t)(end - block.at); /* the block ends with a line end */
         struct slice line = {block.at, length};
         if (lines > HTTP_GUARD_HEADERS_MAX)
-            return refuse(431, "There are more than 64 header lines.");
+            return refuse(431, TEXT_TOO_MANY_HEADERS);
         struct http_guard_verdict verdict =
             lines++ ? judge_header(line, &head) : judge_request_line(line, &head);
         if (verdict.step != HTTP_GUARD_PASS)
@@ -387,13 +390,13 @@ struct http_guard_verdict http_guard(const uint8_t *bytes, size_t length)
     const uint8_t *line = length ? memmem(bytes, length, "\r\n", 2) : NULL;
     size_t line_length = line ? (size_t)(line - bytes) : length;
     if (!line_ends_are_clean((struct slice){bytes, block}))
-        return refuse(400, "A line does not end with CR LF, or holds a NUL byte.");
+        return refuse(400, TEXT_BAD_LINE_END);
     if (line && line_length == 0)
-        return refuse(400, "The request begins with an empty line.");
+        return refuse(400, TEXT_EMPTY_LINE);
     if (line_length > HTTP_GUARD_LINE_MAX)
-        return refuse(414, "The request line is longer than 4 KiB.");
+        return refuse(414, TEXT_LINE_TOO_LONG);
     if (block > HTTP_GUARD_BLOCK_MAX)
-        return refuse(431, "The headers are longer than 16 KiB.");
+        return refuse(431, TEXT_HEADERS_TOO_LONG);
     if (!end)
         return (struct http_guard_verdict){.step = HTTP_GUARD_MORE};
     return judge_block((struct slice){bytes, block - 2});

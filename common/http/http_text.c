@@ -93,7 +93,8 @@ int http_form_read(struct http_form *form, struct wf_bytes text, struct wf_error
         pairs += at[i] == '&';
     *form = (struct http_form){0};
     if (pairs > HTTP_FORM_PAIRS_MAX)
-        return wf_fail(error, WF_INVALID, "a form has at most %d fields", HTTP_FORM_PAIRS_MAX);
+        return wf_fail(error, WF_INVALID, "A form or query can have at most %d fields.",
+                       HTTP_FORM_PAIRS_MAX);
     form->pairs = calloc(pairs, sizeof *form->pairs);
     form->memory = malloc(left + 2 * pairs + 2);
     WF_ASSERT(form->pairs && form->memory);
@@ -103,7 +104,8 @@ int http_form_read(struct http_form *form, struct wf_bytes text, struct wf_error
         size_t length = end ? (size_t)(end - at) : left;
         if (length && !read_pair(form, at, length, &memory)) {
             http_form_fini(form);
-            return wf_fail(error, WF_INVALID, "the form holds a field that is not clean text");
+            return wf_fail(error, WF_INVALID,
+                           "A field contains a bad escape, invalid UTF-8, or a control character.");
         }
         at += end ? length + 1 : length;
         left -= end ? length + 1 : length;

@@ -6,6 +6,7 @@
 #include "http_listen.h"
 #include "http_places.h"
 #include "http_text.h"
+#include "wf_say.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -14,6 +15,8 @@
 #include <sys/socket.h>
 #include <time.h>
 #include <unistd.h>
+
+#include "http_texts.def"
 
 enum {
     LOBBY = WF_HTTP_SHARES_MAX, /* the share of those of whom no whole header block has come */
@@ -305,7 +308,7 @@ static void read_chunks(struct wf_http *http, struct connection *connection)
     if (connection->body.length > connection->longest_body)
         refuse(http, connection, 413, http_guard_too_large(connection->longest_body));
     else if (step == HTTP_CHUNKS_BAD)
-        refuse(http, connection, 400, "The chunked body is malformed.");
+        refuse(http, connection, 400, TEXT_BAD_CHUNKS);
     else if (step == HTTP_CHUNKS_DONE)
         handle(http, connection, wf_buffer_bytes(&connection->body), block);
     else
@@ -365,14 +368,14 @@ static void begin_request(struct wf_http *http, struct connection *connection)
     connection->is_cut = connection->frame.chunked || connection->frame.length;
     connection->path = http_path_decode(target, strcspn(target, "?"));
     if (!connection->path) {
-        refuse(http, connection, 400, "The path is not UTF-8.");
+        refuse(http, connection, 400, TEXT_PATH_NOT_UTF8);
         return;
     }
     if (!admit(http, connection, &place))
         return;
     connection->longest_body = place.longest_body;
     if (!take_place(http, connection, place.share, place.client))
-        refuse(http, connection, 503, "Too much is asked at once. Send the same again.");
+        refuse(http, connection, 503, TEXT_BUSY);
     else if (connection->frame.length > place.longest_body)
         refuse(http, connection, 413, http_guard_too_large(place.longest_body));
     else
@@ -585,7 +588,7 @@ void wf_http_close(struct wf_http **out)
     for (unsigned i = 0; i < HTTP_PLACES_MAX; i++) {
         struct connection *connection = &http->connections[i];
         if (connection->ticket)
-            refuse(http, connection, 503, "The service is stopping.");
+            refuse(http, connection, 503, TEXT_STOPPING);
         if (connection->fd >= 0)
             drop(http, connection);
     }

@@ -22,3 +22,12 @@ void model_optional(json_t *object, const char *name, const char *text)
     if (text && *text)
         model_text(object, name, text);
 }
+
+void model_say_values(json_t *object, const char *name, const char *text,
+                      const struct wf_value *values, size_t count)
+{
+    struct wf_buffer said = {0};
+    wf_say_values(&said, text, values, count);
+    model_text(object, name, wf_buffer_string(&said));
+    wf_buffer_fini(&said);
+}

@@ -72,7 +72,7 @@ static int append_value(struct render *render, const struct tag *tag)
         return 0;
     }
     if (!json_is_string(value))
-        return wf_fail(render->error, WF_BROKEN, "a template wants '%s', which the page has not",
+        return wf_fail(render->error, WF_BROKEN, "a template uses '%s', which its model lacks",
                        tag->name);
     if (tag->kind == '&') {
         wf_buffer_append(render->html, json_string_value(value), json_string_length(value));

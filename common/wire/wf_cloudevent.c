@@ -58,9 +58,9 @@ static const struct attribute {
     {"source", true, offsetof(struct wf_cloudevent, source), 256, is_source,
      "must be a URI reference of 1 to 256 ASCII characters"},
     {"type", true, offsetof(struct wf_cloudevent, type), 128, wf_text_is_type,
-     "must be the name of an event: small letters, digits, dots and hyphens"},
+     "must be the name of an event: lowercase letters, digits, dots, and hyphens"},
     {"subject", true, offsetof(struct wf_cloudevent, subject), 96, is_any_subject,
-     "must be application/<id> or person/<id>, a person's id with at most 47 characters"},
+     "must be application/<id> or person/<id>, where a person's ID has at most 47 characters"},
     {"time", false, AS_TIME, 40, is_time, "must be an RFC 3339 time"},
     {"datacontenttype", false, NOT_COPIED, VALUE_MAX, is_json, "must be application/json"},
 };
@@ -116,13 +116,13 @@ static int check_members(json_t *object, char path[static WF_PATH_MAX], struct w
         if (strcmp(name, "data") == 0)
             continue;
         if (strcmp(name, "data_base64") == 0)
-            return refuse(name, "is not taken: send the event's content as JSON in data", path,
+            return refuse(name, "is not supported: send the event's content as JSON in data", path,
                           error);
         if (length == 0 || length > 40 || name[length])
-            return refuse("?", "an attribute's name has only small letters and digits", path,
-                          error);
+            return refuse("?", "an attribute's name can have only lowercase letters and digits",
+                          path, error);
         if (json_is_object(value) || json_is_array(value))
-            return refuse(name, "must be a string, a number or a truth value", path, error);
+            return refuse(name, "must be a string, a number, or a boolean", path, error);
     }
     return 0;
 }

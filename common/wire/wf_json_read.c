@@ -27,7 +27,7 @@ static void *allocate(struct reader *reader, size_t size)
     ProtobufCAllocator *allocator = &reader->arena->allocator;
     void *memory = allocator->alloc(allocator->allocator_data, size);
     if (!memory)
-        (void)refuse(reader, "is more than fits in a message");
+        (void)refuse(reader, "is too large for a message");
     return memory;
 }
 
@@ -37,7 +37,7 @@ static bool read_text(struct reader *reader, const json_t *json, char **text)
         return refuse(reader, "must be a string");
     size_t length = json_string_length(json);
     if (memchr(json_string_value(json), 0, length))
-        return refuse(reader, "must not hold NUL");
+        return refuse(reader, "must not contain NUL");
     *text = allocate(reader, length + 1);
     if (!*text)
         return false;
@@ -48,7 +48,7 @@ static bool read_text(struct reader *reader, const json_t *json, char **text)
 static bool read_bytes(struct reader *reader, const json_t *json, ProtobufCBinaryData *bytes)
 {
     if (!json_is_string(json))
-        return refuse(reader, "must be a string of base64");
+        return refuse(reader, "must be a base64 string");
     const char *text = json_string_value(json);
     size_t length = json_string_length(json);
     bool url_safe = strpbrk(text, "-_") != NULL;
@@ -63,7 +63,7 @@ static bool read_bytes(struct reader *reader, const json_t *json, ProtobufCBinar
     if (text[strspn(text, "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/-_=")] ||
         sodium_base642bin(bytes->data, length / 4 * 3 + 3, text, length, NULL, &bytes->len, NULL,
                           variants[url_safe][padded]) != 0)
-        return refuse(reader, "must be a string of base64");
+        return refuse(reader, "must be a base64 string");
     return true;
 }
 
@@ -107,7 +107,7 @@ static bool read_number(struct reader *reader, const json_t *json, bool is_unsig
     } else if (json_is_string(json)) {
         good = number_in_text(json_string_value(json), is_unsigned, bits);
     }
-    return good || refuse(reader, is_unsigned ? "must be a whole number, not negative"
+    return good || refuse(reader, is_unsigned ? "must be a whole number, 0 or more"
                                               : "must be a whole number");
 }
 
@@ -117,7 +117,7 @@ static bool read_int32(struct reader *reader, const json_t *json, int32_t *numbe
     if (!read_number(reader, json, false, &bits))
         return false;
     if ((int64_t)bits < INT32_MIN || (int64_t)bits > INT32_MAX)
-        return refuse(reader, "must be a whole number of 32 bits");
+        return refuse(reader, "must be a whole number that fits in 32 bits");
     *number = (int32_t)(int64_t)bits;
     return true;
 }
@@ -128,7 +128,7 @@ static bool read_uint32(struct reader *reader, const json_t *json, uint32_t *num
     if (!read_number(reader, json, true, &bits))
         return false;
     if (bits > UINT32_MAX)
-        return refuse(reader, "must be a whole number of 32 bits");
+        return refuse(reader, "must be a whole number that fits in 32 bits");
     *number = (uint32_t)bits;
     return true;
 }
@@ -225,7 +225,7 @@ static bool read_field(struct reader *reader, const json_t *json,
         return read_list(reader, json, field, message);
     if (field->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) {
         if (*chosen != 0)
-            return refuse(reader, "cannot stand beside another member of its kind");
+            return refuse(reader, "cannot be given together with one of its alternatives");
         *chosen = field->id;
     }
     return read_value(reader, json, field, (char *)message + field->offset);
@@ -258,7 +258,7 @@ static bool read_member(struct reader *reader, const char *member, const json_t 
     const ProtobufCFieldDescriptor *field = find_member(descriptor, member);
     bool good = false;
     if (!field) {
-        (void)snprintf(reader->what, sizeof reader->what, "is no member of %s",
+        (void)snprintf(reader->what, sizeof reader->what, "is not a field of %s",
                        descriptor->short_name);
     } else {
         uint64_t bit = UINT64_C(1) << (unsigned)(field - descriptor->fields);

@@ -24,17 +24,17 @@ json_t *wf_json_load(struct wf_bytes text, struct wf_error *error)
     }
     switch ((int)json_error_code(&fault)) {
     case json_error_duplicate_key:
-        why = "gives a member twice";
+        why = "has a duplicate key";
         break;
     case json_error_null_character:
     case json_error_null_byte_in_key:
-        why = "holds a NUL character";
+        why = "contains a NUL character";
         break;
     case json_error_invalid_utf8:
         why = "is not UTF-8";
         break;
     case json_error_numeric_overflow:
-        why = "has a number that is too large (64 bit numbers can be given as strings)";
+        why = "has a number that is too large (64-bit numbers can be given as strings)";
         break;
     case json_error_stack_overflow:
         why = "is nested too deeply";

@@ -71,7 +71,8 @@ int wf_operator_verify(const uint8_t public_key[static WF_OPERATOR_PUBLIC],
     wf_buffer_fini(&text);
     if (in_time && signed_so)
         return 0;
-    return wf_fail(error, WF_DENIED,
-                   "the seal is not good: signed by another key, for something else, or more than "
-                   "ten minutes ago");
+    return wf_fail(
+        error, WF_DENIED,
+        "the seal is not valid: it was made with another key, for something else, or more than "
+        "ten minutes ago");
 }

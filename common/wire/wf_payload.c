@@ -23,5 +23,5 @@ void wf_payload_date(struct wf_payload_reader *reader, wf_date *to, const char *
     if (reader->bad || !from[0] || wf_date_parse(from, to))
         return;
     reader->bad = true;
-    (void)wf_fail(reader->error, WF_INVALID, "%s is no date", member);
+    (void)wf_fail(reader->error, WF_INVALID, "%s is not a date", member);
 }

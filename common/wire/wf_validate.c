@@ -97,10 +97,10 @@ static void explain(const struct wf_field_row *row, char text[static 120])
 {
     static const char *const fixed[WF_RULE_COUNT] = {
         [WF_RULE_SUBJECT] =
-            "application/<id> or person/<id>, a person's id with at most 47 characters",
+            "application/<id> or person/<id>, where a person's ID has at most 47 characters",
         [WF_RULE_TRACE] = "a W3C traceparent of version 00",
-        [WF_RULE_EMAIL] = "an address that mail can reach: name@domain, without spaces, double "
-                          "quotes, commas or brackets",
+        [WF_RULE_EMAIL] = ("an email address such as name@example.org, without spaces, double "
+                           "quotes, commas, or brackets"),
         [WF_RULE_Z85] = "a CURVE public key: 40 characters of Z85",
         [WF_RULE_CURRENCY] = "an ISO 4217 code of three capital letters",
         [WF_RULE_COUNTRY] = "an ISO 3166-1 code of two capital letters",
@@ -112,16 +112,16 @@ static void explain(const struct wf_field_row *row, char text[static 120])
         [WF_RULE_ID] = "characters of A-Z a-z 0-9 . _ ~ - and not begin with . or -",
         [WF_RULE_CODE] = "letters, digits or hyphens, the first a letter",
         [WF_RULE_KEY] = "visible ASCII characters",
-        [WF_RULE_SLUG] = "small letters, digits and single hyphens between them",
-        [WF_RULE_TYPE] = "small letters, digits, dots and hyphens",
+        [WF_RULE_SLUG] = "lowercase letters, digits, and single hyphens between them",
+        [WF_RULE_TYPE] = "lowercase letters, digits, dots, and hyphens",
         [WF_RULE_TOKEN] = "characters of A-Z a-z 0-9 - _",
-        [WF_RULE_TEXT] = "bytes of one line of text, without spaces at its ends",
+        [WF_RULE_TEXT] = "bytes of one line of text, without leading or trailing spaces",
         [WF_RULE_PROSE] = "bytes of text",
         [WF_RULE_ANSWER] = "bytes of text",
-        [WF_RULE_URL] = "bytes, beginning with https:// or http:// and a host, without user name",
+        [WF_RULE_URL] = "bytes, beginning with https:// or http:// and a host, without a user name",
     };
     if (row->rule == WF_RULE_DATE)
-        (void)snprintf(text, 120, "a real day as YYYY-MM-DD, year %" PRId64 " to %" PRId64,
+        (void)snprintf(text, 120, "a valid date as YYYY-MM-DD, year %" PRId64 " to %" PRId64,
                        row->least, row->most);
     else if (row->rule == WF_RULE_NUMBER)
         (void)snprintf(text, 120, "a whole number from %" PRId64 " to %" PRId64, row->least,
@@ -157,7 +157,7 @@ static bool check_seen(const char *text, const struct wf_field_row *row, struct 
     uint32_t unseen = row && row->rule == WF_RULE_ANSWER ? wf_text_unseen(text) : 0;
     if (unseen)
         (void)snprintf(fault->what, sizeof fault->what,
-                       "must not hold U+%04" PRIX32 ", which a reader would not see", unseen);
+                       "must not contain U+%04" PRIX32 ", which a reader would not see", unseen);
     return !unseen;
 }
 
@@ -170,8 +170,8 @@ static bool check_text(const struct value *value, struct fault *fault)
         return row->presence != WF_PRESENCE_REQUIRED || refuse(row, fault);
     if (!wf_text_is_readable(text, length, has_breaks(row))) {
         (void)snprintf(fault->what, sizeof fault->what,
-                       "must be UTF-8 without NUL, control characters and characters that turn "
-                       "the reading direction");
+                       "must be UTF-8 without NUL, control characters, or characters that change "
+                       "the text direction");
         return false;
     }
     if (!check_seen(text, row, fault))
@@ -187,7 +187,7 @@ static bool check_choice(const struct value *value, struct fault *fault)
     if (protobuf_c_enum_descriptor_get_value(type, number) && (number != 0 || !required))
         return true;
     (void)snprintf(fault->what, sizeof fault->what, "must be one of the names of %s%s",
-                   type->short_name, number ? "" : ", and not be left out");
+                   type->short_name, number ? "" : ", and it is required");
     return false;
 }
 
@@ -311,7 +311,7 @@ static bool check_message(const ProtobufCMessage *message, struct fault *fault)
     const struct wf_field_row *const *rows = wf_field_rows(descriptor);
     if (message->n_unknown_fields) {
         (void)snprintf(fault->path, sizeof fault->path, "#%u", message->unknown_fields[0].tag);
-        (void)snprintf(fault->what, sizeof fault->what, "is no field number of %s",
+        (void)snprintf(fault->what, sizeof fault->what, "is not a field number of %s",
                        descriptor->short_name);
         return false;
     }

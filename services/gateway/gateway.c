@@ -4,22 +4,25 @@
 #include "http_guard.h"
 #include "wf_bus.h"
 #include "wf_log.h"
+#include "wf_say.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "gateway_texts.def"
+
 enum { RECONNECT_MS = 2000 };
 
 const struct wf_setting gateway_settings[] = {
     {"http_address", WF_SETTING_TEXT, "127.0.0.1", 0, 0,
-     "Numeric address to listen on; put a TLS proxy in front of what the world may see."},
+     "Numeric address to listen on; use a TLS proxy for public access."},
     {"trusted_proxies", WF_SETTING_TEXT, "127.0.0.1, ::1", 0, 0,
-     "Addresses and networks of proxies that are believed whom they speak for (X-Forwarded-For)."},
+     "Addresses and networks of proxies whose X-Forwarded-For header is trusted."},
     {"http_port", WF_SETTING_NUMBER, "8080", 0, 65535, "Port of pages and of the HTTP door."},
     {"public_url", WF_SETTING_TEXT, "http://127.0.0.1:8080", 0, 0,
-     "Where the world reaches these pages. Elsewhere than on this machine, operations' pages want "
-     "their token."},
+     "Public address of these pages. Unless it is a sandbox on this machine, the operations pages "
+     "need their token."},
     {"policy_dir", WF_SETTING_TEXT, "deploy/policy", 0, 0,
      "Folder of the associations' policy files."},
     {"forms_dir", WF_SETTING_TEXT, "deploy/forms", 0, 0, "Folder of the rating forms."},
@@ -54,7 +57,7 @@ static int read_settings(struct gateway *gateway, struct wf_error *error)
     const struct wf_config *config = gateway->config;
     const char *token = wf_config_secret(config, "ops-token");
     if (token && (strlen(token) < 16 || strlen(token) >= sizeof gateway->ops_token))
-        return wf_fail(error, WF_CONFIG, "the secret ops-token has 16 to %zu characters",
+        return wf_fail(error, WF_CONFIG, "the secret ops-token must have 16 to %zu characters",
                        sizeof gateway->ops_token - 1);
     (void)snprintf(gateway->ops_token, sizeof gateway->ops_token, "%s", token ? token : "");
     (void)snprintf(gateway->mail_folder, sizeof gateway->mail_folder, "%s/mail",
@@ -103,6 +106,7 @@ void gateway_destroy(struct gateway **out)
     if (!gateway)
         return;
     wf_http_close(&gateway->http);
+    gateway_mail_close(gateway);
     wf_store_destroy(&gateway->intake.store);
     wf_store_destroy(&gateway->renewal.store);
     registry_feed_close(&gateway->registry);
@@ -122,10 +126,8 @@ static void send_no_route(struct gateway *gateway, const struct wf_http_request 
 {
     struct wf_buffer body = {0};
     struct wf_http_response response = {0};
-    http_problem(&response, &body, status,
-                 status == 405 ? "This address does not take this method."
-                               : "There is nothing at this address.",
-                 NULL, NULL);
+    http_problem(&response, &body, status, status == 405 ? TEXT_BAD_METHOD : TEXT_NO_ROUTE, NULL,
+                 NULL);
     if (status == 405)
         http_field(&response, "Allow", request->method == WF_HTTP_POST ? "GET, HEAD" : "POST");
     wf_http_answer(gateway->http, request->ticket, &response);
@@ -146,9 +148,9 @@ static void on_request(void *context, const struct wf_http_request *request)
     } else if (status == 405 || strncmp(request->path, "/v1/", 4) == 0) {
         send_no_route(gateway, request, status);
     } else {
-        struct gateway_frame frame = gateway_public_frame(gateway, request, "Not found", NULL);
-        gateway_send_message(gateway, request->ticket, status, &frame, "There is nothing here",
-                             "The address is not one of this service's, or no longer.", NULL);
+        struct gateway_frame frame = gateway_public_frame(gateway, request, TEXT_NOT_FOUND, NULL);
+        gateway_send_message(gateway, request->ticket, status, &frame, TEXT_NOT_FOUND,
+                             TEXT_NOT_FOUND_HELP, NULL);
     }
 }
 
@@ -224,6 +226,13 @@ int gateway_reload(struct gateway *gateway, struct wf_error *error)
     return 0;
 }
 
+const struct wf_edition *gateway_edition(const struct gateway *gateway,
+                                         const struct wf_association *association)
+{
+    return wf_policy_edition(association, wf_policy_local_date(gateway->policies, association,
+                                                               wf_worker_now(gateway->worker)));
+}
+
 /* ---- reading ---- */
 
 /* Both are connections to one Redis: what hangs for one would hang for the other, and nobody would be served. */
@@ -291,5 +300,6 @@ wf_time gateway_turn(struct gateway *gateway, wf_time now)
     wf_time next = feed_registry(gateway);
     gateway_read_beats(gateway);
     next = earlier(next, gateway->ops_read_at + GATEWAY_OPS_MS);
-    return earlier(next, wf_http_turn(gateway->http, now));
+    next = earlier(next, wf_http_turn(gateway->http, now));
+    return gateway_mail_turn(gateway) ? now : next;
 }

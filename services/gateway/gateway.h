@@ -43,7 +43,8 @@ struct gateway {
     bool is_https;       /* as the world reaches us */
     wf_time ops_links_after; /* wall; links made until then open nothing */
     char mail_folder[512];
-    bool sandbox_mail; /* no relay is set: kept mail is shown */
+    struct mail_scan *mail_scan; /* owned; NULL until /sandbox/mail is first opened */
+    bool sandbox_mail;           /* no relay is set: kept mail is shown */
     struct wf_policy_book *policies;
     struct wf_form_book *forms;
     struct wf_ethics_book *ethics;
@@ -77,7 +78,15 @@ extern const size_t gateway_setting_count;
 /* Reads the heartbeat rows when it is time. */
 void gateway_read_beats(struct gateway *gateway);
 
+/* Continues the listing for /sandbox/mail.  Returns true while there is more to do. */
+bool gateway_mail_turn(struct gateway *gateway);
+void gateway_mail_close(struct gateway *gateway);
+
 /* ---- for the handlers ---- */
+
+/* The association's rules in force today. */
+const struct wf_edition *gateway_edition(const struct gateway *gateway,
+                                         const struct wf_association *association);
 
 /* Notes how a read went: a failed one makes the reader reconnect; true if it went well. */
 bool gateway_read_went(struct gateway *gateway, struct gateway_reader *reader, int result,

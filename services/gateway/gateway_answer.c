@@ -1,10 +1,14 @@
 /* How the handlers answer. */
-#include "gateway.h"
 
+#include "gateway.h"
+#include "wf_json.h"
 #include "wf_log.h"
+#include "wf_say.h"
 
 #include <stdio.h>
 #include <stdlib.h>
+
+#include "gateway_texts.def"
 
 static void send_bytes(struct gateway *gateway, uint64_t ticket, unsigned status, const char *type,
                        const struct wf_buffer *body)
@@ -22,7 +26,7 @@ static void send_page(struct gateway *gateway, uint64_t ticket, unsigned status,
 {
     if (made != 0) {
         wf_log(WF_LOG_PAGE_BROKEN, "why=%s", error->text);
-        gateway_send_problem(gateway, ticket, 500, "The page could not be made.", NULL, NULL);
+        gateway_send_problem(gateway, ticket, 500, TEXT_PAGE_BROKEN, NULL, NULL);
     } else {
         send_bytes(gateway, ticket, status, "text/html; charset=utf-8", html);
     }
@@ -50,11 +54,8 @@ void gateway_send_message(struct gateway *gateway, uint64_t ticket, unsigned sta
 
 void gateway_send_json(struct gateway *gateway, uint64_t ticket, unsigned status, json_t *object)
 {
-    char *text = json_dumps(object, JSON_COMPACT);
     struct wf_buffer body = {0};
-    WF_ASSERT(text);
-    wf_buffer_text(&body, text);
-    free(text);
+    wf_json_dump(object, &body);
     json_decref(object);
     send_bytes(gateway, ticket, status, "application/json", &body);
     wf_buffer_fini(&body);

@@ -1,15 +1,18 @@
 /* Credentials of registry entries: what is asked of intake, which signs.  GATEWAY 4.4. */
-#include "gateway.h"
 
+#include "gateway.h"
 #include "gateway_labels.h"
 #include "registry_model.h"
 #include "wf_arena.h"
+#include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "gateway_texts.def"
 
 enum { ANSWER_ARENA = 256 * 1024 };
 
@@ -41,8 +44,7 @@ static void send_text(const struct badge_request *request, struct wf_bytes body)
 
 static void send_absent(const struct badge_request *request)
 {
-    gateway_send_problem(request->gateway, request->ticket, 404,
-                         "There is no such document here, or no longer.", NULL, NULL);
+    gateway_send_problem(request->gateway, request->ticket, 404, TEXT_NO_DOCUMENT, NULL, NULL);
 }
 
 /* Of the set the key of this name, alone. */
@@ -92,7 +94,7 @@ static void on_answer(void *context, const struct wf_outcome *outcome)
         send_answer(request, answer->text);
     } else if (outcome->reply == WF_REPLY_BUSY) {
         gateway_send_busy(request->gateway, request->ticket, 503, outcome->retry_after_ms,
-                          "The service that signs does not answer at the moment.");
+                          TEXT_SIGNER_BUSY);
     } else {
         send_absent(request);
     }
@@ -125,8 +127,7 @@ static void ask(struct badge_request *request, enum wf_message message, const ch
         return;
     }
     if (!gateway_kept_may_ask(&gateway->badges, gateway->monotonic)) {
-        gateway_send_busy(gateway, request->ticket, 503, WF_SECOND,
-                          "Too many of these are asked for at the moment.");
+        gateway_send_busy(gateway, request->ticket, 503, WF_SECOND, TEXT_SIGNER_BUSY);
         free(request);
         return;
     }
@@ -249,7 +250,7 @@ void serve_badge(void *context, const struct wf_http_request *request,
     (void)snprintf(made->place, sizeof made->place, "%s/%s", entry->row.association, entry->handle);
     (void)snprintf(made->disposition, sizeof made->disposition,
                    "attachment; filename=\"endorsement-%s.jwt\"",
-                   gateway_category_code(entry->row.category));
+                   wf_category_code(entry->row.category));
     ask(made, WF_MESSAGE_BADGE_ASKED, address, 0, &asked.base);
 }
 
@@ -258,18 +259,19 @@ void serve_entry(void *context, const struct wf_http_request *request,
 {
     struct gateway *gateway = context;
     const struct registry_entry *entry = find_entry(gateway, params);
-    struct gateway_frame frame =
-        gateway_public_frame(gateway, request, "Registry of endorsed professionals", NULL);
+    struct gateway_frame frame = gateway_public_frame(gateway, request, TEXT_REGISTRY, NULL);
     const struct wf_association *association =
         wf_policy_association(gateway->policies, params->values[0]);
     if (!entry || !association) {
-        gateway_send_message(gateway, request->ticket, 404, &frame, "No such entry",
-                             "This entry is not on the registry, or no longer.",
-                             "The front page lists the registries that are kept here.");
+        gateway_send_message(gateway, request->ticket, 404, &frame, TEXT_NO_ENTRY,
+                             TEXT_NO_ENTRY_HELP, TEXT_SEE_HOME_PAGE);
         return;
     }
-    gateway_send_html(
-        gateway, request->ticket, 200, "entry.html",
-        registry_entry_model(entry, association->id, association->name, association->disclaimer),
-        &frame);
+    const struct registry_page page = {.id = association->id,
+                                       .name = association->name,
+                                       .disclaimer = association->disclaimer,
+                                       .locale = association->locale,
+                                       .edition = gateway_edition(gateway, association)};
+    gateway_send_html(gateway, request->ticket, 200, "entry.html",
+                      registry_entry_model(entry, &page), &frame);
 }

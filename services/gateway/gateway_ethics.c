@@ -1,7 +1,11 @@
 /* /ethics/<association>: the code that applicants are asked to sign.  GATEWAY 4.5. */
+
 #include "gateway.h"
+#include "wf_say.h"
 
 #include <string.h>
+
+#include "gateway_texts.def"
 
 /* Paragraphs are set apart by an empty line; within one, a line end is a blank. */
 static json_t *paragraphs_of(const char *text)
@@ -25,10 +29,10 @@ void serve_ethics(void *context, const struct wf_http_request *request,
     struct gateway *gateway = context;
     const struct wf_association *association =
         wf_policy_association(gateway->policies, params->values[0]);
-    struct gateway_frame frame = gateway_public_frame(gateway, request, "Code of Ethics", NULL);
+    struct gateway_frame frame = gateway_public_frame(gateway, request, TEXT_ETHICS, NULL);
     if (!association) {
-        gateway_send_message(gateway, request->ticket, 404, &frame, "No such association",
-                             "The front page lists the associations that are served here.", NULL);
+        gateway_send_message(gateway, request->ticket, 404, &frame, TEXT_NO_ASSOCIATION,
+                             TEXT_SEE_HOME_PAGE, NULL);
         return;
     }
     const struct wf_ethics *code = wf_ethics_of(gateway->ethics, association->id);

@@ -1,43 +1,36 @@
 #include "gateway_labels.h"
 
-#include "wf_category_names.h"
-#include "wf_locale.h"
+#include "wf_say.h"
 
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
+
+#include "gateway_texts.def"
 
 /* By the number of the proto enum AgeLine. */
 static const char *const lines[GATEWAY_LINE_COUNT] = {"", "IMH", "ECMH"};
 
 /* By the number of the proto enum RaterRole. */
 static const char *const roles[] = {"",
-                                    "Current supervisor",
-                                    "Provider of reflective supervision",
-                                    "Teacher, trainer or consultant",
-                                    "Colleague",
-                                    "Person who receives reflective supervision from the applicant",
-                                    "Parent or recipient of services",
-                                    "Reference"};
+                                    TEXT_ROLE_SUPERVISOR,
+                                    TEXT_ROLE_PROVIDER,
+                                    TEXT_ROLE_TEACHER,
+                                    TEXT_ROLE_COLLEAGUE,
+                                    TEXT_ROLE_SUPERVISEE,
+                                    TEXT_ROLE_PARENT,
+                                    TEXT_ROLE_OTHER};
 
 static int in_range(int number, int count)
 {
     return number > 0 && number < count ? number : 0;
 }
 
-const char *gateway_category_code(int category)
+const char *gateway_abbreviation(const struct wf_edition *edition, int category, int line)
 {
-    return wf_category_code(category);
-}
-
-const char *gateway_category_label(int category, int line)
-{
-    return wf_category_name(category, line);
-}
-
-const char *gateway_category_short(int category, int line)
-{
-    return wf_category_short(category, line);
+    bool is_own =
+        strcmp(wf_category_title(edition, category, line), wf_category_name(category, line)) != 0;
+    return is_own ? "" : wf_category_short(category, line);
 }
 
 int gateway_category_find(const char *text)
@@ -68,11 +61,6 @@ int gateway_line_find(const char *text)
 const char *gateway_role_label(int role)
 {
     return roles[in_range(role, (int)(sizeof roles / sizeof roles[0]))];
-}
-
-void gateway_date_text(wf_date date, char text[static GATEWAY_DATE_TEXT])
-{
-    wf_locale_date("en-US", date, text);
 }
 
 void gateway_age_text(wf_time age, char text[static GATEWAY_AGE_TEXT])

@@ -3,23 +3,24 @@
 #define GATEWAY_LABELS_H
 
 #include "wf_bytes.h"
+#include "wf_category_names.h"
+#include "wf_locale.h"
 #include "wf_time.h"
 
-enum { GATEWAY_CATEGORY_COUNT = 9, GATEWAY_LINE_COUNT = 3 }; /* 0 is none */
-enum { GATEWAY_DATE_TEXT = 32, GATEWAY_AGE_TEXT = 32 };
+struct wf_edition;
 
-/* "" for a number that there is not. */
-const char *gateway_category_code(int category);
-const char *gateway_category_label(int category, int line);
-const char *gateway_category_short(int category, int line);
+enum { GATEWAY_CATEGORY_COUNT = 9, GATEWAY_LINE_COUNT = 3 }; /* 0 is none */
+enum { GATEWAY_AGE_TEXT = 32 };
+
+/* "IFS".  Empty if the association has its own name for the category, which the abbreviation would not fit. */
+const char *gateway_abbreviation(const struct wf_edition *edition, int category, int line);
 /* From a code ("MHM_C") or one of the short forms ("IMHM-C"), any case; 0 if it is none. */
 int gateway_category_find(const char *text);
 /* "IMH", "ECMH". */
 const char *gateway_line_code(int line);
 int gateway_line_find(const char *text);
 const char *gateway_role_label(int role);
-/* "21 November 2026". */
-void gateway_date_text(wf_date date, char text[static GATEWAY_DATE_TEXT]);
+
 /* "3 min", "2 d 4 h"; of a length of time in milliseconds. */
 void gateway_age_text(wf_time age, char text[static GATEWAY_AGE_TEXT]);
 

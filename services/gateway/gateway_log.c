@@ -1,17 +1,20 @@
 /* GET /v1/events and GET /v1/outcomes.  GATEWAY 2.3, 2.4. */
-#include "gateway.h"
 
+#include "gateway.h"
 #include "held_page.h"
 #include "wf_arena.h"
 #include "wf_cloudevent.h"
 #include "wf_outcome.h"
 #include "wf_outcomes.h"
+#include "wf_say.h"
 
 #include "endorse/v1/door.pb-c.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "gateway_texts.def"
 
 enum { LIMIT_DEFAULT = 100, OUTCOME_ARENA = 128 * 1024, COPY_AWAY_MS = 3000 };
 
@@ -54,7 +57,7 @@ bool gateway_query_read(struct gateway *gateway, const struct wf_http_request *r
 
 static void send_unreadable(struct gateway *gateway, uint64_t ticket)
 {
-    gateway_send_busy(gateway, ticket, 503, 2000, "The service cannot read just now. Ask again.");
+    gateway_send_busy(gateway, ticket, 503, 2000, TEXT_UNREADABLE);
 }
 
 /* ---- what is held ---- */
@@ -100,8 +103,7 @@ void serve_held(void *context, const struct wf_http_request *request,
         return;
     const char *field = held_query(&query, &page);
     if (field)
-        gateway_send_problem(gateway, request->ticket, 400, "This part of the query is malformed.",
-                             field, "invalid");
+        gateway_send_problem(gateway, request->ticket, 400, TEXT_BAD_QUERY, field, "invalid");
     else if (gateway_read_went(gateway, &gateway->intake,
                                held_page_read(&page, gateway->intake.store, place->id, &error),
                                &error))
@@ -144,7 +146,7 @@ static void send_outcomes(void *context, const struct wf_outcome_rows *rows,
     struct gateway *gateway = outcomes->gateway;
     if (error && rows->is_copy_away) {
         gateway_send_busy(gateway, outcomes->ticket, 503, COPY_AWAY_MS,
-                          "Older outcomes cannot be read just now. Ask again.");
+                          TEXT_OLD_OUTCOMES_UNREADABLE);
     } else if (gateway_read_went(gateway, &gateway->intake, error ? -1 : 0, error)) {
         json_t *object = json_object();
         (void)json_object_set_new(object, "outcomes", outcomes_json(rows));
@@ -177,11 +179,9 @@ void serve_outcomes(void *context, const struct wf_http_request *request,
     if (!place || !gateway_query_read(gateway, request, &query))
         return;
     if (!gateway_query_number(&query, "after", 0, 0, INT64_MAX, &after))
-        gateway_send_problem(gateway, request->ticket, 400, "after is a sequence number.", "after",
-                             "invalid");
+        gateway_send_problem(gateway, request->ticket, 400, TEXT_BAD_AFTER, "after", "invalid");
     else if (!gateway_query_number(&query, "limit", LIMIT_DEFAULT, 1, 500, &limit))
-        gateway_send_problem(gateway, request->ticket, 400, "limit is a number from 1 to 500.",
-                             "limit", "invalid");
+        gateway_send_problem(gateway, request->ticket, 400, TEXT_BAD_LIMIT, "limit", "invalid");
     else
         read_outcomes(gateway, request->ticket, place->id, after, limit);
     http_form_fini(&query);

@@ -1,64 +1,47 @@
 /* /sandbox/mail: the mail that was kept instead of sent.  GATEWAY 6. */
-#include "gateway.h"
 
+#include "gateway.h"
 #include "mail_view.h"
+#include "wf_say.h"
 
 #include <dirent.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "gateway_texts.def"
+
 static const char *const boxes[] = {"new", "cur"};
-enum { BOXES = 2, MAILS_MAX = 20000 };
+enum { BOXES = 2, FILES_PER_TURN = 128, VISITORS_MAX = 64 };
 
 struct found {
-    char file[MAIL_FILE_MAX + 1];
-    unsigned box;
     wf_time changed;
+    unsigned box;
+    char file[];
 };
-struct mailbox {
-    struct found *rows;
-    size_t count, capacity;
+struct visitor {
+    uint64_t ticket;
+    size_t page;
+    struct gateway_frame frame;
+};
+/* Sorting by date takes a stat() of every file, which can take seconds.  So the maildir is read a few files per
+ * turn, and other requests are served in between.  A visitor who arrives during a scan waits for the next one,
+ * which will include every email that was there when they asked. */
+struct mail_scan {
+    DIR *folder; /* of boxes[box], or NULL */
+    unsigned box;
+    GSequence *found;         /* newest first; NULL between scans */
+    unsigned waiting, served; /* this scan is for the first `served` visitors */
+    struct visitor visitors[VISITORS_MAX];
 };
 
-static void add(struct mailbox *mailbox, const struct found *found)
+static int newest_first(const void *left, const void *right, void *unused)
 {
-    if (mailbox->count == MAILS_MAX)
-        return;
-    if (mailbox->count == mailbox->capacity) {
-        mailbox->capacity = mailbox->capacity ? mailbox->capacity * 2 : 128;
-        mailbox->rows = realloc(mailbox->rows, mailbox->capacity * sizeof *mailbox->rows);
-        WF_ASSERT(mailbox->rows);
-    }
-    mailbox->rows[mailbox->count++] = *found;
-}
-
-static void list_box(const struct gateway *gateway, unsigned box, struct mailbox *mailbox)
-{
-    char path[sizeof gateway->mail_folder + 8];
-    struct dirent *entry;
-    struct stat status;
-    (void)snprintf(path, sizeof path, "%s/%s", gateway->mail_folder, boxes[box]);
-    DIR *folder = opendir(path);
-    while (folder && (entry = readdir(folder)) != NULL) {
-        struct found found = {.box = box};
-        if (!mail_file_is_valid(entry->d_name) ||
-            fstatat(dirfd(folder), entry->d_name, &status, AT_SYMLINK_NOFOLLOW) != 0 ||
-            !S_ISREG(status.st_mode))
-            continue;
-        memcpy(found.file, entry->d_name, strlen(entry->d_name) + 1); /* valid, so it fits */
-        found.changed = (wf_time)status.st_mtim.tv_sec * 1000 + status.st_mtim.tv_nsec / 1000000;
-        add(mailbox, &found);
-    }
-    if (folder)
-        (void)closedir(folder);
-}
-
-static int newest_first(const void *left, const void *right)
-{
+    (void)unused;
     const struct found *a = left, *b = right;
     if (a->changed != b->changed)
         return a->changed < b->changed ? 1 : -1;
@@ -89,22 +72,94 @@ static bool read_mail(const struct gateway *gateway, unsigned box, const char *f
 static bool is_served(struct gateway *gateway, const struct wf_http_request *request,
                       struct gateway_frame *frame)
 {
-    *frame = gateway_public_frame(gateway, request, "Mail that was not sent", "/sandbox/mail");
+    *frame = gateway_public_frame(gateway, request, TEXT_SANDBOX_MAIL, "/sandbox/mail");
     if (gateway->sandbox_mail)
         return gateway_admits_operator(gateway, request);
-    gateway_send_message(gateway, request->ticket, 404, frame, "There is nothing here",
-                         "The address is not one of this service's, or no longer.", NULL);
+    gateway_send_message(gateway, request->ticket, 404, frame, TEXT_NOT_FOUND, TEXT_NOT_FOUND_HELP,
+                         NULL);
     return false;
 }
 
-static size_t page_of(const struct wf_http_request *request, size_t pages)
+static void add_file(struct mail_scan *scan, const char *file)
 {
-    size_t page = 1;
-    const char *text = request->query;
-    if (strncmp(text, "page=", 5) == 0 && strspn(text + 5, "0123456789") == strlen(text + 5) &&
-        strlen(text + 5) < 6)
-        page = (size_t)strtoul(text + 5, NULL, 10);
-    return page < 1 ? 1 : page > pages ? pages : page;
+    struct stat status;
+    if (!mail_file_is_valid(file) ||
+        fstatat(dirfd(scan->folder), file, &status, AT_SYMLINK_NOFOLLOW) != 0 ||
+        !S_ISREG(status.st_mode))
+        return;
+    struct found *found = g_malloc(sizeof *found + strlen(file) + 1);
+    found->changed = (wf_time)status.st_mtim.tv_sec * 1000 + status.st_mtim.tv_nsec / 1000000;
+    found->box = scan->box;
+    memcpy(found->file, file, strlen(file) + 1);
+    (void)g_sequence_insert_sorted(scan->found, found, newest_first, NULL);
+}
+
+static void scan_next(const struct gateway *gateway, struct mail_scan *scan)
+{
+    if (!scan->folder) {
+        char *path = g_build_filename(gateway->mail_folder, boxes[scan->box], NULL);
+        scan->folder = opendir(path);
+        g_free(path);
+    }
+    const struct dirent *entry = scan->folder ? readdir(scan->folder) : NULL;
+    if (entry) {
+        add_file(scan, entry->d_name);
+        return;
+    }
+    if (scan->folder)
+        (void)closedir(scan->folder);
+    scan->folder = NULL;
+    scan->box++;
+}
+
+static void send_list(struct gateway *gateway, GSequence *all, const struct visitor *visitor)
+{
+    size_t count = (size_t)g_sequence_get_length(all), shown = 0;
+    size_t pages = count ? (count + MAIL_PAGE_ROWS - 1) / MAIL_PAGE_ROWS : 1;
+    size_t page = MIN(visitor->page, pages);
+    struct mail *mails = g_malloc0_n(MAIL_PAGE_ROWS, sizeof *mails);
+    for (size_t i = (page - 1) * MAIL_PAGE_ROWS; i < count && i < page * MAIL_PAGE_ROWS; i++) {
+        const struct found *found = g_sequence_get(g_sequence_get_iter_at_pos(all, (int)i));
+        shown += read_mail(gateway, found->box, found->file, &mails[shown], NULL);
+    }
+    gateway_send_html(gateway, visitor->ticket, 200, "mail_list.html",
+                      mail_list_model(mails, shown, page, pages, count), &visitor->frame);
+    g_free(mails);
+}
+
+bool gateway_mail_turn(struct gateway *gateway)
+{
+    struct mail_scan *scan = gateway->mail_scan;
+    if (!scan || !scan->waiting)
+        return false;
+    if (!scan->found) {
+        scan->found = g_sequence_new(g_free);
+        scan->box = 0;
+        scan->served = scan->waiting;
+    }
+    for (unsigned i = 0; i < FILES_PER_TURN && scan->box < BOXES; i++)
+        scan_next(gateway, scan);
+    if (scan->box < BOXES)
+        return true;
+    send_list(gateway, scan->found, &scan->visitors[0]);
+    scan->waiting--;
+    memmove(&scan->visitors[0], &scan->visitors[1], scan->waiting * sizeof scan->visitors[0]);
+    if (--scan->served == 0) {
+        g_sequence_free(scan->found);
+        scan->found = NULL;
+    }
+    return true; /* the connection may have another request queued */
+}
+
+void gateway_mail_close(struct gateway *gateway)
+{
+    struct mail_scan *scan = gateway->mail_scan;
+    if (scan && scan->folder)
+        (void)closedir(scan->folder);
+    if (scan && scan->found)
+        g_sequence_free(scan->found);
+    g_free(scan);
+    gateway->mail_scan = NULL;
 }
 
 void serve_mail_list(void *context, const struct wf_http_request *request,
@@ -112,26 +167,20 @@ void serve_mail_list(void *context, const struct wf_http_request *request,
 {
     struct gateway *gateway = context;
     struct gateway_frame frame;
-    struct mailbox mailbox = {0};
-    struct mail *mails;
-    size_t shown = 0;
+    guint64 page = 1; /* also for a number that cannot be read */
     (void)params;
     if (!is_served(gateway, request, &frame))
         return;
-    for (unsigned box = 0; box < BOXES; box++)
-        list_box(gateway, box, &mailbox);
-    if (mailbox.count)
-        qsort(mailbox.rows, mailbox.count, sizeof *mailbox.rows, newest_first);
-    size_t pages = mailbox.count ? (mailbox.count + MAIL_PAGE_ROWS - 1) / MAIL_PAGE_ROWS : 1;
-    size_t page = page_of(request, pages);
-    mails = calloc(MAIL_PAGE_ROWS, sizeof *mails);
-    WF_ASSERT(mails);
-    for (size_t i = (page - 1) * MAIL_PAGE_ROWS; i < mailbox.count && shown < MAIL_PAGE_ROWS; i++)
-        shown += read_mail(gateway, mailbox.rows[i].box, mailbox.rows[i].file, &mails[shown], NULL);
-    gateway_send_html(gateway, request->ticket, 200, "mail_list.html",
-                      mail_list_model(mails, shown, page, pages, mailbox.count), &frame);
-    free(mails);
-    free(mailbox.rows);
+    if (g_str_has_prefix(request->query, "page="))
+        (void)g_ascii_string_to_unsigned(request->query + strlen("page="), 10, 1, G_MAXINT, &page,
+                                         NULL);
+    if (!gateway->mail_scan)
+        gateway->mail_scan = g_malloc0(sizeof *gateway->mail_scan);
+    struct mail_scan *scan = gateway->mail_scan;
+    if (scan->waiting == VISITORS_MAX)
+        gateway_send_busy(gateway, request->ticket, 503, WF_SECOND, TEXT_BUSY);
+    else
+        scan->visitors[scan->waiting++] = (struct visitor){request->ticket, page, frame};
 }
 
 void serve_mail(void *context, const struct wf_http_request *request,
@@ -151,7 +200,7 @@ void serve_mail(void *context, const struct wf_http_request *request,
         gateway_send_html(gateway, request->ticket, 200, "mail.html",
                           mail_model(&mail, wf_buffer_bytes(&body)), &frame);
     else
-        gateway_send_message(gateway, request->ticket, 404, &frame, "There is no such mail",
-                             "It may have been removed since the list was made.", NULL);
+        gateway_send_message(gateway, request->ticket, 404, &frame, TEXT_NO_MAIL, TEXT_NO_MAIL_HELP,
+                             NULL);
     wf_buffer_fini(&body);
 }

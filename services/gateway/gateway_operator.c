@@ -1,13 +1,16 @@
 /* Who may see operations' pages.  GATEWAY 5.1. */
-#include "gateway.h"
 
+#include "gateway.h"
 #include "wf_log.h"
 #include "wf_ops_pass.h"
+#include "wf_say.h"
 
 #include <sodium.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
+
+#include "gateway_texts.def"
 
 enum { LINK_MS = 24 * 3600 * 1000, SESSION_S = 12 * 3600 };
 
@@ -61,28 +64,23 @@ bool gateway_is_operator(const struct gateway *gateway, const struct wf_http_req
             session_holds(gateway, request));
 }
 
-static const char *const how_to_enter =
-    "On the machine itself, `endorsectl ops link` prints a link that opens it. Programs send the "
-    "token as Authorization: Bearer <token>; it is the line ops-token in secrets/gateway.secrets "
-    "of "
-    "the installation's folder.";
-
 /* The page for whom the browser's question for a password has not helped; else a problem for programs. */
 static int refusal(struct gateway *gateway, const struct wf_http_request *request,
                    struct wf_http_response *response, struct wf_buffer *body)
 {
-    static const char what[] = "This page is for operations.";
     const char *accept = wf_http_header(request, "Accept");
-    struct gateway_frame frame = gateway_public_frame(gateway, request, "Operations", NULL);
+    struct gateway_frame frame = gateway_public_frame(gateway, request, TEXT_OPERATIONS, NULL);
     struct wf_error error = {0};
     char detail[400];
     if (accept && strstr(accept, "text/html")) {
         *response = (struct wf_http_response){.status = 401, .type = "text/html; charset=utf-8"};
-        int made = gateway_message_page(&frame, what, how_to_enter, NULL, body, &error);
+        int made = gateway_message_page(&frame, TEXT_OPS_ONLY, TEXT_OPS_FOR_PEOPLE,
+                                        TEXT_OPS_FOR_PROGRAMS, body, &error);
         response->body = wf_buffer_bytes(body);
         return made;
     }
-    (void)snprintf(detail, sizeof detail, "%s %s", what, how_to_enter);
+    (void)snprintf(detail, sizeof detail, "%s %s %s", TEXT_OPS_ONLY, TEXT_OPS_FOR_PEOPLE,
+                   TEXT_OPS_FOR_PROGRAMS);
     http_problem(response, body, 401, detail, NULL, "ops-token");
     return 0;
 }
@@ -95,16 +93,12 @@ bool gateway_admits_operator(struct gateway *gateway, const struct wf_http_reque
         return true;
     wf_log(WF_LOG_DENIED, "what=operations");
     if (!*gateway->ops_token) {
-        gateway_send_problem(gateway, request->ticket, 403,
-                             "Operations' pages are shown on this machine only; give the gateway a "
-                             "secret ops-token to read them from elsewhere.",
-                             NULL, NULL);
+        gateway_send_problem(gateway, request->ticket, 403, TEXT_OPS_LOCAL_ONLY, NULL, NULL);
     } else if (refusal(gateway, request, &response, &body) == 0) {
         http_field(&response, "WWW-Authenticate", "Basic realm=\"operations\"");
         wf_http_answer(gateway->http, request->ticket, &response);
     } else {
-        gateway_send_problem(gateway, request->ticket, 500, "The page could not be made.", NULL,
-                             NULL);
+        gateway_send_problem(gateway, request->ticket, 500, TEXT_PAGE_BROKEN, NULL, NULL);
     }
     wf_buffer_fini(&body);
     return false;
@@ -127,11 +121,9 @@ void serve_ops_enter(void *context, const struct wf_http_request *request,
     struct gateway *gateway = context;
     char pass[WF_OPS_PASS_TEXT], cookie[200];
     if (request->method != WF_HTTP_GET || !link_opens(gateway, params->values[0])) {
-        struct gateway_frame frame = gateway_public_frame(gateway, request, "Operations", NULL);
-        gateway_send_message(gateway, request->ticket, 403, &frame,
-                             "This link opens nothing any more",
-                             "A link to the page of operations is good once, and for a day.",
-                             "On the machine itself, endorsectl ops link prints another.");
+        struct gateway_frame frame = gateway_public_frame(gateway, request, TEXT_OPERATIONS, NULL);
+        gateway_send_message(gateway, request->ticket, 403, &frame, TEXT_OPS_DEAD_LINK,
+                             TEXT_OPS_DEAD_LINK_WHY, TEXT_OPS_DEAD_LINK_HELP);
         return;
     }
     wf_ops_pass_make(gateway->ops_token, WF_OPS_SESSION, wall(gateway), pass);

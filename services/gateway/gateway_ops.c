@@ -1,7 +1,8 @@
 /* /ops, /ops/dead/<program>, /metrics.  GATEWAY 5. */
-#include "gateway.h"
 
+#include "gateway.h"
 #include "wf_arena.h"
+#include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -9,6 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
+
+#include "gateway_texts.def"
 
 enum { DEAD_LETTERS = 100, DEAD_ARENA = 256 * 1024 };
 
@@ -23,16 +26,13 @@ static const char *tier_sentence(const struct gateway *gateway)
 {
     switch (gateway->tier[0]) {
     case 'A':
-        return "A \xe2\x80\x93 one Redis node; every commit is on its disk before it is "
-               "acknowledged. Losing that disk loses what was not copied.";
+        return TEXT_TIER_A;
     case 'B':
-        return "B \xe2\x80\x93 Redis with replicas; a failover may lose what no replica had "
-               "acknowledged.";
+        return TEXT_TIER_B;
     case 'C':
-        return "C \xe2\x80\x93 Redis Cluster; a failover may lose what no replica had "
-               "acknowledged.";
+        return TEXT_TIER_C;
     default:
-        return "unknown; set durability_tier to A, B or C.";
+        return TEXT_TIER_UNKNOWN;
     }
 }
 
@@ -145,7 +145,7 @@ void serve_ops(void *context, const struct wf_http_request *request,
                const struct http_params *params)
 {
     struct gateway *gateway = context;
-    struct gateway_frame frame = gateway_public_frame(gateway, request, "Operations", "/ops");
+    struct gateway_frame frame = gateway_public_frame(gateway, request, TEXT_OPERATIONS, "/ops");
     (void)params;
     if (!gateway_admits_operator(gateway, request))
         return;
@@ -210,8 +210,7 @@ static void answer_dead(struct dead_question *question)
 {
     json_t *model = json_object();
     model_text(model, "program", question->program);
-    model_optional(model, "problem",
-                   question->failed ? "Not every instance answered; there may be more." : NULL);
+    model_optional(model, "problem", question->failed ? TEXT_DEAD_LETTERS_INCOMPLETE : NULL);
     model_flag(model, "letters_any", json_array_size(question->letters) > 0);
     (void)json_object_set_new(model, "letters", question->letters);
     gateway_send_html(question->gateway, question->ticket, question->failed ? 503 : 200,
@@ -268,15 +267,14 @@ void serve_ops_dead(void *context, const struct wf_http_request *request,
     if (!gateway_admits_operator(gateway, request))
         return;
     if (!wf_service_find(params->values[0], &service) || service >= WF_GATEWAY) {
-        gateway_send_problem(gateway, request->ticket, 404, "There is no such program.", NULL,
-                             NULL);
+        gateway_send_problem(gateway, request->ticket, 404, TEXT_NO_PROGRAM, NULL, NULL);
         return;
     }
     struct dead_question *question = calloc(1, sizeof *question);
     WF_ASSERT(question);
     question->gateway = gateway;
     question->ticket = request->ticket;
-    question->frame = gateway_public_frame(gateway, request, "Dead letters", "/ops");
+    question->frame = gateway_public_frame(gateway, request, TEXT_DEAD_LETTERS, "/ops");
     question->frame.wide = true;
     question->letters = json_array();
     question->unanswered = wf_config_instances(gateway->config, service);

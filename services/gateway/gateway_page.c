@@ -1,10 +1,13 @@
 #include "gateway_page.h"
 
 #include "gateway_assets.h"
+#include "wf_say.h"
 #include "wf_template.h"
 
 #include <stdio.h>
 #include <string.h>
+
+#include "gateway_texts.def"
 
 static void add_link(json_t *links, const struct gateway_frame *frame, const char *href,
                      const char *text)
@@ -25,19 +28,17 @@ static json_t *frame_model(const struct gateway_frame *frame, const struct wf_bu
     model_text(model, "title", title);
     model_text(model, "kind", frame->wide ? "wide" : "");
     model_flag(model, "quiet", frame->quiet);
-    add_link(links, frame, "/", "Registries");
+    add_link(links, frame, "/", TEXT_REGISTRIES);
     if (frame->local)
-        add_link(links, frame, "/ops", "Operations");
+        add_link(links, frame, "/ops", TEXT_OPERATIONS);
     if (frame->local && frame->sandbox)
-        add_link(links, frame, "/sandbox/mail", "Mail");
+        add_link(links, frame, "/sandbox/mail", TEXT_MAIL);
     json_t *wrapper = json_object();
     (void)json_object_set_new(wrapper, "each", links);
     (void)json_object_set_new(model, "links", wrapper);
     (void)json_object_set_new(model, "content",
                               json_stringn_nocheck((const char *)content->data, content->length));
-    model_text(model, "footer",
-               frame->quiet ? "This page belongs to you alone: please do not pass its address on."
-                            : "An endorsement is not a licence. Each registry says what it is.");
+    model_text(model, "footer", frame->quiet ? TEXT_FOOTER_PRIVATE : TEXT_FOOTER);
     return model;
 }
 
@@ -57,15 +58,28 @@ int gateway_page(const char *name, json_t *model, const struct gateway_frame *fr
     return result;
 }
 
+/* What stands between backticks is shown as code. */
+static json_t *paragraph_model(const char *text)
+{
+    json_t *parts = json_array();
+    for (bool is_code = false; *text; is_code = !is_code) {
+        size_t length = strcspn(text, "`");
+        (void)json_array_append_new(parts,
+                                    json_pack("{s:s%}", is_code ? "code" : "words", text, length));
+        text += length + (text[length] != '\0');
+    }
+    return json_pack("{s:o}", "parts", parts);
+}
+
 int gateway_message_page(const struct gateway_frame *frame, const char *heading, const char *first,
                          const char *second, struct wf_buffer *html, struct wf_error *error)
 {
     json_t *model = json_object();
     json_t *paragraphs = json_array();
     model_text(model, "heading", heading);
-    (void)json_array_append_new(paragraphs, json_string(first));
+    (void)json_array_append_new(paragraphs, paragraph_model(first));
     if (second)
-        (void)json_array_append_new(paragraphs, json_string(second));
+        (void)json_array_append_new(paragraphs, paragraph_model(second));
     (void)json_object_set_new(model, "paragraphs", paragraphs);
     return gateway_page("message.html", model, frame, html, error);
 }

@@ -1,17 +1,19 @@
 /* Front page, files and health. */
-#include "gateway.h"
 
+#include "gateway.h"
 #include "gateway_assets.h"
 #include "http_asset.h"
+#include "wf_say.h"
 
 #include <string.h>
+
+#include "gateway_texts.def"
 
 void serve_front(void *context, const struct wf_http_request *request,
                  const struct http_params *params)
 {
     struct gateway *gateway = context;
-    struct gateway_frame frame =
-        gateway_public_frame(gateway, request, "Registries of endorsed professionals", "/");
+    struct gateway_frame frame = gateway_public_frame(gateway, request, TEXT_FRONT, "/");
     json_t *model = json_object();
     json_t *associations = json_array();
     (void)params;

@@ -1,12 +1,15 @@
 /* /questions/<association>/<category>-<line>: what raters will be asked, for applicants to read.  GATEWAY 3.5. */
-#include "gateway.h"
 
+#include "gateway.h"
 #include "rate_model.h"
+#include "wf_say.h"
 #include "wf_worker.h"
 
 #include "endorse/v1/events.pb-c.h"
 
 #include <string.h>
+
+#include "gateway_texts.def"
 
 /* "MHS-IMH"; false for anything else. */
 static bool read_designation(const char *text, int *category, int *age_line)
@@ -45,17 +48,15 @@ void serve_questions(void *context, const struct wf_http_request *request,
                      const struct http_params *params)
 {
     struct gateway *gateway = context;
-    struct gateway_frame frame = gateway_public_frame(gateway, request, "Reference questions", "");
+    struct gateway_frame frame = gateway_public_frame(gateway, request, TEXT_QUESTIONS, "");
     struct rate_view view = {.token = "", .applicant = "", .due = WF_NO_DATE};
     const struct wf_association *association =
         wf_policy_association(gateway->policies, params->values[0]);
     if (association && read_designation(params->values[1], &view.category, &view.age_line))
         view.form = form_of(gateway, &view, association);
     if (!view.form) {
-        gateway_send_message(gateway, request->ticket, 404, &frame, "There are no such questions",
-                             "The association does not offer this category, or not for this age "
-                             "line.",
-                             NULL);
+        gateway_send_message(gateway, request->ticket, 404, &frame, TEXT_NO_QUESTIONS,
+                             TEXT_NO_QUESTIONS_HELP, NULL);
         return;
     }
     view.association = association->name;

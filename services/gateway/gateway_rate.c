@@ -1,16 +1,20 @@
 /* The rater's pages and acts.  GATEWAY 3. */
-#include "gateway.h"
 
+#include "gateway.h"
 #include "rate_model.h"
 #include "wf_arena.h"
 #include "wf_link.h"
 #include "wf_people.h"
+#include "wf_say.h"
 #include "wf_seal.h"
 
+#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+
+#include "gateway_texts.def"
 
 enum { PAGE_ARENA = 256 * 1024, KEY_TEXT = 33, REASON_MAX = 1000 };
 
@@ -35,7 +39,7 @@ struct rating {
     struct wf_buffer page; /* the owner's answer to RatingView, packed; empty: none */
 };
 
-static const struct gateway_frame quiet = {.title = "Reference rating", .quiet = true};
+static const struct gateway_frame quiet = {.title = TEXT_RATING, .quiet = true};
 
 static void finish(struct rating *rating)
 {
@@ -48,11 +52,8 @@ static void finish(struct rating *rating)
 void gateway_send_dead_link(struct gateway *gateway, uint64_t ticket)
 {
     gateway->counters[GATEWAY_LINKS_DEAD]++;
-    gateway_send_message(
-        gateway, ticket, 404, &quiet, "This link is no longer valid",
-        "It may have been used already, replaced by a newer one, or its time may have ended.",
-        "If you still wish to answer, please ask the association or the applicant for a new "
-        "link.");
+    gateway_send_message(gateway, ticket, 404, &quiet, TEXT_DEAD_LINK, TEXT_DEAD_LINK_WHY,
+                         TEXT_DEAD_LINK_HELP);
 }
 
 static void dead(struct rating *rating)
@@ -99,8 +100,7 @@ static void act_key(const struct rating *rating, enum wf_message message,
                          (long long)rating->gateway->monotonic);
     wf_pack(payload, &text);
     wf_sha256(wf_buffer_bytes(&text), digest);
-    for (int i = 0; i < (KEY_TEXT - 1) / 2; i++)
-        (void)snprintf(key + i * 2, 3, "%02x", digest[i]);
+    (void)sodium_bin2hex(key, KEY_TEXT, digest, (KEY_TEXT - 1) / 2);
     explicit_bzero(text.data, text.length);
     wf_buffer_fini(&text);
 }
@@ -124,7 +124,7 @@ static void name_applicant(struct gateway *gateway, const char *id, struct wf_pe
             wf_people_read(gateway->intake.store, gateway->person_key, card, 1, &error), &error);
     }
     if (!*card->name)
-        (void)snprintf(card->name, sizeof card->name, "the applicant");
+        (void)snprintf(card->name, sizeof card->name, "%s", TEXT_THE_APPLICANT);
 }
 
 /* false: the owner's page cannot be read or its form is not here. */
@@ -143,18 +143,19 @@ static bool show(struct rating *rating, struct shown *shown)
     const struct wf_association *association =
         wf_policy_association(gateway->policies, shown->page->association);
     name_applicant(gateway, shown->page->applicant_id, &shown->applicant);
-    shown->view = (struct rate_view){.token = rating->token,
-                                     .association =
-                                         association ? association->name : shown->page->association,
-                                     .locale = association ? association->locale : NULL,
-                                     .applicant = shown->applicant.name,
-                                     .category = (int)shown->page->category,
-                                     .age_line = (int)shown->page->age_line,
-                                     .role = (int)shown->page->role,
-                                     .waived = shown->page->waived,
-                                     .promise = (enum wf_form_promise)shown->page->promise,
-                                     .due = WF_NO_DATE,
-                                     .form = form};
+    shown->view = (struct rate_view){
+        .token = rating->token,
+        .association = association ? association->name : shown->page->association,
+        .locale = association ? association->locale : NULL,
+        .edition = association ? gateway_edition(gateway, association) : NULL,
+        .applicant = shown->applicant.name,
+        .category = (int)shown->page->category,
+        .age_line = (int)shown->page->age_line,
+        .role = (int)shown->page->role,
+        .waived = shown->page->waived,
+        .promise = (enum wf_form_promise)shown->page->promise,
+        .due = WF_NO_DATE,
+        .form = form};
     (void)wf_date_parse(shown->page->due_on, &shown->view.due);
     return true;
 }
@@ -171,7 +172,7 @@ static void send_form(struct rating *rating, const struct shown *shown, unsigned
 {
     struct gateway_frame frame = quiet;
     if (findings->count)
-        frame.title = "Please check your answers";
+        frame.title = TEXT_CHECK_ANSWERS;
     gateway_send_html(rating->gateway, rating->ticket, status, "rate_form.html",
                       rate_form_model(&shown->view, input, findings, notice), &frame);
 }
@@ -217,9 +218,8 @@ static void send_unavailable(struct rating *rating)
     if (rating->want >= WANT_BEGIN)
         send_again(rating);
     else
-        gateway_send_message(
-            rating->gateway, rating->ticket, 503, &quiet, "Please try again in a moment",
-            "The service cannot show the form just now. Your link stays valid.", NULL);
+        gateway_send_message(rating->gateway, rating->ticket, 503, &quiet, TEXT_TRY_AGAIN,
+                             TEXT_FORM_UNAVAILABLE, NULL);
 }
 
 /* ---- acts ---- */
@@ -228,9 +228,7 @@ static void send_taken(struct rating *rating, const struct shown *shown)
 {
     char location[WF_LINK_TEXT + 16];
     if (rating->want == WANT_SAVE) {
-        send_posted(
-            rating, shown, 200,
-            (struct rate_notice){.done = "Saved. Come back with the same link whenever you like."});
+        send_posted(rating, shown, 200, (struct rate_notice){.done = TEXT_SAVED});
         return;
     }
     if (rating->want == WANT_BEGIN)
@@ -246,9 +244,7 @@ static void send_not_taken(struct rating *rating, const struct shown *shown,
                            const struct wf_outcome *outcome)
 {
     bool busy = outcome->reply == WF_REPLY_BUSY;
-    const char *why = busy ? "The service could not take it just now. Nothing is lost: please send "
-                             "it again in a moment."
-                           : outcome->text;
+    const char *why = busy ? TEXT_NOT_SAVED : outcome->text;
     rating->gateway->counters[GATEWAY_RATINGS_REFUSED]++;
     if (rating->want == WANT_BEGIN)
         gateway_send_html(rating->gateway, rating->ticket, busy ? 503 : 422, "rate_intro.html",
@@ -350,7 +346,7 @@ static bool reason_sent_back(struct rating *rating, const struct shown *shown)
 {
     if (strlen(posted(rating, "reason")) <= REASON_MAX)
         return false;
-    send_decline_page(rating, shown, 422, "This reason is too long; please shorten it.");
+    send_decline_page(rating, shown, 422, TEXT_REASON_TOO_LONG);
     return true;
 }
 
@@ -484,9 +480,8 @@ static void serve_post(void *context, const struct wf_http_request *request,
         return;
     if ((request->body.length && !is_form) ||
         http_form_read(&rating->post, request->body, &error) != 0) {
-        gateway_send_message(gateway, request->ticket, is_form ? 400 : 415, &quiet,
-                             "This form could not be read",
-                             "Please go back, and send it again from the page.", NULL);
+        gateway_send_message(gateway, request->ticket, is_form ? 400 : 415, &quiet, TEXT_BAD_FORM,
+                             TEXT_BAD_FORM_HELP, NULL);
         finish(rating);
         return;
     }
@@ -518,9 +513,8 @@ void serve_rate_thanks(void *context, const struct wf_http_request *request,
 {
     struct gateway *gateway = context;
     (void)params;
-    gateway_send_message(gateway, request->ticket, 200, &quiet, "Thank you",
-                         "Your rating has been received, and the link is now closed.",
-                         "You can close this page.");
+    gateway_send_message(gateway, request->ticket, 200, &quiet, TEXT_THANK_YOU,
+                         TEXT_RATING_RECEIVED, TEXT_CLOSE_PAGE);
 }
 
 void serve_rate_declined(void *context, const struct wf_http_request *request,
@@ -528,7 +522,6 @@ void serve_rate_declined(void *context, const struct wf_http_request *request,
 {
     struct gateway *gateway = context;
     (void)params;
-    gateway_send_message(gateway, request->ticket, 200, &quiet, "You have declined",
-                         "The association has been told, and the link is now closed.",
-                         "You can close this page.");
+    gateway_send_message(gateway, request->ticket, 200, &quiet, TEXT_DECLINED,
+                         TEXT_DECLINE_RECEIVED, TEXT_CLOSE_PAGE);
 }

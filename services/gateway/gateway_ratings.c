@@ -1,10 +1,11 @@
 /* GET /v1/applications/<id>/ratings?reviewer=<person>: what raters wrote, for the reviewer whom a portal names.
  * Intake says whether she reviews the application, reference keeps that she reads, and only then answers.
  * GATEWAY 2.6. */
-#include "gateway.h"
 
+#include "gateway.h"
 #include "wf_arena.h"
 #include "wf_clock.h"
+#include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -12,6 +13,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "gateway_texts.def"
 
 enum { ANSWER_ARENA = 256 * 1024, KEY_BYTES = 16, REQUESTS_MAX = 12 };
 
@@ -36,7 +39,7 @@ static void send_no(struct reading *reading, const struct wf_outcome *outcome)
 {
     if (outcome->reply == WF_REPLY_BUSY)
         gateway_send_busy(reading->gateway, reading->ticket, 503, outcome->retry_after_ms,
-                          "The service is busy. Ask again.");
+                          TEXT_BUSY);
     else
         gateway_send_problem(reading->gateway, reading->ticket, 403, outcome->text, "reviewer",
                              "not-assigned");
@@ -142,8 +145,7 @@ static void begin(struct gateway *gateway, const struct wf_http_request *request
 {
     Endorse__V1__ReviewerAsked asked = ENDORSE__V1__REVIEWER_ASKED__INIT;
     if (!portal_take(place, gateway->monotonic)) {
-        gateway_send_busy(gateway, request->ticket, 429, 1000,
-                          "Too many requests at once from this portal.");
+        gateway_send_busy(gateway, request->ticket, 429, 1000, TEXT_TOO_MANY);
         return;
     }
     struct reading *reading = malloc(sizeof *reading);
@@ -187,14 +189,10 @@ void serve_ratings(void *context, const struct wf_http_request *request,
     const char *field = read_wanted(params, &query, &wanted);
     http_form_fini(&query);
     if (!portal_may_read_ratings(place))
-        gateway_send_problem(gateway, request->ticket, 403,
-                             "This portal may not read ratings. The association's operator can "
-                             "allow it: endorsectl portals set ID --ratings yes.",
-                             NULL, "ratings-not-allowed");
+        gateway_send_problem(gateway, request->ticket, 403, TEXT_RATINGS_NOT_ALLOWED, NULL,
+                             "ratings-not-allowed");
     else if (field)
-        gateway_send_problem(gateway, request->ticket, 400,
-                             "Name the assigned reviewer who reads: ?reviewer=<person's id>.",
-                             field, "invalid");
+        gateway_send_problem(gateway, request->ticket, 400, TEXT_REVIEWER_NEEDED, field, "invalid");
     else
         begin(gateway, request, place, &wanted);
 }

@@ -1,11 +1,14 @@
 /* /registry/<association>, /v1/registry/<association>.  GATEWAY 4. */
-#include "gateway.h"
 
+#include "gateway.h"
 #include "gateway_labels.h"
 #include "registry_model.h"
+#include "wf_say.h"
 
 #include <stdlib.h>
 #include <string.h>
+
+#include "gateway_texts.def"
 
 /* One request's look at a list. */
 struct look {
@@ -110,22 +113,20 @@ void serve_registry(void *context, const struct wf_http_request *request,
                     const struct http_params *params)
 {
     struct gateway *gateway = context;
-    struct gateway_frame frame =
-        gateway_public_frame(gateway, request, "Registry of endorsed professionals", NULL);
+    struct gateway_frame frame = gateway_public_frame(gateway, request, TEXT_REGISTRY, NULL);
     struct look look;
     const char *field;
     if (!look_begin(gateway, request, params->values[0], &look, &field)) {
         gateway_send_message(gateway, request->ticket, field ? 400 : 404, &frame,
-                             field ? "This search cannot be read" : "No such registry",
-                             field ? "Please search again from the registry's own page."
-                                   : "The front page lists the registries that are kept here.",
-                             NULL);
+                             field ? TEXT_BAD_SEARCH : TEXT_NO_REGISTRY,
+                             field ? TEXT_BAD_SEARCH_HELP : TEXT_SEE_HOME_PAGE, NULL);
         look_end(&look);
         return;
     }
     look.query.limit = REGISTRY_PAGE_ROWS;
     look_do(&look);
     struct registry_page page = page_of(&look);
+    page.edition = gateway_edition(gateway, look.association);
     gateway_send_html(gateway, request->ticket, 200, "registry.html", registry_page_model(&page),
                       &frame);
     look_end(&look);
@@ -158,9 +159,7 @@ void serve_registry_json(void *context, const struct wf_http_request *request,
     const char *field;
     if (!look_begin(gateway, request, params->values[0], &look, &field)) {
         gateway_send_problem(gateway, request->ticket, field ? 400 : 404,
-                             field ? "The query cannot be read."
-                                   : "No registry is kept here for this association.",
-                             field, NULL);
+                             field ? TEXT_BAD_QUERY : TEXT_REGISTRY_UNKNOWN, field, NULL);
     } else {
         look.query.limit =
             number_of(http_form_value(&look.query_form, "limit"), REGISTRY_LIMIT_MAX);

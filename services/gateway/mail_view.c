@@ -1,11 +1,14 @@
 #include "mail_view.h"
 
 #include "gateway_page.h"
+#include "wf_say.h"
 
 #include <glib.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
+
+#include "gateway_texts.def"
 
 bool mail_file_is_valid(const char *name)
 {
@@ -161,7 +164,7 @@ static json_t *headers_model(const struct mail *mail)
     model_text(object, "file", mail->file);
     model_text(object, "to", mail->to);
     model_text(object, "from", mail->from);
-    model_text(object, "subject", *mail->subject ? mail->subject : "(no subject)");
+    model_text(object, "subject", *mail->subject ? mail->subject : TEXT_NO_SUBJECT);
     model_text(object, "date", mail->date);
     return object;
 }
@@ -176,8 +179,8 @@ json_t *mail_list_model(const struct mail *mails, size_t count, size_t page, siz
         (void)json_array_append_new(list, headers_model(&mails[i]));
     (void)json_object_set_new(model, "mails", list);
     model_flag(model, "mails_any", count > 0);
-    (void)snprintf(text, sizeof text, "%zu %s, newest first", total, total == 1 ? "mail" : "mails");
-    model_text(model, "tally", text);
+    model_say(model, "tally", TEXT_NEWEST_FIRST,
+              {"emails", wf_counted(total, TEXT_EMAIL, TEXT_EMAILS)});
     model_flag(model, "paged", pages > 1);
     model_number(model, "page", (int64_t)page);
     model_number(model, "pages", (int64_t)pages);

@@ -1,10 +1,14 @@
 /* The page /ops: a model from the view, and the small plots.  GATEWAY 5. */
+
 #include "gateway_labels.h"
 #include "gateway_page.h"
 #include "ops_view.h"
+#include "wf_say.h"
 
 #include <stdio.h>
 #include <string.h>
+
+#include "gateway_texts.def"
 
 static const struct ops_history *history_of(const struct ops_view *view, const char *program)
 {
@@ -54,12 +58,13 @@ static void age_field(json_t *object, const char *name, wf_time age, bool there)
 
 static void due_field(json_t *object, wf_time due, wf_time now)
 {
-    char age[GATEWAY_AGE_TEXT], text[GATEWAY_AGE_TEXT + 16] = "\xe2\x80\x93";
-    if (due != WF_NEVER) {
-        gateway_age_text(due > now ? due - now : now - due, age);
-        (void)snprintf(text, sizeof text, due > now ? "in %s" : "overdue %s", age);
+    char age[GATEWAY_AGE_TEXT];
+    if (due == WF_NEVER) {
+        age_field(object, "next_due", 0, false);
+        return;
     }
-    model_text(object, "next_due", text);
+    gateway_age_text(due > now ? due - now : now - due, age);
+    model_say(object, "next_due", due > now ? TEXT_DUE_IN : TEXT_OVERDUE, {"age", age});
 }
 
 static void timers_field(json_t *object, int64_t timers)
@@ -99,7 +104,7 @@ static json_t *worker_model(const struct ops_row *row, wf_time now)
     bool stale = ops_row_is_stale(row, now);
     json_t *object = json_object();
     model_text(object, "worker", row->worker);
-    model_text(object, "state", stale ? "not heard" : row->state);
+    model_text(object, "state", stale ? TEXT_SILENT : row->state);
     model_text(object, "state_kind", stale ? "bad" : "good");
     age_field(object, "progress", now - row->progress, row->progress > 0);
     age_field(object, "heard", now - row->at, row->at > 0);
@@ -109,17 +114,27 @@ static json_t *worker_model(const struct ops_row *row, wf_time now)
     return object;
 }
 
+/* The first `length` characters of "03:36:59".  Operations span associations, so their times are UTC. */
+static const char *time_of_day(wf_time time, size_t length, char text[static WF_TIME_TEXT])
+{
+    char *clock = text + strlen("2026-12-21T");
+    wf_time_format(time, text);
+    clock[length] = '\0';
+    return clock;
+}
+
 /* "courier.0, since December 21, 2026, 03:36 UTC (4 min)" */
 static void facts_field(json_t *object, const char *detail, wf_time since, wf_time now)
 {
-    char at[WF_TIME_TEXT], age[GATEWAY_AGE_TEXT], date[GATEWAY_DATE_TEXT];
-    char text[WF_HEALTH_DETAIL + 100];
-    wf_time_format(since, at);
-    gateway_date_text(wf_time_to_utc_date(since), date);
+    char at[WF_TIME_TEXT], age[GATEWAY_AGE_TEXT];
+    if (!since) {
+        model_optional(object, "facts", detail);
+        return;
+    }
     gateway_age_text(now > since ? now - since : 0, age);
-    (void)snprintf(text, sizeof text, "%s%ssince %s, %.5s UTC (%s)", detail, *detail ? ", " : "",
-                   date, at + 11, age);
-    model_optional(object, "facts", since ? text : *detail ? detail : NULL);
+    model_say(object, "facts", *detail ? TEXT_DETAIL_SINCE : TEXT_SINCE, {"detail", detail},
+              {"date", wf_day("en-US", wf_time_to_utc_date(since))},
+              {"time", time_of_day(since, strlen("03:36"), at)}, {"age", age});
 }
 
 static json_t *conditions_model(const struct wf_health *health, wf_time now)
@@ -133,7 +148,7 @@ static json_t *conditions_model(const struct wf_health *health, wf_time now)
         json_t *object = json_object();
         const char *kind = json_string_value(json_object_get(told, "kind"));
         model_text(object, "kind", kind);
-        model_text(object, "kind_word", strcmp(kind, "trouble") == 0 ? "Trouble" : "To know");
+        model_text(object, "kind_word", strcmp(kind, "trouble") == 0 ? TEXT_TROUBLE : TEXT_NOTICE);
         model_text(object, "sentence", json_string_value(json_object_get(told, "sentence")));
         model_text(object, "remedy", json_string_value(json_object_get(told, "remedy")));
         facts_field(object, json_string_value(json_object_get(told, "detail")),
@@ -150,9 +165,8 @@ json_t *ops_page_model(const struct ops_view *view, const struct ops_facts *fact
     json_t *model = json_object();
     json_t *queues = json_array(), *workers = json_array();
     const struct wf_health *health = facts->health;
-    wf_time_format(facts->now, now);
-    memcpy(now + 19, "Z", 2); /* milliseconds say nothing to a reader */
-    model_text(model, "now", now);
+    model_say(model, "now", TEXT_MOMENT, {"date", wf_day("en-US", wf_time_to_utc_date(facts->now))},
+              {"time", time_of_day(facts->now, strlen("03:36:59"), now)});
     model_text(model, "tier", facts->tier);
     model_text(model, "tier_kind", facts->tier_known ? "" : "unsure");
     for (unsigned i = 0; i < view->queue_count; i++)

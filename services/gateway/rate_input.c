@@ -1,8 +1,12 @@
 #include "rate_input.h"
 
+#include "wf_say.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "gateway_texts.def"
 
 static void clear(struct rate_input *input)
 {
@@ -124,7 +128,7 @@ static void check_item(const struct wf_form *form, const struct rate_input *inpu
         if (!draft)
             find(findings, item, "item:", id, wf_form_problem_sentence(WF_FORM_MISSING));
         else if (remark) /* an answer without a score does not exist, so its remark would be lost */
-            find(findings, item, "item:", id, "Choose an answer too, so that the remark is kept.");
+            find(findings, item, "item:", id, TEXT_COMMENT_ALONE);
     } else if (!on_scale(form, input->scores[item])) {
         find(findings, item, "item:", id, wf_form_problem_sentence(WF_FORM_OUT_OF_SCALE));
     }

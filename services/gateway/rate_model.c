@@ -3,22 +3,22 @@
 #include "gateway_labels.h"
 #include "gateway_page.h"
 #include "wf_locale.h"
+#include "wf_say.h"
 
 #include <stdio.h>
 #include <string.h>
 
+#include "gateway_texts.def"
+
 static json_t *head(const struct rate_view *view)
 {
-    char text[160];
     char due[WF_LOCALE_DATE];
     json_t *model = json_object();
     model_text(model, "token", view->token);
     model_text(model, "association", view->association);
     model_text(model, "applicant", view->applicant);
-    (void)snprintf(text, sizeof text, "%s (%s)",
-                   gateway_category_label(view->category, view->age_line),
-                   gateway_category_short(view->category, view->age_line));
-    model_text(model, "category", text);
+    model_text(model, "category", wf_category_title(view->edition, view->category, view->age_line));
+    model_text(model, "short", gateway_abbreviation(view->edition, view->category, view->age_line));
     model_text(model, "role", gateway_role_label(view->role));
     wf_locale_date(view->locale ? view->locale : "", view->due, due);
     model_text(model, "due", due);
@@ -154,7 +154,6 @@ static void add_recommendations(json_t *model, const struct wf_form *form, const
 static void add_findings(json_t *model, const struct wf_form *form,
                          const struct rate_findings *findings)
 {
-    char title[64];
     json_t *list = json_array();
     for (unsigned i = 0; i < findings->count; i++) {
         const struct rate_finding *finding = &findings->rows[i];
@@ -166,11 +165,8 @@ static void add_findings(json_t *model, const struct wf_form *form,
     }
     (void)json_object_set_new(model, "errors", list);
     model_flag(model, "errors_any", findings->count > 0);
-    if (findings->count == 1)
-        (void)snprintf(title, sizeof title, "One answer needs your attention");
-    else
-        (void)snprintf(title, sizeof title, "%u answers need your attention", findings->count);
-    model_text(model, "errors_title", title);
+    model_say(model, "errors_title", findings->count == 1 ? TEXT_ONE_FINDING : TEXT_FINDINGS,
+              {"count", wf_number(findings->count)});
 }
 
 json_t *rate_form_model(const struct rate_view *view, const struct rate_input *input,

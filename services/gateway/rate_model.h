@@ -9,8 +9,9 @@
 /* What the owner says of a request, with the names that the gateway looked up.  Borrowed. */
 struct rate_view {
     const char *token;
-    const char *association; /* its name */
-    const char *locale;      /* its own; NULL: as in the United States */
+    const char *association;          /* its name */
+    const char *locale;               /* its own; NULL: as in the United States */
+    const struct wf_edition *edition; /* for the association's own category names; may be NULL */
     const char *applicant;
     int category, age_line, role;
     bool waived;

@@ -1,9 +1,12 @@
 #include "registry_feed.h"
 
 #include "wf_people.h"
+#include "wf_say.h"
 
 #include <stdlib.h>
 #include <string.h>
+
+#include "gateway_texts.def"
 
 _Static_assert((int)REGISTRY_HANDLE_TEXT == (int)WF_HANDLE_TEXT, "a handle is one text");
 

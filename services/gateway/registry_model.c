@@ -3,16 +3,17 @@
 #include "gateway_labels.h"
 #include "gateway_page.h"
 #include "http_text.h"
+#include "wf_say.h"
 
 #include <stdio.h>
 #include <string.h>
 
+#include "gateway_texts.def"
+
 static const struct {
     const char *id, *title, *subtitle;
 } lists[GATEWAY_LINE_COUNT] = {
-    {"", "", ""},
-    {"imh", "Infant Mental Health Endorsement (IMH-E)", "Prenatal to 36 months"},
-    {"ecmh", "Early Childhood Mental Health Endorsement (ECMH-E)", "From 3 up to 6 years"}};
+    {"", "", ""}, {"imh", TEXT_IMH, TEXT_IMH_AGES}, {"ecmh", TEXT_ECMH, TEXT_ECMH_AGES}};
 
 static bool is_active(const struct registry_entry *entry)
 {
@@ -29,26 +30,35 @@ static void add_address(json_t *object, const char *name, const char *base, cons
     model_text(object, name, *entry->handle ? text : "");
 }
 
-static json_t *row_model(const struct registry_entry *entry)
+static void add_category(json_t *model, const struct registry_page *page,
+                         const struct registry_entry *entry)
+{
+    model_text(model, "label",
+               wf_category_title(page->edition, entry->row.category, entry->row.line));
+    model_text(model, "short",
+               gateway_abbreviation(page->edition, entry->row.category, entry->row.line));
+}
+
+static json_t *row_model(const struct registry_page *page, const struct registry_entry *entry)
 {
     json_t *row = json_object();
     model_text(row, "name", entry->name);
     add_address(row, "entry", "/registry", "entry", entry);
-    model_text(row, "label", gateway_category_label(entry->row.category, entry->row.line));
-    model_text(row, "short", gateway_category_short(entry->row.category, entry->row.line));
+    add_category(row, page, entry);
     /* A status, never its reason. */
-    model_text(row, "inactive", is_active(entry) ? "" : "inactive");
+    model_flag(row, "inactive", !is_active(entry));
     return row;
 }
 
-static void add_lists(json_t *model, const struct registry_result *result)
+static void add_lists(json_t *model, const struct registry_page *page)
 {
+    const struct registry_result *result = page->result;
     json_t *array = json_array();
     for (int line = 1; line < GATEWAY_LINE_COUNT; line++) {
         json_t *entries = json_array();
         for (size_t i = 0; i < result->count; i++) {
             if (result->rows[i]->row.line == line)
-                (void)json_array_append_new(entries, row_model(result->rows[i]));
+                (void)json_array_append_new(entries, row_model(page, result->rows[i]));
         }
         if (json_array_size(entries) == 0) {
             json_decref(entries);
@@ -64,22 +74,25 @@ static void add_lists(json_t *model, const struct registry_result *result)
     (void)json_object_set_new(model, "lists", array);
 }
 
-static void add_categories(json_t *model, int chosen)
+static void add_categories(json_t *model, const struct registry_page *page)
 {
     json_t *array = json_array();
     for (int i = 1; i < GATEWAY_CATEGORY_COUNT; i++) {
         char label[160];
         json_t *row = json_object();
-        const char *infant = gateway_category_short(i, 1), *early = gateway_category_short(i, 2);
+        const char *infant = wf_category_short(i, 1), *early = wf_category_short(i, 2);
         bool same = strcmp(infant, early) == 0;
         (void)snprintf(label, sizeof label, "%s%s%s \xe2\x80\x93 %s", infant, same ? "" : " / ",
                        same ? "" : early,
-                       strstr(gateway_category_label(i, 1), "Infant ")
-                           ? gateway_category_label(i, 1) + strlen("Infant ")
-                           : gateway_category_label(i, 1));
-        model_text(row, "code", gateway_category_code(i));
-        model_text(row, "label", label);
-        model_flag(row, "chosen", i == chosen);
+                       strstr(wf_category_name(i, 1), "Infant ")
+                           ? wf_category_name(i, 1) + strlen("Infant ")
+                           : wf_category_name(i, 1));
+        model_text(row, "code", wf_category_code(i));
+        model_text(row, "label",
+                   *gateway_abbreviation(page->edition, i, 1)
+                       ? label
+                       : wf_category_title(page->edition, i, 1));
+        model_flag(row, "chosen", i == page->query->category);
         (void)json_array_append_new(array, row);
     }
     (void)json_object_set_new(model, "categories", array);
@@ -103,7 +116,7 @@ static void add_page_link(json_t *model, const char *name, const char *base,
         http_url_component(&url, query->name);
     }
     if (query->category)
-        wf_buffer_format(&url, "&category=%s", gateway_category_code(query->category));
+        wf_buffer_format(&url, "&category=%s", wf_category_code(query->category));
     if (line)
         wf_buffer_format(&url, "&line=%s", gateway_line_code(line));
     if (page->status && *page->status)
@@ -118,7 +131,7 @@ static void add_page_link(json_t *model, const char *name, const char *base,
 /* Which of the two lists is looked at: with few names both, one above the other. */
 static void add_tabs(json_t *model, const struct registry_page *page)
 {
-    static const char *const texts[GATEWAY_LINE_COUNT] = {"Both lists", "IMH-E", "ECMH-E"};
+    static const char *const texts[GATEWAY_LINE_COUNT] = {TEXT_BOTH_LISTS, "IMH-E", "ECMH-E"};
     const size_t *by_line = page->result->by_line;
     json_t *tabs = json_array();
     for (int line = 0; line < GATEWAY_LINE_COUNT; line++) {
@@ -138,7 +151,7 @@ static void add_tabs(json_t *model, const struct registry_page *page)
 static void add_statuses(json_t *model, const struct registry_page *page)
 {
     static const char *const rows[][2] = {
-        {"", "All"}, {"active", "Active"}, {"inactive", "Inactive"}};
+        {"", TEXT_ALL}, {"active", TEXT_ACTIVE}, {"inactive", TEXT_INACTIVE}};
     json_t *array = json_array();
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         json_t *row = json_object();
@@ -159,30 +172,23 @@ static void add_empty(json_t *model, const struct registry_page *page)
 {
     json_t *empty = json_object();
     if (page->result->all) {
-        model_text(empty, "heading", "Nobody found");
-        model_text(empty, "text",
-                   "Try a shorter part of the name, or all categories. A name that is not here may "
-                   "be spelled otherwise, endorsed through another association, or no longer "
-                   "endorsed.");
+        model_text(empty, "heading", TEXT_NO_MATCHES);
+        model_text(empty, "text", TEXT_NO_MATCHES_HELP);
     } else {
-        model_text(empty, "heading", "No names yet");
-        model_text(empty, "text",
-                   "A name appears here as soon as the association endorses someone, and leaves "
-                   "when an endorsement is not renewed.");
+        model_text(empty, "heading", TEXT_NO_NAMES);
+        model_text(empty, "text", TEXT_NO_NAMES_HELP);
     }
     (void)json_object_set_new(model, "empty", empty);
 }
 
 static void add_tally(json_t *model, const struct registry_page *page, bool filtered)
 {
-    char tally[80];
-    size_t all = page->result->all;
-    const char *noun = all == 1 ? "endorsement" : "endorsements";
+    const char *all = wf_counted(page->result->all, TEXT_ENDORSEMENT, TEXT_ENDORSEMENTS);
     if (filtered)
-        (void)snprintf(tally, sizeof tally, "%zu of %zu %s", page->result->total, all, noun);
+        model_say(model, "tally", TEXT_SOME_OF, {"count", wf_number(page->result->total)},
+                  {"all", all});
     else
-        (void)snprintf(tally, sizeof tally, "%zu %s", all, noun);
-    model_text(model, "tally", tally);
+        model_text(model, "tally", all);
 }
 
 json_t *registry_page_model(const struct registry_page *page)
@@ -197,11 +203,11 @@ json_t *registry_page_model(const struct registry_page *page)
     model_text(model, "query_name", query->name);
     model_text(model, "query_line", gateway_line_code(query->line));
     model_flag(model, "filtered", searched || query->line);
-    add_categories(model, query->category);
+    add_categories(model, page);
     add_statuses(model, page);
     add_tabs(model, page);
     add_tally(model, page, searched || query->line);
-    add_lists(model, page->result);
+    add_lists(model, page);
     if (!page->result->count)
         add_empty(model, page);
     model_flag(model, "paged", pages > 1);
@@ -221,9 +227,9 @@ static json_t *entry_json(const struct registry_entry *entry)
     wf_date_format(entry->row.since, since);
     wf_date_format(entry->row.due, due);
     model_text(row, "name", entry->name);
-    model_text(row, "category", gateway_category_code(entry->row.category));
-    model_text(row, "abbreviation", gateway_category_short(entry->row.category, entry->row.line));
-    model_text(row, "label", gateway_category_label(entry->row.category, entry->row.line));
+    model_text(row, "category", wf_category_code(entry->row.category));
+    model_text(row, "abbreviation", wf_category_short(entry->row.category, entry->row.line));
+    model_text(row, "label", wf_category_name(entry->row.category, entry->row.line));
     model_text(row, "ageLine", gateway_line_code(entry->row.line));
     model_text(row, "status", is_active(entry) ? "active" : "inactive");
     model_optional(row, "since", since);
@@ -233,24 +239,21 @@ static json_t *entry_json(const struct registry_entry *entry)
     return row;
 }
 
-json_t *registry_entry_model(const struct registry_entry *entry, const char *id, const char *name,
-                             const char *disclaimer)
+json_t *registry_entry_model(const struct registry_entry *entry, const struct registry_page *page)
 {
-    char date[GATEWAY_DATE_TEXT], issuer[160];
+    char issuer[160];
+    const char *locale = page->locale ? page->locale : "en-US";
     json_t *model = json_object();
-    model_text(model, "association", id);
-    model_text(model, "association_name", name);
-    model_text(model, "disclaimer", disclaimer);
+    model_text(model, "association", page->id);
+    model_text(model, "association_name", page->name);
+    model_text(model, "disclaimer", page->disclaimer);
     model_text(model, "name", entry->name);
-    model_text(model, "label", gateway_category_label(entry->row.category, entry->row.line));
-    model_text(model, "short", gateway_category_short(entry->row.category, entry->row.line));
+    add_category(model, page, entry);
     model_text(model, "line", lists[entry->row.line].title);
-    model_text(model, "status", is_active(entry) ? "Active" : "Inactive");
-    gateway_date_text(entry->row.since, date);
-    model_optional(model, "since", date);
-    gateway_date_text(entry->row.due, date);
-    model_optional(model, "due", date);
-    (void)snprintf(issuer, sizeof issuer, "/v1/registry/%s/issuer", id);
+    model_text(model, "status", is_active(entry) ? TEXT_ACTIVE : TEXT_INACTIVE);
+    model_optional(model, "since", wf_day(locale, entry->row.since));
+    model_optional(model, "due", wf_day(locale, entry->row.due));
+    (void)snprintf(issuer, sizeof issuer, "/v1/registry/%s/issuer", page->id);
     model_text(model, "issuer", issuer);
     if (is_active(entry))
         add_address(model, "credential", "/v1/registry", "credentials", entry);

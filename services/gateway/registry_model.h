@@ -9,7 +9,9 @@
 struct registry_page {
     const char *id; /* "MassAIMH" */
     const char *name;
-    const char *disclaimer; /* "" if none */
+    const char *disclaimer;           /* "" if none */
+    const char *locale;               /* NULL: en-US */
+    const struct wf_edition *edition; /* for the association's own category names; may be NULL */
     bool shows_inactive;
     const char *status; /* as it was asked for; NULL or "": whatever is shown */
     const struct registry_query *query;
@@ -18,9 +20,8 @@ struct registry_page {
 };
 
 json_t *registry_page_model(const struct registry_page *page);
-/* The page of one entry. */
-json_t *registry_entry_model(const struct registry_entry *entry, const char *id, const char *name,
-                             const char *disclaimer);
+/* The page of one entry.  It uses only the members of `page` that describe the association. */
+json_t *registry_entry_model(const struct registry_entry *entry, const struct registry_page *page);
 json_t *registry_json(const struct registry_page *page);
 
 #endif

@@ -29,6 +29,7 @@ def check(browser, base, page):
     for scheme in ("light", "dark"):
         for width in (390, 1280):
             browser.open(base + page, width=width, scheme=scheme)
+            browser.picture(f"{page}-{scheme}-{width}")
             found += [f"{page} {scheme} {width}: {text}" for text in browser.violations()]
             if browser.content_width() > width:
                 found.append(f"{page} {scheme}: wider than {width}: {browser.content_width()}")

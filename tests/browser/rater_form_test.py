@@ -135,7 +135,7 @@ def main():
         system.add_portal(PORTAL, "MassAIMH")
         system.doors.publish(PORTAL, EVENTS)
         walk = Walk(system, browser)
-        wait_until("the mail", lambda: "mails" in answer(system.http + "/sandbox/mail")[1].decode().split("<main")[1])
+        wait_until("the mail", lambda: 'class="mails"' in answer(system.http + "/sandbox/mail")[1].decode().split("<main")[1])
         address = follow_the_mail(walk)
         assert walk.all("form[action$='/begin']"), "a GET opens nothing by itself"
         read_the_questions_first(walk)

@@ -12,6 +12,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "gateway_texts.def"
+
 static const char *folder;
 
 static void write_file(const char *name, struct wf_bytes bytes)
@@ -64,12 +66,9 @@ static void rate_pages(const struct wf_form *form)
     input.scores[0] = form->scale[3].value;
     input.scores[1] = WF_FORM_NOT_ENOUGH;
     input.item_remarks[0] = "She asked what the <quiet> child might be telling us.";
-    write_page(
-        "rate-saved.html", "rate_form.html",
-        rate_form_model(
-            &view, &input, &findings,
-            (struct rate_notice){.done = "Saved. Come back with the same link whenever you like."}),
-        frame);
+    write_page("rate-saved.html", "rate_form.html",
+               rate_form_model(&view, &input, &findings, (struct rate_notice){.done = TEXT_SAVED}),
+               frame);
     rate_input_check(form, &input, false, &findings);
     write_page("rate-errors.html", "rate_form.html",
                rate_form_model(&view, &input, &findings, (struct rate_notice){0}), frame);
@@ -117,16 +116,16 @@ static struct registry_list *sample_list(unsigned people)
 }
 
 static const char disclaimer[] =
-    "Endorsement recognises preparation and practice. It is not a licence, and this list promises "
+    "Endorsement recognizes preparation and practice. It is not a license, and this list promises "
     "nothing about the "
     "quality of anyone's services. Complaints belong to the board that licenses the person.";
 
 static void entry_page(const struct registry_entry *entry)
 {
-    write_page("entry.html", "entry.html",
-               registry_entry_model(entry, "MassAIMH",
-                                    "Massachusetts Association for Infant Mental Health",
-                                    disclaimer),
+    const struct registry_page page = {.id = "MassAIMH",
+                                       .name = "Massachusetts Association for Infant Mental Health",
+                                       .disclaimer = disclaimer};
+    write_page("entry.html", "entry.html", registry_entry_model(entry, &page),
                (struct gateway_frame){.title = "Registry"});
 }
 
@@ -267,9 +266,8 @@ static void message_page(void)
     struct wf_buffer html = {0};
     struct wf_error error = {0};
     struct gateway_frame frame = {.title = "Thank you", .quiet = true};
-    if (gateway_message_page(&frame, "Thank you",
-                             "Your rating has been received, and the link is now closed.",
-                             "You can close this page.", &html, &error) != 0)
+    if (gateway_message_page(&frame, "Thank you", TEXT_RATING_RECEIVED, "You can close this page.",
+                             &html, &error) != 0)
         exit(1);
     write_file("message.html", wf_buffer_bytes(&html));
     wf_buffer_fini(&html);

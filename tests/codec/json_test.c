@@ -135,8 +135,8 @@ static const struct {
     const char *where;
     const char *says;
 } bad[] = {
-    {&endorse__v1__story_line__descriptor, "{\"note\":1}", "note", "no member of StoryLine"},
-    {&endorse__v1__story_line__descriptor, "{\"\":1}", "?", "no member"},
+    {&endorse__v1__story_line__descriptor, "{\"note\":1}", "note", "not a field of StoryLine"},
+    {&endorse__v1__story_line__descriptor, "{\"\":1}", "?", "not a field"},
     {&endorse__v1__story_line__descriptor, "{\"timeMs\":1,\"time_ms\":1}", "time_ms", "twice"},
     {&endorse__v1__story_line__descriptor, "{\"timeMs\":1.5}", "timeMs", "whole number"},
     {&endorse__v1__story_line__descriptor, "{\"timeMs\":1e300}", "timeMs", "whole number"},
@@ -149,10 +149,10 @@ static const struct {
     {&endorse__v1__story_line__descriptor, "{\"timeMs\":\"9223372036854775808\"}", "timeMs",
      "whole number"},
     {&endorse__v1__story_line__descriptor, "{\"timeMs\":true}", "timeMs", "whole number"},
-    {&endorse__v1__story_line__descriptor, "{\"version\":-1}", "version", "not negative"},
-    {&endorse__v1__story_line__descriptor, "{\"version\":\"-1\"}", "version", "not negative"},
+    {&endorse__v1__story_line__descriptor, "{\"version\":-1}", "version", "0 or more"},
+    {&endorse__v1__story_line__descriptor, "{\"version\":\"-1\"}", "version", "0 or more"},
     {&endorse__v1__story_line__descriptor, "{\"version\":\"18446744073709551616\"}", "version",
-     "not negative"},
+     "0 or more"},
     {&endorse__v1__story_line__descriptor, "{\"text\":1}", "text", "must be a string"},
     {&endorse__v1__story_line__descriptor, "{\"text\":[\"a\"]}", "text", "must be a string"},
     {&endorse__v1__rating_form__descriptor, "{\"answers\":{}}", "answers", "must be a list"},
@@ -162,7 +162,7 @@ static const struct {
     {&endorse__v1__rating_form__descriptor, "{\"answers\":[{\"score\":-2147483649}]}",
      "answers[0].score", "32 bits"},
     {&endorse__v1__pong__descriptor, "{\"credit\":4294967296}", "credit", "32 bits"},
-    {&endorse__v1__pong__descriptor, "{\"credit\":-1}", "credit", "not negative"},
+    {&endorse__v1__pong__descriptor, "{\"credit\":-1}", "credit", "0 or more"},
     {&endorse__v1__fee_paid__descriptor, "{\"kind\":\"FEE_NONE\"}", "kind", "names of FeeKind"},
     {&endorse__v1__fee_paid__descriptor, "{\"kind\":99}", "kind", "names of FeeKind"},
     {&endorse__v1__fee_paid__descriptor, "{\"kind\":4294967300}", "kind", "names of FeeKind"},
@@ -177,9 +177,10 @@ static const struct {
     {&endorse__v1__portal_rotate__descriptor, "{\"tokenSha256\":12}", "tokenSha256", "base64"},
     {&endorse__v1__waiver_chosen__descriptor, "{\"waived\":\"true\"}", "waived", "true or false"},
     {&endorse__v1__waiver_chosen__descriptor, "{\"waived\":1}", "waived", "true or false"},
-    {&endorse__v1__door_request__descriptor, "{\"ping\":{},\"hello\":{}}", "hello", "another"},
+    {&endorse__v1__door_request__descriptor, "{\"ping\":{},\"hello\":{}}", "hello",
+     "together with"},
     {&endorse__v1__door_request__descriptor, "{\"publish\":{\"idd\":\"\"}}", "publish.idd",
-     "no member of Publish"},
+     "not a field of Publish"},
 };
 
 START_TEST(what_does_not_fit_is_named)
@@ -214,7 +215,7 @@ START_TEST(every_too_small_arena_fails_cleanly)
         if (FORM(text))
             enough = size;
         else
-            ck_assert_ptr_nonnull(strstr(error.text, "more than fits"));
+            ck_assert_ptr_nonnull(strstr(error.text, "too large for a message"));
     }
     ck_assert_uint_gt(enough, sizeof(Endorse__V1__RatingForm));
 }

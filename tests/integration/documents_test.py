@@ -23,10 +23,10 @@ def page(system, path):
 
 def the_code_is_sent(system, application):
     letter = wait_until("the code of ethics", lambda: letters(system, "asks you to sign its Code of Ethics"))[0]
-    assert application.id in letter.text and "The child first." in letter.text, letter.text
-    assert f"{system.http}/ethics/MassAIMH" in letter.text and "Version 2026-01" in letter.text, letter.text
+    assert application.id in letter.text and "The child comes first." in letter.text, letter.text
+    assert f"{system.http}/ethics/MassAIMH" in letter.text and "Version 2026-12" in letter.text, letter.text
     shown = page(system, "/ethics/MassAIMH")
-    assert "The child first." in shown and "Version 2026-01" in shown and "Code of Ethics" in shown
+    assert "The child comes first." in shown and "Version 2026-12" in shown and "Code of Ethics" in shown
     try:
         page(system, "/ethics/None")
         raise AssertionError("an unknown association has a page")

@@ -3,7 +3,9 @@
 outcomes, who may see operations' pages, metrics, and an owner that is away."""
 import json
 import os
+import pathlib
 import re
+import select
 import shutil
 import socket
 import subprocess
@@ -140,6 +142,7 @@ def public_and_operations(system):
     assert status == 200 and page["entries"] == [], page
     assert call(system, "/v1/registry/MassAIMH?status=active", If_None_Match=headers["ETag"])[0] == 304
     assert call(system, "/v1/registry/Nowhere")[0] == 404
+    assert b">Infant Family Worker</option>" in call(system, "/registry/AAIMH-WA")[1], "an association's own name wins"
     status, questions, _ = call(system, "/questions/MassAIMH/MHS-IMH")
     assert status == 200 and b'<ol class="questions">' in questions and b"/rate/" not in questions, questions
     for path in ("/questions/MassAIMH/MHS", "/questions/Nowhere/MHS-IMH", "/questions/AzAIMH/MHS-ECMH"):
@@ -157,6 +160,33 @@ def public_and_operations(system):
     if promtool:
         done = subprocess.run([promtool, "check", "metrics"], input=text, capture_output=True, check=False)
         assert done.returncode == 0 and not done.stderr, done
+
+
+def many_emails(system):
+    """The list has pages, loses no email, and lets a request that came after it go first."""
+    folder = os.path.join(system.state, "mail", "new")
+    for name, changed in (("oldest", 1), ("filler", 2), ("newest", 4_000_000_000)):
+        with open(os.path.join(folder, name), "w", encoding="utf-8") as file:
+            file.write(f"Subject: The {name}\n\nText.\n")
+        os.utime(file.name, (changed, changed))
+    for number in range(21_000):
+        os.link(os.path.join(folder, "filler"), os.path.join(folder, f"filler-{number}"))
+    # Both requests are there when the paused gateway continues, and epoll lists the answers in the order they came.
+    service = os.path.join(system.state, "run", "service", "gateway.0")
+    subprocess.run(["s6-svc", "-p", service], check=True)
+    status = pathlib.Path(f"/proc/{system.pid('gateway.0')}/status")
+    wait_until("the pause", lambda: "(stopped)" in status.read_text())
+    address = ("127.0.0.1", system.port)
+    with socket.create_connection(address) as slow, socket.create_connection(address) as quick, select.epoll() as answers:
+        for connection, path in ((slow, b"/sandbox/mail"), (quick, b"/livez")):
+            connection.sendall(b"GET %s HTTP/1.1\r\nHost: localhost\r\n\r\n" % path)
+            answers.register(connection, select.EPOLLIN)
+        subprocess.run(["s6-svc", "-c", service], check=True)
+        assert answers.poll(120)[0][0] == quick.fileno(), "another request waited for the list of emails"
+    first, last = (call(system, f"/sandbox/mail?page={page}")[1].decode() for page in ("x", 9999))
+    assert f"{len(os.listdir(folder))} emails" in first and first.count('class="subject"') == 50, first
+    assert "The newest" in first and "Page 1 of 421" in first and "The oldest" not in first, first
+    assert "The oldest" in last and "Page 421 of 421" in last and 'rel="next"' not in last, last
 
 
 def owner_away(system, token):
@@ -194,6 +224,7 @@ def main():
         held(system, token)
         outcomes(system, token)
         public_and_operations(system)
+        many_emails(system)
         owner_away(system, token)
         redis_away(system, token)
         revoked(system, token)

@@ -112,6 +112,17 @@ START_TEST(a_row_is_read)
 }
 END_TEST
 
+START_TEST(an_entry_writes_dates_as_its_association_does)
+{
+    struct registry_entry entry = {0};
+    const struct registry_page page = {.id = "AAIMH-WA", .locale = "en-AU"};
+    ck_assert(registry_row_read("AAIMH-WA~p1~FS~IMH", "active|2026-03-02|2026-12-31", &entry.row));
+    json_t *model = registry_entry_model(&entry, &page);
+    ck_assert_str_eq(json_string_value(json_object_get(model, "due")), "31 December 2026");
+    json_decref(model);
+}
+END_TEST
+
 START_TEST(names_are_found_whatever_their_case_and_accents)
 {
     put("SC~p1~FA~IMH", "active||", "\xc3\x89mile Ex\xc3\xa4mple");
@@ -399,6 +410,7 @@ int main(void)
     tcase_add_loop_test(test, a_malformed_row_is_no_entry, 0,
                         (int)(sizeof malformed / sizeof malformed[0]));
     tcase_add_test(test, a_row_is_read);
+    tcase_add_test(test, an_entry_writes_dates_as_its_association_does);
     tcase_add_test(test, names_are_found_whatever_their_case_and_accents);
     tcase_add_test(test, pages_join_without_gap);
     tcase_add_test(test, one_list_of_the_two_can_be_asked_for);

@@ -170,9 +170,9 @@ START_TEST(a_name_has_an_end_and_no_space_there)
     message.display_name = text(long_name);
     assert_refused(&message.base, "displayName", "1 to 120 bytes");
     message.display_name = text("Avery Example ");
-    assert_refused(&message.base, "displayName", "without spaces at its ends");
+    assert_refused(&message.base, "displayName", "without leading or trailing spaces");
     message.display_name = text(" ");
-    assert_refused(&message.base, "displayName", "without spaces at its ends");
+    assert_refused(&message.base, "displayName", "without leading or trailing spaces");
 }
 END_TEST
 
@@ -190,9 +190,9 @@ END_TEST
 /* Intake SPEC 10.4: names and remarks may hold what an answer may not. */
 static const struct {
     const char *text, *says;
-} unseen[] = {{"right\xe2\x80\x8f", "must not hold U+200F"},
-              {"tag\xf3\xa0\x80\xa0", "must not hold U+E0020"},
-              {"\xef\xbb\xbfmark", "must not hold U+FEFF"},
+} unseen[] = {{"right\xe2\x80\x8f", "must not contain U+200F"},
+              {"tag\xf3\xa0\x80\xa0", "must not contain U+E0020"},
+              {"\xef\xbb\xbfmark", "must not contain U+FEFF"},
               {"isolate\xe2\x81\xa9", "must be UTF-8 without NUL"},
               {"one\xef\xbf\xbf", "must be UTF-8 without NUL"},
               {"cut \xed\xb0\x80", "must be UTF-8 without NUL"}};
@@ -238,9 +238,9 @@ START_TEST(lists_have_an_end_and_name_the_item)
     assert_refused(&message.base, "reasons", "0 to 8 items");
     message.n_reasons = 3;
     reasons[2] = text("Training Short");
-    assert_refused(&message.base, "reasons[2]", "small letters");
+    assert_refused(&message.base, "reasons[2]", "lowercase letters");
     reasons[2] = text("");
-    assert_refused(&message.base, "reasons[2]", "small letters");
+    assert_refused(&message.base, "reasons[2]", "lowercase letters");
 }
 END_TEST
 
@@ -278,7 +278,7 @@ START_TEST(an_unknown_field_is_refused_by_its_number)
     assert_valid(&form.base);
     answer.base.n_unknown_fields = 1;
     answer.base.unknown_fields = &unknown;
-    assert_refused(&form.base, "answers[0].#17", "no field number of RatingAnswer");
+    assert_refused(&form.base, "answers[0].#17", "not a field number of RatingAnswer");
 }
 END_TEST
 

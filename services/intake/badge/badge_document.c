@@ -55,12 +55,12 @@ static json_t *achievement(const struct badge_signer *signer, const struct badge
     json_t *id =
         json_sprintf("%s/registry/%s?category=%s&line=%s", signer->public_url,
                      entry->association->id, categories[entry->category], lines[entry->age_line]);
-    json_t *narrative = json_sprintf("%s has decided that its requirements for this category are "
-                                     "met, and that each renewal since was made in time.",
+    json_t *narrative = json_sprintf("%s has found that this person meets its requirements for "
+                                     "this category and has renewed on time.",
                                      entry->association->name);
     return json_pack("{s:o, s:[s], s:s, s:o, s:s, s:{s:o}}", "id", id, "type", "Achievement",
                      "achievementType", "Certification", "name", name, "description",
-                     "A professional endorsement. It is not a licence to practise.", "criteria",
+                     "A professional endorsement. It is not a license to practice.", "criteria",
                      "narrative", narrative);
 }
 

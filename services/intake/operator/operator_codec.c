@@ -54,7 +54,7 @@ int operator_decode(void *service, const ProtobufCMessage *payload, void *event,
     for (size_t i = 0; i < put->n_roles; i++)
         decoded->roles |= 1 << (int)put->roles[i];
     if (put->public_key.len != OPERATOR_KEY)
-        return wf_fail(error, WF_INVALID, "public_key has not 32 bytes");
+        return wf_fail(error, WF_INVALID, "public_key must be 32 bytes");
     memcpy(decoded->key, put->public_key.data, OPERATOR_KEY);
     if (put->checked && put->checked->first)
         return reader.bad ? -1 : 0;

@@ -165,7 +165,7 @@ int operator_seal_act(void *service, const struct wf_event_meta *meta, struct wf
     ProtobufCMessage *act =
         wf_unpack(wf_message_row((enum wf_message)meta->message)->descriptor, payload, &arena);
     if (!act)
-        (void)wf_fail(error, WF_INVALID, "payload is no act of an operator");
+        (void)wf_fail(error, WF_INVALID, "the payload is not an operator's act");
     else
         result = fill_in(service, meta, act, &checked, error);
     if (result == 0) {

@@ -182,7 +182,7 @@ static void take_form(const struct intake *intake, struct wf_payload_reader *rea
 {
     const struct wf_exam_form *form = wf_exam_form_named(intake->forms, name);
     if (!form) {
-        complain(reader, "form: none of that name");
+        complain(reader, "form: there is no form with this name");
         return;
     }
     memcpy(event->is.received.rule_pack, form->rule_pack, sizeof event->is.received.rule_pack);
@@ -265,7 +265,7 @@ static void decode_gathered(const struct intake *intake, struct wf_payload_reade
         event->is.gathered.lengths[i] = from->lengths[i];
     for (size_t i = 0; i < from->n_tokens && i < PAPER_TOKENS; i++) {
         if (from->tokens[i]->token.len != PAPER_TOKEN) {
-            complain(reader, "a token has not 16 bytes");
+            complain(reader, "a token must be 16 bytes");
             return;
         }
         event->is.gathered.tokens[i].kind = (int32_t)from->tokens[i]->kind;

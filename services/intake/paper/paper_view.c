@@ -134,7 +134,7 @@ int paper_view_unblinded(void *service, struct wf_worker *worker, const Protobuf
     if (check(intake, WF_MESSAGE_UNBLIND_VIEW, id, payload, view->seal, &signer, error) < 0)
         return -1;
     if (!paper_is_unblinded_for(paper, signer.id, wf_worker_now(worker)))
-        return wf_fail(error, WF_DENIED, "nobody approved that you see this within the last hour");
+        return wf_fail(error, WF_DENIED, "you need an approval from the last hour to see this");
     memcpy(card.id, paper->person, sizeof card.id);
     if (wf_people_read(wf_worker_store(worker), intake->person_key, &card, 1, error) < 0)
         return -1;

@@ -60,10 +60,11 @@ static int may_speak(struct wf_store *store, const struct wf_event_meta *meta,
     for (int32_t i = 0; i < portal->association_count && !may; i++)
         may = person_is_imported(person, portal->associations[i].id);
     free(portal);
-    return result || may ? result
-                         : wf_fail(error, WF_DENIED,
-                                   "this person was brought in by an association for which the "
-                                   "portal does not speak");
+    return result || may
+               ? result
+               : wf_fail(
+                     error, WF_DENIED,
+                     "this person was imported by an association that this portal does not serve");
 }
 
 /* Appends a text as it is kept of the person in hand; `what` is the stored field's name.

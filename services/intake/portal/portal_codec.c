@@ -80,7 +80,7 @@ static void take_keys(struct wf_payload_reader *reader, const char *key_text,
         return;
     if (digest->len != PORTAL_TOKEN) {
         reader->bad = true;
-        (void)wf_fail(reader->error, WF_INVALID, "token_sha256 has not 32 bytes");
+        (void)wf_fail(reader->error, WF_INVALID, "token_sha256 must be 32 bytes");
         return;
     }
     memcpy(event->is.put.token.sha256, digest->data, PORTAL_TOKEN);
