@@ -7,7 +7,7 @@ wf_library(
   wf_exam
   SOURCES ${computing}
   DEPENDS wf_adjudicate_core wf_base m
-  PRIVATE wf_conf wf_table PkgConfig::GLIB PkgConfig::SODIUM PkgConfig::JANSSON PkgConfig::GSL)
+  PRIVATE wf_conf wf_table PkgConfig::GLIB PkgConfig::SODIUM PkgConfig::JANSSON)
 
 # The program: the decisions, pure; the shell around them.
 file(GLOB cores CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/exam_*_core.c ${CMAKE_CURRENT_SOURCE_DIR}/*/*_core.c)

@@ -236,10 +236,10 @@ class ReaderAtDesk:
         return [each.text for each in self.all(".prose-text")]
 
     def tree(self):
-        """What a screen reader says, node by node: role and name."""
+        """What a screen reader says, node by node: role and name.  Text boxes only repeat a text, cut where its lines wrap."""
         nodes = self.driver.execute_cdp_cmd("Accessibility.getFullAXTree", {})["nodes"]
         return [(node.get("role", {}).get("value", ""), without_secrets(str(node.get("name", {}).get("value", ""))))
-                for node in nodes if not node.get("ignored")]
+                for node in nodes if not node.get("ignored") and node.get("role", {}).get("value") != "InlineTextBox"]
 
     def normal_dom(self):
         return without_secrets(self.driver.page_source)

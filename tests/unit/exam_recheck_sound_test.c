@@ -68,7 +68,7 @@ static const struct {
     {"unknown type of the paper", "{'at':0,'type':'sealed'}",
      "{'at':0,'type':'sealed'},{'at':1,'type':'lost'}", "unknown type"},
     {"first event of a seat", "'type':'wanted','place':2", "'type':'accepted','place':2",
-     "wanting"},
+     "must be the first event"},
     {"unknown type of a seat", "'type':'accepted'", "'type':'excepted'", "unknown type"},
     {"two seats of one place are in", "'place':2", "'place':1", "one place"},
     {"a reader has two seats", "'Rb'", "'Ra'", "one reader"},
@@ -92,7 +92,7 @@ static const struct {
     {"a pack with a gap", "'combine':'median',", "", "combine"},
     {"a pack's unknown word", "'within':'mean'", "'within':'mode'", "within"},
     {"a pack without criteria", "'criteria':[", "'criteria':[],'others':[", "criteria"},
-    {"two criteria of one name", "'name':'two'", "'name':'one'", "one name"},
+    {"two criteria with the same name", "'name':'two'", "'name':'one'", "same name"},
 };
 
 START_TEST(SPEC_7_2_is_refused_as_unsound)

@@ -109,6 +109,7 @@ static void decode_notice(struct wf_payload_reader *reader, const Endorse__V1__R
     }
     event->notice = (int32_t)from->notice->kind;
     PAYLOAD_DATE(reader, event->due, from->notice, due_on);
+    PAYLOAD_DATE(reader, event->scores_due, from->notice, scores_due_on);
 }
 
 static void decode_told(struct wf_payload_reader *reader, const Endorse__V1__ReaderTold *from,

@@ -201,7 +201,7 @@ struct pool_event {
     int32_t lent;
     /* notice */
     int32_t notice;
-    wf_date due;
+    wf_date due, scores_due;
     /* calibration */
     char handle[EXAM_ID_MAX + 1];
     enum pool_told told;

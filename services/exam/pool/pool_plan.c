@@ -48,11 +48,13 @@ static void lend(const struct pool *pool, const struct pool_lending *lending, st
 
 static void notify(const struct pool_event *event, struct wf_plan *plan)
 {
-    char due[WF_DATE_TEXT];
+    char due[WF_DATE_TEXT], scores_due[WF_DATE_TEXT];
     Endorse__V1__ReaderNotice message = ENDORSE__V1__READER_NOTICE__INIT;
     wf_date_format((wf_date)event->due, due);
+    wf_date_format(event->scores_due, scores_due);
     message.kind = (Endorse__V1__ReaderNoticeKind)event->notice;
     message.due_on = due;
+    message.scores_due_on = scores_due;
     wf_plan_send(plan, WF_MESSAGE_READER_NOTICE, event->reader, &message.base);
 }
 

@@ -55,7 +55,7 @@ char *recheck(const char *json)
         abort();
     json_t *input = json_loads(json, JSON_REJECT_DUPLICATES, &fault);
     if (!json_is_object(input))
-        (void)recheck_unsound(exam, "this is no JSON object (line %d)", fault.line);
+        (void)recheck_unsound(exam, "this is not a JSON object (line %d)", fault.line);
     else if (recheck_read(input, exam) && recheck_settle(exam))
         result = recheck_rules(exam);
     char *answer = write_answer(exam, &result);

@@ -10,7 +10,7 @@ bool recheck_read_points(const json_t *json, struct recheck_exam *exam,
 {
     const struct recheck_pack *pack = &exam->pack;
     if (json_object_size(json) != pack->criteria_count)
-        return recheck_unsound(exam, "a sheet has not exactly the pack's criteria");
+        return recheck_unsound(exam, "a sheet does not have exactly the pack's criteria");
     for (size_t i = 0; i < pack->criteria_count; i++) {
         const struct recheck_criterion *criterion = &pack->criteria[i];
         const json_t *value = json_object_get(json, criterion->name);
@@ -57,7 +57,8 @@ static bool take_paper_event(const json_t *event, bool is_first, struct recheck_
 {
     const char *type = type_of(event);
     if (is_first != (strcmp(type, "sealed") == 0))
-        return recheck_unsound(exam, "the paper's first event, and no other, is its sealing");
+        return recheck_unsound(exam,
+                               "sealing must be the paper's first event, and happen only once");
     if (is_first) {
         exam->round_count = 1;
         return true;
@@ -151,8 +152,9 @@ static bool read_seat(const json_t *json, struct recheck_exam *exam, struct rech
     for (size_t i = 0; i < json_array_size(events); i++) {
         const json_t *event = json_array_get(events, i);
         if ((i == 0) != (strcmp(type_of(event), "wanted") == 0))
-            return recheck_unsound(exam, "the first event of seat %s, and no other, is its wanting",
-                                   seat->code);
+            return recheck_unsound(
+                exam, "`wanted` must be the first event of seat %s, and happen only once",
+                seat->code);
         if (!(i == 0 ? take_wanted(event, exam, seat) : take_seat_event(event, exam, seat)))
             return false;
     }

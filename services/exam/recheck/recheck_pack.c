@@ -12,7 +12,7 @@ static bool take_number(const json_t *json, const char *name, struct recheck_exa
         return recheck_unsound(exam, "the pack's \"%s\" is not a whole number", name);
     *number = json_integer_value(value);
     if (*number < -RECHECK_POINTS || *number > RECHECK_POINTS)
-        return recheck_unsound(exam, "the pack's \"%s\" is out of all range", name);
+        return recheck_unsound(exam, "the pack's \"%s\" is out of range", name);
     return true;
 }
 
@@ -70,7 +70,7 @@ static bool take_criteria(const json_t *json, struct recheck_exam *exam)
             return false;
         for (size_t j = 0; j < i; j++) {
             if (strcmp(pack->criteria[i].name, pack->criteria[j].name) == 0)
-                return recheck_unsound(exam, "the pack has two criteria of one name");
+                return recheck_unsound(exam, "the pack has two criteria with the same name");
         }
     }
     pack->criteria_count = count;

@@ -139,15 +139,18 @@ static void tell_pool(const struct outgoing *out)
         [SEAT_CALIBRATION_GONE] = ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_GONE,
         [SEAT_CALIBRATION_WITHIN] = ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_CALIBRATION,
         [SEAT_CALIBRATION_OUTSIDE] = ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_CALIBRATION};
-    char due[WF_DATE_TEXT];
+    char due[WF_DATE_TEXT], scores_due[WF_DATE_TEXT] = "";
     Endorse__V1__ReaderTold message = ENDORSE__V1__READER_TOLD__INIT;
     Endorse__V1__ReaderNotice notice = ENDORSE__V1__READER_NOTICE__INIT;
     message.reader = (char *)out->after->reader;
     if (out->effects->notice) {
         bool offered = out->after->state == SEAT_OFFERED;
         last_day(offered ? out->after->respond_until : out->after->due_until, due);
+        if (offered)
+            last_day(out->after->due_until, scores_due);
         notice.kind = (Endorse__V1__ReaderNoticeKind)out->effects->notice;
         notice.due_on = due;
+        notice.scores_due_on = scores_due;
         message.kind = ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_NOTICE;
         message.notice = &notice;
         wf_plan_send(out->plan, WF_MESSAGE_READER_TOLD, EXAM_POOL, &message.base);
