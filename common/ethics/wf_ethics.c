@@ -10,7 +10,7 @@
 #define ENDING ".txt"
 #define EARLIER "Earlier: "
 
-/* Takes "<name>: value" from the beginning of *text; moves behind the line. */
+/* Reads "<name>: value" at *text and advances past the line. */
 static int take_head(char **text, const char *name, unsigned line, char *value, size_t most,
                      const char *path, struct wf_error *error)
 {

@@ -9,7 +9,7 @@
  *
  * The version is what an `ethics.signed` event names.  A new version is a new text in the file, and the
  * version before it joins the earlier ones (the line may be missing): what was signed then still counts.
- * The network's versions count for everybody. */
+ * The network's versions count foreveryone. */
 #ifndef WF_ETHICS_H
 #define WF_ETHICS_H
 
@@ -38,8 +38,8 @@ struct wf_ethics_book {
     struct wf_ethics codes[WF_ETHICS_MAX];
 };
 
-/* Reads every *.txt of the folder; WF_CONFIG names file, line and what to mend.  network.txt must be
- * there. */
+/* Reads every *.txt in the folder, which must include network.txt.  WF_CONFIG names the file, the
+ * line, and what to fix. */
 int wf_ethics_read(const char *folder, struct wf_ethics_book *book,
                    struct wf_error *error) WF_MUST_CHECK;
 /* The association's own, else the network's; never NULL for a book that was read. */
@@ -58,7 +58,7 @@ static inline bool wf_ethics_lists(const struct wf_ethics *code, const char *ver
     return *at || strcmp(code->version, version) == 0;
 }
 
-/* Whether the version was ever the association's or the network's; without a book any was. */
+/* True if the association or the network ever had this version.  Without a book, any version counts. */
 static inline bool wf_ethics_was_in_force(const struct wf_ethics_book *book,
                                           const char *association, const char *version)
 {

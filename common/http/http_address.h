@@ -1,4 +1,4 @@
-/* http_address.h - whose request it is: a client's address, as trusted proxies tell it.  GATEWAY 1.3.  Pure. */
+/* http_address.h - finds the client's address behind trusted proxies.  Pure.  GATEWAY 1.3. */
 #ifndef HTTP_ADDRESS_H
 #define HTTP_ADDRESS_H
 
@@ -22,14 +22,16 @@ struct http_networks {
     } rows[HTTP_NETWORKS_MAX];
 };
 
-/* "127.0.0.1, 10.0.0.0/8, ::1"; empty: none.  WF_CONFIG names what is no address. */
+/* Parses a list such as "127.0.0.1, 10.0.0.0/8, ::1", which may be empty.  WF_CONFIG names the invalid
+ * item. */
 int http_networks_read(const char *text, struct http_networks *networks,
                        struct wf_error *error) WF_MUST_CHECK;
 bool http_networks_hold(const struct http_networks *networks, const struct http_address *address);
 
 struct http_address http_address_of(const struct sockaddr_storage *peer);
 bool http_address_is_loopback(const struct http_address *address);
-/* The last address of X-Forwarded-For (NULL: none) that no trusted proxy has; the peer, where it is not trusted. */
+/* Returns the last untrusted address in X-Forwarded-For, which may be NULL.  If the peer is not
+ * trusted, returns the peer. */
 struct http_address http_address_behind(const struct http_networks *trusted,
                                         const struct http_address *peer, const char *forwarded);
 /* One number for all addresses that one client may have: an IPv6 customer has a whole /64. */

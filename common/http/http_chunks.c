@@ -55,7 +55,7 @@ static int after_size(struct http_chunks *chunks, uint8_t c)
     return c == ';' || c == ' ' || c == '\t' ? EXTENSION : BAD;
 }
 
-/* What follows this character of a line; trailers have the shape of headers. */
+/* Returns the state after this character.  Trailers have the same syntax as headers. */
 static int after_control(struct http_chunks *chunks, uint8_t c)
 {
     switch (chunks->state) {

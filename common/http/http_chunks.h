@@ -1,5 +1,5 @@
-/* http_chunks.h - takes a chunked body apart (RFC 9112, 7.1).  Pure.  Only CR LF ends a line; extensions and
- * trailers are read over, and bounded. */
+/* http_chunks.h - decodes a chunked body (RFC 9112, 7.1).  Only CR LF ends a line.  Extensions and
+ * trailers are skipped, up to a limit.  Pure. */
 #ifndef HTTP_CHUNKS_H
 #define HTTP_CHUNKS_H
 
@@ -7,7 +7,7 @@
 
 enum { HTTP_CHUNKS_EXTRA_MAX = 4096 }; /* extensions and trailers of one body together */
 
-/* Zero-initialise. */
+/* Zero-initialize. */
 struct http_chunks {
     int state;
     size_t left;  /* of this chunk */

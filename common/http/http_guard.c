@@ -7,13 +7,13 @@
 
 #include "http_texts.def"
 
-/* A run of the block; never empty pointers, never beyond it. */
+/* A slice of the header block; never NULL or out of bounds. */
 struct slice {
     const uint8_t *at;
     size_t length;
 };
 
-/* Headers of which a second one is an attempt to be read in two ways. */
+/* Repeating one of these headers would make the request ambiguous. */
 #define SINGLE_HEADERS(X)                                                                          \
     X(SINGLE_HOST, "host")                                                                         \
     X(SINGLE_LENGTH, "content-length")                                                             \
@@ -93,7 +93,7 @@ static int hex_value(uint8_t c)
     return -1;
 }
 
-/* Next character of a target, decoded; -1 where it is not one that a target may hold. */
+/* Decodes the target's next character.  Returns -1 if it is not allowed. */
 static int target_character(struct slice target, size_t *i)
 {
     uint8_t c = target.at[(*i)++];
@@ -119,7 +119,7 @@ static bool query_is_clean(struct slice query)
     return true;
 }
 
-/* "." and ".." segments are recognised after decoding, so that an encoded dot does not hide one. */
+/* "." and ".." segments are recognized after decoding, so that an encoded dot does not hide one. */
 static bool path_is_clean(struct slice path)
 {
     size_t dots = 0, others = 0;
@@ -371,7 +371,7 @@ static struct http_guard_verdict judge_block(struct slice block)
     return verdict;
 }
 
-/* CR and LF only as a pair, no NUL, whatever the line: found early, also in an incomplete block. */
+/* Rejects NUL and unpaired CR or LF early, even in an incomplete block. */
 static bool line_ends_are_clean(struct slice bytes)
 {
     for (size_t i = 0; i < bytes.length; i++) {

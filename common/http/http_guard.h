@@ -1,6 +1,6 @@
-/* http_guard.h - judges the raw header block of every request, and says where the request ends.
- * GATEWAY 1.2.  Pure: bytes in, verdict out.  Nothing else reads lengths and codings, so no second
- * reading of them can hide one request in another. */
+/* http_guard.h - validates the raw header block of every request and finds where the request ends.
+ * Pure.  Nothing else parses lengths and codings, so two parsers cannot disagree and let a request be
+ * smuggled in.  GATEWAY 1.2. */
 #ifndef HTTP_GUARD_H
 #define HTTP_GUARD_H
 
@@ -16,7 +16,7 @@ enum {
     HTTP_BATCH_MAX = 1024 * 1024 /* the body of an application/cloudevents-batch+json */
 };
 
-/* How a request that passed goes on behind its header block. */
+/* The framing of a valid request. */
 struct http_frame {
     size_t block;  /* bytes of the header block, with its empty line */
     size_t length; /* of the body, unless it is chunked */

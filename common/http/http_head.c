@@ -66,8 +66,8 @@ const char *http_head_last(const struct http_head *head, const char *block, cons
     return find(head, block, name, true);
 }
 
-/* A page of somebody else's may give its own name this machine's address; its visitor's browser
- * then asks us as a local peer, but names that page as the host. */
+/* Guards against DNS rebinding: a foreign site can point its name at this machine.  The browser then
+ * connects locally but sends that name as Host. */
 static bool host_is_local(const char *host)
 {
     static const char *const names[] = {"localhost", "127.0.0.1", "[::1]"};
@@ -95,7 +95,7 @@ static const char usual_fields[] =
 #undef HTTP_USUAL
     ;
 
-/* A line end in a value would begin a field of somebody else's: such a field is left out. */
+/* A field whose value has a line break is dropped, to prevent header injection. */
 static void write_field(struct wf_buffer *out, const char *name, const char *value)
 {
     if (!strpbrk(value, "\r\n"))

@@ -1,5 +1,4 @@
-/* http_head.h - a header block that the guard has passed, opened for reading; and the head of an answer.  Pure but
- * for memory. */
+/* http_head.h - reads a validated header block and writes the head of a response.  No I/O. */
 #ifndef HTTP_HEAD_H
 #define HTTP_HEAD_H
 
@@ -8,7 +7,7 @@
 
 #include <time.h>
 
-/* Places in the block, whose memory may move: so no pointers. */
+/* Offsets rather than pointers, because the block may be reallocated. */
 struct http_head {
     enum wf_http_method method;
     uint16_t target;
@@ -18,13 +17,13 @@ struct http_head {
     } fields[HTTP_GUARD_HEADERS_MAX];
 };
 
-/* Puts a NUL behind the target and every name and value. */
+/* NUL-terminates the target and every name and value. */
 void http_head_open(struct http_head *head, char *block, size_t length);
 /* The first field of that name, or the last; NULL: none. */
 const char *http_head_field(const struct http_head *head, const char *block, const char *name);
 const char *http_head_last(const struct http_head *head, const char *block, const char *name);
 
-/* The request calls this machine by a name of its own, and no proxy speaks for another. */
+/* True if Host is a loopback name and the request was not forwarded by a proxy. */
 bool http_head_is_local(const struct http_head *head, const char *block);
 
 /* Appends status line and fields, with Content-Length; `keeps`: the connection stays open.  `now`: seconds, for Date. */

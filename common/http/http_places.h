@@ -1,4 +1,5 @@
-/* http_places.h - whose place each connection takes, and who gives one up when a share is full.  GATEWAY 1.3.  Pure. */
+/* http_places.h - assigns connections to shares, and picks one to evict when a share is full.  Pure.
+ * GATEWAY 1.3. */
 #ifndef HTTP_PLACES_H
 #define HTTP_PLACES_H
 
@@ -17,16 +18,16 @@ struct http_places {
         bool yields; /* it waits for its client, and not for us */
         uint8_t share;
         uint64_t client;
-        uint64_t turn; /* when it came to the share: the least was first */
+        uint64_t turn; /* order of arrival in the share */
     } seats[HTTP_PLACES_MAX];
 };
 
-/* Puts the connection of that number into a share, out of the one that it was in.  Gives the number of the one that
- * must go for it: of those who may yield, the client with the most places, and of these the place that waits for
- * longest; its own number: the share is full and nobody yields; -1: there is room. */
+/* Moves a connection into a share.  Returns -1 if there is room, or else the connection to evict: the
+ * longest-waiting evictable one of the client that has the most.  If none can be evicted, returns the
+ * new connection itself. */
 int http_places_take(struct http_places *places, int number, unsigned share, uint64_t client);
 void http_places_leave(struct http_places *places, int number);
-/* Who would go. -1: nobody may. */
+/* Returns the connection that would be evicted, or -1. */
 int http_places_yield(const struct http_places *places, unsigned share);
 
 #endif

@@ -46,7 +46,7 @@ char *http_path_decode(const char *path, size_t length)
     return text;
 }
 
-/* Browsers send line ends as CR LF; one form of a text, one fingerprint. */
+/* Browsers send line breaks as CR LF.  Normalizing them gives each text one fingerprint. */
 static bool tidy(char *text)
 {
     size_t n = 0;
@@ -62,7 +62,7 @@ static bool tidy(char *text)
     return g_utf8_validate(text, (gssize)n, NULL);
 }
 
-/* One "name=value" at `text`; its decoded form goes to *memory, which moves on. */
+/* Decodes one "name=value" into *memory and advances that pointer. */
 static bool read_pair(struct http_form *form, const char *text, size_t length, char **memory)
 {
     const char *equals = memchr(text, '=', length);

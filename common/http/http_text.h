@@ -30,7 +30,7 @@ void http_form_fini(struct http_form *form);
 /* Appends text as one component of a URL. */
 void http_url_component(struct wf_buffer *url, const char *text);
 
-/* The value of a cookie in the Cookie header (or NULL); false if there is none, or a longer one. */
+/* Finds a cookie in the Cookie header, which may be NULL.  Returns false if it is missing or too long. */
 bool http_cookie(const char *header, const char *name, char *value, size_t size);
 
 /* ---- answers ---- */
@@ -44,7 +44,7 @@ bool http_etag_matches(const char *if_none_match, const char *etag);
  * reason may be NULL. */
 void http_problem(struct wf_http_response *response, struct wf_buffer *body, unsigned status,
                   const char *detail, const char *field, const char *reason);
-/* Adds a header; beyond WF_HTTP_FIELDS_MAX is our own mistake. */
+/* Adds a header.  The caller must stay within WF_HTTP_FIELDS_MAX. */
 void http_field(struct wf_http_response *response, const char *name, const char *value);
 const char *http_status_phrase(unsigned status);
 

@@ -1,4 +1,4 @@
-/* wf_asset.h - files that the build put into a program (deploy/cmake/embed.cmake). */
+/* wf_asset.h - files embedded by the build (deploy/cmake/embed.cmake). */
 #ifndef WF_ASSET_H
 #define WF_ASSET_H
 
@@ -9,7 +9,7 @@ struct wf_asset {
     struct wf_bytes bytes;
 };
 
-/* Bytes of a file of the table; our own mistake if there is none. */
+/* Returns a file's bytes.  The file must be in the table. */
 struct wf_bytes wf_asset_bytes(const struct wf_asset *assets, const char *name);
 
 #endif

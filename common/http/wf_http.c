@@ -19,28 +19,28 @@
 #include "http_texts.def"
 
 enum {
-    LOBBY = WF_HTTP_SHARES_MAX, /* the share of those of whom no whole header block has come */
+    LOBBY = WF_HTTP_SHARES_MAX, /* connections without a complete header block */
     LOBBY_PLACES = 512,
     HEAD_MS =
         10 * 1000, /* from the first byte, or from connecting, to the end of the header block */
     IDLE_MS = 75 * 1000,    /* between two requests; proxies give up after 60 s */
-    SILENCE_MS = 20 * 1000, /* in a body, or of a client that does not take its answer */
+    SILENCE_MS = 20 * 1000, /* while reading a body or writing a response */
     BODY_MS = 30 * 1000,
-    LINGER_MS = 2 * 1000, /* what a refused client still sends is read for so long */
+    LINGER_MS = 2 * 1000, /* linger time: how long a refused client is drained */
     READ_MIN = 4096,
     KEPT_MAX = 16 * 1024, /* memory that a connection keeps between two requests */
     TURN_EVENTS = 256,
-    TURN_ROUNDS = 16 /* requests that came in one piece, of each connection in one turn */
+    TURN_ROUNDS = 16 /* pipelined requests per connection and turn */
 };
 
 struct connection {
     int fd; /* -1: free */
     enum phase { HEAD, BODY, HANDLED, LINGERING } phase;
-    uint32_t life;     /* of this place: events of an earlier connection are not for this one */
+    uint32_t life;     /* tells this connection's events from those of the slot's last one */
     uint32_t interest; /* what epoll tells us of */
     bool is_called;    /* the handler is on the stack: nothing is freed */
     bool is_queued;    /* in http->queued */
-    bool is_cut;       /* more of this request may come, and nobody reads it */
+    bool is_cut;       /* the rest of this request will not be read */
     bool keeps;        /* stays open behind this answer */
     struct http_address peer;
     wf_time until, body_until;
@@ -100,7 +100,7 @@ static void drop(struct wf_http *http, struct connection *connection)
     http->free[http->free_count++] = (uint16_t)number_of(http, connection);
 }
 
-/* False: the share is full, and nobody else gives up a place. */
+/* Returns false if the share is full and no connection can be evicted. */
 static bool take_place(struct wf_http *http, struct connection *connection, unsigned share,
                        uint64_t client)
 {
@@ -156,7 +156,7 @@ static void queue(struct wf_http *http, struct connection *connection)
     connection->is_queued = true;
 }
 
-/* The answer is on its way: what comes next? */
+/* Moves the connection on after its response was sent. */
 static void finish(struct wf_http *http, struct connection *connection)
 {
     bool came_more = connection->in.length > 0;
@@ -218,7 +218,7 @@ void wf_http_answer(struct wf_http *http, uint64_t ticket, const struct wf_http_
         send_out(http, connection);
 }
 
-/* What follows on the connection is not read any more. */
+/* Sends an error and closes the connection without parsing anything further. */
 static void refuse(struct wf_http *http, struct connection *connection, unsigned status,
                    const char *text)
 {
@@ -260,7 +260,7 @@ static struct wf_http_request request_of(const struct connection *connection)
         .connection = connection};
 }
 
-/* What came behind the request stays. */
+/* Keeps any pipelined bytes that follow the request. */
 static void forget_request(struct connection *connection, size_t used)
 {
     connection->in.length -= used;
@@ -349,7 +349,7 @@ static void begin_body(struct wf_http *http, struct connection *connection)
     connection->phase = BODY;
     connection->body_until = http->now + BODY_MS;
     connection->chunks = (struct http_chunks){0};
-    /* Lost, where the client does not read: then it waits in vain, and its time runs out. */
+    /* If the client is not reading, this is dropped and the client times out. */
     if (connection->frame.expects && connection->in.length == connection->frame.block)
         (void)send(connection->fd, go_on, sizeof go_on - 1, MSG_NOSIGNAL);
     read_body(http, connection);
@@ -473,7 +473,7 @@ static void accept_all(struct wf_http *http)
     }
 }
 
-/* Each of the queued connections once; those that have still more queue again. */
+/* Serves each queued connection once; one with more requests is queued again. */
 static void serve_queued(struct wf_http *http)
 {
     unsigned count = http->queued_count;

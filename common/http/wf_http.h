@@ -2,7 +2,7 @@
  *
  * The server has one descriptor, readable when there is work, and never blocks; one thread.  The
  * handler gets a complete request that the guard has passed.  It answers with wf_http_answer, at
- * once or in a later turn, by the request's ticket; a client that has gone meanwhile is no error.
+ * once or in a later turn, by the request's ticket; a client that has gone meanwhile is not an error.
  * The next request of the connection is read when this one has been answered. */
 #ifndef WF_HTTP_H
 #define WF_HTTP_H
@@ -18,15 +18,14 @@ struct wf_http;
 
 enum wf_http_method { WF_HTTP_GET, WF_HTTP_HEAD, WF_HTTP_POST };
 
-/* Borrowed for the handler's call, but for the ticket. */
+/* Valid only during the handler's call, except for the ticket. */
 struct wf_http_request {
     uint64_t ticket;
     enum wf_http_method method;
     const char *path;  /* decoded, UTF-8, begins with '/', no "." or ".." segment */
     const char *query; /* as it came, behind '?'; "" if there is none */
     struct wf_bytes body;
-    /* The peer is this machine itself, calls us by a name of this machine, and no proxy spoke for
-     * another. */
+    /* True for a loopback peer that uses a loopback host name and is not a forwarding proxy. */
     bool local;
     const void *connection;
 };
@@ -48,15 +47,15 @@ struct wf_http_response {
 
 typedef void wf_http_handler_f(void *context, const struct wf_http_request *request);
 
-/* Where a request counts while it is served.  The places of one share are no other's; in a full one the client that
- * holds the most gives up what waits for it. */
+/* The share and client that a request counts against.  In a full share, the client with the most
+ * connections loses one that the server is waiting on. */
 struct wf_http_place {
     unsigned share;      /* 0 unless said otherwise */
     uint64_t client;     /* by address unless said otherwise */
     size_t longest_body; /* as the guard has it unless less is said */
 };
-/* Asked when the header block is there, before the body: says whose place it is, or answers, and then the body is not
- * waited for.  The request has no body yet. */
+/* Called after the headers and before the body.  It either assigns the share or answers at once, in
+ * which case the body is not read. */
 typedef void wf_http_admit_f(void *context, const struct wf_http_request *request,
                              struct wf_http_place *place);
 
@@ -66,7 +65,7 @@ struct wf_http_front {
     uint16_t port;               /* 0 takes a free one */
     const char *trusted_proxies; /* "127.0.0.1, 10.0.0.0/8"; NULL: none */
     wf_http_handler_f *handler;
-    wf_http_admit_f *admit; /* NULL: everybody, in the first share */
+    wf_http_admit_f *admit; /* NULL: everyone, in the first share */
     void *context;
     unsigned places[WF_HTTP_SHARES_MAX]; /* of each share */
 };
@@ -82,7 +81,7 @@ int wf_http_open(struct wf_http **http, const struct wf_http_front *front,
                  struct wf_error *error) WF_MUST_CHECK;
 uint16_t wf_http_port(const struct wf_http *http);
 int wf_http_fd(const struct wf_http *http);
-/* Does what waits; `now` is monotonic.  Returns when it wants its next turn at the latest. */
+/* Does pending work and returns the latest time for the next call.  Times are monotonic. */
 wf_time wf_http_turn(struct wf_http *http, wf_time now);
 void wf_http_answer(struct wf_http *http, uint64_t ticket, const struct wf_http_response *response);
 struct wf_http_counts wf_http_counts(const struct wf_http *http);

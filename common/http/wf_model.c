@@ -3,7 +3,7 @@
 void model_text(json_t *object, const char *name, const char *text)
 {
     json_t *value = json_string(text ? text : "");
-    /* Not UTF-8: validated texts never are; what a file of mail holds may be. */
+    /* Validated texts are always UTF-8, but an email file may not be. */
     (void)json_object_set_new(object, name, value ? value : json_string("(unreadable)"));
 }
 

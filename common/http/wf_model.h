@@ -11,7 +11,7 @@
 void model_text(json_t *object, const char *name, const char *text); /* NULL is "" */
 void model_number(json_t *object, const char *name, int64_t number);
 void model_flag(json_t *object, const char *name, bool flag);
-/* A text that is only there when it is not empty: for sections. */
+/* Sets the member only if the text is not empty, for use in sections. */
 void model_optional(json_t *object, const char *name, const char *text);
 
 /* Sets a member to a text with its placeholders filled (wf_say.h). */

@@ -15,7 +15,7 @@ struct render {
     struct wf_error *error;
 };
 
-/* One tag, and where the text goes on behind it. */
+/* One tag, and where the text continues after it. */
 struct tag {
     char kind; /* 'v' variable, or one of & # ^ / ! */
     char name[WF_TEMPLATE_NAME_MAX + 1];

@@ -65,7 +65,7 @@ int wf_people_key(struct wf_store *intake, const uint8_t master_key[static 32],
     return result;
 }
 
-/* The nonce comes from the text, under her key: no other text of this place has it. */
+/* The nonce is derived from the text under the person's key, so different texts never share one. */
 static void seal_alike(const uint8_t *key, const char *place, struct wf_bytes text,
                        struct wf_buffer *sealed)
 {
@@ -114,8 +114,8 @@ int wf_people_seal(struct wf_store *intake, const uint8_t master_key[static 32],
     return result;
 }
 
-/* A text that does not open, or is longer than any we seal, is as good as unknown: the caller shows
- * the reference instead, and the record's trouble is found by the machine that owns it. */
+/* A text that fails to decrypt or is too long counts as unknown.  The caller shows the ID instead, and
+ * the owning machine reports the damage. */
 static void open_text(const uint8_t *key, const char *person_id, const char *what,
                       const struct wf_field *field, char *text, size_t size)
 {
@@ -131,7 +131,7 @@ static void open_text(const uint8_t *key, const char *person_id, const char *wha
     wipe(&opened);
 }
 
-/* One person's record, its card, and the read of its key; no name of a key: nothing to open. */
+/* One person's record, card, and key lookup.  Without a key name there is nothing to decrypt. */
 struct opening {
     struct wf_load *load;
     struct wf_person_card *card;
@@ -144,7 +144,7 @@ static int open_card(const uint8_t *master_key, const struct opening *opening,
     struct wf_person_card *card = opening->card;
     const struct wf_fields *fields = &opening->load->fields;
     uint8_t key[KEY_SIZE];
-    if (!wrapped.length) /* erased: nobody can read it again */
+    if (!wrapped.length) /* erased: no one can read it again */
         return 0;
     if (unwrap(master_key, card->id, wrapped, key, error))
         return -1;
@@ -155,7 +155,7 @@ static int open_card(const uint8_t *master_key, const struct opening *opening,
     return 0;
 }
 
-/* The keys of all in one round trip. */
+/* Reads all keys in one round trip. */
 static int open_cards(struct wf_store *intake, const uint8_t *master_key,
                       const struct opening *openings, size_t count, struct wf_error *error)
 {

@@ -27,8 +27,8 @@ int wf_people_read(struct wf_store *intake, const uint8_t master_key[static 32],
                    struct wf_person_card *cards, size_t count,
                    struct wf_error *error) WF_MUST_CHECK;
 
-/* Appends the person's opened profile, a packed PersonProfileChanged (intake only); nothing if she
- * has none, or is erased.  Wipe it after use. */
+/* Appends the person's decrypted profile, a packed PersonProfileChanged, or nothing if they have none
+ * or were erased (intake only).  Wipe it after use. */
 int wf_people_profile(struct wf_store *intake, const uint8_t master_key[static 32],
                       const char *person_id, struct wf_buffer *profile,
                       struct wf_error *error) WF_MUST_CHECK;
@@ -39,8 +39,8 @@ int wf_people_key(struct wf_store *intake, const uint8_t master_key[static 32],
                   struct wf_error *error) WF_MUST_CHECK;
 
 /* Appends a text sealed under the person's key for "<person id>/<what>" (intake only).  The same text
- * gives the same bytes, those that are stored or ones that only her key can make, so that a repetition
- * is known by them and nothing else that could be guessed is kept.  `fresh` as in wf_people_key. */
+ * gives the same bytes, reusing the stored ones if it is unchanged, so a repeat is recognized without
+ * keeping a guessable hash.  `fresh` is as in wf_people_key(). */
 int wf_people_seal(struct wf_store *intake, const uint8_t master_key[static 32],
                    const char *person_id, const char *what, struct wf_bytes text,
                    const uint8_t fresh[static 32], struct wf_buffer *sealed,
@@ -51,13 +51,13 @@ int wf_people_open(struct wf_store *intake, const uint8_t master_key[static 32],
                    const char *person_id, const char *what, struct wf_bytes sealed,
                    struct wf_buffer *text, struct wf_error *error) WF_MUST_CHECK;
 
-/* Destroys the person's key: what was sealed with it can be opened by nobody any more, and has the store
- * rewrite its log (intake only).  A key that is not there is destroyed. */
+/* Destroys the person's key, which makes their sealed data unreadable, and asks the store to rewrite
+ * its log (intake only).  A missing key counts as success. */
 int wf_people_forget(struct wf_store *intake, const char *person_id,
                      struct wf_error *error) WF_MUST_CHECK;
 
 /* ---- the public name of a registry entry ----
- * 32 hexadecimal digits that are the same for ever; nobody without the master key can make them
+ * 32 hexadecimal digits that are the same forever; no one without the master key can make them
  * from the parts, or the parts from them.  Category and age line are numbers of the protocol. */
 enum { WF_HANDLE_TEXT = 33 };
 void wf_people_handle(const uint8_t master_key[static 32], const char *association,

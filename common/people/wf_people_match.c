@@ -11,7 +11,7 @@ static int by_text(const void *left, const void *right)
     return strcmp(*(char *const *)left, *(char *const *)right);
 }
 
-/* Letters and digits without marks; whatever else there is parts words. */
+/* Keeps letters and digits without their accents; anything else separates words. */
 static void append_letters(const char *text, GString *plain)
 {
     for (const char *at = text; *at; at = g_utf8_next_char(at)) {

@@ -1,5 +1,5 @@
-/* wf_people_match.h - whether two records name the same person, without showing a name: digests of
- * what a name or an address says, under a salt that whoever asks has drawn. */
+/* wf_people_match.h - matches people without revealing names, by digests of their normalized name or
+ * address under the caller's salt. */
 #ifndef WF_PEOPLE_MATCH_H
 #define WF_PEOPLE_MATCH_H
 
@@ -7,9 +7,8 @@
 
 enum { WF_PEOPLE_SALT = 16, WF_PEOPLE_DIGEST = 16 };
 
-/* Letter case, accents, punctuation, single letters and the order of the words of a name do not
- * matter: "García, María L." is "maria garcia". Of an address only letter case and blanks around
- * it do not. */
+/* For names, ignores case, accents, punctuation, initials, and word order: "García, María L." equals
+ * "maria garcia".  For addresses, ignores only case and surrounding spaces. */
 void wf_people_digest(const uint8_t salt[static WF_PEOPLE_SALT], const char *text,
                       uint8_t digest[static WF_PEOPLE_DIGEST]);
 

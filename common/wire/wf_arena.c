@@ -56,7 +56,7 @@ ProtobufCMessage *wf_unpack(const ProtobufCMessageDescriptor *descriptor, struct
     enum wf_scan scan = wf_scan(descriptor, bytes);
     if (scan == WF_SCAN_BAD)
         return NULL;
-    /* The arena may have been copied since its initialisation: the allocator points to it. */
+    /* The arena may have been copied since its initialization: the allocator points to it. */
     arena->allocator.allocator_data = arena;
     if (scan == WF_SCAN_NUL) {
         uint8_t *marked = arena_alloc(arena, bytes.length);

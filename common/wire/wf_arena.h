@@ -13,10 +13,10 @@ struct wf_arena {
     ProtobufCAllocator allocator;
 };
 void wf_arena_init(struct wf_arena *arena, size_t size);
-/* Everything unpacked from it is gone; the used part is zeroed again. */
+/* Frees everything unpacked into the arena and zeroes the used part. */
 void wf_arena_clear(struct wf_arena *arena);
 void wf_arena_fini(struct wf_arena *arena);
-/* NULL if the bytes are no such message or do not fit.  The result lives in the arena: never free
+/* Returns NULL if the bytes are malformed or do not fit.  The result lives in the arena; never free
  * it. */
 ProtobufCMessage *wf_unpack(const ProtobufCMessageDescriptor *descriptor, struct wf_bytes bytes,
                             struct wf_arena *arena);

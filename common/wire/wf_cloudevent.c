@@ -90,8 +90,8 @@ static int take(const struct attribute *attribute, const char *value, struct wf_
     return 0;
 }
 
-/* W3C Trace Context 3.2.2: what cannot be read is ignored, and the event's trace begins here; of a later version the
- * members of version 00 are taken. */
+/* An unreadable traceparent is ignored and a new trace starts.  From a later version, only the fields
+ * of version 00 are used (W3C Trace Context 3.2.2). */
 static void take_trace(const char *value, struct wf_cloudevent *event)
 {
     enum { LENGTH = 55, VERSION = 2 };
@@ -175,8 +175,8 @@ static int hex_digit(char c)
     return c >= 'A' && c <= 'F' ? c - 'A' + 10 : -1;
 }
 
-/* A header's value, as HTTP protocol binding 3.1.3.2 has it decoded: without its double quotes, "\\x" within them being
- * x; then %xx is a byte.  False if it is not well formed or too long. */
+/* Decodes a header value: removes double quotes and the backslash escapes inside them, then decodes
+ * %xx (HTTP protocol binding 3.1.3.2).  Returns false if it is malformed or too long. */
 static bool decode_header(const char *header, char value[static VALUE_MAX + 1])
 {
     size_t length = 0;

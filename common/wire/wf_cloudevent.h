@@ -19,12 +19,12 @@ struct wf_cloudevent {
 
 /* Structured mode: the body is a JSON object "application/cloudevents+json".  The JSON text of the
  * member data is appended to *data.  WF_INVALID names the attribute in path.  Attributes that this
- * program does not know are extensions and skipped, as the specification wants it. */
+ * program does not know are extensions and skipped, as the specification requires. */
 int wf_cloudevent_read_structured(struct wf_bytes body, struct wf_cloudevent *event,
                                   struct wf_buffer *data, char path[static WF_PATH_MAX],
                                   struct wf_error *error) WF_MUST_CHECK;
-/* Batched mode: cuts a JSON list into its elements.  1: there is one more, whatever it holds; 0: that was all; -1: the
- * body is no list.  Elements are not read here, so a bad one harms no other. */
+/* Batched mode: splits a JSON list.  Returns 1 for another element, 0 at the end, or -1 if the body is
+ * not a list.  Elements are not parsed here, so a bad one does not affect the others. */
 struct wf_cloudevent_list {
     struct wf_bytes rest; /* the body at first */
     bool has_begun;
@@ -42,10 +42,10 @@ int wf_cloudevent_read_binary(wf_header_f *get, void *context, struct wf_cloudev
 void wf_cloudevent_write(const struct wf_cloudevent *event, const char *data_json,
                          struct wf_buffer *json);
 
-/* SPEC 5.2 in one call: type known and a portal's, subject of its kind, data unpacked from JSON or
- * from protobuf, unknown fields refused, every rule of fields.def kept.  Fills the act's message
- * number, aggregate id and canonical packing.  path is "type", "subject", "data" or "data.<path in
- * the message>".  Whether this portal may send the type is the caller's matter. */
+/* Validates a portal's event: a known portal type, a matching subject, JSON or protobuf data without
+ * unknown fields, and every rule of fields.def (SPEC 5.2).  Fills in the message number, aggregate ID,
+ * and canonical payload.  On failure, path is "type", "subject", "data", or "data.<path in the
+ * message>".  The caller checks whether this portal may send the type. */
 struct wf_door_event {
     uint32_t message; /* enum wf_message */
     char kind[17];
@@ -58,8 +58,8 @@ int wf_door_event_from_json(const struct wf_cloudevent *event, struct wf_bytes d
 int wf_door_event_from_protobuf(const char *type, const char *subject, struct wf_bytes data,
                                 struct wf_door_event *result, char path[static WF_PATH_MAX],
                                 struct wf_error *error) WF_MUST_CHECK;
-/* May the sender speak for every association that the data names (each text member whose name ends in
- * "association")?  The caller says for one of them; both doors ask this before they hand an event over. */
+/* Checks with the callback that the sender may act for every association in the data, meaning each
+ * string field whose name ends in "association".  Both doors call this before they hand an event over. */
 typedef bool wf_association_f(const void *context, const char *association);
 bool wf_door_event_is_allowed(const struct wf_door_event *event, wf_association_f *allows,
                               const void *context);

@@ -18,7 +18,8 @@ static uint8_t next_mark(struct wf_bytes *text)
 
 enum { DEPTH_MAX = 2048 }; /* as deep as the reader of an event goes */
 
-/* Bytes up to the comma or bracket behind the element; 0: its brackets do not fit, so nobody can say where it ends. */
+/* Returns the length up to the comma or bracket after the element, or 0 if its brackets are
+ * unbalanced. */
 static size_t element_length(struct wf_bytes text)
 {
     uint8_t closing[DEPTH_MAX];

@@ -1,4 +1,4 @@
-/* SPEC 5.2: from what a portal sent to the payload of an act. */
+/* Validates what a portal sent and turns it into a canonical payload.  SPEC 5.2. */
 #include "wf_cloudevent.h"
 #include "wf_json.h"
 #include "wf_messages.h"
@@ -7,8 +7,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Unpacking takes room for its structs and, at worst, a pointer and a rounded-up text for every two
- * or three bytes; what needs more than this is refused, like what is too long. */
+/* Unpacking needs room for the structs and, at worst, a pointer and a padded string for every two or
+ * three bytes.  A message that needs more is refused as too large. */
 static size_t arena_for(size_t length)
 {
     return (size_t)8 * WF_KIB + 16 * length;

@@ -40,7 +40,7 @@ bool wf_email_for_smtp(const char *text, char address[static WF_EMAIL_SMTP])
     return write_domain(at + 1, address + head, WF_EMAIL_SMTP - head);
 }
 
-/* Underscores are in no registry, but in the names of some offices' own servers. */
+/* Registries do not allow underscores, but some offices use them in their own host names. */
 static bool is_domain(const char *domain)
 {
     static const char letters[] =

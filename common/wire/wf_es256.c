@@ -35,7 +35,7 @@ void wf_es256_make(const uint8_t seed[static 32], uint8_t secret[static 32], uin
     EC_GROUP *group = p256();
     BIGNUM *number = BN_secure_new();
     WF_ASSERT(number);
-    do { /* one seed in 2^32 gives no number below the group's order at once */
+    do { /* about one seed in 2^32 needs a retry to get below the group order */
         wf_hmac(seed, (struct wf_bytes){said, sizeof said}, secret);
         said[sizeof said - 1]++;
         WF_ASSERT(BN_bin2bn(secret, 32, number));

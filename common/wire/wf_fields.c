@@ -26,8 +26,8 @@ static const struct wf_field_row rows[] = {
 
 enum { ROW_COUNT = sizeof rows / sizeof rows[0], SLOTS = 256 };
 
-/* Filled once: a hash table from descriptor to its first place in the pool.  A pool as long as the
- * table of rows suffices when every field has its row, which the tests see to. */
+/* A hash table from descriptor to first pool index, filled once.  The pool is large enough if every
+ * field has a row, which a test checks. */
 static struct {
     const ProtobufCMessageDescriptor *descriptor;
     const struct wf_field_row **first;

@@ -11,8 +11,8 @@
 
 #include <jansson.h>
 
-/* Text -> JSON object (a new reference), or NULL: no JSON object, a member twice, NUL, bad UTF-8, a
- * number beyond 64 bits, nested too deeply.  The sentence names the line, never the content. */
+/* Parses a JSON object into a new reference.  Returns NULL for any other JSON, duplicate keys, NUL,
+ * bad UTF-8, numbers beyond 64 bits, or deep nesting.  The error names the line, never the content. */
 json_t *wf_json_load(struct wf_bytes text, struct wf_error *error) WF_MUST_CHECK;
 /* Appends the compact text. */
 void wf_json_dump(const json_t *json, struct wf_buffer *text);

@@ -59,7 +59,7 @@ static bool read_bytes(struct reader *reader, const json_t *json, ProtobufCBinar
     bytes->data = allocate(reader, length / 4 * 3 + 3);
     if (!bytes->data)
         return false;
-    /* libsodium's decoder takes some bytes above 127 for characters of the alphabet. */
+    /* libsodium's decoder mistakes some bytes above 127 for base64 characters. */
     if (text[strspn(text, "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/-_=")] ||
         sodium_base642bin(bytes->data, length / 4 * 3 + 3, text, length, NULL, &bytes->len, NULL,
                           variants[url_safe][padded]) != 0)
@@ -243,7 +243,7 @@ static const ProtobufCFieldDescriptor *find_member(const ProtobufCMessageDescrip
     return NULL;
 }
 
-/* A name from outside goes into an answer only if it could be a name. */
+/* An unknown name is echoed only if it looks like a field name. */
 static const char *printable(const char *member)
 {
     size_t length =

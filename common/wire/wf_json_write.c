@@ -85,7 +85,7 @@ static json_t *write_choice(const ProtobufCEnumDescriptor *type, int number)
     return value ? json_string(value->name) : json_integer(number);
 }
 
-/* A double holds no 64 bit number exactly, so the mapping writes text. */
+/* A double cannot hold every 64-bit number, so the mapping writes a string. */
 static json_t *write_signed(int64_t number)
 {
     char text[24];

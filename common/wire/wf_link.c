@@ -82,7 +82,7 @@ static int hex_digit(char c)
 bool wf_link_partition(const char *token, unsigned *partition)
 {
     size_t length = strnlen(token, WF_LINK_TEXT);
-    /* libsodium's decoder takes some bytes above 127 for characters of the alphabet. */
+    /* libsodium's decoder mistakes some bytes above 127 for base64 characters. */
     if (length < TOKEN_MIN || length >= WF_LINK_TEXT || !wf_text_is_token(token))
         return false;
     int high = hex_digit(token[0]);
@@ -93,7 +93,7 @@ bool wf_link_partition(const char *token, unsigned *partition)
     return true;
 }
 
-/* The plain text of a token whose tag is right, into *link. */
+/* Parses an authenticated token into *link. */
 static bool read_plain(const uint8_t *plain, size_t length, unsigned partition,
                        struct wf_link *link)
 {

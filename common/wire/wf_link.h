@@ -14,13 +14,12 @@ struct wf_link {
     uint32_t request;
     uint32_t generation;
 };
-/* The same input gives the same token: what was mailed twice is one link. */
+/* The same input gives the same token, so an email sent twice carries one link. */
 void wf_link_make(const uint8_t key[static 32], const struct wf_link *link,
                   char token[static WF_LINK_TEXT]);
-/* false for every token that this key did not make; constant time in the tag. */
+/* false forevery token that this key did not make; constant time in the tag. */
 bool wf_link_open(const uint8_t key[static 32], const char *token, struct wf_link *link);
-/* Partition a token says it belongs to, for routing before it is opened; false: not even shaped
- * right. */
+/* Reads a token's partition for routing, without authenticating it.  Returns false if it is malformed. */
 bool wf_link_partition(const char *token, unsigned *partition);
 
 #endif

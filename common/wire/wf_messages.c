@@ -32,8 +32,7 @@ const struct wf_message_row *wf_message_row(enum wf_message message)
     return &rows[message];
 }
 
-/* A few rows more than a hundred and a first comparison that mostly fails early: a scan is as quick as a
- * table that would have to be kept. */
+/* With this few rows, a linear scan is fast enough and needs no index. */
 enum wf_message wf_message_find(const char *type)
 {
     for (unsigned i = 1; i < WF_MESSAGE_COUNT; i++) {

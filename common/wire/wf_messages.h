@@ -6,7 +6,7 @@
 
 #include <protobuf-c/protobuf-c.h>
 
-/* Numbers are internal to one build: stored and sent are the type names. */
+/* The numbers can change between builds; only type names are stored and sent. */
 enum wf_message {
     WF_MESSAGE_TICK = 0,
 #define WF_MESSAGE(symbol, type, proto, descriptor, from, to, kind, bytes, served)                 \

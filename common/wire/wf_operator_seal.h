@@ -18,7 +18,7 @@ enum {
     WF_OPERATOR_SIGNATURE = 64,
     WF_OPERATOR_ID_MAX = 48
 };
-/* A seal is good so long before and after the time it names. */
+/* A seal is valid for this long before and after its timestamp. */
 #define WF_OPERATOR_SEAL_LIFE (10 * WF_MINUTE)
 
 /* Where and when an act is sealed. */
@@ -33,9 +33,9 @@ void wf_operator_keys(uint8_t public_key[static WF_OPERATOR_PUBLIC],
 void wf_operator_sign(const uint8_t secret_key[static WF_OPERATOR_SECRET],
                       const struct wf_operator_place *place, const ProtobufCMessage *act,
                       uint8_t signature[static WF_OPERATOR_SIGNATURE]);
-/* `place.time` is the time in the seal, `now` the business clock.  -1 with WF_DENIED: too old, from
- * the future, or not this key's signature under this act; it does not say which of them, so that
- * nobody learns from trying. */
+/* `place.time` is the seal's timestamp, and `now` is business time.  Fails with WF_DENIED if the seal
+ * is too old, from the future, or wrongly signed.  The error does not say which, so trying reveals
+ * nothing. */
 int wf_operator_verify(const uint8_t public_key[static WF_OPERATOR_PUBLIC],
                        const struct wf_operator_place *place, const ProtobufCMessage *act,
                        const uint8_t signature[static WF_OPERATOR_SIGNATURE], wf_time now,

@@ -1,5 +1,6 @@
-/* wf_ops_pass.h - what opens operations' pages in a browser: a link that is good once, and the cookie it is exchanged
- * for.  Each is a moment and its HMAC under the secret `ops-token`, which itself stands in neither.  GATEWAY 5.1 */
+/* wf_ops_pass.h - browser sign-in for the operations pages: a one-time link, and the cookie it is
+ * exchanged for.  Each is a timestamp and its HMAC under the secret `ops-token`, so neither contains
+ * the secret.  GATEWAY 5.1. */
 #ifndef WF_OPS_PASS_H
 #define WF_OPS_PASS_H
 
@@ -13,7 +14,7 @@ enum { WF_OPS_PASS_TEXT = 20 + 1 + 32 + 1 };
 
 void wf_ops_pass_make(const char *token, enum wf_ops_pass pass, wf_time at,
                       char text[static WF_OPS_PASS_TEXT]);
-/* False: made with another token, for the other use, or by nobody. */
+/* Returns false if the pass is forged, or was made with another token or for the other use. */
 bool wf_ops_pass_read(const char *token, enum wf_ops_pass pass, const char *text, wf_time *at);
 
 #endif

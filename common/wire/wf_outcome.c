@@ -3,7 +3,7 @@
 #include "wf_cloudevent.h"
 #include "wf_json.h"
 
-/* What was written without a check, by an earlier release, may be no UTF-8. */
+/* Text that an earlier release stored unchecked may not be UTF-8. */
 static void add_text(json_t *object, const char *name, const char *text)
 {
     json_t *value = json_string(text);

@@ -1,6 +1,5 @@
-/* wf_payload.h - taking members of an unpacked message over into fixed-size structs: the one reader from
- * message to event.  Portals' fields were validated before (fields.def); these checks are what holds
- * between programs. */
+/* wf_payload.h - copies fields of an unpacked message into fixed-size event structs.  Portals' fields
+ * were already validated (fields.def); these checks also cover messages between programs. */
 #ifndef WF_PAYLOAD_H
 #define WF_PAYLOAD_H
 
@@ -18,7 +17,7 @@ enum {
 #undef WF_FIELD
 };
 
-/* The first thing that is wrong stays in `error`, and `bad` is set. */
+/* Keeps the first error and sets `bad`. */
 struct wf_payload_reader {
     struct wf_error *error;
     bool bad;
@@ -31,18 +30,18 @@ void wf_payload_text(struct wf_payload_reader *reader, char *to, size_t size, co
 void wf_payload_date(struct wf_payload_reader *reader, wf_date *to, const char *from,
                      const char *member);
 
-/* A text of a message among programs. */
+/* Copies a text field of an internal message. */
 #define PAYLOAD_TEXT(reader, to, message, member)                                                  \
     wf_payload_text(reader, to, sizeof(to), (message)->member, #member)
-/* A text that somebody outside sends, by the name of its message in fields.def: the build fails where the
- * array is too short for what the doors take. */
+/* Copies a text field of an external message, named as in fields.def.  The build fails if the array is
+ * shorter than the doors allow. */
 #define PAYLOAD_FIELD(reader, to, row, message, member)                                            \
     do {                                                                                           \
         _Static_assert(sizeof(to) > (size_t)WF_MOST_##row##_##member,                              \
                        #row "." #member " may be longer than " #to);                               \
         PAYLOAD_TEXT(reader, to, message, member);                                                 \
     } while (0)
-/* The same of item `i` of a repeated field. */
+/* The same for item `i` of a repeated field. */
 #define PAYLOAD_ITEM(reader, to, row, message, member, i)                                          \
     do {                                                                                           \
         _Static_assert(sizeof(to) > (size_t)WF_MOST_##row##_##member,                              \

@@ -7,7 +7,7 @@
 
 #include <stdbool.h>
 
-enum { WF_SEAL_EXTRA = 40 }; /* bytes a sealed text is longer: nonce 24, tag 16 */
+enum { WF_SEAL_EXTRA = 40 }; /* sealing adds a 24-byte nonce and a 16-byte tag */
 
 /* Appends nonce || ciphertext || tag. */
 void wf_seal(const uint8_t key[static 32], const char *place, struct wf_bytes text,
@@ -16,7 +16,7 @@ void wf_seal(const uint8_t key[static 32], const char *place, struct wf_bytes te
  * place. */
 bool wf_unseal(const uint8_t key[static 32], const char *place, struct wf_bytes sealed,
                struct wf_buffer *text);
-/* HMAC-SHA-256 and SHA-256, so that libsodium has one door. */
+/* HMAC-SHA-256 and SHA-256, so that callers need not include libsodium. */
 void wf_sha256(struct wf_bytes bytes, uint8_t digest[static 32]);
 void wf_hmac(const uint8_t key[static 32], struct wf_bytes bytes, uint8_t digest[static 32]);
 

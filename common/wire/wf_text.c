@@ -14,7 +14,7 @@ static bool is_break(unsigned char c)
     return c == '\n' || c == '\r' || c == '\t';
 }
 
-/* A code point that Unicode keeps for the inside of programs. */
+/* A code point that Unicode reserves for internal use. */
 static bool is_noncharacter(gunichar c)
 {
     return (c >= 0xfdd0 && c <= 0xfdef) || (c & 0xfffe) == 0xfffe;
@@ -49,7 +49,7 @@ bool wf_text_is_readable(const char *text, size_t length, bool breaks)
     return ascii || is_readable_unicode(text, text + length);
 }
 
-/* With is_hidden() all of Unicode's Bidi_Control. */
+/* Together with is_hidden(), this covers Unicode's Bidi_Control. */
 static bool is_direction_mark(gunichar c)
 {
     return c == 0x061c || c == 0x200e || c == 0x200f;

@@ -58,7 +58,7 @@ static bool is_date(const char *text, const struct wf_field_row *row)
     return year >= row->least && year <= row->most;
 }
 
-/* Beginning or ending with a space is a slip that nobody sees. */
+/* A leading or trailing space is an invisible typo. */
 static bool is_trimmed(const char *text, size_t length)
 {
     return text[0] != ' ' && text[length - 1] != ' ';
@@ -133,7 +133,7 @@ static void explain(const struct wf_field_row *row, char text[static 120])
         (void)snprintf(text, 120, "%s", fixed[row->rule] ? fixed[row->rule] : "valid");
 }
 
-/* What was found wrong, while the recursion goes back out. */
+/* The error, collected as the recursion unwinds. */
 struct fault {
     char path[WF_PATH_MAX];
     char what[140];
@@ -269,7 +269,7 @@ static bool check_count(const struct wf_field_row *row, size_t count, struct fau
     return false;
 }
 
-/* An item that is there must be there for good: an empty text in a list is refused. */
+/* List items cannot be empty. */
 static bool check_items(const ProtobufCMessage *message, const struct value *list,
                         struct fault *fault)
 {

@@ -1,5 +1,5 @@
 /* wf_validate.h - the meaning of fields.  protobuf-c accepts NUL bytes, bad UTF-8, unknown enum
- * values and empty buffers; this does not.  Rules: proto/endorse/v1/fields.def, one row for every
+ * values and empty buffers; this does not.  Rules: proto/endorse/v1/fields.def, one row forevery
  * field of every message that a portal, a rater or an operator can send. */
 #ifndef WF_VALIDATE_H
 #define WF_VALIDATE_H
@@ -19,23 +19,23 @@ enum { WF_PATH_MAX = 80 };
 int wf_validate(const ProtobufCMessage *message, char path[static WF_PATH_MAX],
                 struct wf_error *error) WF_MUST_CHECK;
 
-/* What depends on the subject's kind ("application" or "person"): the rows of fields.def with the
- * presence ON_PERSON. */
+/* Checks the fields that depend on the subject's kind ("application" or "person"): the ON_PERSON rows
+ * of fields.def. */
 int wf_validate_subject(const ProtobufCMessage *message, const char *kind,
                         char path[static WF_PATH_MAX], struct wf_error *error) WF_MUST_CHECK;
 
-/* "application/<id>" or "person/<id>", each with an id that has room in the ids made from it.
- * Copies the parts. */
+/* Splits "application/<id>" or "person/<id>".  The ID must be short enough for the IDs derived from
+ * it. */
 bool wf_subject_parse(const char *subject, char kind[static 17], char id[static 65]);
 
-/* For texts that are no protobuf field: UTF-8, no control or bidi characters, 1..most bytes. */
+/* For texts outside protobuf: UTF-8, no control or bidi characters, 1 to `most` bytes. */
 bool wf_text_is_clean(const char *text, size_t length, size_t most);
-/* An address that people have and mail can reach: "o'neil+imh@buero.example".  One '@', a local part of RFC 6531 without quotes
- * (they exist to carry what smuggles commands), a domain that DNS can hold, at most 254 bytes. */
+/* Accepts real, deliverable addresses such as "o'neil+imh@buero.example": one '@', an unquoted RFC
+ * 6531 local part (quotes could smuggle SMTP commands), a valid DNS domain, and at most 254 bytes. */
 bool wf_email_is_valid(const char *text);
 enum { WF_EMAIL_SMTP = 255 };
-/* The same address for a relay: its domain in ASCII.  What this release would not take but an earlier one stored stays as it is;
- * false: no relay could be given it. */
+/* Converts the domain to ASCII for SMTP.  An address stored under an earlier release's looser rules is
+ * left as it is.  Returns false if it cannot be given to a relay. */
 bool wf_email_for_smtp(const char *text, char address[static WF_EMAIL_SMTP]);
 
 #endif

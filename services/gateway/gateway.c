@@ -43,7 +43,7 @@ const size_t gateway_route_count = sizeof gateway_routes / sizeof gateway_routes
 
 /* ---- life ---- */
 
-/* Is it an address of this machine alone? */
+/* True if the URL names a loopback host. */
 static bool is_own(const char *url)
 {
     const char *host = strstr(url, "://");
@@ -67,7 +67,7 @@ static int read_settings(struct gateway *gateway, struct wf_error *error)
     const char *url = wf_config_text(config, "public_url");
     struct http_networks trusted;
     if (http_networks_read(wf_config_text(config, "trusted_proxies"), &trusted, error))
-        return -1; /* said before anything is started */
+        return -1; /* fail before anything starts */
     struct wf_clock *clock = wf_worker_clock(gateway->worker);
     gateway->is_open = wf_config_flag(config, "sandbox") && is_own(url);
     gateway->is_https = strncmp(url, "https://", 8) == 0;
@@ -154,7 +154,7 @@ static void on_request(void *context, const struct wf_http_request *request)
     }
 }
 
-/* A portal shows its token before its body is read, and its places are its own, wherever it comes from. */
+/* A portal is authenticated before its body is read, and counts as one client whatever its address. */
 static void on_head(void *context, const struct wf_http_request *request,
                     struct wf_http_place *place)
 {
@@ -235,7 +235,7 @@ const struct wf_edition *gateway_edition(const struct gateway *gateway,
 
 /* ---- reading ---- */
 
-/* Both are connections to one Redis: what hangs for one would hang for the other, and nobody would be served. */
+/* Both connect to the same Redis.  If one hangs, trying the other would only stall all requests again. */
 static void lose_readers(struct gateway *gateway)
 {
     gateway->intake.lost = gateway->renewal.lost = true;
@@ -279,7 +279,7 @@ static wf_time feed_registry(struct gateway *gateway)
     if (gateway->renewal.lost || gateway->intake.lost)
         return gateway->monotonic + RECONNECT_MS;
     int result = registry_feed_turn(&gateway->registry, &sources, gateway->monotonic, &error);
-    /* Which of the two failed is not known: both are mended. */
+    /* We cannot tell which one failed, so both reconnect. */
     if (!gateway_read_went(gateway, &gateway->renewal, result, &error))
         (void)gateway_read_went(gateway, &gateway->intake, result, &error);
     return registry_feed_next(&gateway->registry);

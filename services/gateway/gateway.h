@@ -17,7 +17,8 @@
 
 enum { GATEWAY_ASK_MS = 10 * 1000, GATEWAY_OPS_MS = 1000, GATEWAY_READY_MS = 5 * 1000 };
 
-/* Who shares places with whom, so that none of them can shut out another.  GATEWAY 1.3 */
+/* Each kind of visitor has its own share of connections, so that none can starve another.  GATEWAY
+ * 1.3. */
 enum gateway_share {
     GATEWAY_PUBLIC,
     GATEWAY_RATERS,
@@ -26,7 +27,7 @@ enum gateway_share {
     GATEWAY_OPERATIONS
 };
 
-/* A store of another service's keys that the gateway may read, and when to try it again. */
+/* A read-only connection to another service's keys, and when to retry it. */
 struct gateway_reader {
     struct wf_store *store; /* owned */
     bool lost;
@@ -38,10 +39,10 @@ struct gateway {
     struct wf_http *http;
     struct gateway_reader intake, renewal;
     uint8_t person_key[32];
-    char ops_token[129]; /* "": operations' pages are for this machine only */
-    bool is_open;        /* a sandbox that nobody else is meant to reach: no token is asked here */
-    bool is_https;       /* as the world reaches us */
-    wf_time ops_links_after; /* wall; links made until then open nothing */
+    char ops_token[129];     /* "": the operations pages are for this machine only */
+    bool is_open;            /* a local sandbox: local requests need no token */
+    bool is_https;           /* public_url uses HTTPS */
+    wf_time ops_links_after; /* wall time; older links are invalid */
     char mail_folder[512];
     struct mail_scan *mail_scan; /* owned; NULL until /sandbox/mail is first opened */
     bool sandbox_mail;           /* no relay is set: kept mail is shown */
@@ -67,9 +68,9 @@ void gateway_destroy(struct gateway **gateway);
 /* Takes the stores and listens. */
 int gateway_start(struct gateway *gateway, struct wf_store **intake, struct wf_store **renewal,
                   struct wf_error *error) WF_MUST_CHECK;
-/* Reads the policies anew; -1: what was in force stays so. */
+/* Reloads the policies.  On failure the old ones stay in force. */
 int gateway_reload(struct gateway *gateway, struct wf_error *error) WF_MUST_CHECK;
-/* Once a turn; returns when the next is wanted at the latest. */
+/* Call once a turn.  Returns the latest time for the next call. */
 wf_time gateway_turn(struct gateway *gateway, wf_time now);
 
 extern const struct wf_setting gateway_settings[];
@@ -88,7 +89,7 @@ void gateway_mail_close(struct gateway *gateway);
 const struct wf_edition *gateway_edition(const struct gateway *gateway,
                                          const struct wf_association *association);
 
-/* Notes how a read went: a failed one makes the reader reconnect; true if it went well. */
+/* Records the result of a read and returns true on success.  A failure schedules a reconnect. */
 bool gateway_read_went(struct gateway *gateway, struct gateway_reader *reader, int result,
                        const struct wf_error *error);
 
@@ -97,7 +98,7 @@ void gateway_send_html(struct gateway *gateway, uint64_t ticket, unsigned status
 void gateway_send_message(struct gateway *gateway, uint64_t ticket, unsigned status,
                           const struct gateway_frame *frame, const char *heading, const char *first,
                           const char *second);
-/* Takes the object. */
+/* Takes ownership of the object. */
 void gateway_send_json(struct gateway *gateway, uint64_t ticket, unsigned status, json_t *object);
 void gateway_send_problem(struct gateway *gateway, uint64_t ticket, unsigned status,
                           const char *detail, const char *field, const char *reason);
@@ -105,25 +106,26 @@ void gateway_send_problem(struct gateway *gateway, uint64_t ticket, unsigned sta
 void gateway_send_busy(struct gateway *gateway, uint64_t ticket, unsigned status,
                        uint32_t retry_after_ms, const char *detail);
 void gateway_redirect(struct gateway *gateway, uint64_t ticket, const char *location);
-/* The frame of a page that anybody sees: operations' links are for this machine. */
+/* The frame of a public page.  Only operators get links to the operations pages. */
 struct gateway_frame gateway_public_frame(const struct gateway *gateway,
                                           const struct wf_http_request *request, const char *title,
                                           const char *here);
-/* May this request see operations' pages?  GATEWAY 5.1. */
+/* May this request see the operations pages?  GATEWAY 5.1. */
 bool gateway_is_operator(const struct gateway *gateway, const struct wf_http_request *request);
-/* The same; if not, it has been answered. */
+/* Like gateway_is_operator(), but also sends the refusal. */
 bool gateway_admits_operator(struct gateway *gateway, const struct wf_http_request *request);
 
-/* Reads the query, which the caller ends with http_form_fini; false: the request has been answered. */
+/* Parses the query; free it with http_form_fini().  On failure, answers the request and returns false. */
 bool gateway_query_read(struct gateway *gateway, const struct wf_http_request *request,
                         struct http_form *query);
-/* A number of the query within its bounds; `fallback` if it is absent. */
+/* Reads a numeric parameter, or `fallback` if it is absent.  Returns false if it is malformed or out
+ * of range. */
 bool gateway_query_number(const struct http_form *query, const char *name, int64_t fallback,
                           int64_t least, int64_t most, int64_t *number);
-/* The portal that asks, or NULL: then the request has been answered. */
+/* Authenticates the portal.  On failure, answers the request and returns NULL. */
 struct portal_place *gateway_portal(struct gateway *gateway, const struct wf_http_request *request);
 
-/* The one answer for every link that opens nothing.  GATEWAY 3.2. */
+/* Every invalid link gets this same page, so that it reveals nothing.  GATEWAY 3.2. */
 void gateway_send_dead_link(struct gateway *gateway, uint64_t ticket);
 
 /* ---- the handlers, one file a part ---- */

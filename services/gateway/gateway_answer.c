@@ -20,7 +20,7 @@ static void send_bytes(struct gateway *gateway, uint64_t ticket, unsigned status
     wf_http_answer(gateway->http, ticket, &response);
 }
 
-/* A page that cannot be made is our own mistake; the visitor gets a plain sentence. */
+/* A page that fails to render is our bug, so the visitor gets a plain 500. */
 static void send_page(struct gateway *gateway, uint64_t ticket, unsigned status, int made,
                       struct wf_buffer *html, const struct wf_error *error)
 {

@@ -1,4 +1,4 @@
-/* gateway_assets.h - the files of templates/, as the build put them into the program. */
+/* gateway_assets.h - the files of templates/, embedded by the build. */
 #ifndef GATEWAY_ASSETS_H
 #define GATEWAY_ASSETS_H
 

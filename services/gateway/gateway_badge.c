@@ -1,4 +1,4 @@
-/* Credentials of registry entries: what is asked of intake, which signs.  GATEWAY 4.4. */
+/* Serves the credentials of registry entries, which intake signs.  GATEWAY 4.4. */
 
 #include "gateway.h"
 #include "gateway_labels.h"
@@ -16,7 +16,7 @@
 
 enum { ANSWER_ARENA = 256 * 1024 };
 
-/* One request that waits for intake's word. */
+/* A request that is waiting for intake's reply. */
 struct badge_request {
     struct gateway *gateway;
     uint64_t ticket;
@@ -47,7 +47,7 @@ static void send_absent(const struct badge_request *request)
     gateway_send_problem(request->gateway, request->ticket, 404, TEXT_NO_DOCUMENT, NULL, NULL);
 }
 
-/* Of the set the key of this name, alone. */
+/* Sends the one key of the set that has the requested thumbprint. */
 static void send_key(const struct badge_request *request, const char *set)
 {
     json_t *keys = json_loads(set, 0, NULL), *key;
@@ -115,7 +115,7 @@ static struct badge_request *make_request(struct gateway *gateway,
     return made;
 }
 
-/* Takes the request. */
+/* Takes ownership of the request. */
 static void ask(struct badge_request *request, enum wf_message message, const char *to,
                 unsigned partition, const ProtobufCMessage *payload)
 {

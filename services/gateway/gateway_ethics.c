@@ -7,7 +7,7 @@
 
 #include "gateway_texts.def"
 
-/* Paragraphs are set apart by an empty line; within one, a line end is a blank. */
+/* An empty line separates paragraphs. */
 static json_t *paragraphs_of(const char *text)
 {
     json_t *array = json_array();

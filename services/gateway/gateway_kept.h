@@ -1,5 +1,5 @@
-/* gateway_kept.h - a few signed documents, kept for half a minute, and how often new ones may be
- * asked for: the world may ask as often as it likes without keeping intake from its work. */
+/* gateway_kept.h - a 30-second cache of signed documents and a rate limit on misses, so that public
+ * traffic cannot overload intake. */
 #ifndef GATEWAY_KEPT_H
 #define GATEWAY_KEPT_H
 
@@ -14,15 +14,15 @@ struct gateway_kept {
         char place[GATEWAY_KEPT_PLACE + 1];
         char *text; /* owned */
         wf_time until;
-    } rows[GATEWAY_KEPT_PLACES]; /* by a hash of the place: a newer one takes an older one's row */
+    } rows[GATEWAY_KEPT_PLACES]; /* indexed by hash; a collision evicts the older entry */
     wf_time counted_from;
     unsigned asked;
 };
 
-/* NULL: not kept, or no longer.  Borrowed until the next put. */
+/* Returns NULL on a miss.  The text is valid until the next put. */
 const char *gateway_kept_find(const struct gateway_kept *kept, const char *place, wf_time now);
 void gateway_kept_put(struct gateway_kept *kept, const char *place, const char *text, wf_time now);
-/* Counts one more question; false: this second has had its share. */
+/* Counts a request to intake.  Returns false once this second's limit is reached. */
 bool gateway_kept_may_ask(struct gateway_kept *kept, wf_time now);
 void gateway_kept_fini(struct gateway_kept *kept);
 

@@ -14,14 +14,14 @@ enum { GATEWAY_AGE_TEXT = 32 };
 
 /* "IFS".  Empty if the association has its own name for the category, which the abbreviation would not fit. */
 const char *gateway_abbreviation(const struct wf_edition *edition, int category, int line);
-/* From a code ("MHM_C") or one of the short forms ("IMHM-C"), any case; 0 if it is none. */
+/* Parses a code ("MHM_C") or an abbreviation ("IMHM-C") in any case.  Returns 0 if it is unknown. */
 int gateway_category_find(const char *text);
 /* "IMH", "ECMH". */
 const char *gateway_line_code(int line);
 int gateway_line_find(const char *text);
 const char *gateway_role_label(int role);
 
-/* "3 min", "2 d 4 h"; of a length of time in milliseconds. */
+/* Formats a duration in milliseconds: "3 min", "2 d 4 h". */
 void gateway_age_text(wf_time age, char text[static GATEWAY_AGE_TEXT]);
 
 #endif

@@ -68,7 +68,7 @@ static bool subject_is_valid(const char *subject)
     return slash && slash != subject && slash - subject <= WF_KIND_MAX && wf_id_is_valid(slash + 1);
 }
 
-/* NULL: the query is understood. */
+/* Returns the name of an invalid parameter, or NULL. */
 static const char *held_query(const struct http_form *query, struct held_page *page)
 {
     wf_time since;

@@ -1,4 +1,4 @@
-/* /sandbox/mail: the mail that was kept instead of sent.  GATEWAY 6. */
+/* /sandbox/mail: emails that were saved instead of sent.  GATEWAY 6. */
 
 #include "gateway.h"
 #include "mail_view.h"
@@ -48,7 +48,7 @@ static int newest_first(const void *left, const void *right, void *unused)
     return strcmp(b->file, a->file);
 }
 
-/* false: there is no such mail, or not as a plain file. */
+/* Returns false if the file cannot be read or is a symbolic link. */
 static bool read_mail(const struct gateway *gateway, unsigned box, const char *file,
                       struct mail *mail, struct wf_buffer *body)
 {

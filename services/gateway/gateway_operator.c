@@ -1,4 +1,4 @@
-/* Who may see operations' pages.  GATEWAY 5.1. */
+/* Who may see the operations pages.  GATEWAY 5.1. */
 
 #include "gateway.h"
 #include "wf_log.h"
@@ -64,7 +64,8 @@ bool gateway_is_operator(const struct gateway *gateway, const struct wf_http_req
             session_holds(gateway, request));
 }
 
-/* The page for whom the browser's question for a password has not helped; else a problem for programs. */
+/* A browser gets a page, which it shows if its password prompt is canceled.  A program gets a JSON
+ * problem. */
 static int refusal(struct gateway *gateway, const struct wf_http_request *request,
                    struct wf_http_response *response, struct wf_buffer *body)
 {
@@ -104,7 +105,7 @@ bool gateway_admits_operator(struct gateway *gateway, const struct wf_http_reque
     return false;
 }
 
-/* A link dies with its use, and all older ones with it; a restart ends those that were made before. */
+/* Using a link invalidates it and all older ones.  A restart invalidates all links. */
 static bool link_opens(struct gateway *gateway, const char *text)
 {
     wf_time at = 0, now = wall(gateway);

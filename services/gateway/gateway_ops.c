@@ -38,7 +38,8 @@ static const char *tier_sentence(const struct gateway *gateway)
 
 /* ---- reading ---- */
 
-/* "endorse-intake.1": whether there is one today; rows of instances that ran once stay in Redis. */
+/* Checks that an instance ("endorse-intake.1") is still configured; heartbeats of removed instances
+ * stay in Redis. */
 static bool is_expected(const struct gateway *gateway, const char *field)
 {
     static const char prefix[] = "endorse-";
@@ -84,7 +85,7 @@ static bool has_row(const json_t *rows, const char *name)
     return false;
 }
 
-/* Who should run and has never reported is silent too. */
+/* A configured instance that has never reported counts as silent. */
 static void add_missing(const struct gateway *gateway, json_t *rows)
 {
     static const enum wf_service services[] = {WF_INTAKE,  WF_REFERENCE, WF_EXAM,    WF_RENEWAL,
@@ -120,8 +121,8 @@ static void judge(const struct gateway *gateway, struct wf_health *health)
 
 /* ---- the pages ---- */
 
-/* Ready means progress: the store has answered lately and the registry was read once.  What else is wrong elsewhere
- * is no reason to send people to nowhere. */
+/* Ready means that the store answered recently and the registry is loaded.  Trouble in other programs
+ * is no reason to turn visitors away. */
 void serve_readyz(void *context, const struct wf_http_request *request,
                   const struct http_params *params)
 {

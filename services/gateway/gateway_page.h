@@ -6,7 +6,7 @@
 #include "wf_error.h"
 #include "wf_model.h"
 
-/* What stands around the content. */
+/* The layout around the content. */
 struct gateway_frame {
     const char *title; /* of the window, without the product's name */
     bool quiet;        /* a rater's page: no links away from it */
@@ -20,7 +20,7 @@ struct gateway_frame {
 int gateway_page(const char *name, json_t *model, const struct gateway_frame *frame,
                  struct wf_buffer *html, struct wf_error *error) WF_MUST_CHECK;
 
-/* A page of one heading and up to two paragraphs; paragraph two and the link may be NULL. */
+/* A page with a heading and one or two paragraphs; `second` may be NULL. */
 int gateway_message_page(const struct gateway_frame *frame, const char *heading, const char *first,
                          const char *second, struct wf_buffer *html,
                          struct wf_error *error) WF_MUST_CHECK;

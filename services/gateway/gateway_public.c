@@ -65,7 +65,7 @@ static void send_text(struct gateway *gateway, uint64_t ticket, unsigned status,
     wf_http_answer(gateway->http, ticket, &response);
 }
 
-/* A rater's page is nobody's search result; the token would be one too. */
+/* Search engines must not index a rater's page, because its address is the token. */
 void serve_robots(void *context, const struct wf_http_request *request,
                   const struct http_params *params)
 {

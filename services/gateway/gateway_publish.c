@@ -23,7 +23,7 @@
     X(EVENT_DENIED, "denied", 403, GATEWAY_EVENTS_DENIED)                                          \
     X(EVENT_BUSY, "busy", 503, GATEWAY_EVENTS_BUSY)
 
-/* How it ended.  Texts are borrowed: from the outcome, or static. */
+/* The result of one event.  Texts are static or borrowed from the outcome. */
 struct event_end {
     enum event_receipt {
 #define X(symbol, word, status, counter) symbol,
@@ -70,8 +70,8 @@ static bool allows_association(const void *place, const char *association)
     return portal_may_speak_for(place, association);
 }
 
-/* Fills the door's event, which the caller ends; false: *end says what is wrong with it, with texts in path and
- * error. */
+/* Validates and authorizes the event into *door, which the caller frees.  On failure, *end gives the
+ * reason and borrows from `path` and `error`. */
 static bool event_judge(const struct portal_place *place, const struct wf_cloudevent *event,
                         struct wf_bytes data, struct wf_door_event *door, struct event_end *end,
                         char path[static WF_PATH_MAX], struct wf_error *error)
@@ -123,7 +123,7 @@ static struct event_end event_end_of(const struct wf_outcome *outcome)
     struct event_end end = {.text = outcome->text, .reason = outcome->reason};
     switch (outcome->reply) {
     case WF_REPLY_OK:
-    case WF_REPLY_REFUSED: /* by a rule: the outcome says which (SPEC 5.3) */
+    case WF_REPLY_REFUSED: /* stored; an outcome gives the reason (proto/SPEC.md 5.3) */
         return (struct event_end){.receipt = EVENT_ACCEPTED, .proof = outcome->receipt};
     case WF_REPLY_DUPLICATE:
         return (struct event_end){.receipt = EVENT_DUPLICATE, .proof = outcome->receipt};
@@ -334,7 +334,7 @@ struct batch {
     uint64_t ticket;
     struct portal_place *place;
     json_t *results; /* one for each event, in order */
-    bool is_busy;    /* what follows a busy one is not asked for: it would overtake it */
+    bool is_busy;    /* events after a busy one are not sent, to keep their order */
     unsigned count, next, flying;
     unsigned ended[EVENT_BUSY + 1];
     struct batch_event events[];
@@ -359,7 +359,7 @@ static void end_event(struct batch_event *event, const struct event_end *end)
     wf_door_event_fini(&event->door);
 }
 
-/* 200: all are held.  207: look at each.  503: nothing was taken, as with a single event. */
+/* 200 if all events were stored, 503 if all were busy, and otherwise 207. */
 static void answer_batch(struct batch *batch)
 {
     unsigned held = batch->ended[EVENT_ACCEPTED] + batch->ended[EVENT_DUPLICATE];
@@ -423,7 +423,7 @@ static void read_batch_event(struct batch_event *event, struct wf_bytes text)
     wf_buffer_fini(&data);
 }
 
-/* How many events there are; -1: the body is no list. */
+/* Returns -1 if the body is not a list. */
 static int count_events(struct wf_bytes body)
 {
     struct wf_cloudevent_list list = {.rest = body};

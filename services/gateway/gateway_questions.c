@@ -32,7 +32,7 @@ static bool read_designation(const char *text, int *category, int *age_line)
     return true;
 }
 
-/* The form that a rater would be given who were asked today; NULL: there is none. */
+/* Returns the form that a rater would get today, or NULL. */
 static const struct wf_form *form_of(const struct gateway *gateway, struct rate_view *view,
                                      const struct wf_association *association)
 {

@@ -48,7 +48,7 @@ static void finish(struct rating *rating)
     free(rating);
 }
 
-/* Malformed, unknown, expired, used, replaced and revoked: the same bytes. */
+/* Malformed, unknown, expired, used, replaced, and revoked links all get the same bytes. */
 void gateway_send_dead_link(struct gateway *gateway, uint64_t ticket)
 {
     gateway->counters[GATEWAY_LINKS_DEAD]++;
@@ -87,8 +87,8 @@ static void ask(struct rating *rating, enum wf_message message, const ProtobufCM
     wf_buffer_fini(&packed);
 }
 
-/* The same act of the same content is one act (GATEWAY 3.3); a draft may come back to what it was,
- * so each saving is an act of its own. */
+/* The idempotency key comes from the content, so a double click is one act (GATEWAY 3.3).  A draft can
+ * return to earlier content, so each save gets its own key. */
 static void act_key(const struct rating *rating, enum wf_message message,
                     const ProtobufCMessage *payload, char key[static KEY_TEXT])
 {
@@ -127,7 +127,7 @@ static void name_applicant(struct gateway *gateway, const char *id, struct wf_pe
         (void)snprintf(card->name, sizeof card->name, "%s", TEXT_THE_APPLICANT);
 }
 
-/* false: the owner's page cannot be read or its form is not here. */
+/* Returns false if reference's reply is unreadable or names an unknown form. */
 static bool show(struct rating *rating, struct shown *shown)
 {
     struct gateway *gateway = rating->gateway;
@@ -177,7 +177,7 @@ static void send_form(struct rating *rating, const struct shown *shown, unsigned
                       rate_form_model(&shown->view, input, findings, notice), &frame);
 }
 
-/* The form as it was posted, with what is wrong or why it could not be taken. */
+/* Shows the posted form again, with a notice. */
 static void send_posted(struct rating *rating, const struct shown *shown, unsigned status,
                         struct rate_notice notice)
 {
@@ -201,7 +201,7 @@ static void send_decline_page(struct rating *rating, const struct shown *shown, 
                       rate_decline_model(&shown->view, posted(rating, "reason"), error), &quiet);
 }
 
-/* Nothing is known of the form: what was posted stays in the page. */
+/* The form's definition is unavailable, so the posted answers are kept in hidden fields. */
 static void send_again(struct rating *rating)
 {
     char action[WF_LINK_TEXT + 16];
@@ -381,7 +381,7 @@ static void serve_wanted(struct rating *rating, const struct shown *shown)
     finish(rating);
 }
 
-/* Sent twice: the second time the link opens nothing, but the act's key still knows the first. */
+/* On a second submission the link is already used, but the idempotency key still finds the first. */
 static void repeat_act(struct rating *rating)
 {
     if (rating->want == WANT_SUBMIT)

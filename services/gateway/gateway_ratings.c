@@ -1,6 +1,5 @@
-/* GET /v1/applications/<id>/ratings?reviewer=<person>: what raters wrote, for the reviewer whom a portal names.
- * Intake says whether she reviews the application, reference keeps that she reads, and only then answers.
- * GATEWAY 2.6. */
+/* GET /v1/applications/<id>/ratings?reviewer=<person>: what raters wrote.  Intake confirms that the
+ * reviewer is assigned; reference records the access and only then answers.  GATEWAY 2.6. */
 
 #include "gateway.h"
 #include "wf_arena.h"
@@ -34,7 +33,7 @@ static void finish(struct reading *reading)
     free(reading);
 }
 
-/* Every answer but the one that was hoped for; the reading is over. */
+/* Answers with a failure and frees the request. */
 static void send_no(struct reading *reading, const struct wf_outcome *outcome)
 {
     if (outcome->reply == WF_REPLY_BUSY)
@@ -98,7 +97,7 @@ static void on_ratings(void *context, const struct wf_outcome *outcome)
             : NULL;
     if (text)
         send_ratings(reading, text->ratings_json, text->next);
-    else /* somebody else began to read between the two: the whole is asked anew */
+    else /* another reviewer started reading in between; the portal must retry */
         send_no(reading, &(struct wf_outcome){.reply = WF_REPLY_BUSY,
                                               .retry_after_ms = outcome->retry_after_ms});
     wf_arena_fini(&arena);
@@ -108,7 +107,7 @@ static void on_kept(void *context, const struct wf_outcome *outcome)
 {
     struct reading *reading = context;
     Endorse__V1__RatingsWanted wanted = ENDORSE__V1__RATINGS_WANTED__INIT;
-    if (outcome->reply == WF_REPLY_REFUSED) { /* nobody has answered */
+    if (outcome->reply == WF_REPLY_REFUSED) { /* no rater has answered */
         send_ratings(reading, "[]", 0);
         return;
     }
@@ -159,7 +158,7 @@ static void begin(struct gateway *gateway, const struct wf_http_request *request
     ask(reading, WF_MESSAGE_REVIEWER_ASKED, "", &asked.base, on_reviewer);
 }
 
-/* NULL: the request is understood; else the part that is not. */
+/* Returns the name of an invalid parameter, or NULL. */
 static const char *read_wanted(const struct http_params *params, const struct http_form *query,
                                struct reading *wanted)
 {

@@ -10,7 +10,7 @@
 
 #include "gateway_texts.def"
 
-/* One request's look at a list. */
+/* One search of a registry. */
 struct look {
     const struct wf_association *association;
     struct registry_list *list;
@@ -21,7 +21,7 @@ struct look {
     size_t page;
 };
 
-/* A number of the query, from 1; 0 if it is none. */
+/* Parses a positive number, capped at `most`.  Returns 0 if it is missing or invalid. */
 static size_t number_of(const char *text, size_t most)
 {
     char *end = NULL;
@@ -37,7 +37,7 @@ static const char *text_of(const struct http_form *form, const char *name)
     return text ? text : "";
 }
 
-/* Which statuses are looked at: what the association shows, or of it what was asked for. */
+/* The status filter can only narrow what the association shows. */
 static bool status_of(struct look *look)
 {
     bool shows_inactive = look->association->shows_inactive;
@@ -47,7 +47,7 @@ static bool status_of(struct look *look)
            (shows_inactive && strcmp(look->status, "inactive") == 0);
 }
 
-/* false: an unknown association or a query that means nothing; *field then names its part. */
+/* Returns false for an unknown association (*field is NULL) or an invalid parameter (*field names it). */
 static bool look_begin(struct gateway *gateway, const struct wf_http_request *request,
                        const char *id, struct look *look, const char **field)
 {

@@ -101,8 +101,8 @@ static void take_row(void *context, struct wf_bytes member, int64_t score)
     held_page_offer(reading->page, &row);
 }
 
-/* Rows may be of another subject, or have been shown because they share the cursor's millisecond:
- * while a full read gave fewer than a page wants, a longer one follows. */
+/* Rows of other subjects, and rows already shown at the cursor's millisecond, are skipped.  If that
+ * leaves the page short, the read is repeated with a higher limit. */
 static int read_partition(struct held_page *page, struct wf_store *intake, const char *name,
                           unsigned partition, struct wf_error *error)
 {

@@ -1,4 +1,4 @@
-/* held_page.h - one page of what is held of a portal, merged from all partitions.  GATEWAY 2.3. */
+/* held_page.h - one page of a portal's accepted events, merged from all partitions.  GATEWAY 2.3. */
 #ifndef HELD_PAGE_H
 #define HELD_PAGE_H
 
@@ -21,16 +21,16 @@ struct held_page {
     size_t count, capacity;
     size_t limit;
     const char *subject;   /* borrowed; only rows of it; NULL: all */
-    struct held_row after; /* only rows behind it; member "" and partition 0: from its time on */
+    struct held_row after; /* exclusive; with member "" and partition 0, inclusive of its time */
 };
 
 void held_page_begin(struct held_page *page, int64_t since_ms, size_t limit);
-/* Is the row behind `after` and of the subject? */
+/* True if the row follows `after` and matches the subject. */
 bool held_page_wants(const struct held_page *page, const struct held_row *row);
-/* Offers a wanted row, perhaps again; kept if it is among the first `limit`. */
+/* Keeps the row if it is among the first `limit`.  Offering a row twice is harmless. */
 void held_page_offer(struct held_page *page, const struct held_row *row);
 int held_order(const struct held_row *left, const struct held_row *right);
-/* The opaque cursor of a row, and back; false if it is none. */
+/* Convert between a row's position and its opaque cursor.  Reading returns false for a bad cursor. */
 void held_cursor_write(const struct held_row *row, char cursor[static HELD_CURSOR_MAX]);
 bool held_cursor_read(const char *cursor, struct held_row *row);
 /* Reads the index "held:<portal>": all partitions, or the subject's. */

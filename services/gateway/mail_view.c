@@ -204,7 +204,7 @@ static void add_part(json_t *parts, const char *from, size_t length, bool link)
     g_free(text);
 }
 
-/* The first address of a page in the text, or NULL. */
+/* Returns the first URL in the text, or NULL. */
 static const char *find_link(const char *text)
 {
     for (const char *at = text; (at = strstr(at, "http")) != NULL; at += 4) {

@@ -1,4 +1,4 @@
-/* mail_view.h - the mails of the sandbox: one file of a maildir as text and links.  GATEWAY 6. */
+/* mail_view.h - shows a file of the sandbox's maildir as text with links.  GATEWAY 6. */
 #ifndef MAIL_VIEW_H
 #define MAIL_VIEW_H
 
@@ -26,12 +26,12 @@ struct mail {
 
 /* Reads the headers and appends the body as UTF-8 text to *body (which may be NULL). */
 void mail_read(struct wf_bytes bytes, struct mail *mail, struct wf_buffer *body);
-/* A name that a maildir gives, and nothing that leads out of it. */
+/* True for a plain maildir file name, which cannot escape the folder. */
 bool mail_file_is_valid(const char *name);
 
 json_t *mail_list_model(const struct mail *mails, size_t count, size_t page, size_t pages,
                         size_t total);
-/* Addresses of pages ("http://", "https://") become links. */
+/* URLs ("http://", "https://") become links. */
 json_t *mail_model(const struct mail *mail, struct wf_bytes body);
 
 #endif

@@ -81,7 +81,7 @@ static void workers(const struct ops_view *view, wf_time now, struct wf_buffer *
     }
 }
 
-/* All of the table, also what does not hold: an alert must see that it is over. */
+/* Inactive conditions are exported too, so that an alert can clear. */
 static void conditions(const struct wf_health *health, struct wf_buffer *text)
 {
     head(text, "condition", "gauge", "1 while a condition holds that a person should know of.");

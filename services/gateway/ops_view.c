@@ -35,7 +35,7 @@ static bool name_is_plain(const char *name)
     return name[strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789.-")] == '\0';
 }
 
-/* A row's name is "endorse-<program>.<instance>"; everybody says it without the prefix. */
+/* A row is named "endorse-<program>.<instance>" and shown without the prefix. */
 static bool row_name(struct ops_row *row, const char *field)
 {
     static const char prefix[] = "endorse-";
@@ -51,7 +51,7 @@ static bool row_name(struct ops_row *row, const char *field)
     return true;
 }
 
-/* Deadlines are by the business clock, which may be advanced; the row says what it showed. */
+/* Deadlines use the business clock, which may be advanced, so the row includes that clock's time. */
 static wf_time due_instant(const json_t *object, wf_time at)
 {
     wf_time due = number(object, "next_due_ms"), business = number(object, "business_ms");

@@ -1,4 +1,4 @@
-/* ops_view.h - what the heartbeat rows (SPEC 8) say of queues and workers.  Pure but for memory. */
+/* ops_view.h - queues and workers as their heartbeats report them (proto/SPEC.md 8).  No I/O. */
 #ifndef OPS_VIEW_H
 #define OPS_VIEW_H
 
@@ -57,7 +57,7 @@ struct ops_view {
 
 /* Forgets the rows, keeps the history. */
 void ops_view_clear(struct ops_view *view);
-/* Adds a row; false if it is not one (then it is left out). */
+/* Adds a row.  Returns false and skips it if it is malformed. */
 bool ops_view_add(struct ops_view *view, const char *field, struct wf_bytes json);
 /* After the last row: sorts, sums the queues, takes a sample when it is time. */
 void ops_view_close(struct ops_view *view, wf_time now);

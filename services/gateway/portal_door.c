@@ -35,7 +35,8 @@ static struct portal_place *find(struct portal_door *door, const char *id)
     return NULL;
 }
 
-/* A free place, else the one that was unused for longest and waits for no answer; else NULL. */
+/* Returns a free cache slot, or evicts the least recently used idle one.  Returns NULL if all are
+ * busy. */
 static struct portal_place *take_place(struct portal_door *door, const char *id, wf_time now)
 {
     struct portal_place *oldest = NULL;
@@ -94,7 +95,7 @@ static const Endorse__V1__PortalCard *open_card(const struct portal_place *place
                                                       wf_buffer_bytes(&place->card), arena);
 }
 
-/* Every stored digest is compared, whole, whatever the first ones say. */
+/* Compares every stored digest in constant time. */
 static enum portal_answer judge(const struct portal_place *place, struct wf_bytes token)
 {
     uint8_t digest[32];
@@ -134,7 +135,7 @@ enum portal_answer portal_door_ask(struct portal_door *door, struct wf_store *in
         return PORTAL_UNREADABLE;
     enum portal_answer answer = judge(place, token);
     if (answer == PORTAL_UNKNOWN && !place->card.length && !place->unanswered)
-        place->id[0] = '\0'; /* guessed ids push nobody out */
+        place->id[0] = '\0'; /* guessed IDs must not fill the cache */
     *found = answer == PORTAL_KNOWN ? place : NULL;
     return answer;
 }

@@ -1,4 +1,4 @@
-/* portal_door.h - who a portal is, by its bearer token, and how much it may send.  GATEWAY 2.1. */
+/* portal_door.h - authenticates portals by bearer token and limits their rate.  GATEWAY 2.1. */
 #ifndef PORTAL_DOOR_H
 #define PORTAL_DOOR_H
 
@@ -35,7 +35,7 @@ enum portal_answer {
     PORTAL_UNREADABLE /* the store does not answer: nothing is known */
 };
 
-/* Reads "Bearer <id>.<secret>" (NULL: absent) into the id; false if it is not shaped so. */
+/* Parses "Bearer <id>.<secret>".  Returns false if the header is NULL or malformed. */
 bool portal_token_read(const char *authorization, char id[static WF_ID_MAX + 1],
                        struct wf_bytes *token);
 /* *place is set for PORTAL_KNOWN; it stays while its portal has unanswered events. */
@@ -51,7 +51,7 @@ bool portal_may_read_ratings(const struct portal_place *place);
 /* Takes one event from the bucket and one from the credit; false: too many.  portal_done gives the
  * credit back. */
 bool portal_take(struct portal_place *place, wf_time now);
-/* The same for a request of many events: one of the credit, and as many from the bucket, which may owe some then. */
+/* A batch takes one credit, and one token per event.  The bucket may go negative. */
 bool portal_take_batch(struct portal_place *place, wf_time now, unsigned events);
 void portal_done(struct portal_place *place);
 void portal_door_fini(struct portal_door *door);

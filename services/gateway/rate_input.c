@@ -67,7 +67,7 @@ static bool name_behind(const char *name, const char *prefix, const char **rest)
     return strncmp(name, prefix, length) == 0;
 }
 
-/* One field; a sentence about what is wrong with it, or NULL. */
+/* Reads one field.  Returns an error message, or NULL. */
 static const char *take(const struct wf_form *form, const struct http_pair *pair,
                         struct rate_input *input)
 {
@@ -105,7 +105,7 @@ void rate_input_from_post(const struct wf_form *form, const struct http_form *po
     clear(input);
     for (size_t i = 0; i < post->count; i++) {
         const char *problem = take(form, &post->pairs[i], input);
-        if (problem) /* the name is not repeated: it is not one of ours */
+        if (problem) /* an unknown field name is never echoed */
             find(findings, -1, "", "", problem);
     }
 }
@@ -127,7 +127,7 @@ static void check_item(const struct wf_form *form, const struct rate_input *inpu
     if (input->scores[item] == RATE_UNANSWERED) {
         if (!draft)
             find(findings, item, "item:", id, wf_form_problem_sentence(WF_FORM_MISSING));
-        else if (remark) /* an answer without a score does not exist, so its remark would be lost */
+        else if (remark) /* a comment is stored only with a score */
             find(findings, item, "item:", id, TEXT_COMMENT_ALONE);
     } else if (!on_scale(form, input->scores[item])) {
         find(findings, item, "item:", id, wf_form_problem_sentence(WF_FORM_OUT_OF_SCALE));
@@ -158,7 +158,7 @@ void rate_input_check(const struct wf_form *form, const struct rate_input *input
         find(findings, -1, "remarks", "", wf_form_problem_sentence(WF_FORM_REMARKS_TOO_LONG));
 }
 
-/* protobuf-c's texts are char * and are only read; the cast is its convention, not a change. */
+/* protobuf-c declares strings as char * but only reads them. */
 static char *borrowed(const char *text)
 {
     return (char *)(uintptr_t)text;

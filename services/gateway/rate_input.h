@@ -37,9 +37,9 @@ void rate_input_from_post(const struct wf_form *form, const struct http_form *po
 void rate_input_check(const struct wf_form *form, const struct rate_input *input, bool draft,
                       struct rate_findings *findings);
 
-/* The message of a posted form, in the order of the post, without looking at the form's definition:
- * so the same page sent twice is the same message, also when the owner shows the form no more.  Its
- * texts are borrowed from the post and the token.  false: it cannot be one. */
+/* Builds the message from the post alone, without the form's definition, so that a page sent twice
+ * gives the same message even after the link is used.  Texts are borrowed from the post and the token.
+ * Returns false for a malformed post. */
 struct rate_message {
     Endorse__V1__RatingForm form;
     Endorse__V1__RatingAnswer answers[WF_FORM_ITEMS_MAX];

@@ -150,7 +150,7 @@ static void add_recommendations(json_t *model, const struct wf_form *form, const
     model_text(model, "remarks_label", form->remarks_label);
 }
 
-/* Leads to the field by the question's own words; what is wrong stands there. */
+/* The summary links to each field by its question; the error itself is shown at the field. */
 static void add_findings(json_t *model, const struct wf_form *form,
                          const struct rate_findings *findings)
 {

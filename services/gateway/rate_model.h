@@ -6,7 +6,7 @@
 
 #include <jansson.h>
 
-/* What the owner says of a request, with the names that the gateway looked up.  Borrowed. */
+/* A rating request from reference, with the names that the gateway looked up.  Texts are borrowed. */
 struct rate_view {
     const char *token;
     const char *association;          /* its name */
@@ -29,7 +29,7 @@ struct rate_notice {
 json_t *rate_form_model(const struct rate_view *view, const struct rate_input *input,
                         const struct rate_findings *findings, struct rate_notice notice);
 json_t *rate_questions_model(const struct rate_view *view);
-/* A page that keeps what was posted and offers to send it again: when nothing is known of the form. */
+/* A page that keeps the posted answers for a retry, used when the form's definition is unavailable. */
 json_t *rate_again_model(const char *action, const struct http_form *post);
 json_t *rate_decline_model(const struct rate_view *view, const char *reason, const char *error);
 

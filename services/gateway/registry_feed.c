@@ -84,7 +84,7 @@ static int by_association(const void *left, const void *right)
     return strcmp(a->association, b->association);
 }
 
-/* The rows of one association out of all, which are sorted by it. */
+/* Finds one association's rows in a list sorted by association. */
 static size_t rows_of(const struct reading *reading, const char *association, size_t *first)
 {
     size_t begin = 0;
@@ -117,7 +117,7 @@ static int read_partition(struct registry_feed *feed, const struct registry_sour
     return 0;
 }
 
-/* true: there was one to read, or it failed. */
+/* Returns true if a partition was read or the read failed. */
 static bool read_next(struct registry_feed *feed, const struct registry_sources *sources,
                       int *result, struct wf_error *error)
 {
@@ -153,7 +153,7 @@ static int name_entries(struct registry_list *list, const struct registry_source
     return result;
 }
 
-/* true: somebody wanted a name, or it failed. */
+/* Returns true if names were read or the read failed. */
 static bool name_next(struct registry_feed *feed, const struct registry_sources *sources,
                       int *result, struct wf_error *error)
 {
@@ -176,7 +176,8 @@ static void rename_homes(struct registry_feed *feed, const struct registry_sourc
     feed->behind = true;
 }
 
-/* Where a mark of intake moved, names are asked for again; before the first look they are anyway. */
+/* Reloads the names of each partition whose change mark moved.  At startup all names are loaded
+ * anyway. */
 static void compare_names(struct registry_feed *feed, const struct registry_sources *sources,
                           const uint64_t counts[static WF_PARTITIONS])
 {
@@ -194,7 +195,7 @@ static void compare_names(struct registry_feed *feed, const struct registry_sour
 
 /* ---- the turn ---- */
 
-/* A mark is read before what it marks, so a change in between is read again, never missed. */
+/* The mark is read before the data, so a concurrent change is read twice but never missed. */
 static int look(struct registry_feed *feed, const struct registry_sources *sources, wf_time now,
                 struct wf_error *error)
 {
@@ -210,7 +211,7 @@ static int look(struct registry_feed *feed, const struct registry_sources *sourc
     return 0;
 }
 
-/* Names before slices: nobody stands in the list without one for longer than needed. */
+/* Names go first, so that new entries become visible as soon as possible. */
 static int catch_up(struct registry_feed *feed, const struct registry_sources *sources,
                     struct wf_error *error)
 {
@@ -222,7 +223,7 @@ static int catch_up(struct registry_feed *feed, const struct registry_sources *s
     return 0;
 }
 
-/* Nothing should ever be found so; a mark that a restored store took back would be. */
+/* A safety net: it only finds changes if a restored store rolled a mark back. */
 static void sweep(struct registry_feed *feed, const struct registry_sources *sources, wf_time now)
 {
     bool homes[WF_PARTITIONS] = {false};

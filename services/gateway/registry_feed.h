@@ -1,5 +1,5 @@
-/* registry_feed.h - keeps the registry lists in step with renewal's index and intake's names, in
- * pieces so small that a reader of the registry hardly waits for one.  GATEWAY 4.1. */
+/* registry_feed.h - keeps the registry lists in sync with renewal's index and intake's names, in steps
+ * small enough not to delay requests.  GATEWAY 4.1. */
 #ifndef REGISTRY_FEED_H
 #define REGISTRY_FEED_H
 
@@ -9,7 +9,7 @@
 
 enum {
     REGISTRY_LOOK_MS = 1000,       /* between two looks at the change marks */
-    REGISTRY_RENAME_MS = 5 * 1000, /* between two partitions whose names are read again unasked */
+    REGISTRY_RENAME_MS = 5 * 1000, /* between two partitions of the background sweep */
     REGISTRY_NAMES_A_TURN = 200
 };
 
@@ -33,8 +33,8 @@ struct registry_sources {
 };
 
 void registry_feed_open(struct registry_feed *feed, const struct wf_policy_book *policies);
-/* The rules were read anew.  What is shown stays, whatever number its association has now; the names of a
- * new one are read next. */
+/* Call after a policy reload.  Lists follow their associations to their new positions, and a new
+ * association's list is loaded next. */
 void registry_feed_renumber(struct registry_feed *feed, const struct wf_policy_book *old,
                             const struct wf_policy_book *policies);
 /* A bounded piece of work.  WF_AGAIN: a store does not answer; what was read stays shown. */

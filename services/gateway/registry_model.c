@@ -128,7 +128,7 @@ static void add_page_link(json_t *model, const char *name, const char *base,
     wf_buffer_fini(&url);
 }
 
-/* Which of the two lists is looked at: with few names both, one above the other. */
+/* Tabs choose one of the two lists, or both. */
 static void add_tabs(json_t *model, const struct registry_page *page)
 {
     static const char *const texts[GATEWAY_LINE_COUNT] = {TEXT_BOTH_LISTS, "IMH-E", "ECMH-E"};
@@ -147,7 +147,7 @@ static void add_tabs(json_t *model, const struct registry_page *page)
     (void)json_object_set_new(model, "tabs", tabs);
 }
 
-/* Only where the association shows inactive ones is there anything to choose. */
+/* The status filter appears only if the association lists inactive endorsements. */
 static void add_statuses(json_t *model, const struct registry_page *page)
 {
     static const char *const rows[][2] = {

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-/* Copies the text before `separator` and moves behind it; the last part has separator '\0'. */
+/* Copies the text before `separator` and advances past it.  Use '\0' for the last part. */
 static bool part(const char **text, char separator, char *to, size_t size)
 {
     const char *end = strchr(*text, separator);
@@ -18,7 +18,7 @@ static bool part(const char **text, char separator, char *to, size_t size)
     return true;
 }
 
-/* A date that is empty or not one is none. */
+/* Returns WF_NO_DATE for an empty or invalid date. */
 static wf_date date_of(const char *text)
 {
     wf_date date = WF_NO_DATE;

@@ -17,7 +17,7 @@ struct slice {
     size_t wanting;         /* of them that want a name */
 };
 
-/* What a search looks at, side by side: following a pointer for each of 100,000 entries would cost
+/* Search keys are stored contiguously: following a pointer for each of 100,000 entries would cost
  * several milliseconds. */
 struct shown {
     struct registry_entry *entry;
@@ -28,7 +28,7 @@ struct shown {
 
 struct registry_list {
     struct slice slices[WF_PARTITIONS];
-    struct shown *sorted; /* as it is shown; holds gone ones until it is settled */
+    struct shown *sorted; /* in display order; includes removed entries until settled */
     size_t sorted_count, sorted_capacity;
     struct entries to_sort; /* named since */
     struct entries gone;    /* owned until then */
@@ -123,7 +123,7 @@ static bool is_active(const struct registry_entry *entry)
     return strcmp(entry->row.status, "active") == 0;
 }
 
-/* The same endorsement with a status or dates that may be others. */
+/* Updates the status and dates of an existing entry. */
 static void stay(struct registry_list *list, struct registry_entry *entry,
                  const struct registry_row *row)
 {
@@ -187,7 +187,7 @@ size_t registry_list_wanting(struct registry_list *list, struct registry_entry *
     return count;
 }
 
-/* Case, width and accents do not matter to somebody who looks for a name. */
+/* Name searches ignore case, width, and accents. */
 static char *folded(const char *name)
 {
     char *decomposed = g_utf8_normalize(name, -1, G_NORMALIZE_NFKD);
@@ -228,7 +228,7 @@ void registry_list_name(struct registry_list *list, struct registry_entry *entry
         entry->place = REGISTRY_NAMELESS;
         return;
     }
-    /* It may be in the list twice by this; it is taken once. */
+    /* This may queue the entry twice; duplicates are dropped later. */
     entry->place = REGISTRY_TO_SORT;
     append(&list->to_sort, entry);
 }
@@ -285,7 +285,7 @@ static void refresh(struct registry_list *list)
     list->is_stale = false;
 }
 
-/* Of those that were named, what is still to be sorted in, each once. */
+/* Collects the newly named entries that need sorting in, without duplicates. */
 static void take_fresh(struct registry_list *list)
 {
     size_t kept = 0;
@@ -301,7 +301,7 @@ static void take_fresh(struct registry_list *list)
         qsort(list->to_sort.rows, kept, sizeof(struct registry_entry *), compare_pointers);
 }
 
-/* From the end, so that it needs no second array. */
+/* Merges backward, so no second array is needed. */
 static void merge(struct registry_list *list)
 {
     size_t old = list->sorted_count, fresh = list->to_sort.count;
@@ -377,7 +377,7 @@ static void search(const struct registry_list *list, const struct registry_query
     }
 }
 
-/* Every entry of the list, or of one line: nothing is looked at but what is shown. */
+/* Without a search, only the entries of the requested page are touched. */
 static void browse(const struct registry_list *list, const struct registry_query *query,
                    size_t limit, struct registry_result *result)
 {

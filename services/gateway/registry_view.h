@@ -1,6 +1,6 @@
-/* registry_view.h - the public registry in memory: what the partitions gave, and one list sorted by
- * name for each association.  A slice that is read again changes only the entries that differ, so a
- * day on which thousands of names go costs no more than the names that go.  GATEWAY 4. */
+/* registry_view.h - the public registry in memory: each partition's rows, and one list per association
+ * sorted by name.  Reloading a partition touches only the entries that differ, so the cost follows the
+ * number of changes.  GATEWAY 4. */
 #ifndef REGISTRY_VIEW_H
 #define REGISTRY_VIEW_H
 
@@ -48,8 +48,8 @@ struct registry_list; /* one association */
 struct registry_list *registry_list_create(void);
 void registry_list_destroy(struct registry_list **list);
 
-/* What a partition has now.  Entries that were there keep their names, new ones want one, those that
- * are missing go.  A row given twice counts once. */
+/* Replaces a partition's rows.  Existing entries keep their names, new ones need one, and missing ones
+ * are removed.  Duplicate rows count once. */
 void registry_list_put(struct registry_list *list, unsigned partition,
                        const struct registry_row *rows, size_t count);
 size_t registry_list_count(const struct registry_list *list); /* named or not */
@@ -60,7 +60,7 @@ size_t registry_list_wanting(struct registry_list *list, struct registry_entry *
                              size_t most);
 /* NULL or "": unknown; the entry is then not shown. */
 void registry_list_name(struct registry_list *list, struct registry_entry *entry, const char *name);
-/* All whose person lives in one of these partitions want their names again. */
+/* Marks the names of all people in these partitions for reloading. */
 void registry_list_rename(struct registry_list *list, const bool homes[static WF_PARTITIONS]);
 
 /* ---- looking ---- */

@@ -1,4 +1,4 @@
-/* The portals' ZeroMQ door: frames in, acts and readings, replies out. */
+/* The portals' ZeroMQ door: turns their frames into events and queries, and sends the replies. */
 #include "door.h"
 
 #include "portal_cards.h"
@@ -44,7 +44,7 @@ struct door {
 static void send_packed(struct door *door, const struct wf_peer *peer, struct wf_bytes bytes)
 {
     struct wf_error error = {0};
-    /* A portal that went away asks again; what it published is safe. */
+    /* A portal that disconnected will retry; its event is already stored. */
     if (wf_bus_answer(wf_worker_bus(door->worker), WF_FRAME_DOOR, peer, bytes, &error) < 0)
         wf_log(WF_LOG_DECISION, "door=unanswered code=%s", wf_error_name(error.code));
 }
@@ -68,7 +68,7 @@ static void send_receipt(struct door *door, const struct wf_peer *peer, uint64_t
     send_reply(door, peer, &reply);
 }
 
-/* What the loop would count if it had answered. */
+/* Counts a refusal in the same metrics that the worker loop uses. */
 static void count_refusal(struct door *door, Endorse__V1__ReceiptStatus status)
 {
     if (status == ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_BUSY)
@@ -79,7 +79,7 @@ static void count_refusal(struct door *door, Endorse__V1__ReceiptStatus status)
         wf_worker_count(door->worker, WF_METRIC_INVALID);
 }
 
-/* What is said without asking the owner. */
+/* Turns a request away without involving the aggregate. */
 static void refuse(struct door *door, const struct wf_peer *peer,
                    const Endorse__V1__DoorRequest *request, Endorse__V1__ReceiptStatus status,
                    const char *field, const char *reason, const char *text)
@@ -87,7 +87,7 @@ static void refuse(struct door *door, const struct wf_peer *peer,
     Endorse__V1__Receipt receipt = ENDORSE__V1__RECEIPT__INIT;
     bool published = request->body_case == ENDORSE__V1__DOOR_REQUEST__BODY_PUBLISH;
     const char *id = published ? request->publish->id : "";
-    /* Said back only if it could be one: a reply with bad UTF-8 is unreadable to its receiver. */
+    /* Echo the ID only if it is valid: the portal could not parse a reply with bad UTF-8. */
     receipt.id = wf_text_is_clean(id, strlen(id), WF_ID_MAX) ? (char *)id : (char *)"";
     receipt.status = status;
     receipt.field = (char *)field;
@@ -115,7 +115,8 @@ struct pending {
     char id[WF_ID_MAX + 1];
 };
 
-/* proto/SPEC.md 5.3: a refusal by a rule is custody, too; the outcome says which. */
+/* An event that a rule refused was still stored, so its receipt is ACCEPTED and an outcome gives the
+ * reason (proto/SPEC.md 5.3). */
 static Endorse__V1__ReceiptStatus status_of(enum wf_reply reply)
 {
     switch (reply) {
@@ -164,7 +165,7 @@ static bool is_ours(const struct door *door, const char *id)
     return wf_partition(id) % door->instances == door->instance;
 }
 
-/* Hands the event to its owner; false: no room. */
+/* Hands the event to the instance that owns it.  Returns false if the queue is full. */
 static bool hand_over(struct door *door, const Endorse__V1__Publish *publish,
                       const struct wf_door_event *event, const char *actor, struct pending *pending)
 {
@@ -296,7 +297,7 @@ static void door_outcomes_page(const struct wf_outcome_rows *rows, struct wf_buf
 
 /* ---- held events ---- */
 
-/* Where a page ended: so many events of this instant have been given, in this partition. */
+/* A cursor: `given` events with this timestamp have been returned from this partition. */
 struct held_place {
     unsigned partition;
     int64_t score;
@@ -351,8 +352,8 @@ static void take_held(void *context, struct wf_bytes member, int64_t score)
     page->place.score = score;
 }
 
-/* Appends the packed HeldPage: at most 500 events, partition by partition, in each by time of
- * acceptance.  WF_INVALID: the cursor is none of ours. */
+/* Appends the packed HeldPage: at most 500 events, by partition and then by time of acceptance.  Fails
+ * with WF_INVALID for a bad cursor. */
 static int door_held(struct wf_store *store, const char *portal,
                      const Endorse__V1__HeldRequest *request, struct wf_buffer *page,
                      struct wf_error *error)
@@ -386,7 +387,7 @@ static int door_held(struct wf_store *store, const char *portal,
 
 /* ---- readings ---- */
 
-/* A reply whose body is packed already: field `body`, and the request's tag before it. */
+/* Sends a reply whose field number `body` is already packed. */
 static void send_page(struct door *door, const struct wf_peer *peer, uint64_t request,
                       unsigned body, const struct wf_buffer *page)
 {
@@ -399,7 +400,7 @@ static void send_page(struct door *door, const struct wf_peer *peer, uint64_t re
     wf_buffer_fini(&packed);
 }
 
-/* A question for outcomes, until they are read. */
+/* A pending request for outcomes. */
 struct asked {
     struct door *door;
     struct wf_peer peer;
@@ -507,7 +508,7 @@ static void refresh_cards(struct door *door)
     struct wf_error error = {0};
     if (portal_cards_refresh(&door->cards, wf_worker_store(door->worker), &error) == 0)
         door->stale = false;
-    else /* the cards at hand stay in force; the next turn tries again */
+    else /* keep the cached cards and retry next turn */
         wf_log(WF_LOG_DECISION, "door=cards code=%s", wf_error_name(error.code));
 }
 

@@ -9,12 +9,12 @@ struct door;
 /* Reads the cards and opens the door on the endpoint with our CURVE secret key. */
 int door_open(struct door **door, struct wf_worker *worker, const char *endpoint,
               const char *secret_key_z85, struct wf_error *error) WF_MUST_CHECK;
-/* One frame of a portal (struct wf_frame). */
+/* Handles one frame from a portal. */
 void door_frame(struct door *door, const struct wf_frame *frame);
-/* The cards have changed here. */
+/* Invalidates the cached cards after this instance changed a portal. */
 void door_cards_changed(struct door *door);
-/* Once a turn: where other instances own portals too, their changes are looked for.  Returns when
- * it wants the next turn at the latest. */
+/* Call once a turn.  Polls for changes to portals that other instances own, and returns the time of
+ * the next poll. */
 wf_time door_turn(struct door *door, wf_time now);
 void door_close(struct door **door);
 

@@ -44,7 +44,7 @@ static void take_first(void *context, struct wf_bytes member, int64_t held_at)
     *(wf_time *)context = held_at;
 }
 
-/* Whether an event came in that time: the first one found answers. */
+/* Checks whether the portal sent any event in this period. */
 static int has_sent(struct wf_store *store, const char *portal, wf_time from, wf_time until,
                     bool *sent, struct wf_error *error)
 {
@@ -68,7 +68,7 @@ static int look(struct intake_habit *habit, struct wf_store *store, wf_time now,
     bool lately = false;
     bool weeks[INTAKE_HABIT_WEEKS] = {false};
     int result = has_sent(store, portal, now - silence, WF_NEVER, &lately, error);
-    /* The first week without any ends the question. */
+    /* Stop at the first week without events. */
     for (int i = 0; !result && !lately && i < INTAKE_HABIT_WEEKS && (i == 0 || weeks[i - 1]); i++)
         result = has_sent(store, portal, now - silence - (i + 1) * week, now - silence - i * week,
                           &weeks[i], error);
@@ -93,5 +93,5 @@ wf_time intake_habit_turn(struct intake_habit *habit, struct wf_worker *worker, 
         wf_worker_condition(worker, WF_CONDITION_PORTAL_SILENT,
                             habit->silent[0] ? habit->silent : NULL);
     }
-    return habit->next; /* a store that fails is told by the worker itself */
+    return habit->next; /* the worker reports a store failure itself */
 }

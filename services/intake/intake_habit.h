@@ -1,5 +1,5 @@
-/* intake_habit.h - portals that have fallen silent against their habit, for endorsectl status and /ops.  One portal is
- * looked at at a time, by the events that are held of it; a round begins every hour. */
+/* intake_habit.h - finds usually active portals that have gone silent, for endorsectl status and /ops.
+ * An hourly round checks the accepted events of one portal at a time. */
 #ifndef INTAKE_HABIT_H
 #define INTAKE_HABIT_H
 
@@ -15,9 +15,9 @@ struct intake_habit {
     char silent[160]; /* of this round */
 };
 
-/* Pure: nothing for two weeks, and something in each of the four weeks before. */
+/* True after two silent weeks, if each of the four weeks before had events.  Pure. */
 bool intake_habit_is_broken(bool lately, const bool weeks[static INTAKE_HABIT_WEEKS]);
-/* When the next turn is wanted; monotonic. */
+/* Returns the monotonic time of the next check. */
 wf_time intake_habit_turn(struct intake_habit *habit, struct wf_worker *worker, wf_time now);
 
 #endif

@@ -9,8 +9,7 @@ struct intake;
 extern const struct wf_machine application_machine, person_machine, portal_machine, paper_machine,
     reader_machine, operator_machine;
 
-/* One row for each message that messages.def sends to an aggregate of intake; the machine is that
- * of the row's kind.  *count: how many. */
+/* Returns one handler for each message that messages.def sends to an aggregate of intake. */
 const struct wf_handler *intake_handlers(size_t *count);
 /* Runs a job of a paper or an exam reader.  Returns false for any other aggregate. */
 bool intake_exam_perform(struct intake *intake, const struct wf_address *aggregate, const void *job,

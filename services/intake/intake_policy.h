@@ -1,5 +1,5 @@
-/* intake_policy.h - what the machines of intake get as policy: the associations' rules, and what
- * the installation has set. */
+/* intake_policy.h - the policy that intake's machines get: the associations' rules and the
+ * installation's settings. */
 #ifndef INTAKE_POLICY_H
 #define INTAKE_POLICY_H
 
@@ -12,10 +12,10 @@ struct wf_exam_book;
 struct intake_policy {
     const struct wf_policy_book *book;   /* borrowed */
     const struct wf_ethics_book *ethics; /* borrowed; NULL: any version counts */
-    const struct wf_exam_book *forms;    /* borrowed; for what people read, no rule asks it */
-    int32_t keep_text_days;              /* of exam; 0: without end.  SPEC 2.10 */
-    int32_t held_days;                   /* events wait so long for their registration; SPEC 2.1 */
-    enum wf_reach webhooks;              /* how far they may reach; SPEC 5 */
+    const struct wf_exam_book *forms;    /* borrowed; used for texts, not by rules */
+    int32_t keep_text_days;              /* how long exam keeps a text; 0: forever */
+    int32_t held_days;                   /* how long events wait for registration */
+    enum wf_reach webhooks;              /* which addresses webhooks may call */
 };
 
 #endif

@@ -5,7 +5,7 @@ static const wf_time reviewer_patience = 7 * WF_DAY;
 wf_time intake_watch_raters(const struct application_state *application)
 {
     wf_time since = WF_NEVER;
-    /* What was accepted had its ratings. */
+    /* A submitted application already has its ratings. */
     if (application->state != APPLICATION_REGISTERED &&
         application->state != APPLICATION_MORE_INFORMATION)
         return WF_NEVER;
@@ -37,7 +37,7 @@ void intake_watch_application(struct wf_plan *plan, const struct application_sta
                   intake_watch_reviewer(after));
 }
 
-/* How many papers wait is nobody's business: it could tell how far one is. */
+/* The number of waiting papers is secret, because it could reveal the progress of one paper. */
 const struct wf_watched intake_watched[] = {
     {.condition = WF_CONDITION_RATERS_SILENT, .noun = "application"},
     {.condition = WF_CONDITION_REVIEWER_MISSING, .noun = "application"},

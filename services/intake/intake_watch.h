@@ -5,12 +5,12 @@
 #include "application_core.h"
 #include "wf_domain.h"
 
-/* From when on its raters' silence needs a person; WF_NEVER: it does not. */
+/* When a silent rater starts to need attention, or WF_NEVER. */
 wf_time intake_watch_raters(const struct application_state *application);
-/* The same of a reviewer who is missing. */
+/* When a missing reviewer starts to need attention, or WF_NEVER. */
 wf_time intake_watch_reviewer(const struct application_state *application);
 
-/* The index rows of both, where they have changed. */
+/* Updates the index rows of both conditions. */
 void intake_watch_application(struct wf_plan *plan, const struct application_state *before,
                               const struct application_state *after);
 

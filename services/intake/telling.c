@@ -23,7 +23,7 @@ const char *intake_outcome_type(enum intake_outcome outcome)
     return types[outcome];
 }
 
-/* NULL: the actor is no portal. */
+/* Returns NULL if the actor is not a portal. */
 static const char *portal_id(const char *actor)
 {
     size_t length = strlen(PORTAL_ACTOR);
@@ -54,7 +54,8 @@ void telling_hold(struct telling *telling)
     subject_of(&telling->meta->self, subject);
     (void)snprintf(name, sizeof name, "held:%s", portal);
     (void)snprintf(member, sizeof member, "%s %s", subject, telling->meta->message_id);
-    /* Old rows leave now and then, as the key of an event does (proto/SPEC.md 5.5). */
+    /* Old rows are trimmed now and then, when their deduplication keys have expired (proto/SPEC.md
+     * 5.5). */
     char least[24] = "";
     if (wf_plan_version(telling->plan) % HELD_CUT_EVERY == 0)
         (void)snprintf(least, sizeof least, "%lld",
@@ -94,7 +95,7 @@ void telling_tell(struct telling *telling, struct told told)
     message.time_ms = wf_plan_now(telling->plan);
     message.cause = (char *)told.cause;
     message.data_json = data;
-    /* An aggregate tells a portal nothing else, so its lane counts the outcomes.  SPEC 6. */
+    /* An aggregate sends a portal only outcomes, so the lane's sequence numbers them.  SPEC 6. */
     message.number = wf_plan_lane_sequence(telling->plan, &to) + 1;
     wf_plan_send(telling->plan, WF_MESSAGE_OUTCOME_RECORDED, portal, &message.base);
     free(data);

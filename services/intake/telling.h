@@ -1,5 +1,4 @@
-/* telling.h - what both machines that face portals do with a plan: outcomes, and the index of what is
- * held.  SPEC 6. */
+/* telling.h - adds to a plan what portals read: outcomes, and the index of accepted events.  SPEC 6. */
 #ifndef TELLING_H
 #define TELLING_H
 
@@ -17,27 +16,27 @@ struct telling {
 
 struct told {
     enum intake_outcome outcome;
-    const char *portal; /* "portal/<id>"; anybody else hears nothing */
+    const char *portal; /* "portal/<id>"; other actors get no outcomes */
     const char *cause;  /* id of the portal's event, or "" */
     json_t *data;       /* taken */
 };
 
 const char *intake_outcome_type(enum intake_outcome outcome);
 
-/* Puts the event in hand into held:<portal>, if a portal sent it.  proto/SPEC.md 5.5. */
+/* Puts the current event into held:<portal>, if a portal sent it.  proto/SPEC.md 5.5. */
 void telling_hold(struct telling *telling);
 void telling_tell(struct telling *telling, struct told told);
-/* The data of an EVENT_REFUSED, as far as all refusals have it. */
+/* Returns the members that every EVENT_REFUSED has. */
 json_t *telling_refusal(const char *event, const char *type, const char *reason, const char *text);
 /* Id for the next effect of this decision. */
 void telling_effect_id(struct telling *telling, char id[static 33]);
 
-/* Values as outcomes have them; each is a new reference, NULL where there is none. */
+/* JSON values for outcomes.  Each returns a new reference, or NULL for a missing value. */
 json_t *json_date(wf_date date);
 json_t *json_time(wf_time time);
 json_t *json_category(int32_t category);
 json_t *json_age_line(int32_t age_line);
-/* Sets a member and takes the value; NULL: the member stays out. */
+/* Sets a member and takes ownership of the value.  A NULL value leaves the member out. */
 void json_member(json_t *object, const char *name, json_t *value);
 
 #endif

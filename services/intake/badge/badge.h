@@ -1,4 +1,4 @@
-/* badge.h - registry entries as credentials that anybody can verify offline.  SPEC 9. */
+/* badge.h - registry entries as credentials that anyone can verify offline.  SPEC 9. */
 #ifndef BADGE_H
 #define BADGE_H
 
@@ -12,11 +12,11 @@
 
 enum { BADGE_URL_MAX = 200, BADGE_LIST_BITS = 131072 };
 
-/* Who signs, and where the world finds what is signed. */
+/* The signing keys, and the public URL of signed documents. */
 struct badge_signer {
     bool is_able;           /* there are keys */
     struct wf_jws_key key;  /* ES256 */
-    struct wf_jws_key past; /* EdDSA: what was given out with it is verified as ever */
+    struct wf_jws_key past; /* EdDSA, for credentials issued by earlier releases */
     char public_url[BADGE_URL_MAX + 1];
 };
 
@@ -30,7 +30,7 @@ void badge_member(const char *person, const struct person_standing *standing, in
 struct badge_entry {
     const struct wf_association *association;
     const char *name;   /* of the person */
-    const char *handle; /* SPEC 9.3 */
+    const char *handle; /* the entry's public name (SPEC 9.3) */
     const char *label;  /* what the association calls the category */
     int category, age_line;
     wf_time from, until;

@@ -18,8 +18,8 @@ static int not_there(struct wf_error *error)
     return wf_fail(error, WF_NOT_FOUND, "there is no such credential");
 }
 
-/* What an association calls itself and its categories comes from a file, which may hold anything:
- * a statement without its names is not signed, and no visitor's question ends the program. */
+/* Names come from a policy file and may be invalid.  In that case nothing is signed, and a visitor's
+ * request must not crash the program. */
 static bool is_text(const char *text)
 {
     return wf_text_is_readable(text, strlen(text), false);
@@ -82,7 +82,7 @@ static const struct person_standing *active_standing(const struct person_state *
     return NULL;
 }
 
-/* The end of the due day there; while days of grace run, the end of those. */
+/* The end of the due date in the association's time zone, or of the grace period once that has begun. */
 static wf_time valid_until(const struct intake *intake, const struct wf_association *association,
                            wf_date due, wf_time now)
 {
@@ -91,8 +91,8 @@ static wf_time valid_until(const struct intake *intake, const struct wf_associat
     return until > now ? until : wf_policy_midnight(intake->book, association, grace + 1);
 }
 
-/* Midnight there of the day since when it is active.  A portal that counts in UTC may say a day that begins there only
- * in some hours: nobody is to carry home what is not valid yet. */
+/* Local midnight of the start date.  A portal on UTC may name a day that has not begun locally; the
+ * day before is used then, so a new credential is valid at once. */
 static wf_time valid_from(const struct intake *intake, const struct wf_association *association,
                           wf_date since, wf_time now)
 {
@@ -141,9 +141,9 @@ int badge_answer(void *service, struct wf_worker *worker, const ProtobufCMessage
     return result;
 }
 
-/* ---- what belongs to nobody ---- */
+/* ---- what belongs to no one ---- */
 
-/* Each list is signed as the credentials are that lead to it. */
+/* Each list is signed with the same key as the credentials that point to it. */
 static int answer_list(const struct intake *intake, struct wf_worker *worker,
                        const struct wf_association *association, unsigned partition,
                        enum badge_purpose purpose, struct wf_buffer *reply, struct wf_error *error)

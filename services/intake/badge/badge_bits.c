@@ -34,7 +34,7 @@ static void take_number(void *context, struct wf_bytes member, struct wf_bytes v
     struct numbered row;
     char text[16];
     if (!copy(member, row.member, sizeof row.member) || !copy(value, text, sizeof text))
-        return; /* nobody of ours writes such a row */
+        return; /* we never write such a row */
     row.number = (uint32_t)strtoul(text, NULL, 10);
     if (row.number >= NUMBER_MOST)
         return;

@@ -64,7 +64,7 @@ static json_t *achievement(const struct badge_signer *signer, const struct badge
                      "narrative", narrative);
 }
 
-/* Whom the registry shows at this address. */
+/* The URL of the registry entry, which identifies the holder. */
 static json_t *holder(const struct badge_signer *signer, const struct badge_entry *entry)
 {
     return json_sprintf("%s/registry/%s/entry/%s", signer->public_url, entry->association->id,
@@ -145,7 +145,7 @@ json_t *badge_keys(const struct badge_signer *signer)
 json_t *badge_list(const struct badge_signer *signer, const struct wf_association *association,
                    unsigned partition, enum badge_purpose purpose, const char *encoded, wf_time now)
 {
-    wf_time from = now - now % WF_MINUTE; /* so that what did not change is the same for a while */
+    wf_time from = now - now % WF_MINUTE; /* keeps an unchanged list's payload stable for a while */
     json_t *document = begin(signer, association, from, from + WF_DAY);
     json_t *id = list_address(signer, association, partition, purpose);
     json_t *list = json_sprintf("%s#list", json_string_value(id));

@@ -44,7 +44,7 @@ static void number(const char *association, const char *member, struct wf_plan *
     wf_plan_index(plan, &change);
 }
 
-/* What is revoked stays so: who comes back is a new member, with a number of its own. */
+/* Revocation is permanent, so someone who is reinstated gets a new index member and number. */
 void badge_index(const struct person_standing *standing, const char *person, struct wf_plan *plan)
 {
     char always[BADGE_MEMBER_MAX], member[BADGE_MEMBER_MAX];

@@ -7,7 +7,7 @@ static void push(struct page_effects *effects, enum page_effect_id kind, int32_t
     effects->list[effects->count++] = (struct page_effect){.kind = kind, .index = index};
 }
 
-/* One that is not here is on the next page, if there is one. */
+/* A link that is not on this page may be on the next. */
 static struct wf_verdict take_link(struct page_state *after, const struct page_event *event,
                                    struct page_effects *effects)
 {

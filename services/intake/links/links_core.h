@@ -1,5 +1,5 @@
-/* links_core.h - a page of a busy person's links: it remembers who hears of her, and passes on
- * what she tells it. A full page goes on in another one. SPEC 3.3. */
+/* links_core.h - a page of a busy person's links, which forwards the person's changes to each link.  A
+ * full page overflows into another.  Pure.  SPEC 3.3. */
 #ifndef LINKS_CORE_H
 #define LINKS_CORE_H
 

@@ -73,7 +73,7 @@ void page_id(const char *person, int32_t number, char id[static WF_ID_MAX + 1])
     (void)snprintf(id, WF_ID_MAX + 1, "%.*s.%d", (int)WF_PERSON_MAX, person, number);
 }
 
-/* Behind "<person>.<n>" comes "<person>.<n + PERSON_PAGES>". */
+/* "<person>.<n>" overflows into "<person>.<n + PERSON_PAGES>". */
 static void next_page(const struct page_event *event, char id[static WF_ID_MAX + 1])
 {
     const char *number = strrchr(event->meta.self.id, '.');

@@ -1,4 +1,4 @@
-/* An operator's stored fields and events.  Numbers are kept for ever. */
+/* An operator's stored fields and events.  Stored numbers must never change. */
 #include "operator_codec.h"
 
 #include "paper_codec.h"

@@ -50,7 +50,8 @@ static bool is_own(const struct work *work)
     return strcmp(work->event->signer.id, work->event->meta.self.id) == 0;
 }
 
-/* Whoever only redacts or audits makes no second operator for herself.  The first of all has no signer. */
+/* Redactors and auditors cannot add operators, or they could approve their own requests.  The first
+ * operator has no signer. */
 static bool may_manage(const struct work *work)
 {
     int32_t wanted = 1 << ROLE_IS_COORDINATOR | 1 << ROLE_IS_OPERATIONS;

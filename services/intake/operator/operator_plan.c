@@ -115,7 +115,7 @@ static void operator_show(const void *state, struct wf_buffer *json)
     json_decref(object);
 }
 
-/* Packed messages of one type, one behind the other, are one message with all their items. */
+/* Concatenated messages of one type parse as a single message with all their items. */
 static void append_row(void *context, struct wf_bytes id, struct wf_bytes value)
 {
     (void)id;

@@ -24,7 +24,7 @@ static int load_operator(const struct intake *intake, const char *id, struct ope
     return result;
 }
 
-/* Whether the person behind an operator reads exams: nobody both reads and redacts. */
+/* Checks whether the operator is also an exam reader, who may not redact. */
 static int is_reader(const struct intake *intake, const char *person, bool *reads,
                      struct wf_error *error)
 {
@@ -84,7 +84,7 @@ static int is_first(const struct intake *intake, bool *first, struct wf_error *e
     return 0;
 }
 
-/* The ids of all operators, one behind the other, each ended by NUL. */
+/* Collects operator IDs as consecutive NUL-terminated strings. */
 static void take_id(void *context, struct wf_bytes member, struct wf_bytes value)
 {
     (void)value;
@@ -92,8 +92,8 @@ static void take_id(void *context, struct wf_bytes member, struct wf_bytes value
     wf_buffer_append(context, "", 1);
 }
 
-/* One key under two ids would count twice, and a revoked key is nobody's any more.  The same act sent again is
- * not judged here. */
+/* A key cannot be reused, even after revocation, because it would count as two operators.  A repeat
+ * for the same ID is left to the core. */
 static int check_own_key(const struct intake *intake, const char *self,
                          const Endorse__V1__OperatorPut *put, struct wf_error *error)
 {
@@ -117,7 +117,7 @@ static int check_own_key(const struct intake *intake, const char *self,
     return result;
 }
 
-/* Where the act has its member of that name. */
+/* Returns the address of the act's named field. */
 static void *member(ProtobufCMessage *act, const char *name)
 {
     const ProtobufCFieldDescriptor *field =

@@ -7,8 +7,8 @@
 
 #include "endorse/v1/exam.pb-c.h"
 
-/* wf_handler.seal of every act of an operator: the same message with `checked` filled in.
- * WF_DENIED: no seal, not a good one, or by somebody who is no operator (any more). */
+/* wf_handler.seal for operators' acts: verifies the seal and fills in `checked`.  Fails with WF_DENIED
+ * if the seal is missing, invalid, or not from an active operator. */
 int operator_seal_act(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
                       struct wf_buffer *kept, struct wf_error *error);
 /* The same for a question. */

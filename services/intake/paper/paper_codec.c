@@ -1,4 +1,4 @@
-/* Stored fields of a paper.  Numbers and names here are kept for ever. */
+/* A paper's stored fields and events.  Stored numbers and names must never change. */
 #include "paper_codec.h"
 
 #include "intake_service.h"

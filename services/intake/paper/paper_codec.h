@@ -1,7 +1,5 @@
-/* paper_codec.h - the paper's stored fields and events.  SPEC 11.
- *
- * Stored: "head", one field for each collection item, "answers" and "text" (sealed), "hits" (rows of a
- * table, all in one). */
+/* paper_codec.h - the paper's stored fields and events.  SPEC 11.  Stored: "head", one field for each
+ * collection item, and the sealed "answers" and "text". */
 #ifndef PAPER_CODEC_H
 #define PAPER_CODEC_H
 
@@ -20,7 +18,8 @@ void paper_pack_tokens(const struct paper_token *tokens, int32_t count,
                        Endorse__V1__ConflictToken *rows, Endorse__V1__ConflictToken **list);
 void paper_pack_hits(const struct paper_state *state, const struct paper_hit *hits, int32_t count,
                      Endorse__V1__RedactionHit *rows, Endorse__V1__RedactionHit **list);
-/* What a good seal proved, from the kept payload.  WF_INVALID: it was never checked. */
+/* Reads the verified signer from the journaled payload.  Fails with WF_INVALID if the seal was never
+ * checked. */
 int paper_take_signer(const Endorse__V1__SealChecked *checked,
                       const Endorse__V1__OperatorSeal *seal, struct paper_signer *signer,
                       struct wf_error *error);

@@ -55,7 +55,7 @@ static void enter(struct work *work, enum paper_state_id state)
     after->since = work->now;
 }
 
-/* Where a paper is when nobody has to look at it. */
+/* The state of a paper that does not need a redactor. */
 static enum paper_state_id resting(const struct paper_state *state)
 {
     if (state->text.version == 0)
@@ -143,7 +143,7 @@ static struct wf_verdict rule_touched(struct work *work)
         return rule_ended(work);
     if (work->event->is.touched.answer && after->awaited > 0)
         after->awaited--;
-    /* A change while answers are out is read with the last of them. */
+    /* While links are unanswered, a change is picked up with the last answer. */
     if (after->awaited == 0)
         gather(work);
     return wf_applied();
@@ -163,7 +163,7 @@ static int32_t find_prompt(const struct paper_state *state, const char *id)
     return -1;
 }
 
-/* The hits of an event with the places of their prompts; -1 where the form has none of that name. */
+/* Resolves each hit's prompt name to its index, or -1 if it is not on the form. */
 static void place_hits(const struct paper_state *state, const struct paper_named_hit *named,
                        int32_t count, struct paper_hit *hits)
 {
@@ -183,7 +183,8 @@ static const struct paper_hit *find_span(const struct paper_hit *list, int32_t c
     return NULL;
 }
 
-/* The new hits, with what was judged before; what a person added stays. */
+/* Takes the new hits, keeping a redactor's decisions and additions.  Returns true if any need a
+ * decision. */
 static bool merge_hits(struct paper_state *after, const struct paper_event *event)
 {
     const struct paper_state *before = after;
@@ -346,7 +347,7 @@ static struct wf_verdict rule_questioned(struct work *work)
 
 /* ---- results and appeals ---- */
 
-/* Never lower: what an appeal found less good stays as it was. */
+/* An appeal never lowers the score or takes away a pass. */
 static struct wf_verdict rule_result(struct work *work)
 {
     struct paper_state *after = work->after;
@@ -453,7 +454,7 @@ static void exclude(struct work *work, const char *operator_id)
     struct paper_state *after = work->after;
     if (is_excluded(after, operator_id))
         return;
-    if (after->excluded_count == PAPER_OPERATORS) { /* the oldest is in exam's list all the same */
+    if (after->excluded_count == PAPER_OPERATORS) { /* exam still excludes the oldest */
         memmove(&after->excluded[0], &after->excluded[1],
                 (PAPER_OPERATORS - 1) * sizeof after->excluded[0]);
         after->excluded_count--;

@@ -1,6 +1,6 @@
 /* paper_core.h - the essays of one attempt, from receipt to release; pure.  SPEC 11.
  *
- * Texts are sealed bytes here.  When a struct of the state changes: add the member to the table of
+ * Texts are sealed bytes here.  Add any new member of the state to the tables in
  * paper_codec.c. */
 #ifndef PAPER_CORE_H
 #define PAPER_CORE_H
@@ -61,7 +61,7 @@ struct paper_hit {
     uint8_t kind, rule; /* of redact_core.h */
     bool certain;
     uint8_t judgement; /* of an uncertain one; enum paper_judgement */
-    bool blank;        /* nothing stands in its place */
+    bool blank;        /* removed without a placeholder */
 };
 struct paper_named_hit { /* of an event, which does not know the form */
     char prompt[EXAM_CODE + 1];
@@ -101,8 +101,8 @@ struct paper_state {
     uint32_t gathering;             /* number of the last job */
     uint32_t gathered;              /* of the last result */
     char questioned[EXAM_CODE + 1]; /* prompt */
-    bool pulled;                    /* exam waits for a text, were it the same */
-    char waiting[EXAM_CODE + 1];    /* exam's word */
+    bool pulled;                    /* exam needs the text again, even unchanged */
+    char waiting[EXAM_CODE + 1];    /* exam's state name */
     uint32_t resolution;
     bool passed;
     int32_t score_hundredths, most;
@@ -117,7 +117,7 @@ struct paper_state {
     struct paper_text text;
 };
 
-/* What a good seal proved. */
+/* The operator behind a verified seal. */
 struct paper_signer {
     char id[PAPER_OPERATOR + 1];
     int32_t roles; /* one bit for each */
@@ -203,7 +203,7 @@ extern const struct wf_reason paper_reasons[PAPER_REASON_COUNT];
 
 /* Whether an operator may see the writer now.  SPEC 11.3. */
 bool paper_is_unblinded_for(const struct paper_state *state, const char *operator_id, wf_time now);
-/* Whether this signer may redact it; NONE if so. */
+/* Returns why this signer may not redact the paper, or NONE. */
 enum paper_reason_id paper_may_redact(const struct paper_state *state,
                                       const struct paper_signer *signer);
 

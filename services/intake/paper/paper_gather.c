@@ -116,8 +116,8 @@ static int gather_people(struct gathering *gathering, struct wf_error *error)
 
 /* ---- sealing and telling ---- */
 
-/* What goes to the desk is wrapped with a key that never changes; so it opens texts alone, and the
- * answers end with the paper's own key. */
+/* The desk's wrapping key is permanent, so the desk gets a derived key that opens only redacted texts.
+ * Destroying the paper's key is then enough to destroy the answers. */
 static void make_text_key(const uint8_t key[static PAPER_KEY], uint8_t text_key[static PAPER_KEY])
 {
     static const char purpose[] = "text";

@@ -1,5 +1,5 @@
-/* paper_gather.h - the job that makes of sealed answers and sealed records what leaves intake.
- * SPEC 10, 11.2. */
+/* paper_gather.h - the job that turns sealed answers and records into the redacted text and conflict
+ * tokens for exam.  SPEC 10, 11.2. */
 #ifndef PAPER_GATHER_H
 #define PAPER_GATHER_H
 
@@ -15,17 +15,15 @@ struct paper_job {
     uint32_t gathering;
 };
 
-/* Does it, and submits the result as an act of the paper.  Where it fails, the paper's deadline
- * brings the job again. */
+/* Runs the job and submits its result to the paper.  If it fails, the paper's deadline retries it. */
 void paper_perform(struct intake *intake, const struct wf_address *paper,
                    const struct paper_job *job);
 
-/* wf_domain.aside: of PaperGathered, the key that the desk will get, which no journal keeps. */
+/* wf_domain.aside: takes the desk's key out of PaperGathered so that it is never journaled. */
 int paper_lay_aside(void *service, enum wf_message message, ProtobufCMessage *payload,
                     struct wf_buffer *aside, struct wf_error *error);
 
-/* Opens the answers as they were written; NULL: they do not open.  The message lives in the arena,
- * which the caller wipes. */
+/* Decrypts the original answers into the arena, which the caller wipes.  Returns NULL on failure. */
 struct wf_arena;
 const void *paper_open_answers(const struct intake *intake, const char *handle,
                                const struct paper_state *state, struct wf_arena *arena,

@@ -14,12 +14,12 @@ enum { PAPER_NAME = 26, PAPER_KEY = 32 };
 void paper_name_make(const uint8_t entropy[static 32], const char *what,
                      char name[static PAPER_NAME + 1]);
 
-/* Gives the key of a paper, kept under s:paper:<handle>, wrapped with `essay_key` for the place
- * "<handle>/key".  `fresh` (32 bytes) becomes it if there is none; NULL: WF_NOT_FOUND then. */
+/* Reads a paper's key, stored under s:paper:<handle> and wrapped with `essay_key` for "<handle>/key".
+ * If there is none, stores `fresh` (32 bytes), or fails with WF_NOT_FOUND if that is NULL. */
 int paper_key(struct wf_store *store, const uint8_t essay_key[static PAPER_KEY], const char *handle,
               const uint8_t *fresh, uint8_t key[static PAPER_KEY],
               struct wf_error *error) WF_MUST_CHECK;
-/* Destroys it: nobody can read the paper again. */
+/* Destroys it: no one can read the paper again. */
 int paper_key_forget(struct wf_store *store, const char *handle,
                      struct wf_error *error) WF_MUST_CHECK;
 

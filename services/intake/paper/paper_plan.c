@@ -49,7 +49,7 @@ static void link_person(struct planning *planning, int32_t index, bool ended)
 
 /* ---- exam ---- */
 
-/* Of the text that was gathered just now; here it stays nowhere (SPEC 11.1). */
+/* The key of the new text is passed through and never stored in the paper (SPEC 11.1). */
 static ProtobufCBinaryData gathered_key(const struct planning *planning)
 {
     struct wf_bytes key = wf_plan_aside(planning->plan);
@@ -273,7 +273,7 @@ static void say_waiting(const void *policy, const void *state, struct wf_buffer 
     wf_buffer_text(out, texts[((const struct paper_state *)state)->state]);
 }
 
-/* Whose it is, this never says. */
+/* Never reveals the writer. */
 static void paper_show(const void *state, struct wf_buffer *json)
 {
     const struct paper_state *paper = state;

@@ -10,7 +10,7 @@
 
 struct paper_record {
     struct wf_person_card card;
-    const Endorse__V1__PersonProfileChanged *profile; /* never NULL; empty if she has none */
+    const Endorse__V1__PersonProfileChanged *profile; /* never NULL; may be empty */
     struct wf_arena arena;
     Endorse__V1__PersonProfileChanged none;
 };

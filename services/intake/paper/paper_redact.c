@@ -76,7 +76,7 @@ static bool add_hit(struct redact_result *result, const struct paper_hit *hit)
     return true;
 }
 
-/* More than fit: the answer goes as a whole. */
+/* With too many hits to store, the whole answer is removed. */
 static void remove_whole(struct redact_result *result, const struct answer *answer)
 {
     while (result->hit_count > 0 && (result->hits[result->hit_count - 1].prompt == answer->prompt ||
@@ -128,7 +128,7 @@ static int by_place(const void *one, const void *other)
     return a->end > b->end ? -1 : a->end < b->end;
 }
 
-/* What goes from an answer, in its order: certain, accepted, or added by a person. */
+/* Collects the passages to remove, in order: certain ones, and those a redactor accepted or added. */
 static size_t collect_going(const struct paper_state *state, const struct redact_result *result,
                             const struct answer *answer, struct paper_hit *going)
 {
@@ -161,7 +161,7 @@ static bool is_blank(const struct wf_buffer *text)
     return true;
 }
 
-/* A person may have named a byte inside a letter: the whole letter goes. */
+/* If a redactor's offset falls inside a character, the whole character is removed. */
 static uint32_t letter_begin(const struct answer *answer, uint32_t at)
 {
     while (at > 0 && at < answer->length && ((unsigned char)answer->text[at] & 0xc0) == 0x80)

@@ -1,4 +1,4 @@
-/* paper_redact.h - a whole essay through the redactor.  SPEC 10. */
+/* paper_redact.h - redacts all answers of a paper.  SPEC 10. */
 #ifndef PAPER_REDACT_H
 #define PAPER_REDACT_H
 
@@ -18,8 +18,8 @@ void redact_learn_writer(struct redact_dictionary *dictionary, const struct pape
 void redact_learn_companion(struct redact_dictionary *dictionary,
                             const struct paper_record *person);
 
-/* Finds what the dictionary knows, keeps what a redactor judged before, and writes the text with
- * what is certain or was accepted replaced. */
+/* Finds dictionary matches and writes the text with certain and accepted ones replaced.  A redactor's
+ * earlier decisions still apply. */
 void redact_essay(const struct redact_dictionary *dictionary, const struct wf_exam_form *form,
                   const struct paper_state *state, const Endorse__V1__EssaySubmitted *essay,
                   struct redact_result *result);

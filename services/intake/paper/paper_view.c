@@ -29,7 +29,7 @@ static void append_paper(void *context, struct wf_bytes member, int64_t score)
     row.since_ms = score;
     page.n_papers = 1;
     page.papers = rows;
-    wf_pack(&page.base, context); /* packed one behind the other they are one page */
+    wf_pack(&page.base, context); /* concatenated pages parse as one */
 }
 
 int paper_list_redactions(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,

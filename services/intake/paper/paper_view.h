@@ -1,18 +1,18 @@
-/* paper_view.h - what operators may see of papers: questions, nothing changes.  SPEC 10, 11.3. */
+/* paper_view.h - operators' read-only queries about papers.  SPEC 10, 11.3. */
 #ifndef PAPER_VIEW_H
 #define PAPER_VIEW_H
 
 #include "wf_domain.h"
 
-/* Papers that wait for a redactor, of this instance's partitions. */
+/* Lists this instance's papers that are waiting for a redactor. */
 int paper_list_redactions(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                           const char *id, const void *state, struct wf_buffer *reply,
                           struct wf_error *error);
-/* The answers as they were written and the spans found, to a redactor. */
+/* Shows a redactor the original answers and the passages found. */
 int paper_view_redaction(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                          const char *id, const void *state, struct wf_buffer *reply,
                          struct wf_error *error);
-/* Who the writer is, to the two who may know for an hour. */
+/* Shows the writer to the two operators who unblinded the paper, for one hour. */
 int paper_view_unblinded(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                          const char *id, const void *state, struct wf_buffer *reply,
                          struct wf_error *error);

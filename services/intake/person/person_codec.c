@@ -1,4 +1,4 @@
-/* Stored fields of a person.  Numbers and names here are kept for ever. */
+/* A person's stored fields and events.  Stored numbers and names must never change. */
 #include "person_codec.h"
 
 #include "paper_key.h"
@@ -270,7 +270,7 @@ static void decode_membership_expired(struct wf_payload_reader *reader,
     keep_data(reader, payload, event);
 }
 
-/* What is nothing but a fact of a standing: its association, and the rest as it came. */
+/* For an event that is only passed to renewal: reads the association and keeps the rest packed. */
 #define DECODING_FACT(name, type)                                                                  \
     static void decode_##name(struct wf_payload_reader *reader, const ProtobufCMessage *payload,   \
                               struct person_event *event)                                          \
@@ -471,7 +471,7 @@ static void decode_nothing(struct wf_payload_reader *reader, const ProtobufCMess
 struct decoding {
     decode_f *decode; /* NULL: not a message of the person */
     enum person_event_id kind;
-    enum wf_message as;  /* what an operator says is what a portal would say: its message */
+    enum wf_message as;  /* for an operator's message, the equivalent portal event */
     person_seal_f *seal; /* NULL: kept as it came */
 };
 static const struct decoding decodings[WF_MESSAGE_COUNT] = {
@@ -545,7 +545,7 @@ person_seal_f *person_sealing(enum wf_message message)
     return decodings[message].seal;
 }
 
-/* What outsiders say is kept as it came: a record that has ended in another one passes it on. */
+/* External events are also kept packed, so that a joined record can forward them. */
 static int keep_raw(const ProtobufCMessage *payload, struct person_event *event,
                     struct wf_error *error)
 {
@@ -572,7 +572,7 @@ static int decode_as(enum wf_message message, const ProtobufCMessage *payload,
     return reader.bad ? -1 : 0;
 }
 
-/* As if the portal had said it here. */
+/* Decodes a forwarded event as if the portal had sent it to this record. */
 static int decode_forwarded(const Endorse__V1__PersonForwarded *from, struct person_event *event,
                             struct wf_error *error)
 {

@@ -1,4 +1,4 @@
-/* What is known of a person.  SPEC 3. */
+/* The rules for a person's record.  SPEC 3. */
 
 #include "person_core.h"
 
@@ -31,7 +31,7 @@ struct person_work {
     struct person_effects *effects;
 };
 
-/* The list holds an effect for every link, portal and activity, so it cannot overflow. */
+/* The list holds an effect forevery link, portal and activity, so it cannot overflow. */
 static struct person_effect *person_push(struct person_work *work, enum person_effect_id kind,
                                          int32_t index)
 {
@@ -61,8 +61,8 @@ bool person_is_imported(const struct person_state *state, const char *associatio
     return false;
 }
 
-/* Whether what a portal says shows that it speaks for an association that brought her in: the door
- * looked at the association that an event names; for what is sealed, the sealing did. */
+/* True if the event shows that its portal serves an association that imported the person.  The door
+ * has checked any association in the event; for sealed events, the sealing step checked the portal. */
 static bool speaks_for_her(const struct person_event *event, const struct person_state *state)
 {
     switch ((int)event->kind) {
@@ -81,7 +81,8 @@ static bool speaks_for_her(const struct person_event *event, const struct person
     }
 }
 
-/* The first portal that speaks of a person keeps her; an operator keeps nobody.  SPEC 3.2. */
+/* The first portal to send an event about a person becomes their keeper.  An operator never does.
+ * SPEC 3.2. */
 static void person_meet(struct person_work *work)
 {
     struct person_state *after = work->after;
@@ -96,7 +97,7 @@ static bool is_kept_elsewhere(const struct person_work *work)
     return work->after->keeper[0] && strcmp(work->after->keeper, work->event->meta.actor) != 0;
 }
 
-/* One effect says it to all pages, for several roles. */
+/* One effect notifies all pages, and covers several roles. */
 static void tell_pages(struct person_work *work, uint32_t roles, const char *association)
 {
     struct person_effects *effects = work->effects;
@@ -115,7 +116,7 @@ static void tell_pages(struct person_work *work, uint32_t roles, const char *ass
     effect->categories |= roles;
 }
 
-/* Links of a role hear of what changed; association NULL: at whichever association. */
+/* Notifies the links that have this role.  A NULL association means all associations. */
 static void person_tell_links(struct person_work *work, enum person_effect_id kind, int32_t role,
                               const char *association)
 {
@@ -129,7 +130,7 @@ static void person_tell_links(struct person_work *work, enum person_effect_id ki
     }
 }
 
-/* Papers that name her are told to read her record anew. */
+/* Papers connected with the person reread their record. */
 static void person_touch_papers(struct person_work *work)
 {
     person_tell_links(work, PERSON_TOUCHED, LINKED_PAPER, NULL);
@@ -137,7 +138,7 @@ static void person_touch_papers(struct person_work *work)
         person_push(work, PERSON_TOUCH_READER, 0);
 }
 
-/* Who judges her endorsements hears of them: everybody but reviewers and papers. */
+/* Sends changed endorsements to every link that depends on them: all except reviewers and papers. */
 static void person_tell_spans(struct person_work *work)
 {
     person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);
@@ -146,7 +147,7 @@ static void person_tell_spans(struct person_work *work)
     person_tell_links(work, PERSON_FACTS, LINKED_SUPERVISED, NULL);
 }
 
-/* Why an event cannot go to the standing at an association; NONE: it can. */
+/* Returns why an event cannot go to the standing at this association, or NONE. */
 static enum person_reason_id person_may_pass_on(const struct person_work *work,
                                                 const char *association)
 {
@@ -159,7 +160,7 @@ static enum person_reason_id person_may_pass_on(const struct person_work *work,
     return PERSON_REASON_NONE;
 }
 
-/* The oldest goes where there is no room: sixteen portals have never been seen. */
+/* A full list drops its oldest portal; in practice no one has sixteen. */
 static void person_remember_portal(struct person_state *state, const char *association,
                                    const char *portal)
 {
@@ -258,7 +259,7 @@ static struct wf_verdict rule_profile(struct person_work *work)
     return wf_applied();
 }
 
-/* The first enrolment gives the reader her random name; it never changes.  SPEC 12. */
+/* The first enrollment gives an exam reader their random name, which never changes.  SPEC 12. */
 static struct wf_verdict rule_reader(struct person_work *work)
 {
     person_meet(work);
@@ -281,7 +282,7 @@ static struct wf_verdict rule_standing_fact(struct person_work *work)
     return wf_applied();
 }
 
-/* The portal speaks for both associations, and hears of the standing at the other one too. */
+/* The portal serves both associations, and from now on gets outcomes from the new one too. */
 static struct wf_verdict rule_transferred(struct person_work *work)
 {
     enum person_reason_id reason = person_may_pass_on(work, work->event->is.fact.association);
@@ -314,7 +315,7 @@ void person_cut_link(struct person_link *links, int32_t *count, int32_t place)
     memset(&links[*count], 0, sizeof links[0]);
 }
 
-/* FNV-1a, folded.  Stored links are found by it: it never changes. */
+/* Folded FNV-1a.  It locates stored links, so it must never change. */
 static int32_t page_of(const struct person_link *link)
 {
     uint32_t hash = 2166136261u;
@@ -323,7 +324,7 @@ static int32_t page_of(const struct person_link *link)
     return (int32_t)((hash ^ hash >> 16) % PERSON_PAGES);
 }
 
-/* Its place now; -1: a page keeps it; PERSON_LINKS: there is no room. */
+/* Returns the link's index, -1 if a page stores it, or PERSON_LINKS if there is no room. */
 static int32_t person_keep_link(struct person_work *work, const struct person_link *link)
 {
     struct person_state *after = work->after;
@@ -421,7 +422,7 @@ static void pass(struct person_work *work, const char *association)
                                         wf_time_to_utc_date(work->now));
 }
 
-/* To a standing that has become known, where memberships of other associations count. */
+/* Sends the membership to a new standing, if its association accepts memberships in others. */
 static void person_pass_membership(struct person_work *work, const char *association)
 {
     wf_date on = wf_time_to_utc_date(work->now);
@@ -430,7 +431,7 @@ static void person_pass_membership(struct person_work *work, const char *associa
         pass(work, association);
 }
 
-/* Standings at other associations that take a membership of any. */
+/* Notifies standings at other associations that accept any membership. */
 static void pass_to_others(struct person_work *work, const char *association)
 {
     const struct person_state *after = work->after;
@@ -457,7 +458,7 @@ static void tell_applications(struct person_work *work, const char *association)
     }
 }
 
-/* The one that ended first lets another in. */
+/* Makes room by dropping the membership that expired first, if any has. */
 static void drop_ended(struct person_work *work)
 {
     struct person_state *after = work->after;
@@ -499,7 +500,7 @@ static struct wf_verdict set_membership(struct person_work *work, wf_date until)
     return wf_applied();
 }
 
-/* Said, or by the association's rule from the day it was bought. */
+/* Without an end date, the association's rule computes one from the purchase date. */
 static struct wf_verdict rule_membership_verified(struct person_work *work)
 {
     wf_date until = work->event->is.fact.until;
@@ -513,14 +514,14 @@ static struct wf_verdict rule_membership_verified(struct person_work *work)
     return set_membership(work, until);
 }
 
-/* A membership that ended on a day was one until the day before. */
+/* A membership that expired on a day was valid through the day before. */
 static struct wf_verdict rule_membership_expired(struct person_work *work)
 {
     wf_date on = work->event->is.fact.until;
     return set_membership(work, on == WF_NO_DATE ? WF_NO_DATE : on - 1);
 }
 
-/* ---- enrolments as reviewer ---- */
+/* ---- enrollments as reviewer ---- */
 
 const struct person_enrolment *person_enrolment_at(const struct person_state *state,
                                                    const char *association)
@@ -537,7 +538,7 @@ const struct person_enrolment *person_enrolment_at(const struct person_state *st
     return best;
 }
 
-/* Those that are over let others in; gives the first free place. */
+/* Drops expired enrollments and returns the first free index. */
 static int32_t drop_enrolments(struct person_work *work)
 {
     struct person_state *after = work->after;
@@ -588,7 +589,7 @@ static void pass_to_all(struct person_work *work, int32_t activity)
         person_push(work, PERSON_PASS_ACTIVITY, activity);
 }
 
-/* The association keeps a standing of the person now: it gets the hours that are there. */
+/* A new standing gets all hours on record. */
 static void person_pass_activities(struct person_work *work, const char *association)
 {
     for (int32_t i = 0; i < work->after->activity_count; i++) {
@@ -661,7 +662,7 @@ static enum person_reason_id implausible(const struct person_work *work,
     return PERSON_REASON_NONE;
 }
 
-/* She need not tell any more what she is endorsed as. */
+/* Stops following a provider once no entry names them. */
 static void leave_provider(struct person_work *work, const char *provider)
 {
     for (int32_t i = 0; i < work->after->activity_count; i++) {
@@ -684,7 +685,7 @@ static void cut_activity(struct person_work *work, int32_t place)
     leave_provider(work, provider);
 }
 
-/* They go, and their providers need not tell any more. */
+/* Drops all hours and stops following their providers. */
 static void person_forget_activities(struct person_work *work)
 {
     while (work->after->activity_count > 0)
@@ -701,7 +702,7 @@ static void drop_old_activities(struct person_work *work)
     }
 }
 
-/* Hours with a provider go on when she has answered. */
+/* Hours with a provider go to renewal only after the provider's record has answered. */
 static void ask_or_pass(struct person_work *work, int32_t place)
 {
     struct person_activity *activity = &work->after->activities[place];
@@ -712,7 +713,7 @@ static void ask_or_pass(struct person_work *work, int32_t place)
         pass_to_all(work, place);
 }
 
-/* Hours that a release before took over were asked about once: from now on their providers tell. */
+/* Starts following the providers of hours stored by an earlier release, which asked only once. */
 static void person_follow_providers(struct person_work *work)
 {
     struct person_state *after = work->after;
@@ -721,7 +722,7 @@ static void person_follow_providers(struct person_work *work)
         if (activity->is_followed || activity->rsc == 0 || !activity->provider[0])
             continue;
         person_push(work, PERSON_ASK_PROVIDER, i);
-        for (int32_t j = i; j < after->activity_count; j++) { /* one answer is for all */
+        for (int32_t j = i; j < after->activity_count; j++) { /* one answer covers all entries */
             if (after->activities[j].rsc > 0 &&
                 strcmp(after->activities[j].provider, activity->provider) == 0)
                 after->activities[j].is_followed = true;
@@ -754,7 +755,7 @@ static struct wf_verdict rule_activity(struct person_work *work)
     return wf_applied();
 }
 
-/* The same entry, or the same hours under another id: with this provider, or in this training. */
+/* True if the entry is on record, under this ID or another. */
 static bool is_there(const struct person_state *state, const struct person_activity *activity)
 {
     if (find_activity(state, activity->id) >= 0 || (activity->rsc > 0 && overlaps(state, activity)))
@@ -766,7 +767,7 @@ static bool is_there(const struct person_state *state, const struct person_activ
     return false;
 }
 
-/* Of another record of hers; what is there already does not count twice. */
+/* Adds hours from a joined record, skipping duplicates. */
 static void person_take_activity(struct person_work *work, const struct person_activity *activity)
 {
     struct person_state *after = work->after;
@@ -807,7 +808,7 @@ static uint32_t endorsed_as(const struct person_span *spans, int32_t count, wf_d
     return categories;
 }
 
-/* Whoever asks hears it again whenever it changes: as a link. */
+/* The asker becomes a link, so they also get later changes. */
 static struct wf_verdict rule_provider_asked(struct person_work *work)
 {
     const struct person_link *link = &work->event->is.asked.link;
@@ -819,7 +820,7 @@ static struct wf_verdict rule_provider_asked(struct person_work *work)
     return wf_applied();
 }
 
-/* By a program of before: the answer for one entry, which nobody will ever correct. */
+/* Handles an earlier release's answer, which covers one entry and is never updated. */
 static struct wf_verdict hear_once(struct person_work *work)
 {
     struct person_state *after = work->after;
@@ -882,7 +883,7 @@ static void drop_span(struct person_state *state, int32_t place)
     memset(&state->spans[state->span_count], 0, sizeof state->spans[0]);
 }
 
-/* The one that ended first makes room: what it could prove is longest ago. */
+/* Makes room by dropping the period that ended first, which is the least likely to be needed. */
 static void drop_oldest(struct person_state *state)
 {
     int32_t oldest = 0;
@@ -895,7 +896,7 @@ static void drop_oldest(struct person_state *state)
     drop_span(state, oldest);
 }
 
-/* It was never held: a grant or an import was taken back. */
+/* A withdrawn grant or import counts as never held. */
 static bool forget_span(struct person_state *state, const struct person_standing *standing)
 {
     for (int32_t i = state->span_count; i-- > 0;) {
@@ -907,7 +908,7 @@ static bool forget_span(struct person_state *state, const struct person_standing
     return false;
 }
 
-/* An end that was a mistake, or that the day after undid, was none. */
+/* Reopens a period if the endorsement is active again without a gap. */
 static bool go_on(struct person_state *state, const struct person_standing *standing)
 {
     for (int32_t i = state->span_count; i-- > 0;) {
@@ -933,7 +934,7 @@ static void begin_span(struct person_state *state, const struct person_standing 
     span->until = WF_NO_DATE;
 }
 
-/* A designation became active, or is so no more. */
+/* Starts or ends a period when an endorsement becomes active or inactive. */
 static void person_note_span(struct person_work *work, const struct person_standing *standing)
 {
     struct person_state *after = work->after;
@@ -952,7 +953,7 @@ static void person_note_span(struct person_work *work, const struct person_stand
     person_tell_spans(work);
 }
 
-/* Of what associations said; span_count: there is none. */
+/* Finds a period that an association verified.  Returns span_count if there is none. */
 static int32_t find_verified(const struct person_state *state, const struct person_span *verified)
 {
     int32_t place = 0;
@@ -966,7 +967,7 @@ static int32_t find_verified(const struct person_state *state, const struct pers
     return place;
 }
 
-/* What an association says of an endorsement that is not kept here, or of vetting. */
+/* An association verifies an endorsement held elsewhere, or vets a provider. */
 static struct wf_verdict rule_verified(struct person_work *work)
 {
     struct person_state *after = work->after;
@@ -999,7 +1000,8 @@ static struct wf_verdict rule_verified_withdrawn(struct person_work *work)
 
 /* ---- standings, SPEC 3.4 ---- */
 
-/* The portals of her applications at the association, else her keeper. */
+/* Tells the portals of the person's applications at the association, or their keeper if there are
+ * none. */
 static void tell_portals(struct person_work *work, enum person_effect_id kind, int32_t index,
                          const char *association)
 {
@@ -1037,7 +1039,7 @@ static void cut_standing(struct person_state *state, int32_t place)
     memset(&state->standings[state->standing_count], 0, sizeof state->standings[0]);
 }
 
-/* One that is not held any more lets another in. */
+/* Drops one standing that is no longer active. */
 static void make_room(struct person_state *state)
 {
     for (int32_t i = 0; i < state->standing_count; i++) {
@@ -1048,7 +1050,7 @@ static void make_room(struct person_state *state)
     }
 }
 
-/* NONE: kept, or gone where it was never held. */
+/* Stores the standing, or removes it if it was withdrawn.  Returns NONE on success. */
 static enum person_reason_id keep_standing(struct person_state *after,
                                            const struct person_standing *standing)
 {
@@ -1092,7 +1094,7 @@ static struct wf_verdict rule_standing_changed(struct person_work *work)
     return wf_applied();
 }
 
-/* Her record has ended in another one: what is still active here is the other one's. */
+/* This record was joined into another, which takes over any active standing. */
 static struct wf_verdict rule_standing_handed(struct person_work *work)
 {
     const struct person_standing *standing = &work->event->is.standing;
@@ -1133,7 +1135,7 @@ static bool may_erase(const struct person_work *work)
     return false;
 }
 
-/* One effect for each association where renewal may know anything of her. */
+/* Adds one effect for each association where renewal may have data about the person. */
 static void person_tell_standings(struct person_work *work, enum person_effect_id kind)
 {
     const struct person_state *after = work->after;
@@ -1157,7 +1159,7 @@ static void destroy_key(struct person_work *work)
     person_push(work, PERSON_DESTROY_KEY, 0);
 }
 
-/* Whoever asked for it. */
+/* Erases without checking who asked. */
 static struct wf_verdict person_erase_all(struct person_work *work)
 {
     struct person_state *after = work->after;
@@ -1174,8 +1176,8 @@ static struct wf_verdict person_erase_all(struct person_work *work)
     memset(after->spans, 0, sizeof after->spans);
     after->membership_count = after->enrolment_count = 0;
     after->span_count = 0;
-    /* Her links as a rater die; her own applications end, and those that she is part of hear that
-     * nothing is known. */
+    /* Their rating links stop working, their own applications end, and other applications get empty
+     * facts. */
     person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
     person_tell_links(work, PERSON_FACTS, LINKED_REVIEWER, NULL);
     person_tell_spans(work);
@@ -1189,7 +1191,7 @@ static struct wf_verdict rule_erase(struct person_work *work)
     return may_erase(work) ? person_erase_all(work) : person_refuse(PERSON_REASON_OTHER_PORTAL);
 }
 
-/* The destruction is not known to be done: once more. */
+/* Retries until the key's destruction is confirmed. */
 static struct wf_verdict rule_destroy_again(struct person_work *work)
 {
     if (work->after->key_due == 0 || work->now < work->after->key_due)
@@ -1324,7 +1326,7 @@ static struct wf_verdict rule_take_over(struct person_work *work)
     memcpy(after->others[after->other_count++].id, work->event->meta.from.id,
            sizeof after->others[0].id);
     if (after->reader[0] && said->reader[0] && strcmp(after->reader, said->reader) != 0)
-        person_push(work, PERSON_END_READER, 0); /* else she could read one paper twice */
+        person_push(work, PERSON_END_READER, 0); /* or they could read one paper twice */
     take_sealed(after, said);
     take_memberships(work, said);
     take_enrolments(after, said);
@@ -1339,7 +1341,8 @@ static struct wf_verdict rule_take_over(struct person_work *work)
 
 /* ---- joining two records: the one that ends, and forwards from then on ---- */
 
-/* A sanction and a leave have an end, and it would be told to the record that goes on. */
+/* A record with a sanction or a leave must continue, because the event that ends either goes to the
+ * continuing record. */
 static bool is_inactive(const struct person_state *state)
 {
     for (int32_t i = 0; i < state->standing_count; i++) {
@@ -1386,7 +1389,7 @@ static void copy(struct person_state *after, const struct person_state *said)
     memcpy(after->spans, said->spans, sizeof after->spans);
 }
 
-/* Each was told to end in the other at once: the one whose id comes first goes on. */
+/* If two records were joined into each other at the same time, the one with the lower ID continues. */
 static struct wf_verdict undo(struct person_work *work)
 {
     struct person_state *after = work->after;
@@ -1428,8 +1431,8 @@ static rule_f *const cells[PERSON_EVENT_COUNT][PERSON_STATE_COUNT] = {
 #undef WF_CELLS
 };
 
-/* SAID: a portal says it of her, other events are passed on or ask something. SHARED: other
- * records of hers know it too. */
+/* SAID: the event states a fact about the person, so a repeat changes nothing.  SHARED: joined records
+ * get a copy of the change. */
 enum { SAID = 1, SHARED = 2 };
 static const int meaning[PERSON_EVENT_COUNT] = {
     [PERSON_EVENT_NAME] = SAID | SHARED,
@@ -1447,7 +1450,7 @@ static const int meaning[PERSON_EVENT_COUNT] = {
     [PERSON_EVENT_SAID] = SHARED,
 };
 
-/* Who keeps her apart, which only says who spoke first. */
+/* Compares the states, ignoring the keeper and whether the person was known. */
 static bool says_nothing_new(const struct person_state *before, struct person_state *after)
 {
     struct person_portal keeper;
@@ -1455,14 +1458,14 @@ static bool says_nothing_new(const struct person_state *before, struct person_st
     memcpy(keeper.portal, after->keeper, sizeof keeper.portal);
     memcpy(after->keeper, before->keeper, sizeof after->keeper);
     after->state = before->state;
-    /* States begin zeroed and are copied whole, so padding says nothing. */
+    /* States start zeroed and are copied whole, so their padding is equal. */
     bool is_same = memcmp(before, after, sizeof *before) == 0; // NOLINT
     memcpy(after->keeper, keeper.portal, sizeof after->keeper);
     after->state = state;
     return is_same;
 }
 
-/* A repeated fact changes nothing: no link ends, nobody hears of it but who said it.  SPEC 3.2. */
+/* A repeated fact changes nothing: rating links stay valid, and only the sender is told.  SPEC 3.2. */
 static void finish(struct person_work *work, const struct person_state *before)
 {
     struct person_state *after = work->after;

@@ -1,7 +1,6 @@
-/* person_core.h - what is known of a person, and who must hear of it; pure.  SPEC 3.
- *
- * Name and address are sealed bytes here; only the codec's callers outside can open them.
- * When a struct of the state changes: add the member to the table of person_codec.c. */
+/* person_core.h - a person's record, and who is notified of changes.  Pure.  SPEC 3.  The core sees
+ * names and addresses only as sealed bytes.  Add any new member of the state to the tables in
+ * person_codec.c. */
 #ifndef PERSON_CORE_H
 #define PERSON_CORE_H
 
@@ -15,8 +14,8 @@ enum {
     PERSON_SEALED = 304, /* an address of 254 bytes, sealed */
     PERSON_MEMBERSHIPS = 16,
     PERSON_ENROLMENTS = 128,
-    PERSON_LINKS = 288,    /* own applications, and of others those that no page keeps */
-    PERSON_OWN_LINKS = 64, /* from then on links of others go to pages; once it was 256 */
+    PERSON_LINKS = 288,    /* their own applications, plus other links not on pages */
+    PERSON_OWN_LINKS = 64, /* further links go to pages; older records may hold 256 */
     PERSON_PAGES = 16,
     PERSON_PORTALS = 16,
     PERSON_OTHERS = 8, /* records that ended in this one */
@@ -28,7 +27,7 @@ enum {
     PERSON_TYPE = 65, /* texts of a refusal, with the NUL */
     PERSON_CODE = 33,
     PERSON_TEXT = 201,
-    /* The most is an erasure, or a standing with all the hours that are there. */
+    /* The worst case is an erasure, or a new standing that gets all hours. */
     PERSON_EFFECTS = PERSON_LINKS + 2 * PERSON_ACTIVITIES + PERSON_STANDINGS + PERSON_MEMBERSHIPS +
                      PERSON_PORTALS + 8
 };
@@ -62,7 +61,7 @@ struct person_profile {
 };
 struct person_membership {
     char association[32];
-    wf_date until; /* WF_NO_DATE: not a member any more */
+    wf_date until; /* WF_NO_DATE: not a member anymore */
 };
 struct person_enrolment {
     char association[32];
@@ -75,8 +74,7 @@ struct person_link {
     char association[32];
     int32_t role; /* the protocol's LinkRole */
 };
-struct
-    person_portal { /* that has had an application of this person there, or the operator who brought her in */
+struct person_portal { /* a portal of their applications, or the operator who imported them */
     char association[32];
     char portal[WF_ID_MAX + 1];
 };
@@ -86,7 +84,7 @@ struct person_standing {
     int32_t status; /* the protocol's StandingStatus */
     wf_date since, renewal_due;
     char application[WF_ID_MAX + 1];
-    int32_t ended; /* how often it was active and then was not: each time ends a credential */
+    int32_t ended; /* how often it stopped being active; each time revokes a credential */
 };
 
 struct person_activity {
@@ -97,16 +95,14 @@ struct person_activity {
     wf_date from, until;
     char provider[WF_ID_MAX + 1];
     bool is_asked;       /* the provider has not answered yet */
-    uint32_t categories; /* the provider's then: bits by Category, 0: vetted */
+    uint32_t categories; /* the provider's at the time: bits by Category, bit 0: vetted */
     bool is_followed;    /* the provider tells whenever that changes */
 };
-struct person_span { /* an endorsement was active, or the association vetted
-                        her: category 0 */
+struct person_span { /* a period of endorsement; category 0: vetted by the association */
     char association[32];
     int32_t category, age_line;
     wf_date from, until; /* WF_NO_DATE: it goes on */
-    bool is_verified;    /* the association says so; else it is a standing kept here
-                     */
+    bool is_verified;    /* verified by the association, not a standing here */
 };
 
 struct person_other {
@@ -121,14 +117,14 @@ struct person_state {
     char reader[PERSON_READER_NAME + 1]; /* random name as exam reader; empty: none */
     char region[12];
     char country[3];
-    wf_time key_due; /* ERASED: the key's destruction is tried again; 0: it is done */
+    wf_time key_due; /* ERASED: when to retry destroying the key; 0: done */
     int32_t membership_count, enrolment_count, link_count, portal_count, standing_count;
     int32_t activity_count, span_count;
-    char joined[WF_ID_MAX + 1]; /* JOINED: the record that goes on */
+    char joined[WF_ID_MAX + 1]; /* JOINED: the record that continues */
     int32_t other_count;
     struct person_other others[PERSON_OTHERS];
     bool is_listed; /* in index "people": a name or an address is known */
-    uint32_t pages; /* bits: which pages keep links of hers */
+    uint32_t pages; /* one bit for each page of links in use */
     struct person_membership memberships[PERSON_MEMBERSHIPS];
     struct person_enrolment enrolments[PERSON_ENROLMENTS];
     struct person_link links[PERSON_LINKS];
@@ -153,12 +149,12 @@ struct person_event {
     struct wf_event_meta meta;
     enum person_event_id kind;
     uint32_t raw_size;
-    uint8_t raw[PERSON_PROFILE + 256]; /* what a portal or an operator said, as it is kept */
+    uint8_t raw[PERSON_PROFILE + 256]; /* an external event, packed for forwarding */
     union {
         struct person_sealed sealed; /* NAME, ADDRESS */
         struct person_profile profile;
         struct {
-            char name[PERSON_READER_NAME + 1]; /* for a first enrolment */
+            char name[PERSON_READER_NAME + 1]; /* for a first enrollment */
             uint32_t size;
             uint8_t data[PERSON_READER]; /* the event as it came, for the reader */
         } reader;
@@ -187,7 +183,7 @@ struct person_event {
             char type[PERSON_TYPE];
             char reason[PERSON_CODE];
             char text[PERSON_TEXT];
-            bool unchanged; /* no rule said no: it had no effect */
+            bool unchanged; /* not refused, but it had no effect */
             char edition[32];
             char requirements[PERSON_NOTE], not_counted[PERSON_NOTE]; /* JSON, or "" */
         } refusal;
@@ -197,13 +193,13 @@ struct person_event {
             char data[PERSON_NOTE];
         } note;
         struct {
-            char
-                person[WF_ID_MAX + 1]; /* JOINED: the other record; JOINING: the one that goes on */
+            char person[WF_ID_MAX +
+                        1]; /* JOINED: the other record; JOINING: the one that continues */
             char portal[WF_ID_MAX + 1], event[WF_ID_MAX + 1]; /* JOINING: who said so */
         } join;
-        struct person_state said; /* SAID: another record of hers, but for links and standings */
+        struct person_state said; /* SAID: a joined record, without links and standings */
         struct person_activity activity;
-        struct person_span verified; /* VERIFIED; VERIFIED_WITHDRAWN: but for its end */
+        struct person_span verified; /* VERIFIED; VERIFIED_WITHDRAWN omits `until` */
         struct {
             char activity[WF_ID_MAX + 1];
             char reason[PERSON_TEXT];
@@ -218,7 +214,7 @@ struct person_event {
             char provider[WF_ID_MAX + 1];
             int32_t span_count;
             struct person_span spans[PERSON_SPANS];
-            char activity[WF_ID_MAX + 1]; /* by a program of before: of this one alone */
+            char activity[WF_ID_MAX + 1]; /* an earlier release answers for one entry */
             uint32_t categories;
         } told;
     } is;
@@ -226,34 +222,32 @@ struct person_event {
 
 enum person_effect_id {
     PERSON_EFFECT_NONE,
-    PERSON_FACTS,         /* link; index -1: the one of the event in hand */
+    PERSON_FACTS,         /* index of the link; -1: the event's link */
     PERSON_ADDRESS_MOVED, /* link */
     PERSON_TOUCHED,       /* link of a paper; categories: 1 if it answers the link */
-    PERSON_KEEP_ON_PAGE,  /* the link in hand comes or ends there; index: of the
-                          page */
+    PERSON_KEEP_ON_PAGE,  /* adds or ends the event's link; index of the page */
     PERSON_TELL_PAGES,    /* categories: bits by role, bit 0: of a new address;
                           association or "" */
     PERSON_TOUCH_READER,
-    PERSON_PUT_READER,      /* the enrolment in hand */
-    PERSON_END_READER,      /* that the record in hand was */
-    PERSON_PASS_ON,         /* the fact in hand, to the standing of its association */
-    PERSON_TELL_STANDING,   /* the standing in hand, portal */
-    PERSON_TELL_REFUSAL,    /* the refusal in hand, to the portal it names */
-    PERSON_TELL_UNCHANGED,  /* the event in hand says nothing new, to the portal
-                             that sent it */
-    PERSON_TELL_NOTE,       /* the note in hand, portal */
+    PERSON_PUT_READER,      /* the current enrollment */
+    PERSON_END_READER,      /* deactivates the joined record's exam reader */
+    PERSON_PASS_ON,         /* the current fact, to the standing of its association */
+    PERSON_TELL_STANDING,   /* the current standing, portal */
+    PERSON_TELL_REFUSAL,    /* the current refusal, to the portal it names */
+    PERSON_TELL_UNCHANGED,  /* tells the sending portal that nothing changed */
+    PERSON_TELL_NOTE,       /* the current note, portal */
     PERSON_PASS_MEMBERSHIP, /* association, until */
     PERSON_PASS_ACTIVITY,   /* index of the activity, association; "": all with a
                              standing */
-    PERSON_PASS_WITHDRAWN,  /* the withdrawal of hours in hand, to all with a
+    PERSON_PASS_WITHDRAWN,  /* the current withdrawal of hours, to all with a
                              standing */
     PERSON_ASK_PROVIDER,    /* index of the activity */
     PERSON_LEAVE_PROVIDER,  /* portal: the person whose hours are gone */
-    PERSON_JOIN_OTHER,      /* the record in hand is to end in this one */
-    PERSON_SAY_ALL,         /* to the record that goes on: what there was before */
-    PERSON_SAY_OTHERS,      /* to those that ended in this one: what there is now */
-    PERSON_FORWARD,         /* the event in hand, to the record that goes on */
-    PERSON_HAND_STANDING,   /* association: her standing there is the other record's */
+    PERSON_JOIN_OTHER,      /* asks the other record to end in this one */
+    PERSON_SAY_ALL,         /* sends the old state to the continuing record */
+    PERSON_SAY_OTHERS,      /* sends the new state to joined records */
+    PERSON_FORWARD,         /* sends the event to the continuing record */
+    PERSON_HAND_STANDING,   /* association: its standing moves to the other record */
     PERSON_ERASE_STANDING,  /* association */
     PERSON_DESTROY_KEY,     /* a job */
     PERSON_TELL_ERASED      /* to the keeper */
@@ -264,7 +258,7 @@ struct person_effect {
     char portal[WF_ID_MAX + 1]; /* TELL_STANDING, TELL_NOTE, LEAVE_PROVIDER */
     char association[32];       /* PASS_ACTIVITY, ERASE_STANDING */
     uint32_t categories;        /* TELL_PAGES, TOUCHED */
-    wf_date until;              /* PASS_MEMBERSHIP; WF_NO_DATE: no member any more */
+    wf_date until;              /* PASS_MEMBERSHIP; WF_NO_DATE: no member anymore */
 };
 struct person_effects {
     int32_t count;
@@ -279,22 +273,23 @@ const char *person_state_name(enum person_state_id state);
 extern const struct wf_reason person_reasons[PERSON_REASON_COUNT];
 
 bool person_is_portal(const char *actor);
-/* An operator brought her in for that association; NULL: for any. */
+/* True if an operator imported the person for this association, or for any if it is NULL. */
 bool person_is_imported(const struct person_state *state, const char *association);
-/* Memberships and enrolments at an association; NULL if there is none. */
+/* Returns the membership in an association, or NULL. */
 const struct person_membership *person_membership_at(const struct person_state *state,
                                                      const char *association);
-/* Until when she is a member as far as the association asks: of it, or of any where the rule of the day takes
- * any; WF_NO_DATE: she is none. */
+/* Returns the last day of a membership that the association accepts on the given day: its own, or any
+ * if its rules allow.  WF_NO_DATE means none. */
 wf_date person_member_until(const struct wf_policy_book *book, const struct person_state *state,
                             const char *association, wf_date on);
-/* Of a link of the state: an application of hers that was open there before this one; "": none. */
+/* Returns an application that was open at the association before the link's own, or "".  `link` must
+ * point into the state. */
 const char *person_earlier_application(const struct person_state *state,
                                        const struct person_link *link);
-/* Of several enrolments the one that lasts longest. */
+/* Returns the enrollment that lasts longest, or NULL. */
 const struct person_enrolment *person_enrolment_at(const struct person_state *state,
                                                    const char *association);
-/* Of a list; -1: not there. */
+/* Returns the link's index, or -1. */
 int32_t person_find_link(const struct person_link *links, int32_t count,
                          const struct person_link *link);
 void person_cut_link(struct person_link *links, int32_t *count, int32_t place);

@@ -13,7 +13,7 @@
 
 enum { FIND_PAGE = 200 };
 
-/* The ids of index "people" behind one, the first of them. */
+/* One page of the index "people": the first IDs after `after`. */
 struct found {
     const char *after;
     struct wf_person_card *cards; /* sorted by id */
@@ -33,7 +33,7 @@ static void take(void *context, struct wf_bytes member, struct wf_bytes value)
     struct wf_person_card card = {0};
     (void)value;
     if (member.length > WF_ID_MAX)
-        return; /* nobody of ours writes such a row */
+        return; /* we never write such a row */
     memcpy(card.id, member.data, member.length);
     if (strcmp(card.id, found->after) <= 0)
         return;

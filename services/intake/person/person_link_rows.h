@@ -1,5 +1,5 @@
-/* person_link_rows.h - how a link is stored, on the person and on her pages. Numbers are kept for
- * ever. */
+/* person_link_rows.h - how a link is stored, both in a person's record and on pages.  The numbers must
+ * never change. */
 #ifndef PERSON_LINK_ROWS_H
 #define PERSON_LINK_ROWS_H
 

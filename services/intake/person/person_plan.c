@@ -1,4 +1,4 @@
-/* What a decision of the person sends.  SPEC 3. */
+/* Turns a decision about a person into messages, outcomes, and index rows.  SPEC 3. */
 #include "person_plan.h"
 
 #include "badge.h"
@@ -29,7 +29,7 @@ struct person_telling {
 
 /* ---- applications, papers, and other people (SPEC 3.3, 3.6) ---- */
 
-/* What there is to say to somebody at an association; the texts live beside the message. */
+/* A PersonFacts message with storage for its texts. */
 struct facts {
     Endorse__V1__PersonFacts message;
     Endorse__V1__EndorsedSpan rows[PERSON_SPANS];
@@ -38,7 +38,7 @@ struct facts {
     char member_until[WF_DATE_TEXT], enrolled_until[WF_DATE_TEXT];
 };
 
-/* What she was endorsed as, and from when until when. */
+/* Lists their periods of endorsement. */
 static void fill_spans(struct facts *facts, const struct person_state *state)
 {
     for (int32_t i = 0; i < state->span_count; i++) {
@@ -232,7 +232,8 @@ static bool is_first_there(const struct person_state *state, int32_t place)
     return true;
 }
 
-/* A fact as a portal would tell it; `is_its_event`: the portal in hand hears of a refusal. */
+/* Sends a fact in the form of a portal event.  With `is_its_event`, a refusal goes back to the sending
+ * portal. */
 static void send(struct person_telling *person, const char *association, enum wf_message as,
                  struct wf_bytes data, bool is_its_event, uint32_t provider_categories)
 {
@@ -247,7 +248,7 @@ static void send(struct person_telling *person, const char *association, enum wf
     wf_plan_send(person->telling.plan, WF_MESSAGE_STANDING_FACT, standing, &message.base);
 }
 
-/* `association` "": wherever she has a standing. */
+/* An empty `association` means every association where they have a standing. */
 static void send_to(struct person_telling *person, const char *association, enum wf_message as,
                     struct wf_bytes data, bool is_its_event, uint32_t provider_categories)
 {
@@ -261,7 +262,7 @@ static void send_to(struct person_telling *person, const char *association, enum
     }
 }
 
-/* The fact in hand, as it came. */
+/* Passes the event on unchanged. */
 static void person_pass_fact(struct person_telling *person)
 {
     const struct person_event *event = person->event;
@@ -269,7 +270,7 @@ static void person_pass_fact(struct person_telling *person)
     send(person, event->is.fact.association, (enum wf_message)event->meta.message, data, true, 0);
 }
 
-/* What counts as membership there now: until when, or that it is over. */
+/* Sends the end date of the membership that now counts there. */
 static void person_pass_member(struct person_telling *person, const struct person_effect *effect)
 {
     const struct person_event *event = person->event;
@@ -289,7 +290,7 @@ static void person_pass_member(struct person_telling *person, const struct perso
     wf_buffer_fini(&packed);
 }
 
-/* The hours as their event had them, with what the provider was endorsed as. */
+/* Sends the hours together with the provider's endorsements. */
 static void person_pass_hours(struct person_telling *person, const struct person_effect *effect)
 {
     const struct person_activity *activity = &person->after->activities[effect->index];
@@ -326,7 +327,7 @@ static void person_pass_withdrawn(struct person_telling *person)
     wf_buffer_fini(&packed);
 }
 
-/* It goes on under the other record's id.  SPEC 3.8. */
+/* Moves the standing to the continuing record.  SPEC 3.8. */
 static void person_hand_standing(struct person_telling *person, const char *association)
 {
     Endorse__V1__PersonJoined data = ENDORSE__V1__PERSON_JOINED__INIT;
@@ -348,7 +349,7 @@ static void person_pass_erased(struct person_telling *person, const char *associ
 
 /* ---- the exam reader (SPEC 12) ---- */
 
-enum { READER_ARENA = 512 * 1024 }; /* what 4 KiB can say at most: two thousand empty spans */
+enum { READER_ARENA = 512 * 1024 }; /* the worst case for 4 KiB: 2,000 empty spans */
 
 static void touch_reader(struct wf_plan *plan, const struct person_state *after, const char *id)
 {
@@ -373,7 +374,7 @@ static void put_reader(struct wf_plan *plan, const struct person_state *after,
     wf_arena_fini(&arena);
 }
 
-/* To the reader that a record joined with hers was: one person reads under one name. */
+/* Deactivates a joined record's exam reader, so that one person reads under one name. */
 static void person_end_reader(struct wf_plan *plan, const char *person_id, const char *reader)
 {
     Endorse__V1__ReaderPut message = ENDORSE__V1__READER_PUT__INIT;
@@ -383,7 +384,7 @@ static void person_end_reader(struct wf_plan *plan, const char *person_id, const
     wf_plan_send(plan, WF_MESSAGE_READER_PUT, reader, &message.base);
 }
 
-/* To the reader that she is: the enrolment in hand, or that her record changed. */
+/* Sends their exam reader the new enrollment, or a notice that the record changed. */
 static void person_tell_reader(struct wf_plan *plan, const struct person_state *after,
                                const struct person_event *event)
 {
@@ -414,7 +415,7 @@ static bool is_told(struct wf_bytes name)
     return true;
 }
 
-/* All but links and standings. */
+/* Sends the record without its links and standings. */
 static void person_send_said(struct person_telling *person, const struct person_state *state,
                              const char *to)
 {
@@ -470,7 +471,7 @@ static bool name_changed(const struct person_state *before, const struct person_
            memcmp(before->name.bytes, after->name.bytes, after->name.length) != 0;
 }
 
-/* What it was or is there; STANDING_WITHDRAWN: nothing. */
+/* Returns the status of the same standing in `state`, or STANDING_WITHDRAWN if it is absent. */
 static int32_t status_in(const struct person_state *state, const struct person_standing *standing)
 {
     for (int32_t i = 0; i < state->standing_count; i++) {
@@ -482,7 +483,7 @@ static int32_t status_in(const struct person_state *state, const struct person_s
     return STANDING_WITHDRAWN;
 }
 
-/* Those whose status is another than before, that are new, or that are gone. */
+/* Indexes standings that changed status, were added, or were removed. */
 static void index_standings(const struct person_state *before, const struct person_state *after,
                             const char *person, struct wf_plan *plan)
 {
@@ -499,7 +500,7 @@ static void index_standings(const struct person_state *before, const struct pers
     }
 }
 
-/* Whom an import may find.  SPEC 3.9. */
+/* Maintains the index in which imports look for existing people.  SPEC 3.9. */
 static void list_person(const char *person, bool is_listed, struct wf_plan *plan)
 {
     struct wf_index row = {.op = is_listed ? WF_INDEX_HASH_PUT : WF_INDEX_HASH_DROP,
@@ -509,8 +510,9 @@ static void list_person(const char *person, bool is_listed, struct wf_plan *plan
     wf_plan_index(plan, &row);
 }
 
-/* Writes the credential's index for each standing whose status changed (SPEC 9.2).  Counts `name-mark` up when the name of somebody with a standing changed, or when a person gets a
- * first or another standing: her name may have come before the gateway knew that she has one. */
+/* Updates the credential index for each changed standing (SPEC 9.2).  Increments `name-mark` when
+ * someone with a standing is renamed, and when someone gains a standing, because their name may have
+ * arrived before the gateway knew of it. */
 static void person_registry_plan(const struct person_state *before,
                                  const struct person_state *after, const char *person,
                                  struct wf_plan *plan)
@@ -527,7 +529,7 @@ static void person_registry_plan(const struct person_state *before,
 
 /* ---- portals, and the plan ---- */
 
-/* SPEC 3.7 */
+/* An erased person's key is destroyed by a job after the commit.  SPEC 3.7. */
 static void destroy_key(struct person_telling *person)
 {
     wf_plan_perform(person->telling.plan, person->id, strlen(person->id) + 1);
@@ -576,7 +578,7 @@ static void tell_unchanged(struct person_telling *person)
                      .data = telling_refusal(meta->message_id, type, "unchanged", TEXT_UNCHANGED)});
 }
 
-/* What this record knew before it ended in another one. */
+/* Sends this record's data as it was before the join. */
 static void say_all(struct person_telling *person)
 {
     struct person_state *all = malloc(sizeof *all);
@@ -686,7 +688,7 @@ static void carry_out(struct person_telling *person, const struct person_effect 
     }
 }
 
-/* Of two records the portal named one: it hears why the other one does not end. */
+/* If this record refuses to be joined, the portal gets that as the refusal of its person.joined event. */
 static void tell_refusal(struct person_telling *person, enum person_reason_id reason)
 {
     const struct person_event *event = person->event;
@@ -720,7 +722,7 @@ int person_plan(void *service, const void *before, const void *event, struct wf_
         telling_hold(&planning.telling);
     if (verdict.step == WF_REFUSED) {
         tell_refusal(&planning, (enum person_reason_id)verdict.reason);
-        /* Its text was sealed before it was refused, and for that a key was made anew. */
+        /* Sealing the refused event created a new key, which must go too. */
         if (verdict.reason == PERSON_REASON_ERASED)
             destroy_key(&planning);
         return 0;

@@ -1,4 +1,4 @@
-/* person_plan.h - decisions of the person -> messages, indexes, words for people. */
+/* person_plan.h - what a person's plan and story share with their pages of links. */
 #ifndef PERSON_PLAN_H
 #define PERSON_PLAN_H
 
@@ -16,7 +16,7 @@ void person_say_event(const void *event, const char *locale, struct wf_buffer *o
 void person_say_waiting(const void *policy, const void *state, struct wf_buffer *out);
 void person_say_link(const struct person_link *link, bool ended, struct wf_buffer *out);
 void person_show(const void *state, struct wf_buffer *json);
-/* To one link, whoever keeps it: facts but for what belongs to the link. */
+/* Adds the link's role and association to the facts and sends them. */
 void person_send_facts(struct wf_plan *plan, const Endorse__V1__PersonFacts *facts,
                        const struct person_link *link);
 void person_send_moved(struct wf_plan *plan, const char *person, const struct person_link *link);

@@ -1,4 +1,4 @@
-/* The sealing of what only a person and those who write to her may read.  SPEC 3.1. */
+/* Seals names, addresses, and profiles under the person's key.  SPEC 3.1. */
 #include "person_seal.h"
 
 #include "intake_service.h"
@@ -45,7 +45,8 @@ static int read_state(struct wf_store *store, const char *kind, const char *id,
     return result;
 }
 
-/* SPEC 3.2: a portal of the association that brought her in, or one that keeps her. */
+/* Until an imported person has a keeper, only a portal of the importing association may change them.
+ * SPEC 3.2. */
 static int may_speak(struct wf_store *store, const struct wf_event_meta *meta,
                      const struct person_state *person, struct wf_error *error)
 {
@@ -67,9 +68,7 @@ static int may_speak(struct wf_store *store, const struct wf_event_meta *meta,
                      "this person was imported by an association that this portal does not serve");
 }
 
-/* Appends a text as it is kept of the person in hand; `what` is the stored field's name.
- * WF_DENIED: an association brought her in, for which this portal does not speak, and nobody keeps
- * her yet. */
+/* Appends the text, sealed for the stored field `what`.  Fails with WF_DENIED if may_speak() does. */
 static int person_seal_text(const struct intake *intake, const struct wf_event_meta *meta,
                             const char *what, struct wf_bytes text, struct wf_buffer *sealed,
                             struct wf_error *error)
@@ -164,7 +163,7 @@ enum { SAID_ARENA = 512 * 1024 };
 
 /* ---- resealing for a joined record, so that no plain text reaches a journal (SPEC 3.8) ---- */
 
-/* Appends nothing where it cannot be opened: its person was erased. */
+/* Appends nothing if the other record was erased. */
 static int seal_anew(const struct intake *intake, const struct wf_event_meta *meta,
                      const char *from, const char *what, struct wf_bytes sealed,
                      struct wf_buffer *own, struct wf_error *error)
@@ -218,7 +217,7 @@ int person_seal_said(void *service, const struct wf_event_meta *meta, struct wf_
     return result;
 }
 
-/* The text of a message, in hexadecimal. */
+/* Reseals a hexadecimal text field. */
 static int seal_hex(const struct intake *intake, const struct wf_event_meta *meta, const char *from,
                     const char *what, char **text, struct wf_buffer *hex, struct wf_error *error)
 {
@@ -235,7 +234,7 @@ static int seal_hex(const struct intake *intake, const struct wf_event_meta *met
     return result;
 }
 
-/* Of an event that was told of another record. */
+/* Reseals an event that was sent to the other record. */
 static int seal_inner(const struct intake *intake, const struct wf_event_meta *meta,
                       const char *from, ProtobufCMessage *inner, struct wf_buffer *own,
                       struct wf_error *error)

@@ -1,4 +1,4 @@
-/* person_seal.h - what is sealed for a person, and in hexadecimal where the message has a text.  SPEC 3.1. */
+/* person_seal.h - seals personal data in messages.  Sealed text fields are hexadecimal.  SPEC 3.1. */
 #ifndef PERSON_SEAL_H
 #define PERSON_SEAL_H
 
@@ -14,12 +14,12 @@ int person_seal_address(void *service, const struct wf_event_meta *meta, struct 
                         struct wf_buffer *kept, struct wf_error *error);
 
 bool person_from_hex(const char *hex, struct person_sealed *sealed);
-/* wf_handler.seal */
+/* wf_handler.seal for messages from a joined record. */
 int person_seal_said(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
                      struct wf_buffer *kept, struct wf_error *error);
 int person_seal_forwarded(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
                           struct wf_buffer *kept, struct wf_error *error);
-/* wf_handler.seal: nothing of the profile but its sealed form stays. */
+/* wf_handler.seal: replaces the whole profile with its sealed form. */
 int person_seal_profile(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
                         struct wf_buffer *kept, struct wf_error *error);
 

@@ -1,4 +1,4 @@
-/* A person in words, for those who look at her story and her state.  SPEC 3. */
+/* A person's story and state, for `endorsectl show`.  SPEC 3. */
 
 #include "person_plan.h"
 #include "telling.h"
@@ -37,7 +37,7 @@ json_t *person_standing_json(const struct person_standing *standing)
     return data;
 }
 
-/* What a person is to an application. */
+/* The value of "as" in the JSON of a link. */
 static const char *person_role_name(int32_t role)
 {
     static const char *const roles[] = {"",         "applicant",    "rater",        "reviewer",

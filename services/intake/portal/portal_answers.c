@@ -1,4 +1,4 @@
-/* All portals of this instance: the answer to PortalList, and what operators should know of their webhooks. */
+/* Queries about portals: their list, their failing webhooks, and their access to ratings.  SPEC 5. */
 
 #include "application_core.h"
 #include "portal_codec.h"
@@ -58,11 +58,11 @@ static void append_row(const char *id, const struct portal_state *state, void *r
     row.former_secret_until_ms = state->former_secret_until;
     page.n_portals = 1;
     page.portals = rows;
-    /* Packed messages of one type, one behind the other, are one message with all their items. */
+    /* Concatenated messages of one type parse as a single message with all their items. */
     wf_pack(&page.base, reply);
 }
 
-/* A record that cannot be read is empty: it is there, and hides none behind it. */
+/* An unreadable record is passed as empty, so that it and all later ones are still listed. */
 typedef void each_f(const char *id, const struct portal_state *state, void *context);
 
 static int load_portals(struct wf_store *store, const struct listing *listing, each_f *each,
@@ -146,7 +146,7 @@ static bool reviews(const struct application_state *application, const char *per
     return false;
 }
 
-/* One sentence for every no: a portal that guesses learns nothing of an application that is not its own. */
+/* Every refusal reads the same, so a portal cannot probe for other portals' applications. */
 int portal_reviewer_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                            const char *id, const void *state, struct wf_buffer *reply,
                            struct wf_error *error)

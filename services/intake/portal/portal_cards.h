@@ -1,4 +1,4 @@
-/* portal_cards.h - who may knock at the ZeroMQ door, in memory: the cards of index "portals".  SPEC 5. */
+/* portal_cards.h - the ZeroMQ door's cache of the index "portals": keys and permissions.  SPEC 5. */
 #ifndef PORTAL_CARDS_H
 #define PORTAL_CARDS_H
 
@@ -15,7 +15,7 @@ struct portal_card {
     uint32_t unanswered; /* publishes, over all connections */
 };
 
-/* A card keeps its place for the life of the program, so that places can be remembered. */
+/* A card's index never changes, so pending requests can hold on to it. */
 struct portal_cards {
     struct portal_card *list; /* owned */
     size_t count;
@@ -26,7 +26,7 @@ struct portal_cards {
 /* Reads what has changed since the last time: one round trip when nothing has. */
 int portal_cards_refresh(struct portal_cards *cards, struct wf_store *store,
                          struct wf_error *error) WF_MUST_CHECK;
-/* Place of the portal that this key may speak for, or -1.  A key that two portals claim speaks for
+/* Returns the index of the portal with this key, or -1.  A key shared by two portals is valid for
  * neither. */
 int portal_cards_find(const struct portal_cards *cards, const char *key_z85);
 bool portal_card_allows_type(const struct portal_card *card, const char *type);

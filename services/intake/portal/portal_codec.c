@@ -1,4 +1,4 @@
-/* Stored fields of a portal, and messages -> events.  Numbers and names here are kept for ever. */
+/* A portal's stored fields and events.  Stored numbers and names must never change. */
 #include "portal_codec.h"
 
 #include "record_collection.h"

@@ -30,7 +30,7 @@ struct work {
     wf_time now;
 };
 
-/* Once each: a PUT sets several parts that the doors must know. */
+/* Adds each effect only once; a PUT changes several parts of the card. */
 static void push(struct work *work, enum portal_effect_id effect)
 {
     for (int32_t i = 0; i < work->effects->count; i++) {
@@ -61,7 +61,7 @@ static struct wf_verdict rule_refuse_revoked(struct work *work)
     return refuse(PORTAL_REASON_REVOKED);
 }
 
-/* The newest comes first; what was first stays good until the next rotation. */
+/* The newest key comes first.  The previous one stays valid until the next rotation. */
 static void add_key(struct portal_state *after, const struct portal_key *key)
 {
     if (!key->z85[0] || (after->key_count > 0 && strcmp(after->keys[0].z85, key->z85) == 0))
@@ -104,7 +104,7 @@ static void set_types(struct work *work)
     push(work, PORTAL_CARD);
 }
 
-/* Operators are told with the card. */
+/* Rewriting the card also updates the condition that operators see. */
 static void note_trouble(struct work *work, bool is_off, bool is_failing, const char *answer)
 {
     struct portal_state *after = work->after;
@@ -122,8 +122,8 @@ static void revive_webhook(struct work *work)
     push(work, PORTAL_ENDPOINT);
 }
 
-/* Setting it again also revives one that the courier gave up.  The first webhook begins with what comes next; every
- * later one goes on where the last one ended. */
+/* Setting a webhook also restarts one that the courier gave up on.  The first webhook starts with the
+ * next outcome; later ones continue where the last left off. */
 static void set_webhook(struct work *work)
 {
     struct portal_state *after = work->after;
@@ -139,7 +139,7 @@ static void set_webhook(struct work *work)
     work->effects->next = after->outcomes + 1;
 }
 
-/* SPEC 5: an address that will never be called is refused at once. */
+/* An address that the courier would never call is refused up front.  SPEC 5. */
 static bool is_out_of_reach(const struct work *work)
 {
     return work->event->is.put.webhook_url[0] && work->event->is.put.reach > work->policy->webhooks;
@@ -257,8 +257,8 @@ static struct wf_verdict rule_outcome(struct work *work)
     return wf_applied();
 }
 
-/* The courier knows how far it is: it may have gone back, because the portal asked for it, and it may go on although we
- * heard that it had given up, because that was on the way when the webhook was set again. */
+/* The courier's report always wins.  Its position can move back after a resend request, and it can
+ * resume after reporting that it gave up, if the webhook was set again in the meantime. */
 static struct wf_verdict rule_webhook_reported(struct work *work)
 {
     struct portal_state *after = work->after;

@@ -1,6 +1,6 @@
 /* portal_core.h - who may speak for a portal, and the numbers of what it was told; pure.  SPEC 5.
  *
- * When a struct of the state changes: add the member to the table of portal_codec.c. */
+ * Add any new member of the state to the tables in portal_codec.c. */
 #ifndef PORTAL_CORE_H
 #define PORTAL_CORE_H
 
@@ -11,15 +11,14 @@ enum {
     PORTAL_ID_MAX = 48, /* "portal/<id>" must fit an actor, "log:<id>" a name */
     PORTAL_ASSOCIATIONS = 40,
     PORTAL_TYPES = 32,
-    PORTAL_GOOD = 2, /* keys and tokens good at once: the newest and the one before */
+    PORTAL_GOOD = 2, /* keys and tokens valid at once: the newest two */
     PORTAL_KEY = 40,
     PORTAL_TOKEN = 32,
     PORTAL_URL = 500,
     PORTAL_ANSWER = 39,
     PORTAL_OUTCOME = 16 * 1024
 };
-#define PORTAL_SECRETS_OVERLAP                                                                     \
-    (7 * WF_DAY) /* a changed webhook's secret signs so long beside the new one */
+#define PORTAL_SECRETS_OVERLAP (7 * WF_DAY) /* how long the old webhook secret still signs */
 
 enum portal_state_id {
 #define PORTAL_STATE(symbol, name) PORTAL_##symbol,
@@ -72,15 +71,15 @@ struct portal_state {
     struct portal_key keys[PORTAL_GOOD];    /* newest first */
     struct portal_token tokens[PORTAL_GOOD];
     char webhook_url[PORTAL_URL + 1];
-    bool webhook_off;                       /* the courier gave it up */
-    bool webhook_failing;                   /* it is tried again */
-    char webhook_answer[PORTAL_ANSWER + 1]; /* of either */
+    bool webhook_off;                       /* the courier gave up on it */
+    bool webhook_failing;                   /* it is being retried */
+    char webhook_answer[PORTAL_ANSWER + 1]; /* the last response, if off or failing */
     bool webhook_begun;                     /* there has been one */
     uint32_t webhook_secret;                /* number of the one in use */
     wf_time former_secret_until;            /* the one before signs too; 0: there is none */
     bool reads_ratings;                     /* for reviewers whom it names */
     uint64_t outcomes;
-    uint64_t delivered; /* up to here the webhook got, or need not get, everything */
+    uint64_t delivered; /* the last outcome delivered or skipped */
 };
 
 struct portal_event {
@@ -97,7 +96,7 @@ struct portal_event {
             struct portal_token token; /* all zero: none */
             bool has_token;
             char webhook_url[PORTAL_URL + 1];
-            enum wf_reach reach; /* that it needs */
+            enum wf_reach reach; /* what the URL requires */
             uint64_t next;       /* outcome */
         } put;
         struct {
@@ -121,7 +120,7 @@ enum portal_effect_id {
     PORTAL_EFFECT_NONE,
     PORTAL_CARD,     /* the doors must know */
     PORTAL_ENDPOINT, /* the courier must know */
-    PORTAL_LOG,      /* the outcome in hand, as number `outcomes` */
+    PORTAL_LOG,      /* the current outcome, as number `outcomes` */
     PORTAL_PUSH,     /* the courier must know that there is one */
     PORTAL_GIVEN_UP  /* the portal is told so */
 };

@@ -89,7 +89,8 @@ static void set_endpoint(struct planning *planning)
     wf_plan_send(planning->plan, WF_MESSAGE_ENDPOINT_SET, planning->id, &message.base);
 }
 
-/* The newest stay, and what a living webhook has not got; endorse-audit has the rest (proto/SPEC.md 5.4). */
+/* Keeps the newest outcomes and any that an active webhook still needs. endorse-audit has the rest
+ * (proto/SPEC.md 5.4). */
 static void least_of_log(const struct portal_state *after, char least[static 24])
 {
     least[0] = '\0';
@@ -128,7 +129,8 @@ static void log_outcome(struct planning *planning)
     wf_buffer_fini(&packed);
 }
 
-/* The portal finds it where it looks anyway, and gets it by the webhook once that is set again. */
+/* The notice goes into the outcome log, so the portal finds it by polling or once its webhook is set
+ * again. */
 static void tell_given_up(struct planning *planning)
 {
     const struct portal_state *after = planning->after;

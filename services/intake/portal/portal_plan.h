@@ -1,4 +1,4 @@
-/* portal_plan.h - decisions of the portal -> card, log, webhook, words for people. */
+/* portal_plan.h - queries about portals (portal_answers.c). */
 #ifndef PORTAL_PLAN_H
 #define PORTAL_PLAN_H
 
@@ -13,11 +13,11 @@ int portal_plan(void *service, const void *before, const void *event, struct wf_
 int portal_list(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                 const char *id, const void *state, struct wf_buffer *reply, struct wf_error *error);
 
-/* Tells operators which webhooks of this instance's portals do not answer, and from which outcome on: at the start and
- * whenever a portal has changed. */
+/* Reports this instance's failing webhooks and their first undelivered outcomes to operators.  Call at
+ * startup and after a portal changes. */
 int portal_watch(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
 
-/* The answer to ReviewerAsked: whether the portal may read this application's ratings for her. */
+/* Answers ReviewerAsked: whether the portal may read this application's ratings for the reviewer. */
 int portal_reviewer_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                            const char *id, const void *state, struct wf_buffer *reply,
                            struct wf_error *error);

@@ -28,7 +28,7 @@ static bool knows(const struct conflict_set *set, const struct paper_token *toke
     return false;
 }
 
-/* As it stands: ids, and what is normal already. */
+/* For IDs and text that is already normalized. */
 static void add_exact(struct conflict_set *set, int32_t kind, const char *text)
 {
     struct wf_buffer keyed = {0};
@@ -50,7 +50,7 @@ static void add_exact(struct conflict_set *set, int32_t kind, const char *text)
         set->tokens[set->count++] = token;
 }
 
-/* Words that firms have and leave out. */
+/* Optional words in company names, such as "inc". */
 static bool is_of_any_firm(const char *word, size_t length)
 {
     static const char *const words[] = {"the", "inc",     "llc",          "ltd",    "corp",
@@ -147,14 +147,6 @@ static void add_mail(struct conflict_set *set, const char *email)
         add_exact(set, MAIL_DOMAIN, at + 1);
 }
 
-void conflict_add(struct conflict_set *set, int32_t kind, const char *text)
-{
-    if (kind == PHONE)
-        add_phone(set, text);
-    else
-        add_normal(set, kind, "", text);
-}
-
 typedef void name_f(struct conflict_set *set, const char *name);
 
 static void as_person(struct conflict_set *set, const char *name)
@@ -173,7 +165,7 @@ static void each_name(struct conflict_set *set, const struct paper_record *recor
         add(set, record->profile->former_names[i]);
 }
 
-/* Where somebody works and can be reached. */
+/* Adds employers and contact details. */
 static void add_surroundings(struct conflict_set *set, const struct paper_record *record)
 {
     const Endorse__V1__PersonProfileChanged *profile = record->profile;

@@ -11,11 +11,8 @@ struct conflict_set {
     struct paper_token tokens[PAPER_TOKENS];
 };
 
-/* A name, an employer: normalised, keyed, once.  A full set takes no more. */
-void conflict_add(struct conflict_set *set, int32_t kind, const char *text);
-
 void conflict_of_writer(struct conflict_set *set, const struct paper_record *writer);
-/* Somebody around the writer: who she is, and what she is called. */
+/* Adds the ID and names of someone connected with the writer. */
 void conflict_of_companion(struct conflict_set *set, const struct paper_record *person);
 void conflict_of_reader(struct conflict_set *set, const struct paper_record *reader);
 

@@ -119,14 +119,13 @@ static const struct redact_token *token(const struct search *search, uint32_t of
     return place < search->text->count ? &search->text->tokens[place] : NULL;
 }
 
-/* Whether the letters of an entry stand here, its words parted by anything that parts words, or run
- * together, or cut by a hyphen.  One letter "s" may be left over at the end (plural, possessive).
- * Returns the tokens taken. */
+/* Matches an entry's letters here, whether its words are separated, run together, or hyphenated.  A
+ * trailing "s" (plural or possessive) is allowed.  Returns the number of tokens matched. */
 static uint32_t match_letters(const struct search *search, const struct redact_entry *entry,
                               bool *plural)
 {
     uint32_t taken = 0;
-    uint8_t used = 0; /* letters of the token in hand */
+    uint8_t used = 0; /* letters of the current token */
     for (uint8_t w = 0; w < entry->count; w++) {
         for (uint8_t l = 0; l < entry->words[w].length; l++) {
             const struct redact_token *in_hand = taken ? token(search, taken - 1) : NULL;
@@ -159,8 +158,8 @@ static bool has_capital(const struct search *search, uint32_t tokens)
     return false;
 }
 
-/* A single word that the vignette uses too is the vignette's, unless it is the writer's own name:
- * then a person decides. */
+/* A single word that also appears in the vignette is kept.  If it is the writer's own name, a redactor
+ * decides. */
 static struct hit judge_single(const struct search *search, const struct redact_entry *entry,
                                struct hit hit)
 {
@@ -196,7 +195,7 @@ static bool may_be_near(const struct redact_word *a, const struct redact_word *b
     return a->length >= REDACT_NEAR_LEAST && b->length >= REDACT_NEAR_LEAST && redact_is_near(a, b);
 }
 
-/* Word by word, with at most one slip in each long one. */
+/* Matches word by word, allowing one typo in each long word. */
 static struct hit match_near(const struct search *search, const struct redact_entry *entry)
 {
     struct hit hit = {.kind = entry->kind, .rule = REDACT_BY_NEAR};
@@ -242,7 +241,7 @@ static struct hit match_initials(const struct search *search, const struct redac
     return hit;
 }
 
-/* The first two words of a longer name of a place of work. */
+/* Matches the first two words of a workplace's longer name. */
 static struct hit match_beginning(const struct search *search, const struct redact_entry *entry)
 {
     struct redact_entry shorter;
@@ -368,7 +367,7 @@ static struct hit find_hit(const struct search *search, const struct redact_dict
     return (struct hit){0};
 }
 
-/* "A. Example": the letter before a name goes with it. */
+/* "A.  Example": an initial is removed together with the name after it. */
 static uint32_t absorb_initial(const struct redact_text *text, uint32_t at, uint8_t kind)
 {
     if (at == 0 || (kind != REDACT_NAME && kind != REDACT_PERSON))
@@ -379,7 +378,7 @@ static uint32_t absorb_initial(const struct redact_text *text, uint32_t at, uint
     return initial ? before->begin : text->tokens[at].begin;
 }
 
-/* A certain span takes the place of uncertain ones that it meets; an uncertain one yields. */
+/* A certain span replaces uncertain ones that it overlaps. */
 static uint32_t put_span(struct redact_span *spans, uint32_t count, struct redact_span span)
 {
     while (span.certain && count > 0 && !spans[count - 1].certain &&
@@ -388,7 +387,7 @@ static uint32_t put_span(struct redact_span *spans, uint32_t count, struct redac
     if (count > 0 && spans[count - 1].end > span.begin) {
         if (spans[count - 1].certain || spans[count - 1].end >= span.end)
             return count;
-        span.begin = spans[--count].begin; /* two doubts that meet are one */
+        span.begin = spans[--count].begin; /* merge overlapping uncertain spans */
     }
     spans[count] = span;
     return count + 1;

@@ -37,7 +37,7 @@ struct redact_word {
     uint32_t letters[REDACT_WORD]; /* folded code points */
 };
 
-/* What stands between a word and the one before it. */
+/* What separates a word from the one before it. */
 enum redact_gap {
     REDACT_GAP_NONE,
     REDACT_GAP_TIGHT /* hyphen, apostrophe, full stop */,
@@ -68,7 +68,7 @@ struct redact_text {
 struct redact_entry {
     uint8_t kind;  /* enum redact_kind */
     uint8_t count; /* of words */
-    bool part;     /* one part of a longer name: alone it may mean somebody else */
+    bool part;     /* one part of a longer name: alone it may mean someone else */
     bool digits;   /* a phone: the one word holds its digits */
     struct redact_word words[REDACT_WORDS];
 };
@@ -99,7 +99,7 @@ const char *redact_rule_name(enum redact_rule rule);
 bool redact_kind_find(const char *name, uint8_t *kind);
 bool redact_rule_find(const char *name, uint8_t *rule);
 
-/* At most one letter more, less, other, or two changed round. */
+/* True if at most one letter is added, missing, or changed, or two are swapped. */
 bool redact_is_near(const struct redact_word *a, const struct redact_word *b);
 
 #endif

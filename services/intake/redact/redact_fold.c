@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Letters that Unicode does not take apart, as people type them without their strokes. */
+/* Letters that Unicode does not decompose, mapped to how people type them in ASCII. */
 static const struct {
     gunichar letter;
     char instead[3];
@@ -70,7 +70,7 @@ static bool is_host_char(char c)
     return g_ascii_isalnum(c) || c == '.' || c == '-';
 }
 
-/* Bytes of a mail address that begins here; 0: none does. */
+/* Returns the length of the email address that starts here, or 0. */
 static size_t mail_length(const char *at, const char *end)
 {
     const char *to = at;
@@ -185,7 +185,7 @@ static bool is_tight(gunichar c)
            c == 0x00b7 || c == '_';
 }
 
-/* Brackets and signs of a phone number part words no more than a space does. */
+/* Punctuation in a phone number counts as a space. */
 static bool is_soft(gunichar c)
 {
     return g_unichar_isspace(c) || c == '(' || c == ')' || c == '+' || c == '/' || c == '&';
@@ -212,7 +212,7 @@ void redact_cut(struct wf_bytes text, struct redact_tokens *tokens)
     const char *begin = (const char *)text.data;
     struct cutter cutter = {
         .begin = begin, .at = begin, .end = begin + text.length, .tokens = tokens};
-    bool fresh = true; /* an address begins only where something begins */
+    bool fresh = true; /* an address cannot start in the middle of a word */
     while (cutter.at < cutter.end) {
         gunichar c = g_utf8_get_char(cutter.at);
         size_t url = fresh ? url_length(cutter.at, cutter.end) : 0;

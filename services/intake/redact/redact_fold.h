@@ -14,8 +14,8 @@ struct redact_tokens {
 void redact_cut(struct wf_bytes text, struct redact_tokens *tokens);
 void redact_tokens_fini(struct redact_tokens *tokens);
 
-/* Adds a name of whatever kind: whole, and its parts where `parts`. Too many: the rest is left out,
- * and false. */
+/* Adds a whole name, and with `parts` each of its parts.  Returns false if the dictionary is full and
+ * some were left out. */
 bool redact_learn(struct redact_dictionary *dictionary, enum redact_kind kind, const char *name,
                   bool parts);
 /* A phone number: its digits. */
@@ -23,8 +23,8 @@ bool redact_learn_phone(struct redact_dictionary *dictionary, const char *phone)
 /* Names of the vignette: word by word. */
 void redact_allow(struct redact_allowed *allowed, const char *names);
 
-/* The same letters for the same name however it is written: what conflict tokens are made of.
- * Words parted by one space, also where a hyphen or an apostrophe stood. */
+/* Normalizes a name for conflict tokens, so that different spellings match.  Words are separated by
+ * one space, which also replaces hyphens and apostrophes. */
 void redact_normal_text(const char *text, struct wf_buffer *normal);
 
 #endif

@@ -6,7 +6,7 @@
 #include <glib.h>
 #include <string.h>
 
-/* What stands in names and is nobody's alone. */
+/* Titles and particles, which identify no one. */
 static const char *const small_words[] = {
     "a",  "an",  "and", "at", "da", "de", "del", "der",  "dr", "for", "in", "la",  "le", "miss",
     "mr", "mrs", "ms",  "mx", "of", "on", "or",  "prof", "st", "the", "to", "van", "von"};
