@@ -26,7 +26,7 @@ static const struct wf_machine *quietly(const struct wf_machine *machine)
     ck_assert_uint_lt(place, MACHINES);
     quiet[place] = *machine;
     quiet[place].show = NULL;
-    quiet[place].waiting = NULL;
+    quiet[place].say_waiting = NULL;
     return &quiet[place];
 }
 
@@ -85,7 +85,7 @@ int main(void)
 {
     Suite *suite = suite_create("application told");
     TCase *cases = tcase_create("stories");
-    tcase_add_checked_fixture(cases, setup, teardown);
+    tcase_add_unchecked_fixture(cases, setup, teardown);
     tcase_add_loop_test(cases, spec_2_a_story_is_told_as_it_was, 0,
                         sizeof stories / sizeof stories[0]);
     suite_add_tcase(suite, cases);

@@ -4,7 +4,7 @@
  * nothing that was decided.  intake SPEC 2. */
 #include "application_codec.h"
 #include "application_file.h"
-#include "application_plan.h"
+#include "application_words.h"
 
 #include <check.h>
 #include <stdio.h>
@@ -107,10 +107,13 @@ static void assert_stored(const struct application_state *state)
 /* States that wait for somebody who may never come say so; all others have their deadline. */
 static void assert_waits(const struct application_state *state)
 {
-    char waiting[300] = "";
+    char waiting[4000];
+    struct wf_buffer said = {0};
     wf_time due = application_next_deadline(&script.policy, state);
-    application_waiting(&script.policy, state, waiting, sizeof waiting);
-    if (application_state_is_final(state->state)) {
+    application_say_waiting(&script.policy, state, &said);
+    (void)snprintf(waiting, sizeof waiting, "%s", wf_buffer_string(&said));
+    wf_buffer_fini(&said);
+    if (application_state_is_final(state->state) || state->state == APPLICATION_NONE) {
         ck_assert_msg(due == WF_NEVER, "an end that waits\n%s", trace);
         return;
     }

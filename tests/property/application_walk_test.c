@@ -127,8 +127,10 @@ static void assert_step(const struct application_script *script,
     ck_assert_msg(script->verdict.step != WF_APPLIED || script->effects.count > 0 ||
                       memcmp(before, after, sizeof *before) != 0,
                   "an event without effect or answer\n%s", trace);
+    bool is_about_someone = strcmp(before->advisor, after->advisor) != 0 ||
+                            has_outcome(&script->effects, INTAKE_OUTCOME_RATING_CHANGED);
     ck_assert_msg(
-        mails == 0 || corrected ||
+        mails == 0 || corrected || (mails == 1 && is_about_someone) ||
             (told &&
              (before->state != after->state || before->emerging != after->emerging ||
               before->state == APPLICATION_SUBMITTED || before->exam.step >= EXAM_SCHEDULED)),

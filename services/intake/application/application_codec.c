@@ -61,6 +61,8 @@ static const struct record_member head[] = {
     RECORD(46, BOOL, application_state, registration.imported),
     RECORD(47, TEXT, application_state, late_letter),
     RECORD(48, LONG, application_state, late_ends),
+    RECORD(49, INT, application_state, registration.sector),
+    RECORD(50, TEXT, application_state, registration.discipline),
 };
 static const struct record_member exam[] = {
     RECORD(1, INT, application_state, exam.step),

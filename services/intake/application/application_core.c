@@ -98,16 +98,6 @@ void application_tell(struct application_work *work, enum intake_outcome outcome
     effect->index = index;
 }
 
-void application_mail(struct application_work *work, enum application_mail_id mail, wf_date day)
-{
-    const struct application_state *after = work->after;
-    if (after->registration.imported && after->round == 0 && mail != APPLICATION_MAIL_CONFIRMATION)
-        return; /* whoever kept it until now has written */
-    struct application_effect *effect = application_push(work, APPLICATION_MAIL);
-    effect->mail = mail;
-    effect->day = day;
-}
-
 void application_link(struct application_work *work, int32_t role, int32_t index, bool ended)
 {
     struct application_effect *effect = application_push(work, APPLICATION_LINK);
@@ -327,11 +317,21 @@ static bool same_registration(const struct application_registration *a,
            strcmp(a->transfer_from, b->transfer_from) == 0;
 }
 
+/* Sector and discipline decide nothing, so a repeated registration may add or correct them. */
 struct wf_verdict application_rule_registered_again(struct application_work *work)
 {
-    if (!same_registration(&work->after->registration, &work->event->is.registration))
+    struct application_registration *known = &work->after->registration;
+    const struct application_registration *wish = &work->event->is.registration;
+    if (!same_registration(known, wish))
         return application_refuse(APPLICATION_REASON_REGISTERED_DIFFERENTLY);
-    return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    bool new_sector = wish->sector && wish->sector != known->sector;
+    bool new_discipline = wish->discipline[0] && strcmp(wish->discipline, known->discipline) != 0;
+    if (new_sector)
+        known->sector = wish->sector;
+    if (new_discipline)
+        memcpy(known->discipline, wish->discipline, sizeof known->discipline);
+    return new_sector || new_discipline ? wf_applied()
+                                        : application_unchanged(work, APPLICATION_REASON_KNOWN);
 }
 
 static bool is_offered(const struct wf_edition *edition, int32_t category, int32_t age_line)
@@ -514,7 +514,9 @@ struct wf_verdict application_step(const void *policy, const void *before, const
                                     .effects = effects};
     *work.after = *work.before;
     struct wf_verdict verdict = application_apply(&work);
-    if (verdict.step != WF_APPLIED) {
+    if (verdict.step == WF_APPLIED) {
+        application_mail_advisor(&work);
+    } else {
         memset(after, 0, sizeof *work.after);
         memset(effects, 0, sizeof *work.effects);
     }

@@ -76,7 +76,14 @@ enum {
     WORK_IS_INTERNSHIP,
     WORK_IS_VOLUNTEER
 };
-enum { MAIL_IS_SENT = 1, MAIL_IS_LATE = 6, MAIL_IS_WITHDRAWN = 7 };
+enum { APPEAL_CLERICAL = 1, APPEAL_RESCORE = 2 };
+enum {
+    MAIL_IS_SENT = 1,
+    MAIL_IS_NO_ADDRESS = 4,
+    MAIL_IS_UNKNOWN = 5,
+    MAIL_IS_LATE = 6,
+    MAIL_IS_WITHDRAWN = 7
+};
 
 /* ---- the exam, SPEC 2.10 ---- */
 enum { EXAM_PART_ONE = 1, EXAM_PART_TWO = 2 };
@@ -190,6 +197,8 @@ struct application_registration {
     char transfer_from[32]; /* association; empty: an application of its own */
     bool returning;         /* with the old file, after a lapse.  SPEC 2.14 */
     bool imported;          /* began elsewhere: no letters until it is submitted here */
+    int32_t sector;         /* 0: not given */
+    char discipline[APPLICATION_CODE + 1];
 };
 struct application_facts { /* from a person; the role says which members matter */
     int32_t role;
@@ -397,7 +406,10 @@ enum application_mail_id {
     X(WITHDRAWN, "application-withdrawn")                                                          \
     X(REOPENED, "application-reopened")                                                            \
     X(CORRECTED, "application-corrected")                                                          \
-    X(EXTENDED, "application-extended")
+    X(EXTENDED, "application-extended")                                                            \
+    X(RATER, "application-rater")                                                                  \
+    X(ADVISOR_ASSIGNED, "advisor-assigned")                                                        \
+    X(ADVISOR_UPDATE, "advisor-update")
 #define X(symbol, name) APPLICATION_MAIL_##symbol,
     APPLICATION_MAILS(X)
 #undef X
@@ -418,6 +430,7 @@ struct application_effect {
     int32_t index;
     uint8_t entry; /* TELL about an entry: its kind */
     bool ended;
+    bool was_emerging;          /* MAIL: before this step */
     wf_time until;              /* TELL of a held event */
     wf_date day;                /* MAIL and TELL: the day they name; WF_NO_DATE: none */
     char event[WF_ID_MAX + 1];  /* the portal's event that led to it; empty: none */

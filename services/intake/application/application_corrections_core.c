@@ -156,14 +156,6 @@ static int32_t find_exception(const struct application_state *state, const char 
     return -1;
 }
 
-static bool is_requirement(const char *code)
-{
-    bool found = false;
-    for (int id = 0; id < REQUIREMENT_COUNT; id++)
-        found |= strcmp(requirement_row((enum requirement_id)id)->code, code) == 0;
-    return found;
-}
-
 static bool is_entry(const struct application_state *state, const char *id)
 {
     bool found = false;
@@ -177,7 +169,8 @@ static bool is_clear(const struct application_state *state,
 {
     if (wish->requirement[0] && wish->entry[0])
         return false;
-    return wish->entry[0] ? is_entry(state, wish->entry) : is_requirement(wish->requirement);
+    return wish->entry[0] ? is_entry(state, wish->entry)
+                          : requirement_find(wish->requirement) != NULL;
 }
 
 struct wf_verdict application_rule_exception(struct application_work *work)

@@ -42,6 +42,12 @@ SAME(WORK_IS_LEADERSHIP, WORK_KIND__WORK_LEADERSHIP);
 SAME(WORK_IS_INTERNSHIP, WORK_KIND__WORK_INTERNSHIP);
 SAME(WORK_IS_VOLUNTEER, WORK_KIND__WORK_VOLUNTEER);
 SAME(MAIL_IS_SENT, MAIL_STATE__MAIL_SENT);
+SAME(MAIL_IS_NO_ADDRESS, MAIL_STATE__MAIL_NO_ADDRESS);
+SAME(MAIL_IS_UNKNOWN, MAIL_STATE__MAIL_UNKNOWN);
+SAME(MAIL_IS_LATE, MAIL_STATE__MAIL_LATE);
+SAME(MAIL_IS_WITHDRAWN, MAIL_STATE__MAIL_WITHDRAWN);
+SAME(APPEAL_CLERICAL, APPEAL_KIND__APPEAL_CLERICAL);
+SAME(APPEAL_RESCORE, APPEAL_KIND__APPEAL_RESCORE);
 
 typedef void decode_f(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                       struct application_event *event);
@@ -69,6 +75,8 @@ DECODING(registration, ApplicationRegistered)
                   transfer_from);
     is->registration.returning = from->returning;
     is->registration.imported = from->imported;
+    is->registration.sector = (int32_t)from->sector;
+    PAYLOAD_FIELD(reader, is->registration.discipline, application_registered, from, discipline);
 }
 DECODING(category, ApplicationCategoryChanged)
 {

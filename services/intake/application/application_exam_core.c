@@ -4,7 +4,6 @@
 #include <string.h>
 
 #define BOTH_PARTS (1 << EXAM_PART_ONE | 1 << EXAM_PART_TWO)
-enum { APPEAL_RESCORE = 2 };
 
 static int32_t *part_of(struct application_exam *exam, int32_t part)
 {

@@ -1,8 +1,57 @@
-/* Letters to the applicant that announce a deadline: while one has not left, the deadline waits, and the lost days
- * are given back.  SPEC 2.16. */
+/* Who gets a letter, and what happens when one is late or fails.  SPEC 7 and 2.16. */
 #include "application_rules.h"
 
 #include <string.h>
+
+static void push_mail(struct application_work *work, enum application_mail_id mail, wf_date day,
+                      int32_t rater)
+{
+    const struct application_state *after = work->after;
+    if (after->registration.imported && after->round == 0 && mail != APPLICATION_MAIL_CONFIRMATION)
+        return; /* an imported application is quiet until it is submitted here */
+    struct application_effect *effect = application_push(work, APPLICATION_MAIL);
+    effect->mail = mail;
+    effect->day = day;
+    effect->index = rater;
+    effect->was_emerging = work->before->emerging;
+}
+
+void application_mail(struct application_work *work, enum application_mail_id mail, wf_date day)
+{
+    push_mail(work, mail, day, 0);
+}
+
+static bool is_with_reviewers(enum application_state_id state)
+{
+    return state == APPLICATION_SUBMITTED || state == APPLICATION_UNDER_REVIEW;
+}
+
+void application_mail_about_rater(struct application_work *work, int32_t place)
+{
+    int32_t rating = work->after->raters[place].state;
+    bool is_lost = rating == RATING_IS_BOUNCED || rating == RATING_IS_DECLINED ||
+                   rating == RATING_IS_SILENT || rating == RATING_IS_NOT_COUNTABLE ||
+                   rating == RATING_IS_EXPIRED;
+    if (is_lost && !is_with_reviewers(work->after->state) &&
+        work->after->state != APPLICATION_EXAM_ELIGIBLE)
+        push_mail(work, APPLICATION_MAIL_RATER, WF_NO_DATE, place);
+}
+
+void application_mail_advisor(struct application_work *work)
+{
+    const struct application_state *before = work->before, *after = work->after;
+    bool is_erased =
+        work->event->kind == APPLICATION_EVENT_PERSON_FACTS && work->event->is.facts.erased;
+    if (!after->advisor[0] || is_erased)
+        return;
+    if (strcmp(before->advisor, after->advisor) != 0)
+        application_mail(work, APPLICATION_MAIL_ADVISOR_ASSIGNED, WF_NO_DATE);
+    else if (before->state != after->state &&
+             !(is_with_reviewers(before->state) && is_with_reviewers(after->state)))
+        application_mail(work, APPLICATION_MAIL_ADVISOR_UPDATE, WF_NO_DATE);
+}
+
+/* ---- a deadline waits while its letter has not left, and the lost days are given back ---- */
 
 bool application_is_over(const struct application_state *state, wf_time ends, wf_time now)
 {
@@ -92,6 +141,10 @@ struct wf_verdict application_rule_mail_reported(struct application_work *work)
     bool is_settled = letter_is_settled(work);
     if (state == MAIL_IS_SENT || state == MAIL_IS_WITHDRAWN)
         return is_settled ? wf_applied() : wf_ignored();
-    application_tell(work, INTAKE_OUTCOME_MAIL_FAILED, 0);
+    /* These two always follow another letter to the same person, which reports the missing address. */
+    const char *name = work->event->is.mail.template_name;
+    bool follows = strcmp(name, "application-ethics") == 0 || strcmp(name, "advisor-update") == 0;
+    if (state != MAIL_IS_NO_ADDRESS || !follows)
+        application_tell(work, INTAKE_OUTCOME_MAIL_FAILED, 0);
     return wf_applied();
 }

@@ -1,6 +1,7 @@
 /* application_machine.c - the application machine as the runtime sees it. */
 #include "application_codec.h"
 #include "application_plan.h"
+#include "application_words.h"
 #include "intake_machines.h"
 
 const struct wf_machine application_machine = {
@@ -17,8 +18,9 @@ const struct wf_machine application_machine = {
     .read = application_read,
     .write = application_write,
     .plan = application_plan,
-    .describe = application_describe,
-    .waiting = application_waiting,
+    .locale = application_locale,
+    .say_event = application_say_event,
+    .say_waiting = application_say_waiting,
     .show = application_show,
     .judged = application_judged,
 };

@@ -8,11 +8,15 @@
 #include "wf_category_names.h"
 #include "wf_ethics.h"
 #include "wf_messages.h"
+#include "wf_say.h"
 
 #include "endorse/v1/events.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
 
+#include <stdio.h>
 #include <string.h>
+
+#include "application_texts.def"
 
 static json_t *named(const ProtobufCEnumDescriptor *descriptor, int32_t number)
 {
@@ -22,7 +26,7 @@ static json_t *named(const ProtobufCEnumDescriptor *descriptor, int32_t number)
 
 /* ---- an event was refused or changed nothing: why, which field, and what would be right ---- */
 
-enum { RIGHT = 200, SENTENCE = 500 };
+enum { RIGHT = 200 };
 
 /* The field that has the day of an event. */
 static const char *day_field(const struct application_effect *effect)
@@ -92,21 +96,20 @@ static void say_what_is_right(const struct asking *asking, enum application_reas
 /* Reasons that one field is to blame for; `field`: NULL for the day of the event. */
 static const struct blame {
     enum application_reason_id reason;
-    const char *field, *lead, *link;
+    const char *field, *text;
 } blames[] = {
-    {APPLICATION_REASON_DATE_AHEAD, NULL, "The latest day for", "is"},
-    {APPLICATION_REASON_SUBMITTED_EARLY, NULL, "The earliest day for", "is"},
-    {APPLICATION_REASON_SITTING_EARLY, NULL, "The earliest day for", "is"},
-    {APPLICATION_REASON_DECIDED_EARLY, NULL, "The earliest day for", "is"},
-    {APPLICATION_REASON_FEE_CURRENCY, "currency", "The right", "is"},
-    {APPLICATION_REASON_ETHICS_VERSION, "version", "Any", "of these counts:"},
+    {APPLICATION_REASON_DATE_AHEAD, NULL, TEXT_RIGHT_LATEST},
+    {APPLICATION_REASON_SUBMITTED_EARLY, NULL, TEXT_RIGHT_EARLIEST},
+    {APPLICATION_REASON_SITTING_EARLY, NULL, TEXT_RIGHT_EARLIEST},
+    {APPLICATION_REASON_DECIDED_EARLY, NULL, TEXT_RIGHT_EARLIEST},
+    {APPLICATION_REASON_FEE_CURRENCY, "currency", TEXT_RIGHT_CURRENCY},
+    {APPLICATION_REASON_ETHICS_VERSION, "version", TEXT_RIGHT_VERSIONS},
 };
 
 static void blame_field(const struct asking *asking, const struct application_effect *effect,
                         json_t *data)
 {
     char right[RIGHT] = "";
-    char sentence[SENTENCE];
     for (size_t i = 0; i < sizeof blames / sizeof blames[0]; i++) {
         const struct blame *blame = &blames[i];
         const char *field = blame->field ? blame->field : day_field(effect);
@@ -117,10 +120,11 @@ static void blame_field(const struct asking *asking, const struct application_ef
         if (!right[0])
             return;
         json_member(data, "right", json_string(right));
-        (void)snprintf(sentence, sizeof sentence, "%s %s %s %s %s.",
-                       application_reasons[effect->reason].text, blame->lead, field, blame->link,
-                       right);
-        json_member(data, "text", json_string(sentence));
+        struct wf_buffer text = {0};
+        wf_buffer_format(&text, "%s ", application_reasons[effect->reason].text);
+        wf_say(&text, blame->text, {"field", field}, {"right", right});
+        json_member(data, "text", json_string(wf_buffer_string(&text)));
+        wf_buffer_fini(&text);
     }
 }
 

@@ -2,12 +2,13 @@
 #include "application_plan.h"
 
 #include "application_exam_plan.h"
+#include "application_list.h"
 #include "application_outcomes.h"
+#include "application_words.h"
 #include "intake_service.h"
 #include "intake_watch.h"
 #include "telling.h"
 #include "wf_arena.h"
-#include "wf_category_names.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -178,164 +179,36 @@ static void ungrant(struct planning *planning, const struct application_effect *
     wf_buffer_fini(&packed);
 }
 
-/* ---- mail, SPEC 7 ---- */
-
-enum { MAIL_ARGUMENTS = 10, MAIL_VALUE = EXAM_LETTER_LINE };
-struct letter {
-    Endorse__V1__MailArgument arguments[MAIL_ARGUMENTS];
-    Endorse__V1__MailArgument *list[MAIL_ARGUMENTS];
-    char values[MAIL_ARGUMENTS][MAIL_VALUE];
-    size_t count;
-};
-
-static void say(struct letter *letter, const char *name, const char *value)
-{
-    size_t place = letter->count++;
-    WF_ASSERT(place < MAIL_ARGUMENTS);
-    (void)snprintf(letter->values[place], MAIL_VALUE, "%s", value);
-    endorse__v1__mail_argument__init(&letter->arguments[place]);
-    letter->arguments[place].name = (char *)name;
-    letter->arguments[place].value = letter->values[place];
-    letter->list[place] = &letter->arguments[place];
-}
-
-static void say_json(struct letter *letter, const char *name, json_t *value)
-{
-    say(letter, name, value ? json_string_value(value) : "");
-    json_decref(value);
-}
-
-/* "an Infant Family Specialist (IFS)": every name begins with a vowel. */
-static void say_category(struct letter *letter, const struct application_registration *registration)
-{
-    char text[MAIL_VALUE];
-    (void)snprintf(text, sizeof text, "an %s (%s)",
-                   wf_category_name(registration->category, registration->age_line),
-                   wf_category_short(registration->category, registration->age_line));
-    say(letter, "category", text);
-}
-
-/* In words; what reviewers said of ratings has a sentence of its own. */
-static void say_reasons(struct letter *letter, const struct planning *planning, bool with_ratings)
-{
-    static const char short_ratings[] =
-        "Your reference ratings did not show enough of the skills for this category.";
-    static const char waived[] = " You waived the right to see them, so we cannot share more.";
-    json_t *reasons = application_told_reasons(&planning->intake->policy, planning->after, NULL);
-    char text[MAIL_VALUE] = "";
-    char ratings[sizeof short_ratings + sizeof waived] = "";
-    size_t used = 0;
-    for (size_t i = 0; i < json_array_size(reasons); i++) {
-        const char *code = json_string_value(json_array_get(reasons, i));
-        if (strcmp(code, REASON_RATING) == 0) {
-            (void)snprintf(ratings, sizeof ratings, "%s%s", short_ratings,
-                           application_waived_any(planning->after) ? waived : "");
-            continue;
-        }
-        if (used + strlen(code) + 2 >= sizeof text)
-            break;
-        used += (size_t)snprintf(text + used, sizeof text - used, "%s%s", used ? ", " : "", code);
-    }
-    json_decref(reasons);
-    for (char *c = text; *c; c++)
-        *c = (char)(*c == '-' ? ' ' : *c);
-    say(letter, "reasons", text);
-    if (with_ratings)
-        say(letter, "ratings", ratings);
-}
-
-static void say_exam(struct letter *letter, const struct planning *planning)
-{
-    struct application_exam_letter words;
-    application_exam_letter(planning->intake->forms, planning->after, &words);
-    say(letter, "result", words.result);
-    say(letter, "parts", words.parts);
-    say(letter, "criteria", words.criteria);
-    say(letter, "feedback", words.feedback[0]);
-    say(letter, "feedback-more", words.feedback[1]);
-    say(letter, "next", words.next);
-}
-
-static void say_what(struct letter *letter, const struct planning *planning,
-                     const struct application_effect *effect)
-{
-    switch (effect->mail) {
-    case APPLICATION_MAIL_REGISTERED:
-        say_json(letter, "registered-on", json_date(planning->after->registration.on));
-        say_json(letter, "draft-until", json_date(effect->day));
-        break;
-    case APPLICATION_MAIL_SUBMITTED:
-        say_json(letter, "submitted-on", json_date(effect->day));
-        break;
-    case APPLICATION_MAIL_MORE_INFORMATION:
-    case APPLICATION_MAIL_DEFERRED:
-        say_reasons(letter, planning, true);
-        break;
-    case APPLICATION_MAIL_EXAM_ELIGIBLE:
-        say_json(letter, "eligible-until", json_date(effect->day));
-        say_reasons(letter, planning, false);
-        break;
-    case APPLICATION_MAIL_EXAM_FEEDBACK:
-        say_exam(letter, planning);
-        break;
-    case APPLICATION_MAIL_ENDORSED:
-        say_json(letter, "endorsed-on", json_date(effect->day));
-        say_reasons(letter, planning, false);
-        break;
-    case APPLICATION_MAIL_EMERGING:
-        say_json(letter, "emerging-until", json_date(effect->day));
-        say_reasons(letter, planning, false);
-        break;
-    case APPLICATION_MAIL_EMERGING_ENDED:
-        say_json(letter, "ended-on", json_date(effect->day));
-        break;
-    case APPLICATION_MAIL_EXPIRED:
-        say_json(letter, "expired-on", json_date(effect->day));
-        break;
-    case APPLICATION_MAIL_REOPENED:
-        say_json(letter, "reopened-on", json_date(effect->day));
-        break;
-    case APPLICATION_MAIL_CORRECTED:
-        say_json(letter, "corrected-on", json_date(effect->day));
-        break;
-    case APPLICATION_MAIL_EXTENDED:
-        say_json(letter, "until", json_date(effect->day));
-        break;
-    case APPLICATION_MAIL_CONFIRMATION:
-        say_json(letter, "registered-on", json_date(planning->after->registration.on));
-        say_json(letter, "confirmed-on", json_date(effect->day));
-        say(letter, "state", application_state_name(planning->after->state));
-        break;
-    case APPLICATION_MAIL_ETHICS:
-    case APPLICATION_MAIL_WITHDRAWN:
-    case APPLICATION_MAIL_COUNT:
-        break;
-    }
-}
+/* ---- courier ---- */
 
 static void mail(struct planning *planning, const struct application_effect *effect)
 {
-    static const char *const templates[APPLICATION_MAIL_COUNT] = {
-#define X(symbol, name) [APPLICATION_MAIL_##symbol] = name,
-        APPLICATION_MAILS(X)
-#undef X
-    };
-    const struct application_registration *registration = &planning->after->registration;
+    enum { ARGUMENTS = 16 }; /* the courier's limit */
+    struct application_letter letter =
+        application_letter(&planning->intake->policy, planning->id, planning->after, effect,
+                           wf_plan_now(planning->telling.plan));
     Endorse__V1__MailRequested message = ENDORSE__V1__MAIL_REQUESTED__INIT;
-    struct letter letter = {.count = 0};
+    Endorse__V1__MailArgument arguments[ARGUMENTS], *list[ARGUMENTS];
+    const char *name;
+    json_t *value;
     char id[33];
-    say(&letter, "application", planning->id);
-    say_category(&letter, registration);
-    say_json(&letter, "age-line", json_age_line(registration->age_line));
-    say_what(&letter, planning, effect);
+    json_object_foreach(letter.arguments, name, value)
+    {
+        WF_ASSERT(message.n_arguments < ARGUMENTS);
+        Endorse__V1__MailArgument *argument = &arguments[message.n_arguments];
+        endorse__v1__mail_argument__init(argument);
+        argument->name = (char *)name;
+        argument->value = (char *)json_string_value(value);
+        list[message.n_arguments++] = argument;
+    }
+    message.arguments = list;
+    message.template_name = (char *)letter.template_name;
+    message.to_person_id = (char *)letter.to;
+    message.about_person_id = (char *)letter.about;
+    message.association = (char *)planning->after->registration.association;
     telling_effect_id(&planning->telling, id);
-    message.template_name = (char *)templates[effect->mail];
-    message.to_person_id = (char *)registration->person;
-    message.association = (char *)registration->association;
-    message.about_person_id = (char *)registration->person;
-    message.n_arguments = letter.count;
-    message.arguments = letter.list;
     wf_plan_send(planning->telling.plan, WF_MESSAGE_MAIL_REQUESTED, id, &message.base);
+    json_decref(letter.arguments);
 }
 
 /* ---- the plan ---- */
@@ -425,6 +298,7 @@ int application_plan(void *service, const void *before, const void *event,
     if (planning.after->edition[0])
         wf_plan_edition(plan, planning.after->edition);
     application_record(plan, &planning.intake->policy, planning.after, list);
+    application_list_plan(plan, planning.id, before, planning.after);
     intake_watch_application(plan, before, planning.after);
     return 0;
 }

@@ -13,8 +13,6 @@ void application_record(struct wf_plan *plan, const struct intake_policy *policy
                         const struct application_state *after,
                         const struct application_effects *effects);
 
-void application_describe(const void *event, char *text, size_t size);
-void application_waiting(const void *policy, const void *state, char *text, size_t size);
 void application_show(const void *state, struct wf_buffer *json);
 /* Until it is decided as a submission would be judged now, after that as the submission was. */
 void application_judged(const void *policy, const void *state, wf_time now, struct wf_buffer *json);

@@ -234,6 +234,7 @@ struct wf_verdict application_rule_rating_reported(struct application_work *work
     if (strcmp(rater->id, report->rater) != 0 || says_nothing_new(rater, report) ||
         (rater->replaced && report->state != RATING_IS_COMPLETED))
         return wf_ignored();
+    bool has_moved = rater->state != report->state;
     rater->replaced = rater->closed = false;
     rater->state = report->state;
     rater->not_enough_information = report->not_enough_information;
@@ -242,6 +243,8 @@ struct wf_verdict application_rule_rating_reported(struct application_work *work
     rater->at = report->at;
     rater->valid_until = report->valid_until;
     application_tell(work, INTAKE_OUTCOME_RATING_CHANGED, place);
+    if (has_moved)
+        application_mail_about_rater(work, place);
     return wf_applied();
 }
 

@@ -85,6 +85,10 @@ struct application_effect *application_push(struct application_work *work,
                                             enum application_effect_id kind);
 void application_tell(struct application_work *work, enum intake_outcome outcome, int32_t index);
 void application_mail(struct application_work *work, enum application_mail_id mail, wf_date day);
+/* Tells the applicant that a rating is not coming, if they can still name another rater. */
+void application_mail_about_rater(struct application_work *work, int32_t place);
+/* At the end of a step: tells the advisor that they were assigned, or that the application has moved on. */
+void application_mail_advisor(struct application_work *work);
 void application_link(struct application_work *work, int32_t role, int32_t index, bool ended);
 void application_enter(struct application_work *work, enum application_state_id state);
 /* The application comes back to life: links to all its people, and what raters still owed is asked for again. */

@@ -2,10 +2,11 @@
 #include "application_plan.h"
 
 #include "application_exam_plan.h"
-
 #include "application_judge.h"
+#include "application_outcomes.h"
 #include "requirements_words.h"
 #include "telling.h"
+#include "wf_sector.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -122,6 +123,10 @@ void application_show(const void *state, struct wf_buffer *json)
     json_member(object, "personId", json_string(registration->person));
     json_member(object, "category", json_category(registration->category));
     json_member(object, "ageLine", json_age_line(registration->age_line));
+    if (registration->sector)
+        json_member(object, "sector", json_string(wf_sector(registration->sector)->code));
+    if (registration->discipline[0])
+        json_member(object, "discipline", json_string(registration->discipline));
     json_member(object, "owner", json_string(application->portal));
     json_member(object, "edition", json_string(application->edition));
     json_member(object, "since", json_time(application->since));
@@ -138,6 +143,8 @@ void application_show(const void *state, struct wf_buffer *json)
     json_member(object, "earlierApplication", json_string(application->earlier));
     json_member(object, "round", json_integer(application->round));
     json_member(object, "split", json_boolean(application->split));
+    json_member(object, "reasons", application_decision_reasons(application));
+    json_member(object, "advisorId", json_string(application->advisor));
     json_member(object, "entries", json_integer(application->entry_count));
     json_member(object, "fees", json_integer(application->fee_count));
     json_member(object, "refunds", refunds_json(application));

@@ -1,419 +1,422 @@
-/* The application in sentences: what happened to it, what it waits for.  References only. */
-#include "application_plan.h"
+/* An application's story and what it waits for.  People appear by ID only. */
+#include "application_words.h"
 
-#include "wf_messages.h"
+#include "application_outcomes.h"
+#include "requirements_words.h"
+#include "wf_category_names.h"
+#include "wf_locale.h"
+#include "wf_say.h"
+#include "wf_sector.h"
 
-#include "endorse/v1/events.pb-c.h"
-#include "endorse/v1/internal.pb-c.h"
-
-#include <ctype.h>
-#include <inttypes.h>
-#include <stdio.h>
+#include <glib.h>
 #include <string.h>
 
-enum { WORD = 40 };
+#include "application_texts.def"
 
-/* "TRAINING_GIVING_RSC" without its prefix, as words: "giving rsc". */
-static const char *enum_words(const ProtobufCEnumDescriptor *descriptor, int32_t value,
-                              const char *prefix, char words[static WORD])
+/* The text for a number of the protocol, which counts from 1; "" if there is none. */
+#define NTH(texts, number) ((size_t)(number)-1 < G_N_ELEMENTS(texts) ? (texts)[(number)-1] : "")
+
+/* Starts another sentence. */
+static struct wf_buffer *spaced(struct wf_buffer *out)
 {
-    const ProtobufCEnumValue *known = protobuf_c_enum_descriptor_get_value(descriptor, value);
-    const char *name = known ? known->name : "unknown";
-    if (strncmp(name, prefix, strlen(prefix)) == 0)
-        name += strlen(prefix);
-    (void)snprintf(words, WORD, "%s", name);
-    for (char *c = words; *c; c++)
-        *c = (char)(*c == '_' ? ' ' : tolower((unsigned char)*c));
-    return words;
+    wf_buffer_text(out, " ");
+    return out;
 }
 
-static const char *category_name(int32_t category)
+/* "social-work" as "social work"; the caller frees it. */
+static char *words_of(const char *code)
 {
-    const ProtobufCEnumValue *known =
-        protobuf_c_enum_descriptor_get_value(&endorse__v1__category__descriptor, category);
-    return known ? known->name : "unknown category";
+    return g_strdelimit(g_strdup(code), "-", ' ');
 }
 
-static const char *line_name(int32_t line)
+const char *application_locale(const void *policy, const void *state)
 {
-    const ProtobufCEnumValue *known =
-        protobuf_c_enum_descriptor_get_value(&endorse__v1__age_line__descriptor, line);
-    return known ? known->name : "unknown age line";
+    const struct intake_policy *rules = policy;
+    const struct application_state *application = state;
+    const struct wf_association *association =
+        wf_policy_association(rules->book, application->registration.association);
+    return association ? association->locale : "en-US";
 }
 
-/* ---- evidence and payments ---- */
-
-static void describe_entry(const struct application_entry *entry, char *text, size_t size)
+void application_say_category(const struct wf_edition *edition, int32_t category, int32_t age_line,
+                              struct wf_buffer *out)
 {
-    char words[WORD];
-    char from[WF_DATE_TEXT];
-    char until[WF_DATE_TEXT];
-    wf_date_format(entry->from, from);
-    wf_date_format(entry->until, until);
-    int hours = entry->hours_hundredths / 100;
-    int rest = entry->hours_hundredths % 100;
-    switch ((enum application_entry_kind)entry->kind) {
-    case ENTRY_EDUCATION:
-        (void)snprintf(text, size, "Education %s: %s in %s, completed %s.", entry->id,
-                       enum_words(&endorse__v1__education_level__descriptor, entry->level,
-                                  "EDUCATION_", words),
-                       entry->slug, until);
-        return;
-    case ENTRY_WORK:
-        (void)snprintf(text, size, "Work %s: %s, %" PRId32 " hours a week, %s, from %s%s%s.",
-                       entry->id, entry->slug, entry->hours_per_week,
-                       entry->paid ? "paid" : "unpaid", from, *until ? " until " : " on", until);
-        return;
-    case ENTRY_TRAINING:
-        (void)snprintf(
-            text, size, "Training %s: %d.%02d hours on %s, completed %s.", entry->id, hours, rest,
-            enum_words(&endorse__v1__training_topic__descriptor, entry->level, "TRAINING_", words),
-            until);
-        return;
-    case ENTRY_RSC:
-        (void)snprintf(text, size, "Reflective supervision %s: %d.%02d hours with %s, %s to %s%s.",
-                       entry->id, hours, rest, entry->provider, from, until,
-                       entry->peer ? ", among peers" : "");
-        return;
-    case ENTRY_NONE:
-        break;
+    const char *name = wf_category_title(edition, category, age_line);
+    if (strcmp(name, wf_category_name(category, age_line)) == 0)
+        wf_say(out, TEXT_CATEGORY, {"name", name},
+               {"abbreviation", wf_category_short(category, age_line)});
+    else
+        wf_say(out, strchr("AEIOU", name[0]) ? TEXT_OWN_CATEGORY_VOWEL : TEXT_OWN_CATEGORY,
+               {"name", name});
+}
+
+void application_say_reason(const char *code, struct wf_buffer *out)
+{
+    static const struct wf_value usual[] = {{"training-short", TEXT_WHY_TRAINING},
+                                            {"rsc-short", TEXT_WHY_RSC},
+                                            {"work-short", TEXT_WHY_WORK},
+                                            {"education-missing", TEXT_WHY_EDUCATION},
+                                            {"transcript-missing", TEXT_WHY_TRANSCRIPT},
+                                            {REASON_RATING, TEXT_WHY_RATING}};
+    for (size_t i = 0; i < G_N_ELEMENTS(usual); i++) {
+        if (strcmp(code, usual[i].name) == 0) {
+            wf_buffer_text(out, usual[i].value);
+            return;
+        }
     }
-    (void)snprintf(text, size, "Entry %s was added.", entry->id);
+    char *words = words_of(code);
+    wf_buffer_text(out, words);
+    g_free(words);
 }
 
-static void describe_fee(const struct application_fee *fee, char *text, size_t size)
+static void list_reason(const char *code, struct wf_buffer *list)
 {
-    char words[WORD];
-    (void)snprintf(text, size, "The %s fee was paid: %" PRId64 ".%02" PRId64 " %s (payment %s).",
-                   enum_words(&endorse__v1__fee_kind__descriptor, fee->kind, "FEE_", words),
-                   fee->amount_minor / 100, fee->amount_minor % 100, fee->currency, fee->payment);
+    if (list->length)
+        wf_buffer_text(list, "; ");
+    application_say_reason(code, list);
 }
 
-static void describe_signature(const char *what, const struct application_signature *signature,
-                               char *text, size_t size)
+/* ---- what happened ---- */
+
+static void say_registration(const struct application_registration *registration,
+                             struct wf_buffer *out)
 {
-    char on[WF_DATE_TEXT];
-    wf_date_format(signature->on, on);
-    (void)snprintf(text, size, "The %s (version %s) was signed on %s.", what, signature->version,
-                   on);
+    struct wf_buffer category = {0};
+    application_say_category(NULL, registration->category, registration->age_line, &category);
+    char *discipline = words_of(registration->discipline);
+    wf_say(out, TEXT_REGISTERED, {"person", registration->person},
+           {"association", registration->association}, {"category", wf_buffer_string(&category)},
+           {"sector", registration->sector ? wf_sector(registration->sector)->name : ""},
+           {"discipline", discipline});
+    g_free(discipline);
+    wf_buffer_fini(&category);
 }
 
-/* ---- raters and reviewers ---- */
-
-static void describe_rater(enum application_event_id kind,
-                           const struct application_rating_change *change, char *text, size_t size)
+static void say_category_change(const struct application_category_change *change,
+                                struct wf_buffer *out)
 {
-    char words[WORD];
-    (void)enum_words(&endorse__v1__rater_role__descriptor, change->role, "RATER_", words);
-    if (kind == APPLICATION_EVENT_RATER_NAMED)
-        (void)snprintf(text, size, "Rater %s was named as %s%s.", change->rater, words,
-                       change->endorsed ? ", endorsed" : "");
-    else if (kind == APPLICATION_EVENT_RATING_RECEIVED)
-        (void)snprintf(text, size, "A rating by %s as %s was received elsewhere; %s keeps it.",
-                       change->rater, words, change->kept_by);
-    else if (kind == APPLICATION_EVENT_RATER_REPLACED)
-        (void)snprintf(text, size, "Rater %s was replaced by %s as %s.", change->rater,
-                       change->new_rater, words);
-    else if (kind == APPLICATION_EVENT_RATER_VETTED)
-        (void)snprintf(text, size, "Rater %s %s.", change->rater,
-                       change->yes ? "was vetted" : "is vetted no longer");
+    struct wf_buffer category = {0};
+    application_say_category(NULL, change->category, change->age_line, &category);
+    wf_say(out, TEXT_CATEGORY_CHANGED, {"category", wf_buffer_string(&category)});
+    wf_buffer_fini(&category);
+}
+
+static void say_entry(const struct application_entry *entry, const char *locale,
+                      struct wf_buffer *out)
+{
+    static const char *const degrees[] = {TEXT_DEGREE_CDA,       TEXT_DEGREE_ASSOCIATE,
+                                          TEXT_DEGREE_BACHELOR,  TEXT_DEGREE_MASTER,
+                                          TEXT_DEGREE_DOCTORATE, TEXT_DEGREE_LICENSE};
+    static const char *const topics[] = {TEXT_TOPIC_IMH, TEXT_TOPIC_DEI, TEXT_TOPIC_RSC};
+    const char *from = wf_day(locale, entry->from);
+    const char *until = wf_day(locale, entry->until);
+    const char *hours = wf_hundredths(entry->hours_hundredths, TEXT_HOUR, TEXT_HOURS);
+    char *slug = words_of(entry->slug);
+    if (entry->kind == ENTRY_EDUCATION)
+        wf_say(out, TEXT_EDUCATION, {"entry", entry->id}, {"degree", NTH(degrees, entry->level)},
+               {"field", slug}, {"date", until});
+    else if (entry->kind == ENTRY_WORK)
+        wf_say(out, TEXT_WORK, {"entry", entry->id}, {"pay", entry->paid ? TEXT_PAID : TEXT_UNPAID},
+               {"from", from}, {"until", until}, {"role", slug},
+               {"hours", entry->hours_per_week ? wf_number(entry->hours_per_week) : ""});
+    else if (entry->kind == ENTRY_TRAINING)
+        wf_say(out, TEXT_TRAINING, {"entry", entry->id}, {"hours", hours},
+               {"topic", NTH(topics, entry->level)}, {"date", until});
     else
-        (void)snprintf(text, size, "The applicant %s the right to know what rater %s answers.",
-                       change->yes ? "gave up" : "keeps", change->rater);
+        wf_say(out, entry->peer ? TEXT_RSC_PEER : TEXT_RSC, {"entry", entry->id}, {"hours", hours},
+               {"from", from}, {"until", until}, {"person", entry->provider});
+    g_free(slug);
 }
 
-static void describe_decision(const struct application_decision *decision, char *text, size_t size)
+static void say_fee(const struct application_fee *fee, const char *locale, struct wf_buffer *out)
 {
-    char words[WORD];
-    (void)snprintf(
-        text, size, "Reviewer %s decided: %s%s%s.", decision->reviewer,
-        enum_words(&endorse__v1__decision__descriptor, decision->decision, "DECISION_", words),
-        decision->reasons[0][0] ? ", because of " : "", decision->reasons[0]);
+    static const char *const fees[] = {TEXT_FEE_REGISTRATION, TEXT_FEE_PROCESSING, TEXT_FEE_RENEWAL,
+                                       TEXT_FEE_LATE, TEXT_FEE_REINSTATEMENT};
+    wf_say(out, TEXT_FEE_PAID, {"fee", NTH(fees, fee->kind)}, {"payment", fee->payment},
+           {"amount", wf_money(locale, fee->currency, fee->amount_minor)});
 }
 
-static void describe_facts(const struct application_facts *facts, char *text, size_t size)
+static void say_rater(const char *text, const struct application_rating_change *change,
+                      struct wf_buffer *out)
 {
-    char until[WF_DATE_TEXT];
-    wf_date_format(facts->member_until, until);
-    if (facts->role == ROLE_APPLICANT)
-        (void)snprintf(text, size, "The applicant %s is %s%s.", facts->person,
-                       *until ? "a member until " : "no member", until);
+    wf_say(out, text, {"rater", change->rater}, {"new-rater", change->new_rater},
+           {"role", requirements_role_name(change->role)}, {"keeper", change->kept_by});
+}
+
+static void say_report(const struct application_rating_report *report, struct wf_buffer *out)
+{
+    static const char *const texts[] = {
+        TEXT_RATING_REQUESTED, TEXT_RATING_BOUNCED,       TEXT_RATING_OPENED,
+        TEXT_RATING_COMPLETED, TEXT_RATING_NOT_COUNTABLE, TEXT_RATING_DECLINED,
+        TEXT_RATING_CANCELLED, TEXT_RATING_SILENT,        TEXT_RATING_EXPIRED};
+    wf_say(out, NTH(texts, report->state), {"number", wf_number(report->request)},
+           {"rater", report->rater});
+}
+
+static void say_decision(const struct application_decision *decision, struct wf_buffer *out)
+{
+    static const char *const texts[] = {TEXT_DECIDED_APPROVE, TEXT_DECIDED_MORE,
+                                        TEXT_DECIDED_DEFER};
+    struct wf_buffer reasons = {0};
+    for (int i = 0; i < APPLICATION_REASONS && decision->reasons[i][0]; i++)
+        list_reason(decision->reasons[i], &reasons);
+    wf_say(out, NTH(texts, decision->decision), {"reviewer", decision->reviewer},
+           {"reasons", wf_buffer_string(&reasons)});
+    wf_buffer_fini(&reasons);
+}
+
+static void say_facts(const struct application_facts *facts, const char *locale,
+                      struct wf_buffer *out)
+{
+    const char *text = facts->role == ROLE_RATER ? TEXT_RATER_KNOWN : TEXT_PROVIDER_KNOWN;
+    int32_t endorsements = 0;
+    for (int32_t i = 0; i < facts->span_count; i++)
+        endorsements += facts->spans[i].category > 0;
+    if (facts->erased)
+        text = TEXT_ERASED;
+    else if (facts->role == ROLE_APPLICANT)
+        text = facts->member_until == WF_NO_DATE ? TEXT_NOT_MEMBER : TEXT_MEMBER;
     else if (facts->role == ROLE_REVIEWER)
-        (void)snprintf(text, size, "Reviewer %s is %s.", facts->person,
-                       facts->enrolled ? "enrolled at the association"
-                                       : "not enrolled at the association");
-    else if (facts->role == ROLE_PROVIDER)
-        (void)snprintf(text, size,
-                       "What supervisor %s was endorsed as is known: %" PRId32 " times.",
-                       facts->person, facts->span_count);
-    else
-        (void)snprintf(text, size, "Rater %s is known and can be asked.", facts->person);
+        text = facts->enrolled ? TEXT_ENROLLED : TEXT_NOT_ENROLLED;
+    wf_say(out, text, {"person", facts->person}, {"date", wf_day(locale, facts->member_until)},
+           {"count", wf_number(endorsements)});
 }
 
-/* ---- corrections and exceptions ---- */
-
-static void describe_correction(enum application_event_id kind,
-                                const struct application_correction *correction, char *text,
-                                size_t size)
+static void say_mail(const struct application_mail *mail, struct wf_buffer *out)
 {
-    static const char *const taken_back[APPLICATION_EVENT_COUNT] = {
-        [APPLICATION_EVENT_FEE_WITHDRAWN] = "Payment",
-        [APPLICATION_EVENT_DECISION_WITHDRAWN] = "The decision of reviewer",
-        [APPLICATION_EVENT_EXCEPTION_WITHDRAWN] = "Exception",
-        [APPLICATION_EVENT_PART_WITHDRAWN] = "The result of part one of sitting",
-    };
-    char on[WF_DATE_TEXT];
-    wf_date_format(correction->on, on);
-    if (taken_back[kind])
-        (void)snprintf(text, size, "%s %s was taken back: %s", taken_back[kind], correction->id,
-                       correction->reason);
-    else if (kind == APPLICATION_EVENT_FEE_REFUNDED)
-        (void)snprintf(text, size, "Of payment %s, %" PRId64 ".%02" PRId64 " went back on %s: %s",
-                       correction->id, correction->amount_minor / 100,
-                       correction->amount_minor % 100, on, correction->reason);
-    else if (kind == APPLICATION_EVENT_REOPENED)
-        (void)snprintf(text, size, "The withdrawal was a mistake: %s", correction->reason);
-    else if (kind == APPLICATION_EVENT_EXTENDED)
-        (void)snprintf(text, size, "%s gave more time, through %s: %s", correction->by, on,
-                       correction->reason);
+    const char *text = mail->state == MAIL_IS_SENT         ? TEXT_MAIL_SENT
+                       : mail->state == MAIL_IS_LATE       ? TEXT_MAIL_LATE
+                       : mail->state == MAIL_IS_NO_ADDRESS ? TEXT_MAIL_NO_ADDRESS
+                       : mail->state == MAIL_IS_UNKNOWN    ? TEXT_MAIL_UNKNOWN
+                                                           : TEXT_MAIL_FAILED;
+    wf_say(out, text, {"letter", mail->template_name}, {"person", mail->person},
+           {"detail", mail->detail});
 }
 
-static void describe_exception(const struct application_exception *exception, char *text,
-                               size_t size)
+/* The event of a refund names no currency, so its amount is a bare figure. */
+static void say_correction(const char *text, const struct application_correction *correction,
+                           const char *locale, struct wf_buffer *out)
 {
-    bool waives = exception->requirement[0];
-    (void)snprintf(text, size, "%s decided (exception %s): %s %s %s: %s", exception->by,
-                   exception->id, waives ? "requirement" : "entry",
-                   waives ? exception->requirement : exception->entry,
-                   waives ? "is waived" : "counts", exception->reason);
+    char *amount = g_strdup_printf("%lld.%02d", (long long)correction->amount_minor / 100,
+                                   (int)(correction->amount_minor % 100));
+    wf_say(out, text, {"id", correction->id}, {"reason", correction->reason},
+           {"by", correction->by}, {"date", wf_day(locale, correction->on)}, {"amount", amount});
+    g_free(amount);
 }
 
-/* ---- the whole ---- */
-
-static void describe_plain(const struct application_event *told, char *text, size_t size)
+static void say_exception(const struct application_exception *exception, struct wf_buffer *out)
 {
-    static const char *const sentences[APPLICATION_EVENT_COUNT] = {
-        [APPLICATION_EVENT_TICK] = "A deadline came.",
-        [APPLICATION_EVENT_SUBMITTED] = "The application was submitted.",
-        [APPLICATION_EVENT_AMENDED] = "The application was amended.",
-        [APPLICATION_EVENT_WITHDRAWN] = "The applicant withdrew.",
-        [APPLICATION_EVENT_EXAM_SCHEDULED] = "A sitting of the exam was scheduled.",
-        [APPLICATION_EVENT_EXAM_PART] = "The result of part one arrived.",
-        [APPLICATION_EVENT_EXAM_ESSAY] = "The essays of part two arrived (sealed).",
-        [APPLICATION_EVENT_EXAM_RETAKE] = "A retake was asked for.",
-        [APPLICATION_EVENT_EXAM_APPEAL] = "The result of the exam was appealed.",
-        [APPLICATION_EVENT_PAPER_RESULT] = "The result of part two is there.",
-    };
-    const char *type = wf_message_row((enum wf_message)told->meta.message)->type;
-    const char *sentence = told->kind < APPLICATION_EVENT_COUNT ? sentences[told->kind] : NULL;
-    (void)snprintf(text, size, "%s", sentence ? sentence : type);
+    const struct requirement_row *waived = requirement_find(exception->requirement);
+    wf_say(out, TEXT_EXCEPTION, {"id", exception->id}, {"by", exception->by},
+           {"entry", exception->entry}, {"requirement", waived ? waived->text : ""});
 }
 
-void application_describe(const void *event, char *text, size_t size)
+void application_say_event(const void *event, const char *locale, struct wf_buffer *out)
 {
     const struct application_event *told = event;
     const union application_content *is = &told->is;
-    char words[WORD];
     switch (told->kind) {
-    case APPLICATION_EVENT_REGISTERED:
-        (void)snprintf(text, size, "Registered at %s for person %s as %s, %s.",
-                       is->registration.association, is->registration.person,
-                       category_name(is->registration.category),
-                       line_name(is->registration.age_line));
-        return;
-    case APPLICATION_EVENT_CATEGORY:
-        (void)snprintf(text, size, "Changed to %s, %s.", category_name(is->category.category),
-                       line_name(is->category.age_line));
-        return;
-    case APPLICATION_EVENT_ENTRY:
-        describe_entry(&is->entry, text, size);
-        return;
-    case APPLICATION_EVENT_ENTRY_WITHDRAWN:
-        (void)snprintf(text, size, "Entry %s was withdrawn.", is->entry.id);
-        return;
-    case APPLICATION_EVENT_TRANSCRIPT:
-        (void)snprintf(text, size, "The %s transcript of %s arrived.",
-                       is->transcript.official ? "official" : "unofficial", is->transcript.entry);
-        return;
-    case APPLICATION_EVENT_FEE:
-        describe_fee(&is->fee, text, size);
-        return;
-    case APPLICATION_EVENT_ETHICS:
-        describe_signature("code of ethics", &is->signature, text, size);
-        return;
-    case APPLICATION_EVENT_AGREEMENT:
-        describe_signature("endorsement agreement", &is->signature, text, size);
-        return;
-    case APPLICATION_EVENT_RATER_NAMED:
-    case APPLICATION_EVENT_RATER_REPLACED:
-    case APPLICATION_EVENT_RATER_VETTED:
-    case APPLICATION_EVENT_RATING_RECEIVED:
-    case APPLICATION_EVENT_WAIVER:
-        describe_rater(told->kind, &is->rater, text, size);
-        return;
-    case APPLICATION_EVENT_RATING_REPORTED:
-        (void)snprintf(
-            text, size, "Rating %" PRIu32 " by %s: %s.", is->report.request, is->report.rater,
-            enum_words(&endorse__v1__rating_state__descriptor, is->report.state, "RATING_", words));
-        return;
-    case APPLICATION_EVENT_ADVISOR:
-        (void)snprintf(text, size, "Advisor %s was assigned.", is->person.id);
-        return;
-    case APPLICATION_EVENT_REVIEWER_ASSIGNED:
-        (void)snprintf(text, size, "Reviewer %s was assigned.", is->person.id);
-        return;
-    case APPLICATION_EVENT_REVIEWER_WITHDRAWN:
-        (void)snprintf(text, size, "Reviewer %s was withdrawn.", is->person.id);
-        return;
-    case APPLICATION_EVENT_DECISION:
-        describe_decision(&is->decision, text, size);
-        return;
-    case APPLICATION_EVENT_PERSON_FACTS:
-        describe_facts(&is->facts, text, size);
-        return;
-    case APPLICATION_EVENT_MAIL_REPORTED:
-        (void)snprintf(text, size, "Mail %s to person %s: %s.", is->mail.template_name,
-                       is->mail.person, is->mail.detail[0] ? is->mail.detail : "sent");
-        return;
-    case APPLICATION_EVENT_FEE_WITHDRAWN:
-    case APPLICATION_EVENT_FEE_REFUNDED:
-    case APPLICATION_EVENT_DECISION_WITHDRAWN:
-    case APPLICATION_EVENT_REOPENED:
-    case APPLICATION_EVENT_EXTENDED:
-    case APPLICATION_EVENT_EXCEPTION_WITHDRAWN:
-    case APPLICATION_EVENT_PART_WITHDRAWN:
-        describe_correction(told->kind, &is->correction, text, size);
-        return;
-    case APPLICATION_EVENT_EXCEPTION:
-        describe_exception(&is->exception, text, size);
-        return;
     case APPLICATION_EVENT_TICK:
+        wf_buffer_text(out, TEXT_TICK);
+        break;
     case APPLICATION_EVENT_SUBMITTED:
+        wf_buffer_text(out, TEXT_SUBMITTED);
+        break;
     case APPLICATION_EVENT_AMENDED:
+        wf_buffer_text(out, TEXT_AMENDED);
+        break;
     case APPLICATION_EVENT_WITHDRAWN:
+        wf_buffer_text(out, TEXT_WITHDRAWN);
+        break;
     case APPLICATION_EVENT_CONFIRMATION:
-    case APPLICATION_EVENT_EXAM_SCHEDULED:
+        wf_buffer_text(out, TEXT_CONFIRMATION);
+        break;
     case APPLICATION_EVENT_EXAM_PART:
+        wf_buffer_text(out, TEXT_EXAM_PART);
+        break;
     case APPLICATION_EVENT_EXAM_ESSAY:
-    case APPLICATION_EVENT_EXAM_RETAKE:
+        wf_buffer_text(out, TEXT_EXAM_ESSAY);
+        break;
     case APPLICATION_EVENT_EXAM_APPEAL:
+        wf_buffer_text(out, TEXT_EXAM_APPEAL);
+        break;
     case APPLICATION_EVENT_PAPER_RESULT:
+        wf_buffer_text(out, TEXT_PAPER_RESULT);
+        break;
+    case APPLICATION_EVENT_ADVISOR:
+        wf_say(out, TEXT_ADVISOR, {"id", is->person.id});
+        break;
+    case APPLICATION_EVENT_REVIEWER_ASSIGNED:
+        wf_say(out, TEXT_REVIEWER_ASSIGNED, {"id", is->person.id});
+        break;
+    case APPLICATION_EVENT_REVIEWER_WITHDRAWN:
+        wf_say(out, TEXT_REVIEWER_WITHDRAWN, {"id", is->person.id});
+        break;
+    case APPLICATION_EVENT_ETHICS:
+        wf_say(out, TEXT_ETHICS, {"version", is->signature.version},
+               {"date", wf_day(locale, is->signature.on)});
+        break;
+    case APPLICATION_EVENT_AGREEMENT:
+        wf_say(out, TEXT_AGREEMENT, {"version", is->signature.version},
+               {"date", wf_day(locale, is->signature.on)});
+        break;
+    case APPLICATION_EVENT_REGISTERED:
+        say_registration(&is->registration, out);
+        break;
+    case APPLICATION_EVENT_CATEGORY:
+        say_category_change(&is->category, out);
+        break;
+    case APPLICATION_EVENT_ENTRY:
+        say_entry(&is->entry, locale, out);
+        break;
+    case APPLICATION_EVENT_ENTRY_WITHDRAWN:
+        wf_say(out, TEXT_ENTRY_WITHDRAWN, {"id", is->entry.id});
+        break;
+    case APPLICATION_EVENT_TRANSCRIPT:
+        wf_say(out, is->transcript.official ? TEXT_TRANSCRIPT_OFFICIAL : TEXT_TRANSCRIPT_COPY,
+               {"id", is->transcript.entry});
+        break;
+    case APPLICATION_EVENT_FEE:
+        say_fee(&is->fee, locale, out);
+        break;
+    case APPLICATION_EVENT_RATER_NAMED:
+        say_rater(is->rater.endorsed ? TEXT_RATER_NAMED_ENDORSED : TEXT_RATER_NAMED, &is->rater,
+                  out);
+        break;
+    case APPLICATION_EVENT_RATER_REPLACED:
+        say_rater(TEXT_RATER_REPLACED, &is->rater, out);
+        break;
+    case APPLICATION_EVENT_RATING_RECEIVED:
+        say_rater(TEXT_RATING_RECEIVED, &is->rater, out);
+        break;
+    case APPLICATION_EVENT_RATER_VETTED:
+        say_rater(is->rater.yes ? TEXT_RATER_VETTED : TEXT_RATER_UNVETTED, &is->rater, out);
+        break;
+    case APPLICATION_EVENT_WAIVER:
+        say_rater(is->rater.yes ? TEXT_WAIVED : TEXT_NOT_WAIVED, &is->rater, out);
+        break;
+    case APPLICATION_EVENT_RATING_REPORTED:
+        say_report(&is->report, out);
+        break;
+    case APPLICATION_EVENT_DECISION:
+        say_decision(&is->decision, out);
+        break;
+    case APPLICATION_EVENT_PERSON_FACTS:
+        say_facts(&is->facts, locale, out);
+        break;
+    case APPLICATION_EVENT_MAIL_REPORTED:
+        say_mail(&is->mail, out);
+        break;
+    case APPLICATION_EVENT_EXAM_SCHEDULED:
+        wf_say(out, TEXT_EXAM_SCHEDULED, {"date", wf_day(locale, is->sitting.on)});
+        break;
+    case APPLICATION_EVENT_EXAM_RETAKE:
+        wf_say(out, TEXT_EXAM_RETAKE, {"date", wf_day(locale, is->retake.sitting_on)});
+        break;
+    case APPLICATION_EVENT_EXCEPTION:
+        say_exception(&is->exception, out);
+        wf_say(spaced(out), TEXT_EXCEPTION_REASON, {"reason", is->exception.reason});
+        break;
+    case APPLICATION_EVENT_FEE_WITHDRAWN:
+        say_correction(TEXT_FEE_WITHDRAWN, &is->correction, locale, out);
+        break;
+    case APPLICATION_EVENT_FEE_REFUNDED:
+        say_correction(TEXT_FEE_REFUNDED, &is->correction, locale, out);
+        break;
+    case APPLICATION_EVENT_DECISION_WITHDRAWN:
+        say_correction(TEXT_DECISION_WITHDRAWN, &is->correction, locale, out);
+        break;
+    case APPLICATION_EVENT_EXCEPTION_WITHDRAWN:
+        say_correction(TEXT_EXCEPTION_WITHDRAWN, &is->correction, locale, out);
+        break;
+    case APPLICATION_EVENT_PART_WITHDRAWN:
+        say_correction(TEXT_PART_WITHDRAWN, &is->correction, locale, out);
+        break;
+    case APPLICATION_EVENT_REOPENED:
+        say_correction(TEXT_REOPENED, &is->correction, locale, out);
+        break;
+    case APPLICATION_EVENT_EXTENDED:
+        say_correction(TEXT_EXTENDED, &is->correction, locale, out);
+        break;
     case APPLICATION_EVENT_COUNT:
         break;
     }
-    describe_plain(told, text, size);
 }
 
-static int32_t open_ratings(const struct application_state *state)
+/* ---- what it waits for ---- */
+
+static const char *waiting_text(const struct application_state *state)
 {
-    int32_t open = 0;
-    for (int32_t i = 0; i < state->rater_count; i++) {
-        int32_t rating = state->raters[i].state;
-        open += !state->raters[i].replaced &&
-                (rating == RATING_IS_REQUESTED || rating == RATING_IS_BOUNCED ||
-                 rating == RATING_IS_OPENED);
-    }
-    return open;
+    static const char *const texts[APPLICATION_STATE_COUNT] = {
+#define APPLICATION_STATE(symbol, name, final) TEXT_WAIT_##symbol,
+#include "application_states.def"
+#undef APPLICATION_STATE
+    };
+    static const char *const exam_steps[] = {TEXT_WAIT_SITTING, TEXT_WAIT_SCORING,
+                                             TEXT_WAIT_RETAKE};
+    const char *step = NTH(exam_steps, state->exam.step);
+    if (state->state == APPLICATION_EXAM_ELIGIBLE && step[0])
+        return step;
+    return state->state == APPLICATION_SUBMITTED && state->due != 0 ? TEXT_WAIT_WINDOW
+                                                                    : texts[state->state];
 }
 
-enum { DEADLINE = 120 };
-
-/* Until when, and what happens then: the earlier of its own deadline and the end of what is emerging. */
-static void describe_deadline(const void *policy, const struct application_state *state,
-                              const char *then, char deadline[static DEADLINE])
+static void say_open_work(const struct intake_policy *policy, const struct application_state *state,
+                          const char *locale, struct wf_buffer *out)
 {
-    char day[WF_DATE_TEXT];
-    wf_time due = application_next_deadline(policy, state);
-    if (due == WF_NEVER) {
-        (void)snprintf(deadline, DEADLINE, "no deadline");
-        return;
-    }
-    if (due == state->form.tell_by)
-        then = "its portal hears what is missing";
-    else if (state->due == 0 || due < state->due)
-        then = "the emerging endorsement ends";
-    wf_date_format(wf_time_to_utc_date(due), day);
-    (void)snprintf(deadline, DEADLINE, "until %s, then %s", day, then);
+    int32_t ratings = 0;
+    for (int32_t i = 0; i < state->rater_count; i++)
+        ratings += application_rating_is_open(&state->raters[i]);
+    if (state->emerging && state->emerging_ends != 0)
+        wf_say(spaced(out), TEXT_EMERGING_ENDS, {"date", wf_day(locale, state->emerging_until)});
+    if (state->late_letter[0])
+        wf_buffer_text(spaced(out), TEXT_LETTER_LATE);
+    else if (application_next_deadline(policy, state) == WF_NEVER)
+        wf_buffer_text(spaced(out), TEXT_NO_DEADLINE);
+    if (state->form.event[0])
+        wf_say(spaced(out), state->form.tell_by ? TEXT_FORM_CHECKING : TEXT_FORM_SHORT,
+               {"date", wf_day(locale, state->form.on)});
+    if (ratings > 0)
+        wf_say(spaced(out), TEXT_RATINGS_OUT, {"count", wf_number(ratings)});
+    if (state->split && state->state == APPLICATION_UNDER_REVIEW)
+        wf_buffer_text(spaced(out), TEXT_SPLIT);
 }
 
-/* Appends what a coordinator should know beside it: exceptions, more time, money that went back. */
-static void add_beyond(const struct application_state *state, char *text, size_t size)
+/* What else a coordinator should know: an extension, exceptions, and refunds. */
+static void say_special_cases(const struct application_state *state, const char *locale,
+                              struct wf_buffer *out)
 {
-    size_t used = strlen(text);
-    char until[WF_DATE_TEXT];
-    wf_date_format(state->extension.until, until);
-    if (until[0] && used < size)
-        used +=
-            (size_t)snprintf(text + used, size - used, " More time was given, through %s.", until);
-    for (int32_t i = 0; i < state->exception_count && used < size; i++) {
-        const struct application_exception *exception = &state->exceptions[i];
-        bool waives = exception->requirement[0];
-        used += (size_t)snprintf(text + used, size - used, " %s %s (%s).",
-                                 waives ? exception->requirement : exception->entry,
-                                 waives ? "is waived" : "counts as an exception", exception->by);
-    }
-    for (int32_t i = 0; i < state->fee_count && used < size; i++) {
+    if (state->extension.until != WF_NO_DATE)
+        wf_say(spaced(out), TEXT_MORE_TIME, {"date", wf_day(locale, state->extension.until)});
+    for (int32_t i = 0; i < state->exception_count; i++)
+        say_exception(&state->exceptions[i], spaced(out));
+    for (int32_t i = 0; i < state->fee_count; i++) {
         const struct application_fee *fee = &state->fees[i];
         if (fee->refunded_minor > 0)
-            used += (size_t)snprintf(
-                text + used, size - used, " Of payment %s, %" PRId64 ".%02" PRId64 " %s went back.",
-                fee->payment, fee->refunded_minor / 100, fee->refunded_minor % 100, fee->currency);
+            wf_say(spaced(out), TEXT_REFUND, {"id", fee->payment},
+                   {"amount", wf_money(locale, fee->currency, fee->refunded_minor)});
     }
 }
 
-static void describe_waiting(const void *policy, const struct application_state *application,
-                             char *text, size_t size)
+void application_say_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
-    struct wait {
-        const char *what, *then; /* then: what the deadline brings */
-    };
-    static const struct wait waits[APPLICATION_STATE_COUNT] = {
-        [APPLICATION_NONE] = {"Nothing is known of it", ""},
-        [APPLICATION_HELD] = {"Its registration", "the events kept for it are refused"},
-        [APPLICATION_REGISTERED] = {"Evidence, ratings and the submission",
-                                    "the application expires"},
-        [APPLICATION_SUBMITTED] = {"A reviewer to be assigned", "the review begins"},
-        [APPLICATION_UNDER_REVIEW] = {"The decisions of its reviewers", "nothing happens"},
-        [APPLICATION_MORE_INFORMATION] = {"An amendment by the applicant", "nothing happens"},
-        [APPLICATION_DEFERRED] = {"A new submission", "nothing happens"},
-        [APPLICATION_EMERGING] = {"What is still missing, and a new submission",
-                                  "the emerging endorsement ends"},
-        [APPLICATION_EXAM_ELIGIBLE] = {"The exam", "the eligibility ends"},
-    };
-    static const struct wait exam_waits[] = {
-        [EXAM_ELIGIBLE] = {"The exam to be scheduled", "the eligibility ends"},
-        [EXAM_SCHEDULED] = {"The results of the sitting", "the application expires"},
-        [EXAM_SCORING] = {"The exam's results", "what did not come counts as not passed"},
-        [EXAM_FAILED] = {"A retake of what was not passed", "the eligibility ends"},
-        [EXAM_OVER] = {"Nothing", ""},
-    };
-    const struct wait *wait = application->state == APPLICATION_EXAM_ELIGIBLE
-                                  ? &exam_waits[application->exam.step]
-                                  : &waits[application->state];
-    char since[WF_DATE_TEXT];
-    const char *what = wait->what;
-    char deadline[DEADLINE];
-    char open[48] = "";
-    if (application->state == APPLICATION_SUBMITTED && application->due != 0)
-        what = "Its review window";
-    if (application->form.event[0])
-        what = "What its submission still lacks";
-    wf_date_format(wf_time_to_utc_date(application->since), since);
-    if (application_state_is_final(application->state)) {
-        (void)snprintf(text, size, "Nothing: %s since %s.",
-                       application_state_name(application->state), since);
+    const struct application_state *application = state;
+    const char *locale = application_locale(policy, state);
+    wf_date last =
+        application->due ? application_day(policy, state, application->due - 1) : WF_NO_DATE;
+    struct wf_buffer reasons = {0};
+    json_t *codes = application_decision_reasons(state);
+    for (size_t i = 0; i < json_array_size(codes); i++)
+        list_reason(json_string_value(json_array_get(codes, i)), &reasons);
+    wf_say(out, waiting_text(state),
+           {"since", wf_day(locale, application_day(policy, state, application->since))},
+           {"last", wf_day(locale, last)}, {"decided", wf_day(locale, application->decided_on)},
+           {"reasons", wf_buffer_string(&reasons)});
+    json_decref(codes);
+    wf_buffer_fini(&reasons);
+    if (application->state == APPLICATION_NONE)
         return;
-    }
-    describe_deadline(policy, application, wait->then, deadline);
-    if (open_ratings(application) > 0)
-        (void)snprintf(open, sizeof open, " %" PRId32 " ratings are still out.",
-                       open_ratings(application));
-    (void)snprintf(text, size, "%s, since %s; %s.%s%s", what, since, deadline, open,
-                   application->split ? " The reviewers are split: a coordinator decides." : "");
-}
-
-void application_waiting(const void *policy, const void *state, char *text, size_t size)
-{
-    describe_waiting(policy, state, text, size);
-    add_beyond(state, text, size);
+    if (!application_state_is_final(application->state))
+        say_open_work(policy, state, locale, out);
+    say_special_cases(state, locale, out);
 }

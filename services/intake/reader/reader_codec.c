@@ -142,6 +142,7 @@ static void decode_notice(struct wf_payload_reader *reader, const ProtobufCMessa
     }
     event->is.notice.kind = (enum reader_notice_id)from->kind;
     PAYLOAD_DATE(reader, event->is.notice.due, from, due_on);
+    PAYLOAD_DATE(reader, event->is.notice.scores_due, from, scores_due_on);
 }
 
 static void decode_nothing(struct wf_payload_reader *reader, const ProtobufCMessage *payload,

@@ -15,8 +15,6 @@ int reader_decode(void *service, const ProtobufCMessage *payload, void *event,
 int reader_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
                 const void *after, const void *effects, struct wf_plan *plan,
                 struct wf_error *error);
-void reader_describe(const void *event, char *text, size_t size);
-void reader_waiting(const void *policy, const void *state, char *text, size_t size);
 void reader_show(const void *state, struct wf_buffer *json);
 
 /* The job: the reader's tokens from her record, submitted as an act. */

@@ -86,7 +86,8 @@ static struct wf_verdict rule_gathered(struct work *work)
 }
 
 /* Each link has a number above the last: an older one is dead once a newer was used. */
-static struct wf_verdict mail(struct work *work, enum reader_notice_id notice, wf_date due)
+static struct wf_verdict mail(struct work *work, enum reader_notice_id notice, wf_date due,
+                              wf_date scores_due)
 {
     struct reader_state *after = work->after;
     wf_date today = wf_time_to_utc_date(work->now);
@@ -99,6 +100,7 @@ static struct wf_verdict mail(struct work *work, enum reader_notice_id notice, w
     after->link++;
     work->effects->notice = notice;
     work->effects->due = due;
+    work->effects->scores_due = scores_due;
     work->effects->until = today + READER_LINK_DAYS;
     push(work, READER_MAIL);
     return wf_applied();
@@ -106,12 +108,13 @@ static struct wf_verdict mail(struct work *work, enum reader_notice_id notice, w
 
 static struct wf_verdict rule_notice(struct work *work)
 {
-    return mail(work, work->event->is.notice.kind, work->event->is.notice.due);
+    return mail(work, work->event->is.notice.kind, work->event->is.notice.due,
+                work->event->is.notice.scores_due);
 }
 
 static struct wf_verdict rule_link_wanted(struct work *work)
 {
-    return mail(work, READER_NOTICE_LINK, WF_NO_DATE);
+    return mail(work, READER_NOTICE_LINK, WF_NO_DATE, WF_NO_DATE);
 }
 
 typedef struct wf_verdict rule_f(struct work *work);

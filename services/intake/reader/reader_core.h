@@ -85,6 +85,8 @@ struct reader_event {
         struct {
             enum reader_notice_id kind;
             wf_date due;
+            wf_date
+                scores_due; /* only while the paper is offered; `due` is then the day to answer by */
         } notice;
     } is;
 };
@@ -94,7 +96,7 @@ struct reader_effects {
     int32_t count;
     enum reader_effect_id list[2];
     enum reader_notice_id notice; /* MAIL */
-    wf_date due;
+    wf_date due, scores_due;
     wf_date until; /* the link's last day */
 };
 

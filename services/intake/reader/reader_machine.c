@@ -1,5 +1,5 @@
 /* reader_machine.c - the reader machine as the runtime sees it. */
-#include "intake_exam_machines.h"
+#include "intake_machines.h"
 #include "reader_codec.h"
 
 const struct wf_machine reader_machine = {
@@ -16,7 +16,5 @@ const struct wf_machine reader_machine = {
     .read = reader_read,
     .write = reader_write,
     .plan = reader_plan,
-    .describe = reader_describe,
-    .waiting = reader_waiting,
     .show = reader_show,
 };

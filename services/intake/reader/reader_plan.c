@@ -5,12 +5,15 @@
 #include "telling.h"
 #include "wf_log.h"
 #include "wf_messages.h"
+#include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "reader_texts.def"
 
 struct card {
     Endorse__V1__ReaderCard message;
@@ -73,7 +76,21 @@ static void send_card(struct wf_plan *plan, const char *reader, const struct rea
     wf_plan_send(plan, WF_MESSAGE_READER_CARD, "readers", &card.message.base);
 }
 
-/* A mail names no code, no title and no writer. */
+struct arguments {
+    Endorse__V1__MailArgument rows[4], *list[4];
+};
+
+static void add_argument(Endorse__V1__MailRequested *message, struct arguments *arguments,
+                         const char *name, const char *value)
+{
+    Endorse__V1__MailArgument *row = &arguments->rows[message->n_arguments];
+    endorse__v1__mail_argument__init(row);
+    row->name = (char *)name;
+    row->value = (char *)value;
+    arguments->list[message->n_arguments++] = row;
+}
+
+/* A letter to a reader never names a paper's code, title, or writer. */
 static void send_mail(struct wf_plan *plan, const struct intake *intake, const char *reader,
                       const struct reader_state *after, const struct reader_effects *effects)
 {
@@ -82,19 +99,23 @@ static void send_mail(struct wf_plan *plan, const struct intake *intake, const c
                                             [READER_NOTICE_LAST] = "exam-reader-last",
                                             [READER_NOTICE_LINK] = "exam-reader-link"};
     Endorse__V1__MailRequested message = ENDORSE__V1__MAIL_REQUESTED__INIT;
-    Endorse__V1__MailArgument argument = ENDORSE__V1__MAIL_ARGUMENT__INIT;
-    Endorse__V1__MailArgument *list[] = {&argument};
-    char day[WF_DATE_TEXT];
+    struct arguments arguments;
+    char until[WF_DATE_TEXT], due[WF_DATE_TEXT], scores_due[WF_DATE_TEXT];
     char id[33];
-    bool asked = effects->notice == READER_NOTICE_LINK;
-    wf_date_format(asked ? effects->until : effects->due, day);
-    argument.name = (char *)(uintptr_t)(asked ? "until_on" : "due_on");
-    argument.value = day;
+    wf_date_format(effects->until, until);
+    wf_date_format(effects->due, due);
+    wf_date_format(effects->scores_due, scores_due);
+    message.arguments = arguments.list;
+    add_argument(&message, &arguments, "until_on", until);
+    if (effects->notice != READER_NOTICE_LINK)
+        add_argument(&message, &arguments, "due_on", due);
+    if (effects->notice == READER_NOTICE_OFFERED || effects->notice == READER_NOTICE_REMINDER)
+        add_argument(&message, &arguments, "scores_due_on", scores_due);
+    if (effects->notice == READER_NOTICE_REMINDER)
+        add_argument(&message, &arguments, "task", scores_due[0] ? TEXT_ANSWER : TEXT_SCORE);
     message.template_name = (char *)(uintptr_t)templates[effects->notice];
     message.to_person_id = (char *)after->person;
     message.association = (char *)intake->exam_office;
-    message.n_arguments = 1;
-    message.arguments = list;
     message.link_application = (char *)reader;
     message.link_request = (uint32_t)effects->until;
     message.link_generation = after->link;
@@ -164,26 +185,6 @@ void reader_perform(struct intake *intake, const struct wf_address *reader,
                          .payload = wf_buffer_bytes(&packed)};
     (void)wf_worker_submit(intake->worker, &act);
     wf_buffer_fini(&packed);
-}
-
-/* ---- words ---- */
-
-void reader_describe(const void *event, char *text, size_t size)
-{
-    const struct reader_event *told = event;
-    (void)snprintf(text, size, "%s",
-                   told->kind == READER_EVENT_TICK
-                       ? "A deadline came."
-                       : wf_message_row((enum wf_message)told->meta.message)->type);
-}
-
-void reader_waiting(const void *policy, const void *state, char *text, size_t size)
-{
-    const struct reader_state *reader = state;
-    (void)policy;
-    (void)snprintf(text, size, "%s",
-                   reader->due ? "Tokens to be made, tried again every minute."
-                               : "Nothing: a reader waits for nothing here.");
 }
 
 /* Who she is, this never says. */

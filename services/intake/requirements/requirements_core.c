@@ -2,33 +2,46 @@
 #include "requirements_rules.h"
 
 #include "wf_ethics.h"
+#include "wf_say.h"
 
 #include <string.h>
+
+#include "requirements_texts.def"
 
 const struct requirement_row *requirement_row(enum requirement_id id)
 {
     static const struct requirement_row rows[REQUIREMENT_COUNT] = {
-#define REQUIREMENT(symbol, its_code, its_unit, its_of, its_scope, its_key, its_text)              \
+#define REQUIREMENT(symbol, its_code, its_unit, its_of, its_scope, its_key)                        \
     [REQUIREMENT_##symbol] = {.code = its_code,                                                    \
                               .unit = its_unit,                                                    \
                               .of = REQUIREMENT_OF_##its_of,                                       \
                               .scope = REQUIREMENT_SCOPE_##its_scope,                              \
                               .key = its_key,                                                      \
-                              .text = its_text},
+                              .text = TEXT_RULE_##symbol},
 #include "requirements.def"
 #undef REQUIREMENT
     };
     return &rows[id];
 }
 
+const struct requirement_row *requirement_find(const char *code)
+{
+    for (int id = 0; id < REQUIREMENT_COUNT; id++) {
+        const struct requirement_row *row = requirement_row((enum requirement_id)id);
+        if (strcmp(row->code, code) == 0)
+            return row;
+    }
+    return NULL;
+}
+
 const struct requirement_doubt_row *requirement_doubt_row(enum requirement_doubt_id id)
 {
     static const struct requirement_doubt_row rows[REQUIREMENT_DOUBT_COUNT] = {
-#define REQUIREMENT_DOUBT(symbol, its_code, its_scope, its_key, its_text)                          \
+#define REQUIREMENT_DOUBT(symbol, its_code, its_scope, its_key)                                    \
     [REQUIREMENT_DOUBT_##symbol] = {.code = its_code,                                              \
                                     .scope = REQUIREMENT_SCOPE_##its_scope,                        \
                                     .key = its_key,                                                \
-                                    .text = its_text},
+                                    .text = TEXT_DOUBT_##symbol},
 #include "requirement_doubts.def"
 #undef REQUIREMENT_DOUBT
     };

@@ -5,13 +5,13 @@
 #include "application_core.h"
 
 enum requirement_id {
-#define REQUIREMENT(symbol, code, unit, of, scope, key, text) REQUIREMENT_##symbol,
+#define REQUIREMENT(symbol, code, unit, of, scope, key) REQUIREMENT_##symbol,
 #include "requirements.def"
 #undef REQUIREMENT
     REQUIREMENT_COUNT
 };
 enum requirement_doubt_id {
-#define REQUIREMENT_DOUBT(symbol, code, scope, key, text) REQUIREMENT_DOUBT_##symbol,
+#define REQUIREMENT_DOUBT(symbol, code, scope, key) REQUIREMENT_DOUBT_##symbol,
 #include "requirement_doubts.def"
 #undef REQUIREMENT_DOUBT
     REQUIREMENT_DOUBT_COUNT
@@ -43,6 +43,7 @@ struct requirement_doubt_row {
     const char *key, *text;
 };
 const struct requirement_row *requirement_row(enum requirement_id id);
+const struct requirement_row *requirement_find(const char *code); /* or NULL */
 const struct requirement_doubt_row *requirement_doubt_row(enum requirement_doubt_id id);
 
 enum { REQUIREMENT_SET = (APPLICATION_ENTRIES + 7) / 8 };

@@ -2,11 +2,15 @@
 
 #include "telling.h"
 #include "wf_category_names.h"
+#include "wf_locale.h"
+#include "wf_say.h"
 
 #include "endorse/v1/events.pb-c.h"
 
 #include <stdio.h>
 #include <string.h>
+
+#include "requirements_texts.def"
 
 /* ---- the message ---- */
 
@@ -189,5 +193,83 @@ void requirements_tell(json_t *data, const struct application_state *state,
                                          requirement_doubt_row(list->doubts[i].why)->text));
     json_member(data, "requirements", rules_json(judgement, state, list, budget));
     json_member(data, "notCounted", doubts);
+    wf_judgement_free(judgement);
+}
+
+/* ---- in words ---- */
+
+const char *requirements_role_name(int32_t role)
+{
+    static const char *const names[RATER_ROLES] = {"",
+                                                   TEXT_ROLE_SUPERVISOR,
+                                                   TEXT_ROLE_PROVIDER,
+                                                   TEXT_ROLE_TEACHER,
+                                                   TEXT_ROLE_COLLEAGUE,
+                                                   TEXT_ROLE_SUPERVISEE,
+                                                   TEXT_ROLE_PARENT,
+                                                   TEXT_ROLE_OTHER};
+    return role > 0 && role < RATER_ROLES ? names[role] : "";
+}
+
+static void say_roles(uint16_t roles, struct wf_buffer *out)
+{
+    for (int32_t role = 1; role < RATER_ROLES; role++) {
+        if (!(roles >> role & 1))
+            continue;
+        if (out->length)
+            wf_buffer_format(out, " %s ", TEXT_ROLE_OR);
+        wf_buffer_text(out, requirements_role_name(role));
+    }
+}
+
+struct unit {
+    const char *code;
+    int64_t hundredths; /* in one unit */
+    const char *one, *many;
+};
+
+static const struct unit *unit_of(const Endorse__V1__JudgedRule *rule)
+{
+    static const struct unit units[] = {{"hour-hundredths", 1, TEXT_MORE_HOUR, TEXT_MORE_HOURS},
+                                        {"days", 100, TEXT_MORE_DAY, TEXT_MORE_DAYS},
+                                        {"months", 100, TEXT_MORE_MONTH, TEXT_MORE_MONTHS},
+                                        {"families", 100, TEXT_MORE_FAMILY, TEXT_MORE_FAMILIES},
+                                        {"ratings", 100, TEXT_MORE_RATING, TEXT_MORE_RATINGS},
+                                        {NULL, 100, "", ""}};
+    const struct unit *unit = units;
+    while (unit->code && strcmp(unit->code, rule->unit) != 0)
+        unit++;
+    return unit;
+}
+
+void requirements_say_missing(const struct wf_association *association,
+                              const struct application_state *state,
+                              const struct requirement_list *list, struct wf_buffer *out)
+{
+    static const char *const items[REQUIREMENT_COUNT] = {
+#define REQUIREMENT(symbol, ...) TEXT_MISSING_##symbol,
+#include "requirements.def"
+#undef REQUIREMENT
+    };
+    Endorse__V1__Judgement *judgement = requirements_judgement(state, list, "", "");
+    const char *currency = wf_policy_edition_named(association, judgement->edition)->currency;
+    for (size_t i = 0; i < judgement->n_rules; i++) {
+        const Endorse__V1__JudgedRule *rule = judgement->rules[i];
+        const struct unit *unit = unit_of(rule);
+        struct wf_buffer roles = {0};
+        if (rule->met)
+            continue;
+        const char *lacking =
+            strcmp(rule->unit, "minor-units") == 0
+                ? wf_money(association->locale, currency, wf_judged_short(rule))
+                : wf_hundredths(wf_judged_short(rule) * unit->hundredths, unit->one, unit->many);
+        say_roles(list->results[i].roles, &roles);
+        wf_buffer_text(out, out->length ? "\n- " : "- ");
+        wf_say(out, items[list->results[i].id], {"short", lacking},
+               {"have", wf_hundredths(rule->have * unit->hundredths, "", "")},
+               {"needed", wf_hundredths(rule->needed * unit->hundredths, "", "")},
+               {"roles", wf_buffer_string(&roles)});
+        wf_buffer_fini(&roles);
+    }
     wf_judgement_free(judgement);
 }

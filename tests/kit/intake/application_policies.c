@@ -28,6 +28,11 @@ static void set_edition(struct wf_edition *edition, const char *name)
     edition->exam_eligibility_days = 365;
     edition->exam_part1_items = 60;
     edition->exam_part1_pass = 48;
+    edition->exam_part2_pass_percent = 80;
+    edition->cycle_years = 1;
+    edition->due = (struct wf_month_day){12, 31};
+    edition->first_renewal_free = WF_NEED_SUBMISSION;
+    edition->review_last_month = 12;
     edition->exam_retake_wait_days = 365;
     edition->exam_retake_notice_days = 56;
     edition->reviewers = 1;

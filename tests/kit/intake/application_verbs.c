@@ -296,6 +296,7 @@ static void verb_decide(const struct words *words, struct application_event *eve
     event->is.decision.decision = NUMBER_OF(word_or(words, 2, "approve"), decisions);
     event->is.decision.on = date_or_none(word_or(words, 3, ""));
     copy_word(event->is.decision.reasons[0], words, 4, "");
+    copy_word(event->is.decision.reasons[1], words, 5, "");
 }
 /* sit <exam> <day> */
 static void verb_sit(const struct words *words, struct application_event *event)
@@ -348,6 +349,7 @@ static void verb_result(const struct words *words, struct application_event *eve
     (void)snprintf(result->handle, sizeof result->handle, "H%.20s", word_or(words, 1, "ex1"));
     result->passed = strcmp(word_or(words, 2, "pass"), "pass") == 0;
     result->resolution = (uint32_t)atoi(word_or(words, 3, "1"));
+    result->score_hundredths = result->passed ? 1700 : 1450;
     result->most = 20;
 }
 /* report <request> <state> <not enough> <rater> <valid until> */
@@ -467,6 +469,7 @@ static void verb_mail(const struct words *words, struct application_event *event
     event->kind = APPLICATION_EVENT_MAIL_REPORTED;
     event->is.mail.state = NUMBER_OF(word_or(words, 1, "bounced"), states);
     copy_word(event->is.mail.person, words, 2, "p1");
+    copy_word(event->is.mail.template_name, words, 3, "");
 }
 static void correct(const struct words *words, struct application_event *event,
                     enum application_event_id kind, const char *id)

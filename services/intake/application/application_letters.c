@@ -1,0 +1,401 @@
+/* The arguments of an application's letters.  The templates are in deploy/mail, and
+ * services/courier/templates_application.def lists the arguments of each.  SPEC 7. */
+#include "application_words.h"
+
+#include "application_judge.h"
+#include "application_outcomes.h"
+#include "requirements_words.h"
+#include "telling.h"
+#include "wf_exam_form.h"
+#include "wf_locale.h"
+#include "wf_say.h"
+
+#include <string.h>
+
+#include "application_texts.def"
+
+enum { VALUE_MAX = 3000 }; /* the courier refuses a longer argument */
+
+struct draft {
+    const struct intake_policy *policy;
+    const struct wf_association *association; /* NULL if it has left the policy folder */
+    const struct application_state *state;
+    wf_time now;
+    wf_date today;
+    json_t *arguments;
+    struct wf_buffer text; /* the argument being written */
+};
+
+static const struct wf_edition *edition_on(const struct draft *draft, wf_date day)
+{
+    return draft->association ? wf_policy_edition(draft->association, day) : NULL;
+}
+
+static void put(struct draft *draft, const char *name, const char *value)
+{
+    json_member(draft->arguments, name, json_string(value));
+}
+
+/* The courier writes the date in the association's locale, and moves a deadline if the letter leaves late. */
+static void put_day(struct draft *draft, const char *name, wf_date day)
+{
+    char text[WF_DATE_TEXT];
+    wf_date_format(day, text);
+    put(draft, name, text);
+}
+
+/* Moves draft->text into an argument.  A list that is too long ends after a whole item and says so. */
+static void put_text(struct draft *draft, const char *name)
+{
+    struct wf_buffer *text = &draft->text;
+    if (text->length > VALUE_MAX) {
+        text->length = VALUE_MAX - sizeof TEXT_LIST_TOO_LONG;
+        while (text->length > 0 && text->data[text->length - 1] != '\n')
+            text->length--;
+        wf_buffer_text(text, TEXT_LIST_TOO_LONG);
+    }
+    put(draft, name, wf_buffer_string(text));
+    wf_buffer_clear(text);
+}
+
+static struct wf_buffer *next_item(struct draft *draft)
+{
+    wf_buffer_text(&draft->text, draft->text.length ? "\n- " : "- ");
+    return &draft->text;
+}
+
+/* ---- the review ---- */
+
+static void put_state(struct draft *draft)
+{
+    static const char *const states[APPLICATION_STATE_COUNT] = {
+#define APPLICATION_STATE(symbol, name, final) TEXT_IS_##symbol,
+#include "application_states.def"
+#undef APPLICATION_STATE
+    };
+    put(draft, "state", states[draft->state->state]);
+}
+
+/* What a submission would lack today. */
+static void put_missing(struct draft *draft)
+{
+    struct requirement_list list;
+    if (!application_judge(draft->policy, draft->state, draft->now, &list))
+        return;
+    /* Right after the registration, the applicant's own record has not arrived.  Do not ask for what it may show. */
+    for (int32_t i = 0; !draft->state->member_known && i < list.count; i++) {
+        enum requirement_id id = list.results[i].id;
+        list.results[i].met |= id == REQUIREMENT_MEMBERSHIP || id == REQUIREMENT_RESIDENCE ||
+                               id == REQUIREMENT_TRANSFER || id == REQUIREMENT_HOLDS ||
+                               id == REQUIREMENT_LAPSED;
+    }
+    requirements_say_missing(draft->association, draft->state, &list, &draft->text);
+    put_text(draft, "missing");
+}
+
+/* Only for associations that review on set dates. */
+static void put_next_review(struct draft *draft)
+{
+    const struct wf_edition *edition = edition_on(draft, draft->today + 1);
+    if (edition && edition->review_windows != WF_WINDOWS_ROLLING)
+        put_day(draft, "review-on", wf_policy_review_opens(edition, draft->today + 1));
+}
+
+/* True if the ratings are a reason too; the list leaves that one out. */
+static bool put_reasons(struct draft *draft)
+{
+    json_t *codes = application_told_reasons(draft->policy, draft->state, NULL);
+    bool has_ratings = false;
+    for (size_t i = 0; i < json_array_size(codes); i++) {
+        const char *code = json_string_value(json_array_get(codes, i));
+        if (strcmp(code, REASON_RATING) == 0)
+            has_ratings = true;
+        else
+            application_say_reason(code, next_item(draft));
+    }
+    json_decref(codes);
+    put_text(draft, "reasons");
+    return has_ratings;
+}
+
+/* The last whole day on which all ratings that count now still count. */
+static wf_date ratings_valid_through(const struct draft *draft)
+{
+    wf_time first = WF_NEVER;
+    for (int32_t i = 0; i < draft->state->rater_count; i++) {
+        const struct application_rater *rater = &draft->state->raters[i];
+        if (rater->state == RATING_IS_COMPLETED && rater->valid_until > draft->now &&
+            rater->valid_until < first)
+            first = rater->valid_until;
+    }
+    return first == WF_NEVER ? WF_NO_DATE : application_day(draft->policy, draft->state, first) - 1;
+}
+
+static void put_sent_back(struct draft *draft)
+{
+    if (put_reasons(draft)) {
+        wf_buffer_text(&draft->text, TEXT_RATINGS_LOW);
+        if (application_waived_any(draft->state))
+            wf_buffer_format(&draft->text, " %s", TEXT_RATINGS_WAIVED);
+    }
+    put_text(draft, "ratings");
+    put_missing(draft);
+    put_day(draft, "ratings-until", ratings_valid_through(draft));
+    put(draft, "advisor", draft->state->advisor[0] ? TEXT_ASK_ADVISOR : "");
+}
+
+/* The first due date that takes a renewal form: many associations ask only for membership at the very first one. */
+static wf_date first_renewal(const struct draft *draft)
+{
+    wf_date submitted = draft->state->submitted_on, endorsed = draft->state->decided_on;
+    if (!draft->association)
+        return WF_NO_DATE;
+    wf_date due = wf_policy_first_due(edition_on(draft, endorsed), submitted, endorsed);
+    while (due < draft->today ||
+           wf_policy_first_free(edition_on(draft, due), submitted, endorsed, due) &
+               WF_NEED_SUBMISSION)
+        due = wf_policy_next_due(edition_on(draft, due + 1), due);
+    return due;
+}
+
+/* Never says why a rater declined, or what they answered. */
+static void put_rater(struct draft *draft, const struct application_rater *rater)
+{
+    static const char *const problems[] = {[RATING_IS_BOUNCED] = TEXT_RATER_BOUNCED,
+                                           [RATING_IS_NOT_COUNTABLE] = TEXT_RATER_NOT_COUNTABLE,
+                                           [RATING_IS_DECLINED] = TEXT_RATER_DECLINED,
+                                           [RATING_IS_SILENT] = TEXT_RATER_SILENT,
+                                           [RATING_IS_EXPIRED] = TEXT_RATER_EXPIRED};
+    put(draft, "role", requirements_role_name(rater->role));
+    put(draft, "problem", problems[rater->state]);
+}
+
+/* ---- exam results: never the number of readers, and never a reader's own words.  SPEC 2.10 ---- */
+
+/* `score` is in hundredths.  `most` is 0 if no result arrived, `mark` is 0 if it is not known. */
+static void say_part(struct wf_buffer *out, const char *text, int32_t part, int32_t score,
+                     int32_t most, int32_t mark)
+{
+    wf_say(out, text, {"result", part == EXAM_PASSED ? TEXT_PASSED : TEXT_NOT_PASSED},
+           {"score", wf_hundredths(score, "", "")}, {"most", most ? wf_number(most) : ""},
+           {"mark", most && mark ? wf_number(mark) : ""});
+    if (!most && part != EXAM_PASSED)
+        wf_buffer_format(out, " %s", TEXT_PART_ABSENT);
+}
+
+static void put_parts(struct draft *draft)
+{
+    const struct application_exam *exam = &draft->state->exam;
+    const struct wf_edition *edition = edition_on(draft, exam->sitting_on);
+    int32_t percent = edition ? edition->exam_part2_pass_percent : 0;
+    /* The form's scoring rules decide part two.  The policy's mark is stated only if it explains the result. */
+    if ((exam->score_hundredths >= percent * exam->most) != (exam->part_two == EXAM_PASSED))
+        percent = 0;
+    say_part(&draft->text, TEXT_PART_ONE, exam->part_one, 100 * exam->correct, exam->items,
+             edition && exam->sat_one == exam->attempt ? edition->exam_part1_pass : 0);
+    wf_buffer_text(&draft->text, "\n");
+    say_part(&draft->text, TEXT_PART_TWO, exam->part_two, exam->score_hundredths, exam->most,
+             percent);
+    put_text(draft, "parts");
+}
+
+static void put_feedback(struct draft *draft)
+{
+    const struct application_exam *exam = &draft->state->exam;
+    const struct wf_exam_form *form =
+        draft->policy->forms ? wf_exam_form_named(draft->policy->forms, exam->form) : NULL;
+    for (int32_t i = 0; i < exam->criterion_count; i++) {
+        const struct application_criterion *criterion = &exam->criteria[i];
+        int32_t place = form ? wf_exam_criterion_find(form, criterion->id) : -1;
+        wf_say(next_item(draft), TEXT_CRITERION,
+               {"title", place >= 0 ? form->criteria[place].title : criterion->id},
+               {"score", wf_hundredths(criterion->hundredths, "", "")},
+               {"most", wf_number(criterion->most)});
+    }
+    put_text(draft, "criteria");
+    bool is_second = false; /* the comments may take two arguments */
+    for (int32_t i = 0; form && i < exam->comment_count; i++) {
+        int32_t place = wf_exam_comment_find(form, exam->comments[i].code);
+        if (place < 0)
+            continue;
+        const char *comment = form->comments[place].text;
+        if (!is_second && draft->text.length + strlen("\n- ") + strlen(comment) > VALUE_MAX) {
+            put_text(draft, "feedback");
+            is_second = true;
+        }
+        wf_buffer_text(next_item(draft), comment);
+    }
+    if (!is_second)
+        put_text(draft, "feedback");
+    put_text(draft, "feedback-more");
+}
+
+static void put_retake(struct draft *draft)
+{
+    const struct application_exam *exam = &draft->state->exam;
+    const struct wf_edition *edition = edition_on(draft, draft->today);
+    wf_say(&draft->text,
+           exam->part_one == EXAM_PASSED   ? TEXT_RETAKE_TWO
+           : exam->part_two == EXAM_PASSED ? TEXT_RETAKE_ONE
+                                           : TEXT_RETAKE_BOTH,
+           {"date", wf_day(application_locale(draft->policy, draft->state), exam->retake_from)});
+    put_text(draft, "next");
+    put_day(draft, "retake-until", draft->state->eligible_until);
+    if (edition && edition->exam_retake_notice_days > 0)
+        put(draft, "retake-notice",
+            wf_counted(edition->exam_retake_notice_days, TEXT_DAY, TEXT_DAYS));
+}
+
+/* Offers only the kinds of appeal that would still be accepted. */
+static void put_appeal(struct draft *draft)
+{
+    const struct application_exam *exam = &draft->state->exam;
+    int32_t days = draft->policy->keep_text_days;
+    wf_date last = days && exam->resolved_on != WF_NO_DATE ? exam->resolved_on + days : WF_NO_DATE;
+    bool clerical = !(exam->appeals >> APPEAL_CLERICAL & 1);
+    bool rescore =
+        !(exam->appeals >> APPEAL_RESCORE & 1) && (last == WF_NO_DATE || last >= draft->today);
+    if (exam->part_two != EXAM_NOT_PASSED || exam->resolution == 0)
+        return;
+    if (rescore) {
+        put(draft, "appeal", clerical ? TEXT_APPEAL_BOTH : TEXT_APPEAL_RESCORE);
+        wf_date expires = draft->state->eligible_until;
+        put_day(draft, "appeal-until",
+                expires != WF_NO_DATE && (last == WF_NO_DATE || expires < last) ? expires : last);
+    } else if (clerical) {
+        put(draft, "appeal", TEXT_APPEAL_CLERICAL);
+    }
+}
+
+static void put_exam(struct draft *draft)
+{
+    const struct application_exam *exam = &draft->state->exam;
+    bool passed = exam->part_one == EXAM_PASSED && exam->part_two == EXAM_PASSED;
+    put(draft, "result", passed ? TEXT_PASSED : TEXT_NOT_PASSED);
+    put_parts(draft);
+    put_feedback(draft);
+    if (passed) {
+        put(draft, "congratulations", TEXT_CONGRATULATIONS);
+        put(draft, "next", TEXT_EXAM_DONE);
+    } else {
+        put_retake(draft);
+        put_appeal(draft);
+    }
+}
+
+/* ---- each letter ---- */
+
+static void put_arguments(struct draft *draft, const struct application_effect *effect)
+{
+    const struct application_state *state = draft->state;
+    switch (effect->mail) {
+    case APPLICATION_MAIL_REGISTERED:
+        put_day(draft, "registered-on", state->registration.on);
+        put_day(draft, "draft-until", effect->day);
+        put_missing(draft);
+        put_next_review(draft);
+        break;
+    case APPLICATION_MAIL_CONFIRMATION:
+        put_day(draft, "registered-on", state->registration.on);
+        put_day(draft, "confirmed-on", effect->day);
+        put_state(draft);
+        break;
+    case APPLICATION_MAIL_RATER:
+        put_rater(draft, &state->raters[effect->index]);
+        break;
+    case APPLICATION_MAIL_SUBMITTED:
+        put_day(draft, "submitted-on", effect->day);
+        if (state->review_opens > draft->today)
+            put_day(draft, "review-on", state->review_opens);
+        break;
+    case APPLICATION_MAIL_MORE_INFORMATION:
+        put_sent_back(draft);
+        break;
+    case APPLICATION_MAIL_DEFERRED:
+        put_sent_back(draft);
+        put_next_review(draft);
+        break;
+    case APPLICATION_MAIL_EXAM_ELIGIBLE:
+        put_day(draft, "eligible-until", effect->day);
+        (void)put_reasons(draft);
+        break;
+    case APPLICATION_MAIL_EXAM_FEEDBACK:
+        put_exam(draft);
+        break;
+    case APPLICATION_MAIL_ENDORSED:
+        put_day(draft, "endorsed-on", effect->day);
+        (void)put_reasons(draft);
+        if (!effect->was_emerging) /* else renewals have been running since then */
+            put_day(draft, "renew-by", first_renewal(draft));
+        break;
+    case APPLICATION_MAIL_EMERGING:
+        put_day(draft, "endorsed-on", state->decided_on);
+        put_day(draft, "emerging-until", effect->day);
+        (void)put_reasons(draft);
+        put_missing(draft);
+        break;
+    case APPLICATION_MAIL_EMERGING_ENDED:
+        put_day(draft, "ended-on", effect->day);
+        put_missing(draft);
+        put_state(draft);
+        break;
+    case APPLICATION_MAIL_EXPIRED:
+        put_day(draft, "expired-on", effect->day);
+        put(draft, "why",
+            state->left.state == APPLICATION_REGISTERED ? TEXT_EXPIRED_DRAFT : TEXT_EXPIRED_EXAM);
+        break;
+    case APPLICATION_MAIL_WITHDRAWN:
+        put_day(draft, "withdrawn-on", draft->today);
+        break;
+    case APPLICATION_MAIL_REOPENED:
+        put_day(draft, "reopened-on", effect->day);
+        break;
+    case APPLICATION_MAIL_CORRECTED:
+        put_day(draft, "corrected-on", effect->day);
+        break;
+    case APPLICATION_MAIL_EXTENDED:
+        put_day(draft, "until", effect->day);
+        break;
+    case APPLICATION_MAIL_ADVISOR_ASSIGNED:
+    case APPLICATION_MAIL_ADVISOR_UPDATE:
+        put_state(draft);
+        break;
+    case APPLICATION_MAIL_ETHICS:
+    case APPLICATION_MAIL_COUNT:
+        break;
+    }
+}
+
+struct application_letter application_letter(const struct intake_policy *policy, const char *id,
+                                             const struct application_state *state,
+                                             const struct application_effect *effect, wf_time now)
+{
+    static const char *const templates[APPLICATION_MAIL_COUNT] = {
+#define X(symbol, name) name,
+        APPLICATION_MAILS(X)
+#undef X
+    };
+    const struct application_registration *registration = &state->registration;
+    struct draft draft = {.policy = policy,
+                          .association =
+                              wf_policy_association(policy->book, registration->association),
+                          .state = state,
+                          .now = now,
+                          .today = application_day(policy, state, now),
+                          .arguments = json_object()};
+    put(&draft, "application", id);
+    application_say_category(edition_on(&draft, draft.today), registration->category,
+                             registration->age_line, &draft.text);
+    put_text(&draft, "category");
+    json_member(draft.arguments, "age-line", json_age_line(registration->age_line));
+    put_arguments(&draft, effect);
+    wf_buffer_fini(&draft.text);
+    bool to_advisor = effect->mail == APPLICATION_MAIL_ADVISOR_ASSIGNED ||
+                      effect->mail == APPLICATION_MAIL_ADVISOR_UPDATE;
+    return (struct application_letter){.template_name = templates[effect->mail],
+                                       .to = to_advisor ? state->advisor : registration->person,
+                                       .about = effect->mail == APPLICATION_MAIL_RATER
+                                                    ? state->raters[effect->index].id
+                                                    : registration->person,
+                                       .arguments = draft.arguments};
+}

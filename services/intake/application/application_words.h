@@ -1,0 +1,31 @@
+/* application_words.h - an application in words: its story, what it waits for, and its letters. */
+#ifndef APPLICATION_WORDS_H
+#define APPLICATION_WORDS_H
+
+#include "application_core.h"
+#include "wf_bytes.h"
+
+#include <jansson.h>
+
+/* For wf_machine */
+const char *application_locale(const void *policy, const void *state);
+void application_say_event(const void *event, const char *locale, struct wf_buffer *out);
+void application_say_waiting(const void *policy, const void *state, struct wf_buffer *out);
+
+/* Appends "an Infant Family Specialist (IFS)", or the association's own name for it.  `edition` may be NULL. */
+void application_say_category(const struct wf_edition *edition, int32_t category, int32_t age_line,
+                              struct wf_buffer *out);
+/* Appends a reviewer's reason in words. */
+void application_say_reason(const char *code, struct wf_buffer *out);
+
+struct application_letter {
+    const char *template_name;
+    const char *to, *about; /* persons */
+    json_t *arguments;      /* an object of strings, which the caller owns */
+};
+/* The letter of an APPLICATION_MAIL effect, for the application `id` in its state after the step.  SPEC 7. */
+struct application_letter application_letter(const struct intake_policy *policy, const char *id,
+                                             const struct application_state *state,
+                                             const struct application_effect *effect, wf_time now);
+
+#endif

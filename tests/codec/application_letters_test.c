@@ -1,0 +1,171 @@
+/* links: intake_kit wf_intake wf_intake_core wf_courier wf_policy wf_wire wf_port wf_base PkgConfig::GLIB */
+/* Every letter of an application as its reader gets it, with the story's sentences beside it, against
+ * told/application_letters.txt.  TOLD_WRITE=1 writes that file: read the difference.  Intake SPEC 7. */
+#include "application_script.h"
+#include "application_words.h"
+#include "effect_core.h"
+#include "mail_template.h"
+#include "wf_locale.h"
+
+#include <check.h>
+#include <glib.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define GOLDEN WF_SOURCE_DIR "/tests/codec/told/application_letters.txt"
+#define QUARTERLY "register FA Quarter; ready; report 1 completed 0 r1 2027-03-01; lives US-QA"
+
+static const struct {
+    const char *given, *when;
+} scenes[] = {
+    {"", "register FS Quarter"},
+    {"register", "advisor a1"},
+    {"in under-review", "confirmation"},
+    {"register; rater r1 colleague; known r1", "report 1 declined"},
+    {"register; rater r1 teacher; known r1", "report 1 bounced"},
+    {QUARTERLY, "submit"},
+    {QUARTERLY "; advisor a1; waive r1; submit; assign; enrolled; @2026-04-02; tick",
+     "decide v1 defer 2026-04-02 training-short reference-reflection-low"},
+    {"register FA Late; ready; submit; assign; enrolled; @2026-06-02", "decide v1 approve"},
+    {"in under-review", "decide v1 approve"},
+    {"in endorsed", "undecide v1"},
+    {"register ERS; ready; submit; assign; enrolled", "decide v1 approve"},
+    {"in emerging; @2028-04-01", "tick"},
+    {"register MHM_P; ready; submit; assign; enrolled", "decide v1 approve"},
+    {"scoring", "result ex1 fail"},
+    {"failed two; appeal", "result ex1 fail 2"},
+    {"in exam-eligible; sit; part ex1 40; @2026-05-01", "tick"},
+    {"register; @2026-07-01", "tick"},
+    {"register", "extend 2026-09-30"},
+    {"register", "withdraw"},
+    {"in withdrawn", "reopen"},
+};
+
+static struct application_script script;
+static struct mail_templates *templates;
+
+/* Fills the template as the courier does, which takes exactly the arguments of the template's row. */
+static void write_letter(const struct application_effect *effect, struct wf_buffer *out)
+{
+    struct application_letter letter =
+        application_letter(&script.policy, "MA-1", &script.state, effect, script.now);
+    const struct mail_template *row = mail_template_find(templates, letter.template_name);
+    struct wf_value values[32] = {{"name", letter.to},
+                                  {"about_name", letter.about},
+                                  {"about-name-if-known", letter.about},
+                                  {"association-name", "Example Society"},
+                                  {"contact", "Pat Example at 555-0100"},
+                                  {"signature", "Pat Example"},
+                                  {"application-link", "https://portal.example/MA-1"},
+                                  {"registry-link", "https://registry.example"},
+                                  {"code-text", "(The Code of Ethics)"}};
+    char names[32][WF_PLACEHOLDER_MAX + 1], days[32][WF_LOCALE_DATE];
+    struct wf_buffer subject = {0}, body = {0};
+    size_t count = 0, taken = 0;
+    bool optional;
+    while (values[count].name)
+        count++;
+    for (const char *at = row->arguments;
+         mail_template_next_argument(&at, names[count], sizeof names[count], &optional); count++) {
+        const char *value = json_string_value(json_object_get(letter.arguments, names[count]));
+        wf_date day;
+        ck_assert_msg(value || optional, "%s lacks %s", row->name, names[count]);
+        taken += value != NULL;
+        if (value && wf_date_parse(value, &day))
+            value = wf_locale_date("en-US", day, days[count]);
+        values[count] = (struct wf_value){names[count], value};
+    }
+    ck_assert_msg(taken == json_object_size(letter.arguments),
+                  "%s has an argument that its row lacks", row->name);
+    mail_template_render(row, values, count, &subject, &body);
+    wf_buffer_format(out, "Subject: %s\n\n%s\n", wf_buffer_string(&subject),
+                     wf_buffer_string(&body));
+    wf_buffer_fini(&subject);
+    wf_buffer_fini(&body);
+    json_decref(letter.arguments);
+}
+
+START_TEST(letters_say_what_people_need)
+{
+    struct wf_buffer out = {0};
+    uint32_t seen = 0;
+    char *golden = NULL;
+    for (size_t i = 0; i < G_N_ELEMENTS(scenes); i++) {
+        struct application_event event;
+        application_script_reset(&script);
+        application_script_play(&script, scenes[i].given);
+        ck_assert(application_script_event(&script, scenes[i].when, &event));
+        application_script_step(&script, &event);
+        wf_buffer_format(&out, "==== %s | %s\n", scenes[i].given, scenes[i].when);
+        application_say_event(&event, "en-US", &out);
+        wf_buffer_text(&out, "\n");
+        application_say_waiting(&script.policy, &script.state, &out);
+        wf_buffer_text(&out, "\n\n");
+        for (int32_t e = 0; e < script.effects.count; e++) {
+            if (script.effects.list[e].kind != APPLICATION_MAIL)
+                continue;
+            seen |= 1u << script.effects.list[e].mail;
+            write_letter(&script.effects.list[e], &out);
+        }
+    }
+    if (getenv("TOLD_WRITE"))
+        ck_assert(g_file_set_contents(GOLDEN, wf_buffer_string(&out), -1, NULL));
+    ck_assert_msg(seen == (1u << APPLICATION_MAIL_COUNT) - 1, "a letter has no scene");
+    ck_assert(g_file_get_contents(GOLDEN, &golden, NULL, NULL));
+    ck_assert_msg(strcmp(golden, wf_buffer_string(&out)) == 0,
+                  "the letters differ: run with TOLD_WRITE=1, then git diff");
+    g_free(golden);
+    wf_buffer_fini(&out);
+}
+END_TEST
+
+/* Eight reviewers with eight long reasons each: the courier would refuse the whole list. */
+START_TEST(a_list_that_is_too_long_says_so)
+{
+    application_script_reset(&script);
+    application_script_play(&script, "in deferred");
+    script.state.reviewer_count = APPLICATION_REVIEWERS;
+    for (int i = 0; i < APPLICATION_REVIEWERS; i++) {
+        script.state.reviewers[i].enrolled = script.state.reviewers[0].enrolled;
+        for (int r = 0; r < APPLICATION_REASONS; r++)
+            (void)g_snprintf(script.state.reviewers[i].reasons[r], APPLICATION_CODE + 1,
+                             "%060d%dend", i, r);
+    }
+    struct application_effect effect = {.mail = APPLICATION_MAIL_DEFERRED};
+    json_t *arguments =
+        application_letter(&script.policy, "MA-1", &script.state, &effect, script.now).arguments;
+    const char *reasons = json_string_value(json_object_get(arguments, "reasons"));
+    ck_assert_uint_le(strlen(reasons), EFFECT_VALUE_MAX);
+    ck_assert_ptr_nonnull(strstr(reasons, "end\nThe full list is too long"));
+    json_decref(arguments);
+}
+END_TEST
+
+static void setup(void)
+{
+    struct wf_error error = {0};
+    ck_assert_msg(mail_templates_load(&templates, WF_SOURCE_DIR "/deploy/mail", &error) == 0, "%s",
+                  error.text);
+    application_script_open(&script);
+}
+
+static void teardown(void)
+{
+    application_script_close(&script);
+    mail_templates_free(&templates);
+}
+
+int main(void)
+{
+    Suite *suite = suite_create("application: letters");
+    TCase *tests = tcase_create("letters");
+    tcase_add_unchecked_fixture(tests, setup, teardown);
+    tcase_add_test(tests, letters_say_what_people_need);
+    tcase_add_test(tests, a_list_that_is_too_long_says_so);
+    suite_add_tcase(suite, tests);
+    SRunner *runner = srunner_create(suite);
+    srunner_run_all(runner, CK_NORMAL);
+    int failed = srunner_ntests_failed(runner);
+    srunner_free(runner);
+    return failed ? EXIT_FAILURE : EXIT_SUCCESS;
+}
