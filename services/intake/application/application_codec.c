@@ -1,4 +1,4 @@
-/* Stored fields of an application.  Numbers and names here are kept for ever. */
+/* The stored fields of an application.  Never change or reuse a number or a name. */
 #include "application_codec.h"
 
 #include "record_collection.h"
@@ -143,7 +143,7 @@ static const struct record_member reviewer[] = {
     REASONS(RECORD, 6, application_reviewer, reasons),
 };
 
-/* A held event: what all have, and behind number 16 what its kind has. */
+/* The fields of every held event.  Its content follows, from number 16 up. */
 static const struct record_member held[] = {
     RECORD(1, LONG, application_held, at),
     RECORD(2, LONG, application_held, happened),

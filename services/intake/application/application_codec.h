@@ -12,10 +12,10 @@
 int application_read(const struct wf_fields *fields, void *state, struct wf_error *error);
 void application_write(const void *state, struct wf_fields *fields);
 
-/* Public name of an event of a portal; `entry` is the kind of an entry, else 0. */
+/* The public type of a portal's event.  `entry` is the kind of entry, or 0. */
 const char *application_event_type(enum application_event_id kind, uint8_t entry);
 
-/* Payload -> event (wf_handler.decode): the meta is filled in already and names the message. */
+/* wf_handler.decode.  The event's meta is already filled in and names the message. */
 int application_decode(void *service, const ProtobufCMessage *payload, void *event,
                        struct wf_error *error);
 

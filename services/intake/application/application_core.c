@@ -54,7 +54,7 @@ const char *application_event_name(enum application_event_id event)
     return "";
 }
 
-/* ---- what rules share ---- */
+/* ---- helpers for rules ---- */
 
 struct application_effect *application_push(struct application_work *work,
                                             enum application_effect_id kind)
@@ -183,7 +183,7 @@ void application_end(struct application_work *work, enum application_state_id st
     application_enter(work, state);
 }
 
-/* ---- refusals and nothing ---- */
+/* ---- rules that refuse or ignore ---- */
 
 struct wf_verdict application_rule_nothing_new(struct application_work *work)
 {
@@ -207,7 +207,7 @@ REFUSING(ended, ENDED)
 
 /* ---- held events, SPEC 2.2 ---- */
 
-/* An all-zero state means 1 January 1970 wherever it has a date. */
+/* In a zeroed state, every date would be January 1, 1970. */
 static void forget_dates(struct application_state *state)
 {
     state->submitted_on = WF_NO_DATE;
@@ -287,7 +287,7 @@ struct wf_verdict application_rule_tick_held(struct application_work *work)
     return wf_applied();
 }
 
-/* In the order of their arrival; what one refuses does not stop the next. */
+/* Applies held events in order of arrival.  A refused one does not stop the rest. */
 static void apply_held(struct application_work *work)
 {
     const struct application_event *registration = work->event;
@@ -429,13 +429,13 @@ struct wf_verdict application_rule_confirmation(struct application_work *work)
     struct application_effect *effect = application_push(work, APPLICATION_TELL);
     effect->outcome = INTAKE_OUTCOME_CONFIRMED;
     effect->day = application_today(work);
-    if (!is_portal) /* an operator's act is no event of the portal */
+    if (!is_portal) /* no portal event caused it */
         memset(effect->event, 0, sizeof effect->event);
     application_mail(work, APPLICATION_MAIL_CONFIRMATION, application_today(work));
     return wf_applied();
 }
 
-/* Before the registration an operator finds nothing to confirm; a portal's event waits for it. */
+/* Before the registration, a portal's request is held and an operator's is refused. */
 struct wf_verdict application_rule_confirmation_early(struct application_work *work)
 {
     if (strncmp(work->event->meta.actor, "operator/", 9) == 0)
@@ -455,7 +455,7 @@ static void tell_end(struct application_work *work, enum intake_outcome outcome,
     application_mail(work, mail, day);
 }
 
-/* It may come back: SPEC 2.12. */
+/* A withdrawn or expired application can be reopened where it left off.  SPEC 2.12 */
 static void remember_where_it_was(struct application_work *work)
 {
     struct application_left *left = &work->after->left;
@@ -491,7 +491,7 @@ struct wf_verdict application_rule_expiry(struct application_work *work)
 static bool is_of_other_portal(const struct application_work *work)
 {
     const char *actor = work->event->meta.actor;
-    bool is_operator = strncmp(actor, "operator/", 9) == 0; /* messages.def says what those may */
+    bool is_operator = strncmp(actor, "operator/", 9) == 0; /* limited by messages.def */
     return actor[0] && !is_operator && work->after->portal[0] &&
            strcmp(actor, work->after->portal) != 0;
 }
@@ -568,7 +568,7 @@ bool application_holds(const void *state, const char **broken)
     HOLDS(!states[a->state].final || !a->emerging, "an ended application is emerging no longer")
     for (int32_t i = 0; i < a->reviewer_count; i++)
         HOLDS(a->reviewers[i].withdrawn || !application_is_rater(a, a->reviewers[i].id),
-              "nobody reviews whom she rates")
+              "a reviewer is not also a rater")
 #undef HOLDS
     return true;
 }

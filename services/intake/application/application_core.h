@@ -15,14 +15,14 @@ enum {
     APPLICATION_FEES = 24,
     APPLICATION_RATERS = 12,
     APPLICATION_REVIEWERS = 8,
-    APPLICATION_PROVIDERS = 24,  /* persons who gave RSC or supervised work */
-    APPLICATION_SPANS = 256,     /* endorsements of all persons of the file */
+    APPLICATION_PROVIDERS = 24,  /* people who provided RSC or supervised work */
+    APPLICATION_SPANS = 256,     /* endorsements of everyone on the application */
     APPLICATION_FACT_SPANS = 24, /* of one person */
     APPLICATION_REASONS = 8,     /* codes of one decision */
     APPLICATION_CODE = 64,       /* bytes of such a code, and of a version */
     APPLICATION_EXCEPTIONS = 24,
-    APPLICATION_SENTENCE = 200, /* bytes of what somebody gives as the reason of a correction */
-    APPLICATION_EFFECTS = 256   /* the most is a registration that 64 held events follow */
+    APPLICATION_SENTENCE = 200, /* bytes in the reason for a correction */
+    APPLICATION_EFFECTS = 256   /* worst case: a registration with 64 held events */
 };
 
 enum application_state_id {
@@ -109,7 +109,7 @@ struct application_exam {
     char id[WF_ID_MAX + 1];
     wf_date sitting_on;
     int32_t part_one, part_two; /* enum exam_part_state */
-    int32_t sat_one;            /* attempt that part one is of */
+    int32_t sat_one;            /* the attempt in which part one was taken */
     int32_t correct, items;
     char paper[EXAM_HANDLE + 1]; /* handle of the attempt's essays; empty: none */
     char form[EXAM_FORM + 1];
@@ -150,9 +150,9 @@ struct application_rater {
     bool vetted;
     wf_date vetted_until; /* WF_NO_DATE: no end */
     bool waived;
-    bool asked;    /* reference has the request: the person knows of it */
-    bool replaced; /* or cancelled by the end of the application */
-    bool closed;   /* by that end, and nobody answered: asked again if the application comes back */
+    bool asked;    /* the request has gone to endorse-reference */
+    bool replaced; /* or canceled because the application ended */
+    bool closed;   /* canceled by that end; asked again if the application reopens */
     int32_t state; /* RATING_IS_... */
     int32_t not_enough_information;
     bool recommended;
@@ -161,7 +161,7 @@ struct application_rater {
     wf_time valid_until;         /* 0: no end */
     char kept_by[WF_ID_MAX + 1]; /* received elsewhere: who has the form; empty: asked for here */
 };
-/* What was said of a rater who is not named yet. */
+/* A waiver or vetting that arrived before its rater was named. */
 struct application_foretold {
     char rater[WF_ID_MAX + 1];
     bool waived, vetted;
@@ -178,14 +178,14 @@ struct application_reviewer {
 
 struct application_provider {
     char id[WF_ID_MAX + 1];
-    bool known; /* the person has answered */
+    bool known; /* their record has answered */
 };
-/* Somebody of the file was endorsed, or vetted, from a day to a day. */
+/* A period in which someone on the application was endorsed or vetted. */
 struct application_span {
     char person[WF_ID_MAX + 1];
     char association[32];
     int32_t category, age_line; /* category 0: vetted, not endorsed */
-    wf_date from, until;        /* until: the last day; WF_NO_DATE: it goes on */
+    wf_date from, until;        /* until: the last day; WF_NO_DATE: ongoing */
 };
 
 struct application_registration {
@@ -194,8 +194,8 @@ struct application_registration {
     int32_t category;
     int32_t age_line;
     wf_date on;
-    char transfer_from[32]; /* association; empty: an application of its own */
-    bool returning;         /* with the old file, after a lapse.  SPEC 2.14 */
+    char transfer_from[32]; /* an association; empty: not a transfer */
+    bool returning;         /* a reinstatement after a lapse.  SPEC 2.14 */
     bool imported;          /* began elsewhere: no letters until it is submitted here */
     int32_t sector;         /* 0: not given */
     char discipline[APPLICATION_CODE + 1];
@@ -209,12 +209,12 @@ struct application_facts { /* from a person; the role says which members matter 
     char country[3];
     bool enrolled;
     wf_date enrolled_until;      /* WF_NO_DATE: no end */
-    char earlier[WF_ID_MAX + 1]; /* application that was open at the association before; or empty */
+    char earlier[WF_ID_MAX + 1]; /* their earlier open application there, or empty */
     int32_t span_count;
     struct application_span spans[APPLICATION_FACT_SPANS];
 };
 
-/* What an event says beyond its meta; the kind tells which member holds. */
+/* An event's content.  Its kind says which member is valid. */
 union application_content {
     struct application_registration registration;
     struct application_entry entry; /* ENTRY; ENTRY_WITHDRAWN: only the id */
@@ -245,7 +245,7 @@ union application_content {
         char template_name[APPLICATION_CODE + 1];
         char detail[APPLICATION_CODE + 1];
         char letter[WF_ID_MAX + 1]; /* its effect id */
-        int32_t days;               /* so many days late */
+        int32_t days;               /* how late it left */
     } mail;
     struct application_sitting {
         char exam[WF_ID_MAX + 1];
@@ -263,7 +263,7 @@ union application_content {
         bool form_known;
         uint32_t form_categories; /* one bit for each */
         int32_t answers, prompts;
-        /* The sealed answers; they live as long as the event, and never come into a state. */
+        /* The sealed answers.  They live as long as the event and never enter the state. */
         const uint8_t *sealed;
         size_t sealed_size;
     } essay;
@@ -301,7 +301,7 @@ struct application_held {
     union application_content is;
 };
 
-/* The last time that was given beyond the rules. */
+/* The latest extension of a deadline. */
 struct application_extension {
     wf_date until;
     char reason[APPLICATION_SENTENCE + 1];
@@ -314,11 +314,11 @@ struct application_left {
     bool emerging;
 };
 
-/* What was submitted and is short: judged again with each fact, until it is enough.  SPEC 2.5 */
+/* An incomplete submission.  Each new fact has it judged again, until it is complete.  SPEC 2.5 */
 struct application_form {
-    char event[WF_ID_MAX + 1]; /* the portal's event that brought it; empty: none waits */
+    char event[WF_ID_MAX + 1]; /* the submitting event; empty: no submission is waiting */
     wf_date on;
-    wf_time tell_by; /* the portal hears by then that it is short; 0: it has heard */
+    wf_time tell_by; /* when to report it as incomplete at the latest; 0: reported */
     bool amends;
 };
 
@@ -326,15 +326,15 @@ struct application_state {
     enum application_state_id state;
     char portal[WF_ID_MAX + 1]; /* owner, as actor: "portal/<id>" */
     struct application_registration registration;
-    char edition[16]; /* that judged last */
+    char edition[16]; /* of the latest judgement */
     wf_time since;    /* of the state */
     wf_time due;      /* 0 and WF_NEVER: none */
     int32_t round;    /* of review; 0 before the first submission */
-    bool split;       /* told in this round */
+    bool split;       /* the reviewers disagreed in this round */
     wf_date submitted_on, decided_on, eligible_until;
-    wf_date review_opens;   /* of the submission in hand; WF_NO_DATE: none */
-    bool partial;           /* submitted with what an emerging endorsement may lack */
-    bool emerging;          /* granted so; SPEC 2.8 */
+    wf_date review_opens;   /* for the current submission; WF_NO_DATE: none */
+    bool partial;           /* complete only for emerging status */
+    bool emerging;          /* has emerging status.  SPEC 2.8 */
     wf_date emerging_until; /* its last day; WF_NO_DATE: no end */
     wf_time emerging_ends;  /* 0: none */
     char advisor[WF_ID_MAX + 1];
@@ -347,16 +347,14 @@ struct application_state {
     char region[12];
     char country[3];
     char earlier[WF_ID_MAX + 1]; /* the person's application that must end first; or empty */
-    wf_date
-        earlier_ended; /* the day on which that one was heard to have ended; WF_NO_DATE: there was none */
+    wf_date earlier_ended;       /* when that one's end was reported; WF_NO_DATE: there was none */
     int32_t amendments;
     struct application_form form;
-    bool
-        recheck; /* what the accepted submission stood on was taken back: an approval judges it again */
+    bool recheck; /* evidence was taken back after the submission: judge again at approval */
     struct application_left left;
     struct application_extension extension;
     char late_letter[WF_ID_MAX + 1]; /* it announces a deadline and has not left; "": none */
-    wf_time late_ends;               /* that deadline: it waits */
+    wf_time late_ends;               /* that deadline, which is on hold */
     struct application_exam exam;
     int32_t entry_count, transcript_count, fee_count, rater_count, reviewer_count, held_count;
     int32_t provider_count, span_count, exception_count, foretold_count;
@@ -381,10 +379,10 @@ enum application_effect_id {
     APPLICATION_CHANGE_WAIVER, /* index */
     APPLICATION_CANCEL_RATER,  /* index, reason text by `cause` */
     APPLICATION_LINK,          /* role, index, ended */
-    APPLICATION_GRANT,         /* emerging or whole, as the state says */
-    APPLICATION_ARCHIVE,       /* of what was granted emerging */
+    APPLICATION_GRANT,         /* emerging or full, as the state says */
+    APPLICATION_ARCHIVE,       /* ends emerging status */
     APPLICATION_UNGRANT,       /* day: of the endorsement that was a mistake */
-    APPLICATION_PAPER,         /* the essays in hand become a paper */
+    APPLICATION_PAPER,         /* the event's essays become a paper */
     APPLICATION_PAPER_APPEAL,  /* index: kind */
     APPLICATION_PAPER_END,
     APPLICATION_MAIL /* mail */
@@ -434,11 +432,11 @@ struct application_effect {
     wf_time until;              /* TELL of a held event */
     wf_date day;                /* MAIL and TELL: the day they name; WF_NO_DATE: none */
     char event[WF_ID_MAX + 1];  /* the portal's event that led to it; empty: none */
-    char portal[WF_ID_MAX + 1]; /* TELL to somebody else than the owner; empty: the owner */
+    char portal[WF_ID_MAX + 1]; /* TELL to another portal; empty: the owner */
 };
 struct application_effects {
     int32_t count;
-    bool overflow; /* more than fit: our mistake, the plan refuses to carry it out */
+    bool overflow; /* a bug; the plan refuses to run */
     struct application_effect list[APPLICATION_EFFECTS];
 };
 
@@ -449,7 +447,7 @@ bool application_holds(const void *state, const char **broken);
 
 const char *application_state_name(enum application_state_id state);
 bool application_state_is_final(enum application_state_id state);
-/* Who is asked about, and what: an endorsement in one of the categories (bits; 0: any) through all of a time. */
+/* Was the person endorsed in one of the categories (bits; 0: any) for the whole period? */
 struct application_asked {
     const char *person;
     const char *association; /* NULL: anywhere in the network */
@@ -461,7 +459,7 @@ bool application_was_endorsed(const struct application_state *state,
                               const struct application_asked *asked);
 bool application_was_vetted(const struct application_state *state, const char *person, wf_date from,
                             wf_date until);
-/* Whether anything is known of the person's endorsements, of whatever time. */
+/* Whether the person's record has any endorsement, past or present. */
 bool application_has_history(const struct application_state *state, const char *person);
 /* The association's date at an instant; the UTC date if the association has left the policy folder. */
 wf_date application_day(const struct intake_policy *policy, const struct application_state *state,

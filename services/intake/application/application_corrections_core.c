@@ -1,4 +1,5 @@
-/* Corrections: what was told by mistake is taken back, and all is as if it had not been told.  SPEC 2.12. */
+/* Corrections undo a mistake as if it had never been reported (SPEC 2.12).  Exceptions and extensions record
+ * what staff decided beyond the rules (SPEC 2.13). */
 #include "application_rules.h"
 
 #include "application_judge.h"
@@ -28,7 +29,7 @@ static bool is_reviewed(const struct application_state *state)
     return state->state == APPLICATION_SUBMITTED || state->state == APPLICATION_UNDER_REVIEW;
 }
 
-/* The same payment may be told again, with other content. */
+/* Afterward the same payment ID can be reported again with other details. */
 struct wf_verdict application_rule_fee_withdrawn(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -44,7 +45,7 @@ struct wf_verdict application_rule_fee_withdrawn(struct application_work *work)
     return wf_applied();
 }
 
-/* A refund is no mistake: the payment goes on to count. */
+/* A refund is a new fact, not a mistake, so the payment still counts. */
 struct wf_verdict application_rule_fee_refunded(struct application_work *work)
 {
     const struct application_correction *refund = &work->event->is.correction;
@@ -64,7 +65,7 @@ struct wf_verdict application_rule_fee_refunded(struct application_work *work)
     return wf_applied();
 }
 
-/* ---- an application that comes back ---- */
+/* ---- reopening ---- */
 
 void application_come_back(struct application_work *work)
 {
@@ -83,7 +84,7 @@ void application_come_back(struct application_work *work)
     application_ask_again(work);
 }
 
-/* What older releases withdrew does not say where it was. */
+/* Data format 1 does not store the state before a withdrawal, so it is inferred. */
 static enum application_state_id state_left(const struct application_state *state)
 {
     if (state->left.state != APPLICATION_NONE)
@@ -93,7 +94,7 @@ static enum application_state_id state_left(const struct application_state *stat
     return state->round > 0 ? APPLICATION_UNDER_REVIEW : APPLICATION_REGISTERED;
 }
 
-/* The days that it was away do not count against the applicant. */
+/* The days on which it was closed do not count against the applicant. */
 static void restore(struct application_work *work, struct application_left left, wf_date days)
 {
     struct application_state *after = work->after;
@@ -114,7 +115,7 @@ static void restore(struct application_work *work, struct application_left left,
     application_push(work, APPLICATION_GRANT)->day = after->decided_on;
 }
 
-/* The key of its essays is gone: they are handed in again. */
+/* Closing destroyed the essays' key, so they must be submitted again. */
 static void forget_paper(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
@@ -208,7 +209,7 @@ struct wf_verdict application_rule_exception_withdrawn(struct application_work *
 
 /* ---- more time, SPEC 2.13 ---- */
 
-/* What runs out next, and until when; WF_NO_DATE: nothing does. */
+/* The last day of the next deadline; WF_NO_DATE: there is none. */
 static wf_date last_day(const struct application_work *work)
 {
     const struct application_state *after = work->after;
@@ -255,7 +256,7 @@ struct wf_verdict application_rule_extension(struct application_work *work)
     return wf_applied();
 }
 
-/* It was over already: it goes on where it was. */
+/* An extension reopens an expired application where it left off. */
 struct wf_verdict application_rule_extension_late(struct application_work *work)
 {
     if (work->event->is.correction.on < application_today(work))
@@ -267,7 +268,7 @@ struct wf_verdict application_rule_extension_late(struct application_work *work)
 
 /* ---- decisions ---- */
 
-/* Ended or with its exam before it, it is under review again. */
+/* Puts a decided application back under review and revokes any grant. */
 void application_undecide(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -303,7 +304,7 @@ struct wf_verdict application_rule_decision_withdrawn(struct application_work *w
     application_corrected(work);
     if (after->state != APPLICATION_UNDER_REVIEW) {
         if (application_mind(work) == mind)
-            return wf_applied(); /* the others decided so too */
+            return wf_applied(); /* the other reviewers reach the same result */
         application_undecide(work);
         application_mail(work, APPLICATION_MAIL_CORRECTED, application_today(work));
     }

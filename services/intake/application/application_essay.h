@@ -12,7 +12,7 @@
 /* wf_handler.seal: the same message with the answers sealed under the key of a new handle. */
 int application_seal_essay(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
                            struct wf_buffer *kept, struct wf_error *error);
-/* wf_domain.discard: of an essay, the key of its handle is destroyed. */
+/* wf_domain.discard: destroys the key of an essay that was not accepted. */
 void application_discard_essay(void *service, enum wf_message message, struct wf_bytes kept);
 /* wf_handler.decode */
 int application_decode_essay(void *service, const ProtobufCMessage *payload, void *event,

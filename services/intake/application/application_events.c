@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-/* The core has numbers of its own so that it needs no generated code; here they meet. */
+/* The core has its own constants so that it needs no generated code.  They must match the protocol. */
 #define SAME(ours, theirs)                                                                         \
     _Static_assert((int)(ours) == (int)ENDORSE__V1__##theirs, "the protocol has other numbers")
 SAME(FEE_KIND_REGISTRATION, FEE_KIND__FEE_REGISTRATION);
@@ -342,7 +342,7 @@ DECODING(part_withdrawn, ExamPartWithdrawn)
     is->correction.part = from->part;
     is->correction.on = WF_NO_DATE;
 }
-/* Judgement: what is decided beyond the rules, why, and by whom. */
+/* Extensions and exceptions: what was decided, why, and by whom. */
 DECODING(extended, TimeExtended)
 {
     PAYLOAD_DATE(reader, is->correction.on, from, until_on);
@@ -364,7 +364,7 @@ DECODING(exception_withdrawn, ExceptionWithdrawn)
     is->correction.on = WF_NO_DATE;
 }
 
-/* What says nothing beyond its kind. */
+/* For events without content. */
 static void decode_nothing(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                            struct application_event *event)
 {

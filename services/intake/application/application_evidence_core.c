@@ -25,7 +25,7 @@ static int32_t find_entry(const struct application_state *state, const char *id)
     return -1;
 }
 
-/* What no portal can mean.  A year of full-time work is the most that one training can have. */
+/* Limits that catch typing errors.  One training cannot exceed a year of full-time work. */
 enum { DAY_HUNDREDTHS = 24 * 100, TRAINING_MOST = 2080 * 100 };
 
 static bool has_impossible_hours(const struct application_entry *entry)
@@ -56,7 +56,7 @@ static enum application_reason_id doubt_entry(struct application_work *work,
     return application_add_provider(work, entry->provider, true);
 }
 
-/* What was there on the day of the submission belongs to it, whenever it arrives. */
+/* An entry dated on or before the submission belongs to it, however late it arrives. */
 struct wf_verdict application_rule_entry_late(struct application_work *work)
 {
     const struct application_entry *entry = &work->event->is.entry;
@@ -154,7 +154,8 @@ struct wf_verdict application_rule_fee(struct application_work *work)
     return wf_applied();
 }
 
-/* The earliest signature stays, for it counts for more forms; one that does not count makes room for any. */
+/* Keeps the earliest signature, because it covers more submission dates.  Any signature replaces one that does
+ * not count. */
 static struct wf_verdict sign(struct application_work *work,
                               char version[static APPLICATION_CODE + 1], wf_date *on, bool counted,
                               bool counts)

@@ -40,7 +40,7 @@ static enum application_reason_id may_sit(const struct application_work *work,
     return APPLICATION_REASON_NONE;
 }
 
-/* What was passed stays passed; what is sat again is open.  SPEC 2.10, carry-forward. */
+/* A passed part carries forward; only the parts being retaken are reopened.  SPEC 2.10 */
 static void begin_attempt(struct application_exam *exam)
 {
     int32_t parts = exam->step == EXAM_FAILED ? exam->retake_parts : BOTH_PARTS;
@@ -116,7 +116,7 @@ static void endorse(struct application_work *work)
     application_endorse(work, today);
 }
 
-/* Both parts known: endorsed, or eligible again after the wait. */
+/* Once both parts have a result, the applicant is endorsed or waits for a retake. */
 static void decide(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
@@ -136,7 +136,7 @@ static bool is_waited_for(const struct application_exam *exam)
     return exam->part_one == EXAM_OPEN || (exam->part_two == EXAM_OPEN && !exam->paper[0]);
 }
 
-/* What the portal still owes has a day; what is with the readers has none of ours. */
+/* Results that the portal still owes have a deadline.  A paper with the readers has none here. */
 static void begin_scoring(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
@@ -206,7 +206,7 @@ struct wf_verdict application_rule_exam_part(struct application_work *work)
     return wf_applied();
 }
 
-/* The attempt waits for the right result; what the wrong one led to is taken back.  SPEC 2.12 */
+/* Undoes what the wrong result caused and waits for the right one.  SPEC 2.12 */
 struct wf_verdict application_rule_part_withdrawn(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -269,7 +269,7 @@ struct wf_verdict application_rule_exam_essay(struct application_work *work)
     return wf_applied();
 }
 
-/* A later resolution is that of an appeal: it never takes back what was passed. */
+/* A later resolution comes from an appeal, which never turns a pass into a fail. */
 struct wf_verdict application_rule_paper_result(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
@@ -337,7 +337,7 @@ struct wf_verdict application_rule_exam_retake(struct application_work *work)
     return wf_applied();
 }
 
-/* exam keeps the text a week longer, so that what is accepted here finds it. */
+/* endorse-exam keeps the text a week longer, so an appeal accepted here still finds it. */
 static bool is_text_gone(const struct application_work *work)
 {
     wf_date resolved_on = work->after->exam.resolved_on;

@@ -1,4 +1,4 @@
-/* The exam of an application: what goes to its paper, and what the portal hears.  SPEC 2.10. */
+/* An application's exam: messages to its paper and outcomes for the portal.  SPEC 2.10. */
 #include "application_exam_plan.h"
 
 #include "telling.h"
@@ -32,7 +32,7 @@ static void add_person(struct people *people, const char *id, Endorse__V1__Paper
     people->list[people->count++] = row;
 }
 
-/* Of every round, replaced and withdrawn ones too: whoever once knew the file is kept away. */
+/* Includes replaced raters and withdrawn reviewers: no one who knew the application may read its paper. */
 static void collect_people(struct people *people, const struct application_state *state)
 {
     for (int32_t i = 0; i < state->rater_count; i++)

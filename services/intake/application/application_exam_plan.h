@@ -9,7 +9,7 @@
 
 #include <jansson.h>
 
-/* The essays of the event in hand become a paper of their own. */
+/* Turns the event's essays into a paper. */
 void application_send_paper(struct wf_plan *plan, const struct application_state *after,
                             const struct application_event *event);
 void application_appeal_paper(struct wf_plan *plan, const struct application_state *after,

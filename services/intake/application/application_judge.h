@@ -1,18 +1,18 @@
-/* application_judge.h - what a submission would be answered now: for refusals and for the
- * operator's view. Pure. */
+/* application_judge.h - judges an application without changing it, for refusals, letters, and operators.
+ * Pure. */
 #ifndef APPLICATION_JUDGE_H
 #define APPLICATION_JUDGE_H
 
 #include "requirements_core.h"
 
-/* Fills the list as a submission of today would be judged.  false: no rules are known for the application. */
+/* Judges it as if it were submitted today.  False: no rules are known for it. */
 bool application_judge(const struct intake_policy *policy, const struct application_state *state,
                        wf_time now, struct requirement_list *list);
-/* The same of a submission of that day; WF_NO_DATE: today. */
+/* The same for another day; WF_NO_DATE: today. */
 bool application_judge_on(const struct intake_policy *policy, const struct application_state *state,
                           wf_date on, wf_time now, struct requirement_list *list);
 
-/* Not before the registration, nor before what was submitted last. */
+/* A submission cannot be dated before the registration or the previous submission. */
 wf_date application_earliest_submission(const struct application_state *state);
 
 /* The decisions of the round that count. */
@@ -22,7 +22,7 @@ struct application_tally {
     wf_date last; /* the day of the latest; WF_NO_DATE: none */
 };
 struct application_tally application_count_decisions(const struct application_state *state);
-/* It stands in the round and counts. */
+/* The reviewer is assigned and enrolled, and has decided in this round. */
 bool application_decision_counts(const struct application_reviewer *reviewer);
 
 #endif

@@ -63,7 +63,7 @@ bool application_waits_for_letter(const struct application_state *state, wf_time
     return state->late_letter[0] && ends == state->late_ends;
 }
 
-/* What runs out for the applicant, as the letter said; 0: nothing that it named runs any more. */
+/* The deadline that the letter announced; 0: it no longer applies. */
 static wf_time announced(const struct application_state *state, const char *template_name)
 {
     static const struct {
@@ -113,7 +113,7 @@ static struct wf_verdict wait_for_letter(struct application_work *work)
     return wf_applied();
 }
 
-/* True: something is given back, or waits no more. */
+/* True if days were given back or a hold was lifted. */
 static bool letter_is_settled(struct application_work *work)
 {
     const struct application_mail *mail = &work->event->is.mail;
@@ -131,8 +131,8 @@ static bool letter_is_settled(struct application_work *work)
     return is_awaited || (runs && mail->days > 0);
 }
 
-/* A mail that left needs no word; one that cannot reach its person does.  Mail to raters is
- * reference's business and comes as a rating report. */
+/* The portal hears only of letters that failed.  Letters to raters belong to endorse-reference, which sends a
+ * rating report instead. */
 struct wf_verdict application_rule_mail_reported(struct application_work *work)
 {
     int32_t state = work->event->is.mail.state;

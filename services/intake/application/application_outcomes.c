@@ -93,7 +93,7 @@ static void say_what_is_right(const struct asking *asking, enum application_reas
         (void)snprintf(right, RIGHT, "%s", wf_policy_edition(association, today)->currency);
 }
 
-/* Reasons that one field is to blame for; `field`: NULL for the day of the event. */
+/* Refusals that one field causes.  A NULL field means the event's date. */
 static const struct blame {
     enum application_reason_id reason;
     const char *field, *text;
@@ -311,7 +311,7 @@ static void say_reasons(json_t *data, const struct intake_policy *policy,
     json_member(data, "decisions", decisions_json(state));
 }
 
-/* Reviewers approved, but the rules of that day want more. */
+/* The reviewers approved, but the rules of that day require more. */
 static void say_what_is_short(json_t *data, const struct intake_policy *policy,
                               const struct application_state *state, wf_time now)
 {
@@ -357,7 +357,7 @@ static json_t *held(const struct application_effect *effect, const struct applic
     return data;
 }
 
-/* Approved: on what strength, and which rule says what follows. */
+/* The basis of an approval, and the rule that sets the next step. */
 static json_t *approved(const struct intake_policy *policy, const struct application_state *state,
                         const char *key)
 {
@@ -413,7 +413,7 @@ static json_t *emerging_ended(const struct application_effect *effect)
     return data;
 }
 
-/* Dated, so that it can stand for the mail where a portal shows it. */
+/* Dated, so that a portal can show it in place of the letter. */
 static json_t *confirmed(const struct application_state *state,
                          const struct application_effect *effect)
 {
@@ -439,12 +439,12 @@ static void say_why(json_t *data, const struct application_event *event)
         json_member(data, "decidedBy", json_string(by));
 }
 
-/* A correction, or what somebody decided beyond the rules: where the application is now, and what it has. */
+/* After a correction, exception, or extension: the application's state and requirements now. */
 static json_t *corrected(const struct intake_policy *policy, const struct application_state *state,
                          const struct application_effect *effect,
                          const struct application_event *event, wf_time now)
 {
-    /* Else it was held, and its portal knows the reason. */
+    /* A held event is no longer at hand, but its portal knows the reason. */
     bool in_hand = event && event->kind == effect->about;
     struct requirement_list list;
     json_t *data = json_object();

@@ -6,23 +6,23 @@
 
 #include <jansson.h>
 
-/* Of an outcome that an effect tells; a new object.  `state` is the state after. */
+/* The data of an effect's outcome, as a new object.  `state` is the state after the step. */
 json_t *application_outcome(const struct intake_policy *policy,
                             const struct application_state *state,
                             const struct application_effect *effect,
                             const struct application_event *event, wf_time now);
-/* Of an event that was refused or changed nothing: reason, about, entry and event of the effect say which and why;
- * `type` is its public name.  Where a form is incomplete, `day` is the form's. */
+/* The data for an event that was refused or changed nothing.  The effect says which event and why; `type` is
+ * its public type.  For an incomplete submission, the effect's day is the submission's. */
 json_t *application_answer(const struct intake_policy *policy,
                            const struct application_state *state,
                            const struct application_effect *effect, const char *type, wf_time now);
-/* All that an applicant may hear of a rating that led to a decision, where she may not hear more. */
+/* Stands in for any reason about a rating that the applicant may not see. */
 #define REASON_RATING "reference-rating"
 bool application_waived_any(const struct application_state *state);
-/* Codes of the counting decisions that moved it on, each once. */
+/* The reason codes of the decisions that count, without duplicates. */
 json_t *application_decision_reasons(const struct application_state *state);
-/* Those of them that the applicant may hear.  What the codes say of a rating ("reference-...") is told only after
- * a deferral because of it, where the association discloses it, to an applicant who waived no rating; else it is
+/* The reasons that the applicant may see.  Codes about a rating ("reference-...") are disclosed only after a
+ * deferral, if the policy allows it and the applicant waived no rating.  Otherwise they become
  * "reference-rating" and *withheld (may be NULL) is set.  SPEC 2.4. */
 json_t *application_told_reasons(const struct intake_policy *policy,
                                  const struct application_state *state, bool *withheld);

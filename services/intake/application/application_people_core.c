@@ -1,4 +1,4 @@
-/* The people of an application: what their own records say of them.  SPEC 2.9. */
+/* Facts from the records of the people on an application.  SPEC 2.9. */
 #include "application_rules.h"
 
 #include <string.h>
@@ -18,7 +18,7 @@ static bool is_asked_for(const struct application_span *span, const struct appli
            (asked->age_line == 0 || span->age_line == asked->age_line);
 }
 
-/* How far, from a day on, endorsements that follow each other without a gap reach; WF_NO_DATE: nowhere. */
+/* The latest last day of any matching endorsement that covers `day`; WF_NO_DATE: none does. */
 static wf_date reach(const struct application_state *state, const struct application_asked *asked,
                      wf_date day)
 {
@@ -146,7 +146,7 @@ static struct wf_verdict provider_facts(struct application_work *work)
     return news ? wf_applied() : wf_ignored();
 }
 
-/* ---- what persons say ---- */
+/* ---- facts by role ---- */
 
 static struct wf_verdict applicant_facts(struct application_work *work)
 {

@@ -1,4 +1,4 @@
-/* What a decision of the application sends.  SPEC 2. */
+/* Turns an application's effects into messages.  SPEC 2. */
 #include "application_plan.h"
 
 #include "application_exam_plan.h"
@@ -144,7 +144,7 @@ static void tell_standing(struct planning *planning, const char *type, struct wf
     wf_plan_send(planning->telling.plan, WF_MESSAGE_STANDING_FACT, standing, &message.base);
 }
 
-/* What was granted emerging ends; the standing hears of it as of any category that is archived. */
+/* Ends emerging status.  To the standing, this is like archiving any category. */
 static void archive(struct planning *planning)
 {
     const struct application_registration *registration = &planning->after->registration;
@@ -159,8 +159,7 @@ static void archive(struct planning *planning)
     wf_buffer_fini(&packed);
 }
 
-/* The grant was a mistake: the standing is to be as if it had never come.  The fact is one that a person's
- * record knows too. */
+/* Revokes a mistaken grant, with the same fact that portals use to withdraw an endorsement. */
 static void ungrant(struct planning *planning, const struct application_effect *effect)
 {
     const struct application_registration *registration = &planning->after->registration;

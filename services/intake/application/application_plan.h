@@ -1,4 +1,4 @@
-/* application_plan.h - decisions of the application -> messages, indexes, words for people. */
+/* application_plan.h - what an application's steps send and record, and what operators see of it. */
 #ifndef APPLICATION_PLAN_H
 #define APPLICATION_PLAN_H
 
@@ -14,7 +14,7 @@ void application_record(struct wf_plan *plan, const struct intake_policy *policy
                         const struct application_effects *effects);
 
 void application_show(const void *state, struct wf_buffer *json);
-/* Until it is decided as a submission would be judged now, after that as the submission was. */
+/* Judges as of today, or as of the submission once that is waiting or decided. */
 void application_judged(const void *policy, const void *state, wf_time now, struct wf_buffer *json);
 
 #endif

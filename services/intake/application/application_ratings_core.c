@@ -20,7 +20,7 @@ int32_t application_find_rater(const struct application_state *state, const char
     return -1;
 }
 
-/* Whoever was asked once has a part in the file, answered or not. */
+/* Anyone ever named as a rater counts, whether or not they answered. */
 bool application_is_rater(const struct application_state *state, const char *person)
 {
     for (int32_t i = 0; i < state->rater_count; i++) {
@@ -45,7 +45,7 @@ static enum application_reason_id may_ask(const struct application_state *state,
     return APPLICATION_REASON_NONE;
 }
 
-/* A waiver or a vetting may come before the name. */
+/* A waiver or vetting can arrive before its rater is named. */
 static struct application_foretold *foretell(struct application_work *work, const char *person)
 {
     struct application_state *after = work->after;
@@ -76,8 +76,8 @@ static void take_foretold(struct application_state *after, struct application_ra
     }
 }
 
-/* The person hears of the request first.  Only when she has answered is reference asked: an address that
- * comes after the link renews the request, one that came before is there when the mail is written. */
+/* Links the rater's record first and requests the rating only after it answers.  In this order no address is
+ * missed: a later one renews the request, and an earlier one is there when the letter is written. */
 static void name(struct application_work *work, const char person[static WF_ID_MAX + 1])
 {
     struct application_state *after = work->after;
@@ -133,7 +133,7 @@ static void cancel(struct application_work *work, int32_t place, enum applicatio
     effect->cause = cause;
 }
 
-/* A completed answer is worth having: it stays beside the new request. */
+/* A completed rating stays and counts beside the new request. */
 struct wf_verdict application_rule_rater_replaced(struct application_work *work)
 {
     const struct application_rating_change *wish = &work->event->is.rater;
@@ -151,7 +151,7 @@ struct wf_verdict application_rule_rater_replaced(struct application_work *work)
     return wf_applied();
 }
 
-/* Somebody else keeps the form: it counts from its day on, and nobody is asked.  SPEC 2.4 */
+/* A rating received elsewhere counts from its date, and no request is sent.  SPEC 2.15 */
 struct wf_verdict application_rule_rating_received(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -221,8 +221,8 @@ static bool says_nothing_new(const struct application_rater *rater,
            rater->recommended == report->recommended && rater->marked == report->marked;
 }
 
-/* An answer that crossed its cancelling counts after all; whatever else is said about a cancelled
- * request changes nothing here. */
+/* A rating completed while its cancellation was on the way still counts.  Other reports about a canceled
+ * request are ignored. */
 struct wf_verdict application_rule_rating_reported(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -248,7 +248,7 @@ struct wf_verdict application_rule_rating_reported(struct application_work *work
     return wf_applied();
 }
 
-/* A cancelled request is over for good: the same person gets a new one, as far as there is room. */
+/* A canceled request cannot be revived, so the same rater gets a new one if there is room. */
 void application_ask_again(struct application_work *work)
 {
     struct application_state *after = work->after;

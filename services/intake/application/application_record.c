@@ -80,7 +80,7 @@ static void record_submission(struct wf_plan *plan, const struct intake_policy *
     wf_plan_edition(plan, list.edition);
 }
 
-/* Approved by the reviewers, but short by the rules of that day: these have decided. */
+/* If the reviewers approved but that day's rules were not met, the rules decided, so record those. */
 static bool record_overtaken(struct wf_plan *plan, const struct intake_policy *policy,
                              const struct wf_association *association,
                              const struct application_state *after)
@@ -95,7 +95,7 @@ static bool record_overtaken(struct wf_plan *plan, const struct intake_policy *p
     return true;
 }
 
-/* Mistakes taken back and what was decided beyond the rules: what the file has now. */
+/* After a correction, exception, or extension: the requirements as of today. */
 static void record_correction(struct wf_plan *plan, const struct intake_policy *policy,
                               const struct application_state *after)
 {

@@ -29,7 +29,7 @@ static bool has_part_in_file(const struct application_state *state, const char *
     return false;
 }
 
-/* A withdrawn reviewer who comes back takes her old place, so that places are not used up. */
+/* A reviewer who is assigned again gets their old slot, so slots do not run out. */
 static int32_t place_for(struct application_state *state, const char *person)
 {
     for (int32_t i = 0; i < state->reviewer_count; i++) {
@@ -86,7 +86,7 @@ static int32_t first_reviewer(const struct application_state *state)
     return -1;
 }
 
-/* The window opens: who was assigned before begins, else a reviewer is waited for. */
+/* When the review window opens, the review starts if a reviewer is already assigned. */
 struct wf_verdict application_rule_tick_window(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -177,7 +177,7 @@ static void ask_for_more(struct application_work *work, wf_date on)
     application_mail(work, APPLICATION_MAIL_MORE_INFORMATION, on);
 }
 
-/* What another association endorsed has no exam here; what lapsed only where the rules want it again. */
+/* A transfer needs no exam.  A reinstatement needs one only if the policy says so. */
 static bool needs_exam(const struct application_work *work, const struct wf_edition *edition)
 {
     const struct application_registration *registration = &work->after->registration;

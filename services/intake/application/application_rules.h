@@ -1,7 +1,6 @@
-/* application_rules.h - what the files of the application's core share; nobody else includes it.
- *
- * A rule reads and changes work->after, which begins as a copy of `before`.  It looks at everything
- * first and changes only then: a held event that is refused must leave no trace. */
+/* application_rules.h - private to the files of the application's core.  A rule changes work->after, which
+ * starts as a copy of `before`.  It must check everything before it changes anything: a refused held event may
+ * leave no trace. */
 #ifndef APPLICATION_RULES_H
 #define APPLICATION_RULES_H
 
@@ -67,20 +66,20 @@ static inline struct wf_verdict application_refuse(enum application_reason_id re
     return wf_refused((uint16_t)reason);
 }
 
-/* Applies one event, of the moment or held, to work->after. */
+/* Applies one event, new or held, to work->after. */
 struct wf_verdict application_apply(struct application_work *work);
 
-/* Nothing changes; a portal hears why. */
+/* Changes nothing and tells the portal why. */
 struct wf_verdict application_unchanged(struct application_work *work,
                                         enum application_reason_id reason);
-/* A form that waits is judged again, after the event in hand was applied or its time has come. */
+/* Judges a waiting submission again, after an event was applied or when its answer is due. */
 struct wf_verdict application_judge_form(struct application_work *work, struct wf_verdict verdict);
 wf_date application_day_that_judges(const struct application_state *state, enum wf_judged_by by,
                                     wf_date submitted, wf_date decided);
-/* False where the day of the decision chooses the rules, and what was submitted is short by them. */
+/* False if the submission must be judged again at its approval and now falls short. */
 bool application_is_still_enough(struct application_work *work, wf_date on);
 
-/* Appends an effect that names the event in hand as its cause; the caller fills in the rest. */
+/* Appends an effect caused by the current event; the caller fills in the rest. */
 struct application_effect *application_push(struct application_work *work,
                                             enum application_effect_id kind);
 void application_tell(struct application_work *work, enum intake_outcome outcome, int32_t index);
@@ -91,27 +90,27 @@ void application_mail_about_rater(struct application_work *work, int32_t place);
 void application_mail_advisor(struct application_work *work);
 void application_link(struct application_work *work, int32_t role, int32_t index, bool ended);
 void application_enter(struct application_work *work, enum application_state_id state);
-/* The application comes back to life: links to all its people, and what raters still owed is asked for again. */
+/* On reopening: links everyone again and repeats the open rating requests. */
 void application_come_back(struct application_work *work);
 void application_ask_again(struct application_work *work);
-/* What was granted is taken back; the review goes on as if it had not been decided. */
+/* Revokes any grant; the review continues as if nothing had been decided. */
 void application_undecide(struct application_work *work);
 /* Tells the owner what a correction or an exception has changed. */
 void application_corrected(struct application_work *work);
-/* Cancels what raters still owe. */
+/* Cancels the open rating requests. */
 void application_close_ratings(struct application_work *work, enum application_cancel cause);
-/* Ratings and links end; the state is entered. */
+/* Ends all rating requests and links, then enters the state. */
 void application_end(struct application_work *work, enum application_state_id state,
                      enum application_cancel cause);
 
 const struct wf_association *application_association(const struct application_work *work);
 /* Local day of the association. */
 wf_date application_today(const struct application_work *work);
-/* Whether a day lies ahead.  A portal east of the association, or one that counts in UTC, may be a day ahead. */
+/* Whether a date is in the future.  One day is allowed, for portals farther east or on UTC. */
 bool application_is_ahead(const struct application_work *work, wf_date day);
-/* The day of an event that names none: today, but not before what it follows, whose portal may be a day ahead. */
+/* The date for an undated event: today, or `day` if a portal dated that one day ahead. */
 wf_date application_day_after(const struct application_work *work, wf_date day);
-/* First instant after a day there. */
+/* The first instant after a day, in the association's time zone. */
 wf_time application_end_of(const struct application_work *work, wf_date day);
 const struct wf_edition *application_edition(const struct application_work *work, wf_date on);
 const struct wf_category_policy *application_category(const struct application_work *work,
@@ -121,25 +120,25 @@ const struct wf_category_policy *application_category(const struct application_w
 int32_t application_find_rater(const struct application_state *state, const char *person);
 int32_t application_find_reviewer(const struct application_state *state, const char *person);
 bool application_is_rater(const struct application_state *state, const char *person);
-/* The person of a rater knows of the application: she can be asked. */
+/* The rater's record has confirmed the link, so the rating can be requested. */
 struct wf_verdict application_rater_linked(struct application_work *work, const char *person);
-/* What the decisions of the round come to: DECIDES_..., or another number where they are split. */
+/* The round's result: DECIDES_..., or another number if the reviewers disagree. */
 int32_t application_mind(const struct application_work *work);
-/* Moves on if they decide. */
+/* Acts on that result, if there is one. */
 void application_resolve(struct application_work *work);
 /* Approved: the exam follows, or the endorsement. */
 void application_approve(struct application_work *work, wf_date on);
-/* Endorsed by the association on a day, with all that follows. */
+/* Grants the endorsement as of a day and announces it. */
 void application_endorse(struct application_work *work, wf_date on);
-/* The deadline of the applicant has come; one whose letter has not left waits.  SPEC 2.16 */
+/* Whether a deadline has passed.  It is on hold while its letter has not left.  SPEC 2.16 */
 bool application_is_over(const struct application_state *state, wf_time ends, wf_time now);
 bool application_waits_for_letter(const struct application_state *state, wf_time ends);
-/* The end of what was granted emerging, if its time has come; true if it had. */
+/* Ends emerging status if its time is up; true if it did. */
 bool application_emerging_over(struct application_work *work);
-/* Whoever gave hours or supervised work is asked what she was endorsed as. */
+/* Links a provider or supervisor, whose record answers with their endorsements. */
 enum application_reason_id application_add_provider(struct application_work *work,
                                                     const char *person, bool look_only);
-/* What a person's record says of her endorsements takes the place of what was known; true if it differs. */
+/* Replaces the person's known endorsements with those in the event; true if they differ. */
 bool application_take_spans(struct application_work *work);
 
 #endif

@@ -55,7 +55,7 @@ static json_t *reviewers_json(const struct application_state *state)
     return list;
 }
 
-/* What was submitted and waits for its facts. */
+/* A submission that is waiting for more facts. */
 static json_t *form_json(const struct application_form *form)
 {
     if (!form->event[0])
@@ -86,7 +86,7 @@ static json_t *extension_json(const struct application_extension *extension)
     return object;
 }
 
-/* Payments of which something went back. */
+/* Payments with a refund. */
 static json_t *refunds_json(const struct application_state *state)
 {
     json_t *list = json_array();

@@ -1,4 +1,4 @@
-/* Submission: a form is judged when it comes, and while it is short again with each fact; SPEC 2.5. */
+/* A submission is judged when it arrives and, while incomplete, again with each new fact.  SPEC 2.5. */
 #include "application_rules.h"
 
 #include "application_judge.h"
@@ -7,8 +7,7 @@
 
 /* ---- judging ---- */
 
-/* The day whose edition judges, as the association says; what has no date yet is judged by the
- * latest there is. */
+/* The date that picks the edition, by the association's `judged_by`. */
 wf_date application_day_that_judges(const struct application_state *state, enum wf_judged_by by,
                                     wf_date submitted, wf_date decided)
 {
@@ -23,7 +22,7 @@ wf_date application_day_that_judges(const struct application_state *state, enum 
     return decided;
 }
 
-/* As of a day, by the rules for what was submitted on another. */
+/* Judges the facts as of `on`, under the rules for a submission dated `submitted`. */
 static bool judge_by(const struct application_work *work, wf_date submitted, wf_date on,
                      struct requirement_list *list)
 {
@@ -52,7 +51,7 @@ static bool judge(const struct application_work *work, wf_date on, struct requir
 bool application_judge_on(const struct intake_policy *policy, const struct application_state *state,
                           wf_date on, wf_time now, struct requirement_list *list)
 {
-    /* Judging changes nothing: `after` is only where rules look. */
+    /* Judging only reads `after`, so the cast is safe. */
     struct application_work work = {
         .policy = policy, .before = state, .now = now, .after = (struct application_state *)state};
     return judge(&work, on == WF_NO_DATE ? application_today(&work) : on, list);
@@ -64,7 +63,7 @@ bool application_judge(const struct intake_policy *policy, const struct applicat
     return application_judge_on(policy, state, WF_NO_DATE, now, list);
 }
 
-/* What may be missing of an emerging endorsement may be missing once. */
+/* Emerging status is granted only once, so the next submission must be complete. */
 static bool is_enough(struct application_work *work, const struct requirement_list *list)
 {
     const struct wf_association *association = application_association(work);
@@ -79,8 +78,8 @@ static bool is_enough(struct application_work *work, const struct requirement_li
     return met || work->after->partial;
 }
 
-/* Where the day of the decision chooses the edition, what was enough when it was submitted may not be now; nor is
- * it where what it stood on was taken back. */
+/* An accepted submission can fall short later: if the decision date picks the edition, or if evidence was
+ * taken back. */
 bool application_is_still_enough(struct application_work *work, wf_date on)
 {
     struct requirement_list list;
@@ -114,7 +113,7 @@ static void begin_round(struct application_work *work)
     }
 }
 
-/* An answer to a question goes to those who asked; what is submitted waits for its window.  SPEC 2.6. */
+/* Requested information goes straight back to the reviewers; other submissions wait for a window.  SPEC 2.6 */
 static void await_review(struct application_work *work, wf_date on)
 {
     struct application_state *after = work->after;
@@ -128,7 +127,7 @@ static void await_review(struct application_work *work, wf_date on)
         after->due = application_end_of(work, after->review_opens - 1);
 }
 
-/* Another association has judged the file, or this one did before a lapse. */
+/* Transfers and most reinstatements have been reviewed before. */
 static bool needs_review(const struct application_work *work, wf_date on)
 {
     const struct application_registration *registration = &work->after->registration;
@@ -138,7 +137,7 @@ static bool needs_review(const struct application_work *work, wf_date on)
     return !registration->returning || !edition || edition->reinstate_review;
 }
 
-/* The outcome answers the event that brought the form, whichever fact made it enough. */
+/* The outcome names the submitting event, whichever fact completed the application. */
 static void accept(struct application_work *work, const struct requirement_list *list)
 {
     struct application_state *after = work->after;
@@ -159,11 +158,11 @@ static void accept(struct application_work *work, const struct requirement_list 
         application_mail(work, APPLICATION_MAIL_SUBMITTED, form.on);
 }
 
-/* ---- the form that waits ---- */
+/* ---- a waiting submission ---- */
 
 enum { ANSWERS_TAKE = 10 * WF_MINUTE };
 
-/* Somebody of the file was never heard of yet: what is missing may only be on its way. */
+/* Someone's record has not answered yet, so a missing fact may still be on its way. */
 static bool is_somebody_silent(const struct application_state *state)
 {
     bool silent = !state->member_known;

@@ -1,4 +1,4 @@
-/* Stored fields of a reader, and messages -> events.  Numbers and names here are kept for ever. */
+/* A reader's stored fields, and messages as events.  Never change or reuse a number or a name. */
 #include "reader_codec.h"
 
 #include "record_collection.h"
@@ -122,7 +122,7 @@ static void decode_gathered(struct wf_payload_reader *reader, const ProtobufCMes
     for (size_t i = 0; i < from->n_tokens && i < PAPER_TOKENS; i++) {
         if (from->tokens[i]->token.len != PAPER_TOKEN) {
             reader->bad = true;
-            (void)wf_fail(reader->error, WF_INVALID, "a token has not 16 bytes");
+            (void)wf_fail(reader->error, WF_INVALID, "a token must have 16 bytes");
             return;
         }
         event->is.gathered.tokens[i].kind = (int32_t)from->tokens[i]->kind;

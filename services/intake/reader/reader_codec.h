@@ -17,7 +17,7 @@ int reader_plan(void *service, const void *before, const void *event, struct wf_
                 struct wf_error *error);
 void reader_show(const void *state, struct wf_buffer *json);
 
-/* The job: the reader's tokens from her record, submitted as an act. */
+/* The job: makes the reader's conflict tokens from their record and submits them as an act. */
 struct reader_job {
     uint32_t gathering;
     char person[WF_ID_MAX + 1];

@@ -62,7 +62,7 @@ static struct wf_verdict rule_put(struct work *work)
     return wf_applied();
 }
 
-/* An erased reader reads no more. */
+/* An erased reader becomes inactive. */
 static struct wf_verdict rule_touched(struct work *work)
 {
     struct reader_state *after = work->after;
@@ -85,7 +85,7 @@ static struct wf_verdict rule_gathered(struct work *work)
     return wf_applied();
 }
 
-/* Each link has a number above the last: an older one is dead once a newer was used. */
+/* Links are numbered upward.  Using one invalidates all older ones. */
 static struct wf_verdict mail(struct work *work, enum reader_notice_id notice, wf_date due,
                               wf_date scores_due)
 {

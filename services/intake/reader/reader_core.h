@@ -31,7 +31,7 @@ enum reader_notice_id { /* the protocol's ReaderNoticeKind */
                         READER_NOTICE_OFFERED,
                         READER_NOTICE_REMINDER,
                         READER_NOTICE_LAST,
-                        READER_NOTICE_LINK /* she asked for it */
+                        READER_NOTICE_LINK /* requested by the reader */
 };
 
 struct reader_qualification {
@@ -57,7 +57,7 @@ struct reader_enrolment {
 struct reader_state {
     enum reader_state_id state;
     char person[WF_ID_MAX + 1];
-    wf_time due;        /* a job is out */
+    wf_time due;        /* when to retry a running job; 0: none is running */
     uint32_t gathering; /* number of the last job */
     bool erased;
     uint32_t link; /* number of the last link */

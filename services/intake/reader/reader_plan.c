@@ -1,4 +1,4 @@
-/* What a decision of the reader sends, and her job.  SPEC 12. */
+/* Turns a reader's effects into messages, and runs the token job.  SPEC 12. */
 #include "conflict_tokens.h"
 #include "paper_codec.h"
 #include "reader_codec.h"
@@ -167,7 +167,7 @@ void reader_perform(struct intake *intake, const struct wf_address *reader,
     struct wf_error error = {0};
     if (paper_record_open(intake, job->person, &record, &error) < 0) {
         wf_log(WF_LOG_PAPER_JOB, "cause=%s", error.text);
-        return; /* the reader's deadline comes again */
+        return; /* the reader's deadline retries the job */
     }
     conflict_of_reader(&set, &record);
     paper_record_close(&record);
@@ -187,7 +187,7 @@ void reader_perform(struct intake *intake, const struct wf_address *reader,
     wf_buffer_fini(&packed);
 }
 
-/* Who she is, this never says. */
+/* Never reveals who the reader is. */
 void reader_show(const void *state, struct wf_buffer *json)
 {
     const struct reader_state *reader = state;

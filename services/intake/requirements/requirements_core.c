@@ -1,4 +1,4 @@
-/* Which requirements are met: who she is, signatures, fees, transcripts, training; SPEC 4. */
+/* Requirements about the applicant, signatures, fees, transcripts, and training.  SPEC 4. */
 #include "requirements_rules.h"
 
 #include "wf_ethics.h"
@@ -53,7 +53,7 @@ bool requirement_set_has(const struct requirement_set *set, int32_t place)
     return place >= 0 && place < APPLICATION_ENTRIES && (set->bits[place / 8] >> place % 8 & 1);
 }
 
-/* ---- what the files share ---- */
+/* ---- shared by the files of this folder ---- */
 
 struct requirement_result *judging_add(struct judging *judging, enum requirement_id id,
                                        int64_t needed, int64_t have)
@@ -100,7 +100,7 @@ bool judging_excepts(const struct judging *judging, const struct application_ent
     return excepted;
 }
 
-/* What lies ahead is told apart from what is worth nothing. */
+/* An entry dated after the judged day gets a reason of its own: it will count later. */
 static void doubt_what_is_ahead(struct judging *judging)
 {
     for (int32_t i = 0; i < judging->state->entry_count; i++) {
@@ -136,7 +136,7 @@ static bool holds(const struct judging *judging, const char *association, uint16
     return application_was_endorsed(judging->state, &asked);
 }
 
-/* Who she is to the association, before anything that she shows. */
+/* Requirements about the applicant, apart from their evidence. */
 static void judge_applicant(struct judging *judging)
 {
     const struct requirement_case *rules = judging->rules;
@@ -147,7 +147,7 @@ static void judge_applicant(struct judging *judging)
     if (rules->edition->membership_required)
         judging_add(judging, REQUIREMENT_MEMBERSHIP, 1, state->member_known && member);
     if (state->registration.returning)
-        return; /* as she was when she was endorsed */
+        return; /* the rest was checked when they were first endorsed */
     if (rules->edition->residents_only)
         judge_residence(judging);
     if (from[0])
@@ -298,7 +298,7 @@ void requirements_judge(const struct requirement_case *rules, const struct appli
     waive(&judging);
 }
 
-/* Which part of an emerging endorsement a requirement is; 0: none may lack it. */
+/* The WF_EMERGING_... bit that lets a requirement be missing; 0: it is always required. */
 static uint16_t emerging_part(enum requirement_id id)
 {
     static const struct {

@@ -17,7 +17,7 @@ enum requirement_doubt_id {
     REQUIREMENT_DOUBT_COUNT
 };
 
-/* What has met a requirement, by its position in the application. */
+/* The list of the application that a position refers to. */
 enum requirement_of {
     REQUIREMENT_OF_NOTHING,
     REQUIREMENT_OF_ENTRIES,
@@ -55,7 +55,7 @@ struct requirement_result {
     int64_t needed, have;      /* in the requirement's unit */
     int32_t items;             /* entries, payments or ratings that count */
     struct requirement_set by; /* which these are */
-    char elsewhere[32];        /* RESIDENCE: the association that is there for the applicant */
+    char elsewhere[32];        /* RESIDENCE: the association that serves the applicant's region */
     uint8_t exception;         /* that waives it: 1 + place in the application; 0: none */
     uint16_t roles; /* RATER_ROLE: bits by RaterRole, one of which is asked for; else 0 */
     bool met;
@@ -64,7 +64,7 @@ struct requirement_doubt {
     enum requirement_of of;
     int32_t place;
     enum requirement_doubt_id why;
-    char edition[16]; /* whose rule it is: for hours it can be that of their own day */
+    char edition[16]; /* that set the rule; for hours, possibly the one of their own date */
 };
 /* A category can ask for several roles: each is a result of its own. */
 enum {
@@ -78,14 +78,14 @@ struct requirement_list {
     wf_time at;
     int32_t count, doubt_count;
     struct requirement_result results[REQUIREMENT_RESULTS];
-    struct requirement_doubt doubts[REQUIREMENT_DOUBTS]; /* one of each thing at most */
+    struct requirement_doubt doubts[REQUIREMENT_DOUBTS]; /* at most one per item */
 };
 
 /* The day and the instant on which it is judged, and the rules that judge. */
 struct requirement_case {
     const struct wf_policy_book *book;
     const struct wf_ethics_book *ethics; /* which codes of ethics were ever in force; NULL: any */
-    const struct wf_association *association; /* whose other editions judge what others gave */
+    const struct wf_association *association; /* its other editions judge providers */
     const struct wf_edition *edition;
     int32_t category;
     wf_date on;
@@ -96,7 +96,7 @@ struct requirement_case {
 void requirements_judge(const struct requirement_case *rules, const struct application_state *state,
                         struct requirement_list *list);
 bool requirements_met(const struct requirement_list *list);
-/* Whether nothing but what an emerging endorsement may lack (WF_EMERGING_...) is missing. */
+/* Whether all are met except those that emerging status may lack (WF_EMERGING_...). */
 bool requirements_met_but(const struct requirement_list *list, uint16_t may_lack);
 bool requirement_set_has(const struct requirement_set *set, int32_t place);
 

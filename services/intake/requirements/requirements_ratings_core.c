@@ -36,7 +36,8 @@ static bool is_vetted(const struct judging *judging, const struct application_ra
            application_was_vetted(judging->state, rater->id, rated, rated);
 }
 
-/* By the rater's own record, on the day she rated; where that says nothing, by what the portal says. */
+/* Checks the rater's record as of the day they rated.  Without any history there, the portal's claim may
+ * count. */
 static bool is_endorsed(const struct judging *judging, const struct application_rater *rater)
 {
     const struct requirement_case *rules = judging->rules;
@@ -53,8 +54,8 @@ static bool is_endorsed(const struct judging *judging, const struct application_
            (allowed == 0 || claimed <= 0 || claimed >= WF_CATEGORIES || (allowed >> claimed & 1));
 }
 
-/* Raters and roles as a matching: each role asked for by a rater of its own.  A role that finds
- * all its raters taken asks the holder of one to take another. */
+/* Bipartite matching: each required role needs a different rater.  If a role's raters are all taken, it tries
+ * to move one of their roles to someone else. */
 struct matching {
     const struct judging *judging;
     int32_t slot_of[APPLICATION_RATERS]; /* -1: free */
@@ -83,7 +84,7 @@ static bool find_rater_for(struct matching *matching, int32_t slot)
     return false;
 }
 
-/* Who meets which role is settled only when every role has asked. */
+/* Raters are credited only at the end, because matching can move them between roles. */
 static void judge_roles(struct judging *judging)
 {
     const struct wf_category_policy *category = judging_category(judging);

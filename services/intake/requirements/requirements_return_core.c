@@ -1,9 +1,9 @@
-/* What somebody needs whose endorsement has lapsed and who comes back with the old file; SPEC 4.7. */
+/* Requirements for reinstatement after a lapse.  SPEC 4.7. */
 #include "requirements_rules.h"
 
 #include <string.h>
 
-/* She held it before the day, and holds it no more. */
+/* The applicant held this endorsement before the judged day and no longer does. */
 static bool has_lapsed(const struct judging *judging)
 {
     const struct application_state *state = judging->state;
@@ -47,7 +47,7 @@ static void judge_training_since(struct judging *judging, int64_t needed)
     result->met = result->have >= needed;
 }
 
-/* Asked of those who owe supervision at a renewal. */
+/* Only for categories that need reflective supervision to renew. */
 static void judge_provider(struct judging *judging)
 {
     if (!judging->rules->edition->reinstate_provider ||

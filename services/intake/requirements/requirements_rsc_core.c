@@ -3,16 +3,15 @@
 
 #include <string.h>
 
-/* What one window of time holds.  Only what the best providers gave counts, if their number is
- * limited. */
+/* The totals of one time window.  If providers are limited, only those with the most hours count. */
 struct rsc_window {
     int64_t hours, hours_of_all, about_given;
     int32_t providers, months;
     struct requirement_set by, about;
 };
 
-/* The entries that can count, close together and with their providers numbered: every entry is a window's
- * beginning, and every window looks at all of them. */
+/* A compact copy of the countable entries, with numbered providers.  The search is quadratic: each entry
+ * starts a window, and each window scans all entries. */
 struct rsc_hours {
     wf_date from, until;
     int32_t hours;
@@ -37,8 +36,8 @@ struct rsc_providers { /* of a window, in the order of their first entries in it
     int32_t count;
 };
 
-/* Endorsed or vetted through all the days of the hours, by the provider's own record.  Where that says
- * nothing, what the portal says counts if the edition lets it. */
+/* The provider's record must show them endorsed or vetted for the whole period.  Without any history there,
+ * the portal's claim counts if the edition allows it. */
 static enum requirement_doubt_id doubt_record(const struct judging *judging,
                                               const struct application_entry *entry,
                                               const struct wf_edition *then, bool vetting_counts)
@@ -84,7 +83,7 @@ static bool same_hours(const struct application_entry *a, const struct applicati
            strcmp(a->provider, b->provider) == 0;
 }
 
-/* An earlier entry says exactly the same under another id. */
+/* Whether an earlier entry has the same details under another ID. */
 static bool is_said_before(const struct application_state *state, int32_t place)
 {
     for (int32_t i = 0; i < place; i++) {
@@ -111,7 +110,7 @@ static enum requirement_doubt_id doubt_hours(const struct judging *judging, int3
     return doubt_provider(judging, entry, whose);
 }
 
-/* Which entries can count at all; the others get their doubt. */
+/* Finds the countable entries and records why the others do not count. */
 static void sift(struct judging *judging, struct requirement_set *good)
 {
     wf_date degree = judging_degree(judging);

@@ -1,4 +1,4 @@
-/* requirements_rules.h - what the files that judge requirements share; nobody else includes it. */
+/* requirements_rules.h - private to the files that judge requirements. */
 #ifndef REQUIREMENTS_RULES_H
 #define REQUIREMENTS_RULES_H
 
@@ -21,25 +21,25 @@ static inline void requirement_set_add(struct requirement_set *set, int32_t plac
     set->bits[place / 8] = (uint8_t)(set->bits[place / 8] | 1u << place % 8);
 }
 
-/* Appends a result without anything that meets it; `met` follows from the figures. */
+/* Appends a result with no items yet; `met` follows from the figures. */
 struct requirement_result *judging_add(struct judging *judging, enum requirement_id id,
                                        int64_t needed, int64_t have);
-/* What meets the result; each place once. */
+/* Credits an item to the result, at most once. */
 void judging_count(struct requirement_result *result, int32_t place);
-/* Why something does not count: the first reason stays.  `edition`: whose rule it is; NULL: the one that judges. */
+/* Records why an item does not count; the first reason wins.  `edition` set the rule; NULL: the judging one. */
 void judging_doubt(struct judging *judging, enum requirement_of of, int32_t place,
                    enum requirement_doubt_id why, const struct wf_edition *edition);
-/* An entry of the kind that is there and whose last day has come. */
+/* Whether the entry is of this kind, not withdrawn, and not dated after the judged day. */
 bool judging_takes(const struct judging *judging, const struct application_entry *entry,
                    enum application_entry_kind kind);
 
-/* Somebody at the association decided that it counts. */
+/* Whether an exception lets the entry count. */
 bool judging_excepts(const struct judging *judging, const struct application_entry *entry);
 
 /* The day of the first degree that the category accepts; WF_NO_DATE: none is shown. */
 wf_date judging_degree(const struct judging *judging);
 
-/* Payments of one kind by the day; needs nothing where `needed` is 0. */
+/* Adds up the payments of one kind through the judged day.  Adds no result if `needed` is 0. */
 void judge_fee(struct judging *judging, enum requirement_id id, int32_t kind, int64_t needed);
 void judge_new_ratings(struct judging *judging, int32_t needed);
 void judge_return(struct judging *judging);

@@ -26,7 +26,7 @@ static const char *name_rule(enum requirement_scope scope, const char *key, int3
     return rule;
 }
 
-/* The id of what counts; ratings have none but their number. */
+/* An item's ID.  Ratings go by their request number. */
 static const char *name_of(const struct application_state *state, enum requirement_of of,
                            int32_t place, char rating[static RATING_NAME])
 {
@@ -130,7 +130,7 @@ json_t *exception_json(const struct application_exception *exception)
     return object;
 }
 
-/* The id at least, so that an outcome fits its message. */
+/* Only the ID once the budget is spent, so that the outcome fits its message. */
 static json_t *waiver_json(const struct application_exception *exception, size_t *budget)
 {
     enum { NAMES = 80 };

@@ -36,7 +36,7 @@ static void count_degrees(const struct judging *judging, struct requirement_resu
 /* Which work counts: by its kinds (bits), from a day on. */
 struct work_wanted {
     uint32_t kinds;
-    wf_date since;  /* WF_NO_DATE: from ever */
+    wf_date since;  /* WF_NO_DATE: any time */
     bool needs_pay; /* of practice */
 };
 
@@ -79,7 +79,7 @@ static bool is_wanted(const struct judging *judging, const struct application_en
     return entry->level != WORK_IS_PRACTICE || entry->paid || !wanted->needs_pay;
 }
 
-/* Whether the work at one place begins before that at another; of equals the longer goes first. */
+/* Orders work entries by start date; on a tie, the longer one comes first. */
 static bool begins_before(const struct judging *judging, const struct work_wanted *wanted,
                           int32_t place, int32_t other)
 {
@@ -91,8 +91,8 @@ static bool begins_before(const struct judging *judging, const struct work_wante
     return end_of(a, on) > end_of(b, on);
 }
 
-/* The place of the work that begins earliest among what reaches beyond `after`, or -1: periods are
- * merged by walking over them in time, so that none needs to be sorted. */
+/* The earliest-starting work entry that ends after `after`, or -1.  Walking in time merges periods without
+ * sorting. */
 static int32_t next_work(const struct judging *judging, const struct work_wanted *wanted,
                          wf_date after)
 {
@@ -137,7 +137,7 @@ static int32_t months_of(const struct judging *judging, const struct work_wanted
     return months;
 }
 
-/* From when on work counts; a degree that is not shown lets none count. */
+/* The first day on which work counts.  If it must follow a degree and there is none, no work counts. */
 static wf_date work_since(const struct judging *judging)
 {
     if (!judging_category(judging)->work_after_degree)
@@ -146,7 +146,7 @@ static wf_date work_since(const struct judging *judging)
     return degree == WF_NO_DATE ? INT32_MAX : degree;
 }
 
-/* Practice and what may stand for it; an internship only so long. */
+/* Months of practice, including volunteer work and internships as far as the category allows. */
 static int32_t practice_months(const struct judging *judging, struct requirement_result *result)
 {
     const struct wf_category_policy *category = judging_category(judging);
