@@ -2,6 +2,7 @@
 #include "intake_service.h"
 
 #include "application_essay.h"
+#include "application_list.h"
 #include "door.h"
 #include "intake_machines.h"
 #include "intake_watch.h"
@@ -268,6 +269,7 @@ static wf_time turn(void *service, struct wf_worker *worker, wf_time now)
 static const struct wf_question questions[] = {
     {WF_MESSAGE_PORTAL_LIST, NULL, NULL, portal_list},
     {WF_MESSAGE_PEOPLE_ASKED, NULL, NULL, person_find_answer},
+    {WF_MESSAGE_APPLICATION_LIST, NULL, NULL, application_list_answer},
     {WF_MESSAGE_REVIEWER_ASKED, &application_machine, NULL, portal_reviewer_answer},
     {WF_MESSAGE_BADGE_ASKED, &person_machine, NULL, badge_answer},
     {WF_MESSAGE_BADGE_DOCUMENT_ASKED, NULL, NULL, badge_document_answer},
