@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* One answer may be as long as a form allows; behind this many bytes the next page begins. */
+/* A new page starts after this many bytes.  An answer is never split. */
 enum { PAGE_BYTES = 40 * 1024 };
 
 struct telling {
@@ -108,7 +108,8 @@ static json_t *head_json(const struct telling *telling, const struct ratings_req
     return object;
 }
 
-/* Why somebody declined was told to the association; reviewers read it only where the form said so. */
+/* The reason for declining is meant for staff.  Reviewers see it only if the form said they
+ * would. */
 static void put_decline(json_t *object, const struct wf_form *form, const struct telling *telling,
                         const Endorse__V1__RatingDecline *given)
 {
@@ -117,7 +118,8 @@ static void put_decline(json_t *object, const struct wf_form *form, const struct
     (void)json_object_set_new(object, "reasonWithheld", json_boolean(!told));
 }
 
-/* False: the paper does not open, or its form is gone; the others are told all the same. */
+/* Returns false if the paper cannot be read or its form is gone.  The other answers are still
+ * returned. */
 static bool put_content(json_t *object, const struct telling *telling,
                         const struct ratings_request *request, struct wf_bytes plain)
 {

@@ -1,5 +1,5 @@
-/* Messages -> events.  Between programs a bad field is somebody's mistake and parks the aggregate;
- * what a rater wrote wrongly is left to the core, which refuses it with its reason. */
+/* Decodes messages into events.  A bad field from another program is a bug and parks the
+ * aggregate.  A rater's mistake goes on to the core, which refuses it with a reason. */
 #include "ratings_service.h"
 
 #include "wf_form_message.h"
@@ -24,7 +24,7 @@ CHECK_WIRE(CANCELLED);
 CHECK_WIRE(SILENT);
 CHECK_WIRE(EXPIRED);
 
-/* A reference that must be there. */
+/* Copies a required ID. */
 static void take_id(struct wf_payload_reader *reader, char id[static WF_ID_MAX + 1],
                     const char *from, const char *member)
 {
@@ -72,7 +72,7 @@ static int decode_copied(const Endorse__V1__RatingLinkCopy *from, struct ratings
     return reader.bad ? -1 : 0;
 }
 
-/* SPEC 5.1: a portal reads for a reviewer whom it names, an operator for nobody else. */
+/* A portal must name the reviewer it reads for.  Operators read only for themselves.  SPEC 5.1. */
 static int decode_read(const Endorse__V1__RatingsRead *from, struct ratings_event *event,
                        struct wf_error *error)
 {
@@ -86,7 +86,7 @@ static int decode_read(const Endorse__V1__RatingsRead *from, struct ratings_even
     return reader.bad ? -1 : 0;
 }
 
-/* SPEC 6: which reports count as what. */
+/* Maps the courier's delivery reports to events.  SPEC 6. */
 static enum ratings_event_kind kind_of_report(Endorse__V1__MailState state)
 {
     switch (state) {
@@ -119,7 +119,7 @@ static int decode_mail(const Endorse__V1__MailReported *from, struct ratings_eve
     PAYLOAD_TEXT(&reader, event->letter, from, effect_id);
     if (from->state == ENDORSE__V1__MAIL_STATE__MAIL_UNKNOWN ||
         from->state == ENDORSE__V1__MAIL_STATE__MAIL_WITHDRAWN)
-        event->generation = 0; /* of no link: ignored in every state */
+        event->generation = 0; /* matches no link, so every state ignores it */
     return reader.bad ? -1 : 0;
 }
 

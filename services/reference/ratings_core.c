@@ -1,12 +1,12 @@
-/* The machine `ratings`.  SPEC 2: one request at a time through the table of cells; a tick goes
- * through all of them. */
+/* The machine `ratings`.  The grid handles one request at a time, and a tick visits every
+ * request.  SPEC 2. */
 #include "ratings_core.h"
 
 #include "wf_grid.h"
 
 #include <string.h>
 
-/* One request in one step: what it is judged by, and where it is changed. */
+/* The inputs and outputs of one step, and the request being handled. */
 struct turn {
     const struct ratings_policy *policy;
     const struct wf_association *association; /* NULL: its policy is gone */
@@ -131,7 +131,7 @@ static struct ratings_request *request_of(const struct turn *turn)
     return &turn->after->requests[turn->place];
 }
 
-/* What has not left, and would say what is no longer so, never does. */
+/* Withdraws unsent letters, which would now be out of date. */
 static void recall_letters(const struct turn *turn)
 {
     struct ratings_request *request = request_of(turn);
@@ -194,7 +194,8 @@ static bool is_same_application(const struct ratings_state *state,
            state->age_line == event->age_line;
 }
 
-/* SPEC 2.3; the place is the next one. */
+/* Adds a request and pins today's form to it.  All requests must describe the same application.
+ * SPEC 2.3. */
 static struct wf_verdict rule_ask(struct turn *turn)
 {
     const struct ratings_event *event = turn->event;
@@ -247,7 +248,8 @@ static struct wf_verdict rule_cancel(struct turn *turn)
     return wf_applied();
 }
 
-/* SPEC 2.4 */
+/* Replaces the link and drops the draft, because someone else may have had the old address.
+ * SPEC 2.4. */
 static struct wf_verdict rule_new_link(struct turn *turn)
 {
     if (!turn->association)
@@ -278,7 +280,7 @@ static struct wf_verdict rule_bounce(struct turn *turn)
     return wf_applied();
 }
 
-/* SPEC 3.1: until the letter has left, or cannot. */
+/* Pauses the rater's deadlines until the letter is sent or fails.  SPEC 3.1. */
 static struct wf_verdict rule_wait_for_letter(struct turn *turn)
 {
     struct ratings_request *request = request_of(turn);
@@ -288,7 +290,8 @@ static struct wf_verdict rule_wait_for_letter(struct turn *turn)
     return wf_applied();
 }
 
-/* The report that was waited for: the lost days are given back.  Also where nobody could say that it was late. */
+/* Extends the link by the days a letter was delayed, even if the courier could not report the
+ * delay earlier. */
 static bool give_days(const struct turn *turn)
 {
     struct ratings_request *request = request_of(turn);
@@ -310,7 +313,7 @@ static bool give_days(const struct turn *turn)
     return true;
 }
 
-/* SPEC 6.1: a letter that failed is wanted again; whoever has the link keeps it. */
+/* Resends a failed letter with the same link.  SPEC 6. */
 static struct wf_verdict rule_mail_again(struct turn *turn)
 {
     const struct ratings_request *request = request_of(turn);
@@ -321,7 +324,7 @@ static struct wf_verdict rule_mail_again(struct turn *turn)
     return wf_applied();
 }
 
-/* SPEC 3: the end of the link, else the reminders that are due, as one mail. */
+/* Ends an expired link, or sends one letter for all reminders that are due.  SPEC 3. */
 static struct wf_verdict rule_pass_time(struct turn *turn)
 {
     struct ratings_request *request = request_of(turn);
@@ -393,7 +396,8 @@ static wf_time end_of_validity(const struct turn *turn, int32_t valid_days)
     return wf_policy_midnight(turn->policy->book, turn->association, answered + valid_days + 1);
 }
 
-/* SPEC 2.5 */
+/* A valid answer counts unless too many items say "not enough information".  The recommendation
+ * decides nothing.  SPEC 2.5. */
 static struct wf_verdict rule_judge(struct turn *turn)
 {
     if (!turn->association)
@@ -423,7 +427,8 @@ static struct wf_verdict rule_decline(struct turn *turn)
     return wf_applied();
 }
 
-/* SPEC 4.1: the line of the journal says who, when and why. */
+/* Lets an operator fetch the link for a few minutes.  The journal records who, when, and why.
+ * SPEC 4.1. */
 static struct wf_verdict rule_copy_link(struct turn *turn)
 {
     struct ratings_request *request = request_of(turn);
@@ -433,7 +438,7 @@ static struct wf_verdict rule_copy_link(struct turn *turn)
     return wf_applied();
 }
 
-/* SPEC 5.1: the line of the journal says who reads. */
+/* Lets one reader fetch the answer for a few minutes.  The journal records who.  SPEC 5.1. */
 static struct wf_verdict rule_note_reader(struct turn *turn)
 {
     struct ratings_request *request = request_of(turn);
@@ -497,7 +502,7 @@ static struct wf_verdict step_one(struct turn *turn)
     return is_given && verdict.step == WF_IGNORED ? wf_applied() : verdict;
 }
 
-/* A tick, or a reader of all: applied if it was for any request. */
+/* Runs an event on every request.  It is applied if any request applies it. */
 static struct wf_verdict step_all(struct turn *turn, struct wf_verdict whole)
 {
     for (int32_t i = 0; i < turn->after->request_count; i++) {
@@ -508,7 +513,7 @@ static struct wf_verdict step_all(struct turn *turn, struct wf_verdict whole)
     return whole;
 }
 
-/* SPEC 2.4: the latest request to that person. */
+/* A new address affects only the latest request to that rater.  SPEC 2.4. */
 static struct wf_verdict step_rater(struct turn *turn)
 {
     int32_t i = turn->after->request_count - 1;

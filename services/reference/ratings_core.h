@@ -12,8 +12,8 @@ enum {
     RATINGS_ASSOCIATION_MAX = 31,
     /* Sealed answers: every remark a form may ask for, ids, scores, framing and the seal. */
     RATINGS_PAPER_MAX = WF_FORM_REMARKS_TOTAL_MAX + 4096,
-    RATINGS_COPY_MINUTES = 5, /* so long an operator may read a link after saying why */
-    RATINGS_READ_MINUTES = 5, /* so long answers are told after it was kept who reads them */
+    RATINGS_COPY_MINUTES = 5, /* time to fetch a link after giving a reason */
+    RATINGS_READ_MINUTES = 5, /* time to fetch answers after the reader is recorded */
     RATINGS_REMINDER_HOUR = 9 /* hours after local midnight, SPEC 3 */
 };
 
@@ -55,12 +55,12 @@ struct ratings_request {
     wf_time asked_at;
     wf_time link_at;    /* the link of this generation was given to the courier */
     wf_time link_until; /* first instant at which it is no longer good */
-    wf_time copied_at;  /* an operator took the link of this generation; 0: nobody did */
-    wf_time mailed_at;  /* 0: the courier has not said so */
+    wf_time copied_at;  /* when an operator copied this link; 0: never */
+    wf_time mailed_at;  /* 0: not reported as sent yet */
     int32_t reminders;  /* of this generation, sent or skipped */
-    /* SPEC 3.1: a letter of this generation that has not left; "": none.  Until it has, nothing ends. */
+    /* An unsent letter for this link, or "".  Deadlines pause until it is sent.  SPEC 3.1. */
     char late_letter[WF_ID_MAX + 1];
-    int32_t late_days;                 /* given back to this generation */
+    int32_t late_days;                 /* added to this link's deadlines */
     char failed_letter[WF_ID_MAX + 1]; /* could not be delivered; "": none */
     wf_time answered_at;
     wf_time valid_until; /* first instant at which it no longer counts; WF_NEVER; 0 unanswered */
@@ -73,8 +73,8 @@ struct ratings_request {
     int32_t
         means[WF_FORM_DOMAIN_COUNT]; /* of the scores, in hundredths; 0: none given, or not known */
     bool marked;                     /* for the reviewers, SPEC 2.7 */
-    wf_time read_at;                 /* when it was last kept who reads the answer; 0: never */
-    char reader[WF_ID_MAX + 1];      /* the reviewer who does; empty: an operator */
+    wf_time read_at;                 /* when the last reader was recorded; 0: never */
+    char reader[WF_ID_MAX + 1];      /* that reviewer; empty: an operator */
 };
 
 struct ratings_state {
@@ -92,7 +92,7 @@ struct ratings_event {
     uint32_t request;
     uint32_t generation;        /* mail and links */
     char letter[WF_ID_MAX + 1]; /* mail, late, again: its effect id */
-    int32_t days;               /* mail: so many days late */
+    int32_t days;               /* mail: days of delay */
     /* asked */
     char rater_id[WF_ID_MAX + 1]; /* and address */
     char applicant_id[WF_ID_MAX + 1];
@@ -101,7 +101,7 @@ struct ratings_event {
     bool waived;                /* and waiver */
     char reason[201];           /* copied */
     char reader[WF_ID_MAX + 1]; /* read: the reviewer; empty: an operator */
-    /* draft, submitted: opened from their seal; problem: not even readable as answers */
+    /* draft, submitted: the unsealed answers, or the problem that made them unreadable */
     struct wf_form_answers answers;
     enum wf_form_problem problem;
     /* draft, submitted, declined */
@@ -118,13 +118,12 @@ enum ratings_mail {
 };
 enum ratings_paper_change { RATINGS_PAPER_KEEP = 0, RATINGS_PAPER_PUT, RATINGS_PAPER_DROP };
 
-/* Per place of requests[]; in the order of the numbers. */
+/* Each array is indexed like requests[]. */
 struct ratings_effects {
     bool report[RATINGS_REQUESTS_MAX];
     enum ratings_mail mail[RATINGS_REQUESTS_MAX];
     enum ratings_paper_change paper[RATINGS_REQUESTS_MAX];
-    char recall[RATINGS_REQUESTS_MAX][2]
-               [WF_ID_MAX + 1]; /* letters that are not to leave any more */
+    char recall[RATINGS_REQUESTS_MAX][2][WF_ID_MAX + 1]; /* letters to withdraw */
 };
 
 /* What step() and next_deadline() get as policy. */
@@ -142,28 +141,28 @@ bool ratings_hold(const void *state, const char **broken);
 wf_time ratings_request_deadline(const struct ratings_policy *policy,
                                  const struct ratings_state *state,
                                  const struct ratings_request *request);
-/* The request a link opens, or NULL if the link is not good (any more).  SPEC 4. */
+/* The request that a link opens, or NULL if the link is not valid now.  SPEC 4. */
 const struct ratings_request *ratings_by_link(const struct ratings_state *state, uint32_t number,
                                               uint32_t generation, wf_time now);
 /* Whether an operator who has said why may read the link of this request now.  SPEC 4.1. */
 bool ratings_may_read_link(const struct ratings_state *state, uint32_t number, wf_time now);
-/* Whether its answer may be told now to that reviewer, or to an operator (empty): they were just kept as its
- * reader.  SPEC 5.1. */
+/* Whether this reviewer ("" for an operator) was just recorded as the answer's reader.  SPEC
+ * 5.1. */
 bool ratings_may_read(const struct ratings_request *request, const char *reader, wf_time now);
 /* What the applicant may learn of an answer: never more than the rater was promised, nor than the
  * association's rule of today.  SPEC 5.2. */
 enum wf_form_promise ratings_applicant_learns(const struct ratings_policy *policy,
                                               const struct ratings_state *state,
                                               const struct ratings_request *request, wf_time now);
-/* Its link has ended.  SPEC 3 */
+/* A link does not expire while its letter is still unsent.  SPEC 3.1. */
 bool ratings_link_is_over(const struct ratings_request *request, wf_time now);
 /* The last local day on which the link is good. */
 wf_date ratings_due_on(const struct ratings_policy *policy, const struct ratings_state *state,
                        const struct ratings_request *request);
 
 /* ---- ratings_marks_core.c ---- */
-/* Takes over what an answer says in each domain, and marks anew every answer that the reviewers should
- * read.  SPEC 2.7. */
+/* Stores an answer's mean in each domain, then recomputes which answers are marked for the
+ * reviewers.  SPEC 2.7. */
 void ratings_mark(const struct ratings_policy *policy, struct ratings_state *state, int32_t place,
                   const struct wf_form_answers *answers, struct ratings_effects *effects);
 enum wf_form_promise ratings_promise_of(const struct wf_edition *edition,

@@ -1,5 +1,5 @@
-/* Stored fields: "head" holds what all requests share, "request:000" and so on one request each.  Numbers
- * and names here are kept for ever. */
+/* Stored fields: "head" holds what all requests share, and "request:000" and so on hold one
+ * request each.  Never change a number or a name. */
 #include "ratings_service.h"
 
 #include "record_words.h"
@@ -63,7 +63,7 @@ static const struct record_words format_1[] = {
     RECORD_WORDS("r", request, request_words, &requests[0]),
 };
 
-/* What no writer of ours stores, but a decision would trip over. */
+/* Rejects damaged records that the core could not handle safely. */
 static int check(const struct ratings_state *ratings, struct wf_error *error)
 {
     const char *broken;

@@ -20,7 +20,7 @@ static void take_means(const struct wf_form *form, const struct wf_form_answers 
     }
 }
 
-/* Points mean the same only where the scales begin and end alike. */
+/* Scores are comparable only if both scales have the same range. */
 static bool is_comparable(const struct wf_form *form, const struct wf_form *other)
 {
     return form && other && form->scale[0].value == other->scale[0].value &&
@@ -33,7 +33,7 @@ static const struct wf_form *form_of(const struct ratings_policy *policy,
     return wf_form_named(policy->forms, request->form, request->form_version);
 }
 
-/* Whether it lies `points` or more below the mean of the others that count. */
+/* Whether its mean is at least `points` below the mean of the other ratings that count. */
 static bool is_far_below(const struct ratings_policy *policy, const struct ratings_state *state,
                          const struct ratings_request *request, int domain, int32_t points)
 {

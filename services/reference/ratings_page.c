@@ -1,4 +1,4 @@
-/* What a rater is shown: a question, so nothing changes.  SPEC 4, 5. */
+/* The data for a rater's page.  Reading it changes nothing.  SPEC 4, 5. */
 #include "ratings_service.h"
 
 #include "wf_link.h"

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* What one place of a decision is turned into messages with. */
+/* The context for planning one request's messages. */
 struct outgoing {
     struct ratings_service *service;
     const struct ratings_event *event;
@@ -27,7 +27,7 @@ static void report(const struct outgoing *out)
     message.request = request->number;
     message.rater_id = (char *)request->rater_id;
     message.state = (Endorse__V1__RatingState)request->state;
-    /* An answer that is reported again, because its mark changed, was given when it was given. */
+    /* An answer keeps its original time when a changed mark reports it again. */
     bool given = request->state == RATINGS_COMPLETED || request->state == RATINGS_NOT_COUNTABLE;
     message.at_ms = given ? request->answered_at : wf_plan_now(out->plan);
     message.marked = request->marked;

@@ -217,7 +217,7 @@ int ratings_resolve(void *service, const ProtobufCMessage *payload, char id[stat
 
 /* ---- what is kept of an act ---- */
 
-/* The message without its token, which opens the link: not even sealed is it kept. */
+/* Removes the token, which opens the link.  It is never stored, not even sealed. */
 static void take_token(ProtobufCMessage *payload)
 {
     static char none[] = "";

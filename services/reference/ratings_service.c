@@ -1,4 +1,4 @@
-/* What the shell holds, and the tables of the machine. */
+/* The service's resources, and the tables of its machine. */
 #include "ratings_service.h"
 
 #include <stdlib.h>

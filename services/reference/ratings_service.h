@@ -1,4 +1,4 @@
-/* ratings_service.h - what the shell of endorse-reference holds, and its parts.  SPEC 4 to 6. */
+/* ratings_service.h - everything around the pure core of endorse-reference.  SPEC 4 to 6. */
 #ifndef RATINGS_SERVICE_H
 #define RATINGS_SERVICE_H
 
@@ -50,14 +50,14 @@ int ratings_read(const struct wf_fields *fields, void *state, struct wf_error *e
 void ratings_write(const void *state, struct wf_fields *fields);
 
 /* ---- ratings_seal.c: the key of an application, and what is kept (SPEC 5) ---- */
-/* Appends the sealed text of request `number`; makes the application's key at the first time. */
+/* Appends the sealed text of request `number`.  Creates the application's key on first use. */
 int ratings_seal_text(struct ratings_service *service, const char *application, uint32_t number,
                       struct wf_bytes text, struct wf_buffer *sealed, struct wf_error *error);
 /* Appends the text.  WF_BROKEN: the key is gone, or the bytes were sealed elsewhere. */
 int ratings_unseal_text(struct ratings_service *service, const char *application, uint32_t number,
                         struct wf_bytes sealed, struct wf_buffer *text, struct wf_error *error);
-/* Appends what the paper of this request holds, a packed RatingForm or RatingDecline.  WF_AGAIN: it is
- * just being changed. */
+/* Appends the request's unsealed RatingForm or RatingDecline.  WF_AGAIN: a commit is replacing
+ * it, so retry. */
 int ratings_open_paper(struct ratings_service *service, const char *application,
                        const struct ratings_request *request, struct wf_buffer *plain,
                        struct wf_error *error);
@@ -75,7 +75,7 @@ int ratings_resolve(void *service, const ProtobufCMessage *payload, char id[stat
 const char *ratings_token(const ProtobufCMessage *payload);
 /* NULL if the message has none. */
 Endorse__V1__RatingKept *ratings_kept(const ProtobufCMessage *payload);
-int ratings_link_gone(struct wf_error *error); /* the one answer, SPEC 4 */
+int ratings_link_gone(struct wf_error *error); /* the same error for every bad link; SPEC 4 */
 
 /* ---- ratings_codec.c: messages -> events ---- */
 int ratings_decode(void *service, const ProtobufCMessage *payload, void *event,
@@ -90,7 +90,8 @@ enum { RATINGS_INDEX_MAX = WF_ID_MAX + 8 };
 void ratings_paper_index(const char *application, char name[static RATINGS_INDEX_MAX]);
 
 /* ---- ratings_answers.c: what raters wrote, for those who review (SPEC 5.1) ---- */
-/* The answer to RatingsWanted, packed: a page of those whose reader was just kept.  WF_DENIED: none was. */
+/* Packs one page of the answers that this reader was just recorded for.  WF_DENIED: there are
+ * none. */
 int ratings_tell(struct ratings_service *service, const struct ratings_state *state,
                  const char *application, const Endorse__V1__RatingsWanted *wanted, wf_time now,
                  struct wf_buffer *reply, struct wf_error *error);
@@ -100,8 +101,8 @@ int ratings_tell(struct ratings_service *service, const struct ratings_state *st
 int ratings_link_text(struct ratings_service *service, const struct ratings_state *state,
                       const char *application, uint32_t number, wf_time now,
                       struct wf_buffer *reply, struct wf_error *error);
-/* The page of a link at `now`, packed.  WF_NOT_FOUND: the link is not good; WF_AGAIN: the paper is
- * just being changed. */
+/* Packs the page of a link.  WF_NOT_FOUND: the link is not valid.  WF_AGAIN: a commit is
+ * replacing the draft, so retry. */
 int ratings_page(struct ratings_service *service, const struct ratings_state *state,
                  const char *application, const char *token, wf_time now, struct wf_buffer *reply,
                  struct wf_error *error);

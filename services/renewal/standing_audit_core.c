@@ -1,9 +1,9 @@
-/* Random audits of attested renewals: the draw, its answer, its end.  SPEC 2.12. */
+/* Random audits of attested renewals: selection, result, and deadline.  SPEC 2.12. */
 #include "standing_rules.h"
 
 enum { PERCENT = 100, SEED_BYTES = 8 };
 
-/* Bytes that the journal keeps with the event, so that the draw can be made again by anybody. */
+/* The journal stores these bytes with the event, so anyone can repeat the draw. */
 static uint64_t seed_of(const struct standing_event *event)
 {
     uint64_t seed = 0;
@@ -29,7 +29,7 @@ void standing_audit_draw(struct standing_work *work, const struct wf_edition *ed
     mail->until = after->audit_until;
 }
 
-/* The association's rule says what an audit that was not passed does. */
+/* A failed audit ends the endorsements only if the policy says `audit_lapses`. */
 static void fail(struct standing_work *work)
 {
     struct standing *after = work->after;

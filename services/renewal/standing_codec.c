@@ -1,5 +1,5 @@
-/* Messages -> events.  All of them come from intake, so a bad field is a mistake of ours and parks the
- * standing; what a portal may get wrong is left to the core, which refuses it with its reason. */
+/* Decodes messages into events.  They come from our own programs, so a bad field is a bug and
+ * parks the standing.  A portal's mistake goes on to the core, which refuses it with a reason. */
 #include "standing_service.h"
 
 #include "wf_payload.h"
@@ -46,7 +46,7 @@ static void refuse(struct wf_payload_reader *reader, const char *what)
     reader->bad = true;
 }
 
-/* A day that is not said is 0. */
+/* A missing date becomes 0. */
 static void read_day(struct wf_payload_reader *reader, wf_date *to, const char *from,
                      const char *member)
 {
@@ -100,7 +100,7 @@ static void check_self(struct wf_payload_reader *reader, const struct standing_e
     }                                                                                              \
     static void read_##name(struct wf_payload_reader *reader, const Endorse__V1__##type *from,     \
                             struct standing_event *event)
-/* Nothing but a day at an association. */
+/* For facts that carry only an association and a date. */
 #define READING_DAY(name, type, member)                                                            \
     READING(name, type)                                                                            \
     {                                                                                              \
@@ -163,7 +163,7 @@ READING(transferred, Transferred)
     READ_DAY(reader, event->on, from, on);
 }
 
-/* Hours as large as any that a portal can send; the person's machine has judged them. */
+/* Accepts any hours that a portal can send, because intake has already checked them. */
 READING(activity, ActivityAdded)
 {
     struct standing_activity *activity = &event->activity;
@@ -206,7 +206,7 @@ READING(activity_withdrawn, ActivityWithdrawn)
     PAYLOAD_FIELD(reader, event->reference, activity_withdrawn, from, activity_id);
 }
 
-/* Of a grant of ours: it was made on that day. */
+/* The date identifies the grant to withdraw. */
 READING(grant_withdrawn, EndorsementWithdrawn)
 {
     check_self(reader, event, from->association, NULL);
@@ -324,7 +324,7 @@ static const struct fact *fact_of(const char *type)
     return NULL;
 }
 
-/* Who is told of a refusal: nobody, unless both are named. */
+/* A refusal is reported only if the fact names both its event and its portal. */
 static void read_sender(struct wf_payload_reader *reader, const Endorse__V1__StandingFact *from,
                         struct standing_event *event)
 {
@@ -374,7 +374,7 @@ static void read_granted(struct wf_payload_reader *reader,
         refuse(reader, "endorsed_on is empty");
 }
 
-/* Of a template that a release before knew the courier has nothing to report. */
+/* The courier never reports on a template that only an earlier release had. */
 static void read_mail(struct wf_payload_reader *reader, const Endorse__V1__MailReported *from,
                       struct standing_event *event)
 {

@@ -28,7 +28,7 @@ void standing_report(struct standing_work *work, const struct standing_designati
     work->effects->reports = (uint16_t)(work->effects->reports | 1u << index);
 }
 
-/* ---- SPEC 2.3 ---- */
+/* ---- grants (SPEC 2.3) ---- */
 
 static wf_date first_due(const struct standing_work *work)
 {
@@ -54,7 +54,8 @@ static void application_note(struct standing_designation *designation,
     memcpy(designation->edition, event->edition, sizeof designation->edition);
 }
 
-/* Who held it before keeps what was earned then, and is not new to the rules of a first renewal. */
+/* A returning person keeps their original dates, so the rules for a first renewal do not apply
+ * again. */
 static void come_back(struct standing_work *work, struct standing_designation *one,
                       const struct standing_designation *was)
 {
@@ -107,7 +108,7 @@ static struct wf_verdict standing_grant(struct standing_work *work)
     if (one != NULL && one->status == STANDING_IS_ACTIVE) {
         if (strcmp(one->application, event->reference) == 0)
             return wf_ignored();
-        if (event->until != 0) /* the same, from the person's other record: the older one stays */
+        if (event->until != 0) /* a duplicate from the person's other record */
             return standing_keep_older(work, one);
         application_note(one, event);
         standing_report(work, one);
@@ -134,9 +135,9 @@ bool standing_is_future(const struct standing_work *work)
     return work->event->on > work->today + 1; /* a portal east of us may be a day ahead */
 }
 
-/* ---- SPEC 2.8 ---- */
+/* ---- erasure (SPEC 2.8) ---- */
 
-/* Nothing stays but what was held, and that it is no more. */
+/* Keeps only the ID and the categories, each marked as erased. */
 static struct wf_verdict standing_erase(struct standing_work *work)
 {
     struct standing *after = work->after;

@@ -1,7 +1,6 @@
-/* standing_core.h - what one person holds at one association, and until when.  Pure.  SPEC 1, 2, 3.
- *
- * Dates of a state are 0 where there is none, so that an all-zero state is an empty one; no date of
- * an endorsement lies in 1970. */
+/* standing_core.h - the endorsements of one person at one association, and their deadlines.
+ * Pure.  SPEC 1 to 3.  A missing date is 0, so a zeroed state is empty; no endorsement dates
+ * from 1970. */
 #ifndef STANDING_CORE_H
 #define STANDING_CORE_H
 
@@ -10,14 +9,14 @@
 
 enum {
     STANDING_DESIGNATIONS_MAX = 16, /* 8 categories on 2 age lines */
-    STANDING_PAYMENTS_MAX = 32,     /* those of cycles that are over make room; SPEC 7 */
+    STANDING_PAYMENTS_MAX = 32,     /* payments of past cycles are dropped first; SPEC 7 */
     STANDING_ACTIVITIES_MAX = 128,
     STANDING_EXCEPTIONS_MAX = 16,
     STANDING_MAILS_MAX = 4,
-    STANDING_WHY_MAX = 200,    /* bytes of a reason that somebody gave */
-    STANDING_FAIR_DAYS = 30,   /* the least that is left when a deadline is given anew; SPEC 2.16 */
-    STANDING_ASK_MINUTES = 15, /* what is told together has come by then */
-    STANDING_UNDO_DAYS = 30,   /* so long an import can be taken back */
+    STANDING_WHY_MAX = 200,    /* bytes of an exception's reason */
+    STANDING_FAIR_DAYS = 30,   /* minimum days left when a deadline is reset; SPEC 2.15 */
+    STANDING_ASK_MINUTES = 15, /* lets facts sent together arrive before we ask for any */
+    STANDING_UNDO_DAYS = 30,   /* time to withdraw an import */
     STANDING_EDITION_MAX = 31,
     STANDING_TYPE_MAX = 64 /* a name of messages.def */
 };
@@ -62,7 +61,7 @@ enum standing_status {
     STANDING_IS_ERASED = 7
 };
 
-/* SPEC 2.12: the answer that an audit waits for, or what became of it. */
+/* The state of a renewal's audit.  SPEC 2.12. */
 enum standing_audit {
     STANDING_AUDIT_NONE = 0,
     STANDING_AUDIT_NEXT,  /* the next renewal is audited, whatever the draw */
@@ -70,7 +69,7 @@ enum standing_audit {
     STANDING_AUDIT_FAILED /* not satisfied, or not answered in time: the coordinator decides */
 };
 
-/* What can be taken back; the numbers of the protocol's StandingChange. */
+/* Changes that can be withdrawn; the numbers of the protocol's StandingChange. */
 enum standing_change {
     STANDING_CHANGE_SANCTION = 1,
     STANDING_CHANGE_LEAVE,
@@ -87,7 +86,7 @@ enum standing_fee {
     STANDING_FEE_REINSTATEMENT = 5
 };
 
-/* What a designation was held for: the cycle that runs, or the one before it. */
+/* One renewal period of a designation. */
 struct standing_term {
     wf_date due;        /* its last day */
     wf_date hours_from; /* hours count from this day on */
@@ -102,17 +101,17 @@ struct standing_designation {
     wf_date applied_on;  /* the application was submitted */
     wf_date endorsed_on; /* and approved */
     struct standing_term term;
-    struct standing_term last;       /* the renewal before, which can be taken back; due 0: none */
-    char application[WF_ID_MAX + 1]; /* that earned it, or the import that it came with */
+    struct standing_term last;              /* the previous term, for corrections; due 0: none */
+    char application[WF_ID_MAX + 1];        /* the application or import it came from */
     char edition[STANDING_EDITION_MAX + 1]; /* of the policy that granted it */
-    bool overdue;         /* LAPSED for want of a renewal, which facts of its days still complete */
-    wf_date active_since; /* `since` as it was before it went out; SPEC 2.15 */
-    /* Ways out, each by its first day; 0: none.  They stay until the next one, so that a mistaken one
-     * can be taken back. */
+    bool overdue;         /* LAPSED by a missed renewal, which facts dated in time can complete */
+    wf_date active_since; /* `since` before it became inactive; SPEC 2.15 */
+    /* The dates of a leave, retirement, or sanction, or 0.  They stay until the next one, so that a
+ * mistake can be undone. */
     wf_date leave_on, leave_until, retired_on, sanctioned_on;
     wf_date imported_on; /* 0: it was earned here */
-    bool unreleased;     /* imported, and nobody has checked it yet */
-    bool is_due_given;   /* the first due day is as somebody kept it, whatever the rules give */
+    bool unreleased;     /* imported, and not checked yet */
+    bool is_due_given;   /* the first due date came from a record, not from the rules */
     enum standing_status status_over; /* what a grant replaced */
     wf_date since_over;
 };
@@ -121,78 +120,76 @@ struct standing_payment {
     char id[WF_ID_MAX + 1];
     int64_t amount_minor;
     wf_date paid_on;
-    int32_t kind;           /* enum standing_fee; 0: a renewal's, from before kinds were kept */
-    int64_t refunded_minor; /* shown */
-    int64_t lost_minor;     /* of that: what had granted nothing yet, and counts no more */
+    int32_t kind;           /* enum standing_fee; 0 in older records: a renewal fee */
+    int64_t refunded_minor; /* total refunded */
+    int64_t lost_minor;     /* the part refunded before it was used; it no longer counts */
 };
 
-/* Hours that the person has done, once for all designations.  SPEC 2.11. */
+/* An entry of hours, stored once for all designations.  SPEC 2.11. */
 struct standing_activity {
     char id[WF_ID_MAX + 1];
     int32_t topic; /* 0: RSC alone */
     int32_t training_hundredths, rsc_hundredths;
     wf_date from, until;
     bool peer, reviewing, provider_named;
-    uint32_t provider_categories; /* bits by Category: what the provider was endorsed as then; bit
-                                     0: vetted */
+    uint32_t provider_categories; /* bits by Category held at the time; bit 0: vetted */
 };
 
-/* Somebody at the association decided beyond the rules.  SPEC 2.16. */
+/* An exception to the rules, granted by the association.  SPEC 2.16. */
 struct standing_exception {
     char id[WF_ID_MAX + 1];
-    char requirement[WF_ID_MAX + 1]; /* its code: waived */
-    char entry[WF_ID_MAX + 1];       /* or an activity: it counts whole */
+    char requirement[WF_ID_MAX + 1]; /* the code of the waived requirement */
+    char entry[WF_ID_MAX + 1];       /* or an activity that counts in full */
     char decided_by[WF_ID_MAX + 1];
     char why[STANDING_WHY_MAX + 1];
     wf_date due; /* of the cycle that it is for; 0: a return */
 };
 
-/* What belongs to one cycle: the running one, or the one before. */
+/* The facts of one cycle: the current one or the previous one. */
 struct standing_cycle {
-    wf_date due;            /* 0: none runs; the signature below is then for a return */
+    wf_date due;            /* 0: no cycle, and the signatures below are for a return */
     wf_date ethics_on;      /* the code was signed */
     wf_date no_sanction_on; /* attested */
     wf_date extended_until; /* more time was given; 0: none */
-    bool extended_late;     /* in the grace: what is late stays late */
+    bool extended_late;     /* extended after the due date, so the late fee stays */
     wf_date paid_from;      /* payments count for it from this day on */
-    wf_date paid_until;     /* and those until this day are used up by it; 0: none yet */
+    wf_date paid_until;     /* its renewal used the payments through this day; 0: none yet */
     int32_t reminders;      /* sent or skipped */
-    int32_t given;          /* all its days are so many days later: letters were late.  SPEC 3.1 */
+    int32_t given;          /* days added to its deadlines for delayed letters; SPEC 3.1 */
 };
 
-/* SPEC 3.1: what a letter announces. */
+/* The deadlines that pause while the letter announcing them is unsent.  SPEC 3.1. */
 enum standing_end {
     STANDING_END_RENEWAL,
     STANDING_END_AUDIT,
     STANDING_END_LEAVE,
     STANDING_END_COUNT
 };
-/* A letter that announces it and has not left. */
+/* An unsent letter that announces a deadline. */
 struct standing_late {
     char letter[WF_ID_MAX + 1]; /* "": none */
     wf_date since;
     wf_date due;      /* RENEWAL: of its cycle */
-    wf_date given_on; /* lost days were given back last; 0: never */
+    wf_date given_on; /* when lost days were last given back; 0: never */
 };
 
 struct standing {
     enum standing_phase phase;
-    wf_date phase_since; /* there; 0: unknown */
+    wf_date phase_since; /* a local date; 0: unknown */
     char association[sizeof((struct wf_association *)0)->id];
     char person[WF_ID_MAX + 1];
-    struct standing_cycle cycle; /* due: the earliest due day of the active designations */
-    struct standing_cycle last;  /* the one that was before it */
-    char joined_to[WF_ID_MAX +
-                   1];    /* this record of the person ended in another one; "": it did not */
-    wf_date member_until; /* the last day a membership is known for */
-    wf_date leave_until;  /* LEAVE: its last day */
-    wf_date return_on;    /* RETURNING: the day it was asked for */
-    wf_date lifted_on;    /* a sanction was lifted and the person is not back yet; else 0 */
-    bool gives_rsc;       /* as the last form said */
+    struct standing_cycle cycle;   /* due: the earliest due day of the active designations */
+    struct standing_cycle last;    /* the previous cycle */
+    char joined_to[WF_ID_MAX + 1]; /* the record this one was merged into, or "" */
+    wf_date member_until;          /* the last day a membership is known for */
+    wf_date leave_until;           /* LEAVE: its last day */
+    wf_date return_on;             /* RETURNING: the day it was asked for */
+    wf_date lifted_on; /* a sanction was lifted and the person is not back yet; else 0 */
+    bool gives_rsc;    /* as the last form said */
     enum standing_audit audit;
     wf_date audit_until; /* ASKED: the last day of its answer */
     uint64_t audit_seed; /* of the last draw; 0: none was made */
-    wf_time asks_at;     /* the letter that asks for what is missing leaves then; 0: none waits */
+    wf_time asks_at;     /* when to send the letter about missing items; 0: none */
     struct standing_late late[STANDING_END_COUNT];
     int32_t payment_count;
     int32_t designation_count;
@@ -212,7 +209,7 @@ struct standing_event {
     int32_t category, age_line; /* GRANTED, SUBMITTED, IMPORTED, the archive's */
     wf_date on;     /* endorsed, submitted, paid, signed, member until, expired, since; 0: today */
     wf_date until;  /* LEAVE, EXTENDED, IMPORTED: its last day */
-    wf_date bought; /* MEMBER, where `on` is 0: until when is the association's rule */
+    wf_date bought; /* MEMBER without `on`: the policy gives the end date */
     wf_date applied_on;            /* GRANTED */
     char reference[WF_ID_MAX + 1]; /* application, payment, activity, import or exception */
     char edition[STANDING_EDITION_MAX + 1];
@@ -221,21 +218,21 @@ struct standing_event {
     char currency[4];
     bool gives_rsc;                                      /* SUBMITTED */
     bool satisfied;                                      /* AUDIT */
-    bool is_return;                                      /* GRANTED: to who held it before */
+    bool is_return;                                      /* GRANTED: a reinstatement */
     int32_t letter;                                      /* MAIL: enum standing_template */
-    int32_t days;                                        /* MAIL: that it left late */
-    bool is_late;                                        /* MAIL: it has not left */
+    int32_t days;                                        /* MAIL: days of delay */
+    bool is_late;                                        /* MAIL: still unsent */
     enum standing_change change;                         /* CHANGE_WITHDRAWN */
     char target[sizeof((struct wf_association *)0)->id]; /* TRANSFERRED: where to */
     struct standing_activity activity;
     struct standing_exception exception;
-    /* of a fact, for its refusal; the core does not look at them */
+    /* Used to report a refusal.  The core does not read them. */
     char fact_type[STANDING_TYPE_MAX + 1];
-    char fact_event[WF_ID_MAX + 1]; /* "": nobody is told */
+    char fact_event[WF_ID_MAX + 1]; /* "": no report */
     char fact_portal[WF_ID_MAX + 1];
 };
 
-/* SPEC 6 */
+/* The letters, each with its file in deploy/mail.  SPEC 6. */
 #define STANDING_TEMPLATES(X)                                                                      \
     X(OPENED, "renewal-opened")                                                                    \
     X(REMINDER, "renewal-reminder")                                                                \
@@ -280,11 +277,11 @@ struct standing_effects {
     uint16_t reports; /* bits by index of designations: status, due or application changed */
     int32_t mail_count;
     struct standing_mail mails[STANDING_MAILS_MAX + 1]; /* the last one is never sent */
-    uint16_t told; /* the fact is kept, but the portal hears why it has no effect yet: a reason */
-    bool told_unchanged; /* that reason is no refusal: nothing is lacking */
+    uint16_t told;       /* why a stored fact has no effect yet; reported to the portal */
+    bool told_unchanged; /* report that reason as "unchanged", not as a refusal */
     uint16_t moves; /* bits by index of designations that go to another standing; SPEC 2.14, 2.18 */
     bool audit_changed;                             /* the portals are told; SPEC 4 */
-    char recall[STANDING_END_COUNT][WF_ID_MAX + 1]; /* letters that are not to leave any more */
+    char recall[STANDING_END_COUNT][WF_ID_MAX + 1]; /* letters to withdraw */
     char edition[STANDING_EDITION_MAX + 1];         /* that decided; "" if none did */
 };
 
@@ -296,28 +293,29 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
                                 wf_time now, void *after, void *effects);
 wf_time standing_next_deadline(const void *policy, const void *state);
 bool standing_holds(const void *state, const char **broken);
-/* Of the name column of standing_states.def, and back; -1: none. */
+/* Convert between a state and its stored name; -1: unknown name. */
 const char *standing_phase_name(int phase);
 int standing_phase_find(const char *name);
-/* WF_NEED_... bits that a return asked for lacks on a day, in the mail that tells of it; RETURNING only. */
+/* Fills in what a requested return is missing on a day.  RETURNING only. */
 void standing_return_needs(const struct standing_policy *policy, const struct standing *standing,
                            wf_date today, struct standing_mail *mail);
-/* The edition that judges the renewal due on a day: the one in force then, or the latest before it that has this
- * deadline at all, where the model has changed meanwhile.  SPEC 2.9. */
+/* The edition in force on a due date.  If the renewal model changed and that edition has no such
+ * deadline, the latest earlier one that does.  SPEC 2.9. */
 const struct wf_edition *standing_edition(const struct wf_association *association, wf_date due);
 
-/* SPEC 2.11: what one designation owes in hours for its cycle, and what the entries give. */
+/* The hours that one designation needs for its cycle, and the hours it has.  SPEC 2.11. */
 struct standing_hours {
     struct wf_renewal_hours needed; /* zero where nothing is owed */
     int32_t training, dei, rsc_training, rsc;
-    int32_t rsc_months_needed, rsc_months; /* the RSC spans so many whole months */
+    int32_t rsc_months_needed, rsc_months; /* whole months that the RSC spans */
     enum standing_reason lacks;            /* the first rule that is not met; NONE: all are */
     /* Bits of the activities that count as training, and as RSC. */
     uint32_t counted_training[STANDING_ACTIVITIES_MAX / 32];
     uint32_t counted_rsc[STANDING_ACTIVITIES_MAX / 32];
-    uint8_t doubts[STANDING_ACTIVITIES_MAX]; /* of each activity: why it, or part of it, does not */
+    uint8_t doubts[STANDING_ACTIVITIES_MAX]; /* why an activity does not count in full */
 };
-/* With a form: of the hours up to its day.  `gives_rsc` is what the form says, or would say. */
+/* Once there is a form, only hours up to its date count.  `gives_rsc` is what the form says, or
+ * would say. */
 struct standing_hours standing_hours_of(const struct standing_policy *policy,
                                         const struct standing *standing, int32_t designation,
                                         bool gives_rsc);
@@ -336,7 +334,7 @@ const struct standing_cycle *standing_cycle_of(const struct standing *standing, 
 enum standing_form { STANDING_FORM_NONE, STANDING_FORM_SHORT, STANDING_FORM_RECEIVED };
 enum standing_form standing_form_of(const struct standing_policy *policy,
                                     const struct standing *standing, int32_t designation);
-/* The day until which an active designation is held: its due day, or later where more time was given. */
+/* The last day an active designation is held: its due date plus any extension. */
 wf_date standing_held_until(const struct standing *standing, int32_t designation);
 /* WF_NEED_... bits that the designation lacks on a day, and the fee that is still owed. */
 uint16_t standing_missing(const struct standing_policy *policy, const struct standing *standing,

@@ -22,7 +22,7 @@ void standing_cycle_settle(struct standing_work *work)
     }
     after->phase = STANDING_CURRENT;
     after->lifted_on = 0;
-    /* It passed while an earlier one was still open. */
+    /* This due date passed while an earlier renewal was still open. */
     if (due < work->today && work->event->kind == STANDING_ON_TICK)
         standing_give_time(work, work->today);
 }
@@ -63,7 +63,7 @@ void standing_cycle_open(struct standing_work *work)
 static bool may_renew(const struct standing_work *work, const struct standing_designation *one)
 {
     wf_date opens = standing_opens(work, one->term.due);
-    if (one->overdue) /* later the next one would be lapsed as well */
+    if (one->overdue) /* after that, the next renewal is missed too */
         return work->today <= standing_next_due(work, one->term.due);
     return work->after->phase != STANDING_CURRENT || one->term.renewal_on != 0 ||
            (opens != 0 && work->today >= opens);
@@ -87,7 +87,7 @@ static void renew(struct standing_work *work, struct standing_designation *one)
     standing_report(work, one);
 }
 
-/* Of the designations that are complete; those that were not asked for anything are told nothing. */
+/* Confirms the renewal, unless the person neither sent a form nor was asked for anything. */
 static void tell_renewed(struct standing_work *work, unsigned renewed, wf_date due)
 {
     unsigned told = 0;
@@ -192,8 +192,8 @@ static struct wf_verdict time_due(struct standing_work *work)
     return wf_applied();
 }
 
-/* Without a window the machine opens when the first reminder is due.  Whoever was endorsed or came back
- * after the opening hears of it on the next morning: by then everything that is known has arrived. */
+/* Without a window, the renewal opens at the first reminder.  Someone endorsed or reinstated
+ * after the opening hears the next morning, when their other facts have arrived. */
 static wf_time opening(const struct standing_work *work)
 {
     wf_date opens = standing_opens(work, work->after->cycle.due);
@@ -278,7 +278,7 @@ static wf_time earlier(wf_time a, wf_time b)
 
 wf_time standing_next_deadline(const void *policy, const void *state)
 {
-    /* Nothing below changes the state; the work wants one that it could. */
+    /* The cast is safe: nothing below changes the state. */
     struct standing_work work = {.policy = policy, .after = (struct standing *)state};
     const struct standing *standing = work.after;
     wf_time asks_at = standing->asks_at != 0 ? standing->asks_at : WF_NEVER;

@@ -1,4 +1,4 @@
-/* The days of a renewal, by the due day of its cycle.  SPEC 2.9, 2.15, 3. */
+/* The dates of a renewal, derived from its due date.  SPEC 2.9, 2.15, 3. */
 #include "standing_rules.h"
 
 static wf_date later(wf_date a, wf_date b)
@@ -73,7 +73,8 @@ wf_date standing_next_due(const struct standing_work *work, wf_date due)
     return next;
 }
 
-/* Without a window any day counts, but each for one renewal alone. */
+/* Moves `paid_from` forward, so that a payment counts for only one renewal, even without a
+ * window. */
 void standing_turn(struct standing *standing, wf_date due)
 {
     struct standing_cycle was = standing->cycle;

@@ -1,5 +1,5 @@
-/* What a renewal is made of: the form, payments, signatures, membership.  Each fact belongs to the cycle in
- * which its day lies, whenever it is told.  SPEC 2.4 to 2.6. */
+/* The facts of a renewal: form, payments, signatures, and membership.  A fact belongs to the
+ * cycle of its own date, no matter when it arrives.  SPEC 2.4 to 2.6. */
 #include "standing_rules.h"
 
 #include <string.h>
@@ -21,7 +21,7 @@ static bool is_overdue_somewhere(const struct standing *standing)
     return false;
 }
 
-/* Whether the form's day lies in the renewal that it is for. */
+/* Checks that the form is dated within its renewal. */
 static enum standing_reason day_of_form(const struct standing_work *work,
                                         const struct standing_designation *one)
 {
@@ -111,7 +111,7 @@ static enum standing_reason kind_of_fee(const struct standing_work *work)
                                                           : STANDING_BECAUSE_NONE;
 }
 
-/* The oldest that is used up, or else none, makes room. */
+/* When the list is full, drops the oldest payment if a past renewal used it. */
 static bool make_room(struct standing *standing)
 {
     if (standing->payment_count < STANDING_PAYMENTS_MAX)
@@ -169,7 +169,7 @@ struct wf_verdict standing_pay(struct standing_work *work)
 
 /* ---- signatures ---- */
 
-/* Of the last cycle and the running one, the earlier that a day can belong to. */
+/* The previous or the current cycle, whichever is the first that this date can belong to. */
 static struct standing_cycle *cycle_on(const struct standing_work *work, wf_date day)
 {
     struct standing_cycle *first = &work->after->last;
@@ -198,7 +198,8 @@ static struct wf_verdict sign_for_return(struct standing_work *work, wf_date *si
     return wf_applied();
 }
 
-/* A day of a cycle, kept once: the earliest. */
+/* A renewal needs signatures dated between its opening and its last day.  The earliest one is
+ * kept. */
 static struct wf_verdict sign(struct standing_work *work, struct standing_cycle *cycle,
                               wf_date *signed_on)
 {
@@ -264,7 +265,7 @@ static struct wf_verdict member(struct standing_work *work, wf_date until)
     return wf_applied();
 }
 
-/* Until when; 0: the event does not say. */
+/* The membership's last day, or 0 if the event has no date. */
 static wf_date member_until(const struct standing_work *work)
 {
     const struct standing_event *event = work->event;

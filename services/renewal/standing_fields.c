@@ -1,4 +1,4 @@
-/* Stored fields.  Numbers and names here are kept for ever.  A date that is not there is 0, as in the state. */
+/* Stored fields.  Never change a number or a name.  A missing date is 0, as in the state. */
 #include "standing_service.h"
 
 #include "record_words.h"
@@ -139,8 +139,8 @@ static const struct record_words format_1[] = {
     RECORD_WORDS("a", activity, activity_words, &collections[2]),
 };
 
-/* Payments were emptied with each cycle: those that are there are for the running one, and what was paid
- * before it began must not count again. */
+/* Format 1 cleared the payments with each cycle.  Those still stored belong to the current
+ * cycle, and earlier ones must not count again. */
 static void note_payments(struct standing *standing)
 {
     for (int32_t i = 0; i < standing->designation_count; i++) {

@@ -9,8 +9,8 @@ enum { VETTED = 1 << 0 };
 
 /* ---- keeping ---- */
 
-/* What ended before every cycle that can still be judged, and more than a year ago, counts for nothing any
- * more. */
+/* An entry is no longer needed if it ended over a year ago and before every cycle that can still
+ * be judged. */
 static bool is_needless(const struct standing_work *work, const struct standing_activity *activity)
 {
     wf_date from = wf_date_add_months(work->today, -YEAR);
@@ -62,7 +62,7 @@ static void insert(struct standing *standing, const struct standing_activity *ac
     activities[place] = *activity;
 }
 
-/* The same hours come again when more is known of who gave them. */
+/* Intake sends an entry again when it learns more about the provider. */
 struct wf_verdict standing_activity_keep(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -149,7 +149,7 @@ static int32_t less(int32_t a, int32_t b)
     return a < b ? a : b;
 }
 
-/* Somebody decided that these hours count, whatever the rules say. */
+/* Whether an exception makes this entry count in full. */
 static bool is_excepted(const struct counting *counting, const struct standing_activity *activity)
 {
     const struct standing *standing = counting->standing;
@@ -183,7 +183,8 @@ static void count_training(struct counting *counting, const struct standing_acti
         hours->rsc_training += counted;
 }
 
-/* Peers need no provider; any other was endorsed as one that may give these hours, or vetted. */
+/* Peer hours need no provider.  Other hours need one who held a qualifying endorsement or was
+ * vetted. */
 static bool rsc_counts(const struct counting *counting, const struct standing_activity *activity)
 {
     if (activity->peer)
@@ -222,7 +223,7 @@ static void waive(const struct counting *counting, const char *requirement, int3
         *needed = 0;
 }
 
-/* Zero where the first renewal is free of it, or somebody waived it. */
+/* Sets the required hours.  They are zero if waived, or if a first renewal is exempt. */
 static void owe(struct counting *counting, bool gives_rsc)
 {
     const struct standing_designation *one = counting->designation;
@@ -260,7 +261,7 @@ static enum standing_reason first_lack(const struct standing_hours *hours)
     return STANDING_BECAUSE_NONE;
 }
 
-/* Hours count up to the due day, or as far as more time was given; for a form, up to its own day. */
+/* Hours count through the due date or its extension, but not past the date of the form. */
 static enum standing_doubt day_doubt(const struct counting *counting,
                                      const struct standing_activity *activity)
 {

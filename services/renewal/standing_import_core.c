@@ -1,4 +1,5 @@
-/* Who was endorsed before the association began with Endorse.  SPEC 2.17. */
+/* Endorsements that come from elsewhere: an import, or the person's other record.  SPEC 2.17,
+ * 2.18. */
 #include "standing_rules.h"
 
 #include <string.h>
@@ -30,7 +31,7 @@ static enum standing_reason refusal(const struct standing_work *work,
                                                                : STANDING_BECAUSE_NONE;
 }
 
-/* The day until which it was renewed holds, whatever the rules would have said. */
+/* The imported "renewed until" date overrides the rules. */
 struct wf_verdict standing_import(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
@@ -67,7 +68,7 @@ struct wf_verdict standing_import(struct standing_work *work)
     return wf_applied();
 }
 
-/* From now on there are letters and deadlines; nobody's first one is tomorrow. */
+/* Starts letters and deadlines, and leaves at least STANDING_FAIR_DAYS to renew. */
 struct wf_verdict standing_release(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -139,7 +140,7 @@ struct wf_verdict standing_join(struct standing_work *work)
     return wf_applied();
 }
 
-/* Held since the earlier day, and until the later one. */
+/* Keeps the earlier start and the later due date. */
 struct wf_verdict standing_keep_older(struct standing_work *work, struct standing_designation *one)
 {
     const struct standing_event *event = work->event;

@@ -1,5 +1,5 @@
-/* Letters that announce a deadline: while one has not left, the deadline waits, and the lost days are given back.
- * SPEC 3.1. */
+/* A deadline pauses while the letter announcing it is unsent, and the person gets the lost days
+ * back.  SPEC 3.1. */
 #include "standing_rules.h"
 
 #include <string.h>
@@ -62,7 +62,7 @@ static struct wf_verdict wait_for_letter(struct standing_work *work)
     return wf_applied();
 }
 
-/* All days of its cycle are later by so many. */
+/* Postpones every deadline of the cycle. */
 static void give_renewal(struct standing_work *work, wf_date due, int32_t days)
 {
     struct standing *after = work->after;
@@ -96,7 +96,7 @@ static void give_days(struct standing_work *work, const struct standing_late *wa
     }
 }
 
-/* Two letters that waited through the same days give them back once. */
+/* If two letters were delayed over the same days, those days are given back once. */
 struct wf_verdict standing_hear_mail(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
@@ -121,7 +121,7 @@ struct wf_verdict standing_hear_mail(struct standing_work *work)
     return wf_applied();
 }
 
-/* What is no longer so is not to be told any more. */
+/* Withdraws unsent letters whose deadline no longer applies. */
 void standing_recall(struct standing_work *work)
 {
     struct standing *after = work->after;

@@ -1,5 +1,5 @@
-/* Corrections: afterwards all is as if the mistake had not been made.  Judgement: what somebody at the
- * association decides beyond the rules.  SPEC 2.15, 2.16. */
+/* Corrections, which undo a mistake completely, and the association's extensions and exceptions.
+ * SPEC 2.15, 2.16. */
 #include "standing_rules.h"
 
 #include <string.h>
@@ -40,7 +40,8 @@ static bool lacks_for_last(const struct standing_work *work, const struct standi
     return standing_lacks(&judging, &one, &owed) != 0;
 }
 
-/* Only what this event takes away opens a renewal again, never a rule that changed since. */
+/* A renewal reopens only if this event removed something it needed, never because a rule
+ * changed. */
 void standing_judge_last(struct standing_work *work)
 {
     unsigned lacking = 0;
@@ -82,7 +83,7 @@ static struct standing_payment *payment_of(const struct standing_work *work)
     return NULL;
 }
 
-/* The same id may come again, with what is right. */
+/* Frees the ID, so that the corrected payment can reuse it. */
 struct wf_verdict standing_withdraw_fee(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -96,7 +97,7 @@ struct wf_verdict standing_withdraw_fee(struct standing_work *work)
     return wf_applied();
 }
 
-/* What was granted for the money stays; money that has granted nothing yet cannot do so any more. */
+/* A refund does not undo a renewal.  Money refunded before it was used no longer counts. */
 struct wf_verdict standing_refund_fee(struct standing_work *work)
 {
     const struct standing_cycle *cycle = &work->after->cycle;
@@ -116,7 +117,7 @@ struct wf_verdict standing_refund_fee(struct standing_work *work)
     return wf_applied();
 }
 
-/* ---- a grant that was none ---- */
+/* ---- a mistaken grant ---- */
 
 struct wf_verdict standing_withdraw_grant(struct standing_work *work)
 {
@@ -164,7 +165,7 @@ static bool extend_other(struct standing_work *work, struct wf_verdict *verdict)
     return true;
 }
 
-/* Who lapsed for want of this renewal holds it again until the new day. */
+/* Reactivates the designations that lapsed by missing this renewal. */
 static void take_up(struct standing_work *work, wf_date due)
 {
     for (int32_t i = 0; i < work->after->designation_count; i++) {

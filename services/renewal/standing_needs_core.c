@@ -1,5 +1,5 @@
-/* What a renewal needs, and what it lacks.  Judged by the days on which things were done, not by those on
- * which they were told.  SPEC 2.7. */
+/* What a renewal needs and what is missing.  Facts count by their own dates, not by when they
+ * arrived.  SPEC 2.7. */
 #include "standing_rules.h"
 
 #include <string.h>
@@ -27,7 +27,7 @@ struct fee {
     wf_date in_time_until;
 };
 
-/* The dearest of the designations that are renewed together, once. */
+/* Designations that renew together pay one fee, the highest. */
 static int64_t fee_owed(const struct standing_work *work, const struct standing_designation *one,
                         const struct wf_edition *edition)
 {
@@ -96,7 +96,7 @@ wf_date standing_paid_until(const struct standing_work *work,
 
 /* ---- all of it ---- */
 
-/* WF_NEED_... of the form: itself, or the hours that one which was submitted waits for. */
+/* WF_NEED_... bits for a missing form, or for the hours that a submitted form is short. */
 static unsigned form_lacks(const struct standing_work *work, const struct standing_designation *one)
 {
     if (one->term.renewal_on == 0)
@@ -138,7 +138,8 @@ static unsigned waived(const struct standing *standing, wf_date due)
     return bits;
 }
 
-/* The attestation is part of the form: where none is wanted, neither is the other. */
+/* The statement on sanctions is part of the form, so a renewal that needs no form needs no
+ * statement. */
 static bool lacks_attestation(const struct standing_work *work,
                               const struct standing_designation *one, unsigned free)
 {

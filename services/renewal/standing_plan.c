@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* ---- SPEC 4 ---- */
+/* ---- reports to intake (SPEC 4) ---- */
 
 static void report(const struct standing *standing, int32_t index, struct wf_plan *plan)
 {
@@ -56,7 +56,7 @@ static void tell_reason(const struct standing_service *service, const struct sta
     free(refusal.not_counted);
 }
 
-/* Takes the text; NULL: nothing is told. */
+/* Takes ownership of the JSON.  NULL sends nothing. */
 static void note(const struct standing *standing, const char *about, char *data_json,
                  struct wf_plan *plan)
 {
@@ -71,7 +71,8 @@ static void note(const struct standing *standing, const char *about, char *data_
     free(data_json);
 }
 
-/* SPEC 2.14, 2.18: what is held goes on elsewhere as it was earned here. */
+/* Grants each moved designation to the other standing, with its original dates.  SPEC 2.14,
+ * 2.18. */
 static void move_away(const struct standing *after, const struct standing_event *event,
                       uint16_t moves, struct wf_plan *plan)
 {
@@ -187,7 +188,7 @@ static void mail(const struct standing_service *service, const struct standing *
     wf_plan_send(plan, WF_MESSAGE_MAIL_REQUESTED, effect, &message.base);
 }
 
-/* ---- SPEC 5 ---- */
+/* ---- the registry (SPEC 5) ---- */
 
 static struct wf_bytes bytes_of(const char *text)
 {
@@ -230,7 +231,7 @@ static void registry_change(const struct wf_policy_book *book, const struct stan
     wf_plan_index(plan, &mark);
 }
 
-/* Each form that was received or accepted by this event, whichever fact was the last. */
+/* Reports each form that became received or accepted, whichever fact completed it. */
 static void tell_forms(const struct standing_policy *policy, const struct standing *before,
                        const struct standing *after, struct wf_plan *plan)
 {

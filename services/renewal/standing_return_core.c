@@ -1,4 +1,4 @@
-/* Back from a lapse, a leave or a lifted sanction.  SPEC 2.10. */
+/* Reinstatement after a lapse, a leave, or a lifted sanction.  SPEC 2.10. */
 #include "standing_rules.h"
 
 #include <string.h>
@@ -31,8 +31,8 @@ static bool is_from_leave(const struct standing *standing)
 
 /* ---- what it needs ---- */
 
-/* Hundredths of training hours that a return owes: of the reinstatement, or those of one renewal
- * where a leave's return owes them. */
+/* The training a return needs, in hundredths of hours.  After a leave, that is one renewal's
+ * hours if the policy asks for any. */
 static int32_t training_owed(const struct standing *standing, const struct wf_edition *edition)
 {
     int32_t most = 0;
@@ -47,7 +47,7 @@ static int32_t training_owed(const struct standing *standing, const struct wf_ed
     return most;
 }
 
-/* The processing fee is for the work that a reinstatement makes; a leave's return makes none. */
+/* The processing fee pays for handling a reinstatement, so a return from leave does not owe it. */
 static int64_t fee_owed(const struct standing *standing, const struct wf_edition *edition)
 {
     int64_t processing = 0;
@@ -73,7 +73,7 @@ static int64_t fee_missing(const struct standing *standing, const struct wf_edit
     return missing > 0 ? missing : 0;
 }
 
-/* Nebraska: somebody gives the person RSC; only who owes RSC at renewal needs one. */
+/* With `reinstate_provider` (Nebraska), anyone who needs RSC to renew must name a provider. */
 static bool lacks_provider(const struct standing_work *work, const struct wf_edition *edition)
 {
     const struct standing *standing = work->after;
@@ -97,7 +97,7 @@ static bool lacks_statement(const struct standing *standing, const struct wf_edi
            standing_waiver(standing, 0, "no-sanction") == NULL;
 }
 
-/* For the return itself, or for the renewal that it takes the place of. */
+/* Waivers for the return itself, and for the renewal that it replaces. */
 static unsigned waived(const struct standing *standing)
 {
     static const struct {
@@ -141,7 +141,8 @@ static uint16_t return_missing(const struct standing_work *work, int64_t *fee)
 
 /* ---- coming back ---- */
 
-/* Whoever comes back while a renewal is open has done it with the return (our choice: no source says so). */
+/* A return during an open renewal counts as that renewal.  This is our choice; no source covers
+ * it. */
 wf_date standing_return_due(const struct standing_work *work)
 {
     const struct wf_edition *edition = wf_policy_edition(work->association, work->today);

@@ -4,13 +4,13 @@
 
 #include "standing_core.h"
 
-/* One step in hand. */
+/* The inputs and outputs of one step. */
 struct standing_work {
     const struct standing_policy *policy;
     const struct wf_association *association; /* NULL: no policy for it */
     const struct standing_event *event;
     wf_time now;
-    wf_date today; /* there */
+    wf_date today; /* in the association's time zone */
     const struct standing *before;
     struct standing *after;
     struct standing_effects *effects;
@@ -21,29 +21,30 @@ struct standing_work {
 const struct wf_edition *standing_cycle_edition(const struct standing_work *work);
 /* The first day of the renewal due on a day; 0: any day. */
 wf_date standing_opens(const struct standing_work *work, wf_date due);
-/* Until then nothing is late: the due day, or later where more time was given. */
+/* The last day to renew without being late: the due date, or its extension. */
 wf_date standing_in_time_until(const struct standing_work *work, wf_date due);
-/* The last day on which the name stands without a renewal. */
+/* The last day on the registry without a renewal. */
 wf_date standing_listed_until(const struct standing_work *work, wf_date due);
 /* The last day whose facts count for the renewal, with the late fee where there is one. */
 wf_date standing_last_day(const struct standing_work *work, wf_date due);
-/* The deadline after one; those that passed while more time was given are skipped. */
+/* The next due date.  Skips any that passed during an extension. */
 wf_date standing_next_due(const struct standing_work *work, wf_date due);
-/* Turns to the cycle that ends on a day, 0: to none; the one that ran is kept as the last one. */
+/* Switches to the cycle ending on `due` (0: none) and keeps the current one as `last`. */
 void standing_turn(struct standing *standing, wf_date due);
-/* A due day that was stored under a rule which was a mistake, and is corrected, moves with it. */
+/* Moves due dates that came from a policy file that has since been corrected.  True if any
+ * moved. */
 bool standing_mind_days(struct standing_work *work);
-/* Where a deadline was lost by somebody else's mistake, it is given anew: as many days as were left on
- * `from`, STANDING_FAIR_DAYS at least.  SPEC 2.16 */
+/* Resets a deadline lost through someone else's mistake.  The person gets the days that were
+ * left on `from`, and at least STANDING_FAIR_DAYS.  SPEC 2.15. */
 void standing_give_time(struct standing_work *work, wf_date from);
 
 /* ---- standing_needs_core.c: SPEC 2.7 ---- */
-/* Is it renewed by what is there for the cycle that ends on a day? */
+/* Whether the designation can still be renewed in the cycle ending on `due`. */
 bool standing_is_open(const struct standing_designation *one, wf_date due);
 /* WF_NEED_... that a designation lacks for its term, and the fee that is still owed. */
 uint16_t standing_lacks(const struct standing_work *work, const struct standing_designation *one,
                         int64_t *fee_owed);
-/* Payments until this day are used up by its renewal; 0: it cost nothing. */
+/* The renewal uses up the payments through this day; 0 if it was free. */
 wf_date standing_paid_until(const struct standing_work *work,
                             const struct standing_designation *one);
 /* A mail about the designations whose renewal is due on a day; NULL: there are none. */
@@ -52,17 +53,17 @@ struct standing_mail *standing_cycle_mail(struct standing_work *work,
 struct standing_mail *standing_mail_add(struct standing_work *work,
                                         enum standing_template template);
 
-/* A while from now the person hears what is missing, if anything is.  SPEC 3 */
+/* Schedules a letter about missing items for STANDING_ASK_MINUTES from now.  SPEC 3. */
 void standing_ask_later(struct standing_work *work);
-/* That letter. */
+/* Sends that letter if anything is still missing. */
 struct wf_verdict standing_ask(struct standing_work *work);
 
 /* ---- standing_cycle_core.c: SPEC 2.7, 3 ---- */
-/* Turns to the earliest due day of the active designations.  SPEC 1. */
+/* Switches to the cycle with the earliest due date among the active designations.  SPEC 1. */
 void standing_cycle_settle(struct standing_work *work);
 /* From CURRENT to OPEN; skips the reminders that would have come before. */
 void standing_cycle_open(struct standing_work *work);
-/* Renews what lacks nothing. */
+/* Renews every designation that meets its requirements. */
 void standing_cycle_try(struct standing_work *work);
 struct wf_verdict standing_cycle_time(struct standing_work *work);
 
@@ -73,7 +74,7 @@ struct wf_verdict standing_sign(struct standing_work *work);
 struct wf_verdict standing_attest(struct standing_work *work);
 struct wf_verdict standing_keep_member(struct standing_work *work);
 struct wf_verdict standing_cut_member(struct standing_work *work);
-/* After each fact: the renewal, and the return. */
+/* Completes the renewal or the return if it can.  Called after each fact. */
 void standing_try(struct standing_work *work);
 
 /* ---- standing_hours_core.c: SPEC 2.11 ---- */
@@ -84,9 +85,9 @@ struct standing_hours standing_hours_for(const struct standing_policy *policy,
                                          const struct standing_designation *one, bool gives_rsc);
 /* Hundredths of training hours in the twelve months up to today. */
 int32_t standing_training_of_a_year(const struct standing_work *work);
-/* Somebody is named who gave RSC in the twelve months up to today. */
+/* Whether an entry of the last twelve months names an RSC provider. */
 bool standing_provider_of_a_year(const struct standing_work *work);
-/* The first day whose hours count for the cycle that ends on a due day, where no earlier one was. */
+/* The first day whose hours count in a designation's first cycle. */
 wf_date standing_hours_begin(const struct standing_work *work, wf_date due);
 
 /* ---- standing_audit_core.c: SPEC 2.12 ---- */
@@ -95,13 +96,14 @@ struct wf_verdict standing_audit_answer(struct standing_work *work);
 wf_time standing_audit_ends(const struct standing_work *work);
 bool standing_audit_is_over(const struct standing_work *work);
 struct wf_verdict standing_audit_overdue(struct standing_work *work);
-/* Who is not active has nothing audited; it comes with the next renewal. */
+/* Postpones an audit to the next renewal.  Inactive people are not audited. */
 void standing_audit_put_off(struct standing *standing);
 
 /* ---- standing_late_core.c: SPEC 3.1 ---- */
-/* The letter that announces it has not left: it does not end. */
+/* Whether this deadline is paused for an unsent letter. */
 bool standing_waits(const struct standing *standing, enum standing_end end);
-/* A day of the cycle that ends on `due`, later by what letters were late, and the one that has not left is by now. */
+/* Adds the letter delays of a cycle to one of its dates, including a delay that is still
+ * running. */
 wf_date standing_given(const struct standing_work *work, wf_date due, wf_date day);
 struct wf_verdict standing_hear_mail(struct standing_work *work);
 void standing_recall(struct standing_work *work);
@@ -114,15 +116,15 @@ struct wf_verdict standing_sanction(struct standing_work *work);
 struct wf_verdict standing_lift(struct standing_work *work);
 struct wf_verdict standing_take_leave(struct standing_work *work);
 struct wf_verdict standing_retire(struct standing_work *work);
-/* A way out that was told by mistake: all is as it was before. */
+/* Undoes a sanction, leave, or retirement that was reported by mistake. */
 struct wf_verdict standing_undo_change(struct standing_work *work);
-/* Turns to that state. */
+/* Enters the state that standing_resting() returns. */
 void standing_rest(struct standing_work *work);
-/* The state that the designations leave when one of them was changed by a correction. */
+/* Recomputes the state after a correction changed a designation. */
 void standing_rest_again(struct standing_work *work);
-/* An audit that failed, where the association's rule is so. */
+/* Ends all active designations after a failed audit. */
 void standing_lapse_all(struct standing_work *work);
-/* The state that the designations leave where none of them is active. */
+/* The state of a standing that has no active designation. */
 enum standing_phase standing_resting(const struct standing *standing);
 /* Whether a return would be the first one since a sanction. */
 bool standing_is_after_sanction(const struct standing *standing);
@@ -134,11 +136,11 @@ wf_time standing_leave_ends(const struct standing_work *work);
 struct wf_verdict standing_come_back(struct standing_work *work);
 /* A mail about what the return lacks. */
 void standing_return_mail(struct standing_work *work);
-/* Reinstates who asked for it, once nothing is lacking. */
+/* Completes a requested reinstatement once nothing is missing. */
 void standing_return_try(struct standing_work *work);
-/* The first day of those that could return; 0: none could. */
+/* The earliest date on which a designation that can return became inactive; 0 if none can. */
 wf_date standing_out_since(const struct standing *standing);
-/* The due day of who comes back today. */
+/* The due date for someone who returns today. */
 wf_date standing_return_due(const struct standing_work *work);
 
 /* ---- standing_mend_core.c: corrections and judgement.  SPEC 2.15, 2.16 ---- */
@@ -149,18 +151,18 @@ struct wf_verdict standing_withdraw_grant(struct standing_work *work);
 struct wf_verdict standing_extend(struct standing_work *work);
 struct wf_verdict standing_except(struct standing_work *work);
 struct wf_verdict standing_withdraw_exception(struct standing_work *work);
-/* Opens again what was renewed on the strength of something that is there no more. */
+/* Reopens a renewal that depended on something just withdrawn. */
 void standing_judge_last(struct standing_work *work);
 
 /* ---- standing_import_core.c: SPEC 2.17, 2.18 ---- */
-/* Another record of the person goes on: what is held here is held there from now on. */
+/* Moves the active designations to the person's other record. */
 struct wf_verdict standing_join(struct standing_work *work);
 void standing_hand_on(struct standing_work *work);
 struct wf_verdict standing_keep_older(struct standing_work *work, struct standing_designation *one);
 struct wf_verdict standing_import(struct standing_work *work);
 struct wf_verdict standing_release(struct standing_work *work);
 struct wf_verdict standing_withdraw_import(struct standing_work *work);
-/* Nobody has checked what was imported: no letters, no deadlines. */
+/* An import has no letters or deadlines until someone checks and releases it. */
 bool standing_is_unreleased(const struct standing *standing);
 
 /* ---- standing_core.c ---- */
@@ -171,7 +173,7 @@ struct standing_designation *standing_find(struct standing *standing, int32_t ca
 void standing_report(struct standing_work *work, const struct standing_designation *designation);
 /* Among the active designations; 0 if none is active. */
 wf_date standing_earliest_due(const struct standing *standing);
-/* The event names a day after tomorrow or later. */
+/* Whether the event is dated later than tomorrow. */
 bool standing_is_future(const struct standing_work *work);
 
 #endif

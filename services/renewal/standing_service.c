@@ -1,4 +1,4 @@
-/* What the shell holds, and the tables of the machine. */
+/* The service's resources, and the tables of its machine. */
 #include "standing_service.h"
 
 #include <stdlib.h>
@@ -29,7 +29,8 @@ void standing_service_fini(struct standing_service *service)
     memset(service, 0, sizeof *service);
 }
 
-/* Intake takes no longer one (PERSON_TEXT): its portal would hear nothing, and the person would be parked. */
+/* Intake rejects a longer sentence (PERSON_TEXT), which would park the person and leave the
+ * portal uninformed. */
 #define STANDING_REASON(symbol, its_code, its_text)                                                \
     _Static_assert(sizeof(its_text) <= 201, "the sentence of " its_code " is too long");
 #include "standing_reasons.def"

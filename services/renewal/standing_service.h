@@ -1,4 +1,4 @@
-/* standing_service.h - what the shell of endorse-renewal holds, and its parts.  SPEC 4 to 6. */
+/* standing_service.h - everything around the pure core of endorse-renewal.  SPEC 4 to 6. */
 #ifndef STANDING_SERVICE_H
 #define STANDING_SERVICE_H
 

@@ -1,10 +1,10 @@
-/* Ways out of the renewal: archive, transfer, sanction, leave, retirement; and back from a mistaken one.
- * SPEC 2.10, 2.13 to 2.15. */
+/* Changes of status: archive, transfer, sanction, leave, and retirement, and undoing a mistaken
+ * one.  SPEC 2.10, 2.13 to 2.15. */
 #include "standing_rules.h"
 
 #include <string.h>
 
-/* The day an event names, today where it names none. */
+/* The event's date, or today if it has none or a later one. */
 static wf_date since_of(const struct standing_work *work)
 {
     wf_date on = work->event->on;
@@ -16,7 +16,7 @@ static unsigned bit(enum standing_status status)
     return 1u << status;
 }
 
-/* A way out leaves all that was before, so that it can be taken back whole. */
+/* Records enough about a change to undo it completely. */
 static void note_way(struct standing_designation *one, enum standing_status to, wf_date since,
                      wf_date leave_until)
 {
@@ -34,7 +34,8 @@ static void note_way(struct standing_designation *one, enum standing_status to, 
     }
 }
 
-/* Moves every designation of the statuses (bits) to another; the bits of those that moved. */
+/* Gives a new status to every designation that has one of `statuses`.  Returns a bit for each
+ * one changed. */
 static uint16_t move(struct standing_work *work, unsigned statuses, enum standing_status to,
                      wf_date since)
 {
@@ -77,7 +78,7 @@ static void tell(struct standing_work *work, enum standing_template template, ui
     mail->until = work->after->leave_until;
 }
 
-/* No cycle runs any more: the state is one of those without a renewal. */
+/* Enters a state that has no renewal cycle. */
 static void rest_in(struct standing_work *work, enum standing_phase phase)
 {
     struct standing *after = work->after;
@@ -92,7 +93,7 @@ enum standing_phase standing_resting(const struct standing *standing)
     static const struct {
         enum standing_status status;
         enum standing_phase phase;
-    } rests[] = {{STANDING_IS_ON_LEAVE, STANDING_LEAVE}, /* it has an end */
+    } rests[] = {{STANDING_IS_ON_LEAVE, STANDING_LEAVE}, /* first, because it has a deadline */
                  {STANDING_IS_LAPSED, STANDING_LAPSED},
                  {STANDING_IS_SANCTIONED, STANDING_LIFTED},
                  {STANDING_IS_EMERITUS, STANDING_EMERITUS},
@@ -104,7 +105,7 @@ enum standing_phase standing_resting(const struct standing *standing)
     return STANDING_NONE;
 }
 
-/* What rests at the person's wish has an end again, today at the earliest. */
+/* A resumed leave gets its end date back, but no earlier than today. */
 void standing_rest(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -133,7 +134,7 @@ struct wf_verdict standing_archive(struct standing_work *work)
     return wf_applied();
 }
 
-/* SPEC 2.13 */
+/* An archived category can come back until its due date, which it keeps.  SPEC 2.13. */
 struct wf_verdict standing_unarchive(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -160,7 +161,8 @@ static bool is_offered(const struct wf_association *association, wf_date on,
            (edition->age_lines >> designation->age_line & 1) != 0;
 }
 
-/* What is active and offered there goes; the other keeps what was earned when.  SPEC 2.14. */
+/* Transfers the active designations that the other association offers, with their original
+ * dates.  SPEC 2.14. */
 struct wf_verdict standing_move_away(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -280,9 +282,9 @@ struct wf_verdict standing_leave_time(struct standing_work *work)
     return wf_applied();
 }
 
-/* ---- a way out that was told by mistake ---- */
+/* ---- undoing a mistaken change ---- */
 
-/* The status that the ways out leave which are still there. */
+/* The status that follows from the changes still on record. */
 static enum standing_status status_by_ways(const struct standing_designation *one, wf_date today,
                                            wf_date *since)
 {
@@ -303,7 +305,7 @@ static enum standing_status status_by_ways(const struct standing_designation *on
     return is_leave_over ? STANDING_IS_LAPSED : STANDING_IS_ON_LEAVE;
 }
 
-/* Forgets the way out; the day since when it was, 0: it was none of this designation's. */
+/* Removes a change from the record.  Returns its date, or 0 if this designation did not have it. */
 static wf_date forget(struct standing_designation *one, enum standing_change change)
 {
     wf_date *day = change == STANDING_CHANGE_SANCTION ? &one->sanctioned_on
@@ -314,8 +316,8 @@ static wf_date forget(struct standing_designation *one, enum standing_change cha
     return since;
 }
 
-/* What had come back since keeps its due day and is held again since when it was first.  A sanction that goes
- * on takes what this gives back. */
+/* A designation that is already active again keeps its due date and regains its original start.
+ * A sanction still in force applies to whatever is restored. */
 static void restore(struct standing_work *work, struct standing_designation *one)
 {
     wf_date since = 0;
@@ -340,7 +342,7 @@ static bool is_by_ways(enum standing_status status)
            status == STANDING_IS_EMERITUS;
 }
 
-/* The letters that tell how it is: each takes the designations that came to its status. */
+/* Sends one letter for each restored status. */
 static void tell_restored(struct standing_work *work)
 {
     static const struct {
@@ -366,7 +368,8 @@ static void tell_restored(struct standing_work *work)
     }
 }
 
-/* Takes the way out of every designation; the first day that one was out by it, WF_NO_DATE: none was. */
+/* Removes the change from every designation.  Returns its earliest date, or WF_NO_DATE if none
+ * had it. */
 static wf_date forget_all(struct standing_work *work)
 {
     wf_date from = WF_NO_DATE;
@@ -386,7 +389,7 @@ void standing_rest_again(struct standing_work *work)
 {
     struct standing *after = work->after;
     if (after->phase == STANDING_SANCTIONED && work->event->change != STANDING_CHANGE_SANCTION)
-        return; /* it goes on, whatever is taken back */
+        return; /* the sanction stays in force */
     after->return_on = after->leave_until = 0;
     standing_cycle_settle(work);
     if (after->cycle.due == 0)
