@@ -202,7 +202,7 @@ int ratings_tell(struct ratings_service *service, const struct ratings_state *st
         last = request->number;
     }
     if (!result && !last && !wanted->after)
-        result = wf_fail(error, WF_DENIED, "Say first who reads; nothing is told before that.");
+        result = wf_fail(error, WF_DENIED, "Record who is reading before you ask for the answers.");
     if (!result)
         pack(list, next, reply);
     json_decref(list);

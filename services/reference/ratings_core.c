@@ -114,14 +114,19 @@ wf_time ratings_next_deadline(const void *policy, const void *state)
     return earliest;
 }
 
-wf_date ratings_due_on(const struct ratings_policy *policy, const struct ratings_state *state,
-                       const struct ratings_request *request)
+wf_date ratings_local_date(const struct ratings_policy *policy, const struct ratings_state *state,
+                           wf_time time)
 {
     const struct wf_association *association =
         wf_policy_association(policy->book, state->association);
-    if (!association)
-        return wf_time_to_utc_date(request->link_until - 1);
-    return wf_policy_local_date(policy->book, association, request->link_until - 1);
+    return association ? wf_policy_local_date(policy->book, association, time)
+                       : wf_time_to_utc_date(time);
+}
+
+wf_date ratings_due_on(const struct ratings_policy *policy, const struct ratings_state *state,
+                       const struct ratings_request *request)
+{
+    return ratings_local_date(policy, state, request->link_until - 1);
 }
 
 /* ---- rules ---- */

@@ -156,6 +156,9 @@ enum wf_form_promise ratings_applicant_learns(const struct ratings_policy *polic
                                               const struct ratings_request *request, wf_time now);
 /* A link does not expire while its letter is still unsent.  SPEC 3.1. */
 bool ratings_link_is_over(const struct ratings_request *request, wf_time now);
+/* In the association's time zone, or in UTC if its policy is gone. */
+wf_date ratings_local_date(const struct ratings_policy *policy, const struct ratings_state *state,
+                           wf_time time);
 /* The last local day on which the link is good. */
 wf_date ratings_due_on(const struct ratings_policy *policy, const struct ratings_state *state,
                        const struct ratings_request *request);

@@ -1,8 +1,13 @@
 /* Decisions -> messages to intake and courier, and the papers' index.  SPEC 2.2, 5, 6. */
 #include "ratings_service.h"
 
+#include "wf_category_names.h"
+#include "wf_say.h"
+
 #include <stdio.h>
 #include <string.h>
+
+#include "ratings_texts.def"
 
 /* The context for planning one request's messages. */
 struct outgoing {
@@ -47,20 +52,14 @@ static const char *const templates[RATINGS_MAIL_COUNT] = {
     [RATINGS_MAIL_THANKS] = "rating-thanks",
 };
 
-/* What the association calls the category, on the day the link was sent. */
-static void category_words(const struct outgoing *out, char *words, size_t size)
+/* The edition in force on the day the link was sent; NULL if the association's policy is gone. */
+static const struct wf_edition *edition_of(const struct outgoing *out)
 {
-    const struct ratings_state *state = out->after;
-    const struct wf_policy_book *book = out->service->policy.book;
-    const struct wf_association *association = wf_policy_association(book, state->association);
-    const char *label = "";
-    if (association && state->category > 0 && state->category < WF_CATEGORIES) {
-        wf_date on = wf_policy_local_date(book, association, out->request->link_at);
-        label = wf_policy_edition(association, on)->categories[state->category].label;
-    }
-    (void)snprintf(words, size, "%s, %s", *label ? label : "endorsement",
-                   state->age_line == ENDORSE__V1__AGE_LINE__ECMH ? "Early Childhood Mental Health"
-                                                                  : "Infant Mental Health");
+    const struct ratings_policy *policy = &out->service->policy;
+    const struct wf_association *association =
+        wf_policy_association(policy->book, out->after->association);
+    wf_date sent = ratings_local_date(policy, out->after, out->request->link_at);
+    return association ? wf_policy_edition(association, sent) : NULL;
 }
 
 static void mail(const struct outgoing *out, enum ratings_mail kind, unsigned ordinal)
@@ -68,14 +67,15 @@ static void mail(const struct outgoing *out, enum ratings_mail kind, unsigned or
     const struct ratings_request *request = out->request;
     const struct wf_form *form =
         wf_form_named(out->service->policy.forms, request->form, request->form_version);
-    char effect[33], category[128], due_on[WF_DATE_TEXT];
-    category_words(out, category, sizeof category);
+    char effect[33], due_on[WF_DATE_TEXT];
+    const char *category =
+        wf_category_title(edition_of(out), out->after->category, out->after->age_line);
     wf_date_format(ratings_due_on(&out->service->policy, out->after, request), due_on);
     char *const pairs[][2] = {
-        {(char *)"category", category},
+        {(char *)"category", (char *)category},
         {(char *)"role", (char *)ratings_role_words(request->role)},
         {(char *)"due_on", due_on},
-        {(char *)"waiver", (char *)(request->waived ? "has given up" : "has kept")},
+        {(char *)"waiver", (char *)(request->waived ? TEXT_WAIVED : TEXT_KEPT)},
         {(char *)"privacy",
          form ? (char *)wf_form_privacy(form, request->waived, request->promise) : (char *)""}};
     enum { PAIRS = sizeof pairs / sizeof pairs[0] };
@@ -127,12 +127,9 @@ static void change_paper(const struct outgoing *out, enum ratings_paper_change c
 
 static void name_edition(const struct outgoing *out)
 {
-    const struct wf_policy_book *book = out->service->policy.book;
-    const struct wf_association *association = wf_policy_association(book, out->after->association);
-    if (!association)
-        return;
-    wf_date on = wf_policy_local_date(book, association, out->request->link_at);
-    wf_plan_edition(out->plan, wf_policy_edition(association, on)->name);
+    const struct wf_edition *edition = edition_of(out);
+    if (edition)
+        wf_plan_edition(out->plan, edition->name);
 }
 
 int ratings_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,

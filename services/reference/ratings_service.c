@@ -61,8 +61,9 @@ const struct wf_machine ratings_machine = {
     .read = ratings_read,
     .write = ratings_write,
     .plan = ratings_plan,
-    .describe = ratings_describe,
-    .waiting = ratings_waiting,
+    .locale = ratings_locale,
+    .say_event = ratings_say_event,
+    .say_waiting = ratings_say_waiting,
     .show = ratings_show,
 };
 

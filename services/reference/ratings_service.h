@@ -39,10 +39,10 @@ extern const size_t ratings_handler_count;
 
 /* ---- ratings_words.c: names of states, and texts for people ---- */
 const char *ratings_state_text(enum ratings_state_name state);
-bool ratings_state_find(const char *text, enum ratings_state_name *state);
 const char *ratings_role_words(int32_t role);
-void ratings_describe(const void *event, char *text, size_t size);
-void ratings_waiting(const void *policy, const void *state, char *text, size_t size);
+const char *ratings_locale(const void *policy, const void *state);
+void ratings_say_event(const void *event, const char *locale, struct wf_buffer *out);
+void ratings_say_waiting(const void *policy, const void *state, struct wf_buffer *out);
 void ratings_show(const void *state, struct wf_buffer *json);
 
 /* ---- ratings_fields.c: stored fields <-> state ---- */

@@ -1,10 +1,13 @@
-/* Names and sentences.  Never what a rater wrote, nor how they judged (SPEC 5). */
+/* Rating requests in words and as JSON for operators.  Never shows what a rater wrote or how they rated.  SPEC 5. */
 #include "ratings_service.h"
 
+#include "wf_locale.h"
+#include "wf_say.h"
+
 #include <jansson.h>
-#include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
+
+#include "ratings_texts.def"
 
 static const char *const state_texts[RATINGS_STATE_COUNT] = {
 #define RATINGS_STATE(symbol, name) [RATINGS_##symbol] = (name),
@@ -17,29 +20,17 @@ const char *ratings_state_text(enum ratings_state_name state)
     return state < RATINGS_STATE_COUNT ? state_texts[state] : state_texts[RATINGS_UNKNOWN];
 }
 
-bool ratings_state_find(const char *text, enum ratings_state_name *state)
-{
-    for (size_t i = 0; i < RATINGS_STATE_COUNT; i++)
-        if (!strcmp(state_texts[i], text)) {
-            *state = (enum ratings_state_name)i;
-            return true;
-        }
-    return false;
-}
-
 const char *ratings_role_words(int32_t role)
 {
     static const char *const words[] = {
-        [ENDORSE__V1__RATER_ROLE__RATER_ROLE_UNSPECIFIED] = "somebody who knows their work",
-        [ENDORSE__V1__RATER_ROLE__RATER_SUPERVISOR] = "their current supervisor",
-        [ENDORSE__V1__RATER_ROLE__RATER_RSC_PROVIDER] =
-            "the person who gives them reflective supervision",
-        [ENDORSE__V1__RATER_ROLE__RATER_TEACHER] = "their teacher, trainer or consultant",
-        [ENDORSE__V1__RATER_ROLE__RATER_COLLEAGUE] = "their colleague",
-        [ENDORSE__V1__RATER_ROLE__RATER_SUPERVISEE] =
-            "a person who receives reflective supervision from them",
-        [ENDORSE__V1__RATER_ROLE__RATER_PARENT] = "a parent or recipient of their services",
-        [ENDORSE__V1__RATER_ROLE__RATER_OTHER] = "somebody who knows their work",
+        [ENDORSE__V1__RATER_ROLE__RATER_ROLE_UNSPECIFIED] = TEXT_ROLE_OTHER,
+        [ENDORSE__V1__RATER_ROLE__RATER_SUPERVISOR] = TEXT_ROLE_SUPERVISOR,
+        [ENDORSE__V1__RATER_ROLE__RATER_RSC_PROVIDER] = TEXT_ROLE_RSC_PROVIDER,
+        [ENDORSE__V1__RATER_ROLE__RATER_TEACHER] = TEXT_ROLE_TEACHER,
+        [ENDORSE__V1__RATER_ROLE__RATER_COLLEAGUE] = TEXT_ROLE_COLLEAGUE,
+        [ENDORSE__V1__RATER_ROLE__RATER_SUPERVISEE] = TEXT_ROLE_SUPERVISEE,
+        [ENDORSE__V1__RATER_ROLE__RATER_PARENT] = TEXT_ROLE_PARENT,
+        [ENDORSE__V1__RATER_ROLE__RATER_OTHER] = TEXT_ROLE_OTHER,
     };
     bool known = role >= 0 && (size_t)role < sizeof words / sizeof words[0];
     return words[known ? role : ENDORSE__V1__RATER_ROLE__RATER_OTHER];
@@ -47,54 +38,36 @@ const char *ratings_role_words(int32_t role)
 
 /* ---- the story ---- */
 
-static void describe_reader(const struct ratings_event *event, char *text, size_t size)
+static const struct wf_association *association_of(const struct ratings_policy *policy,
+                                                   const struct ratings_state *state)
 {
-    char what[40] = "All answers";
-    if (event->request)
-        (void)snprintf(what, sizeof what, "Request %u: the answer", event->request);
-    if (event->reader[0])
-        (void)snprintf(text, size, "%s may be read by reviewer %s.", what, event->reader);
-    else
-        (void)snprintf(text, size, "%s may be read by an operator.", what);
+    return wf_policy_association(policy->book, state->association);
 }
 
-void ratings_describe(const void *event, char *text, size_t size)
+const char *ratings_locale(const void *policy, const void *state)
 {
-    static const char *const formats[RATINGS_EVENT_COUNT] = {
-        [RATINGS_EVENT_TICK] = "A deadline of these rating requests came.",
-        [RATINGS_EVENT_ASKED] = "Request %u: a rater is asked.",
-        [RATINGS_EVENT_WAIVER] = "Request %u: the applicant's waiver changed.",
-        [RATINGS_EVENT_CANCELLED] = "Request %u is cancelled.",
-        [RATINGS_EVENT_ADDRESS] = "A rater's address changed: the old link ends.",
-        [RATINGS_EVENT_MAILED] = "Request %u: the mail server took the mail.",
-        [RATINGS_EVENT_MAIL_FAILED] = "Request %u: the mail could not be delivered.",
-        [RATINGS_EVENT_BEGUN] = "Request %u: the rater begins.",
-        [RATINGS_EVENT_DRAFT] = "Request %u: a draft of the rater.",
-        [RATINGS_EVENT_SUBMITTED] = "Request %u: the answer of the rater.",
-        [RATINGS_EVENT_DECLINED] = "Request %u: the rater would rather not answer.",
-        [RATINGS_EVENT_LATE] = "Request %u: its letter has not left yet; the rater's time waits.",
-        [RATINGS_EVENT_AGAIN] = "Request %u: the letter that failed is to be sent again.",
+    const struct wf_association *association = association_of(policy, state);
+    return association ? association->locale : "en-US";
+}
+
+void ratings_say_event(const void *event, const char *locale, struct wf_buffer *out)
+{
+    static const char *const texts[RATINGS_EVENT_COUNT] = {
+#define WF_CELLS(name, ...) TEXT_ON_##name,
+#include "ratings_cells.def"
+#undef WF_CELLS
     };
-    const struct ratings_event *ratings = event;
-    if (ratings->kind == RATINGS_EVENT_READ) {
-        describe_reader(ratings, text, size);
-        return;
-    }
-    if (ratings->kind == RATINGS_EVENT_COPIED) {
-        (void)snprintf(text, size, "Request %u: an operator took the link, because: %s",
-                       ratings->request, ratings->reason);
-        return;
-    }
-    const char *format = formats[ratings->kind];
-    const char *number = strstr(format, "%u");
-    if (number)
-        (void)snprintf(text, size, "%.*s%u%s", (int)(number - format), format, ratings->request,
-                       number + 2);
-    else
-        (void)snprintf(text, size, "%s", format);
+    const struct ratings_event *what = event;
+    bool reads_all = what->kind == RATINGS_EVENT_READ && !what->request;
+    struct wf_buffer reader = {0};
+    (void)locale;
+    wf_say(&reader, what->reader[0] ? TEXT_REVIEWER : TEXT_OPERATOR, {"id", what->reader});
+    wf_say(out, reads_all ? TEXT_READ_ALL : texts[what->kind], {"number", wf_number(what->request)},
+           {"reason", what->reason}, {"reader", wf_buffer_string(&reader)});
+    wf_buffer_fini(&reader);
 }
 
-/* The request whose deadline comes first, or the first that has one at all. */
+/* The request whose deadline comes first; NULL if none has one. */
 static const struct ratings_request *earliest(const struct ratings_policy *policy,
                                               const struct ratings_state *state, wf_time *due)
 {
@@ -110,40 +83,43 @@ static const struct ratings_request *earliest(const struct ratings_policy *polic
     return first;
 }
 
-void ratings_waiting(const void *policy, const void *state, char *text, size_t size)
+static void say_request(const struct ratings_policy *policy, const struct ratings_state *state,
+                        const struct ratings_request *request, wf_time due, struct wf_buffer *out)
 {
-    const struct ratings_policy *rules = policy;
-    const struct ratings_state *ratings = state;
-    char since[WF_DATE_TEXT], until[WF_TIME_TEXT], last[WF_DATE_TEXT];
-    wf_time due;
-    const struct ratings_request *request = earliest(rules, ratings, &due);
-    for (int32_t i = 0; !request && i < ratings->request_count; i++) {
-        if (!ratings->requests[i].late_letter[0])
-            continue;
-        (void)snprintf(text, size,
-                       "Request %u waits for its letter to rater %s to leave; the rater gets the "
-                       "lost days back.",
-                       ratings->requests[i].number, ratings->requests[i].rater_id);
-        return;
-    }
-    if (!request) {
-        (void)snprintf(text, size, "Nothing: no rater is asked and no answer can expire.");
-        return;
-    }
-    wf_time_format(due, until);
-    wf_date_format(ratings_due_on(rules, ratings, request), last);
+    const char *locale = ratings_locale(policy, state);
     if (request->state == RATINGS_COMPLETED) {
-        wf_date_format(wf_time_to_utc_date(request->answered_at), since);
-        (void)snprintf(text, size, "The answer to request %u, given %s, counts until %s.",
-                       request->number, since, until);
+        wf_say(out, TEXT_WAITS_EXPIRY, {"number", wf_number(request->number)},
+               {"since", wf_day(locale, ratings_local_date(policy, state, request->answered_at))},
+               {"until", wf_day(locale, ratings_local_date(policy, state, due - 1))});
         return;
     }
-    wf_date_format(wf_time_to_utc_date(request->link_at), since);
-    (void)snprintf(text, size,
-                   "Request %u (%s) waits for rater %s since %s; next at %s: %s; without an answer "
-                   "by %s it counts as silent.",
-                   request->number, ratings_state_text(request->state), request->rater_id, since,
-                   until, due < request->link_until ? "a reminder" : "the link ends", last);
+    wf_date reminder =
+        due < request->link_until ? ratings_local_date(policy, state, due) : WF_NO_DATE;
+    wf_say(out, request->state == RATINGS_BOUNCED ? TEXT_WAITS_ADDRESS : TEXT_WAITS_RATER,
+           {"number", wf_number(request->number)}, {"rater", request->rater_id},
+           {"since", wf_day(locale, ratings_local_date(policy, state, request->link_at))},
+           {"reminder", wf_day(locale, reminder)},
+           {"until", wf_day(locale, ratings_due_on(policy, state, request))});
+}
+
+void ratings_say_waiting(const void *policy, const void *state, struct wf_buffer *out)
+{
+    const struct ratings_state *ratings = state;
+    wf_time due;
+    const struct ratings_request *request = earliest(policy, ratings, &due);
+    if (request) {
+        say_request(policy, ratings, request, due, out);
+        return;
+    }
+    for (int32_t i = 0; i < ratings->request_count; i++) {
+        request = &ratings->requests[i];
+        if (request->late_letter[0]) {
+            wf_say(out, TEXT_WAITS_LETTER, {"number", wf_number(request->number)},
+                   {"rater", request->rater_id});
+            return;
+        }
+    }
+    wf_buffer_text(out, TEXT_WAITS_NOTHING);
 }
 
 /* ---- the head, for operations ---- */

@@ -19,11 +19,11 @@ wf_library(
   wf_renewal
   SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/standing_codec.c
           ${CMAKE_CURRENT_SOURCE_DIR}/standing_fields.c
-          ${CMAKE_CURRENT_SOURCE_DIR}/standing_notes.c
+          ${CMAKE_CURRENT_SOURCE_DIR}/standing_json.c
           ${CMAKE_CURRENT_SOURCE_DIR}/standing_plan.c
-          ${CMAKE_CURRENT_SOURCE_DIR}/standing_record.c
+          ${CMAKE_CURRENT_SOURCE_DIR}/standing_judgement.c
           ${CMAKE_CURRENT_SOURCE_DIR}/standing_service.c
-          ${CMAKE_CURRENT_SOURCE_DIR}/standing_waiting.c
+          ${CMAKE_CURRENT_SOURCE_DIR}/standing_letters.c
           ${CMAKE_CURRENT_SOURCE_DIR}/standing_words.c
   DEPENDS standing_core wf_record wf_wire wf_port wf_runtime
   PRIVATE PkgConfig::JANSSON)

@@ -374,7 +374,7 @@ static void read_granted(struct wf_payload_reader *reader,
         refuse(reader, "endorsed_on is empty");
 }
 
-/* The courier never reports on a template that only an earlier release had. */
+/* The courier's report that a letter is delayed, was sent, or failed.  SPEC 3.1. */
 static void read_mail(struct wf_payload_reader *reader, const Endorse__V1__MailReported *from,
                       struct standing_event *event)
 {

@@ -30,13 +30,13 @@ void standing_report(struct standing_work *work, const struct standing_designati
 
 /* ---- grants (SPEC 2.3) ---- */
 
-static wf_date first_due(const struct standing_work *work)
+wf_date standing_first_due(const struct wf_association *association, wf_date applied_on,
+                           wf_date endorsed_on, wf_date today)
 {
-    const struct standing_event *event = work->event;
-    const struct wf_edition *edition = wf_policy_edition(work->association, event->on);
-    wf_date due = wf_policy_first_due(edition, event->applied_on, event->on);
-    while (due < work->today)
-        due = wf_policy_next_due(wf_policy_edition(work->association, due + 1), due);
+    wf_date due =
+        wf_policy_first_due(wf_policy_edition(association, endorsed_on), applied_on, endorsed_on);
+    while (due < today)
+        due = standing_due_after(association, due);
     return due;
 }
 
@@ -85,7 +85,8 @@ static void hold(struct standing_work *work, struct standing_designation *one)
                                          .active_since = event->on,
                                          .status_over = was.status,
                                          .since_over = was.since};
-    one->term.due = first_due(work);
+    one->term.due =
+        standing_first_due(work->association, event->applied_on, event->on, work->today);
     if (event->until > one->term.due) {
         one->term.due = event->until;
         one->is_due_given = true;
@@ -339,7 +340,7 @@ bool standing_holds(const void *state, const char **broken)
 }
 
 static const char *const phase_names[STANDING_STATE_COUNT] = {
-#define STANDING_STATE(symbol, name, waits) [STANDING_##symbol] = name,
+#define STANDING_STATE(symbol, name) [STANDING_##symbol] = name,
 #include "standing_states.def"
 #undef STANDING_STATE
 };

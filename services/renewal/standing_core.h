@@ -17,12 +17,13 @@ enum {
     STANDING_FAIR_DAYS = 30,   /* minimum days left when a deadline is reset; SPEC 2.15 */
     STANDING_ASK_MINUTES = 15, /* lets facts sent together arrive before we ask for any */
     STANDING_UNDO_DAYS = 30,   /* time to withdraw an import */
+    STANDING_LEAVE_DAYS = 30,  /* from the reminder to the end of a leave */
     STANDING_EDITION_MAX = 31,
     STANDING_TYPE_MAX = 64 /* a name of messages.def */
 };
 
 enum standing_phase {
-#define STANDING_STATE(symbol, name, waits) STANDING_##symbol,
+#define STANDING_STATE(symbol, name) STANDING_##symbol,
 #include "standing_states.def"
 #undef STANDING_STATE
     STANDING_STATE_COUNT
@@ -183,6 +184,7 @@ struct standing {
     char joined_to[WF_ID_MAX + 1]; /* the record this one was merged into, or "" */
     wf_date member_until;          /* the last day a membership is known for */
     wf_date leave_until;           /* LEAVE: its last day */
+    wf_date reminded_of;           /* the end of a leave that the person was last reminded of */
     wf_date return_on;             /* RETURNING: the day it was asked for */
     wf_date lifted_on; /* a sanction was lifted and the person is not back yet; else 0 */
     bool gives_rsc;    /* as the last form said */
@@ -249,7 +251,8 @@ struct standing_event {
     X(TRANSFERRED, "standing-transferred")                                                         \
     X(LATE, "renewal-late")                                                                        \
     X(EXTENDED, "renewal-extended")                                                                \
-    X(RESTORED, "standing-restored")
+    X(RESTORED, "standing-restored")                                                               \
+    X(LEAVE_ENDING, "leave-ending")
 enum standing_template {
 #define STANDING_X(symbol, name) STANDING_MAIL_##symbol,
     STANDING_TEMPLATES(STANDING_X)
@@ -257,20 +260,19 @@ enum standing_template {
         STANDING_MAIL_COUNT
 };
 
+/* A letter to send.  The figures behind `missing` come from the judgement (standing_judgement.h). */
 struct standing_mail {
     enum standing_template template;
     uint16_t designations; /* bits by index */
-    uint16_t missing;      /* WF_NEED_... of any of them */
-    int64_t fee_missing_minor;
-    char currency[4];
-    int32_t training_missing; /* hundredths of hours, of a return or of a form that is short */
-    int32_t dei_missing, giving_missing, rsc_missing; /* of a form */
-    int32_t form_training, form_rsc; /* that a form still to be sent must show; 0: none */
-    wf_date member_through;          /* the day a membership is needed for */
-    wf_date due;   /* ACCEPTED, REINSTATED: the next one; LAPSED: the first day without;
-                               INACTIVE, LEAVE, EMERITUS, TRANSFERRED: since */
-    wf_date until; /* OVERDUE, LATE: the last day of a late renewal; LEAVE: its last day; AUDIT: the
-                               last day of the answer */
+    /* ACCEPTED, REINSTATED, RESTORED: the next due date.  An open renewal: the last day to be on time.
+ * Otherwise the first day of the new status. */
+    wf_date due;
+    wf_date until; /* the last day of a late renewal, a leave, or an audit */
+    /* Only for an open renewal. */
+    wf_date cycle_due;      /* identifies the cycle */
+    wf_date listed_until;   /* the last day on the registry */
+    wf_date member_through; /* membership must last through this day */
+    uint16_t missing;       /* WF_NEED_... of any of the designations */
 };
 
 struct standing_effects {
@@ -296,9 +298,28 @@ bool standing_holds(const void *state, const char **broken);
 /* Convert between a state and its stored name; -1: unknown name. */
 const char *standing_phase_name(int phase);
 int standing_phase_find(const char *name);
-/* Fills in what a requested return is missing on a day.  RETURNING only. */
-void standing_return_needs(const struct standing_policy *policy, const struct standing *standing,
-                           wf_date today, struct standing_mail *mail);
+/* The due date that follows another, by the rules in force on the day after it. */
+wf_date standing_due_after(const struct wf_association *association, wf_date due);
+/* The first due date after an endorsement, skipping any before today.  SPEC 2.3. */
+wf_date standing_first_due(const struct wf_association *association, wf_date applied_on,
+                           wf_date endorsed_on, wf_date today);
+/* The current cycle's dates and what is missing on a day, as a letter would state them.  The association must
+ * have a policy. */
+struct standing_mail standing_cycle_needs(const struct standing_policy *policy,
+                                          const struct standing *standing, wf_date today);
+
+/* What a return needs on a day, whether or not it was requested yet.  SPEC 2.10. */
+struct standing_return {
+    const struct wf_edition *edition;
+    bool is_by_application;            /* a request alone is not enough */
+    uint16_t missing;                  /* WF_NEED_... */
+    int32_t training_needed, training; /* hundredths of hours in the last twelve months */
+    int64_t fee_missing_minor;
+};
+/* The association must have a policy. */
+struct standing_return standing_return_needs(const struct standing_policy *policy,
+                                             const struct standing *standing, wf_date today);
+
 /* The edition in force on a due date.  If the renewal model changed and that edition has no such
  * deadline, the latest earlier one that does.  SPEC 2.9. */
 const struct wf_edition *standing_edition(const struct wf_association *association, wf_date due);
@@ -322,9 +343,6 @@ struct standing_hours standing_hours_of(const struct standing_policy *policy,
 /* The exception that waives a requirement, by its code, for the cycle that ends on a day; NULL: none. */
 const struct standing_exception *standing_waiver(const struct standing *standing, wf_date due,
                                                  const char *requirement);
-/* Adds the hours that its form must show, or that a short one waits for, where they are more. */
-void standing_hours_missing(const struct standing_policy *policy, const struct standing *standing,
-                            int32_t designation, struct standing_mail *mail);
 /* Minor units that count for its renewal. */
 int64_t standing_paid(const struct standing_policy *policy, const struct standing *standing,
                       int32_t designation);

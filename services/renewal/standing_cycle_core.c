@@ -3,9 +3,6 @@
 
 #include <string.h>
 
-/* Letters leave in the morning, not at midnight. */
-#define MORNING (9 * WF_HOUR)
-
 /* ---- the cycle ---- */
 
 void standing_cycle_settle(struct standing_work *work)
@@ -40,7 +37,7 @@ static wf_date in_time_until(const struct standing_work *work)
 static wf_time reminder_at(const struct standing_work *work, int32_t number)
 {
     wf_date day = in_time_until(work) - standing_cycle_edition(work)->renewal_reminder_days[number];
-    return midnight(work, day) + MORNING;
+    return midnight(work, day) + STANDING_MORNING;
 }
 
 static int32_t reminders_past(const struct standing_work *work)
@@ -203,7 +200,7 @@ static wf_time opening(const struct standing_work *work)
         at = midnight(work, opens);
     else if (standing_cycle_edition(work)->renewal_reminders > 0)
         at = reminder_at(work, 0);
-    wf_time morning = midnight(work, work->after->phase_since + 1) + MORNING;
+    wf_time morning = midnight(work, work->after->phase_since + 1) + STANDING_MORNING;
     if (work->after->phase_since != 0 && at < morning)
         at = morning;
     return at < end ? at : end;
@@ -278,15 +275,13 @@ static wf_time earlier(wf_time a, wf_time b)
 
 wf_time standing_next_deadline(const void *policy, const void *state)
 {
-    /* The cast is safe: nothing below changes the state. */
-    struct standing_work work = {.policy = policy, .after = (struct standing *)state};
+    struct standing_work work = standing_view(policy, state, 0);
     const struct standing *standing = work.after;
     wf_time asks_at = standing->asks_at != 0 ? standing->asks_at : WF_NEVER;
-    work.association = wf_policy_association(work.policy->book, standing->association);
     if (work.association == NULL || standing_is_unreleased(standing))
         return WF_NEVER;
     if (standing->leave_until != 0)
-        return earlier(asks_at, standing_leave_ends(&work));
+        return earlier(asks_at, standing_leave_deadline(&work));
     if (standing->cycle.due == 0)
         return asks_at;
     return earlier(asks_at, earlier(cycle_deadline(&work), standing_audit_ends(&work)));

@@ -6,6 +6,11 @@ static wf_date later(wf_date a, wf_date b)
     return a > b ? a : b;
 }
 
+wf_date standing_due_after(const struct wf_association *association, wf_date due)
+{
+    return wf_policy_next_due(wf_policy_edition(association, due + 1), due);
+}
+
 const struct wf_edition *standing_edition(const struct wf_association *association, wf_date due)
 {
     const struct wf_edition *in_force = wf_policy_edition(association, due);
@@ -67,9 +72,9 @@ wf_date standing_next_due(const struct standing_work *work, wf_date due)
 {
     const struct wf_association *association = work->association;
     bool is_extended = extended_until(work, due) != 0;
-    wf_date next = wf_policy_next_due(wf_policy_edition(association, due + 1), due);
+    wf_date next = standing_due_after(association, due);
     while (is_extended && next < work->today)
-        next = wf_policy_next_due(wf_policy_edition(association, next + 1), next);
+        next = standing_due_after(association, next);
     return next;
 }
 

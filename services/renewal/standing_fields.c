@@ -46,6 +46,7 @@ static const struct record_member head[] = {
     RECORD(40, INT, standing, late[STANDING_END_LEAVE].since),
     RECORD(41, INT, standing, late[STANDING_END_LEAVE].given_on),
     RECORD(42, INT, standing, lifted_on),
+    RECORD(43, INT, standing, reminded_of),
 };
 static const struct record_member designation[] = {
     RECORD(1, INT, standing_designation, category),

@@ -36,7 +36,7 @@ wf_date standing_given(const struct standing_work *work, wf_date due, wf_date da
         days += work->today - late->since;
     if (days == 0)
         return day;
-    wf_date next = wf_policy_next_due(wf_policy_edition(work->association, due + 1), due);
+    wf_date next = standing_due_after(work->association, due);
     if (day + days < next)
         return day + days;
     return day < next ? next - 1 : day;

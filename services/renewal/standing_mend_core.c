@@ -209,7 +209,7 @@ struct wf_verdict standing_extend(struct standing_work *work)
                       ? standing_last_day(work, due)
                       : standing_in_time_until(work, due)))
         return standing_refuse(STANDING_BECAUSE_EXTENSION_SHORT);
-    if (until >= wf_policy_next_due(wf_policy_edition(work->association, due + 1), due))
+    if (until >= standing_due_after(work->association, due))
         return standing_refuse(STANDING_BECAUSE_EXTENSION_LONG);
     bool is_late = work->today > standing_in_time_until(work, due);
     take_up(work, due);
@@ -230,7 +230,6 @@ struct wf_verdict standing_extend(struct standing_work *work)
 static bool is_requirement(const char *code)
 {
     static const char *const codes[] = {
-        "submission",
 #define STANDING_NEED(symbol, its_code, its_unit, its_rule, its_text) its_code,
 #include "standing_needs.def"
 #undef STANDING_NEED

@@ -173,10 +173,8 @@ uint16_t standing_lacks(const struct standing_work *work, const struct standing_
 uint16_t standing_missing(const struct standing_policy *policy, const struct standing *standing,
                           int32_t designation, wf_date today, int64_t *fee_missing_minor)
 {
-    struct standing_work work = {
-        .policy = policy, .today = today, .after = (struct standing *)standing};
+    struct standing_work work = standing_view(policy, standing, today);
     const struct standing_designation *one = &standing->designations[designation];
-    work.association = wf_policy_association(policy->book, standing->association);
     *fee_missing_minor = 0;
     if (work.association == NULL || !standing_is_open(one, one->term.due))
         return 0;
@@ -186,17 +184,15 @@ uint16_t standing_missing(const struct standing_policy *policy, const struct sta
 int64_t standing_paid(const struct standing_policy *policy, const struct standing *standing,
                       int32_t designation)
 {
-    struct standing_work work = {.policy = policy, .after = (struct standing *)standing};
-    work.association = wf_policy_association(policy->book, standing->association);
+    struct standing_work work = standing_view(policy, standing, 0);
     return work.association != NULL ? fee_of(&work, &standing->designations[designation]).paid : 0;
 }
 
 enum standing_form standing_form_of(const struct standing_policy *policy,
                                     const struct standing *standing, int32_t designation)
 {
-    struct standing_work work = {.policy = policy, .after = (struct standing *)standing};
+    struct standing_work work = standing_view(policy, standing, 0);
     const struct standing_designation *one = &standing->designations[designation];
-    work.association = wf_policy_association(policy->book, standing->association);
     if (work.association == NULL || designation >= standing->designation_count ||
         one->term.renewal_on == 0 || !standing_is_open(one, one->term.due))
         return STANDING_FORM_NONE;
@@ -223,66 +219,41 @@ struct standing_mail *standing_mail_add(struct standing_work *work, enum standin
     return mail;
 }
 
-static void raise(int32_t *most, int32_t value)
+static struct standing_mail needs_of(const struct standing_work *work, wf_date due)
 {
-    if (value > *most)
-        *most = value;
-}
-
-/* The most that a form still to be sent must show, and that a short one waits for; nothing where submitting
- * attests. */
-static void fill_hours(const struct standing_work *work, const struct standing_designation *one,
-                       struct standing_mail *mail)
-{
-    if (standing_edition(work->association, one->term.due)->renewal_attested)
-        return;
-    bool gives_rsc = one->term.renewal_on != 0 ? one->term.gives_rsc : work->after->gives_rsc;
-    struct standing_hours hours = standing_hours_for(work->policy, work->after, one, gives_rsc);
-    if (one->term.renewal_on == 0) {
-        raise(&mail->form_training, hours.needed.training);
-        raise(&mail->form_rsc, hours.needed.rsc);
-        return;
-    }
-    raise(&mail->training_missing, hours.needed.training - hours.training);
-    raise(&mail->dei_missing, hours.needed.dei - hours.dei);
-    raise(&mail->giving_missing, hours.needed.rsc_training - hours.rsc_training);
-    raise(&mail->rsc_missing, hours.needed.rsc - hours.rsc);
-}
-
-void standing_hours_missing(const struct standing_policy *policy, const struct standing *standing,
-                            int32_t designation, struct standing_mail *mail)
-{
-    struct standing_work work = {.policy = policy, .after = (struct standing *)standing};
-    work.association = wf_policy_association(policy->book, standing->association);
-    if (work.association != NULL)
-        fill_hours(&work, &standing->designations[designation], mail);
-}
-
-struct standing_mail *standing_cycle_mail(struct standing_work *work,
-                                          enum standing_template template, wf_date due)
-{
-    struct standing_mail found = {.template = template};
+    struct standing_mail needs = {.cycle_due = due,
+                                  .due = standing_in_time_until(work, due),
+                                  .until = standing_last_day(work, due),
+                                  .listed_until = standing_listed_until(work, due)};
     for (int32_t i = 0; i < work->after->designation_count; i++) {
         const struct standing_designation *one = &work->after->designations[i];
         int64_t owed = 0;
         if (!standing_is_open(one, due))
             continue;
-        found.designations = (uint16_t)(found.designations | 1u << i);
-        found.missing = (uint16_t)(found.missing | standing_lacks(work, one, &owed));
-        if (owed > found.fee_missing_minor)
-            found.fee_missing_minor = owed;
-        if (member_through(work, one) > found.member_through)
-            found.member_through = member_through(work, one);
-        fill_hours(work, one, &found);
+        needs.designations = (uint16_t)(needs.designations | 1u << i);
+        needs.missing = (uint16_t)(needs.missing | standing_lacks(work, one, &owed));
+        if (member_through(work, one) > needs.member_through)
+            needs.member_through = member_through(work, one);
     }
-    if (found.designations == 0)
+    return needs;
+}
+
+struct standing_mail standing_cycle_needs(const struct standing_policy *policy,
+                                          const struct standing *standing, wf_date today)
+{
+    struct standing_work work = standing_view(policy, standing, today);
+    return needs_of(&work, standing->cycle.due);
+}
+
+struct standing_mail *standing_cycle_mail(struct standing_work *work,
+                                          enum standing_template template, wf_date due)
+{
+    struct standing_mail needs = needs_of(work, due);
+    if (needs.designations == 0)
         return NULL;
-    const struct wf_edition *edition = standing_edition(work->association, due);
-    memcpy(found.currency, edition->currency, sizeof found.currency);
-    found.due = standing_in_time_until(work, due);
-    found.until = standing_last_day(work, due);
     struct standing_mail *mail = standing_mail_add(work, template);
-    *mail = found;
+    *mail = needs;
+    mail->template = template;
     return mail;
 }
 

@@ -1,13 +1,8 @@
 #include "standing_registry.h"
 
-#include <stdio.h>
+#include "wf_category_names.h"
 
-const char *standing_category_code(int32_t category)
-{
-    static const char *const codes[WF_CATEGORIES] = {"",    "FA",    "FS",    "FRS",   "ERS",
-                                                     "MHS", "MHM_C", "MHM_P", "MHM_RF"};
-    return category > 0 && category < WF_CATEGORIES ? codes[category] : "";
-}
+#include <stdio.h>
 
 const char *standing_age_line_code(int32_t age_line)
 {
@@ -20,7 +15,7 @@ void standing_registry_member(const struct standing *standing, int32_t designati
 {
     const struct standing_designation *one = &standing->designations[designation];
     (void)snprintf(member, STANDING_MEMBER_TEXT, "%s~%s~%s~%s", standing->association,
-                   standing->person, standing_category_code(one->category),
+                   standing->person, wf_category_code(one->category),
                    standing_age_line_code(one->age_line));
 }
 

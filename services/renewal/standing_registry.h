@@ -12,8 +12,7 @@ void standing_registry_member(const struct standing *standing, int32_t designati
 /* "<status>|<since>|<due>"; false: the designation has no entry. */
 bool standing_registry_value(const struct standing *standing, int32_t designation,
                              bool shows_inactive, char value[static STANDING_VALUE_TEXT]);
-/* Names of the protocol: "FS", "IMH"; "" for a number that is none. */
-const char *standing_category_code(int32_t category);
+/* "IMH" or "ECMH"; "" for any other number. */
 const char *standing_age_line_code(int32_t age_line);
 
 #endif

@@ -89,11 +89,11 @@ static bool lacks_provider(const struct standing_work *work, const struct wf_edi
 
 /* After a sanction the person signs the statement again, if the association has one.  A waiver from an
  * earlier renewal does not cover it. */
-static bool lacks_statement(const struct standing *standing, const struct wf_edition *edition)
+static bool lacks_statement(const struct standing *standing, const struct wf_edition *edition,
+                            wf_date asked_on)
 {
     return standing_is_after_sanction(standing) && edition->no_sanction_from != WF_NO_DATE &&
-           standing->return_on >= edition->no_sanction_from &&
-           standing->cycle.no_sanction_on == 0 &&
+           asked_on >= edition->no_sanction_from && standing->cycle.no_sanction_on == 0 &&
            standing_waiver(standing, 0, "no-sanction") == NULL;
 }
 
@@ -117,26 +117,37 @@ static unsigned waived(const struct standing *standing)
     return bits;
 }
 
-static uint16_t return_missing(const struct standing_work *work, int64_t *fee)
+static bool is_by_application(const struct wf_edition *edition)
 {
-    const struct standing *standing = work->after;
-    const struct wf_edition *edition = wf_policy_edition(work->association, standing->return_on);
-    unsigned not_needed = waived(standing);
-    unsigned needs = 0;
-    *fee = (not_needed & WF_NEED_FEE) != 0 ? 0 : fee_missing(standing, edition);
-    if (*fee > 0)
-        needs |= WF_NEED_FEE;
+    return edition->reinstate_ratings != 0 || edition->reinstate_review || edition->reinstate_exam;
+}
+
+struct standing_return standing_return_needs(const struct standing_policy *policy,
+                                             const struct standing *standing, wf_date today)
+{
+    struct standing_work work = standing_view(policy, standing, today);
+    wf_date asked_on = standing->return_on != 0 ? standing->return_on : today;
+    const struct wf_edition *edition = wf_policy_edition(work.association, asked_on);
+    struct standing_return needs = {.edition = edition,
+                                    .is_by_application = standing->return_on == 0 &&
+                                                         standing->phase != STANDING_LEAVE &&
+                                                         is_by_application(edition),
+                                    .training_needed = training_owed(standing, edition),
+                                    .training = standing_training_of_a_year(&work),
+                                    .fee_missing_minor = fee_missing(standing, edition)};
+    unsigned missing = needs.fee_missing_minor > 0 ? WF_NEED_FEE : 0;
     if (edition->code_of_ethics && standing->cycle.ethics_on == 0)
-        needs |= WF_NEED_ETHICS;
-    if (lacks_statement(standing, edition))
-        needs |= WF_NEED_NO_SANCTION;
-    if (edition->membership_required && standing->member_until < work->today)
-        needs |= WF_NEED_MEMBERSHIP;
-    if (standing_training_of_a_year(work) < training_owed(standing, edition))
-        needs |= WF_NEED_TRAINING;
-    if (lacks_provider(work, edition))
-        needs |= WF_NEED_RSC;
-    return (uint16_t)(needs & ~not_needed);
+        missing |= WF_NEED_ETHICS;
+    if (lacks_statement(standing, edition, asked_on))
+        missing |= WF_NEED_NO_SANCTION;
+    if (edition->membership_required && standing->member_until < today)
+        missing |= WF_NEED_MEMBERSHIP;
+    if (needs.training < needs.training_needed)
+        missing |= WF_NEED_TRAINING;
+    if (lacks_provider(&work, edition))
+        missing |= WF_NEED_RSC;
+    needs.missing = (uint16_t)(missing & ~waived(standing));
+    return needs;
 }
 
 /* ---- coming back ---- */
@@ -150,7 +161,7 @@ wf_date standing_return_due(const struct standing_work *work)
     wf_date opens = wf_policy_window_opens(edition, due);
     if (opens == WF_NO_DATE || work->today < opens)
         return due;
-    return wf_policy_next_due(wf_policy_edition(work->association, due + 1), due);
+    return standing_due_after(work->association, due);
 }
 
 static struct standing_mail *tell(struct standing_work *work, enum standing_template template,
@@ -164,9 +175,9 @@ static struct standing_mail *tell(struct standing_work *work, enum standing_temp
 void standing_return_try(struct standing_work *work)
 {
     struct standing *after = work->after;
-    int64_t owed = 0;
     unsigned back = 0;
-    if (after->phase != STANDING_RETURNING || return_missing(work, &owed) != 0)
+    if (after->phase != STANDING_RETURNING ||
+        standing_return_needs(work->policy, after, work->today).missing != 0)
         return;
     wf_date due = standing_return_due(work);
     for (int32_t i = 0; i < after->designation_count; i++) {
@@ -189,47 +200,24 @@ void standing_return_try(struct standing_work *work)
     tell(work, STANDING_MAIL_REINSTATED, back)->due = due;
 }
 
-static void fill_return(const struct standing_work *work, struct standing_mail *mail)
-{
-    const struct standing *after = work->after;
-    const struct wf_edition *edition = wf_policy_edition(work->association, after->return_on);
-    int32_t owed = training_owed(after, edition) - standing_training_of_a_year(work);
-    mail->missing = return_missing(work, &mail->fee_missing_minor);
-    mail->member_through = work->today;
-    mail->training_missing = owed > 0 ? owed : 0;
-    memcpy(mail->currency, edition->currency, sizeof mail->currency);
-}
-
 void standing_return_mail(struct standing_work *work)
 {
     unsigned designations = 0;
     for (int32_t i = 0; i < work->after->designation_count; i++)
         designations |= can_return(&work->after->designations[i]) ? 1u << i : 0;
-    fill_return(work, tell(work, STANDING_MAIL_RETURN, designations));
-}
-
-void standing_return_needs(const struct standing_policy *policy, const struct standing *standing,
-                           wf_date today, struct standing_mail *mail)
-{
-    struct standing_work work = {
-        .policy = policy, .today = today, .after = (struct standing *)standing};
-    work.association = wf_policy_association(policy->book, standing->association);
-    if (work.association != NULL && standing->phase == STANDING_RETURNING)
-        fill_return(&work, mail);
+    tell(work, STANDING_MAIL_RETURN, designations)->until = work->after->leave_until;
 }
 
 struct wf_verdict standing_come_back(struct standing_work *work)
 {
     struct standing *after = work->after;
     const struct wf_edition *edition = wf_policy_edition(work->association, work->today);
-    bool is_light =
-        edition->reinstate_ratings == 0 && !edition->reinstate_review && !edition->reinstate_exam;
     wf_date on = work->event->on;
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
     if (standing_out_since(after) == 0)
         return standing_refuse(STANDING_BECAUSE_NOT_HELD);
-    if (after->phase != STANDING_LEAVE && !is_light)
+    if (after->phase != STANDING_LEAVE && is_by_application(edition))
         return standing_refuse(STANDING_BECAUSE_BY_APPLICATION);
     after->phase = STANDING_RETURNING;
     after->return_on = on == 0 || on > work->today ? work->today : on;

@@ -16,6 +16,20 @@ struct standing_work {
     struct standing_effects *effects;
 };
 
+/* For asking the rules about a state outside a step.  It has no event, and nothing may change `after`. */
+static inline struct standing_work standing_view(const struct standing_policy *policy,
+                                                 const struct standing *standing, wf_date today)
+{
+    return (struct standing_work){.policy = policy,
+                                  .association =
+                                      wf_policy_association(policy->book, standing->association),
+                                  .today = today,
+                                  .after = (struct standing *)standing};
+}
+
+/* Letters go out in the morning, not at midnight. */
+#define STANDING_MORNING (9 * WF_HOUR)
+
 /* ---- standing_days_core.c: the days of a cycle, by its due day.  SPEC 2.9, 3 ---- */
 /* The edition that judges the current cycle; the association is known. */
 const struct wf_edition *standing_cycle_edition(const struct standing_work *work);
@@ -128,9 +142,9 @@ void standing_lapse_all(struct standing_work *work);
 enum standing_phase standing_resting(const struct standing *standing);
 /* Whether a return would be the first one since a sanction. */
 bool standing_is_after_sanction(const struct standing *standing);
-/* The end of a leave. */
+/* The reminder before a leave ends, then its end. */
 struct wf_verdict standing_leave_time(struct standing_work *work);
-wf_time standing_leave_ends(const struct standing_work *work);
+wf_time standing_leave_deadline(const struct standing_work *work);
 
 /* ---- standing_return_core.c: SPEC 2.10 ---- */
 struct wf_verdict standing_come_back(struct standing_work *work);

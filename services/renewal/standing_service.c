@@ -57,8 +57,9 @@ const struct wf_machine standing_machine = {
     .read = standing_read,
     .write = standing_write,
     .plan = standing_plan,
-    .describe = standing_describe,
-    .waiting = standing_waiting,
+    .locale = standing_locale,
+    .say_event = standing_say_event,
+    .say_waiting = standing_say_waiting,
     .show = standing_show,
     .judged = standing_judged,
 };

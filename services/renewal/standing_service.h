@@ -2,7 +2,7 @@
 #ifndef STANDING_SERVICE_H
 #define STANDING_SERVICE_H
 
-#include "standing_core.h"
+#include "standing_judgement.h"
 
 #include "wf_arena.h"
 #include "wf_domain.h"
@@ -40,21 +40,43 @@ int standing_plan(void *service, const void *before, const void *event, struct w
                   const void *after, const void *effects, struct wf_plan *plan,
                   struct wf_error *error);
 
-/* ---- standing_words.c: texts for people ---- */
-enum { STANDING_WORDS_MAX = 400 }; /* a list in a mail: all that a renewal can lack */
-/* "Family Specialist (IMH-E), Mental Health Specialist (IMH-E)": what the association calls them. */
-void standing_categories_words(const struct wf_policy_book *book, const struct standing *standing,
-                               uint16_t designations, char words[static STANDING_WORDS_MAX + 1]);
-/* "the renewal form, the fee of USD 25.00"; "nothing" for none. */
-void standing_needs_words(const struct standing_mail *mail, const char *locale,
-                          char words[static STANDING_WORDS_MAX + 1]);
-void standing_describe(const void *event, char *text, size_t size);
-void standing_show(const void *state, struct wf_buffer *json);
+/* ---- standing_letters.c: the values that a letter is filled with ---- */
+/* Requests the step's letter number `ordinal` from the courier. */
+void standing_letter(const struct standing_case *at, const struct standing_event *event,
+                     const struct standing_effects *effects, int32_t ordinal, struct wf_plan *plan);
 
-/* ---- standing_waiting.c: what it waits for, since when, until when, what happens then ---- */
-void standing_waiting(const void *policy, const void *state, char *text, size_t size);
+/* ---- standing_words.c: lists and the story, from standing_texts.def ---- */
+enum { STANDING_ITEMS_MAX = STANDING_DESIGNATIONS_MAX };
+struct standing_items {
+    struct wf_buffer rows[STANDING_ITEMS_MAX];
+    size_t count;
+};
+/* Appends the items as "a, b, and c" and as "- a" on a line each (unless `lines` is NULL), and frees them. */
+void standing_items_say(struct standing_items *items, struct wf_buffer *sentence,
+                        struct wf_buffer *lines);
+struct standing_items standing_category_items(const struct standing_case *at,
+                                              uint16_t designations);
+/* What is missing. */
+struct standing_items standing_renewal_items(const struct standing_case *at,
+                                             const struct standing_mail *about);
+struct standing_items standing_return_items(const struct standing_case *at);
 
-/* ---- standing_notes.c: each requirement of the cycle as it stands ---- */
+const char *standing_locale(const void *policy, const void *state);
+void standing_say_event(const void *event, const char *locale, struct wf_buffer *out);
+void standing_say_waiting(const void *policy, const void *state, struct wf_buffer *out);
+
+/* ---- standing_json.c: the caller frees each returned text ---- */
+struct standing_refusal {
+    const char *edition; /* borrowed */
+    char *requirements, *not_counted;
+};
+/* How a refused form was judged.  Returns false and fills nothing if no form was judged. */
+bool standing_refusal_note(const struct standing_case *at, const struct standing_event *event,
+                           struct standing_refusal *refusal);
+/* How a form that was just received or accepted was judged; NULL if there is no policy. */
+char *standing_judged_note(struct standing_case at, int32_t place, bool is_accepted);
+char *standing_audit_note(const struct standing *after, const struct standing_effects *effects);
 void standing_judged(const void *policy, const void *state, wf_time now, struct wf_buffer *json);
+void standing_show(const void *state, struct wf_buffer *json);
 
 #endif

@@ -264,17 +264,40 @@ struct wf_verdict standing_retire(struct standing_work *work)
 
 /* ---- the end of a leave ---- */
 
-wf_time standing_leave_ends(const struct standing_work *work)
+static wf_time leave_ends(const struct standing_work *work)
 {
     if (standing_waits(work->after, STANDING_END_LEAVE))
         return WF_NEVER;
     return wf_policy_midnight(work->policy->book, work->association, work->after->leave_until + 1);
 }
 
+/* There is no reminder if the leave began or the return was requested after its day: that letter was enough. */
+wf_time standing_leave_deadline(const struct standing_work *work)
+{
+    const struct standing *standing = work->after;
+    wf_date day = standing->leave_until - STANDING_LEAVE_DAYS;
+    if (standing->reminded_of == standing->leave_until || day <= standing->phase_since ||
+        standing_waits(standing, STANDING_END_LEAVE))
+        return leave_ends(work);
+    return wf_policy_midnight(work->policy->book, work->association, day) + STANDING_MORNING;
+}
+
+static struct wf_verdict remind_of_leave(struct standing_work *work)
+{
+    unsigned designations = 0;
+    for (int32_t i = 0; i < work->after->designation_count; i++)
+        designations |= work->after->designations[i].status == STANDING_IS_ON_LEAVE ? 1u << i : 0;
+    work->after->reminded_of = work->after->leave_until;
+    tell(work, STANDING_MAIL_LEAVE_ENDING, (uint16_t)designations, 0);
+    return wf_applied();
+}
+
 struct wf_verdict standing_leave_time(struct standing_work *work)
 {
-    if (work->now < standing_leave_ends(work))
+    if (work->now < standing_leave_deadline(work))
         return wf_ignored();
+    if (work->now < leave_ends(work))
+        return remind_of_leave(work);
     wf_date since = work->after->leave_until + 1;
     uint16_t moved = move(work, bit(STANDING_IS_ON_LEAVE), STANDING_IS_LAPSED, since);
     rest_in(work, STANDING_LAPSED);

@@ -1,274 +1,292 @@
-/* Sentences and lists for people.  References only: the courier puts the name in. */
-#include "standing_registry.h"
+/* A standing in words: lists of what is missing, and the story.  No names: the courier adds those. */
 #include "standing_service.h"
 
+#include "wf_category_names.h"
 #include "wf_locale.h"
+#include "wf_say.h"
 
-#include <inttypes.h>
-#include <jansson.h>
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
-/* ---- lists that must not grow beyond an argument ---- */
+#include "standing_texts.def"
 
-struct list {
-    char *text;
-    size_t used;
-    bool full;
-};
+/* A standing stores a missing date as 0. */
+#define day_at(at, date) wf_day((at)->association->locale, (date) != 0 ? (date) : WF_NO_DATE)
 
-/* Adds ", part" as long as "..." still fits behind. */
-static void list_add(struct list *list, const char *part)
+/* ---- lists ---- */
+
+static struct wf_buffer *item(struct standing_items *items)
 {
-    static const char more[] = ", ...";
-    const char *separator = list->used > 0 ? ", " : "";
-    size_t length = strlen(separator) + strlen(part);
-    if (list->full)
-        return;
-    if (list->used + length + sizeof more - 1 > STANDING_WORDS_MAX) {
-        memcpy(list->text + list->used, more, sizeof more);
-        list->full = true;
-        return;
+    WF_ASSERT(items->count < STANDING_ITEMS_MAX);
+    return &items->rows[items->count++];
+}
+
+void standing_items_say(struct standing_items *items, struct wf_buffer *sentence,
+                        struct wf_buffer *lines)
+{
+    const char *parts[STANDING_ITEMS_MAX] = {NULL};
+    for (size_t i = 0; i < items->count; i++) {
+        parts[i] = wf_buffer_string(&items->rows[i]);
+        if (lines != NULL)
+            wf_buffer_format(lines, "%s- %s", i > 0 ? "\n" : "", parts[i]);
     }
-    (void)snprintf(list->text + list->used, STANDING_WORDS_MAX + 1 - list->used, "%s%s", separator,
-                   part);
-    list->used += length;
+    wf_say_list(sentence, parts, items->count);
+    while (items->count > 0)
+        wf_buffer_fini(&items->rows[--items->count]);
 }
 
-static const char *label_of(const struct wf_policy_book *book, const struct standing *standing,
-                            const struct standing_designation *designation)
+/* An association's own name for a category has no abbreviation. */
+struct standing_items standing_category_items(const struct standing_case *at, uint16_t designations)
 {
-    const struct wf_association *association = wf_policy_association(book, standing->association);
-    const char *label = "";
-    if (association != NULL)
-        label = wf_policy_edition(association, designation->since)
-                    ->categories[designation->category]
-                    .label;
-    return label[0] != '\0' ? label : standing_category_code(designation->category);
-}
-
-void standing_categories_words(const struct wf_policy_book *book, const struct standing *standing,
-                               uint16_t designations, char words[static STANDING_WORDS_MAX + 1])
-{
-    struct list list = {.text = words};
-    words[0] = '\0';
-    for (int32_t i = 0; i < standing->designation_count; i++) {
-        const struct standing_designation *designation = &standing->designations[i];
-        char part[96];
+    const struct wf_edition *edition = wf_policy_edition(at->association, at->today);
+    struct standing_items items = {0};
+    for (int32_t i = 0; i < at->standing->designation_count; i++) {
+        const struct standing_designation *one = &at->standing->designations[i];
         if ((designations >> i & 1) == 0)
             continue;
-        (void)snprintf(part, sizeof part, "%s (%s-E)", label_of(book, standing, designation),
-                       standing_age_line_code(designation->age_line));
-        list_add(&list, part);
+        const char *name = wf_category_title(edition, one->category, one->age_line);
+        if (strcmp(name, wf_category_name(one->category, one->age_line)) == 0)
+            wf_say(item(&items), TEXT_CATEGORY, {"name", name},
+                   {"abbreviation", wf_category_short(one->category, one->age_line)});
+        else
+            wf_buffer_text(item(&items), name);
     }
+    return items;
 }
 
-/* "1 hour", "12 hours", "12.5 hours"; `kind` stands before the noun. */
-static void hours_text(int32_t hundredths, const char *kind, char *text, size_t size)
+/* ---- what is missing ---- */
+
+/* Hours and fees serve all designations at once, so the largest gap is what is missing.  NULL: no gap. */
+static const Endorse__V1__JudgedRule *gap_of(const Endorse__V1__Judgement *judgement,
+                                             enum standing_need need)
 {
-    const char *noun = hundredths == 100 ? "hour" : "hours";
-    int whole = (int)(hundredths / 100);
-    int rest = (int)(hundredths % 100);
-    if (rest == 0)
-        (void)snprintf(text, size, "%d %s%s", whole, kind, noun);
-    else if (rest % 10 == 0)
-        (void)snprintf(text, size, "%d.%d %s%s", whole, rest / 10, kind, noun);
+    const Endorse__V1__JudgedRule *gap = NULL;
+    for (size_t i = 0; i < judgement->n_rules; i++) {
+        const Endorse__V1__JudgedRule *rule = judgement->rules[i];
+        if (standing_need_of(rule) == need &&
+            wf_judged_short(rule) > (gap != NULL ? wf_judged_short(gap) : 0))
+            gap = rule;
+    }
+    return gap;
+}
+
+static void list_text(struct standing_items *items, bool is_missing, const char *text)
+{
+    if (is_missing)
+        wf_buffer_text(item(items), text);
+}
+
+static void list_hours(struct standing_items *items, const Endorse__V1__JudgedRule *gap,
+                       const char *subject)
+{
+    if (gap == NULL)
+        return;
+    if (gap->have == 0)
+        wf_say(item(items), TEXT_ALL_HOURS,
+               {"hours", wf_hundredths(gap->needed, TEXT_HOUR, TEXT_HOURS)}, {"subject", subject});
     else
-        (void)snprintf(text, size, "%d.%02d %s%s", whole, rest, kind, noun);
+        wf_say(item(items), TEXT_SOME_HOURS,
+               {"hours", wf_hundredths(wf_judged_short(gap), TEXT_MORE_HOUR, TEXT_MORE_HOURS)},
+               {"subject", subject}, {"have", wf_hundredths(gap->have, "", "")},
+               {"needed", wf_hundredths(gap->needed, "", "")});
 }
 
-static void form_words(const struct standing_mail *mail, struct list *list)
+static void list_renewal_hours(struct standing_items *items,
+                               const Endorse__V1__Judgement *judgement)
 {
-    char part[192];
-    char training[40] = "";
-    char rsc[64] = "";
-    bool has_both = mail->form_training > 0 && mail->form_rsc > 0;
-    if (mail->form_training > 0)
-        hours_text(mail->form_training, "training ", training, sizeof training);
-    if (mail->form_rsc > 0) {
-        hours_text(mail->form_rsc, "", rsc, sizeof rsc);
-        (void)strcat(rsc, " of reflective supervision");
+    const Endorse__V1__JudgedRule *months = gap_of(judgement, STANDING_NEED_RSC_MONTHS);
+    list_hours(items, gap_of(judgement, STANDING_NEED_TRAINING), TEXT_TRAINING);
+    list_hours(items, gap_of(judgement, STANDING_NEED_DEI), TEXT_DEI);
+    list_hours(items, gap_of(judgement, STANDING_NEED_RSC_TRAINING), TEXT_RSC_TRAINING);
+    list_hours(items, gap_of(judgement, STANDING_NEED_RSC), TEXT_RSC);
+    if (months != NULL)
+        wf_say(item(items), TEXT_RSC_MONTHS,
+               {"months", wf_counted(months->needed, TEXT_MONTH, TEXT_MONTHS)});
+}
+
+/* Where the form attests the hours, they are not entered, so they are no items of their own. */
+static void list_form(struct standing_items *items, const Endorse__V1__Judgement *judgement,
+                      bool is_attested)
+{
+    struct standing_items hours = {0};
+    struct wf_buffer words = {0};
+    if (is_attested)
+        list_renewal_hours(&hours, judgement);
+    standing_items_say(&hours, &words, NULL);
+    wf_say(item(items), words.length > 0 ? TEXT_FORM_ATTESTING : TEXT_FORM,
+           {"hours", wf_buffer_string(&words)});
+    wf_buffer_fini(&words);
+}
+
+static void list_fee(struct standing_items *items, const struct standing_case *at,
+                     const struct wf_edition *edition, const Endorse__V1__JudgedRule *gap,
+                     const char *text)
+{
+    if (gap != NULL)
+        wf_say(
+            item(items), gap->have > 0 ? TEXT_FEE_REST : text,
+            {"amount", wf_money(at->association->locale, edition->currency, wf_judged_short(gap))});
+}
+
+/* A judgement shows the form and the hours even where they are not required, so the core's `missing` says
+ * whether to ask for them. */
+struct standing_items standing_renewal_items(const struct standing_case *at,
+                                             const struct standing_mail *about)
+{
+    const struct wf_edition *edition = standing_edition(at->association, about->cycle_due);
+    bool is_late = at->today > about->due || about->template == STANDING_MAIL_LATE;
+    Endorse__V1__Judgement *judgement = standing_judge_cycle(at, about);
+    struct standing_items items = {0};
+    if ((about->missing & WF_NEED_SUBMISSION) != 0)
+        list_form(&items, judgement, edition->renewal_attested);
+    if (!edition->renewal_attested &&
+        (about->missing & (WF_NEED_SUBMISSION | WF_NEED_TRAINING | WF_NEED_RSC)) != 0)
+        list_renewal_hours(&items, judgement);
+    list_text(&items, gap_of(judgement, STANDING_NEED_ETHICS), TEXT_ETHICS);
+    list_text(&items, gap_of(judgement, STANDING_NEED_NO_SANCTION), TEXT_NO_SANCTION);
+    list_text(&items, gap_of(judgement, STANDING_NEED_AUDIT), TEXT_AUDIT);
+    list_fee(&items, at, edition, gap_of(judgement, STANDING_NEED_FEE),
+             is_late ? TEXT_FEE_LATE : TEXT_FEE);
+    /* After the due date, membership must reach the date of the form, which may not exist yet. */
+    bool is_undated = at->today > about->cycle_due && (about->missing & WF_NEED_SUBMISSION) != 0;
+    if (gap_of(judgement, STANDING_NEED_MEMBERSHIP) != NULL)
+        wf_say(item(&items), is_undated ? TEXT_MEMBERSHIP_NOW : TEXT_MEMBERSHIP,
+               {"date", day_at(at, about->member_through)});
+    wf_judgement_free(judgement);
+    return items;
+}
+
+struct standing_items standing_return_items(const struct standing_case *at)
+{
+    struct standing_return needs = standing_return_needs(at->policy, at->standing, at->today);
+    const struct wf_edition *edition = needs.edition;
+    struct standing_items items = {0};
+    if (at->standing->return_on == 0) {
+        const char *application = at->standing->designation_count > 1 ? TEXT_RETURN_APPLICATIONS
+                                                                      : TEXT_RETURN_APPLICATION;
+        wf_buffer_text(item(&items), needs.is_by_application ? application : TEXT_RETURN_REQUEST);
+        if (edition->membership_required)
+            needs.missing |= WF_NEED_MEMBERSHIP; /* today's may have ended by then */
     }
-    (void)snprintf(part, sizeof part, "the renewal form%s%s%s%s",
-                   training[0] != '\0' || rsc[0] != '\0' ? " with " : "", training,
-                   has_both ? " and " : "", rsc);
-    list_add(list, part);
-}
-
-static void more_words(struct list *list, int32_t hundredths, const char *kind, const char *about)
-{
-    char hours[48];
-    char part[96];
-    if (hundredths <= 0)
-        return;
-    hours_text(hundredths, kind, hours, sizeof hours);
-    (void)snprintf(part, sizeof part, "%s%s", hours, about);
-    list_add(list, part);
-}
-
-/* What a form that was submitted, or a return, waits for. */
-static void hours_words(const struct standing_mail *mail, struct list *list)
-{
-    more_words(list, mail->training_missing, "more training ", "");
-    more_words(list, mail->dei_missing, "more training ", " on diversity");
-    more_words(list, mail->giving_missing, "more training ", " on giving reflective supervision");
-    more_words(list, mail->rsc_missing, "more ", " of reflective supervision");
-    if ((mail->missing & WF_NEED_RSC) == 0 || mail->rsc_missing > 0)
-        return;
-    list_add(list, mail->template == STANDING_MAIL_RETURN
-                       ? "an entry that names the provider of reflective supervision"
-                       : "reflective supervision over more months");
-}
-
-void standing_needs_words(const struct standing_mail *mail, const char *locale,
-                          char words[static STANDING_WORDS_MAX + 1])
-{
-    struct list list = {.text = words};
-    char part[64];
-    char through[WF_LOCALE_DATE];
-    char money[WF_LOCALE_MONEY];
-    words[0] = '\0';
-    if ((mail->missing & WF_NEED_SUBMISSION) != 0)
-        form_words(mail, &list);
-    hours_words(mail, &list);
-    if ((mail->missing & WF_NEED_ETHICS) != 0)
-        list_add(&list, "the signature on the Code of Ethics");
-    if ((mail->missing & WF_NEED_NO_SANCTION) != 0)
-        list_add(&list, "the statement on sanctions");
-    if ((mail->missing & WF_NEED_AUDIT) != 0)
-        list_add(&list, "the records for the audit");
-    if ((mail->missing & WF_NEED_FEE) != 0) {
-        wf_locale_money(locale, mail->currency, mail->fee_missing_minor, money);
-        (void)snprintf(part, sizeof part, "the %s fee", money);
-        list_add(&list, part);
+    if (needs.is_by_application) {
+        list_text(&items, edition->reinstate_ratings > 0,
+                  wf_counted(edition->reinstate_ratings, TEXT_RATING, TEXT_RATINGS));
+        list_text(&items, edition->reinstate_review, TEXT_RETURN_REVIEW);
+        list_text(&items, edition->reinstate_exam, TEXT_RETURN_EXAM);
     }
-    if ((mail->missing & WF_NEED_MEMBERSHIP) != 0) {
-        wf_locale_date(locale, mail->member_through, through);
-        (void)snprintf(part, sizeof part, "membership through %s", through);
-        list_add(&list, part);
-    }
-    if (list.used == 0)
-        list_add(&list, "nothing");
+    Endorse__V1__Judgement *judgement = standing_judge_return(at, &needs);
+    list_hours(&items, gap_of(judgement, STANDING_NEED_TRAINING), TEXT_RETURN_TRAINING);
+    list_text(&items, gap_of(judgement, STANDING_NEED_RSC), TEXT_RETURN_PROVIDER);
+    list_text(&items, gap_of(judgement, STANDING_NEED_ETHICS), TEXT_ETHICS);
+    list_text(&items, gap_of(judgement, STANDING_NEED_NO_SANCTION), TEXT_NO_SANCTION);
+    list_fee(&items, at, edition, gap_of(judgement, STANDING_NEED_FEE), TEXT_RETURN_FEE);
+    list_text(&items, gap_of(judgement, STANDING_NEED_MEMBERSHIP), TEXT_MEMBERSHIP_NOW);
+    wf_judgement_free(judgement);
+    return items;
 }
 
 /* ---- the story ---- */
 
-void standing_describe(const void *event, char *text, size_t size)
+const char *standing_locale(const void *policy, const void *state)
 {
-    static const char *const sentences[STANDING_EVENT_COUNT] = {
-#define STANDING_EVENT(symbol, sentence) [STANDING_ON_##symbol] = sentence,
-#include "standing_events.def"
-#undef STANDING_EVENT
+    const struct wf_association *association = standing_case_at(policy, state, 0).association;
+    return association != NULL ? association->locale : "en-US";
+}
+
+void standing_say_event(const void *event, const char *locale, struct wf_buffer *out)
+{
+    static const char *const texts[STANDING_EVENT_COUNT] = {
+#define WF_CELLS(name, ...) TEXT_ON_##name,
+#include "standing_cells.def"
+#undef WF_CELLS
     };
-    const struct standing_event *standing = event;
-    bool one = standing->kind == STANDING_ON_GRANTED || standing->kind == STANDING_ON_SUBMITTED;
-    if (one)
-        (void)snprintf(text, size, "%s: %s %s", sentences[standing->kind],
-                       standing_category_code(standing->category),
-                       standing_age_line_code(standing->age_line));
-    else
-        (void)snprintf(text, size, "%s", sentences[standing->kind]);
+    const struct standing_event *what = event;
+    wf_say(out, texts[what->kind], {"category", wf_category_name(what->category, what->age_line)},
+           {"amount", wf_money(locale, what->currency, what->amount_minor)},
+           {"until", wf_day(locale, what->until)});
 }
 
-/* ---- the head, for operations ---- */
-
-static json_t *date_json(wf_date date)
+static wf_date opening_of(const struct standing_case *at)
 {
-    char text[WF_DATE_TEXT];
-    if (date == 0)
-        return json_null();
-    wf_date_format(date, text);
-    return json_string(text);
+    struct standing alone = *at->standing;
+    alone.audit = STANDING_AUDIT_NONE; /* no other deadline may come first */
+    alone.asks_at = 0;
+    wf_time opens = standing_next_deadline(at->policy, &alone);
+    return opens == WF_NEVER ? 0 : wf_policy_local_date(at->policy->book, at->association, opens);
 }
 
-static json_t *designation_json(const struct standing_designation *designation)
+/* The story has no clock, so it judges on the day that the state began. */
+static void say_state(const struct standing_case *at, struct wf_buffer *out)
 {
-    static const char *const statuses[] = {
-        [STANDING_IS_NOTHING] = "none",          [STANDING_IS_ACTIVE] = "active",
-        [STANDING_IS_LAPSED] = "lapsed",         [STANDING_IS_ON_LEAVE] = "on leave",
-        [STANDING_IS_SANCTIONED] = "sanctioned", [STANDING_IS_ARCHIVED] = "archived",
-        [STANDING_IS_EMERITUS] = "emeritus",     [STANDING_IS_ERASED] = "erased"};
-    return json_pack(
-        "{s:s s:s s:s s:o s:o s:o s:o s:s s:s s:o}", "category",
-        standing_category_code(designation->category), "ageLine",
-        standing_age_line_code(designation->age_line), "status", statuses[designation->status],
-        "since", date_json(designation->since), "due", date_json(designation->term.due), "endorsed",
-        date_json(designation->endorsed_on), "renewalSubmitted",
-        date_json(designation->term.renewal_on), "application", designation->application, "edition",
-        designation->edition, "imported", date_json(designation->imported_on));
-}
-
-static json_t *audit_json(const struct standing *standing)
-{
-    static const char *const states[] = {[STANDING_AUDIT_NONE] = "none",
-                                         [STANDING_AUDIT_NEXT] = "next renewal",
-                                         [STANDING_AUDIT_ASKED] = "asked",
-                                         [STANDING_AUDIT_FAILED] = "failed"};
-    char seed[17] = "";
-    if (standing->audit_seed != 0)
-        (void)snprintf(seed, sizeof seed, "%016" PRIx64, standing->audit_seed);
-    return json_pack("{s:s s:o s:s}", "state", states[standing->audit], "until",
-                     date_json(standing->audit_until), "seed", seed);
-}
-
-static const char *fee_name(int32_t kind)
-{
-    return kind == STANDING_FEE_REINSTATEMENT ? "reinstatement"
-           : kind == STANDING_FEE_LATE        ? "late"
-                                              : "renewal";
-}
-
-static json_t *payments_json(const struct standing *standing)
-{
-    json_t *payments = json_array();
-    for (int32_t i = 0; i < standing->payment_count; i++) {
-        const struct standing_payment *one = &standing->payments[i];
-        (void)json_array_append_new(payments, json_pack("{s:s s:s s:I s:o s:I}", "id", one->id,
-                                                        "kind", fee_name(one->kind), "amountMinor",
-                                                        (json_int_t)one->amount_minor, "paidOn",
-                                                        date_json(one->paid_on), "refundedMinor",
-                                                        (json_int_t)one->refunded_minor));
+    static const char *const texts[STANDING_STATE_COUNT] = {
+#define STANDING_STATE(symbol, name) TEXT_IN_##symbol,
+#include "standing_states.def"
+#undef STANDING_STATE
+    };
+    const struct standing *standing = at->standing;
+    struct standing_mail cycle = {0};
+    struct standing_items items = {0};
+    struct wf_buffer missing = {0};
+    if (standing->cycle.due != 0) {
+        cycle = standing_cycle_needs(at->policy, standing, at->today);
+        items = standing_renewal_items(at, &cycle);
+    } else if (standing->phase == STANDING_RETURNING) {
+        items = standing_return_items(at);
     }
-    return payments;
+    bool is_complete = standing->phase == STANDING_OPEN && items.count == 0;
+    wf_date opens = standing->phase == STANDING_CURRENT ? opening_of(at) : 0;
+    wf_date late_until = cycle.until > cycle.due ? cycle.until : 0;
+    standing_items_say(&items, &missing, NULL);
+    wf_say(out, is_complete ? TEXT_COMPLETE : texts[standing->phase],
+           {"since", day_at(at, standing->phase_since)}, {"due", day_at(at, cycle.due)},
+           {"opens", day_at(at, opens)}, {"missing", wf_buffer_string(&missing)},
+           {"late-until", day_at(at, late_until)}, {"listed-until", day_at(at, cycle.listed_until)},
+           {"leave-until", day_at(at, standing->leave_until)});
+    wf_buffer_fini(&missing);
 }
 
-static json_t *exceptions_json(const struct standing *standing)
+static struct wf_buffer *then(struct wf_buffer *out)
 {
-    json_t *exceptions = json_array();
-    for (int32_t i = 0; i < standing->exception_count; i++) {
-        const struct standing_exception *one = &standing->exceptions[i];
-        (void)json_array_append_new(exceptions,
-                                    json_pack("{s:s s:s s:s s:s s:s s:o}", "id", one->id,
-                                              "requirement", one->requirement, "entry", one->entry,
-                                              "decidedBy", one->decided_by, "reason", one->why,
-                                              "renewalDue", date_json(one->due)));
-    }
-    return exceptions;
+    wf_buffer_text(out, " ");
+    return out;
 }
 
-void standing_show(const void *state, struct wf_buffer *json)
+static void say_more(const struct standing_case *at, struct wf_buffer *out)
+{
+    const struct standing *standing = at->standing;
+    wf_date missed = 0;
+    bool is_unsent = false;
+    for (int32_t i = 0; i < standing->designation_count && missed == 0; i++)
+        missed = standing->designations[i].overdue ? standing->designations[i].term.due : 0;
+    for (int i = 0; i < STANDING_END_COUNT; i++)
+        is_unsent |= standing->late[i].letter[0] != '\0';
+    if (standing->phase == STANDING_LAPSED && missed != 0) {
+        wf_date next = standing_due_after(at->association, missed);
+        wf_say(then(out), TEXT_STILL_COUNTS, {"due", day_at(at, missed)},
+               {"until", day_at(at, next)});
+    }
+    if (standing->audit == STANDING_AUDIT_ASKED)
+        wf_say(then(out), TEXT_AUDIT_ASKED, {"until", day_at(at, standing->audit_until)});
+    if (standing->audit == STANDING_AUDIT_FAILED)
+        wf_buffer_text(then(out), TEXT_AUDIT_FAILED);
+    if (is_unsent)
+        wf_buffer_text(then(out), TEXT_LETTER_UNSENT);
+}
+
+void standing_say_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
     const struct standing *standing = state;
-    const struct standing_cycle *cycle = &standing->cycle;
-    json_t *designations = json_array();
-    for (int32_t i = 0; i < standing->designation_count; i++)
-        (void)json_array_append_new(designations, designation_json(&standing->designations[i]));
-    json_t *head = json_pack(
-        "{s:s s:s s:s s:o s:o s:o s:o s:o s:i s:i s:i s:o s:o}", "association",
-        standing->association, "person", standing->person, "state",
-        standing_phase_name(standing->phase), "since", date_json(standing->phase_since), "due",
-        date_json(cycle->due), "memberUntil", date_json(standing->member_until), "ethicsSigned",
-        date_json(cycle->ethics_on), "noSanctionAttested", date_json(cycle->no_sanction_on),
-        "reminders", cycle->reminders, "payments", standing->payment_count, "hours",
-        standing->activity_count, "audit", audit_json(standing), "designations", designations);
-    (void)json_object_set_new(head, "extendedUntil", date_json(cycle->extended_until));
-    (void)json_object_set_new(head, "daysGivenBack", json_integer(cycle->given));
-    (void)json_object_set_new(head, "paid", payments_json(standing));
-    (void)json_object_set_new(head, "exceptions", exceptions_json(standing));
-    char *text = json_dumps(head, JSON_COMPACT);
-    WF_ASSERT(text != NULL);
-    wf_buffer_text(json, text);
-    free(text);
-    json_decref(head);
+    struct standing_case at = standing_case_at(policy, standing, 0);
+    at.today = standing->phase_since;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        if (standing->designations[i].unreleased) {
+            wf_say(out, TEXT_UNRELEASED, {"import", standing->designations[i].application});
+            return;
+        }
+    }
+    if (at.association == NULL) {
+        wf_buffer_text(out, TEXT_NO_POLICY);
+        return;
+    }
+    say_state(&at, out);
+    say_more(&at, out);
 }

@@ -21,7 +21,7 @@ static wf_time at(const char *day)
     return wf_time_from_utc_date(date) + 17 * WF_HOUR;
 }
 
-static void setup(void)
+static void read_policies(void)
 {
     error = (struct wf_error){.code = WF_OK};
     ck_assert_msg(standing_service_init(&service, WF_SOURCE_DIR "/deploy/policy", &error) == 0,
@@ -31,6 +31,16 @@ static void setup(void)
         for (int32_t e = 0; e < service.book->associations[a].edition_count; e++)
             service.book->associations[a].editions[e].first_renewal_free |= WF_NEED_RSC;
     }
+}
+
+static void free_policies(void)
+{
+    standing_service_fini(&service);
+}
+
+static void setup(void)
+{
+    error = (struct wf_error){.code = WF_OK};
     state = (struct standing){0};
     plan_recorder_begin(&plan, 0, 1);
     wf_arena_init(&arena, 16 * WF_KIB);
@@ -40,7 +50,6 @@ static void teardown(void)
 {
     plan_recorder_end(&plan);
     wf_arena_fini(&arena);
-    standing_service_fini(&service);
 }
 
 static int decode(enum wf_message message, const char *id, const ProtobufCMessage *payload,
@@ -189,8 +198,8 @@ START_TEST(spec_5_lapse_drops_the_entry_in_the_same_plan)
     const Endorse__V1__MailRequested *mail = sent(1, WF_MESSAGE_MAIL_REQUESTED, NULL);
     ck_assert_str_eq(mail->template_name, "standing-lapsed");
     ck_assert_str_eq(mail->to_person_id, "p1");
-    ck_assert_uint_eq(mail->n_arguments, 2);
-    ck_assert_str_eq(mail->arguments[0]->value, "Family Specialist (IMH-E)");
+    ck_assert_uint_eq(mail->n_arguments, 5);
+    ck_assert_str_eq(mail->arguments[0]->value, "Infant Family Specialist (IFS)");
     ck_assert_str_eq(mail->arguments[1]->name, "lapsed_on");
     ck_assert_str_eq(mail->arguments[1]->value, "2026-02-01");
     ck_assert(index_is(0, WF_INDEX_HASH_DROP, "registry", "SCIMHA~p1~FS~IMH", ""));
@@ -220,28 +229,14 @@ START_TEST(spec_6_mails_say_what_is_missing)
     ck_assert_int_eq(run(&tick, at("2025-10-01")), WF_APPLIED);
     const Endorse__V1__MailRequested *mail = sent(0, WF_MESSAGE_MAIL_REQUESTED, NULL);
     ck_assert_str_eq(mail->template_name, "renewal-opened");
-    ck_assert_uint_eq(mail->n_arguments, 3);
+    ck_assert_uint_eq(mail->n_arguments, 7);
     ck_assert_str_eq(mail->arguments[1]->name, "due_on");
     ck_assert_str_eq(mail->arguments[1]->value, "2025-12-31");
     ck_assert_str_eq(mail->arguments[2]->name, "needs");
     ck_assert_str_eq(mail->arguments[2]->value,
-                     "the renewal form, the signature on the Code of Ethics, the statement on "
-                     "sanctions, the $25 fee, membership through December 31, 2025");
+                     "the renewal form, a new signature on the Code of Ethics, a signed statement "
+                     "on sanctions, the $25 renewal fee, and membership through December 31, 2025");
     ck_assert_uint_eq(plan.index_count, 0); /* the entry did not change */
-}
-END_TEST
-
-START_TEST(spec_6_long_lists_end_with_dots)
-{
-    char words[STANDING_WORDS_MAX + 1];
-    struct standing many = {.designation_count = STANDING_DESIGNATIONS_MAX};
-    strcpy(many.association, "SCIMHA");
-    for (int32_t i = 0; i < STANDING_DESIGNATIONS_MAX; i++)
-        many.designations[i] =
-            (struct standing_designation){.category = 1 + i % 8, .age_line = 1 + i / 8};
-    standing_categories_words(service.book, &many, 0xffff, words);
-    ck_assert_uint_le(strlen(words), STANDING_WORDS_MAX);
-    ck_assert_str_eq(words + strlen(words) - 5, ", ...");
 }
 END_TEST
 
@@ -463,19 +458,11 @@ START_TEST(spec_1_format_1_is_still_read)
 }
 END_TEST
 
-START_TEST(story_says_what_it_waits_for)
+START_TEST(operators_see_state_and_category)
 {
-    char text[400];
     grant();
-    standing_waiting(&service.policy, &state, text, sizeof text);
-    ck_assert_str_eq(text, "current since 2025-03-02: it waits for the opening of the renewal due "
-                           "2025-12-31, at 2025-10-01T04:00:00.000Z; then the person is told what "
-                           "it needs.");
     struct standing_event tick = {.kind = STANDING_ON_TICK};
     ck_assert_int_eq(run(&tick, at("2025-10-01")), WF_APPLIED);
-    standing_waiting(&service.policy, &state, text, sizeof text);
-    ck_assert_ptr_nonnull(strstr(text, "it lacks the renewal form"));
-    ck_assert_ptr_nonnull(strstr(text, "through 2026-01-31; then the endorsement lapses"));
     struct wf_buffer json = {0};
     standing_show(&state, &json);
     wf_buffer_append(&json, "", 1);
@@ -489,12 +476,12 @@ int main(void)
 {
     Suite *suite = suite_create("standing codec");
     TCase *cases = tcase_create("codec");
+    tcase_add_unchecked_fixture(cases, read_policies, free_policies);
     tcase_add_checked_fixture(cases, setup, teardown);
     tcase_add_test(cases, spec_4_grant_is_told_and_shown);
     tcase_add_test(cases, spec_5_lapse_drops_the_entry_in_the_same_plan);
     tcase_add_test(cases, spec_5_erasure_drops_the_entry);
     tcase_add_test(cases, spec_6_mails_say_what_is_missing);
-    tcase_add_test(cases, spec_6_long_lists_end_with_dots);
     tcase_add_test(cases, spec_2_facts_of_portals_become_events);
     tcase_add_test(cases, spec_2_10_ways_of_portals_become_events);
     tcase_add_test(cases, spec_5_sanction_leaves_no_active_entry);
@@ -502,7 +489,7 @@ int main(void)
     tcase_add_test(cases, spec_2_bad_fields_are_named);
     tcase_add_test(cases, spec_1_stored_fields_there_and_back);
     tcase_add_test(cases, spec_1_format_1_is_still_read);
-    tcase_add_test(cases, story_says_what_it_waits_for);
+    tcase_add_test(cases, operators_see_state_and_category);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

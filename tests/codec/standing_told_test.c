@@ -1,6 +1,7 @@
-/* links: standing_kit ratings_kit wf_renewal wf_policy wf_wire wf_base */
+/* links: case_table_kit standing_kit ratings_kit wf_renewal wf_policy wf_wire wf_base */
 /* What is told of standings: what each state waits for, what a refusal and an audit say, what a transfer grants; and
  * that all of a standing is stored.  services/renewal/SPEC.md 1, 2.11, 2.12, 2.14, 4. */
+#include "case_table.h"
 #include "plan_recorder.h"
 #include "standing_script.h"
 #include "standing_service.h"
@@ -17,10 +18,7 @@ static struct wf_arena arena;
 
 static void open_all(void)
 {
-    struct wf_error error = {.code = WF_OK};
-    setup();
-    ck_assert(standing_service_init(&service, WF_SOURCE_DIR "/deploy/policy", &error) == 0);
-    free_supervision(service.book);
+    service.policy = policy;
     plan_recorder_begin(&plan, 0, 1);
     wf_arena_init(&arena, 64 * WF_KIB);
 }
@@ -29,86 +27,32 @@ static void close_all(void)
 {
     plan_recorder_end(&plan);
     wf_arena_fini(&arena);
-    standing_service_fini(&service);
-    teardown();
 }
 
 /* ---- since when, until when, what then ---- */
 
-static const struct {
-    const char *life, *sentence;
-} waits[] = {
-    {"2025-03-01 member 2026-12-31", "none since 2025-03-01: it waits for an endorsement, without "
-                                     "a deadline; nothing happens by itself."},
-    {"in current",
-     "current since 2025-03-02: it waits for the opening of the renewal due 2025-12-31, at "
-     "2025-10-01T04:00:00.000Z; then the person is told what it needs."},
-    {"in open",
-     "open since 2025-10-01: it lacks the renewal form, the signature on the Code of Ethics, the "
-     "statement on sanctions, the $25 fee, membership through December 31, 2025; it waits until "
-     "the end of 2025-12-31; after that, it can still be renewed late, through 2026-01-31; then "
-     "the endorsement lapses and the name leaves the registry."},
-    {"at MI-AIMH; 2024-11-01 grant FS endorsed 2022-11-01; 2024-11-02 ethics; 2024-11-02 attest; "
-     "2024-11-02 member "
-     "2024-12-31; 2024-11-02 fee renewal 30; 2024-11-02 hours h1 training 15 imh "
-     "2024-02-01..2024-03-01",
-     "open since 2024-11-02: it lacks the renewal form, which needs more hours about diversity; it "
-     "waits until the end of 2024-12-31; after that, it can still be renewed late, through "
-     "2025-01-31; then the endorsement lapses and the name leaves the registry."},
-    {"in grace", "grace since 2026-01-01: the renewal was due 2025-12-31; it lacks the renewal "
-                 "form, the signature on the Code of Ethics, the statement on sanctions, the $50 "
-                 "fee, membership through January 1, 2026; it waits until the end of 2026-01-31; "
-                 "then the endorsement lapses and the name leaves the registry."},
-    {"in lapsed", "lapsed since 2026-02-01: it waits for a new endorsement or a reinstatement, "
-                  "without a deadline; what was done in time for the renewal due 2025-12-31 still "
-                  "renews it if we hear of it by 2026-12-31."},
-    {"in leave", "leave since 2025-04-01: it waits for the return from leave until the end of "
-                 "2026-01-26; then the "
-                 "endorsement lapses."},
-    {"in sanctioned", "sanctioned since 2025-04-01: it waits for the licensing board to lift the "
-                      "sanction, without a deadline; nothing happens by itself."},
-    {"in lifted", "lifted since 2025-05-01: it waits for a reinstatement or a new endorsement, "
-                  "without a deadline; "
-                  "nothing happens by itself."},
-    {"in returning", "returning since 2025-05-01: the reinstatement lacks the signature on the "
-                     "Code of Ethics, membership through May 1, 2025; it waits until the end of "
-                     "the leave on 2026-01-26; then the endorsement lapses."},
-    {"at NAIMH; 2022-03-01 grant FS; 2025-02-01 return",
-     "returning since 2025-02-01: the reinstatement lacks 15 more training hours, an entry that "
-     "names the provider of reflective supervision, the signature on the Code of Ethics, the $25 "
-     "fee, membership through February 1, 2025; it waits without a deadline."},
-    {"in emeritus", "emeritus since 2025-04-01: it waits for nothing, without a deadline; nothing "
-                    "happens by itself."},
-    {"in erased", "erased since 2025-03-03: it waits for nothing, without a deadline; nothing "
-                  "happens by itself."},
-    {"at NAIMH; 2022-03-01 grant FS; 2024-10-05 member 2035-12-31; 2024-10-05 ethics; 2024-10-05 "
-     "attest; "
-     "2024-10-05 submit",
-     "current since 2024-10-05: it waits for the opening of the renewal due 2027-12-31, at "
-     "2027-10-01T05:00:00.000Z; then the person is told what it needs. An audit waits for its "
-     "answer until the end "
-     "of 2024-12-04; then it has failed."},
-};
+static struct case_table waits;
+
 START_TEST(spec_2_1_each_state_says_what_it_waits_for)
 {
-    char text[800];
-    script_play(waits[_i].life);
-    standing_waiting(&policy, &state, text, sizeof text);
-    ck_assert_msg(strcmp(text, waits[_i].sentence) == 0, "expected %s\n     got %s",
-                  waits[_i].sentence, text);
-    standing_waiting(&policy, &state, text, 40); /* a small place is not overrun */
-    ck_assert_uint_lt(strlen(text), 40);
+    const struct case_row *row = &waits.rows[_i];
+    struct wf_buffer text = {0};
+    script_play(row->column[1]);
+    ck_assert_str_eq(standing_phase_name(state.phase), row->column[2]);
+    standing_say_waiting(&policy, &state, &text);
+    ck_assert_msg(strcmp(wf_buffer_string(&text), row->column[3]) == 0,
+                  "standing_waiting.cases:%d: got %s", row->line, wf_buffer_string(&text));
+    wf_buffer_fini(&text);
 }
 END_TEST
 
-/* Every state has its sentence above. */
 START_TEST(spec_2_1_no_state_is_left_out)
 {
     bool seen[STANDING_STATE_COUNT] = {false};
-    for (size_t i = 0; i < sizeof waits / sizeof waits[0]; i++) {
+    for (int i = 0; i < waits.count; i++) {
         state = (struct standing){0};
         association = "SCIMHA";
-        script_play(waits[i].life);
+        script_play(waits.rows[i].column[1]);
         seen[state.phase] = true;
     }
     for (int phase = 0; phase < STANDING_STATE_COUNT; phase++)
@@ -123,7 +67,7 @@ START_TEST(spec_1_everything_is_stored)
     static struct standing again;
     struct wf_fields fields = {0};
     struct wf_error error = {.code = WF_OK};
-    script_play(waits[_i].life);
+    script_play(waits.rows[_i].column[1]);
     if (state.phase != STANDING_ERASED)
         script_play("2027-01-01 hours x1 training 2.5 giving rsc 3 peer reviewing by MHS "
                     "2026-01-02..2026-02-03");
@@ -231,23 +175,6 @@ START_TEST(spec_4_every_reason_fits)
 }
 END_TEST
 
-START_TEST(spec_6_needs_are_words)
-{
-    char words[STANDING_WORDS_MAX + 1];
-    struct standing_mail mail = {
-        .missing = WF_NEED_SUBMISSION, .form_training = 1500, .form_rsc = 1250};
-    standing_needs_words(&mail, "en-US", words);
-    ck_assert_str_eq(
-        words, "the renewal form with 15 training hours and 12.5 hours of reflective supervision");
-    mail.form_training = 0;
-    standing_needs_words(&mail, "en-US", words);
-    ck_assert_str_eq(words, "the renewal form with 12.5 hours of reflective supervision");
-    mail.form_rsc = 0;
-    standing_needs_words(&mail, "en-US", words);
-    ck_assert_str_eq(words, "the renewal form");
-}
-END_TEST
-
 START_TEST(spec_2_14_a_transfer_is_granted_as_it_was_earned)
 {
     script_play("at CT-AIMH; 2025-03-01 grant FS endorsed 2022-03-01 applied 2021-11-05 app app-7");
@@ -301,17 +228,17 @@ END_TEST
 
 int main(void)
 {
-    enum { WAITS = sizeof waits / sizeof waits[0] };
+    case_table_read(&waits, WF_SOURCE_DIR "/tests/table/standing_waiting.cases");
     Suite *suite = suite_create("standing told");
     TCase *cases = tcase_create("told");
+    add_tests_of_standing(cases);
     tcase_add_checked_fixture(cases, open_all, close_all);
-    tcase_add_loop_test(cases, spec_2_1_each_state_says_what_it_waits_for, 0, WAITS);
+    tcase_add_loop_test(cases, spec_2_1_each_state_says_what_it_waits_for, 0, waits.count);
     tcase_add_test(cases, spec_2_1_no_state_is_left_out);
-    tcase_add_loop_test(cases, spec_1_everything_is_stored, 0, WAITS);
+    tcase_add_loop_test(cases, spec_1_everything_is_stored, 0, waits.count);
     tcase_add_test(cases, spec_4_a_refusal_lists_what_was_judged_and_fits);
     tcase_add_test(cases, spec_4_operations_see_each_requirement);
     tcase_add_test(cases, spec_4_every_reason_fits);
-    tcase_add_test(cases, spec_6_needs_are_words);
     tcase_add_test(cases, spec_2_14_a_transfer_is_granted_as_it_was_earned);
     tcase_add_test(cases, spec_2_12_the_draw_is_told_with_its_seed);
     suite_add_tcase(suite, cases);
@@ -319,5 +246,6 @@ int main(void)
     srunner_run_all(runner, CK_ENV);
     int failed = srunner_ntests_failed(runner);
     srunner_free(runner);
+    case_table_free(&waits);
     return failed != 0;
 }

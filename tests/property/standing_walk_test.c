@@ -362,7 +362,7 @@ int main(void)
 {
     Suite *suite = suite_create("standing walk");
     TCase *cases = tcase_create("walk");
-    tcase_add_checked_fixture(cases, setup, teardown);
+    tcase_add_unchecked_fixture(cases, setup, teardown);
     tcase_set_timeout(cases, 60);
     tcase_add_loop_test(cases, walks_hold_at_the_association, 0, ASSOCIATIONS);
     suite_add_tcase(suite, cases);

@@ -295,7 +295,7 @@ START_TEST(domain_9_13_sc_renewing_in_the_grace_costs_fifty)
     applied(STANDING_ON_NO_SANCTION, "2026-01-20", "2026-01-20");
     applied(STANDING_ON_SUBMITTED, "2026-01-20", "2026-01-20");
     letter_comes();
-    ck_assert_int_eq(effects.mails[0].fee_missing_minor, 5000);
+    ck_assert_int_eq(fee_missing("2026-01-20"), 5000);
     applied(STANDING_ON_FEE, "2026-01-20", "2026-01-20");
     ck_assert_int_eq(state.phase, STANDING_GRACE);
     struct standing_event late = event_of(STANDING_ON_FEE, "2026-01-21");

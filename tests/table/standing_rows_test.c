@@ -85,7 +85,7 @@ START_TEST(row_13_south_carolina_january_20_costs_fifty)
     ck_assert_int_eq(state.phase, STANDING_GRACE);
     act("2024-01-20", "submit", "applied grace due 2023-12-31");
     letter_comes();
-    ck_assert_int_eq(effects.mails[0].fee_missing_minor, 5000);
+    ck_assert_int_eq(fee_missing("2024-01-20"), 5000);
     act("2024-01-20", "fee renewal 25 pay-1", "applied grace due 2023-12-31");
     act("2024-01-20", "fee late 25 pay-2",
         "applied current due 2024-12-31: report FS-IMH active, mail renewal-accepted");

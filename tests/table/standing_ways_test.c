@@ -49,6 +49,9 @@ START_TEST(spec_2_10_leave_ends_in_a_lapse_or_a_return)
     bring_to(STANDING_LEAVE);
     ck_assert_int_eq(state.designations[0].status, STANDING_IS_ON_LEAVE);
     struct standing leave = state;
+    deadline_is("2025-12-27T14:00:00.000Z");
+    ticks_until("2025-12-27");
+    mail_is(0, STANDING_MAIL_LEAVE_ENDING);
     deadline_is("2026-01-27T05:00:00.000Z");
     ticks_until("2026-01-27");
     ck_assert_int_eq(state.phase, STANDING_LAPSED);
@@ -58,7 +61,8 @@ START_TEST(spec_2_10_leave_ends_in_a_lapse_or_a_return)
     applied(STANDING_ON_REINSTATEMENT, "2025-09-01", "2025-09-01");
     letter_comes();
     mail_is(0, STANDING_MAIL_RETURN);
-    ck_assert_int_eq(effects.mails[0].missing, WF_NEED_ETHICS | WF_NEED_MEMBERSHIP);
+    ck_assert_int_eq(standing_return_needs(&policy, &state, state.return_on).missing,
+                     WF_NEED_ETHICS | WF_NEED_MEMBERSHIP);
     applied(STANDING_ON_ETHICS, "2025-09-02", "2025-09-02");
     applied(STANDING_ON_MEMBER, "2025-12-31", "2025-09-03");
     ck_assert_int_eq(state.phase, STANDING_CURRENT);
@@ -91,7 +95,8 @@ START_TEST(domain_9_17_nebraska_brings_back_for_25_and_an_audit)
     ck_assert_int_eq(state.phase, STANDING_LAPSED);
     applied(STANDING_ON_REINSTATEMENT, "2025-02-01", "2025-02-01");
     letter_comes();
-    ck_assert_int_eq(effects.mails[0].fee_missing_minor, 2500);
+    ck_assert_int_eq(standing_return_needs(&policy, &state, state.return_on).fee_missing_minor,
+                     2500);
     applied(STANDING_ON_ETHICS, "2025-02-01", "2025-02-01");
     applied(STANDING_ON_MEMBER, "2025-12-31", "2025-02-01");
     refused(STANDING_ON_FEE, "2025-02-01", "2025-02-01", BECAUSE(FEE_KIND));
@@ -182,10 +187,9 @@ START_TEST(spec_2_10_a_return_from_leave_may_owe_the_hours_of_a_renewal)
         "2025-09-01 return; 2025-09-01 ethics; 2025-09-02 hours h1 training 14 imh "
         "2024-10-01..2025-02-01");
     ck_assert_int_eq(state.phase, STANDING_RETURNING);
-    struct standing_mail lacks = {0};
-    standing_return_needs(&policy, &state, day("2025-09-02"), &lacks);
+    struct standing_return lacks = standing_return_needs(&policy, &state, day("2025-09-02"));
     ck_assert_int_eq(lacks.missing, WF_NEED_TRAINING);
-    ck_assert_int_eq(lacks.training_missing, 100);
+    ck_assert_int_eq(lacks.training_needed - lacks.training, 100);
     script_play("2025-09-03 hours h2 training 1 dei 2025-09-01..2025-09-02");
     ck_assert_int_eq(state.phase, STANDING_CURRENT);
 }
@@ -211,16 +215,16 @@ START_TEST(spec_2_12_an_audit_may_end_the_endorsement)
 }
 END_TEST
 
-START_TEST(spec_6_the_mail_says_the_hours_that_the_form_must_show)
+START_TEST(case_44_the_renewal_after_a_return_is_audited_whatever_the_draw)
 {
-    script_play("at MI-AIMH; 2024-03-01 grant FS endorsed 2022-03-01; 2024-10-01 comes");
-    mail_is(0, STANDING_MAIL_OPENED);
-    ck_assert_int_eq(effects.mails[0].form_training, 1500);
-    ck_assert_int_eq(effects.mails[0].form_rsc, 1200);
-    state = (struct standing){0};
-    script_play("at NAIMH; 2022-03-01 grant FS; 2024-10-01 comes");
-    mail_is(0, STANDING_MAIL_OPENED);
-    ck_assert_int_eq(effects.mails[0].form_training, 0); /* attested */
+    script_play("at NAIMH; 2025-03-01 grant FS endorsed 2020-03-01; 2028-03-01 member 2030-12-31; "
+                "2028-03-01 hours h1 training 15 imh rsc 1 by nobody 2027-06-01..2027-09-01; "
+                "2028-03-01 ethics; 2028-03-01 fee reinstatement 25; 2028-03-01 return; "
+                "2030-11-01 ethics; 2030-11-01 attest");
+    struct standing_event form = event_of(STANDING_ON_SUBMITTED, "2030-11-01");
+    form.meta.entropy[7] = 99; /* a draw that selects no one */
+    ck_assert_int_eq(step(&form, noon("2030-11-01")).step, WF_APPLIED);
+    ck_assert_int_eq(state.audit, STANDING_AUDIT_ASKED);
 }
 END_TEST
 
@@ -238,7 +242,7 @@ int main(void)
     tcase_add_test(cases, domain_9_16_michigan_submits_only_one);
     tcase_add_test(cases, spec_2_10_a_return_from_leave_may_owe_the_hours_of_a_renewal);
     tcase_add_test(cases, spec_2_12_an_audit_may_end_the_endorsement);
-    tcase_add_test(cases, spec_6_the_mail_says_the_hours_that_the_form_must_show);
+    tcase_add_test(cases, case_44_the_renewal_after_a_return_is_audited_whatever_the_draw);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

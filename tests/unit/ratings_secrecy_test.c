@@ -73,7 +73,8 @@ START_TEST(nothing_that_is_stored_sent_or_told_holds_what_was_written)
     ck_assert(!holds(&world->visible, "recommend"));
     ratings_world_token(world, 1, 1, token);
     ck_assert(!holds(&world->visible, token));
-    ck_assert(holds(&world->visible, "the answer of the rater")); /* the control: it did look */
+    ck_assert(
+        holds(&world->visible, "the rater sent their answers")); /* the control: it did look */
 }
 END_TEST
 
@@ -115,12 +116,11 @@ END_TEST
 
 START_TEST(the_mail_names_category_role_day_and_waiver)
 {
-    static const char *const want[][2] = {
-        {"category", "Mental Health Specialist, Infant Mental Health"},
-        {"role", "their current supervisor"},
-        {"due_on", "2026-04-01"},
-        {"waiver", "has kept"},
-        {"privacy", "They may be told the reasons."}};
+    static const char *const want[][2] = {{"category", "Infant Mental Health Specialist"},
+                                          {"role", "their current supervisor"},
+                                          {"due_on", "2026-04-01"},
+                                          {"waiver", "has kept"},
+                                          {"privacy", "They may be told the reasons."}};
     (void)ratings_world_ask(world, 1, "R-1", ratings_day(0));
     const struct plan_send *send = &world->plan.sends[1];
     ck_assert_int_eq(send->message, WF_MESSAGE_MAIL_REQUESTED);
@@ -261,7 +261,7 @@ START_TEST(answers_are_told_to_whom_the_story_names_and_to_nobody_else)
     ck_assert_int_eq(read_as("portal/MA", "", ratings_day(2)).step, 0); /* it must name her */
     ck_assert_int_eq(read_as("operator/ann", "V-1", ratings_day(2)).step, 0);
     ck_assert_int_eq(read_as("portal/MA", "V-1", ratings_day(2)).step, WF_APPLIED);
-    ck_assert(holds(&world->visible, "All answers may be read by reviewer V-1."));
+    ck_assert(holds(&world->visible, "All answers were opened by reviewer V-1."));
     ck_assert_ptr_null(told("V-2", ratings_day(2)));
     ck_assert_ptr_null(told("", ratings_day(2)));
     char *json = told("V-1", ratings_day(2));

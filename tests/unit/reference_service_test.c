@@ -35,7 +35,8 @@ START_TEST(a_request_under_the_shipped_rules_ends_at_a_local_midnight)
     static struct ratings_event event;
     struct ratings_state before = {0}, after = {0};
     struct ratings_effects effects = {0};
-    char text[WF_TIME_TEXT], waiting[400];
+    char text[WF_TIME_TEXT];
+    struct wf_buffer waiting = {0};
     event = (struct ratings_event){.kind = RATINGS_EVENT_ASKED,
                                    .request = 1,
                                    .rater_id = "R-1",
@@ -54,8 +55,11 @@ START_TEST(a_request_under_the_shipped_rules_ends_at_a_local_midnight)
     wf_time_format(ratings_machine.next_deadline(&service.policy, &after), text);
     /* 7 days after 1 March, nine hours after midnight: 10:00 there, for the clocks changed at 2. */
     ck_assert_str_eq(text, "2026-03-08T14:00:00.000Z");
-    ratings_machine.waiting(&service.policy, &after, waiting, sizeof waiting);
-    ck_assert_msg(strstr(waiting, "by 2026-04-30 it counts as silent") != NULL, "%s", waiting);
+    ratings_machine.say_waiting(&service.policy, &after, &waiting);
+    ck_assert_ptr_nonnull(strstr(wf_buffer_string(&waiting), "since March 1, 2026."));
+    ck_assert_ptr_nonnull(
+        strstr(wf_buffer_string(&waiting), "by April 30, 2026, the request closes"));
+    wf_buffer_fini(&waiting);
 }
 END_TEST
 
@@ -109,7 +113,7 @@ END_TEST
 int main(void)
 {
     TCase *shell = tcase_create("service");
-    tcase_add_checked_fixture(shell, setup, teardown);
+    tcase_add_unchecked_fixture(shell, setup, teardown);
     tcase_add_test(shell, a_request_under_the_shipped_rules_ends_at_a_local_midnight);
     tcase_add_test(shell, every_reason_of_the_core_has_its_row);
     tcase_add_test(shell, every_message_for_this_machine_has_its_handler);

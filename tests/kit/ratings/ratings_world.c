@@ -74,15 +74,12 @@ static void see_plan(struct ratings_world *world)
 
 static void see_story(struct ratings_world *world, const struct ratings_event *event)
 {
-    char text[400];
-    struct wf_buffer json = {0};
-    ratings_describe(event, text, sizeof text);
-    see(world, text, strlen(text));
-    ratings_waiting(&world->service.policy, &world->state, text, sizeof text);
-    see(world, text, strlen(text));
-    ratings_show(&world->state, &json);
-    see(world, json.data, json.length);
-    wf_buffer_fini(&json);
+    struct wf_buffer told = {0};
+    ratings_say_event(event, "en-US", &told);
+    ratings_say_waiting(&world->service.policy, &world->state, &told);
+    ratings_show(&world->state, &told);
+    see(world, told.data, told.length);
+    wf_buffer_fini(&told);
 }
 
 static void load(struct ratings_world *world)

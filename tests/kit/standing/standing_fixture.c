@@ -9,6 +9,7 @@ struct standing_policy policy;
 const char *association = "SCIMHA";
 struct standing state;
 struct standing_effects effects;
+void (*on_step)(const struct standing_event *event, wf_time now);
 
 wf_date day(const char *text)
 {
@@ -103,6 +104,8 @@ struct wf_verdict step(const struct standing_event *event, wf_time now)
         const char *broken = NULL;
         ck_assert_msg(standing_holds(&after, &broken), "%s", broken);
         state = after;
+        if (on_step != NULL)
+            on_step(event, now);
     }
     return verdict;
 }
@@ -135,6 +138,13 @@ void ticks_until(const char *today)
         ck_assert_int_eq(step(&tick, due).step, WF_APPLIED);
         ck_assert_int_gt(standing_next_deadline(&policy, &state), due);
     }
+}
+
+int64_t fee_missing(const char *today)
+{
+    int64_t fee = 0;
+    (void)standing_missing(&policy, &state, 0, day(today), &fee);
+    return fee;
 }
 
 void deadline_is(const char *expected)

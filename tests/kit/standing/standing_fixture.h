@@ -14,6 +14,9 @@ extern const char *association;
 extern struct standing state;           /* after the last step that was applied */
 extern struct standing_effects effects; /* of the last step */
 
+/* Called after each applied step, if set. */
+extern void (*on_step)(const struct standing_event *event, wf_time now);
+
 /* The fixture of a test case. */
 void add_tests_of_standing(TCase *cases);
 /* The person of the tables has no hours of supervision: from 2023 on South Carolina's first renewal is free
@@ -38,6 +41,8 @@ void ticks_until(const char *today);
 /* From nothing to a state, by events; sets `association` where South Carolina has no such state. */
 void bring_to(enum standing_phase phase);
 
+/* For the renewal of the first designation, in minor units. */
+int64_t fee_missing(const char *today);
 void deadline_is(const char *expected);
 /* The letter that asks for what is missing leaves a while after the form. */
 void letter_comes(void);

@@ -1,0 +1,242 @@
+/* The values that fill each letter in deploy/mail.  Their names are in the courier's templates_standing.def.
+ * Dates travel as YYYY-MM-DD, so that the courier can move a deadline when a letter is late.  SPEC 6. */
+#include "standing_service.h"
+
+#include "wf_locale.h"
+#include "wf_say.h"
+
+#include "standing_texts.def"
+
+enum { ARGUMENTS_MAX = 8 };
+
+struct letter {
+    const struct standing_case *at;
+    const struct standing_event *event;
+    const struct standing_effects *effects;
+    const struct standing_mail *mail;
+    const struct standing_designation *first; /* of those it is about */
+    const char *names[ARGUMENTS_MAX];
+    struct wf_buffer values[ARGUMENTS_MAX];
+    size_t count;
+};
+
+static struct wf_buffer *argument(struct letter *letter, const char *name)
+{
+    WF_ASSERT(letter->count < ARGUMENTS_MAX);
+    letter->names[letter->count] = name;
+    return &letter->values[letter->count++];
+}
+
+static void put_text(struct letter *letter, const char *name, const char *text)
+{
+    wf_buffer_text(argument(letter, name), text);
+}
+
+/* 0 gives an empty value, which drops its sentence. */
+static void put_date(struct letter *letter, const char *name, wf_date date)
+{
+    char text[WF_DATE_TEXT] = "";
+    if (date != 0)
+        wf_date_format(date, text);
+    put_text(letter, name, text);
+}
+
+static void put_money(struct letter *letter, const char *name, const struct wf_edition *edition,
+                      int64_t minor)
+{
+    if (minor > 0)
+        put_text(letter, name, wf_money(letter->at->association->locale, edition->currency, minor));
+}
+
+/* A template can use either form: `needs` within a sentence, or `missing-items` with one item on each line. */
+static void put_items(struct letter *letter, struct standing_items items)
+{
+    struct wf_buffer *needs = argument(letter, "needs");
+    standing_items_say(&items, needs, argument(letter, "missing-items"));
+    if (needs->length == 0)
+        wf_buffer_text(needs, TEXT_NOTHING);
+}
+
+/* ---- renewals ---- */
+
+static void put_late_fee(struct letter *letter)
+{
+    const struct wf_edition *edition =
+        standing_edition(letter->at->association, letter->mail->cycle_due);
+    put_money(letter, "late-fee", edition, edition->renewal_late_fee_minor);
+}
+
+/* Never asks for anything by a day that has passed: after the due date, the deadline is the last late day. */
+static void fill_open(struct letter *letter)
+{
+    const struct standing_mail *mail = letter->mail;
+    wf_date today = letter->at->today;
+    wf_date deadline = today <= mail->due ? mail->due : mail->until;
+    put_date(letter, "due_on", today <= deadline ? deadline : 0);
+    put_items(letter, standing_renewal_items(letter->at, mail));
+    if (today <= mail->listed_until)
+        put_date(letter, "listed-until", mail->listed_until);
+    if (today > deadline && mail->template == STANDING_MAIL_RECEIVED)
+        put_date(letter, "closed-on", deadline);
+    if (deadline == mail->until)
+        return;
+    put_date(letter, "late-until", mail->until);
+    if ((mail->missing & (WF_NEED_SUBMISSION | WF_NEED_FEE)) != 0)
+        put_late_fee(letter); /* not owed once form and fee are in */
+}
+
+static void fill_late(struct letter *letter)
+{
+    const struct standing_mail *mail = letter->mail;
+    put_date(letter, mail->template == STANDING_MAIL_LATE ? "lapsed_on" : "due_on", mail->due);
+    put_date(letter, "until_on", mail->until);
+    put_items(letter, standing_renewal_items(letter->at, mail));
+    if ((mail->missing & WF_NEED_FEE) != 0)
+        put_late_fee(letter);
+}
+
+static void fill_accepted(struct letter *letter)
+{
+    const struct standing_case *at = letter->at;
+    int32_t place = (int32_t)(letter->first - at->standing->designations);
+    struct standing renewed = *at->standing;
+    renewed.designations[place].term = letter->first->last;
+    put_date(letter, "next_due_on", letter->mail->due);
+    put_money(letter, "paid", standing_edition(at->association, letter->first->last.due),
+              standing_paid(at->policy, &renewed, place));
+}
+
+/* The audit's deadline is the association's.  The last third of the time is left for it to read the records. */
+static void fill_audit(struct letter *letter)
+{
+    const struct standing_case *at = letter->at;
+    wf_date until = letter->mail->until;
+    put_date(letter, "until_on", until);
+    put_date(letter, "records-by", until - (until - at->today) / 3);
+    put_date(letter, "hours-from", letter->first->last.hours_from);
+    put_text(letter, "consequence",
+             wf_policy_edition(at->association, until + 1)->audit_lapses ? TEXT_AUDIT_LAPSES
+                                                                         : TEXT_AUDIT_HOLDS);
+}
+
+/* ---- changes of status ---- */
+
+static void fill_since(struct letter *letter)
+{
+    put_date(letter, "since_on", letter->mail->due);
+}
+
+static void fill_lapsed(struct letter *letter)
+{
+    const char *cause = letter->effects->audit_changed ? TEXT_CAUSE_AUDIT : TEXT_CAUSE_LEAVE;
+    put_date(letter, "lapsed_on", letter->mail->due);
+    put_text(letter, "cause", letter->first->overdue ? TEXT_CAUSE_RENEWAL : cause);
+    if (letter->at->standing->phase == STANDING_LAPSED) /* no return while another is active */
+        put_items(letter, standing_return_items(letter->at));
+}
+
+static void fill_return(struct letter *letter)
+{
+    put_date(letter, "until_on", letter->mail->until);
+    put_items(letter, standing_return_items(letter->at));
+}
+
+static void fill_leave(struct letter *letter)
+{
+    fill_since(letter);
+    fill_return(letter);
+}
+
+static void fill_active(struct letter *letter)
+{
+    put_date(letter, "next_due_on", letter->mail->due);
+    put_date(letter, "since_on", letter->first->since);
+}
+
+static void fill_transferred(struct letter *letter)
+{
+    const struct standing_case *at = letter->at;
+    const struct wf_association *target =
+        wf_policy_association(at->policy->book, letter->event->target);
+    wf_date next = 0;
+    for (int32_t i = 0; i < at->standing->designation_count; i++) {
+        const struct standing_designation *one = &at->standing->designations[i];
+        if ((letter->mail->designations >> i & 1) == 0)
+            continue;
+        wf_date due = standing_first_due(target, one->applied_on, one->endorsed_on, at->today);
+        next = next == 0 || due < next ? due : next;
+    }
+    fill_since(letter);
+    put_date(letter, "next_due_on", wf_policy_due_now(target, next));
+    put_text(letter, "new-association", target->name);
+    put_text(letter, "new-coordinator", target->contact.name);
+    put_text(letter, "new-contact",
+             target->contact.phone[0] != '\0' ? target->contact.phone : target->contact.email);
+}
+
+/* ---- sending ---- */
+
+static void (*const fills[STANDING_MAIL_COUNT])(struct letter *letter) = {
+    [STANDING_MAIL_OPENED] = fill_open,
+    [STANDING_MAIL_REMINDER] = fill_open,
+    [STANDING_MAIL_RECEIVED] = fill_open,
+    [STANDING_MAIL_EXTENDED] = fill_open,
+    [STANDING_MAIL_OVERDUE] = fill_late,
+    [STANDING_MAIL_LATE] = fill_late,
+    [STANDING_MAIL_ACCEPTED] = fill_accepted,
+    [STANDING_MAIL_AUDIT] = fill_audit,
+    [STANDING_MAIL_LAPSED] = fill_lapsed,
+    [STANDING_MAIL_INACTIVE] = fill_since,
+    [STANDING_MAIL_EMERITUS] = fill_since,
+    [STANDING_MAIL_LEAVE] = fill_leave,
+    [STANDING_MAIL_LEAVE_ENDING] = fill_return,
+    [STANDING_MAIL_RETURN] = fill_return,
+    [STANDING_MAIL_REINSTATED] = fill_active,
+    [STANDING_MAIL_RESTORED] = fill_active,
+    [STANDING_MAIL_TRANSFERRED] = fill_transferred,
+};
+
+static void send_letter(struct letter *letter, int32_t ordinal, struct wf_plan *plan)
+{
+    static const char *const templates[STANDING_MAIL_COUNT] = {
+#define STANDING_X(symbol, name) name,
+        STANDING_TEMPLATES(STANDING_X)
+#undef STANDING_X
+    };
+    Endorse__V1__MailArgument rows[ARGUMENTS_MAX], *list[ARGUMENTS_MAX];
+    Endorse__V1__MailRequested message = ENDORSE__V1__MAIL_REQUESTED__INIT;
+    char effect[33];
+    for (size_t i = 0; i < letter->count; i++) {
+        endorse__v1__mail_argument__init(&rows[i]);
+        rows[i].name = (char *)letter->names[i];
+        rows[i].value = (char *)wf_buffer_string(&letter->values[i]);
+        list[i] = &rows[i];
+    }
+    message.template_name = (char *)templates[letter->mail->template];
+    message.to_person_id = (char *)letter->at->standing->person;
+    message.association = (char *)letter->at->standing->association;
+    message.arguments = list;
+    message.n_arguments = letter->count;
+    wf_plan_effect_id(plan, (unsigned)ordinal, effect);
+    wf_plan_send(plan, WF_MESSAGE_MAIL_REQUESTED, effect, &message.base);
+}
+
+void standing_letter(const struct standing_case *at, const struct standing_event *event,
+                     const struct standing_effects *effects, int32_t ordinal, struct wf_plan *plan)
+{
+    const struct standing_mail *mail = &effects->mails[ordinal];
+    struct letter letter = {.at = at,
+                            .event = event,
+                            .effects = effects,
+                            .mail = mail,
+                            .first = at->standing->designations};
+    WF_ASSERT(at->association != NULL); /* no rule writes a letter without a policy */
+    for (unsigned bits = mail->designations; bits != 0 && (bits & 1) == 0; bits >>= 1)
+        letter.first++;
+    struct standing_items categories = standing_category_items(at, mail->designations);
+    standing_items_say(&categories, argument(&letter, "categories"), NULL);
+    fills[mail->template](&letter);
+    send_letter(&letter, ordinal, plan);
+    for (size_t i = 0; i < letter.count; i++)
+        wf_buffer_fini(&letter.values[i]);
+}
