@@ -9,6 +9,7 @@
 #include "standing_service.h"
 
 #include "wf_locale.h"
+#include "wf_validate.h"
 
 #include <check.h>
 #include <glib.h>
@@ -28,6 +29,9 @@ static void check_arguments(const struct mail_template *template,
     char name[WF_PLACEHOLDER_MAX + 1];
     bool optional = false;
     size_t known = 0;
+    char path[WF_PATH_MAX];
+    struct wf_error error = {0};
+    ck_assert_msg(wf_validate(&mail->base, path, &error) == 0, "%s", error.text);
     for (const char *at = template->arguments;
          mail_template_next_argument(&at, name, sizeof name, &optional);) {
         size_t before = known;

@@ -92,7 +92,7 @@ def check_link(system, portal):
     assert code == 0 and "/rate/" in told["link"], told
     page = subprocess.run(["curl", "-s", told["link"]], capture_output=True, text=True, check=True).stdout
     assert "Read the questions first" in page, page[:2000]
-    lines = [line for line in system.story(CASE)["lines"] if "took the link" in line["text"]]
+    lines = [line for line in system.story(CASE)["lines"] if "copied the rater's link" in line["text"]]
     assert len(lines) == 1 and lines[0]["actor"].startswith("operator/"), lines
     token = told["link"].rsplit("/", 1)[1]
     assert token not in json.dumps(system.story(CASE)), "the token is not in the story"
@@ -110,7 +110,7 @@ def check_reading(system, portal, case):
     read = wait_until("the door knows", lambda: next((a for a in [portal.get(path + reviewer)] if a.status == 200), None))
     assert read.json["ratings"] == told["ratings"], read
     assert portal.get(path + "somebody-else").status == 403
-    actors = {line["actor"] for line in system.story(case.id)["lines"] if "may be read by" in line["text"]}
+    actors = {line["actor"] for line in system.story(case.id)["lines"] if "answers were opened by" in line["text"]}
     assert "portal/" + PORTAL in actors and any(actor.startswith("operator/") for actor in actors), actors
     assert ctl(system, "portals", "add", PORTAL, "--associations", "MassAIMH,VAIMH")[0] == 0
     row = next(row for row in system.doors.ctl("portals", "list") if row["id"] == PORTAL)

@@ -115,7 +115,7 @@ def check_hours(story, provider):
     judged = story.outcomes("renewal.judged")[-1]
     rsc = next(r for r in judged["requirements"] if r["requirement"] == "rsc")
     assert rsc["have"] == 1200 and rsc["by"] == ["h5"], dump(judged)
-    assert "the $25 fee" in story.standing()["waiting"], story.standing()["waiting"]
+    assert "the $25 renewal fee" in story.standing()["waiting"], story.standing()["waiting"]
     return told
 
 
@@ -232,7 +232,7 @@ def check_audit(story):
                   currency="USD", paidOn=story.day())
     hours = {"association": None, "fromOn": story.day(-100), "untilOn": story.day(-20)}
     story.applied("renewal.activity.added", activityId="n1", topic="TRAINING_IMH", trainingHundredths=1500, **hours)
-    assert "the provider of reflective supervision" in story.standing(ATTESTED)["waiting"]
+    assert "that names the provider" in story.standing(ATTESTED)["waiting"]
     story.applied("renewal.activity.added", activityId="n2", rscHundredths=100, providerId="p-9998", **hours)
     wait_until("the provider has answered", lambda: story.status(ATTESTED)[0] == "ACTIVE")
     assert story.status(ATTESTED)[1] == f"{year + 3}-12-31"
@@ -245,7 +245,7 @@ def check_audit(story):
     assert story.status(ATTESTED)[1] == f"{year + 6}-12-31", story.status(ATTESTED)
     asked = wait_until("the audit is told", lambda: story.outcomes("renewal.audit.changed"))[-1]
     assert asked["state"] == "asked" and int(asked["seed"], 16) % 100 == asked["draw"], asked
-    assert "An audit waits for its answer" in story.standing(ATTESTED)["waiting"]
+    assert "An audit is open" in story.standing(ATTESTED)["waiting"]
     story.applied("renewal.audit.answered", ATTESTED, satisfied=True, answeredOn=story.day())
     assert story.outcomes("renewal.audit.changed")[-1]["state"] == "satisfied"
 
