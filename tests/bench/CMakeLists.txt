@@ -5,3 +5,9 @@ target_link_libraries(
   endorse-bench PRIVATE wf_exam wf_intake_core wf_policy wf_deadline_day wf_kit wf_program_main wf_runtime wf_wire wf_redis_store wf_zmq_portal wf_port
                         PkgConfig::HIREDIS PkgConfig::JANSSON wf_instrument wf_warnings)
 target_compile_definitions(endorse-bench PRIVATE WF_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
+
+# The smallest store benchmark is also a test: it fails if an ended application takes more than 12 KB of Redis.
+if(NOT WF_SANITIZE)
+  add_test(NAME store_size_test COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/store.py 2000 --journals 20)
+  set_tests_properties(store_size_test PROPERTIES LABELS integration TIMEOUT 900 ENVIRONMENT "ENDORSE_BUILD=${CMAKE_BINARY_DIR}")
+endif()

@@ -1,12 +1,14 @@
 #!/usr/bin/python3
-"""deploy/bench store [SIZE...]: an installation that has had so many applications.  tests/bench/README.md says what each
-field is.
+"""deploy/bench store: measures an installation with so many ended applications.  tests/bench/README.md explains the fields.
 
-A few applications are lived by real events, to their end and past the time when mails, keys of events and journal lines
-leave.  What is then left of one of them, and its journal from the first line on, is written again under other ids."""
+One application runs by real events, to its end and past the day when its letters and journal lines leave Redis.  What
+remains of it, and its journal, is then written again under other ids."""
+import argparse
+import contextlib
 import ctypes
 import ctypes.util
 import datetime
+import functools
 import hashlib
 import json
 import os
@@ -20,13 +22,15 @@ import urllib.request
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "..", ".."))
 sys.path.insert(0, os.path.join(ROOT, "tests", "kit"))
 import system as kit  # noqa: E402
+from portals import fetch  # noqa: E402
 from story import application, endorse  # noqa: E402
 
 PORTAL, MODEL, SERVICES = "bench", "7391", ("intake", "reference", "renewal", "courier")
 DIGITS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
-SETTINGS = 'sandbox = "yes"\naudit_cycle_seconds = "1"\njournal_days = "1"\naudit_reread_lines = "0"\n'
+SETTINGS = 'sandbox = "yes"\naudit_cycle_seconds = "1"\njournal_days = "1"\naudit_reread_lines = "0"\nredis_memory_mib = "2048"\n'
 PREVIOUS, CHAIN = b"\x9a\x01\x20", b"\xa2\x01\x20"  # fields 19 and 20 of a JournalLine, 32 bytes each
-ENOUGH_LINES = 10000  # so many copies have a journal, too: it costs 60 KB of disk each
+BATCH = 10000  # copies whose journals are in Redis at once, 300 MB
+PROMISED_BYTES = 12 * 1024
 
 sodium = ctypes.CDLL(ctypes.util.find_library("sodium"))
 
@@ -40,6 +44,7 @@ def code_of(number):
     return (DIGITS[number] + text).encode()
 
 
+@functools.lru_cache(maxsize=64)
 def partition(name):
     value = 14695981039346656037
     for byte in name:
@@ -66,20 +71,17 @@ def unseal(key, place, sealed):
 
 
 class Redis:
-    """The administrator's pipe: commands in, nothing but their number out; and plain questions."""
+    """The administrator's pipe: sends many commands and only checks that none failed."""
 
     def __init__(self, system):
         self.system, self.pipe = system, None
-
-    def ask(self, *words):
-        return self.system.redis(*words, raw=True)
 
     def open(self):
         with open(os.path.join(self.system.state, "secrets", "admin.secrets"), encoding="utf-8") as file:
             password = dict(line.split() for line in file)["redis-password"]
         self.pipe = subprocess.Popen(["redis-cli", "--no-auth-warning", "-s", os.path.join(self.system.state, "run", "redis.sock"),
-                                      "--user", "admin", "--pipe"], env=dict(os.environ, REDISCLI_AUTH=password),
-                                     stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+                                      "--user", "admin", "--pipe", "--pipe-timeout", "0"], env=dict(os.environ, REDISCLI_AUTH=password),
+                                     stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=1 << 20)
 
     def put(self, *words):
         self.pipe.stdin.write(b"*%d\r\n" % len(words) + b"".join(b"$%d\r\n%s\r\n" % (len(word), word) for word in words))
@@ -132,18 +134,26 @@ class Model:
                 continue  # expires
             value = pairs(read(self.system, "HGETALL", key)) if kind == "hash" else self.system.redis("GET", key, raw=True)[:-1]
             self.rows.append((service.encode(), rest, rest.rpartition(b":")[2], None, value))
-        for pattern in ("{*}:x:h:*", "{*}:t"):
-            for key in self.system.redis("--scan", "--pattern", pattern).split("\n"):
-                is_hash = self.system.redis("TYPE", key) == "hash"
-                rows = pairs(read(self.system, *(["HGETALL", key] if is_hash else ["ZRANGE", key, "0", "-1", "WITHSCORES"])))
-                service, _, rest = key[1:].partition(":")
-                for member, value in rows:
-                    if self.code in member and MODEL not in key:
-                        owner = re.search(rb"[^: ]*" + self.code + rb"[^: |]*", member)[0]
-                        self.rows.append((service.encode(), rest.partition("}:")[2].encode(), owner, member, value))
+        owners = {row[2] for row in self.rows}
+        for key in self.system.redis("--scan", "--pattern", "{*}:[xtla]*").split("\n"):
+            if MODEL not in key and ":x:z:held:" not in key:  # receipts expire
+                self.take_shared(key, owners)
+
+    def take_shared(self, key, owners):
+        """Its rows in indexes and timers, and its lanes to the portal and the reviewers."""
+        command = {"hash": ["HGETALL", key], "zset": ["ZRANGE", key, "0", "-1", "WITHSCORES"]}.get(self.system.redis("TYPE", key))
+        service, number, rest = re.fullmatch(rb"{(\w+):(\d+)}:(.*)", key.encode()).groups()
+        for member, value in pairs(read(self.system, *command)) if command else ():
+            if self.code not in member:
+                continue
+            if rest[:2] in (b"a:", b"l:"):
+                owner = rest.rpartition(b":")[2]
+            else:
+                owner = next(name for name in owners if partition(name) == int(number))
+            self.rows.append((service, rest, owner, member, value))
 
     def person(self, code, name, fields):
-        """Sealed anew: what is sealed opens in its own place alone."""
+        """Seals the fields again: a sealed value opens only under its own id."""
         old = name.replace(code, self.code)
         key = unseal(self.person_key, old + b"/key", self.keys[old])
         return [(field, seal(key, name + b"/" + field, unseal(key, old + b"/" + field, value).replace(self.code, code))
@@ -168,7 +178,7 @@ class Model:
             key = b"{%s:%d}:%s" % (service, partition(name), rest.replace(self.code, code))
             if member is not None:
                 member, value = member.replace(self.code, code), value.replace(self.code, code)
-                redis.put(*((b"ZADD", key, value, member) if rest == b"t" else (b"HSET", key, member, value)))
+                redis.put(*((b"ZADD", key, value, member) if rest == b"t" or rest.startswith(b"x:z:") else (b"HSET", key, member, value)))
             elif rest.startswith(b"s:person:"):
                 wrapped = seal(self.person_key, name + b"/key", unseal(self.person_key, owner + b"/key", value))
                 redis.put(b"SET", key, wrapped)
@@ -191,12 +201,15 @@ class Model:
 
 
 def copied(system):
-    """All lines are in the signed copy, and the old ones have left."""
-    def is_left():
-        state = system.doors.ctl("audit", "status", may_fail=True) or {}
-        keys = [key for service in SERVICES for key in system.redis("--scan", "--pattern", "{%s:*}:j" % service).split()]
-        return state.get("state") == "following" and sum(int(system.redis("XLEN", key)) for key in keys) < 1000
-    kit.wait_until("old lines have left", is_left, 3600, pause=1)
+    """Waits until the audit has copied the old lines and trimmed them from Redis."""
+    kit.wait_until("old lines have left", lambda: sum(map(system.journal_lines, SERVICES)) < 500, 3600, pause=1)
+
+
+def indexed(system, name):
+    """Waits until the story of an application has its old lines."""
+    def has_lines():
+        return len((system.doors.ctl("show", name, may_fail=True) or {}).get("lines", [])) > 20
+    kit.wait_until("old lines are indexed", has_lines, 3600, pause=1)
 
 
 def used(system):
@@ -238,45 +251,75 @@ def restart(system):
     return round(loaded, 2), round((datetime.datetime.fromisoformat(ready) - begin).total_seconds(), 2)
 
 
-def measure(system, token, size, before, case):
+def measure(system, size, journals, before):
+    filled = used(system) - before
     load, ready = restart(system)
-    listed = lambda: get(f"{system.http}/v1/registry/MassAIMH?name={code_of(size // 2).decode()}")  # noqa: E731
-    kit.wait_until("the registry has everybody", lambda: listed()["entries"], 300)
-    print(json.dumps({
-        "bench": "store", "applications": size, "bytes_per_application": round((used(system) - before) / size),
+    began, token = time.monotonic(), system.token(PORTAL)
+    registry = f"{system.http}/v1/registry/MassAIMH"
+    kit.wait_until("the registry is read", lambda: fetch(system.http + "/readyz").status == 200, 600)
+    registry_s = time.monotonic() - began
+    kit.wait_until("the audit has read its copy", lambda: (system.doors.ctl("audit", "status", may_fail=True) or {}).get(
+        "state") == "following", 3600)
+    audit_s = time.monotonic() - began
+    code = code_of(journals - 1).decode()
+    assert get(registry)["total"] == size + 1 and get(f"{registry}?name={code}")["entries"]
+    return {
+        "bench": "store", "applications": size, "journals": journals, "bytes_per_application": round(filled / size),
         "redis_mib": round(used(system) / 2**20, 1), "load_s": load, "ready_s": ready,
-        "show_ms": milliseconds(9, lambda _: system.story(case.id)), "search_ms": milliseconds(21, lambda _: listed()),
+        "registry_s": round(registry_s, 1), "audit_s": round(audit_s, 1),
+        "show_ms": milliseconds(21, lambda _: system.story(f"MassAIMH-{code}")),
+        "search_ms": milliseconds(51, lambda _: get(f"{registry}?name={code}")),
         "event_ms": milliseconds(21, lambda number: publish(system, token, number)),
-        "copy_mib": sum(os.stat(os.path.join(system.state, "audit", name)).st_size for name in
-                        os.listdir(os.path.join(system.state, "audit"))) >> 20}), flush=True)
+        "copy_mib": sum(file.stat().st_size for file in os.scandir(os.path.join(system.state, "audit"))) >> 20}
+
+
+def live_one(system):
+    system.add_portal(PORTAL, "MassAIMH")
+    endorse(system, application(int(MODEL), PORTAL))
+    system.wait_quiet()
+    model = Model(system)
+    model.take_lines()
+    system.doors.ctl("clock", "advance", "40d")
+    system.wait_quiet()
+    model.take_rest()
+    model.prepare()
+    model.note_chains()
+    return model
+
+
+def fill(system, model, done, size, journals):
+    redis = Redis(system)
+    if done:  # a journal is trimmed from its front, so the lines of the last measurement must be old too
+        system.doors.ctl("clock", "advance", "2d")
+    system.redis("CONFIG", "SET", "appendfsync", "no")  # until the restart, which comes before any timing
+    for first in range(done, size, BATCH):
+        redis.open()
+        for number in range(first, min(size, first + BATCH)):
+            model.write(redis, number, number < journals)
+        redis.close()
+        copied(system)
+    indexed(system, f"MassAIMH-{code_of(journals - 1).decode()}")
 
 
 def main():
-    sizes = sorted(int(word) for word in sys.argv[1:]) or [1000]
+    parser = argparse.ArgumentParser(prog="deploy/bench store", description="Measures an installation as it fills up.")
+    parser.add_argument("sizes", metavar="SIZE", type=int, nargs="*", default=[1000], help="ended applications (default 1000)")
+    parser.add_argument("--journals", metavar="N", type=int, default=sys.maxsize,
+                        help="only the first N get a journal, which saves most of the time and disk space")
+    options = parser.parse_args()
+    if min(options.sizes) < 1000 or options.journals < 1:
+        parser.error("SIZE must be at least 1000, and N at least 1")
     with kit.System(settings=SETTINGS) as system:
-        system.add_portal(PORTAL, "MassAIMH")
-        cases = [application(int(MODEL), PORTAL), application(7393, PORTAL)]
-        endorse(system, *cases)
-        system.wait_quiet()
-        model, redis = Model(system), Redis(system)
-        model.take_lines()
-        system.doors.ctl("clock", "advance", "40d")
-        system.wait_quiet()
-        copied(system)
-        model.take_rest()
-        model.prepare()
-        model.note_chains()
+        with contextlib.redirect_stdout(sys.stderr):
+            model = live_one(system)
         before, done = used(system), 0
-        for size in sizes:
-            while done < size:
-                redis.open()
-                until = min(size, done + 2000)
-                for number in range(done, until):
-                    model.write(redis, number, number < ENOUGH_LINES)
-                redis.close()
-                done = until
-            copied(system)
-            measure(system, system.token(PORTAL), size, before, cases[1])
+        for size in sorted(options.sizes):
+            journals = min(size, options.journals)
+            fill(system, model, done, size, journals)
+            row, done = measure(system, size, journals, before), size
+            print(json.dumps(row), flush=True)
+    if row["bytes_per_application"] > PROMISED_BYTES:
+        sys.exit(f"An ended application takes more than the promised {PROMISED_BYTES} bytes.")
 
 
 if __name__ == "__main__":
