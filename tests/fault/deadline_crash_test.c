@@ -33,25 +33,26 @@ static bool has_fallen(size_t wanted)
     return deadline_day_fallen(&day) >= wanted;
 }
 
-static void count_entry(void *context, uint64_t sequence, struct wf_bytes value)
+/* The log keeps only the newest outcomes; their numbers must have no gap. */
+static void follow_entry(void *context, uint64_t sequence, struct wf_bytes value)
 {
-    (void)sequence;
+    uint64_t *previous = context;
     (void)value;
-    ++*(size_t *)context;
+    if (*previous && sequence != *previous + 1)
+        ck_abort_msg("the outcomes have a gap");
+    *previous = sequence;
 }
 
 static size_t told(void)
 {
     struct wf_error error;
-    uint64_t last = 0;
-    size_t count = 0;
+    uint64_t last = 0, read = 0;
     struct wf_store *intake = redis_fixture_store(&day.redis, WF_INTAKE);
     ck_assert_int_eq(wf_store_log(intake, wf_partition("bench"), "log:bench", 0, 10 * STANDINGS,
-                                  count_entry, &count, &last, &error),
+                                  follow_entry, &read, &last, &error),
                      0);
     wf_store_destroy(&intake);
-    ck_assert_uint_eq(count, last);
-    return count;
+    return read;
 }
 
 static bool has_told(size_t wanted)

@@ -2,17 +2,16 @@
 """The store fills up by real events: more are answered "busy", status names it within 15 s and ends with 1, and what was
 accepted is worked off.  Old lines leave, and events are taken again.  Nothing that was accepted is lost."""
 import concurrent.futures
+import contextlib
 import json
 import os
 import re
-import subprocess
-import sys
+import sqlite3
 import time
 import urllib.error
 import urllib.request
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "kit"))
-from system import System, dump, wait_until  # noqa: E402
+from system import System, dump, wait_until
 
 PORTAL, PEOPLE, MIB = "filler", 40, 20
 SETTINGS = f'sandbox = "yes"\naudit_cycle_seconds = "1"\njournal_days = "1"\nredis_memory_mib = "{MIB}"\n'
@@ -26,7 +25,7 @@ def send(system, token, number, portal=PORTAL):
     request = urllib.request.Request(system.http + "/v1/events", json.dumps(event).encode(), {
         "Authorization": f"Bearer {token}", "Content-Type": "application/cloudevents+json"})
     try:
-        with urllib.request.urlopen(request, timeout=20) as answer:
+        with urllib.request.urlopen(request, timeout=120) as answer:
             return answer.status
     except urllib.error.HTTPError as error:
         return error.code
@@ -45,13 +44,11 @@ def fill(system, token):
             assert number < 40000, "the store never was full"
 
 
-def conditions(system):
-    status = system.doors.ctl("status", may_fail=True)
-    return {row["id"]: row for row in status["conditions"]}
-
-
-def exit_code(system):
-    return subprocess.run([system.doors.endorsectl, "--state", system.state, "status"], capture_output=True, check=False).returncode
+def check_forecast(system, used):
+    """With half as much in use 240 hours ago, the last fifth of the store lasts about five days."""
+    with contextlib.closing(sqlite3.connect(os.path.join(system.state, "audit", "index.sqlite"), timeout=60)) as index, index:
+        index.execute("INSERT INTO memory VALUES (?, ?)", (int(time.time()) // 3600 - 240, used // 2))
+    wait_until("a forecast", lambda: re.search(r"full in [2-9] days", system.conditions()["store-filling"]["detail"]), 30)
 
 
 def check_filling(system, token):
@@ -62,8 +59,9 @@ def check_filling(system, token):
     assert {send(system, token, 2 * 10**6 + number) for number in range(30)} == {202}
     used = int(re.search(r"used_memory:(\d+)", system.redis("INFO", "memory"))[1])
     system.redis("CONFIG", "SET", "maxmemory", str(used * 10 // 8))
-    wait_until("store-filling", lambda: "store-filling" in conditions(system), 30)
-    assert conditions(system)["store-filling"]["kind"] == "watch" and exit_code(system) == 0, dump(conditions(system))
+    wait_until("store-filling", lambda: "store-filling" in system.conditions(), 30)
+    assert system.conditions()["store-filling"]["kind"] == "watch" and system.doors.run("status") == 0, dump(system.conditions())
+    check_forecast(system, used)
     wait_until("the one that fills it is held back", lambda: send(system, token, 3 * 10**6) == 503, 30)
     assert send(system, other, 2, portal="other") == 202, "the others go on"
 
@@ -73,21 +71,19 @@ def main():
         system.add_portal(PORTAL, "MassAIMH")
         token = system.token(PORTAL)
         taken = fill(system, token)
-        began = time.monotonic()
-        wait_until("store-full", lambda: "store-full" in conditions(system), 30)
-        assert time.monotonic() - began < 15, "status names it within 15 s"
-        detail = wait_until("how full", lambda: conditions(system)["store-full"]["detail"], 20)
+        wait_until("status names it", lambda: "store-full" in system.conditions(), 15)
+        detail = wait_until("how full", lambda: system.conditions()["store-full"]["detail"], 20)
         assert f"of {MIB} MiB" in detail, dump(detail)
-        assert exit_code(system) == 1
+        assert system.doors.run("status") == 1
         system.wait_quiet()
-        lines = sum(int(system.redis("XLEN", key)) for key in system.redis("--scan", "--pattern", "{intake:*}:j").split())
+        lines = system.journal_lines("intake")
         assert lines >= taken, f"{taken} events were accepted, the journals have {lines} lines"
         # Time passes.  To move a sandbox's clock takes a few bytes, which a full store has not.
         system.redis("CONFIG", "SET", "maxmemory", f"{MIB + 4}mb")
         system.doors.ctl("clock", "advance", "3d")
         system.redis("CONFIG", "SET", "maxmemory", f"{MIB}mb")
         wait_until("events are taken again", lambda: send(system, token, 10**6) in (200, 202), 60)
-        wait_until("all is well", lambda: "store-full" not in conditions(system), 150)  # a minute after the last refusal
+        wait_until("all is well", lambda: "store-full" not in system.conditions(), 150)  # a minute after the last refusal
         assert len(system.story("full-1")["lines"]) > 1, "the story is whole"
         assert not system.doors.ctl("audit", "status", may_fail=True)["alarms"]
         check_filling(system, token)

@@ -1,6 +1,8 @@
 #!/usr/bin/python3
 """endorsectl status tells the truth within 15 seconds: trouble ends it with 1, what somebody should only know with 0; /ops,
 /metrics and the alert rules say the same."""
+import concurrent.futures
+import contextlib
 import json
 import os
 import shutil
@@ -64,17 +66,6 @@ def check_store_away(system):
     over(system, "store-away")
 
 
-def check_store_full(system):
-    system.redis("CONFIG", "SET", "maxmemory", "400kb")
-    event = next(e for e in application(8601, PORTAL).opening() if e["subject"].startswith("application/"))
-    try:
-        system.doors.ctl("publish", "--portal", PORTAL, "-", text=json.dumps(event) + "\n", may_fail=True)
-        named(system, "store-full", 1)
-    finally:
-        system.redis("CONFIG", "SET", "maxmemory", "1gb")
-    over(system, "store-full", 120)
-
-
 def check_lost_secrets(system):
     path = os.path.join(system.state, "secrets", "exam.secrets")
     os.rename(path, path + ".away")
@@ -136,27 +127,35 @@ def check_alert_rules():
         assert done.returncode == 0, done.stdout + done.stderr
 
 
-def main():
-    check_alert_rules()
-    with System() as system:
+def side_by_side(*checks, settings=""):
+    """Runs checks that mostly wait, at the same time, on one installation."""
+    with System(settings=settings) as system, concurrent.futures.ThreadPoolExecutor() as pool:
         system.add_portal(PORTAL, ASSOCIATION)
         code, found = status(system)
         assert code == 0 and not [row for row in found.values() if row["kind"] == "trouble"], dump(found)
-        check_lost_secrets(system)
-        check_store_away(system)
-        check_store_full(system)
-        check_unchecked_paper(system)
-        check_silent_raters(system)
-        check_dead_webhook(system)
-        check_hung(system)
+        list(pool.map(lambda check: check(system), checks))
         assert fetch(system.http + "/readyz").status == 200
-    relay = Relay()
-    try:
-        with System(settings=relay.settings()) as system:
-            system.add_portal(PORTAL, ASSOCIATION)
-            check_relay(system, relay)
-    finally:
-        relay.close()
+
+
+def check_troubles(system, relay):
+    check_lost_secrets(system)
+    check_store_away(system)
+    check_hung(system)
+    check_relay(system, relay)
+
+
+def check_watches(system):
+    check_silent_raters(system)
+    check_dead_webhook(system)
+
+
+def main():
+    """A full store and a full disk have tests of their own in tests/fault."""
+    check_alert_rules()
+    with contextlib.closing(Relay()) as relay, concurrent.futures.ThreadPoolExecutor() as pool:
+        troubles = pool.submit(side_by_side, lambda system: check_troubles(system, relay), settings=relay.settings())
+        side_by_side(check_watches, check_unchecked_paper)
+        troubles.result()
 
 
 if __name__ == "__main__":
