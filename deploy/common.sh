@@ -3,21 +3,22 @@
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 
-say() { printf '%s\n' "$*" >&2; }
-fail() { # fail CODE what-and-how-to-mend
+# Never fails: with a closed terminal or a full disk, the work must go on.
+say() { printf '%s\n' "$*" >&2 || true; }
+fail() { # fail CODE MESSAGE...
     local code=$1
     shift
     say "endorse: $*"
     exit "$code"
 }
 
-# Prints the packages of the given groups that are not installed.  Node and npm may come from elsewhere than
+# Prints the packages of the given groups that are not installed.  Node and npm need not be
 # Debian's packages: having the commands is enough.
 missing_packages() {
     local wanted=() installed package
     mapfile -t wanted < <(awk -v groups=" $* " '!/^#/ && NF >= 2 && index(groups, " " $1 " ") { print $2 }' \
         "$root/deploy/packages" | sort -u)
-    # dpkg-query fails when it knows one of them not at all, which is the case this function is for.
+    # dpkg-query fails on a package it has never seen, which is expected here.
     installed=$({ dpkg-query -W -f '${Package} ${db:Status-Status}\n' "${wanted[@]}" 2>/dev/null || true; } |
         awk '$2 == "installed" { printf " %s", $1 } END { print " " }')
     for package in "${wanted[@]}"; do
@@ -34,7 +35,7 @@ install_packages() { # install_packages GROUP...
     local missing=() as_root=() log
     mapfile -t missing < <(missing_packages "$@")
     [ ${#missing[@]} -gt 0 ] || return 0
-    command -v apt-get >/dev/null || fail 78 "these packages are missing and this is no Debian: ${missing[*]}"
+    command -v apt-get >/dev/null || fail 78 "apt-get was not found, so please install these packages yourself: ${missing[*]}"
     if [ "$(id -u)" != 0 ]; then
         command -v sudo >/dev/null || fail 78 "install these packages as root, then run this again:" \
             "apt-get install --no-install-recommends ${missing[*]}"
@@ -43,25 +44,26 @@ install_packages() { # install_packages GROUP...
     say "Installing ${#missing[@]} packages: ${missing[*]}"
     log=$(mktemp)
     if ! "${as_root[@]}" apt-get update >"$log" 2>&1 ||
-        ! "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
+        ! "${as_root[@]}" env LC_ALL=C DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
             "${missing[@]}" 2>&1 | tee -a "$log" | show_installation; then
         tail -n 20 "$log" >&2
         fail 75 "the installation failed; the lines above are the end of $log"
     fi
     rm -f "$log"
-    # We run a private Redis of our own; the stock service we just brought along would only sit on a port.
+    # Endorse runs its own Redis.  The stock service that came with the package would only occupy a port.
     if [[ " ${missing[*]} " == *" redis-server "* ]] && [ -d /run/systemd/system ]; then
         "${as_root[@]}" systemctl disable --quiet --now redis-server || true
     fi
 }
 
-# Of apt's many lines those that tell a person how far it is.
+# Reduces apt's output to its progress.  apt also sets up what it upgrades, and what it finds half installed.
 show_installation() {
-    awk '/newly installed/ { total = $3 } /^Need to get/ { print "  " $0 }
+    awk '/newly installed/ { total = $1 + $3 } /not fully installed/ { total += $1 }
+         /^Need to get/ { print "  " $0 }
          /^Setting up/ && ++done % 25 == 0 { print "  " done " of " total " set up" } { fflush() }' >&2
 }
 
-# Ninja's lines "42% ..." as one line for each tenth; nothing when there was nothing to do.
+# Prints one line for each tenth of the build, and nothing if there is nothing to build.
 show_build() {
     awk '/^ *[0-9]+% / && !/ Re-(checking|running)/ && int($1 / 10) > told {
              told = int($1 / 10); print "  built " told * 10 " %"; fflush()
@@ -73,7 +75,7 @@ build() { # build FOLDER PRESET [TARGET...]
     local folder=$1 preset=$2 log
     shift 2
     log=$(mktemp)
-    # Again with "fresh": what was missing at the last configuration may be there now.
+    # With $fresh set, configures again: a library that was missing last time may be installed now.
     if [ ! -f "$folder/build.ninja" ] || [ -n "${fresh:-}" ]; then
         cmake -S "$root" -B "$folder" -G Ninja -C "$root/deploy/cmake/preset-$preset.cmake" \
             >"$log" 2>&1 || {

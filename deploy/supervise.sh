@@ -26,8 +26,7 @@ prepare_state() { # prepare_state DIR PORT WORKERS CONFIG
     (: >>"$state_dir/lock") 2>/dev/null ||
         fail 78 "$state_dir belongs to another user (a run as root?): choose another with --state DIR, or delete it"
     exec 8>>"$state_dir/lock"
-    flock -n 8 || fail 75 "another deploy/run uses $state_dir; end that one, or give this one its own --state and --port"
-    refuse_left_behind
+    refuse_if_in_use
     port_is_free "$http_port" && port_is_free "$((http_port + 1))" && port_is_free "$((http_port + 2))" ||
         fail 75 "a port of $http_port to $((http_port + 2)) is taken; choose another with --port"
     choose_users
@@ -49,7 +48,7 @@ prepare_state() { # prepare_state DIR PORT WORKERS CONFIG
     own "$redis_user" "$run_dir/redis.acl" "$run_dir/redis.conf" "$state_dir/redis"
 }
 
-# In MiB: the setting, or half of what the machine, or our part of it, has.
+# In MiB: the setting, or half of the memory of the machine or of our cgroup.
 redis_memory() {
     local mib=${ENDORSE_REDIS_MEMORY_MIB:-} bytes
     [ -n "$mib" ] || mib=$(sed -nE 's/^[[:space:]]*redis_memory_mib[[:space:]]*=[[:space:]]*"?([0-9]+).*/\1/p' \
@@ -63,17 +62,17 @@ redis_memory() {
 }
 
 # ---- one store for one folder ----
-# Redis itself holds a lock on its data for as long as it lives, whatever became of who started it: two servers on
-# one data folder lose what one of them has accepted.
+# The Redis process itself holds the lock on its data, so the lock outlives a killed deploy/run.  Two servers on one
+# data folder would lose accepted events.
 
 data_is_free() {
     [ -d "$state_dir/redis" ] || return 0
     (exec 9>>"$state_dir/redis/lock" && flock -n 9) 2>/dev/null &&
-        ! redis-cli -s "$state_dir/run/redis.sock" PING >/dev/null 2>&1 # of a release that held no lock
+        ! redis-cli -s "$state_dir/run/redis.sock" PING >/dev/null 2>&1 # the first release held no lock
 }
 
-# "intake.0 (4711)", each program that a start left behind.
-left_behind() {
+# Prints "intake.0 (4711) " for each program that runs in the folder.
+running_programs() {
     local folder pid
     for folder in "$state_dir"/run/service/*/; do
         pid=$(s6-svstat -o pid "$folder" 2>/dev/null) || continue
@@ -81,24 +80,37 @@ left_behind() {
     done
 }
 
-refuse_left_behind() {
-    data_is_free && return
-    say "An earlier start left programs behind, and they still use $state_dir: $(left_behind)"
-    fail 75 "end them with: deploy/run --stop --state '$state_dir'   Then start again."
+# Redis alone does not settle it: its supervisor may be about to restart it.
+is_in_use() { ! data_is_free || [ -n "$(running_programs)" ]; }
+
+refuse_if_in_use() {
+    if ! flock -n 8; then
+        say "endorse: another deploy/run uses $state_dir: $(running_programs)"
+    elif is_in_use; then
+        say "endorse: an earlier start left programs behind, and they still use $state_dir: $(running_programs)"
+    else
+        return 0
+    fi
+    fail 75 "choose another --state and --port, or stop them with: deploy/run --stop --state '$state_dir'"
 }
 
-# Data that nobody can open any more would be worse than no start.
+# New secrets would make the existing data unreadable.
 refuse_lost_secrets() {
     local name
     [ -d "$state_dir/redis/appendonlydir" ] || return 0
     for name in $spokes endorsectl admin; do
-        [ -f "$state_dir/secrets/$name.secrets" ] ||
-            fail 78 "$state_dir/secrets/$name.secrets is missing, and the data beside it cannot be read without it:" \
-                "put it back from your copy of the folder"
+        [ -s "$state_dir/secrets/$name.secrets" ] ||
+            fail 78 "$state_dir/secrets/$name.secrets is missing or empty, and the data cannot be read without it." \
+                "Restore it from your backup."
+    done
+    for name in $(secret_holders | cut -d ' ' -f 1) door-secret-key; do
+        # Data of the first release comes without these.
+        [[ $name =~ ^(import-key|ops-token|archive-.*)$ ]] || grep -q "^$name " "$state_dir"/secrets/*.secrets ||
+            fail 78 "the secret $name is missing from $state_dir/secrets. Restore that folder from your backup."
     done
 }
 
-# Ends what runs in a folder, with or without its starter.
+# Stops what runs in a folder, whether or not its deploy/run is still there.
 stop_state() { # stop_state DIR
     [ -d "$1" ] || fail 78 "there is no folder $1"
     state_dir=$(cd "$1" && pwd)
@@ -108,23 +120,23 @@ stop_state() { # stop_state DIR
     exec 8>>"$state_dir/lock"
     if ! flock -n 8 && [ -n "$starter" ]; then
         kill -TERM "$starter" 2>/dev/null || true
-    elif ! data_is_free; then
+    elif is_in_use; then
         end_services
     else
-        say "Nothing runs in $state_dir."
+        say "Nothing is running in $state_dir."
         return
     fi
-    until flock -n 8 && data_is_free; do
-        [ $((tries -= 1)) -gt 0 ] || fail 75 "these still run in $state_dir after a minute: $(left_behind)"
+    until flock -n 8 && ! is_in_use; do
+        [ $((tries -= 1)) -gt 0 ] || fail 75 "these still run in $state_dir after a minute: $(running_programs)"
         sleep 0.1
     done
-    say "Nothing runs in $state_dir any more."
+    say "Nothing is running in $state_dir now."
 }
 
-# A settings file in which every setting stands as a comment with its sentence and default.
+# Prints a settings file with every setting commented out, with its description and default.
 write_settings() {
     local name
-    echo "# Settings of Endorse.  Take away the # of a line to change it; then restart deploy/run."
+    echo "# Settings of Endorse.  To change one, remove the # from its line, then restart deploy/run."
     echo "# This installation is a sandbox: its business clock may be advanced (endorsectl clock)."
     echo 'sandbox = "yes"'
     "$bin/endorse-intake" --print-config | sed '/^# ---- endorse-/,$d'
@@ -135,8 +147,8 @@ write_settings() {
 }
 
 # ---- the format of the data ----
-# It stands in Redis, and in the folder's own endorse.conf, whatever other file the settings come from: the first
-# release knows no number, but refuses a file with a name it does not know.
+# It is recorded in Redis and in the folder's own endorse.conf, even when --config names another file.  The first
+# release checks no format, but it refuses a settings file with an unknown name.
 format_line='^[[:space:]]*data_format[[:space:]]*=[[:space:]]*'
 
 check_format() {
@@ -152,7 +164,7 @@ refuse_newer() { # refuse_newer STORED: "3 0.3.0"; empty: the first release's
     }
 }
 
-# Before the first program writes: they read what is older, and write it anew as it changes.
+# Runs before any program writes.  Programs read older records and rewrite each one when it changes.
 mark_format() {
     local file=$state_dir/endorse.conf line="data_format = \"$data_format\""
     {
@@ -166,7 +178,7 @@ mark_format() {
     admin_redis SET wf:format "$data_format" >/dev/null
 }
 
-# Every program reads the settings once before any is started: a person waits for the answer.
+# Every program checks the settings before any starts, so mistakes appear in the terminal.
 check_settings() {
     local name said
     for name in $spokes; do
@@ -176,7 +188,7 @@ check_settings() {
     done
 }
 
-# Where the world finds the pages; empty: nobody said.
+# The public address of the pages; empty if it is not set.
 public_url() {
     sed -nE 's/^[[:space:]]*public_url[[:space:]]*=[[:space:]]*"?([^"\\[:space:]]+).*/\1/p' "$config_file" | tail -n 1
 }
@@ -228,7 +240,7 @@ choose_users() {
         s6-setuidgid endorse-intake test -r "$root/deploy/packages"; then
         separate_users=yes group=endorse redis_user=endorse-redis
     else
-        say "note: $root or $state_dir is closed to other users, so all programs run as root's own;" \
+        say "note: $root or $state_dir is closed to other users, so all programs run as root;" \
             "move them to an open folder to give each program its own user"
     fi
 }
@@ -252,7 +264,7 @@ make_folders() {
     fi
 }
 
-# Which program holds which secret: once, here.  The values are made at the first start and stay.
+# Which programs hold each secret.  The values are created at the first start and never change.
 secret_holders() {
     cat <<'TABLE'
 person-key       intake gateway courier
@@ -285,7 +297,7 @@ make_secrets() {
     while read -r name holders; do
         local value=""
         for program in $holders; do
-            [ -f "$folder/$program.secrets" ] || continue # no program of this installation
+            [ -f "$folder/$program.secrets" ] || continue # not part of this installation
             grep -qs "^$name " "$folder/$program.secrets" || {
                 # shellcheck disable=SC2086 # a list of programs
                 value=${value:-$(known_value "$name" $holders)}
@@ -325,43 +337,48 @@ write_service() { # write_service NAME USER NOTIFY-FD-OR-EMPTY COMMAND
     echo 40000 >"$folder/timeout-finish"
     : >"$folder/down" # brought up in order, by us
     [ "$1" = redis ] || [ -p "$folder/pulse" ] || mkfifo "$folder/pulse"
+    # The files started, pid and backoff are overwritten in place, which also works on a full disk.
+    echo 1 >"$folder/backoff"
     cat >"$folder/run" <<RUN
 #!/bin/sh
 exec 2>&1
-date +%s >started
-echo \$\$ >pid
+date +%s 1<>started
+printf '%-10s\n' \$\$ 1<>pid
 $([ "$1" = redis ] || echo "exec 5<>pulse")
 $(if [ -f "$state_dir/secrets/${1%.*}.secrets" ]; then echo "exec 3<'$state_dir/secrets/${1%.*}.secrets'"; fi)
 $(if [ "$1" = redis ]; then echo "exec 9>>'$state_dir/redis/lock'; flock -w 20 9 || exit 75"; fi)
 exec $as $4
 RUN
-    # Back-off 1, 2, 4, ... 30 s while a program keeps dying within ten seconds of its start.  78 is for a person.
+    # Waits 1, 2, 4, ... 30 s while a program keeps dying within ten seconds of its start.  Exit code 78 needs a person.
     cat >"$folder/finish" <<'FINISH'
 #!/bin/sh
 # Arguments: exit code (256: by a signal), signal.
+log() {
+    printf '{"time":"%s","level":"error","id":"%s","program":"endorse-%s","text":"%s"}\n' \
+        "$(date -u +%FT%T.%3NZ)" "$1" "${PWD##*/}" "$2"
+}
 if [ "$1" = 78 ]; then
-    echo "stopped: misconfigured (exit 78); the log says what to mend"
+    log MISCONFIGURED "stopped: misconfigured (exit 78); the lines above say what to fix"
     touch misconfigured
     exit 125
 fi
 if [ -e hanging ]; then
     rm hanging
-    echo "{\"level\":\"error\",\"id\":\"HUNG\",\"text\":\"its loop did not turn for a minute, so it is restarted\"}"
+    log HUNG "it showed no sign of life for a minute and is restarted"
 fi
-[ "$1" != 256 ] || echo "{\"level\":\"error\",\"id\":\"KILLED\",\"text\":\"ended by signal $2\"}"
-lived=$(($(date +%s) - $(cat started)))
-wait=$(cat backoff 2>/dev/null || echo 1)
-if [ "$lived" -ge 10 ]; then wait=1; fi
-echo $((wait * 2 > 30 ? 30 : wait * 2)) >backoff
+[ "$1" != 256 ] || log KILLED "ended by signal $2"
+read -r started <started
+read -r wait 2>/dev/null <backoff || wait=1
+[ $(($(date +%s) - started)) -lt 10 ] || wait=1
+echo $((wait * 2 > 30 ? 30 : wait * 2)) 1<>backoff
 [ "$1" = 0 ] || sleep "$wait"
 FINISH
     mkdir -p "$state_dir/log/$1"
     printf '#!/bin/sh\nexec s6-log -b n10 s1000000 "%s"\n' "$state_dir/log/$1" >"$folder/log/run"
     chmod +x "$folder/run" "$folder/finish" "$folder/log/run"
-    rm -f "$folder/misconfigured" "$folder/backoff"
 }
 
-is_set() { grep -qE "^[[:space:]]*$1[[:space:]]*=" "$config_file"; } # is_set SETTING: by the file, not by us
+is_set() { grep -qE "^[[:space:]]*$1[[:space:]]*=" "$config_file"; } # is_set SETTING: in the settings file
 
 program_flags() { # program_flags NAME INSTANCE
     printf '%s' "--config '$config_file' --state-dir '$state_dir' --instance $2 --instances $instance_list" \
@@ -383,7 +400,7 @@ program_flags() { # program_flags NAME INSTANCE
     case $1 in
     courier | gateway) printf '%s' " --ethics-dir '$root/deploy/ethics'" ;;
     esac
-    # Links in mails and credentials lead here unless the settings say where the world finds us.
+    # Links in emails and credentials lead here unless public_url is set.
     if [[ $1 =~ ^(courier|intake)$ ]] && ! is_set public_url; then
         printf '%s' " --public-url http://127.0.0.1:$http_port"
     fi
@@ -420,10 +437,10 @@ start_all() {
     tell_starting
     wait_for "the supervisor" test -p "$services_dir/.s6-svscan/control"
     wait_for "its services" all_supervised
-    log_before=$(wc -c <"$state_dir/log/redis/current" 2>/dev/null || echo 0)
+    log_before=$(wc -c 2>/dev/null <"$state_dir/log/redis/current" || echo 0)
     wait_for "the supervisor of Redis" bring_up "$services_dir/redis"
     wait_for_data
-    admin_redis FUNCTION LOAD REPLACE "$(cat "$root/deploy/redis/endorse.lua")" >/dev/null ||
+    admin_redis -e FUNCTION LOAD REPLACE "$(cat "$root/deploy/redis/endorse.lua")" >/dev/null ||
         { stop_all; fail 78 "Redis refused deploy/redis/endorse.lua"; }
     refuse_newer "$(admin_redis GET wf:format)"
     [ -n "$(admin_redis GET wf:format)" ] ||
@@ -448,7 +465,7 @@ start_all() {
     tell_started
 }
 
-# On a busy machine a supervisor that was seen may not listen yet; then it is asked again.
+# On a busy machine a supervisor may not be listening yet, so callers retry.
 bring_up() { s6-svc -u "$1" 2>/dev/null; }
 
 all_supervised() {
@@ -456,16 +473,22 @@ all_supervised() {
     for folder in "$services_dir"/*/; do s6-svok "$folder" || return 1; done
 }
 
-# As long as it takes: a large file is loaded with its progress told, a damaged one is named.
+# Redis ended while it started.  Prints its complaints about the data files, if it has any.
+damage() {
+    local wait
+    read -r wait <"$services_dir/redis/backoff"
+    [ "$wait" -gt 1 ] && tail -c "+$((log_before + 1))" "$state_dir/log/redis/current" |
+        grep -E ' # .*(append only file|append log file|RDB|AOF file)|AOF manifest'
+}
+
+# Waits as long as Redis is loading, and shows its progress.  Names damaged data at once.
 wait_for_data() {
     local log=$state_dir/log/redis/current said since=$SECONDS told=$SECONDS
     until said=$(admin_redis PING 2>/dev/null) && [ "$said" = PONG ]; do
-        if tail -c "+$((log_before + 1))" "$log" 2>/dev/null |
-            grep -qE 'Bad file format reading the append only|Unexpected end of file reading the append only'; then
-            tail -n 3 "$log" >&2
+        if damage >&2; then
             stop_all
-            fail 78 "the data in $state_dir/redis is damaged; put back your copy of the folder," \
-                "or see what redis-check-aof says of $state_dir/redis/appendonlydir/*.manifest"
+            fail 78 "the data in $state_dir/redis is damaged. Restore the folder from your backup," \
+                "or check it with: redis-check-aof $state_dir/redis/appendonlydir/*.manifest"
         fi
         if [[ $said == LOADING* ]]; then
             since=$SECONDS
@@ -481,11 +504,11 @@ wait_for_data() {
             stop_all
             exit 75
         }
-        read -rt 0.02 <> <(:) || true
+        read -rt "$([ -z "$said" ] && echo 0.02 || echo 0.2)" <> <(:) || true
     done
 }
 
-# Polls every 20 ms, for what has no readiness of its own; 20 s at most.
+# For things that cannot signal readiness: polls every 20 ms, 1,000 times at most.
 wait_for() { # wait_for WHAT COMMAND...
     local what=$1 tries=1000
     shift
@@ -501,12 +524,11 @@ wait_for() { # wait_for WHAT COMMAND...
     done
 }
 
-# First the doors, then the spokes, then the audit, which copies what they wrote last, and Redis; each drains within
-# its own time.
+# Stops the doors first, then the other programs, then the audit, which copies their last lines, and Redis last.
 stop_all() {
-    trap '' INT TERM HUP
+    trap '' INT TERM HUP PIPE
     [ -n "${svscan_pid:-}" ] || return 0
-    say "Draining."
+    say "Finishing current work."
     end_services
     wait "$svscan_pid" 2>/dev/null || true
     svscan_pid=""
@@ -520,6 +542,6 @@ end_services() {
             [ -d "$folder" ] && s6-svc -wD -T 10000 -d "$folder" 2>/dev/null || true
         done
     done
-    # Whoever deleted the state folder took the control pipe along; a signal still arrives.
+    # If the state folder was deleted, the control pipe is gone too, but a signal still works.
     s6-svscanctl -t "$services_dir" 2>/dev/null || kill -TERM "${svscan_pid:-}" 2>/dev/null || true
 }

@@ -1,14 +1,14 @@
 # shellcheck shell=bash
-# watch.sh - watches the programs while they run: restarts one that hangs, and tells in run/supervisor.json what only
-# their supervisor knows, for endorsectl status and /ops (common/health).
+# watch.sh - watches the running programs and restarts one that hangs.  Writes what only the supervisor knows to
+# run/supervisor.json, for endorsectl status and /ops (common/health).
 #
-# Each program writes a line into its pipe "pulse" every second while its loop turns.  Seconds are our own rounds here:
-# where the machine is busy, stopped or asleep, so are we.
+# Each program's loop writes a line to its "pulse" pipe every second.  Time is counted in our own one-second rounds, so
+# a busy, paused or sleeping machine does not look like a hang.
 # shellcheck disable=SC2154 # supervise.sh sets the folders and the lists of programs
 
-hang_told=10   # rounds without a sign of life until it is told as a hang
-hang_most=60   # ... until it is restarted
-hang_busy=610  # ... if it still computes: a long turn is no hang
+hang_told=10   # rounds without a pulse until a hang is reported
+hang_most=60   # ... until the program is restarted
+hang_busy=610  # ... if it is still using the processor
 
 declare -A pulse=() life=() turned=() quiet=() hangs_since=() cpu=() told_misconfigured=()
 
@@ -16,7 +16,7 @@ watch_until_stopped() {
     local name pipe
     for name in $(program_names); do
         exec {pipe}<>"$services_dir/$name/pulse"
-        pulse[$name]=$pipe turned[$name]=yes # it said that it is ready
+        pulse[$name]=$pipe turned[$name]=yes # it reported ready
         read -r life["$name"] <"$services_dir/$name/pid"
     done
     while kill -0 "$svscan_pid" 2>/dev/null; do
@@ -42,13 +42,13 @@ watch_program() { # watch_program NAME
     { read -r pid <"$folder/pid"; } 2>/dev/null || true
     quiet[$1]=$((${quiet[$1]:-0} + 1))
     if has_turned "$1"; then turned[$1]=yes quiet[$1]=0; fi
-    if [ "$pid" != "${life[$1]:-}" ]; then # what lay in the pipe was of the one before
+    if [ "$pid" != "${life[$1]:-}" ]; then # the pulses came from the previous process
         life[$1]=$pid turned[$1]="" quiet[$1]=0
     fi
     if [ -e "$folder/misconfigured" ]; then
         tell_misconfigured "$1"
     elif [ -z "${turned[$1]}" ] || [ ! -d "/proc/$pid" ]; then
-        # Coming up, unless it keeps ending: then it is silent, and that is trouble.
+        # It counts as starting, unless it keeps dying: then it is reported as silent.
         { read -r tries <"$folder/backoff"; } 2>/dev/null || true
         [ "${tries:-1}" -gt 2 ] || [ "${quiet[$1]}" -gt 120 ] || starting+=",\"$1\""
     elif [ "${quiet[$1]}" -ge "$hang_told" ]; then
@@ -70,7 +70,7 @@ add_condition() { # add_condition ID SINCE-SECONDS NAME
     conditions+=",{\"id\":\"$1\",\"since\":${2}000,\"detail\":\"$3\"}"
 }
 
-# Looked at every 50 rounds: whether the loop's own thread has computed anything since the last time.
+# Every 50 rounds, checks whether the loop's thread has used any processor time.
 watch_hanging() { # watch_hanging NAME PID
     local rounds=${quiet[$1]} stat=() used
     [ "$rounds" -gt "$hang_told" ] || hangs_since[$1]=$((EPOCHSECONDS - hang_told))
@@ -79,9 +79,9 @@ watch_hanging() { # watch_hanging NAME PID
     { read -ra stat <"/proc/$2/task/$2/stat"; } 2>/dev/null || return 0
     used=$((stat[13] + stat[14]))
     if [ "$rounds" -ge "$hang_busy" ] || { [ "$rounds" -ge "$hang_most" ] && [ "$used" = "${cpu[$1]}" ]; }; then
-        say "$1 has given no sign of life for $rounds seconds: it is restarted."
-        echo "$EPOCHSECONDS" >"$services_dir/$1/hung"
-        touch "$services_dir/$1/hanging"
+        say "$1 has shown no sign of life for $rounds seconds. Restarting it."
+        echo "$EPOCHSECONDS" >"$services_dir/$1/hung" || true
+        touch "$services_dir/$1/hanging" || true
         s6-svc -k "$services_dir/$1" || true
     fi
     cpu[$1]=$used
@@ -97,17 +97,19 @@ tell_misconfigured() {
     if [ -z "${told_misconfigured[$1]:-}" ]; then
         told_misconfigured[$1]=$EPOCHSECONDS
         say "$1 stopped: misconfigured.  The end of its log:"
-        tail -n 3 "$state_dir/log/$1/current" >&2
+        tail -n 3 "$state_dir/log/$1/current" >&2 || true
     fi
     add_condition program-misconfigured "${told_misconfigured[$1]}" "$1"
 }
 
-# Written when something has changed.  Who starts us waits: until then every program is starting.
+# Writes the file only when its content has changed.
 tell_watched() {
     local text="{\"pid\":$$,\"starting\":[${starting#,}],\"conditions\":[${conditions#,}]}"
     [ "$text" != "${told_watched:-}" ] || return 0
-    told_watched=$text
-    printf '%s\n' "$text" >"$run_dir/supervisor.new" && mv "$run_dir/supervisor.new" "$run_dir/supervisor.json"
+    # On a full disk this fails, and the next round retries.
+    if { printf '%s\n' "$text" >"$run_dir/supervisor.new" && mv "$run_dir"/supervisor.{new,json}; } 2>/dev/null; then
+        told_watched=$text
+    fi
 }
 
 tell_starting() {

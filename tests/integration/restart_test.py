@@ -32,7 +32,7 @@ def check_restart(system):
     before = snapshot(system, case)
     system.process.send_signal(signal.SIGTERM)
     said, _ = system.process.communicate(timeout=60)
-    assert system.process.returncode == 0 and "Draining." in said and "Stopped." in said, said
+    assert system.process.returncode == 0 and "Finishing current work." in said and "Stopped." in said, said
     for service in ("gateway.0", "intake.0", "reference.0", "renewal.0", "courier.0", "audit.0"):
         assert '"id":"STOP"' in system.log(service).splitlines()[-1] and '"code":0' in system.log(service).splitlines()[-1]
     began = time.monotonic()

@@ -152,6 +152,10 @@ class System:
     def row(self, service):
         return next(row for row in self.doors.ctl("workers", may_fail=True) if row["name"] == service)
 
+    def conditions(self):
+        """What endorsectl status names, by id."""
+        return {row["id"]: row for row in self.doors.ctl("status", may_fail=True)["conditions"]}
+
     def pids(self):
         return {service: self.pid(service) for service in self.services()}
 

@@ -1,0 +1,74 @@
+#!/usr/bin/python3
+"""The disk with the state folder fills up: no event gets a receipt it does not deserve, and status names the cause.
+Once there is space again, everything resumes without a restart.  The disk is a tmpfs in the test's own mount namespace."""
+import errno
+import itertools
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+
+from portals import HttpPortal, registration
+from system import ROOT, System, wait_until
+
+PORTAL = "steady"
+
+
+def fill(path):
+    with open(path, "ab", buffering=0) as file:
+        try:
+            while True:
+                file.write(bytes(1 << 20))
+        except OSError as error:
+            assert error.errno == errno.ENOSPC, error
+
+
+def check(system, ballast):
+    system.add_portal(PORTAL, "MassAIMH")
+    portal, numbers, accepted = HttpPortal(system, PORTAL), itertools.count(), set()
+
+    def publish():
+        name = f"D-{next(numbers)}"
+        status = portal.post(registration(name, name, f"P-{name}"), timeout=120).status
+        assert status in (202, 503), status
+        if status == 202:
+            accepted.add(f"application/{name}")
+        return status == 202
+
+    assert publish()
+    assert system.conditions()["disk-short"]["kind"] == "watch" and system.doors.run("status") == 0
+    fill(ballast)
+    wait_until("events are refused", lambda: not publish())
+    assert "disk-full" in system.conditions() and system.doors.run("status") == 1
+    # A restart makes the supervisor write its own files.  s6 cannot update its status now.
+    pid_file = pathlib.Path(system.state, "run", "service", "renewal.0", "pid")
+    before = pid_file.read_text()
+    system.kill("renewal.0")
+    wait_until("a killed program starts again", lambda: fill(ballast) or pid_file.read_text() not in ("", before))
+    assert system.process.poll() is None, "deploy/run ended"
+
+    os.remove(ballast)
+    wait_until("events are accepted again", publish, 120, pause=0.5)
+    wait_until("the trouble is over", lambda: system.doors.run("status") == 0, 120)
+    assert system.process.poll() is None, "deploy/run ended"
+    assert accepted <= {event["subject"] for event in portal.held()}
+    assert system.doors.ctl("audit", "verify")["whole"]
+
+
+def main():
+    if len(sys.argv) == 1:
+        with tempfile.TemporaryDirectory(prefix="endorse-disk-") as disk:
+            return subprocess.run(["unshare", "--mount", sys.executable, __file__, disk], check=False).returncode
+    disk = sys.argv[1]
+    subprocess.run(["mount", "-t", "tmpfs", "-o", "size=128m", "tmpfs", disk], check=True)
+    with System(settings='audit_cycle_seconds = "1"\n', state=disk) as system:
+        try:
+            check(system, os.path.join(disk, "ballast"))
+        finally:  # also ends programs that outlived deploy/run
+            subprocess.run([os.path.join(ROOT, "deploy", "run"), "--stop", "--state", disk], check=False)
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
