@@ -1,4 +1,4 @@
-/* Rows of text: RFC 4180, as far as people's programs keep to it. */
+/* CSV by RFC 4180, with the deviations of common programs. */
 #include "table_inner.h"
 
 #include <string.h>
@@ -25,7 +25,7 @@ static const uint8_t *next_line(const uint8_t *at, const uint8_t *end)
     return at < end ? at + 1 : end;
 }
 
-/* How many cells most lines get by this separator, times how many lines those are. */
+/* Rates a separator by the best product of separators per line and lines with that many. */
 static unsigned score(struct wf_bytes text, uint8_t separator)
 {
     unsigned lines[WF_TABLE_COLUMNS_MAX] = {0}, count = 0, seen = 0, best = 0;
@@ -47,7 +47,7 @@ static unsigned score(struct wf_bytes text, uint8_t separator)
     return best;
 }
 
-/* Excel's own first line "sep=;" says it; otherwise the lines do. */
+/* Uses Excel's "sep=;" line if there is one, or else the separator with the best score. */
 static void find_separator(struct csv *csv)
 {
     static const char separators[] = ",;\t|";
@@ -71,7 +71,7 @@ static void find_separator(struct csv *csv)
         csv->separator = ' '; /* R's write.table */
 }
 
-/* What stands in quotes, which may hold separators, line ends and doubled quotes. */
+/* A quoted cell may contain separators, line breaks and doubled quotes. */
 static int read_quoted(struct csv *csv, struct wf_error *error)
 {
     for (csv->at++; csv->at < csv->end; csv->at++) {
@@ -85,7 +85,7 @@ static int read_quoted(struct csv *csv, struct wf_error *error)
             break;
     }
     return wf_fail(error, WF_INVALID,
-                   "row %u has a quotation mark (\") that is not closed: close it or take it away",
+                   "row %u has a quotation mark (\") that is not closed: close or remove it",
                    csv->row);
 }
 

@@ -4,9 +4,9 @@
 
 #include "wf_table.h"
 
-/* The next row is the one of that number, which grows; a row that stays empty leaves no trace.  -1: too many. */
+/* Starts a row; numbers must ascend.  A row that stays empty is dropped.  Fails if there are too many. */
 int table_row(struct wf_table *table, unsigned number, struct wf_error *error) WF_MUST_CHECK;
-/* Puts trimmed text into a column, which grows within the row.  -1: too many columns, too long a text. */
+/* Adds a trimmed cell; columns must ascend.  Fails if there are too many, or the text is too long. */
 int table_cell(struct wf_table *table, size_t column, struct wf_bytes text,
                struct wf_error *error) WF_MUST_CHECK;
 /* After the last cell of the last row. */
@@ -14,9 +14,9 @@ void table_end(struct wf_table *table);
 /* As if nothing had been read. */
 void table_clear(struct wf_table *table);
 
-/* table_text.c: the file as UTF-8 without a mark. */
+/* table_text.c: converts the file to UTF-8 without a byte order mark. */
 int table_text(struct wf_bytes file, struct wf_buffer *text, struct wf_error *error) WF_MUST_CHECK;
-/* table_csv.c: of such text. */
+/* table_csv.c: parses the result of table_text. */
 int table_csv(struct wf_bytes text, struct wf_table *table, struct wf_error *error) WF_MUST_CHECK;
 /* table_xlsx.c */
 int table_xlsx(struct wf_bytes file, struct wf_table *table, struct wf_error *error) WF_MUST_CHECK;

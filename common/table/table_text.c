@@ -1,10 +1,10 @@
-/* Which letters a text file is written in: its mark says so, or its bytes do. */
+/* Detects the encoding of a text file, by its byte order mark or its content. */
 #include "table_inner.h"
 
 #include <glib.h>
 #include <string.h>
 
-/* Windows-1252 from 0x80 on; what has no letter there stays a question mark. */
+/* Windows-1252 from 0x80 to 0x9f; unassigned bytes become question marks. */
 static const uint16_t windows[32] = {
     0x20ac, '?',    0x201a, 0x0192, 0x201e, 0x2026, 0x2020, 0x2021, 0x02c6, 0x2030, 0x0160,
     0x2039, 0x0152, '?',    0x017d, '?',    '?',    0x2018, 0x2019, 0x201c, 0x201d, 0x2022,
@@ -16,7 +16,7 @@ static void put_letter(struct wf_buffer *text, uint32_t letter)
     wf_buffer_append(text, bytes, (size_t)g_unichar_to_utf8(letter, bytes));
 }
 
-/* UTF-8, and where its bytes are none, Windows-1252: a list is often put together from both. */
+/* Reads UTF-8, and invalid bytes as Windows-1252, because lists are often pasted together from both. */
 static void from_bytes(struct wf_bytes file, struct wf_buffer *text)
 {
     const char *at = (const char *)file.data, *end = at + file.length;
@@ -81,6 +81,6 @@ int table_text(struct wf_bytes file, struct wf_buffer *text, struct wf_error *er
     }
     if (text->length && memchr(text->data, '\0', text->length))
         return wf_fail(error, WF_INVALID,
-                       "this is no table: save the list as .xlsx or .csv and try again");
+                       "this is not a table: save the list as .xlsx or .csv and try again");
     return 0;
 }

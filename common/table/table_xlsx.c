@@ -1,5 +1,5 @@
-/* Rows of a spreadsheet: a zip archive (libzip) of XML (expat).  Everything in it may be made to hurt, so each part
- * has a size, elements a depth, and a document type is refused. */
+/* Reads a spreadsheet: a zip archive (libzip) of XML (expat).  The file is untrusted, so part size and
+ * element depth are limited, and a document type is refused. */
 #include "table_inner.h"
 
 #include <expat.h>
@@ -109,7 +109,7 @@ static int parse_part(struct book *book, zip_file_t *part)
     return book->is_bad ? -1 : 0;
 }
 
-/* 0 too if there is no such part and it may be missing. */
+/* Also succeeds if an optional part is missing. */
 static int read_part(struct book *book, const char *name, bool may_miss,
                      XML_StartElementHandler begin, XML_EndElementHandler end,
                      XML_CharacterDataHandler text)
@@ -118,8 +118,8 @@ static int read_part(struct book *book, const char *name, bool may_miss,
     if (!part)
         return may_miss ? 0
                         : wf_fail(book->error, WF_INVALID,
-                                  "this is no spreadsheet (xlsx), or a damaged one: save the list "
-                                  "as .xlsx or .csv and try again");
+                                  "this is not a spreadsheet (xlsx), or it is damaged: save the "
+                                  "list as .xlsx or .csv and try again");
     book->depth = 0;
     book->parser = XML_ParserCreate(NULL);
     WF_ASSERT(book->parser);
@@ -172,7 +172,7 @@ static void begin_relations(void *context, const char *name, const char **attrib
 
 /* ---- styles: which cells are dates ---- */
 
-/* Of a format such as [$-409]m/d/yyyy;@ or "due" 0.0: letters of a date outside quotes and brackets. */
+/* A format such as [$-409]m/d/yyyy;@ is a date if it has date letters outside quotes and brackets. */
 static bool is_date_format(const char *code)
 {
     for (; *code; code++) {
@@ -314,7 +314,7 @@ static void write_date(double days, char text[static 40])
     g_date_time_unref(day);
 }
 
-/* What the person sees: the text, the day, or the number without the dust of computing. */
+/* The cell as displayed: its text, its date, or its number without floating-point noise. */
 static const char *shown(const struct book *book, char text[static 40])
 {
     const char *value = book->text->str;
@@ -378,7 +378,7 @@ static bool is_table(struct wf_table *table)
     return wide == 2;
 }
 
-/* If none has a table, the last one stays: its few lines tell the person which file this is. */
+/* If no sheet has a table, the last one is kept, so that the user can recognize the file. */
 static int choose_sheet(struct book *book)
 {
     for (guint i = 0; i < book->sheets->len; i++) {
@@ -420,7 +420,7 @@ int table_xlsx(struct wf_bytes file, struct wf_table *table, struct wf_error *er
     struct book book = {.table = table, .error = error, .archive = open_archive(file)};
     if (!book.archive)
         return wf_fail(error, WF_INVALID,
-                       "the spreadsheet is damaged or was not copied whole: save it again");
+                       "the spreadsheet is damaged or incomplete: save it again");
     book.sheets = g_array_new(FALSE, FALSE, sizeof(struct sheet));
     book.formats = g_array_new(FALSE, FALSE, sizeof(bool));
     book.dates = g_hash_table_new(NULL, NULL);

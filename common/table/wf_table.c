@@ -21,7 +21,7 @@ struct wf_table {
 
 /* ---- filling ---- */
 
-/* Blanks, also those that do not break a line, and marks that nobody sees. */
+/* Trims white space, non-breaking spaces, and invisible characters. */
 static struct wf_bytes trim(struct wf_bytes text)
 {
     static const char *const unseen[] = {" ",        "\t",           "\r",          "\n",
@@ -40,7 +40,7 @@ static struct wf_bytes trim(struct wf_bytes text)
     return text;
 }
 
-/* Drops what is empty at the end of the row before, and with it the row. */
+/* Drops the last row's trailing empty cells, and the row itself if nothing is left. */
 void table_end(struct wf_table *table)
 {
     if (!table->rows->len)
@@ -89,7 +89,7 @@ int table_cell(struct wf_table *table, size_t column, struct wf_bytes text, stru
         g_ptr_array_add(table->cells, (gpointer)(uintptr_t) "");
     if (table->cells->len > row->first + column)
         return wf_fail(error, WF_INVALID, "row %u of the file names a column twice", row->number);
-    /* Some systems store an accent beside its letter; pages and spreadsheets have blanks that do not break. */
+    /* Compose accents that are stored separately, and replace non-breaking spaces. */
     char *whole = g_utf8_normalize((const char *)text.data, (gssize)text.length, G_NORMALIZE_NFC);
     for (char *blank = whole; blank && (blank = strstr(blank, "\xc2\xa0"));) {
         *blank++ = ' ';
@@ -114,8 +114,8 @@ static int read_any(struct wf_bytes file, struct wf_table *table, struct wf_erro
         return table_xlsx(file, table, error);
     if (begins_with(file, "\xd0\xcf\x11\xe0", 4))
         return wf_fail(error, WF_INVALID,
-                       "this is a spreadsheet of the old format (xls), or one with a password: "
-                       "save it as .xlsx without a password");
+                       "this spreadsheet has the old format (xls) or a password: save it as .xlsx "
+                       "without a password");
     if (begins_with(file, "%PDF", 4))
         return wf_fail(error, WF_INVALID, "this is a PDF: save the list as .xlsx or .csv");
     table->is_csv = true;

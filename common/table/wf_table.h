@@ -1,10 +1,9 @@
-/* wf_table.h - a file of rows as people have it: CSV with commas, semicolons or tabs, in UTF-8, UTF-16 or
- * Windows-1252, or a spreadsheet (xlsx).  All become rows of trimmed UTF-8 text; what the columns mean is the
- * caller's.
+/* wf_table.h - reads files as people save them: CSV with commas, semicolons or tabs, in UTF-8, UTF-16 or
+ * Windows-1252, or a spreadsheet (xlsx).  The result is rows of trimmed UTF-8 text; the caller decides what
+ * the columns mean.
  *
- * A spreadsheet gives its first visible sheet that has a table: two rows of several cells.  A cell with the format of a date gives
- * YYYY-MM-DD, whatever the person saw.  Empty rows are left out; the others keep the number that the person
- * sees beside them. */
+ * From a spreadsheet, it takes the first visible sheet with at least two rows of several cells.  A cell
+ * formatted as a date becomes YYYY-MM-DD.  Empty rows are left out; the others keep their row numbers. */
 #ifndef WF_TABLE_H
 #define WF_TABLE_H
 
@@ -20,7 +19,7 @@ enum {
     WF_TABLE_CELL_MAX = 8000 /* bytes */
 };
 
-struct wf_table; /* owned by whoever read it */
+struct wf_table; /* owned by the caller */
 
 /* WF_INVALID names the row, and what to do: no table, too large, damaged, protected, another format. */
 int wf_table_read(struct wf_bytes file, struct wf_table **table,
@@ -38,7 +37,7 @@ int wf_table_read_text(const char *path, struct wf_buffer *text,
                        struct wf_error *error) WF_MUST_CHECK;
 
 size_t wf_table_rows(const struct wf_table *table);
-/* As the person sees it, from 1. */
+/* The number that a spreadsheet shows, from 1. */
 unsigned wf_table_row_number(const struct wf_table *table, size_t row);
 /* How many cells the row has, up to the last that is not empty. */
 size_t wf_table_cells(const struct wf_table *table, size_t row);

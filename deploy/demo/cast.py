@@ -1,7 +1,7 @@
-"""Who plays: forty-four invented applications and what becomes of each."""
+"""The cast: forty-four invented applications and what becomes of each."""
 import datetime
 
-TODAY = datetime.date.today()  # until an installation is asked
+TODAY = datetime.date.today()  # replaced by the installation's date
 
 # association, the portal that publishes for it, the place its people live
 PLACES = [("MassAIMH", "demo-massaimh", "US-MA"), ("Alliance", "demo-alliance", "US-WY"),
@@ -11,7 +11,7 @@ FIRST = ["Avery", "Blake", "Casey", "Devon", "Ellis", "Finley", "Gray", "Harper"
          "Morgan", "Noor", "Oakley", "Parker", "Quinn", "Reese", "Sage", "Tatum", "Umber", "Vale", "Wren"]
 LAST = ["Example", "Sample", "Specimen", "Placeholder", "Instance", "Pattern", "Fixture"]
 
-# story -> what happens; the first nine are told once in each association as far as it goes
+# The first association gets every story; each of the others gets a few.
 STORIES = ["plain", "duplicates", "out-of-order", "bounce", "silent", "decline", "little-information", "withdrawal",
            "early-submission", "more-information", "deferral", "mentor", "mentor-split", "mentor-fails", "unfinished",
            "mentor-unread"]
@@ -109,7 +109,7 @@ class Application:
         papers = [self.event("application.fee.paid", {"paymentId": f"pay-{self.number}-{i}", "kind": kind,
                                                       "amountMinor": "50000", "currency": "USD", "paidOn": day(100)})
                   for i, kind in enumerate(["FEE_REGISTRATION", "FEE_PROCESSING"])]
-        if self.story == "more-information":  # a payment told with a nought too few, taken back, and told anew
+        if self.story == "more-information":  # a payment with a missing zero is withdrawn and sent again
             wrong = papers[0]["data"]
             papers[:0] = [self.event("application.fee.paid", {**wrong, "amountMinor": "5000"}),
                           self.event("application.fee.withdrawn", {"paymentId": wrong["paymentId"], "reason": "wrong amount"})]

@@ -1,4 +1,4 @@
-"""The doors of an installation, as its users have them: endorsectl for portals, HTTP for everyone else."""
+"""Reaches an installation as its users do: endorsectl for portals, HTTP for everyone else."""
 import datetime
 import json
 import os
@@ -23,7 +23,7 @@ class Doors:
         return json.loads(done.stdout) if done.stdout.strip() else None
 
     def run(self, *arguments):
-        """The exit code of a command whose words do not matter."""
+        """The exit code of a command whose output does not matter."""
         return subprocess.run([self.endorsectl, "--state", self.state, *arguments], capture_output=True,
                               check=False).returncode
 
@@ -48,7 +48,7 @@ class Doors:
         return receipts
 
     def operations(self, path):
-        """A page for operations; where real people are it wants the token."""
+        """Gets an operations page, with the token that a live installation requires."""
         with open(os.path.join(self.state, "secrets", "gateway.secrets"), encoding="utf-8") as file:
             token = dict(line.split(" ", 1) for line in file.read().splitlines())["ops-token"]
         request = urllib.request.Request(self.http + path, headers={"Authorization": f"Bearer {token}"})
@@ -56,7 +56,7 @@ class Doors:
             return answer.read()
 
     def is_quiet(self):
-        """Nothing waits and nothing flies; asked twice, because a message may be between two programs."""
+        """Whether all queues are empty.  Checked twice, because a message may be between two programs."""
         for _ in range(2):
             status = self.ctl("status", may_fail=True)
             if status is None or status["waiting"]:

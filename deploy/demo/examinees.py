@@ -1,13 +1,13 @@
 """The Mentors' exams: what four invented examinees write, who reads it blind, and how the readers score three of them.
 
-The fourth is left for whoever looks on."""
+The fourth is left for the visitor."""
 import re
 
 import cast
 
 FORM = "mentor-policy-1"  # deploy/exam/forms; Part Two for the category of the demo's mentors
 
-# One answer a prompt.  {name} is the examinee's own: no reader will see it.
+# One answer per prompt.  {name} is the examinee's own: no reader will see it.
 ANSWERS = {
     "mentor": [
         "Before the board votes I would ask each of us to spend a morning with a visitor. A list of nine months is "
@@ -37,7 +37,7 @@ SHEETS = {
     "mentor-split": [(5, 4, 4, 4), (3, 4, 4, 4), (4, 4, 4, 4)],
     "mentor-fails": [(2, 2, 3, 2), (2, 3, 2, 2)],
 }
-# How a reader of this play knows a paper again: by words of its answer.
+# The demo recognizes each paper by a phrase in its answer.
 WORDS = {"mentor": "a morning with a visitor", "mentor-split": "halved the visits", "mentor-fails": "decide by the figures"}
 
 READERS = [(f"p-reader-{i}", f"Exam Reader {name}", f"reader{i}@scoring.example")
@@ -45,7 +45,7 @@ READERS = [(f"p-reader-{i}", f"Exam Reader {name}", f"reader{i}@scoring.example"
 
 
 def reader_events(application):
-    """Through the portal of one application: its events are made alike."""
+    """Enrolls the readers through this application's portal."""
     lines = []
     for key, name, email in READERS:
         subject = f"person/{key}"
@@ -73,7 +73,7 @@ def score(desk, code, sheets):
             page = desk.press(code, do)
     story = next((story for story, words in WORDS.items() if words in page), None)
     if not story:
-        return  # the text is being looked at again
+        return  # a redactor is checking the paper
     given = sheets.setdefault(story, [])
     points = SHEETS[story][min(len(given), len(SHEETS[story]) - 1)]
     comments = re.findall(r'name="comment" value="([^"]+)"', page)

@@ -1,4 +1,4 @@
-"""The sandbox mailbox: what would have left by mail; or another maildir."""
+"""Reads the sandbox mailbox, or any other maildir."""
 import email
 import email.policy
 import os

@@ -1,4 +1,4 @@
-"""A rater with a browser's manners: reads the page, fills the form that is on it, and sends it."""
+"""A rater who acts like a browser: reads the page, fills the form that is on it, and sends it."""
 import html.parser
 import urllib.error
 import urllib.parse

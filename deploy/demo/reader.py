@@ -1,4 +1,4 @@
-"""A blind reader of exams with a browser's manners: signs in by the link of a mail, accepts, reads, scores, locks.
+"""An exam reader who acts like a browser: signs in with an emailed link, accepts, reads, scores, locks.
 
     desk = reader.sign_in(link)
     for code in desk.codes(waiting=True):
@@ -35,12 +35,12 @@ class Desk:
         return self.page
 
     def codes(self, waiting=False):
-        """The codes of the own list; only those that wait for the reader, if wanted."""
+        """The codes on the reader's list, or only those waiting for them."""
         rows = re.findall(r'href="/seat/([0-9A-Z]{13})".*?class="words">([^<]*)<', self.get(self.base + "/"), re.S)
         return [code for code, words in rows if not waiting or words in WAITING]
 
     def score(self, code, points, comments=(), known="no"):
-        """From wherever the seat is to the locked sheet, and the question that follows."""
+        """Takes the remaining steps to lock the scores, then answers the closing question."""
         page = self.get(f"{self.base}/seat/{code}")
         for do in ("accept", "open"):
             if f'value="{do}"' in page:
@@ -55,7 +55,7 @@ class Desk:
 
 
 def sign_in(link, listener=None):
-    """`listener`, a handler of urllib, hears every answer."""
+    """`listener`, a urllib handler, sees every response."""
     desk = Desk()
     if listener:
         desk.opener.add_handler(listener)

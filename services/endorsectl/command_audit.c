@@ -1,31 +1,250 @@
-/* endorsectl audit: the copy of all journals.  What the running program says is asked of it; what the files say is
- * read from them, with or without a program.  services/audit/SPEC.md. */
-#include "command_audit.h"
-
+/* endorsectl audit: the signed copy of all journals (services/audit/SPEC.md).  Status and acknowledge ask the
+ * running program; verify, show and checkpoint need only its files. */
+#include "ctl.h"
 #include "ctl_installation.h"
 #include "ctl_rows.h"
+
+#include "audit_copy.h"
+#include "wf_arena.h"
+#include "wf_journal.h"
+#include "wf_table.h"
+
 #include "endorse/v1/internal.pb-c.h"
 
+#include <glib.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-static void audit_usage(FILE *out)
+enum { LINE_MEMORY = 2 * AUDIT_BODY_MOST };
+
+/* Opens the copy in `folder`, or else that of the installation. */
+static int ctl_audit_open(const struct ctl *ctl, const char *folder, struct audit_copy **copy,
+                          struct wf_error *error)
 {
-    (void)fputs(
-        "endorsectl audit status                    alarms, and whether the copy is followed\n"
-        "endorsectl audit acknowledge NUMBER        takes note of all alarms up to this one\n"
-        "endorsectl audit verify [--folder DIR] [--key PUBLIC] [--checkpoint FILE]\n"
-        "                                           proves the copy from its files alone; PUBLIC "
-        "is the key or a\n"
-        "                                           file with it, FILE a checkpoint that was kept "
-        "elsewhere\n"
-        "endorsectl audit show ADDRESS [--folder DIR]\n"
-        "                                           the lines of an aggregate such as "
-        "intake/application/A-1\n"
-        "endorsectl audit checkpoint [--folder DIR] the newest signed checkpoint, one line to be "
-        "kept elsewhere\n",
-        out);
+    char path[400];
+    if (!folder) {
+        (void)snprintf(path, sizeof path, "%s/audit", ctl->state_dir);
+        folder = path;
+    }
+    if (audit_copy_open(copy, folder, error) == 0)
+        return 0;
+    if (error->code == WF_DENIED)
+        return wf_fail(error, WF_DENIED,
+                       "The copy in %.120s belongs to the user endorse-audit. Run this as root.",
+                       folder);
+    return -1;
+}
+
+/* ---- verify ---- */
+
+/* The first line of a file, without its end. */
+static int read_line(const char *path, char *line, size_t size, struct wf_error *error)
+{
+    struct wf_buffer text = {0};
+    int result = wf_table_read_text(path, &text, error);
+    (void)g_strlcpy(line, wf_buffer_string(&text), size);
+    wf_buffer_fini(&text);
+    if (result) {
+        error->code = WF_NOT_FOUND; /* exit code 1: the copy is not proved */
+        return -1;
+    }
+    line[strcspn(g_strchug(line), "\r\n")] = '\0';
+    return *g_strchomp(line) ? 0 : wf_fail(error, WF_INVALID, "The file %.140s is empty.", path);
+}
+
+/* The key is given directly or as a file.  The default is the one stored with the copy. */
+static int find_key(const struct ctl *ctl, const char *folder, const char *given,
+                    uint8_t key[static AUDIT_HASH], struct wf_error *error)
+{
+    char path[400], line[200];
+    if (given && audit_unhex(given, key))
+        return 0;
+    if (given)
+        (void)snprintf(path, sizeof path, "%s", given);
+    else
+        (void)snprintf(path, sizeof path, "%s%s/key.public", folder ? folder : ctl->state_dir,
+                       folder ? "" : "/audit");
+    if (read_line(path, line, sizeof line, error))
+        return -1;
+    return audit_unhex(line, key)
+               ? 0
+               : wf_fail(error, WF_INVALID,
+                         "The file %.120s does not contain a key of 64 hexadecimal digits.", path);
+}
+
+static json_t *break_value(const struct audit_break *breaks)
+{
+    return breaks->is_found ? json_pack("{s:s,s:I,s:s}", "file", breaks->file, "offset",
+                                        (json_int_t)breaks->offset, "reason", breaks->reason)
+                            : json_null();
+}
+
+static json_t *report_value(const struct audit_report *report, bool is_whole, bool is_deposited)
+{
+    return json_pack(
+        "{s:b,s:I,s:I,s:I,s:I,s:I,s:I,s:I,s:I,s:I,s:I,s:I,s:I,s:I,s:o,s:o}", "whole", is_whole,
+        "generations", (json_int_t)report->generations, "files", (json_int_t)report->files, "bytes",
+        (json_int_t)report->bytes, "records", (json_int_t)report->records, "lines",
+        (json_int_t)report->lines, "unfit", (json_int_t)report->unfit, "streams",
+        (json_int_t)report->streams, "aggregates", (json_int_t)report->aggregates, "checkpoints",
+        (json_int_t)report->checkpoints, "sequence", (json_int_t)report->last.sequence, "signed_ms",
+        (json_int_t)report->last.time, "unsigned_records", (json_int_t)report->unsigned_records,
+        "alarms", (json_int_t)report->alarms, "deposited",
+        is_deposited ? json_boolean(report->is_deposited_found) : json_null(), "break",
+        break_value(&report->breaks));
+}
+
+static void print_report(const struct audit_report *report, bool is_whole, bool is_deposited,
+                         bool is_own_key)
+{
+    (void)printf("%s\n  read         %" PRIu64 " lines in %s, %" PRIu64
+                 " MiB; every hash and chain checked\n  signed       %" PRIu64
+                 " checkpoints; the last is number %" PRIu64 ", from %s\n  holds        %" PRIu64
+                 " current records in %" PRIu64 " streams\n",
+                 is_whole ? "The copy is whole." : "The copy is NOT whole.", report->lines,
+                 wf_counted(report->files, "file", "files"), report->bytes / (1024 * 1024),
+                 report->checkpoints, report->last.sequence, ctl_moment(report->last.time),
+                 report->aggregates, report->streams);
+    if (report->unsigned_records || report->unwritten)
+        (void)printf(
+            "  not signed   %" PRIu64
+            " records after the last checkpoint; the program is still writing, or was stopped\n",
+            report->unsigned_records);
+    if (report->unfit || report->alarms)
+        (void)printf("  alarms       %" PRIu64 " open; %" PRIu64
+                     " lines arrived with a broken chain and were kept\n",
+                     report->alarms, report->unfit);
+    if (is_deposited)
+        (void)printf(
+            "  deposited    %s\n",
+            report->is_deposited_found
+                ? "your checkpoint is part of this copy"
+                : "your checkpoint is NOT part of this copy, so it is a different or older one");
+    if (report->breaks.is_found)
+        (void)printf("  first break  %s at byte %" PRIu64 ": %s\n", report->breaks.file,
+                     report->breaks.offset, report->breaks.reason);
+    if (is_own_key)
+        (void)puts("This check used the key stored with the copy. Anyone who can change the copy "
+                   "can change that key too. Keep the key elsewhere and give it with --key.");
+}
+
+static int ctl_audit_verify(struct ctl *ctl, const char *folder, const char *key,
+                            const char *deposited)
+{
+    struct wf_error error = {0};
+    struct audit_copy *copy = NULL;
+    struct audit_report report;
+    uint8_t public_key[AUDIT_HASH];
+    char line[AUDIT_CHECKPOINT_MOST + 2] = "";
+    int status = ctl_audit_open(ctl, folder, &copy, &error);
+    if (!status)
+        status = find_key(ctl, folder, key, public_key, &error);
+    if (!status && deposited)
+        status = read_line(deposited, line, sizeof line, &error);
+    if (!status)
+        status = audit_copy_verify(copy, public_key,
+                                   (struct wf_bytes){(const uint8_t *)line, strlen(line)}, &report,
+                                   &error);
+    audit_copy_close(&copy);
+    if (status)
+        return ctl_complain(&error);
+    bool is_whole = !report.breaks.is_found && (!deposited || report.is_deposited_found);
+    if (ctl->json) {
+        ctl_json_new(report_value(&report, is_whole, deposited != NULL));
+    } else {
+        print_report(&report, is_whole, deposited != NULL, !key);
+    }
+    return is_whole ? CTL_OK : CTL_NO;
+}
+
+/* ---- show ---- */
+
+struct shown {
+    json_t *rows;
+    struct wf_arena arena;
+};
+
+static const char *step_word(Endorse__V1__JournalStep step)
+{
+    static const char *const words[] = {"", "applied", "refused", "operator"};
+    return (unsigned)step < sizeof words / sizeof *words ? words[step] : "";
+}
+
+/* Shows a line's type and sender.  Its payload is not decoded. */
+static bool add_line(void *context, const struct audit_line *line, bool fits)
+{
+    struct shown *shown = context;
+    char entry[48];
+    wf_arena_clear(&shown->arena);
+    const Endorse__V1__JournalLine *read = wf_journal_decode(line->line, &shown->arena);
+    (void)snprintf(entry, sizeof entry, "%" PRIu64 "-%" PRIu64, line->ms, line->n);
+    json_t *row = read ? json_pack("{s:I,s:s,s:s,s:s,s:s,s:s,s:s,s:s}", "version",
+                                   (json_int_t)read->version, "time", ctl_moment(read->time_ms),
+                                   "type", read->type, "step", step_word(read->step), "reason",
+                                   read->reason, "by", read->from[0] ? read->from : read->actor,
+                                   "message", read->message_id, "edition", read->edition)
+                       : json_pack("{s:s}", "type", "(cannot be read)");
+    ctl_set_text(row, "entry", entry);
+    ctl_set_text(row, "stream", line->stream);
+    ctl_set_text(row, "chain", fits ? "fits" : "DOES NOT FIT");
+    (void)json_array_append_new(shown->rows, row);
+    return true;
+}
+
+static int ctl_audit_show(struct ctl *ctl, const char *folder, const char *address)
+{
+    static const char *const columns[] = {"version", "version", "time",   "time",   "type", "type",
+                                          "step",    "step",    "reason", "reason", "by",   "by",
+                                          "chain",   "chain",   "entry",  "entry",  NULL};
+    struct wf_error error = {0};
+    struct audit_copy *copy = NULL;
+    struct audit_break breaks = {0};
+    struct shown shown = {.rows = json_array()};
+    wf_arena_init(&shown.arena, LINE_MEMORY);
+    int status = ctl_audit_open(ctl, folder, &copy, &error);
+    if (!status)
+        status = audit_copy_aggregate(copy, address, add_line, &shown, &breaks, &error);
+    if (!status)
+        ctl_table(
+            ctl, shown.rows,
+            "The copy has nothing about this record. It does not exist or has not been copied yet.",
+            columns);
+    if (!status && breaks.is_found)
+        (void)fprintf(stderr, "endorsectl: %s was not read beyond byte %" PRIu64 ": %s\n",
+                      breaks.file, breaks.offset, breaks.reason);
+    bool is_found = json_array_size(shown.rows) > 0;
+    audit_copy_close(&copy);
+    wf_arena_fini(&shown.arena);
+    json_decref(shown.rows);
+    if (status)
+        return ctl_complain(&error);
+    return is_found ? CTL_OK : CTL_NO;
+}
+
+/* ---- checkpoint ---- */
+
+static int ctl_audit_checkpoint(struct ctl *ctl, const char *folder)
+{
+    struct wf_error error = {0};
+    struct audit_copy *copy = NULL;
+    struct wf_buffer text = {0};
+    int status = ctl_audit_open(ctl, folder, &copy, &error);
+    if (!status)
+        status = audit_copy_last_checkpoint(copy, &text, &error);
+    audit_copy_close(&copy);
+    if (!status) {
+        wf_buffer_append(&text, "", 1);
+        json_t *value = json_pack("{s:s}", "checkpoint", (const char *)text.data);
+        if (ctl->json)
+            ctl_json(value);
+        else
+            (void)puts((const char *)text.data);
+        json_decref(value);
+    }
+    wf_buffer_fini(&text);
+    return status ? ctl_complain(&error) : CTL_OK;
 }
 
 /* ---- the running program ---- */
@@ -51,50 +270,41 @@ static json_t *state_value(const Endorse__V1__AuditState *state)
 static void print_state(const json_t *value)
 {
     const char *trouble = json_string_value(json_object_get(value, "error"));
-    int64_t followed = json_integer_value(json_object_get(value, "followed_ms"));
+    int64_t followed = ctl_number(value, "followed_ms");
     const json_t *alarms = json_object_get(value, "alarms");
     size_t index = 0;
     const json_t *row = NULL;
     if (trouble[0])
-        (void)printf("The copy cannot go on: %s\n", trouble);
+        (void)printf("Copying has stopped: %s\n", trouble);
     else if (!followed)
-        (void)puts("The program still reads its own files; the journals come next.");
+        (void)puts("The audit program is still checking its own files. Copying starts after that.");
     else
-        (void)printf("The journals are copied; last looked at %s ago.\n",
+        (void)printf("The journals are being copied. The last check was %s ago.\n",
                      ctl_duration(ctl_wall_clock() - followed));
     if (!json_array_size(alarms))
-        (void)puts("No alarm.");
+        (void)puts("There are no alarms.");
     json_array_foreach(alarms, index, row)
     {
         const char *detail = json_string_value(json_object_get(row, "detail"));
         (void)printf("\n%lld  %s  %s of %s, entry %s, %lld missing  %s\n    %s\n",
-                     (long long)json_integer_value(json_object_get(row, "number")),
-                     json_string_value(json_object_get(row, "time")),
-                     json_string_value(json_object_get(row, "kind")),
-                     json_string_value(json_object_get(row, "stream")),
-                     json_string_value(json_object_get(row, "entry")),
-                     (long long)json_integer_value(json_object_get(row, "missing")),
-                     strcmp(detail, "-") == 0 ? "" : detail,
-                     json_string_value(json_object_get(row, "meaning")));
+                     (long long)ctl_number(row, "number"), ctl_text(row, "time"),
+                     ctl_text(row, "kind"), ctl_text(row, "stream"), ctl_text(row, "entry"),
+                     (long long)ctl_number(row, "missing"), strcmp(detail, "-") == 0 ? "" : detail,
+                     ctl_text(row, "meaning"));
     }
     if (json_array_size(alarms))
-        (void)puts(
-            "\nThe copy holds what was copied: endorsectl audit verify.  When it has been looked "
-            "into: endorsectl audit acknowledge NUMBER.");
+        (void)puts("\nCheck the copy with `endorsectl audit verify`. Once you know the cause, run "
+                   "`endorsectl audit acknowledge NUMBER`.");
 }
 
 static int print_answer(struct ctl *ctl, const struct ctl_answer *answer, struct wf_error *error)
 {
-    if (!answer->ok)
-        return wf_fail(error, WF_DENIED, "%s",
-                       answer->text[0] ? answer->text : "the audit program did not do it");
-    Endorse__V1__AuditState *state =
-        endorse__v1__audit_state__unpack(NULL, answer->payload.length, answer->payload.data);
+    const Endorse__V1__AuditState *state =
+        ctl_unpack(ctl, answer, &endorse__v1__audit_state__descriptor, error);
     if (!state)
-        return wf_fail(error, WF_BROKEN, "the audit program's answer cannot be read");
+        return -1;
     json_t *value = state_value(state);
     bool is_well = !state->n_alarms && !state->error[0];
-    endorse__v1__audit_state__free_unpacked(state, NULL);
     if (ctl->json)
         ctl_json(value);
     else
@@ -112,7 +322,8 @@ static int ask(struct ctl *ctl, enum wf_message message, const ProtobufCMessage 
     if (ctl_installation_read(ctl, &error) < 0)
         return ctl_complain(&error);
     if (!ctl_instances(ctl, WF_AUDIT)) {
-        (void)wf_fail(&error, WF_NOT_FOUND, "no audit program runs here: start deploy/run");
+        (void)wf_fail(&error, WF_NOT_FOUND,
+                      "The audit program is not running. Start it with deploy/run.");
         return ctl_complain(&error);
     }
     if (ctl_ask_instance(ctl, message, WF_AUDIT, 0, 0, NULL, payload, &answer, &error) < 0)
@@ -122,51 +333,29 @@ static int ask(struct ctl *ctl, enum wf_message message, const ProtobufCMessage 
     return code < 0 ? ctl_complain(&error) : code;
 }
 
-int ctl_audit_status(struct ctl *ctl)
+static int ctl_audit_status(struct ctl *ctl)
 {
     Endorse__V1__Empty empty = ENDORSE__V1__EMPTY__INIT;
     bool is_done = false;
     return ask(ctl, WF_MESSAGE_AUDIT_STATE, &empty.base, &is_done);
 }
 
-int ctl_audit_acknowledge(struct ctl *ctl, const char *number)
+static int ctl_audit_acknowledge(struct ctl *ctl, const char *number)
 {
     Endorse__V1__AuditAcknowledge act = ENDORSE__V1__AUDIT_ACKNOWLEDGE__INIT;
     char *end = NULL;
     unsigned long long wanted = number ? strtoull(number, &end, 10) : 0;
-    if (!wanted || *end) {
-        (void)fputs(
-            "endorsectl: audit acknowledge takes the number of an alarm; see endorsectl audit "
-            "status\n",
-            stderr);
-        return CTL_USAGE;
-    }
+    if (!wanted || *end)
+        return ctl_usage(ctl);
     const char *slash = strchr(ctl->actor, '/');
     act.number = wanted;
     act.by = (char *)(slash ? slash + 1 : ctl->actor);
     bool is_done = false;
     int code = ask(ctl, WF_MESSAGE_AUDIT_ACKNOWLEDGE, &act.base, &is_done);
-    return is_done && code == CTL_NO ? CTL_OK : code; /* later alarms may stand */
+    return is_done && code == CTL_NO ? CTL_OK : code; /* later alarms may still be open */
 }
 
 /* ---- the command ---- */
-
-int ctl_audit_open(const struct ctl *ctl, const char *folder, struct audit_copy **copy,
-                   struct wf_error *error)
-{
-    char path[400];
-    if (!folder) {
-        (void)snprintf(path, sizeof path, "%s/audit", ctl->state_dir);
-        folder = path;
-    }
-    if (audit_copy_open(copy, folder, error) == 0)
-        return 0;
-    if (error->code == WF_DENIED)
-        return wf_fail(error, WF_DENIED,
-                       "the copy in %.120s belongs to the user endorse-audit: do this as root",
-                       folder);
-    return -1;
-}
 
 int ctl_audit(struct ctl *ctl, int argc, char **argv)
 {
@@ -177,14 +366,12 @@ int ctl_audit(struct ctl *ctl, int argc, char **argv)
     if (strcmp(what, "status") == 0 && argc == 1)
         return ctl_audit_status(ctl);
     if (strcmp(what, "acknowledge") == 0 && argc <= 2)
-        return ctl_audit_acknowledge(ctl, argv[1]);
+        return ctl_audit_acknowledge(ctl, argc == 2 ? argv[1] : NULL);
     if (strcmp(what, "verify") == 0 && argc == 1)
         return ctl_audit_verify(ctl, folder, key, deposited);
     if (strcmp(what, "show") == 0 && argc == 2)
         return ctl_audit_show(ctl, folder, argv[1]);
     if (strcmp(what, "checkpoint") == 0 && argc == 1)
         return ctl_audit_checkpoint(ctl, folder);
-    bool is_asked = strcmp(what, "help") == 0;
-    audit_usage(is_asked ? stdout : stderr);
-    return is_asked ? CTL_OK : CTL_USAGE;
+    return ctl_usage(ctl);
 }

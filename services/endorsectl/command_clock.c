@@ -1,5 +1,5 @@
-/* endorsectl clock: the business clock of a sandbox.  Advancing stops at each deadline on the way until all
- * programs are quiet, so that what would happen on that day happens before the next day comes. */
+/* endorsectl clock: the business clock.  Advancing stops at each deadline until all programs are idle, so
+ * things happen in the same order as in real time. */
 #include "ctl_installation.h"
 
 #include "ctl_rows.h"
@@ -17,7 +17,7 @@ enum { QUIET_POLL_MS = 25, QUIET_MS_MAX = 60000, JUMP_TEXT = 200 };
 struct quiet {
     bool is_quiet;
     wf_time next_due; /* earliest of all programs; WF_NEVER: none */
-    wf_time offset; /* smallest that a program uses: all have taken the new one when it is equal */
+    wf_time offset;   /* the smallest in use, so it shows when all have the new one */
 };
 
 static int look(struct ctl *ctl, struct quiet *quiet, struct wf_error *error)
@@ -34,7 +34,7 @@ static int look(struct ctl *ctl, struct quiet *quiet, struct wf_error *error)
     {
         const json_t *due = json_object_get(row, "next_due_ms");
         const json_t *offset = json_object_get(row, "clock_offset_ms");
-        quiet->is_quiet = quiet->is_quiet && offset && json_is_true(json_object_get(row, "quiet"));
+        quiet->is_quiet = quiet->is_quiet && offset && ctl_is(row, "quiet");
         if (json_integer_value(due) > 0 && json_integer_value(due) < quiet->next_due)
             quiet->next_due = json_integer_value(due);
         if (offset && json_integer_value(offset) < quiet->offset)
@@ -44,8 +44,8 @@ static int look(struct ctl *ctl, struct quiet *quiet, struct wf_error *error)
     return 0;
 }
 
-/* Waits until nothing waits, flies or is due, under the given offset; twice in a row, because a message may
- * be between two programs when one of them is asked. */
+/* Waits until all programs use `offset` and are idle.  That must hold twice in a row, because a message may
+ * be between two programs when they are asked. */
 static int settle(struct ctl *ctl, wf_time offset, struct quiet *quiet, struct wf_error *error)
 {
     int calm = 0;
@@ -60,7 +60,7 @@ static int settle(struct ctl *ctl, wf_time offset, struct quiet *quiet, struct w
         (void)poll(NULL, 0, QUIET_POLL_MS);
     }
     return wf_fail(error, WF_AGAIN,
-                   "the programs are not quiet after a minute; see endorsectl queues");
+                   "The programs are still busy after a minute. See `endorsectl queues`.");
 }
 
 static int send_clock(struct ctl *ctl, const Endorse__V1__ClockSet *set, struct wf_error *error)
@@ -71,7 +71,7 @@ static int send_clock(struct ctl *ctl, const Endorse__V1__ClockSet *set, struct 
         return -1;
     return answer.ok ? 0
                      : wf_fail(error, WF_DENIED, "%s",
-                               answer.text[0] ? answer.text : "the clock may not be set");
+                               answer.text[0] ? answer.text : "The clock cannot be moved here.");
 }
 
 static int set_offset(struct ctl *ctl, wf_time offset, bool only_asks, struct wf_error *error)
@@ -82,7 +82,7 @@ static int set_offset(struct ctl *ctl, wf_time offset, bool only_asks, struct wf
     return send_clock(ctl, &set, error);
 }
 
-/* "30d", "12h", "45m"; 0: not that. */
+/* Parses "30d", "12h" or "45m"; 0 for anything else. */
 static wf_time parse_duration(const char *text)
 {
     char *end = NULL;
@@ -108,19 +108,18 @@ static int advance(struct ctl *ctl, wf_time by, struct wf_error *error)
     if (look(ctl, &quiet, error) < 0)
         return -1;
     if (quiet.offset == WF_NEVER)
-        return wf_fail(error, WF_AGAIN, "no program answers; is Endorse running?");
+        return wf_fail(error, WF_AGAIN, "No program answers. Is Endorse running?");
     wf_time offset = quiet.offset;
     wf_time target = ctl_wall_clock() + offset + by;
-    /* The whole way is asked for before the first step: what is refused moves nothing. */
+    /* Ask about the whole distance first, so that a refusal leaves the clock where it was. */
     if (set_offset(ctl, offset + by, true, error) < 0 || settle(ctl, offset, &quiet, error) < 0)
         return -1;
     for (;;) {
         wf_time now = ctl_wall_clock() + offset;
         if (now >= target)
             break;
-        /* Programs take the new time one after another: they all go up to a deadline before any goes past it,
-         * or a letter would carry the day of the stop before.  What is due within the same minute happens
-         * together: nobody watches it second by second. */
+        /* Programs pick up the new time one by one.  All must reach a deadline before any passes it, or an
+         * email would carry the date of the previous stop.  Deadlines within one minute share a stop. */
         wf_time stop = quiet.next_due >= target - WF_MINUTE   ? target
                        : quiet.next_due > now + 2 * WF_MINUTE ? quiet.next_due - WF_MINUTE
                                                               : quiet.next_due + WF_MINUTE;
@@ -132,12 +131,12 @@ static int advance(struct ctl *ctl, wf_time by, struct wf_error *error)
             (void)fprintf(stderr, "%s\r", ctl_moment(ctl_wall_clock() + offset));
     }
     if (!ctl->json)
-        (void)printf("It is now %s; %u stops on the way.\n", ctl_moment(ctl_wall_clock() + offset),
-                     stops);
+        (void)printf("It is now %s. The clock moved in %s.\n",
+                     ctl_moment(ctl_wall_clock() + offset), wf_counted(stops, "step", "steps"));
     return 0;
 }
 
-/* The detail of the condition, as the programs tell it; "" if the clock is believed. */
+/* How the programs describe the jump; "" if they trust the clock. */
 static int look_for_jump(struct ctl *ctl, char detail[static JUMP_TEXT], struct wf_error *error)
 {
     size_t i = 0;
@@ -151,17 +150,15 @@ static int look_for_jump(struct ctl *ctl, char detail[static JUMP_TEXT], struct 
     {
         json_array_foreach(json_object_get(row, "conditions"), k, told)
         {
-            if (strcmp(json_string_value(json_object_get(told, "id")),
-                       wf_condition_row(WF_CONDITION_CLOCK_MOVED)->id) == 0)
-                (void)snprintf(detail, JUMP_TEXT, "%s",
-                               json_string_value(json_object_get(told, "detail")));
+            if (strcmp(ctl_text(told, "id"), wf_condition_row(WF_CONDITION_CLOCK_MOVED)->id) == 0)
+                (void)snprintf(detail, JUMP_TEXT, "%s", ctl_text(told, "detail"));
         }
     }
     json_decref(rows);
     return result;
 }
 
-/* A person's word that the machine's clock is right, and the programs' that they go by it. */
+/* Confirms the machine's clock and waits until all programs follow it. */
 static int accept_jump(struct ctl *ctl, struct wf_error *error)
 {
     char detail[JUMP_TEXT];
@@ -172,19 +169,18 @@ static int accept_jump(struct ctl *ctl, struct wf_error *error)
     if (!*detail)
         return ctl_done(ctl, "The machine's clock has not jumped; there is nothing to accept.");
     for (int waited = 0; waited < QUIET_MS_MAX; waited += QUIET_POLL_MS) {
-        /* Said again each second: who keeps the word may see the jump a moment after the others. */
+        /* Repeat every second, because intake may notice the jump later than the others. */
         if ((waited % 1000 == 0 && send_clock(ctl, &set, error) < 0) ||
             look_for_jump(ctl, detail, error) < 0)
             return -1;
         if (!*detail)
-            return ctl_done(ctl,
-                            "Accepted: all programs go by the machine's clock, and what is due "
-                            "by it happens now.");
+            return ctl_done(ctl, "Accepted. All programs now follow the machine's clock, and "
+                                 "anything due will happen now.");
         (void)poll(NULL, 0, QUIET_POLL_MS);
     }
-    return wf_fail(error, WF_AGAIN,
-                   "accepted, but a program does not go by it yet; see endorsectl "
-                   "status");
+    return wf_fail(
+        error, WF_AGAIN,
+        "The clock is accepted, but one program does not follow it yet. See `endorsectl status`.");
 }
 
 int ctl_clock(struct ctl *ctl, int argc, char **argv)
@@ -197,12 +193,8 @@ int ctl_clock(struct ctl *ctl, int argc, char **argv)
         return advance(ctl, by, &error) < 0 ? ctl_complain(&error) : CTL_OK;
     if (strcmp(what, "accept") == 0 && argc == 1)
         return accept_jump(ctl, &error) < 0 ? ctl_complain(&error) : CTL_OK;
-    if (strcmp(what, "show") != 0) {
-        (void)fputs("endorsectl: clock takes show, accept, or advance with a duration such as 30d, "
-                    "12h or 45m\n",
-                    stderr);
-        return CTL_USAGE;
-    }
+    if (strcmp(what, "show") != 0)
+        return ctl_usage(ctl);
     if (look(ctl, &quiet, &error) < 0)
         return ctl_complain(&error);
     if (quiet.offset == WF_NEVER)
@@ -212,10 +204,11 @@ int ctl_clock(struct ctl *ctl, int argc, char **argv)
                   (json_int_t)quiet.offset, "next_deadline", ctl_moment(quiet.next_due));
     if (ctl->json)
         ctl_json(value);
+    else if (quiet.next_due == WF_NEVER)
+        (void)printf("It is %s. No deadline is ahead.\n", ctl_text(value, "now"));
     else
-        (void)printf("It is %s for the business; the next deadline is %s.\n",
-                     json_string_value(json_object_get(value, "now")),
-                     json_string_value(json_object_get(value, "next_deadline")));
+        (void)printf("It is %s. The next deadline is %s.\n", ctl_text(value, "now"),
+                     ctl_text(value, "next_deadline"));
     json_decref(value);
     return CTL_OK;
 }

@@ -1,5 +1,5 @@
-/* endorsectl decision explain: what was decided, by which rules and on the strength of what; and the same made again
- * from the journal by the owner's machine, so that a changed journal, core or rule is told. */
+/* endorsectl decision explain: what was decided, by which rules, and on what evidence.  The owning program
+ * also replays the journal, which reveals a changed journal, core or rule. */
 #include "ctl_installation.h"
 #include "ctl_replay.h"
 
@@ -8,107 +8,98 @@
 #include <stdlib.h>
 #include <string.h>
 
-static const char *text_of(const json_t *object, const char *name)
+#include "story_texts.def"
+
+/* ---- printing ---- */
+
+/* A recorded reason is "FS IMH: renewed", a reviewer's code, or words that a person wrote. */
+static const char *reason_words(const char *reason)
 {
-    const char *text = json_string_value(json_object_get(object, name));
-    return text ? text : "";
+    char category[16], age_line[16], result[32];
+    if (sscanf(reason, "%15s %15[A-Z]: %31s", category, age_line, result) == 3 &&
+        *ctl_category_name(category, age_line))
+        return ctl_format("%s: %s", ctl_category_name(category, age_line),
+                          ctl_name("result", result));
+    return ctl_fill(TEXT_REASON,
+                    {"reason", strchr(reason, ' ') ? reason : ctl_name("requirement", reason)});
 }
 
-/* ---- the page ---- */
-
-static void print_rules(const json_t *judgement)
+static void print_differences(const struct ctl *ctl, const json_t *was, const json_t *now)
 {
-    char text[600];
     size_t index = 0;
-    const json_t *item = NULL;
-    json_array_foreach(json_object_get(judgement, "rules"), index, item)
-    {
-        ctl_judged_rule_words(item, text, sizeof text);
-        (void)printf("    %s  %s\n", json_is_true(json_object_get(item, "met")) ? "met  " : "short",
-                     text);
-    }
-    json_array_foreach(json_object_get(judgement, "doubts"), index, item)(void) printf(
-        "    does not count: %s, %s%s%s, edition %s\n", text_of(item, "id"), text_of(item, "why"),
-        text_of(item, "rule")[0] ? ", by " : "", text_of(item, "rule"), text_of(item, "edition"));
-    json_array_foreach(json_object_get(judgement, "reasons"), index, item)(void)
-        printf("    reason given: %s\n", json_string_value(item));
-}
-
-/* What differs, where the results are the same. */
-static void print_differences(const json_t *was, const json_t *now)
-{
-    char text[600];
-    size_t index = 0;
-    const json_t *rule = NULL;
+    json_t *changed = json_array(), *rule = NULL;
     json_array_foreach(json_object_get(now, "rules"), index, rule)
     {
-        const json_t *before = json_array_get(json_object_get(was, "rules"), index);
-        if (before && json_equal(before, rule))
-            continue;
-        ctl_judged_rule_words(rule, text, sizeof text);
-        (void)printf("    decided again: %s  %s\n",
-                     json_is_true(json_object_get(rule, "met")) ? "met  " : "short", text);
+        if (!json_equal(json_array_get(json_object_get(was, "rules"), index), rule))
+            (void)json_array_append(changed, rule);
     }
+    if (json_array_size(changed))
+        (void)printf("\n%s\n", TEXT_DIFFERENCES);
+    ctl_print_requirements(ctl, changed, true);
+    json_decref(changed);
 }
 
-/* A release may read the same rules otherwise.  Where one before ours decided, and in what came after it, a
- * difference is no fault: what was recorded is the explanation. */
+/* Releases may interpret the same rules differently.  From an earlier release's decision on, a difference is
+ * therefore not a fault, and the recorded decision is shown. */
 static bool is_recorded_only(const json_t *row)
 {
-    return json_is_true(json_object_get(row, "recordedOnly"));
+    return ctl_is(row, "recordedOnly");
 }
 
-static void print_line(const json_t *row, const char *rules, const char *release)
+/* What deciding again has shown. */
+static void print_check(const json_t *row, const char *rules, const char *release)
+{
+    const char *digest = ctl_text(row, "rulesWas");
+    bool has_other_files = *digest && strcmp(digest, rules) != 0;
+    bool is_tampered = *ctl_text(row, "problem");
+    if (has_other_files)
+        ctl_say(TEXT_OTHER_FILES, {"digest", digest});
+    if (is_recorded_only(row))
+        (void)puts(strcmp(ctl_text(row, "release"), release) != 0 ? TEXT_EARLIER_RELEASE
+                                                                  : TEXT_BUILDS_ON_EARLIER);
+    else if (ctl_is(row, "agrees"))
+        (void)puts(TEXT_AGREES);
+    else
+        ctl_say(has_other_files && !is_tampered ? TEXT_DIFFERS_BY_FILES : TEXT_DISAGREES,
+                {"result", ctl_name("result", ctl_text(row, "now"))},
+                {"edition", ctl_text(row, "editionNow")});
+    if (is_tampered)
+        (void)puts(TEXT_TAMPERED);
+}
+
+static void print_line(const struct ctl *ctl, const json_t *row, const char *rules,
+                       const char *release)
 {
     const json_t *judgement = json_object_get(row, "judgementWas");
-    const char *problem = text_of(row, "problem");
-    bool is_by_other_files =
-        !problem[0] && text_of(row, "rulesWas")[0] && strcmp(text_of(row, "rulesWas"), rules) != 0;
-    (void)printf("\nversion %lld  %s  %s  release %s\n",
-                 (long long)json_integer_value(json_object_get(row, "version")),
-                 ctl_moment(json_integer_value(json_object_get(row, "time_ms"))),
-                 text_of(row, "type"), text_of(row, "release"));
-    if (json_is_object(judgement))
-        (void)printf("  decided    %s: %s, %s, edition %s, as of %s\n",
-                     text_of(judgement, "decision"), text_of(row, "was"),
-                     text_of(judgement, "association"), text_of(judgement, "edition"),
-                     text_of(judgement, "judgedOn"));
-    else
-        (void)printf("  decided    %s%s%s\n", text_of(row, "was"),
-                     text_of(row, "editionWas")[0] ? ", edition " : "", text_of(row, "editionWas"));
-    if (text_of(row, "rulesWas")[0])
-        (void)printf("  files      digest %s%s\n", text_of(row, "rulesWas"),
-                     strcmp(text_of(row, "rulesWas"), rules) == 0
-                         ? ", those in force now"
-                         : "; those in force now are others (--policy FOLDER takes those of then)");
-    if (is_recorded_only(row))
-        (void)printf("  again      not decided again: %s\n",
-                     strcmp(text_of(row, "release"), release) != 0
-                         ? "an earlier release decided this, by its own reading of the rules"
-                         : "it builds on what an earlier release decided");
-    else
-        (void)printf("  again      %s%s%s: %s\n", text_of(row, "now"),
-                     text_of(row, "editionNow")[0] ? ", edition " : "", text_of(row, "editionNow"),
-                     json_is_true(json_object_get(row, "agrees")) ? "agrees"
-                     : is_by_other_files ? "otherwise, by the files in force now"
-                                         : "DOES NOT AGREE");
-    if (problem[0])
-        (void)puts(
-            "  journal    THIS LINE IS NOT WHAT WAS WRITTEN: its hash or that before does not "
-            "fit");
-    print_rules(judgement);
-    if (!json_is_true(json_object_get(row, "agrees")) && !is_recorded_only(row))
-        print_differences(judgement, json_object_get(row, "judgementNow"));
+    const json_t *reasons = json_object_get(judgement, "reasons");
+    const char *decision = ctl_text(judgement, "decision");
+    (void)printf("\n== %s\n",
+                 ctl_fill(TEXT_VERSION, {"version", wf_number(ctl_number(row, "version"))},
+                          {"time", ctl_moment(ctl_number(row, "time_ms"))},
+                          {"release", ctl_text(row, "release")}));
+    ctl_say(TEXT_DECIDED,
+            {"decision", *decision ? ctl_name("decision", decision)
+                                   : ctl_fill(TEXT_EVENT, {"type", ctl_text(row, "type")})},
+            {"result", ctl_name("result", ctl_text(row, "was"))},
+            {"association", ctl_text(judgement, "association")},
+            {"date", ctl_text(judgement, "judgedOn")},
+            {"edition", *decision ? ctl_text(judgement, "edition") : ctl_text(row, "editionWas")});
+    for (size_t i = 0; i < json_array_size(reasons); i++)
+        ctl_line(2, reason_words(json_string_value(json_array_get(reasons, i))));
+    print_check(row, rules, release);
+    ctl_print_requirements(ctl, json_object_get(judgement, "rules"), true);
+    ctl_print_doubts(json_object_get(judgement, "doubts"), strcmp(decision, "standing") == 0, true);
+    if (!ctl_is(row, "agrees") && !is_recorded_only(row))
+        print_differences(ctl, judgement, json_object_get(row, "judgementNow"));
 }
 
 static bool is_shown(const json_t *row, int64_t version)
 {
     if (version > 0)
-        return json_integer_value(json_object_get(row, "version")) == version;
+        return ctl_number(row, "version") == version;
     if (json_is_object(json_object_get(row, "judgementWas")) || is_recorded_only(row))
         return json_is_object(json_object_get(row, "judgementWas"));
-    return json_is_object(json_object_get(row, "judgementNow")) ||
-           !json_is_true(json_object_get(row, "agrees"));
+    return json_is_object(json_object_get(row, "judgementNow")) || !ctl_is(row, "agrees");
 }
 
 /* ---- the command ---- */
@@ -118,11 +109,11 @@ struct explanation {
     size_t disagreeing, recorded_only;
 };
 
-/* Journals changed by hand are told in every release. */
+/* A tampered entry is always reported, whichever release wrote it. */
 static void mark_recorded_only(json_t *row, const char *release, bool *is_earlier)
 {
-    *is_earlier = *is_earlier || strcmp(text_of(row, "release"), release) != 0;
-    bool differs = !json_is_true(json_object_get(row, "agrees")) && !text_of(row, "problem")[0];
+    *is_earlier = *is_earlier || strcmp(ctl_text(row, "release"), release) != 0;
+    bool differs = !ctl_is(row, "agrees") && !ctl_text(row, "problem")[0];
     (void)json_object_set_new(row, "recordedOnly", json_boolean(*is_earlier && differs));
 }
 
@@ -133,10 +124,9 @@ static void choose(struct explanation *all, int64_t version)
     bool is_earlier = false;
     json_array_foreach(all->rows, index, row)
     {
-        mark_recorded_only(row, text_of(all->total, "release"), &is_earlier);
-        bool agrees = json_is_true(json_object_get(row, "agrees")) || is_recorded_only(row);
-        bool is_meant =
-            version == 0 || json_integer_value(json_object_get(row, "version")) == version;
+        mark_recorded_only(row, ctl_text(all->total, "release"), &is_earlier);
+        bool agrees = ctl_is(row, "agrees") || is_recorded_only(row);
+        bool is_meant = version == 0 || ctl_number(row, "version") == version;
         all->disagreeing += is_meant && !agrees;
         all->recorded_only += is_meant && is_recorded_only(row);
         if (is_shown(row, version))
@@ -148,28 +138,24 @@ static void print_all(struct ctl *ctl, const char *id, const struct explanation 
 {
     size_t index = 0;
     const json_t *row = NULL;
-    const char *rules = text_of(all->total, "rules");
+    const char *rules = ctl_text(all->total, "rules");
     if (ctl->json) {
-        json_t *whole =
-            json_pack("{s:s,s:b,s:i,s:s,s:O}", "id", id, "agrees", all->disagreeing == 0, "lines",
-                      (int)json_array_size(all->rows), "rules", rules, "decisions", all->shown);
-        ctl_json(whole);
-        json_decref(whole);
+        ctl_json_new(json_pack("{s:s,s:b,s:i,s:s,s:O}", "id", id, "agrees", all->disagreeing == 0,
+                               "lines", (int)json_array_size(all->rows), "rules", rules,
+                               "decisions", all->shown));
         return;
     }
-    (void)printf("%s: %zu lines of its journal, each decided again.\n",
-                 text_of(json_array_get(all->rows, 0), "aggregate"), json_array_size(all->rows));
+    ctl_say(TEXT_CHECKED, {"entries", wf_counted(json_array_size(all->rows), "entry", "entries")},
+            {"id", id});
     json_array_foreach(all->shown, index, row)
-        print_line(row, rules, text_of(all->total, "release"));
+        print_line(ctl, row, rules, ctl_text(all->total, "release"));
+    (void)puts("");
     if (all->disagreeing)
-        (void)printf("\n%zu come out otherwise now.\n", all->disagreeing);
+        ctl_say(TEXT_SOME_DIFFER, {"count", wf_number(all->disagreeing)});
     else if (all->recorded_only)
-        (void)printf("\n%zu are shown as recorded, because an earlier release decided; the others "
-                     "agree with the "
-                     "journal.\n",
-                     all->recorded_only);
+        ctl_say(TEXT_SOME_RECORDED, {"count", wf_number(all->recorded_only)});
     else
-        (void)puts("\nAll agree with the journal.");
+        (void)puts(TEXT_ALL_AGREE);
 }
 
 /* "application/A-1", or an id by itself: that of a standing has a tilde. */
@@ -202,9 +188,7 @@ static int explain(struct ctl *ctl, const char *text, int64_t version, const cha
     const char *id = NULL;
     enum wf_service service = WF_ANY;
     if (!read_case(text, &service, kind, sizeof kind, &id))
-        return wf_fail(error, WF_CONFIG,
-                       "decision explain takes the id of an application, or of a standing "
-                       "(ASSOCIATION~PERSON)");
+        return ctl_usage(ctl);
     wanted.kind = kind;
     wanted.id = (char *)(uintptr_t)id;
     wanted.folder = (char *)(uintptr_t)folder;
@@ -216,23 +200,11 @@ static int explain(struct ctl *ctl, const char *text, int64_t version, const cha
         return -1;
     choose(all, version);
     if (json_array_size(all->rows) == 0 || (version > 0 && json_array_size(all->shown) == 0))
-        return wf_fail(error, WF_NOT_FOUND, "nothing is known of %s%s", text,
-                       version > 0 ? " in that version" : "");
+        return wf_fail(error, WF_NOT_FOUND, "%s",
+                       ctl_fill(json_array_size(all->rows) ? TEXT_NO_VERSION : TEXT_NO_RECORD,
+                                {"id", text}, {"version", ctl_format("%lld", (long long)version)}));
     print_all(ctl, id, all);
     return 0;
-}
-
-static int usage(void)
-{
-    (void)fputs(
-        "Usage: endorsectl decision explain ID [VERSION] [--policy FOLDER] [--json]\n\n"
-        "  ID               an application, or a standing (ASSOCIATION~PERSON)\n"
-        "  VERSION          one line of its journal; else every decision\n"
-        "  --policy FOLDER  decide again by these files, not by those in force\n\n"
-        "Exit codes: 0 all agree; 2 a decision made again does not agree with the journal.\n"
-        "What an earlier release decided is shown as it was recorded.\n",
-        stderr);
-    return CTL_USAGE;
 }
 
 int ctl_decision(struct ctl *ctl, int argc, char **argv)
@@ -242,20 +214,18 @@ int ctl_decision(struct ctl *ctl, int argc, char **argv)
     char *end = (char *)(uintptr_t) "";
     const char *given = ctl_option(&argc, argv, "--policy", true);
     if (argc < 2 || argc > 3 || strcmp(argv[0], "explain") != 0)
-        return usage();
+        return ctl_usage(ctl);
     int64_t version = argc == 3 ? strtoll(argv[2], &end, 10) : 0;
     if (*end || version < 0 || (argc == 3 && version == 0))
-        return usage();
-    if (given && !realpath(given, folder)) {
-        (void)fprintf(stderr, "endorsectl: there is no folder %s\n", given);
-        return CTL_NO;
-    }
+        return ctl_usage(ctl);
+    if (given && !realpath(given, folder))
+        return ctl_refuse(CTL_NO, ctl_fill(TEXT_NO_FOLDER, {"folder", given}));
     struct explanation all = {json_array(), json_array(), json_object(), 0, 0};
     int result = explain(ctl, argv[1], version, folder, &all, &error);
     json_decref(all.rows);
     json_decref(all.shown);
     json_decref(all.total);
     if (result)
-        return ctl_complain(&error);
+        return result < 0 ? ctl_complain(&error) : result;
     return all.disagreeing ? CTL_DISAGREES : CTL_OK;
 }

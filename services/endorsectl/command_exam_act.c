@@ -1,4 +1,4 @@
-/* endorsectl exam pin, split, correct: operators' acts, signed, as messages to their owner. */
+/* endorsectl exam pin, split, correct, hold, resume and unblind: acts that need an operator's signature. */
 #include "command_exam.h"
 #include "ctl_operator.h"
 
@@ -10,12 +10,6 @@
 
 enum { SCORES_MAX = 8, MEMBERS_MAX = 8 };
 
-static void address_of(const char *kind, const char *id, char to[static WF_ADDRESS_MAX + 1])
-{
-    struct wf_address address = wf_address_make(WF_EXAM, kind, id);
-    wf_address_format(&address, to);
-}
-
 static int done(const struct ctl *ctl, int result, const char *said, const struct wf_error *error)
 {
     return result < 0 ? ctl_complain(error) : ctl_done(ctl, said);
@@ -26,23 +20,24 @@ int ctl_exam_pin(struct ctl *ctl, int argc, char **argv)
     Endorse__V1__NonConflictPinned act = ENDORSE__V1__NON_CONFLICT_PINNED__INIT;
     struct ctl_operator who;
     struct wf_error error = {0};
-    char to[WF_ADDRESS_MAX + 1];
     const char *reason = ctl_option(&argc, argv, "--reason", true);
     if (ctl_operator_option(ctl, &argc, argv, &who, &error) < 0)
         return ctl_complain(&error);
     if (argc != 2 || !reason || !wf_id_is_valid(argv[0]) || !wf_id_is_valid(argv[1]))
-        return ctl_exam_wants("pin", 1, "needs HANDLE READER --reason TEXT --as OPERATOR");
+        return ctl_usage(ctl);
     if (ctl_exam_reader(ctl, argv[1], &error) < 0)
         return ctl_complain(&error);
-    address_of("paper", argv[0], to);
+    const char *to = ctl_address(WF_EXAM, "paper", argv[0]);
     act.reader = argv[1];
     act.reason = (char *)(uintptr_t)reason;
     return done(ctl,
                 ctl_operator_act(ctl, &who, WF_MESSAGE_NON_CONFLICT_PINNED, to, &act.base, &error),
-                "Kept.  It counts when another operator of another role has said it too.", &error);
+                "Recorded. The reader is cleared once a second operator with a different role has "
+                "done the same.",
+                &error);
 }
 
-/* "trait1=3,trait2=4"; false: not that. */
+/* Parses "trait1=3,trait2=4". */
 static bool read_scores(char *list, Endorse__V1__SeatScore *scores, Endorse__V1__SeatScore **rows,
                         size_t *count)
 {
@@ -65,7 +60,7 @@ static bool read_scores(char *list, Endorse__V1__SeatScore *scores, Endorse__V1_
     return *count > 0;
 }
 
-/* false: there are more than a committee has. */
+/* False if there are too many members. */
 static bool read_members(char *list, char **members, size_t *count)
 {
     char *rest = NULL;
@@ -85,24 +80,24 @@ int ctl_exam_split(struct ctl *ctl, int argc, char **argv)
     char list[500];
     struct ctl_operator who;
     struct wf_error error = {0};
-    char to[WF_ADDRESS_MAX + 1];
     const char *reason = ctl_option(&argc, argv, "--reason", true);
     const char *people = ctl_option(&argc, argv, "--members", true);
     if (ctl_operator_option(ctl, &argc, argv, &who, &error) < 0)
         return ctl_complain(&error);
     if (argc != 2 || !reason || !people || !wf_id_is_valid(argv[0]) ||
         !read_scores(argv[1], scores, rows, &act.n_scores) || strlen(people) >= sizeof list)
-        return ctl_exam_wants(
-            "split", 1, "needs HANDLE trait1=3,... --members A,B,C --reason TEXT --as OPERATOR");
-    address_of("paper", argv[0], to);
+        return ctl_usage(ctl);
+    const char *to = ctl_address(WF_EXAM, "paper", argv[0]);
     (void)snprintf(list, sizeof list, "%s", people);
     act.scores = rows;
     act.members = members;
     if (!read_members(list, members, &act.n_members))
-        return ctl_exam_wants("split", 1, "takes eight members at most");
+        return ctl_usage(ctl);
     act.reason = (char *)(uintptr_t)reason;
-    return done(ctl, ctl_operator_act(ctl, &who, WF_MESSAGE_SPLIT_DECIDED, to, &act.base, &error),
-                "The committee's result is kept; it goes through the gate.", &error);
+    return done(
+        ctl, ctl_operator_act(ctl, &who, WF_MESSAGE_SPLIT_DECIDED, to, &act.base, &error),
+        "The committee's scores are recorded. They will be checked before the result is released.",
+        &error);
 }
 
 int ctl_exam_correct(struct ctl *ctl, int argc, char **argv)
@@ -110,13 +105,119 @@ int ctl_exam_correct(struct ctl *ctl, int argc, char **argv)
     Endorse__V1__CorrectionApproved act = ENDORSE__V1__CORRECTION_APPROVED__INIT;
     struct ctl_operator who;
     struct wf_error error = {0};
-    char to[WF_ADDRESS_MAX + 1];
     if (ctl_operator_option(ctl, &argc, argv, &who, &error) < 0)
         return ctl_complain(&error);
     if (argc != 1 || !wf_id_is_valid(argv[0]))
-        return ctl_exam_wants("correct", 1, "needs CODE --as OPERATOR");
-    address_of("seat", argv[0], to);
+        return ctl_usage(ctl);
+    const char *to = ctl_address(WF_EXAM, "seat", argv[0]);
     return done(ctl,
                 ctl_operator_act(ctl, &who, WF_MESSAGE_CORRECTION_APPROVED, to, &act.base, &error),
-                "If nothing was compared yet, the reader may write the sheet again.", &error);
+                "The reader may now correct their scores, unless these have already been compared.",
+                &error);
+}
+
+/* ---- hold and resume: services/intake/paper/SPEC.md 11.2 ---- */
+
+static int order(struct ctl *ctl, int argc, char **argv, bool held)
+{
+    Endorse__V1__PaperHoldOrdered act = ENDORSE__V1__PAPER_HOLD_ORDERED__INIT;
+    struct wf_error error = {0};
+    struct ctl_operator who;
+    const char *handle = argc > 0 ? argv[0] : "";
+    const char *reason = ctl_option(&argc, argv, "--reason", true);
+    if (ctl_operator_option(ctl, &argc, argv, &who, &error) < 0)
+        return ctl_complain(&error);
+    if (argc != 1 || !wf_id_is_valid(handle) || !reason)
+        return ctl_usage(ctl);
+    const char *to = ctl_address(WF_INTAKE, "paper", handle);
+    act.held = held;
+    act.reason = (char *)(uintptr_t)reason;
+    if (ctl_operator_act(ctl, &who, WF_MESSAGE_PAPER_HOLD_ORDERED, to, &act.base, &error) < 0)
+        return ctl_complain(&error);
+    return ctl_done(ctl, held ? "The result is on hold. Readers can keep scoring."
+                              : "The hold is lifted.");
+}
+
+int ctl_exam_hold(struct ctl *ctl, int argc, char **argv)
+{
+    return order(ctl, argc, argv, true);
+}
+
+int ctl_exam_resume(struct ctl *ctl, int argc, char **argv)
+{
+    return order(ctl, argc, argv, false);
+}
+
+/* ---- unblind: two operators, one paper, one hour; services/intake/paper/SPEC.md 11.3 ---- */
+
+static int request(struct ctl *ctl, const struct ctl_operator *who, const char *to,
+                   const char *reason, struct wf_error *error)
+{
+    Endorse__V1__UnblindRequested act = ENDORSE__V1__UNBLIND_REQUESTED__INIT;
+    if (!reason)
+        return ctl_usage(ctl);
+    act.reason = (char *)(uintptr_t)reason;
+    if (ctl_operator_act(ctl, who, WF_MESSAGE_UNBLIND_REQUESTED, to, &act.base, error) < 0)
+        return -1;
+    return ctl_done(ctl, "Your request is recorded. An operator who shares no role with you can "
+                         "approve it within an hour.");
+}
+
+static int approve(struct ctl *ctl, const struct ctl_operator *who, const char *to,
+                   struct wf_error *error)
+{
+    Endorse__V1__UnblindApproved act = ENDORSE__V1__UNBLIND_APPROVED__INIT;
+    if (ctl_operator_act(ctl, who, WF_MESSAGE_UNBLIND_APPROVED, to, &act.base, error) < 0)
+        return -1;
+    return ctl_done(
+        ctl, "Approved for one hour. Neither of you can make decisions on this paper from now on.");
+}
+
+static int view(struct ctl *ctl, const struct ctl_operator *who, const char *to,
+                struct wf_error *error)
+{
+    Endorse__V1__UnblindView question = ENDORSE__V1__UNBLIND_VIEW__INIT;
+    struct ctl_answer answer;
+    if (ctl_operator_ask(ctl, who, WF_MESSAGE_UNBLIND_VIEW, to, &question.base, &answer, error) < 0)
+        return -1;
+    const Endorse__V1__UnblindShown *shown =
+        ctl_unpack(ctl, &answer, &endorse__v1__unblind_shown__descriptor, error);
+    if (!shown)
+        return -1;
+    if (ctl->json) {
+        ctl_json_new(json_pack("{s:s,s:s,s:s,s:I}", "application", shown->application_id, "person",
+                               shown->person_id, "name", shown->name, "until_ms",
+                               (json_int_t)shown->until_ms));
+    } else {
+        (void)printf("The writer is %s (person %s, application %s). You can see this until %s.\n",
+                     shown->name, shown->person_id, shown->application_id,
+                     ctl_moment(shown->until_ms));
+    }
+    return CTL_OK;
+}
+
+int ctl_exam_unblind(struct ctl *ctl, int argc, char **argv)
+{
+    struct wf_error error = {0};
+    struct ctl_operator who;
+    const char *what = argc > 0 ? argv[0] : "";
+    const char *handle = argc > 1 ? argv[1] : "";
+    const char *reason = ctl_option(&argc, argv, "--reason", true);
+    int result = -1;
+    if (!wf_id_is_valid(handle)) {
+        result = ctl_usage(ctl);
+    } else if (ctl_operator_option(ctl, &argc, argv, &who, &error) == 0) {
+        const char *to = ctl_address(WF_INTAKE, "paper", handle);
+        if (argc != 2 || (reason && strcmp(what, "request") != 0))
+            result = ctl_usage(ctl);
+        else if (strcmp(what, "request") == 0)
+            result = request(ctl, &who, to, reason, &error);
+        else if (strcmp(what, "approve") == 0)
+            result = approve(ctl, &who, to, &error);
+        else if (strcmp(what, "view") == 0)
+            result = view(ctl, &who, to, &error);
+        else
+            result = ctl_usage(ctl);
+    }
+    return result < 0 ? ctl_complain(&error) : result;
 }

@@ -128,8 +128,7 @@ static int answer(const struct ctl *ctl, const struct adjudicate_pack *pack,
                                         result_json(pack, &file->rows[places[i]], &results[i]));
         (void)json_object_set_new(value, "results", lines);
         ctl_exam_warn(file, value);
-        ctl_json(value);
-        json_decref(value);
+        ctl_json_new(value);
     }
     free(results);
     free(places);
@@ -143,15 +142,11 @@ int ctl_exam_adjudicate(struct ctl *ctl, int argc, char **argv)
     struct wf_error error = {0};
     const char *rules = ctl_option(&argc, argv, "--rules", true);
     const char *scores = ctl_option(&argc, argv, "--scores", true);
-    int code = ctl_exam_wants("adjudicate", argc,
-                              !rules    ? "needs --rules FILE.conf"
-                              : !scores ? "needs --scores FILE.csv"
-                                        : NULL);
-    if (code)
-        return code;
+    if (argc || !rules || !scores)
+        return ctl_usage(ctl);
     if (rules_file_read(rules, &pack, &error) || scores_file_read(scores, &file, &error))
         return ctl_complain(&error);
-    code = answer(ctl, &pack, &file);
+    int code = answer(ctl, &pack, &file);
     scores_file_free(&file);
     return code;
 }

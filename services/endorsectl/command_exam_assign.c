@@ -80,8 +80,8 @@ static bool take_marks(const struct assignment_certificate *certificate, uint8_t
     return all;
 }
 
-/* A later search may reach all that an earlier one did: then the later certificate counts the earlier one's
- * shortage too, and stands alone. */
+/* A later search may cover all the exams of an earlier one.  Its certificate then includes the earlier
+ * shortage and replaces that certificate. */
 static json_t *certificates_json(struct assignment_plan *plan,
                                  const struct assignment_problem *problem)
 {
@@ -131,13 +131,13 @@ static json_t *assignment_json(const struct assignment_plan *plan,
     return lines;
 }
 
-/* What the pass of SPEC 4.7 did: mean absolute pair sums, in points. */
+/* The mean absolute severity of a pair, in points, before and after balancing.  SPEC 4.7. */
 struct lottery {
     double before, after;
     uint64_t swaps;
 };
 
-/* NULL, unless the file tells severities. */
+/* NULL unless the file gives severities. */
 static json_t *lottery_json(const struct assignment_problem *problem, const struct lottery *lottery)
 {
     if (!problem->severity_given)
@@ -199,13 +199,11 @@ static int answer(const struct ctl *ctl, const struct assignment_problem *proble
     assignment_quality(plan, &quality);
     json_t *certificates = certificates_json(plan, problem);
     if (ctl->json) {
-        json_t *value = json_pack("{s:b,s:s,s:o,s:o*,s:o,s:o}", "feasible", quality.unfilled == 0,
-                                  "seed_sha256", problem->commitment, "quality",
-                                  quality_json(plan, problem, &quality), "severity_lottery",
-                                  lottery_json(problem, &lottery), "certificates", certificates,
-                                  "assignment", assignment_json(plan, problem));
-        ctl_json(value);
-        json_decref(value);
+        ctl_json_new(json_pack("{s:b,s:s,s:o,s:o*,s:o,s:o}", "feasible", quality.unfilled == 0,
+                               "seed_sha256", problem->commitment, "quality",
+                               quality_json(plan, problem, &quality), "severity_lottery",
+                               lottery_json(problem, &lottery), "certificates", certificates,
+                               "assignment", assignment_json(plan, problem)));
     } else {
         print_readers(ctl, plan, problem);
         print_quality(&quality, certificates);
@@ -223,11 +221,10 @@ int ctl_exam_assign(struct ctl *ctl, int argc, char **argv)
     struct assignment_problem problem;
     struct wf_error error = {0};
     const char *path = ctl_option(&argc, argv, "--problem", true);
-    int code = ctl_exam_wants("assign", argc, path ? NULL : "needs --problem FILE.json");
-    if (code)
-        return code;
-    code = assignment_problem_read(path, &problem, &error) ? ctl_complain(&error)
-                                                           : answer(ctl, &problem);
+    if (argc || !path)
+        return ctl_usage(ctl);
+    int code = assignment_problem_read(path, &problem, &error) ? ctl_complain(&error)
+                                                               : answer(ctl, &problem);
     assignment_problem_free(&problem);
     return code;
 }

@@ -1,5 +1,5 @@
-/* The page of `endorsectl exam stats --page FILE.html`: the numbers of its JSON as plots and tables.
- * A file for a coordinator's browser; it needs nothing from anywhere. */
+/* The page of `endorsectl exam stats --page FILE.html`: the JSON figures as charts and tables, in one
+ * self-contained file. */
 #include "command_exam.h"
 
 #include "ctl_assets.h"
@@ -99,19 +99,18 @@ static json_t *agreement_row(const json_t *line, size_t number)
     json_t *row = json_object();
     char label[128];
     double exact = number_of(line, "exact"), adjacent = number_of(line, "adjacent");
-    bool few = json_is_true(json_object_get(line, "few"));
+    bool few = ctl_is(line, "few");
     const char *score = json_string_value(json_object_get(line, "score"));
     int letters = (int)strcspn(score, "0123456789");
     const char *form = json_string_value(json_object_get(line, "form"));
     if (form)
         (void)snprintf(label, sizeof label, "%s, %.*s %s", form, letters, score, score + letters);
     else
-        (void)snprintf(label, sizeof label, "Set %d, %.*s %s",
-                       (int)json_integer_value(json_object_get(line, "set")), letters, score,
-                       score + letters);
+        (void)snprintf(label, sizeof label, "Set %d, %.*s %s", (int)ctl_number(line, "set"),
+                       letters, score, score + letters);
     place_row(row, number);
     model_text(row, "label", label);
-    /* A form's name stands once in a chart, beside its total: all of it has no room there. */
+    /* To save room, a chart names a form only once, next to its total. */
     if (form && score[letters])
         (void)snprintf(label, sizeof label, "%.*s %s", letters, score, score + letters);
     else if (form)
@@ -120,10 +119,9 @@ static json_t *agreement_row(const json_t *line, size_t number)
     model_text(row, "chart_label", label);
     model_flag(row, "few", few);
     model_text(row, "why_not", few ? "too few readings" : "not defined by these readings");
-    model_number(row, "n", json_integer_value(json_object_get(line, "n")));
-    model_number(row, "exact_count", json_integer_value(json_object_get(line, "exact_count")));
-    model_number(row, "adjacent_count",
-                 json_integer_value(json_object_get(line, "adjacent_count")));
+    model_number(row, "n", ctl_number(line, "n"));
+    model_number(row, "exact_count", ctl_number(line, "exact_count"));
+    model_number(row, "adjacent_count", ctl_number(line, "adjacent_count"));
     if (!few) {
         model_number(row, "exact_w", place(exact, 0, 1) - LEFT);
         model_number(row, "adjacent_w", place(adjacent, 0, 1) - LEFT);
@@ -140,7 +138,7 @@ static void add_agreement(json_t *model, const json_t *lines)
     bool few = false;
     for (size_t i = 0; i < json_array_size(lines); i++) {
         json_t *row = agreement_row(json_array_get(lines, i), i);
-        few = few || json_is_true(json_object_get(row, "few"));
+        few = few || ctl_is(row, "few");
         (void)json_array_append_new(rows, row);
     }
     int64_t bottom = (int64_t)json_array_size(lines) * ROW;
@@ -199,7 +197,7 @@ static void add_severity(json_t *model, const json_t *lines)
         json_t *row = json_object();
         place_row(row, i);
         name_reader(row, line);
-        model_number(row, "n", json_integer_value(json_object_get(line, "n")));
+        model_number(row, "n", ctl_number(line, "n"));
         model_number(row, "x", place(number_of(line, "severity"), -most, most));
         model_number(row, "least_x", place(number_of(line, "least"), -most, most));
         model_number(row, "most_x", place(number_of(line, "most"), -most, most));
@@ -277,22 +275,21 @@ static json_t *form_row(const json_t *form)
     const json_t *anonymity = json_object_get(form, "anonymity");
     char label[128], answers[96];
     json_t *row = json_object();
-    (void)snprintf(label, sizeof label, "%s, %s", json_string_value(json_object_get(form, "form")),
-                   json_string_value(json_object_get(form, "language")));
+    (void)snprintf(label, sizeof label, "%s, %s", ctl_text(form, "form"),
+                   ctl_text(form, "language"));
     model_text(row, "label", label);
     for (size_t i = 0; i < sizeof counts / sizeof *counts; i++)
         model_number(row, counts[i], json_integer_value(json_object_get(form, counts[i])));
-    (void)snprintf(answers, sizeof answers, "%lld / %lld / %lld",
-                   (long long)json_integer_value(json_object_get(blindness, "no")),
-                   (long long)json_integer_value(json_object_get(blindness, "suspect")),
-                   (long long)json_integer_value(json_object_get(blindness, "yes")));
+    (void)snprintf(
+        answers, sizeof answers, "%lld / %lld / %lld", (long long)ctl_number(blindness, "no"),
+        (long long)ctl_number(blindness, "suspect"), (long long)ctl_number(blindness, "yes"));
     model_text(row, "answers", answers);
     model_figure(row, "index", number_of(blindness, "index"), PLAIN_2);
     model_span(row, "known_interval", number_of(blindness, "known_least"),
                number_of(blindness, "known_most"));
-    model_number(row, "k", json_integer_value(json_object_get(anonymity, "k")));
-    model_number(row, "k_pooled", json_integer_value(json_object_get(anonymity, "k_pooled")));
-    model_text(row, "k_few", json_is_true(json_object_get(anonymity, "few")) ? " (too few)" : "");
+    model_number(row, "k", ctl_number(anonymity, "k"));
+    model_number(row, "k_pooled", ctl_number(anonymity, "k_pooled"));
+    model_text(row, "k_few", ctl_is(anonymity, "few") ? " (too few)" : "");
     return row;
 }
 
@@ -314,14 +311,14 @@ static void add_lead(json_t *model, const json_t *value)
     const json_t *forms = json_object_get(value, "forms");
     if (forms)
         (void)snprintf(text, sizeof text, "Released papers: %lld.",
-                       (long long)json_integer_value(json_object_get(value, "papers")));
+                       (long long)ctl_number(value, "papers"));
     else if (readers)
         (void)snprintf(text, sizeof text, "%lld papers, each read by all of %lld readers.",
-                       (long long)json_integer_value(json_object_get(value, "exams")),
+                       (long long)ctl_number(value, "exams"),
                        (long long)json_integer_value(readers));
     else
         (void)snprintf(text, sizeof text, "%lld papers on file.",
-                       (long long)json_integer_value(json_object_get(value, "rows")));
+                       (long long)ctl_number(value, "rows"));
     model_text(model, "lead", text);
 }
 
@@ -331,7 +328,7 @@ static json_t *page_model(const json_t *value)
     struct wf_bytes style = wf_asset_bytes(ctl_assets, "style.css");
     (void)json_object_set_new(model, "style", json_stringn((const char *)style.data, style.length));
     add_lead(model, value);
-    model_number(model, "few_below", json_integer_value(json_object_get(value, "few_below")));
+    model_number(model, "few_below", ctl_number(value, "few_below"));
     add_shares(model, json_array_size(json_object_get(value, "agreement")));
     add_agreement(model, json_object_get(value, "agreement"));
     add_severity(model, json_object_get(value, "severity"));
@@ -353,7 +350,7 @@ int ctl_exam_page(const json_t *value, const char *path, struct wf_error *error)
     FILE *file = result ? NULL : fopen(path, "we");
     if (!result &&
         (!file || fwrite(html.data, 1, html.length, file) != html.length || fclose(file) != 0))
-        result = wf_fail(error, WF_INVALID, "cannot write %s: %s", path, strerror(errno));
+        result = wf_fail(error, WF_INVALID, "Cannot write %s: %s.", path, strerror(errno));
     json_decref(model);
     wf_buffer_fini(&html);
     return result;

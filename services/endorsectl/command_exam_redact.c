@@ -11,59 +11,39 @@
 
 enum { SPANS = 200 };
 
-static void address_of(const char *handle, char to[static WF_ADDRESS_MAX + 1])
+static void add_rows(json_t *rows, const void *answer)
 {
-    struct wf_address address = wf_address_make(WF_INTAKE, "paper", handle);
-    wf_address_format(&address, to);
-}
-
-static void add_rows(json_t *rows, struct wf_bytes payload)
-{
-    Endorse__V1__RedactionPage *page =
-        endorse__v1__redaction_page__unpack(NULL, payload.length, payload.data);
-    for (size_t i = 0; page && i < page->n_papers; i++)
+    const Endorse__V1__RedactionPage *page = answer;
+    for (size_t i = 0; i < page->n_papers; i++)
         (void)json_array_append_new(rows,
                                     json_pack("{s:s,s:s}", "handle", page->papers[i]->handle,
                                               "since", ctl_moment(page->papers[i]->since_ms)));
-    if (page)
-        endorse__v1__redaction_page__free_unpacked(page, NULL);
 }
 
 static int list_waiting(struct ctl *ctl, struct wf_error *error)
 {
     static const char *const columns[] = {"handle", "paper", "since", "since", NULL};
     Endorse__V1__RedactionList question = ENDORSE__V1__REDACTION_LIST__INIT;
-    struct ctl_answer answer;
     json_t *rows = json_array();
-    int result = ctl_installation_read(ctl, error);
-    for (unsigned i = 0; result == 0 && i < ctl_instances(ctl, WF_INTAKE); i++) {
-        result = ctl_ask_instance(ctl, WF_MESSAGE_REDACTION_LIST, WF_INTAKE, i, i, NULL,
-                                  &question.base, &answer, error);
-        if (result == 0)
-            add_rows(rows, answer.payload);
-    }
+    int result = ctl_query_each(ctl, WF_MESSAGE_REDACTION_LIST, WF_INTAKE, &question.base,
+                                &endorse__v1__redaction_page__descriptor, add_rows, rows, error);
     if (result == 0)
-        ctl_table(ctl, rows, "No paper waits for a redactor.", columns);
+        ctl_table(ctl, rows, "No paper is waiting for a redactor.", columns);
     json_decref(rows);
     return result;
 }
 
-/* What waits: the caller frees it with endorse__v1__redaction_shown__free_unpacked. */
-static Endorse__V1__RedactionShown *look(struct ctl *ctl, const struct ctl_operator *who,
-                                         const char *handle, struct wf_error *error)
+/* The paper and its flagged passages, valid until the next request. */
+static const Endorse__V1__RedactionShown *look(struct ctl *ctl, const struct ctl_operator *who,
+                                               const char *handle, struct wf_error *error)
 {
     Endorse__V1__RedactionView question = ENDORSE__V1__REDACTION_VIEW__INIT;
-    Endorse__V1__RedactionShown *shown = NULL;
     struct ctl_answer answer;
-    char to[WF_ADDRESS_MAX + 1];
-    address_of(handle, to);
+    const char *to = ctl_address(WF_INTAKE, "paper", handle);
     if (ctl_operator_ask(ctl, who, WF_MESSAGE_REDACTION_VIEW, to, &question.base, &answer, error) <
         0)
         return NULL;
-    shown = endorse__v1__redaction_shown__unpack(NULL, answer.payload.length, answer.payload.data);
-    if (!shown)
-        (void)wf_fail(error, WF_BROKEN, "intake gave an answer that cannot be read");
-    return shown;
+    return ctl_unpack(ctl, &answer, &endorse__v1__redaction_shown__descriptor, error);
 }
 
 static const char *answer_text(const Endorse__V1__RedactionShown *shown, const char *prompt)
@@ -101,17 +81,14 @@ static void print_shown(const struct ctl *ctl, const Endorse__V1__RedactionShown
         (void)json_object_set_new(answers, shown->answers[i]->prompt,
                                   json_string(shown->answers[i]->text));
     if (ctl->json) {
-        json_t *value =
-            json_pack("{s:i,s:s,s:O,s:O}", "text_version", (int)shown->text_version, "questioned",
-                      shown->questioned, "answers", answers, "spans", hits);
-        ctl_json(value);
-        json_decref(value);
+        ctl_json_new(json_pack("{s:i,s:s,s:O,s:O}", "text_version", (int)shown->text_version,
+                               "questioned", shown->questioned, "answers", answers, "spans", hits));
     } else {
         for (size_t i = 0; i < shown->n_answers; i++)
             (void)printf("--- %s\n%s\n\n", shown->answers[i]->prompt, shown->answers[i]->text);
         if (shown->questioned[0])
             (void)printf("A reader asked about: %s\n\n", shown->questioned);
-        ctl_table(ctl, hits, "Nothing was found.", columns);
+        ctl_table(ctl, hits, "No passage was flagged.", columns);
     }
     json_decref(hits);
     json_decref(answers);
@@ -120,11 +97,10 @@ static void print_shown(const struct ctl *ctl, const Endorse__V1__RedactionShown
 static int show(struct ctl *ctl, const struct ctl_operator *who, const char *handle,
                 struct wf_error *error)
 {
-    Endorse__V1__RedactionShown *shown = look(ctl, who, handle, error);
+    const Endorse__V1__RedactionShown *shown = look(ctl, who, handle, error);
     if (!shown)
         return -1;
     print_shown(ctl, shown);
-    endorse__v1__redaction_shown__free_unpacked(shown, NULL);
     return CTL_OK;
 }
 
@@ -152,7 +128,7 @@ static int put_span(struct spans *spans, const char *prompt, unsigned begin, uns
                     const char *placeholder, struct wf_error *error)
 {
     if (spans->count == SPANS)
-        return wf_fail(error, WF_CONFIG, "at most %d spans at once", SPANS);
+        return wf_fail(error, WF_CONFIG, "You can remove at most %d passages at once.", SPANS);
     size_t place = spans->count++;
     endorse__v1__redaction_span__init(&spans->rows[place]);
     (void)snprintf(spans->prompts[place], sizeof spans->prompts[place], "%s", prompt);
@@ -166,7 +142,7 @@ static int put_span(struct spans *spans, const char *prompt, unsigned begin, uns
     return 0;
 }
 
-/* "1,3": of the spans that are shown. */
+/* "1,3" refers to the numbers that `redact show` prints. */
 static int accept_numbers(const Endorse__V1__RedactionShown *shown, const char *numbers,
                           struct spans *spans, struct wf_error *error)
 {
@@ -177,7 +153,7 @@ static int accept_numbers(const Endorse__V1__RedactionShown *shown, const char *
         char *end = NULL;
         unsigned long number = strtoul(one, &end, 10);
         if (*end || number == 0 || number > shown->n_hits)
-            return wf_fail(error, WF_CONFIG, "--accept: there is no span %s", one);
+            return wf_fail(error, WF_CONFIG, "There is no passage %s to accept.", one);
         const Endorse__V1__RedactionHit *hit = shown->hits[number - 1];
         if (put_span(spans, hit->prompt, hit->begin, hit->end, placeholder_of(hit->kind), error) <
             0)
@@ -186,7 +162,8 @@ static int accept_numbers(const Endorse__V1__RedactionShown *shown, const char *
     return 0;
 }
 
-/* "vignette-1:10-14:[NAME]": bytes of the answer; without a placeholder nothing stands there. */
+/* "vignette-1:10-14:[NAME]" gives byte offsets in an answer.  Without a placeholder, the passage is simply
+ * deleted. */
 static int add_span(const char *wish, struct spans *spans, struct wf_error *error)
 {
     char prompt[64] = "";
@@ -195,7 +172,7 @@ static int add_span(const char *wish, struct spans *spans, struct wf_error *erro
     unsigned end = 0;
     int read = sscanf(wish, "%63[^:]:%u-%u:%47s", prompt, &begin, &end, placeholder);
     if (read < 3)
-        return wf_fail(error, WF_CONFIG, "--add takes PROMPT:BEGIN-END[:PLACEHOLDER], not '%s'",
+        return wf_fail(error, WF_CONFIG, "Write --add PROMPT:BEGIN-END[:PLACEHOLDER], not \"%s\".",
                        wish);
     return put_span(spans, prompt, begin, end, placeholder, error);
 }
@@ -207,27 +184,24 @@ static int check(struct ctl *ctl, const struct ctl_operator *who, const char *ha
     struct spans *spans = calloc(1, sizeof *spans);
     const char *numbers = ctl_option(argc, argv, "--accept", true);
     const char *wish = ctl_option(argc, argv, "--add", true);
-    char to[WF_ADDRESS_MAX + 1], said[80];
     WF_ASSERT(spans);
-    Endorse__V1__RedactionShown *shown = look(ctl, who, handle, error);
+    const Endorse__V1__RedactionShown *shown = look(ctl, who, handle, error);
     int result = shown ? 0 : -1;
     if (result == 0 && numbers)
         result = accept_numbers(shown, numbers, spans, error);
     for (; result == 0 && wish; wish = ctl_option(argc, argv, "--add", true))
         result = add_span(wish, spans, error);
     if (result == 0) {
-        address_of(handle, to);
+        const char *to = ctl_address(WF_INTAKE, "paper", handle);
         act.text_version = shown->text_version;
         act.n_accepted = spans->count;
         act.accepted = spans->list;
         result = ctl_operator_act(ctl, who, WF_MESSAGE_REDACTION_CHECKED, to, &act.base, error);
     }
-    (void)snprintf(said, sizeof said, "Checked: %zu spans go, what else was uncertain stays.",
-                   spans->count);
     if (result == 0)
-        result = ctl_done(ctl, said);
-    if (shown)
-        endorse__v1__redaction_shown__free_unpacked(shown, NULL);
+        result = ctl_done(
+            ctl, ctl_format("You removed %s. Any other uncertain passages stay in the paper.",
+                            wf_counted(spans->count, "passage", "passages")));
     free(spans);
     return result;
 }
@@ -242,15 +216,14 @@ int ctl_exam_redact(struct ctl *ctl, int argc, char **argv)
     if (strcmp(what, "list") == 0)
         result = list_waiting(ctl, &error);
     else if (!wf_id_is_valid(handle))
-        (void)wf_fail(&error, WF_CONFIG, "exam redact show|check takes the paper's handle first");
+        return ctl_usage(ctl);
     else if (ctl_operator_option(ctl, &argc, argv, &who, &error) == 0) {
         if (strcmp(what, "show") == 0)
             result = show(ctl, &who, handle, &error);
         else if (strcmp(what, "check") == 0)
             result = check(ctl, &who, handle, &argc, argv, &error);
         else
-            (void)wf_fail(&error, WF_CONFIG, "exam redact takes list, show or check, not '%s'",
-                          what);
+            return ctl_usage(ctl);
     }
     return result < 0 ? ctl_complain(&error) : result;
 }

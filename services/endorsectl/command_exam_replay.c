@@ -1,7 +1,6 @@
-/* endorsectl exam replay: an auditor looks whether anybody steered a paper to a reader, from the audit copy alone
- * (services/exam/SPEC.md 6.8). */
+/* endorsectl exam replay: checks from the audit copy alone that no one steered a paper to a reader.  Exam SPEC 6.8. */
 #include "command_exam.h"
-#include "exam_replay_words.h"
+#include "ctl.h"
 
 #include "audit_copy.h"
 #include "exam_service.h"
@@ -10,12 +9,312 @@
 
 #include <glib.h>
 #include <inttypes.h>
+#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-enum { HEX = 2 * POOL_SEED, PATH_MOST = 4096, PROGRESS_LINES = 10000 };
+enum { HEX = 2 * POOL_SEED };
+
+/* The report, compared with the announced hashes. */
+struct account {
+    const struct pool_replay_report *report;
+    const struct audit_break *breaks;
+    GHashTable *announced; /* lowercase hexadecimal; NULL if none were given */
+    GPtrArray *never_used; /* announced hashes of which the journal has no seed; borrowed */
+    uint64_t plans, readings, seeds, silent; /* silent: seeds whose hash was not announced */
+    bool repeats;
+};
+
+static void hex_of(const uint8_t bytes[static POOL_SEED], char text[static HEX + 1])
+{
+    (void)sodium_bin2hex(text, HEX + 1, bytes, POOL_SEED);
+}
+
+static bool was_announced(const struct account *account, const struct pool_replay_period *period)
+{
+    char hex[HEX + 1];
+    hex_of(period->sha256, hex);
+    return account->announced && g_hash_table_contains(account->announced, hex);
+}
+
+static bool has_seed(const struct pool_replay_report *report, const char *hash)
+{
+    char hex[HEX + 1];
+    for (size_t i = 0; i < report->period_count; i++) {
+        hex_of(report->periods[i].sha256, hex);
+        if (report->periods[i].is_seeded && strcmp(hex, hash) == 0)
+            return true;
+    }
+    return false;
+}
+
+static int by_text(const void *a, const void *b)
+{
+    return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+static void find_never_used(struct account *account)
+{
+    GHashTableIter iterator;
+    gpointer hash;
+    if (!account->announced)
+        return;
+    g_hash_table_iter_init(&iterator, account->announced);
+    while (g_hash_table_iter_next(&iterator, &hash, NULL))
+        if (!has_seed(account->report, hash))
+            g_ptr_array_add(account->never_used, hash);
+    g_ptr_array_sort(account->never_used, by_text);
+}
+
+static void sum_up(struct account *account)
+{
+    const struct pool_replay_report *report = account->report;
+    for (size_t i = 0; i < report->period_count; i++) {
+        const struct pool_replay_period *period = &report->periods[i];
+        account->plans += period->plans;
+        account->readings += period->readings;
+        account->seeds += period->is_seeded;
+        account->silent +=
+            account->announced && period->is_seeded && !was_announced(account, period);
+    }
+    find_never_used(account);
+    account->repeats = report->fault_count == 0 && account->silent == 0 &&
+                       account->never_used->len == 0 && !account->breaks->is_found;
+}
+
+/* ---- for programs ---- */
+
+static json_t *time_json(wf_time time)
+{
+    char text[WF_TIME_TEXT];
+    if (time == WF_NEVER)
+        return json_null();
+    wf_time_format(time, text);
+    return json_string(text);
+}
+
+static json_t *period_json(const struct account *account, const struct pool_replay_period *period)
+{
+    char hex[HEX + 1];
+    hex_of(period->sha256, hex);
+    json_t *row = json_pack(
+        "{s:o s:o s:o s:o s:I s:I s:I s:I s:I s:I}", "since", time_json(period->since), "until",
+        time_json(period->until), "sha256", period->is_seeded ? json_string(hex) : json_null(),
+        "announced",
+        account->announced && period->is_seeded ? json_boolean(was_announced(account, period))
+                                                : json_null(),
+        "plans", (json_int_t)period->plans, "nights", (json_int_t)period->nights, "readings",
+        (json_int_t)period->readings, "lacking", (json_int_t)period->lacks, "stale",
+        (json_int_t)period->stale, "unlike", (json_int_t)period->unlike);
+    hex_of(period->seed, hex);
+    if (period->is_seeded && period->until != WF_NEVER) /* the seed in use stays secret */
+        ctl_set_text(row, "seed", hex);
+    return row;
+}
+
+static json_t *fault_json(const struct pool_replay_fault *fault)
+{
+    json_t *row = json_pack("{s:s s:I s:o s:s}", "fault", pool_replay_name(fault->kind), "line",
+                            (json_int_t)fault->line, "at", time_json(fault->at), "means",
+                            pool_replay_sentence(fault->kind));
+    if (!fault->handle[0])
+        return row;
+    ctl_set_text(row, "handle", fault->handle);
+    if (fault->place == 0)
+        return row;
+    (void)json_object_set_new(row, "place", json_integer(fault->place));
+    if (fault->kind == POOL_REPLAY_READER) {
+        ctl_set_text(row, "journal", fault->said);
+        ctl_set_text(row, "seed", fault->makes);
+    } else {
+        ctl_set_text(row, "reader", fault->said);
+    }
+    if (fault->seat[0])
+        ctl_set_text(row, "seat", fault->seat);
+    return row;
+}
+
+static void tell_programs(const struct account *account)
+{
+    const struct pool_replay_report *report = account->report;
+    json_t *periods = json_array(), *faults = json_array(), *never_used = json_array();
+    for (size_t i = 0; i < report->period_count; i++)
+        (void)json_array_append_new(periods, period_json(account, &report->periods[i]));
+    for (size_t i = 0; i < report->fault_count; i++)
+        (void)json_array_append_new(faults, fault_json(&report->faults[i]));
+    for (guint i = 0; i < account->never_used->len; i++)
+        (void)json_array_append_new(never_used,
+                                    json_string(g_ptr_array_index(account->never_used, i)));
+    json_t *value = json_pack(
+        "{s:b s:I s:I s:I s:o s:o s:o s:o}", "repeats", (int)account->repeats, "lines",
+        (json_int_t)report->lines, "seatsOpened", (json_int_t)report->seats, "seatsAhead",
+        (json_int_t)report->ahead, "last", report->lines ? time_json(report->last) : json_null(),
+        "seeds", periods, "faults", faults, "announcedWithoutSeed", never_used);
+    if (account->breaks->is_found)
+        (void)json_object_set_new(value, "copyBreaks",
+                                  json_pack("{s:s s:I s:s}", "file", account->breaks->file, "byte",
+                                            (json_int_t)account->breaks->offset, "reason",
+                                            account->breaks->reason));
+    ctl_json_new(value);
+}
+
+/* ---- for people ---- */
+
+static const char *plural(uint64_t count)
+{
+    return count == 1 ? "" : "s";
+}
+
+/* Appends the counts that are usually zero. */
+static void print_rest(const struct pool_replay_period *period)
+{
+    if (period->lacks)
+        (void)printf(", %" PRIu64 " time%s no reader was available", period->lacks,
+                     plural(period->lacks));
+    if (period->stale)
+        (void)printf(", %" PRIu64 " plan%s came too late and %s redone", period->stale,
+                     plural(period->stale), period->stale == 1 ? "was" : "were");
+}
+
+static void print_verdict(const struct account *account, const struct pool_replay_period *period)
+{
+    char hex[HEX + 1];
+    hex_of(period->sha256, hex);
+    if (period->unlike)
+        (void)printf(": %" PRIu64 " NOT reproduced", period->unlike);
+    else if (period->plans)
+        (void)printf(": all made again");
+    if (!period->is_seeded)
+        (void)printf(" without a seed: there was no reader yet\n");
+    else if (!account->announced)
+        (void)printf(" with the seed whose hash is %s\n", hex);
+    else if (was_announced(account, period))
+        (void)printf(" with the seed whose hash was announced, %s\n", hex);
+    else
+        (void)printf(" with a seed whose hash was NOT announced, %s\n", hex);
+}
+
+static void print_period(const struct account *account, const struct pool_replay_period *period)
+{
+    (void)printf("since %s  ", ctl_moment(period->since));
+    if (period->plans == 0)
+        (void)printf("no plan");
+    else
+        (void)printf("%" PRIu64 " plan%s, %" PRIu64 " reading%s given", period->plans,
+                     plural(period->plans), period->readings, plural(period->readings));
+    print_rest(period);
+    print_verdict(account, period);
+}
+
+static const char *reader_or_nobody(const char *reader)
+{
+    return reader[0] ? reader : "no one";
+}
+
+static void print_fault(const struct pool_replay_fault *fault)
+{
+    if (fault->kind == POOL_REPLAY_SEAT)
+        (void)printf("seat %s, %s: ", fault->seat, ctl_moment(fault->at));
+    else
+        (void)printf("line %" PRIu64 ", %s: ", fault->line, ctl_moment(fault->at));
+    if (fault->kind == POOL_REPLAY_READER)
+        (void)printf("paper %s, place %d: the journal gives %s, the seed gives %s\n", fault->handle,
+                     fault->place, reader_or_nobody(fault->said), reader_or_nobody(fault->makes));
+    else if (fault->kind == POOL_REPLAY_UNPLANNED)
+        (void)printf(
+            "paper %s, place %d: %s has it, but no plan in this journal assigned it to them\n",
+            fault->handle, fault->place, fault->said);
+    else if (fault->kind == POOL_REPLAY_SEAT)
+        (void)printf("paper %s, place %d: opened for %s, but no plan assigned it to them\n",
+                     fault->handle, fault->place, fault->said);
+    else if (fault->handle[0])
+        (void)printf("paper %s: %s\n", fault->handle, pool_replay_sentence(fault->kind));
+    else
+        (void)printf("%s\n", pool_replay_sentence(fault->kind));
+}
+
+static void print_faults(const struct account *account)
+{
+    const struct pool_replay_report *report = account->report;
+    for (size_t i = 0; i < report->fault_count; i++)
+        print_fault(&report->faults[i]);
+    if (account->breaks->is_found)
+        (void)printf("The copy breaks off at byte %" PRIu64 " of %s: %s\n", account->breaks->offset,
+                     account->breaks->file, account->breaks->reason);
+    for (guint i = 0; i < account->never_used->len; i++)
+        (void)printf("No seed in this journal has the announced hash %s.\n",
+                     (const char *)g_ptr_array_index(account->never_used, i));
+}
+
+static void print_end(const struct account *account)
+{
+    const struct pool_replay_report *report = account->report;
+    if (account->repeats)
+        (void)printf(
+            "The replay confirms %s of %s, with %s. All %" PRIu64
+            " compared seats went to the planned reader, and the chain of %s is intact up to %s.\n",
+            wf_counted(account->plans, "plan", "plans"),
+            wf_counted(account->seeds, "seed", "seeds"),
+            wf_counted(account->readings, "reading", "readings"), report->seats - report->ahead,
+            wf_counted(report->lines, "line", "lines"), ctl_moment(report->last));
+    if (report->ahead)
+        (void)printf("%" PRIu64
+                     " seat%s too new to compare. Please try again once the copy has caught up.\n",
+                     report->ahead, report->ahead == 1 ? " was" : "s were");
+    if (account->repeats && !account->announced)
+        (void)puts(
+            "The seeds were not compared with the announced hashes. To compare them, use "
+            "--announced FILE\nwith one hash, or one EXAM-SEED line from the log, per line.");
+    if (account->silent || account->never_used->len)
+        (void)puts("An unannounced seed may have been handpicked, or you may have missed its "
+                   "announcement. Search the log for EXAM-SEED.\nA hash without a seed belongs to "
+                   "a line that was removed or has not been copied yet.");
+    if (account->breaks->is_found)
+        (void)puts(
+            "This copy was changed or is incomplete. For details, run `endorsectl audit verify`.");
+    if (report->fault_count)
+        (void)puts("This journal was changed, or another release wrote it. Keep the copy as it is. "
+                   "Run `endorsectl audit verify`\nwith a checkpoint that you kept elsewhere, and "
+                   "replay with the release that was in use then.");
+}
+
+static void tell_people(const struct account *account)
+{
+    const struct pool_replay_report *report = account->report;
+    if (report->lines == 0 && report->fault_count == 0) {
+        (void)puts("No plan was made yet: no reader is enrolled and no paper was sealed.");
+    } else if (account->plans == 0 && report->fault_count == 0) {
+        (void)printf("No plan was made yet: in %" PRIu64
+                     " journal lines, no paper needed a reader.\n",
+                     report->lines);
+    }
+    for (size_t i = 0; i < report->period_count; i++)
+        print_period(account, &report->periods[i]);
+    print_faults(account);
+    if (account->plans || !account->repeats)
+        print_end(account);
+}
+
+static int ctl_exam_replay_tell(struct ctl *ctl, const struct pool_replay_report *report,
+                                GHashTable *announced, const struct audit_break *breaks)
+{
+    struct account account = {.report = report,
+                              .breaks = breaks,
+                              .announced = announced,
+                              .never_used = g_ptr_array_new()};
+    sum_up(&account);
+    if (ctl->json)
+        tell_programs(&account);
+    else
+        tell_people(&account);
+    int code = account.repeats ? CTL_OK : CTL_NO;
+    (void)g_ptr_array_free(account.never_used, TRUE);
+    return code;
+}
+
+enum { PATH_MOST = 4096, PROGRESS_LINES = 10000 };
 
 /* ---- the hashes that were noted when they were announced ---- */
 
@@ -38,7 +337,7 @@ static bool find_hash(const char *line, char hex[static HEX + 1])
     return false;
 }
 
-/* A hash a line; a line of the log is one too.  NULL with the error filled. */
+/* Reads one hash per line, which may be a whole log line.  NULL on error. */
 static GHashTable *read_announced(const char *path, struct wf_error *error)
 {
     struct wf_buffer text = {0};
@@ -53,10 +352,10 @@ static GHashTable *read_announced(const char *path, struct wf_error *error)
         if (find_hash(line, hex))
             (void)g_hash_table_add(hashes, g_strdup(hex));
         else
-            result = wf_fail(error, WF_CONFIG,
-                             "%s:%d: no hash: a line is one SHA-256 of 64 hexadecimal digits, or "
-                             "the log's EXAM-SEED line with it",
-                             path, number);
+            result = wf_fail(
+                error, WF_CONFIG,
+                "%s:%d: no hash found. Each line needs a SHA-256 hash of 64 hexadecimal digits.",
+                path, number);
     }
     g_strfreev(lines);
     wf_buffer_fini(&text);
@@ -70,7 +369,7 @@ static GHashTable *read_announced(const char *path, struct wf_error *error)
 
 struct reading {
     struct pool_replay *replay;
-    char streams[AUDIT_STREAM_NAME]; /* how the names of endorse-exam's begin */
+    char streams[AUDIT_STREAM_NAME]; /* the prefix of endorse-exam's streams */
     bool tells;                      /* progress */
     uint64_t lines;                  /* of the whole copy: most are of other programs */
 };
@@ -78,12 +377,12 @@ struct reading {
 static bool take_line(void *context, const struct audit_line *line, bool fits)
 {
     struct reading *reading = context;
-    (void)fits; /* the replay looks for itself */
+    (void)fits; /* the replay checks the chain itself */
     if (strncmp(line->stream, reading->streams, strlen(reading->streams)) == 0)
         pool_replay_line(reading->replay, line->line);
     if (reading->tells && ++reading->lines % PROGRESS_LINES == 0)
-        (void)fprintf(stderr, "%" PRIu64 " lines of the copy, the readers' up to %s\033[K\r",
-                      reading->lines, ctl_moment(pool_replay_report(reading->replay).last));
+        (void)fprintf(stderr, "%" PRIu64 " lines read, up to %s\033[K\r", reading->lines,
+                      ctl_moment(pool_replay_report(reading->replay).last));
     return true;
 }
 
@@ -95,12 +394,11 @@ static int read_copy(const struct ctl *ctl, const char *folder, struct reading *
     struct audit_copy *copy = NULL;
     if (!folder) {
         if (snprintf(own, sizeof own, "%s/audit", ctl->state_dir) >= PATH_MOST)
-            return wf_fail(error, WF_CONFIG, "the state folder's name is too long");
+            return wf_fail(error, WF_CONFIG, "The name of the state folder is too long.");
         folder = own;
     }
     if (audit_copy_open(&copy, folder, &cause))
-        return wf_fail(error, cause.code,
-                       "%s; endorse-audit makes one, and --audit FOLDER names another", cause.text);
+        return wf_fail(error, cause.code, "%s. Name another copy with --audit FOLDER.", cause.text);
     (void)snprintf(reading->streams, sizeof reading->streams, "%s:", wf_service_name(WF_EXAM));
     int result = audit_copy_lines(copy, NULL, NULL, take_line, reading, breaks, error);
     audit_copy_close(&copy);
@@ -118,7 +416,7 @@ int ctl_exam_replay(struct ctl *ctl, int argc, char **argv)
     const char *announced = ctl_option(&argc, argv, "--announced", true);
     GHashTable *hashes = NULL;
     if (argc)
-        return ctl_exam_wants("replay", argc, NULL);
+        return ctl_usage(ctl);
     if (announced && !(hashes = read_announced(announced, &error)))
         return ctl_complain(&error);
     struct reading reading = {.replay = pool_replay_open(),

@@ -1,7 +1,8 @@
-/* endorsectl exam list, show, workload, seed, stats: questions to endorse-exam.  What it answers never joins a
- * reader with a paper, nor says how many sheets are in (services/exam/SPEC.md 6.1). */
+/* endorsectl exam list, show, workload, seed and stats: questions to endorse-exam.  Its answers never link a
+ * reader to a paper or say how many sheets are in.  Exam SPEC 6.1. */
 #include "command_exam.h"
 #include "ctl_installation.h"
+#include "ctl_judged.h"
 #include "stats_pairs.h"
 
 #include "endorse/v1/events.pb-c.h"
@@ -17,7 +18,7 @@ static json_t *category_name(const json_t *number)
     return value ? json_string(value->name) : json_null();
 }
 
-/* Categories have numbers between the programs, and for people the names that portals use. */
+/* Replaces category numbers by the codes that portals use. */
 static void name_categories(json_t *value)
 {
     const char *key;
@@ -42,86 +43,56 @@ static void name_categories(json_t *value)
     }
 }
 
-/* The JSON of an ExamAnswer, and where the next page begins (0: nowhere); NULL with the error filled. */
-static json_t *page_json(const struct ctl_answer *answer, uint32_t *next, struct wf_error *error)
+static void add_rows(json_t *rows, const void *answer)
 {
-    if (!answer->ok) {
-        (void)wf_fail(error, WF_INVALID, "%s",
-                      answer->text[0] ? answer->text : "endorse-exam did not answer this");
-        return NULL;
-    }
-    Endorse__V1__ExamAnswer *said =
-        endorse__v1__exam_answer__unpack(NULL, answer->payload.length, answer->payload.data);
-    json_t *value = said ? json_loads(said->json, 0, NULL) : NULL;
-    *next = said ? said->next : 0;
-    if (said)
-        endorse__v1__exam_answer__free_unpacked(said, NULL);
-    if (!value)
-        (void)wf_fail(error, WF_BROKEN, "the answer of endorse-exam cannot be read");
+    json_t *value = json_loads(((const Endorse__V1__ExamAnswer *)answer)->json, 0, NULL);
     name_categories(value);
-    return value;
+    (void)json_array_extend(rows, value);
+    json_decref(value);
 }
 
-static json_t *answer_json(const struct ctl_answer *answer, struct wf_error *error)
-{
-    uint32_t next = 0;
-    return page_json(answer, &next, error);
-}
-
-/* Puts the rows of an answer behind the others.  False: there is none. */
-static bool add_page(json_t *rows, const struct ctl_answer *answer, uint32_t *next,
+/* Appends every page of an answer.  `from` is the question's own field for the first row wanted. */
+static int ask_pages(struct ctl *ctl, enum wf_message message, const char *to, unsigned partition,
+                     const ProtobufCMessage *question, uint32_t *from, json_t *rows,
                      struct wf_error *error)
 {
-    json_t *some = page_json(answer, next, error);
-    if (!some)
-        return false;
-    (void)json_array_extend(rows, some);
-    json_decref(some);
-    return true;
+    for (*from = 1; *from;) {
+        const Endorse__V1__ExamAnswer *page = ctl_query(
+            ctl, message, to, partition, question, &endorse__v1__exam_answer__descriptor, error);
+        if (!page)
+            return -1;
+        add_rows(rows, page);
+        *from = page->next;
+    }
+    return 0;
 }
 
-/* The papers of every instance, page after page. */
-static json_t *ask_papers(struct ctl *ctl, struct wf_error *error)
+static json_t *unless_failed(json_t *rows, int result)
 {
-    Endorse__V1__ExamList question = ENDORSE__V1__EXAM_LIST__INIT;
-    struct ctl_answer answer;
-    json_t *rows = json_array();
-    bool good = ctl_installation_read(ctl, error) == 0;
-    for (unsigned i = 0; good && i < ctl_instances(ctl, WF_EXAM); i++) {
-        question.from = 1;
-        while (good && question.from)
-            good = ctl_ask_instance(ctl, WF_MESSAGE_EXAM_LIST, WF_EXAM, i, i, NULL, &question.base,
-                                    &answer, error) == 0 &&
-                   add_page(rows, &answer, &question.from, error);
-    }
-    if (good)
+    if (result == 0)
         return rows;
     json_decref(rows);
     return NULL;
 }
 
-/* The rows of every instance, one behind the other. */
-static json_t *ask_all(struct ctl *ctl, enum wf_message message, const ProtobufCMessage *question,
-                       struct wf_error *error)
+static json_t *ask_papers(struct ctl *ctl, struct wf_error *error)
 {
+    Endorse__V1__ExamList question = ENDORSE__V1__EXAM_LIST__INIT;
     json_t *rows = json_array();
-    if (ctl_installation_read(ctl, error) < 0) {
-        json_decref(rows);
-        return NULL;
-    }
-    for (unsigned i = 0; i < ctl_instances(ctl, WF_EXAM); i++) {
-        struct ctl_answer answer;
-        json_t *some = NULL;
-        if (ctl_ask_instance(ctl, message, WF_EXAM, i, i, NULL, question, &answer, error) == 0)
-            some = answer_json(&answer, error);
-        if (!some) {
-            json_decref(rows);
-            return NULL;
-        }
-        (void)json_array_extend(rows, some);
-        json_decref(some);
-    }
-    return rows;
+    int result = ctl_installation_read(ctl, error);
+    for (unsigned i = 0; !result && i < ctl_instances(ctl, WF_EXAM); i++)
+        result = ask_pages(ctl, WF_MESSAGE_EXAM_LIST, "exam", i, &question.base, &question.from,
+                           rows, error);
+    return unless_failed(rows, result);
+}
+
+static json_t *ask_stats(struct ctl *ctl, struct wf_error *error)
+{
+    Endorse__V1__ExamStats question = ENDORSE__V1__EXAM_STATS__INIT;
+    json_t *rows = json_array();
+    int result = ctl_query_each(ctl, WF_MESSAGE_EXAM_STATS, WF_EXAM, &question.base,
+                                &endorse__v1__exam_answer__descriptor, add_rows, rows, error);
+    return unless_failed(rows, result);
 }
 
 static int table(struct ctl *ctl, json_t *rows, const char *empty, const char *const *columns,
@@ -129,6 +100,10 @@ static int table(struct ctl *ctl, json_t *rows, const char *empty, const char *c
 {
     if (!rows)
         return ctl_complain(error);
+    for (size_t i = 0; !ctl->json && i < json_array_size(rows); i++) {
+        json_t *row = json_array_get(rows, i);
+        ctl_set_text(row, "category", ctl_name("category", ctl_text(row, "category")));
+    }
     ctl_table(ctl, rows, empty, columns);
     json_decref(rows);
     return CTL_OK;
@@ -136,25 +111,36 @@ static int table(struct ctl *ctl, json_t *rows, const char *empty, const char *c
 
 int ctl_exam_list(struct ctl *ctl, int argc, char **argv)
 {
-    static const char *const columns[] = {"handle", "paper", "state",    "waits for",
+    static const char *const columns[] = {"handle", "paper", "state",    "status",
                                           "since",  "since", "category", "category",
                                           "form",   "form",  NULL};
     struct wf_error error = {0};
     (void)argv;
     if (argc)
-        return ctl_exam_wants("list", argc, NULL);
-    return table(ctl, ask_papers(ctl, &error), "No paper was sealed yet.", columns, &error);
+        return ctl_usage(ctl);
+    return table(ctl, ask_papers(ctl, &error), "There are no exam papers yet.", columns, &error);
 }
 
-static void print_paper(const json_t *paper)
+/* One field per line; those of a nested object are indented. */
+static void print_fields(json_t *object, int margin)
 {
     const char *key;
     json_t *value;
-    json_object_foreach((json_t *)(uintptr_t)paper, key, value)
+    json_object_foreach(object, key, value)
     {
-        char *text = json_dumps(value, JSON_ENCODE_ANY | JSON_COMPACT);
-        (void)printf("%-18s %s\n", key, json_is_string(value) ? json_string_value(value) : text);
-        free(text);
+        if (json_is_object(value)) {
+            ctl_line(margin, key);
+            print_fields(value, margin + 2);
+            continue;
+        }
+        char *dumped = json_dumps(value, JSON_ENCODE_ANY | JSON_COMPACT);
+        const char *text = json_is_string(value)  ? json_string_value(value)
+                           : json_is_true(value)  ? "yes"
+                           : json_is_false(value) ? "no"
+                                                  : dumped;
+        ctl_line(margin, ctl_format("%-*s %s", 18 - margin, key,
+                                    strcmp(key, "category") == 0 ? ctl_name(key, text) : text));
+        free(dumped);
     }
 }
 
@@ -162,22 +148,19 @@ int ctl_exam_show(struct ctl *ctl, int argc, char **argv)
 {
     Endorse__V1__ExamShow question = ENDORSE__V1__EXAM_SHOW__INIT;
     struct wf_error error = {0};
-    struct ctl_answer answer;
-    char to[WF_ADDRESS_MAX + 1];
     if (argc != 1 || !wf_id_is_valid(argv[0]))
-        return ctl_exam_wants("show", argc, "needs the handle of a paper");
-    struct wf_address address = wf_address_make(WF_EXAM, "paper", argv[0]);
-    wf_address_format(&address, to);
-    json_t *paper = NULL;
-    if (ctl_installation_read(ctl, &error) == 0 &&
-        ctl_ask(ctl, WF_MESSAGE_EXAM_SHOW, to, 0, NULL, &question.base, &answer, &error) == 0)
-        paper = answer_json(&answer, &error);
-    if (!paper)
+        return ctl_usage(ctl);
+    const Endorse__V1__ExamAnswer *answer =
+        ctl_query(ctl, WF_MESSAGE_EXAM_SHOW, ctl_address(WF_EXAM, "paper", argv[0]), 0,
+                  &question.base, &endorse__v1__exam_answer__descriptor, &error);
+    if (!answer)
         return ctl_complain(&error);
+    json_t *paper = json_loads(answer->json, 0, NULL);
+    name_categories(paper);
     if (ctl->json)
         ctl_json(paper);
     else
-        print_paper(paper);
+        print_fields(paper, 0);
     json_decref(paper);
     return CTL_OK;
 }
@@ -185,19 +168,10 @@ int ctl_exam_show(struct ctl *ctl, int argc, char **argv)
 static json_t *ask_pool(struct ctl *ctl, const char *what, struct wf_error *error)
 {
     Endorse__V1__ExamPool question = ENDORSE__V1__EXAM_POOL__INIT;
-    struct ctl_answer answer;
     json_t *rows = json_array();
     question.what = (char *)(uintptr_t)what;
-    question.from = 1;
-    bool good = ctl_installation_read(ctl, error) == 0;
-    while (good && question.from)
-        good = ctl_ask(ctl, WF_MESSAGE_EXAM_POOL, "exam/pool/readers", 0, NULL, &question.base,
-                       &answer, error) == 0 &&
-               add_page(rows, &answer, &question.from, error);
-    if (good)
-        return rows;
-    json_decref(rows);
-    return NULL;
+    return unless_failed(rows, ask_pages(ctl, WF_MESSAGE_EXAM_POOL, "exam/pool/readers", 0,
+                                         &question.base, &question.from, rows, error));
 }
 
 int ctl_exam_reader(struct ctl *ctl, const char *reader, struct wf_error *error)
@@ -209,12 +183,12 @@ int ctl_exam_reader(struct ctl *ctl, const char *reader, struct wf_error *error)
         return -1;
     json_array_foreach(workload, index, row)
     {
-        known = known || strcmp(json_string_value(json_object_get(row, "reader")), reader) == 0;
+        known = known || strcmp(ctl_text(row, "reader"), reader) == 0;
     }
     json_decref(workload);
     return known ? 0
                  : wf_fail(error, WF_INVALID,
-                           "no reader is called %s: endorsectl exam workload lists them", reader);
+                           "There is no reader %s. See `endorsectl exam workload`.", reader);
 }
 
 int ctl_exam_workload(struct ctl *ctl, int argc, char **argv)
@@ -222,12 +196,12 @@ int ctl_exam_workload(struct ctl *ctl, int argc, char **argv)
     static const char *const columns[] = {"reader",   "reader",   "given",         "given",
                                           "capacity", "capacity", "window_days",   "days",
                                           "active",   "active",   "calibrations",  "calibrations",
-                                          "within",   "within",   "recalibrating", "recalibrates",
+                                          "within",   "within",   "recalibrating", "recalibrating",
                                           NULL};
     struct wf_error error = {0};
     (void)argv;
     if (argc)
-        return ctl_exam_wants("workload", argc, NULL);
+        return ctl_usage(ctl);
     return table(ctl, ask_pool(ctl, "workload", &error), "No reader is enrolled yet.", columns,
                  &error);
 }
@@ -239,12 +213,12 @@ int ctl_exam_seed(struct ctl *ctl, int argc, char **argv)
     struct wf_error error = {0};
     (void)argv;
     if (argc)
-        return ctl_exam_wants("seed", argc, NULL);
+        return ctl_usage(ctl);
     return table(ctl, ask_pool(ctl, "seed", &error),
                  "No reader is enrolled yet, so no seed is in use.", columns, &error);
 }
 
-/* Copies the lines of a form's list behind the others, each with the name of its form. */
+/* Appends the lines of one of a form's lists, each with the form's name. */
 static void gather(json_t *lines, const json_t *form, const char *list)
 {
     size_t index;
@@ -257,7 +231,7 @@ static void gather(json_t *lines, const json_t *form, const char *list)
     }
 }
 
-/* The same shape as what is computed of a file, so that one page shows both. */
+/* Uses the same shape as the statistics of a file, so that one page can show both. */
 static json_t *page_value(json_t *forms)
 {
     json_t *agreement = json_array(), *severity = json_array();
@@ -268,7 +242,7 @@ static json_t *page_value(json_t *forms)
     {
         gather(agreement, form, "agreement");
         gather(severity, form, "severity");
-        papers += json_integer_value(json_object_get(form, "papers"));
+        papers += ctl_number(form, "papers");
     }
     return json_pack("{s:O,s:I,s:i,s:o,s:o}", "forms", forms, "papers", papers, "few_below",
                      STATS_FEW, "agreement", agreement, "severity", severity);
@@ -282,7 +256,7 @@ static int write_page(const struct ctl *ctl, json_t *forms, const char *path,
     if (result == 0 && ctl->json)
         ctl_json(forms);
     else if (result == 0)
-        (void)printf("Written: %s\n", path);
+        (void)printf("Wrote %s\n", path);
     json_decref(value);
     json_decref(forms);
     return result ? ctl_complain(error) : CTL_OK;
@@ -291,17 +265,14 @@ static int write_page(const struct ctl *ctl, json_t *forms, const char *path,
 int ctl_exam_stats_running(struct ctl *ctl, int argc, char **argv)
 {
     static const char *const columns[] = {
-        "form",        "form",       "category",   "category", "papers", "released", "third_read",
-        "read thrice", "committees", "committees", "passed",   "passed", NULL};
-    Endorse__V1__ExamStats question = ENDORSE__V1__EXAM_STATS__INIT;
+        "form",       "form",           "category",   "category",   "papers", "released",
+        "third_read", "third readings", "committees", "committees", "passed", "passed",
+        NULL};
     struct wf_error error = {0};
     const char *page = ctl_option(&argc, argv, "--page", true);
     if (argc)
-        return ctl_exam_wants("stats", argc,
-                              "takes --page FILE.html; with --scores FILE.csv --cut POINTS too");
+        return ctl_usage(ctl);
     if (page)
-        return write_page(ctl, ask_all(ctl, WF_MESSAGE_EXAM_STATS, &question.base, &error), page,
-                          &error);
-    return table(ctl, ask_all(ctl, WF_MESSAGE_EXAM_STATS, &question.base, &error),
-                 "No result is released yet.", columns, &error);
+        return write_page(ctl, ask_stats(ctl, &error), page, &error);
+    return table(ctl, ask_stats(ctl, &error), "No result has been released yet.", columns, &error);
 }

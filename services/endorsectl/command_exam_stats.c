@@ -81,7 +81,7 @@ static json_t *agreements(const struct scores_file *file)
 }
 
 struct place {
-    int64_t points; /* all that the reader gave: in whole points two alike are alike */
+    int64_t points; /* the reader's total; whole points make ties exact */
     uint32_t reader;
 };
 
@@ -290,7 +290,7 @@ static int answer(const struct ctl *ctl, struct scores_file *file, double cut, c
     if (page && ctl_exam_page(value, page, &error))
         code = ctl_complain(&error);
     else if (page && !ctl->json)
-        (void)printf("Written: %s\n", page);
+        (void)printf("Wrote %s\n", page);
     else if (ctl->json)
         ctl_json(value);
     else if (file->crossed)
@@ -315,12 +315,11 @@ int ctl_exam_stats(struct ctl *ctl, int argc, char **argv)
     if (cut_text)
         cut = strtod(cut_text, &end);
     bool wrong = end && (end == cut_text || *end || !(cut >= 0 && cut <= SCORES_POINTS_MAX));
-    int code = ctl_exam_wants("stats", argc, wrong ? "needs points after --cut" : NULL);
-    if (code)
-        return code;
+    if (argc || wrong)
+        return ctl_usage(ctl);
     if (scores_file_read(path, &file, &error))
         return ctl_complain(&error);
-    code = answer(ctl, &file, cut, page);
+    int code = answer(ctl, &file, cut, page);
     scores_file_free(&file);
     return code;
 }

@@ -1,47 +1,19 @@
-/* endorsectl import: an association that begins brings its list of who is endorsed.  A dry run shows how the file is read
- * and asks what only a person can know; nobody gets a letter before the import is released. */
+/* endorsectl import: brings in a new association's list of endorsed professionals.  A dry run shows how the
+ * file is read and asks what only a person can know.  No one gets an email until the import is released. */
+#include "ctl_judged.h"
 #include "ctl_rows.h"
 #include "import_send.h"
 
 #include "command_policy.h"
+#include "wf_category_names.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { UNDO_DAYS = 30 };
+#include "import_texts.def"
 
-static int usage(FILE *out)
-{
-    (void)fputs(
-        "Usage: endorsectl import endorsed FILE --association ID [--dry-run] [answers] [--json]\n"
-        "       endorsectl import list\n"
-        "       endorsectl import release IMPORT\n"
-        "       endorsectl import undo IMPORT --reason TEXT\n\n"
-        "FILE is a list as you have it: .xlsx, or .csv with commas, semicolons or tabs.  It needs "
-        "columns for\n"
-        "the name, the endorsement, the day of the endorsement, and until when it is renewed; "
-        "email and id\n"
-        "(as the portal knows the person) are taken if they are there.  Begin with --dry-run: it "
-        "changes\n"
-        "nothing and says what is unclear, and which of these answers settles it:\n\n"
-        "  --column HEADER=MEANING       what a column holds: name, first-name, last-name, email, "
-        "id,\n"
-        "                                endorsement, age-line, endorsed-on, renewed-until\n"
-        "  --read TEXT=ENDORSEMENT       what a word of the list means: IFA, IFS, IMHS, IMHM-C, "
-        "ECFA, ...\n"
-        "  --ages infant|early-childhood for endorsements that do not say it\n"
-        "  --dates month-first|day-first whether 03/04/2024 is in March or in April\n"
-        "  --renewed-until YYYY-MM-DD    for rows without that day\n"
-        "  --passed import|leave-out     rows that were renewed until a day that has passed\n"
-        "  --shared-address one|two      two names with one address: one person, or two\n"
-        "  --person ROW=ID|new           who a row is, where somebody of that name is here "
-        "already\n"
-        "  --leave-out ROW,ROW           rows that stay out\n"
-        "  --without-unclear             import what is clear now, the rest later\n",
-        out);
-    return out == stdout ? CTL_OK : CTL_USAGE;
-}
+enum { UNDO_DAYS = 30 };
 
 /* ---- answers ---- */
 
@@ -144,17 +116,15 @@ static json_t *rows_of(const struct import_list *list, bool left_out)
             continue;
         json_t *object = json_pack("{s:i,s:s}", "row", (int)row->number, "name", row->name);
         if (left_out) {
-            (void)json_object_set_new(object, "why", json_string(row->why));
+            ctl_set_text(object, "why", row->why);
         } else {
             wf_date_format(row->endorsed, endorsed);
             wf_date_format(row->until, until);
-            (void)json_object_set_new(object, "person", json_string(row->id));
-            (void)json_object_set_new(object, "endorsement",
-                                      json_string(wf_policy_category_name(row->category)));
-            (void)json_object_set_new(object, "ageLine",
-                                      json_string(row->age_line == 2 ? "ECMH" : "IMH"));
-            (void)json_object_set_new(object, "endorsedOn", json_string(endorsed));
-            (void)json_object_set_new(object, "renewedUntil", json_string(until));
+            ctl_set_text(object, "person", row->id);
+            ctl_set_text(object, "endorsement", wf_category_code(row->category));
+            ctl_set_text(object, "ageLine", row->age_line == 2 ? "ECMH" : "IMH");
+            ctl_set_text(object, "endorsedOn", endorsed);
+            ctl_set_text(object, "renewedUntil", until);
         }
         (void)json_array_append_new(all, object);
     }
@@ -184,17 +154,24 @@ static void print_columns(const json_t *columns)
 
 static void print_all(const struct ctl *ctl, const json_t *whole, const struct counts *counts)
 {
-    static const char *const people[] = {
-        "row",        "row",         "name",         "name",          "person",
-        "person",     "endorsement", "endorsement",  "ageLine",       "ages",
-        "endorsedOn", "endorsed on", "renewedUntil", "renewed until", NULL};
+    static const char *const people[] = {"row",         "row",          "name",
+                                         "name",        "person",       "person",
+                                         "endorsement", "endorsement",  "endorsedOn",
+                                         "endorsed on", "renewedUntil", "renewed through",
+                                         NULL};
     static const char *const questions[] = {
         "row", "row", "name", "name", "text", "what is unclear", "answer", "answer", NULL};
-    static const char *const left_out[] = {"row", "row", "name", "name", "why", "left out because",
-                                           NULL};
+    static const char *const left_out[] = {
+        "row", "row", "name", "name", "why", "why it is left out", NULL};
+    const json_t *ready = json_object_get(whole, "people");
+    for (size_t i = 0; i < json_array_size(ready); i++) {
+        json_t *row = json_array_get(ready, i);
+        ctl_set_text(row, "endorsement",
+                     ctl_category_name(ctl_text(row, "endorsement"), ctl_text(row, "ageLine")));
+    }
     print_columns(json_object_get(whole, "columns"));
     (void)puts("");
-    ctl_table(ctl, json_object_get(whole, "people"), "No row is ready.", people);
+    ctl_table(ctl, ready, TEXT_NONE_READY, people);
     if (counts->unclear) {
         (void)puts("");
         ctl_table(ctl, json_object_get(whole, "questions"), "", questions);
@@ -232,7 +209,7 @@ static void name_import(struct job *job)
         struct wf_error error;
         import_key_name(&job->key, before, wf_buffer_bytes(&text), 4, job->id, sizeof job->id);
         json_t *record = import_store_read(job->ctl, job->id, &error);
-        bool is_undone = json_integer_value(json_object_get(record, "undone_ms")) > 0;
+        bool is_undone = ctl_number(record, "undone_ms") > 0;
         json_decref(record);
         if (!is_undone)
             break;
@@ -255,17 +232,17 @@ static int keep_record(const struct job *job, struct wf_error *error)
         if (g_hash_table_add(seen, row->id))
             (void)json_array_append_new(people, json_string(row->id));
     }
-    /* Told in an earlier, shorter run under this id. */
-    json_array_foreach(
-        json_object_get(before, "people"), index,
-        person) if (g_hash_table_add(seen, (gpointer)(uintptr_t)json_string_value(person)))(void)
-        json_array_append(people, (json_t *)(uintptr_t)person);
-    json_t *record = json_pack(
-        "{s:s,s:s,s:I,s:I,s:I,s:I,s:o}", "import", job->id, "association", job->association,
-        "endorsements", (json_int_t)endorsements, "imported_ms",
-        before ? json_integer_value(json_object_get(before, "imported_ms")) : (json_int_t)job->now,
-        "released_ms", json_integer_value(json_object_get(before, "released_ms")), "undone_ms",
-        (json_int_t)0, "people", people);
+    /* Keep the people from an earlier run under this ID. */
+    json_array_foreach(json_object_get(before, "people"), index, person)
+    {
+        if (g_hash_table_add(seen, (gpointer)(uintptr_t)json_string_value(person)))
+            (void)json_array_append(people, (json_t *)(uintptr_t)person);
+    }
+    json_t *record =
+        json_pack("{s:s,s:s,s:I,s:I,s:I,s:I,s:o}", "import", job->id, "association",
+                  job->association, "endorsements", (json_int_t)endorsements, "imported_ms",
+                  before ? ctl_number(before, "imported_ms") : (json_int_t)job->now, "released_ms",
+                  ctl_number(before, "released_ms"), "undone_ms", (json_int_t)0, "people", people);
     int result = import_store_write(job->ctl, record, error);
     json_decref(record);
     g_hash_table_destroy(seen);
@@ -282,9 +259,8 @@ static int read_job(struct job *job, struct import_answers *answers, struct wf_e
         bool is_known = wf_policy_association(wf_policy_files_book(files), job->association);
         wf_policy_files_close(&files);
         if (!is_known)
-            return wf_fail(error, WF_CONFIG,
-                           "there is no association %.40s; see endorsectl policy check",
-                           job->association);
+            return wf_fail(error, WF_CONFIG, "%s",
+                           ctl_fill(TEXT_NO_ASSOCIATION, {"id", job->association}));
     }
     if (ctl_business_time(job->ctl, &job->now, error) ||
         import_key_read(job->ctl, &job->key, error) ||
@@ -299,14 +275,14 @@ static int read_job(struct job *job, struct import_answers *answers, struct wf_e
                : 0;
 }
 
-/* Where something is unclear nothing is imported, unless that was wanted. */
+/* One unclear row stops the whole import, unless --without-unclear is given. */
 static int run_job(struct job *job, bool *is_sent, struct wf_error *error)
 {
     struct counts counts = count(&job->list);
     *is_sent = false;
     if (job->is_dry || !counts.ready || (counts.unclear && !job->without_unclear))
         return 0;
-    /* First the record: whoever stops half way can still undo, or go on. */
+    /* Write the record first, so that an interrupted import can still be undone or continued. */
     if (keep_record(job, error) ||
         import_send(job->ctl, job->association, job->id, &job->list, error) ||
         import_check(job->ctl, job->association, job->now, wf_time_to_utc_date(job->now),
@@ -328,19 +304,16 @@ static int tell_job(const struct job *job, bool is_sent)
         ctl_json(whole);
     } else {
         print_all(job->ctl, whole, &counts);
-        (void)printf("\nRows: %zu %s, %zu unclear, %zu left out.\n", counts.ready,
-                     is_sent ? "imported" : "ready", counts.unclear, counts.out);
-        if (is_sent)
-            (void)printf(
-                "The registry shows them.  Nobody gets a letter before you release the import:\n"
-                "  endorsectl import release %s\nFor %d days it can be undone:\n"
-                "  endorsectl import undo %s --reason TEXT\n",
-                job->id, UNDO_DAYS, job->id);
-        else
-            (void)printf("Nothing has changed.%s\n",
-                         counts.unclear ? "  Run this again with the answers above."
-                         : counts.ready ? "  Run this again without --dry-run to import them."
-                                        : "");
+        (void)puts("");
+        ctl_say(is_sent ? TEXT_ROWS_IMPORTED : TEXT_ROWS_READY, {"count", wf_number(counts.ready)},
+                {"unclear", wf_number(counts.unclear)}, {"out", wf_number(counts.out)});
+        if (is_sent) {
+            ctl_say(TEXT_NEXT_RELEASE, {"id", job->id});
+            ctl_say(TEXT_NEXT_UNDO, {"id", job->id},
+                    {"days", wf_counted(UNDO_DAYS, "day", "days")});
+        } else if (counts.unclear || counts.ready) {
+            (void)puts(counts.unclear ? TEXT_NEXT_ANSWER : TEXT_NEXT_IMPORT);
+        }
     }
     json_decref(whole);
     return is_sent || (job->is_dry && !counts.unclear) ? CTL_OK : CTL_NO;
@@ -359,7 +332,7 @@ static int import_endorsed(struct ctl *ctl, int argc, char **argv)
     job.file = is_good ? argv[0] : "";
     int code = CTL_USAGE;
     if (!is_good)
-        code = usage(stderr);
+        code = ctl_usage(ctl);
     else if (read_job(&job, &answers, &error) || run_job(&job, &is_sent, &error))
         code = ctl_complain(&error);
     else
@@ -374,9 +347,9 @@ static int import_endorsed(struct ctl *ctl, int argc, char **argv)
 
 static const char *state_of(const json_t *record)
 {
-    return json_integer_value(json_object_get(record, "undone_ms"))     ? "undone"
-           : json_integer_value(json_object_get(record, "released_ms")) ? "released"
-                                                                        : "waits for its release";
+    return ctl_number(record, "undone_ms")     ? "undone"
+           : ctl_number(record, "released_ms") ? "released"
+                                               : "waits for its release";
 }
 
 static int list(struct ctl *ctl)
@@ -390,17 +363,16 @@ static int list(struct ctl *ctl)
     json_array_foreach(all, index, record)
     {
         json_t *people = json_object_get(record, "people");
-        json_t *row =
-            json_pack("{s:O,s:O,s:s,s:i,s:O,s:s}", "import", json_object_get(record, "import"),
-                      "association", json_object_get(record, "association"), "at",
-                      ctl_moment(json_integer_value(json_object_get(record, "imported_ms"))),
-                      "count", (int)json_array_size(people), "endorsements",
-                      json_object_get(record, "endorsements"), "state", state_of(record));
+        json_t *row = json_pack(
+            "{s:O,s:O,s:s,s:i,s:O,s:s}", "import", json_object_get(record, "import"), "association",
+            json_object_get(record, "association"), "at",
+            ctl_moment(ctl_number(record, "imported_ms")), "count", (int)json_array_size(people),
+            "endorsements", json_object_get(record, "endorsements"), "state", state_of(record));
         if (ctl->json)
             (void)json_object_set(row, "people", people);
         (void)json_array_append_new(rows, row);
     }
-    ctl_table(ctl, rows, "Nothing was imported here.", columns);
+    ctl_table(ctl, rows, TEXT_NO_IMPORTS, columns);
     json_decref(rows);
     json_decref(all);
     return CTL_OK;
@@ -408,14 +380,11 @@ static int list(struct ctl *ctl)
 
 static int check_undo(const json_t *record, wf_time now, struct wf_error *error)
 {
-    if (json_integer_value(json_object_get(record, "undone_ms")))
-        return wf_fail(error, WF_INVALID, "this import is undone already");
-    if (now > json_integer_value(json_object_get(record, "imported_ms")) + UNDO_DAYS * WF_DAY)
-        return wf_fail(
-            error, WF_INVALID,
-            "this import is older than %d days.  Single endorsements are withdrawn by events "
-            "of the portal",
-            UNDO_DAYS);
+    if (ctl_number(record, "undone_ms"))
+        return wf_fail(error, WF_INVALID, "%s", TEXT_ALREADY_UNDONE);
+    if (now > ctl_number(record, "imported_ms") + UNDO_DAYS * WF_DAY)
+        return wf_fail(error, WF_INVALID, "%s",
+                       ctl_fill(TEXT_TOO_OLD, {"days", wf_counted(UNDO_DAYS, "day", "days")}));
     return 0;
 }
 
@@ -428,12 +397,16 @@ static int tell_people(struct ctl *ctl, const char *id, const char *undone_becau
     int result = record ? ctl_business_time(ctl, &now, error) : -1;
     if (!result && undone_because)
         result = check_undo(record, now, error);
-    else if (!result && json_integer_value(json_object_get(record, "undone_ms")))
-        result = wf_fail(error, WF_INVALID, "this import is undone");
+    else if (!result && ctl_number(record, "undone_ms"))
+        result = wf_fail(error, WF_INVALID, "%s", TEXT_ALREADY_UNDONE);
     int refused = result ? -1 : import_tell(ctl, record, undone_because, said, error);
     if (refused > 0)
-        result = wf_fail(error, WF_INVALID, "%d of %zu people: %.120s", refused,
-                         json_array_size(json_object_get(record, "people")), said);
+        result = wf_fail(
+            error, WF_INVALID, "%s",
+            ctl_fill(TEXT_SOME_REFUSED, {"count", wf_number(refused)},
+                     {"people", wf_counted(json_array_size(json_object_get(record, "people")),
+                                           "person", "people")},
+                     {"reason", said}));
     if (refused == 0) {
         (void)json_object_set_new(record, undone_because ? "undone_ms" : "released_ms",
                                   json_integer(now));
@@ -447,21 +420,17 @@ int ctl_import(struct ctl *ctl, int argc, char **argv)
 {
     struct wf_error error = {0};
     const char *reason = NULL;
-    if (ctl->help)
-        return usage(stdout);
     if (argc > 1 && strcmp(argv[0], "endorsed") == 0)
         return import_endorsed(ctl, argc - 1, argv + 1);
     if (argc == 1 && strcmp(argv[0], "list") == 0)
         return list(ctl);
     if (argc == 2 && strcmp(argv[0], "release") == 0)
-        return tell_people(ctl, argv[1], NULL, &error)
-                   ? ctl_complain(&error)
-                   : ctl_done(ctl, "Released: letters and deadlines begin.");
+        return tell_people(ctl, argv[1], NULL, &error) ? ctl_complain(&error)
+                                                       : ctl_done(ctl, TEXT_RELEASED);
     if (argc > 1 && strcmp(argv[0], "undo") == 0)
         reason = ctl_option(&argc, argv, "--reason", true);
     if (!reason || !*reason || argc != 2)
-        return usage(stderr);
-    return tell_people(ctl, argv[1], reason, &error)
-               ? ctl_complain(&error)
-               : ctl_done(ctl, "Undone: the registry is as if they had not been imported.");
+        return ctl_usage(ctl);
+    return tell_people(ctl, argv[1], reason, &error) ? ctl_complain(&error)
+                                                     : ctl_done(ctl, TEXT_UNDONE);
 }

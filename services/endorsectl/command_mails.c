@@ -1,5 +1,7 @@
-/* endorsectl mails: letters that have not left.  References only: no name and no address is asked for. */
-#include "command_mails.h"
+/* endorsectl mails list and retry: emails that were not delivered.  They are known by ID, never by name or address. */
+#include "ctl.h"
+
+#include "wf_arena.h"
 #include "wf_time.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -7,8 +9,16 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
-bool ctl_mails_is_failed(const char *state)
+/* A filter; an empty one selects every undelivered email. */
+struct mails_wanted {
+    const char *association;
+    int64_t since_ms;
+    bool only_failed;
+};
+
+static bool ctl_mails_is_failed(const char *state)
 {
     static const char *const failed[] = {"bounced", "given-up", "no-address", "uncertain"};
     for (size_t i = 0; i < sizeof failed / sizeof *failed; i++) {
@@ -18,7 +28,8 @@ bool ctl_mails_is_failed(const char *state)
     return false;
 }
 
-bool ctl_mails_wanted(int *argc, char **argv, struct mails_wanted *wanted)
+/* Takes the filter out of the arguments.  False: the date is invalid. */
+static bool ctl_mails_wanted(int *argc, char **argv, struct mails_wanted *wanted)
 {
     const char *since = ctl_option(argc, argv, "--since", true);
     wf_date day = 0;
@@ -46,23 +57,18 @@ static json_t *row_json(const Endorse__V1__MailRow *row)
                      "attempt", (json_int_t)row->attempt);
 }
 
-/* One page; `after` becomes the id to go on behind, "" at the end. */
+/* Reads one page.  `after` becomes the ID to continue from, or "" at the end. */
 static int read_page(struct ctl *ctl, unsigned partition, char after[static WF_ID_MAX + 1],
                      const struct mails_wanted *wanted, json_t *rows, struct wf_error *error)
 {
     Endorse__V1__MailList question = ENDORSE__V1__MAIL_LIST__INIT;
-    struct ctl_answer answer;
     question.partition = partition;
     question.after = after;
-    if (ctl_ask(ctl, WF_MESSAGE_MAIL_LIST, "courier", partition, NULL, &question.base, &answer,
-                error) < 0)
-        return -1;
-    if (!answer.ok)
-        return wf_fail(error, WF_INVALID, "%s", answer.text);
-    Endorse__V1__MailPage *page =
-        endorse__v1__mail_page__unpack(NULL, answer.payload.length, answer.payload.data);
+    const Endorse__V1__MailPage *page =
+        ctl_query(ctl, WF_MESSAGE_MAIL_LIST, "courier", partition, &question.base,
+                  &endorse__v1__mail_page__descriptor, error);
     if (!page)
-        return wf_fail(error, WF_BROKEN, "the answer cannot be read");
+        return -1;
     after[0] = '\0';
     for (size_t i = 0; i < page->n_mails; i++) {
         if (is_wanted(wanted, page->mails[i]))
@@ -70,12 +76,11 @@ static int read_page(struct ctl *ctl, unsigned partition, char after[static WF_I
     }
     if (page->more && page->n_mails)
         (void)snprintf(after, WF_ID_MAX + 1, "%s", page->mails[page->n_mails - 1]->id);
-    endorse__v1__mail_page__free_unpacked(page, NULL);
     return 0;
 }
 
-int ctl_mails_read(struct ctl *ctl, const struct mails_wanted *wanted, json_t *rows,
-                   struct wf_error *error)
+static int ctl_mails_read(struct ctl *ctl, const struct mails_wanted *wanted, json_t *rows,
+                          struct wf_error *error)
 {
     for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
         char after[WF_ID_MAX + 1] = "";
@@ -87,66 +92,38 @@ int ctl_mails_read(struct ctl *ctl, const struct mails_wanted *wanted, json_t *r
     return 0;
 }
 
-int ctl_mails_desk(struct ctl *ctl, bool retry, json_t *weeks, struct wf_error *error)
+static void add_weeks(json_t *weeks, const void *answer)
+{
+    const Endorse__V1__DeskMailsTold *told = answer;
+    for (size_t i = 0; i < told->n_weeks; i++) {
+        json_t *count =
+            told->weeks[i]->count ? json_integer(told->weeks[i]->count) : json_string("a few");
+        (void)json_array_append_new(
+            weeks, json_pack("{s:s,s:o}", "week", told->weeks[i]->monday, "count", count));
+    }
+}
+
+/* Counts the failed emails to exam readers by week; `retry` also sends them again. */
+static int ctl_mails_desk(struct ctl *ctl, bool retry, json_t *weeks, struct wf_error *error)
 {
     Endorse__V1__DeskMails question = ENDORSE__V1__DESK_MAILS__INIT;
     question.retry = retry;
-    for (unsigned instance = 0; instance < ctl_instances(ctl, WF_COURIER); instance++) {
-        struct ctl_answer answer;
-        if (ctl_ask_instance(ctl, WF_MESSAGE_MAIL_DESK, WF_COURIER, instance, instance, NULL,
-                             &question.base, &answer, error) < 0)
-            return -1;
-        Endorse__V1__DeskMailsTold *told =
-            endorse__v1__desk_mails_told__unpack(NULL, answer.payload.length, answer.payload.data);
-        for (size_t i = 0; told && i < told->n_weeks; i++) {
-            json_t *count =
-                told->weeks[i]->count ? json_integer(told->weeks[i]->count) : json_string("a few");
-            (void)json_array_append_new(
-                weeks, json_pack("{s:s,s:o}", "week", told->weeks[i]->monday, "count", count));
-        }
-        if (told)
-            endorse__v1__desk_mails_told__free_unpacked(told, NULL);
-    }
-    return 0;
-}
-
-static int by_time(const void *a, const void *b)
-{
-    json_int_t one = json_integer_value(json_object_get(*(json_t *const *)a, "time_ms"));
-    json_int_t other = json_integer_value(json_object_get(*(json_t *const *)b, "time_ms"));
-    return (one > other) - (one < other);
-}
-
-/* The oldest first, as they wait. */
-static json_t *sorted(const json_t *rows)
-{
-    size_t count = json_array_size(rows);
-    json_t **order = calloc(count + 1, sizeof *order);
-    json_t *result = json_array();
-    WF_ASSERT(order);
-    for (size_t i = 0; i < count; i++)
-        order[i] = json_array_get(rows, i);
-    qsort(order, count, sizeof *order, by_time);
-    for (size_t i = 0; i < count; i++)
-        (void)json_array_append(result, order[i]);
-    free(order);
-    return result;
+    return ctl_query_each(ctl, WF_MESSAGE_MAIL_DESK, WF_COURIER, &question.base,
+                          &endorse__v1__desk_mails_told__descriptor, add_weeks, weeks, error);
 }
 
 static void print(const struct ctl *ctl, const json_t *rows, const json_t *weeks, bool is_filter)
 {
-    static const char *const columns[] = {"time",  "since",    "state",  "state",       "code",
-                                          "code",  "template", "letter", "association", "where",
-                                          "asker", "for",      "id",     "id",          NULL};
+    static const char *const columns[] = {
+        "time",        "since",       "state", "state", "code", "code", "template", "letter",
+        "association", "association", "asker", "for",   "id",   "id",   NULL};
     size_t i = 0;
     const json_t *week = NULL;
     if (ctl->json) {
-        json_t *whole = json_pack("{s:O,s:O}", "mails", rows, "examDesk", weeks);
-        ctl_json(whole);
-        json_decref(whole);
+        ctl_json_new(json_pack("{s:O,s:O}", "mails", rows, "examDesk", weeks));
         return;
     }
-    ctl_table(ctl, rows, is_filter ? "There is no such letter." : "Every letter has left.",
+    ctl_table(ctl, rows, is_filter ? "No undelivered email matches." : "Every email has been sent.",
               columns);
     json_array_foreach(weeks, i, week)
     {
@@ -154,8 +131,8 @@ static void print(const struct ctl *ctl, const json_t *rows, const json_t *weeks
         char number[24] = "a few";
         if (json_is_integer(count))
             (void)snprintf(number, sizeof number, "%lld", (long long)json_integer_value(count));
-        (void)printf("%sWeek of %s: %s of the exam desk's letters did not arrive.\n", i ? "" : "\n",
-                     json_string_value(json_object_get(week, "week")), number);
+        (void)printf("%sWeek of %s: %s of the emails to exam readers did not arrive.\n",
+                     i ? "" : "\n", ctl_text(week, "week"), number);
     }
 }
 
@@ -163,11 +140,8 @@ int ctl_mails_list(struct ctl *ctl, int argc, char **argv)
 {
     struct wf_error error = {0};
     struct mails_wanted wanted;
-    if (!ctl_mails_wanted(&argc, argv, &wanted) || argc != 0) {
-        (void)fputs("endorsectl: mails list [--failed] [--association ID] [--since YYYY-MM-DD]\n",
-                    stderr);
-        return CTL_USAGE;
-    }
+    if (!ctl_mails_wanted(&argc, argv, &wanted) || argc != 0)
+        return ctl_usage(ctl);
     json_t *rows = json_array();
     json_t *weeks = json_array();
     int code = CTL_OK;
@@ -175,28 +149,232 @@ int ctl_mails_list(struct ctl *ctl, int argc, char **argv)
         ctl_mails_desk(ctl, false, weeks, &error) < 0) {
         code = ctl_complain(&error);
     } else {
-        json_t *order = sorted(rows);
-        print(ctl, order, weeks, wanted.association || wanted.since_ms || wanted.only_failed);
-        json_decref(order);
+        ctl_sort(rows, "time_ms");
+        print(ctl, rows, weeks, wanted.association || wanted.since_ms || wanted.only_failed);
     }
     json_decref(rows);
     json_decref(weeks);
     return code;
 }
 
-int ctl_mails(struct ctl *ctl, int argc, char **argv)
+enum { PATIENCE_S = 30, CODES_MOST = 16 };
+
+struct retry {
+    json_t *rows; /* as they were before */
+    const char *salt;
+    size_t refused_acts;
+};
+
+/* ---- retrying ---- */
+
+static void make(void *context, size_t index, struct ctl_act *act)
 {
-    static const struct {
-        const char *name;
-        int (*run)(struct ctl *ctl, int argc, char **argv);
-    } commands[] = {
-        {"list", ctl_mails_list}, {"retry", ctl_mails_retry}, {"bounce", ctl_mails_bounce}};
-    for (size_t i = 0; argc > 0 && i < sizeof commands / sizeof *commands; i++) {
-        if (strcmp(commands[i].name, argv[0]) == 0)
-            return commands[i].run(ctl, argc - 1, argv + 1);
+    static const Endorse__V1__MailRetried word = ENDORSE__V1__MAIL_RETRIED__INIT;
+    const struct retry *retry = context;
+    const char *id = ctl_text(json_array_get(retry->rows, index), "id");
+    struct wf_address to = wf_address_make(WF_COURIER, "effect", id);
+    act->message = WF_MESSAGE_MAIL_RETRIED;
+    wf_address_format(&to, act->to);
+    (void)snprintf(act->key, sizeof act->key, "retry-%s", retry->salt);
+    wf_pack(&word.base, &act->payload);
+}
+
+static void done(void *context, size_t index, const struct ctl_answer *answer)
+{
+    struct retry *retry = context;
+    (void)index;
+    retry->refused_acts += !answer->ok;
+}
+
+/* ---- what became of them ---- */
+
+struct outcome {
+    size_t again, left, underway, code_count;
+    struct {
+        char code[48];
+        size_t count;
+    } codes[CODES_MOST];
+    bool is_refusing; /* the relay refuses us */
+    char refusal[48];
+};
+
+static void count_code(struct outcome *outcome, const char *code)
+{
+    size_t i = 0;
+    while (i < outcome->code_count && strcmp(outcome->codes[i].code, code) != 0)
+        i++;
+    if (i == CODES_MOST)
+        i--;
+    else if (i == outcome->code_count)
+        (void)snprintf(outcome->codes[outcome->code_count++].code, sizeof outcome->codes[i].code,
+                       "%s", code);
+    outcome->codes[i].count++;
+}
+
+/* Finds the email or its replacement.  NULL means that it was sent. */
+static const json_t *find_now(const json_t *now, const char *id)
+{
+    const json_t *found = NULL, *row = NULL;
+    size_t i = 0;
+    json_array_foreach(now, i, row)
+    {
+        if (strcmp(ctl_text(row, "insteadOf"), id) == 0)
+            return row;
+        if (strcmp(ctl_text(row, "id"), id) == 0)
+            found = row;
     }
-    (void)fputs(
-        "endorsectl: mails list, mails retry or mails bounce; see endorsectl mails --help\n",
-        stderr);
-    return CTL_USAGE;
+    return found;
+}
+
+static void judge(struct outcome *outcome, const json_t *was, const json_t *is)
+{
+    const char *state = is ? ctl_text(is, "state") : "";
+    if (!is) {
+        outcome->left++;
+    } else if (ctl_mails_is_failed(state) &&
+               (strcmp(ctl_text(is, "id"), ctl_text(was, "id")) != 0 ||
+                ctl_number(is, "attempt") > ctl_number(was, "attempt"))) {
+        count_code(outcome, ctl_text(is, "code")[0] ? ctl_text(is, "code") : state);
+    } else {
+        outcome->underway++;
+        outcome->is_refusing |= strcmp(state, "refused-us") == 0;
+        if (strcmp(state, "refused-us") == 0)
+            (void)snprintf(outcome->refusal, sizeof outcome->refusal, "%s", ctl_text(is, "code"));
+    }
+}
+
+static int look(struct ctl *ctl, const struct retry *retry, struct outcome *outcome,
+                struct wf_error *error)
+{
+    const struct mails_wanted all = {0};
+    json_t *now = json_array();
+    int result = ctl_mails_read(ctl, &all, now, error);
+    size_t i = 0;
+    const json_t *was = NULL;
+    *outcome = (struct outcome){.again = json_array_size(retry->rows)};
+    if (!result)
+        json_array_foreach(retry->rows, i, was)
+            judge(outcome, was, find_now(now, ctl_text(was, "id")));
+    json_decref(now);
+    return result;
+}
+
+static void say(const struct ctl *ctl, const struct outcome *outcome)
+{
+    if (ctl->json) {
+        json_t *codes = json_array();
+        for (size_t i = 0; i < outcome->code_count; i++)
+            (void)json_array_append_new(codes,
+                                        json_pack("{s:s,s:I}", "code", outcome->codes[i].code,
+                                                  "count", (json_int_t)outcome->codes[i].count));
+        ctl_json_new(json_pack("{s:I,s:I,s:I,s:o}", "sentAgain", (json_int_t)outcome->again, "left",
+                               (json_int_t)outcome->left, "waiting", (json_int_t)outcome->underway,
+                               "refused", codes));
+        return;
+    }
+    (void)printf("%zu retried, %zu sent", outcome->again, outcome->left);
+    for (size_t i = 0; i < outcome->code_count; i++)
+        (void)printf(", %zu refused: %s", outcome->codes[i].count, outcome->codes[i].code);
+    if (outcome->underway)
+        (void)printf(", %zu %s", outcome->underway,
+                     outcome->is_refusing ? "waiting" : "on the way");
+    (void)puts("");
+    if (outcome->is_refusing)
+        (void)printf("The mail server refuses our emails (%s). Check smtp_url, its login, and "
+                     "mail_from. They will then be sent automatically.\n",
+                     outcome->refusal);
+}
+
+static int follow(struct ctl *ctl, const struct retry *retry, struct outcome *outcome,
+                  struct wf_error *error)
+{
+    static const struct timespec pause = {.tv_nsec = 300 * 1000 * 1000};
+    const time_t until = time(NULL) + PATIENCE_S;
+    size_t told = 0;
+    for (;;) {
+        if (look(ctl, retry, outcome, error) < 0)
+            return -1;
+        /* A relay that refuses us is retried only after minutes, so do not wait for it. */
+        if (!outcome->underway || outcome->is_refusing || time(NULL) >= until)
+            return 0;
+        size_t settled = outcome->again - outcome->underway;
+        if (!ctl->json && settled >= told + 100) {
+            (void)printf("%zu of %zu ...\n", settled, outcome->again);
+            told = settled;
+        }
+        (void)nanosleep(&pause, NULL);
+    }
+}
+
+/* ---- which ones ---- */
+
+static bool is_named(const char *id, int argc, char **argv)
+{
+    for (int i = 0; i < argc; i++) {
+        if (strcmp(argv[i], id) == 0)
+            return true;
+    }
+    return argc == 0;
+}
+
+/* Skips emails that are scheduled for later or are waiting for the program that requested them. */
+static json_t *choose(const json_t *rows, int argc, char **argv)
+{
+    json_t *chosen = json_array();
+    size_t i = 0;
+    json_t *row = NULL;
+    json_array_foreach(rows, i, row)
+    {
+        const char *state = ctl_text(row, "state");
+        bool can = ctl_mails_is_failed(state) || strcmp(state, "waiting") == 0 ||
+                   strcmp(state, "refused-us") == 0;
+        if (can && is_named(ctl_text(row, "id"), argc, argv))
+            (void)json_array_append(chosen, row);
+    }
+    return chosen;
+}
+
+static int send_again(struct ctl *ctl, const json_t *rows, int argc, char **argv, bool all,
+                      struct wf_error *error)
+{
+    struct retry retry = {.rows = choose(rows, argc, argv)};
+    struct outcome outcome = {0};
+    if (argc > 0 && json_array_size(retry.rows) < (size_t)argc) {
+        json_decref(retry.rows);
+        return wf_fail(
+            error, WF_NOT_FOUND,
+            "One of these emails was already sent or does not exist. See `endorsectl mails list`.");
+    }
+    json_t *weeks = json_array();
+    retry.salt = ctl_random_key();
+    int result = all ? ctl_mails_desk(ctl, true, weeks, error) : 0;
+    if (!result)
+        result = ctl_act_all(ctl, json_array_size(retry.rows), make, done, &retry, error);
+    if (!result)
+        result = follow(ctl, &retry, &outcome, error);
+    if (!result) {
+        say(ctl, &outcome);
+        if (json_array_size(weeks) && !ctl->json)
+            (void)puts("The emails to exam readers were also sent again.");
+    }
+    json_decref(weeks);
+    json_decref(retry.rows);
+    return result ? -1 : outcome.code_count > 0 || outcome.is_refusing;
+}
+
+int ctl_mails_retry(struct ctl *ctl, int argc, char **argv)
+{
+    struct wf_error error = {0};
+    struct mails_wanted wanted;
+    bool all = ctl_option(&argc, argv, "--all", false) != NULL;
+    bool is_good = ctl_mails_wanted(&argc, argv, &wanted);
+    bool is_filter = wanted.association || wanted.since_ms || wanted.only_failed;
+    if (!is_good || all + is_filter + (argc > 0) != 1)
+        return ctl_usage(ctl);
+    json_t *rows = json_array();
+    int result = ctl_mails_read(ctl, &wanted, rows, &error);
+    if (!result)
+        result = send_again(ctl, rows, argc, argv, all, &error);
+    json_decref(rows);
+    return result < 0 ? ctl_complain(&error) : result ? CTL_NO : CTL_OK;
 }

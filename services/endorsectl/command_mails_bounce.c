@@ -1,6 +1,6 @@
-/* endorsectl mails bounce: one message from standard input, as a relay's alias pipes it in.  Exit code 75 asks the relay to
- * come again, 1 leaves the message to its postmaster. */
-#include "command_mails.h"
+/* endorsectl mails bounce: reads one message that a relay's alias pipes in.  Exit code 75 asks the relay to
+ * retry; 1 leaves the message to its postmaster. */
+#include "ctl.h"
 #include "wf_mail_return.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* To its end, so that the relay is not left with a broken pipe; kept is what can matter. */
+/* Reads to the end, so that the relay gets no broken pipe, but keeps only the beginning. */
 static void read_message(struct wf_buffer *message)
 {
     char piece[16384];
@@ -30,10 +30,8 @@ static int tell(struct ctl *ctl, struct wf_mail_return *found)
     if (ctl_ask(ctl, WF_MESSAGE_MAIL_RETURNED, to, 0, found->id, &payload.base, &answer, &error) <
         0)
         return ctl_complain(&error);
-    if (!answer.ok) {
-        (void)fprintf(stderr, "endorsectl: %s\n", answer.text);
-        return CTL_NO;
-    }
+    if (!answer.ok)
+        return ctl_refuse(CTL_NO, answer.text);
     (void)snprintf(said, sizeof said, "Letter %s came back: %s.", found->id, found->detail);
     return ctl_done(ctl, said);
 }
@@ -43,17 +41,14 @@ int ctl_mails_bounce(struct ctl *ctl, int argc, char **argv)
     struct wf_buffer message = {0};
     struct wf_mail_return found;
     (void)argv;
-    if (argc != 0) {
-        (void)fputs("endorsectl: mails bounce <MESSAGE\n", stderr);
-        return CTL_USAGE;
-    }
+    if (argc != 0)
+        return ctl_usage(ctl);
     read_message(&message);
     wf_mail_return_read(wf_buffer_bytes(&message), &found);
     wf_buffer_fini(&message);
     if (found.kind == WF_MAIL_RETURN_FAILED)
         return tell(ctl, &found);
     if (found.kind == WF_MAIL_RETURN_NO_NEWS)
-        return ctl_done(ctl, "Nothing came back for good.");
-    (void)fputs("endorsectl: this message is no report that names one of our letters\n", stderr);
-    return CTL_NO;
+        return ctl_done(ctl, "This message does not report a permanent failure.");
+    return ctl_refuse(CTL_NO, "This message has no report about one of our emails.");
 }

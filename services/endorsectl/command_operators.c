@@ -28,26 +28,27 @@ static int read_roles(const char *list, Endorse__V1__OperatorPut *put, struct wf
             role++;
         if (role > ROLES || put->n_roles == ROLES)
             return wf_fail(error, WF_CONFIG,
-                           "--role takes coordinator, redactor, auditor, operations, not '%s'",
+                           "There is no role \"%s\". The roles are coordinator, redactor, auditor, "
+                           "and operations.",
                            name);
         put->roles[put->n_roles++] = (Endorse__V1__OperatorRole)role;
     }
     return 0;
 }
 
-/* Before anything is sent: a key that could not be kept must not be anybody's. */
+/* Called before the operator is added, so that no one is registered with a key that was not saved. */
 static int write_key(const char *path, const uint8_t *secret, struct wf_error *error)
 {
     char hex[2 * WF_OPERATOR_SECRET + 1];
     int file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     if (file < 0)
         return wf_fail(error, WF_CONFIG,
-                       "cannot make %s: it is there already, or not yours to make", path);
+                       "Cannot create %s. It already exists, or you do not have permission.", path);
     (void)sodium_bin2hex(hex, sizeof hex, secret, WF_OPERATOR_SECRET);
     int written = dprintf(file, "secret %s\n", hex);
     sodium_memzero(hex, sizeof hex);
     (void)close(file);
-    return written > 0 ? 0 : wf_fail(error, WF_AGAIN, "cannot write %s", path);
+    return written > 0 ? 0 : wf_fail(error, WF_AGAIN, "Cannot write %s.", path);
 }
 
 static int keep_key(const struct ctl *ctl, const char *id, const uint8_t *secret,
@@ -58,7 +59,7 @@ static int keep_key(const struct ctl *ctl, const char *id, const uint8_t *secret
     return write_key(path, secret, error);
 }
 
-/* An operator's own key, made where only the operator is: whoever adds the operator never has it. */
+/* Operators can make their own key, so that the person who adds them never sees it. */
 static int make_key(const struct ctl *ctl, const char *path, struct wf_error *error)
 {
     uint8_t public_key[WF_OPERATOR_PUBLIC], secret_key[WF_OPERATOR_SECRET];
@@ -79,7 +80,7 @@ static int read_public(const char *hex, uint8_t public_key[static WF_OPERATOR_PU
     if (sodium_hex2bin(public_key, WF_OPERATOR_PUBLIC, hex, strlen(hex), NULL, &length, NULL) ||
         length != WF_OPERATOR_PUBLIC)
         return wf_fail(error, WF_CONFIG,
-                       "--public takes the 64 digits that `operators key FILE` printed");
+                       "After --public, give the 64 digits that `operators key FILE` printed.");
     return 0;
 }
 
@@ -90,18 +91,11 @@ static void drop_key(const struct ctl *ctl, const char *id)
     (void)unlink(path);
 }
 
-static void address_of(const char *id, char to[static WF_ADDRESS_MAX + 1])
-{
-    struct wf_address address = wf_address_make(WF_INTAKE, "operator", id);
-    wf_address_format(&address, to);
-}
-
 static int send_put(struct ctl *ctl, const char *id, bool first, const struct ctl_operator *who,
                     Endorse__V1__OperatorPut *put, struct wf_error *error)
 {
-    char to[WF_ADDRESS_MAX + 1];
-    address_of(id, to);
-    return first ? ctl_operator_send(ctl, WF_MESSAGE_OPERATOR_PUT, to, &put->base, error)
+    const char *to = ctl_address(WF_INTAKE, "operator", id);
+    return first ? ctl_send(ctl, WF_MESSAGE_OPERATOR_PUT, to, &put->base, error)
                  : ctl_operator_act(ctl, who, WF_MESSAGE_OPERATOR_PUT, to, &put->base, error);
 }
 
@@ -118,9 +112,7 @@ static int add(struct ctl *ctl, const char *id, int argc, char **argv, struct wf
     const char *own = ctl_option(&argc, argv, "--public", true);
     bool first = ctl_option(&argc, argv, "--first", false) != NULL;
     if (!list)
-        return wf_fail(error, WF_CONFIG,
-                       "operators add ID --role coordinator,redactor,auditor,operations "
-                       "[--person ID] [--public KEY] --as OPERATOR (or --first)");
+        return ctl_usage(ctl);
     put.roles = roles;
     if (read_roles(list, &put, error) < 0 ||
         (!first && ctl_operator_option(ctl, &argc, argv, &who, error) < 0))
@@ -137,12 +129,12 @@ static int add(struct ctl *ctl, const char *id, int argc, char **argv, struct wf
             drop_key(ctl, id);
         result = -1;
     }
-    (void)snprintf(said, sizeof said,
-                   "Operator %s may act; the key is %s/secrets/operator-%s.key: hand it over and "
-                   "delete it here.",
-                   id, ctl->state_dir, id);
+    (void)snprintf(
+        said, sizeof said,
+        "Operator %s is added. Give them the key %s/secrets/operator-%s.key, then delete it here.",
+        id, ctl->state_dir, id);
     if (own)
-        (void)snprintf(said, sizeof said, "Operator %s may act, with the own key.", id);
+        (void)snprintf(said, sizeof said, "Operator %s is added with their own key.", id);
     return result == 0 ? ctl_done(ctl, said) : result;
 }
 
@@ -152,24 +144,22 @@ static int revoke_operator(struct ctl *ctl, const char *id, int argc, char **arg
     Endorse__V1__OperatorRevoke message = ENDORSE__V1__OPERATOR_REVOKE__INIT;
     struct ctl_operator who;
     char said[120];
-    char to[WF_ADDRESS_MAX + 1];
     const char *reason = ctl_option(&argc, argv, "--reason", true);
     if (!reason)
-        return wf_fail(error, WF_CONFIG, "operators revoke ID --reason TEXT --as OPERATOR");
+        return ctl_usage(ctl);
     message.reason = (char *)(uintptr_t)reason;
-    address_of(id, to);
+    const char *to = ctl_address(WF_INTAKE, "operator", id);
     if (ctl_operator_option(ctl, &argc, argv, &who, error) < 0 ||
         ctl_operator_act(ctl, &who, WF_MESSAGE_OPERATOR_REVOKE, to, &message.base, error) < 0)
         return -1;
-    (void)snprintf(said, sizeof said, "Operator %s may act no longer.", id);
+    (void)snprintf(said, sizeof said, "Operator %s no longer has access.", id);
     return ctl_done(ctl, said);
 }
 
-static void add_rows(json_t *rows, struct wf_bytes payload)
+static void add_rows(json_t *rows, const void *answer)
 {
-    Endorse__V1__OperatorPage *page =
-        endorse__v1__operator_page__unpack(NULL, payload.length, payload.data);
-    for (size_t i = 0; page && i < page->n_operators; i++) {
+    const Endorse__V1__OperatorPage *page = answer;
+    for (size_t i = 0; i < page->n_operators; i++) {
         const Endorse__V1__OperatorRow *row = page->operators[i];
         char roles[120] = "";
         for (size_t k = 0; k < row->n_roles; k++) {
@@ -181,8 +171,6 @@ static void add_rows(json_t *rows, struct wf_bytes payload)
                                                     roles, "person", row->person_id, "revoked",
                                                     (int)row->revoked));
     }
-    if (page)
-        endorse__v1__operator_page__free_unpacked(page, NULL);
 }
 
 static int list_all(struct ctl *ctl, struct wf_error *error)
@@ -190,19 +178,13 @@ static int list_all(struct ctl *ctl, struct wf_error *error)
     static const char *const columns[] = {"id",     "operator", "roles",   "roles", "person",
                                           "person", "revoked",  "revoked", NULL};
     Endorse__V1__OperatorList question = ENDORSE__V1__OPERATOR_LIST__INIT;
-    struct ctl_answer answer;
     json_t *rows = json_array();
-    int result = 0;
-    for (unsigned i = 0; result == 0 && i < ctl_instances(ctl, WF_INTAKE); i++) {
-        result = ctl_ask_instance(ctl, WF_MESSAGE_OPERATOR_LIST, WF_INTAKE, i, i, NULL,
-                                  &question.base, &answer, error);
-        if (result == 0)
-            add_rows(rows, answer.payload);
-    }
+    int result = ctl_query_each(ctl, WF_MESSAGE_OPERATOR_LIST, WF_INTAKE, &question.base,
+                                &endorse__v1__operator_page__descriptor, add_rows, rows, error);
     if (result == 0)
         ctl_table(ctl, rows,
-                  "No operator yet.  endorsectl operators add ID --role coordinator --first makes "
-                  "one.",
+                  "There are no operators yet. Add one with `endorsectl operators add ID --role "
+                  "coordinator --first`.",
                   columns);
     json_decref(rows);
     return result;
@@ -214,8 +196,6 @@ int ctl_operators(struct ctl *ctl, int argc, char **argv)
     const char *what = argc > 0 ? argv[0] : "list";
     const char *id = argc > 1 ? argv[1] : "";
     int result = -1;
-    if (sodium_init() < 0)
-        return CTL_NO;
     if (strcmp(what, "key") == 0 && argc == 2)
         return make_key(ctl, id, &error) < 0 ? ctl_complain(&error) : CTL_OK;
     if (ctl_installation_read(ctl, &error) < 0)
@@ -223,13 +203,12 @@ int ctl_operators(struct ctl *ctl, int argc, char **argv)
     if (strcmp(what, "list") == 0)
         result = list_all(ctl, &error);
     else if (!wf_id_is_valid(id) || strlen(id) > WF_OPERATOR_ID_MAX)
-        (void)wf_fail(&error, WF_CONFIG, "operators add|revoke takes the operator's id first");
+        return ctl_usage(ctl);
     else if (strcmp(what, "add") == 0)
         result = add(ctl, id, argc - 2, argv + 2, &error);
     else if (strcmp(what, "revoke") == 0)
         result = revoke_operator(ctl, id, argc - 2, argv + 2, &error);
     else
-        (void)wf_fail(&error, WF_CONFIG, "operators takes key, add, list or revoke, not '%s'",
-                      what);
+        return ctl_usage(ctl);
     return result < 0 ? ctl_complain(&error) : result;
 }

@@ -1,22 +1,19 @@
-/* endorsectl ops: the way to operations' pages. */
+/* endorsectl ops link: a sign-in link for the operations page. */
 #include "ctl_installation.h"
+#include "ctl_rows.h"
 
 #include "wf_ops_pass.h"
 
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 
 static int make_link(struct ctl *ctl, char *link, size_t size, struct wf_error *error)
 {
     char token[200], pass[WF_OPS_PASS_TEXT];
-    struct timespec now;
     if (ctl_installation_read(ctl, error) ||
         ctl_secret_line(ctl, "endorsectl.secrets", "ops-token", token, sizeof token, error))
         return -1;
-    (void)clock_gettime(CLOCK_REALTIME, &now);
-    wf_ops_pass_make(token, WF_OPS_LINK, (wf_time)now.tv_sec * WF_SECOND + now.tv_nsec / 1000000,
-                     pass);
+    wf_ops_pass_make(token, WF_OPS_LINK, ctl_wall_clock(), pass);
     const char *url = ctl_installation_text(ctl, "url");
     (void)snprintf(link, size, "%s" WF_OPS_LINK_PATH "%s",
                    *url ? url : ctl_installation_text(ctl, "http"), pass);
@@ -27,16 +24,12 @@ int ctl_ops(struct ctl *ctl, int argc, char **argv)
 {
     char link[600];
     struct wf_error error = {0};
-    if (argc != 1 || strcmp(argv[0], "link") != 0) {
-        (void)fputs("endorsectl: ops takes the word link\n", stderr);
-        return CTL_USAGE;
-    }
+    if (argc != 1 || strcmp(argv[0], "link") != 0)
+        return ctl_usage(ctl);
     if (make_link(ctl, link, sizeof link, &error))
         return ctl_complain(&error);
     if (ctl->json) {
-        json_t *object = json_pack("{s:s}", "link", link);
-        ctl_json(object);
-        json_decref(object);
+        ctl_json_new(json_pack("{s:s}", "link", link));
     } else {
         (void)printf("%s\n", link);
     }

@@ -1,6 +1,6 @@
-/* endorsectl portals: who may publish.  A portal has CURVE keys (ZeroMQ door) and bearer tokens (HTTP door), two
- * of each at most, so that they can be rotated; both are shown once and kept only as public key and hash. */
-#include "command_portals.h"
+/* endorsectl portals: who may publish.  A portal has up to two CURVE keys (ZeroMQ) and two bearer tokens (HTTP), so
+ * that it can rotate them.  They are shown once; intake stores only the public key and the hash of the token. */
+#include "ctl.h"
 #include "ctl_installation.h"
 
 #include "wf_webhook.h"
@@ -15,6 +15,181 @@
 #include <string.h>
 #include <unistd.h>
 
+/* The first outcome that a webhook did not get, as a number; null where it got everything, or there is none. */
+static json_t *undelivered_from(const Endorse__V1__PortalRow *row)
+{
+    bool behind = row->webhook_url[0] && row->delivered < row->outcomes;
+    return behind ? json_integer((json_int_t)row->delivered + 1) : json_null();
+}
+
+static json_t *row_json(const Endorse__V1__PortalRow *row)
+{
+    json_t *associations = json_array();
+    for (size_t i = 0; i < row->n_associations; i++)
+        (void)json_array_append_new(associations, json_string(row->associations[i]));
+    return json_pack(
+        "{s:s,s:o,s:i,s:i,s:s,s:b,s:b,s:I,s:I,s:b,s:o,s:s,s:i,s:I}", "id", row->id, "associations",
+        associations, "keys", (int)row->keys, "tokens", (int)row->tokens, "webhook",
+        row->webhook_url, "webhook_off", (int)row->webhook_off, "revoked", (int)row->revoked,
+        "outcomes", (json_int_t)row->outcomes, "delivered", (json_int_t)row->delivered,
+        "reads_ratings", (int)row->reads_ratings, "undelivered_from", undelivered_from(row),
+        "webhook_answer", row->webhook_answer, "webhook_secret", (int)row->webhook_secret,
+        "former_secret_until_ms", (json_int_t)row->former_secret_until_ms);
+}
+
+static void add_rows(json_t *rows, const void *answer)
+{
+    const Endorse__V1__PortalPage *page = answer;
+    for (size_t i = 0; i < page->n_portals; i++)
+        (void)json_array_append_new(rows, row_json(page->portals[i]));
+}
+
+static int portals_collect(struct ctl *ctl, json_t *rows, struct wf_error *error)
+{
+    Endorse__V1__PortalList question = ENDORSE__V1__PORTAL_LIST__INIT;
+    return ctl_query_each(ctl, WF_MESSAGE_PORTAL_LIST, WF_INTAKE, &question.base,
+                          &endorse__v1__portal_page__descriptor, add_rows, rows, error);
+}
+
+/* Sets *row to a new reference, or leaves it if there is no such portal. */
+static int portals_find(struct ctl *ctl, const char *portal, json_t **row, struct wf_error *error)
+{
+    json_t *rows = json_array();
+    json_t *each = NULL;
+    size_t i = 0;
+    int result = portals_collect(ctl, rows, error);
+    json_array_foreach(rows, i, each)
+    {
+        if (strcmp(ctl_text(each, "id"), portal) == 0)
+            *row = json_incref(each);
+    }
+    json_decref(rows);
+    return result;
+}
+
+static int portals_list(struct ctl *ctl, struct wf_error *error)
+{
+    static const char *const columns[] = {"id",
+                                          "portal",
+                                          "keys",
+                                          "keys",
+                                          "tokens",
+                                          "tokens",
+                                          "outcomes",
+                                          "outcomes",
+                                          "delivered",
+                                          "delivered",
+                                          "undelivered_from",
+                                          "not delivered from",
+                                          "revoked",
+                                          "revoked",
+                                          "reads_ratings",
+                                          "reads ratings",
+                                          "webhook",
+                                          "webhook",
+                                          "webhook_off",
+                                          "given up",
+                                          NULL};
+    json_t *rows = json_array();
+    int result = portals_collect(ctl, rows, error);
+    if (!result)
+        ctl_table(ctl, rows,
+                  "There are no portals yet. Add one with `endorsectl portals add ID "
+                  "--associations MassAIMH`.",
+                  columns);
+    json_decref(rows);
+    return result;
+}
+
+/* ---- one portal ---- */
+
+/* Asks the courier for the state of the portal's webhook; an empty object if it has none. */
+static int ask_endpoint(struct ctl *ctl, const char *portal, json_t **endpoint,
+                        struct wf_error *error)
+{
+    Endorse__V1__Show question = ENDORSE__V1__SHOW__INIT;
+    struct ctl_answer answer;
+    char name[WF_ADDRESS_MAX + 1];
+    const char *to = ctl_address(WF_COURIER, "endpoint", portal);
+    (void)snprintf(name, sizeof name, "endpoint/%s", portal);
+    question.id = name;
+    question.limit = 1;
+    if (ctl_ask(ctl, WF_MESSAGE_SHOW, to, 0, NULL, &question.base, &answer, error) < 0)
+        return -1;
+    const Endorse__V1__Story *story =
+        ctl_unpack(ctl, &answer, &endorse__v1__story__descriptor, NULL);
+    *endpoint = story ? json_loads(story->state_json, 0, NULL) : NULL;
+    if (!*endpoint)
+        *endpoint = json_object();
+    return 0;
+}
+
+static void print_webhook(const json_t *row, const json_t *endpoint)
+{
+    const char *portal = ctl_text(row, "id");
+    json_int_t from = ctl_number(row, "undelivered_from"), last = ctl_number(row, "outcomes");
+    if (!ctl_text(row, "webhook")[0]) {
+        (void)puts(ctl_is(row, "revoked")
+                       ? "  webhook       none"
+                       : "  webhook       none; the portal reads GET /v1/outcomes");
+        return;
+    }
+    (void)printf("  webhook       %s\n", ctl_text(row, "webhook"));
+    if (!from)
+        (void)puts("  delivered     everything");
+    else if (from == last)
+        (void)printf("  NOT delivered outcome %lld\n", (long long)last);
+    else
+        (void)printf("  NOT delivered outcomes %lld to %lld\n", (long long)from, (long long)last);
+    if (ctl_is(row, "webhook_off"))
+        (void)printf("  given up      The last answer was \"%s\". Fix the cause, then run:\n       "
+                     "         endorsectl portals push %s --from %lld\n",
+                     ctl_text(row, "webhook_answer"), portal, (long long)from);
+    else if (ctl_number(endpoint, "failures"))
+        (void)printf("  failing       since %s: \"%s\"; next attempt at %s\n",
+                     ctl_moment(ctl_number(endpoint, "failingSinceMs")),
+                     ctl_text(endpoint, "detail"), ctl_moment(ctl_number(endpoint, "dueMs")));
+    if (ctl_number(row, "former_secret_until_ms"))
+        (void)printf("  signed with   its newest secret, and the one before until %s\n",
+                     ctl_moment(ctl_number(row, "former_secret_until_ms")));
+}
+
+static void print_portal(const json_t *row, const json_t *endpoint)
+{
+    size_t i = 0;
+    const json_t *association = NULL;
+    (void)printf("Portal %s%s\n  associations  ", ctl_text(row, "id"),
+                 ctl_is(row, "revoked") ? " (revoked)" : "");
+    json_array_foreach(json_object_get(row, "associations"), i, association)(void)
+        printf("%s%s", i ? ", " : "", json_string_value(association));
+    (void)printf("\n  keys          %lld for ZeroMQ, %lld for HTTP\n  outcomes      %lld\n",
+                 (long long)ctl_number(row, "keys"), (long long)ctl_number(row, "tokens"),
+                 (long long)ctl_number(row, "outcomes"));
+    print_webhook(row, endpoint);
+}
+
+static int portals_show(struct ctl *ctl, const char *portal, struct wf_error *error)
+{
+    json_t *row = NULL, *endpoint = NULL;
+    if (portals_find(ctl, portal, &row, error))
+        return -1;
+    if (!row)
+        return wf_fail(error, WF_NOT_FOUND, "There is no portal %s. See `endorsectl portals list`.",
+                       portal);
+    int result = ask_endpoint(ctl, portal, &endpoint, error);
+    if (!result && ctl->json) {
+        (void)json_object_set(row, "endpoint", endpoint);
+        ctl_json(row);
+    } else if (!result) {
+        print_portal(row, endpoint);
+    }
+    json_decref(endpoint);
+    json_decref(row);
+    return result;
+}
+
+/* ---- keys and tokens ---- */
+
 enum { TOKEN_BYTES = 32, LIST_MAX = 40, TOKEN_TEXT = WF_ID_MAX + 48 };
 
 struct fresh_keys {
@@ -24,11 +199,6 @@ struct fresh_keys {
     uint8_t token_hash[crypto_hash_sha256_BYTES];
     char webhook_secret[WF_WEBHOOK_SECRET_TEXT]; /* not fresh: derived from its number */
 };
-
-static json_int_t number_of(const json_t *row, const char *name)
-{
-    return json_integer_value(json_object_get(row, name));
-}
 
 static void make_keys(const char *portal, const char *own_public_key, struct fresh_keys *keys)
 {
@@ -46,7 +216,7 @@ static void make_keys(const char *portal, const char *own_public_key, struct fre
     crypto_hash_sha256(keys->token_hash, (const uint8_t *)keys->token, strlen(keys->token));
 }
 
-/* Of the secret that the portal has now; *row is the portal's, a new reference. */
+/* Derives the portal's current webhook secret.  *row gets a new reference to the portal's row. */
 static int find_webhook_secret(struct ctl *ctl, const char *portal,
                                char secret[static WF_WEBHOOK_SECRET_TEXT], json_t **row,
                                struct wf_error *error)
@@ -60,13 +230,14 @@ static int find_webhook_secret(struct ctl *ctl, const char *portal,
         return -1;
     if (sodium_hex2bin(key, sizeof key, text, strlen(text), NULL, &length, NULL) != 0 ||
         length != sizeof key)
-        return wf_fail(error, WF_CONFIG, "webhook-key in endorsectl.secrets is no key");
-    wf_webhook_secret(key, portal, (uint32_t)number_of(*row, "webhook_secret"), secret);
+        return wf_fail(error, WF_CONFIG,
+                       "The webhook-key in endorsectl.secrets is not a valid key.");
+    wf_webhook_secret(key, portal, (uint32_t)ctl_number(*row, "webhook_secret"), secret);
     sodium_memzero(key, sizeof key);
     return 0;
 }
 
-/* The secret key of a portal that lives beside us, so that `publish --portal ID` finds it. */
+/* Saves a secret key that was made here, so that `publish --portal ID` can use it. */
 static int keep_secret_key(const struct ctl *ctl, const char *portal, const struct fresh_keys *keys,
                            struct wf_error *error)
 {
@@ -77,22 +248,20 @@ static int keep_secret_key(const struct ctl *ctl, const char *portal, const stru
     int file = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
     if (file < 0)
         return wf_fail(error, WF_CONFIG,
-                       "cannot write %s: run this as the user who started deploy/run", path);
+                       "Cannot write %s. Run this as the user who started deploy/run.", path);
     int written = dprintf(file, "secret %s\ntoken %s\n", keys->secret_key, keys->token);
     (void)close(file);
-    return written > 0 ? 0 : wf_fail(error, WF_AGAIN, "cannot write %s", path);
+    return written > 0 ? 0 : wf_fail(error, WF_AGAIN, "Cannot write %s.", path);
 }
 
 static int show_keys(const struct ctl *ctl, const char *portal, const struct fresh_keys *keys)
 {
     if (ctl->json) {
-        json_t *value = json_pack("{s:s,s:s,s:s,s:s,s:s,s:s,s:s}", "portal", portal, "token",
-                                  keys->token, "public_key", keys->public_key, "secret_key",
-                                  keys->secret_key, "door", ctl_installation_text(ctl, "door"),
-                                  "door_public_key", ctl_installation_text(ctl, "door_public"),
-                                  "webhook_secret", keys->webhook_secret);
-        ctl_json(value);
-        json_decref(value);
+        ctl_json_new(json_pack("{s:s,s:s,s:s,s:s,s:s,s:s,s:s}", "portal", portal, "token",
+                               keys->token, "public_key", keys->public_key, "secret_key",
+                               keys->secret_key, "door", ctl_installation_text(ctl, "door"),
+                               "door_public_key", ctl_installation_text(ctl, "door_public"),
+                               "webhook_secret", keys->webhook_secret));
         return CTL_OK;
     }
     (void)printf("Portal %s may publish.  These are shown once:\n"
@@ -119,23 +288,10 @@ static unsigned split(char *list, char **parts)
 static int act(struct ctl *ctl, enum wf_message message, const char *portal,
                const ProtobufCMessage *payload, struct wf_error *error)
 {
-    char to[WF_ADDRESS_MAX + 1];
-    char key[48];
-    uint8_t random[16];
-    struct ctl_answer answer;
-    struct wf_address address = wf_address_make(WF_INTAKE, "portal", portal);
-    wf_address_format(&address, to);
-    randombytes_buf(random, sizeof random);
-    sodium_bin2hex(key, sizeof key, random, sizeof random);
-    if (ctl_ask(ctl, message, to, 0, key, payload, &answer, error) < 0)
-        return -1;
-    if (answer.ok)
-        return 0;
-    return wf_fail(error, WF_INVALID, "%s%s%s", answer.text, answer.reason[0] ? " - " : "",
-                   answer.reason);
+    return ctl_send(ctl, message, ctl_address(WF_INTAKE, "portal", portal), payload, error);
 }
 
-/* ---- changing one that is there: what is not named stays ---- */
+/* ---- changing a portal ---- */
 
 static int set_part(struct ctl *ctl, const char *portal, Endorse__V1__PortalPart part,
                     const char *value, struct wf_error *error)
@@ -157,7 +313,7 @@ static int set_part(struct ctl *ctl, const char *portal, Endorse__V1__PortalPart
     } else if (part == ENDORSE__V1__PORTAL_PART__PORTAL_RATINGS) {
         set.reads_ratings = strcmp(value, "yes") == 0;
         if (!set.reads_ratings && strcmp(value, "no") != 0)
-            return wf_fail(error, WF_CONFIG, "--ratings is yes or no");
+            return wf_fail(error, WF_CONFIG, "Write --ratings yes or --ratings no.");
     }
     return act(ctl, WF_MESSAGE_PORTAL_SET, portal, &set.base, error);
 }
@@ -193,24 +349,24 @@ static int make_changes(struct ctl *ctl, const char *portal, const struct change
     return 0;
 }
 
-/* What the webhook did not get follows by itself: how much that is should surprise nobody. */
+/* Undelivered outcomes follow automatically, so say how many to expect. */
 static void say_what_follows(const char *portal, const json_t *row)
 {
-    json_int_t from = number_of(row, "undelivered_from"), last = number_of(row, "outcomes");
+    json_int_t from = ctl_number(row, "undelivered_from"), last = ctl_number(row, "outcomes");
     if (from)
         (void)printf("Outcomes %lld to %lld were not delivered and follow now, in order.\n",
                      (long long)from, (long long)last);
     else
-        (void)printf("Outcomes from number %lld on are pushed; endorsectl portals push %s --from 1 "
-                     "sends earlier ones too.\n",
+        (void)printf("Outcomes from number %lld on are pushed to the webhook. For earlier ones, "
+                     "run `endorsectl portals push %s --from 1`.\n",
                      (long long)last + 1, portal);
 }
 
 static void say_secret(const char *secret, const json_t *row)
 {
-    (void)printf("Webhooks are signed with %s from now on, and with the secret before it until %s: "
-                 "change it in the portal by then.\n",
-                 secret, ctl_moment(number_of(row, "former_secret_until_ms")));
+    (void)printf("Webhooks are signed with %s from now on. The old secret also works until %s, so "
+                 "please update the portal by then.\n",
+                 secret, ctl_moment(ctl_number(row, "former_secret_until_ms")));
 }
 
 static int change(struct ctl *ctl, const char *portal, const struct changes *changes,
@@ -225,13 +381,12 @@ static int change(struct ctl *ctl, const char *portal, const struct changes *cha
     if (!result && ctl->json) {
         json_t *done = json_pack("{s:b}", "done", 1);
         if (changes->secret)
-            (void)json_object_set_new(done, "webhook_secret", json_string(secret));
-        ctl_json(done);
-        json_decref(done);
+            ctl_set_text(done, "webhook_secret", secret);
+        ctl_json_new(done);
     } else if (!result) {
-        (void)printf("Portal %s is changed. Everything you did not name stays as it was, also its "
-                     "token and keys.\n",
-                     portal);
+        (void)printf(
+            "Portal %s is updated. Its token, keys, and other settings have not changed.\n",
+            portal);
         if (changes->webhook && strcmp(changes->webhook, "none") != 0)
             say_what_follows(portal, row);
         if (changes->secret)
@@ -246,9 +401,7 @@ static int set(struct ctl *ctl, const char *portal, int argc, char **argv, struc
     struct changes changes = take_changes(&argc, argv);
     if (argc || !(changes.associations || changes.types || changes.webhook || changes.secret ||
                   changes.ratings))
-        return wf_fail(error, WF_CONFIG,
-                       "portals set ID [--associations A,B] [--allow TYPE-PREFIX,...|none] "
-                       "[--webhook URL|none] [--new-webhook-secret] [--ratings yes|no]");
+        return ctl_usage(ctl);
     return change(ctl, portal, &changes, error);
 }
 
@@ -259,14 +412,14 @@ static int push(struct ctl *ctl, const char *portal, int argc, char **argv, stru
     char *end = NULL;
     long long number = from ? strtoll(from, &end, 10) : 0;
     if (argc || number < 1 || *end)
-        return wf_fail(error, WF_CONFIG, "portals push ID --from NUMBER-OF-AN-OUTCOME");
+        return ctl_usage(ctl);
     set.part = ENDORSE__V1__PORTAL_PART__PORTAL_WEBHOOK_NEXT;
     set.webhook_next = (uint64_t)number;
     if (act(ctl, WF_MESSAGE_PORTAL_SET, portal, &set.base, error) < 0)
         return -1;
     return ctl_done(
         ctl,
-        "They are pushed from there on, in order; endorsectl portals show says how far it is.");
+        "The outcomes are being sent again, in order. Follow them with `endorsectl portals show`.");
 }
 
 static int put_new(struct ctl *ctl, const char *portal, const struct changes *asked,
@@ -303,21 +456,18 @@ static int add(struct ctl *ctl, const char *portal, int argc, char **argv, struc
     json_t *row = NULL;
     if (portals_find(ctl, portal, &row, error) < 0)
         return -1;
-    /* A revoked one begins anew, with new keys. */
-    bool there = row && !json_is_true(json_object_get(row, "revoked"));
+    /* A revoked portal starts over with new keys. */
+    bool there = row && !ctl_is(row, "revoked");
     json_decref(row);
     if (argc || changes.secret || changes.ratings ||
         !(changes.associations || (there && (changes.types || changes.webhook || public_key))))
-        return wf_fail(
-            error, WF_CONFIG,
-            "portals add ID --associations A,B [--allow TYPE-PREFIX,...] [--webhook URL] "
-            "[--public-key Z85]");
+        return ctl_usage(ctl);
     if (!there)
         return put_new(ctl, portal, &changes, public_key, error);
     if (public_key) /* new keys would cut off the program that runs with the old ones */
         return wf_fail(error, WF_CONFIG,
-                       "portal %s is there already: endorsectl portals rotate %s --public-key Z85 "
-                       "gives it another key",
+                       "Portal %s already exists. To change its key, run `endorsectl portals "
+                       "rotate %s --public-key Z85`.",
                        portal, portal);
     return change(ctl, portal, &changes, error);
 }
@@ -350,13 +500,12 @@ static int revoke_portal(struct ctl *ctl, const char *portal, int argc, char **a
     Endorse__V1__PortalRevoke change = ENDORSE__V1__PORTAL_REVOKE__INIT;
     const char *reason = ctl_option(&argc, argv, "--reason", true);
     if (!reason)
-        return wf_fail(error, WF_CONFIG, "portals revoke ID --reason TEXT");
+        return ctl_usage(ctl);
     change.reason = (char *)(uintptr_t)reason;
     if (act(ctl, WF_MESSAGE_PORTAL_REVOKE, portal, &change.base, error) < 0)
         return -1;
     if (!ctl->json)
-        (void)printf("Portal %s may publish no longer, and its webhook gets nothing more.\n",
-                     portal);
+        (void)printf("Portal %s can no longer publish events or receive webhooks.\n", portal);
     return CTL_OK;
 }
 
@@ -378,9 +527,7 @@ static int run(struct ctl *ctl, const char *what, const char *portal, int argc, 
         if (strcmp(what, acts[i].name) == 0 && wf_id_is_valid(portal))
             return acts[i].run(ctl, portal, argc - 2, argv + 2, error);
     }
-    return wf_fail(error, WF_CONFIG,
-                   "portals takes list, or one of show, add, set, push, rotate and revoke with the "
-                   "portal's id behind it");
+    return ctl_usage(ctl);
 }
 
 int ctl_portals(struct ctl *ctl, int argc, char **argv)
@@ -388,7 +535,7 @@ int ctl_portals(struct ctl *ctl, int argc, char **argv)
     struct wf_error error = {0};
     const char *what = argc > 0 ? argv[0] : "list";
     const char *portal = argc > 1 ? argv[1] : "";
-    if (sodium_init() < 0 || ctl_installation_read(ctl, &error) < 0)
+    if (ctl_installation_read(ctl, &error) < 0)
         return ctl_complain(&error);
     int result = run(ctl, what, portal, argc, argv, &error);
     return result < 0 ? ctl_complain(&error) : result;

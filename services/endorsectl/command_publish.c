@@ -1,7 +1,7 @@
-/* endorsectl publish and outcomes: a reference portal client over the ZeroMQ door.
+/* endorsectl publish and outcomes: a reference client for the ZeroMQ door.
  *
- * Keeps as many publishes unanswered as the door grants, sends again what was BUSY after the delay it was
- * told, and what got no answer at all after five seconds - the same id, so nothing happens twice. */
+ * It keeps as many events in flight as the door allows.  It resends a BUSY event after the given delay, and
+ * an unanswered one after five seconds.  The ID stays the same, so nothing is applied twice. */
 #include "ctl_installation.h"
 
 #include "wf_cloudevent.h"
@@ -12,7 +12,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <time.h>
 
 enum { WINDOW_MAX = 256, LINE_MAX_BYTES = 70000, ANSWER_MS = 5000, TRIES_MAX = 8 };
 
@@ -37,13 +36,6 @@ struct publisher {
     unsigned lines, counts[8];
     json_t *receipts;
 };
-
-static wf_time monotonic(void)
-{
-    struct timespec now;
-    (void)clock_gettime(CLOCK_MONOTONIC, &now);
-    return (wf_time)now.tv_sec * 1000 + now.tv_nsec / 1000000;
-}
 
 static const char *status_word(int status)
 {
@@ -93,7 +85,7 @@ static void send_flight(struct publisher *publisher, struct flight *flight)
     request.publish = &publish;
     bool sent = zmq_portal_send(publisher->portal, &request, &error) == 0;
     flight->tries += sent;
-    flight->again = monotonic() + (sent ? ANSWER_MS : 20);
+    flight->again = ctl_monotonic_ms() + (sent ? ANSWER_MS : 20);
 }
 
 static void take_receipt(struct publisher *publisher, uint64_t request,
@@ -105,7 +97,8 @@ static void take_receipt(struct publisher *publisher, uint64_t request,
             continue;
         bool busy = receipt->status == ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_BUSY;
         if (busy && flight->tries < TRIES_MAX) {
-            flight->again = monotonic() + (receipt->retry_after_ms ? receipt->retry_after_ms : 200);
+            flight->again =
+                ctl_monotonic_ms() + (receipt->retry_after_ms ? receipt->retry_after_ms : 200);
             return;
         }
         note(publisher, flight->id, (int)receipt->status, receipt->field, receipt->text,
@@ -133,17 +126,16 @@ static int take_reply(struct publisher *publisher, wf_time timeout, struct wf_er
 
 static int resend(struct publisher *publisher, struct wf_error *error)
 {
-    wf_time now = monotonic();
+    wf_time now = ctl_monotonic_ms();
     for (unsigned i = 0; i < WINDOW_MAX; i++) {
         struct flight *flight = &publisher->flights[i];
         if (!flight->request || flight->again > now)
             continue;
         if (flight->tries >= TRIES_MAX)
-            return wf_fail(
-                error, WF_AGAIN,
-                "the door does not answer; %u events have no receipt.  Publish the same file "
-                "again later: what was accepted is answered 'duplicate'",
-                publisher->flying);
+            return wf_fail(error, WF_AGAIN,
+                           "Intake does not answer. Events without a receipt: %u. Publish the same "
+                           "file again later; nothing will be applied twice.",
+                           publisher->flying);
         send_flight(publisher, flight);
     }
     return 0;
@@ -197,7 +189,7 @@ static int publish_all(struct publisher *publisher, FILE *in, struct wf_error *e
         if (more && publisher->flying < publisher->window) {
             more = fgets(line, sizeof line, in) != NULL;
             publisher->lines += more;
-            /* Some editors begin a file with a mark. */
+            /* A pipe may start with a byte order mark. */
             const char *text =
                 publisher->lines == 1 && strncmp(line, "\xef\xbb\xbf", 3) == 0 ? line + 3 : line;
             if (more && text[strspn(text, " \t\r\n")])
@@ -216,7 +208,7 @@ static int open_portal(struct ctl *ctl, const char *id, struct zmq_portal **port
     char file[96];
     char secret[ZMQ_PORTAL_KEY];
     if (!id || !wf_id_is_valid(id))
-        return wf_fail(error, WF_CONFIG, "say which portal with --portal ID");
+        return wf_fail(error, WF_CONFIG, "Name the portal with --portal ID.");
     (void)snprintf(file, sizeof file, "portal-%s.key", id);
     if (ctl_installation_read(ctl, error) < 0 ||
         ctl_secret_line(ctl, file, "secret", secret, sizeof secret, error) < 0)
@@ -241,7 +233,7 @@ static int say_hello(struct publisher *publisher, struct wf_error *error)
     }
     return publisher->window
                ? 0
-               : wf_fail(error, WF_AGAIN, "the door did not answer; is endorse-intake running?");
+               : wf_fail(error, WF_AGAIN, "Intake does not answer. Is endorse-intake running?");
 }
 
 /* A saved file is converted to UTF-8 in `text`.  Pipes, and files that cannot be converted whole (too large, or
@@ -264,16 +256,12 @@ int ctl_publish(struct ctl *ctl, int argc, char **argv)
     static struct publisher publisher;
     struct wf_error error = {0};
     const char *id = ctl_option(&argc, argv, "--portal", true);
-    if (argc != 1) {
-        (void)fputs("endorsectl: publish takes one file of CloudEvents, one a line, or - for "
-                    "standard input\n",
-                    stderr);
-        return CTL_USAGE;
-    }
+    if (argc != 1)
+        return ctl_usage(ctl);
     struct wf_buffer text = {0};
     FILE *in = open_events(argv[0], &text);
     if (!in) {
-        (void)fprintf(stderr, "endorsectl: cannot read %s\n", argv[0]);
+        (void)fprintf(stderr, "endorsectl: Cannot read %s.\n", argv[0]);
         return CTL_USAGE;
     }
     publisher = (struct publisher){.ctl = ctl, .receipts = json_array()};
@@ -320,8 +308,8 @@ static void add_outcomes(json_t *rows, const Endorse__V1__OutcomesPage *page)
 
 int ctl_outcomes(struct ctl *ctl, int argc, char **argv)
 {
-    static const char *const columns[] = {"sequence", "#",       "time",   "time",  "type", "type",
-                                          "subject",  "subject", "number", "of it", NULL};
+    static const char *const columns[] = {"sequence", "#",       "time",   "time",   "type", "type",
+                                          "subject",  "subject", "number", "number", NULL};
     struct wf_error error = {0};
     struct zmq_portal *portal = NULL;
     struct wf_arena arena;
@@ -354,7 +342,7 @@ int ctl_outcomes(struct ctl *ctl, int argc, char **argv)
         }
     }
     if (!failed)
-        ctl_table(ctl, rows, "This portal has been told nothing yet.", columns);
+        ctl_table(ctl, rows, "There are no outcomes for this portal yet.", columns);
     zmq_portal_close(&portal);
     wf_arena_fini(&arena);
     json_decref(rows);

@@ -1,26 +1,129 @@
-/* endorsectl ratings: what raters answered, and the link of one whose email does not arrive.  An act first, which
- * the story keeps; only then the question, whose answer nobody keeps. */
-#include "command_ratings.h"
+/* endorsectl ratings: what raters answered, and a rater's link.  Each command first sends an act, so that the history
+ * records who looked.  The answer itself is not stored. */
+#include "ctl.h"
 #include "ctl_installation.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
-#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-int ctl_ratings_act(struct ctl *ctl, enum wf_message message, const char *to,
-                    const ProtobufCMessage *act, struct wf_error *error)
+/* ---- asking ---- */
+
+static int ask_page(struct ctl *ctl, const char *to, Endorse__V1__RatingsWanted *wanted,
+                    json_t *ratings, struct wf_error *error)
 {
-    uint8_t random[16];
-    char key[2 * sizeof random + 1];
-    struct ctl_answer answer;
-    randombytes_buf(random, sizeof random);
-    (void)sodium_bin2hex(key, sizeof key, random, sizeof random);
-    if (ctl_ask(ctl, message, to, 0, key, act, &answer, error) < 0)
+    const Endorse__V1__RatingsText *text =
+        ctl_query(ctl, WF_MESSAGE_RATINGS_WANTED, to, 0, &wanted->base,
+                  &endorse__v1__ratings_text__descriptor, error);
+    if (!text)
         return -1;
-    return answer.ok ? 0 : wf_fail(error, WF_INVALID, "%s", answer.text);
+    json_t *page = json_loads(text->ratings_json, 0, NULL);
+    if (!page)
+        return wf_fail(error, WF_BROKEN, "The program's answer cannot be read.");
+    (void)json_array_extend(ratings, page);
+    wanted->after = text->next;
+    json_decref(page);
+    return 0;
+}
+
+/* ---- for people ---- */
+
+static void print_domain(const json_t *domain, long long most)
+{
+    const json_t *mean = json_object_get(domain, "mean");
+    const json_t *answer = NULL;
+    size_t i = 0;
+    if (json_is_number(mean))
+        (void)printf("\n  %s: %.2f of %lld\n", ctl_text(domain, "domain"), json_number_value(mean),
+                     most);
+    else
+        (void)printf("\n  %s: not enough information\n", ctl_text(domain, "domain"));
+    json_array_foreach(json_object_get(domain, "answers"), i, answer)
+    {
+        const json_t *score = json_object_get(answer, "score");
+        if (json_is_integer(score))
+            (void)printf("    %lld  %s\n", json_integer_value(score), ctl_text(answer, "answer"));
+        else
+            (void)printf("    -  %s\n", ctl_text(answer, "answer"));
+        ctl_prose(stdout, 7, ctl_text(answer, "question"));
+        if (*ctl_text(answer, "remark")) {
+            (void)puts("       Comment:");
+            ctl_prose(stdout, 9, ctl_text(answer, "remark"));
+        }
+    }
+}
+
+static void print_answer(const json_t *rating)
+{
+    const json_t *domain = NULL;
+    size_t i = 0;
+    long long most = ctl_number(rating, "most");
+    (void)printf("  %s.\n", ctl_text(rating, "recommendationText"));
+    if (*ctl_text(rating, "remarks")) {
+        (void)puts("  For the reviewers:");
+        ctl_prose(stdout, 4, ctl_text(rating, "remarks"));
+    }
+    json_array_foreach(json_object_get(rating, "domains"), i, domain) print_domain(domain, most);
+}
+
+static void print_rating(const json_t *rating)
+{
+    static const char *const learns[][2] = {
+        {"nothing", "The applicant may not see this rating or be told about it."},
+        {"reasons",
+         "If the application is deferred because of this rating, the applicant may be told the "
+         "reasons. They may not see the rating."},
+        {"form", "The applicant may see this rating."}};
+    bool declined = strcmp(ctl_text(rating, "state"), "declined") == 0;
+    (void)printf("Rating %lld, from %s (%s), %.10s%s\n", ctl_number(rating, "request"),
+                 ctl_text(rating, "raterId"), ctl_text(rating, "role"),
+                 ctl_text(rating, "answeredAt"),
+                 ctl_is(rating, "marked") ? " - PLEASE READ BEFORE DECIDING" : "");
+    if (strcmp(ctl_text(rating, "state"), "not-countable") == 0)
+        (void)puts(
+            "  This rating does not count. Too many answers say \"not enough information\".");
+    if (strcmp(ctl_text(rating, "state"), "expired") == 0)
+        (void)puts("  This rating is too old to count.");
+    if (!ctl_is(rating, "readable"))
+        (void)puts("  The answers can no longer be opened.");
+    else if (!declined)
+        print_answer(rating);
+    else
+        (void)puts(*ctl_text(rating, "reason") ? "  Declined. Their reason:"
+                                               : "  Declined, without a reason.");
+    if (declined)
+        ctl_prose(stdout, 4, ctl_text(rating, "reason"));
+    for (size_t i = 0; !declined && i < sizeof learns / sizeof learns[0]; i++) {
+        if (strcmp(ctl_text(rating, "applicantMayLearn"), learns[i][0]) == 0)
+            (void)printf("\n  %s\n", learns[i][1]);
+    }
+    (void)puts("");
+}
+
+static int ctl_ratings_show(struct ctl *ctl, const char *application, const char *to,
+                            uint32_t number, struct wf_error *error)
+{
+    Endorse__V1__RatingsRead read = ENDORSE__V1__RATINGS_READ__INIT;
+    Endorse__V1__RatingsWanted wanted = ENDORSE__V1__RATINGS_WANTED__INIT;
+    read.request = wanted.request = number;
+    if (ctl_send(ctl, WF_MESSAGE_RATINGS_READ, to, &read.base, error) < 0)
+        return -1;
+    json_t *ratings = json_array();
+    const json_t *rating = NULL;
+    size_t i = 0;
+    int result = 0;
+    do
+        result = ask_page(ctl, to, &wanted, ratings, error);
+    while (!result && wanted.after);
+    if (!result && ctl->json) {
+        ctl_json_new(json_pack("{s:s,s:O}", "application", application, "ratings", ratings));
+    } else if (!result) {
+        json_array_foreach(ratings, i, rating) print_rating(rating);
+    }
+    json_decref(ratings);
+    return result;
 }
 
 static int take_link(struct ctl *ctl, const char *to, uint32_t number, const char *reason,
@@ -29,30 +132,22 @@ static int take_link(struct ctl *ctl, const char *to, uint32_t number, const cha
     Endorse__V1__RatingLinkCopy act = ENDORSE__V1__RATING_LINK_COPY__INIT;
     act.request = number;
     act.reason = (char *)(uintptr_t)reason;
-    return ctl_ratings_act(ctl, WF_MESSAGE_RATING_LINK_COPIED, to, &act.base, error);
+    return ctl_send(ctl, WF_MESSAGE_RATING_LINK_COPIED, to, &act.base, error);
 }
 
 static int show_link(struct ctl *ctl, const char *to, uint32_t number, struct wf_error *error)
 {
     Endorse__V1__RatingLinkWanted question = ENDORSE__V1__RATING_LINK_WANTED__INIT;
-    struct ctl_answer answer;
     char url[512];
     question.request = number;
-    if (ctl_ask(ctl, WF_MESSAGE_RATING_LINK_WANTED, to, 0, NULL, &question.base, &answer, error) <
-        0)
-        return -1;
-    if (!answer.ok)
-        return wf_fail(error, WF_INVALID, "%s", answer.text);
-    Endorse__V1__RatingLinkText *link =
-        endorse__v1__rating_link_text__unpack(NULL, answer.payload.length, answer.payload.data);
+    const Endorse__V1__RatingLinkText *link =
+        ctl_query(ctl, WF_MESSAGE_RATING_LINK_WANTED, to, 0, &question.base,
+                  &endorse__v1__rating_link_text__descriptor, error);
     if (!link)
-        return wf_fail(error, WF_BROKEN, "the answer cannot be read");
+        return -1;
     (void)snprintf(url, sizeof url, "%s/rate/%s", ctl_installation_text(ctl, "http"), link->token);
-    endorse__v1__rating_link_text__free_unpacked(link, NULL);
     if (ctl->json) {
-        json_t *whole = json_pack("{s:s}", "link", url);
-        ctl_json(whole);
-        json_decref(whole);
+        ctl_json_new(json_pack("{s:s}", "link", url));
     } else {
         (void)puts(url);
     }
@@ -62,21 +157,14 @@ static int show_link(struct ctl *ctl, const char *to, uint32_t number, struct wf
 int ctl_ratings(struct ctl *ctl, int argc, char **argv)
 {
     struct wf_error error = {0};
-    char to[WF_ADDRESS_MAX + 1];
     const char *reason = ctl_option(&argc, argv, "--reason", true);
     bool shows = argc >= 2 && argc <= 3 && strcmp(argv[0], "show") == 0 && !reason;
     bool links = argc == 3 && strcmp(argv[0], "link") == 0 && reason;
     long number = argc == 3 ? strtol(argv[2], NULL, 10) : 0;
-    if (!(shows || links) || !wf_id_is_valid(argv[1]) || number < (argc == 3) || number > 12) {
-        (void)fputs(
-            "endorsectl: ratings show APPLICATION [NUMBER], or ratings link APPLICATION NUMBER "
-            "--reason TEXT\n",
-            stderr);
-        return CTL_USAGE;
-    }
-    struct wf_address address = wf_address_make(WF_REFERENCE, "ratings", argv[1]);
-    wf_address_format(&address, to);
-    if (sodium_init() < 0 || ctl_installation_read(ctl, &error) < 0)
+    if (!(shows || links) || !wf_id_is_valid(argv[1]) || number < (argc == 3) || number > 12)
+        return ctl_usage(ctl);
+    const char *to = ctl_address(WF_REFERENCE, "ratings", argv[1]);
+    if (ctl_installation_read(ctl, &error) < 0)
         return ctl_complain(&error);
     if (shows ? ctl_ratings_show(ctl, argv[1], to, (uint32_t)number, &error) < 0
               : take_link(ctl, to, (uint32_t)number, reason, &error) < 0 ||

@@ -1,4 +1,4 @@
-/* endorsectl status, queues and workers: what the heartbeat rows say (SPEC 8), asked of the programs themselves. */
+/* endorsectl status, queues and workers: asks each program for its heartbeat row (proto/SPEC.md 8). */
 #include "ctl_installation.h"
 
 #include "ctl_rows.h"
@@ -8,15 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-static int64_t number(const json_t *row, const char *name)
-{
-    return json_integer_value(json_object_get(row, name));
-}
-
-static void set_text(json_t *row, const char *name, const char *text)
-{
-    (void)json_object_set_new(row, name, json_string(text));
-}
+#include "status_texts.def"
 
 /* Adds the members that only people need. */
 static void explain(json_t *rows)
@@ -26,16 +18,17 @@ static void explain(json_t *rows)
     wf_time now = ctl_wall_clock();
     json_array_foreach(rows, index, row)
     {
-        int64_t oldest = number(row, "oldest_ms");
-        int64_t progress = number(row, "progress_ms");
-        set_text(row, "oldest", oldest > 0 ? ctl_duration(oldest) : "-");
-        int64_t started = number(row, "started"); /* a silent instance has reported neither time */
-        set_text(row, "progress",
-                 !started                         ? "-"
-                 : progress > 0 && now > progress ? ctl_duration(now - progress)
-                                                  : "now");
-        set_text(row, "up", started ? ctl_duration(now - started) : "-");
-        set_text(row, "next_due", ctl_moment(number(row, "next_due_ms")));
+        int64_t oldest = ctl_number(row, "oldest_ms");
+        int64_t progress = ctl_number(row, "progress_ms");
+        ctl_set_text(row, "oldest", oldest > 0 ? ctl_duration(oldest) : "-");
+        int64_t started =
+            ctl_number(row, "started"); /* a silent instance has reported neither time */
+        ctl_set_text(row, "progress",
+                     !started                         ? "-"
+                     : progress > 0 && now > progress ? ctl_duration(now - progress)
+                                                      : "now");
+        ctl_set_text(row, "up", started ? ctl_duration(now - started) : "-");
+        ctl_set_text(row, "next_due", ctl_moment(ctl_number(row, "next_due_ms")));
     }
 }
 
@@ -48,7 +41,7 @@ static int print_rows(struct ctl *ctl, const char *const *columns)
         code = ctl_complain(&error);
     } else {
         explain(rows);
-        ctl_table(ctl, rows, "No program has reported yet.", columns);
+        ctl_table(ctl, rows, TEXT_NO_REPORT, columns);
     }
     json_decref(rows);
     return code;
@@ -77,7 +70,7 @@ int ctl_workers(struct ctl *ctl, int argc, char **argv)
 
 /* ---- the one screen ---- */
 
-/* A file of secrets that is missing beside the data; NULL: none, or this user may not look. */
+/* The name of a missing secrets file.  NULL if none is missing or this user cannot check. */
 static const char *lost_secret(const struct ctl *ctl, const json_t *rows)
 {
     static char name[64];
@@ -89,8 +82,7 @@ static const char *lost_secret(const struct ctl *ctl, const json_t *rows)
         return NULL;
     json_array_foreach(rows, i, row)
     {
-        (void)snprintf(name, sizeof name, "secrets/%s.secrets",
-                       json_string_value(json_object_get(row, "program")));
+        (void)snprintf(name, sizeof name, "secrets/%s.secrets", ctl_text(row, "program"));
         (void)snprintf(path, sizeof path, "%s/%s", ctl->state_dir, name);
         if (access(path, F_OK) != 0)
             return name;
@@ -110,7 +102,7 @@ static void judge(struct ctl *ctl, const json_t *rows, struct wf_health *health)
     json_decref(supervisor);
 }
 
-/* The line of a part: the first of its conditions that holds, else what is so when all is well. */
+/* The first of the two conditions that holds, or else `well`. */
 static void part_line(const struct wf_health *health, enum wf_condition one,
                       enum wf_condition other, const char *well, char *text, size_t size)
 {
@@ -139,17 +131,22 @@ static const char *digest_of(const json_t *rows)
 
 static void print_finding(const json_t *finding, wf_time now)
 {
-    const char *detail = json_string_value(json_object_get(finding, "detail"));
-    wf_time since = number(finding, "since");
-    bool is_trouble = strcmp(json_string_value(json_object_get(finding, "kind")), "trouble") == 0;
-    (void)printf("\n%-8s %s\n", is_trouble ? "TROUBLE" : "WATCH",
-                 json_string_value(json_object_get(finding, "sentence")));
-    if (*detail || since)
-        (void)printf("         %s%s", detail, *detail && since ? "; " : "");
+    enum { MARGIN = 9 };
+    wf_time since = ctl_number(finding, "since");
+    bool is_trouble = strcmp(ctl_text(finding, "kind"), "trouble") == 0;
+    (void)printf("\n%-*s%s\n", MARGIN, is_trouble ? "TROUBLE" : "WATCH",
+                 ctl_text(finding, "sentence"));
+    ctl_line(MARGIN, ctl_text(finding, "detail"));
     if (since)
-        (void)printf("since %s, for %s", ctl_moment(since), ctl_duration(now - since));
-    (void)printf("%s         %s\n", *detail || since ? "\n" : "",
-                 json_string_value(json_object_get(finding, "remedy")));
+        ctl_line(MARGIN, ctl_fill(TEXT_SINCE, {"duration", ctl_duration(now - since)},
+                                  {"time", ctl_moment(since)}));
+    ctl_line(MARGIN, ctl_text(finding, "remedy"));
+}
+
+static void print_part(const char *label, const char *text)
+{
+    if (*text)
+        (void)printf("  %-10s %s\n", label, text);
 }
 
 static void print_status(const struct wf_health *health, const json_t *value)
@@ -157,24 +154,24 @@ static void print_status(const struct wf_health *health, const json_t *value)
     size_t i = 0;
     const json_t *finding = NULL;
     const json_t *conditions = json_object_get(value, "conditions");
-    int64_t silent = number(value, "silent");
-    (void)puts(health->troubles    ? "Something needs a person."
-               : *health->starting ? "Endorse is starting."
-               : health->watches   ? "Endorse does its work; somebody should know of this."
-                                   : "All is well.");
+    json_int_t programs = (json_int_t)json_array_size(json_object_get(value, "workers"));
+    (void)puts(health->troubles    ? TEXT_TROUBLE
+               : *health->starting ? TEXT_STARTING
+               : health->watches   ? TEXT_WATCH
+                                   : TEXT_WELL);
     json_array_foreach(conditions, i, finding) print_finding(finding, ctl_wall_clock());
     if (json_array_size(conditions))
         (void)puts("");
-    if (*health->starting)
-        (void)printf("  starting   %s\n", health->starting);
-    (void)printf("  programs   %zu, of which silent %lld\n  waiting    %lld messages\n"
-                 "  parked     %lld\n  dead       %lld\n  rules      %s\n  audit      %s\n"
-                 "  durability tier A: one node, every commit on disk before it is acknowledged\n",
-                 json_array_size(json_object_get(value, "workers")), (long long)silent,
-                 (long long)number(value, "waiting"), (long long)number(value, "parked"),
-                 (long long)number(value, "dead"),
-                 json_string_value(json_object_get(value, "rules")),
-                 json_string_value(json_object_get(value, "audit")));
+    print_part("starting", health->starting);
+    print_part("programs",
+               ctl_fill(TEXT_PROGRAMS, {"count", wf_number(programs - ctl_number(value, "silent"))},
+                        {"total", wf_number(programs)}));
+    print_part("waiting", wf_counted(ctl_number(value, "waiting"), "message", "messages"));
+    print_part("parked", wf_number(ctl_number(value, "parked")));
+    print_part("dead", wf_number(ctl_number(value, "dead")));
+    print_part("rules", ctl_text(value, "rules"));
+    print_part("audit", ctl_text(value, "audit"));
+    print_part("durability", TEXT_DURABILITY);
 }
 
 int ctl_status(struct ctl *ctl, int argc, char **argv)
@@ -197,20 +194,19 @@ int ctl_status(struct ctl *ctl, int argc, char **argv)
     json_array_foreach(rows, index, row)
     {
         const char *state = json_string_value(json_object_get(row, "state"));
-        ready += number(row, "ready") + number(row, "in_flight");
-        parked += number(row, "parked");
-        dead += number(row, "dead");
+        ready += ctl_number(row, "ready") + ctl_number(row, "in_flight");
+        parked += ctl_number(row, "parked");
+        dead += ctl_number(row, "dead");
         silent += !state || strcmp(state, "silent") == 0;
     }
     judge(ctl, rows, &health);
-    char digest[80];
     char rules[WF_HEALTH_DETAIL + 120];
     char audit[WF_HEALTH_DETAIL + 120];
-    (void)snprintf(digest, sizeof digest, "digest %s in every program", digest_of(rows));
+    const char *digest = ctl_fill(TEXT_SAME_RULES, {"digest", digest_of(rows)});
     part_line(&health, WF_CONDITION_RULES_REFUSED, WF_CONDITION_RULES_DIFFER, digest, rules,
               sizeof rules);
-    part_line(&health, WF_CONDITION_AUDIT_STOPPED, WF_CONDITION_AUDIT_ALARM,
-              "journals are copied, no alarm", audit, sizeof audit);
+    part_line(&health, WF_CONDITION_AUDIT_STOPPED, WF_CONDITION_AUDIT_ALARM, TEXT_AUDIT_WELL, audit,
+              sizeof audit);
     json_t *value =
         json_pack("{s:b,s:I,s:I,s:I,s:i,s:s,s:s,s:o,s:s,s:o}", "well", !health.troubles, "waiting",
                   (json_int_t)ready, "parked", (json_int_t)parked, "dead", (json_int_t)dead,

@@ -1,4 +1,4 @@
-/* Asks the owners over the bus, one question at a time. */
+/* Requests to the programs, over the bus. */
 #include "ctl_installation.h"
 
 #include "wf_arena.h"
@@ -8,12 +8,13 @@
 
 #include "endorse/v1/envelope.pb-c.h"
 
+#include <glib.h>
+#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
-enum { PATIENCE_MS = 5000, ARENA_BYTES = 4 * 1024 * 1024 };
+enum { PATIENCE_MS = 5000, ARENA_BYTES = 16 * 1024 * 1024 };
 
 struct ctl_client {
     struct wf_bus *bus;
@@ -47,14 +48,28 @@ void ctl_client_close(struct ctl_client **result)
     free(client);
 }
 
-static wf_time monotonic(void)
+int64_t ctl_monotonic_ms(void)
 {
-    struct timespec now;
-    (void)clock_gettime(CLOCK_MONOTONIC, &now);
-    return (wf_time)now.tv_sec * 1000 + now.tv_nsec / 1000000;
+    return g_get_monotonic_time() / 1000;
 }
 
-/* NULL: the frame is none. */
+const char *ctl_address(enum wf_service service, const char *kind, const char *id)
+{
+    char to[WF_ADDRESS_MAX + 1];
+    struct wf_address address = wf_address_make(service, kind, id);
+    wf_address_format(&address, to);
+    return g_intern_string(to);
+}
+
+const char *ctl_random_key(void)
+{
+    uint8_t random[12];
+    char key[2 * sizeof random + 1];
+    randombytes_buf(random, sizeof random);
+    return g_intern_string(sodium_bin2hex(key, sizeof key, random, sizeof random));
+}
+
+/* NULL if the frame is not a reply. */
 static const Endorse__V1__Reply *read_reply(struct ctl_client *client, struct wf_bytes frame)
 {
     struct wf_bytes body;
@@ -69,7 +84,8 @@ static void fill_answer(const Endorse__V1__Reply *reply, struct ctl_answer *answ
 {
     *answer = (struct ctl_answer){
         .ok = reply->status == ENDORSE__V1__REPLY_STATUS__REPLY_STATUS_OK ||
-              reply->status == ENDORSE__V1__REPLY_STATUS__REPLY_STATUS_DUPLICATE};
+              reply->status == ENDORSE__V1__REPLY_STATUS__REPLY_STATUS_DUPLICATE,
+        .is_absent = reply->status == ENDORSE__V1__REPLY_STATUS__REPLY_STATUS_NOT_FOUND};
     (void)snprintf(answer->reason, sizeof answer->reason, "%s", reply->reason);
     (void)snprintf(answer->text, sizeof answer->text, "%s", reply->text);
     answer->payload = (struct wf_bytes){.data = reply->payload.data, .length = reply->payload.len};
@@ -78,8 +94,8 @@ static void fill_answer(const Endorse__V1__Reply *reply, struct ctl_answer *answ
 static int await_reply(struct ctl_client *client, const char *whom, struct ctl_answer *answer,
                        struct wf_error *error)
 {
-    wf_time until = monotonic() + PATIENCE_MS;
-    for (wf_time left = PATIENCE_MS; left > 0; left = until - monotonic()) {
+    wf_time until = ctl_monotonic_ms() + PATIENCE_MS;
+    for (wf_time left = PATIENCE_MS; left > 0; left = until - ctl_monotonic_ms()) {
         struct wf_frame frame;
         while (wf_bus_receive(client->bus, &frame)) {
             const Endorse__V1__Reply *reply = read_reply(client, frame.bytes);
@@ -91,7 +107,8 @@ static int await_reply(struct ctl_client *client, const char *whom, struct ctl_a
         if (wf_bus_wait(client->bus, left, error) < 0)
             return -1;
     }
-    return wf_fail(error, WF_AGAIN, "%s does not answer; see endorsectl workers and its log", whom);
+    return wf_fail(error, WF_AGAIN,
+                   "%s does not answer. See `endorsectl workers` and the program's log.", whom);
 }
 
 /* Fills client->frame. */
@@ -154,6 +171,58 @@ int ctl_ask(struct ctl *ctl, enum wf_message message, const char *to, unsigned p
     return result;
 }
 
+const void *ctl_unpack(struct ctl *ctl, const struct ctl_answer *answer,
+                       const ProtobufCMessageDescriptor *type, struct wf_error *error)
+{
+    if (!answer->ok) {
+        (void)wf_fail(error, WF_INVALID, "%s",
+                      answer->text[0] ? answer->text : "The program refused the request.");
+        return NULL;
+    }
+    const void *message = wf_unpack(type, answer->payload, &ctl->client->arena);
+    if (!message)
+        (void)wf_fail(error, WF_BROKEN, "The program's answer cannot be read.");
+    return message;
+}
+
+const void *ctl_query(struct ctl *ctl, enum wf_message message, const char *to, unsigned partition,
+                      const ProtobufCMessage *question, const ProtobufCMessageDescriptor *type,
+                      struct wf_error *error)
+{
+    struct ctl_answer answer = {0};
+    if (ctl_ask(ctl, message, to, partition, NULL, question, &answer, error) < 0)
+        return NULL;
+    return ctl_unpack(ctl, &answer, type, error);
+}
+
+int ctl_query_each(struct ctl *ctl, enum wf_message message, enum wf_service service,
+                   const ProtobufCMessage *question, const ProtobufCMessageDescriptor *type,
+                   ctl_add_rows_f *add, json_t *rows, struct wf_error *error)
+{
+    if (ctl_installation_read(ctl, error) < 0)
+        return -1;
+    for (unsigned i = 0; i < ctl_instances(ctl, service); i++) { /* instance i owns partition i */
+        const void *answer =
+            ctl_query(ctl, message, wf_service_name(service), i, question, type, error);
+        if (!answer)
+            return -1;
+        add(rows, answer);
+    }
+    return 0;
+}
+
+int ctl_send(struct ctl *ctl, enum wf_message message, const char *to, const ProtobufCMessage *act,
+             struct wf_error *error)
+{
+    struct ctl_answer answer = {0};
+    if (ctl_ask(ctl, message, to, 0, ctl_random_key(), act, &answer, error) < 0)
+        return -1;
+    if (answer.ok)
+        return 0;
+    return wf_fail(error, WF_INVALID, "%s%s", answer.text,
+                   answer.reason[0] ? ctl_format(" (%s)", answer.reason) : "");
+}
+
 int ctl_ask_everybody(struct ctl *ctl, enum wf_message message, const struct ctl_place *places,
                       size_t count, const ProtobufCMessage *payload, ctl_answered_f *answered,
                       void *context, struct wf_error *error)
@@ -169,13 +238,13 @@ int ctl_ask_everybody(struct ctl *ctl, enum wf_message message, const struct ctl
     for (size_t i = 0; i < count; i++) {
         frame_request(ctl, ++ctl->client->request, message, wf_service_name(places[i].service),
                       places[i].instance, NULL, wf_buffer_bytes(&packed));
-        /* Whom nothing reaches does not answer either. */
+        /* An unreachable instance simply counts as silent. */
         (void)!wf_bus_send(bus, places[i].service, places[i].instance,
                            wf_buffer_bytes(&ctl->client->frame), NULL);
     }
     wf_buffer_fini(&packed);
-    wf_time until = monotonic() + PATIENCE_MS;
-    for (wf_time left = PATIENCE_MS; open && left > 0; left = until - monotonic()) {
+    wf_time until = ctl_monotonic_ms() + PATIENCE_MS;
+    for (wf_time left = PATIENCE_MS; open && left > 0; left = until - ctl_monotonic_ms()) {
         if (wf_bus_wait(bus, left, error) < 0)
             return -1;
         while (wf_bus_receive(bus, &frame)) {
@@ -219,16 +288,16 @@ static int send_flight(struct flights *flights, struct flight *flight, struct wf
     unsigned home = wf_partition(address.id);
     if (flight->tries++ == TRIES_MOST)
         return wf_fail(error, WF_AGAIN,
-                       "endorse-%s does not answer; see endorsectl workers.  Do the same again "
-                       "later: what was done stays done",
+                       "endorse-%s does not answer. See `endorsectl workers`. You can safely run "
+                       "this command again later.",
                        wf_service_name(address.service));
     frame_request(flights->ctl, flight->request, flight->act.message, flight->act.to, home,
                   flight->act.key, wf_buffer_bytes(&flight->act.payload));
-    flight->again = monotonic() + PATIENCE_MS;
+    flight->again = ctl_monotonic_ms() + PATIENCE_MS;
     if (wf_bus_send(flights->ctl->client->bus, address.service, instances ? home % instances : 0,
                     wf_buffer_bytes(&flights->ctl->client->frame), error) == 0)
         return 0;
-    flight->again = monotonic() + BUSY_MS;
+    flight->again = ctl_monotonic_ms() + BUSY_MS;
     return error->code == WF_LIMIT ? 0 : -1;
 }
 
@@ -240,7 +309,7 @@ static void land(struct flights *flights, const Endorse__V1__Reply *reply)
         if (!reply->request || flight->request != reply->request)
             continue;
         if (reply->status == ENDORSE__V1__REPLY_STATUS__REPLY_STATUS_BUSY) {
-            flight->again = monotonic() + BUSY_MS;
+            flight->again = ctl_monotonic_ms() + BUSY_MS;
             return;
         }
         fill_answer(reply, &answer);
@@ -251,7 +320,7 @@ static void land(struct flights *flights, const Endorse__V1__Reply *reply)
     }
 }
 
-/* Fills what is free, from the act `next` on, and sends again what got no answer. */
+/* Starts new acts from `next` on in the free slots, and resends unanswered ones. */
 static int fill(struct flights *flights, size_t count, size_t *next, ctl_act_make_f *make,
                 struct wf_error *error)
 {
@@ -266,7 +335,7 @@ static int fill(struct flights *flights, size_t count, size_t *next, ctl_act_mak
             flights->flying++;
             make(flights->context, flight->index, &flight->act);
         }
-        if (flight->request && (is_new || flight->again <= monotonic()) &&
+        if (flight->request && (is_new || flight->again <= ctl_monotonic_ms()) &&
             send_flight(flights, flight, error) < 0)
             return -1;
     }

@@ -12,10 +12,10 @@ int ctl_installation_read(struct ctl *ctl, struct wf_error *error)
     (void)snprintf(path, sizeof path, "%s/installation.json", ctl->state_dir);
     ctl->installation = json_load_file(path, 0, &problem);
     if (!ctl->installation)
-        return wf_fail(error, WF_CONFIG,
-                       "%s cannot be read (%s): start Endorse with deploy/run, or name its folder "
-                       "with --state",
-                       path, problem.text);
+        return wf_fail(
+            error, WF_CONFIG,
+            "Cannot read %s. Start Endorse with deploy/run, or name its folder with --state. (%s)",
+            path, problem.text);
     return 0;
 }
 
@@ -40,7 +40,7 @@ int ctl_secret_line(const struct ctl *ctl, const char *file, const char *name, c
     FILE *in = fopen(path, "re");
     if (!in)
         return wf_fail(error, WF_CONFIG,
-                       "cannot read %s: run this as the user who started deploy/run", path);
+                       "Cannot read %s. Run this as the user who started deploy/run.", path);
     size_t length = strlen(name);
     bool found = false;
     while (!found && fgets(line, sizeof line, in)) {
@@ -50,5 +50,5 @@ int ctl_secret_line(const struct ctl *ctl, const char *file, const char *name, c
             (void)snprintf(value, size, "%s", line + length + 1);
     }
     (void)fclose(in);
-    return found ? 0 : wf_fail(error, WF_CONFIG, "%s has no line '%s'", path, name);
+    return found ? 0 : wf_fail(error, WF_CONFIG, "The file %s has no line \"%s\".", path, name);
 }

@@ -18,7 +18,7 @@ int ctl_operator_option(struct ctl *ctl, int *argc, char **argv, struct ctl_oper
     const char *file = ctl_option(argc, argv, "--key", true);
     *who = (struct ctl_operator){0};
     if (!id || !wf_id_is_valid(id) || strlen(id) >= sizeof who->id)
-        return wf_fail(error, WF_CONFIG, "say who signs: --as OPERATOR");
+        return wf_fail(error, WF_CONFIG, "Name the operator who signs this with --as OPERATOR.");
     (void)snprintf(who->id, sizeof who->id, "%s", id);
     if (file)
         (void)snprintf(who->key_file, sizeof who->key_file, "%s", file);
@@ -46,23 +46,9 @@ static int read_key(const struct ctl_operator *who, uint8_t secret[static WF_OPE
     int bad = sodium_hex2bin(secret, WF_OPERATOR_SECRET, hex, strlen(hex), NULL, &length, NULL);
     sodium_memzero(hex, sizeof hex);
     if (bad || length != WF_OPERATOR_SECRET)
-        return wf_fail(error, WF_CONFIG, "%s holds no key of an operator", who->key_file);
+        return wf_fail(error, WF_CONFIG, "The file %s does not contain an operator's key.",
+                       who->key_file);
     return 0;
-}
-
-int ctl_operator_send(struct ctl *ctl, enum wf_message message, const char *to,
-                      const ProtobufCMessage *act, struct wf_error *error)
-{
-    uint8_t random[16];
-    char key[33];
-    struct ctl_answer answer;
-    randombytes_buf(random, sizeof random);
-    (void)sodium_bin2hex(key, sizeof key, random, sizeof random);
-    if (ctl_ask(ctl, message, to, 0, key, act, &answer, error) < 0)
-        return -1;
-    return answer.ok ? 0
-                     : wf_fail(error, WF_INVALID, "%s%s%s", answer.text,
-                               answer.reason[0] ? " - " : "", answer.reason);
 }
 
 /* A seal and what it borrows. */
@@ -78,7 +64,7 @@ static int seal_act(struct ctl *ctl, const struct ctl_operator *who, enum wf_mes
     uint8_t secret[WF_OPERATOR_SECRET];
     const ProtobufCFieldDescriptor *field =
         protobuf_c_message_descriptor_get_field_by_name(act->descriptor, "seal");
-    WF_ASSERT(field && sodium_init() >= 0);
+    WF_ASSERT(field);
     struct wf_operator_place place = {.type = wf_message_row(message)->type, .aggregate = to};
     if (ctl_installation_read(ctl, error) < 0 || read_key(who, secret, error) < 0 ||
         ctl_business_time(ctl, &place.time, error) < 0)
@@ -101,7 +87,7 @@ int ctl_operator_act(struct ctl *ctl, const struct ctl_operator *who, enum wf_me
     struct made_seal made;
     if (seal_act(ctl, who, message, to, act, &made, error) < 0)
         return -1;
-    return ctl_operator_send(ctl, message, to, act, error);
+    return ctl_send(ctl, message, to, act, error);
 }
 
 int ctl_operator_ask(struct ctl *ctl, const struct ctl_operator *who, enum wf_message message,

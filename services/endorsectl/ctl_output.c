@@ -41,6 +41,24 @@ void ctl_set_text(json_t *object, const char *name, const char *text)
     (void)json_object_set_new(object, name, json_string(text));
 }
 
+static int by_number(const void *left, const void *right, void *name)
+{
+    json_int_t a = ctl_number(*(json_t *const *)left, name),
+               b = ctl_number(*(json_t *const *)right, name);
+    return (a > b) - (a < b);
+}
+
+void ctl_sort(json_t *rows, const char *name)
+{
+    GPtrArray *order = g_ptr_array_new();
+    for (size_t i = 0; i < json_array_size(rows); i++)
+        g_ptr_array_add(order, json_incref(json_array_get(rows, i)));
+    g_ptr_array_sort_with_data(order, by_number, (void *)(uintptr_t)name);
+    for (guint i = 0; i < order->len; i++)
+        (void)json_array_set_new(rows, i, order->pdata[i]);
+    g_ptr_array_unref(order);
+}
+
 /* A command is short-lived, so its sentences are interned and no caller manages a buffer. */
 static const char *keep(struct wf_buffer *text)
 {
@@ -85,6 +103,23 @@ void ctl_line(int margin, const char *text)
         (void)printf("%*s%s\n", margin, "", text);
 }
 
+void ctl_prose(FILE *out, int margin, const char *text)
+{
+    enum { TEXT_COLUMNS = 96 };
+    while (*text) {
+        size_t line = strcspn(text, "\n"), length = line;
+        int columns = TEXT_COLUMNS - margin;
+        if (length > (size_t)columns) {
+            for (length = (size_t)columns; length > 0 && text[length] != ' ';)
+                length--;
+            length = length ? length : line;
+        }
+        (void)fprintf(out, "%*s%.*s\n", margin, "", (int)length, text);
+        text += length;
+        text += *text == ' ' || *text == '\n';
+    }
+}
+
 /* A cell as text, in a buffer of the caller. */
 static const char *cell(const json_t *row, const char *name, char *buffer, size_t size)
 {
@@ -103,10 +138,7 @@ static const char *cell(const json_t *row, const char *name, char *buffer, size_
 /* Width on the screen: UTF-8 continuation bytes take no column. */
 static int width(const char *text)
 {
-    int columns = 0;
-    for (; *text; text++)
-        columns += ((unsigned char)*text & 0xc0) != 0x80;
-    return columns;
+    return (int)g_utf8_strlen(text, -1);
 }
 
 static void print_cell(const char *text, int columns, bool last)
@@ -144,40 +176,35 @@ void ctl_table(const struct ctl *ctl, const json_t *rows, const char *empty,
     (void)puts("");
     json_array_foreach(rows, index, row)
     {
-        for (int i = 0; i < count; i++)
-            print_cell(cell(row, columns[2 * i], buffer, sizeof buffer), widths[i], i + 1 == count);
+        int filled = count; /* no spaces at the end of a line */
+        while (filled > 1 && !*cell(row, columns[2 * filled - 2], buffer, sizeof buffer))
+            filled--;
+        for (int i = 0; i < filled; i++)
+            print_cell(cell(row, columns[2 * i], buffer, sizeof buffer), widths[i],
+                       i + 1 == filled);
         (void)puts("");
     }
 }
 
 const char *ctl_duration(int64_t milliseconds)
 {
-    static char buffers[4][32];
-    static unsigned next;
     static const struct {
         int64_t size;
         const char *unit;
     } units[] = {{WF_DAY, "d"}, {WF_HOUR, "h"}, {WF_MINUTE, "min"}, {WF_SECOND, "s"}, {1, "ms"}};
-    char *text = buffers[next++ % 4];
     size_t i = 0;
     while (i < 4 && milliseconds < 2 * units[i].size)
         i++;
-    (void)snprintf(text, sizeof buffers[0], "%lld %s", (long long)(milliseconds / units[i].size),
-                   units[i].unit);
-    return text;
+    return ctl_format("%lld %s", (long long)(milliseconds / units[i].size), units[i].unit);
 }
 
 const char *ctl_moment(int64_t milliseconds)
 {
-    static char buffers[4][WF_TIME_TEXT];
-    static unsigned next;
-    char *text = buffers[next++ % 4];
+    char text[WF_TIME_TEXT];
     if (milliseconds <= 0 || milliseconds == WF_NEVER)
         return "-";
     wf_time_format(milliseconds, text);
-    memcpy(text + 19, "Z", 2); /* whole seconds are enough for people */
-    text[10] = ' ';
-    return text;
+    return ctl_format("%.10s %.8sZ", text, text + 11);
 }
 
 const char *ctl_option(int *argc, char **argv, const char *name, bool takes_value)
@@ -198,6 +225,12 @@ int ctl_done(const struct ctl *ctl, const char *said)
 {
     (void)puts(ctl->json ? "{\"done\":true}" : said);
     return CTL_OK;
+}
+
+int ctl_refuse(int code, const char *text)
+{
+    (void)fprintf(stderr, "endorsectl: %s\n", text);
+    return code;
 }
 
 int ctl_complain(const struct wf_error *error)

@@ -29,15 +29,11 @@ static json_t *judgement_json(ProtobufCBinaryData packed)
 {
     Endorse__V1__Judgement *judgement =
         packed.len ? endorse__v1__judgement__unpack(NULL, packed.len, packed.data) : NULL;
+    if (!judgement)
+        return json_null();
     json_t *rules = json_array();
     json_t *doubts = json_array();
     json_t *reasons = json_array();
-    if (!judgement) {
-        json_decref(rules);
-        json_decref(doubts);
-        json_decref(reasons);
-        return json_null();
-    }
     for (size_t i = 0; i < judgement->n_rules; i++)
         (void)json_array_append_new(rules, rule_json(judgement->rules[i]));
     for (size_t i = 0; i < judgement->n_doubts; i++)
@@ -53,49 +49,6 @@ static json_t *judgement_json(ProtobufCBinaryData packed)
     return object;
 }
 
-static const char *text_of(const json_t *object, const char *name)
-{
-    const char *text = json_string_value(json_object_get(object, name));
-    return text ? text : "";
-}
-
-static void amount(int64_t number, const char *unit, char *text, size_t size)
-{
-    if (strcmp(unit, "hour-hundredths") == 0 || strcmp(unit, "minor-units") == 0)
-        (void)snprintf(text, size, "%lld.%02lld", (long long)(number / 100),
-                       (long long)(number % 100));
-    else
-        (void)snprintf(text, size, "%lld", (long long)number);
-}
-
-void ctl_judged_rule_words(const json_t *rule, char *text, size_t size)
-{
-    const char *unit = text_of(rule, "unit");
-    bool is_hours = strcmp(unit, "hour-hundredths") == 0;
-    bool is_yes = strcmp(unit, "yes") == 0;
-    char have[32];
-    char needed[32];
-    amount(json_integer_value(json_object_get(rule, "have")), unit, have, sizeof have);
-    amount(json_integer_value(json_object_get(rule, "needed")), unit, needed, sizeof needed);
-    int used =
-        is_yes ? snprintf(text, size, "%s", text_of(rule, "requirement"))
-               : snprintf(text, size, "%s: %s of %s %s", text_of(rule, "requirement"), have, needed,
-                          is_hours                           ? "hours"
-                          : strcmp(unit, "minor-units") == 0 ? ""
-                                                             : unit);
-    const char *key = text_of(rule, "rule");
-    if (key[0] && used > 0 && (size_t)used < size)
-        used += snprintf(text + used, size - (size_t)used, " (%s)", key);
-    size_t index = 0;
-    const json_t *by = NULL;
-    json_array_foreach(json_object_get(rule, "by"), index, by)
-    {
-        if (used > 0 && (size_t)used < size)
-            used += snprintf(text + used, size - (size_t)used, "%s%s", index ? ", " : "  by ",
-                             json_string_value(by));
-    }
-}
-
 /* ---- asking ---- */
 
 static void add_row(json_t *rows, enum wf_service service, const Endorse__V1__ReplayedLine *line)
@@ -105,11 +58,10 @@ static void add_row(json_t *rows, enum wf_service service, const Endorse__V1__Re
                   "aggregate", line->aggregate, "version", (json_int_t)line->version, "time_ms",
                   (json_int_t)line->time_ms, "type", line->type, "was", line->was, "now", line->now,
                   "agrees", (int)line->agrees, "problem", line->problem);
-    (void)json_object_set_new(row, "editionWas", json_string(line->edition_was));
-    (void)json_object_set_new(row, "editionNow", json_string(line->edition_now));
-    (void)json_object_set_new(row, "rulesWas", json_string(line->rules_was));
-    (void)json_object_set_new(row, "release",
-                              json_string(line->release_was[0] ? line->release_was : "0.1.0"));
+    ctl_set_text(row, "editionWas", line->edition_was);
+    ctl_set_text(row, "editionNow", line->edition_now);
+    ctl_set_text(row, "rulesWas", line->rules_was);
+    ctl_set_text(row, "release", line->release_was[0] ? line->release_was : "0.1.0");
     (void)json_object_set_new(row, "judgementWas", judgement_json(line->judgement_was));
     (void)json_object_set_new(row, "judgementNow", judgement_json(line->judgement_now));
     (void)json_array_append_new(rows, row);
@@ -143,22 +95,20 @@ static int ask_slice(struct ctl *ctl, enum wf_service service, unsigned instance
         return -1;
     if (!answer.ok)
         return wf_fail(error, WF_NOT_FOUND, "%s: %s", wf_service_name(service), answer.text);
-    Endorse__V1__ReplayPage *page =
-        endorse__v1__replay_page__unpack(NULL, answer.payload.length, answer.payload.data);
+    const Endorse__V1__ReplayPage *page =
+        ctl_unpack(ctl, &answer, &endorse__v1__replay_page__descriptor, error);
     if (!page)
-        return wf_fail(error, WF_BROKEN, "the answer of %s cannot be read",
-                       wf_service_name(service));
+        return -1;
     for (size_t i = 0; i < page->n_told; i++)
         add_row(rows, service, page->told[i]);
     (void)snprintf(session, 33, "%s", page->session);
-    (void)json_object_set_new(total, "rules", json_string(page->rules));
-    (void)json_object_set_new(total, "release", json_string(page->release));
+    ctl_set_text(total, "rules", page->rules);
+    ctl_set_text(total, "release", page->release);
     say_progress(ctl, service, page);
     if (!page->session[0]) {
         add_total(total, "lines", page->lines);
         add_total(total, "aggregates", page->aggregates);
     }
-    endorse__v1__replay_page__free_unpacked(page, NULL);
     return 0;
 }
 

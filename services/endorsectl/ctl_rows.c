@@ -3,17 +3,15 @@
 #include "ctl_installation.h"
 #include "endorse/v1/internal.pb-c.h"
 
+#include <glib.h>
 #include <stdio.h>
-#include <time.h>
 
 static const enum wf_service services[] = {WF_INTAKE,  WF_REFERENCE, WF_EXAM,    WF_RENEWAL,
                                            WF_COURIER, WF_DESK,      WF_GATEWAY, WF_AUDIT};
 
 wf_time ctl_wall_clock(void)
 {
-    struct timespec now;
-    (void)clock_gettime(CLOCK_REALTIME, &now);
-    return (wf_time)now.tv_sec * 1000 + now.tv_nsec / 1000000;
+    return g_get_real_time() / 1000;
 }
 
 enum { PLACES_MAX = 16 * WF_SERVICE_COUNT };

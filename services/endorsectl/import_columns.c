@@ -1,10 +1,12 @@
-/* Which row is the header, and what its columns hold: in the words of associations, or as --column says. */
+/* Finds the header row and the meaning of its columns, from common headings or from --column. */
 #include "import_list.h"
 
 #include <stdio.h>
 #include <string.h>
 
-enum { LOOKED_AT = 30 }; /* rows above which a header stands */
+#include "import_texts.def"
+
+enum { LOOKED_AT = 30 }; /* the header is within this many rows */
 
 const char *import_column_meaning(enum import_column column)
 {
@@ -16,7 +18,8 @@ const char *import_column_meaning(enum import_column column)
     return meanings[column];
 }
 
-/* Without blanks, signs and capitals.  "=": the whole; else the header contains it.  The first that fits. */
+/* Headings are compared without spaces, punctuation and capitals.  "=" must match the whole heading, the
+ * others any part of it.  The first match wins. */
 static const struct {
     const char *words;
     enum import_column column;
@@ -103,7 +106,8 @@ static int by_answer(const char *header, const struct import_answers *answers)
     return -1;
 }
 
-/* How many columns the row names; each gets its first place, but an answer goes before a word. */
+/* Returns how many columns the row names.  The first column with a meaning wins, unless --column names
+ * another. */
 static unsigned name_columns(const struct wf_table *table, size_t row,
                              const struct import_answers *answers,
                              int32_t columns[static IMPORT_COLUMN_COUNT])
@@ -133,10 +137,7 @@ static int check_answers(const struct import_answers *answers, struct wf_error *
         for (int c = 0; equals && c < IMPORT_COLUMN_COUNT; c++)
             known = known || strcmp(import_column_meaning((enum import_column)c), equals + 1) == 0;
         if (!known)
-            return wf_fail(
-                error, WF_CONFIG,
-                "--column takes HEADER=MEANING; meanings are name, first-name, last-name, "
-                "email, id, endorsement, age-line, endorsed-on, renewed-until");
+            return wf_fail(error, WF_CONFIG, "%s", TEXT_BAD_MEANING);
     }
     return 0;
 }
@@ -160,12 +161,12 @@ int import_columns_find(const struct wf_table *table, const struct import_answer
     bool has_name = best && (at[IMPORT_NAME] >= 0 || at[IMPORT_LAST] >= 0);
     if (has_name && at[IMPORT_CATEGORY] >= 0 && at[IMPORT_ENDORSED] >= 0)
         return 0;
-    return wf_fail(error, WF_INVALID,
-                   "no column for the %s was found.  Name it with --column \"HEADER=%s\"",
-                   !has_name                 ? "name"
-                   : at[IMPORT_CATEGORY] < 0 ? "endorsement"
-                                             : "day of the endorsement",
-                   !has_name                 ? "name"
-                   : at[IMPORT_CATEGORY] < 0 ? "endorsement"
-                                             : "endorsed-on");
+    enum import_column missing = !has_name                 ? IMPORT_NAME
+                                 : at[IMPORT_CATEGORY] < 0 ? IMPORT_CATEGORY
+                                                           : IMPORT_ENDORSED;
+    const char *meaning = import_column_meaning(missing);
+    return wf_fail(error, WF_INVALID, "%s",
+                   ctl_fill(TEXT_NO_COLUMN,
+                            {"column", missing == IMPORT_ENDORSED ? TEXT_ENDORSED_DATE : meaning},
+                            {"meaning", meaning}));
 }

@@ -1,5 +1,6 @@
 #include "import_list.h"
 
+#include "wf_locale.h"
 #include "wf_validate.h"
 
 #include "endorse/v1/events.pb-c.h"
@@ -8,12 +9,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "import_texts.def"
+
 /* What is known of the whole list before its rows are read. */
 struct reading {
     const struct wf_table *table;
     const struct import_answers *answers;
     struct import_list *list;
-    int dates;           /* enum of the answers; what other rows show, if nobody said */
+    int dates;           /* the order of month and day, as answered or as other rows show */
     bool is_last_first;  /* most names are "Sample, Blake" */
     GHashTable *persons; /* key of a person and endorsement -> struct import_row's place + 1 */
     GHashTable *emails;  /* -> first name seen with it */
@@ -44,13 +47,8 @@ static bool is_listed(const char *rows, unsigned number)
 }
 
 void import_list_ask(struct import_list *list, struct import_row *row, const char *code,
-                     const char *option, const char *format, ...)
+                     const char *option, const char *text)
 {
-    char text[300];
-    va_list arguments;
-    va_start(arguments, format);
-    (void)vsnprintf(text, sizeof text, format, arguments);
-    va_end(arguments);
     struct import_question question = {row->number, code, g_string_chunk_insert(list->texts, text),
                                        g_string_chunk_insert(list->texts, option)};
     g_array_append_val(list->questions, question);
@@ -72,7 +70,7 @@ static const char *cell(const struct reading *reading, size_t row, enum import_c
     return place < 0 ? "" : wf_table_cell(reading->table, row, (size_t)place);
 }
 
-/* One day that can only be read one way tells how the others are meant, unless two contradict each other. */
+/* A date that can be read only one way settles the order for all, unless another contradicts it. */
 static void look_at_dates(struct reading *reading)
 {
     bool seen[3] = {false};
@@ -127,7 +125,7 @@ static const char *read_name(const struct reading *reading, size_t row)
     return g_string_chunk_insert_const(reading->list->texts, text);
 }
 
-/* The line below the last person, a header that is repeated on each page, a remark. */
+/* True for a total row, a header repeated on each page, or a comment. */
 static bool is_no_person(const struct reading *reading, size_t row, const char *name)
 {
     static const char *const totals[] = {"total", "sum", "count", "grandtotal", "subtotal"};
@@ -174,67 +172,70 @@ static void read_category(const struct reading *reading, size_t at, struct impor
                    row->category < 0 ? "IMHM-C\" (or -P, -RF)" : "IFA\" (or IFS, IMHS, ...)");
     if (row->category < 0)
         import_list_ask(reading->list, row, "which-mentor", option,
-                        "\"%.80s\" can be Clinical, Policy, or Research and Faculty", text);
+                        ctl_fill(TEXT_WHICH_MENTOR, {"text", text}));
     else if (!row->category)
         import_list_ask(reading->list, row, "endorsement-unknown", option,
-                        *text ? "\"%.80s\" is no endorsement that we know" : "no endorsement%s",
-                        text);
+                        *text ? ctl_fill(TEXT_WHICH_ENDORSEMENT, {"text", text})
+                              : TEXT_NO_ENDORSEMENT);
     else if (!row->age_line)
         import_list_ask(reading->list, row, "which-ages", "--ages infant (or early-childhood)",
-                        "\"%.80s\" can be Infant or Early Childhood", text);
+                        ctl_fill(TEXT_WHICH_AGES, {"text", text}));
+}
+
+static const char *correct_or_skip(const struct import_row *row)
+{
+    return ctl_fill(TEXT_CORRECT_OR, {"option", ctl_format("--leave-out %u", row->number)});
 }
 
 static void read_day(const struct reading *reading, size_t at, enum import_column column,
                      struct import_row *row, wf_date *day)
 {
     const char *text = cell(reading, at, column);
-    const char *what = column == IMPORT_UNTIL ? "renewed until" : "endorsed on";
-    char leave[60], months[2][WF_DATE_TEXT];
+    const char *what = column == IMPORT_UNTIL ? TEXT_RENEWAL_DATE : TEXT_ENDORSED_DATE;
     wf_date other = 0;
-    (void)snprintf(leave, sizeof leave, "correct the cell, or --leave-out %u", row->number);
+    const char *leave = correct_or_skip(row);
     switch (import_day_read(text, reading->dates, day, &other)) {
     case IMPORT_DAY_GOOD:
         break;
     case IMPORT_DAY_EITHER:
-        wf_date_format(*day, months[0]);
-        wf_date_format(other, months[1]);
-        import_list_ask(reading->list, row, "month-or-day-first",
-                        "--dates month-first (or day-first)", "%s %s: %s or %s?", what, text,
-                        months[0], months[1]);
+        import_list_ask(
+            reading->list, row, "month-or-day-first", "--dates month-first (or day-first)",
+            ctl_fill(TEXT_WHICH_DATE, {"column", what}, {"text", text},
+                     {"first", wf_day("en-US", *day)}, {"second", wf_day("en-US", other)}));
         break;
     case IMPORT_DAY_NONE:
         *day = column == IMPORT_UNTIL ? reading->answers->until : 0;
         if (!*day)
             import_list_ask(reading->list, row, "day-missing",
                             column == IMPORT_UNTIL ? "--renewed-until YYYY-MM-DD" : leave,
-                            "%s: no day", what);
+                            ctl_fill(TEXT_NO_DATE, {"column", what}));
         break;
     case IMPORT_DAY_WRONG:
         import_list_ask(reading->list, row, "no-such-day", leave,
-                        "%s \"%.40s\": there is no such day", what, text);
+                        ctl_fill(TEXT_BAD_DATE, {"column", what}, {"text", text}));
         break;
     }
 }
 
 static void judge_days(const struct reading *reading, struct import_row *row)
 {
-    char leave[60], until[WF_DATE_TEXT];
-    (void)snprintf(leave, sizeof leave, "correct the cell, or --leave-out %u", row->number);
+    char until[WF_DATE_TEXT];
+    const char *leave = correct_or_skip(row);
     wf_date_format(row->until, until);
     if (row->questions)
-        return; /* first what the days are */
+        return; /* the open questions come first */
     if (row->endorsed > reading->answers->today || row->endorsed < 3653 /* 1980 */)
         import_list_ask(reading->list, row, "day-implausible", leave,
-                        row->endorsed < 3653 ? "endorsed before 1980" : "endorsed in the future");
+                        row->endorsed < 3653 ? TEXT_TOO_EARLY : TEXT_IN_FUTURE);
     else if (row->until <= row->endorsed)
         import_list_ask(reading->list, row, "days-reversed", leave,
-                        "renewed until %s, before the endorsement", until);
+                        ctl_fill(TEXT_REVERSED, {"date", until}));
     else if (row->until < reading->answers->today &&
              reading->answers->passed == IMPORT_PASSED_LEAVE)
-        leave_out(row, "renewed until a day that has passed");
+        leave_out(row, TEXT_OUT_PASSED);
     else if (row->until < reading->answers->today && !reading->answers->passed)
         import_list_ask(reading->list, row, "day-passed", "--passed import (or leave-out)",
-                        "renewed until %s, which has passed", until);
+                        ctl_fill(TEXT_PASSED, {"date", until}));
 }
 
 /* ---- who is who ---- */
@@ -255,11 +256,11 @@ static void judge_person(struct reading *reading, struct import_row *row)
 {
     char leave[80], key[600];
     if (*row->given_id && !wf_id_is_valid(row->given_id))
-        import_list_ask(reading->list, row, "id-invalid", "correct the cell",
-                        "\"%.60s\" is no id: letters, digits, and . _ - ~ are", row->given_id);
+        import_list_ask(reading->list, row, "id-invalid", TEXT_CORRECT,
+                        ctl_fill(TEXT_BAD_ID, {"text", row->given_id}));
     if (*row->email && !wf_email_is_valid(row->email))
-        import_list_ask(reading->list, row, "email-invalid", "correct the cell",
-                        "\"%.80s\" is no email address", row->email);
+        import_list_ask(reading->list, row, "email-invalid", TEXT_CORRECT,
+                        ctl_fill(TEXT_BAD_EMAIL, {"text", row->email}));
     (void)snprintf(key, sizeof key, "%d.%d.%s", row->category, row->age_line,
                    person_key(reading, row));
     size_t before = GPOINTER_TO_SIZE(g_hash_table_lookup(reading->persons, key));
@@ -272,10 +273,10 @@ static void judge_person(struct reading *reading, struct import_row *row)
         &g_array_index(reading->list->rows, struct import_row, before - 1);
     (void)snprintf(leave, sizeof leave, "--leave-out %u (or %u)", row->number, first->number);
     if (first->endorsed == row->endorsed && first->until == row->until)
-        leave_out(row, "the same as a row before");
+        leave_out(row, TEXT_OUT_REPEATED);
     else if (!first->is_left_out)
         import_list_ask(reading->list, row, "twice", leave,
-                        "the same endorsement as in row %u, with other days", first->number);
+                        ctl_fill(TEXT_TWICE, {"row", wf_number(first->number)}));
 }
 
 /* An address that two names share: two people, or one whose name was written twice? */
@@ -298,7 +299,7 @@ static void judge_address(struct reading *reading, struct import_row *row)
         row->name = name;
     else
         import_list_ask(reading->list, row, "address-shared", "--shared-address one (or two)",
-                        "the email address of %.80s: one person or two?", name);
+                        ctl_fill(TEXT_SHARED, {"name", name}));
 }
 
 static void read_row(struct reading *reading, size_t at)
@@ -311,9 +312,9 @@ static void read_row(struct reading *reading, size_t at)
     if (is_no_person(reading, at, row.name))
         return;
     if (is_listed(reading->answers->left_out, row.number))
-        leave_out(&row, "left out, as you said");
+        leave_out(&row, TEXT_OUT_ASKED);
     else if (!*row.name)
-        leave_out(&row, "no name");
+        leave_out(&row, TEXT_OUT_NAMELESS);
     if (!row.is_left_out) {
         judge_address(reading, &row);
         read_category(reading, at, &row);

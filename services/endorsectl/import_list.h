@@ -1,8 +1,9 @@
-/* import_list.h - an association's own list of who is endorsed -> people, and the questions that only a person can
- * answer.  No I/O: the day of today and all answers come in. */
+/* import_list.h - turns an association's list of endorsed professionals into rows to import and questions
+ * for the operator.  No I/O: today's date and all answers are passed in. */
 #ifndef IMPORT_LIST_H
 #define IMPORT_LIST_H
 
+#include "ctl.h"
 #include "wf_address.h"
 #include "wf_table.h"
 #include "wf_time.h"
@@ -27,9 +28,9 @@ enum import_column {
         IMPORT_COLUMN_COUNT
 };
 
-/* Answers of whoever imports; zero: none was given. */
+/* The operator's answers; zero where none was given. */
 struct import_answers {
-    wf_date today;             /* there */
+    wf_date today;             /* by the installation's clock */
     const GPtrArray *columns;  /* "Lvl=endorsement" */
     const GPtrArray *readings; /* "IMHM=MHM_C": what a word of the list means */
     const GPtrArray *people;   /* "18=p-0100" or "18=new": who a row is */
@@ -44,11 +45,11 @@ struct import_answers {
 struct import_row { /* texts live as long as the list and its table */
     unsigned number;
     const char *name, *email, *given_id; /* "" where there is none */
-    char id[WF_ID_MAX + 1];              /* of the person; filled by who looks for people */
+    char id[WF_ID_MAX + 1];              /* the person's ID, set by import_people_find */
     int32_t category, age_line;
     wf_date endorsed, until;
-    bool is_there;    /* somebody has this id already: an earlier import, a portal, an answer */
-    bool is_known;    /* a person of the installation: name and address stay as they are there */
+    bool is_there;    /* this ID exists already */
+    bool is_known;    /* an existing person, whose name and address are kept */
     bool is_left_out; /* with the reason in `why` */
     const char *why;
     unsigned questions;
@@ -71,10 +72,9 @@ struct import_list {
 int import_list_read(const struct wf_table *table, const struct import_answers *answers,
                      struct import_list *list, struct wf_error *error) WF_MUST_CHECK;
 void import_list_ask(struct import_list *list, struct import_row *row, const char *code,
-                     const char *option, const char *format, ...)
-    __attribute__((format(printf, 5, 6)));
+                     const char *option, const char *text);
 void import_list_free(struct import_list *list);
-/* "18=p-0100" among the answers: what stands behind "18="; NULL: nothing. */
+/* For `about` "18" and the answer "18=p-0100", returns "p-0100".  NULL if there is no answer. */
 const char *import_answer(const GPtrArray *answers, const char *about);
 
 /* import_columns.c: finds the header and what its columns hold. */
@@ -88,7 +88,7 @@ void import_plain(const char *text, char *plain, size_t size);
 /* 0 where the text does not say it; -1: a Mentor, but not which. */
 void import_category(const char *text, int32_t *category, int32_t *age_line);
 enum import_day { IMPORT_DAY_NONE, IMPORT_DAY_GOOD, IMPORT_DAY_EITHER, IMPORT_DAY_WRONG };
-/* EITHER: month and day could be each other; *day is the month-first one, *other the day-first one. */
+/* EITHER means that the date is ambiguous: *day reads it month first, *other day first. */
 enum import_day import_day_read(const char *text, int dates, wf_date *day, wf_date *other);
 
 #endif

@@ -1,5 +1,5 @@
-/* Who the rows of a list are, and who of them is there already.  Names are compared as digests under a salt of this
- * run: nobody's name leaves intake. */
+/* Matches the rows of a list with people on record.  Names are compared as digests, salted for this run, so
+ * no name leaves intake. */
 #include "import_send.h"
 
 #include "wf_people_match.h"
@@ -9,6 +9,8 @@
 #include <sodium.h>
 #include <stdio.h>
 #include <string.h>
+
+#include "import_texts.def"
 
 struct known {
     char id[WF_ID_MAX + 1];
@@ -24,10 +26,7 @@ struct finding {
 
 static char *text_of(const uint8_t *digest)
 {
-    char *text = g_malloc(2 * WF_PEOPLE_DIGEST + 1);
-    for (size_t i = 0; i < WF_PEOPLE_DIGEST; i++)
-        (void)snprintf(text + 2 * i, 3, "%02x", digest[i]);
-    return text;
+    return g_base64_encode(digest, WF_PEOPLE_DIGEST);
 }
 
 static void take_page(struct finding *finding, const Endorse__V1__PeopleFound *page)
@@ -59,23 +58,20 @@ static int ask_partition(struct ctl *ctl, struct finding *finding, unsigned part
         if (ctl_ask(ctl, WF_MESSAGE_PEOPLE_ASKED, "intake", partition, NULL, &question.base,
                     &answer, error))
             return -1;
-        Endorse__V1__PeopleFound *page =
-            answer.ok ? endorse__v1__people_found__unpack(NULL, answer.payload.length,
-                                                          answer.payload.data)
-                      : NULL;
+        const Endorse__V1__PeopleFound *page =
+            ctl_unpack(ctl, &answer, &endorse__v1__people_found__descriptor, NULL);
         if (!page)
-            return wf_fail(error, WF_AGAIN, "intake does not say who is there already: %s",
+            return wf_fail(error, WF_AGAIN, "Cannot check who is already on record. %s",
                            answer.text);
         take_page(finding, page);
         more = page->more && page->n_people > 0;
         if (more)
             (void)snprintf(after, sizeof after, "%s", page->people[page->n_people - 1]->person_id);
-        endorse__v1__people_found__free_unpacked(page, NULL);
     }
     return 0;
 }
 
-/* Somebody of this name; *same_address if the address is hers too. */
+/* Finds a person with this name; *same_address says whether their email address matches too. */
 static const struct known *find_known(const struct finding *finding, const struct import_row *row,
                                       bool *same_address)
 {
@@ -121,11 +117,11 @@ static void decide(const struct finding *finding, const struct import_key *key,
         (void)snprintf(row->id, sizeof row->id, "%.*s", WF_ID_MAX, answer);
         row->is_known = row->is_there = g_hash_table_contains(finding->ids, row->id);
         if (!row->is_known)
-            import_list_ask(list, row, "person-unknown", "another id, or new",
-                            "there is no person %.80s", answer);
+            import_list_ask(list, row, "person-unknown", TEXT_OTHER_ID,
+                            ctl_fill(TEXT_NO_PERSON, {"id", answer}));
         return;
     }
-    /* The id of the list, or the same row of an earlier import: told again, nothing changes. */
+    /* The ID comes from the list or from an earlier import of this row.  Sending it again changes nothing. */
     row->is_there = g_hash_table_contains(finding->ids, row->id);
     if (is_new || row->is_there)
         return;
@@ -134,8 +130,7 @@ static void decide(const struct finding *finding, const struct import_key *key,
         return;
     (void)snprintf(option, sizeof option, "--person %u=%s (or %u=new)", row->number, known->id,
                    row->number);
-    import_list_ask(list, row, "person-known", option, "%s is here already, %s: the same person?",
-                    row->name, same_address ? "with this address" : "with another address");
+    import_list_ask(list, row, "person-known", option, same_address ? TEXT_KNOWN : TEXT_KNOWN_NAME);
 }
 
 int import_people_find(struct ctl *ctl, const struct import_key *key, const char *association,

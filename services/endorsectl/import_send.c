@@ -7,21 +7,22 @@
 #include "endorse/v1/internal.pb-c.h"
 
 #include <poll.h>
-#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "import_texts.def"
+
 enum { QUIET_POLL_MS = 50, QUIET_MS_MAX = 60000 };
 
-/* What goes to one person in this order; none needs the one before. */
+/* The acts for one person.  They do not depend on each other. */
 enum part { PART_NAME, PART_ADDRESS, PART_STANDING, PARTS };
 
 struct sending {
     struct ctl *ctl;
     const char *association, *import_id;
-    char run[17]; /* of the keys: the same facts may be sent again on another day */
+    const char *run; /* part of each key, so that a later run can send the same facts again */
     struct {
         struct import_row *row;
         enum part part;
@@ -38,14 +39,6 @@ static void say_progress(const struct sending *sending, size_t all)
 {
     if (!sending->ctl->json && isatty(STDERR_FILENO) && sending->done % 50 == 0)
         (void)fprintf(stderr, "%zu of %zu\033[K\r", sending->done, all);
-}
-
-static void begin(struct sending *sending)
-{
-    uint8_t random[8];
-    randombytes_buf(random, sizeof random);
-    for (size_t i = 0; i < sizeof random; i++)
-        (void)snprintf(sending->run + 2 * i, 3, "%02x", random[i]);
 }
 
 static void address(struct ctl_act *act, const char *person, const char *run, size_t index)
@@ -88,7 +81,7 @@ static void make_row(void *context, size_t index, struct ctl_act *act)
     }
 }
 
-/* A portal may keep the person already: then name and address are its business. */
+/* If a portal is already the person's keeper, only it may change their name and address. */
 static void take_answer(void *context, size_t index, const struct ctl_answer *answer)
 {
     struct sending *sending = context;
@@ -109,7 +102,7 @@ int import_send(struct ctl *ctl, const char *association, const char *import_id,
     struct sending sending = {.ctl = ctl, .association = association, .import_id = import_id};
     sending.acts = calloc((size_t)list->rows->len * PARTS + 1, sizeof *sending.acts);
     WF_ASSERT(sending.acts);
-    begin(&sending);
+    sending.run = ctl_random_key();
     for (guint i = 0; i < list->rows->len; i++) {
         struct import_row *row = &g_array_index(list->rows, struct import_row, i);
         for (int part = 0; part < PARTS; part++) {
@@ -139,13 +132,13 @@ static bool is_quiet(struct ctl *ctl)
     {
         const char *program = json_string_value(json_object_get(row, "program"));
         bool is_ours = strcmp(program, "intake") == 0 || strcmp(program, "renewal") == 0;
-        quiet = quiet && (!is_ours || json_is_true(json_object_get(row, "quiet")));
+        quiet = quiet && (!is_ours || ctl_is(row, "quiet"));
     }
     json_decref(rows);
     return quiet;
 }
 
-/* The refusal of an import among the last lines of the standing, since then; "" if there is none. */
+/* Looks for an import refused after `since` in the standing's last lines; "" if there is none. */
 static int find_refusal(struct ctl *ctl, const char *standing, wf_time since,
                         char refused[static 64], struct wf_error *error)
 {
@@ -159,14 +152,12 @@ static int find_refusal(struct ctl *ctl, const char *standing, wf_time since,
     if (ctl_ask(ctl, WF_MESSAGE_SHOW, "renewal", wf_partition(standing), NULL, &question.base,
                 &answer, error))
         return -1;
-    Endorse__V1__Story *story =
-        endorse__v1__story__unpack(NULL, answer.payload.length, answer.payload.data);
+    const Endorse__V1__Story *story =
+        ctl_unpack(ctl, &answer, &endorse__v1__story__descriptor, NULL);
     for (size_t i = 0; story && i < story->n_lines; i++)
         if (story->lines[i]->time_ms >= since &&
             strncmp(story->lines[i]->result, "refused: import", 15) == 0)
             (void)snprintf(refused, 64, "%s", story->lines[i]->result + 9);
-    if (story)
-        endorse__v1__story__free_unpacked(story, NULL);
     return 0;
 }
 
@@ -185,9 +176,9 @@ int import_check(struct ctl *ctl, const char *association, wf_time since, wf_dat
             return -1;
         row->is_left_out = refused[0] != '\0';
         if (strcmp(refused, "import-over") == 0)
-            row->why = "over: a late renewal is no longer possible";
+            row->why = TEXT_OUT_OVER;
         else if (strcmp(refused, "import-known") == 0)
-            row->why = "holds this endorsement here already, with other days";
+            row->why = TEXT_OUT_KNOWN;
         else if (refused[0])
             row->why = g_intern_string(refused);
     }
@@ -233,13 +224,12 @@ int import_tell(struct ctl *ctl, const json_t *record, const char *undone_becaus
                 char said[static 256], struct wf_error *error)
 {
     struct sending sending = {.ctl = ctl,
-                              .association =
-                                  json_string_value(json_object_get(record, "association")),
+                              .association = ctl_text(record, "association"),
                               .import_id = json_string_value(json_object_get(record, "import")),
                               .people = json_object_get(record, "people"),
                               .undone_because = undone_because,
                               .said = said};
-    begin(&sending);
+    sending.run = ctl_random_key();
     int result =
         ctl_act_all(ctl, json_array_size(sending.people), make_word, take_word, &sending, error);
     return result ? -1 : sending.refused;

@@ -1,5 +1,5 @@
-/* import_send.h - an import on its way to the owners: names and addresses sealed with the person, standings to those
- * who renew them. */
+/* import_send.h - sends an import to intake, which seals names and addresses and passes the standings to
+ * renewal. */
 #ifndef IMPORT_SEND_H
 #define IMPORT_SEND_H
 
@@ -7,24 +7,24 @@
 #include "import_list.h"
 #include "import_store.h"
 
-/* Gives every row the id of its person: that of the list, that of the installation's key, or that of somebody who is
- * there already, which is asked where nobody has said it.  Asks intake who is there. */
+/* Gives each row a person ID: the one on the list, one derived from the installation's key, or that of an
+ * existing person.  A possible match with an existing person becomes a question. */
 int import_people_find(struct ctl *ctl, const struct import_key *key, const char *association,
                        const struct import_answers *answers, struct import_list *list,
                        struct wf_error *error) WF_MUST_CHECK;
 
-/* Sends what of the list is neither left out nor has a question.  A row that an owner refuses is left out afterwards,
- * with the reason. */
+/* Sends every row that is neither left out nor in question.  A refused row is marked as left out, with the
+ * reason. */
 int import_send(struct ctl *ctl, const char *association, const char *import_id,
                 struct import_list *list, struct wf_error *error) WF_MUST_CHECK;
 
-/* Standings are judged after intake has answered: waits until they are, and leaves out afterwards, with the reason,
- * whom endorse-renewal refused: an endorsement that is over, or that the person holds with other days. */
+/* Renewal judges a standing after intake has answered.  Waits for that, and marks the refused rows as left
+ * out: the endorsement has ended, or the person holds it with different dates. */
 int import_check(struct ctl *ctl, const char *association, wf_time since, wf_date today,
                  struct import_list *list, struct wf_error *error) WF_MUST_CHECK;
 
-/* Tells all people of a record that the import is released, or undone for a reason.  Gives how many refused, with the
- * last reason in `said`. */
+/* Releases or undoes the import for each of its people.  Returns the number of refusals, with the last
+ * reason in `said`. */
 int import_tell(struct ctl *ctl, const json_t *record, const char *undone_because,
                 char said[static 256], struct wf_error *error) WF_MUST_CHECK;
 

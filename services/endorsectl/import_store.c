@@ -13,6 +13,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "import_texts.def"
+
 enum { PATH_SIZE = 600 };
 
 static void path_of(const struct ctl *ctl, const char *name, char path[static PATH_SIZE])
@@ -30,8 +32,7 @@ json_t *import_store_read(const struct ctl *ctl, const char *id, struct wf_error
         record = json_load_file(path, 0, NULL);
     }
     if (!record)
-        (void)wf_fail(error, WF_NOT_FOUND, "there is no import '%.60s'; see endorsectl import list",
-                      id);
+        (void)wf_fail(error, WF_NOT_FOUND, "%s", ctl_fill(TEXT_NO_IMPORT, {"id", id}));
     return record;
 }
 
@@ -40,47 +41,33 @@ int import_store_write(const struct ctl *ctl, const json_t *record, struct wf_er
     char path[PATH_SIZE], fresh[PATH_SIZE + 8], name[WF_ID_MAX + 6];
     path_of(ctl, "", path);
     (void)mkdir(path, 0700);
-    (void)snprintf(name, sizeof name, "%s.json",
-                   json_string_value(json_object_get(record, "import")));
+    (void)snprintf(name, sizeof name, "%s.json", ctl_text(record, "import"));
     path_of(ctl, name, path);
     (void)snprintf(fresh, sizeof fresh, "%s.new", path);
     if (json_dump_file(record, fresh, JSON_COMPACT) == 0 && rename(fresh, path) == 0)
         return 0;
     return wf_fail(error, WF_CONFIG,
-                   "cannot write %.100s: run this as the user who started deploy/run", path);
-}
-
-static int by_time(const void *a, const void *b)
-{
-    json_int_t one = json_integer_value(json_object_get(*(json_t *const *)a, "imported_ms"));
-    json_int_t other = json_integer_value(json_object_get(*(json_t *const *)b, "imported_ms"));
-    return (one > other) - (one < other);
+                   "Cannot write %.100s. Run this as the user who started deploy/run.", path);
 }
 
 json_t *import_store_all(const struct ctl *ctl)
 {
-    enum { MOST = 10000 };
     char path[PATH_SIZE];
-    json_t *all = json_array(), **records = calloc(MOST, sizeof(json_t *));
-    size_t count = 0;
-    WF_ASSERT(records);
+    json_t *all = json_array();
     path_of(ctl, "", path);
     DIR *folder = opendir(path);
-    for (const struct dirent *entry; folder && count < MOST && (entry = readdir(folder));) {
+    for (const struct dirent *entry; folder && (entry = readdir(folder));) {
         size_t length = strlen(entry->d_name);
         if (length < 6 || strcmp(entry->d_name + length - 5, ".json") != 0)
             continue;
         path_of(ctl, entry->d_name, path);
         json_t *record = json_load_file(path, 0, NULL);
         if (record)
-            records[count++] = record;
+            (void)json_array_append_new(all, record);
     }
     if (folder)
         (void)closedir(folder);
-    qsort(records, count, sizeof *records, by_time);
-    for (size_t i = 0; i < count; i++)
-        (void)json_array_append_new(all, records[i]);
-    free(records);
+    ctl_sort(all, "imported_ms");
     return all;
 }
 
@@ -94,7 +81,8 @@ int import_key_read(const struct ctl *ctl, struct import_key *key, struct wf_err
         return -1;
     if (sodium_hex2bin(key->bytes, sizeof key->bytes, hex, strlen(hex), NULL, &length, NULL) ||
         length != sizeof key->bytes)
-        return wf_fail(error, WF_CONFIG, "import-key of endorsectl.secrets is no key");
+        return wf_fail(error, WF_CONFIG,
+                       "The import-key in endorsectl.secrets is not a valid key.");
     return 0;
 }
 

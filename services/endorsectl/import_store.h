@@ -1,5 +1,5 @@
-/* import_store.h - what was imported when: <state>/imports/<id>.json, without a name.  Releasing and undoing need the
- * people of an import. */
+/* import_store.h - the record of each import, in <state>/imports/<id>.json.  It holds the person IDs that
+ * release and undo need, but no names. */
 #ifndef IMPORT_STORE_H
 #define IMPORT_STORE_H
 
@@ -10,13 +10,13 @@
 /* Members of a record: import, association, endorsements, imported_ms, released_ms, undone_ms (0: not yet; business
  * time), people: array of ids.  Owned by the caller. */
 json_t *import_store_read(const struct ctl *ctl, const char *id, struct wf_error *error);
-/* Whole or not at all. */
+/* Writes atomically. */
 int import_store_write(const struct ctl *ctl, const json_t *record,
                        struct wf_error *error) WF_MUST_CHECK;
 /* Every record, the newest last. */
 json_t *import_store_all(const struct ctl *ctl);
 
-/* The installation's own key: ids that it gives to people and imports can be made again by nobody else. */
+/* The installation's secret key, so that no one else can derive the IDs of people and imports. */
 struct import_key {
     uint8_t bytes[32];
 };

@@ -39,7 +39,7 @@ static const struct {
     {"researchfacultymentor", ENDORSE__V1__CATEGORY__MHM_RF},
     {"mentor", -1},
 };
-/* Behind the letters of the age line: I or IMH, EC or ECMH. */
+/* Abbreviations, after the prefix for the age range: I or EC. */
 static const struct {
     const char *letters;
     int32_t category;
@@ -116,7 +116,7 @@ static int find_month(const char *word)
     return found && (found - months) % 3 == 0 ? (int)(found - months) / 3 + 1 : 0;
 }
 
-/* Two digits are of this century up to 2069, as spreadsheets have it. */
+/* A two-digit year means 1970 to 2069. */
 static bool make_day(long year, long month, long day, wf_date *date)
 {
     char text[40];
@@ -133,7 +133,7 @@ struct parts {
     char between;     /* the first sign between two numbers */
 };
 
-/* False: there is more than a day.  A time behind it is passed over. */
+/* False if the text is more than a date.  A time after the date is ignored. */
 static bool split(const char *text, struct parts *parts)
 {
     *parts = (struct parts){0};
@@ -201,7 +201,7 @@ enum import_day import_day_read(const char *text, int dates, wf_date *day, wf_da
                    ? IMPORT_DAY_GOOD
                    : IMPORT_DAY_WRONG;
     }
-    /* A day that lost its format: days since the end of 1899, here of 1954 to 2119. */
+    /* A spreadsheet date without its format: days since the end of 1899.  Accepted for 1954 to 2119. */
     if (parts.count == 1 && !parts.month && parts.digits[0] == 5 && parts.numbers[0] >= 20000 &&
         parts.numbers[0] < 80000 && strlen(text) == 5) {
         *day = (wf_date)parts.numbers[0] - 25569;

@@ -30,41 +30,40 @@ struct assignment_exam {
     uint64_t handle;   /* random name of the exam: keys its sample */
     uint32_t category; /* below ASSIGNMENT_CATEGORIES_MAX */
     uint32_t demand;   /* distinct readers wanted */
-    bool listed;       /* `eligible` alone says who may read it; else the category's qualified */
+    bool listed;       /* only `eligible` may read it; otherwise anyone qualified */
     struct assignment_list eligible, excluded; /* reviewers */
     struct assignment_list tokens; /* conflict tokens: one in common with a reviewer bars them */
 };
 
 struct assignment_reviewer {
     uint64_t qualifications; /* bit per category */
-    uint32_t capacity;       /* readings; utilisation is load / capacity */
+    uint32_t capacity;       /* readings; utilization is load / capacity */
     struct assignment_list tokens;
 };
 
 struct assignment_plan;
 
-/* Borrows both arrays.  `room`: exams that may come later by assignment_add are counted in it. */
+/* Borrows `reviewers`.  `room` is the total number of exams that may be added. */
 struct assignment_plan *assignment_new(const struct assignment_reviewer *reviewers,
                                        uint32_t reviewer_count, uint32_t room,
                                        const uint8_t seed[ASSIGNMENT_SEED]);
 void assignment_free(struct assignment_plan *plan);
 
-/* SPEC 4.1: one arriving exam gets its readers, by moving unopened readings of others if it must.
- * Gives how many readers it still lacks.  `exam` is borrowed. */
+/* Gives a new exam its readers, moving unopened readings of other exams if necessary.  Returns how many
+ * readers it still lacks.  Borrows `exam`.  SPEC 4.1. */
 uint32_t assignment_add(struct assignment_plan *plan, const struct assignment_exam *exam);
 /* An exam whose readers are known: `demand` places, ASSIGNMENT_NOBODY where one lacks.  Nothing is
  * placed or moved. */
 void assignment_keep(struct assignment_plan *plan, const struct assignment_exam *exam,
                      const uint32_t *readers);
-/* SPEC 4.1 for the places of a kept exam that lack a reader; gives how many still do. */
+/* Fills the empty places of a kept exam in the same way; returns how many stay empty. */
 uint32_t assignment_complete(struct assignment_plan *plan, uint32_t exam);
-/* SPEC 4.2: an opened reading is never moved. */
+/* Marks a reading as opened, so that it is never moved.  SPEC 4.2. */
 void assignment_open(struct assignment_plan *plan, uint32_t exam, uint32_t place);
 /* When readers are short, takes them from exams that cannot be completed and completes others with them.
  * Call assignment_repair next, which hands out what is left.  SPEC 4.8. */
 void assignment_gather(struct assignment_plan *plan);
-/* SPEC 4.2: fills what can be filled and lowers the maximum utilisation until no lower one is
- * possible; then swaps pairs (SPEC 4.3). */
+/* Fills what it can, minimizes the highest utilization, then breaks up frequent pairs.  SPEC 4.2, 4.3. */
 void assignment_repair(struct assignment_plan *plan);
 /* The readers of an exam: `demand` places, ASSIGNMENT_NOBODY where one lacks. */
 #define ASSIGNMENT_NOBODY UINT32_MAX
@@ -72,7 +71,7 @@ const uint32_t *assignment_readers(const struct assignment_plan *plan, uint32_t 
 bool assignment_eligible(const struct assignment_plan *plan, const struct assignment_exam *exam,
                          uint32_t reviewer);
 
-/* SPEC 4.4 */
+/* The quality of a plan, recounted from its exams.  SPEC 4.4. */
 struct assignment_quality {
     uint64_t readings, violations, unfilled;
     double max_utilisation, optimum; /* optimum: proved by assignment_repair, else 0 */
@@ -82,15 +81,15 @@ struct assignment_quality {
 };
 void assignment_quality(const struct assignment_plan *plan, struct assignment_quality *quality);
 
-/* SPEC 4.7: swaps that pair a severe reader with a lenient one, after assignment_repair.  `severities`:
- * of each reviewer, hundredths of a point, positive for lenient, within ASSIGNMENT_SEVERITY_MAX.  Gives
- * how many swaps were made. */
+/* Swaps readers to pair severe with lenient ones; call it after assignment_repair.  `severities` are
+ * hundredths of a point, positive for lenient, within ASSIGNMENT_SEVERITY_MAX.  Returns the number of swaps.
+ * SPEC 4.7. */
 enum { ASSIGNMENT_SEVERITY_MAX = 100000 };
 uint64_t assignment_balance(struct assignment_plan *plan, const int32_t *severities);
 /* Mean of the absolute sum of two readers' severities, in points, over the pairs of all exams. */
 double assignment_lottery(const struct assignment_plan *plan, const int32_t *severities);
 
-/* SPEC 4.5: exams that want more readings than those who may read them have room for. */
+/* Proof of a shortage: these exams need more readings than their eligible readers have room for.  SPEC 4.5. */
 struct assignment_certificate {
     uint32_t *exams, *reviewers; /* owned */
     uint32_t exam_count, reviewer_count;
@@ -98,7 +97,7 @@ struct assignment_certificate {
     uint64_t shortage;
     uint64_t barred; /* pairs of these exams and qualified reviewers that a conflict keeps apart */
 };
-/* The next one after those in `seen` (exams as bytes, which it marks); false: there is none left. */
+/* Finds the next certificate and marks its exams in `seen`, one byte each.  False if none is left. */
 bool assignment_certificate(struct assignment_plan *plan, uint8_t *seen,
                             struct assignment_certificate *certificate);
 void assignment_certificate_free(struct assignment_certificate *certificate);

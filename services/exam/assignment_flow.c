@@ -26,7 +26,7 @@ static void drop_full(const struct assignment_plan *plan, struct assignment_room
 static void begin(struct assignment_plan *plan)
 {
     struct assignment_search *search = &plan->search;
-    if (++search->stamp == 0) { /* after four thousand million searches */
+    if (++search->stamp == 0) { /* the counter wrapped */
         memset(search->exam, 0, plan->room * sizeof *search->exam);
         memset(search->reviewer, 0, plan->reviewer_count * sizeof *search->reviewer);
         for (size_t i = 0; i < ASSIGNMENT_CATEGORIES_MAX; i++)
@@ -55,7 +55,7 @@ static bool is_way(const struct assignment_plan *plan, uint32_t exam, uint32_t s
            !assignment_holds(plan, exam, reviewer);
 }
 
-/* Gives the reviewer with room that the exam leads to, or NONE. */
+/* Returns the reviewer with room that the exam leads to, or NONE. */
 static uint32_t reach_from_list(struct assignment_plan *plan, uint32_t exam,
                                 struct assignment_limit limit)
 {
@@ -68,7 +68,8 @@ static uint32_t reach_from_list(struct assignment_plan *plan, uint32_t exam,
     return NONE;
 }
 
-/* Whom reach_from_pool would end with in a category not met yet, without all those on the way there. */
+/* A shortcut for a category not yet visited: finds the same reviewer as reach_from_pool, but skips the full
+ * ones. */
 static uint32_t reach_roomy(struct assignment_plan *plan, uint32_t exam, uint32_t signature,
                             struct assignment_limit limit)
 {
@@ -121,7 +122,7 @@ static uint32_t reach_exam(struct assignment_plan *plan, uint32_t exam, uint32_t
                                     : reach_from_pool(plan, exam, limit);
 }
 
-/* Goes on from the reviewers reached so far. */
+/* Continues the search from the reviewers reached so far. */
 static uint32_t spread(struct assignment_plan *plan, struct assignment_limit limit)
 {
     struct assignment_search *search = &plan->search;
@@ -228,7 +229,7 @@ void assignment_find_roomy(struct assignment_plan *plan, struct assignment_limit
     }
 }
 
-/* When nobody has room any more, there is nothing to search for. */
+/* When no one has room any more, there is nothing to search for. */
 uint32_t assignment_relieve(struct assignment_plan *plan, uint32_t reviewer,
                             struct assignment_limit limit)
 {

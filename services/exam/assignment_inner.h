@@ -6,16 +6,15 @@
 
 #define NONE ASSIGNMENT_NOBODY
 
-/* What every draw and search looks at, apart from the rest: sixteen bytes, so that those of thousands
- * of reviewers stay in a processor's nearest memory. */
+/* The fields that every draw and search reads.  At sixteen bytes, thousands of reviewers fit in the cache. */
 struct assignment_burden {
     uint32_t load, capacity;
     uint32_t signature; /* of the reviewer's tokens */
     uint32_t drawn;     /* the draw that last met the reviewer */
 };
 
-/* Those of `items` before `left` who had room when assignment_level last looked, in order.  While it
- * runs its limit falls, and whom it relieves is at a former limit: who has no room gets none. */
+/* The first `left` items are reviewers who had room when assignment_level last checked.  The list only
+ * shrinks: the limit keeps falling, and a relieved reviewer was at an earlier limit. */
 struct assignment_roomy {
     uint32_t *items, left;
 };
@@ -28,7 +27,7 @@ struct assignment_pool {
     struct assignment_roomy roomy;
 };
 
-/* A reading: its neighbours among those of its reader. */
+/* A reading, linked into its reader's list. */
 struct assignment_place {
     uint32_t next, prior;
     uint32_t exam;
@@ -52,7 +51,7 @@ struct assignment_search {
 };
 
 struct assignment_fullness {
-    uint64_t key; /* grows with the utilisation */
+    uint64_t key; /* grows with the utilization */
     uint32_t reviewer;
 };
 
@@ -89,25 +88,25 @@ void assignment_take(struct assignment_plan *plan, uint32_t place);
 bool assignment_holds(const struct assignment_plan *plan, uint32_t exam, uint32_t reviewer);
 bool assignment_may_read(const struct assignment_plan *plan, uint32_t exam, uint32_t reviewer);
 bool assignment_list_has(const struct assignment_list *list, uint32_t item);
-/* Lists without a bit in common have no item in common. */
+/* A bit filter: lists whose signatures share no bit share no token. */
 uint32_t assignment_signature(const struct assignment_list *tokens);
-/* A conflict between an exam, whose tokens have this signature, and a reviewer qualified for it? */
+/* Whether a qualified reviewer has a conflict with the exam.  `signature` is that of the exam's tokens. */
 bool assignment_barred(const struct assignment_plan *plan, const struct assignment_exam *exam,
                        uint32_t signature, uint32_t reviewer);
 
 /* assignment_pairs.c: how often two reviewers read the same exam. */
 void assignment_pairs_begin(struct assignment_plan *plan);
 uint32_t assignment_pair_times(const struct assignment_plan *plan, uint32_t a, uint32_t b);
-/* Of slot 0 to pair_slots - 1; 0: no pair. */
+/* The count in a slot below pair_slots; 0 if it is empty. */
 uint32_t assignment_pair_slot_times(const struct assignment_plan *plan, size_t slot);
 void assignment_pair_count(struct assignment_plan *plan, uint32_t a, uint32_t b, int by);
 void assignment_swap_pairs(struct assignment_plan *plan);
-/* The most often that two readers of the exam meet. */
+/* The highest pair count among the exam's readers. */
 uint32_t assignment_most_often(const struct assignment_plan *plan, uint32_t exam);
-/* Places of two exams: may their readers change places, and neither reading is opened? */
+/* Whether both readings are unopened and their readers may trade exams. */
 bool assignment_can_swap(const struct assignment_plan *plan, uint32_t a, uint32_t b);
-/* Would all pairs of the place's exam meet less often than `before`, were the reader of `other` there,
- * and the place's own at that other exam? */
+/* Whether, after swapping the readers of `place` and `other`, every pair on the exam of `place` would meet
+ * fewer than `before` times. */
 bool assignment_swap_is_rarer(const struct assignment_plan *plan, uint32_t place, uint32_t other,
                               uint32_t before);
 void assignment_swap(struct assignment_plan *plan, uint32_t a, uint32_t b);
@@ -116,7 +115,7 @@ void assignment_sort_by_category(const struct assignment_plan *plan, uint32_t *o
                                  uint32_t *begins);
 
 /* assignment_flow.c: from an exam that lacks a reader, or a reviewer with too much, to a reviewer with
- * room: whose utilisation stays below load / capacity.  A limit of capacity 0 is the full capacity. */
+ * room: whose utilization stays below load / capacity.  A limit of capacity 0 is the full capacity. */
 struct assignment_limit {
     uint64_t load, capacity;
 };
@@ -124,23 +123,23 @@ struct assignment_limit {
 bool assignment_fill(struct assignment_plan *plan, uint32_t exam);
 /* Before assignment_relieve, whose limits never rise above this one. */
 void assignment_find_roomy(struct assignment_plan *plan, struct assignment_limit limit);
-/* Gives who has a reading more, or NONE: no path leads to room. */
+/* Returns the reviewer who gained a reading, or NONE if no path leads to room. */
 uint32_t assignment_relieve(struct assignment_plan *plan, uint32_t reviewer,
                             struct assignment_limit limit);
-/* Without moving anything: all that an exam's lack can reach, with the other lacking exams that compete
- * for it.  False: somebody has room after all. */
+/* Marks everything reachable from an incomplete exam, including other incomplete exams that compete for the
+ * same reviewers.  Moves nothing.  False if someone has room after all. */
 bool assignment_reach(struct assignment_plan *plan, uint32_t exam);
 
-/* assignment_level.c: until no lower highest utilisation is possible, which is then proved. */
+/* assignment_level.c: lowers the highest utilization to its proved minimum. */
 void assignment_level(struct assignment_plan *plan);
 
 /* assignment_place.c */
 enum {
     ASSIGNMENT_PAIR_ROUNDS = 64
-}; /* of words: 0 places an exam, 1 to 64 swap pairs, then severity */
+}; /* round 0 places an exam, 1 to 64 swap pairs, later ones balance severity */
 enum {
     ASSIGNMENT_WORDS = 64
-}; /* four ChaCha blocks: vectors make them for less than two one by one */
+}; /* four ChaCha blocks: with vector instructions they cost less than two single ones */
 void assignment_keyed_words(const struct assignment_plan *plan, uint64_t handle, uint32_t round,
                             uint32_t part, uint32_t words[ASSIGNMENT_WORDS]);
 void assignment_place_exam(struct assignment_plan *plan, uint32_t exam);

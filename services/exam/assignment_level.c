@@ -1,10 +1,10 @@
-/* Lowering the highest utilisation (SPEC 4.2).
+/* Lowers the highest utilization (SPEC 4.2).
  *
- * Reviewers stand in a heap, the fullest above, of equals the first of the list: what a move costs
- * hangs on the move, not on how many reviewers there are. */
+ * Reviewers are kept in a heap with the fullest on top, ties in list order, so a move needs no scan of all
+ * reviewers. */
 #include "assignment_inner.h"
 
-/* Utilisations of different fractions, loads and capacities up to ASSIGNMENT_EXAMS_MAX and
+/* Utilizations of different fractions, loads and capacities up to ASSIGNMENT_EXAMS_MAX and
  * ASSIGNMENT_CAPACITY_MAX, are further apart than one in 2^40. */
 enum { KEY_BITS = 43 };
 _Static_assert(ASSIGNMENT_EXAMS_MAX < 1 << (63 - KEY_BITS), "a load fits above the key's fraction");
@@ -71,8 +71,8 @@ static struct assignment_limit limit_of(const struct assignment_plan *plan, uint
                                      plan->burdens[reviewer].capacity};
 }
 
-/* Below the fullest utilisation everybody must fit; the first reviewer from whom no path leads to room
- * proves that they cannot: all that the search reached is at its limit and can be read by no other. */
+/* Relieves the fullest reviewer until no path leads to room.  That proves the optimum: everyone the search
+ * reached is at their limit, and no one else may read their exams. */
 void assignment_level(struct assignment_plan *plan)
 {
     const struct assignment_heap *heap = &plan->heap;

@@ -1,7 +1,7 @@
-/* How often two reviewers meet, and swaps that make it rarer (SPEC 4.3).
+/* Counts how often two reviewers read together, and swaps readers to make that rarer (SPEC 4.3).
  *
- * A slot of the table is one word: the pair above, how often it meets below; 0: free.  A pair that met
- * and parted keeps its slot until the table grows: few swaps, few dead slots. */
+ * A slot of the hash table holds the pair in its high bits and the count in its low bits; 0 is free.  A pair
+ * whose count drops to 0 keeps its slot until the table grows, which is cheap because swaps are few. */
 #include "assignment_inner.h"
 
 #include <stdlib.h>
@@ -34,7 +34,7 @@ static uint64_t *blank(size_t slots)
     return pairs;
 }
 
-/* Two readers an exam: a table of that size never grows. */
+/* Sized so that it never grows with two readers per exam. */
 void assignment_pairs_begin(struct assignment_plan *plan)
 {
     plan->pair_slots = SLOTS_LEAST;
@@ -114,7 +114,7 @@ void assignment_swap(struct assignment_plan *plan, uint32_t a, uint32_t b)
     assignment_give(plan, b, reader_a);
 }
 
-/* Whom the newcomer leaves at the other exam they meet anew here. */
+/* A reader who is on both exams does not meet the newcomer any more often than before. */
 bool assignment_swap_is_rarer(const struct assignment_plan *plan, uint32_t place, uint32_t other,
                               uint32_t before)
 {
@@ -170,8 +170,8 @@ void assignment_sort_by_category(const struct assignment_plan *plan, uint32_t *o
         order[at[plan->exams[i].category]++] = i;
 }
 
-/* Only the exams of those who meet most often: a pool so small that everybody meets everybody costs no
- * more than a large one. */
+/* Tries only the exams of the most frequent pairs, so a small pool, where all pairs meet, costs no more than
+ * a large one. */
 static uint64_t swap_round(struct assignment_plan *plan, const uint32_t *order,
                            const uint32_t *begins, uint32_t round)
 {

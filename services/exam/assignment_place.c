@@ -21,7 +21,7 @@ void assignment_keyed_words(const struct assignment_plan *plan, uint64_t handle,
                                              part * (ASSIGNMENT_WORDS / 16), plan->seed);
 }
 
-/* Of a reviewer with room: the load with this reading. */
+/* A reviewer with room; `load` includes this reading. */
 struct candidate {
     uint32_t reviewer, random;
     uint32_t load, capacity;
@@ -41,7 +41,7 @@ static struct candidate candidate_of(const struct assignment_plan *plan, uint32_
     return (struct candidate){reviewer, random, burden->load + 1, burden->capacity};
 }
 
-/* Of few all who have room; what is drawn is their word. */
+/* In a small pool, everyone with room is a candidate and gets a random number. */
 static size_t take_all(const struct assignment_plan *plan, uint32_t exam,
                        struct assignment_list from, struct candidate *candidates)
 {
@@ -56,11 +56,11 @@ static size_t take_all(const struct assignment_plan *plan, uint32_t exam,
     return count;
 }
 
-/* Who reads the exam already counts as drawn. */
+/* The exam's current readers count as already drawn. */
 static uint32_t begin_draw(struct assignment_plan *plan, uint32_t exam)
 {
     const uint32_t *reader = assignment_readers(plan, exam);
-    if (++plan->draws == 0) { /* after four thousand million draws */
+    if (++plan->draws == 0) { /* the counter wrapped */
         for (uint32_t i = 0; i < plan->reviewer_count; i++)
             plan->burdens[i].drawn = 0;
         plan->draws = 1;
@@ -71,7 +71,7 @@ static uint32_t begin_draw(struct assignment_plan *plan, uint32_t exam)
     return plan->draws;
 }
 
-/* Of many up to SAMPLE who have room, without repetition. */
+/* From a large pool, draws up to SAMPLE different reviewers with room. */
 static size_t draw(struct assignment_plan *plan, uint32_t exam, struct assignment_list from,
                    struct candidate *candidates)
 {
@@ -93,7 +93,7 @@ static size_t draw(struct assignment_plan *plan, uint32_t exam, struct assignmen
     return count;
 }
 
-/* The least loaded; what is alike is drawn. */
+/* Picks the least loaded; the random number breaks ties. */
 static size_t best_alone(const struct candidate *candidates, size_t count)
 {
     size_t best = 0;
@@ -117,8 +117,7 @@ static uint32_t pairs_with(const struct assignment_plan *plan, uint32_t exam, ui
     return most;
 }
 
-/* Of the lowest band of load, then of the fewest readings together with those who read the exam; what
- * is alike after that is drawn. */
+/* Picks by lowest load band, then fewest exams shared with the current readers, then random number. */
 static size_t best_beside(const struct assignment_plan *plan, uint32_t exam,
                           const struct candidate *candidates, size_t count)
 {
@@ -163,13 +162,13 @@ static void choose(struct assignment_plan *plan, uint32_t exam, struct candidate
     }
 }
 
-/* a's utilisation with one reading more is below b's. */
+/* a's utilization with one reading more is below b's. */
 static bool is_less(const struct assignment_burden *a, const struct assignment_burden *b)
 {
     return (uint64_t)(a->load + 1) * b->capacity < (uint64_t)(b->load + 1) * a->capacity;
 }
 
-/* The sample met too few: everybody is looked at, the least loaded first. */
+/* If the sample was too small, takes the least loaded of all reviewers. */
 static void scan(struct assignment_plan *plan, uint32_t exam, struct assignment_list from)
 {
     const struct assignment_exam *wanted = &plan->exams[exam];

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <sys/mman.h>
 
-/* Of what is large the system may give large pages: fewer come one by one when first touched. */
+/* Asks for huge pages for large arrays, to save page faults. */
 static void *blank(size_t count, size_t size)
 {
     enum { PAGE = 2 << 20 };
@@ -20,7 +20,7 @@ static void *blank(size_t count, size_t size)
     return memory;
 }
 
-/* One look at each reviewer's bits, not at each category of each reviewer: most have few. */
+/* Visits only the bits that are set, because most reviewers have few categories. */
 static void make_pools(struct assignment_plan *plan)
 {
     for (uint32_t i = 0; i < plan->reviewer_count; i++)
@@ -56,7 +56,7 @@ struct assignment_plan *assignment_new(const struct assignment_reviewer *reviewe
     struct assignment_plan *plan = blank(1, sizeof *plan);
     size_t places = (size_t)room * ASSIGNMENT_DEMAND_MAX; /* what is not used costs nothing */
     WF_ASSERT(room <= ASSIGNMENT_EXAMS_MAX && reviewer_count <= ASSIGNMENT_REVIEWERS_MAX);
-    WF_ASSERT(sodium_init() >= 0); /* before it, ChaCha is the slow one */
+    WF_ASSERT(sodium_init() >= 0); /* selects the fast ChaCha */
     plan->reviewers = reviewers;
     plan->reviewer_count = reviewer_count;
     plan->room = room;
@@ -132,7 +132,7 @@ uint32_t assignment_signature(const struct assignment_list *tokens)
     return signature;
 }
 
-/* Most lists of the excluded are so short that looking at all of it is less than halving it. */
+/* Most exclusion lists are so short that a scan beats a binary search. */
 static bool is_excluded(const struct assignment_list *excluded, uint32_t reviewer)
 {
     bool found = false;
@@ -227,7 +227,7 @@ static uint32_t enter(struct assignment_plan *plan, const struct assignment_exam
     uint32_t number = plan->exam_count++;
     plan->exams[number] = *exam;
     plan->first[number] = plan->place_count;
-    plan->proved_capacity = 0; /* what was proved, was of another problem */
+    plan->proved_capacity = 0; /* a new exam voids the proof */
     for (uint32_t i = 0; i < exam->demand; i++) {
         plan->reader[plan->place_count] = NONE;
         plan->places[plan->place_count++].exam = number;

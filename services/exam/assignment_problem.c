@@ -22,7 +22,7 @@ static int wrong(const struct where *where, const char *key, const char *what)
                    what);
 }
 
-/* A misspelt key would silently change a problem. */
+/* A misspelled key would silently change a problem. */
 static int check_keys(const struct where *where, json_t *object, const char *const *known)
 {
     const char *key;

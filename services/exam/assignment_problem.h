@@ -20,7 +20,7 @@ struct assignment_problem {
     json_t *exam_places, *reviewer_places, *categories, *tokens;
 };
 
-/* Zero-initialised by the call; free with assignment_problem_free whatever it gave.  WF_INVALID says
+/* Zero-initialized by the call; free with assignment_problem_free whatever it gave.  WF_INVALID says
  * where: a line of the file, or exams[3].excluded[2]. */
 int assignment_problem_read(const char *path, struct assignment_problem *problem,
                             struct wf_error *error) WF_MUST_CHECK;

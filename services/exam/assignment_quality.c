@@ -1,4 +1,4 @@
-/* What a plan is worth, counted anew from its exams, and why one is impossible (SPEC 4.4, 4.5). */
+/* Recounts the quality of a plan, and explains shortages.  SPEC 4.4, 4.5. */
 #include "assignment_inner.h"
 
 #include <stdlib.h>

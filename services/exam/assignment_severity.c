@@ -1,4 +1,4 @@
-/* A severe reader beside a lenient one (SPEC 4.7). */
+/* Pairs severe readers with lenient ones.  SPEC 4.7. */
 #include "assignment_inner.h"
 
 #include <stdlib.h>
@@ -26,7 +26,8 @@ static uint64_t sums_of(const struct assignment_plan *plan, const int32_t *sever
     return sums;
 }
 
-/* Do the two exams' sums together fall?  Asked first: most tries end here, and it costs least. */
+/* Whether the swap lowers the two exams' combined sums.  Checked first, because it is cheap and rejects most
+ * tries. */
 static bool is_nearer(const struct balance *balance, uint32_t a, uint32_t b)
 {
     const struct assignment_plan *plan = balance->plan;

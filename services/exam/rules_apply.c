@@ -13,8 +13,9 @@ static int check_points(const struct scores_file *file, const struct scores_row 
                    file->path, row->line, reader + 1, points, unit, least, most);
 }
 
-/* A sheet is whole when it has the total and, where the rules look at them, every criterion; of a
- * third sheet that replaces the others only the total is needed. */
+/* A sheet is complete when it has the total and every criterion that the rules need.  A third sheet that
+ * replaces the others needs only the total.  A weighted total comes from the traits whenever they are all
+ * there. */
 static int take_sheet(const struct adjudicate_pack *pack, struct scores_file *file,
                       const struct scores_row *row, int reader, struct adjudicate_sheet *sheet,
                       struct wf_error *error)

@@ -1,4 +1,4 @@
-/* SPEC 3.6 and 3.7. */
+/* The blindness index and the anonymity gauge.  SPEC 3.6, 3.7. */
 #include "stats_blind.h"
 
 #include <math.h>
@@ -15,7 +15,7 @@ void stats_blindness(size_t no, size_t suspect, size_t yes, struct stats_blindne
     };
 }
 
-/* Writers of the cohort or of its pool whom this reader may read; NULL: whom anybody may. */
+/* Counts the writers in a cohort, or its pool, whom this reader may read; all of them if `excluded` is NULL. */
 static uint32_t count_readable(const struct stats_writer *writers, size_t count,
                                const bool *excluded, size_t readers, size_t reader,
                                const struct stats_writer *like, bool pooled)
@@ -28,7 +28,7 @@ static uint32_t count_readable(const struct stats_writer *writers, size_t count,
     return readable;
 }
 
-/* Only a reader who may read somebody of the cohort can guess at one of them. */
+/* Only a reader who may read someone of the cohort can guess at one of them. */
 static void gauge_cohort(const struct stats_writer *writers, size_t count, const bool *excluded,
                          size_t readers, const struct stats_writer *like,
                          struct stats_gauge *result)

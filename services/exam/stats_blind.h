@@ -4,18 +4,18 @@
 
 #include "stats_pairs.h"
 
-/* The interval of a share after Wilson; NaN where nobody was asked. */
+/* The Wilson interval of a share; NaN if `all` is 0. */
 struct stats_interval stats_share_interval(size_t some, size_t all);
 
 /* What readers said after locking, when asked whether they know the writer. */
 struct stats_blindness {
     size_t no, suspect, yes;
-    double index; /* 1: nobody suspects anything; 0: everybody knows.  NaN without an answer */
+    double index; /* 1: no one suspects anything; 0: everyone knows.  NaN without an answer */
     struct stats_interval known; /* the share of "yes" */
 };
 void stats_blindness(size_t no, size_t suspect, size_t yes, struct stats_blindness *result);
 
-enum { STATS_ANONYMOUS = 5 }; /* fewer writers than this that a reader could mean are too few */
+enum { STATS_ANONYMOUS = 5 }; /* the fewest possible writers that keep a paper anonymous */
 
 /* One writer of a cohort: those whom a reader cannot tell apart by category, form, language and
  * sitting. */

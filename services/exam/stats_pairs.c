@@ -34,14 +34,14 @@ static void count_pair(struct stats_agreement *result, int32_t a, int32_t b)
     result->most = high > result->most ? high : result->most;
 }
 
-/* A quotient that the data define: nothing varies where the divisor is 0. */
+/* NaN if the divisor is 0, which means that nothing varies. */
 static double ratio(double part, double whole)
 {
     return whole > 0 ? part / whole : NAN;
 }
 
-/* A sum of squares; 0 where only rounding is left of `all` that it is a part of.  A real difference of whole
- * points is far larger. */
+/* Treats a sum of squares as 0 if it is only a rounding error of `all`.  A difference of whole points is far
+ * larger. */
 static double without_dust(double squares, double all)
 {
     return squares > 1e-13 * all ? squares : 0;

@@ -28,7 +28,7 @@ struct stats_agreement {
     double smd;
 };
 
-/* SPEC 3.1, 3.2: points are 0 to STATS_POINTS_MAX. */
+/* How well two lists of scores agree.  Points are 0 to STATS_POINTS_MAX.  SPEC 3.1, 3.2. */
 void stats_agreement(const int32_t *first, const int32_t *second, size_t n,
                      struct stats_agreement *result);
 

@@ -44,6 +44,11 @@ def check_explain(system, case):
     text = subprocess.run([system.doors.endorsectl, "--state", system.state, "decision", "explain", case.id],
                           capture_output=True, text=True, check=True).stdout
     assert "All agree with the journal." in text and "FA.training_hours" in text, text
+    for words, wanted in ((("show", case.id), "Code of Ethics"), (("decision", "explain", case.id), " hours (needs "),
+                          (("decision", "explain", standing), "Family Associate: granted")):
+        text = subprocess.check_output([system.doors.endorsectl, "--state", system.state, *words], text=True)
+        assert wanted in text, text
+        assert not any(code in text for code in ("hour-hundredths", "minor-units", "code-of-ethics", "intake/")), text
     return submission["version"]
 
 
@@ -143,6 +148,16 @@ def tamper(system, case):
     assert changed == 1, "a line was changed"
 
 
+def check_saved_events(system, folder):
+    """`publish` reads events as Notepad saves them: the same event in another encoding is a duplicate."""
+    event = application(8706, PORTAL).person_events("p-saved", "Zoë Example", "zoe@home.example")[0]
+    path = os.path.join(folder, "events.txt")
+    for encoding, status in (("utf-8-sig", "accepted"), ("utf-16", "duplicate"), ("cp1252", "duplicate")):
+        with open(path, "w", encoding=encoding, newline="\r\n") as file:
+            print(json.dumps(event, ensure_ascii=False), file=file)
+        assert [row["status"] for row in ctl(system, "publish", "--portal", PORTAL, path)[1]] == [status], encoding
+
+
 def main():
     folder = tempfile.mkdtemp(prefix="endorse-test-rules-")
     rules = other_rules(folder)
@@ -159,6 +174,7 @@ def main():
         check_new_rules(system, cases[0], shipped, rules)
         assert HttpPortal(system, PORTAL).held(), "the programs go on"
         check_standing(system, cases[1])
+        check_saved_events(system, folder)
         tamper(system, cases[0])
         code, told = ctl(system, "decision", "explain", cases[0].id)
         assert code == DISAGREES and not told["agrees"], told

@@ -21,7 +21,7 @@ static GPtrArray *words(const char *text)
     return list;
 }
 
-/* "2 Blake Sample FS IMH 2014-05-03 2026-12-31; 3 ? which-mentor; 4 - no name" */
+/* "2 Blake Sample FS IMH 2014-05-03 2026-12-31; 3 ? which-mentor; 4 - why it is left out" */
 static const char *read_list(const char *csv, struct import_answers answers)
 {
     static const char *const categories[] = {"?",   "FA",    "FS",    "FRS",   "ERS",
@@ -196,7 +196,8 @@ static const struct {
     {"ID," HEADER "1 2,B,,IFS,2019-02-03,2026-12-31\n", "2 ? id-invalid", {0}, NULL, NULL},
     /* Which column. */
     {"Who,Endorsement,Since\nB,IFS,2019-02-03\n",
-     "! no column for the name was found.  Name it with --column \"HEADER=name\"",
+     "! The list needs a column for the name. If it has one, name it with `--column "
+     "\"HEADER=name\"`.",
      {0},
      NULL,
      NULL},

@@ -76,9 +76,9 @@ static const struct {
     TEXT("\n ,\n", "! the file has no rows"),
     TEXT("\x7f"
          "ELF\0\1\2\3\4\5\6\7\x80",
-         "! this is no table"),
+         "! this is not a table"),
     TEXT("%PDF-1.7", "! this is a PDF"),
-    TEXT("\xd0\xcf\x11\xe0\xa1\xb1", "! this is a spreadsheet of the old format"),
+    TEXT("\xd0\xcf\x11\xe0\xa1\xb1", "! this spreadsheet has the old format"),
     TEXT("PK\x03\x04 and no more", "! the spreadsheet is damaged"),
 #undef TEXT
 };

@@ -1,0 +1,165 @@
+#include "ctl_judged.h"
+
+#include "wf_category_names.h"
+
+#include "endorse/v1/events.pb-c.h"
+
+#include <glib.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "requirements_texts.def"
+#include "story_texts.def"
+
+/* The journal has only the code for why an entry does not count; the sentences are those of the program that judged. */
+static const struct {
+    const char *group, *code, *name;
+} names[] = {
+#define CTL_NAME(group, code, name) {group, code, name},
+#include "ctl_names.def"
+#define REQUIREMENT_DOUBT(symbol, code, ...) {"application doubt", code, TEXT_DOUBT_##symbol},
+#include "requirement_doubts.def"
+#define STANDING_DOUBT(symbol, code, key, sentence) {"standing doubt", code, sentence},
+#include "standing_doubts.def"
+};
+
+const char *ctl_name(const char *group, const char *code)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++)
+        if (strcmp(names[i].group, group) == 0 && strcmp(names[i].code, code) == 0)
+            return names[i].name;
+    char *spaced = g_strdelimit(g_strdup(code), "-", ' ');
+    const char *name = g_intern_string(spaced);
+    g_free(spaced);
+    return name;
+}
+
+const char *ctl_category_name(const char *category, const char *age_line)
+{
+    const ProtobufCEnumValue *which =
+        protobuf_c_enum_descriptor_get_value_by_name(&endorse__v1__category__descriptor, category);
+    const ProtobufCEnumValue *ages =
+        protobuf_c_enum_descriptor_get_value_by_name(&endorse__v1__age_line__descriptor, age_line);
+    return which && ages ? wf_category_name(which->value, ages->value) : "";
+}
+
+static const char *requirement_name(const json_t *rule)
+{
+    const char *name = ctl_name("requirement", ctl_text(rule, "requirement"));
+    const char *detail = ctl_category_name(ctl_text(rule, "category"), ctl_text(rule, "ageLine"));
+    const json_t *roles = json_object_get(rule, "roles");
+    for (size_t i = 0; i < json_array_size(roles); i++) {
+        const char *role = ctl_name("role", json_string_value(json_array_get(roles, i)));
+        detail = i ? ctl_fill(TEXT_EITHER, {"first", detail}, {"second", role}) : role;
+    }
+    return *detail ? ctl_format("%s (%s)", name, detail) : name;
+}
+
+static const char *two_places(json_int_t minor)
+{
+    return ctl_format("%lld.%02lld", minor / 100, minor % 100);
+}
+
+/* "" for a requirement that is simply met or not. */
+static const char *amounts(const json_t *rule)
+{
+    const char *unit = ctl_text(rule, "unit");
+    json_int_t have = ctl_number(rule, "have"), needed = ctl_number(rule, "needed");
+    if (strcmp(unit, "yes") == 0 || (!have && !needed))
+        return "";
+    if (strcmp(unit, "minor-units") == 0)
+        return ctl_fill(TEXT_PAID, {"have", two_places(have)}, {"needed", two_places(needed)});
+    if (strcmp(unit, "hour-hundredths") == 0)
+        return ctl_fill(TEXT_HAS, {"have", wf_hundredths(have, "hour", "hours")},
+                        {"needed", wf_hundredths(needed, "", "")});
+    const char *counted = strcmp(unit, "months") == 0 ? wf_counted(have, "month", "months")
+                          : strcmp(unit, "days") == 0 ? wf_counted(have, "day", "days")
+                                                      : wf_number(have);
+    return ctl_fill(strcmp(unit, "persons-at-most") == 0 ? TEXT_HAS_AT_MOST : TEXT_HAS,
+                    {"have", counted}, {"needed", wf_number(needed)});
+}
+
+/* Entries and payments keep the ID that their portal gave them. */
+static const char *entry_name(const char *id)
+{
+    return g_str_has_prefix(id, "rating/") ? ctl_fill(TEXT_RATING, {"number", strchr(id, '/') + 1})
+                                           : id;
+}
+
+static const char *evidence(const json_t *rule)
+{
+    const json_t *ids = json_object_get(rule, "by");
+    json_t *parts = json_array();
+    for (size_t i = 0; i < json_array_size(ids); i++)
+        (void)json_array_append_new(
+            parts, json_string(entry_name(json_string_value(json_array_get(ids, i)))));
+    if (json_object_get(rule, "exception"))
+        (void)json_array_append_new(parts, json_string(TEXT_BY_EXCEPTION));
+    const char *list = ctl_list(parts);
+    json_decref(parts);
+    return list;
+}
+
+void ctl_judged_rule_words(const json_t *rule, char *text, size_t size)
+{
+    const char *words = ctl_text(rule, "requirement"), *unit = ctl_text(rule, "unit");
+    const json_t *by = json_object_get(rule, "by");
+    json_int_t have = ctl_number(rule, "have"), needed = ctl_number(rule, "needed");
+    bool is_hours = strcmp(unit, "hour-hundredths") == 0;
+    if (is_hours || strcmp(unit, "minor-units") == 0)
+        words = ctl_format("%s: %s of %s %s", words, two_places(have), two_places(needed),
+                           is_hours ? "hours" : "");
+    else if (strcmp(unit, "yes") != 0)
+        words = ctl_format("%s: %lld of %lld %s", words, have, needed, unit);
+    if (*ctl_text(rule, "rule"))
+        words = ctl_format("%s (%s)", words, ctl_text(rule, "rule"));
+    for (size_t i = 0; i < json_array_size(by); i++)
+        words = ctl_format("%s%s%s", words, i ? ", " : "  by ",
+                           json_string_value(json_array_get(by, i)));
+    (void)g_strlcpy(text, words, size);
+}
+
+static const char *status_of(const json_t *rule)
+{
+    if (ctl_is(rule, "met"))
+        return ctl_number(rule, "needed") ? TEXT_MET : TEXT_NOT_NEEDED;
+    /* A review records only whether the category has an exam, not its result. */
+    return strcmp(ctl_text(rule, "requirement"), "exam") == 0 ? TEXT_NEEDED : TEXT_NOT_MET;
+}
+
+void ctl_print_requirements(const struct ctl *ctl, const json_t *requirements, bool with_rules)
+{
+    static const char *const brief[] = {"name",      "requirement", "met",      "status", "has",
+                                        "on record", "by",          "based on", NULL};
+    static const char *const full[] = {"name", "requirement", "met", "status",   "has", "on record",
+                                       "rule", "rule",        "by",  "based on", NULL};
+    if (!json_array_size(requirements))
+        return;
+    json_t *rows = json_array();
+    for (size_t i = 0; i < json_array_size(requirements); i++) {
+        const json_t *rule = json_array_get(requirements, i);
+        (void)json_array_append_new(rows, json_pack("{s:s,s:s,s:s,s:s,s:s}", "name",
+                                                    requirement_name(rule), "met", status_of(rule),
+                                                    "has", amounts(rule), "rule",
+                                                    ctl_text(rule, "rule"), "by", evidence(rule)));
+    }
+    (void)puts("");
+    ctl_table(ctl, rows, "", with_rules ? full : brief);
+    json_decref(rows);
+    ctl_say(TEXT_RULES_OF, {"edition", ctl_text(json_array_get(requirements, 0), "edition")});
+}
+
+void ctl_print_doubts(const json_t *doubts, bool of_standing, bool with_rules)
+{
+    if (json_array_size(doubts))
+        (void)printf("\n%s\n", TEXT_SOME_NOT_COUNTED);
+    for (size_t i = 0; i < json_array_size(doubts); i++) {
+        const json_t *doubt = json_array_get(doubts, i);
+        const char *why =
+            ctl_name(of_standing ? "standing doubt" : "application doubt", ctl_text(doubt, "why"));
+        (void)printf("  %s: %s\n", entry_name(ctl_text(doubt, "id")), why);
+        if (with_rules)
+            ctl_line(4, ctl_fill(TEXT_BY_RULE, {"rule", ctl_text(doubt, "rule")},
+                                 {"edition", ctl_text(doubt, "edition")}));
+    }
+}
