@@ -32,7 +32,7 @@ static void take_id(struct wf_payload_reader *reader, char id[static WF_ID_MAX +
     if (reader->bad || wf_id_is_valid(from))
         return;
     reader->bad = true;
-    (void)wf_fail(reader->error, WF_INVALID, "%s is no reference", member);
+    (void)wf_fail(reader->error, WF_INVALID, "%s is not a valid ID", member);
 }
 
 static int decode_asked(const Endorse__V1__RatingRequested *from, struct ratings_event *event,
@@ -43,7 +43,7 @@ static int decode_asked(const Endorse__V1__RatingRequested *from, struct ratings
     take_id(&reader, event->applicant_id, from->applicant_id, "applicantId");
     PAYLOAD_TEXT(&reader, event->association, from, association);
     if (!reader.bad && !wf_id_is_valid(event->association))
-        return wf_fail(error, WF_INVALID, "association is no reference");
+        return wf_fail(error, WF_INVALID, "association is not a valid ID");
     event->kind = RATINGS_EVENT_ASKED;
     event->request = from->request;
     event->category = (int32_t)from->category;
@@ -80,7 +80,8 @@ static int decode_read(const Endorse__V1__RatingsRead *from, struct ratings_even
     event->kind = RATINGS_EVENT_READ;
     event->request = from->request;
     if (by_portal != (from->reviewer_id[0] != '\0'))
-        return wf_fail(error, WF_INVALID, "reviewerId: a portal names it, and nobody else");
+        return wf_fail(error, WF_INVALID,
+                       "reviewerId must be set by a portal, and only by a portal");
     struct wf_payload_reader reader = {.error = error};
     PAYLOAD_FIELD(&reader, event->reader, ratings_read, from, reviewer_id);
     return reader.bad ? -1 : 0;
@@ -129,7 +130,7 @@ static int take_paper(const Endorse__V1__RatingKept *kept, struct ratings_event 
                       struct wf_error *error)
 {
     if (!kept->sealed.len || kept->sealed.len > sizeof event->paper_bytes)
-        return wf_fail(error, WF_INVALID, "kept.sealed has no size of ours");
+        return wf_fail(error, WF_INVALID, "kept.sealed has an invalid size");
     memcpy(event->paper_bytes, kept->sealed.data, kept->sealed.len);
     event->paper.length = (uint32_t)kept->sealed.len;
     wf_sha256((struct wf_bytes){kept->sealed.data, kept->sealed.len}, event->paper.sha256);
@@ -150,7 +151,7 @@ static int open_answers(struct ratings_service *service, struct ratings_event *e
             (void)wf_form_answers_from((const Endorse__V1__RatingForm *)form, &event->answers,
                                        &event->problem);
         else
-            result = wf_fail(error, WF_BROKEN, "the sealed answers are no form");
+            result = wf_fail(error, WF_BROKEN, "the sealed answers are not a form");
         wf_arena_clear(&service->arena);
         explicit_bzero(plain.data, plain.length);
     }

@@ -21,7 +21,7 @@ static int read_draft(struct ratings_service *service, const char *application,
                                                       wf_buffer_bytes(&plain), &service->arena);
         explicit_bzero(plain.data, plain.length);
         if (!*draft)
-            result = wf_fail(error, WF_BROKEN, "request %u of %s: the draft is no form",
+            result = wf_fail(error, WF_BROKEN, "request %u of %s: the draft is not a form",
                              request->number, application);
     }
     wf_buffer_fini(&plain);

@@ -391,7 +391,7 @@ static void read_mail(struct wf_payload_reader *reader, const Endorse__V1__MailR
            strcmp(templates[event->letter], from->template_name) != 0)
         event->letter++;
     if (event->letter == STANDING_MAIL_COUNT)
-        refuse(reader, "templateName is none of a standing");
+        refuse(reader, "templateName is not a letter about a standing");
 }
 
 int standing_decode(void *service, const ProtobufCMessage *payload, void *event,
