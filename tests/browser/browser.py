@@ -9,7 +9,9 @@ from system import BUILD, wait_until
 AXE = os.path.join(BUILD, "node", "node_modules", "axe-core", "axe.min.js")
 FLAGS = ["--headless", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--hide-scrollbars",
          "--disable-background-networking", "--disable-component-update", "--disable-sync",
-         "--disable-dev-shm-usage"]
+         "--disable-dev-shm-usage",
+         # Even headless, Chromium spends CPU on drawing its toolbar and on a new frame for each page.
+         "--kiosk", "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,WebUIReloadButton,RenderDocument"]
 
 
 class Browser:
