@@ -89,16 +89,12 @@ const char *wf_form_privacy(const struct wf_form *form, bool waived, enum wf_for
 
 const char *wf_form_problem_sentence(enum wf_form_problem problem)
 {
-    switch (problem) {
-#define WF_X(symbol, code, sentence)                                                               \
-    case symbol:                                                                                   \
-        return sentence;
-        WF_FORM_PROBLEMS(WF_X)
-#undef WF_X
-    case WF_FORM_PROBLEM_COUNT:
-        break;
-    }
-    return "";
+    static const char *const sentences[] = {
+#define FORM_REASON(symbol, code, sentence) sentence,
+#include "wf_form_reasons.def"
+#undef FORM_REASON
+    };
+    return problem < WF_FORM_PROBLEM_COUNT ? sentences[problem] : "";
 }
 
 static bool is_on_scale(const struct wf_form *form, int32_t score)

@@ -150,10 +150,10 @@ struct wf_form_answers {
       "Choose one of the two recommendations.")
 
 enum wf_form_problem {
-#define WF_X(symbol, code, sentence) symbol,
-    WF_FORM_PROBLEMS(WF_X)
-#undef WF_X
-        WF_FORM_PROBLEM_COUNT
+#define FORM_REASON(symbol, code, sentence) WF_FORM_##symbol,
+#include "wf_form_reasons.def"
+#undef FORM_REASON
+    WF_FORM_PROBLEM_COUNT
 };
 const char *wf_form_problem_sentence(enum wf_form_problem problem);
 

@@ -83,6 +83,17 @@ int exam_lay_aside(void *service, enum wf_message message, ProtobufCMessage *pay
                    struct wf_buffer *aside, struct wf_error *error);
 
 /* ---- decisions -> messages ---- */
+static inline ProtobufCBinaryData exam_binary(const void *data, size_t length)
+{
+    return (ProtobufCBinaryData){.data = (uint8_t *)(uintptr_t)data, .len = length};
+}
+/* The text's key, passed on from the incoming message. */
+static inline ProtobufCBinaryData exam_aside_key(struct wf_plan *plan)
+{
+    struct wf_bytes aside = wf_plan_aside(plan);
+    return exam_binary(aside.data, aside.length);
+}
+
 int paper_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
                const void *after, const void *effects, struct wf_plan *plan,
                struct wf_error *error);

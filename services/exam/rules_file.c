@@ -165,8 +165,7 @@ static int read_criterion(cfg_t *section, struct adjudicate_criterion *to, struc
     int trait = 0, used = 0;
     if (sscanf(name, "trait%1d%n", &trait, &used) != 1 || name[used] || trait < 1 ||
         trait > ADJUDICATE_CRITERIA_MAX)
-        return wf_conf_wrong(section, error, "criterion \"%.40s\": trait1 to trait6 are meant",
-                             name);
+        return wf_conf_wrong(section, error, "criterion \"%.40s\": use trait1 to trait6", name);
     (void)snprintf(to->name, sizeof to->name, "%s", name);
     to->least = number(section, "least");
     to->most = number(section, "most");
@@ -270,11 +269,11 @@ static int read_third(cfg_t *cfg, struct adjudicate_pack *pack, struct wf_error 
     bool third = pack->combine != ADJUDICATE_COMBINE_NONE;
     bool units = pack->unit_criterion || pack->unit_total;
     if (units && !third)
-        return gap(cfg, error, "a tolerance is there, and combine is none");
+        return gap(cfg, error, "a tolerance has no effect when combine is none");
     if (read_cusp(cfg, pack, third, error))
         return -1;
     if (third && !units && pack->cusp == ADJUDICATE_CUSP_OFF)
-        return gap(cfg, error, "a third sheet is combined, and nothing asks for one");
+        return gap(cfg, error, "combine is set, but no rule asks for a third sheet");
     if (read_word(cfg, "third_absent", third, &absent, error) ||
         read_word(cfg, "third_unasked", third, &unasked, error))
         return -1;
@@ -286,7 +285,7 @@ static int read_third(cfg_t *cfg, struct adjudicate_pack *pack, struct wf_error 
     if (span >= 0 && !third)
         return needless(cfg, error, "committee_span");
     if (span > 0 && !units)
-        return gap(cfg, error, "a committee is called by a tolerance, and there is none");
+        return gap(cfg, error, "committee_span needs a tolerance");
     pack->committee_span = span > 0 ? (int32_t)(100 * span + 0.5) : 0;
     return 0;
 }

@@ -15,17 +15,6 @@ struct outgoing {
     struct wf_plan *plan;
 };
 
-static ProtobufCBinaryData binary(const void *data, size_t length)
-{
-    return (ProtobufCBinaryData){.data = (uint8_t *)(uintptr_t)data, .len = length};
-}
-
-static ProtobufCBinaryData aside_key(const struct outgoing *out)
-{
-    struct wf_bytes aside = wf_plan_aside(out->plan);
-    return binary(aside.data, aside.length);
-}
-
 /* ---- the text: an index, so that the state stays small.  Members: "text", a packed SeatTextReplaced
  * without key; "key", which is in no journal and goes with the commit that makes the paper void ---- */
 
@@ -54,8 +43,8 @@ static void change_text(const struct outgoing *out)
     Endorse__V1__SeatTextReplaced kept = ENDORSE__V1__SEAT_TEXT_REPLACED__INIT;
     if (out->effects->put_text) {
         kept.text_version = text->version;
-        kept.text_sha256 = binary(text->sha256, sizeof text->sha256);
-        kept.sealed_text = binary(text->sealed, text->length);
+        kept.text_sha256 = exam_binary(text->sha256, sizeof text->sha256);
+        kept.sealed_text = exam_binary(text->sealed, text->length);
         wf_pack(&kept.base, &packed);
     }
     change_member(out, text_member, wf_buffer_bytes(&packed));
@@ -94,7 +83,7 @@ static Endorse__V1__SeatTextReplaced *stored_text(const struct outgoing *out, st
         (void)wf_fail(error, WF_BROKEN, "the text of a paper is gone");
         return NULL;
     }
-    text->sealed_key = binary(stored->key.data, stored->key.length);
+    text->sealed_key = exam_binary(stored->key.data, stored->key.length);
     return text;
 }
 
@@ -113,7 +102,7 @@ static Endorse__V1__SeatWanted wanted_seat(const struct outgoing *out,
     message.text_sha256 = text->text_sha256;
     message.sealed_text = text->sealed_text;
     message.sealed_key = text->sealed_key;
-    message.pack = binary(pack->data, pack->length);
+    message.pack = exam_binary(pack->data, pack->length);
     return message;
 }
 
@@ -153,9 +142,9 @@ static void order_seats(const struct outgoing *out)
     const struct exam_text *text = &out->event->text;
     Endorse__V1__SeatTextReplaced replaced = ENDORSE__V1__SEAT_TEXT_REPLACED__INIT;
     replaced.text_version = text->version;
-    replaced.text_sha256 = binary(text->sha256, sizeof text->sha256);
-    replaced.sealed_text = binary(text->sealed, text->length);
-    replaced.sealed_key = aside_key(out);
+    replaced.text_sha256 = exam_binary(text->sha256, sizeof text->sha256);
+    replaced.sealed_text = exam_binary(text->sealed, text->length);
+    replaced.sealed_key = exam_aside_key(out->plan);
     for (int32_t i = 0; i < out->effects->order_count; i++) {
         const struct paper_order *order = &out->effects->orders[i];
         Endorse__V1__SeatOrdered message = ENDORSE__V1__SEAT_ORDERED__INIT;
@@ -216,7 +205,7 @@ static void describe(const struct paper *paper, struct needs_rows *rows,
     for (int32_t i = 0; i < paper->token_count; i++) {
         endorse__v1__conflict_token__init(&rows->tokens[i]);
         rows->tokens[i].kind = (Endorse__V1__TokenKind)paper->tokens[i].kind;
-        rows->tokens[i].token = binary(paper->tokens[i].bytes, EXAM_TOKEN);
+        rows->tokens[i].token = exam_binary(paper->tokens[i].bytes, EXAM_TOKEN);
         rows->token_rows[i] = &rows->tokens[i];
     }
     message->tokens = rows->token_rows;
@@ -311,7 +300,7 @@ static void resolve(const struct outgoing *out)
     message.n_comments = fill_comments(paper, comments, sizeof comments / sizeof comments[0]);
     message.rule_pack = (char *)pack->name;
     message.rule_pack_version = (uint32_t)pack->version;
-    message.proof_sha256 = binary(proof, sizeof proof);
+    message.proof_sha256 = exam_binary(proof, sizeof proof);
     wf_plan_send(out->plan, WF_MESSAGE_EXAM_RESOLVED, out->handle, &message.base);
 }
 

@@ -12,18 +12,6 @@ struct outgoing {
     struct wf_plan *plan;
 };
 
-static ProtobufCBinaryData binary(const void *data, size_t length)
-{
-    return (ProtobufCBinaryData){.data = (uint8_t *)(uintptr_t)data, .len = length};
-}
-
-/* The text's key is passed on from the incoming message and never stored here. */
-static ProtobufCBinaryData aside_key(const struct outgoing *out)
-{
-    struct wf_bytes aside = wf_plan_aside(out->plan);
-    return binary(aside.data, aside.length);
-}
-
 static void last_day(wf_time until, char text[static WF_DATE_TEXT])
 {
     wf_date_format(wf_time_to_utc_date(until - 1), text);
@@ -40,9 +28,9 @@ static void offer(const struct outgoing *out)
     message.form = (char *)out->event->form;
     message.language = (char *)out->event->language;
     message.text_version = text->version;
-    message.text_sha256 = binary(text->sha256, sizeof text->sha256);
-    message.sealed_text = binary(text->sealed, text->length);
-    message.sealed_key = aside_key(out);
+    message.text_sha256 = exam_binary(text->sha256, sizeof text->sha256);
+    message.sealed_text = exam_binary(text->sealed, text->length);
+    message.sealed_key = exam_aside_key(out->plan);
     message.respond_by_on = respond_by;
     message.due_on = due;
     wf_plan_send(out->plan, WF_MESSAGE_SEAT_OFFERED, out->code, &message.base);
@@ -53,9 +41,9 @@ static void replace_text(const struct outgoing *out)
     const struct exam_text *text = &out->event->text;
     Endorse__V1__SeatTextReplaced message = ENDORSE__V1__SEAT_TEXT_REPLACED__INIT;
     message.text_version = text->version;
-    message.text_sha256 = binary(text->sha256, sizeof text->sha256);
-    message.sealed_text = binary(text->sealed, text->length);
-    message.sealed_key = aside_key(out);
+    message.text_sha256 = exam_binary(text->sha256, sizeof text->sha256);
+    message.sealed_text = exam_binary(text->sealed, text->length);
+    message.sealed_key = exam_aside_key(out->plan);
     wf_plan_send(out->plan, WF_MESSAGE_SEAT_TEXT_REPLACED, out->code, &message.base);
 }
 
@@ -106,7 +94,7 @@ static void fill_sheet(const struct seat *seat, Endorse__V1__SeatSubmitted *shee
     sheet->n_scores = (size_t)seat->pack.criteria_count;
     sheet->comments = comments;
     sheet->n_comments = (size_t)seat->sheet.comment_count;
-    sheet->sheet_sha256 = binary(seat->sheet.sha256, sizeof seat->sheet.sha256);
+    sheet->sheet_sha256 = exam_binary(seat->sheet.sha256, sizeof seat->sheet.sha256);
 }
 
 static void tell_paper(const struct outgoing *out)
