@@ -15,7 +15,7 @@ from system import skip, wait_until
 
 # What moves by itself, or because we look: instants, frames, questions and loads of the looking, answers to it.
 OF_LOOKING = re.compile(r"_timestamp_seconds\{|^endorse_(frames_(in|out)|questions|loads|http_responses)_total|^endorse_http_connections|"
-                        r"^endorse_gateway_|worker=\"gateway\.")
+                        r"^endorse_asked_total\{worker=\"(?!exam|desk)|^endorse_gateway_|worker=\"gateway\.")
 COLUMNS = ("name", "ready", "in_flight", "parked", "dead", "timers", "state")
 
 
@@ -38,7 +38,8 @@ def wait_reported(exams):
 def ops_page(exams, browser):
     """As operations see it in a browser; ages and instants are left out."""
     browser.open(exams.http + "/ops")
-    tables = [[cell.text for cell in browser.driver.find_elements("css selector", f"section[aria-labelledby={name}] {cells}")]
+    tables = [browser.driver.execute_script("return [...document.querySelectorAll(arguments[0])].map(cell => cell.innerText)",
+                                            f"section[aria-labelledby={name}] {cells}")
               for name, cells in (("queues", "tbody tr > *:not(.plot)"), ("workers", "tbody tr > *"))]
     assert tables[0] and tables[1]
     return [re.sub(r"\d+ (ms|s|min|h|d)\b", "AGE", " | ".join(table)).replace("AGE AGE", "AGE") for table in tables]

@@ -65,7 +65,7 @@ def check_nothing_chosen(reader, code):
 def check_missing(reader, code):
     fill(reader, code, "44")
     reader.press("Review and lock")
-    assert errors(reader) == ["Reflection: Please choose a score.", "What is done: Please choose a score."]
+    assert errors(reader) == ["Reflection: Please choose a score.", "Next steps: Please choose a score."]
     kept(reader, "44--")
     for trait in ("trait3", "trait4"):
         assert reader.find(f"#{trait}-error").text == "Please choose a score."
@@ -134,7 +134,7 @@ def check_two_tabs(reader, code):
         reader.lock()
     reader.press("Lock my scores")
     assert reader.heading() == "Your scores are locked" and focus(reader) == "problem"
-    assert "Your scores are locked; nothing of it was changed." in reader.text()
+    assert "Your scores are locked, so we did not change them." in reader.text()
     assert [row.text for row in reader.all(".scores tbody strong")] == ["4"] * 4, "the second sheet went through"
     reader.look("locked-already")
     forge(reader, "input[name=known]", value="perhaps")

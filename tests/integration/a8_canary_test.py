@@ -155,7 +155,7 @@ def symbols(path):
 
 def run_as_operations(system):
     done = subprocess.run([os.path.join(ROOT, "deploy", "canary", "run"), "--state", system.state, "--port", str(system.port),
-                           "--association", system.association, "--seconds", "20"], capture_output=True, text=True, check=False,
+                           "--association", system.association], capture_output=True, text=True, check=False,
                           env=system.environment)
     return done.returncode, [json.loads(line) for line in done.stdout.splitlines()], done.stderr
 
