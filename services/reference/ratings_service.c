@@ -43,7 +43,9 @@ void ratings_service_fini(struct ratings_service *service)
 static const struct wf_reason reasons[] = {
 #define RATINGS_REASON(symbol, code, text) {code, text},
 #include "ratings_reasons.def"
-    WF_FORM_PROBLEMS(RATINGS_REASON)
+#define FORM_REASON RATINGS_REASON
+#include "wf_form_reasons.def"
+#undef FORM_REASON
 #undef RATINGS_REASON
 };
 
