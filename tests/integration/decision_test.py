@@ -9,7 +9,7 @@ import tempfile
 
 from portals import HttpPortal
 from story import application, endorse
-from system import ROOT, System
+from system import ROOT, System, wait_until
 
 PORTAL, FIRST, SECOND = "judged", 8702, 8704
 GOOD, NO, DISAGREES = 0, 1, 2
@@ -134,7 +134,7 @@ def entries(system, key):
 
 
 def tamper(system, case):
-    """Another byte in the evidence of a decided case: as somebody with the disk could do."""
+    """Changes one byte in a case's evidence, as someone with access to the disk could."""
     key, rows = stream_of(system, case)
     changed = 0
     system.redis("DEL", key)
@@ -146,6 +146,22 @@ def tamper(system, case):
             changed += 1
         system.redis("-x", "XADD", key, stamp, field, raw=True, stdin=value)
     assert changed == 1, "a line was changed"
+
+
+def tampered_case(system):
+    """A replay prefers the audit copy, so the line is changed before the audit program can copy it."""
+    audit = os.path.join(system.state, "run", "service", "audit.0")
+    case = application(8708, PORTAL)
+    events = [next(event for event in case.opening() if kind in event["type"])
+              for kind in ("application.registered", "training.added")]
+    subprocess.run(["s6-svc", "-wD", "-T", "120000", "-d", audit], check=True)
+    system.doors.publish(PORTAL, events)
+    system.wait_quiet()
+    tamper(system, case)
+    subprocess.run(["s6-svc", "-wU", "-T", "120000", "-u", audit], check=True)
+    wait_until("the audit program's answer", lambda: ctl(system, "decision", "explain", case.id)[0] in (GOOD, DISAGREES))
+    wait_until("its alarm", lambda: ctl(system, "audit", "status")[1]["alarms"])
+    return case
 
 
 def check_saved_events(system, folder):
@@ -175,8 +191,7 @@ def main():
         assert HttpPortal(system, PORTAL).held(), "the programs go on"
         check_standing(system, cases[1])
         check_saved_events(system, folder)
-        tamper(system, cases[0])
-        code, told = ctl(system, "decision", "explain", cases[0].id)
+        code, told = ctl(system, "decision", "explain", tampered_case(system).id)
         assert code == DISAGREES and not told["agrees"], told
         assert [row["problem"] for row in told["decisions"] if row["problem"]] == ["chain"], told["decisions"]
         assert ctl(system, "decision", "explain", cases[1].id)[0] == GOOD, "the other case is whole"
