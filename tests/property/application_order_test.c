@@ -82,7 +82,7 @@ static void step(const char *text, struct ending *ending)
     note(ending);
 }
 
-/* A supervisor's record comes when she was asked, at once or later. */
+/* A supervisor's record comes when it is asked, at once or later. */
 static bool is_answer(const char *event)
 {
     return strncmp(event, "was provider ", 13) == 0;

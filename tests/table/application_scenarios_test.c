@@ -221,7 +221,7 @@ START_TEST(row_9_with_and_without_an_exam)
 }
 END_TEST
 
-/* She lives in California and works in Arizona: Arizona cannot take her, and there is the Alliance. */
+/* The applicant lives in California and works in Arizona: Arizona cannot take them, but the Alliance can. */
 START_TEST(row_19_residents_only)
 {
     trial_make("AzAIMH", FA, IMH, "2026-03-10");

@@ -361,7 +361,7 @@ START_TEST(scenario_2_a_rating_with_too_little_information)
 END_TEST
 
 /* Two reviewers who must agree, one approves, one defers: nothing is decided and the coordinator sees the
- * split.  Where one reviewer is enough, her approval is. */
+ * split.  Where one reviewer is enough, one approval decides. */
 START_TEST(scenario_8_reviewers_disagree)
 {
     const char *reviewed = "ready; submit; assign v1; assign v2; enrolled v1; enrolled v2; "

@@ -1,10 +1,12 @@
 /* Turns an application's effects into messages.  SPEC 2. */
 #include "application_plan.h"
 
+#include "application_codec.h"
 #include "application_exam_plan.h"
 #include "application_list.h"
 #include "application_outcomes.h"
 #include "application_words.h"
+#include "intake_machines.h"
 #include "intake_service.h"
 #include "intake_watch.h"
 #include "telling.h"
@@ -274,9 +276,9 @@ static void refuse(struct planning *planning, const struct application_state *be
                                                        type, wf_plan_now(planning->telling.plan))});
 }
 
-int application_plan(void *service, const void *before, const void *event,
-                     struct wf_verdict verdict, const void *after, const void *effects,
-                     struct wf_plan *plan, struct wf_error *error)
+static int application_plan(void *service, const void *before, const void *event,
+                            struct wf_verdict verdict, const void *after, const void *effects,
+                            struct wf_plan *plan, struct wf_error *error)
 {
     const struct application_event *told = event;
     const struct application_effects *list = effects;
@@ -301,3 +303,24 @@ int application_plan(void *service, const void *before, const void *event,
     intake_watch_application(plan, before, planning.after);
     return 0;
 }
+
+const struct wf_machine application_machine = {
+    .kind = "application",
+    .is_ruled = true,
+    .state_size = sizeof(struct application_state),
+    .event_size = sizeof(struct application_event),
+    .effects_size = sizeof(struct application_effects),
+    .step = application_step,
+    .next_deadline = application_next_deadline,
+    .holds = application_holds,
+    .reasons = application_reasons,
+    .reason_count = APPLICATION_REASON_COUNT,
+    .read = application_read,
+    .write = application_write,
+    .plan = application_plan,
+    .locale = application_locale,
+    .say_event = application_say_event,
+    .say_waiting = application_say_waiting,
+    .show = application_show,
+    .judged = application_judged,
+};

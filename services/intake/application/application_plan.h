@@ -1,13 +1,10 @@
-/* application_plan.h - what an application's steps send and record, and what operators see of it. */
+/* application_plan.h - what an application's steps record, and what operators see of it. */
 #ifndef APPLICATION_PLAN_H
 #define APPLICATION_PLAN_H
 
 #include "application_core.h"
 #include "wf_domain.h"
 
-int application_plan(void *service, const void *before, const void *event,
-                     struct wf_verdict verdict, const void *after, const void *effects,
-                     struct wf_plan *plan, struct wf_error *error);
 /* Puts the judgement of a submission, correction, or review into the journal line, if the effects show one. */
 void application_record(struct wf_plan *plan, const struct intake_policy *policy,
                         const struct application_state *after,

@@ -12,11 +12,6 @@ void reader_write(const void *state, struct wf_fields *fields);
 int reader_decode(void *service, const ProtobufCMessage *payload, void *event,
                   struct wf_error *error);
 
-int reader_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
-                const void *after, const void *effects, struct wf_plan *plan,
-                struct wf_error *error);
-void reader_show(const void *state, struct wf_buffer *json);
-
 /* The job: makes the reader's conflict tokens from their record and submits them as an act. */
 struct reader_job {
     uint32_t gathering;

@@ -1,5 +1,6 @@
 /* Turns a reader's effects into messages, and runs the token job.  SPEC 12. */
 #include "conflict_tokens.h"
+#include "intake_machines.h"
 #include "paper_codec.h"
 #include "reader_codec.h"
 #include "telling.h"
@@ -124,9 +125,9 @@ static void send_mail(struct wf_plan *plan, const struct intake *intake, const c
     wf_plan_send(plan, WF_MESSAGE_MAIL_REQUESTED, id, &message.base);
 }
 
-int reader_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
-                const void *after, const void *effects, struct wf_plan *plan,
-                struct wf_error *error)
+static int reader_plan(void *service, const void *before, const void *event,
+                       struct wf_verdict verdict, const void *after, const void *effects,
+                       struct wf_plan *plan, struct wf_error *error)
 {
     const struct reader_event *told = event;
     const struct reader_state *reader = after;
@@ -188,7 +189,7 @@ void reader_perform(struct intake *intake, const struct wf_address *reader,
 }
 
 /* Never reveals who the reader is. */
-void reader_show(const void *state, struct wf_buffer *json)
+static void reader_show(const void *state, struct wf_buffer *json)
 {
     const struct reader_state *reader = state;
     json_t *object = json_object();
@@ -203,3 +204,20 @@ void reader_show(const void *state, struct wf_buffer *json)
         wf_buffer_text(json, text);
     free(text);
 }
+
+const struct wf_machine reader_machine = {
+    .kind = "reader",
+    .discreet = true, /* its story would join a random name with a person */
+    .state_size = sizeof(struct reader_state),
+    .event_size = sizeof(struct reader_event),
+    .effects_size = sizeof(struct reader_effects),
+    .step = reader_step,
+    .next_deadline = reader_next_deadline,
+    .holds = reader_holds,
+    .reasons = reader_reasons,
+    .reason_count = 1,
+    .read = reader_read,
+    .write = reader_write,
+    .plan = reader_plan,
+    .show = reader_show,
+};

@@ -141,7 +141,7 @@ void application_file_make(struct application_file *file, const struct wf_policy
     add_supervision(file, on);
     add_ratings(file);
     if (file->category->work_months > 0 && !file->category->education_or_work)
-        add(file, "was provider boss"); /* she has answered, and was never endorsed */
+        add(file, "was provider boss"); /* their record answered: never endorsed */
 }
 
 void application_file_play(const struct application_file *file, struct application_script *script,
