@@ -35,6 +35,7 @@ static const struct {
     {"scoring", "result ex1 fail"},
     {"failed two; appeal", "result ex1 fail 2"},
     {"in exam-eligible; sit; part ex1 40; @2026-05-01", "tick"},
+    {"register; member; ethics; fee; training t1 2450; @2026-05-02", "tick"},
     {"register; @2026-07-01", "tick"},
     {"register", "extend 2026-09-30"},
     {"register", "withdraw"},

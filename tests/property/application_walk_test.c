@@ -130,7 +130,8 @@ static void assert_step(const struct application_script *script,
     bool is_about_someone = strcmp(before->advisor, after->advisor) != 0 ||
                             has_outcome(&script->effects, INTAKE_OUTCOME_RATING_CHANGED);
     ck_assert_msg(
-        mails == 0 || corrected || (mails == 1 && is_about_someone) ||
+        mails == 0 || corrected ||
+            (mails == 1 && (is_about_someone || before->remind_at > after->remind_at)) ||
             (told &&
              (before->state != after->state || before->emerging != after->emerging ||
               before->state == APPLICATION_SUBMITTED || before->exam.step >= EXAM_SCHEDULED)),

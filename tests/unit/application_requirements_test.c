@@ -388,6 +388,7 @@ START_TEST(scenario_9_with_and_without_an_exam)
     again("register MHM_P; ready; submit; assign; enrolled; decide v1 approve 2026-03-02");
     ck_assert_int_eq(script.state.state, APPLICATION_EXAM_ELIGIBLE);
     ck_assert_int_eq(script.state.eligible_until, until);
+    application_script_play(&script, "@2027-02-15; tick"); /* the reminder */
     ck_assert_int_eq(application_next_deadline(&script.policy, &script.state),
                      wf_time_from_utc_date(until + 1));
 }

@@ -63,6 +63,7 @@ static const struct record_member head[] = {
     RECORD(48, LONG, application_state, late_ends),
     RECORD(49, INT, application_state, registration.sector),
     RECORD(50, TEXT, application_state, registration.discipline),
+    RECORD(51, LONG, application_state, remind_at),
 };
 static const struct record_member exam[] = {
     RECORD(1, INT, application_state, exam.step),

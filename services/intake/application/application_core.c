@@ -479,7 +479,7 @@ struct wf_verdict application_rule_withdrawal(struct application_work *work)
 struct wf_verdict application_rule_expiry(struct application_work *work)
 {
     if (!application_is_over(work->after, work->after->due, work->now))
-        return wf_ignored();
+        return application_remind(work) ? wf_applied() : wf_ignored();
     remember_where_it_was(work);
     tell_end(work, INTAKE_OUTCOME_EXPIRED, APPLICATION_MAIL_EXPIRED, application_today(work));
     application_end(work, APPLICATION_EXPIRED, CANCEL_CLOSED);
@@ -516,6 +516,7 @@ struct wf_verdict application_step(const void *policy, const void *before, const
     struct wf_verdict verdict = application_apply(&work);
     if (verdict.step == WF_APPLIED) {
         application_mail_advisor(&work);
+        application_set_reminder(&work);
     } else {
         memset(after, 0, sizeof *work.after);
         memset(effects, 0, sizeof *work.effects);
@@ -530,6 +531,8 @@ wf_time application_next_deadline(const void *policy, const void *state)
     bool is_running =
         application->due != 0 && !application_waits_for_letter(application, application->due);
     wf_time due = is_running ? application->due : WF_NEVER;
+    if (is_running && application->remind_at != 0)
+        due = application->remind_at;
     bool ends = application->emerging && application->emerging_ends != 0 &&
                 !application_waits_for_letter(application, application->emerging_ends);
     if (ends && application->emerging_ends < due)

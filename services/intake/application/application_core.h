@@ -326,11 +326,12 @@ struct application_state {
     enum application_state_id state;
     char portal[WF_ID_MAX + 1]; /* owner, as actor: "portal/<id>" */
     struct application_registration registration;
-    char edition[16]; /* of the latest judgement */
-    wf_time since;    /* of the state */
-    wf_time due;      /* 0 and WF_NEVER: none */
-    int32_t round;    /* of review; 0 before the first submission */
-    bool split;       /* the reviewers disagreed in this round */
+    char edition[16];  /* of the latest judgement */
+    wf_time since;     /* of the state */
+    wf_time due;       /* 0 and WF_NEVER: none */
+    wf_time remind_at; /* when to warn that it will expire; 0: never, or done */
+    int32_t round;     /* of review; 0 before the first submission */
+    bool split;        /* the reviewers disagreed in this round */
     wf_date submitted_on, decided_on, eligible_until;
     wf_date review_opens;   /* for the current submission; WF_NO_DATE: none */
     bool partial;           /* complete only for emerging status */
@@ -400,6 +401,7 @@ enum application_mail_id {
     X(ENDORSED, "application-endorsed")                                                            \
     X(EMERGING, "application-emerging")                                                            \
     X(EMERGING_ENDED, "application-emerging-ended")                                                \
+    X(EXPIRING, "application-expiring")                                                            \
     X(EXPIRED, "application-expired")                                                              \
     X(WITHDRAWN, "application-withdrawn")                                                          \
     X(REOPENED, "application-reopened")                                                            \

@@ -151,7 +151,7 @@ struct wf_verdict application_rule_tick_exam(struct application_work *work)
     struct application_exam *exam = &work->after->exam;
     bool over = application_emerging_over(work);
     if (!application_is_over(work->after, work->after->due, work->now))
-        return over ? wf_applied() : wf_ignored();
+        return application_remind(work) || over ? wf_applied() : wf_ignored();
     if (exam->step != EXAM_SCORING)
         return application_rule_expiry(work);
     if (exam->part_one == EXAM_OPEN)

@@ -339,6 +339,13 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         put_missing(draft);
         put_state(draft);
         break;
+    case APPLICATION_MAIL_EXPIRING:
+        put_day(draft, "until", effect->day);
+        put(draft, "task",
+            state->state == APPLICATION_REGISTERED ? TEXT_TASK_SUBMIT : TEXT_TASK_EXAM);
+        if (state->state == APPLICATION_REGISTERED)
+            put_missing(draft);
+        break;
     case APPLICATION_MAIL_EXPIRED:
         put_day(draft, "expired-on", effect->day);
         put(draft, "why",

@@ -51,6 +51,40 @@ void application_mail_advisor(struct application_work *work)
         application_mail(work, APPLICATION_MAIL_ADVISOR_UPDATE, WF_NO_DATE);
 }
 
+/* ---- one reminder before the application expires ---- */
+
+static const wf_time reminder_lead = 30 * WF_DAY; /* assumed */
+
+static bool is_sitting(const struct application_state *state)
+{
+    return state->exam.step == EXAM_SCHEDULED || state->exam.step == EXAM_SCORING;
+}
+
+/* A deadline that is already closer than that gets no reminder: its own letter has just named it. */
+void application_set_reminder(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    bool is_applicants_turn = after->state == APPLICATION_REGISTERED ||
+                              (after->state == APPLICATION_EXAM_ELIGIBLE && !is_sitting(after));
+    wf_time at = after->due - reminder_lead;
+    if (!is_applicants_turn)
+        after->remind_at = 0;
+    else if (after->due != work->before->due)
+        after->remind_at = at > work->now ? at : 0;
+}
+
+bool application_remind(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    if (after->remind_at == 0 || work->now < after->remind_at ||
+        application_waits_for_letter(after, after->due))
+        return false;
+    after->remind_at = 0;
+    application_mail(work, APPLICATION_MAIL_EXPIRING,
+                     application_day(work->policy, after, after->due - 1));
+    return true;
+}
+
 /* ---- a deadline waits while its letter has not left, and the lost days are given back ---- */
 
 bool application_is_over(const struct application_state *state, wf_time ends, wf_time now)
@@ -78,10 +112,9 @@ static wf_time announced(const struct application_state *state, const char *temp
                        state->extension.until == state->emerging_until;
     if (is_extended || strcmp(template_name, "application-emerging") == 0)
         return state->emerging ? state->emerging_ends : 0;
-    bool is_sitting = state->exam.step == EXAM_SCHEDULED || state->exam.step == EXAM_SCORING;
     for (size_t i = 0; i < sizeof letters / sizeof letters[0]; i++) {
         if (strcmp(template_name, letters[i].template_name) == 0 &&
-            state->state == letters[i].state && !is_sitting)
+            state->state == letters[i].state && !is_sitting(state))
             return state->due;
     }
     return 0;

@@ -88,6 +88,10 @@ void application_mail(struct application_work *work, enum application_mail_id ma
 void application_mail_about_rater(struct application_work *work, int32_t place);
 /* At the end of a step: tells the advisor that they were assigned, or that the application has moved on. */
 void application_mail_advisor(struct application_work *work);
+/* At the end of a step: sets the reminder for a new deadline. */
+void application_set_reminder(struct application_work *work);
+/* Sends the reminder if it is due; true if it was. */
+bool application_remind(struct application_work *work);
 void application_link(struct application_work *work, int32_t role, int32_t index, bool ended);
 void application_enter(struct application_work *work, enum application_state_id state);
 /* On reopening: links everyone again and repeats the open rating requests. */
