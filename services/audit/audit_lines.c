@@ -84,6 +84,19 @@ static int find_stream(const Endorse__V1__LinesWanted *wanted, unsigned *stream,
     return 0;
 }
 
+/* While the index catches up, it may lack lines that Redis no longer has.  An answer would then pass for
+ * complete.  The cuts are known only once the copy has been read. */
+static bool index_has_gap(const struct audit *audit, unsigned stream)
+{
+    uint64_t ms = 0, n = 0;
+    if (audit->followed && !audit->is_index_behind)
+        return false;
+    audit_index_through(audit->index, stream, &ms, &n);
+    if (!audit->writer || audit->is_reading)
+        return ms == 0;
+    return audit_state_is_cut(&audit_writer_state(audit->writer)->streams[stream], ms, n + 1);
+}
+
 int audit_answer_lines(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                        const char *id, const void *state, struct wf_buffer *reply,
                        struct wf_error *error)
@@ -106,7 +119,7 @@ int audit_answer_lines(void *service, struct wf_worker *worker, const ProtobufCM
     if (check_asker(worker, wanted->owner, &wanted->proof, error) ||
         find_stream(wanted, &query.stream, error))
         return -1;
-    if (!audit->index)
+    if (!audit->index || index_has_gap(audit, query.stream))
         return wf_fail(error, WF_AGAIN, "the index of the audit copy is being made");
     if (wanted->after)
         query.after = (struct audit_place){wanted->after->aggregate, wanted->after->line};

@@ -85,9 +85,20 @@ def check_outcomes(system, before):
 
 
 def check_audit_away(system, case, rated, before):
-    """Without the program that has them, what is left is told, and that there is more."""
+    """The audit is stopped, then starts without its index.  Nothing passes for complete until the index is rebuilt."""
     folder = os.path.join(system.state, "run", "service", "audit.0")
     subprocess.run(["s6-svc", "-wD", "-T", "120000", "-d", folder], check=True)
+    check_incomplete(system, case, rated, before)
+    os.remove(os.path.join(system.state, "audit", "index.sqlite"))
+    system.redis("ACL", "SETUSER", "audit", "-xlen")  # the index is built after the first cycle, which this holds up
+    subprocess.run(["s6-svc", "-wU", "-T", "120000", "-u", folder], check=True)
+    wait_until("the cycle fails", lambda: "audit-stopped" in system.conditions())
+    check_incomplete(system, case, rated, before)
+    system.redis("ACL", "SETUSER", "audit", "+xlen")
+    wait_until("all lines are back", lambda: system.story(case.id) == before[f"show {case.id}"], 30)
+
+
+def check_incomplete(system, case, rated, before):
     lines = system.story(case.id)["lines"]
     assert len(lines) < len(before[f"show {case.id}"]["lines"]) / 2, dump(lines)
     code = subprocess.run([system.doors.endorsectl, "--state", system.state, "decision", "explain", case.id],
@@ -96,8 +107,6 @@ def check_audit_away(system, case, rated, before):
     code = subprocess.run([system.doors.endorsectl, "--state", system.state, "ratings", "show", rated.id],
                           capture_output=True, text=True, check=False)
     assert code.returncode and "endorse-audit" in code.stderr, code
-    subprocess.run(["s6-svc", "-wU", "-T", "120000", "-u", folder], check=True)
-    wait_until("all lines again", lambda: system.story(case.id) == before[f"show {case.id}"], 30)
 
 
 def ratings(system, case):
