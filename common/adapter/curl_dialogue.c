@@ -10,8 +10,8 @@
 #include <time.h>
 #include <unistd.h>
 
-/* What we wait for, and for how long: RFC 5321 4.5.3.2.  After `noticed` a person should know: a relay that works answers
- * sooner; only a message may be looked into before it is taken. */
+/* The timeout of each stage, from RFC 5321 4.5.3.2.  After `noticed` the wait is reported: a working
+ * relay answers sooner, though it may scan a message before accepting it. */
 enum phase { RESTING, CONNECTING, GREETING, SENDER, RECIPIENT, DATA, MESSAGE, END, QUITTING };
 static const struct {
     wf_time longest, noticed;
@@ -95,7 +95,7 @@ static bool is_connected(const struct curl_dialogue *dialogue)
     return false;
 }
 
-/* libcurl asks at least once a second, also while it waits after the final dot. */
+/* libcurl calls this at least once a second, even while it waits after the final dot. */
 static int keep_time(void *context, curl_off_t a, curl_off_t b, curl_off_t c, curl_off_t d)
 {
     (void)a, (void)b, (void)c, (void)d;
@@ -176,7 +176,7 @@ static size_t give_message(char *buffer, size_t size, size_t count, void *contex
     size_t length = left < room ? left : room;
     memcpy(buffer, transfer->message.data + transfer->given, length);
     transfer->given += length;
-    /* Not when libcurl asks in vain: it knows the length and may not ask again. */
+    /* Set with the last byte: libcurl knows the length and may not call again. */
     transfer->all_given = transfer->given == transfer->message.length;
     go_on(transfer, transfer->all_given ? END : MESSAGE);
     return length;
@@ -198,7 +198,7 @@ static size_t take_reply(char *line, size_t size, size_t count, void *context)
     wf_mail_reply_line(&transfer->reply, line, length);
     if (dialogue->phase <= GREETING && length > 12 && begins(line + 4, length - 4, "SMTPUTF8"))
         dialogue->offers_utf8 = true;
-    /* The address would go out all the same, against RFC 6531 3.2. */
+    /* libcurl would send the address anyway, against RFC 6531 3.2. */
     transfer->lacks_utf8 =
         transfer->needs_utf8 && !dialogue->offers_utf8 && dialogue->phase == SENDER;
     return transfer->lacks_utf8 ? 0 : length;
@@ -218,7 +218,7 @@ static int follow_commands(CURL *easy, curl_infotype type, char *data, size_t si
         go_on(transfer, DATA);
     else if (begins(data, size, "QUIT\r\n")) {
         go_on(transfer, QUITTING);
-        shut(transfer->dialogue, SHUT_RD); /* nobody waits for the polite answer */
+        shut(transfer->dialogue, SHUT_RD); /* do not wait for the reply to QUIT */
     } else {
         go_on(transfer, GREETING);
     }
@@ -249,7 +249,7 @@ static void set_up(struct transfer *transfer, const struct wf_mail *mail, struct
         curl_easy_setopt(easy, CURLOPT_USERNAME, settings->user);
         curl_easy_setopt(easy, CURLOPT_PASSWORD, settings->password);
     }
-    /* keep_time knows better, but cannot lengthen what libcurl waits by itself. */
+    /* keep_time enforces the real timeouts, but cannot extend libcurl's own. */
     curl_easy_setopt(easy, CURLOPT_CONNECTTIMEOUT_MS, (long)(30 * WF_MINUTE));
     curl_easy_setopt(easy, CURLOPT_SERVER_RESPONSE_TIMEOUT, (long)(30 * WF_MINUTE / WF_SECOND));
     curl_easy_setopt(easy, CURLOPT_NOPROGRESS, 0L);
@@ -309,13 +309,14 @@ void curl_dialogue_hang_up(struct curl_dialogue *dialogue)
 {
     if (!dialogue->easy)
         return;
-    curl_easy_setopt(dialogue->easy, CURLOPT_VERBOSE, 0L); /* its callbacks' letter is gone */
+    curl_easy_setopt(dialogue->easy, CURLOPT_VERBOSE,
+                     0L); /* the letter its callbacks use is gone */
     shut(dialogue, SHUT_RD);
     curl_easy_cleanup(dialogue->easy);
     dialogue->easy = NULL;
 }
 
-/* Whether another connection may do better: a relay may have had enough of a kept one. */
+/* Whether to retry on a new connection: a relay may have dropped a reused one. */
 static bool is_worn_out(const struct transfer *transfer, CURLcode code)
 {
     long made = 0;

@@ -1,5 +1,5 @@
-/* curl_dialogue.h - one thread's talk with an SMTP relay, for curl_mailer only.  libcurl waits in it for the relay's answer
- * after the final dot, so it blocks; the functions marked "any thread" may be called meanwhile. */
+/* curl_dialogue.h - one thread's SMTP session, private to curl_mailer.  It blocks, because libcurl waits
+ * for the relay's answer after the final dot.  Functions marked "any thread" may be called meanwhile. */
 #ifndef CURL_DIALOGUE_H
 #define CURL_DIALOGUE_H
 
@@ -14,9 +14,9 @@ void curl_dialogue_send(struct curl_dialogue *dialogue, const struct wf_mail *ma
                         struct wf_mail_answer *answer);
 /* Ends the connection, if there is one. */
 void curl_dialogue_hang_up(struct curl_dialogue *dialogue);
-/* Any thread: how long until the relay owes its answer for too long, 0: it does; WF_NEVER: it owes none. */
+/* Any thread: the time until the relay's answer is overdue; 0 if it is, WF_NEVER if none is expected. */
 wf_time curl_dialogue_patience(struct curl_dialogue *dialogue);
-/* Any thread: cuts the connection, so that `send` returns soon; nothing is sent any more. */
+/* Any thread: cuts the connection, so `send` returns soon.  Nothing more is sent. */
 void curl_dialogue_cut(struct curl_dialogue *dialogue);
 void curl_dialogue_destroy(struct curl_dialogue **dialogue);
 

@@ -95,7 +95,7 @@ int curl_engine_begin(struct curl_engine *engine, struct curl_transfer *transfer
                       struct wf_error *error)
 {
     if (engine->running >= engine->most)
-        return wf_fail(error, WF_LIMIT, "%u transfers are on the way, no more at once",
+        return wf_fail(error, WF_LIMIT, "the limit of %u transfers in flight is reached",
                        engine->running);
     curl_easy_setopt(transfer->easy, CURLOPT_PRIVATE, transfer);
     if (curl_multi_add_handle(engine->multi, transfer->easy) != CURLM_OK)
@@ -167,8 +167,8 @@ void curl_engine_destroy(struct curl_engine **engine_at)
     if (!engine)
         return;
     *engine_at = NULL;
-    /* libcurl ends an SMTP upload that is taken from it with a well-formed "." and the server would
-     * take half a message for a whole one: the connection goes first. */
+    /* Close the connection first.  libcurl ends an aborted SMTP upload with a well-formed ".", and the
+     * server would accept half a message. */
     for (size_t i = 0; i < engine->socket_count; i++)
         (void)shutdown(engine->sockets[i].fd, SHUT_RDWR);
     while (engine->transfers) {

@@ -19,13 +19,13 @@ struct curl_transfer {
 
 /* Borrows the bus.  `most` transfers at once, `per_host` connections to one host. */
 struct curl_engine *curl_engine_create(struct wf_bus *bus, unsigned most, unsigned per_host);
-/* WF_LIMIT when `most` are on the way. */
+/* WF_LIMIT when `most` are in flight. */
 int curl_engine_begin(struct curl_engine *engine, struct curl_transfer *transfer,
                       struct wf_error *error) WF_MUST_CHECK;
 wf_time curl_engine_turn(struct curl_engine *engine, wf_time now);
 void curl_engine_destroy(struct curl_engine **engine);
 
-/* One word or two for what went wrong, without anything that the other side said. */
+/* A short name for the failure, with no text from the other side. */
 const char *curl_engine_word(CURLcode code);
 
 #endif

@@ -46,7 +46,7 @@ static curl_socket_t open_socket(void *context, curlsocktype purpose, struct cur
     return socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
 }
 
-/* The answer's body says nothing to us; a receiver that never ends is cut off. */
+/* Discards the response body, and cuts off a receiver that keeps sending. */
 static size_t drop_body(char *data, size_t size, size_t count, void *context)
 {
     (void)data;
@@ -95,7 +95,7 @@ static void set_up(const struct curl_client *client, struct transfer *transfer,
     curl_easy_setopt(easy, CURLOPT_PROTOCOLS_STR,
                      client->reach == WF_REACH_PUBLIC ? "https" : "http,https");
     curl_easy_setopt(easy, CURLOPT_FOLLOWLOCATION, 0L);
-    /* A proxy would make the connection, and with it the check of the address, somewhere else. */
+    /* A proxy would bypass the address check. */
     curl_easy_setopt(easy, CURLOPT_PROXY, "");
     curl_easy_setopt(easy, CURLOPT_NOSIGNAL, 1L);
     curl_easy_setopt(easy, CURLOPT_NETRC, (long)CURL_NETRC_IGNORED);

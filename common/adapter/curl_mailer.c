@@ -14,9 +14,7 @@
 #include <time.h>
 #include <unistd.h>
 
-enum {
-    REST_SECONDS = 10
-}; /* a relay closes idle connections after a while; an old one is not worth the failure */
+enum { REST_SECONDS = 10 }; /* relays close idle connections, so old ones are not reused */
 
 struct letter {
     char *id, *return_path, *to;
@@ -162,12 +160,11 @@ static int send_mail(struct wf_mailer *port, const struct wf_mail *mail, wf_mail
 {
     struct curl_mailer *mailer = (struct curl_mailer *)port;
     if (!wf_mail_address_is_safe(mail->to) || !wf_mail_address_is_safe(mail->return_path))
-        return wf_fail(error, WF_INVALID, "mail %s: an address is none that SMTP can take",
-                       mail->id);
+        return wf_fail(error, WF_INVALID, "mail %s: an address is not valid for SMTP", mail->id);
     if (mailer->on_the_way >= mailer->settings.most)
-        return wf_fail(error, WF_LIMIT, "%u mails are on the way, no more at once",
+        return wf_fail(error, WF_LIMIT, "the limit of %u emails in flight is reached",
                        mailer->on_the_way);
-    /* As many senders as letters were ever on the way at once. */
+    /* Senders are started on demand, up to the peak number of letters in flight. */
     if (mailer->on_the_way >= mailer->sender_count && start_sender(mailer, error) &&
         mailer->sender_count == 0)
         return -1;
@@ -229,7 +226,7 @@ static void note_answers(void *context, int fd, int ready)
     (void)eventfd_read(fd, &count); /* the next turn takes them */
 }
 
-/* The connections go first: half a message is then never taken for a whole one, and no thread waits for a relay. */
+/* Cut the connections first, so half a message is never accepted and no thread waits for a relay. */
 static void end_senders(struct curl_mailer *mailer)
 {
     pthread_mutex_lock(&mailer->lock);

@@ -19,7 +19,7 @@ struct curl_mailer_settings {
     const char *user; /* NULL or "": no login */
     const char *password;
     unsigned most; /* mails on the way at once */
-    /* At most, for a connection and for one answer; 0: as RFC 5321 4.5.3.2 says. */
+    /* Timeouts for connecting and for one answer; 0: those of RFC 5321 4.5.3.2. */
     wf_time connect_timeout, timeout;
 };
 

@@ -19,7 +19,7 @@ struct answer_row {
 struct maildir_mailer {
     struct wf_mailer port;
     int tmp, fresh;             /* folders */
-    struct answer_row *answers; /* written, to be told in the next turn */
+    struct answer_row *answers; /* written; reported in the next turn */
     size_t count, capacity;
 };
 
@@ -77,8 +77,7 @@ static int send_mail(struct wf_mailer *port, const struct wf_mail *mail, wf_mail
 {
     struct maildir_mailer *mailer = (struct maildir_mailer *)port;
     if (!wf_mail_address_is_safe(mail->to) || !wf_mail_address_is_safe(mail->return_path))
-        return wf_fail(error, WF_INVALID, "mail %s: an address is none that SMTP can take",
-                       mail->id);
+        return wf_fail(error, WF_INVALID, "mail %s: an address is not valid for SMTP", mail->id);
     struct answer_row row = {.attempt = mail->attempt, .done = done, .context = context};
     (void)snprintf(row.id, sizeof row.id, "%s", mail->id);
     if (ends_in_domain(mail->to, "bounce.example"))

@@ -8,8 +8,7 @@
 /* Commands in flight before their replies are read: bounds both sides' buffers. */
 enum { BATCH_COMMANDS = 512, BATCH_BYTES = 4 * 1024 * 1024, TRIM_WORDS = 1000 };
 
-/* What one commit will send; counted before anything is written, because RESP says first how much
- * comes. */
+/* The size of one commit, counted first because RESP starts with the number of arguments. */
 struct layout {
     bool lane, act, end, journal, timer, dead, park;
     size_t puts, drops; /* none when it ends */
@@ -54,7 +53,7 @@ static struct redis_link *link_of(struct redis_store *redis, const struct wf_com
     return &redis->links[redis->link_of[wf_partition(commit->id)]];
 }
 
-/* The first connection that has not enough to do yet, else the one that has least. */
+/* Picks the first connection with room, or else the least loaded one. */
 static unsigned least_busy(const struct redis_store *redis)
 {
     unsigned best = 0;
@@ -120,7 +119,7 @@ static uint8_t *store_u16(uint8_t *at, size_t number)
     return at;
 }
 
-/* A length and so many bytes, 255 at most. */
+/* Writes a length byte and up to 255 bytes. */
 static uint8_t *store_text(uint8_t *at, const char *text, size_t length)
 {
     WF_ASSERT(length <= UINT8_MAX);
@@ -344,7 +343,7 @@ static void drop_sent(struct redis_store *redis, size_t count)
     memmove(redis->sent, redis->sent + count, redis->sent_count * sizeof(struct wf_commit *));
 }
 
-/* The first `count` of those under way.  Every verdict is read even after a bad one. */
+/* Reads the results of the first `count` commits in flight, even after one fails. */
 static int take_sent(struct redis_store *redis, size_t count, struct wf_error *error)
 {
     int status = redis->sent_status;
@@ -359,7 +358,7 @@ static int take_sent(struct redis_store *redis, size_t count, struct wf_error *e
     return status;
 }
 
-/* Takes all of them for a caller who has other questions: whoever collects hears of a failure. */
+/* Reads all pending results before another command.  A failure is saved for the next collect. */
 static void take_aside(struct redis_store *redis)
 {
     struct wf_error error;
@@ -393,7 +392,7 @@ bool redis_send(struct wf_store *store, struct wf_commit *commits, size_t count)
     return true;
 }
 
-/* Reads what has come on any link, without waiting. */
+/* Reads what has arrived on any link, without waiting. */
 static int read_links(struct redis_store *redis, struct wf_error *error)
 {
     struct epoll_event events[REDIS_LINKS];
@@ -405,7 +404,7 @@ static int read_links(struct redis_store *redis, struct wf_error *error)
     return status;
 }
 
-/* The verdicts that are here, in order; `*taken`: how many. */
+/* Takes the results that have arrived, in order, and counts them in `*taken`. */
 static int take_arrived(struct redis_store *redis, size_t *taken, struct wf_error *error)
 {
     int status = read_links(redis, error);

@@ -11,10 +11,9 @@
  * arguments, and its results.  Raise both together. */
 enum { REDIS_FUNCTIONS_VERSION = 5 };
 
-/* Redis reads some 20 KiB of a connection at a time and flushes once for all that it has read.  Several
- * connections let one flush cover several times as many commits.  What fits into one goes into one, for
- * the sake of system calls; the commits of a partition keep theirs while any is under way, so that they
- * stay in order. */
+/* Redis reads about 20 KiB per connection at a time, then flushes once for everything it read.  Several
+ * connections let one flush cover more commits.  A small batch uses one connection, to save system
+ * calls.  A partition keeps its connection while it has commits in flight, so they stay in order. */
 enum { REDIS_LINKS = 8, REDIS_PER_LINK = 12, REDIS_SENT_MAX = 1024 };
 
 struct redis_store {
@@ -22,11 +21,11 @@ struct redis_store {
     struct redis_link links[REDIS_LINKS];
     int ready;                              /* epoll: a link has something to read */
     unsigned spread;                        /* links in use by this batch of questions */
-    uint8_t link_of[WF_PARTITIONS];         /* of a partition that has commits under way ... */
+    uint8_t link_of[WF_PARTITIONS];         /* of a partition with commits in flight ... */
     uint16_t commits[WF_PARTITIONS];        /* ... how many */
-    struct wf_commit *sent[REDIS_SENT_MAX]; /* under way: the verdicts to come, in order */
+    struct wf_commit *sent[REDIS_SENT_MAX]; /* commits in flight, in order */
     size_t sent_count;
-    int sent_status; /* of those read before anybody asked */
+    int sent_status; /* from results that were read early */
     struct wf_error sent_error;
 };
 
@@ -34,17 +33,17 @@ static inline struct redis_link *redis_link_of(struct redis_store *redis, unsign
 {
     return &redis->links[partition % redis->spread];
 }
-/* Before the first command of a batch of so many. */
+/* Call before the first command of a batch, with its size. */
 static inline void redis_spread(struct redis_store *redis, size_t commands)
 {
     size_t wanted = commands / REDIS_PER_LINK + 1;
     redis->spread = wanted < REDIS_LINKS ? (unsigned)wanted : REDIS_LINKS;
 }
-/* Writes what was put to all of them, before the first reply is awaited. */
+/* Flushes every link before the first reply is awaited. */
 void redis_send_all(struct redis_store *redis);
-/* The partition's next reply if it is of `type` (or nil where that is allowed), to be freed by the
- * caller.  Otherwise NULL with the error, and nothing of this call is still to come: the replies that
- * were due are read away, or every link is closed if one is lost. */
+/* Returns the partition's next reply if it has this `type` (or is nil, where allowed); the caller frees
+ * it.  Otherwise returns NULL with the error and leaves no reply pending: they are discarded, or all
+ * links are closed if one was lost. */
 redisReply *redis_expect(struct redis_store *redis, unsigned partition, int type, bool or_nil,
                          const char *doing, struct wf_error *error);
 void redis_settle(struct redis_store *redis);
@@ -53,7 +52,7 @@ static inline struct redis_store *redis_bare(struct wf_store *store)
 {
     return (struct redis_store *)(void *)store;
 }
-/* For every call but those of a commit: verdicts that are due come before its own replies. */
+/* Every call except a commit starts with this, because pending commit results arrive before its replies. */
 struct redis_store *redis_of(struct wf_store *store);
 
 /* The beginning of a key, "{intake:12}:a:"; what follows is written by redis_put_pair. */

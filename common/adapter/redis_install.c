@@ -17,7 +17,8 @@ static int read_file(const char *path, struct wf_buffer *text, struct wf_error *
     text->length = fread(text->data, 1, LIBRARY_MOST, file);
     int bad = ferror(file) || !feof(file);
     (void)fclose(file);
-    return bad ? wf_fail(error, WF_CONFIG, "the functions at %s cannot be read whole", path) : 0;
+    return bad ? wf_fail(error, WF_CONFIG, "the functions at %s cannot be read completely", path)
+               : 0;
 }
 
 /* REPLACE exchanges the library in one step: no client ever meets none. */

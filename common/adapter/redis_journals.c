@@ -12,7 +12,7 @@ struct redis_journals {
     struct redis_link link;
     struct wf_journals_entry *entries; /* of one reply */
     size_t capacity;
-    struct wf_buffer strange; /* texts of entries that are no lines */
+    struct wf_buffer strange; /* text of entries that are not journal lines */
 };
 
 static struct redis_journals *journals_of(struct wf_journals *journals)
@@ -28,7 +28,7 @@ static void put_stream(struct redis_link *link, enum wf_service service, unsigne
     redis_put(link, redis_prefix_bytes(&key));
 }
 
-/* The length comes behind the entries: an entry between the two makes it longer, never shorter. */
+/* The length is read after the entries, so a concurrent append can only make it too long. */
 static void put_ask(struct redis_link *link, const struct wf_journals_ask *ask)
 {
     char id[48];
@@ -63,7 +63,7 @@ static bool parse_id(const redisReply *reply, struct wf_journals_entry *entry)
     return true;
 }
 
-/* Field names and values with a line feed behind each.  The buffer may move: only its place is noted. */
+/* Appends field names and values, each with a line feed.  Keeps an offset, because the buffer may move. */
 static size_t keep_strange(struct redis_journals *journals, const redisReply *fields)
 {
     size_t begin = journals->strange.length;
@@ -75,7 +75,7 @@ static size_t keep_strange(struct redis_journals *journals, const redisReply *fi
     return journals->strange.length - begin;
 }
 
-/* [ "<ms>-<n>", [ "m", line ] ]; a line without data is to be taken from the strange ones. */
+/* Parses [ "<ms>-<n>", [ "m", line ] ].  A line with NULL data refers to the buffer of foreign entries. */
 static bool take_entry(struct redis_journals *journals, const redisReply *reply,
                        struct wf_journals_entry *entry)
 {
@@ -104,7 +104,7 @@ static void place_strange(const struct redis_journals *journals, size_t count)
     }
 }
 
-/* A key that is no stream any more has nothing that was copied. */
+/* A key that is no longer a stream counts as empty. */
 static bool is_no_stream(const redisReply *reply)
 {
     return reply->type == REDIS_REPLY_ERROR && strncmp(reply->str, "WRONGTYPE", 9) == 0;
@@ -127,7 +127,7 @@ static int take_entries(struct redis_journals *journals, const redisReply *reply
     wf_buffer_clear(&journals->strange);
     for (size_t i = 0; i < reply->elements; i++)
         if (!take_entry(journals, reply->element[i], &journals->entries[i]))
-            return wf_fail(error, WF_BROKEN, "Redis answered with something that is no entry");
+            return wf_fail(error, WF_BROKEN, "Redis answered with something that is not an entry");
     *count = reply->elements;
     place_strange(journals, *count);
     return 0;
@@ -184,7 +184,7 @@ static int read_journals(struct wf_journals *base, const struct wf_journals_ask 
 
 /* ---- cutting ---- */
 
-/* MINID is the least that stays. */
+/* MINID is the lowest id that is kept. */
 static void put_cut(struct redis_link *link, const struct wf_journals_cut *cut)
 {
     char id[48];

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Who waits for a Redis that hangs serves nobody meanwhile, and will try again soon: a new connection gets less
- * time than a command of a connection that has worked. */
+/* Waiting for a hung Redis blocks the program, and it will retry soon anyway.  So connecting has a
+ * shorter timeout than a command on a working connection. */
 enum { SIGN_IN_MS = 400 };
 
 /* ---- life ---- */
@@ -155,7 +155,7 @@ void redis_put_text(struct redis_link *link, const char *text)
 void redis_put_number(struct redis_link *link, int64_t number)
 {
     char text[22];
-    /* Negating the least number would overflow; as unsigned it does not. */
+    /* Negating INT64_MIN would overflow, so the magnitude is unsigned. */
     char *first = redis_digits(number < 0 ? 0 - (uint64_t)number : (uint64_t)number, text + 1);
     if (number < 0)
         *--first = '-';
@@ -269,7 +269,7 @@ int redis_reply_fails(const redisReply *reply, const char *doing, struct wf_erro
         if (strncmp(reply->str, row->prefix, strlen(row->prefix)) == 0)
             return wf_fail(error, row->code, "Redis cannot %s: %s", doing, row->advice);
     }
-    /* Redis repeats arguments in this one text; they may be anybody's. */
+    /* This error echoes the arguments, which may hold personal data. */
     if (strncmp(reply->str, "ERR unknown command", 19) == 0)
         return wf_fail(error, WF_CONFIG, "Redis cannot %s: it is too old", doing);
     return wf_fail(error, WF_BROKEN, "Redis cannot %s: %.100s", doing, reply->str);

@@ -43,8 +43,8 @@ static inline void redis_put(struct redis_link *link, struct wf_bytes bytes)
 /* Decimal digits of a number at the end of `text`; returns where they begin. */
 char *redis_digits(uint64_t number, char text[static 21]);
 
-/* Writes what was put, so that Redis can begin while other connections are written.  Losing the
- * connection shows at the reply. */
+/* Flushes the queued commands, so Redis can start while other connections are written.  A lost
+ * connection is reported with the reply. */
 void redis_link_send(struct redis_link *link);
 
 /* ---- answers ---- */
@@ -52,18 +52,18 @@ void redis_link_send(struct redis_link *link);
 /* Next reply, in the order of the commands; the caller frees it with freeReplyObject.  NULL: the
  * connection is lost and closed (WF_AGAIN).  An error reply is a reply: redis_link_fails. */
 redisReply *redis_link_reply(struct redis_link *link, struct wf_error *error);
-/* The next reply if it is no error and of `type` (or nil where that is allowed); otherwise frees
- * it, gives NULL and fills the error. */
+/* Returns the next reply if it has this `type` (or is nil, where allowed).  Otherwise frees it, fills
+ * the error, and returns NULL. */
 redisReply *redis_link_expect(struct redis_link *link, int type, bool or_nil, const char *doing,
                               struct wf_error *error);
-/* Reads what has come without asking for a reply; may be called when the connection has something to
- * read.  -1: the connection is lost and closed. */
+/* Buffers incoming bytes; call it when the connection is readable.  -1: the connection is lost and
+ * closed. */
 int redis_link_read(struct redis_link *link, struct wf_error *error);
 /* The next reply if it was read already; NULL: not yet. */
 redisReply *redis_link_arrived(struct redis_link *link);
-/* Reads and forgets what is still to come, so that the next command meets its own reply. */
+/* Discards pending replies, so the next command gets its own. */
 void redis_link_skip(struct redis_link *link);
-/* Fills the error from an error reply: what the caller does about it. */
+/* Translates a Redis error reply into an error code. */
 int redis_reply_fails(const redisReply *reply, const char *doing, struct wf_error *error);
 
 #endif

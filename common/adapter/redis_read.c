@@ -11,7 +11,7 @@ static struct wf_bytes bytes_of(const redisReply *reply)
     return (struct wf_bytes){(const uint8_t *)reply->str, reply->len};
 }
 
-/* A C text of a reply that must be one of our own, `most` bytes at most. */
+/* Copies a reply of at most `most` bytes as a C string. */
 static bool text_of(const redisReply *reply, char *text, size_t most)
 {
     if (reply->type != REDIS_REPLY_STRING || reply->len > most)
@@ -150,7 +150,7 @@ static void visit_text(void *context, struct wf_bytes member, struct wf_bytes va
     struct text_visit *visit = context;
     char text[256];
     if (member.length >= sizeof text)
-        return; /* nobody of ours writes such a name */
+        return; /* we never write such a name */
     memcpy(text, member.data, member.length);
     text[member.length] = '\0';
     visit->each(visit->context, text, value);
@@ -204,7 +204,7 @@ static redisReply *read_scores(struct redis_store *redis, unsigned partition, co
     return redis_expect(redis, partition, REDIS_REPLY_ARRAY, false, doing, error);
 }
 
-/* Scores are whole numbers below 2^53: their shortest text has no loss. */
+/* Scores are integers below 2^53, so their text is exact. */
 static int64_t score_of(const redisReply *reply)
 {
     return (int64_t)strtod(reply->str, NULL);
@@ -222,8 +222,9 @@ int redis_timers(struct wf_store *store, unsigned partition, wf_time until, size
         char text[WF_KIND_MAX + WF_ID_MAX + 2];
         char *colon = text_of(reply->element[i], text, sizeof text - 1) ? strchr(text, ':') : NULL;
         if (!colon) {
-            status = wf_fail(error, WF_BROKEN, "the timers of partition %u hold one not ours",
-                             partition);
+            status =
+                wf_fail(error, WF_BROKEN,
+                        "the timers of partition %u hold an entry that is not ours", partition);
             continue;
         }
         *colon = '\0';

@@ -64,7 +64,7 @@ static int check_version(struct redis_link *link, struct wf_error *error)
     return 0;
 }
 
-/* A restored copy may be newer than it was at the last connection. */
+/* Checked on every connection: a restored backup may have a newer format. */
 static int check_format(struct redis_link *link, struct wf_error *error)
 {
     redis_put_head(link, 2);

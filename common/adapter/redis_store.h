@@ -17,8 +17,8 @@ int redis_store_open(struct wf_store **store, enum wf_service service, const cha
                      const char *user, const char *password, int timeout_ms,
                      struct wf_error *error) WF_MUST_CHECK;
 
-/* For whoever deploys: loads the function library of the file `path` (deploy/redis/endorse.lua)
- * with an administrator's credential in place of any other version.  WF_AGAIN as above. */
+/* Loads the function library at `path` (deploy/redis/endorse.lua) with the administrator's credential,
+ * replacing any other version.  WF_AGAIN as above. */
 int redis_store_install(const char *socket, const char *user, const char *password, int timeout_ms,
                         const char *path, struct wf_error *error) WF_MUST_CHECK;
 

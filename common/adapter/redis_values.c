@@ -32,7 +32,7 @@ int redis_secret(struct wf_store *store, unsigned partition, const char *name,
     }
     redisReply *reply =
         redis_expect(redis, partition, REDIS_REPLY_STRING, true, "read a key", error);
-    /* A wrapped key is no secret by itself, but it need not stay in our memory either. */
+    /* A wrapped key is not secret by itself, but it need not stay in memory. */
     if (fresh.length && link->out.data)
         explicit_bzero(link->out.data, link->out.capacity);
     if (!reply)
@@ -84,7 +84,7 @@ int redis_secrets(struct wf_store *store, struct wf_secret_read *reads, size_t c
     return 0;
 }
 
-/* Reads the answer of a command whose number tells nothing we need. */
+/* Reads and discards a command's reply. */
 static int done(struct redis_store *redis, unsigned partition, int type, const char *doing,
                 struct wf_error *error)
 {
@@ -175,7 +175,7 @@ int redis_clock_anchor(struct wf_store *store, char *text, struct wf_error *erro
     return 0;
 }
 
-/* By the heartbeat's function: a plain SET would be refused when memory is short. */
+/* Uses the heartbeat function, because a full Redis refuses a plain SET. */
 int redis_set_clock_anchor(struct wf_store *store, const char *text, struct wf_error *error)
 {
     struct redis_store *redis = redis_of(store);

@@ -36,7 +36,7 @@ static void entropy(struct wf_clock *clock, void *bytes, size_t length)
     }
 }
 
-/* "" where the kernel does not tell: then every start of a program is a start of the machine. */
+/* Empty if the kernel has no boot id; every program start then counts as a reboot. */
 static const char *boot_id(void)
 {
     static char id[37];
@@ -50,7 +50,7 @@ static const char *boot_id(void)
     return id;
 }
 
-/* The two clocks are read one after the other, and a stop or sleep may come between: then they are read again. */
+/* A pause or suspend can fall between reading the two clocks; in that case they are read again. */
 static void moment(struct wf_clock *clock, struct wf_moment *moment)
 {
     enum { TRIES = 10, TOGETHER_MS = 100 };

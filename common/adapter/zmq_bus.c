@@ -10,7 +10,7 @@
 
 enum {
     LOCAL_FRAME_MAX =
-        160 * 1024,      /* WF_FRAME_MAX and room for what the prelude reader is to refuse */
+        160 * 1024, /* WF_FRAME_MAX plus room, so the prelude reader refuses oversized frames */
     QUEUE_FRAMES = 2000, /* more than any credit; the durable outbox is the real queue */
     GOODBYE_MS = 500,    /* for the last acknowledgements at a drain */
     RECONNECT_MS = 20,
@@ -40,8 +40,7 @@ static void endpoint_of(const struct zmq_bus *bus, enum wf_service service, unsi
 
 /* ---- sending ---- */
 
-/* A fresh DEALER: libzmq gives it a routing id of its own that nobody had before, so that a late answer to
- * our former life reaches nobody. */
+/* A new DEALER gets a new routing id, so late answers to an earlier process are dropped. */
 static int connect_peer(struct zmq_bus *bus, enum wf_service service, unsigned instance,
                         struct wf_error *error)
 {
@@ -52,9 +51,9 @@ static int connect_peer(struct zmq_bus *bus, enum wf_service service, unsigned i
     if (!socket)
         return wf_fail(error, WF_LIMIT, "no more ZeroMQ sockets: %s", zmq_strerror(zmq_errno()));
     zmq_end_bound(socket, LOCAL_FRAME_MAX);
-    /* A program says at once that nobody is there, and its outbox keeps the message: else a peer that
-     * comes back after an hour would first get every repetition of that hour.  A client that only
-     * asks has no outbox; its question waits for the connection. */
+    /* A program's send fails at once if the peer is down, and the outbox keeps the message.  Otherwise a
+     * peer that returns after an hour would get an hour of resends.  A client has no outbox, so its
+     * question waits for the connection. */
     zmq_end_option(socket, ZMQ_IMMEDIATE, bus->local.socket != NULL);
     zmq_end_option(socket, ZMQ_RECONNECT_IVL, RECONNECT_MS);
     zmq_end_option(socket, ZMQ_RECONNECT_IVL_MAX, RECONNECT_MS_MAX);
@@ -74,7 +73,7 @@ static int sent(int result, const char *to, struct wf_error *error)
     int problem = zmq_errno();
     if (problem == EHOSTUNREACH)
         return wf_fail(error, WF_NOT_FOUND, "%s has gone", to);
-    return wf_fail(error, WF_LIMIT, "%s takes no more for now: %s", to, zmq_strerror(problem));
+    return wf_fail(error, WF_LIMIT, "%s cannot take more right now: %s", to, zmq_strerror(problem));
 }
 
 static int bus_send(struct wf_bus *base, enum wf_service service, unsigned instance,
@@ -95,7 +94,7 @@ static int bus_answer(struct wf_bus *base, enum wf_frame_source source, const st
     struct zmq_bus *bus = (struct zmq_bus *)base;
     void *socket = source == WF_FRAME_DOOR ? bus->door.socket : bus->local.socket;
     WF_ASSERT(source != WF_FRAME_ANSWER && socket);
-    /* ROUTER_MANDATORY: an unknown or full peer is told at the first part, so the second never fails. */
+    /* With ROUTER_MANDATORY, an unknown or full peer fails the first part, so the second never fails. */
     if (sent(zmq_send(socket, peer->bytes, peer->length, ZMQ_SNDMORE | ZMQ_DONTWAIT),
              "the asking program", error) < 0)
         return -1;
@@ -189,7 +188,8 @@ static bool bus_receive(struct wf_bus *base, struct wf_frame *frame)
 {
     struct zmq_bus *bus = (struct zmq_bus *)base;
     *frame = (struct wf_frame){0};
-    /* Answers first: they free credit and memory.  The door last: it is the tap that may wait. */
+    /* Answers come first, because they free credit and memory.  The door comes last, because new work
+     * can wait. */
     bool found = take_answer(bus, frame);
     if (!found && bus->local.maybe)
         found = take_routed(bus, &bus->local, WF_FRAME_LOCAL, frame);

@@ -1,4 +1,4 @@
-/* zmq_parts.h - what zmq_bus.c and zmq_door.c share, and nobody else includes. */
+/* zmq_parts.h - private to zmq_bus.c and zmq_door.c. */
 #ifndef ZMQ_PARTS_H
 #define ZMQ_PARTS_H
 
@@ -37,14 +37,14 @@ struct zmq_bus {
     unsigned watch_count;
 };
 
-/* Sets an integer option; our own values, so failing is our own mistake. */
+/* Sets an integer option.  The values are ours, so a failure is a bug. */
 void zmq_end_option(void *socket, int option, int value);
-/* Options every socket has: bounded queues, bounded frames, bounded goodbye. */
+/* Options for every socket: bounded queues, frame size, and linger time. */
 void zmq_end_bound(void *socket, int largest_frame);
 
 int zmq_door_open(struct wf_bus *base, const char *endpoint, const char *secret_key_z85,
                   wf_door_allowed_f *allowed, void *context, struct wf_error *error);
-/* Answers the handshakes that wait. */
+/* Answers pending handshakes. */
 void zmq_door_admit(struct zmq_bus *bus);
 void zmq_door_close(struct zmq_bus *bus);
 

@@ -7,7 +7,7 @@
 struct zmq_portal {
     void *context;
     void *socket;
-    void *monitor; /* tells of a refused handshake, which the socket itself never shows */
+    void *monitor; /* reports a refused handshake, which the socket never does */
     bool refused;
     struct wf_buffer frame;
 };
@@ -95,7 +95,7 @@ static Endorse__V1__DoorReply *take_frame(struct zmq_portal *portal, struct wf_a
         reply =
             (Endorse__V1__DoorReply *)wf_unpack(&endorse__v1__door_reply__descriptor, bytes, arena);
         if (!reply)
-            (void)wf_fail(error, WF_INVALID, "the door sent %zu bytes that are no reply",
+            (void)wf_fail(error, WF_INVALID, "the door sent %zu bytes that are not a reply",
                           bytes.length);
     }
     (void)zmq_msg_close(&message);
@@ -127,14 +127,6 @@ Endorse__V1__DoorReply *zmq_portal_receive(struct zmq_portal *portal, wf_time ti
                       : "the door did not answer within %lld ms",
                   (long long)timeout);
     return NULL;
-}
-
-int zmq_portal_fd(const struct zmq_portal *portal)
-{
-    int fd = -1;
-    size_t size = sizeof fd;
-    WF_ASSERT(zmq_getsockopt(portal->socket, ZMQ_FD, &fd, &size) == 0);
-    return fd;
 }
 
 bool zmq_portal_was_refused(struct zmq_portal *portal)

@@ -46,8 +46,8 @@ bool wf_id_is_valid(const char *id)
     return true;
 }
 
-/* FNV-1a, 64 bit, folded: public domain, no seed, the same on every machine.  It only spreads;
- * nobody gains by choosing ids that meet in one partition. */
+/* Folded 64-bit FNV-1a: public domain, unseeded, and the same on every machine.  It only spreads load,
+ * so forcing collisions gains nothing. */
 unsigned wf_partition(const char *id)
 {
     uint64_t hash = 14695981039346656037u;

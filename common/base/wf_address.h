@@ -37,7 +37,7 @@ enum wf_service {
         WF_SERVICE_COUNT
 };
 
-/* Bits of "who may send this"; a portal is no program and has its own bit. */
+/* Bits for "who may send this".  A portal is not a program and has its own bit. */
 enum {
     WF_FROM_INTAKE = 1 << WF_INTAKE,
     WF_FROM_REFERENCE = 1 << WF_REFERENCE,

@@ -11,8 +11,8 @@ struct wf_bytes {
     size_t length;
 };
 
-/* Owned; grows by doubling.  Zero-initialise; fini frees and zeroes.  Growing beyond what the
- * machine has aborts (the supervisor restarts us): every caller bounds what it puts in. */
+/* Owned; grows by doubling.  Zero-initialize it; fini frees and zeroes it.  Running out of memory aborts
+ * (the supervisor restarts us), so every caller bounds what it appends. */
 struct wf_buffer {
     uint8_t *data;
     size_t length;

@@ -27,7 +27,7 @@ void wf_condition_trim(char *detail)
     while (first > 0 && ((unsigned char)detail[first - 1] & 0xc0u) == 0x80u)
         first--;
     if (first == 0 || (unsigned char)detail[first - 1] < 0xc0u)
-        return; /* ends with ASCII, or is no UTF-8 at all */
+        return; /* ends in ASCII, or is not UTF-8 */
     unsigned lead = (unsigned char)detail[first - 1];
     size_t wanted = lead >= 0xf0u ? 4 : lead >= 0xe0u ? 3 : 2;
     if (length - first + 1 < wanted)

@@ -1,4 +1,4 @@
-/* wf_condition.h - what a person must know of an installation; wf_conditions.def is the list. */
+/* wf_condition.h - conditions that an operator should know about; wf_conditions.def lists them. */
 #ifndef WF_CONDITION_H
 #define WF_CONDITION_H
 
@@ -17,9 +17,9 @@ struct wf_condition_row {
 };
 
 const struct wf_condition_row *wf_condition_row(enum wf_condition condition);
-/* Takes a letter (UTF-8) away that was cut in its middle at the end of a full buffer. */
+/* Removes a UTF-8 character that was cut off at the end of a full buffer. */
 void wf_condition_trim(char *detail);
-/* False: there is none of that id. */
+/* False if no condition has this id. */
 bool wf_condition_find(const char *id, enum wf_condition *condition);
 
 #endif

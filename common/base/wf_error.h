@@ -41,8 +41,8 @@ int wf_fail(struct wf_error *error, enum wf_error_code code, const char *format,
 /* Stable lower-case name of a code. */
 const char *wf_error_name(enum wf_error_code code);
 
-/* Our own mistake, never a caller's or the environment's: logs and aborts; the supervisor restarts
- * us and Redis has the truth. */
+/* For bugs only, never for bad input or a failing environment.  Logs and aborts; the supervisor restarts
+ * the program from what Redis holds. */
 _Noreturn void wf_bug(const char *file, int line, const char *what);
 #define WF_ASSERT(condition)                                                                       \
     do {                                                                                           \

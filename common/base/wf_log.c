@@ -20,7 +20,7 @@ static const struct {
 #undef WF_LOG_ID
 };
 
-/* The only process-wide state of the library: who is speaking. */
+/* The library's only process-wide state: the program that logs. */
 static struct {
     const char *program;
     unsigned instance;

@@ -39,9 +39,8 @@ static bool begins(const uint8_t *address, const uint8_t *prefix, unsigned bits)
     return !rest || (address[whole] & mask) == (prefix[whole] & mask);
 }
 
-/* Only global unicast is let through, without the parts of it that lead elsewhere: 2001::/23
- * (protocol assignments, Teredo), documentation, 6to4 and NAT64, whose inner address would have to
- * be judged by others. */
+/* Only global unicast is allowed, without 2001::/23 (protocol assignments, Teredo), documentation
+ * ranges, 6to4 and NAT64, which embed another address. */
 static bool is_public6(const uint8_t address[static 16])
 {
     static const struct {

@@ -23,7 +23,7 @@ static inline enum wf_reach wf_reach_allowed(bool is_sandbox, bool allow_private
 /* What a connection needs.  Private, link-local, multicast, documentation and reserved ranges are not public, also
  * when an IPv6 address carries them. */
 enum wf_reach wf_reach_of(const struct sockaddr *address, bool is_https);
-/* What a URL needs as far as it can be told without resolving its host's name. */
+/* The reach that a URL needs, judged without resolving its host. */
 enum wf_reach wf_reach_of_url(const char *url);
 
 #endif

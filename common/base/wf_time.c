@@ -51,7 +51,7 @@ static int days_in_month(int year, int month)
     return days[month - 1] + (month == 2 && leap);
 }
 
-/* The first ten characters only; what follows is the caller's to judge. */
+/* Parses the first ten characters; the caller checks the rest. */
 static bool parse_date_prefix(const char *text, wf_date *date)
 {
     int year = 0;

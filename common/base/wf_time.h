@@ -8,7 +8,7 @@
 
 /* Milliseconds since 1970-01-01T00:00:00Z. */
 typedef int64_t wf_time;
-#define WF_NEVER INT64_MAX /* a deadline that does not exist, said explicitly */
+#define WF_NEVER INT64_MAX /* no deadline */
 #define WF_SECOND ((wf_time)1000)
 #define WF_MINUTE (60 * WF_SECOND)
 #define WF_HOUR (60 * WF_MINUTE)

@@ -1,4 +1,4 @@
-/* Instants and dates as text: apart from the arithmetic, which stays pure. */
+/* Formats instants and dates.  Kept apart from the arithmetic, which must stay pure. */
 #include "wf_time.h"
 
 #include <stdio.h>

@@ -19,7 +19,7 @@ static const char *text(const json_t *object, const char *name)
 
 /* ---- collecting ---- */
 
-/* Whether the list "a, b" has the item; names and details are told once. */
+/* Whether the list "a, b" contains the item. */
 static bool lists(const char *list, const char *item)
 {
     size_t length = strlen(item);
@@ -68,7 +68,7 @@ static void take_told(struct wf_health *health, const json_t *row)
     {
         enum wf_condition condition;
         if (!wf_condition_find(text(told, "id"), &condition))
-            continue; /* of a newer release, half way through an upgrade */
+            continue; /* from a newer release, during an upgrade */
         find(health, condition, number(told, "since"), text(told, "detail"))->count +=
             number(told, "count");
     }
@@ -116,8 +116,7 @@ static void judge_audit(struct wf_health *health, const json_t *row)
     (void)find(health, WF_CONDITION_AUDIT_ALARM, number(audit, "since"), first);
 }
 
-static void judge_row(const struct wf_sight *sight, struct wf_health *health, const json_t *row,
-                      const char **digest)
+static void judge_row(struct wf_health *health, const json_t *row, const char **digest)
 {
     const json_t *healthy = json_object_get(row, "healthy");
     wf_time stuck = number(row, "stuck_ms");
@@ -128,7 +127,6 @@ static void judge_row(const struct wf_sight *sight, struct wf_health *health, co
     judge_rules(health, row, digest);
     judge_audit(health, row);
     take_told(health, row);
-    (void)sight;
 }
 
 static void judge_rows(const struct wf_sight *sight, struct wf_health *health)
@@ -140,14 +138,14 @@ static void judge_rows(const struct wf_sight *sight, struct wf_health *health)
     json_array_foreach(sight->rows, i, row)
     {
         if (!is_silent(sight, row)) {
-            judge_row(sight, health, row, &digest);
+            judge_row(health, row, &digest);
             continue;
         }
         silent++;
         if (!is_told_of(health, text(row, "name")))
             (void)find(health, WF_CONDITION_PROGRAM_SILENT, number(row, "at"), text(row, "name"));
     }
-    /* Nothing answers and nobody would start it: that is one thing to know, not eight. */
+    /* With no program and no supervisor, report one stopped installation, not eight silent programs. */
     if (silent && silent == json_array_size(sight->rows) && !sight->supervisor) {
         health->findings[WF_CONDITION_PROGRAM_SILENT] = (struct wf_finding){0};
         (void)find(health, WF_CONDITION_STOPPED, 0, "");
@@ -166,7 +164,7 @@ static void judge_disk(const struct wf_sight *sight, struct wf_health *health)
         (void)find(health, WF_CONDITION_DISK_SHORT, 0, left);
 }
 
-/* "7 applications": where numbers were told, the detail is what they count. */
+/* Where programs reported counts, the detail is the noun: "7 applications". */
 static void count_up(struct wf_health *health)
 {
     for (unsigned i = 0; i < WF_CONDITION_COUNT; i++) {

@@ -1,6 +1,6 @@
-/* wf_health.h - what a person must know of an installation, from the heartbeat rows (SPEC 8), the time, and what
- * the reader sees itself.  One judgement for endorsectl status, /ops, /metrics and /readyz; the sentences are in
- * wf_conditions.def. */
+/* wf_health.h - finds the conditions that hold in an installation, from the heartbeat rows (SPEC 8) and
+ * the caller's own observations.  endorsectl status, /ops, /metrics and /readyz all use it.  The
+ * sentences are in wf_conditions.def. */
 #ifndef WF_HEALTH_H
 #define WF_HEALTH_H
 
@@ -14,15 +14,15 @@ enum {
     WF_HEALTH_STALE_MS = 15 * 1000, /* a worker writes its row every 10 s at least */
 };
 
-/* What the reader sees.  JSON is borrowed; NULL: nothing known. */
+/* The caller's observations.  JSON is borrowed; NULL means unknown. */
 struct wf_sight {
     wf_time now; /* wall clock, as all times here */
     /* One object for every program that should run, with "name" ("intake.0"); "state" is "silent" where it was
      * asked and did not answer. */
     const json_t *rows;
-    const json_t *supervisor; /* what deploy/run says of the programs: wf_sight_supervisor */
-    bool is_store_silent;     /* the reader itself gets no answer of Redis, so rows cannot be new */
-    wf_time store_heard;      /* when it last did; 0: unknown */
+    const json_t *supervisor; /* from wf_sight_supervisor */
+    bool is_store_silent;     /* the caller cannot reach Redis, so the rows are stale */
+    wf_time store_heard;      /* when Redis last answered; 0: unknown */
     int64_t disk_free;        /* bytes for the state folder; -1: unknown */
     const char *lost_secret;  /* file of secrets that is missing, or NULL */
 };
@@ -30,7 +30,7 @@ struct wf_sight {
 struct wf_finding {
     bool holds;
     wf_time since; /* 0: unknown */
-    int64_t count; /* where the programs told numbers of something: their sum */
+    int64_t count; /* sum of the counts that programs reported */
     char detail[WF_HEALTH_DETAIL];
 };
 

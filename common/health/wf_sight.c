@@ -1,4 +1,4 @@
-/* What can be seen from beside the programs: the supervisor's word, and the disk. */
+/* Observations from outside the programs: the supervisor's report and the free disk space. */
 #include "wf_health.h"
 
 #include <errno.h>
@@ -12,7 +12,7 @@ json_t *wf_sight_supervisor(const char *run_dir)
     (void)snprintf(path, sizeof path, "%s/supervisor.json", run_dir);
     json_t *said = json_load_file(path, JSON_REJECT_DUPLICATES, NULL);
     json_int_t pid = json_integer_value(json_object_get(said, "pid"));
-    /* Without it nobody restarts anything, and its last word is old.  Of another user's: EPERM. */
+    /* The report is stale once the supervisor is gone.  EPERM means it runs as another user. */
     if (pid > 0 && (kill((pid_t)pid, 0) == 0 || errno == EPERM))
         return said;
     json_decref(said);

@@ -17,8 +17,8 @@
 
 struct wf_bus;
 
-/* Where a frame came from, to answer it: valid until the peer goes; an answer to a gone peer is
- * WF_NOT_FOUND.  Opaque routing id of the adapter. */
+/* The adapter's opaque routing id, for answering a frame.  Answering a peer that has left fails with
+ * WF_NOT_FOUND. */
 struct wf_peer {
     uint8_t bytes[16];
     uint8_t length;
@@ -64,7 +64,7 @@ int wf_bus_open_door(struct wf_bus *bus, const char *endpoint, const char *secre
                      wf_door_allowed_f *allowed, void *context,
                      struct wf_error *error) WF_MUST_CHECK;
 
-/* While held, frames of the door stay where they are: the portals' windows fill, and they wait. */
+/* While the door is held, its frames are not read: the portals' windows fill up, and they wait. */
 void wf_bus_hold_door(struct wf_bus *bus, bool is_held);
 
 void wf_bus_destroy(struct wf_bus **bus);

@@ -9,7 +9,7 @@
 /* One instant by two clocks. */
 struct wf_moment {
     wf_time wall;       /* as below */
-    wf_time since_boot; /* ms since the machine started, sleep included; nobody can set it */
+    wf_time since_boot; /* ms since boot, including suspend; cannot be set */
     char boot[37];      /* which start that was */
 };
 
@@ -17,7 +17,7 @@ struct wf_clock {
     wf_time (*wall)(struct wf_clock *); /* ms since 1970 UTC: business time before the offset */
     wf_time (*monotonic)(struct wf_clock *); /* ms: resends, back-off, heartbeats */
     void (*entropy)(struct wf_clock *, void *bytes, size_t length);
-    /* NULL: jumps of the wall clock cannot be told from time that passes. */
+    /* NULL: jumps of the wall clock are not detected. */
     void (*moment)(struct wf_clock *, struct wf_moment *moment);
 };
 

@@ -1,4 +1,4 @@
-/* wf_http_client.h - posts to receivers that nobody vouches for.  One adapter: curl_http_client.
+/* wf_http_client.h - posts to untrusted receivers.  One adapter: curl_http_client.
  * services/courier/SPEC.md 3.2. */
 #ifndef WF_HTTP_CLIENT_H
 #define WF_HTTP_CLIENT_H
@@ -21,7 +21,7 @@ struct wf_http_post {
 enum wf_http_result {
     WF_HTTP_ANSWERED = 1, /* status says how */
     WF_HTTP_FAILED,       /* no answer; may succeed later */
-    WF_HTTP_REFUSED       /* the URL is none that we may call */
+    WF_HTTP_REFUSED       /* we may not call this URL */
 };
 struct wf_http_answer {
     enum wf_http_result result;
@@ -31,13 +31,13 @@ struct wf_http_answer {
 };
 typedef void wf_http_done_f(void *context, const struct wf_http_answer *answer);
 
-/* Begins a POST; everything is copied.  `done` is called once, from a later wf_http_client_turn,
- * with `context`.  WF_LIMIT: too much is on the way already. */
+/* Starts a POST; everything is copied.  `done` is called once with `context`, from a later
+ * wf_http_client_turn.  WF_LIMIT: too many are in flight. */
 int wf_http_client_post(struct wf_http_client *client, const struct wf_http_post *post,
                         wf_http_done_f *done, void *context, struct wf_error *error) WF_MUST_CHECK;
 /* As wf_mailer_turn. */
 wf_time wf_http_client_turn(struct wf_http_client *client, wf_time now);
-/* What is on the way is dropped, `done` is not called: contexts stay the caller's. */
+/* Drops requests in flight without calling `done`; the caller still owns their contexts. */
 void wf_http_client_destroy(struct wf_http_client **client);
 
 struct wf_http_client_ops {

@@ -1,5 +1,5 @@
-/* wf_journals.h - the journals of every service, as the audit copy needs them (services/audit/SPEC.md 3): to be
- * read, and to be rid of what it holds. */
+/* wf_journals.h - reads and trims the journals of every service, for the audit copy
+ * (services/audit/SPEC.md 3). */
 #ifndef WF_JOURNALS_H
 #define WF_JOURNALS_H
 
@@ -9,7 +9,7 @@
 
 struct wf_journals;
 
-/* One stream: what is behind an entry, or that entry alone. */
+/* Asks one stream for the entries after an id, or for that entry only. */
 struct wf_journals_ask {
     enum wf_service service;
     unsigned partition;
@@ -21,19 +21,18 @@ struct wf_journals_ask {
 struct wf_journals_entry {
     uint64_t ms, n;
     struct wf_bytes
-        line; /* borrowed for the call; what is in the stream but is no line comes as its
-                             texts, so that it can be shown */
+        line; /* borrowed for the call; a foreign entry comes as text, so it can be shown */
 };
-/* `length`: of the whole stream, told after its entries were read; 0 where it is_exact.  A stream that
- * does not exist, or is none any more, is empty. */
+/* `length` is the whole stream's, measured after its entries were read, or 0 with is_exact.  A missing
+ * key, or one that is not a stream, is empty. */
 typedef void wf_journals_f(void *context, size_t ask, uint64_t length,
                            const struct wf_journals_entry *entries, size_t count);
-/* All asks in one round trip, the answers in their order.  WF_AGAIN: no answer, or not all of them; the
- * next call connects anew.  WF_CONFIG: this program may not. */
+/* Sends all requests in one round trip and answers them in order.  WF_AGAIN: answers are missing, and
+ * the next call reconnects.  WF_CONFIG: permission denied. */
 int wf_journals_read(struct wf_journals *journals, const struct wf_journals_ask *asks, size_t count,
                      wf_journals_f *each, void *context, struct wf_error *error) WF_MUST_CHECK;
 
-/* Takes all entries up to this one out of the stream. */
+/* Trims the stream through this entry. */
 struct wf_journals_cut {
     enum wf_service service;
     unsigned partition;

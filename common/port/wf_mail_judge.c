@@ -51,7 +51,7 @@ enum wf_mail_blame wf_mail_blame(const struct wf_mail_reply *reply)
     return WF_MAIL_BLAME_EITHER;
 }
 
-/* A server repeats addresses, and "relay@mail.example" says nothing. */
+/* Servers echo addresses, so the "relay" in "relay@mail.example" must not match. */
 static void blank_addresses(char *text)
 {
     for (char *at = strchr(text, '@'); at; at = strchr(at, '@')) {
@@ -116,7 +116,7 @@ struct wf_mail_answer wf_mail_judge(enum wf_mail_stage stage, const struct wf_ma
                                                   [WF_MAIL_BLAME_LETTER] = WF_MAIL_REJECTED,
                                                   [WF_MAIL_BLAME_LATER] = WF_MAIL_FAILED};
     enum wf_mail_blame blame = wf_mail_blame(reply);
-    /* Nobody was named yet: it can only be us, or the length that we announced. */
+    /* No recipient was named yet, so the refusal is about us or the announced size. */
     if (stage == WF_MAIL_BEFORE_RECIPIENT && blame != WF_MAIL_BLAME_LETTER)
         blame = WF_MAIL_BLAME_US;
     struct wf_mail_answer answer = {.result = results[blame],

@@ -13,7 +13,7 @@ enum wf_mail_blame {
     WF_MAIL_BLAME_LATER
 };
 
-/* One answer of a server, of one or more lines; its words are not kept.  Begins zeroed. */
+/* One server reply of one or more lines; its text is not kept.  Zero-initialize it. */
 struct wf_mail_reply {
     int code;                /* 0: none yet */
     char enhanced[10];       /* "5.1.1", or "" */

@@ -81,7 +81,7 @@ static const char *skip_spaces(const char *text)
 
 static const char hex[] = "0123456789abcdefABCDEF";
 
-/* Mail servers may change the case of what stands before the '@'. */
+/* Mail servers may change the case of the local part. */
 static void take_id(const char *text, char id[static WF_ID_MAX + 1])
 {
     for (const char *at = strchr(text, '@'); at && !id[0]; at = strchr(at + 1, '@')) {
@@ -128,7 +128,8 @@ static void take_field(const struct header *header, struct recipient *recipient)
     }
 }
 
-/* A block about the report, then one for each recipient; ours has one, unless it was passed on. */
+/* One block about the report, then one per recipient.  Our letters have one recipient unless they were
+ * forwarded. */
 static void read_report(const struct reader *reader, struct wf_mail_return *result)
 {
     const char *end = memmem(reader->at, (size_t)(reader->end - reader->at), "\n--", 3);
@@ -182,7 +183,7 @@ static enum border border_of(const struct line *line, const char *boundary)
     return left == 0 || *rest == ' ' || *rest == '\t' ? NEXT_PART : NO_BORDER;
 }
 
-/* Goes on to the next part; false: there is none. */
+/* Advances to the next part; false if there is none. */
 static bool next_part(struct reader *reader)
 {
     struct line line;

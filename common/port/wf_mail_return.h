@@ -1,5 +1,4 @@
-/* wf_mail_return.h - reads a mail server's report about a letter that came back: RFC 3464, RFC 6533.  Pure; anybody may have
- * written it. */
+/* wf_mail_return.h - parses a bounce report (RFC 3464, RFC 6533).  Pure.  The input is untrusted. */
 #ifndef WF_MAIL_RETURN_H
 #define WF_MAIL_RETURN_H
 
@@ -9,11 +8,11 @@
 
 enum {
     WF_MAIL_RETURN_MOST = 256 * 1024
-}; /* what is beyond is not looked at: a report comes first, the letter after it */
+}; /* the rest is ignored: the report comes before the returned letter */
 
 enum wf_mail_return_kind {
     WF_MAIL_RETURN_NONE,    /* no report, or one that names none of our letters */
-    WF_MAIL_RETURN_NO_NEWS, /* delayed, delivered, passed on; somebody is away */
+    WF_MAIL_RETURN_NO_NEWS, /* delayed, delivered, forwarded, or an out-of-office reply */
     WF_MAIL_RETURN_FAILED   /* the letter will not arrive */
 };
 struct wf_mail_return {

@@ -23,7 +23,7 @@ enum wf_mail_result {
     WF_MAIL_ACCEPTED = 1,
     WF_MAIL_FAILED,    /* may succeed later */
     WF_MAIL_REJECTED,  /* this address or message will never be taken */
-    WF_MAIL_UNCERTAIN, /* everything was given, no answer came: it may have arrived */
+    WF_MAIL_UNCERTAIN, /* fully sent but unanswered: it may have arrived */
     /* The relay refuses us, whoever the recipient is: nothing about this letter is known, and nothing is
      * given up. */
     WF_MAIL_REFUSED_US
@@ -33,23 +33,22 @@ enum { WF_MAIL_DETAIL = 40 };
 struct wf_mail_answer {
     enum wf_mail_result result;
     char detail[WF_MAIL_DETAIL]; /* codes only, "550 5.1.1": a server's words repeat addresses */
-    bool is_silence;             /* no answer of the relay is behind it: no connection, a timeout */
-    /* REFUSED_US: it may as well be the recipient's address; what others get from the relay tells. */
+    bool is_silence;             /* the relay did not answer: no connection, or a timeout */
+    /* With REFUSED_US: the address may be at fault instead.  The results of other letters decide. */
     bool is_unsure;
 };
 typedef void wf_mail_done_f(void *context, const char *id, uint32_t attempt,
                             const struct wf_mail_answer *answer);
 
-/* Begins to send; everything is copied.  `done` is called once, from a later wf_mailer_turn.
- * WF_LIMIT: too much is on the way already. */
+/* Starts sending; everything is copied.  `done` is called once, from a later wf_mailer_turn.  WF_LIMIT:
+ * too many are in flight. */
 int wf_mailer_send(struct wf_mailer *mailer, const struct wf_mail *mail, wf_mail_done_f *done,
                    void *context, struct wf_error *error) WF_MUST_CHECK;
-/* Once a turn of the loop; gives the monotonic time at which it wants the next one at the latest.
- */
+/* Call once per turn of the loop.  Returns the latest monotonic time for the next call. */
 wf_time wf_mailer_turn(struct wf_mailer *mailer, wf_time now);
-/* Whether the relay owes an answer for longer than one that works needs. */
+/* Whether an answer from the relay is overdue. */
 bool wf_mailer_is_stuck(struct wf_mailer *mailer);
-/* What is on the way is dropped, `done` is not called. */
+/* Drops letters in flight without calling `done`. */
 void wf_mailer_destroy(struct wf_mailer **mailer);
 
 /* A newline in an address is an SMTP command: no control characters, spaces, quotes, brackets or separators, one '@' inside, a

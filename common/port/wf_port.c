@@ -1,5 +1,5 @@
-/* The ports' functions: each checks what every caller owes to every adapter, then calls the
- * adapter's row.  And the rows of fields that both stores and codecs share. */
+/* The ports' functions: each checks its preconditions and calls the adapter.  Also the field lists that
+ * stores and codecs share. */
 #include "wf_bus.h"
 #include "wf_store.h"
 
@@ -126,7 +126,7 @@ static void check_commit(const struct wf_commit *commit)
     }
 }
 
-/* How much one event sets off depends on who sent it and on what was there: that is no mistake of ours. */
+/* The size of a commit depends on the event and the state, so an oversized one is an error, not a bug. */
 static bool is_too_large(const struct wf_commit *commit)
 {
     return commit->put_count > WF_COMMIT_ROWS_MAX || commit->drop_count > WF_COMMIT_ROWS_MAX ||
@@ -179,8 +179,8 @@ int wf_store_commit(struct wf_store *store, struct wf_commit *commits, size_t co
         if (end < count)
             commits[end].result = WF_COMMIT_BROKEN;
     }
-    /* What was answered before the connection broke is of no use to a caller who must load again
-     * anyhow; one rule for all is easier to get right. */
+    /* After a lost connection the caller must reload anyway, so all results become unknown, even those
+     * that had arrived. */
     for (size_t i = 0; status && i < count; i++)
         commits[i].result = WF_COMMIT_UNKNOWN;
     return status;

@@ -81,12 +81,10 @@ enum wf_index_op {
     WF_INDEX_HASH_PUT,  /* name, member, value */
     WF_INDEX_HASH_DROP, /* name, member */
     WF_INDEX_ZSET_PUT, /* name, member, score; value: the least score that stays, as digits, or empty */
-    WF_INDEX_ZSET_DROP, /* name, member */
-    WF_INDEX_LOG_APPEND, /* stream: name, score = its explicit id "<score>-0", value; member: the least score
-                            that must stay, as digits, or empty: of older ones some may */
+    WF_INDEX_ZSET_DROP,  /* name, member */
+    WF_INDEX_LOG_APPEND, /* stream: name, score = its id "<score>-0", value; member: lowest score that must be kept, or empty */
     WF_INDEX_COUNT_UP,   /* string: name; increments by one: readers' change mark */
-    WF_INDEX_HASH_NUMBER /* name, member: gets 0, 1, 2, ... once and for ever; of the hash nothing is
-                            dropped */
+    WF_INDEX_HASH_NUMBER /* name, member: gets a permanent number 0, 1, 2, ...; never drop from this hash */
 };
 struct wf_index {
     enum wf_index_op op;
@@ -160,15 +158,15 @@ struct wf_commit {
 };
 int wf_store_commit(struct wf_store *store, struct wf_commit *commits, size_t count,
                     struct wf_error *error) WF_MUST_CHECK;
-/* The same without waiting: the commits are under way, in order behind those that are already, and
- * stay where they are until each has a result other than WF_COMMIT_UNKNOWN.  Every other call comes
- * behind them too.  False: nothing was sent, because the store cannot do that or has enough. */
+/* Sends commits without waiting, after those already in flight.  They must stay in place until each has
+ * a result other than WF_COMMIT_UNKNOWN.  Every later call is ordered after them.  False: nothing was
+ * sent, because the store cannot pipeline or has too many in flight. */
 bool wf_store_send(struct wf_store *store, struct wf_commit *commits, size_t count) WF_MUST_CHECK;
-/* Takes the results that have come, in the order of sending; waits for that of `until`, if it is not
- * NULL.  -1: what has no result yet will get none (WF_COMMIT_UNKNOWN). */
+/* Takes the results that have arrived, in sending order, and waits for that of `until` unless it is
+ * NULL.  On -1, commits without a result stay WF_COMMIT_UNKNOWN. */
 int wf_store_collect(struct wf_store *store, const struct wf_commit *until,
                      struct wf_error *error) WF_MUST_CHECK;
-/* Commits sent whose results have not come. */
+/* The number of commits in flight. */
 size_t wf_store_under_way(const struct wf_store *store);
 
 /* Deletes acknowledged outbox entries of a partition when no commit came along to carry them. */
@@ -239,16 +237,16 @@ int wf_store_secrets(struct wf_store *store, struct wf_secret_read *reads, size_
                      struct wf_error *error) WF_MUST_CHECK;
 int wf_store_forget(struct wf_store *store, unsigned partition, const char *name,
                     struct wf_error *error) WF_MUST_CHECK;
-/* Has the store rewrite its log, so that what was forgotten before is soon gone from there too.  WF_AGAIN while
- * another rewrite is under way, which may have begun before: call it again. */
+/* Makes the store rewrite its log, which removes destroyed keys from disk too.  WF_AGAIN while another
+ * rewrite runs, since it may have started too early: retry. */
 int wf_store_rewrite(struct wf_store *store, unsigned partition,
                      struct wf_error *error) WF_MUST_CHECK;
 
 /* ---- things of the whole installation ----
- * What is stored has a format: its number, and the first release that reads it.  It stands in the key
+ * The data format is a number and the first release that reads it.  It is recorded in the key
  * "wf:format" and as `data_format` in the endorse.conf of the state folder, where deploy/run puts it before
  * the first program writes.  Format 1 had no number: the first release, which refuses a settings file with a
- * name it does not know.  A new number is for what an earlier release would misread. */
+ * name it does not know.  Raise the number whenever an earlier release would misread the data. */
 #define WF_DATA_FORMAT "2 0.2.0"
 /* WF_CONFIG, and what to do, if `stored` is newer than that. */
 int wf_store_check_format(const char *stored, struct wf_error *error) WF_MUST_CHECK;
@@ -265,7 +263,8 @@ int wf_store_clock_offset(struct wf_store *store, wf_time *offset,
 int wf_store_set_clock_offset(struct wf_store *store, wf_time offset,
                               struct wf_error *error) WF_MUST_CHECK;
 
-/* When the machine's clock was last believed (wf_anchor.h), key "wf:clock-anchor"; *text is empty if unset. */
+/* The last trusted reading of the machine's clock (wf_anchor.h), key "wf:clock-anchor"; *text is empty
+ * if unset. */
 enum { WF_STORE_ANCHOR = 96 };
 int wf_store_clock_anchor(struct wf_store *store, char text[static WF_STORE_ANCHOR],
                           struct wf_error *error) WF_MUST_CHECK;
@@ -275,8 +274,8 @@ int wf_store_set_clock_anchor(struct wf_store *store, const char *text,
 /* Drops the connection and opens a new one; AUTH is done again.  WF_AGAIN while the store is away,
  * loading or read-only; WF_CONFIG when it refuses our credential. */
 int wf_store_reconnect(struct wf_store *store, struct wf_error *error) WF_MUST_CHECK;
-/* A plain file descriptor that becomes readable when results of commits under way have come or the
- * connection dies; -1 if there is none. */
+/* A descriptor that becomes readable when commit results arrive or the connection dies; -1 if there is
+ * none. */
 int wf_store_fd(const struct wf_store *store);
 void wf_store_destroy(struct wf_store **store);
 
@@ -284,7 +283,7 @@ void wf_store_destroy(struct wf_store **store);
 struct wf_store_ops {
     int (*load)(struct wf_store *, struct wf_load *, size_t, struct wf_error *);
     int (*commit)(struct wf_store *, struct wf_commit *, size_t, struct wf_error *);
-    /* These three are NULL where the store only commits while one waits. */
+    /* These three are NULL in a store that only commits synchronously. */
     bool (*send)(struct wf_store *, struct wf_commit *, size_t);
     int (*collect)(struct wf_store *, const struct wf_commit *, struct wf_error *);
     size_t (*under_way)(const struct wf_store *);

@@ -49,8 +49,8 @@ struct record_table {
 
 /* Appends the members of the object. */
 void record_write(struct record_table table, const void *object, struct wf_buffer *bytes);
-/* Fills the members into a zeroed object; what is absent gets its default.  WF_BROKEN: these are no
- * such bytes. */
+/* Reads the members into a zeroed object; absent ones get their defaults.  WF_BROKEN: the bytes are
+ * malformed. */
 int record_read(struct record_table table, struct wf_bytes bytes, void *object,
                 struct wf_error *error) WF_MUST_CHECK;
 

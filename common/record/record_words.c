@@ -23,7 +23,7 @@ static bool get_digits(const char *word, int base, uint64_t *value)
     return !*end && errno == 0;
 }
 
-/* What does not fit a signed number is an unsigned one's upper half, and so it is stored. */
+/* A value too large for a signed number is stored as unsigned. */
 static bool get_number(const char *word, bool is_hex, int64_t *value)
 {
     uint64_t size = 0;
@@ -120,7 +120,7 @@ static const char *next_word(struct line *line)
     return word;
 }
 
-/* The members of one number of flags, from `first` on; gives the last of them. */
+/* Unpacks one number into the flag members from `first` on, and returns the last of them. */
 static bool take_bits(const struct record_words *row, struct record_table table, size_t *place,
                       const char *word, uint8_t *object)
 {
@@ -193,7 +193,7 @@ static bool is_of(const struct record_words *row, const char *name)
     return has_key(row) || strspn(name + length, "0123456789") == strlen(name + length);
 }
 
-/* Where the words go: the state, or the next item of the list, which is counted. */
+/* Returns the target of the words: the state, or a new item of the list. */
 static uint8_t *place_of(const struct record_words *row, uint8_t *state)
 {
     const struct record_collection *list = row->list;

@@ -20,12 +20,12 @@ enum {
     RECORD_FORMAT = 0,      /* alone: the word is the format number, 1 */
     RECORD_HEX = 1 << 16,   /* of a LONG: hexadecimal digits */
     RECORD_BIT = 1 << 17,   /* such members next to each other share one number, lowest bit first */
-    RECORD_MAYBE = 1 << 18, /* the word may be missing, with all behind it */
-    RECORD_KEY = 1 << 19    /* no word: what the field's name has behind the name below */
+    RECORD_MAYBE = 1 << 18, /* this word and all later ones may be missing */
+    RECORD_KEY = 1 << 19    /* not a word: the field name's suffix after the name below */
 };
 
 struct record_words {
-    const char *name; /* of the field; of a list, what stands before each item's number or key */
+    const char *name;                    /* the field's name, or a list's prefix */
     const struct record_member *members; /* today's table */
     size_t member_count;
     const uint32_t *words;
@@ -40,8 +40,8 @@ struct record_words {
 
 /* Was this field stored as words?  False if it is absent. */
 bool record_is_words(const struct wf_fields *fields, const char *name);
-/* Fills a zeroed state from such fields, which are sorted; a field that no row names is WF_BROKEN, but for the
- * runtime's own, which begin with '_'. */
+/* Fills a zeroed state from sorted fields.  An unknown field is WF_BROKEN, except the runtime's own,
+ * which start with '_'. */
 int record_read_words(const struct record_words *rows, size_t count, const struct wf_fields *fields,
                       void *state, struct wf_error *error) WF_MUST_CHECK;
 

@@ -1,5 +1,5 @@
-/* Settings: one flat file for all programs, the environment, flags.  Each value stays text until its row of
- * the table has judged it. */
+/* Settings come from one flat file for all programs, the environment, and flags.  Each value is checked
+ * against its row of the table. */
 #include "wf_config.h"
 
 #include "wf_conf_file.h"
@@ -13,31 +13,30 @@
 #include <string.h>
 
 static const struct wf_setting common_settings[] = {
-    {"config", WF_SETTING_TEXT, "", 0, 0,
-     "File of settings; the environment and flags go before it."},
+    {"config", WF_SETTING_TEXT, "", 0, 0, "Settings file; the environment and flags override it."},
     {"state_dir", WF_SETTING_TEXT, "var", 0, 0, "Folder of the installation."},
     {"run_dir", WF_SETTING_TEXT, "", 0, 0, "Folder of the sockets; empty: <state_dir>/run."},
     {"redis_socket", WF_SETTING_TEXT, "", 0, 0, "Socket of Redis; empty: <run_dir>/redis.sock."},
-    {"instance", WF_SETTING_NUMBER, "0", 0, 15, "Which of the instances of this program this is."},
+    {"instance", WF_SETTING_NUMBER, "0", 0, 15, "Number of this instance of the program."},
     {"instances", WF_SETTING_TEXT, "", 0, 0,
      "How many of each program run, as intake=1,reference=2; those not named run once."},
     {"secrets_fd", WF_SETTING_NUMBER, "-1", -1, 1023,
      "Descriptor with this program's credential; -1: secrets_file."},
     {"secrets_file", WF_SETTING_TEXT, "", 0, 0,
-     "File with it; empty: <state_dir>/secrets/<program>.secrets."},
+     "File with the credential; empty: <state_dir>/secrets/<program>.secrets."},
     {"sandbox", WF_SETTING_FLAG, "no", 0, 0, "The business clock may be advanced."},
     {"data_format", WF_SETTING_TEXT, WF_DATA_FORMAT, 0, 0,
      "Format of the stored data and the first release that reads it; deploy/run keeps this line."},
     {"group_sockets", WF_SETTING_FLAG, "no", 0, 0,
      "Sockets are open to the group: each program has its own OS user."},
     {"log_level", WF_SETTING_TEXT, "info", 0, 0,
-     "Least level of log lines: debug, info, warn, error."},
+     "Lowest level that is logged: debug, info, warn, error."},
     {"drain_ms", WF_SETTING_NUMBER, "5000", 0, 600000,
-     "Longest time to finish what is in hand at a stop."},
+     "Milliseconds to finish current work when stopping."},
     {"ready_fd", WF_SETTING_NUMBER, "-1", -1, 1023,
-     "Descriptor that gets a line when the program is ready; NOTIFY_SOCKET is honoured too."},
+     "Descriptor that gets a line when the program is ready; NOTIFY_SOCKET is honored too."},
     {"pulse_fd", WF_SETTING_NUMBER, "-1", -1, 1023,
-     "Pipe that gets a line each second while the program's loop turns; WATCHDOG_USEC is honoured "
+     "Pipe that gets a line each second while the program's loop turns; WATCHDOG_USEC is honored "
      "too."},
     {"check_config", WF_SETTING_FLAG, "no", 0, 0, "Read and check the settings, then stop."},
     {"print_config", WF_SETTING_FLAG, "no", 0, 0,
@@ -85,7 +84,7 @@ static bool is_flag_word(const char *text, bool *value)
     return false;
 }
 
-/* Judges a value and keeps a copy. */
+/* Checks a value and keeps a copy. */
 static int take(struct wf_config *config, size_t index, const char *text, struct wf_error *error)
 {
     const struct wf_setting *setting = setting_at(config, index);
@@ -265,7 +264,7 @@ static int check_given(const struct wf_config *config, struct wf_error *error)
     return 0;
 }
 
-/* Empty paths become those below the folders before them. */
+/* Empty paths get their defaults under the parent folder. */
 static void fill_paths(struct wf_config *config)
 {
     static const struct {
@@ -306,7 +305,7 @@ static int read_all(struct wf_config *config, int argc, char **argv, struct wf_e
     if (read_flags(config, argc, argv, false, error) < 0 || check_given(config, error) < 0)
         return -1;
     fill_paths(config);
-    /* A check includes the credential: without it no service can be made ready, so none would pass. */
+    /* A check needs the credential too, because no service opens without it. */
     if (wf_config_flag(config, "print_config"))
         return wf_config_check_instances(config, error);
     return wf_config_check_instances(config, error) < 0 ? -1

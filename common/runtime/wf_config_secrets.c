@@ -1,4 +1,4 @@
-/* What a program is trusted with, and how many of each program there are. */
+/* A program's secrets, and the number of instances of each program. */
 #include "wf_config_inner.h"
 
 #include <errno.h>
@@ -11,7 +11,7 @@ enum { INSTANCES_MAX = 16 };
 
 /* ---- instances ---- */
 
-/* The number after "<service>=" in the list; 1 if it is not there, 0 if it is no number from 1 to 16. */
+/* The number after "<service>=" in the list: 1 if it is absent, 0 if it is not between 1 and 16. */
 static unsigned listed(const char *list, const char *service)
 {
     size_t length = strlen(service);

@@ -12,26 +12,26 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { READ_PIECE = 256 * 1024 }; /* of its own files, a turn: a question waits for no more */
+enum { READ_PIECE = 256 * 1024 }; /* bytes read per turn, which bounds how long a question waits */
 static const wf_time retry_after = 10 * WF_SECOND;
 static const wf_time redis_after = WF_SECOND;
 
 const struct wf_setting audit_settings[] = {
     {"audit_dir", WF_SETTING_TEXT, "", 0, 0, "Folder of the audit copy; empty: <state_dir>/audit."},
     {"audit_cycle_seconds", WF_SETTING_NUMBER, "10", 1, 3600,
-     "How often the journals are looked at for what is new."},
+     "Seconds between checks for new journal lines."},
     {"audit_checkpoint_minutes", WF_SETTING_NUMBER, "60", 1, 1440,
-     "A checkpoint is signed at least so often, with nothing new too."},
+     "Most minutes between signed checkpoints, even when nothing is new."},
     {"audit_file_mib", WF_SETTING_NUMBER, "64", 1, 1024,
      "Size in MiB at which a file of the copy ends and the next begins."},
     {"audit_reread_lines", WF_SETTING_NUMBER, "50", 0, AUDIT_REREAD_MOST,
-     "Copied lines that each look compares with Redis again; 0: none."},
+     "Copied lines that each check compares with Redis again; 0: none."},
     {"redis_memory_mib", WF_SETTING_NUMBER, "0", 0, 16777216,
-     "Memory of Redis in MiB; 0: half of what the machine has. deploy/run tells it to Redis."},
+     "Memory limit that deploy/run gives Redis, in MiB; 0: half of the machine's memory."},
     {"portal_share_percent", WF_SETTING_NUMBER, "60", 1, 100,
-     "Part of the store that the events of one portal may fill; then it is answered \"busy\"."},
+     "Percent of the store that one portal's events may fill before it is answered \"busy\"."},
     {"journal_days", WF_SETTING_NUMBER, "30", 1, 36500,
-     "Days that lines of journals stay in Redis; later the audit copy gives them back."},
+     "Days that journal lines stay in Redis; after that they are read from the audit copy."},
 };
 const size_t audit_setting_count = sizeof audit_settings / sizeof *audit_settings;
 
@@ -117,7 +117,7 @@ static void fail(struct audit *audit, const struct wf_error *error)
     audit->is_in_cycle = false;
 }
 
-/* What is in memory may be ahead of the files: they are read anew. */
+/* Memory may be ahead of the files now, so the files are read again. */
 static void fail_disk(struct audit *audit, const struct wf_error *error, wf_time now)
 {
     fail(audit, error);
@@ -148,7 +148,7 @@ static int open_files(struct audit *audit, struct wf_error *error)
     return audit_reread_open(&audit->reread, audit->folder, error);
 }
 
-/* A disk that fails for now is tried again; a folder that is not ours is for a person. */
+/* A disk error is retried.  A folder that we may not use is a configuration error. */
 int audit_start(struct audit *audit, struct wf_journals **journals, struct wf_error *error)
 {
     struct wf_error reason = {0};
@@ -204,7 +204,7 @@ static int reread(struct audit *audit, bool *is_disk, struct wf_error *error)
     count(audit, WF_METRIC_AUDIT_ROUNDS, result.rounds);
     *is_disk = true;
     if (result.is_altered) {
-        audit->told = 0; /* a new generation numbers its alarms anew */
+        audit->told = 0; /* a new generation restarts the alarm numbers */
         if (audit_writer_begin_anew(audit->writer, wall, result.place, error))
             return -1;
         memset(&audit->follow, 0, sizeof audit->follow);
@@ -256,14 +256,14 @@ static int step_cycle(struct audit *audit, bool *is_disk, struct wf_error *error
     return step.is_done ? end_cycle(audit, is_disk, error) : 0;
 }
 
-/* A cycle that a drain meets begun is not its last: what came before the drain must be in it. */
+/* A drain needs one cycle that starts after it, so that every earlier line is copied. */
 static bool is_due(const struct audit *audit, wf_time now)
 {
     bool is_last = wf_worker_is_draining(audit->worker) && !audit->is_drained;
     return audit->is_in_cycle || is_last || now >= audit->next_cycle;
 }
 
-/* What is signed can be asked for.  The index is no proof: without it the copying goes on. */
+/* Indexes what is signed.  The index is only a cache: copying continues if it fails. */
 static void follow_index(struct audit *audit)
 {
     struct wf_error error = {0};

@@ -13,9 +13,9 @@ struct audit {
     struct audit_key key;
     char folder[400];
     struct wf_journals *journals;
-    struct audit_writer *writer; /* NULL: made again at retry_at */
+    struct audit_writer *writer; /* NULL: reopened at retry_at */
     bool is_reading;             /* its own files, before the first cycle */
-    bool is_last;                /* the cycle in hand was begun in a drain */
+    bool is_last;                /* the current cycle started during a drain */
     bool is_drained;             /* the last cycle of a drain is done */
     bool is_in_cycle;
     wf_time next_cycle, retry_at; /* monotonic */
@@ -24,8 +24,8 @@ struct audit {
     uint64_t told;                /* number of the last alarm that was logged */
     struct audit_follow follow;
     struct audit_reread reread;
-    bool is_cut_done;          /* Redis holds nothing any more that the copy says has left it */
-    struct audit_index *index; /* NULL: made again with the next cycle */
+    bool is_cut_done;          /* every cut in the copy has been carried out in Redis */
+    struct audit_index *index; /* NULL: reopened in the next cycle */
     bool is_index_behind;
     wf_time next_memory; /* monotonic */
     struct wf_journals_memory memory;
@@ -46,7 +46,7 @@ int audit_start(struct audit *audit, struct wf_journals **journals,
 wf_time audit_turn(struct audit *audit, wf_time now);
 bool audit_is_engaged(const struct audit *audit);
 void audit_report(const struct audit *audit, struct wf_buffer *json);
-/* Logs and counts alarms that nobody has been told of. */
+/* Logs and counts new alarms. */
 void audit_tell_alarms(struct audit *audit);
 /* Durable when it returns. */
 int audit_acknowledge(struct audit *audit, uint64_t number, const char *by,
@@ -56,7 +56,7 @@ const char *audit_word(const struct audit *audit);
 wf_time audit_wall(const struct audit *audit);
 
 /* ---- audit_memory.c: SPEC 3.6 ---- */
-/* Looks how full the store is, and says so; gives when it wants to look again. */
+/* Checks the memory of Redis and reports its conditions.  Returns the time of the next check. */
 wf_time audit_memory_turn(struct audit *audit, wf_time now);
 
 /* ---- audit_lines.c: answers to owners (wf_question) ---- */

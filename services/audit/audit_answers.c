@@ -1,4 +1,4 @@
-/* What operations ask and acknowledge.  services/audit/SPEC.md 4. */
+/* Operators ask for the state and acknowledge alarms.  services/audit/SPEC.md 4. */
 #include "audit.h"
 
 #include "wf_arena.h"

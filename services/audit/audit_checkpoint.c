@@ -76,7 +76,7 @@ static bool take_all(struct wf_bytes text, struct audit_checkpoint *checkpoint)
            take_hash(text, "key", checkpoint->key);
 }
 
-/* Written again it must be the same bytes: there is one text for one checkpoint. */
+/* A checkpoint has one canonical text, so formatting it again must give the same bytes. */
 static bool is_signed(struct wf_bytes text, const uint8_t *public_key,
                       const struct audit_checkpoint *checkpoint)
 {
@@ -105,7 +105,7 @@ int audit_checkpoint_read(struct wf_bytes text, const uint8_t *public_key,
     WF_ASSERT(sodium_init() >= 0);
     if (text.length > AUDIT_CHECKPOINT_MOST || text.length < sizeof word ||
         memcmp(text.data, word, sizeof word - 1) != 0 || !take_all(text, checkpoint))
-        return wf_fail(error, WF_INVALID, "this is no checkpoint of an audit copy");
+        return wf_fail(error, WF_INVALID, "this is not a checkpoint of an audit copy");
     if (public_key && memcmp(public_key, checkpoint->key, AUDIT_HASH) != 0)
         return wf_fail(error, WF_DENIED, "the checkpoint names another key than the given one");
     if (!is_signed(text, public_key, checkpoint))

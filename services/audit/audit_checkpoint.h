@@ -26,8 +26,8 @@ struct audit_checkpoint {
 /* Appends the text, signed; key->public becomes `checkpoint->key`. */
 void audit_checkpoint_write(struct audit_checkpoint *checkpoint, const struct audit_key *key,
                             struct wf_buffer *text);
-/* Reads exactly such a text, signed by `public_key`; NULL: by the key that it names.  WF_INVALID: it
- * is none; WF_DENIED: it is signed by another key, or was changed. */
+/* Parses a checkpoint and verifies it with `public_key`, or with the key it names if that is NULL.
+ * WF_INVALID: not a checkpoint.  WF_DENIED: signed by another key, or changed. */
 int audit_checkpoint_read(struct wf_bytes text, const uint8_t *public_key,
                           struct audit_checkpoint *checkpoint,
                           struct wf_error *error) WF_MUST_CHECK;

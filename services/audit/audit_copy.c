@@ -60,7 +60,7 @@ static void name_break(const struct audit_scan *scan, const char *reason,
     (void)snprintf(breaks->reason, sizeof breaks->reason, "%s", reason);
 }
 
-/* A program that writes holds the lock. */
+/* The writer holds the lock. */
 static bool is_written_to(const struct audit_copy *copy)
 {
     int lock = openat(copy->folder, "lock", O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
@@ -93,7 +93,7 @@ static void note(struct proof *proof, const struct audit_record *record)
         report->is_deposited_found = true;
 }
 
-/* What is known of the newest generation when it has been read. */
+/* The result of reading the newest generation. */
 static void note_state(struct audit_report *report, const struct audit_state *state)
 {
     report->aggregates = state->aggregates;
@@ -106,7 +106,8 @@ static void note_state(struct audit_report *report, const struct audit_state *st
         report->streams += state->streams[i].count > 0;
 }
 
-/* A torn tail is a crash's, and is cut at the next start; only while somebody writes is it nothing. */
+/* An incomplete last record is normal while the writer runs.  Otherwise a crash left it, and the next
+ * start removes it. */
 static void judge_break(struct proof *proof, struct audit_scan *scan, bool is_last,
                         const char *reason)
 {
@@ -170,7 +171,7 @@ struct wanted {
     const char *aggregate;
     audit_line_f *each;
     void *context;
-    uint64_t (*given)[2]; /* of each stream, the id of the last entry given */
+    uint64_t (*given)[2]; /* per stream, the id of the last entry returned */
 };
 
 /* The first field of a line is its aggregate. */
@@ -181,7 +182,7 @@ static bool is_of(struct wf_bytes line, const char *aggregate)
            memcmp(line.data + 2, aggregate, length) == 0;
 }
 
-/* False: the reader has enough. */
+/* False: the caller wants no more. */
 static bool give(struct wanted *wanted, const struct audit_record *record)
 {
     struct audit_line line;
@@ -242,7 +243,7 @@ int audit_copy_aggregate(struct audit_copy *copy, const char *address, audit_lin
     struct wf_address self;
     char stream[AUDIT_STREAM_NAME];
     if (!wf_address_parse(address, &self))
-        return wf_fail(error, WF_INVALID, "'%.100s' is no address such as exam/paper/<handle>",
+        return wf_fail(error, WF_INVALID, "'%.100s' is not an address such as exam/paper/<handle>",
                        address);
     audit_stream_name((unsigned)self.service * WF_PARTITIONS + wf_partition(self.id), stream);
     return audit_copy_lines(copy, stream, strchr(address, '/') + 1, each, context, breaks, error);

@@ -1,18 +1,18 @@
-/* audit_core.h - what a stream in Redis and its copy say of each other.  Pure.  services/audit/SPEC.md 3.2. */
+/* audit_core.h - compares a stream in Redis with its copy.  Pure.  services/audit/SPEC.md 3.2. */
 #ifndef AUDIT_CORE_H
 #define AUDIT_CORE_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-enum { AUDIT_LOOKS = 3 }; /* so often a stream must be too long by the same number */
+enum { AUDIT_LOOKS = 3 }; /* checks in a row that must find the same surplus */
 
 struct audit_facts {
-    uint64_t copied; /* lines, what was just read among them */
+    uint64_t copied; /* lines, including those just read */
     int64_t missing; /* of them, as known before */
-    uint64_t length; /* of the stream, told after the reading */
-    bool is_full;    /* the page was: there may be more */
-    int64_t surplus; /* of the look before, and how many looks found it */
+    uint64_t length; /* of the stream, measured after the read */
+    bool is_full;    /* the page was full, so there may be more */
+    int64_t surplus; /* from the previous check, and how many checks saw it */
     unsigned looks;
 };
 

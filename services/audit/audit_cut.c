@@ -1,4 +1,5 @@
-#include "audit_cut.h"
+/* The days of each stream, and the cuts that trim them from Redis.  SPEC 3.5. */
+#include "audit_state.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -22,20 +23,19 @@ bool audit_state_is_cut(const struct audit_stream *stream, uint64_t ms, uint64_t
 
 /* ---- days ---- */
 
-/* A business clock may be put right; days only grow here, so that none is cut before its time. */
+/* The clock may be set back.  Days never decrease here, so no line is trimmed early. */
 void audit_days_note(struct audit_stream *stream, wf_time time)
 {
     wf_date day = wf_time_to_utc_date(time);
-    struct audit_day *last = stream->day_count ? &stream->days[stream->day_count - 1] : NULL;
-    if (!last || day > last->day) {
+    if (!stream->day_count || day > stream->days[stream->day_count - 1].day) {
         if (stream->day_count == stream->day_capacity) {
             stream->day_capacity = stream->day_capacity ? stream->day_capacity * 2 : 8;
             stream->days = realloc(stream->days, stream->day_capacity * sizeof *stream->days);
             WF_ASSERT(stream->days);
         }
-        last = &stream->days[stream->day_count++];
-        last->day = day;
+        stream->days[stream->day_count++].day = day;
     }
+    struct audit_day *last = &stream->days[stream->day_count - 1];
     last->count = stream->count;
     last->ms = stream->last_ms;
     last->n = stream->last_n;
@@ -62,8 +62,8 @@ bool audit_state_cut(const struct audit_state *state, unsigned stream, wf_date d
         last = &row->days[i];
     if (!last || !audit_service_is_cut((enum wf_service)(stream / WF_PARTITIONS)))
         return false;
-    /* Lines that somebody took away or put in, who knows where: Redis holds the fewest that it can, or
-     * some of them more. */
+    /* Lines were removed or inserted at unknown positions.  Expect the smallest possible length, and
+     * allow that many more. */
     int64_t others = row->missing - (int64_t)row->cut.lines;
     *cut = (struct audit_cut){.stream = stream,
                               .ms = last->ms,

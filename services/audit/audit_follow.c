@@ -11,7 +11,7 @@ enum {
 const enum wf_service audit_services[] = {WF_INTAKE,  WF_REFERENCE, WF_EXAM, WF_DESK,
                                           WF_RENEWAL, WF_COURIER,   WF_ANY};
 
-/* What the answers of one round are put into. */
+/* Collects the answers of one round. */
 struct round {
     struct audit_follow *follow;
     struct audit_writer *writer;
@@ -23,7 +23,7 @@ struct round {
         enum audit_alarm_kind kind;
         uint64_t ms, n; /* last entry copied before */
         int64_t missing;
-        bool is_settled; /* no alarm: how many lines a cut took is known now */
+        bool is_settled; /* not an alarm: the size of a cut is now known */
     } found[WF_PARTITIONS];
     size_t found_count;
     bool has_failed;
@@ -46,7 +46,8 @@ static void find(struct round *round, const struct wf_journals_ask *ask, enum au
     round->found[round->found_count++].missing = missing;
 }
 
-/* What lacked lines before it was cut may hold a few more than the fewest that it can (SPEC 3.5). */
+/* A stream that lacked lines before its cut may be up to `doubtful` lines longer than expected (SPEC
+ * 3.5). */
 static bool settles(const struct audit_stream *row, const struct audit_verdict *verdict)
 {
     return row->cut.doubtful && (verdict->finding == AUDIT_AS_COPIED ||
@@ -134,7 +135,7 @@ static int settle(struct round *round, size_t index, struct wf_error *error)
     return audit_writer_cut(round->writer, round->now, &cut, error);
 }
 
-/* Whether the newest copied entry is among what is gone says how the stream was cut. */
+/* Writes the alarm.  Its kind depends on whether the newest copied entry is gone too. */
 static int tell(struct round *round, size_t index, struct wf_journals *journals, bool *is_disk,
                 struct wf_error *error)
 {

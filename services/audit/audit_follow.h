@@ -1,5 +1,5 @@
-/* audit_follow.h - one cycle over the journals: what is new is copied, what is not as it was left is told.
- * services/audit/SPEC.md 3.1, 3.2. */
+/* audit_follow.h - one cycle over the journals: copies new lines and raises alarms about changed
+ * streams.  services/audit/SPEC.md 3.1, 3.2. */
 #ifndef AUDIT_FOLLOW_H
 #define AUDIT_FOLLOW_H
 
@@ -8,7 +8,7 @@
 
 #include "wf_journals.h"
 
-/* A cycle in hand, and what the ones before it left. */
+/* The current cycle, and what earlier cycles found. */
 struct audit_follow {
     struct {
         int64_t surplus;
@@ -25,8 +25,8 @@ struct audit_step {
     bool is_done; /* the cycle is over; the writer has been flushed */
     uint64_t rounds, lines;
 };
-/* One round trip of the cycle.  -1: begin anew (WF_AGAIN), or stop (WF_CONFIG); the writer must be made
- * again where `*is_disk`. */
+/* Runs one round trip of the cycle.  On -1, restart the cycle (WF_AGAIN) or stop (WF_CONFIG).  If
+ * `*is_disk` is set, reopen the writer. */
 int audit_follow_step(struct audit_follow *follow, struct audit_writer *writer,
                       struct wf_journals *journals, wf_time now, struct audit_step *step,
                       bool *is_disk, struct wf_error *error) WF_MUST_CHECK;

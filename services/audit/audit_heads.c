@@ -1,5 +1,5 @@
-/* Open addressing, linear; keys are hashes already.  A dropped row is closed by moving up those behind it, so
- * that there are no marks of the dead. */
+/* Open addressing with linear probing; the keys are already hashes.  Deletion shifts later rows back, so
+ * there are no tombstones. */
 #include "audit_heads.h"
 
 #include "wf_error.h"

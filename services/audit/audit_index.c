@@ -14,7 +14,7 @@
 #include <string.h>
 #include <unistd.h>
 
-/* A place is one number that grows: generation, file, offset. */
+/* A position is one increasing number: generation, file, offset. */
 enum {
     OFFSET_BITS = 36,
     FILE_BITS = 20,
@@ -115,14 +115,14 @@ static int64_t place_of(const struct audit_scan *scan, uint64_t offset)
                      offset);
 }
 
-/* Two names that meet in a number are told apart by the line itself. */
+/* Hashes may collide, so readers also compare the name in the line. */
 static int64_t number_of(const char *aggregate)
 {
     uint8_t hash[AUDIT_HASH];
     int64_t number = 0;
     wf_sha256((struct wf_bytes){(const uint8_t *)aggregate, strlen(aggregate)}, hash);
     memcpy(&number, hash, sizeof number);
-    return number >> 1; /* room before the first and behind the last */
+    return number >> 1; /* leaves room for sentinels at both ends */
 }
 
 /* The first field of a line. */
@@ -228,7 +228,7 @@ static void remove_data(const char *path)
     }
 }
 
-/* False: the files are not those that it was made from. */
+/* False: the index was built from other files. */
 static bool begin_at(struct audit_index *index, int64_t mark)
 {
     uint64_t place = (uint64_t)mark;
@@ -284,8 +284,8 @@ void audit_index_close(struct audit_index **index)
 
 /* ---- taking in ---- */
 
-/* Outcomes are numbered as the portal's aggregate counts them: from its first line on, one for each that was
- * applied (intake SPEC 5). */
+/* Numbers outcomes as the portal's aggregate does: one for each applied outcome since its first line
+ * (intake SPEC 5). */
 static bool note_portal(struct audit_index *index, struct wf_bytes bytes, int64_t portal,
                         int64_t place)
 {
@@ -305,7 +305,7 @@ static bool note_portal(struct audit_index *index, struct wf_bytes bytes, int64_
     return !is_known || done(index, ADD_OUTCOME, portal, last + 1, place);
 }
 
-/* Field 8, the actor of an act, "portal/<id>"; the line's day. */
+/* Adds the line's size to its portal's total for the day. */
 static bool note_sender(struct audit_index *index, struct wf_bytes bytes)
 {
     static const char portal[] = "portal/";
@@ -359,7 +359,7 @@ static bool put_marks(struct audit_index *index)
     return is_good;
 }
 
-/* The files grow; and behind the last of a generation, or behind its break, the next one begins. */
+/* Picks up new files.  At the end or break of a generation, moves on to the next one. */
 static int find_files(struct audit_index *index, bool is_at_end, bool *goes_on,
                       struct wf_error *error)
 {
@@ -413,7 +413,7 @@ int audit_index_follow(struct audit_index *index, uint64_t budget, bool *is_done
     if (take_in(index, budget, is_done, error) == 0 && put_marks(index) && run(index, "COMMIT"))
         return 0;
     (void)run(index, "ROLLBACK");
-    return fails(index, "write", error); /* whoever opens it anew has what was committed */
+    return fails(index, "write", error); /* reopening restores the committed state */
 }
 
 void audit_index_through(const struct audit_index *index, unsigned stream, uint64_t *ms,
@@ -476,7 +476,7 @@ static bool open_file(struct audit_index *index, int64_t place)
     return index->file >= 0;
 }
 
-/* False: the bytes there are not those that were written; the alarm about that is told elsewhere. */
+/* False: the bytes were changed.  The rereading raises that alarm. */
 static bool read_line(struct audit_index *index, int64_t place, struct audit_line *line)
 {
     struct audit_record record = {.size = FIRST_PIECE};

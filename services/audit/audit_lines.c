@@ -1,4 +1,4 @@
-/* Old lines for their owners, and old outcomes for whoever tells portals.  SPEC 5. */
+/* Serves old lines to their owners, and old outcomes for portals.  SPEC 5. */
 #include "audit.h"
 
 #include "wf_arena.h"
@@ -19,7 +19,7 @@ enum {
     LINES_MOST = 1000
 };
 
-/* Names on the bus are what a program says of itself; a secret that it shares with us alone proves them. */
+/* A program can claim any name on the bus.  A secret that only it and the audit hold proves the name. */
 static int check_asker(struct wf_worker *worker, const char *asker, const ProtobufCBinaryData *said,
                        struct wf_error *error)
 {
@@ -30,7 +30,8 @@ static int check_asker(struct wf_worker *worker, const char *asker, const Protob
     bool is_good = wf_config_key(wf_worker_config(worker), name, proof, &reason) == 0 &&
                    said->len == sizeof proof && sodium_memcmp(said->data, proof, said->len) == 0;
     sodium_memzero(proof, sizeof proof);
-    return is_good ? 0 : wf_fail(error, WF_DENIED, "it does not prove that it is %.40s", asker);
+    return is_good ? 0
+                   : wf_fail(error, WF_DENIED, "the caller did not prove that it is %.40s", asker);
 }
 
 /* ---- lines ---- */
@@ -43,7 +44,7 @@ struct page {
     bool is_full;
 };
 
-/* Packed fields one behind the other are the packed message. */
+/* Concatenated packed fields form a valid packed message. */
 static void append_field(struct wf_buffer *bytes, unsigned field, struct wf_bytes item)
 {
     uint8_t head[11] = {(uint8_t)(field << 3 | 2)};
@@ -79,7 +80,8 @@ static int find_stream(const Endorse__V1__LinesWanted *wanted, unsigned *stream,
     if (!wf_service_find(wanted->owner, &service) || wanted->partition >= WF_PARTITIONS)
         return wf_fail(error, WF_INVALID, "there is no such journal");
     if (wanted->aggregate[0] && !audit_answers(service, wanted->aggregate))
-        return wf_fail(error, WF_DENIED, "lines of %s are given back to nobody", wanted->owner);
+        return wf_fail(error, WF_DENIED, "the audit does not serve these lines of %s",
+                       wanted->owner);
     *stream = (unsigned)service * WF_PARTITIONS + wanted->partition;
     return 0;
 }
@@ -120,7 +122,7 @@ int audit_answer_lines(void *service, struct wf_worker *worker, const ProtobufCM
         find_stream(wanted, &query.stream, error))
         return -1;
     if (!audit->index || index_has_gap(audit, query.stream))
-        return wf_fail(error, WF_AGAIN, "the index of the audit copy is being made");
+        return wf_fail(error, WF_AGAIN, "the index of the audit copy is being built");
     if (wanted->after)
         query.after = (struct audit_place){wanted->after->aggregate, wanted->after->line};
     if (audit_index_lines(audit->index, &query, take_line, &page, &is_all, error))
@@ -141,7 +143,7 @@ struct outcomes {
     struct wf_arena arena;
 };
 
-/* The line as the entry that the portal's log had (intake SPEC 5). */
+/* Rebuilds the entry of the portal's log from its journal line (intake SPEC 5). */
 static bool take_outcome(void *context, uint64_t sequence, const struct audit_line *found)
 {
     struct outcomes *outcomes = context;
@@ -186,9 +188,9 @@ int audit_answer_outcomes(void *service, struct wf_worker *worker, const Protobu
     if (check_asker(worker, wanted->asker, &wanted->proof, error))
         return -1;
     if (!wf_id_is_valid(wanted->portal))
-        return wf_fail(error, WF_INVALID, "portal: there is no such");
+        return wf_fail(error, WF_INVALID, "portal: there is no such portal");
     if (!audit->index)
-        return wf_fail(error, WF_AGAIN, "the index of the audit copy is being made");
+        return wf_fail(error, WF_AGAIN, "the index of the audit copy is being built");
     wf_arena_init(&outcomes.arena, LINE_MOST * 2);
     int status = audit_index_outcomes(audit->index, wanted->portal, wanted->after,
                                       wanted->limit ? wanted->limit : LINES_MOST, take_outcome,

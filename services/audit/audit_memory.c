@@ -1,4 +1,4 @@
-/* How full the store is, and when it will be.  SPEC 3.6. */
+/* Watches how full the store is, and forecasts when it will be full.  SPEC 3.6. */
 #include "audit.h"
 
 #include "wf_config.h"
@@ -9,7 +9,7 @@
 enum { FULL_PERCENT = 99, FILLING_PERCENT = 70, HOURS_A_DAY = 24, PORTALS_MOST = 200 };
 static const wf_time look_every = 5 * WF_SECOND;
 
-/* "; full in 41 days, as it grew since 6 days", or nothing where it does not grow or nobody knows yet. */
+/* Writes "; full in 41 days ...", or nothing if use is not growing or there is no history yet. */
 static void forecast(struct audit *audit, const struct wf_journals_memory *memory, char *text,
                      size_t size)
 {
@@ -22,8 +22,12 @@ static void forecast(struct audit *audit, const struct wf_journals_memory *memor
         then >= memory->used || memory->used >= memory->most)
         return;
     uint64_t hours = (memory->most - memory->used) * (uint64_t)(now - hour) / (memory->used - then);
-    (void)snprintf(text, size, "; full in %llu days at the pace of the last %lld hours",
-                   (unsigned long long)(hours / HOURS_A_DAY), (long long)(now - hour));
+    uint64_t days = hours / HOURS_A_DAY;
+    if (days < 2)
+        (void)snprintf(text, size, "; full within two days at the current pace");
+    else
+        (void)snprintf(text, size, "; full in %llu days at the current pace",
+                       (unsigned long long)days);
 }
 
 /* ---- who fills it ---- */
@@ -47,7 +51,8 @@ static void take_portal(void *context, const char *name, uint64_t bytes)
     portals->rows[portals->count++].bytes = bytes;
 }
 
-/* What is stored is taken as led to by events as the lines of their own are.  Who is alone takes room from nobody. */
+/* Estimates a portal's share of the store by its share of all portals' journal bytes.  A portal that
+ * publishes alone crowds no one out, and is never held back. */
 static void judge_shares(struct audit *audit)
 {
     const struct wf_config *config = wf_worker_config(audit->worker);
@@ -80,7 +85,7 @@ wf_time audit_memory_turn(struct audit *audit, wf_time now)
         return audit->next_memory;
     audit->next_memory = now + look_every;
     if (!audit->journals || wf_journals_memory(audit->journals, &memory, &error))
-        return audit->next_memory; /* the copying tells that the store is away */
+        return audit->next_memory; /* the copy cycle reports a lost store */
     audit->memory = memory;
     memcpy(before, audit->over, sizeof before);
     judge_shares(audit);
@@ -88,7 +93,7 @@ wf_time audit_memory_turn(struct audit *audit, wf_time now)
         wf_worker_report(audit->worker);
     uint64_t percent = memory.most ? memory.used * 100 / memory.most : 0;
     forecast(audit, &memory, when, sizeof when);
-    (void)snprintf(detail, sizeof detail, "%llu %% of %llu MiB%s", (unsigned long long)percent,
+    (void)snprintf(detail, sizeof detail, "%llu%% of %llu MiB%s", (unsigned long long)percent,
                    (unsigned long long)(memory.most >> 20), when);
     bool is_full = percent >= FULL_PERCENT;
     wf_worker_condition(audit->worker, WF_CONDITION_STORE_FULL, is_full ? detail : NULL);

@@ -39,7 +39,7 @@ void audit_record_write(struct wf_buffer *bytes, enum audit_kind kind, struct wf
 
 enum audit_reading {
     AUDIT_READ_WHOLE,
-    AUDIT_READ_SHORT, /* so far good, but there must be more: `size` says how much is wanted */
+    AUDIT_READ_SHORT, /* incomplete: `size` says how many bytes are needed */
     AUDIT_READ_BAD    /* no record, or its digest is wrong */
 };
 /* The record at the beginning of `bytes`. */
@@ -61,7 +61,7 @@ struct audit_line {
 void audit_line_write(struct wf_buffer *body, const struct audit_line *line);
 bool audit_line_read(struct wf_bytes body, struct audit_line *line);
 
-/* The value behind " name=" of a body of text; false if it has none, or it does not fit. */
+/* Copies the value after " name=" in a text body.  False if it is missing or too long. */
 bool audit_text_value(struct wf_bytes body, const char *name, char *value, size_t size);
 bool audit_text_number(struct wf_bytes body, const char *name, uint64_t *number);
 bool audit_text_signed(struct wf_bytes body, const char *name, int64_t *number);

@@ -45,7 +45,7 @@ static void begin(struct audit_reread *reread, const struct audit_state *state)
     reread->is_open = true;
 }
 
-/* What a record says of the chain, if it says something. */
+/* Checks the chain hash, in the records that carry one. */
 static bool is_sound(const struct audit_reread *reread, const struct audit_record *record,
                      const uint8_t public_key[static AUDIT_HASH])
 {
@@ -156,7 +156,7 @@ static int compare(struct comparison *comparison, struct audit_writer *writer,
     return 0;
 }
 
-/* Reads on until there are so many lines, the files end, or they are not as they were written. */
+/* Reads until it has enough lines, the files end, or it finds them altered. */
 static void gather(struct audit_reread *reread, const struct audit_state *state,
                    const uint8_t public_key[static AUDIT_HASH], size_t most,
                    struct comparison *comparison, struct audit_reread_result *result)

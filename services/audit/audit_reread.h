@@ -1,4 +1,4 @@
-/* audit_reread.h - the files of the newest generation once more, slowly, and against Redis.
+/* audit_reread.h - slowly rereads the newest generation and compares it with Redis.
  * services/audit/SPEC.md 3.3. */
 #ifndef AUDIT_REREAD_H
 #define AUDIT_REREAD_H

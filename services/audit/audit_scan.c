@@ -125,7 +125,7 @@ bool audit_scan_seek(struct audit_scan *scan, uint64_t number, uint64_t offset)
     return true;
 }
 
-/* More of the file into the window: bytes, 0 at its end, -1. */
+/* Refills the window.  Returns the bytes read, 0 at the end of the file, or -1. */
 static ssize_t read_more(struct audit_scan *scan)
 {
     size_t rest = scan->window.length - scan->at;
@@ -153,7 +153,7 @@ static enum audit_scanned take(struct audit_scan *scan, const struct audit_recor
     return AUDIT_SCAN_RECORD;
 }
 
-/* At the end of what a file holds; END, BREAK, or RECORD for "go on in the next file". */
+/* Handles the end of a file.  Returns END, BREAK, or RECORD to continue in the next file. */
 static enum audit_scanned at_end(struct audit_scan *scan, size_t rest)
 {
     if (rest)

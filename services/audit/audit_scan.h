@@ -12,8 +12,7 @@ struct audit_generation {
     uint64_t generation;
     uint64_t files; /* highest number there is */
 };
-/* The generations of the folder, lowest first; *rows is the caller's to free.  Files of other names are
- * none of ours. */
+/* Lists the folder's generations, lowest first, and ignores other files.  The caller frees *rows. */
 int audit_scan_list(int folder, struct audit_generation **rows, size_t *count,
                     struct wf_error *error) WF_MUST_CHECK;
 void audit_file_name(uint64_t generation, uint64_t number, char name[static AUDIT_FILE_NAME]);
@@ -31,19 +30,19 @@ struct audit_scan {
 };
 void audit_scan_open(struct audit_scan *scan, int folder,
                      const struct audit_generation *generation);
-/* Goes on at a place where a record begins or the file ends; false: there is no such place any more. */
+/* Continues at a record boundary or at the end of a file.  False if that position no longer exists. */
 bool audit_scan_seek(struct audit_scan *scan, uint64_t number, uint64_t offset);
 void audit_scan_close(struct audit_scan *scan);
 
 enum audit_scanned {
     AUDIT_SCAN_RECORD, /* its body is borrowed until the next call */
     AUDIT_SCAN_END,    /* number and offset say where the next record belongs */
-    AUDIT_SCAN_BREAK   /* what begins at `begin` is no whole record, or a file is missing */
+    AUDIT_SCAN_BREAK   /* no complete record starts at `begin`, or a file is missing */
 };
 enum audit_scanned audit_scan_next(struct audit_scan *scan, struct audit_record *record);
 
-/* Whether what begins at `begin` can be what a crash left: the last file, and no checkpoint of the key
- * behind it (SPEC 2.4). */
+/* Whether a crash can explain the break at `begin`: it is in the last file, and no checkpoint signed
+ * with our key follows it (SPEC 2.4). */
 bool audit_scan_is_torn(struct audit_scan *scan, const uint8_t public_key[static AUDIT_HASH]);
 
 #endif

@@ -1,6 +1,5 @@
 #include "audit_state.h"
 
-#include "audit_cut.h"
 #include "audit_heads.h"
 
 #include "wf_journal.h"
@@ -112,7 +111,7 @@ void audit_state_judge(struct audit_state *state, unsigned stream, struct wf_byt
     judged->fit = fits ? AUDIT_FITS : AUDIT_FITS_NOT;
     judged->is_ended = line->ended;
     judged->time = line->time_ms;
-    /* What does not fit is told once, not of all behind it. */
+    /* A broken chain is reported once, not for every later line. */
     memcpy(judged->head, line->chain.data, AUDIT_HASH);
 }
 
@@ -154,8 +153,8 @@ static int take_line(struct audit_state *state, const struct audit_record *recor
     if (row->count &&
         (line.ms < row->last_ms || (line.ms == row->last_ms && line.n <= row->last_n)))
         return wf_fail(error, WF_BROKEN,
-                       "line %" PRIu64 "-%" PRIu64 " of %s is not behind the last", line.ms, line.n,
-                       line.stream);
+                       "line %" PRIu64 "-%" PRIu64 " of %s does not come after the last", line.ms,
+                       line.n, line.stream);
     audit_state_judge(state, stream, line.line, &judged);
     if ((judged.fit == AUDIT_FITS) != (record->kind == AUDIT_LINE))
         return wf_fail(error, WF_BROKEN, "line %" PRIu64 "-%" PRIu64 " of %s is marked %c, but %s",
@@ -223,12 +222,12 @@ void audit_state_checkpoint(struct audit_state *state, struct audit_checkpoint *
     hash_streams(state, checkpoint->streams, checkpoint->heads);
 }
 
-/* The first difference between what is said and what is so, as a word; NULL: none. */
+/* Names the first field in which the checkpoint differs from the state; NULL if none does. */
 static const char *difference(const struct audit_checkpoint *said,
                               const struct audit_checkpoint *is)
 {
     bool begins =
-        said->sequence == 1 && said->generation > 1; /* names one of the generation before */
+        said->sequence == 1 && said->generation > 1; /* refers to the previous generation */
     if (said->generation != is->generation || said->sequence != is->sequence)
         return "sequence";
     if (said->records != is->records || said->lines != is->lines)
@@ -250,7 +249,7 @@ static int take_checkpoint(struct audit_state *state, const struct audit_record 
     struct audit_checkpoint said, is;
     struct wf_error reason = {0};
     if (audit_checkpoint_read(record->body, public_key, &said, &reason))
-        return wf_fail(error, WF_BROKEN, "a checkpoint that is not good: %.120s", reason.text);
+        return wf_fail(error, WF_BROKEN, "an invalid checkpoint: %.120s", reason.text);
     audit_state_checkpoint(state, &is);
     const char *differs = difference(&said, &is);
     if (differs)
@@ -351,7 +350,7 @@ static int take_alarm(struct audit_state *state, const struct audit_record *reco
 {
     struct audit_alarm alarm;
     if (!read_alarm(record->body, &alarm) || alarm.number != state->alarm_number + 1)
-        return wf_fail(error, WF_BROKEN, "an alarm that is not the next");
+        return wf_fail(error, WF_BROKEN, "an alarm out of sequence");
     if (state->open_count == state->open_capacity) {
         state->open_capacity = state->open_capacity ? state->open_capacity * 2 : 16;
         state->open = realloc(state->open, state->open_capacity * sizeof *state->open);

@@ -1,6 +1,6 @@
-/* audit_state.h - what the records of a copy come to: the counts and hashes of each stream, the heads
- * of the aggregates, the open alarms, the last checkpoint.  Writer and verifier share it, so that
- * what one writes is what the other expects.  services/audit/SPEC.md 2.3, 2.6. */
+/* audit_state.h - the state that a copy's records add up to: each stream's counts and hashes, the
+ * aggregates' heads, the open alarms, and the last checkpoint.  Writer and verifier share this code, so
+ * they cannot disagree.  services/audit/SPEC.md 2.3, 2.6. */
 #ifndef AUDIT_STATE_H
 #define AUDIT_STATE_H
 
@@ -21,7 +21,7 @@ enum { AUDIT_STREAMS = WF_SERVICE_COUNT * WF_PARTITIONS, AUDIT_NO_STREAM = AUDIT
 enum { AUDIT_DETAIL = 100 };
 
 struct audit_alarm {
-    uint64_t number; /* 1, 2, ...; given by whoever writes it */
+    uint64_t number; /* 1, 2, ...; assigned by the writer */
     wf_time time;
     enum audit_alarm_kind kind;
     unsigned stream;           /* AUDIT_NO_STREAM: about the copy */
@@ -34,10 +34,9 @@ struct audit_alarm {
 struct audit_cut {
     unsigned stream;
     uint64_t ms, n;
-    uint64_t lines;  /* of this generation, up to the entry */
-    int64_t missing; /* of the stream, in all, when they are gone */
-    int64_t
-        doubtful; /* so many lines more Redis may hold: some that were missing before were among those */
+    uint64_t lines;   /* of this generation, up to the entry */
+    int64_t missing;  /* the stream's total after the cut */
+    int64_t doubtful; /* Redis may hold this many more, if the cut covered lines already missing */
 };
 
 /* A stream after its last line of a business day. */
@@ -58,7 +57,7 @@ struct audit_stream {
     struct audit_day *days;    /* behind the cut, in order */
     size_t day_count, day_capacity;
     uint8_t leaf[AUDIT_HASH], heads_leaf[AUDIT_HASH];
-    bool is_stale; /* the leaves are older than the rest */
+    bool is_stale; /* the leaf hashes must be recomputed */
 };
 
 struct audit_state {
@@ -69,7 +68,7 @@ struct audit_state {
     uint8_t chain[AUDIT_HASH];
     struct audit_checkpoint last; /* sequence 0: none yet */
     uint8_t previous[AUDIT_HASH]; /* hash of the last one's text */
-    uint64_t signed_records;      /* the last checkpoint covers so many, itself included */
+    uint64_t signed_records;      /* records that the last checkpoint covers, itself included */
     struct audit_alarm *open;     /* not acknowledged, in order */
     size_t open_count, open_capacity;
     uint64_t alarm_number; /* of the last alarm */
@@ -93,13 +92,13 @@ struct audit_judged {
 };
 void audit_state_judge(struct audit_state *state, unsigned stream, struct wf_bytes line,
                        struct audit_judged *judged);
-/* Takes a line that was judged by this very state. */
+/* Applies a line that was checked against this same state. */
 void audit_state_take_line(struct audit_state *state, unsigned stream, uint64_t ms, uint64_t n,
                            const struct audit_judged *judged, const struct audit_record *record);
 
 /* ---- taking records in order ---- */
-/* WF_BROKEN, and nothing taken: it does not belong here.  `public_key` NULL: each checkpoint by the key
- * that it names. */
+/* Applies a record, or fails with WF_BROKEN and changes nothing.  With a NULL `public_key`, each
+ * checkpoint is verified with the key it names. */
 int audit_state_take(struct audit_state *state, const struct audit_record *record,
                      const uint8_t *public_key, struct wf_error *error) WF_MUST_CHECK;
 
@@ -114,12 +113,16 @@ const struct audit_alarm *audit_state_open_alarm(const struct audit_state *state
                                                  enum audit_alarm_kind kind, unsigned stream);
 
 /* ---- what leaves Redis (SPEC 3.5) ---- */
-/* Whether lines of a service leave Redis at all: what nobody would be given back from here stays there. */
+/* Whether a service's journals are trimmed.  Those that the audit does not serve stay in Redis. */
 bool audit_service_is_cut(enum wf_service service);
-/* The cut behind all lines of days before `day`; false: there is nothing to cut. */
+/* Computes the cut that covers all days before `day`.  False if there is nothing to cut. */
 bool audit_state_cut(const struct audit_state *state, unsigned stream, wf_date day,
                      struct audit_cut *cut);
 /* Whether an entry has left Redis by policy. */
 bool audit_state_is_cut(const struct audit_stream *stream, uint64_t ms, uint64_t n);
+/* Records the business time of the stream's newest line, which is already counted. */
+void audit_days_note(struct audit_stream *stream, wf_time time);
+int audit_cut_take(struct audit_state *state, const struct audit_record *record,
+                   struct wf_error *error) WF_MUST_CHECK;
 
 #endif

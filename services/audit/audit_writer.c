@@ -38,7 +38,7 @@ static int take_lock(struct audit_writer *writer, struct wf_error *error)
     return wf_fail(error, WF_AGAIN, "another endorse-audit writes to this folder");
 }
 
-/* For convenience only; who verifies should have it from elsewhere. */
+/* For convenience only: a verifier should get the key from elsewhere. */
 static int write_public_key(const struct audit_writer *writer, struct wf_error *error)
 {
     char text[AUDIT_HEX + 1];
@@ -131,11 +131,6 @@ const struct audit_state *audit_writer_state(const struct audit_writer *writer)
     return writer->state;
 }
 
-const char *audit_writer_file(const struct audit_writer *writer)
-{
-    return writer->name;
-}
-
 /* ---- writing ---- */
 
 static int write_held(struct audit_writer *writer, struct wf_error *error)
@@ -171,7 +166,7 @@ static int hold(struct audit_writer *writer, struct wf_error *error)
     return writer->held.length < HELD_MOST ? 0 : write_held(writer, error);
 }
 
-/* The record of writer->body; our own text always fits our own state. */
+/* Appends writer->body as a record.  We wrote it, so the state must accept it. */
 static int put_text(struct audit_writer *writer, enum audit_kind kind, struct wf_error *error)
 {
     struct audit_record record;
@@ -238,7 +233,7 @@ int audit_writer_acknowledge(struct audit_writer *writer, wf_time now, uint64_t 
     return put_text(writer, AUDIT_ACKNOWLEDGED, error);
 }
 
-/* Before the line itself: a crash between the two must not leave it untold. */
+/* The alarm goes before the line, so a crash between them cannot lose it. */
 static int tell_unfit(struct audit_writer *writer, wf_time now, const struct audit_line *line,
                       unsigned stream, enum audit_fit fit, struct wf_error *error)
 {
@@ -277,7 +272,7 @@ int audit_writer_line(struct audit_writer *writer, wf_time now, unsigned stream,
     return hold(writer, error);
 }
 
-/* Only between two flushes may a file end: a checkpoint then is its last record. */
+/* A file ends only between flushes, so its last record is a checkpoint. */
 static void end_file(struct audit_writer *writer, wf_time now)
 {
     if (writer->written >= writer->file_bytes || wf_time_to_utc_date(now) != writer->day)
@@ -315,8 +310,8 @@ static int tell_altered(struct audit_writer *writer, wf_time now, const char *pl
     return audit_writer_flush(writer, now, true, error);
 }
 
-/* The older generation, which may be broken before it says so, can be the only one with a stream's first
- * lines: the new one takes its aggregates as they come. */
+/* A stream's first lines may exist only in the older generation, which may break before it records the
+ * cut.  So the new generation accepts each aggregate's first line unchecked. */
 static int continue_streams(struct audit_writer *writer, const struct audit_state *before,
                             wf_time now, struct wf_error *error)
 {
@@ -344,7 +339,7 @@ int audit_writer_begin_anew(struct audit_writer *writer, wf_time now, const char
     return status ? -1 : tell_altered(writer, now, place, error);
 }
 
-/* Opens the last file for more, cut to what is whole. */
+/* Opens the last file for appending, truncated to its complete records. */
 static int open_last(struct audit_writer *writer, uint64_t length, struct wf_error *error)
 {
     audit_file_name(writer->state->generation, writer->scan.number, writer->name);
@@ -377,13 +372,13 @@ static int settle(struct audit_writer *writer, wf_time now, uint64_t length, con
     int status = is_torn ? open_last(writer, length, error)
                          : audit_writer_begin_anew(writer, now, resumed->place, error);
     audit_scan_close(&writer->scan);
-    /* A crash in the middle of beginning anew must not hide why it was begun. */
+    /* A crash while a new generation starts must not lose the alarm that explains it. */
     if (!status && writer->state->generation > 1 && !writer->state->alarm_number)
         status = tell_altered(writer, now, "see-the-generation-before", error);
     return status;
 }
 
-/* -1 with `reason`: it does not belong where it stands. */
+/* Returns -1 with `reason` if the record does not belong at this position. */
 static int take_back(struct audit_writer *writer, const struct audit_record *record,
                      struct wf_error *reason)
 {

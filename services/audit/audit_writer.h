@@ -1,13 +1,13 @@
-/* audit_writer.h - adds to the copy, and to nothing but its end.  services/audit/SPEC.md 2.
+/* audit_writer.h - appends to the copy.  services/audit/SPEC.md 2.
  *
- * A call that returns -1 has left the files behind the state in memory: destroy the writer and make a
- * new one, which resumes from what is on disk. */
+ * After any call returns -1, memory is ahead of the files: destroy the writer and create a new one,
+ * which resumes from disk. */
 #ifndef AUDIT_WRITER_H
 #define AUDIT_WRITER_H
 
 #include "audit_state.h"
 
-/* Of an entry beyond it only the beginning is copied: nothing of ours is so long. */
+/* Longer entries are copied only up to this size.  No line of ours is that long. */
 enum { AUDIT_LINE_MOST = AUDIT_BODY_MOST - 64 };
 
 struct audit_writer;
@@ -19,20 +19,18 @@ int audit_writer_create(struct audit_writer **writer, const char *folder,
                         struct wf_error *error) WF_MUST_CHECK;
 void audit_writer_destroy(struct audit_writer **writer);
 
-/* What stood in the folder at the start. */
+/* What the writer found in the folder when it started. */
 struct audit_resumed {
     bool is_done;
     uint64_t cut;    /* bytes of a torn tail that were cut off */
     bool is_altered; /* a new generation was begun */
     char place[160]; /* of either: "0001-000002.log at 1234: reason" */
 };
-/* Reads what is there, some `budget` bytes of it a call, until is_done; only then may be written. */
+/* Reads about `budget` bytes of the existing files.  Call it until is_done before writing anything. */
 int audit_writer_resume(struct audit_writer *writer, wf_time now, uint64_t budget,
                         struct audit_resumed *resumed, struct wf_error *error) WF_MUST_CHECK;
 
 const struct audit_state *audit_writer_state(const struct audit_writer *writer);
-const char *
-audit_writer_file(const struct audit_writer *writer); /* that is written to; "": none yet */
 
 /* Each is in the file after the next flush. */
 int audit_writer_line(struct audit_writer *writer, wf_time now, unsigned stream, uint64_t ms,
@@ -41,7 +39,7 @@ int audit_writer_line(struct audit_writer *writer, wf_time now, unsigned stream,
 /* Number and time are filled in. */
 int audit_writer_alarm(struct audit_writer *writer, wf_time now, struct audit_alarm *alarm,
                        struct wf_error *error) WF_MUST_CHECK;
-/* That all lines up to the entry leave Redis: after the flush they may be taken away, and must be. */
+/* Records a cut.  After the next flush, the lines up to its entry must be trimmed from Redis. */
 int audit_writer_cut(struct audit_writer *writer, wf_time now, const struct audit_cut *cut,
                      struct wf_error *error) WF_MUST_CHECK;
 int audit_writer_acknowledge(struct audit_writer *writer, wf_time now, uint64_t number,

@@ -10,9 +10,9 @@
 enum { BYTES_MOST = 4 << 20, CANDIDATES_MOST = 1000 }; /* per question */
 static const wf_time patience = 3 * WF_SECOND;
 
-/* A kept question; its texts and payload are behind it in the same piece of memory. */
+/* A suspended question.  Its texts and payload follow it in the same allocation. */
 struct wf_archive_kept {
-    struct wf_archived archived; /* first: wf_archive_release gets no more */
+    struct wf_archived archived; /* first: wf_archive_release casts back from it */
     struct wf_archive_kept *next;
     struct wf_worker *worker;
     struct wf_ask_in ask;
@@ -140,7 +140,7 @@ static void take_page(struct wf_archive_kept *kept, const Endorse__V1__LinesGive
         archived->next.aggregate = page->next->aggregate;
         archived->next.line = page->next->line;
     }
-    if (is_first) { /* what came meanwhile is in the store, too */
+    if (is_first) { /* later lines are still in the store */
         archived->through_ms = page->through_ms;
         archived->through_n = page->through_n;
     }

@@ -19,7 +19,7 @@ struct reading {
     size_t limit, bytes;
     wf_outcomes_f *done;
     void *context;
-    struct wf_buffer memory; /* of the values; rows point into it when all are there */
+    struct wf_buffer memory; /* holds the values; rows point into it once complete */
     struct wf_outcome_rows rows;
     size_t capacity;
 };
@@ -81,7 +81,7 @@ static void take_entry(void *context, uint64_t sequence, struct wf_bytes value)
     (void)add(look->reading, sequence, value);
 }
 
-/* `*is_gap`: what comes next has left it. */
+/* Sets `*is_gap` if the next outcome has been trimmed from the log. */
 static int read_log(struct reading *reading, bool *is_gap, struct wf_error *error)
 {
     struct look look = {.reading = reading};
@@ -157,9 +157,8 @@ static void go_on(struct reading *reading, bool is_answered)
 {
     struct wf_error error = {0};
     bool is_gap = false;
-    if (is_answered && !has_room(reading, 0))
-        finish(reading, NULL);
-    else if (read_log(reading, &is_gap, &error))
+    bool is_full = is_answered && !has_room(reading, 0);
+    if (!is_full && read_log(reading, &is_gap, &error))
         finish(reading, &error);
     else if (is_gap)
         ask_copy(reading);

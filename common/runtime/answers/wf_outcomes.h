@@ -1,5 +1,5 @@
-/* wf_outcomes.h - what a portal was told, by number: the newest are in its log (proto/SPEC.md 5.4), older ones
- * have left the store and come from endorse-audit. */
+/* wf_outcomes.h - reads a portal's outcomes by number.  The newest are in its log (proto/SPEC.md 5.4);
+ * older ones come from endorse-audit. */
 #ifndef WF_OUTCOMES_H
 #define WF_OUTCOMES_H
 
@@ -13,13 +13,14 @@ struct wf_outcome_rows {
     struct wf_outcome_row *rows;
     size_t count;
     uint64_t last;     /* highest number that there is */
-    bool is_copy_away; /* with an error: it is endorse-audit that does not answer, not the store */
+    bool is_copy_away; /* the error comes from endorse-audit, not the store */
 };
-/* Called once: within wf_outcomes_read where the log has them all, else in a later turn.  Everything is borrowed
- * for the call.  `error` NULL: the rows are those after the wanted number, none missing between. */
+/* Called once: inside wf_outcomes_read if the log has all rows, otherwise in a later turn.  Everything
+ * is borrowed for the call.  Without an `error`, the rows follow the requested number with no gap. */
 typedef void wf_outcomes_f(void *context, const struct wf_outcome_rows *rows,
                            const struct wf_error *error);
-/* At most `limit` and some `bytes` of them.  `store`: a store of intake's, which outlives the answer. */
+/* Reads at most `limit` outcomes and about `bytes` bytes.  `store` is intake's, and must outlive the
+ * answer. */
 void wf_outcomes_read(struct wf_worker *worker, struct wf_store *store, const char *portal,
                       uint64_t after, size_t limit, size_t bytes, wf_outcomes_f *done,
                       void *context);

@@ -26,7 +26,7 @@ static void take_row(void *context, const char *field, struct wf_bytes json)
     json_decref(row);
 }
 
-/* The names one behind the other, each with its end. */
+/* worker->over_share caches the names, each ending in a NUL. */
 bool wf_share_holds_back(struct wf_worker *worker, const char *actor)
 {
     struct wf_error error = {0};
@@ -36,7 +36,7 @@ bool wf_share_holds_back(struct wf_worker *worker, const char *actor)
         worker->next_share = worker->monotonic + look_every;
         wf_buffer_clear(&worker->over_share);
         if (wf_store_beats(worker->store, take_row, &worker->over_share, &error))
-            return false; /* whoever needs the store next finds that it is away */
+            return false; /* the next commit reports the lost store */
     }
     const char *at = (const char *)worker->over_share.data;
     const char *end = at + worker->over_share.length;

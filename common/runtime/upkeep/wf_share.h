@@ -1,5 +1,5 @@
-/* wf_share.h - a portal that fills more than its share of the store is held back; the others go on.
- * endorse-audit judges it, from the journals (services/audit/SPEC.md 3.6), and says so in its heartbeat row. */
+/* wf_share.h - holds back a portal that fills more than its share of the store.  endorse-audit decides
+ * this from the journals (services/audit/SPEC.md 3.6) and reports it in its heartbeat row. */
 #ifndef WF_SHARE_H
 #define WF_SHARE_H
 
@@ -10,7 +10,7 @@
     "The events of this portal fill their share of the store. Send again when old ones have left " \
     "it."
 
-/* Whether acts of "portal/<id>" are answered busy; of anybody else they never are. */
+/* Whether this actor is answered "busy".  Only "portal/<id>" can be. */
 bool wf_share_holds_back(struct wf_worker *worker, const char *actor);
 
 #endif
