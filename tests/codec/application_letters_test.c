@@ -22,7 +22,7 @@ static const struct {
     {"register", "advisor a1"},
     {"in under-review", "confirmation"},
     {"register; rater r1 colleague; known r1", "report 1 declined"},
-    {"register; rater r1 teacher; known r1", "report 1 bounced"},
+    {"register; rater r1 teacher; known r1; report 1 bounced; @2026-03-03", "tick"},
     {QUARTERLY, "submit"},
     {QUARTERLY "; advisor a1; waive r1; submit; assign; enrolled; @2026-04-02; tick",
      "decide v1 defer 2026-04-02 training-short reference-reflection-low"},

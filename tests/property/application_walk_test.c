@@ -106,6 +106,15 @@ static void assert_stored(const struct application_state *state, const char *tra
     free(read);
 }
 
+/* Raters whom no email reached, and of whom the applicant has yet to hear. */
+static int32_t unreached(const struct application_state *state)
+{
+    int32_t count = 0;
+    for (int32_t i = 0; i < state->rater_count; i++)
+        count += state->raters[i].tell_at != 0;
+    return count;
+}
+
 static void assert_step(const struct application_script *script,
                         const struct application_state *before, const char *trace)
 {
@@ -131,14 +140,15 @@ static void assert_step(const struct application_script *script,
                             has_outcome(&script->effects, INTAKE_OUTCOME_RATING_CHANGED);
     ck_assert_msg(
         mails == 0 || corrected ||
-            (mails == 1 && (is_about_someone || before->remind_at > after->remind_at)) ||
+            mails <= is_about_someone + (before->remind_at > after->remind_at) + unreached(before) -
+                         unreached(after) ||
             (told &&
              (before->state != after->state || before->emerging != after->emerging ||
               before->state == APPLICATION_SUBMITTED || before->exam.step >= EXAM_SCHEDULED)),
         "mail without a cause\n%s", trace);
-    ck_assert_msg(due == WF_NEVER || after->form.tell_by != 0 || after->state == APPLICATION_HELD ||
-                      after->state == APPLICATION_REGISTERED || after->emerging ||
-                      after->state == APPLICATION_SUBMITTED ||
+    ck_assert_msg(due == WF_NEVER || after->form.tell_by != 0 || unreached(after) > 0 ||
+                      after->state == APPLICATION_HELD || after->state == APPLICATION_REGISTERED ||
+                      after->emerging || after->state == APPLICATION_SUBMITTED ||
                       after->state == APPLICATION_EXAM_ELIGIBLE,
                   "a deadline where none is promised\n%s", trace);
     ck_assert_msg(due != WF_NEVER ||

@@ -128,6 +128,7 @@ static const struct record_member rater[] = {
     RECORD(16, BOOL, application_rater, closed),
     RECORD(17, TEXT, application_rater, kept_by),
     RECORD(18, BOOL, application_rater, marked),
+    RECORD(19, LONG, application_rater, tell_at),
 };
 #define REASONS(ROW, first, object, path)                                                          \
     ROW(first, TEXT, object, path[0]), ROW(first + 1, TEXT, object, path[1]),                      \

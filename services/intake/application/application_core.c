@@ -513,11 +513,8 @@ struct wf_verdict application_step(const void *policy, const void *before, const
                                     .after = after,
                                     .effects = effects};
     *work.after = *work.before;
-    struct wf_verdict verdict = application_apply(&work);
-    if (verdict.step == WF_APPLIED) {
-        application_mail_advisor(&work);
-        application_set_reminder(&work);
-    } else {
+    struct wf_verdict verdict = application_follow_up(&work, application_apply(&work));
+    if (verdict.step != WF_APPLIED) {
         memset(after, 0, sizeof *work.after);
         memset(effects, 0, sizeof *work.effects);
     }
@@ -537,6 +534,11 @@ wf_time application_next_deadline(const void *policy, const void *state)
                 !application_waits_for_letter(application, application->emerging_ends);
     if (ends && application->emerging_ends < due)
         due = application->emerging_ends;
+    for (int32_t i = 0; i < application->rater_count; i++) {
+        wf_time tell_at = application->raters[i].tell_at;
+        if (tell_at != 0 && tell_at < due)
+            due = tell_at;
+    }
     wf_time tell_by = application->form.tell_by;
     return tell_by != 0 && tell_by < due ? tell_by : due;
 }

@@ -158,7 +158,8 @@ struct application_rater {
     bool recommended;
     bool marked; /* reviewers should read it before they decide */
     wf_time at;
-    wf_time valid_until;         /* 0: no end */
+    wf_time valid_until; /* 0: no end */
+    wf_time tell_at; /* when to tell the applicant that no email reached them; 0: never, or done */
     char kept_by[WF_ID_MAX + 1]; /* received elsewhere: who has the form; empty: asked for here */
 };
 /* A waiver or vetting that arrived before its rater was named. */

@@ -26,18 +26,45 @@ static bool is_with_reviewers(enum application_state_id state)
     return state == APPLICATION_SUBMITTED || state == APPLICATION_UNDER_REVIEW;
 }
 
+static bool can_name_raters(enum application_state_id state)
+{
+    return state == APPLICATION_REGISTERED || state == APPLICATION_MORE_INFORMATION ||
+           state == APPLICATION_DEFERRED || state == APPLICATION_EMERGING;
+}
+
+/* A portal may send a rater's address after naming them, so a failed email gets an hour to put itself right. */
 void application_mail_about_rater(struct application_work *work, int32_t place)
 {
-    int32_t rating = work->after->raters[place].state;
-    bool is_lost = rating == RATING_IS_BOUNCED || rating == RATING_IS_DECLINED ||
-                   rating == RATING_IS_SILENT || rating == RATING_IS_NOT_COUNTABLE ||
-                   rating == RATING_IS_EXPIRED;
-    if (is_lost && !is_with_reviewers(work->after->state) &&
-        work->after->state != APPLICATION_EXAM_ELIGIBLE)
+    struct application_rater *rater = &work->after->raters[place];
+    if (!can_name_raters(work->after->state))
+        return;
+    if (rater->state == RATING_IS_BOUNCED)
+        rater->tell_at = work->now + WF_HOUR;
+    else if (rater->state == RATING_IS_DECLINED || rater->state == RATING_IS_SILENT ||
+             rater->state == RATING_IS_NOT_COUNTABLE || rater->state == RATING_IS_EXPIRED)
         push_mail(work, APPLICATION_MAIL_RATER, WF_NO_DATE, place);
 }
 
-void application_mail_advisor(struct application_work *work)
+/* True if a letter was due. */
+static bool mail_about_unreached(struct application_work *work)
+{
+    bool any = false;
+    for (int32_t i = 0; i < work->after->rater_count; i++) {
+        struct application_rater *rater = &work->after->raters[i];
+        if (rater->state != RATING_IS_BOUNCED || !can_name_raters(work->after->state))
+            rater->tell_at = 0;
+        if (rater->tell_at == 0 || work->now < rater->tell_at ||
+            work->event->kind != APPLICATION_EVENT_TICK)
+            continue;
+        rater->tell_at = 0;
+        push_mail(work, APPLICATION_MAIL_RATER, WF_NO_DATE, i);
+        any = true;
+    }
+    return any;
+}
+
+/* Tells the advisor that they were assigned, or that the application has moved on. */
+static void mail_advisor(struct application_work *work)
 {
     const struct application_state *before = work->before, *after = work->after;
     bool is_erased =
@@ -61,7 +88,7 @@ static bool is_sitting(const struct application_state *state)
 }
 
 /* A deadline that is already closer than that gets no reminder: its own letter has just named it. */
-void application_set_reminder(struct application_work *work)
+static void set_reminder(struct application_work *work)
 {
     struct application_state *after = work->after;
     bool is_applicants_turn = after->state == APPLICATION_REGISTERED ||
@@ -83,6 +110,15 @@ bool application_remind(struct application_work *work)
     application_mail(work, APPLICATION_MAIL_EXPIRING,
                      application_day(work->policy, after, after->due - 1));
     return true;
+}
+
+struct wf_verdict application_follow_up(struct application_work *work, struct wf_verdict verdict)
+{
+    if (!mail_about_unreached(work) && verdict.step != WF_APPLIED)
+        return verdict;
+    mail_advisor(work);
+    set_reminder(work);
+    return wf_applied();
 }
 
 /* ---- a deadline waits while its letter has not left, and the lost days are given back ---- */

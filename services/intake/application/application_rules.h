@@ -86,10 +86,8 @@ void application_tell(struct application_work *work, enum intake_outcome outcome
 void application_mail(struct application_work *work, enum application_mail_id mail, wf_date day);
 /* Tells the applicant that a rating is not coming, if they can still name another rater. */
 void application_mail_about_rater(struct application_work *work, int32_t place);
-/* At the end of a step: tells the advisor that they were assigned, or that the application has moved on. */
-void application_mail_advisor(struct application_work *work);
-/* At the end of a step: sets the reminder for a new deadline. */
-void application_set_reminder(struct application_work *work);
+/* Ends each step with the letters and reminders that follow from its result, whichever rule led there. */
+struct wf_verdict application_follow_up(struct application_work *work, struct wf_verdict verdict);
 /* Sends the reminder if it is due; true if it was. */
 bool application_remind(struct application_work *work);
 void application_link(struct application_work *work, int32_t role, int32_t index, bool ended);

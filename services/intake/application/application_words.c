@@ -378,6 +378,10 @@ static void say_open_work(const struct intake_policy *policy, const struct appli
                {"date", wf_day(locale, state->form.on)});
     if (ratings > 0)
         wf_say(spaced(out), TEXT_RATINGS_OUT, {"count", wf_number(ratings)});
+    for (int32_t i = 0; i < state->rater_count; i++) {
+        if (state->raters[i].tell_at != 0)
+            wf_say(spaced(out), TEXT_UNREACHED, {"rater", state->raters[i].id});
+    }
     if (state->split && state->state == APPLICATION_UNDER_REVIEW)
         wf_buffer_text(spaced(out), TEXT_SPLIT);
 }
