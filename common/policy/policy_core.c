@@ -93,12 +93,18 @@ wf_time wf_policy_midnight(const struct wf_policy_book *book,
     return local;
 }
 
+int32_t wf_policy_offset(const struct wf_policy_book *book,
+                         const struct wf_association *association, wf_time time)
+{
+    const struct wf_zone *zone = zone_of(book, association);
+    return zone->count > 0 ? zone->offset_s[segment_at(zone, time)] : 0;
+}
+
 wf_date wf_policy_local_date(const struct wf_policy_book *book,
                              const struct wf_association *association, wf_time time)
 {
-    const struct wf_zone *zone = zone_of(book, association);
-    int32_t offset = zone->count > 0 ? zone->offset_s[segment_at(zone, time)] : 0;
-    return wf_time_to_utc_date(time + (wf_time)offset * WF_SECOND);
+    return wf_time_to_utc_date(time +
+                               (wf_time)wf_policy_offset(book, association, time) * WF_SECOND);
 }
 
 /* ---- days of the year ---- */

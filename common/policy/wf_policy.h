@@ -268,6 +268,9 @@ const struct wf_edition *wf_policy_edition_named(const struct wf_association *as
  * jump over midnight or strike it twice. */
 wf_time wf_policy_midnight(const struct wf_policy_book *book,
                            const struct wf_association *association, wf_date date);
+/* Seconds by which local time is ahead of UTC at an instant. */
+int32_t wf_policy_offset(const struct wf_policy_book *book,
+                         const struct wf_association *association, wf_time time);
 /* The local date of an instant there. */
 wf_date wf_policy_local_date(const struct wf_policy_book *book,
                              const struct wf_association *association, wf_time time);

@@ -1,6 +1,5 @@
 #include "courier.h"
 
-#include "attempt_reports.h"
 #include "effect_codec.h"
 #include "endpoint_codec.h"
 #include "mail_desk.h"
@@ -16,7 +15,7 @@
 const struct wf_setting courier_settings[] = {
     {"ethics_dir", WF_SETTING_TEXT, "deploy/ethics", 0, 0, "Folder of the codes of ethics."},
     {"policy_dir", WF_SETTING_TEXT, "deploy/policy", 0, 0,
-     "Folder of the associations' policy files: names and locales for letters."},
+     "Folder of the associations' policy files: names, contacts, and locales for letters."},
     {"mail_dir", WF_SETTING_TEXT, "deploy/mail", 0, 0,
      "Folder of the letters. A letter that is not there keeps its shipped text."},
     {"public_url", WF_SETTING_TEXT, "http://127.0.0.1:8080", 0, 0,
@@ -28,7 +27,7 @@ const struct wf_setting courier_settings[] = {
     {"mail_bounce_domain", WF_SETTING_TEXT, "", 0, 0,
      "Return paths are <effect id>@ this domain; empty: the address of mail_from."},
     {"bounce_maildir", WF_SETTING_TEXT, "", 0, 0,
-     "Maildir in which the relay delivers what comes back to mail_bounce_domain; empty: none."},
+     "Maildir where the relay delivers bounces for mail_bounce_domain; empty: none."},
     {"smtp_url", WF_SETTING_TEXT, "", 0, 0,
      "The relay, smtp://host:port/our.name or smtps://; empty: the sandbox's mailbox."},
     {"smtp_tls", WF_SETTING_TEXT, "auto", 0, 0,
@@ -37,7 +36,7 @@ const struct wf_setting courier_settings[] = {
     {"smtp_user", WF_SETTING_TEXT, "", 0, 0,
      "Login at the relay, with the secret smtp-password; empty: none."},
     {"mails_in_hand_most", WF_SETTING_NUMBER, "256", 1, 100000,
-     "Mails taken in hand at once; more wait in their sender's outbox."},
+     "How many letters the courier works on at once; more wait in their sender's outbox."},
     {"webhook_allow_private", WF_SETTING_FLAG, "no", 0, 0,
      "Webhooks may go to private addresses and by plain HTTP; a sandbox may call its own machine "
      "anyway."},
@@ -45,36 +44,19 @@ const struct wf_setting courier_settings[] = {
 const size_t courier_setting_count = sizeof courier_settings / sizeof courier_settings[0];
 
 const struct wf_handler courier_handlers[] = {
-    {.message = WF_MESSAGE_MAIL_REQUESTED,
-     .machine = &effect_machine,
-     .decode = effect_decode_requested},
-    {.message = WF_MESSAGE_MAIL_ATTEMPTED,
-     .machine = &effect_machine,
-     .decode = effect_decode_attempted},
+    {WF_MESSAGE_MAIL_REQUESTED, &effect_machine, NULL, effect_decode_requested, NULL},
+    {WF_MESSAGE_MAIL_ATTEMPTED, &effect_machine, NULL, effect_decode_attempted, NULL},
     {WF_MESSAGE_MAIL_WITHDRAWN, &recall_machine, NULL, recall_decode, NULL},
     {WF_MESSAGE_MAIL_TAKEN_BACK, &effect_machine, NULL, effect_decode_word, NULL},
     {WF_MESSAGE_MAIL_RELEASED, &effect_machine, NULL, effect_decode_word, NULL},
     {WF_MESSAGE_MAIL_RETRIED, &effect_machine, NULL, effect_decode_word, NULL},
     {WF_MESSAGE_MAIL_REPLACED, &effect_machine, NULL, effect_decode_replaced, NULL},
     {WF_MESSAGE_MAIL_RETURNED, &effect_machine, NULL, effect_decode_returned, NULL},
-    {.message = WF_MESSAGE_ENDPOINT_SET,
-     .machine = &endpoint_machine,
-     .decode = endpoint_decode_set},
-    {.message = WF_MESSAGE_WEBHOOK_REQUESTED,
-     .machine = &endpoint_machine,
-     .decode = endpoint_decode_requested},
-    {.message = WF_MESSAGE_WEBHOOK_ATTEMPTED,
-     .machine = &endpoint_machine,
-     .decode = endpoint_decode_attempted},
+    {WF_MESSAGE_ENDPOINT_SET, &endpoint_machine, NULL, endpoint_decode_set, NULL},
+    {WF_MESSAGE_WEBHOOK_REQUESTED, &endpoint_machine, NULL, endpoint_decode_requested, NULL},
+    {WF_MESSAGE_WEBHOOK_ATTEMPTED, &endpoint_machine, NULL, endpoint_decode_attempted, NULL},
 };
 const size_t courier_handler_count = sizeof courier_handlers / sizeof courier_handlers[0];
-
-static char *copy_of(const char *text)
-{
-    char *copy = strdup(text);
-    WF_ASSERT(copy);
-    return copy;
-}
 
 static bool is_url(const char *text)
 {
@@ -86,10 +68,10 @@ static bool is_url(const char *text)
 static int read_settings(struct courier *courier, const struct wf_config *config,
                          struct wf_error *error)
 {
-    courier->public_url = copy_of(wf_config_text(config, "public_url"));
-    courier->bounce_domain = copy_of(wf_config_text(config, "mail_bounce_domain"));
+    courier->public_url = wf_config_text(config, "public_url");
+    courier->bounce_domain = wf_config_text(config, "mail_bounce_domain");
     courier->in_hand_most = (unsigned)wf_config_number(config, "mails_in_hand_most");
-    courier->desk_url = copy_of(wf_config_text(config, "desk_url"));
+    courier->desk_url = wf_config_text(config, "desk_url");
     if (!is_url(courier->public_url) || !is_url(courier->desk_url))
         return wf_fail(error, WF_CONFIG,
                        "%s must be http:// or https://, without a slash at its end",
@@ -143,7 +125,6 @@ void courier_start(struct courier *courier, struct wf_worker *worker,
     courier->mailer = outside->mailer;
     courier->client = outside->client;
     *outside = (struct courier_outside){0};
-    courier->reports = attempt_reports_create(worker);
     courier->mail_desk = mail_desk_create(courier);
     courier->webhook_desk = webhook_desk_create(courier);
 }
@@ -158,14 +139,10 @@ void courier_close(void **service)
     wf_http_client_destroy(&courier->client);
     mail_desk_destroy(&courier->mail_desk);
     webhook_desk_destroy(&courier->webhook_desk);
-    attempt_reports_destroy(&courier->reports);
     wf_store_destroy(&courier->people);
     free(courier->ethics);
     free(courier->policies);
     mail_templates_free(&courier->templates);
-    free(courier->public_url);
-    free(courier->desk_url);
-    free(courier->bounce_domain);
     explicit_bzero(courier, sizeof *courier);
     free(courier);
 }
@@ -184,8 +161,7 @@ bool courier_is_engaged(void *service)
     if (!courier->mail_desk) /* not started yet */
         return false;
     return mail_desk_is_engaged(courier->mail_desk) ||
-           webhook_desk_is_engaged(courier->webhook_desk) ||
-           attempt_reports_is_engaged(courier->reports);
+           webhook_desk_is_engaged(courier->webhook_desk);
 }
 
 void courier_perform(void *service, struct wf_worker *worker, const struct wf_address *aggregate,
@@ -208,7 +184,5 @@ wf_time courier_turn(void *service, struct wf_worker *worker, wf_time now)
     (void)worker;
     wf_time mail = mail_desk_turn(courier->mail_desk, now);
     wf_time webhook = webhook_desk_turn(courier->webhook_desk, now);
-    if (attempt_reports_turn(courier->reports))
-        return now;
     return mail < webhook ? mail : webhook;
 }

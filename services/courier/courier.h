@@ -14,7 +14,6 @@
 struct mail_templates;
 struct mail_desk;
 struct webhook_desk;
-struct attempt_reports;
 
 struct courier {
     struct mail_templates *templates;
@@ -23,10 +22,10 @@ struct courier {
     struct wf_ethics_book *ethics;
     struct wf_policy_book *policies; /* names and locales of the associations */
     const struct wf_config *config;  /* borrowed */
-    char *public_url;
-    char *desk_url;
-    char mail_domain[255]; /* of Message-IDs */
-    char *bounce_domain;   /* "": bounces go to mail_from */
+    const char *public_url;
+    const char *desk_url;
+    char mail_domain[255];     /* of Message-IDs */
+    const char *bounce_domain; /* "": bounces go to mail_from */
     char mail_address[255];
     uint8_t person_key[32], link_key[32], desk_link_key[32], webhook_key[32];
 
@@ -37,7 +36,6 @@ struct courier {
     struct wf_http_client *client;
     struct mail_desk *mail_desk;
     struct webhook_desk *webhook_desk;
-    struct attempt_reports *reports;
 };
 
 enum { COURIER_MAILS_AT_ONCE = 16, COURIER_WEBHOOKS_AT_ONCE = 64 };

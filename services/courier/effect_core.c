@@ -124,7 +124,8 @@ static struct wf_verdict rule_begin(const struct work *work)
     if (work->policy->full)
         return wf_later(EFFECT_LATER_MS);
     after->mail = work->event->mail;
-    after->requested = work->now;
+    /* After `clock advance`, the asker can see the new time before we do. */
+    after->requested = said > work->now ? said : work->now;
     after->asked = said > 0 && said < work->now ? said : work->now;
     if (after->mail.not_before > after->asked)
         after->asked = after->mail.not_before;

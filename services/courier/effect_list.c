@@ -1,5 +1,6 @@
 #include "effect_list.h"
 
+#include "courier_acts.h"
 #include "wf_arena.h"
 #include "wf_config.h"
 #include "wf_worker.h"
@@ -76,23 +77,9 @@ struct desk {
     unsigned counts[DESK_WEEKS], weeks;
 };
 
-static void send_again(struct wf_worker *worker, const char *id)
-{
-    static const Endorse__V1__MailRetried word = ENDORSE__V1__MAIL_RETRIED__INIT;
-    struct wf_buffer packed = {0};
-    wf_pack(&word.base, &packed);
-    (void)wf_worker_submit(worker, &(struct wf_act){.message = WF_MESSAGE_MAIL_RETRIED,
-                                                    .to = wf_address_make(WF_COURIER, "effect", id),
-                                                    .actor = "",
-                                                    .key = "",
-                                                    .message_id = "retried",
-                                                    .happened = wf_worker_now(worker),
-                                                    .payload = wf_buffer_bytes(&packed)});
-    wf_buffer_fini(&packed);
-}
-
 static void take_desk(void *context, struct wf_bytes member, int64_t score)
 {
+    static const Endorse__V1__MailRetried retried = ENDORSE__V1__MAIL_RETRIED__INIT;
     struct desk *desk = context;
     char id[WF_ID_MAX + 1] = "";
     wf_date day = wf_time_to_utc_date(score);
@@ -107,7 +94,8 @@ static void take_desk(void *context, struct wf_bytes member, int64_t score)
     desk->counts[i]++;
     memcpy(id, member.data, member.length);
     if (desk->retry)
-        send_again(desk->worker, id);
+        courier_submit(desk->worker, WF_MESSAGE_MAIL_RETRIED, "effect", id, "retried",
+                       &retried.base);
 }
 
 static void write_desk(const struct desk *desk, struct wf_buffer *reply)

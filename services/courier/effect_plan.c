@@ -39,12 +39,14 @@ static enum wf_message report_to(const struct wf_address *asker)
     return WF_MESSAGE_TICK;
 }
 
-static void report(const struct effect_event *event, const struct effect *after,
-                   const struct effect_effects *effects, struct wf_plan *plan)
+static void report(const struct effect_event *event, const struct effect *before,
+                   const struct effect *after, const struct effect_effects *effects,
+                   struct wf_plan *plan)
 {
     const struct effect_mail *sent = &after->mail;
     enum wf_message message = report_to(&sent->asker);
-    int32_t days = effects->report ? effect_days_late(after) : 0;
+    /* Lost days are reported once, and not again when a sent letter bounces later.  SPEC 2.11. */
+    int32_t days = effects->report && !effect_ended(before->state) ? effect_days_late(after) : 0;
     if (message == WF_MESSAGE_TICK ||
         (message == WF_MESSAGE_MAIL_REPORTED_STANDING && !after->late && !days))
         return; /* a standing does nothing with a letter that left in time */
@@ -195,7 +197,7 @@ int effect_plan(void *service, const void *before, const void *event_at, struct 
         wf_plan_perform(plan, &job, sizeof job);
     }
     if (effects->report || effects->say_late || effects->ask_anew)
-        report(event, after, effects, plan);
+        report(event, before, after, effects, plan);
     tell_replaced(after, effects, plan);
     note_refused(event->meta.self.id, before, after, plan);
     list(event->meta.self.id, before, after, effects->end, plan);

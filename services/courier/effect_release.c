@@ -1,8 +1,7 @@
 #include "effect_release.h"
 
-#include "wf_arena.h"
+#include "courier_acts.h"
 #include "wf_config.h"
-#include "wf_log.h"
 
 #include <glib.h>
 #include <stdio.h>
@@ -11,6 +10,9 @@
 
 enum { ON_THE_WAY_MOST = 64 };
 #define PROBE_EVERY (5 * WF_MINUTE) /* business time, as all that a mail waits for */
+/* Time for released letters to reach the desk.  One that was withdrawn in the meantime never does, so
+ * releases are paced by what the desk holds and are not counted. */
+enum { STEP_MS = 100 };
 
 struct effect_release {
     struct wf_worker *worker;
@@ -18,7 +20,7 @@ struct effect_release {
     GHashTable *known; /* the same ids */
     bool is_open;      /* the relay took the last mail that we heard of */
     wf_time probe_at;
-    unsigned on_the_way; /* released, and not answered yet */
+    wf_time next_step; /* monotonic */
 };
 
 static void add(struct effect_release *release, const char *id)
@@ -64,11 +66,6 @@ struct effect_release *effect_release_create(struct wf_worker *worker)
 void effect_release_answered(struct effect_release *release, const char *id,
                              Endorse__V1__AttemptResult result)
 {
-    if (result == ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_UNDERWAY ||
-        result == ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_RETURNED)
-        return; /* no answer of the relay to an attempt */
-    if (release->on_the_way)
-        release->on_the_way--;
     if (result == ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_ACCEPTED) {
         release->is_open = true;
     } else if (result == ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_REFUSED_US) {
@@ -78,41 +75,26 @@ void effect_release_answered(struct effect_release *release, const char *id,
     }
 }
 
-/* The oldest one; false: the worker has enough in hand. */
-static bool let_go(struct effect_release *release)
+static void release_oldest(struct effect_release *release)
 {
     static const Endorse__V1__MailReleased word = ENDORSE__V1__MAIL_RELEASED__INIT;
-    const char *id = g_queue_peek_head(&release->waiting);
-    struct wf_buffer packed = {0};
-    wf_pack(&word.base, &packed);
-    struct wf_act act = {.message = WF_MESSAGE_MAIL_RELEASED,
-                         .to = wf_address_make(WF_COURIER, "effect", id),
-                         .actor = "",
-                         .key = "",
-                         .message_id = "released",
-                         .happened = wf_worker_now(release->worker),
-                         .payload = wf_buffer_bytes(&packed)};
-    bool is_taken = wf_worker_submit(release->worker, &act);
-    wf_buffer_fini(&packed);
-    if (!is_taken)
-        return false;
-    (void)g_queue_pop_head(&release->waiting);
+    const char *id = g_queue_pop_head(&release->waiting);
+    courier_submit(release->worker, WF_MESSAGE_MAIL_RELEASED, "effect", id, "released", &word.base);
     (void)g_hash_table_remove(release->known, id);
-    release->on_the_way++;
-    return true;
 }
 
-void effect_release_turn(struct effect_release *release)
+wf_time effect_release_turn(struct effect_release *release, unsigned in_hand, wf_time now)
 {
-    if (g_queue_is_empty(&release->waiting))
-        return;
-    if (!release->is_open && wf_worker_now(release->worker) >= release->probe_at) {
-        release->probe_at = wf_worker_now(release->worker) + PROBE_EVERY;
-        (void)let_go(release);
-    }
-    while (release->is_open && release->on_the_way < ON_THE_WAY_MOST &&
-           !g_queue_is_empty(&release->waiting) && let_go(release))
-        ;
+    if (!release->waiting.length ||
+        (!release->is_open && wf_worker_now(release->worker) < release->probe_at))
+        return WF_NEVER;
+    if (now < release->next_step)
+        return release->next_step;
+    unsigned most = release->is_open ? ON_THE_WAY_MOST : 1;
+    for (; in_hand < most && release->waiting.length; in_hand++)
+        release_oldest(release);
+    release->next_step = now + STEP_MS;
+    return release->next_step;
 }
 
 bool effect_release_is_engaged(const struct effect_release *release)

@@ -14,7 +14,8 @@ struct effect_release *effect_release_create(struct wf_worker *worker);
 /* How an attempt of a mail ended; everybody's answer says whether the relay takes mail. */
 void effect_release_answered(struct effect_release *release, const char *id,
                              Endorse__V1__AttemptResult result);
-void effect_release_turn(struct effect_release *release);
+/* `in_hand` is the number of letters at the desk.  Returns the monotonic time of the next turn. */
+wf_time effect_release_turn(struct effect_release *release, unsigned in_hand, wf_time now);
 /* The relay takes mail again, and some still wait for their turn. */
 bool effect_release_is_engaged(const struct effect_release *release);
 void effect_release_destroy(struct effect_release **release);

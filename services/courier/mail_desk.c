@@ -1,6 +1,7 @@
 #include "mail_desk.h"
 
-#include "attempt_reports.h"
+#include "courier_acts.h"
+#include "effect_release.h"
 #include "mail_history.h"
 #include "mail_letter.h"
 #include "mail_relay.h"
@@ -13,6 +14,7 @@
 
 #include "endorse/v1/internal.pb-c.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -30,17 +32,12 @@ struct job {
     char domain[WF_EMAIL_MAX + 1]; /* of the recipient, while it is on the way */
     wf_time begun, said;           /* monotonic */
     struct effect effect;
-    struct job *next, **link;
-};
-
-struct job_list {
-    struct job *first, **last;
 };
 
 struct mail_desk {
     struct courier *courier;
-    struct job_list waiting, on_the_way;
-    unsigned waiting_count, on_the_way_count;
+    GQueue waiting, on_the_way; /* of jobs */
+    struct effect_release *release;
     wf_time accepted;              /* monotonic: the relay took a letter */
     wf_time refused;               /* ... and has refused us since then */
     struct wf_mail_answer refusal; /* its last word; result 0: none since then */
@@ -55,8 +52,7 @@ struct mail_desk *mail_desk_create(struct courier *courier)
     struct mail_desk *desk = calloc(1, sizeof *desk);
     WF_ASSERT(desk);
     desk->courier = courier;
-    desk->waiting.last = &desk->waiting.first;
-    desk->on_the_way.last = &desk->on_the_way.first;
+    desk->release = effect_release_create(courier->worker);
     mail_relay_say(courier->config);
     desk->returns = mail_returns_create(courier, wf_config_text(courier->config, "bounce_maildir"));
     return desk;
@@ -66,23 +62,6 @@ static wf_time monotonic(const struct mail_desk *desk)
 {
     struct wf_clock *clock = wf_worker_clock(desk->courier->worker);
     return clock->monotonic(clock);
-}
-
-static void append(struct job_list *list, struct job *job)
-{
-    job->next = NULL;
-    job->link = list->last;
-    *list->last = job;
-    list->last = &job->next;
-}
-
-static void take_out(struct job_list *list, struct job *job)
-{
-    *job->link = job->next;
-    if (job->next)
-        job->next->link = job->link;
-    else
-        list->last = job->link;
 }
 
 /* ---- reports ---- */
@@ -104,8 +83,9 @@ static void report(struct mail_desk *desk, const char *id, uint32_t attempt, att
             *at = *at == ' ' ? '_' : *at; /* the log's values hold no spaces */
         wf_log(WF_LOG_EFFECT_FAILED, "effect=%s attempt=%u detail=%s", id, attempt, word);
     }
-    attempt_reports_add(desk->courier->reports, WF_MESSAGE_MAIL_ATTEMPTED, "effect", id, attempt,
-                        &payload.base);
+    effect_release_answered(desk->release, id, result);
+    courier_report(desk->courier->worker, WF_MESSAGE_MAIL_ATTEMPTED, "effect", id, attempt,
+                   &payload.base);
 }
 
 static void say_underway(struct mail_desk *desk, const struct job *job)
@@ -113,8 +93,8 @@ static void say_underway(struct mail_desk *desk, const struct job *job)
     Endorse__V1__MailAttempted payload = ENDORSE__V1__MAIL_ATTEMPTED__INIT;
     payload.attempt = job->effect.attempt;
     payload.result = ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_UNDERWAY;
-    attempt_reports_add(desk->courier->reports, WF_MESSAGE_MAIL_ATTEMPTED, "effect", job->id,
-                        job->effect.attempt, &payload.base);
+    courier_report(desk->courier->worker, WF_MESSAGE_MAIL_ATTEMPTED, "effect", job->id,
+                   job->effect.attempt, &payload.base);
 }
 
 /* That no mail leaves is told until one has left. */
@@ -169,8 +149,7 @@ static void answered(void *context, const char *id, uint32_t attempt,
     answer.result = mail_history_judge(&desk->history, id, job->domain, given);
     note_answer(desk, job, &answer);
     report(desk, id, attempt, results[answer.result], answer.detail);
-    take_out(&desk->on_the_way, job);
-    desk->on_the_way_count--;
+    (void)g_queue_remove(&desk->on_the_way, job);
     free(job);
 }
 
@@ -267,8 +246,7 @@ static void send_batch(struct mail_desk *desk, struct job *const *jobs, size_t c
             report(desk, jobs[i]->id, jobs[i]->effect.attempt,
                    ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_FAILED, "records not readable");
         if (opened && send_one(desk, jobs[i], &cards[2 * i], &cards[2 * i + 1])) {
-            append(&desk->on_the_way, jobs[i]);
-            desk->on_the_way_count++;
+            g_queue_push_tail(&desk->on_the_way, jobs[i]);
         } else {
             free(jobs[i]);
         }
@@ -284,8 +262,7 @@ void mail_desk_add(struct mail_desk *desk, const char *id, const struct effect *
     job->desk = desk;
     job->effect = *effect;
     job->said = monotonic(desk);
-    append(&desk->waiting, job);
-    desk->waiting_count++;
+    g_queue_push_tail(&desk->waiting, job);
 }
 
 /* ---- turns ---- */
@@ -296,10 +273,11 @@ static wf_time earlier(wf_time one, wf_time other)
 }
 
 /* Gives the time of the next word. */
-static wf_time say_what_is_in_hand(struct mail_desk *desk, struct job_list *list, wf_time now)
+static wf_time say_what_is_in_hand(struct mail_desk *desk, const GQueue *list, wf_time now)
 {
     wf_time next = WF_NEVER;
-    for (struct job *job = list->first; job; job = job->next) {
+    for (const GList *at = list->head; at; at = at->next) {
+        struct job *job = at->data;
         if (now - job->said >= SAY_EVERY) {
             say_underway(desk, job);
             job->said = now;
@@ -312,11 +290,9 @@ static wf_time say_what_is_in_hand(struct mail_desk *desk, struct job_list *list
 static void begin_waiting(struct mail_desk *desk, wf_time now)
 {
     struct job *jobs[COURIER_MAILS_AT_ONCE];
-    size_t count = 0, room = COURIER_MAILS_AT_ONCE - desk->on_the_way_count;
-    while (count < room && desk->waiting.first) {
-        struct job *job = jobs[count++] = desk->waiting.first;
-        take_out(&desk->waiting, job);
-        desk->waiting_count--;
+    size_t count = 0, room = COURIER_MAILS_AT_ONCE - desk->on_the_way.length;
+    while (count < room && desk->waiting.length) {
+        struct job *job = jobs[count++] = g_queue_pop_head(&desk->waiting);
         job->begun = now;
     }
     send_batch(desk, jobs, count);
@@ -327,7 +303,7 @@ wf_time mail_desk_turn(struct mail_desk *desk, wf_time now)
     struct wf_mailer *mailer = desk->courier->mailer;
     wf_time next = wf_mailer_turn(mailer, now);
     bool begins = false;
-    while (desk->waiting.first && desk->on_the_way_count < COURIER_MAILS_AT_ONCE) {
+    while (desk->waiting.length && desk->on_the_way.length < COURIER_MAILS_AT_ONCE) {
         begin_waiting(desk, now);
         begins = true; /* what was begun wants to be driven */
     }
@@ -335,33 +311,28 @@ wf_time mail_desk_turn(struct mail_desk *desk, wf_time now)
     next = earlier(next, say_what_is_in_hand(desk, &desk->waiting, now));
     next = earlier(next, say_what_is_in_hand(desk, &desk->on_the_way, now));
     next = earlier(next, mail_returns_turn(desk->returns, now));
+    next = earlier(next, effect_release_turn(desk->release, mail_desk_in_hand(desk), now));
     return begins ? now : next;
 }
 
 unsigned mail_desk_in_hand(const struct mail_desk *desk)
 {
-    return desk->waiting_count + desk->on_the_way_count;
+    return desk->waiting.length + desk->on_the_way.length;
 }
 
 bool mail_desk_is_engaged(const struct mail_desk *desk)
 {
-    return mail_desk_in_hand(desk) && !wf_mailer_is_stuck(desk->courier->mailer);
-}
-
-static void free_all(const struct job_list *list)
-{
-    for (struct job *job = list->first, *next; job; job = next) {
-        next = job->next;
-        free(job);
-    }
+    return (mail_desk_in_hand(desk) || effect_release_is_engaged(desk->release)) &&
+           !wf_mailer_is_stuck(desk->courier->mailer);
 }
 
 void mail_desk_destroy(struct mail_desk **desk)
 {
     if (!*desk)
         return;
-    free_all(&(*desk)->waiting);
-    free_all(&(*desk)->on_the_way);
+    g_queue_clear_full(&(*desk)->waiting, free);
+    g_queue_clear_full(&(*desk)->on_the_way, free);
+    effect_release_destroy(&(*desk)->release);
     mail_returns_destroy(&(*desk)->returns);
     free(*desk);
     *desk = NULL;

@@ -86,14 +86,16 @@ struct sender {
     const char *name, *locale;
     const struct wf_contact *contact;
     bool has_registry;
+    int32_t offset_s; /* from UTC, at the date of the letter */
 };
 
-static struct sender sender_of(const struct courier *courier, const char *id)
+static struct sender sender_of(const struct courier *courier, const char *id, wf_time date)
 {
     static const struct wf_contact no_contact;
     const struct wf_association *found = wf_policy_association(courier->policies, id);
-    return found ? (struct sender){found->name, found->locale, &found->contact, true}
-                 : (struct sender){id, "", &no_contact, false};
+    return found ? (struct sender){found->name, found->locale, &found->contact, true,
+                                   wf_policy_offset(courier->policies, found, date)}
+                 : (struct sender){id, "", &no_contact, false, 0};
 }
 
 static void write_values(const struct courier *courier, const struct mail_letter *letter,
@@ -140,7 +142,8 @@ bool mail_letter_write(const struct courier *courier, const struct mail_letter *
     const struct mail_template *which = mail_template_find(courier->templates, mail->template_name);
     if (!which)
         return false;
-    struct sender sender = sender_of(courier, mail->association);
+    wf_time date = MAX(letter->effect->requested, mail->not_before);
+    struct sender sender = sender_of(courier, mail->association, date);
     struct wf_buffer texts[VALUE_COUNT] = {0}, subject = {0}, body = {0};
     char dates[EFFECT_ARGUMENTS_MOST][WF_LOCALE_DATE], reply_to[WF_EMAIL_SMTP];
     struct wf_value values[VALUE_COUNT + EFFECT_ARGUMENTS_MOST] = {
@@ -166,7 +169,8 @@ bool mail_letter_write(const struct courier *courier, const struct mail_letter *
                                             .to = letter->address,
                                             .id = letter->id,
                                             .domain = courier->mail_domain,
-                                            .date = letter->effect->requested,
+                                            .date = date,
+                                            .offset_s = sender.offset_s,
                                             .subject = wf_buffer_bytes(&subject),
                                             .body = wf_buffer_bytes(&body)},
                        message);

@@ -102,13 +102,14 @@ static void write_quoted_printable(struct wf_bytes text, struct wf_buffer *out)
     }
 }
 
-static void write_date(wf_time date, struct wf_buffer *out)
+static void write_date(wf_time date, int32_t offset_s, struct wf_buffer *out)
 {
     char text[64];
-    time_t seconds = (time_t)(date / WF_SECOND);
+    time_t seconds = (time_t)(date / WF_SECOND + offset_s);
     struct tm parts;
     gmtime_r(&seconds, &parts);
-    strftime(text, sizeof text, "Date: %a, %d %b %Y %H:%M:%S +0000\r\n", &parts);
+    parts.tm_gmtoff = offset_s;
+    strftime(text, sizeof text, "Date: %a, %d %b %Y %H:%M:%S %z\r\n", &parts);
     wf_buffer_text(out, text);
 }
 
@@ -119,7 +120,7 @@ void mail_message_write(const struct mail_parts *parts, struct wf_buffer *messag
         wf_buffer_format(message, "Reply-To: %s\r\n", parts->reply_to);
     wf_buffer_format(message, "To: %s\r\n", parts->to);
     write_subject(parts->subject, message);
-    write_date(parts->date, message);
+    write_date(parts->date, parts->offset_s, message);
     wf_buffer_format(message, "Message-ID: <%s@%s>\r\n", parts->id, parts->domain);
     wf_buffer_text(message, "Auto-Submitted: auto-generated\r\n"
                             "MIME-Version: 1.0\r\n"

@@ -16,6 +16,7 @@ struct mail_parts {
     const char *id;        /* effect id */
     const char *domain;    /* right side of the Message-ID */
     wf_time date;
+    int32_t offset_s;        /* of the time zone in which the date is written */
     struct wf_bytes subject; /* UTF-8, one line */
     struct wf_bytes body;    /* UTF-8, lines ended by LF */
 };

@@ -1,6 +1,6 @@
 #include "mail_returns.h"
 
-#include "attempt_reports.h"
+#include "courier_acts.h"
 #include "wf_mail_return.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -60,8 +60,8 @@ static void tell(const struct mail_returns *returns, const struct wf_mail_return
     payload.result = ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_RETURNED;
     payload.detail = (char *)found->detail;
     wf_worker_count(returns->courier->worker, WF_METRIC_MAILS_RETURNED);
-    attempt_reports_add(returns->courier->reports, WF_MESSAGE_MAIL_ATTEMPTED, "effect", found->id,
-                        0, &payload.base);
+    courier_report(returns->courier->worker, WF_MESSAGE_MAIL_ATTEMPTED, "effect", found->id, 0,
+                   &payload.base);
 }
 
 /* For a person: "cur" holds what was looked at. */

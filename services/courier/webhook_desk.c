@@ -1,6 +1,6 @@
 #include "webhook_desk.h"
 
-#include "attempt_reports.h"
+#include "courier_acts.h"
 #include "webhook_source.h"
 #include "wf_clock.h"
 #include "wf_log.h"
@@ -94,8 +94,8 @@ static void report(struct call *call, const struct wf_http_answer *answer)
     if (!delivered)
         wf_log(WF_LOG_EFFECT_FAILED, "endpoint=%s attempt=%u status=%d", call->portal,
                call->job.attempt, answer->status);
-    attempt_reports_add(call->desk->courier->reports, WF_MESSAGE_WEBHOOK_ATTEMPTED, "endpoint",
-                        call->portal, call->job.attempt, &payload.base);
+    courier_report(call->desk->courier->worker, WF_MESSAGE_WEBHOOK_ATTEMPTED, "endpoint",
+                   call->portal, call->job.attempt, &payload.base);
 }
 
 static void answered(void *context, const struct wf_http_answer *answer)

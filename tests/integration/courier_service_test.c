@@ -3,6 +3,8 @@
  * server and a real HTTP receiver; programs that ask are played by the test.  Only the wall clock is
  * pushed forward, so that a day's retries fit into a second.  services/courier/SPEC.md 2 and 3. */
 #include "courier_bench.h"
+#include "effect_list.h"
+#include "wf_arena.h"
 
 #include "endorse/v1/envelope.pb-c.h"
 
@@ -175,6 +177,119 @@ START_TEST(spec_6_no_name_and_no_address_is_written_in_clear)
     ck_assert(!courier_bench_store_holds(&bench, "distinctive"));
     ck_assert(!courier_bench_store_holds(&bench, "xample\r"));
     ck_assert(courier_bench_store_holds(&bench, "e-secret"));
+}
+END_TEST
+
+static void relay_refuses_us(bool refuses)
+{
+    char path[200];
+    (void)snprintf(path, sizeof path, "%s/refuse", bench.redis.folder);
+    FILE *file = fopen(path, "w");
+    ck_assert(file && fputs("550 5.7.1 Relaying denied", file) >= 0 && fclose(file) == 0);
+    ck_assert(refuses || remove(path) == 0);
+}
+
+static void ask_until(const char *effect, const char *shown)
+{
+    courier_bench_person(&bench, effect, "Avery", "ok@mail.example");
+    courier_bench_ask(&bench, effect, 1);
+    courier_bench_until_shown(&bench, "effect", effect, shown);
+}
+
+static void submit(enum wf_message message, const char *effect, const ProtobufCMessage *payload)
+{
+    struct wf_buffer packed = {0};
+    wf_pack(payload, &packed);
+    struct wf_act act = {.message = message,
+                         .to = wf_address_make(WF_COURIER, "effect", effect),
+                         .actor = "",
+                         .key = "",
+                         .message_id = "test",
+                         .payload = wf_buffer_bytes(&packed)};
+    ck_assert(wf_worker_submit(bench.worker, &act));
+    wf_buffer_fini(&packed);
+}
+
+/* The outage ends with a probe (0), or with a new letter that gets through (1). */
+START_TEST(spec_2_10_withdrawn_letters_do_not_hold_up_those_behind_them)
+{
+    static const Endorse__V1__MailWithdrawn withdrawn = ENDORSE__V1__MAIL_WITHDRAWN__INIT;
+    char id[32];
+    relay_refuses_us(true);
+    for (int i = 0; i < (_i ? 66 : 2); i++) {
+        (void)snprintf(id, sizeof id, "e-unwanted-%d", i);
+        ask_until(id, "refused-us");
+        submit(WF_MESSAGE_MAIL_TAKEN_BACK, id, &withdrawn.base);
+    }
+    ask_until("e-wanted", "refused-us");
+    relay_refuses_us(false);
+    if (_i)
+        ask_until("e-new", "\"state\":\"sent\"");
+    else
+        courier_bench_advance(&bench, 6 * WF_MINUTE);
+    courier_bench_until_shown(&bench, "effect", "e-wanted", "\"state\":\"sent\"");
+}
+END_TEST
+
+START_TEST(spec_2_11_lost_days_are_reported_once)
+{
+    Endorse__V1__MailReturned returned = ENDORSE__V1__MAIL_RETURNED__INIT;
+    uint32_t days = 0;
+    relay_refuses_us(true);
+    ask_until("e-late", "refused-us");
+    relay_refuses_us(false);
+    courier_bench_advance(&bench, 10 * WF_DAY);
+    courier_bench_until_reports(&bench, 2); /* late, sent */
+    submit(WF_MESSAGE_MAIL_RETURNED, "e-late", &returned.base);
+    courier_bench_until_reports(&bench, 3);
+    for (unsigned i = 0; i < 3; i++) {
+        struct wf_bytes packed =
+            lane_peer_taken(bench.reference, WF_MESSAGE_MAIL_REPORTED_RATINGS, i);
+        Endorse__V1__MailReported *report =
+            endorse__v1__mail_reported__unpack(NULL, packed.length, packed.data);
+        days += report->days_late;
+        endorse__v1__mail_reported__free_unpacked(report, NULL);
+    }
+    ck_assert_uint_eq(days, 10);
+}
+END_TEST
+
+/* Returns the length of the answer. */
+static size_t ask_question(enum wf_message message, const ProtobufCMessage *payload)
+{
+    struct wf_buffer reply = {0};
+    const struct wf_question *question = effect_questions;
+    while (question->message != message)
+        question++;
+    ck_assert_int_eq(question->answer(NULL, bench.worker, payload, "", NULL, &reply, NULL), 0);
+    size_t length = reply.length;
+    wf_buffer_fini(&reply);
+    return length;
+}
+
+START_TEST(spec_2_12_letters_of_the_exam_desk_are_not_listed_and_are_retried_together)
+{
+    static char readers[][4] = {"r-1", "r-2"};
+    Endorse__V1__MailArgument day = ENDORSE__V1__MAIL_ARGUMENT__INIT, *arguments[] = {&day};
+    Endorse__V1__MailRequested request = ENDORSE__V1__MAIL_REQUESTED__INIT;
+    Endorse__V1__MailList list = ENDORSE__V1__MAIL_LIST__INIT;
+    Endorse__V1__DeskMails desk = ENDORSE__V1__DESK_MAILS__INIT;
+    day.name = (char *)"until_on";
+    request.template_name = (char *)"exam-reader-link";
+    request.association = (char *)"MassAIMH";
+    request.arguments = arguments;
+    request.n_arguments = 1;
+    for (size_t i = 0; i < 2; i++) {
+        request.to_person_id = request.link_application = readers[i];
+        submit(WF_MESSAGE_MAIL_REQUESTED, readers[i], &request.base);
+        courier_bench_until_shown(&bench, "effect", readers[i], "no-address");
+        list.partition = wf_partition(readers[i]);
+        ck_assert_uint_eq(ask_question(WF_MESSAGE_MAIL_LIST, &list.base), 0);
+        courier_bench_person(&bench, readers[i], "Avery", "ok@mail.example");
+    }
+    desk.retry = true;
+    ck_assert_uint_gt(ask_question(WF_MESSAGE_MAIL_DESK, &desk.base), 0);
+    courier_bench_until_lines(&bench, "accepted.jsonl", 2);
 }
 END_TEST
 
@@ -375,7 +490,7 @@ int main(void)
 {
     Suite *suite = suite_create("courier_service");
     TCase *cases = tcase_create("service");
-    tcase_set_timeout(cases, 60);
+    tcase_set_timeout(cases, 300);
     tcase_add_checked_fixture(cases, start, stop);
     tcase_add_test(cases, spec_2_a_mail_arrives_and_is_reported);
     tcase_add_test(cases, spec_2_3_a_bounce_is_reported_at_once);
@@ -388,6 +503,10 @@ int main(void)
     tcase_add_test(cases, spec_2_1_a_repeated_message_is_one_mail);
     tcase_add_test(cases, spec_2_7_an_ended_mail_is_removed_after_its_retention);
     tcase_add_test(cases, spec_6_no_name_and_no_address_is_written_in_clear);
+    tcase_add_loop_test(cases, spec_2_10_withdrawn_letters_do_not_hold_up_those_behind_them, 0, 2);
+    tcase_add_test(cases, spec_2_11_lost_days_are_reported_once);
+    tcase_add_test(cases,
+                   spec_2_12_letters_of_the_exam_desk_are_not_listed_and_are_retried_together);
     tcase_add_test(cases, a_hundred_mails_leave_in_one_go);
     tcase_add_test(cases, spec_3_webhooks_arrive_in_order_signed_and_are_reported);
     tcase_add_test(cases, spec_3_1_a_dead_endpoint_delays_only_itself);

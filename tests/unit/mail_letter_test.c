@@ -46,37 +46,62 @@ static void put(const char *name, const char *head, const char *text, const char
     ck_assert(g_file_set_contents(path, whole, -1, NULL));
 }
 
-START_TEST(a_letter_says_what_the_policy_has)
+static void check_letter(const struct effect *effect, const char *keys, const char *text,
+                         const char *written)
 {
     static struct wf_ethics_book ethics;
-    static const struct effect effect = {.mail = {.template_name = "rating-thanks",
-                                                  .to_person = "p-1",
-                                                  .association = "X",
-                                                  .asker = {.kind = "application", .id = "a-1"}}};
     struct wf_policy_book *book = NULL;
     struct wf_error error = {0};
     struct wf_buffer message = {0};
     put("X.conf",
-        "association \"X\" {\nname = \"Example Society\"\ntime_zone = UTC\nlocale = en-US\n"
+        "association \"X\" {\nname = \"Example Society\"\ntime_zone = Australia/Perth\nlocale = "
+        "en-US\n"
         "disclaimer = x\nshows_inactive = false\nregions = US-MA\njudged_by = submission\n"
         "exam_judged_by = decision\n",
-        letters[_i].keys, "}\n");
-    put("rating-thanks.txt", "Subject: x\n\n", letters[_i].text, "\n");
+        keys, "}\n");
+    put("rating-thanks.txt", "Subject: x\n\n", text, "\n");
     ck_assert_msg(!wf_policy_open(folder, &book, &error), "%s", error.text);
     struct courier courier = {.policies = book,
                               .ethics = &ethics,
-                              .public_url = (char *)"https://e.example",
+                              .public_url = "https://e.example",
                               .mail_address = "office@endorse.example"};
     ck_assert_msg(!wf_ethics_read(WF_SOURCE_DIR "/deploy/ethics", &ethics, &error) &&
                       !mail_templates_load(&courier.templates, folder, &error),
                   "%s", error.text);
     ck_assert(mail_letter_write(
-        &courier, &(struct mail_letter){"e", &effect, "a@mail.example", "", ""}, &message));
+        &courier, &(struct mail_letter){"e", effect, "a@mail.example", "", ""}, &message));
     wf_buffer_append(&message, "", 1);
-    ck_assert_msg(strstr((char *)message.data, letters[_i].written), "%s", (char *)message.data);
+    ck_assert_msg(strstr((char *)message.data, written), "%s", (char *)message.data);
     wf_buffer_fini(&message);
     mail_templates_free(&courier.templates);
     free(book);
+}
+
+static const struct effect thanks = {.mail = {.template_name = "rating-thanks",
+                                              .to_person = "p-1",
+                                              .association = "X",
+                                              .asker = {.kind = "application", .id = "a-1"}}};
+
+START_TEST(a_letter_says_what_the_policy_has)
+{
+    check_letter(&thanks, letters[_i].keys, letters[_i].text, letters[_i].written);
+}
+END_TEST
+
+/* The courier's clock is a month behind: it has not seen `clock advance` yet (0), or the letter is held (1).
+ * Or the clocks agree (2), and it is still December in UTC. */
+START_TEST(a_letter_is_dated_the_day_of_what_it_tells)
+{
+    static const struct effect none;
+    wf_time midnight =
+        wf_time_from_utc_date(wf_date_from_civil((struct wf_civil){2027, 1, 1})) - 8 * WF_HOUR;
+    struct effect after = {0};
+    struct effect_event event = {.kind = EFFECT_ON_REQUESTED, .mail = thanks.mail};
+    *(_i == 1 ? &event.mail.not_before : &event.meta.happened) = midnight;
+    (void)effect_step(&(struct effect_policy){0}, &none, &event,
+                      _i == 2 ? midnight : midnight - 30 * WF_DAY, &after,
+                      &(struct effect_effects){0});
+    check_letter(&after, "", "x", "Date: Fri, 01 Jan 2027 00:00:00 +0800");
 }
 END_TEST
 
@@ -93,6 +118,7 @@ int main(void)
     Suite *suite = suite_create("mail_letter");
     TCase *cases = tcase_create("SPEC 2.8");
     tcase_add_loop_test(cases, a_letter_says_what_the_policy_has, 0, G_N_ELEMENTS(letters));
+    tcase_add_loop_test(cases, a_letter_is_dated_the_day_of_what_it_tells, 0, 3);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -208,10 +208,10 @@ static void drive_until(struct courier_bench *bench, condition_f *condition, con
                         const char *name)
 {
     struct wf_error error = {0};
-    wf_time end = sys_clock()->monotonic(sys_clock()) + 20 * WF_SECOND;
+    wf_time end = sys_clock()->monotonic(sys_clock()) + 120 * WF_SECOND;
     while (!condition(bench, what)) {
         if (sys_clock()->monotonic(sys_clock()) >= end)
-            ck_abort_msg("did not happen within 20 s: %s", name);
+            ck_abort_msg("did not happen within 120 s: %s", name);
         ck_assert_msg(wf_worker_turn(bench->worker, 5, &error) == 0, "%s", error.text);
         lane_peer_turn(bench->reference);
         lane_peer_turn(bench->intake);

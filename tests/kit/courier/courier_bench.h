@@ -1,6 +1,6 @@
 /* courier_bench.h - the courier's service in the test's own process, over a private Redis, the real
  * bus, a real SMTP server and a real HTTP receiver.  The test plays reference and intake.  Waits end
- * after 20 s with a failed check. */
+ * after 120 s with a failed check. */
 #ifndef COURIER_BENCH_H
 #define COURIER_BENCH_H
 

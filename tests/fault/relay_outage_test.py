@@ -2,7 +2,6 @@
 """A relay that refuses us for ten days of the sandbox's clock and is mended: nobody is told "bounced", every letter leaves,
 and people get the lost days back.  Then letters that failed for good are listed and sent again."""
 import datetime
-import os
 
 from portals import cloud_event
 from relay import Relay
@@ -10,20 +9,6 @@ from system import System, dump, wait_until
 
 PORTAL, DAYS = "outage", 10
 REFUSAL = "550 5.7.1 Relaying denied. Authentication required."
-
-
-class Outage:
-    """What the relay answers everybody for as long as it lasts."""
-
-    def __init__(self, relay):
-        self.path = os.path.join(relay.folder, "refuse")
-
-    def begin(self):
-        with open(self.path, "w", encoding="utf-8") as file:
-            file.write(REFUSAL)
-
-    def end(self):
-        os.remove(self.path)
 
 
 def say(system, name, kind, subject, **data):
@@ -64,8 +49,8 @@ def told(system, name):
             if o["subject"] == f"application/{name}"]
 
 
-def nothing_is_given_up_for_a_refusal_of_us(system, relay, outage):
-    outage.begin()
+def nothing_is_given_up_for_a_refusal_of_us(system, relay):
+    relay.refuse_all(REFUSAL)
     apply(system, "late", "ok.late.applicant@mail.example", "ok.late.rater@mail.example")
     waiting = wait_until("letters that wait", lambda: [m for m in mails(system) if m["state"] == "refused-us"]
                          if len(mails(system)) >= 3 else None)
@@ -80,8 +65,8 @@ def nothing_is_given_up_for_a_refusal_of_us(system, relay, outage):
     return first
 
 
-def all_leave_when_it_is_mended(system, relay, outage, first):
-    outage.end()
+def all_leave_when_it_is_mended(system, relay, first):
+    relay.mend()
     count = system.doors.ctl("mails", "retry", "--all")
     assert count["sentAgain"] >= 3 and count["sentAgain"] == count["left"], dump(count)
     assert not mails(system), dump(mails(system))
@@ -96,8 +81,8 @@ def all_leave_when_it_is_mended(system, relay, outage, first):
     print(f"a relay refused us for {DAYS} days: all letters left, {given} days were given back")
 
 
-def the_others_leave_by_themselves(system, relay, outage):
-    outage.begin()
+def the_others_leave_by_themselves(system, relay):
+    relay.refuse_all(REFUSAL)
     apply(system, "alone", "ok.alone.applicant@mail.example", "ok.alone.rater@mail.example")
     apply(system, "ended", "ok.ended.applicant@mail.example", "ok.ended.rater@mail.example")
     wait_until("letters that wait", lambda: len([m for m in mails(system) if m["state"] == "refused-us"]) == 6)
@@ -106,7 +91,7 @@ def the_others_leave_by_themselves(system, relay, outage):
         m for m in mails(system) if m["asker"] == "reference/ratings/ended"])
     assert system.kill("courier.0")
     wait_until("another courier", lambda: system.pid("courier.0") > 0 and system.row("courier.0")["state"] == "running")
-    outage.end()
+    relay.mend()
     assert system.doors.run("clock", "advance", "10m") == 0
     wait_until("all letters", lambda: not mails(system))
     assert relay.accepted("ok.alone.rater@mail.example") and relay.accepted("ok.alone.applicant@mail.example")
@@ -148,13 +133,12 @@ def the_exam_desk_is_counted_by_week(system):
 
 def main():
     relay = Relay()
-    outage = Outage(relay)
     try:
         with System(settings=relay.settings()) as system:
             system.add_portal(PORTAL, "MassAIMH")
-            first = nothing_is_given_up_for_a_refusal_of_us(system, relay, outage)
-            all_leave_when_it_is_mended(system, relay, outage, first)
-            the_others_leave_by_themselves(system, relay, outage)
+            first = nothing_is_given_up_for_a_refusal_of_us(system, relay)
+            all_leave_when_it_is_mended(system, relay, first)
+            the_others_leave_by_themselves(system, relay)
             what_failed_is_sent_again(system, relay)
             the_exam_desk_is_counted_by_week(system)
     finally:

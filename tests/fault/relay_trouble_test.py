@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """Every program with a relay that is set up as Debian's Postfix is, and that has bad days: it refuses us, hangs, is mended.
-Nobody is told that his address is wrong, status says what is so, and every letter arrives.  Addresses as people have them,
+No one is told that their address is wrong, status says what is so, and every letter arrives.  Addresses as people have them,
 and letters that come back by mail.  services/courier/SPEC.md 2.2, 5."""
 import json
 import os
@@ -45,19 +45,22 @@ class Case:
 
 
 def status(system):
-    done = subprocess.run([os.path.join(BUILD, "bin", "endorsectl"), "--state", system.state, "status"],
+    """The exit code, and each condition as text, by its id."""
+    done = subprocess.run([system.doors.endorsectl, "--state", system.state, "--json", "status"],
                           capture_output=True, text=True, check=False)
-    return done.returncode, done.stdout
+    return done.returncode, {row["id"]: json.dumps(row) for row in json.loads(done.stdout)["conditions"]}
 
 
-def is_named(system, sentence, code):
-    """Whether status says so, and ends with 1."""
-    return wait_until(sentence, lambda: (lambda ended, said: ended == 1 and sentence in said and code in said)(*status(system)),
-                      seconds=NAMED, pause=0.5)
+def is_named(system, condition, detail="", code=1):
+    def named():
+        ended, found = status(system)
+        return ended == code and condition in found and detail in found[condition]
+    wait_until(condition, named, seconds=NAMED, pause=0.5)
 
 
 def is_over(system):
-    wait_until("no trouble with mail", lambda: "No mail leaves" not in status(system)[1], seconds=NAMED, pause=0.5)
+    wait_until("no trouble with mail", lambda: not {"mail-refused", "mail-unreachable"} & status(system)[1].keys(),
+               seconds=NAMED, pause=0.5)
 
 
 def arrives(system, relay, *addresses):
@@ -76,13 +79,15 @@ def refuses_us(system, relay):
         relay.refuse_all(answer)
         people = f"ann.{name}@office.example", f"rae.{name}@school.example"
         case = Case(system, name).open(*people)
-        is_named(system, "the relay refuses us", code)
+        is_named(system, "mail-refused", code)
         assert not case.is_bounced(), case.told()
         relay.mend()
         arrives(system, relay, *people)
         is_over(system)
         assert not case.is_bounced(), case.told()
     assert all(mail["tls"] for mail in relay.lines("accepted.jsonl")), "TLS is offered, so it is used"
+    way = next(line for line in system.log("courier.0").splitlines() if "MAIL-WAY" in line)
+    assert "when-offered" in way and "any" in way, way
     print("refuses_us: ok", flush=True)
 
 
@@ -90,7 +95,7 @@ def hangs(system, relay):
     relay.hang()
     people = "ann.hung@office.example", "rae.hung@school.example"
     Case(system, "hung").open(*people)
-    is_named(system, "the mail relay does not answer", "")
+    is_named(system, "mail-unreachable")
     assert system.doors.run("clock", "advance", "1h") == 0, "a sandbox's clock waits for no relay that hangs"
     relay.go_on()
     arrives(system, relay, *people)
@@ -127,8 +132,7 @@ def comes_back(system, relay, maildir):
     wait_until("the rater's letter came back", lambda: "RATING_BOUNCED" in json.dumps(case.told()))
     wait_until("what was read is gone", lambda: not os.listdir(os.path.join(maildir, "new")))
     assert os.listdir(os.path.join(maildir, "cur")) == ["2.words:2,"]
-    code, said = status(system)
-    assert code == 0 and "names none of our letters" in said, (code, said)
+    is_named(system, "bounces-unread", code=0)
 
     command = [os.path.join(BUILD, "bin", "endorsectl"), "--state", system.state, "mails", "bounce"]
     for text, code, words in ((report(letter, "5.2.1"), 0, f"Letter {letter} came back: 550 5.2.1."), ("Subject: x\n\n", 1, "no report")):
@@ -136,6 +140,30 @@ def comes_back(system, relay, maildir):
         assert done.returncode == code and words in done.stdout + done.stderr, done
     wait_until("the applicant's letter came back", lambda: "MAIL_BOUNCED" in json.dumps(case.told()))
     print("comes_back: ok", flush=True)
+
+
+def slow_after_the_final_dot(system, relay):
+    """While the relay sits on one letter, other letters leave and each webhook comes once."""
+    script = os.path.join(ROOT, "tests", "kit", "webhook_server.py")
+    with subprocess.Popen(["/usr/bin/python3", script, relay.folder], stdout=subprocess.PIPE) as receiver:
+        try:
+            url = f"http://127.0.0.1:{int(receiver.stdout.readline())}/ok"
+            Case(system, "stuck").open("ann.stuck@office.example", "silent@school.example")
+            wait_until("the final dot", lambda: relay.accepted("silent@school.example"))
+            system.doors.ctl("portals", "set", PORTAL, "--webhook", url)
+            case = Case(system, "behind").open("ann.behind@office.example", "rae.behind@school.example")
+            wait_until("the letter behind it", lambda: relay.accepted("rae.behind@school.example"))
+            wanted = wait_until("outcomes", lambda: {int(outcome["sequence"]) for outcome in case.told()})
+
+            def pushed():
+                return [json.loads(row["body"])["sequence"] for row in relay.lines("received.jsonl")]
+            wait_until("their webhooks", lambda: wanted <= set(pushed()))
+            numbers = pushed()
+            assert len(numbers) == len(set(numbers)), numbers
+        finally:
+            receiver.kill()
+    relay.process.kill()  # or the drain would wait for its answer
+    print("slow_after_the_final_dot: ok", flush=True)
 
 
 def make_maildir(folder):
@@ -158,6 +186,7 @@ def main():
             hangs(system, relay)
             addresses(system, relay)
             comes_back(system, relay, maildir)
+            slow_after_the_final_dot(system, relay)
     finally:
         relay.go_on()
         relay.close()
