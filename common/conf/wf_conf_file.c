@@ -9,7 +9,7 @@
 
 enum { REASON_MAX = 160 };
 
-/* libconfuse calls back without a context of ours; a thread reads one file at a time. */
+/* libconfuse's callbacks have no context argument; a thread reads one file at a time. */
 struct reading {
     void *context;
     struct wf_error error;
@@ -46,7 +46,7 @@ int wf_conf_wrong(const cfg_t *section, struct wf_error *error, const char *form
     return wf_fail(error, WF_CONFIG, "%s:%d: %s", section->filename, section->line, reason);
 }
 
-/* The options and the key of the end; libconfuse copies what it is given. */
+/* Adds the end key to the options, which libconfuse copies. */
 static cfg_t *open_file(const struct wf_conf_kind *kind, const char *name)
 {
     size_t count = 0;
@@ -84,7 +84,7 @@ static int parse(cfg_t *file, const struct wf_buffer *text, void *context, struc
     return wf_fail(error, now.error.code, "%s", now.error.text);
 }
 
-/* What no text shows, an escape such as "\xe9" or "\x01" can still make. */
+/* An escape such as "\xe9" or "\x01" can put bad bytes into a value of a clean file. */
 static bool is_readable(const char *value)
 {
     for (const char *at = value; *at; at++)

@@ -1,9 +1,9 @@
 /* wf_conf_file.h - a configuration file, read with libconfuse: settings, policies, forms, rule packs.
  *
- * Opening, the line of an error, unknown keys and a brace that is not closed are the same for all of
- * them and live here.  What a key may hold is judged by the reader of each kind of file, in
- * libconfuse's callbacks while the line is known; they refuse with cfg_error(section, "reason") and
- * -1.  Every error reads "<name>:<line>: <reason>". */
+ * This handles what all of them share: opening, line numbers, unknown keys, and unclosed braces.  Each
+ * kind of file checks its own values in libconfuse's callbacks, where the line is known.  A callback
+ * refuses a value by calling cfg_error(section, "reason") and returning -1.
+ * Every error reads "<name>:<line>: <reason>". */
 #ifndef WF_CONF_FILE_H
 #define WF_CONF_FILE_H
 
@@ -25,10 +25,10 @@ struct wf_conf_kind {
  * (WF_CONFIG) it is NULL.  `context` is what the callbacks get from wf_conf_context(). */
 int wf_conf_file_read(const char *path, const char *name, const struct wf_conf_kind *kind,
                       void *context, cfg_t **file, struct wf_error *error) WF_MUST_CHECK;
-/* Within a callback: the context of the reading under way, which libconfuse cannot hand on. */
+/* For callbacks: the context that was passed to wf_conf_file_read. */
 void *wf_conf_context(void);
-/* For what shows only after the parsing: "<name>:<line>: ..." with the last line of a section, or
- * "<name>: ..." where it is about the file as a whole.  Returns -1. */
+/* Reports a mistake found after parsing: "<name>:<line>: ..." with the section's last line, or "<name>: ..."
+ * for the whole file.  Returns -1. */
 int wf_conf_wrong(const cfg_t *section, struct wf_error *error, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Past a quoted string; a backslash takes the next byte along. */
+/* Skips a quoted string; a backslash escapes the next byte. */
 static char *past_quotes(char *at)
 {
     char quote = *at++;
@@ -49,7 +49,7 @@ void wf_conf_text_blank(char *text)
     }
 }
 
-/* A NUL is no UTF-8 either: a text saved as UTF-16 is full of them. */
+/* NUL is refused too, which catches files saved as UTF-16. */
 static int check_utf8(const char *name, const char *text, size_t length, struct wf_error *error)
 {
     const char *wrong = NULL;
@@ -61,7 +61,7 @@ static int check_utf8(const char *name, const char *text, size_t length, struct 
     return wf_fail(error, WF_CONFIG, "%s:%d: not UTF-8; save it as UTF-8", name, line);
 }
 
-/* Takes the byte order mark away, and the CR of each CR LF; the new length. */
+/* Removes the byte order mark and the CR of each CR LF; returns the new length. */
 static size_t plain(char *text, size_t length)
 {
     static const char mark[] = "\xef\xbb\xbf";

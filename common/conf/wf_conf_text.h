@@ -1,7 +1,6 @@
 /* wf_conf_text.h - files that people write, as text: settings, rules, forms, codes of ethics, mail.
  *
- * Editors save them in many ways.  Only UTF-8 is taken, with or without a byte order mark and with line
- * ends of either kind, so that no text that passed a check is unreadable where it is shown.
+ * They must be UTF-8, with or without a byte order mark and with either kind of line end.
  *
  * libconfuse 3.3 counts the lines of a comment more than once, so that its errors name the wrong
  * line.  Comments are therefore blanked here, byte by byte, before the text reaches it; line ends

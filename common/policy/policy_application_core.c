@@ -1,4 +1,4 @@
-/* What the rules say of an application beyond its evidence: whose people may apply, when reviews begin.  Pure. */
+/* Rules of an application beyond its evidence: who may apply, and when reviews begin.  Pure. */
 #include "wf_policy.h"
 
 #include <string.h>
@@ -49,7 +49,7 @@ static wf_date day_of(int32_t year, uint8_t month, uint8_t day)
     return wf_date_from_civil((struct wf_civil){.year = year, .month = month, .day = day});
 }
 
-/* 1 January 1970 was a Thursday. */
+/* January 1, 1970 was a Thursday. */
 static wf_date first_friday(int32_t year, uint8_t month)
 {
     wf_date first = day_of(year, month, 1);

@@ -186,8 +186,8 @@ wf_date wf_policy_listed_until(const struct wf_edition *edition, wf_date due)
     return edition->grace_listed ? wf_policy_grace_end(edition, due) : due;
 }
 
-/* Whether an edition that was in force through `last` can have led to a due day: on some day of it the
- * cycle that ends then had begun, or was the one that a new endorsement skips. */
+/* Whether an edition in force through `last` could have produced this due date: its cycle, or the one that a
+ * new endorsement skips, had begun by then. */
 static bool can_give(const struct wf_edition *edition, wf_date last, wf_date due)
 {
     if (edition->from > due || cycle_end(edition, due) != due)
@@ -227,7 +227,7 @@ wf_date wf_policy_membership_end(const struct wf_edition *edition, wf_date bough
     return next ? first_on_or_after(last, end + 1) : end;
 }
 
-/* Of the years of a fixed cycle, those that somebody was endorsed for in full. */
+/* How many full years of a fixed cycle the person was endorsed. */
 static int32_t full_years(const struct wf_edition *edition, wf_date endorsed, wf_date due)
 {
     int32_t years = wf_date_months_between(endorsed, due + 1) / MONTHS;

@@ -1,5 +1,4 @@
-/* The figures of the files, one by one: the same order of precedence as policy_layers.c has it, which a test
- * compares. */
+/* The figures of the files, each with its origin.  A test checks that they match the book that decides. */
 #include "policy_layers.h"
 #include "policy_plain.h"
 
@@ -80,7 +79,7 @@ int wf_policy_figures(const struct wf_policy_files *files, const char *associati
 
 /* ---- what has no source ---- */
 
-/* What somebody or something is called needs no source. */
+/* Names need no source. */
 static bool is_a_name(const char *key)
 {
     return strcmp(key, "name") == 0 || strcmp(key, "label") == 0;

@@ -60,7 +60,7 @@ static void check_only(const struct place *place, cfg_t *section)
     }
 }
 
-/* Of all categories where the section is that of every one. */
+/* In the section "every", a value is idle only if it is idle for all categories. */
 static bool is_idle(size_t row, const struct wf_edition *edition, int category)
 {
     bool all = true;

@@ -42,7 +42,7 @@ static const char *unit_of(const struct wf_policy_key *key)
                                           {"_months", " months"},
                                           {"_months_min", " months"},
                                           {"_months_max", " months"},
-                                          {"_percent", " %"}};
+                                          {"_percent", "%"}};
     if (key->kind == WF_KEY_HOURS)
         return " hours";
     for (size_t i = 0; i < sizeof ends / sizeof ends[0]; i++) {
@@ -95,8 +95,11 @@ void wf_policy_plain_value(const struct wf_policy_key *key, cfg_opt_t *option, c
     bool is_none = strcmp(value->str, "none") == 0;
     if (key->kind == WF_KEY_MONEY && currency[0] != '\0')
         g_string_prepend(g_string_prepend_c(value, ' '), currency);
+    bool is_one = strcmp(value->str, "1") == 0;
     if (!is_none)
         g_string_append(value, unit_of(key));
+    if (is_one && g_str_has_suffix(value->str, "s"))
+        g_string_truncate(value, value->len - 1);
     (void)g_strlcpy(text, value->str, size);
     (void)g_string_free(value, TRUE);
 }

@@ -8,7 +8,8 @@
 static const char introduction[] =
     "# The policy of one association. It needs only what differs from network.conf.\n"
     "#\n"
-    "# 1. Correct the name, time zone, and regions, and fill in the contacts you have.\n"
+    "# 1. Correct the name, time zone, and regions (such as \"US-MA US-RI\").\n"
+    "#    Fill in the contacts and portal pages you have; letters leave out the empty ones.\n"
     "# 2. For each rule that differs, remove the \"# \" before its key and change the value.\n"
     "#    End the line with its source, as in \"# [Handbook 2026]\", or with \"# assumed\".\n"
     "# 3. Run `endorsectl policy check`, then `endorsectl policy reload`.\n\n";

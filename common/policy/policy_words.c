@@ -101,13 +101,6 @@ static int word_find(const char *words, const char *text, size_t length)
     }
 }
 
-const char *wf_policy_category_name(int category)
-{
-    static const char *const names[WF_CATEGORIES] = {"",    "FA",    "FS",    "FRS",   "ERS",
-                                                     "MHS", "MHM_C", "MHM_P", "MHM_RF"};
-    return category > 0 && category < WF_CATEGORIES ? names[category] : "";
-}
-
 int wf_policy_category_find(const char *name)
 {
     int number = word_find(WF_WORDS_CATEGORY, name, strlen(name));

@@ -47,8 +47,8 @@ bool wf_policy_key_is_optional(const struct wf_policy_key *key);
 /* NULL if there is none of the name. */
 const struct wf_policy_key *wf_policy_key_find(const struct wf_policy_keys *keys, const char *name);
 
-/* Puts one value into its field of `target`; for lists the item with this number, so item 0 begins
- * the list anew.  WF_INVALID says what is allowed; the target is then half written. */
+/* Puts one value into its field of `target`.  For a list, `item` is its position, and 0 starts the list over.
+ * WF_INVALID says what is allowed; the field may then be half written. */
 int wf_policy_key_put(const struct wf_policy_key *key, void *target, size_t item, const char *text,
                       struct wf_error *error) WF_MUST_CHECK;
 

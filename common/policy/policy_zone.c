@@ -5,7 +5,7 @@
 
 enum { FIRST_YEAR = 2000, LAST_YEAR = 2060 };
 
-/* Two changes of a zone lie further apart: the closest are the weeks of Ramadan in Morocco. */
+/* No zone changes its offset twice in a week; Morocco's Ramadan changes come closest. */
 #define STEP (7 * WF_DAY)
 
 static int32_t offset_at(GTimeZone *zone, wf_time time)
@@ -14,7 +14,7 @@ static int32_t offset_at(GTimeZone *zone, wf_time time)
     return g_time_zone_get_offset(zone, interval);
 }
 
-/* The instant between two, to the second, from which the offset is that of the later one. */
+/* Finds the second at which the offset changes. */
 static wf_time change_between(GTimeZone *zone, wf_time before, wf_time after)
 {
     int32_t old = offset_at(zone, before);

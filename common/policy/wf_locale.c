@@ -22,7 +22,7 @@ const char *wf_locale_date(const char *locale, wf_date date, char text[static WF
     return text;
 }
 
-/* A sign that readers there know; any other currency is named. */
+/* The currency sign that local readers know; any other currency is named. */
 static const char *sign_of(const char *locale, const char *currency)
 {
     if (strcmp(currency, "USD") == 0)

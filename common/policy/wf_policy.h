@@ -38,12 +38,12 @@ struct wf_category_policy {
     bool exam;                       /* approval leads to exam-eligible */
     uint16_t holds_one_of;           /* bits by Category; an add-on needs one of these held */
     bool emerging;                   /* may be held while part is still missing */
-    int32_t emerging_months;         /* so long at most; 0: no end */
+    int32_t emerging_months;         /* the longest time; 0: no limit */
     uint16_t emerging_without;       /* WF_EMERGING_...: what may still be missing then */
-    int32_t training_hundredths;     /* least hours, in hundredths */
+    int32_t training_hundredths;     /* minimum hours, in hundredths */
     int32_t training_dei_hundredths; /* of which about diversity */
     int32_t training_rsc_hundredths; /* of which about giving RSC */
-    int32_t rsc_hundredths;          /* least RSC received; 0: none */
+    int32_t rsc_hundredths;          /* minimum RSC received; 0: none */
     int32_t rsc_about_given_hundredths;
     int32_t rsc_months_min, rsc_months_max;
     int32_t rsc_providers_max;        /* 0: no limit */
@@ -51,12 +51,12 @@ struct wf_category_policy {
     bool rsc_after_degree;            /* only hours after the degree count */
     int32_t work_months;
     bool work_after_degree;          /* only work after the degree counts */
-    int32_t internship_months;       /* an internship counts so long at most; 0: not at all */
+    int32_t internship_months;       /* the most that an internship counts; 0: not at all */
     uint16_t internship_supervisors; /* bits by Category: what its supervisor is endorsed as */
     bool volunteer_work;             /* supervised volunteer work counts */
-    int32_t families;                /* least number served */
-    int32_t rsc_given_months;        /* least time of giving RSC */
-    int32_t leadership_months;       /* least time in leadership */
+    int32_t families;                /* minimum number served */
+    int32_t rsc_given_months;        /* minimum time providing RSC */
+    int32_t leadership_months;       /* minimum time in leadership */
     uint16_t education_levels;       /* bits by EducationLevel; 0: no degree needed */
     bool education_or_work;
     int32_t ratings;         /* countable ones needed */
@@ -65,19 +65,19 @@ struct wf_category_policy {
     int32_t role_slots;      /* each of these slots needs a rater of its own with one of its roles
                               */
     uint16_t role_slot[WF_ROLE_SLOTS_MAX]; /* bits by RaterRole */
-    int32_t endorsed_raters;               /* least number endorsed or vetted */
+    int32_t endorsed_raters;               /* minimum number endorsed or vetted */
     uint16_t endorsed_rater_categories;    /* bits by Category: as what; 0: any */
     int64_t registration_fee_minor;        /* 0: none */
     int64_t processing_fee_minor;
     /* per renewal cycle (a year, or the cycle of the fixed model) */
     int32_t renewal_training_hundredths;
     int32_t renewal_dei_hundredths;          /* of which about diversity */
-    int32_t renewal_rsc_training_hundredths; /* of which about giving RSC, for who gives it */
+    int32_t renewal_rsc_training_hundredths; /* of which about providing RSC; providers only */
     int32_t renewal_rsc_hundredths;          /* RSC received */
     int32_t renewal_rsc_months_min;          /* these hours span at least so many months */
-    int32_t renewal_senior_years;            /* endorsed so long: the next two hold; 0: never */
-    int32_t renewal_senior_rsc_hundredths;   /* instead of renewal_rsc_hundredths */
-    bool renewal_senior_peer;                /* peer consultation counts then */
+    int32_t renewal_senior_years;          /* after this many years the next two apply; 0: never */
+    int32_t renewal_senior_rsc_hundredths; /* instead of renewal_rsc_hundredths */
+    bool renewal_senior_peer;              /* peer consultation counts then */
     int64_t renewal_fee_minor;
 };
 
@@ -94,8 +94,8 @@ enum wf_membership_year { WF_YEAR_CALENDAR, WF_YEAR_JULY_JUNE, WF_YEAR_ROLLING }
 /* Which date chooses the rule of who may give RSC: of the hours, or of the applicant's start. */
 enum wf_rsc_basis { WF_RSC_BY_HOURS, WF_RSC_BY_START };
 enum wf_disclosure { WF_DISCLOSE_NOTHING, WF_DISCLOSE_REASONS, WF_DISCLOSE_FORM };
-/* What frees the first renewal: the cycle in which the application was submitted, that in which
- * the endorsement was earned, or twelve full months that must first pass. */
+/* What makes the first renewal easier: it falls in the cycle of the submission, or of the endorsement; or
+ * twelve full months must pass first. */
 enum wf_first_renewal { WF_FIRST_BY_SUBMISSION, WF_FIRST_BY_ENDORSEMENT, WF_FIRST_FULL_YEAR };
 enum wf_reconciliation { WF_SPLIT_THIRD_REVIEWER, WF_SPLIT_AVERAGE, WF_SPLIT_CONSENSUS };
 /* Which date chooses the edition that judges an application. */
@@ -150,16 +150,15 @@ struct wf_edition {
     wf_date rsc_vetted_until;    /* a vetted one counts until then; WF_NO_DATE: no end */
     enum wf_rsc_basis rsc_basis; /* which date those two are compared with */
     bool rsc_peer_counts;
-    bool endorsement_claims_count; /* what a portal says of somebody's endorsement counts where that
-                                      person's own history is unknown */
+    bool
+        endorsement_claims_count; /* trust a portal's claim where we have no record of the person */
     /* ratings */
     int32_t rating_not_enough_max;                  /* more than this many cannot count */
     int32_t rating_valid_days;                      /* 0: no end */
-    int32_t rating_link_days;                       /* link and request live so long */
+    int32_t rating_link_days;                       /* lifetime of the link and the request */
     int32_t rating_reminders;                       /* used entries of the next */
     int32_t rating_reminder_days[WF_REMINDERS_MAX]; /* days after the request */
-    int32_t rating_low_points;  /* so far below the mean of the others in a domain: marked for the
-                                  reviewers; 0: never */
+    int32_t rating_low_points;  /* flag a rating this far below the others in a domain; 0: never */
     wf_date rater_vetted_until; /* WF_NO_DATE: no end */
     enum wf_disclosure waiver_disclosure; /* told to an applicant who did not waive, if deferred */
     /* application review */
@@ -196,19 +195,19 @@ struct wf_edition {
     wf_date no_sanction_from;    /* attested from then on; WF_NO_DATE: never */
     int32_t reviewer_credit_hundredths; /* of the training hours, for reviewing */
     int32_t audit_percent;
-    int32_t audit_answer_days; /* so long an audit waits for its answer */
-    bool audit_lapses;         /* one that is not satisfied ends the endorsement */
+    int32_t audit_answer_days; /* time to answer an audit */
+    bool audit_lapses;         /* a failed audit ends the endorsement */
     int32_t renewal_reminders;
     int32_t renewal_reminder_days[WF_REMINDERS_MAX]; /* days before due, most first */
-    /* ways back */
+    /* reinstatement and leave */
     int32_t reinstate_ratings;
     bool reinstate_processing_fee;
     int64_t reinstate_fee_minor;
     int32_t reinstate_training_hundredths; /* within the last twelve months */
-    bool reinstate_provider;               /* somebody gives RSC: an entry names who */
+    bool reinstate_provider;               /* an entry must name their RSC provider */
     bool reinstate_review, reinstate_exam, reinstate_audit;
     int32_t leave_months_max; /* voluntary inactivity; 0: not offered */
-    bool leave_return_hours;  /* the return from it owes a renewal's training */
+    bool leave_return_hours;  /* returning takes a renewal's training hours */
     bool emeritus;
     struct wf_category_policy categories[WF_CATEGORIES];
 };
@@ -260,8 +259,7 @@ const struct wf_association *wf_policy_association(const struct wf_policy_book *
 /* The edition in force on a date; the earliest one before its own date; never NULL for an
  * association. */
 const struct wf_edition *wf_policy_edition(const struct wf_association *association, wf_date on);
-/* The one that a decision recorded by its name, also where the files have no edition of that day any
- * more. */
+/* The edition that a decision recorded.  If the files no longer have it, the one in force on that date. */
 const struct wf_edition *wf_policy_edition_named(const struct wf_association *association,
                                                  const char *name);
 /* 00:00 local time of a date there, in UTC: the first instant of that date, also where the clocks
@@ -288,11 +286,10 @@ wf_date wf_policy_window_opens(const struct wf_edition *edition, wf_date due);
 wf_date wf_policy_grace_end(const struct wf_edition *edition, wf_date due);
 /* The last day on which the name stands on the registry without a renewal. */
 wf_date wf_policy_listed_until(const struct wf_edition *edition, wf_date due);
-/* What holds for a due day that was stored: itself where some edition could have given it, else the
- * first day at or after it that the rules in force then give.  So a corrected file moves the deadlines
- * that its mistake made. */
+/* Checks a stored due date against today's files.  It stays if some edition could have produced it; otherwise
+ * it moves to the next valid due date.  So correcting a file also corrects the deadlines it caused. */
 wf_date wf_policy_due_now(const struct wf_association *association, wf_date due);
-/* Until when a membership bought on a day lasts. */
+/* The last day of a membership bought on that date. */
 wf_date wf_policy_membership_end(const struct wf_edition *edition, wf_date bought);
 /* Hours, in hundredths, that one category owes for the renewal due on `due`. */
 struct wf_renewal_hours {
@@ -306,12 +303,12 @@ struct wf_renewal_hours wf_policy_renewal_hours(const struct wf_edition *edition
  * the hours. */
 struct wf_rsc_rule {
     const struct wf_edition *edition; /* of that day: its rsc_provider_categories hold */
-    bool anybody;                     /* also who is neither endorsed nor vetted */
-    bool vetted;                      /* who is not endorsed, but confirmed by the association */
+    bool anybody;                     /* even a provider who is neither endorsed nor vetted */
+    bool vetted; /* a provider approved by the association, though not endorsed */
 };
 struct wf_rsc_rule wf_policy_rsc_rule(const struct wf_association *association, wf_date started,
                                       wf_date given);
-/* The same for a provider who was `endorsed`, as one that may provide, or `vetted` on that day. */
+/* Applies that rule to a provider who held a qualifying endorsement, or was vetted, on that day. */
 bool wf_policy_rsc_provider_counts(const struct wf_association *association, wf_date started,
                                    wf_date given, bool endorsed, bool vetted);
 
@@ -320,7 +317,7 @@ bool wf_policy_rsc_provider_counts(const struct wf_association *association, wf_
 /* Whether people of a region ("US-MA") are the association's own. */
 bool wf_policy_is_resident(const struct wf_policy_book *book,
                            const struct wf_association *association, const char *region);
-/* Which association is there for people of a region: their own, else the one for everywhere else; NULL: none. */
+/* The association of a region, or else the one for "elsewhere"; NULL if there is neither. */
 const struct wf_association *wf_policy_association_of_region(const struct wf_policy_book *book,
                                                              const char *region);
 /* The first day, at or after `on`, on which a review window opens. */
@@ -328,12 +325,12 @@ wf_date wf_policy_review_opens(const struct wf_edition *edition, wf_date on);
 
 /* ---- Reading (wf_policy_file.c). ---- */
 
-/* Reads network.conf and every other *.conf of a folder.  On error the book is unchanged and the
- * error names file, line, reason. */
+/* Reads network.conf and every other *.conf of a folder, and logs the newer keys it skips (policy_keys.def).
+ * On an error the book is unchanged, and the text names the first mistake with its file and line. */
 int wf_policy_read(const char *folder, struct wf_policy_book *book,
                    struct wf_error *error) WF_MUST_CHECK;
 
-/* The same into a book of its own, to be freed. */
+/* The same into a new book, which the caller frees. */
 int wf_policy_open(const char *folder, struct wf_policy_book **book,
                    struct wf_error *error) WF_MUST_CHECK;
 

@@ -46,8 +46,8 @@ int wf_policy_check(const char *folder, const char *only, wf_policy_checked_f *e
 void wf_policy_unsourced(const struct wf_policy_files *files, wf_policy_figure_f *each,
                          void *context);
 
-/* Every value of the files that changes nothing: the service knows only another one so far, or another key
- * makes it ineffective.  Such files load all the same. */
+/* Every value that has no effect: the service does not support it, or another key overrides it.  Such files
+ * still load. */
 typedef void wf_policy_idle_f(void *context, const char *file, int line, const char *key,
                               const char *why);
 void wf_policy_idle(const struct wf_policy_files *files, wf_policy_idle_f *each, void *context);
@@ -55,8 +55,5 @@ void wf_policy_idle(const struct wf_policy_files *files, wf_policy_idle_f *each,
 /* Appends a commented policy file for a new association, with the network's values on that date. */
 int wf_policy_template(const struct wf_policy_files *files, const char *id, wf_date on,
                        struct wf_buffer *out, struct wf_error *error) WF_MUST_CHECK;
-
-/* "FS" for 2; "" for 0. */
-const char *wf_policy_category_name(int category);
 
 #endif

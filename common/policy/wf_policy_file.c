@@ -26,7 +26,7 @@ static void digest_make(const struct wf_policy_files *files, const struct wf_pol
     g_checksum_free(sum);
 }
 
-/* Of the folder: over the digests of its associations. */
+/* The folder's digest covers the digests of its associations. */
 static void book_digest(struct wf_policy_book *book)
 {
     GChecksum *sum = g_checksum_new(G_CHECKSUM_SHA256);

@@ -1,4 +1,4 @@
-/* courier.h - the service: settings, texts, keys, and the two desks that carry out jobs. */
+/* courier.h - the service: settings, templates, keys, and the two desks that send letters and webhooks. */
 #ifndef COURIER_H
 #define COURIER_H
 
@@ -20,7 +20,7 @@ struct courier {
     struct effect_policy policy; /* refreshed before every step */
     unsigned in_hand_most;
     struct wf_ethics_book *ethics;
-    struct wf_policy_book *policies; /* names and locales of the associations */
+    struct wf_policy_book *policies; /* names, contacts, and locales */
     const struct wf_config *config;  /* borrowed */
     const char *public_url;
     const char *desk_url;
@@ -48,7 +48,7 @@ extern const size_t courier_handler_count;
 /* The rows of struct wf_domain. */
 int courier_open(struct wf_worker *worker, void **service, struct wf_error *error);
 void courier_close(void **service);
-/* Reads the policies anew; -1: what was in force stays so. */
+/* Reloads the policies; on an error the old ones stay. */
 int courier_reload(void *service, struct wf_error *error);
 const void *courier_policy(void *service);
 bool courier_is_engaged(void *service);
@@ -56,7 +56,7 @@ void courier_perform(void *service, struct wf_worker *worker, const struct wf_ad
                      const void *job, size_t size);
 wf_time courier_turn(void *service, struct wf_worker *worker, wf_time now);
 
-/* What only main.c can make; the courier takes it (nulls the giver's pointers). */
+/* The adapters, which only main.c may name.  courier_start takes them over and clears this struct. */
 struct courier_outside {
     struct wf_store *people;
     struct wf_mailer *mailer;

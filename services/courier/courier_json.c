@@ -1,4 +1,4 @@
-/* What format 1 kept as JSON texts, still read: nothing writes them any more. */
+/* Storage format 1 kept JSON texts.  They are still read, but never written. */
 #include "courier_json.h"
 
 #include <jansson.h>
@@ -140,7 +140,7 @@ static bool read_endpoint_head(json_t *head, struct endpoint *endpoint)
     return false;
 }
 
-/* In their order.  What is not queued lies behind the cursor. */
+/* Called in order.  Anything before the first queued outcome counts as delivered. */
 static bool read_item(const struct wf_field *field, struct endpoint *endpoint)
 {
     char name[22] = "", *end = NULL;

@@ -1,4 +1,4 @@
-/* courier_json.h - what format 1 of the stored data kept of mails and endpoints: JSON texts in fields. */
+/* courier_json.h - reads letters and endpoints that were stored in format 1, as JSON. */
 #ifndef COURIER_JSON_H
 #define COURIER_JSON_H
 
@@ -7,7 +7,7 @@
 #include "wf_error.h"
 #include "wf_store.h"
 
-/* Fill a zeroed state.  WF_BROKEN: these are no such fields. */
+/* Both fill a zeroed state.  WF_BROKEN if the fields are not in that format. */
 int courier_read_json_mail(const struct wf_fields *fields, struct effect *effect,
                            struct wf_error *error);
 int courier_read_json_endpoint(const struct wf_fields *fields, struct endpoint *endpoint,

@@ -7,8 +7,7 @@
 #include <stdint.h>
 #include <string.h>
 
-/* `delay` plus up to a quarter of it, chosen by eight bytes of the event's entropy: a relay that
- * was away is not met by everything at once. */
+/* `delay` plus up to a quarter, so that a server that comes back does not get every retry at once. */
 static inline wf_time courier_jittered(wf_time delay, const uint8_t entropy[static 8])
 {
     uint64_t number;

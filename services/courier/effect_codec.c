@@ -61,7 +61,7 @@ static void take_lines(struct wf_payload_reader *reader, struct effect_argument 
     (void)wf_fail(reader->error, WF_INVALID, "%s: no clean text", member);
 }
 
-/* Keeps what the template uses, in its order; what it does not name is not kept. */
+/* Keeps only the arguments that the template's row names, in that order. */
 static void take_arguments(struct wf_payload_reader *reader, const mail_requested *message,
                            const struct mail_template *which, struct effect_mail *kept)
 {
@@ -198,7 +198,7 @@ int effect_decode_replaced(void *service, const ProtobufCMessage *payload, void 
     return reader.bad ? -1 : 0;
 }
 
-/* What says all by its type. */
+/* These messages have no payload. */
 int effect_decode_word(void *service, const ProtobufCMessage *payload, void *event_at,
                        struct wf_error *error)
 {
@@ -294,7 +294,7 @@ static json_t *head_json(const struct effect *effect)
         (json_int_t)effect->attempt, "missing", (json_int_t)effect->missing, "possiblyTwice",
         (json_int_t)effect->possibly_twice, "requestedMs", (json_int_t)effect->requested, "dueMs",
         (json_int_t)effect->due, "detail", effect->detail);
-    return object ? object : json_object(); /* a stored text is no UTF-8 */
+    return object ? object : json_object(); /* a stored text is not UTF-8 */
 }
 
 static json_t *mail_json(const struct effect_mail *sent)
@@ -312,7 +312,7 @@ static json_t *mail_json(const struct effect_mail *sent)
         "linkApplication", sent->link_application, "linkRequest", (json_int_t)sent->link_request,
         "linkGeneration", (json_int_t)sent->link_generation, "linkPurpose",
         (json_int_t)sent->link_purpose, "hold", sent->hold, "asker", asker, "arguments", list);
-    return object ? object : json_object(); /* a stored text is no UTF-8 */
+    return object ? object : json_object(); /* a stored text is not UTF-8 */
 }
 
 /* ---- stories ---- */

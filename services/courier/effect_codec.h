@@ -1,5 +1,4 @@
-/* effect_codec.h - MailRequested, MailAttempted and the words about a mail <-> effect_core; its stored fields;
- * reports, rows of the list and jobs (effect_plan.c). */
+/* effect_codec.h - the letter machine's messages, stored fields, and plans (effect_plan.c). */
 #ifndef EFFECT_CODEC_H
 #define EFFECT_CODEC_H
 
@@ -27,7 +26,7 @@ const char *effect_state_name(enum effect_state state);
 int effect_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
                 const void *after, const void *effects, struct wf_plan *plan,
                 struct wf_error *error);
-/* Letters to readers of exams, and what examinees are told: which of them failed is told to nobody.  SPEC 2.12 */
+/* Letters to exam readers and examinees.  No one may learn which of them failed.  SPEC 2.12. */
 bool effect_is_of_desk(const struct effect_mail *mail);
 
 #endif

@@ -1,13 +1,12 @@
-/* effect_core.h - the life of one mail: held, attempts, retries, bounces, what is not known.  Pure.
- * SPEC 2. */
+/* effect_core.h - the life of one letter: holds, attempts, retries, bounces, unknown results.  Pure.  SPEC 2. */
 #ifndef EFFECT_CORE_H
 #define EFFECT_CORE_H
 
 #include "wf_step.h"
 
 enum {
-    EFFECT_ATTEMPTS_MOST = 9, /* SPEC 2.3: those that count */
-    EFFECT_MISSING_MOST = 3,  /* SPEC 2.5: attempts without an address */
+    EFFECT_ATTEMPTS_MOST = 9, /* refusals of us do not count.  SPEC 2.3. */
+    EFFECT_MISSING_MOST = 3,  /* attempts without an address.  SPEC 2.5. */
     EFFECT_ARGUMENTS_MOST = 16,
     EFFECT_NAME_MAX = 48,    /* of a template or an argument */
     EFFECT_VALUE_MAX = 3000, /* of an argument: a whole list in words */
@@ -16,9 +15,9 @@ enum {
 };
 #define EFFECT_OVERDUE (2 * WF_MINUTE)
 #define EFFECT_RETENTION (30 * WF_DAY)
-/* SPEC 2.10: at the latest; the shell asks the relay sooner. */
+/* The longest wait after the relay refused us; effect_release.c retries sooner.  SPEC 2.10. */
 #define EFFECT_REFUSED_MOST (1 * WF_DAY)
-/* SPEC 2.11: softly refused for so long, a letter that announces a deadline is late. */
+/* After failing this long, a letter that announces a deadline is late.  SPEC 2.11. */
 #define EFFECT_LATE_AFTER (30 * WF_MINUTE)
 
 enum effect_state {
@@ -40,7 +39,7 @@ struct effect_argument {
     char value[EFFECT_VALUE_MAX + 1];
 };
 
-/* What was asked for: references only. */
+/* The request.  It holds no names or addresses. */
 struct effect_mail {
     char template_name[EFFECT_NAME_MAX + 1];
     char to_person[WF_ID_MAX + 1];
@@ -61,17 +60,17 @@ struct effect_mail {
 
 struct effect {
     enum effect_state state;
-    uint32_t attempt;   /* made so far, the one in hand included */
-    uint32_t uncounted; /* of these: the relay refused us, or they were before it was sent again */
-    uint32_t missing;   /* attempts that found no address */
-    uint32_t possibly_twice; /* attempts of which nobody knows how they ended */
+    uint32_t attempt;        /* made so far, including the current one */
+    uint32_t uncounted;      /* of these: refusals of us, and those before an operator's retry */
+    uint32_t missing;        /* attempts that found no address */
+    uint32_t possibly_twice; /* attempts with an unknown result */
     wf_time requested;
-    wf_time asked; /* days that it is late are counted from here */
-    wf_time begun; /* the attempt in hand, or the last one */
+    wf_time asked; /* lost days are counted from here */
+    wf_time begun; /* of the latest attempt */
     wf_time due;   /* overdue, next attempt or end of retention, by state */
     bool late;     /* its asker was told so, and waits for the next report */
-    bool unwanted; /* withdrawn while an attempt was in hand */
-    bool listed;   /* it has a row in the list of what has not left */
+    bool unwanted; /* withdrawn during an attempt */
+    bool listed;   /* `endorsectl mails list` shows it */
     char detail[EFFECT_DETAIL_MAX + 1];
     struct effect_mail mail;
 };
@@ -89,11 +88,11 @@ struct effect_effects {
     bool send;     /* the attempt that `after` counts */
     bool report;   /* to the asker: `after` is its end */
     bool say_late; /* to the asker: its deadline waits for the next report */
-    bool ask_anew; /* the asker is to write another one */
+    bool ask_anew; /* ask the asker for a new letter */
     bool end;      /* the aggregate's life is over */
 };
 
-/* What the step may know of the shell: whether the mailer has enough in hand. */
+/* All that the step knows of the shell: whether the mail desk is full. */
 struct effect_policy {
     bool full;
 };
@@ -103,7 +102,7 @@ struct wf_verdict effect_step(const void *policy, const void *before, const void
 wf_time effect_next_deadline(const void *policy, const void *state);
 bool effect_holds(const void *state, const char **broken);
 bool effect_ended(enum effect_state state);
-/* It ended without having left, and can be sent again.  SPEC 2.12 */
+/* It ended undelivered and can be retried.  SPEC 2.12. */
 bool effect_failed(enum effect_state state);
 /* Days that its recipient lost; 0 for a letter that announces nothing.  SPEC 2.11 */
 int32_t effect_days_late(const struct effect *effect);

@@ -83,7 +83,7 @@ static void take_desk(void *context, struct wf_bytes member, int64_t score)
     struct desk *desk = context;
     char id[WF_ID_MAX + 1] = "";
     wf_date day = wf_time_to_utc_date(score);
-    wf_date monday = day - (day + 3) % 7; /* 1 January 1970 was a Thursday */
+    wf_date monday = day - (day + 3) % 7; /* January 1, 1970 was a Thursday. */
     unsigned i = 0;
     while (i < desk->weeks && desk->mondays[i] != monday)
         i++;

@@ -1,4 +1,4 @@
-/* effect_list.h - answers to operators: which mails have not left.  SPEC 2.12. */
+/* effect_list.h - answers operators' questions about undelivered letters.  SPEC 2.12. */
 #ifndef EFFECT_LIST_H
 #define EFFECT_LIST_H
 

@@ -1,5 +1,5 @@
-/* What a decision about a mail sends: reports to who asked, its row in the list, the attempt itself.  SPEC 2.6,
- * 2.11, 2.12. */
+/* Turns a decision about a letter into reports, its row in the operators' list, and the attempt itself.  SPEC
+ * 2.6, 2.11, 2.12. */
 #include "effect_codec.h"
 #include "wf_arena.h"
 #include "wf_days.h"
@@ -27,7 +27,7 @@ static Endorse__V1__MailState reported_state(const struct effect *after,
     return states[after->state];
 }
 
-/* WF_MESSAGE_TICK: nobody is told. */
+/* WF_MESSAGE_TICK if this asker gets no reports. */
 static enum wf_message report_to(const struct wf_address *asker)
 {
     if (asker->service == WF_REFERENCE && strcmp(asker->kind, "ratings") == 0)
@@ -64,7 +64,7 @@ static void report(const struct effect_event *event, const struct effect *before
     wf_plan_send(plan, message, sent->asker.id, &reported.base);
 }
 
-/* The letter in whose place this one was sent hears how it ended. */
+/* A replacement tells the letter it replaced how it ended. */
 static void tell_replaced(const struct effect *after, const struct effect_effects *effects,
                           struct wf_plan *plan)
 {
@@ -117,7 +117,7 @@ static wf_time failed_since(const struct effect *effect, bool is_over)
     return effect_failed(effect->state) && !is_over ? effect->due - EFFECT_RETENTION : WF_NEVER;
 }
 
-/* Operators are told that some failed; of a letter of the exam desk nothing else is kept. */
+/* Feeds `endorsectl status`.  For a letter of the exam desk, this is the only index of its failure. */
 static void watch(const struct effect *before, const struct effect *after, bool is_over,
                   struct wf_plan *plan)
 {
@@ -127,7 +127,7 @@ static void watch(const struct effect *before, const struct effect *after, bool 
                   failed_since(before, false), failed_since(after, is_over));
 }
 
-/* The shell finds them here after a restart. */
+/* effect_release.c reads this index after a restart. */
 static void note_refused(const char *id, const struct effect *before, const struct effect *after,
                          struct wf_plan *plan)
 {
@@ -156,7 +156,7 @@ static void list(const char *id, const struct effect *before, const struct effec
 
 /* ---- the attempt ---- */
 
-/* SPEC 2.11: what leaves late names the day that its deadline has by then, and the link of a reader lives on. */
+/* A late letter names the extended deadline, and a reader's sign-in link lasts that much longer.  SPEC 2.11. */
 static void name_later_days(struct effect *job)
 {
     static const char *const deadlines[][2] = {

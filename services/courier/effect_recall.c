@@ -1,7 +1,6 @@
-/* The machine `recall`, id = effect id: who asked for a mail withdraws it.  SPEC 2.13.
- *
- * A mail takes one message of its asker in its life, so the word goes by this one, which also takes one: what comes
- * again is a duplicate.  It passes the word on, and is gone after a day. */
+/* The machine `recall` (id = effect id) withdraws a letter.  A letter accepts only one message from its asker,
+ * so the withdrawal needs an aggregate of its own.  It passes the withdrawal on and ends after a day.  SPEC
+ * 2.13. */
 #include "effect_codec.h"
 #include "record_collection.h"
 #include "wf_say.h"

@@ -9,16 +9,16 @@
 #include <string.h>
 
 enum { ON_THE_WAY_MOST = 64 };
-#define PROBE_EVERY (5 * WF_MINUTE) /* business time, as all that a mail waits for */
+#define PROBE_EVERY (5 * WF_MINUTE) /* business time, like every wait of a letter */
 /* Time for released letters to reach the desk.  One that was withdrawn in the meantime never does, so
  * releases are paced by what the desk holds and are not counted. */
 enum { STEP_MS = 100 };
 
 struct effect_release {
     struct wf_worker *worker;
-    GQueue waiting;    /* ids, those that asked last behind */
+    GQueue waiting;    /* IDs, longest waiting first */
     GHashTable *known; /* the same ids */
-    bool is_open;      /* the relay took the last mail that we heard of */
+    bool is_open;      /* the relay has accepted a letter since it last refused us */
     wf_time probe_at;
     wf_time next_step; /* monotonic */
 };
@@ -55,7 +55,7 @@ struct effect_release *effect_release_create(struct wf_worker *worker)
     release->known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     unsigned partition = (unsigned)wf_config_number(config, "instance");
     for (; partition < WF_PARTITIONS; partition += instances) {
-        /* Those that are not found leave by their own deadline. */
+        /* Letters that are missed here retry by their own deadline. */
         if (wf_store_zset(wf_worker_store(worker), partition, "refused-mails", 0, SIZE_MAX, take,
                           release, &error))
             break;

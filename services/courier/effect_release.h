@@ -1,5 +1,5 @@
-/* effect_release.h - mails that wait because the relay refuses us: one of them asks it every few minutes, and all
- * leave as soon as it takes any mail.  SPEC 2.10. */
+/* effect_release.h - letters that wait because the relay refuses us.  One of them probes it every five
+ * minutes, and all leave once it accepts any letter.  SPEC 2.10. */
 #ifndef EFFECT_RELEASE_H
 #define EFFECT_RELEASE_H
 
@@ -9,9 +9,9 @@
 
 struct effect_release;
 
-/* Knows those that waited when the program ended. */
+/* Loads the letters that were waiting when the program stopped. */
 struct effect_release *effect_release_create(struct wf_worker *worker);
-/* How an attempt of a mail ended; everybody's answer says whether the relay takes mail. */
+/* Takes the result of every attempt, since any of them can show that the relay works again. */
 void effect_release_answered(struct effect_release *release, const char *id,
                              Endorse__V1__AttemptResult result);
 /* `in_hand` is the number of letters at the desk.  Returns the monotonic time of the next turn. */

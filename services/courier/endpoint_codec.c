@@ -126,7 +126,7 @@ static json_t *head_json(const struct endpoint *endpoint)
         "dueMs", (json_int_t)endpoint->due, "delivered", (json_int_t)endpoint->delivered, "latest",
         (json_int_t)endpoint->latest, "unreported", (json_int_t)endpoint->unreported, "detail",
         endpoint->detail);
-    return object ? object : json_object(); /* a stored text is no UTF-8 */
+    return object ? object : json_object(); /* a stored text is not UTF-8 */
 }
 
 /* ---- plans ---- */

@@ -11,7 +11,7 @@ extern const struct wf_machine endpoint_machine;
 /* What an attempt needs: the job of a plan. */
 struct endpoint_job {
     uint32_t attempt;
-    uint64_t after; /* the outcome behind this one in the portal's log is to be sent */
+    uint64_t after; /* send the outcome that follows this one in the portal's log */
     char url[ENDPOINT_URL_MAX + 1];
 };
 

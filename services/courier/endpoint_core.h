@@ -30,12 +30,12 @@ enum endpoint_kind {
 
 struct endpoint {
     enum endpoint_state state;
-    char url[ENDPOINT_URL_MAX + 1]; /* as last told; at an attempt the portal's card counts */
-    uint32_t attempt;               /* counted for life; results name theirs */
+    char url[ENDPOINT_URL_MAX + 1]; /* as last set; the portal's card wins at sending */
+    uint32_t attempt;               /* never reset; each result names its attempt */
     uint32_t failures;              /* in a row */
-    wf_time failing_since;          /* first failure of the row; 0 if none */
+    wf_time failing_since;          /* the first of these failures; 0 if none */
     wf_time due;                    /* SENDING: overdue; WAITING: next attempt */
-    uint64_t delivered;             /* the cursor: what comes behind it is sent next */
+    uint64_t delivered;             /* the cursor: the outcome after it is sent next */
     uint64_t latest;                /* the newest outcome that we heard of */
     uint32_t unreported;            /* deliveries since the last report */
     char detail[ENDPOINT_DETAIL_MAX + 1];
@@ -53,7 +53,7 @@ struct endpoint_event {
 };
 
 struct endpoint_effects {
-    bool send; /* the outcome behind the cursor, as the attempt that `after` counts */
+    bool send; /* the outcome after the cursor */
     bool report;
     bool disabled; /* part of the report: switched off by itself */
     bool failing;  /* part of the report: failed for the third time */

@@ -19,11 +19,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Each letter in hand says so in time, or its attempt counts as overdue and another is made beside it: SPEC 2.4. */
+/* A letter in progress reports this often, or its attempt would count as lost and be repeated.  SPEC 2.4. */
 #define SAY_EVERY (45 * WF_SECOND)
-/* So long may nothing leave before a person is told that the relay does not answer. */
+/* After this long without a letter leaving, status says that the relay does not answer. */
 #define NOTICED (10 * WF_SECOND)
-/* A relay that has too many connections refuses one letter and takes the next. */
+/* A refusal must last this long to be shown: a busy relay may refuse one letter and take the next. */
 #define BELIEVED (2 * WF_SECOND)
 
 struct job {
@@ -40,7 +40,7 @@ struct mail_desk {
     struct effect_release *release;
     wf_time accepted;              /* monotonic: the relay took a letter */
     wf_time refused;               /* ... and has refused us since then */
-    struct wf_mail_answer refusal; /* its last word; result 0: none since then */
+    struct wf_mail_answer refusal; /* the latest refusal; result 0 if none */
     struct mail_history history;
     struct mail_returns *returns;
 };
@@ -97,7 +97,7 @@ static void say_underway(struct mail_desk *desk, const struct job *job)
                    job->effect.attempt, &payload.base);
 }
 
-/* That no mail leaves is told until one has left. */
+/* These conditions stay until a letter has left. */
 static void tell_trouble(struct mail_desk *desk, const char *refused, const char *unreachable)
 {
     struct wf_worker *worker = desk->courier->worker;
@@ -119,7 +119,7 @@ static void note_answer(struct mail_desk *desk, const struct job *job,
     }
 }
 
-/* Gives the time of the next look. */
+/* Returns when to check again. */
 static wf_time judge_trouble(struct mail_desk *desk, wf_time now)
 {
     if (desk->refusal.result && now - desk->refused >= BELIEVED) {
@@ -162,7 +162,7 @@ static int write_return_path(const struct courier *courier, const char *id, char
     return snprintf(path, size, "%s", courier->mail_address);
 }
 
-/* Whether it is on the way; otherwise it has been reported. */
+/* False if it failed before sending; that is then already reported. */
 static bool send_one(struct mail_desk *desk, struct job *job, const struct wf_person_card *to,
                      const struct wf_person_card *about)
 {
@@ -221,7 +221,7 @@ static int read_cards(struct courier *courier, struct wf_person_card *cards, siz
     return -1;
 }
 
-/* Two cards a job: the recipient's and that of whom it is about. */
+/* Two cards for each job: the recipient, and the person the letter is about. */
 static void name_cards(const struct job *job, struct wf_person_card cards[static 2])
 {
     const struct effect_mail *mail = &job->effect.mail;
@@ -239,7 +239,7 @@ static void send_batch(struct mail_desk *desk, struct job *const *jobs, size_t c
         name_cards(jobs[i], &cards[2 * i]);
     bool all = !read_cards(desk->courier, cards, 2 * count, &error);
     for (size_t i = 0; i < count; i++) {
-        /* One record that does not open must not hold up its neighbours. */
+        /* One unreadable record must not hold up the rest of the batch. */
         bool opened = all || (error.code == WF_BROKEN &&
                               !read_cards(desk->courier, &cards[2 * i], 2, &(struct wf_error){0}));
         if (!opened)
@@ -272,7 +272,7 @@ static wf_time earlier(wf_time one, wf_time other)
     return one < other ? one : other;
 }
 
-/* Gives the time of the next word. */
+/* Returns when the next progress report is due. */
 static wf_time say_what_is_in_hand(struct mail_desk *desk, const GQueue *list, wf_time now)
 {
     wf_time next = WF_NEVER;
@@ -305,7 +305,7 @@ wf_time mail_desk_turn(struct mail_desk *desk, wf_time now)
     bool begins = false;
     while (desk->waiting.length && desk->on_the_way.length < COURIER_MAILS_AT_ONCE) {
         begin_waiting(desk, now);
-        begins = true; /* what was begun wants to be driven */
+        begins = true; /* a new transfer needs another turn at once */
     }
     next = earlier(next, judge_trouble(desk, now));
     next = earlier(next, say_what_is_in_hand(desk, &desk->waiting, now));

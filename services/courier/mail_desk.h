@@ -8,11 +8,11 @@
 struct mail_desk *mail_desk_create(struct courier *courier);
 /* The attempt that `effect` counts. */
 void mail_desk_add(struct mail_desk *desk, const char *id, const struct effect *effect);
-/* Sends what waits while there is room; gives the time of the next turn. */
+/* Sends waiting letters while there is room; returns the time of the next turn. */
 wf_time mail_desk_turn(struct mail_desk *desk, wf_time now);
 /* Waiting and on the way. */
 unsigned mail_desk_in_hand(const struct mail_desk *desk);
-/* Whether something in hand will be answered soon: a relay that hangs is not waited for. */
+/* Whether a drain or a sandbox's clock should wait.  They do not wait for a relay that hangs. */
 bool mail_desk_is_engaged(const struct mail_desk *desk);
 void mail_desk_destroy(struct mail_desk **desk);
 

@@ -1,4 +1,5 @@
-/* mail_history.h - what others got from the relay tells whether a refusal is about us.  Pure.  SPEC 5.1. */
+/* mail_history.h - uses the relay's answers to other letters to tell whether a refusal is about us.  Pure.
+ * SPEC 5.1. */
 #ifndef MAIL_HISTORY_H
 #define MAIL_HISTORY_H
 
@@ -6,11 +7,11 @@
 
 enum { MAIL_HISTORY_DOMAINS = 3, MAIL_HISTORY_DOUBTS = 64 };
 
-/* Begins zeroed, with each start of the program: what is forgotten costs a letter one attempt more. */
+/* Starts empty with the program; forgetting costs a letter one extra attempt. */
 struct mail_history {
     uint64_t accepted; /* letters that the relay took */
     char refusal[WF_MAIL_DETAIL];
-    uint64_t domains[MAIL_HISTORY_DOMAINS]; /* that got `refusal`, with nobody accepted since */
+    uint64_t domains[MAIL_HISTORY_DOMAINS]; /* that got `refusal` since the last accepted letter */
     unsigned domain_count;
     struct mail_doubt {
         uint64_t letter, accepted; /* as it was when the letter was refused */
@@ -18,8 +19,8 @@ struct mail_history {
     unsigned next_doubt;
 };
 
-/* What the answer to a letter means in the end: an address is given up only when the relay has taken other letters since it
- * was first doubtful, and never while everybody gets the same refusal. */
+/* An unclear refusal counts as a dead address only after the relay has accepted another letter, and never
+ * while everyone gets the same refusal. */
 enum wf_mail_result mail_history_judge(struct mail_history *history, const char *id, const char *to,
                                        const struct wf_mail_answer *answer);
 /* Whether this refusal is reason enough to say that no mail leaves. */

@@ -20,7 +20,7 @@ struct mail_returns {
     char *folder;
     wf_time next;
     bool is_unreadable;
-    /* Told, and removed at the next look: a crash in between tells again, which changes nothing. */
+    /* Reported, and deleted at the next scan.  After a crash they are reported again, which is harmless. */
     char told[AT_ONCE][NAME_MAX + 1];
     unsigned told_count;
     uint8_t *text; /* WF_MAIL_RETURN_MOST bytes */
@@ -64,7 +64,7 @@ static void tell(const struct mail_returns *returns, const struct wf_mail_return
                    &payload.base);
 }
 
-/* For a person: "cur" holds what was looked at. */
+/* Moves a message that we cannot match to "cur", for an operator to read. */
 static void set_aside(const struct mail_returns *returns, int folder, const char *name)
 {
     char kept[NAME_MAX + 16];
@@ -107,7 +107,7 @@ static void look(struct mail_returns *returns, DIR *folder)
     }
 }
 
-/* What nobody could read is told as long as it lies there. */
+/* The condition stays as long as "cur" holds messages. */
 static void tell_unread(const struct mail_returns *returns)
 {
     unsigned count = 0;

@@ -87,8 +87,8 @@ static int check_line(struct check *check, const char *line, unsigned number,
         const struct common_value *common = common_value(name);
         if (!common && !has_argument(check->row, name))
             return wf_fail(error, WF_CONFIG,
-                           "%s:%u: {{%s}} is no placeholder; arguments of this template: %s",
-                           check->path, number, name, check->row->arguments);
+                           "%s:%u: {{%s}} is not a placeholder; this letter has: %s", check->path,
+                           number, name, check->row->arguments);
         if (number == 1 && common && !common->in_subject)
             return wf_fail(error, WF_CONFIG, "%s:1: {{%s}} must not be in a subject", check->path,
                            name);

@@ -12,7 +12,7 @@ struct mail_templates; /* all of them, immutable */
 
 struct mail_template {
     const char *name;
-    bool hold; /* never a second one on an unknown result */
+    bool hold; /* do not resend after an unknown result */
     bool has_link;
     const char *arguments; /* names, separated by spaces; "name?" may be left out */
     char *text;            /* the file, cut at its line ends where needed */
@@ -20,8 +20,8 @@ struct mail_template {
     const char *body;
 };
 
-/* Reads every template of templates.def from the folder and checks it.  WF_CONFIG names file, line
- * and the fix. */
+/* Reads and checks every template of templates.def; one that the folder lacks keeps its shipped text.
+ * WF_CONFIG names the file, the line, and the fix. */
 int mail_templates_load(struct mail_templates **templates, const char *folder,
                         struct wf_error *error) WF_MUST_CHECK;
 void mail_templates_free(struct mail_templates **templates);

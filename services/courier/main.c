@@ -14,7 +14,7 @@
 
 enum { STORE_TIMEOUT_MS = 2000 };
 
-/* SPEC 5.2 */
+/* With "auto", the certificate must be valid unless the relay is on this machine.  SPEC 5.2. */
 static enum curl_mailer_tls tls_of(const struct wf_config *config)
 {
     static const struct {

@@ -13,7 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Waits for its turn, then is on the way: of one endpoint at most one each. */
+/* Each endpoint has at most one call waiting and one in progress. */
 struct call {
     struct webhook_desk *desk;
     char portal[WF_ID_MAX + 1];
@@ -30,10 +30,10 @@ struct webhook_desk {
     wf_time busy_since, calm_since; /* monotonic */
 };
 
-enum { SLOW_DOWN_S = 60 }; /* SPEC 3.3 */
+enum { SLOW_DOWN_S = 60 }; /* the shortest wait after 429, 502, or 504.  SPEC 3.3. */
 
-/* A sandbox's clock waits so long for receivers that answer; then it goes on without them.  Between two outcomes of
- * one receiver the desk is empty for a moment: that is no new beginning. */
+/* A sandbox's clock waits this long for receivers, then moves on.  A pause shorter than CALM_LEAST, as between
+ * two outcomes, does not restart that time. */
 #define HOLD_MOST (5 * WF_SECOND)
 #define CALM_LEAST WF_SECOND
 
@@ -51,7 +51,7 @@ struct webhook_desk *webhook_desk_create(struct courier *courier)
     return desk;
 }
 
-/* SPEC 3.3 */
+/* 2xx is delivered; 410 or an unusable URL gives up; anything else is retried.  SPEC 3.3. */
 static Endorse__V1__AttemptResult judge(const struct wf_http_answer *answer)
 {
     if (answer->result == WF_HTTP_REFUSED)
@@ -122,8 +122,7 @@ static void sign(const struct courier *courier, const char *portal, const struct
     wf_buffer_append(line, "", 1);
 }
 
-/* SPEC 3.2.  The timestamp is the real time, not the business clock's: receivers compare it with
- * theirs. */
+/* The timestamp is real time, not business time, because receivers compare it with their clock.  SPEC 3.2. */
 static int post(struct call *call, const struct webhook_push *push, struct wf_error *error)
 {
     struct courier *courier = call->desk->courier;
@@ -145,7 +144,7 @@ static int post(struct call *call, const struct webhook_push *push, struct wf_er
     return result;
 }
 
-/* What could not be sent, in the words of an answer. */
+/* Reports a call that could not start as a failed attempt. */
 static void fail(struct call *call, const char *word)
 {
     struct wf_http_answer answer = {.result = WF_HTTP_FAILED};
@@ -188,7 +187,7 @@ static struct call *find(const struct webhook_desk *desk, const char *portal, bo
     return call;
 }
 
-/* Only an endpoint's last attempt counts: one that has not begun gives its place to the next. */
+/* Only an endpoint's latest attempt counts, so it replaces one that has not started. */
 void webhook_desk_add(struct webhook_desk *desk, const char *portal, const struct endpoint_job *job)
 {
     struct call *call = find(desk, portal, false), **at = &desk->first;
@@ -216,7 +215,7 @@ wf_time webhook_desk_turn(struct webhook_desk *desk, wf_time now)
         if (call->on_the_way || desk->on_the_way >= COURIER_WEBHOOKS_AT_ONCE ||
             find(desk, call->portal, true))
             continue;
-        next = now; /* what was begun wants to be driven */
+        next = now; /* a new transfer needs another turn at once */
         call->on_the_way = true;
         desk->on_the_way++;
         wf_outcomes_read(desk->courier->worker, desk->courier->people, call->portal,
@@ -231,7 +230,7 @@ bool webhook_desk_is_engaged(const struct webhook_desk *desk)
                            monotonic(desk) - desk->busy_since < HOLD_MOST);
 }
 
-/* The client is gone before: it calls nobody back. */
+/* The HTTP client is destroyed first, so no callback can follow. */
 void webhook_desk_destroy(struct webhook_desk **desk)
 {
     if (!*desk)

@@ -9,7 +9,7 @@ struct webhook_desk *webhook_desk_create(struct courier *courier);
 void webhook_desk_add(struct webhook_desk *desk, const char *portal,
                       const struct endpoint_job *job);
 wf_time webhook_desk_turn(struct webhook_desk *desk, wf_time now);
-/* Whether somebody should wait for what is on the way: a drain always, the sandbox's clock for a few seconds. */
+/* Whether to wait for calls in progress: a drain always does, a sandbox's clock for a few seconds. */
 bool webhook_desk_is_engaged(const struct webhook_desk *desk);
 void webhook_desk_destroy(struct webhook_desk **desk);
 

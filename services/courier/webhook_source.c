@@ -22,8 +22,7 @@ static void copy(char *to, size_t size, const char *from)
         memcpy(to, from, strlen(from) + 1);
 }
 
-/* What release 0.1 wrote of a portal that was not changed since has no webhook in it: what the endpoint was told then
- * is still right. */
+/* A card from release 0.1 has no webhook; the endpoint's own URL is then still right. */
 static void take_card(void *context, struct wf_bytes member, struct wf_bytes value)
 {
     struct reading *reading = context;

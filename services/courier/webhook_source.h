@@ -1,6 +1,5 @@
-/* webhook_source.h - what an attempt sends, and to where, as intake's store has it at the moment of sending: so a
- * corrected address counts from the next attempt on and a revoked portal gets nothing more, whatever waits or is on
- * the way to us.  SPEC 3.2. */
+/* webhook_source.h - reads outcome, URL, and secrets from intake's store at the moment of sending.  So a
+ * corrected address applies to the next attempt, and a revoked portal gets nothing more.  SPEC 3.2. */
 #ifndef WEBHOOK_SOURCE_H
 #define WEBHOOK_SOURCE_H
 
@@ -10,10 +9,9 @@
 #include "wf_store.h"
 
 struct webhook_push {
-    char url[ENDPOINT_URL_MAX +
-             1];     /* given: as the endpoint was told; kept if the portal's card names none */
-    uint32_t secret; /* number of the portal's secret */
-    wf_time former_until; /* the one before signs too until then */
+    char url[ENDPOINT_URL_MAX + 1]; /* preset; the portal's card overrides it */
+    uint32_t secret;                /* number of the portal's secret */
+    wf_time former_until;           /* the previous secret also signs until then */
     char id[WF_ID_MAX + 1];
     struct wf_buffer body; /* owned by the caller */
 };

@@ -1,4 +1,4 @@
-/* endorsectl policy: what the files of rules say, whether they are good, and what changes between them. */
+/* endorsectl policy: writes, checks, shows, and compares policy files. */
 #include "command_policy.h"
 
 #include "ctl_rows.h"
@@ -227,7 +227,7 @@ static void keep_file(json_t *rows, const char *only)
     }
 }
 
-/* What good files still leave to say. */
+/* Warnings about files that have no mistakes. */
 static void add_remarks(const char *folder, const char *only, json_t *unsourced, json_t *idle)
 {
     struct wf_policy_files *files = NULL;

@@ -17,7 +17,7 @@ int ctl_policy_dry_run(struct ctl *ctl, int argc, char **argv);
 
 /* The folder that --policy, else the environment, else the default names. */
 const char *ctl_policy_folder(int *argc, char **argv);
-/* "--name YYYY-MM-DD", today if it is not given; false, and said, if it is no date. */
+/* Reads "--name YYYY-MM-DD"; the default is today.  Prints an error and returns false if it is not a date. */
 bool ctl_policy_date(int *argc, char **argv, const char *name, wf_date *date);
 /* Every figure as an array of objects: key, words, whole, category, value, file, edition, line, source. */
 int ctl_policy_rows(const struct wf_policy_files *files, const char *association, wf_date on,

@@ -35,7 +35,7 @@ static void add_change(json_t *changes, const char *association, const char *lab
     (void)json_array_append_new(changes, change);
 }
 
-/* Whether the same change was told for an earlier date, and nothing else since. */
+/* Whether the latest change listed for this key is the same one. */
 static bool is_told(const json_t *changes, const char *association, const json_t *before,
                     const json_t *after)
 {
@@ -140,7 +140,7 @@ static bool is_alike(const json_t *one, const json_t *other)
     return true;
 }
 
-/* Whether an earlier change said the same, so that this one stands with it. */
+/* Whether this change is printed together with an earlier one. */
 static bool is_printed(const json_t *changes, size_t index)
 {
     for (size_t i = 0; i < index; i++)

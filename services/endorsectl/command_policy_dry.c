@@ -11,7 +11,7 @@
 
 static const enum wf_service owners[] = {WF_INTAKE, WF_REFERENCE, WF_RENEWAL};
 
-/* ---- what is otherwise in the end ---- */
+/* ---- differences in the final state ---- */
 
 static json_t *value_text(const json_t *value)
 {
@@ -29,7 +29,8 @@ static void add_otherwise(json_t *changes, const char *where, const json_t *was,
                                                    value_text(was), "now", value_text(now)));
 }
 
-/* Members that differ, but for the names of editions: a new one that decides alike changes nobody's case. */
+/* Collects the members that differ.  Edition names are left out: a new edition that decides the same changes
+ * no case. */
 static void compare(json_t *changes, const char *where, const json_t *was, const json_t *now)
 {
     const char *name = strrchr(where, '.');
@@ -137,7 +138,7 @@ static json_t *find_case(json_t *cases, const json_t *row)
     return found;
 }
 
-/* One object for each aggregate: the first decision that would be another, and what would be otherwise today. */
+/* One object for each aggregate: the first decision that would differ, and what would differ today. */
 static json_t *make_cases(const json_t *rows)
 {
     json_t *cases = json_array();
@@ -166,7 +167,7 @@ static json_t *make_cases(const json_t *rows)
     return cases;
 }
 
-/* Of a state only what people go by is printed, unless nothing else differs; --json has all. */
+/* Only state, status, and due date are printed, unless nothing else differs; --json has everything. */
 static bool is_telling(const char *what)
 {
     const char *dot = strrchr(what, '.');
@@ -174,7 +175,7 @@ static bool is_telling(const char *what)
     return strcmp(name, "state") == 0 || strcmp(name, "status") == 0 || strcmp(name, "due") == 0;
 }
 
-/* A due day is told of the whole and of its designation: once is enough. */
+/* A standing and its designation both carry the due date; print it once. */
 static bool is_said(const json_t *changes, size_t index)
 {
     const json_t *item = json_array_get(changes, index);
@@ -219,7 +220,7 @@ static bool is_alike(const json_t *one, const json_t *other)
     return true;
 }
 
-/* A corrected rule concerns hundreds alike: they stand in one list over what changes. */
+/* A corrected rule can change hundreds of cases the same way, so they share one entry. */
 static void print_alike(const json_t *cases, size_t first)
 {
     const json_t *row = json_array_get(cases, first);
@@ -248,7 +249,7 @@ static void print_cases(const json_t *cases, const json_t *total)
 {
     size_t index = 0;
     const json_t *row = NULL;
-    (void)printf("%zu of %lld cases would be decided otherwise (%lld lines replayed).\n",
+    (void)printf("%zu of %lld cases would be decided differently (%lld lines replayed).\n",
                  json_array_size(cases),
                  (long long)json_integer_value(json_object_get(total, "aggregates")),
                  (long long)json_integer_value(json_object_get(total, "lines")));
@@ -263,7 +264,7 @@ static void print_cases(const json_t *cases, const json_t *total)
         print_case(row);
     }
     if (json_array_size(cases) > 0)
-        (void)puts("\nWhich rules are others: endorsectl policy diff OLD-FOLDER NEW-FOLDER");
+        (void)puts("\nTo see which rules differ: endorsectl policy diff OLD-FOLDER NEW-FOLDER");
 }
 
 static int replay_all(struct ctl *ctl, const Endorse__V1__Replay *wanted, json_t *rows,
@@ -278,7 +279,7 @@ static int replay_all(struct ctl *ctl, const Endorse__V1__Replay *wanted, json_t
     return 0;
 }
 
-/* Mistakes are told here, and not three times by the programs. */
+/* Reports mistakes once here, instead of once from each program. */
 static int check_folder(const char *folder, const char *association, struct wf_error *error)
 {
     struct wf_policy_files *files = NULL;

@@ -1,4 +1,4 @@
-/* endorsectl policy reload: every program reads its rules anew.  Each checks all files before it uses any. */
+/* endorsectl policy reload.  Each program checks all files before it uses any. */
 #include "command_policy.h"
 
 #include "ctl_installation.h"
@@ -44,7 +44,7 @@ static bool reload_one(struct ctl *ctl, enum wf_service service, unsigned instan
     return heard && answer.ok;
 }
 
-/* Files that were changed while the programs read them, one after the other. */
+/* The digests differ if a file changed while the programs were reading. */
 static bool is_one_digest(const json_t *rows)
 {
     const char *first = ctl_policy_text(json_array_get(rows, 0), "digest");

@@ -7,7 +7,7 @@
 
 enum { WORDS_WIDTH = 50, VALUE_WIDTH = 32, PLACE_WIDTH = 18 };
 
-/* Widths are of the screen: what is longer moves the rest of its line, and only long texts are cut. */
+/* A long value pushes the rest of its line to the right; only the disclaimer is cut. */
 static void print_row(const json_t *row)
 {
     const char *value = ctl_policy_text(row, "value");
@@ -16,7 +16,8 @@ static void print_row(const json_t *row)
     char place[64] = "not set";
     if (line)
         (void)snprintf(place, sizeof place, "%s:%lld", ctl_policy_text(row, "file"), line);
-    bool is_long = strlen(value) > 2 * VALUE_WIDTH;
+    bool is_long =
+        strcmp(ctl_policy_text(row, "key"), "disclaimer") == 0 && strlen(value) > 2 * VALUE_WIDTH;
     (void)printf("  %-*s  %-*.*s%s  %-*s  %-10s  %s\n", WORDS_WIDTH, ctl_policy_text(row, "words"),
                  is_long ? VALUE_WIDTH - 3 : VALUE_WIDTH, is_long ? VALUE_WIDTH - 3 : INT_MAX,
                  value, is_long ? "..." : "", PLACE_WIDTH, place, edition,
@@ -30,7 +31,7 @@ struct page {
     const char *category; /* NULL: all that are offered */
 };
 
-/* Whether a figure is on the page: those of everybody, and of the categories that are asked for. */
+/* The page shows the general figures and the offered categories, or only the category asked for. */
 static bool is_shown(const struct page *page, const json_t *row)
 {
     const char *category = ctl_policy_text(row, "category");

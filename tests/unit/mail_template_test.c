@@ -101,7 +101,7 @@ static void put(const char *name, const char *text)
 static const struct mistake {
     const char *name, *text, *where, *what;
 } mistakes[] = {
-    {"rating-thanks", "Subject: x\n\nDear {{nam}},\n", ".txt:3:", "{{nam}} is no placeholder"},
+    {"rating-thanks", "Subject: x\n\nDear {{nam}},\n", ".txt:3:", "{{nam}} is not a placeholder"},
     {"rating-thanks", "Subject: x\n\n{{category}}\n{{due_on}}\n", ".txt:4:", "{{due_on}}"},
     {"rating-thanks", "Subject: for {{name}}\n\nx\n", ".txt:1:", "must not be in a subject"},
     {"rating-thanks", "Subject: x\n\n{{ name }}\n", ".txt:3:", "does not begin"},

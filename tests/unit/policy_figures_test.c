@@ -132,7 +132,7 @@ START_TEST(values_are_said_in_plain_words)
                      "7, 21 days");
     ck_assert_str_eq(find("Own", "2025-01-01", "renewal_late_fee", 0).found.value, "USD 12.50");
     ck_assert_str_eq(find("Own", "2025-01-01", "consensus", 0).found.value, "yes");
-    ck_assert_str_eq(find("Own", "2025-01-01", "audit_percent", 0).found.value, "10 %");
+    ck_assert_str_eq(find("Own", "2025-01-01", "audit_percent", 0).found.value, "10%");
     ck_assert_str_eq(find("Own", "2025-01-01", "rater_roles", 2).found.value, "TEACHER or PARENT");
     ck_assert_str_eq(find("Own", "2025-01-01", "education", 2).found.value, "none");
 }
