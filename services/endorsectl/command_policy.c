@@ -13,41 +13,18 @@
 static const struct {
     const char *name;
     int (*run)(struct ctl *ctl, int argc, char **argv);
-    const char *arguments;
-    const char *sentence;
 } policy_commands[] = {
-    {"new", ctl_policy_new, "ID", "Write a commented policy file for a new association"},
-    {"check", ctl_policy_check, "[FILE|FOLDER] [--strict]",
-     "List every mistake with its file and line, and values that have no effect"},
-    {"show", ctl_policy_show, "ASSOCIATION [--on DATE] [--category C]",
-     "Show every rule in force on a date, and where it comes from"},
-    {"diff", ctl_policy_diff, "ASSOCIATION --from DATE --to DATE | OLD-FOLDER NEW-FOLDER",
-     "Show what changes between two dates or two folders"},
-    {"reload", ctl_policy_reload, "",
-     "Reload the policy files. A program that finds a mistake keeps its old rules"},
-    {"dry-run", ctl_policy_dry_run, "--policy FOLDER [--association A]",
-     "Replay every case under other files, and list the decisions that would change"},
+    {"new", ctl_policy_new},   {"check", ctl_policy_check},   {"show", ctl_policy_show},
+    {"diff", ctl_policy_diff}, {"reload", ctl_policy_reload}, {"dry-run", ctl_policy_dry_run},
 };
 enum { POLICY_COMMANDS = sizeof policy_commands / sizeof *policy_commands };
-
-static void policy_usage(FILE *out)
-{
-    (void)fputs("Usage: endorsectl policy COMMAND ... [--policy FOLDER] [--json]\n\n"
-                "  --policy FOLDER   the files (default deploy/policy, or $ENDORSE_POLICY_DIR)\n\n",
-                out);
-    for (size_t i = 0; i < POLICY_COMMANDS; i++)
-        (void)fprintf(out, "  %-8s %s\n           %s\n", policy_commands[i].name,
-                      policy_commands[i].arguments, policy_commands[i].sentence);
-}
 
 int ctl_policy(struct ctl *ctl, int argc, char **argv)
 {
     for (size_t i = 0; argc > 0 && i < POLICY_COMMANDS; i++)
         if (strcmp(policy_commands[i].name, argv[0]) == 0)
             return policy_commands[i].run(ctl, argc - 1, argv + 1);
-    bool is_asked = argc == 1 && strcmp(argv[0], "help") == 0;
-    policy_usage(is_asked ? stdout : stderr);
-    return is_asked ? CTL_OK : CTL_USAGE;
+    return ctl_usage(ctl);
 }
 
 /* ---- what the sub-commands share ---- */
@@ -65,14 +42,8 @@ bool ctl_policy_date(int *argc, char **argv, const char *name, wf_date *date)
     *date = wf_time_to_utc_date(ctl_wall_clock());
     if (!text || wf_date_parse(text, date))
         return true;
-    (void)fprintf(stderr, "endorsectl: %s takes a date such as 2026-01-01\n", name);
+    (void)ctl_refuse(CTL_USAGE, ctl_fill(TEXT_POLICY_BAD_DATE, {"option", name}));
     return false;
-}
-
-const char *ctl_policy_text(const json_t *row, const char *name)
-{
-    const char *text = json_string_value(json_object_get(row, name));
-    return text ? text : "";
 }
 
 static void add_row(void *context, const struct wf_policy_figure *figure)
@@ -129,22 +100,17 @@ int ctl_policy_new(struct ctl *ctl, int argc, char **argv)
     struct wf_policy_files *files = NULL;
     struct wf_buffer text = {0};
     const char *folder = ctl_policy_folder(&argc, argv);
-    if (argc != 1) {
-        (void)fputs("endorsectl: policy new needs the new association's ID, such as XY-AIMH\n",
-                    stderr);
-        return CTL_USAGE;
-    }
+    if (argc != 1)
+        return ctl_usage(ctl);
     g_autofree char *path = g_strdup_printf("%s/%s.conf", folder, argv[0]);
-    g_autofree char *said = g_strdup_printf("Wrote %s. Edit it, starting with the name, time zone, "
-                                            "and regions. Then run `endorsectl policy check`.",
-                                            path);
     bool failed =
         wf_policy_files_open(folder, &files, &error) ||
         wf_policy_template(files, argv[0], wf_time_to_utc_date(ctl_wall_clock()), &text, &error) ||
         create_file(path, &text, &error);
     wf_policy_files_close(&files);
     wf_buffer_fini(&text);
-    return failed ? ctl_complain(&error) : ctl_done(ctl, said);
+    return failed ? ctl_complain(&error)
+                  : ctl_done(ctl, ctl_fill(TEXT_POLICY_WROTE, {"file", path}));
 }
 
 /* ---- check ---- */
@@ -179,9 +145,8 @@ static void print_idle(const json_t *idle)
     json_array_foreach(idle, index, row)
     {
         (void)printf("%s:%lld: warning: this value of %s changes nothing: %s\n",
-                     ctl_policy_text(row, "file"),
-                     (long long)json_integer_value(json_object_get(row, "line")),
-                     ctl_policy_text(row, "key"), ctl_policy_text(row, "why"));
+                     ctl_text(row, "file"), (long long)ctl_number(row, "line"),
+                     ctl_text(row, "key"), ctl_text(row, "why"));
     }
 }
 
@@ -198,12 +163,12 @@ static void print_check(const char *folder, const json_t *files, const json_t *u
     json_array_foreach(unsourced, index, row)
     {
         (void)printf("%s:%lld: %s has no source and is not marked \"# assumed\"\n",
-                     ctl_policy_text(row, "file"),
-                     (long long)json_integer_value(json_object_get(row, "line")),
-                     ctl_policy_text(row, "key"));
+                     ctl_text(row, "file"), (long long)ctl_number(row, "line"),
+                     ctl_text(row, "key"));
     }
-    (void)printf("%s: %zu files, %d with a mistake, %zu figures without a source.\n", folder,
-                 json_array_size(files), wrong, json_array_size(unsourced));
+    ctl_say(TEXT_POLICY_CHECKED, {"files", wf_counted(json_array_size(files), "file", "files")},
+            {"folder", folder}, {"wrong", wf_number(wrong)},
+            {"unsourced", wrong ? "" : wf_number(json_array_size(unsourced))});
 }
 
 /* A file is checked beside the network.conf of its folder. */
@@ -222,7 +187,7 @@ static void split_path(const char *path, char *folder, size_t size, const char *
 static void keep_file(json_t *rows, const char *only)
 {
     for (size_t i = json_array_size(rows); only && i > 0; i--) {
-        if (strcmp(ctl_policy_text(json_array_get(rows, i - 1), "file"), only) != 0)
+        if (strcmp(ctl_text(json_array_get(rows, i - 1), "file"), only) != 0)
             (void)json_array_remove(rows, i - 1);
     }
 }
@@ -248,11 +213,9 @@ int ctl_policy_check(struct ctl *ctl, int argc, char **argv)
     const char *only = NULL;
     const char *fallback = ctl_policy_folder(&argc, argv);
     bool strict = ctl_option(&argc, argv, "--strict", false) != NULL;
+    if (argc > 1)
+        return ctl_usage(ctl);
     struct check check = {.files = json_array()};
-    if (argc > 1) {
-        (void)fputs("endorsectl: policy check takes one file or folder\n", stderr);
-        return CTL_USAGE;
-    }
     split_path(argc == 1 ? argv[0] : fallback, folder, sizeof folder, &only);
     if (wf_policy_check(folder, only, add_checked, &check, &error) < 0) {
         json_decref(check.files);

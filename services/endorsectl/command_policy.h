@@ -8,6 +8,8 @@
 #include "wf_category_names.h"
 #include "wf_policy_figures.h"
 
+#include "policy_texts.def"
+
 int ctl_policy_new(struct ctl *ctl, int argc, char **argv);
 int ctl_policy_check(struct ctl *ctl, int argc, char **argv);
 int ctl_policy_show(struct ctl *ctl, int argc, char **argv);
@@ -22,7 +24,6 @@ bool ctl_policy_date(int *argc, char **argv, const char *name, wf_date *date);
 /* Every figure as an array of objects: key, words, whole, category, value, file, edition, line, source. */
 int ctl_policy_rows(const struct wf_policy_files *files, const char *association, wf_date on,
                     json_t *rows, struct wf_error *error) WF_MUST_CHECK;
-const char *ctl_policy_text(const json_t *row, const char *name);
 /* What an association calls a category on a date: "Family Specialist". */
 const char *ctl_policy_label(const struct wf_policy_files *files, const char *association,
                              wf_date on, int category);

@@ -13,8 +13,8 @@ struct side {
 /* A file that is older than the rule has no line for it. */
 static json_t *place_of(const json_t *figure)
 {
-    long long line = (long long)json_integer_value(json_object_get(figure, "line"));
-    return line ? json_sprintf("%s:%lld", ctl_policy_text(figure, "file"), line)
+    long long line = (long long)ctl_number(figure, "line");
+    return line ? json_sprintf("%s:%lld", ctl_text(figure, "file"), line)
                 : json_string("in no file");
 }
 
@@ -23,10 +23,10 @@ static void add_change(json_t *changes, const char *association, const char *lab
 {
     char date[WF_DATE_TEXT];
     wf_date_format(from, date);
-    json_t *change = json_pack("{s:s,s:s,s:s,s:s,s:s,s:s}", "association", association, "category",
-                               ctl_policy_text(after, "category"), "label", label, "key",
-                               ctl_policy_text(after, "key"), "what",
-                               ctl_policy_text(after, "whole"), "from", date);
+    json_t *change =
+        json_pack("{s:s,s:s,s:s,s:s,s:s,s:s}", "association", association, "category",
+                  ctl_text(after, "category"), "label", label, "key", ctl_text(after, "key"),
+                  "what", ctl_text(after, "whole"), "from", date);
     (void)json_object_set(change, "before", json_object_get(before, "value"));
     (void)json_object_set(change, "after", json_object_get(after, "value"));
     (void)json_object_set_new(change, "before_at", place_of(before));
@@ -41,9 +41,9 @@ static bool is_told(const json_t *changes, const char *association, const json_t
 {
     for (size_t i = json_array_size(changes); i > 0; i--) {
         const json_t *change = json_array_get(changes, i - 1);
-        if (strcmp(ctl_policy_text(change, "association"), association) != 0 ||
-            strcmp(ctl_policy_text(change, "category"), ctl_policy_text(after, "category")) != 0 ||
-            strcmp(ctl_policy_text(change, "key"), ctl_policy_text(after, "key")) != 0)
+        if (strcmp(ctl_text(change, "association"), association) != 0 ||
+            strcmp(ctl_text(change, "category"), ctl_text(after, "category")) != 0 ||
+            strcmp(ctl_text(change, "key"), ctl_text(after, "key")) != 0)
             continue;
         return json_equal(json_object_get(change, "before"), json_object_get(before, "value")) &&
                json_equal(json_object_get(change, "after"), json_object_get(after, "value"));
@@ -64,7 +64,7 @@ static int compare(const struct side *old, const struct side *new, const char *a
         const json_t *other = json_array_get(after, i);
         int category = 0;
         for (int c = 1; c < WF_CATEGORIES; c++)
-            if (strcmp(wf_category_code(c), ctl_policy_text(other, "category")) == 0)
+            if (strcmp(wf_category_code(c), ctl_text(other, "category")) == 0)
                 category = c;
         if (json_equal(json_object_get(one, "value"), json_object_get(other, "value")) ||
             is_told(changes, association, one, other))
@@ -135,7 +135,7 @@ static bool is_alike(const json_t *one, const json_t *other)
 {
     static const char *const members[] = {"association", "key", "from", "before", "after"};
     for (size_t i = 0; i < sizeof members / sizeof *members; i++)
-        if (strcmp(ctl_policy_text(one, members[i]), ctl_policy_text(other, members[i])) != 0)
+        if (strcmp(ctl_text(one, members[i]), ctl_text(other, members[i])) != 0)
             return false;
     return true;
 }
@@ -154,7 +154,7 @@ static void print_labels(const json_t *changes, size_t index)
 {
     const json_t *change = json_array_get(changes, index);
     int count = 0;
-    if (!ctl_policy_text(change, "label")[0])
+    if (!ctl_text(change, "label")[0])
         return;
     for (size_t i = index; i < json_array_size(changes); i++)
         count += is_alike(json_array_get(changes, i), change);
@@ -165,7 +165,7 @@ static void print_labels(const json_t *changes, size_t index)
     for (size_t i = index; i < json_array_size(changes); i++) {
         const json_t *other = json_array_get(changes, i);
         if (is_alike(other, change))
-            (void)printf("%s%s", i > index ? ", " : "", ctl_policy_text(other, "label"));
+            (void)printf("%s%s", i > index ? ", " : "", ctl_text(other, "label"));
     }
     (void)fputs(": ", stdout);
 }
@@ -175,7 +175,7 @@ static bool is_shared(const json_t *one, const json_t *other)
 {
     static const char *const members[] = {"key", "category", "from", "before", "after", "after_at"};
     for (size_t i = 0; i < sizeof members / sizeof *members; i++)
-        if (strcmp(ctl_policy_text(one, members[i]), ctl_policy_text(other, members[i])) != 0)
+        if (strcmp(ctl_text(one, members[i]), ctl_text(other, members[i])) != 0)
             return false;
     return true;
 }
@@ -190,7 +190,7 @@ static void add_concerned(json_t *changes)
             const json_t *other = json_array_get(changes, k);
             if (is_shared(change, other))
                 wf_buffer_format(&who, "%s%s", who.length ? ", " : "",
-                                 ctl_policy_text(other, "association"));
+                                 ctl_text(other, "association"));
         }
         (void)json_object_set_new(change, "concerned",
                                   json_stringn((const char *)who.data, who.length));
@@ -200,20 +200,20 @@ static void add_concerned(json_t *changes)
 
 static bool concern_the_same(const json_t *one, const json_t *other)
 {
-    return strcmp(ctl_policy_text(one, "concerned"), ctl_policy_text(other, "concerned")) == 0;
+    return strcmp(ctl_text(one, "concerned"), ctl_text(other, "concerned")) == 0;
 }
 
 static void print_change(const json_t *changes, size_t index, bool folders)
 {
     const json_t *change = json_array_get(changes, index);
-    const char *from = ctl_policy_text(change, "from");
-    const char *source = ctl_policy_text(change, "source");
+    const char *from = ctl_text(change, "from");
+    const char *source = ctl_text(change, "source");
     (void)fputs("  ", stdout);
     print_labels(changes, index);
-    (void)printf("%s: %s, was %s%s%s\n      %s, was %s%s%s\n", ctl_policy_text(change, "what"),
-                 ctl_policy_text(change, "after"), ctl_policy_text(change, "before"),
+    (void)printf("%s: %s, was %s%s%s\n      %s, was %s%s%s\n", ctl_text(change, "what"),
+                 ctl_text(change, "after"), ctl_text(change, "before"),
                  folders && from[0] ? ", from " : "", folders ? from : "",
-                 ctl_policy_text(change, "after_at"), ctl_policy_text(change, "before_at"),
+                 ctl_text(change, "after_at"), ctl_text(change, "before_at"),
                  source[0] ? "   " : "", source);
 }
 
@@ -224,11 +224,11 @@ static void print_concerned(const json_t *changes, size_t first, bool folders)
     const char *last = "";
     for (size_t i = first; i < json_array_size(changes); i++)
         if (concern_the_same(json_array_get(changes, i), change))
-            last = ctl_policy_text(json_array_get(changes, i), "association");
-    (void)printf("%s%s\n", first ? "\n" : "", ctl_policy_text(change, "concerned"));
+            last = ctl_text(json_array_get(changes, i), "association");
+    (void)printf("%s%s\n", first ? "\n" : "", ctl_text(change, "concerned"));
     for (size_t i = first; i < json_array_size(changes); i++)
         if (concern_the_same(json_array_get(changes, i), change) &&
-            strcmp(ctl_policy_text(json_array_get(changes, i), "association"), last) == 0 &&
+            strcmp(ctl_text(json_array_get(changes, i), "association"), last) == 0 &&
             !is_printed(changes, i))
             print_change(changes, i, folders);
 }
@@ -236,7 +236,7 @@ static void print_concerned(const json_t *changes, size_t first, bool folders)
 static void print_changes(json_t *changes, bool folders)
 {
     if (json_array_size(changes) == 0)
-        (void)puts("Nothing changes.");
+        (void)puts(TEXT_POLICY_NO_CHANGE);
     add_concerned(changes);
     for (size_t i = 0; i < json_array_size(changes); i++) {
         bool is_told = false;
@@ -284,12 +284,8 @@ int ctl_policy_diff(struct ctl *ctl, int argc, char **argv)
         !ctl_policy_date(&argc, argv, "--to", &to))
         return CTL_USAGE;
     bool dates = argc == 1 && arguments >= 3;
-    if (!dates && argc != 2) {
-        (void)fputs("endorsectl: policy diff takes an association's code with --from DATE and --to "
-                    "DATE, or two folders\n",
-                    stderr);
-        return CTL_USAGE;
-    }
+    if (!dates && argc != 2)
+        return ctl_usage(ctl);
     json_t *changes = json_array();
     int result = dates ? diff_dates(folder, argv[0], from, to, changes, &error)
                        : diff_folders(argv[0], argv[1], changes, &error);

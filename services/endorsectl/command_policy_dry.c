@@ -64,8 +64,8 @@ static void compare(json_t *changes, const char *where, const json_t *was, const
 
 static json_t *changes_at_the_end(const json_t *row)
 {
-    json_t *was = json_loads(ctl_policy_text(row, "was"), 0, NULL);
-    json_t *now = json_loads(ctl_policy_text(row, "now"), 0, NULL);
+    json_t *was = json_loads(ctl_text(row, "was"), 0, NULL);
+    json_t *now = json_loads(ctl_text(row, "now"), 0, NULL);
     json_t *changes = json_array();
     if (was && now)
         compare(changes, "", was, now);
@@ -84,9 +84,8 @@ static const json_t *same_requirement(const json_t *judgement, const json_t *rul
     const json_t *other = NULL;
     json_array_foreach(json_object_get(judgement, "rules"), index, other)
     {
-        if (strcmp(ctl_policy_text(other, "rule"), ctl_policy_text(rule, "rule")) == 0 &&
-            strcmp(ctl_policy_text(other, "requirement"), ctl_policy_text(rule, "requirement")) ==
-                0)
+        if (strcmp(ctl_text(other, "rule"), ctl_text(rule, "rule")) == 0 &&
+            strcmp(ctl_text(other, "requirement"), ctl_text(rule, "requirement")) == 0)
             return other;
     }
     return NULL;
@@ -117,8 +116,8 @@ static json_t *rules_behind(const json_t *was, const json_t *now)
 static void add_case(json_t *cases, json_t *added)
 {
     size_t place = json_array_size(cases);
-    while (place > 0 && strcmp(ctl_policy_text(json_array_get(cases, place - 1), "aggregate"),
-                               ctl_policy_text(added, "aggregate")) > 0)
+    while (place > 0 && strcmp(ctl_text(json_array_get(cases, place - 1), "aggregate"),
+                               ctl_text(added, "aggregate")) > 0)
         place--;
     (void)json_array_insert_new(cases, place, added);
 }
@@ -129,7 +128,7 @@ static json_t *find_case(json_t *cases, const json_t *row)
     json_t *found = NULL;
     json_array_foreach(cases, index, found)
     {
-        if (strcmp(ctl_policy_text(found, "aggregate"), ctl_policy_text(row, "aggregate")) == 0)
+        if (strcmp(ctl_text(found, "aggregate"), ctl_text(row, "aggregate")) == 0)
             return found;
     }
     found = json_pack("{s:O,s:O}", "program", json_object_get(row, "program"), "aggregate",
@@ -146,7 +145,7 @@ static json_t *make_cases(const json_t *rows)
     const json_t *row = NULL;
     json_array_foreach(rows, index, row)
     {
-        bool is_end = json_integer_value(json_object_get(row, "version")) == 0;
+        bool is_end = ctl_number(row, "version") == 0;
         json_t *changes = is_end ? changes_at_the_end(row) : NULL;
         if (is_end && json_array_size(changes) == 0) {
             json_decref(changes);
@@ -179,10 +178,10 @@ static bool is_telling(const char *what)
 static bool is_said(const json_t *changes, size_t index)
 {
     const json_t *item = json_array_get(changes, index);
-    const char *dot = strrchr(ctl_policy_text(item, "what"), '.');
+    const char *dot = strrchr(ctl_text(item, "what"), '.');
     for (size_t i = 0; dot && i < index; i++) {
         const json_t *other = json_array_get(changes, i);
-        if (strcmp(ctl_policy_text(other, "what"), dot + 1) == 0 &&
+        if (strcmp(ctl_text(other, "what"), dot + 1) == 0 &&
             json_equal(json_object_get(other, "was"), json_object_get(item, "was")) &&
             json_equal(json_object_get(other, "now"), json_object_get(item, "now")))
             return true;
@@ -197,13 +196,13 @@ static void print_today(const json_t *changes)
     bool has_telling = false;
     json_array_foreach(changes, index, item)
     {
-        has_telling = has_telling || is_telling(ctl_policy_text(item, "what"));
+        has_telling = has_telling || is_telling(ctl_text(item, "what"));
     }
     json_array_foreach(changes, index, item)
     {
-        if (is_telling(ctl_policy_text(item, "what")) == has_telling && !is_said(changes, index))
-            (void)printf("  today %s: %s, would be %s\n", ctl_policy_text(item, "what"),
-                         ctl_policy_text(item, "was"), ctl_policy_text(item, "now"));
+        if (is_telling(ctl_text(item, "what")) == has_telling && !is_said(changes, index))
+            (void)printf("  today %s: %s, would be %s\n", ctl_text(item, "what"),
+                         ctl_text(item, "was"), ctl_text(item, "now"));
     }
 }
 
@@ -224,10 +223,10 @@ static bool is_alike(const json_t *one, const json_t *other)
 static void print_alike(const json_t *cases, size_t first)
 {
     const json_t *row = json_array_get(cases, first);
-    (void)printf("\n%s", ctl_policy_text(row, "aggregate"));
+    (void)printf("\n%s", ctl_text(row, "aggregate"));
     for (size_t i = first + 1; i < json_array_size(cases); i++)
         if (is_alike(row, json_array_get(cases, i)))
-            (void)printf(", %s", ctl_policy_text(json_array_get(cases, i), "aggregate"));
+            (void)printf(", %s", ctl_text(json_array_get(cases, i), "aggregate"));
     (void)putchar('\n');
 }
 
@@ -236,10 +235,8 @@ static void print_case(const json_t *row)
     size_t index = 0;
     const json_t *item = NULL;
     if (json_object_get(row, "was"))
-        (void)printf("  %s  %s: %s, would be: %s\n",
-                     ctl_moment(json_integer_value(json_object_get(row, "time_ms"))),
-                     ctl_policy_text(row, "type"), ctl_policy_text(row, "was"),
-                     ctl_policy_text(row, "now"));
+        (void)printf("  %s  %s: %s, would be: %s\n", ctl_moment(ctl_number(row, "time_ms")),
+                     ctl_text(row, "type"), ctl_text(row, "was"), ctl_text(row, "now"));
     json_array_foreach(json_object_get(row, "rules"), index, item)(void)
         printf("    under %s\n", json_string_value(item));
     print_today(json_object_get(row, "today"));
@@ -249,10 +246,9 @@ static void print_cases(const json_t *cases, const json_t *total)
 {
     size_t index = 0;
     const json_t *row = NULL;
-    (void)printf("%zu of %lld cases would be decided differently (%lld lines replayed).\n",
-                 json_array_size(cases),
-                 (long long)json_integer_value(json_object_get(total, "aggregates")),
-                 (long long)json_integer_value(json_object_get(total, "lines")));
+    ctl_say(TEXT_POLICY_DRY_RUN, {"changed", wf_number(json_array_size(cases))},
+            {"cases", wf_number(ctl_number(total, "aggregates"))},
+            {"lines", wf_number(ctl_number(total, "lines"))});
     json_array_foreach(cases, index, row)
     {
         size_t before = 0;
@@ -264,7 +260,7 @@ static void print_cases(const json_t *cases, const json_t *total)
         print_case(row);
     }
     if (json_array_size(cases) > 0)
-        (void)puts("\nTo see which rules differ: endorsectl policy diff OLD-FOLDER NEW-FOLDER");
+        (void)printf("\n%s\n", TEXT_POLICY_SEE_DIFF);
 }
 
 static int replay_all(struct ctl *ctl, const Endorse__V1__Replay *wanted, json_t *rows,
@@ -296,14 +292,10 @@ int ctl_policy_dry_run(struct ctl *ctl, int argc, char **argv)
     char folder[PATH_MAX];
     const char *given = ctl_option(&argc, argv, "--policy", true);
     const char *association = ctl_option(&argc, argv, "--association", true);
-    if (argc != 0 || !given) {
-        (void)fputs("endorsectl: policy dry-run needs --policy FOLDER\n", stderr);
-        return CTL_USAGE;
-    }
-    if (!realpath(given, folder)) {
-        (void)fprintf(stderr, "endorsectl: there is no folder %s\n", given);
-        return CTL_NO;
-    }
+    if (argc != 0 || !given)
+        return ctl_usage(ctl);
+    if (!realpath(given, folder))
+        return ctl_refuse(CTL_NO, ctl_fill(TEXT_POLICY_NO_FOLDER, {"folder", given}));
     if (check_folder(folder, association, &error))
         return ctl_complain(&error);
     Endorse__V1__Replay wanted = ENDORSE__V1__REPLAY__INIT;

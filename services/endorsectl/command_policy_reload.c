@@ -47,10 +47,10 @@ static bool reload_one(struct ctl *ctl, enum wf_service service, unsigned instan
 /* The digests differ if a file changed while the programs were reading. */
 static bool is_one_digest(const json_t *rows)
 {
-    const char *first = ctl_policy_text(json_array_get(rows, 0), "digest");
+    const char *first = ctl_text(json_array_get(rows, 0), "digest");
     for (size_t i = 1; i < json_array_size(rows); i++)
         if (json_object_get(json_array_get(rows, i), "digest") &&
-            strcmp(first, ctl_policy_text(json_array_get(rows, i), "digest")) != 0)
+            strcmp(first, ctl_text(json_array_get(rows, i), "digest")) != 0)
             return false;
     return true;
 }
@@ -61,11 +61,8 @@ int ctl_policy_reload(struct ctl *ctl, int argc, char **argv)
                                           "digest", "text",    "reason", NULL};
     struct wf_error error = {0};
     (void)argv;
-    if (argc > 0) {
-        (void)fputs("endorsectl: policy reload takes no arguments; each program knows its folder\n",
-                    stderr);
-        return CTL_USAGE;
-    }
+    if (argc > 0)
+        return ctl_usage(ctl);
     if (ctl_installation_read(ctl, &error) < 0)
         return ctl_complain(&error);
     json_t *rows = json_array();
@@ -75,8 +72,7 @@ int ctl_policy_reload(struct ctl *ctl, int argc, char **argv)
             good = reload_one(ctl, deciders[i], instance, rows) && good;
     ctl_table(ctl, rows, "No program runs here.", columns);
     if (good && !is_one_digest(rows)) {
-        (void)fputs("endorsectl: the files changed during the reload; please reload again\n",
-                    stderr);
+        (void)ctl_refuse(CTL_NO, TEXT_POLICY_CHANGED_MEANWHILE);
         good = false;
     }
     json_decref(rows);

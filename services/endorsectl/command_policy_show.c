@@ -10,18 +10,17 @@ enum { WORDS_WIDTH = 50, VALUE_WIDTH = 32, PLACE_WIDTH = 18 };
 /* A long value pushes the rest of its line to the right; only the disclaimer is cut. */
 static void print_row(const json_t *row)
 {
-    const char *value = ctl_policy_text(row, "value");
-    const char *edition = ctl_policy_text(row, "edition");
-    long long line = json_integer_value(json_object_get(row, "line"));
+    const char *value = ctl_text(row, "value");
+    const char *edition = ctl_text(row, "edition");
+    long long line = ctl_number(row, "line");
     char place[64] = "not set";
     if (line)
-        (void)snprintf(place, sizeof place, "%s:%lld", ctl_policy_text(row, "file"), line);
+        (void)snprintf(place, sizeof place, "%s:%lld", ctl_text(row, "file"), line);
     bool is_long =
-        strcmp(ctl_policy_text(row, "key"), "disclaimer") == 0 && strlen(value) > 2 * VALUE_WIDTH;
-    (void)printf("  %-*s  %-*.*s%s  %-*s  %-10s  %s\n", WORDS_WIDTH, ctl_policy_text(row, "words"),
+        strcmp(ctl_text(row, "key"), "disclaimer") == 0 && strlen(value) > 2 * VALUE_WIDTH;
+    (void)printf("  %-*s  %-*.*s%s  %-*s  %-10s  %s\n", WORDS_WIDTH, ctl_text(row, "words"),
                  is_long ? VALUE_WIDTH - 3 : VALUE_WIDTH, is_long ? VALUE_WIDTH - 3 : INT_MAX,
-                 value, is_long ? "..." : "", PLACE_WIDTH, place, edition,
-                 ctl_policy_text(row, "source"));
+                 value, is_long ? "..." : "", PLACE_WIDTH, place, edition, ctl_text(row, "source"));
 }
 
 struct page {
@@ -34,7 +33,7 @@ struct page {
 /* The page shows the general figures and the offered categories, or only the category asked for. */
 static bool is_shown(const struct page *page, const json_t *row)
 {
-    const char *category = ctl_policy_text(row, "category");
+    const char *category = ctl_text(row, "category");
     if (page->category)
         return strcmp(category, page->category) == 0;
     const struct wf_association *association =
@@ -73,7 +72,7 @@ static void print_page(const struct page *page, const json_t *rows)
         association->id, association->digest);
     json_array_foreach(rows, index, row)
     {
-        const char *category = ctl_policy_text(row, "category");
+        const char *category = ctl_text(row, "category");
         if (!is_shown(page, row))
             continue;
         if (!before || strcmp(before, category) != 0)
@@ -122,13 +121,10 @@ int ctl_policy_show(struct ctl *ctl, int argc, char **argv)
     if (!ctl_policy_date(&argc, argv, "--on", &page.on))
         return CTL_USAGE;
     page.category = ctl_option(&argc, argv, "--category", true);
-    if (argc != 1 || (page.category && !is_category(page.category))) {
-        (void)fputs(
-            "endorsectl: policy show takes an association's code, and a category as FA, FS, "
-            "FRS, ERS, MHS, MHM_C, MHM_P or MHM_RF\n",
-            stderr);
-        return CTL_USAGE;
-    }
+    if (argc != 1)
+        return ctl_usage(ctl);
+    if (page.category && !is_category(page.category))
+        return ctl_refuse(CTL_USAGE, TEXT_POLICY_BAD_CATEGORY);
     page.association = argv[0];
     json_t *rows = json_array();
     int result = wf_policy_files_open(folder, &files, &error);
