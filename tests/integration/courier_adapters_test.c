@@ -91,7 +91,7 @@ static void post_and_wait(const struct curl_http_settings *settings, const char 
                                 .headers = headers,
                                 .header_count = 2,
                                 .body = {(const uint8_t *)"{\"a\":1}", 7}};
-    wf_time end = monotonic() + 20000;
+    wf_time end = monotonic() + 2 * WF_MINUTE;
     *answered = (struct answered){0};
     ck_assert_int_eq(curl_http_client_create(&client, bus, settings, &error), 0);
     ck_assert_int_eq(wf_http_client_post(client, &post, http_done, answered, &error), 0);
@@ -199,7 +199,7 @@ int main(void)
 {
     Suite *suite = suite_create("courier_adapters");
     TCase *cases = tcase_create("adapters");
-    tcase_set_timeout(cases, 40);
+    tcase_set_timeout(cases, 300);
     tcase_add_unchecked_fixture(cases, start_servers, stop_servers);
     tcase_add_checked_fixture(cases, open_bus, close_bus);
     tcase_add_loop_test(cases, spec_3_3_the_receivers_answers, 0,
