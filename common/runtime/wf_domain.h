@@ -16,6 +16,7 @@
 #include "wf_step.h"
 #include "wf_store.h"
 
+struct wf_config;
 struct wf_worker;
 struct wf_plan;
 
@@ -54,11 +55,6 @@ struct wf_machine {
                 const void *after, const void *effects, struct wf_plan *plan,
                 struct wf_error *error);
 
-    /* One sentence about an event for the story, without personal data; NULL: the type name is
-     * used. */
-    void (*describe)(const void *event, char *text, size_t size);
-    /* What it waits for, since when, until when, what happens then.  One sentence. */
-    void (*waiting)(const void *policy, const void *state, char *text, size_t size);
     /* The locale in which its story is told; NULL: "en-US". */
     const char *(*locale)(const void *policy, const void *state);
     /* Appends the story's sentence about an event, without personal data.  NULL, or nothing appended: the
@@ -113,16 +109,15 @@ struct wf_setting {
     const char *sentence; /* for --help and the README */
 };
 
-/* ---- the files of rules of a service that decides by some (SPEC 9) ---- */
+/* ---- rules that the worker holds for a service, reloads, and swaps for a replay (SPEC 9) ---- */
 struct wf_rules {
-    /* Reads a folder whole; NULL: that of the settings.  Without it nothing can be replayed. */
-    int (*open)(void *service, const char *folder, void **rules, struct wf_error *error);
-    /* Puts them in force, and gives those that were. */
-    void (*swap)(void *service, void **rules);
-    void (*close)(void **rules);
-    /* Digest of those in force. */
-    const char *(*digest)(const void *service);
+    /* Reads a whole folder (NULL: the one in the settings) into one block, to be freed. */
+    int (*open)(const struct wf_config *config, const char *folder, void **rules,
+                struct wf_error *error);
+    const char *(*digest)(const void *rules);
 };
+/* The associations' policies in the setting policy_dir, as a struct wf_policy_book. */
+extern const struct wf_rules wf_policy_rules;
 
 /* ---- aggregates that wait for longer than they should ---- */
 struct wf_watched {
@@ -150,17 +145,19 @@ struct wf_domain {
     const struct wf_watched *watched; /* conditions that plans count for: wf_plan_watch */
     size_t watched_count;
 
-    /* After the configuration is read and checked, before anything is opened: keys, policies. */
+    /* After the configuration is read and checked, before anything is opened: keys, forms. */
     int (*open)(struct wf_worker *worker, void **service, struct wf_error *error);
     /* After resuming, before READY: doors, watches. */
     int (*start)(void *service, struct wf_worker *worker, struct wf_error *error);
     void (*close)(void **service);
     /* What step() gets as policy; asked at every step, so a reload takes effect between two. */
     const void *(*policy)(void *service);
-    /* At SIGHUP: reads the policies and whatever else may change without a restart anew.  -1: what
-     * was in force stays so; the error is logged.  NULL: nothing to reload. */
+    const struct wf_rules *rules; /* NULL: it has none */
+    /* Lends the rules in force: after `open`, and whenever they change.  The old ones live until it returns. */
+    void (*use_rules)(void *service, const void *rules);
+    /* At SIGHUP: reloads its other files, such as forms.  -1: they and the rules stay as they were, and the
+     * error is logged.  NULL: it has no others. */
     int (*reload)(void *service, struct wf_error *error);
-    const struct wf_rules *rules; /* NULL: decides by none */
     /* A job of a plan, after its commit is durable (wf_plan_perform).  After a crash a job may not
      * have been given: the machine's deadline must repair that. */
     void (*perform)(void *service, struct wf_worker *worker, const struct wf_address *aggregate,

@@ -95,15 +95,13 @@ int courier_open(struct wf_worker *worker, void **service, struct wf_error *erro
     WF_ASSERT(courier);
     *service = courier;
     courier->ethics = calloc(1, sizeof *courier->ethics);
-    courier->policies = calloc(1, sizeof *courier->policies);
-    WF_ASSERT(courier->ethics && courier->policies);
+    WF_ASSERT(courier->ethics);
     courier->config = config;
     if (!read_settings(courier, config, error) &&
         !wf_config_key(config, "person-key", courier->person_key, error) &&
         !wf_config_key(config, "link-key", courier->link_key, error) &&
         !wf_config_key(config, "desk-link-key", courier->desk_link_key, error) &&
         !wf_config_key(config, "webhook-key", courier->webhook_key, error) &&
-        !wf_policy_read(wf_config_text(config, "policy_dir"), courier->policies, error) &&
         !wf_ethics_read(wf_config_text(config, "ethics_dir"), courier->ethics, error) &&
         !mail_templates_load(&courier->templates, wf_config_text(config, "mail_dir"), error))
         return 0;
@@ -111,10 +109,9 @@ int courier_open(struct wf_worker *worker, void **service, struct wf_error *erro
     return -1;
 }
 
-int courier_reload(void *service, struct wf_error *error)
+void courier_use_rules(void *service, const void *book)
 {
-    struct courier *courier = service;
-    return wf_policy_read(wf_config_text(courier->config, "policy_dir"), courier->policies, error);
+    ((struct courier *)service)->policies = book;
 }
 
 void courier_start(struct courier *courier, struct wf_worker *worker,
@@ -141,7 +138,6 @@ void courier_close(void **service)
     webhook_desk_destroy(&courier->webhook_desk);
     wf_store_destroy(&courier->people);
     free(courier->ethics);
-    free(courier->policies);
     mail_templates_free(&courier->templates);
     explicit_bzero(courier, sizeof *courier);
     free(courier);

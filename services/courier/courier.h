@@ -20,8 +20,8 @@ struct courier {
     struct effect_policy policy; /* refreshed before every step */
     unsigned in_hand_most;
     struct wf_ethics_book *ethics;
-    struct wf_policy_book *policies; /* names, contacts, and locales */
-    const struct wf_config *config;  /* borrowed */
+    const struct wf_policy_book *policies; /* names, contacts, and locales */
+    const struct wf_config *config;        /* borrowed */
     const char *public_url;
     const char *desk_url;
     char mail_domain[255];     /* of Message-IDs */
@@ -48,8 +48,7 @@ extern const size_t courier_handler_count;
 /* The rows of struct wf_domain. */
 int courier_open(struct wf_worker *worker, void **service, struct wf_error *error);
 void courier_close(void **service);
-/* Reloads the policies; on an error the old ones stay. */
-int courier_reload(void *service, struct wf_error *error);
+void courier_use_rules(void *service, const void *book);
 const void *courier_policy(void *service);
 bool courier_is_engaged(void *service);
 void courier_perform(void *service, struct wf_worker *worker, const struct wf_address *aggregate,

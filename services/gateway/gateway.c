@@ -82,20 +82,17 @@ int gateway_create(struct gateway **out, struct wf_worker *worker, struct wf_err
     WF_ASSERT(gateway);
     gateway->worker = worker;
     gateway->config = wf_worker_config(worker);
-    gateway->policies = calloc(1, sizeof *gateway->policies);
     gateway->forms = calloc(1, sizeof *gateway->forms);
     gateway->ethics = calloc(1, sizeof *gateway->ethics);
-    WF_ASSERT(gateway->policies && gateway->forms && gateway->ethics);
+    WF_ASSERT(gateway->forms && gateway->ethics);
     if (read_settings(gateway, error) != 0 ||
-        wf_policy_read(wf_config_text(gateway->config, "policy_dir"), gateway->policies, error) !=
-            0 ||
+
         wf_form_read(wf_config_text(gateway->config, "forms_dir"), gateway->forms, error) != 0 ||
         wf_ethics_read(wf_config_text(gateway->config, "ethics_dir"), gateway->ethics, error) !=
             0) {
         gateway_destroy(&gateway);
         return -1;
     }
-    registry_feed_open(&gateway->registry, gateway->policies);
     *out = gateway;
     return 0;
 }
@@ -113,7 +110,6 @@ void gateway_destroy(struct gateway **out)
     gateway_kept_fini(&gateway->badges);
     portal_door_fini(&gateway->portals);
     ops_view_clear(&gateway->ops);
-    free(gateway->policies);
     free(gateway->forms);
     free(gateway->ethics);
     explicit_bzero(gateway->person_key, sizeof gateway->person_key);
@@ -212,18 +208,14 @@ int gateway_start(struct gateway *gateway, struct wf_store **intake, struct wf_s
     return 0;
 }
 
-int gateway_reload(struct gateway *gateway, struct wf_error *error)
+void gateway_use_rules(void *service, const void *book)
 {
-    struct wf_policy_book *fresh = calloc(1, sizeof *fresh);
-    WF_ASSERT(fresh);
-    if (wf_policy_read(wf_config_text(gateway->config, "policy_dir"), fresh, error) != 0) {
-        free(fresh);
-        return -1;
-    }
-    registry_feed_renumber(&gateway->registry, gateway->policies, fresh);
-    free(gateway->policies);
-    gateway->policies = fresh;
-    return 0;
+    struct gateway *gateway = service;
+    if (gateway->policies)
+        registry_feed_renumber(&gateway->registry, gateway->policies, book);
+    else
+        registry_feed_open(&gateway->registry, book);
+    gateway->policies = book;
 }
 
 const struct wf_edition *gateway_edition(const struct gateway *gateway,

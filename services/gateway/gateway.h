@@ -46,7 +46,7 @@ struct gateway {
     char mail_folder[512];
     struct mail_scan *mail_scan; /* owned; NULL until /sandbox/mail is first opened */
     bool sandbox_mail;           /* no relay is set: kept mail is shown */
-    struct wf_policy_book *policies;
+    const struct wf_policy_book *policies;
     struct wf_form_book *forms;
     struct wf_ethics_book *ethics;
     struct portal_door portals;
@@ -61,15 +61,15 @@ struct gateway {
     wf_time monotonic; /* of this turn */
 };
 
-/* Reads keys, policies and forms; opens nothing. */
+/* Reads keys and forms; opens nothing. */
 int gateway_create(struct gateway **gateway, struct wf_worker *worker,
                    struct wf_error *error) WF_MUST_CHECK;
 void gateway_destroy(struct gateway **gateway);
 /* Takes the stores and listens. */
 int gateway_start(struct gateway *gateway, struct wf_store **intake, struct wf_store **renewal,
                   struct wf_error *error) WF_MUST_CHECK;
-/* Reloads the policies.  On failure the old ones stay in force. */
-int gateway_reload(struct gateway *gateway, struct wf_error *error) WF_MUST_CHECK;
+/* The registry stays whole while the policies change. */
+void gateway_use_rules(void *service, const void *book);
 /* Call once a turn.  Returns the latest time for the next call. */
 wf_time gateway_turn(struct gateway *gateway, wf_time now);
 

@@ -84,9 +84,6 @@ static int open_intake(struct wf_worker *worker, void **service, struct wf_error
     WF_ASSERT(intake);
     *service = intake;
     intake->worker = worker;
-    intake->book = calloc(1, sizeof *intake->book);
-    WF_ASSERT(intake->book);
-    intake->policy.book = intake->book;
     intake->policy.keep_text_days = (int32_t)wf_config_number(config, "keep_text_days");
     intake->policy.held_days = (int32_t)wf_config_number(config, "held_days");
     intake->policy.webhooks = wf_reach_allowed(wf_config_flag(config, "sandbox"),
@@ -105,7 +102,7 @@ static int open_intake(struct wf_worker *worker, void **service, struct wf_error
         open_ethics(intake, wf_config_text(config, "ethics_dir"), error) < 0 ||
         wf_exam_forms_read(wf_config_text(config, "exam_forms_dir"), intake->forms, error) < 0)
         return -1;
-    return wf_policy_read(wf_config_text(config, "policy_dir"), intake->book, error);
+    return 0;
 }
 
 /* One that cannot be read must not keep the others waiting. */
@@ -136,7 +133,6 @@ static void close_intake(void **service)
     if (!intake)
         return;
     door_close(&intake->door);
-    free(intake->book);
     free(intake->forms);
     free(intake->ethics);
     explicit_bzero(intake, sizeof *intake);
@@ -144,49 +140,14 @@ static void close_intake(void **service)
     *service = NULL;
 }
 
+static void use_rules(void *service, const void *book)
+{
+    ((struct intake *)service)->policy.book = book;
+}
+
 static const void *policy(void *service)
 {
     return &((struct intake *)service)->policy;
-}
-
-static int rules_open(void *service, const char *folder, void **rules, struct wf_error *error)
-{
-    const struct intake *intake = service;
-    const struct wf_config *config = wf_worker_config(intake->worker);
-    struct wf_policy_book *book = NULL;
-    int result =
-        wf_policy_open(folder ? folder : wf_config_text(config, "policy_dir"), &book, error);
-    *rules = book;
-    return result;
-}
-
-static void rules_swap(void *service, void **rules)
-{
-    struct intake *intake = service;
-    struct wf_policy_book *before = intake->book;
-    intake->policy.book = intake->book = *rules;
-    *rules = before;
-}
-
-static void rules_close(void **rules)
-{
-    free(*rules);
-    *rules = NULL;
-}
-
-static const char *rules_digest(const void *service)
-{
-    return ((const struct intake *)service)->book->digest;
-}
-
-static int reload(void *service, struct wf_error *error)
-{
-    void *rules = NULL;
-    if (rules_open(service, NULL, &rules, error))
-        return -1;
-    rules_swap(service, &rules);
-    rules_close(&rules);
-    return 0;
 }
 
 /* SPEC 3.7.  Where it fails, the deadline of the erased person comes back to it. */
@@ -289,7 +250,6 @@ static bool judges(enum wf_message message)
 
 const struct wf_domain *intake_domain(void)
 {
-    static const struct wf_rules rules = {rules_open, rules_swap, rules_close, rules_digest};
     static struct wf_domain domain = {
         .service = WF_INTAKE,
         .program = "endorse-intake",
@@ -302,8 +262,8 @@ const struct wf_domain *intake_domain(void)
         .start = start_intake,
         .close = close_intake,
         .policy = policy,
-        .reload = reload,
-        .rules = &rules,
+        .rules = &wf_policy_rules,
+        .use_rules = use_rules,
         .perform = perform,
         .aside = paper_lay_aside,
         .discard = application_discard_essay,

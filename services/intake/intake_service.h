@@ -12,7 +12,6 @@ struct door;
 
 struct intake {
     struct intake_policy policy;
-    struct wf_policy_book *book;   /* owned; policy.book points to it */
     struct wf_ethics_book *ethics; /* owned; NULL: any version of a code counts */
     struct wf_exam_book *forms;    /* owned: prompts, names and comments of the essays */
     const char *exam_office;       /* borrowed: the sender of exam readers' emails */

@@ -29,7 +29,7 @@ static int open_reference(struct wf_worker *worker, void **service, struct wf_er
         wf_config_key(reference->config, "answers-key", reference->ratings.answers_key, error))
         return -1;
     return ratings_service_init(&reference->ratings,
-                                wf_config_text(reference->config, "policy_dir"),
+
                                 wf_config_text(reference->config, "forms_dir"), error);
 }
 
@@ -54,37 +54,8 @@ static int reload(void *service, struct wf_error *error)
 {
     struct reference *reference = service;
     return ratings_service_reload(&reference->ratings,
-                                  wf_config_text(reference->config, "policy_dir"),
+
                                   wf_config_text(reference->config, "forms_dir"), error);
-}
-
-static int rules_open(void *service, const char *folder, void **rules, struct wf_error *error)
-{
-    const struct reference *reference = service;
-    struct wf_policy_book *book = NULL;
-    int result = wf_policy_open(folder ? folder : wf_config_text(reference->config, "policy_dir"),
-                                &book, error);
-    *rules = book;
-    return result;
-}
-
-static void rules_swap(void *service, void **rules)
-{
-    struct ratings_service *ratings = &((struct reference *)service)->ratings;
-    struct wf_policy_book *before = ratings->book;
-    ratings->policy.book = ratings->book = *rules;
-    *rules = before;
-}
-
-static void rules_close(void **rules)
-{
-    free(*rules);
-    *rules = NULL;
-}
-
-static const char *rules_digest(const void *service)
-{
-    return ((const struct reference *)service)->ratings.book->digest;
 }
 
 static void close_reference(void **service)
@@ -95,6 +66,11 @@ static void close_reference(void **service)
     ratings_service_fini(&reference->ratings);
     free(reference);
     *service = NULL;
+}
+
+static void use_rules(void *service, const void *book)
+{
+    ((struct reference *)service)->ratings.policy.book = book;
 }
 
 static const void *policy(void *service)
@@ -142,7 +118,6 @@ static const struct wf_question questions[] = {
 
 int main(int argc, char **argv)
 {
-    static const struct wf_rules rules = {rules_open, rules_swap, rules_close, rules_digest};
     const struct wf_domain domain = {
         .service = WF_REFERENCE,
         .program = "endorse-reference",
@@ -158,7 +133,8 @@ int main(int argc, char **argv)
         .close = close_reference,
         .policy = policy,
         .reload = reload,
-        .rules = &rules,
+        .rules = &wf_policy_rules,
+        .use_rules = use_rules,
     };
     return wf_program_main(&domain, argc, argv);
 }

@@ -6,34 +6,30 @@
 
 enum { ARENA_SIZE = 256 * 1024 };
 
-int ratings_service_reload(struct ratings_service *service, const char *policy_folder,
-                           const char *forms_folder, struct wf_error *error)
+int ratings_service_reload(struct ratings_service *service, const char *forms_folder,
+                           struct wf_error *error)
 {
     struct wf_form_book *forms = calloc(1, sizeof *forms);
     WF_ASSERT(forms);
     int result = wf_form_read(forms_folder, forms, error);
-    if (!result)
-        result = wf_policy_read(policy_folder, service->book, error);
     if (!result)
         memcpy(service->forms, forms, sizeof *forms);
     free(forms);
     return result;
 }
 
-int ratings_service_init(struct ratings_service *service, const char *policy_folder,
-                         const char *forms_folder, struct wf_error *error)
+int ratings_service_init(struct ratings_service *service, const char *forms_folder,
+                         struct wf_error *error)
 {
-    service->book = calloc(1, sizeof *service->book);
     service->forms = calloc(1, sizeof *service->forms);
-    WF_ASSERT(service->book && service->forms);
-    service->policy = (struct ratings_policy){.book = service->book, .forms = service->forms};
+    WF_ASSERT(service->forms);
+    service->policy = (struct ratings_policy){.forms = service->forms};
     wf_arena_init(&service->arena, ARENA_SIZE);
-    return ratings_service_reload(service, policy_folder, forms_folder, error);
+    return ratings_service_reload(service, forms_folder, error);
 }
 
 void ratings_service_fini(struct ratings_service *service)
 {
-    free(service->book);
     free(service->forms);
     wf_arena_fini(&service->arena);
     explicit_bzero(service, sizeof *service);

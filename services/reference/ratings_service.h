@@ -19,17 +19,16 @@ struct ratings_service {
     void *journal;
     uint8_t link_key[32];
     uint8_t answers_key[32]; /* wraps the keys of the applications */
-    struct wf_policy_book *book;
     struct wf_form_book *forms;
     struct ratings_policy policy; /* the two above, for the core */
     struct wf_arena arena;        /* for what is unpacked here */
 };
-/* Reads policies and forms and makes the arena; store, clock and keys are set by the caller. */
-int ratings_service_init(struct ratings_service *service, const char *policy_folder,
-                         const char *forms_folder, struct wf_error *error) WF_MUST_CHECK;
-/* On error the old policies and forms stay in force. */
-int ratings_service_reload(struct ratings_service *service, const char *policy_folder,
-                           const char *forms_folder, struct wf_error *error) WF_MUST_CHECK;
+/* Reads the forms and makes the arena; policy book, store, clock and keys are set by the caller. */
+int ratings_service_init(struct ratings_service *service, const char *forms_folder,
+                         struct wf_error *error) WF_MUST_CHECK;
+/* On error the old forms stay in force. */
+int ratings_service_reload(struct ratings_service *service, const char *forms_folder,
+                           struct wf_error *error) WF_MUST_CHECK;
 void ratings_service_fini(struct ratings_service *service);
 
 /* The machine and its tables, for main.c and for tests. */

@@ -6,25 +6,13 @@
 
 enum { ARENA_SIZE = 32 * 1024 };
 
-int standing_service_reload(struct standing_service *service, const char *policy_folder,
-                            struct wf_error *error)
+void standing_service_init(struct standing_service *service)
 {
-    return wf_policy_read(policy_folder, service->book, error);
-}
-
-int standing_service_init(struct standing_service *service, const char *policy_folder,
-                          struct wf_error *error)
-{
-    service->book = calloc(1, sizeof *service->book);
-    WF_ASSERT(service->book != NULL);
-    service->policy.book = service->book;
     wf_arena_init(&service->arena, ARENA_SIZE);
-    return standing_service_reload(service, policy_folder, error);
 }
 
 void standing_service_fini(struct standing_service *service)
 {
-    free(service->book);
     wf_arena_fini(&service->arena);
     memset(service, 0, sizeof *service);
 }

@@ -11,15 +11,11 @@
 #include "endorse/v1/internal.pb-c.h"
 
 struct standing_service {
-    struct wf_policy_book *book;
     struct standing_policy policy; /* the book, for the core */
     struct wf_arena arena;         /* for the facts inside a StandingFact */
 };
-int standing_service_init(struct standing_service *service, const char *policy_folder,
-                          struct wf_error *error) WF_MUST_CHECK;
-/* On error the old policies stay in force. */
-int standing_service_reload(struct standing_service *service, const char *policy_folder,
-                            struct wf_error *error) WF_MUST_CHECK;
+/* The caller lends it policy.book. */
+void standing_service_init(struct standing_service *service);
 void standing_service_fini(struct standing_service *service);
 
 /* The machine and its handlers, for main.c and for tests. */

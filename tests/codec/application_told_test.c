@@ -1,6 +1,7 @@
 /* links: told_kit wf_intake wf_ethics wf_forms wf_policy */
 /* What endorse-intake makes of an application: from a portal's event to outcomes, letters, ratings, the standing, and
  * what operations see, whole.  intake SPEC 2, 6, 7. */
+#include "../kit/shipped_policies.h"
 #include "intake_machines.h"
 #include "intake_service.h"
 #include "told.h"
@@ -50,11 +51,10 @@ static void setup(void)
     intake.forms = calloc(1, sizeof *intake.forms);
     ck_assert(intake.ethics && intake.forms);
     ck_assert_msg(
-        wf_policy_open(WF_SOURCE_DIR "/deploy/policy", &intake.book, &error) == 0 &&
-            wf_ethics_read(WF_SOURCE_DIR "/deploy/ethics", intake.ethics, &error) == 0 &&
+        wf_ethics_read(WF_SOURCE_DIR "/deploy/ethics", intake.ethics, &error) == 0 &&
             wf_exam_forms_read(WF_SOURCE_DIR "/deploy/exam/forms", intake.forms, &error) == 0,
         "%s", error.text);
-    intake.policy = (struct intake_policy){.book = intake.book,
+    intake.policy = (struct intake_policy){.book = shipped_policies(),
                                            .ethics = intake.ethics,
                                            .forms = intake.forms,
                                            .keep_text_days = 400,
@@ -63,7 +63,6 @@ static void setup(void)
 
 static void teardown(void)
 {
-    free(intake.book);
     free(intake.ethics);
     free(intake.forms);
 }
@@ -83,6 +82,7 @@ END_TEST
 
 int main(void)
 {
+    (void)shipped_policies();
     Suite *suite = suite_create("application told");
     TCase *cases = tcase_create("stories");
     tcase_add_unchecked_fixture(cases, setup, teardown);

@@ -1,5 +1,6 @@
 /* links: told_kit wf_intake */
 /* What intake makes of a portal's own settings and numbers, whole.  services/intake/portal/SPEC.md 5. */
+#include "../kit/shipped_policies.h"
 #include "intake_machines.h"
 #include "intake_service.h"
 #include "portal_codec.h"
@@ -15,16 +16,11 @@ static struct intake intake;
 
 static void setup(void)
 {
-    struct wf_error error = {0};
-    intake.book = calloc(1, sizeof *intake.book);
-    ck_assert_msg(wf_policy_read(WF_SOURCE_DIR "/deploy/policy", intake.book, &error) == 0, "%s",
-                  error.text);
-    intake.policy.book = intake.book;
+    intake.policy.book = shipped_policies();
 }
 
 static void teardown(void)
 {
-    free(intake.book);
 }
 
 /* The doors are told that a card has changed. */
@@ -51,6 +47,7 @@ END_TEST
 
 int main(void)
 {
+    (void)shipped_policies();
     Suite *suite = suite_create("portal told");
     TCase *cases = tcase_create("stories");
     tcase_add_checked_fixture(cases, setup, teardown);

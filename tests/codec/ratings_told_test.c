@@ -1,6 +1,7 @@
 /* links: told_kit wf_reference */
 /* What endorse-reference makes of requests, raters and readers, whole, under the shipped rules and forms.
  * services/reference/SPEC.md. */
+#include "../kit/shipped_policies.h"
 #include "ratings_service.h"
 
 #include "mem_store.h"
@@ -57,9 +58,9 @@ static void setup(void)
     static struct wf_clock clock = {.entropy = entropy};
     struct wf_error error = {0};
     ck_assert_int_eq(randombytes_set_implementation(&fixed), 0);
-    ck_assert_msg(ratings_service_init(&service, WF_SOURCE_DIR "/deploy/policy",
-                                       WF_SOURCE_DIR "/deploy/forms", &error) == 0,
-                  "%s", error.text);
+    ck_assert_msg(ratings_service_init(&service, WF_SOURCE_DIR "/deploy/forms", &error) == 0, "%s",
+                  error.text);
+    service.policy.book = shipped_policies();
     service.store = mem_store_create(WF_REFERENCE);
     service.clock = &clock;
     for (unsigned i = 0; i < TOKENS; i++) {
@@ -95,6 +96,7 @@ END_TEST
 
 int main(void)
 {
+    (void)shipped_policies();
     Suite *suite = suite_create("ratings told");
     TCase *cases = tcase_create("stories");
     tcase_add_checked_fixture(cases, setup, teardown);

@@ -1,6 +1,7 @@
 /* links: ratings_kit wf_renewal wf_policy wf_wire wf_base */
 /* services/renewal/SPEC.md 4 to 6: messages in, messages and registry entries out, stored fields there
  * and back. */
+#include "../kit/shipped_policies.h"
 #include "plan_recorder.h"
 #include "standing_service.h"
 
@@ -8,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+static struct wf_policy_book book;
 static struct standing_service service;
 static struct standing state;
 static struct wf_plan plan;
@@ -24,12 +26,13 @@ static wf_time at(const char *day)
 static void read_policies(void)
 {
     error = (struct wf_error){.code = WF_OK};
-    ck_assert_msg(standing_service_init(&service, WF_SOURCE_DIR "/deploy/policy", &error) == 0,
-                  "%s", error.text);
+    book = *shipped_policies();
+    standing_service_init(&service);
+    service.policy.book = &book;
     /* The person has no hours of supervision. */
-    for (int32_t a = 0; a < service.book->count; a++) {
-        for (int32_t e = 0; e < service.book->associations[a].edition_count; e++)
-            service.book->associations[a].editions[e].first_renewal_free |= WF_NEED_RSC;
+    for (int32_t a = 0; a < book.count; a++) {
+        for (int32_t e = 0; e < book.associations[a].edition_count; e++)
+            book.associations[a].editions[e].first_renewal_free |= WF_NEED_RSC;
     }
 }
 
@@ -340,8 +343,8 @@ START_TEST(spec_5_sanction_leaves_no_active_entry)
     ck_assert_str_eq(mail->arguments[1]->value, "2025-04-01");
     fields_agree();
     state = (struct standing){0};
-    for (int32_t i = 0; i < service.book->count; i++)
-        service.book->associations[i].shows_inactive = true;
+    for (int32_t i = 0; i < book.count; i++)
+        book.associations[i].shows_inactive = true;
     grant();
     ck_assert_int_eq(run(&event, at("2025-04-01")), WF_APPLIED);
     ck_assert(
@@ -474,6 +477,7 @@ END_TEST
 
 int main(void)
 {
+    (void)shipped_policies();
     Suite *suite = suite_create("standing codec");
     TCase *cases = tcase_create("codec");
     tcase_add_unchecked_fixture(cases, read_policies, free_policies);

@@ -211,11 +211,11 @@ static void write_format_2(struct wf_fields *fields)
     put(&bytes, 0, 1); /* lacking */
     put_token(&bytes, 6, "Avery...........");
     for (int place = 0; place < EXAM_PLACES; place++) {
-        put(&bytes, place == 0, 1);                     /* wanted */
-        put(&bytes, place == 0 ? 0 : UINT32_MAX, 4);    /* reader */
-        put(&bytes, 0, 1);                              /* opened */
-        put(&bytes, place == 0 ? 5 : 0, 8);             /* choice */
-        put(&bytes, place == 0 ? noon / WF_DAY : 0, 4); /* on */
+        put(&bytes, place == 0, 1);                                 /* wanted */
+        put(&bytes, place == 0 ? 0 : UINT32_MAX, 4);                /* reader */
+        put(&bytes, 0, 1);                                          /* opened */
+        put(&bytes, place == 0 ? 5 : 0, 8);                         /* choice */
+        put(&bytes, place == 0 ? (uint64_t)(noon / WF_DAY) : 0, 4); /* on */
     }
     put(&bytes, 1, 4); /* held: the first reader */
     put(&bytes, 0, 4);

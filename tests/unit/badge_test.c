@@ -263,7 +263,7 @@ END_TEST
 START_TEST(spec_9_6_a_name_that_is_no_text_is_no_issuer)
 {
     static struct wf_policy_book book = {.count = 1};
-    static struct intake intake = {.book = &book, .badge = {.is_able = true}};
+    static struct intake intake = {.policy.book = &book, .badge = {.is_able = true}};
     Endorse__V1__BadgeDocumentAsked asked = ENDORSE__V1__BADGE_DOCUMENT_ASKED__INIT;
     struct wf_buffer reply = {0};
     strcpy(book.associations[0].id, "CoAIMH");

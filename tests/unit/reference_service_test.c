@@ -1,12 +1,12 @@
 /* links: wf_reference ratings_kit */
 /* The shell of endorse-reference over the shipped policies and forms. */
+#include "../kit/shipped_policies.h"
 #include "ratings_service.h"
 
 #include <check.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define POLICY WF_SOURCE_DIR "/deploy/policy"
 #define FORMS WF_SOURCE_DIR "/deploy/forms"
 
 static struct ratings_service service;
@@ -15,7 +15,8 @@ static void setup(void)
 {
     struct wf_error error = {0};
     memset(&service, 0, sizeof service);
-    ck_assert_msg(ratings_service_init(&service, POLICY, FORMS, &error) == 0, "%s", error.text);
+    ck_assert_msg(ratings_service_init(&service, FORMS, &error) == 0, "%s", error.text);
+    service.policy.book = shipped_policies();
 }
 
 static void teardown(void)
@@ -100,18 +101,17 @@ END_TEST
 START_TEST(a_failed_reload_changes_nothing)
 {
     struct wf_error error = {0};
-    int32_t forms = service.forms->count, associations = service.book->count;
-    ck_assert_int_eq(ratings_service_reload(&service, POLICY, "/nonexistent", &error), -1);
+    int32_t forms = service.forms->count;
+    ck_assert_int_eq(ratings_service_reload(&service, "/nonexistent", &error), -1);
     ck_assert_int_eq(error.code, WF_CONFIG);
-    ck_assert_int_eq(ratings_service_reload(&service, "/nonexistent", FORMS, &error), -1);
     ck_assert_int_eq(service.forms->count, forms);
-    ck_assert_int_eq(service.book->count, associations);
-    ck_assert_int_eq(ratings_service_reload(&service, POLICY, FORMS, &error), 0);
+    ck_assert_int_eq(ratings_service_reload(&service, FORMS, &error), 0);
 }
 END_TEST
 
 int main(void)
 {
+    (void)shipped_policies();
     TCase *shell = tcase_create("service");
     tcase_add_unchecked_fixture(shell, setup, teardown);
     tcase_add_test(shell, a_request_under_the_shipped_rules_ends_at_a_local_midnight);

@@ -17,18 +17,19 @@ enum { REASON_TOO_MUCH = 1, SLICE_STEPS = 64 };
 
 /* What the service holds; the machine gets it as policy. */
 struct ruled {
-    long *most;
+    const long *most;
 };
 static const char *configured_folder; /* "150": so much is the most; other words are a mistake */
 static bool is_core_changed;
 static char digest[32];
 
-static int rules_open(void *service, const char *folder, void **rules, struct wf_error *error)
+static int rules_open(const struct wf_config *config, const char *folder, void **rules,
+                      struct wf_error *error)
 {
     char *end = NULL;
     const char *text = folder ? folder : configured_folder;
     long most = strtol(text, &end, 10);
-    (void)service;
+    (void)config;
     *rules = NULL;
     if (*end)
         return wf_fail(error, WF_CONFIG, "toy.conf:1: \"%s\" is no number", text);
@@ -39,23 +40,14 @@ static int rules_open(void *service, const char *folder, void **rules, struct wf
     return 0;
 }
 
-static void rules_swap(void *service, void **rules)
+static void use_rules(void *service, const void *book)
 {
-    struct ruled *ruled = service;
-    long *before = ruled->most;
-    ruled->most = *rules;
-    *rules = before;
+    ((struct ruled *)service)->most = book;
 }
 
-static void rules_close(void **rules)
+static const char *rules_digest(const void *most)
 {
-    free(*rules);
-    *rules = NULL;
-}
-
-static const char *rules_digest(const void *service)
-{
-    (void)snprintf(digest, sizeof digest, "most-%ld", *((const struct ruled *)service)->most);
+    (void)snprintf(digest, sizeof digest, "most-%ld", *(const long *)most);
     return digest;
 }
 
@@ -65,28 +57,15 @@ static int open_ruled(struct wf_worker *worker, void **service, struct wf_error 
     (void)worker;
     ck_assert_ptr_nonnull(ruled);
     *service = ruled;
-    void *rules = NULL;
-    int result = rules_open(ruled, NULL, &rules, error);
-    ruled->most = rules;
-    return result;
+    (void)error;
+    return 0;
 }
 
 static void close_ruled(void **service)
 {
     struct ruled *ruled = *service;
-    free(ruled->most);
     free(ruled);
     *service = NULL;
-}
-
-static int reload(void *service, struct wf_error *error)
-{
-    void *rules = NULL;
-    if (rules_open(service, NULL, &rules, error))
-        return -1;
-    rules_swap(service, &rules);
-    rules_close(&rules);
-    return 0;
 }
 
 static const void *policy(void *service)
@@ -116,7 +95,7 @@ static void show(const void *state, struct wf_buffer *json)
 static struct wf_machine machine;
 static struct wf_handler handlers[8];
 static struct wf_domain domain;
-static const struct wf_rules rules = {rules_open, rules_swap, rules_close, rules_digest};
+static const struct wf_rules rules = {rules_open, rules_digest};
 
 static void make_domain(void)
 {
@@ -134,7 +113,7 @@ static void make_domain(void)
     domain.open = open_ruled;
     domain.close = close_ruled;
     domain.policy = policy;
-    domain.reload = reload;
+    domain.use_rules = use_rules;
     domain.rules = &rules;
     configured_folder = "1000";
     is_core_changed = false;

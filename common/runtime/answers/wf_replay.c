@@ -136,8 +136,7 @@ void wf_replay_end(struct wf_worker *worker)
     if (!replay)
         return;
     worker->replay = NULL;
-    if (replay->rules)
-        worker->domain->rules->close(&replay->rules);
+    free(replay->rules);
     g_hash_table_destroy(replay->cases);
     (void)g_ptr_array_free(replay->order, TRUE);
     wf_archived_clear(&replay->old.page);
@@ -171,7 +170,10 @@ static int begin(struct wf_worker *worker, const Endorse__V1__Replay *wanted,
     if (worker->replay && worker->monotonic < worker->replay->used + idle_until)
         return wf_fail(error, WF_AGAIN, "another replay is under way: try again when it is done");
     wf_replay_end(worker);
-    if (!rules || !rules->open)
+    bool is_ruled = false;
+    for (size_t i = 0; i < worker->domain->handler_count; i++)
+        is_ruled |= worker->domain->handlers[i].machine->is_ruled;
+    if (!rules || !is_ruled)
         return wf_fail(error, WF_INVALID, "this program decides by no rules");
     struct wf_replay *replay = calloc(1, sizeof *replay);
     WF_ASSERT(replay);
@@ -188,7 +190,7 @@ static int begin(struct wf_worker *worker, const Endorse__V1__Replay *wanted,
     else if (!wf_owns(worker, first_partition(worker, replay)))
         result = wf_fail(error, WF_NOT_FOUND, "another instance owns it");
     else if (wanted->folder[0] &&
-             rules->open(worker->service, wanted->folder, &replay->rules, error))
+             rules->open(worker->config, wanted->folder, &replay->rules, error))
         result = wf_fail(error, WF_INVALID, "%s", wf_pool_text(&worker->pool, error->text));
     else if (!wanted->folder[0] && !replay->one.kind[0])
         result = wf_fail(error, WF_INVALID, "folder: which other rules to compare with");
@@ -284,10 +286,10 @@ static void tell_again(struct slice *slice, struct replay_case *replayed,
     struct wf_replay_result was = recorded(line);
     struct wf_replay_result now;
     if (replay->rules)
-        worker->domain->rules->swap(worker->service, &replay->rules);
+        wf_rules_swap(worker, &replay->rules);
     wf_replay_line(worker, &replayed->self, line, &replayed->ways[0], &now);
     if (replay->rules)
-        worker->domain->rules->swap(worker->service, &replay->rules);
+        wf_rules_swap(worker, &replay->rules);
     Endorse__V1__ReplayedLine *row = add_row(slice, &replayed->self);
     row->version = line->version;
     row->time_ms = line->time_ms;
@@ -314,7 +316,7 @@ static void tell_again(struct slice *slice, struct replay_case *replayed,
 static void turn_to(struct slice *slice, unsigned way)
 {
     if (way == 1)
-        slice->worker->domain->rules->swap(slice->worker->service, &slice->replay->rules);
+        wf_rules_swap(slice->worker, &slice->replay->rules);
 }
 
 /* Deadlines that came before `until`, with their consequences. */
@@ -630,7 +632,7 @@ int wf_replay_answer(struct wf_worker *worker, const struct wf_ask_in *ask, stru
     slice.page.partitions_done =
         is_done ? slice.page.partitions
                 : (replay->one.kind[0] ? 0 : replay->partition / worker->instances);
-    slice.page.rules = (char *)worker->domain->rules->digest(worker->service);
+    slice.page.rules = (char *)worker->domain->rules->digest(worker->rules);
     slice.page.release = (char *)WF_VERSION;
     slice.page.lines = replay->lines;
     slice.page.aggregates = replay->aggregates;

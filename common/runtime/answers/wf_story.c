@@ -9,7 +9,7 @@
 
 #include "story_texts.def"
 
-enum { LINES_DEFAULT = 200, LINES_MOST = 400, LINE_TEXT = 240, REPLY_MOST = 100 * 1024 };
+enum { LINES_DEFAULT = 200, LINES_MOST = 400, REPLY_MOST = 100 * 1024 };
 
 struct story {
     struct wf_worker *worker;
@@ -47,7 +47,6 @@ static char *take_text(struct wf_worker *worker)
 static const char *describe(struct wf_worker *worker, const Endorse__V1__JournalLine *line,
                             const char *type, const char *locale)
 {
-    char text[LINE_TEXT] = "";
     uint8_t entropy[32] = {0};
     char address[WF_ADDRESS_MAX + 1 + WF_SERVICE_MAX];
     struct wf_work work = {.type = line->type,
@@ -70,18 +69,14 @@ static const char *describe(struct wf_worker *worker, const Endorse__V1__Journal
         return type;
     work.is_kept = true;
     wf_work_route(worker, &work);
-    if (!work.machine || !(work.machine->describe || work.machine->say_event) ||
+    if (!work.machine || !work.machine->say_event ||
         wf_event_decode(worker, &work,
                         (struct wf_bytes){.data = line->payload.data, .length = line->payload.len},
                         entropy, NULL))
         return type;
-    if (work.machine->say_event) {
-        wf_buffer_clear(&worker->kept);
-        work.machine->say_event(worker->event, locale, &worker->kept);
-        return worker->kept.length ? take_text(worker) : type;
-    }
-    work.machine->describe(worker->event, text, sizeof text);
-    return text[0] ? wf_pool_text(&worker->pool, text) : type;
+    wf_buffer_clear(&worker->kept);
+    work.machine->say_event(worker->event, locale, &worker->kept);
+    return worker->kept.length ? take_text(worker) : type;
 }
 
 /* A machine that keeps its story to itself. */
@@ -140,11 +135,6 @@ static void tell_whole(struct story *story, const struct wf_machine *machine,
     if (machine->show)
         machine->show(worker->before, &worker->kept);
     reply->state_json = take_text(worker);
-    if (machine->waiting) {
-        char waiting[LINE_TEXT] = "";
-        machine->waiting(policy, worker->before, waiting, sizeof waiting);
-        wf_buffer_text(&worker->kept, waiting);
-    }
     if (machine->say_waiting)
         machine->say_waiting(policy, worker->before, &worker->kept);
     reply->waiting = take_text(worker);

@@ -169,7 +169,7 @@ void wf_draft_line(struct wf_worker *worker, struct wf_work *work, struct wf_com
         line.edition = (char *)work->plan->edition;
     if (work->plan && (work->plan->edition || work->plan->judgement.length) &&
         worker->domain->rules)
-        line.rules = (char *)worker->domain->rules->digest(worker->service);
+        line.rules = (char *)worker->domain->rules->digest(worker->rules);
     if (work->plan)
         line.judgement = (ProtobufCBinaryData){.data = (uint8_t *)work->plan->judgement.data,
                                                .len = work->plan->judgement.length};

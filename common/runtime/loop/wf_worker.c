@@ -68,7 +68,7 @@ int wf_worker_create_bare(struct wf_worker **worker, const struct wf_domain *dom
     made->progress_at = made->monotonic;
     *worker = made;
     if (take_settings(made, error) || wf_dispatch_open(made, error) ||
-        (domain->open && domain->open(made, &made->service, error))) {
+        (domain->open && domain->open(made, &made->service, error)) || wf_rules_open(made, error)) {
         wf_worker_destroy(worker);
         return -1;
     }
@@ -124,6 +124,7 @@ void wf_worker_destroy(struct wf_worker **worker)
     wf_replay_end(old);
     if (old->domain->close && old->service)
         old->domain->close(&old->service);
+    free(old->rules);
     drop_acts(old);
     for (size_t i = 0; i < WF_BATCH_MAX; i++)
         wf_buffer_fini(&old->commits[i].prior);

@@ -156,6 +156,7 @@ struct wf_worker {
     unsigned watched; /* the next of the domain's watched conditions */
 
     /* the rules in force: since when, and what is wrong with newer ones ("": nothing) */
+    void *rules;
     wf_time rules_since;
     char rules_error[200];
     struct wf_replay *replay;              /* the one under way, or NULL */

@@ -18,7 +18,7 @@ static void write_rules(const struct wf_worker *worker, struct wf_buffer *json)
     if (!rules || !worker->service)
         return;
     json_t *object =
-        json_pack("{s:s,s:I,s:s,s:I}", "digest", rules->digest(worker->service), "since",
+        json_pack("{s:s,s:I,s:s,s:I}", "digest", rules->digest(worker->rules), "since",
                   (json_int_t)worker->rules_since, "error", worker->rules_error, "refused",
                   (json_int_t)(worker->rules_error[0] ? worker->refused_at : 0));
     char *text = json_dumps(object, JSON_COMPACT);

@@ -2,14 +2,42 @@
 #include "wf_upkeep.h"
 
 #include <stdio.h>
+#include <stdlib.h>
+
+void wf_rules_swap(struct wf_worker *worker, void **rules)
+{
+    void *old = worker->rules;
+    worker->rules = *rules;
+    worker->domain->use_rules(worker->service, worker->rules);
+    *rules = old;
+}
+
+/* The rules change last, because that cannot fail: either all files take effect, or none. */
+static int read_files(struct wf_worker *worker, bool with_others, struct wf_error *error)
+{
+    const struct wf_domain *domain = worker->domain;
+    void *rules = NULL;
+    int status = domain->rules ? domain->rules->open(worker->config, NULL, &rules, error) : 0;
+    if (!status && with_others)
+        status = domain->reload(worker->service, error);
+    if (!status && rules)
+        wf_rules_swap(worker, &rules);
+    free(rules);
+    return status;
+}
+
+int wf_rules_open(struct wf_worker *worker, struct wf_error *error)
+{
+    return read_files(worker, false, error);
+}
 
 int wf_worker_reload(struct wf_worker *worker, struct wf_error *error)
 {
     const struct wf_domain *domain = worker->domain;
-    if (!domain->reload)
+    if (!domain->reload && !domain->rules)
         return 0;
     worker->next_beat = 0; /* the row says how it went */
-    if (domain->reload(worker->service, error)) {
+    if (read_files(worker, domain->reload != NULL, error)) {
         wf_count(&worker->metrics, WF_METRIC_RELOADS_REFUSED);
         (void)snprintf(worker->rules_error, sizeof worker->rules_error, "%s", error->text);
         worker->refused_at = worker->clock->wall(worker->clock);
@@ -20,6 +48,6 @@ int wf_worker_reload(struct wf_worker *worker, struct wf_error *error)
     worker->rules_error[0] = '\0';
     worker->rules_since = worker->clock->wall(worker->clock);
     wf_log(WF_LOG_RELOAD, "digest=%s",
-           domain->rules ? domain->rules->digest(worker->service) : "none");
+           domain->rules ? domain->rules->digest(worker->rules) : "none");
     return 0;
 }

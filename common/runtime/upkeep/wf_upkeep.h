@@ -15,6 +15,9 @@ int wf_hold_turn(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK
 int wf_hold_accept(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
 
 /* ---- wf_rules.c ---- */
+int wf_rules_open(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
+/* Puts these in force, and gives those that were. */
+void wf_rules_swap(struct wf_worker *worker, void **rules);
 /* Reads anew what may change without a restart; -1: what was in force stays so. */
 int wf_worker_reload(struct wf_worker *worker, struct wf_error *error);
 

@@ -86,9 +86,9 @@ static const struct person_standing *active_standing(const struct person_state *
 static wf_time valid_until(const struct intake *intake, const struct wf_association *association,
                            wf_date due, wf_time now)
 {
-    wf_time until = wf_policy_midnight(intake->book, association, due + 1);
+    wf_time until = wf_policy_midnight(intake->policy.book, association, due + 1);
     wf_date grace = wf_policy_grace_end(wf_policy_edition(association, due), due);
-    return until > now ? until : wf_policy_midnight(intake->book, association, grace + 1);
+    return until > now ? until : wf_policy_midnight(intake->policy.book, association, grace + 1);
 }
 
 /* Local midnight of the start date.  A portal on UTC may name a day that has not begun locally; the
@@ -96,8 +96,8 @@ static wf_time valid_until(const struct intake *intake, const struct wf_associat
 static wf_time valid_from(const struct intake *intake, const struct wf_association *association,
                           wf_date since, wf_time now)
 {
-    wf_time from = wf_policy_midnight(intake->book, association, since);
-    return from <= now ? from : wf_policy_midnight(intake->book, association, since - 1);
+    wf_time from = wf_policy_midnight(intake->policy.book, association, since);
+    return from <= now ? from : wf_policy_midnight(intake->policy.book, association, since - 1);
 }
 
 int badge_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
@@ -107,7 +107,7 @@ int badge_answer(void *service, struct wf_worker *worker, const ProtobufCMessage
     const Endorse__V1__BadgeAsked *asked = (const Endorse__V1__BadgeAsked *)payload;
     const struct person_standing *standing = active_standing(state, asked);
     const struct wf_association *association =
-        wf_policy_association(intake->book, asked->association);
+        wf_policy_association(intake->policy.book, asked->association);
     if (!intake->badge.is_able || !standing || !association)
         return not_there(error);
     char member[BADGE_MEMBER_MAX], handle[WF_HANDLE_TEXT];
@@ -168,7 +168,7 @@ int badge_document_answer(void *service, struct wf_worker *worker, const Protobu
     const struct intake *intake = service;
     const Endorse__V1__BadgeDocumentAsked *asked = (const Endorse__V1__BadgeDocumentAsked *)payload;
     const struct wf_association *association =
-        wf_policy_association(intake->book, asked->association);
+        wf_policy_association(intake->policy.book, asked->association);
     (void)id;
     (void)state;
     if (!intake->badge.is_able)

@@ -716,7 +716,7 @@ int person_plan(void *service, const void *before, const void *event, struct wf_
                                       .before = before,
                                       .after = after,
                                       .id = told->meta.self.id,
-                                      .book = ((const struct intake *)service)->book};
+                                      .book = ((const struct intake *)service)->policy.book};
     (void)error;
     if (!told->meta.from.kind[0]) /* what another record passed on is held there */
         telling_hold(&planning.telling);

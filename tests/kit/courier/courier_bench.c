@@ -71,6 +71,8 @@ static const struct wf_domain *domain(void)
                                 .settings = courier_settings,
                                 .setting_count = courier_setting_count,
                                 .open = courier_open,
+                                .rules = &wf_policy_rules,
+                                .use_rules = courier_use_rules,
                                 .start = start_service,
                                 .close = courier_close,
                                 .policy = courier_policy,

@@ -1,5 +1,6 @@
 /* The eve of a deadline, written straight to the store: what 100,000 grants, names and opened renewals
  * would have left there. */
+#include "../shipped_policies.h"
 #include "deadline_day.h"
 
 #include "person_codec.h"
@@ -186,12 +187,11 @@ static void end_writing(struct writing *writing)
 wf_time deadline_seed(struct redis_fixture *redis, size_t standings)
 {
     struct standing_service service = {0};
-    struct wf_error error;
     static struct standing standing;
     static struct person_state person;
     uint8_t master_key[32] = {[31] = 9}; /* DEADLINE_PERSON_KEY */
-    if (standing_service_init(&service, WF_SOURCE_DIR "/deploy/policy", &error) != 0)
-        deadline_give_up(error.text);
+    standing_service_init(&service);
+    service.policy.book = shipped_policies();
     wf_time deadline = make_eve(&service.policy, &standing);
     struct writing *renewal = writing_of(redis, WF_RENEWAL), *intake = writing_of(redis, WF_INTAKE);
     person =

@@ -226,8 +226,6 @@ static void say_state(struct told *told, struct aggregate *aggregate, const void
                       aggregate->address.kind, aggregate->address.id);
     if (deadline != WF_NEVER)
         wf_time_format(deadline, due);
-    if (machine->waiting)
-        machine->waiting(told->program->policy, state, waits, sizeof waits);
     if (machine->say_waiting) {
         machine->say_waiting(told->program->policy, state, &json);
         (void)snprintf(waits, sizeof waits, "%s", wf_buffer_string(&json));
