@@ -1,0 +1,212 @@
+/* endorsectl applications: the list, and figures by sector.  services/intake/application/SPEC.md 2.17. */
+#include "ctl.h"
+
+#include "wf_category_names.h"
+#include "wf_sector.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+#include <glib.h>
+#include <string.h>
+
+#include "applications_texts.def"
+
+static const struct status {
+    const char *code, *name;
+    const char *figure; /* under which it is counted, besides the total */
+} statuses[] = {
+    {"registered", TEXT_STATUS_REGISTERED, "open"},
+    {"submitted", TEXT_STATUS_SUBMITTED, "open"},
+    {"under-review", TEXT_STATUS_UNDER_REVIEW, "open"},
+    {"more-information", TEXT_STATUS_MORE_INFORMATION, "open"},
+    {"deferred", TEXT_STATUS_DEFERRED, "open"},
+    {"exam-eligible", TEXT_STATUS_EXAM_ELIGIBLE, "open"},
+    {"emerging", TEXT_STATUS_EMERGING, "emerging"},
+    {"endorsed", TEXT_STATUS_ENDORSED, "endorsed"},
+    {"withdrawn", TEXT_STATUS_WITHDRAWN, "withdrawn"},
+    {"expired", TEXT_STATUS_EXPIRED, "expired"},
+    {"damaged", TEXT_STATUS_DAMAGED, NULL},
+};
+
+static struct status status_of(const char *code)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(statuses); i++) {
+        if (strcmp(statuses[i].code, code) == 0)
+            return statuses[i];
+    }
+    return (struct status){code, code, NULL};
+}
+
+/* ---- asking ---- */
+
+struct filter {
+    const char *association, *sector, *discipline, *status; /* NULL: any */
+};
+
+/* Prints the choices if `given` is none of them, and releases them. */
+static bool is_choice(const char *option, const char *given, json_t *choices)
+{
+    bool found = !given;
+    for (size_t i = 0; !found && i < json_array_size(choices); i++)
+        found = strcmp(json_string_value(json_array_get(choices, i)), given) == 0;
+    if (!found)
+        (void)ctl_refuse(CTL_USAGE, ctl_fill(TEXT_NO_SUCH_CHOICE, {"option", option},
+                                             {"choices", ctl_list(choices)}));
+    json_decref(choices);
+    return found;
+}
+
+static int read_filter(const struct ctl *ctl, int argc, char **argv, struct filter *filter)
+{
+    filter->association = ctl_option(&argc, argv, "--association", true);
+    filter->sector = ctl_option(&argc, argv, "--sector", true);
+    filter->discipline = ctl_option(&argc, argv, "--discipline", true);
+    filter->status = ctl_option(&argc, argv, "--status", true);
+    if (argc != 0)
+        return ctl_usage(ctl);
+    json_t *sectors = json_array(), *codes = json_array();
+    for (int i = 1; i <= WF_SECTORS; i++)
+        (void)json_array_append_new(sectors, json_string(wf_sector(i % WF_SECTORS)->option));
+    for (size_t i = 0; i < G_N_ELEMENTS(statuses); i++)
+        (void)json_array_append_new(codes, json_string(statuses[i].code));
+    bool has_sector = is_choice("--sector", filter->sector, sectors);
+    return is_choice("--status", filter->status, codes) && has_sector ? CTL_OK : CTL_USAGE;
+}
+
+static bool matches(const char *wanted, const char *value)
+{
+    return !wanted || g_ascii_strcasecmp(wanted, value) == 0;
+}
+
+static json_t *row_json(const Endorse__V1__ApplicationRow *row)
+{
+    const struct wf_sector *sector = wf_sector((int)row->sector);
+    const ProtobufCEnumValue *line = protobuf_c_enum_descriptor_get_value(
+        &endorse__v1__age_line__descriptor, (int)row->age_line);
+    json_t *object = json_object();
+    ctl_set_text(object, "id", row->id);
+    ctl_set_text(object, "association", row->association);
+    ctl_set_text(object, "personId", row->person_id);
+    ctl_set_text(object, "category", wf_category_code((int)row->category));
+    ctl_set_text(object, "ageLine", line ? line->name : "");
+    ctl_set_text(object, "categoryName", wf_category_name((int)row->category, (int)row->age_line));
+    ctl_set_text(object, "state", row->state);
+    ctl_set_text(object, "stateName", status_of(row->state).name);
+    ctl_set_text(object, "registeredOn", row->registered_on);
+    ctl_set_text(object, "sector", sector->code);
+    ctl_set_text(object, "sectorName", sector->name);
+    ctl_set_text(object, "discipline", row->discipline);
+    return object;
+}
+
+static int ask_partition(struct ctl *ctl, unsigned partition, const struct filter *filter,
+                         GSList **found, struct wf_error *error)
+{
+    Endorse__V1__ApplicationList question = ENDORSE__V1__APPLICATION_LIST__INIT;
+    char after[WF_ID_MAX + 1] = "";
+    question.partition = partition;
+    question.after = after;
+    do {
+        const Endorse__V1__ApplicationPage *page =
+            ctl_query(ctl, WF_MESSAGE_APPLICATION_LIST, "intake", partition, &question.base,
+                      &endorse__v1__application_page__descriptor, error);
+        if (!page)
+            return -1;
+        for (size_t i = 0; i < page->n_rows; i++) {
+            const Endorse__V1__ApplicationRow *row = page->rows[i];
+            if (matches(filter->association, row->association) &&
+                matches(filter->sector, wf_sector((int)row->sector)->option) &&
+                matches(filter->discipline, row->discipline) && matches(filter->status, row->state))
+                *found = g_slist_prepend(*found, row_json(row));
+        }
+        (void)g_strlcpy(after, page->next, sizeof after);
+    } while (after[0]);
+    return 0;
+}
+
+static int by_association_and_id(const void *left, const void *right)
+{
+    int order = strcmp(ctl_text(left, "association"), ctl_text(right, "association"));
+    return order ? order : strcmp(ctl_text(left, "id"), ctl_text(right, "id"));
+}
+
+/* Prints nothing unless every partition has answered: a part of the list would pass for the whole. */
+static int run(struct ctl *ctl, int argc, char **argv,
+               void (*print)(const struct ctl *ctl, const json_t *rows))
+{
+    struct wf_error error = {0};
+    struct filter filter;
+    GSList *found = NULL;
+    json_t *rows = json_array();
+    int code = read_filter(ctl, argc, argv, &filter);
+    for (unsigned partition = 0; code == CTL_OK && partition < WF_PARTITIONS; partition++) {
+        if (ask_partition(ctl, partition, &filter, &found, &error) < 0)
+            code = ctl_complain(&error);
+    }
+    found = g_slist_sort(found, by_association_and_id);
+    for (const GSList *at = found; at; at = at->next)
+        (void)json_array_append_new(rows, at->data);
+    if (code == CTL_OK)
+        print(ctl, rows);
+    g_slist_free(found);
+    json_decref(rows);
+    return code;
+}
+
+/* ---- printing ---- */
+
+static void print_list(const struct ctl *ctl, const json_t *rows)
+{
+    static const char *const columns[] = {
+        "association", "association", "id",     "application", "categoryName",
+        "category",    "stateName",   "status", "sectorName",  "sector",
+        "discipline",  "discipline",  NULL};
+    ctl_table(ctl, rows, TEXT_NO_APPLICATIONS, columns);
+}
+
+/* `code`: of the sector, or NULL for all. */
+static void add_figures(json_t *table, const json_t *rows, const char *code, const char *name)
+{
+    json_t *figures =
+        json_pack("{s:s?,s:s,s:i,s:i,s:i,s:i,s:i,s:i}", "sector", code, "sectorName", name, "total",
+                  0, "open", 0, "emerging", 0, "endorsed", 0, "withdrawn", 0, "expired", 0);
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        const char *counted[] = {"total", status_of(ctl_text(row, "state")).figure, NULL};
+        if (!matches(code, ctl_text(row, "sector")))
+            continue;
+        for (const char **figure = counted; *figure; figure++)
+            (void)json_integer_set(json_object_get(figures, *figure),
+                                   ctl_number(figures, *figure) + 1);
+    }
+    if (ctl_number(figures, "total") > 0)
+        (void)json_array_append(table, figures);
+    json_decref(figures);
+}
+
+static void print_figures(const struct ctl *ctl, const json_t *rows)
+{
+    static const char *const columns[] = {"sectorName", "sector",   "total",     "applications",
+                                          "open",       "open",     "emerging",  "emerging",
+                                          "endorsed",   "endorsed", "withdrawn", "withdrawn",
+                                          "expired",    "expired",  NULL};
+    json_t *table = json_array();
+    for (int i = 1; i <= WF_SECTORS; i++) {
+        const struct wf_sector *sector = wf_sector(i % WF_SECTORS); /* "Not given" comes last */
+        add_figures(table, rows, sector->code, sector->name);
+    }
+    if (!ctl->json)
+        add_figures(table, rows, NULL, TEXT_ALL_SECTORS);
+    ctl_table(ctl, table, TEXT_NO_APPLICATIONS, columns);
+    json_decref(table);
+}
+
+int ctl_applications_list(struct ctl *ctl, int argc, char **argv)
+{
+    return run(ctl, argc, argv, print_list);
+}
+
+int ctl_applications_figures(struct ctl *ctl, int argc, char **argv)
+{
+    return run(ctl, argc, argv, print_figures);
+}
