@@ -207,7 +207,9 @@ json_t *person_links_json(const struct person_link *links, int32_t count)
     json_t *list = json_array();
     for (int32_t i = 0; i < count; i++) {
         json_t *object = json_object();
-        json_member(object, "application", json_string(links[i].application));
+        /* A paper's handle would unblind it without the two operators of SPEC 11.3. */
+        json_member(object, "application",
+                    json_string(links[i].role == LINKED_PAPER ? "" : links[i].application));
         json_member(object, "as", json_string(person_role_name(links[i].role)));
         (void)json_array_append_new(list, object);
     }

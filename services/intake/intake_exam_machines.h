@@ -1,1 +1,0 @@
-#include "intake_machines.h"
