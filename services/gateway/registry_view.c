@@ -22,6 +22,7 @@ struct slice {
 struct shown {
     struct registry_entry *entry;
     const char *key; /* the entry's */
+    uint64_t trigrams;
     uint8_t category, line;
     bool is_active;
 };
@@ -205,6 +206,16 @@ static char *folded(const char *name)
     return g_string_free(plain, FALSE);
 }
 
+/* One bit for each run of three bytes.  A name can contain a text only if it has all of the text's bits, so a
+ * search skips nearly every name without reading it. */
+static uint64_t trigrams_of(const char *key)
+{
+    uint64_t bits = 0;
+    for (const uint8_t *at = (const uint8_t *)key; at[0] && at[1] && at[2]; at++)
+        bits |= UINT64_C(1) << ((uint32_t)(at[0] << 16 | at[1] << 8 | at[2]) * 2654435761u >> 26);
+    return bits;
+}
+
 static struct slice *slice_of(struct registry_list *list, const struct registry_entry *entry)
 {
     char standing[REGISTRY_ASSOCIATION_MAX + WF_ID_MAX + 2];
@@ -224,6 +235,7 @@ void registry_list_name(struct registry_list *list, struct registry_entry *entry
     g_free(entry->key);
     entry->name = g_strdup(known);
     entry->key = folded(known);
+    entry->trigrams = trigrams_of(entry->key);
     if (!*known) {
         entry->place = REGISTRY_NAMELESS;
         return;
@@ -268,6 +280,7 @@ static struct shown shown_of(struct registry_entry *entry)
 {
     return (struct shown){.entry = entry,
                           .key = entry->key,
+                          .trigrams = entry->trigrams,
                           .category = (uint8_t)entry->row.category,
                           .line = (uint8_t)entry->row.line,
                           .is_active = is_active(entry)};
@@ -343,6 +356,7 @@ static void settle(struct registry_list *list)
 struct wanted {
     bool active, inactive;
     const char *key;
+    uint64_t trigrams;
     int category;
 };
 
@@ -352,12 +366,14 @@ static struct wanted wanted_of(const struct registry_query *query, const char *k
     return (struct wanted){.active = active || !*query->status,
                            .inactive = !active,
                            .key = key,
+                           .trigrams = trigrams_of(key),
                            .category = query->category};
 }
 
 static bool matches(const struct shown *shown, const struct wanted *wanted)
 {
-    return (shown->is_active ? wanted->active : wanted->inactive) &&
+    return (shown->trigrams & wanted->trigrams) == wanted->trigrams &&
+           (shown->is_active ? wanted->active : wanted->inactive) &&
            (!wanted->category || shown->category == wanted->category) &&
            (!*wanted->key || strstr(shown->key, wanted->key) != NULL);
 }

@@ -39,8 +39,9 @@ struct registry_entry {
     bool wants_name;                   /* has not been named, or must be named again */
     char handle[REGISTRY_HANDLE_TEXT]; /* its public name; "" until it has been named */
     enum registry_place place;
-    char *name; /* owned; NULL or "" while unknown: then not shown */
-    char *key;  /* owned; folded name, for sorting and searching */
+    char *name;        /* owned; NULL or "" while unknown: then not shown */
+    uint64_t trigrams; /* of the key */
+    char *key;         /* owned; folded name, for sorting and searching */
 };
 
 struct registry_list; /* one association */
