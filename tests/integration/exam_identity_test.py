@@ -233,6 +233,8 @@ def main():
         handle = check_redaction(system)
         check_mails(system)
         check_secrecy(system, case)
+        writer = json.dumps(system.doors.ctl("show", case.person))
+        assert handle not in writer, ("the writer's record names the paper", re.findall(".{40}" + handle, writer))
         check_unblinding(system, case, handle)
         shown = json.dumps(system.doors.ctl("show", case.id))
         assert '"step": "scoring"' in shown or '"step":"scoring"' in shown, shown[:2000]

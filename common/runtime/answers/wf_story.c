@@ -93,6 +93,15 @@ static bool is_discreet(const struct story *story, const char *aggregate)
     return false;
 }
 
+/* A discreet sender is named by its kind alone ("intake/paper"): its ID would tie it to this story. */
+static const char *actor_of(const struct story *story, const Endorse__V1__JournalLine *line)
+{
+    const char *kind = strchr(line->from, '/'), *id = kind ? strchr(kind + 1, '/') : NULL;
+    if (id && is_discreet(story, kind + 1))
+        return wf_pool_format(&story->worker->pool, "%.*s", (int)(id - line->from), line->from);
+    return wf_pool_text(&story->worker->pool, line->from[0] ? line->from : line->actor);
+}
+
 static bool take_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes bytes)
 {
     struct story *story = context;
@@ -109,7 +118,7 @@ static bool take_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes by
     told->time_ms = line->time_ms;
     told->version = line->version;
     told->type = (char *)wf_pool_text(&worker->pool, line->type);
-    told->actor = (char *)wf_pool_text(&worker->pool, line->from[0] ? line->from : line->actor);
+    told->actor = (char *)actor_of(story, line);
     bool is_refused = line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_REFUSED;
     told->result =
         (char *)(is_refused ? wf_pool_format(&worker->pool, "refused: %s", line->reason)
