@@ -74,6 +74,15 @@ def check_snapshot(system):
     assert now["first page of held events"] == held and all(held.values()), now["first page of held events"]
 
 
+def check_list(system):
+    """That release kept no list of applications; every one that a portal was told of is on it now."""
+    with lzma.open(os.path.join(KEPT, "expected-1f67f0d.json.xz")) as file:
+        registered = {o["subject"] for outcomes in json.load(file)["outcomes"].values() for o in outcomes
+                      if o["type"] == "org.endorse.application.accepted.v1"}
+    listed = {"application/" + row["id"] for row in system.doors.ctl("applications", "list", "--sector", "none")}
+    assert registered and listed == registered, listed ^ registered
+
+
 def check_explanations(system):
     """Other rules of deciding would come to other ends today: what was recorded is the explanation."""
     for case in ("Alliance-0200", "SCIMHA~p-0300"):
@@ -182,6 +191,7 @@ def main():
     turn_clock_back(state)
     with System(state=state) as system:
         check_snapshot(system)
+        check_list(system)
         check_explanations(system)
         check_raters(system)
         check_held_event(system)

@@ -1,11 +1,14 @@
 #!/usr/bin/python3
 """Requirements through the real programs: what is short is told with rule, edition and entries; a supervisor is
-judged by her own record; a link is taken by a coordinator; a mentor waits for the exam."""
+judged by their own record; a coordinator copies a link; a mentor waits for the exam; advisors and applicants get
+their letters; applications are listed and counted by sector."""
+import itertools
 import json
 import subprocess
 
+from desk_house import partition
 from portals import HttpPortal, cloud_event
-from story import application, endorse
+from story import application, endorse, letters_to
 from system import System, wait_until
 
 PORTAL, CASE, PERSON, SUPERVISOR = "required", "req-1", "req-p", "req-s"
@@ -71,7 +74,7 @@ def refusals(portal, wanted):
 
 
 def check_supervisor(system, portal):
-    """Her record decides, whatever day it comes; a vetted one counts too."""
+    """Their record decides, whatever day it comes; a vetted one counts too."""
     say(portal, "s1", "person.endorsement.verified", f"person/{SUPERVISOR}", association="MassAIMH", category="MHM_C",
         ageLine="IMH", fromOn="2024-06-02")
     system.wait_quiet()
@@ -100,7 +103,8 @@ def check_link(system, portal):
 
 
 def check_reading(system, portal, case):
-    """What raters wrote: for a coordinator, and for an assigned reviewer once the portal may; the story says who read."""
+    """Case 65 of the rules of December 2026: an assigned reviewer reads all the ratings, once the portal may.
+    So does a coordinator, and the story says who read them."""
     path, reviewer = f"/v1/applications/{case.id}/ratings?reviewer=", case.reviewers()[0]
     code, told = ctl(system, "ratings", "show", case.id)
     assert code == 0 and len(told["ratings"]) >= 3, told
@@ -118,6 +122,45 @@ def check_reading(system, portal, case):
     assert portal.get("/v1/events").status == 200, "its program goes on with the token that it has"
 
 
+def check_letters(system, portal):
+    """The advisor hears of the assignment, and the applicant of a rater whom no email reaches."""
+    say(portal, "m1", "person.name.changed", f"person/{PERSON}", displayName="Applicant Example")
+    for person in (PERSON, "req-a"):
+        say(portal, f"m-{person}", "person.address.changed", f"person/{person}", email=f"{person}@home.example")
+    say(portal, "m2", "application.advisor.assigned", advisorId="req-a")
+    letter, = wait_until("the advisor's letter", lambda: letters_to(system, "req-a@home.example"))
+    assert "the advisor for Applicant Example" in letter.text, letter.text
+    system.doors.ctl("clock", "advance", "2d")
+    letter, = wait_until("the letter about the rater", lambda: [
+        each for each in letters_to(system, f"{PERSON}@home.example") if "your raters" in each.subject])
+    assert "Rater Example" in letter.text and "could not reach them" in letter.text, letter.text
+
+
+def check_list(system, portal):
+    """More than a page in one partition; a sector that is added later; nothing that is not registered."""
+    def listed(*options):
+        return [row["id"] for row in system.doors.ctl("applications", "list", *options)]
+    many = list(itertools.islice((key for n in itertools.count() if partition(key := f"list-{n}") == 7), 52))
+    same = {"association": "MassAIMH", "category": "FS", "ageLine": "IMH", "registeredOn": "2026-01-05"}
+    for key in many:
+        say(portal, key, "application.registered", f"application/{key}", personId=key, imported=True,
+            sector="SECTOR_HOME_VISITING", **same)
+    say(portal, "a1", "application.withdrawn", f"application/{many[0]}", reason="moved-away")
+    say(portal, "a2", "application.advisor.assigned", "application/only-held", advisorId="req-a")
+    assert CASE in listed("--sector", "none")
+    say(portal, "a3", "application.registered", personId=PERSON, sector="SECTOR_HEALTH", discipline="social-work", **same)
+    system.wait_quiet()
+    assert {"sector": "SECTOR_HEALTH", "discipline": "social-work"}.items() <= story(system)["state"].items()
+    assert listed("--sector", "home-visiting", "--association", "MassAIMH") == sorted(many)
+    assert listed("--status", "withdrawn") == many[:1] and listed("--discipline", "social-work") == [CASE]
+    assert listed("--association", "VAIMH") == [] and "only-held" not in listed()
+    figures = {row["sectorName"]: (row["total"], row["open"], row["withdrawn"])
+               for row in system.doors.ctl("applications", "figures")}
+    assert figures == {"Home visiting": (52, 51, 1), "Health care": (1, 1, 0), "Not given": (1, 1, 0)}, figures
+    code, said = ctl(system, "applications", "list", "--sector", "home")
+    assert code == 78 and "home-visiting" in said, said
+
+
 def main():
     mentor = application(9101, PORTAL, "mentor")
     mentor.endorsed = False  # nobody reads the exam here
@@ -132,6 +175,8 @@ def main():
         state = system.story(mentor.id)["stories"][0]["state"]
         assert state["state"] == "exam-eligible", state
         check_reading(system, portal, mentor)
+        check_letters(system, portal)
+        check_list(system, portal)
     print("requirements: ok")
 
 
