@@ -188,7 +188,8 @@ int ctl_exam_reader(struct ctl *ctl, const char *reader, struct wf_error *error)
     json_decref(workload);
     return known ? 0
                  : wf_fail(error, WF_INVALID,
-                           "There is no reader %s. See `endorsectl exam workload`.", reader);
+                           "In this pool, no reader is called %s. See `endorsectl exam workload`.",
+                           reader);
 }
 
 int ctl_exam_workload(struct ctl *ctl, int argc, char **argv)
