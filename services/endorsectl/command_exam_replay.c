@@ -253,7 +253,7 @@ static void print_end(const struct account *account)
     const struct pool_replay_report *report = account->report;
     if (account->repeats)
         (void)printf(
-            "The replay confirms %s of %s, with %s. All %" PRIu64
+            "The draws in %s of %s repeat, with %s. All %" PRIu64
             " compared seats went to the planned reader, and the chain of %s is intact up to %s.\n",
             wf_counted(account->plans, "plan", "plans"),
             wf_counted(account->seeds, "seed", "seeds"),
