@@ -132,23 +132,6 @@ struct wf_form_answers {
     int32_t remarks_bytes;
 };
 
-/*      symbol                   stable code             a sentence for the rater */
-#define WF_FORM_PROBLEMS(X)                                                                        \
-    X(WF_FORM_OK, "", "The form is complete.")                                                     \
-    X(WF_FORM_UNKNOWN_ITEM, "unknown-item", "This form has no such question.")                     \
-    X(WF_FORM_TWICE, "item-twice", "This question is answered twice.")                             \
-    X(WF_FORM_OUT_OF_SCALE, "out-of-scale", "Choose one of the answers offered.")                  \
-    X(WF_FORM_MISSING, "item-missing",                                                             \
-      "Please answer this question, or choose that you do not have enough information.")           \
-    X(WF_FORM_REMARK_NOT_ASKED, "remark-not-asked", "This question has no room for a remark.")     \
-    X(WF_FORM_REMARK_TOO_LONG, "remark-too-long", "This remark is too long; please shorten it.")   \
-    X(WF_FORM_REMARKS_TOO_LONG, "remarks-too-long",                                                \
-      "The remarks are too long; please shorten them.")                                            \
-    X(WF_FORM_RECOMMENDATION_MISSING, "recommendation-missing",                                    \
-      "Please say whether you recommend the applicant.")                                           \
-    X(WF_FORM_RECOMMENDATION_UNKNOWN, "recommendation-unknown",                                    \
-      "Choose one of the two recommendations.")
-
 enum wf_form_problem {
 #define FORM_REASON(symbol, code, sentence) WF_FORM_##symbol,
 #include "wf_form_reasons.def"
