@@ -17,7 +17,7 @@ def to_noon(exams, day):
 
 
 def subjects(exams, reader):
-    return [letter.subject.split(": ", 1)[1] for letter in exams.mails(reader)]
+    return [letter.subject for letter in exams.mails(reader)]
 
 
 def page_after(reader, path, words):
@@ -48,7 +48,7 @@ def silent(exams, pages, examiner, code):
     exams.advance("20h")
     check_old_tabs(reader, code, "Accept", spare)
     successor, = exams.asked(1, before=mark)
-    assert subjects(exams, examiner) == ["work for you as an exam reader", "your work as an exam reader is still open"]
+    assert subjects(exams, examiner) == ["An exam paper is ready for you", "Reminder: an exam paper is waiting"]
     return successor
 
 
@@ -61,8 +61,8 @@ def stalled(exams, pages, examiner, code):
     spare = reader.second_tab()
     exams.advance("20h")
     assert WORDS in check_old_tabs(reader, code, "Save the draft", spare), "what was entered is not shown back"
-    assert subjects(exams, examiner)[1:] == ["your work as an exam reader is still open"] * 2 + \
-        ["the last reminder about your work as an exam reader"]
+    assert subjects(exams, examiner)[1:] == ["Reminder: an exam paper is waiting"] * 2 + \
+        ["Last reminder: we need your exam scores"]
     successor, = exams.asked(1, before=mark)
     return successor
 

@@ -1,5 +1,6 @@
 """endorse-desk with a private Redis of its own; exam and intake are played over the real sockets, and a reader
 is a client that keeps cookies."""
+import atexit
 import base64
 import ctypes
 import hashlib
@@ -194,6 +195,7 @@ class House:
             file.write(conf)
         with open(os.path.join(self.folder, "redis.log"), "w", encoding="utf-8") as log:
             self.processes.append(subprocess.Popen(["redis-server", os.path.join(self.run, "redis.conf")], stdout=log))
+        atexit.register(self.processes[-1].kill)  # __exit__ does not run if a program fails to start
         wait_until("Redis", lambda: "PONG" in self.redis("PING", check=False).stdout)
         with open(os.path.join(ROOT, "deploy", "redis", "endorse.lua"), encoding="utf-8") as file:
             self.redis("FUNCTION", "LOAD", "REPLACE", file.read())
