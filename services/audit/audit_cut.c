@@ -8,7 +8,7 @@
 bool audit_service_is_cut(enum wf_service service)
 {
     return service == WF_INTAKE || service == WF_REFERENCE || service == WF_RENEWAL ||
-           service == WF_COURIER;
+           service == WF_COURIER || service == WF_DESK;
 }
 
 static bool is_behind(uint64_t ms, uint64_t n, const struct audit_cut *cut)

@@ -91,6 +91,8 @@ wf_time audit_memory_turn(struct audit *audit, wf_time now)
     judge_shares(audit);
     if (strcmp(before, audit->over) != 0)
         wf_worker_report(audit->worker);
+    wf_worker_condition(audit->worker, WF_CONDITION_PORTAL_SHARE,
+                        audit->over[0] ? audit->over : NULL);
     uint64_t percent = memory.most ? memory.used * 100 / memory.most : 0;
     forecast(audit, &memory, when, sizeof when);
     (void)snprintf(detail, sizeof detail, "%llu%% of %llu MiB%s", (unsigned long long)percent,

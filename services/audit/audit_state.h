@@ -113,7 +113,7 @@ const struct audit_alarm *audit_state_open_alarm(const struct audit_state *state
                                                  enum audit_alarm_kind kind, unsigned stream);
 
 /* ---- what leaves Redis (SPEC 3.5) ---- */
-/* Whether a service's journals are trimmed.  Those that the audit does not serve stay in Redis. */
+/* Whether a service's journals are trimmed.  Exam's stay: it reads them before it releases a result. */
 bool audit_service_is_cut(enum wf_service service);
 /* Computes the cut that covers all days before `day`.  False if there is nothing to cut. */
 bool audit_state_cut(const struct audit_state *state, unsigned stream, wf_date day,

@@ -52,18 +52,19 @@ def check_forecast(system, used):
 
 
 def check_filling(system, token):
-    """Nearly full: somebody should know, and who fills it is held back, alone."""
-    system.add_portal("other", "MassAIMH")
-    other = system.token("other")
-    assert send(system, other, 1, portal="other") == 202
+    """Nearly full is only a warning.  Once a second portal needs room, the one that fills the store is held back."""
     assert {send(system, token, 2 * 10**6 + number) for number in range(30)} == {202}
     used = int(re.search(r"used_memory:(\d+)", system.redis("INFO", "memory"))[1])
     system.redis("CONFIG", "SET", "maxmemory", str(used * 10 // 8))
     wait_until("store-filling", lambda: "store-filling" in system.conditions(), 30)
     assert system.conditions()["store-filling"]["kind"] == "watch" and system.doors.run("status") == 0, dump(system.conditions())
     check_forecast(system, used)
+    system.add_portal("other", "MassAIMH")
+    other = system.token("other")
+    assert send(system, other, 1, portal="other") == 202
     wait_until("the one that fills it is held back", lambda: send(system, token, 3 * 10**6) == 503, 30)
     assert send(system, other, 2, portal="other") == 202, "the others go on"
+    assert PORTAL in system.conditions()["portal-share"]["detail"] and system.doors.run("status") == 1
 
 
 def main():

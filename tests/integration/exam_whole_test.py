@@ -50,8 +50,16 @@ def check_only_a_coordinator_holds(doors, handle):
     assert doors.run("exam", "hold", handle, "--reason", "two papers are alike", "--as", "ann") == 0
 
 
+def check_old_lines(system):
+    """The desk's lines leave Redis.  Exam's stay, because an appeal is checked against them."""
+    desk, exam = system.journal_lines("desk"), system.journal_lines("exam")
+    system.doors.ctl("clock", "advance", "40d")
+    wait_until("the desk's lines have left", lambda: system.journal_lines("desk") < desk / 2)
+    assert system.journal_lines("exam") >= exam and "audit-alarm" not in system.conditions()
+
+
 def main():
-    with System() as system:
+    with System(settings='sandbox = "yes"\naudit_cycle_seconds = "1"\n') as system:
         case = identity.reach_exam(system)
         doors = system.doors
         wait_until("eligible", lambda: identity.outcomes(system, "application.exam.eligible"))
@@ -87,6 +95,7 @@ def main():
         assert (shown["score_hundredths"], shown["passed"]) == (1600, True), shown
         told = wait_until("the portal's outcome", lambda: identity.outcomes(system, "exam.result.released"))
         assert told[0]["data"]["passed"] is True, told
+        check_old_lines(system)
     print("exam_whole_test: ok")
 
 
