@@ -58,8 +58,7 @@ int gateway_page(const char *name, json_t *model, const struct gateway_frame *fr
     return result;
 }
 
-/* What stands between backticks is shown as code. */
-static json_t *paragraph_model(const char *text)
+json_t *gateway_paragraph(const char *text)
 {
     json_t *parts = json_array();
     for (bool is_code = false; *text; is_code = !is_code) {
@@ -77,9 +76,9 @@ int gateway_message_page(const struct gateway_frame *frame, const char *heading,
     json_t *model = json_object();
     json_t *paragraphs = json_array();
     model_text(model, "heading", heading);
-    (void)json_array_append_new(paragraphs, paragraph_model(first));
+    (void)json_array_append_new(paragraphs, gateway_paragraph(first));
     if (second)
-        (void)json_array_append_new(paragraphs, paragraph_model(second));
+        (void)json_array_append_new(paragraphs, gateway_paragraph(second));
     (void)json_object_set_new(model, "paragraphs", paragraphs);
     return gateway_page("message.html", model, frame, html, error);
 }

@@ -25,4 +25,7 @@ int gateway_message_page(const struct gateway_frame *frame, const char *heading,
                          const char *second, struct wf_buffer *html,
                          struct wf_error *error) WF_MUST_CHECK;
 
+/* The model of a paragraph: "parts", each with "words" or, if it stood between backticks, "code". */
+json_t *gateway_paragraph(const char *text);
+
 #endif

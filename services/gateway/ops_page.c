@@ -150,7 +150,9 @@ static json_t *conditions_model(const struct wf_health *health, wf_time now)
         model_text(object, "kind", kind);
         model_text(object, "kind_word", strcmp(kind, "trouble") == 0 ? TEXT_TROUBLE : TEXT_NOTICE);
         model_text(object, "sentence", json_string_value(json_object_get(told, "sentence")));
-        model_text(object, "remedy", json_string_value(json_object_get(told, "remedy")));
+        (void)json_object_set_new(
+            object, "remedy",
+            gateway_paragraph(json_string_value(json_object_get(told, "remedy"))));
         facts_field(object, json_string_value(json_object_get(told, "detail")),
                     json_integer_value(json_object_get(told, "since")), now);
         (void)json_array_append_new(conditions, object);
