@@ -6,6 +6,7 @@ import urllib.error
 import urllib.request
 
 import story
+from portals import registration
 from system import System, wait_until
 
 PORTAL = "documents"
@@ -22,9 +23,9 @@ def page(system, path):
 
 
 def the_code_is_sent(system, application):
-    letter = wait_until("the code of ethics", lambda: letters(system, "asks you to sign its Code of Ethics"))[0]
+    letter = wait_until("the code of ethics", lambda: letters(system, "Please sign the Code of Ethics"))[0]
     assert application.id in letter.text and "The child comes first." in letter.text, letter.text
-    assert f"{system.http}/ethics/MassAIMH" in letter.text and "Version 2026-12" in letter.text, letter.text
+    assert f"{system.http}/ethics/MassAIMH" in letter.text and "version 2026-12" in letter.text, letter.text
     shown = page(system, "/ethics/MassAIMH")
     assert "The child comes first." in shown and "Version 2026-12" in shown and "Code of Ethics" in shown
     try:
@@ -35,7 +36,7 @@ def the_code_is_sent(system, application):
 
 
 def confirmations(system):
-    return letters(system, "confirms a registration")
+    return letters(system, "Proof of registration")
 
 
 def confirmed_by_portal(system, application):
@@ -57,6 +58,19 @@ def confirmed_by_operator(system, application):
     assert system.doors.run("confirm", "nobody-knows-it") != 0, "what is not registered cannot be confirmed"
 
 
+def no_address_is_reported_once(system):
+    """Registration sends two letters."""
+    system.doors.publish(PORTAL, [registration("doc-unreachable", "unreachable", person="no-address")])
+    system.wait_quiet()
+    system.doors.ctl("clock", "advance", "1d")  # the courier waits a few minutes for an address
+    system.wait_quiet()
+    lines = system.story("unreachable")["lines"]
+    assert sum(line["actor"].startswith("courier/") for line in lines) == 2, lines
+    failed = wait_until("the outcome", lambda: [each for each in system.outcomes(PORTAL) if "mail.failed" in each["type"]
+                                                and each["subject"] == "application/unreachable"])
+    assert len(failed) == 1, failed
+
+
 def main():
     with System() as system:
         system.add_portal(PORTAL, "MassAIMH")
@@ -65,6 +79,7 @@ def main():
         the_code_is_sent(system, application)
         confirmed_by_portal(system, application)
         confirmed_by_operator(system, application)
+        no_address_is_reported_once(system)
         print("the code was sent and is shown; the registration was confirmed by portal and operator")
 
 
