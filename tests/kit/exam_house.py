@@ -244,7 +244,7 @@ class ExamHouse(House):
         """A11: whatever happened here, an auditor makes every plan again from the copied journal and the announced seeds."""
         self.audit()
         said = self.replay("--announced", self.announced())
-        assert said.returncode == 0 and "The replay confirms " in said.stdout, said.stdout + said.stderr
+        assert said.returncode == 0 and " repeat, with " in said.stdout, said.stdout + said.stderr
 
     def ctl(self, *arguments, check=True):
         run = subprocess.run([os.path.join(BUILD, "bin", "endorsectl"), "--state", self.folder, *arguments, "--json"],
