@@ -1,0 +1,85 @@
+#!/usr/bin/python3
+"""One way for each repeated job: finds the other ways, in every file.  Usage: forms.py BUILD-FOLDER"""
+import collections
+import graphlib
+import pathlib
+import re
+import subprocess
+import sys
+
+PRODUCT = r"(common|services)/.*\.(c|h|def)"
+# In which files, what must not stand there, and the way to take.
+FORBIDDEN = [
+    (r".*_cells\.def", r"^(?!WF_CELLS\()[A-Z#]\w+", "a row of a grid is WF_CELLS(EVENT, rule, ...): wf_grid.h"),
+    (r".*_cells\.def", r",\s*[A-Z_]{2,}\s*[,)]", "cells name functions: wf_grid.h"),
+    (PRODUCT, r"\bcells\[\w*STATE\w*\]|\benum \w*action\b", "a grid has a row of functions for each event: wf_grid.h"),
+    (r"services/.*\.c", r"\bwf_policy_(open|read)\(|struct wf_rules \w", "the worker holds the book: wf_policy_rules"),
+    (PRODUCT, r"#define \w+_REASONS\(", "refusals stand in <machine>_reasons.def"),
+    (r"services/intake/[^/]*_(core|codec|plan)\.c", r"\A", "a machine of intake has a folder of its own"),
+    (r"tests/table/.*_(table|cells)_test\.c", r"\A(?![\s\S]*\.cases)", "the cells of a machine are tested by a .cases file"),
+]
+
+
+def without_comments(code):
+    return re.sub(r'("(?:[^"\\\n]|\\.)*"|\'\\?.\')|/\*.*?\*/', lambda m: m[1] or "\n" * m[0].count("\n"), code, flags=re.S)
+
+
+def other_ways(files):
+    for where, pattern, way in FORBIDDEN:
+        for path, code in files.items():
+            if re.fullmatch(where, path) and (found := re.search(pattern, code, re.M)):
+                yield f"{path}:{code.count(chr(10), 0, found.start()) + 1}: {way}"
+
+
+def lonely_headers(files):
+    users = collections.Counter(name for code in files.values() for name in set(re.findall(r'#include "(\w+\.h)"', code)))
+    for path in files:
+        # The other user of a table of assets is generated.
+        if re.fullmatch(r"(common|services)/.*(?<!_assets)\.h", path) and users[pathlib.Path(path).name] < 2:
+            yield f"{path}: a header with one user goes into it"
+
+
+def symbols(build, files):
+    """What each object of today's sources defines and uses."""
+    defined, used = collections.defaultdict(set), collections.defaultdict(set)
+    objects = [name for name in re.findall(r"^build (\S+\.c\.o):", (build / "build.ninja").read_text(), re.M)
+               if (build / name).exists()]
+    for line in subprocess.check_output(["nm", "-APg", *objects], cwd=build, text=True).splitlines():
+        name, symbol, kind = line.split()[:3]
+        source = re.sub(r"CMakeFiles/[^/]+/", "", name).removesuffix(".o:")
+        if source in files and kind in "TU":
+            (defined if kind == "T" else used)[source].add(symbol)
+    return defined, used
+
+
+def uncalled(files, defined, used):
+    called = set().union(*used.values()) | {"main"}
+    for path, functions in defined.items():
+        for function in sorted(functions - called) if re.fullmatch(PRODUCT, path) else ():
+            beside = [files.get(str(pathlib.Path(path).with_name(name)), "")
+                      for name in re.findall(r'#include "(\w+\.def)"', files[path])]
+            # A table may name it without its prefix.
+            in_table = any(f"_{function}".endswith(f"_{word}") for word in re.findall(r"\w+", "".join(beside)))
+            if len(re.findall(rf"\b{function}\b", files[path])) == 1 and not in_table:
+                yield f"{path}: nothing calls {function}"
+
+
+def circles(defined, used):
+    runtime = [path for path in defined if path.startswith("common/runtime/")]
+    try:
+        graphlib.TopologicalSorter({one: [other for other in runtime if used[one] & defined[other]]
+                                    for one in runtime}).prepare()
+    except graphlib.CycleError as circle:
+        yield "the runtime calls in a circle: " + ", ".join(circle.args[1])
+
+
+def main():
+    files = {str(path): without_comments(path.read_text()) for top in ("common", "services", "tests")
+             for path in sorted(pathlib.Path(top).rglob("*")) if path.suffix in (".c", ".h", ".def")}
+    defined, used = symbols(pathlib.Path(sys.argv[1]), files)
+    return "\n".join([*other_ways(files), *lonely_headers(files), *uncalled(files, defined, used),
+                      *circles(defined, used)]) or 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
