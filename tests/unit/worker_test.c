@@ -239,6 +239,41 @@ START_TEST(a_drain_finishes_what_is_in_hand_and_takes_nothing_new)
 }
 END_TEST
 
+static void find_refusing(void *context, const char *field, struct wf_bytes json)
+{
+    static const char id[] = "events-refused";
+    (void)field;
+    *(bool *)context |= memmem(json.data, json.length, id, sizeof id - 1) != NULL;
+}
+
+static bool reports_refusing(void)
+{
+    struct wf_error error = {0};
+    bool is_found = false;
+    ck_assert_int_eq(wf_store_beats(intake->store, find_refusing, &is_found, &error), 0);
+    return is_found;
+}
+
+/* Like a door, it submits only until the worker is busy. */
+START_TEST(a_lasting_overload_is_reported)
+{
+    struct wf_error error = {0};
+    struct told told = {0};
+    char key[16];
+    for (unsigned second = 0, count = 0; second < 15; second++) {
+        ck_assert(second >= 10 || !reports_refusing());
+        while (!wf_worker_is_busy(intake->worker)) {
+            (void)snprintf(key, sizeof key, "e%u", count++);
+            ck_assert(toy_pay(intake, key, key, 100, take, &told));
+        }
+        ck_assert_int_eq(wf_worker_turn(intake->worker, 0, &error), 0);
+        virtual_clock_advance(&world.clock, WF_SECOND);
+    }
+    ck_assert(reports_refusing());
+    toy_world_kill(intake);
+}
+END_TEST
+
 /* A mistake of operations.  Each decides several acts in one turn, of which the later build on the
  * earlier ones, while the other has written the same numbers. */
 START_TEST(two_programs_of_one_partition_never_both_write)
@@ -347,6 +382,7 @@ int main(void)
     tcase_add_test(tests, what_judges_waits_for_what_was_accepted_before);
     tcase_add_test(tests, what_judges_in_haste_knows_less);
     tcase_add_test(tests, what_judges_waits_two_seconds_for_who_does_not_answer);
+    tcase_add_test(tests, a_lasting_overload_is_reported);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

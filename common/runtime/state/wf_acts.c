@@ -34,10 +34,13 @@ static struct wf_act_slot *enqueue(struct wf_worker *worker, const struct wf_act
     if (act->payload.length)
         memcpy(at, act->payload.data, act->payload.length);
     slot->act.payload.data = (const uint8_t *)at;
+    bool was_busy = wf_worker_is_busy(worker);
     *worker->last_act = slot;
     worker->last_act = &slot->next;
     worker->act_count++;
     worker->act_bytes += act->payload.length;
+    if (!was_busy && wf_worker_is_busy(worker))
+        worker->crowded_at = worker->monotonic;
     return slot;
 }
 

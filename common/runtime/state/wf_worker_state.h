@@ -152,6 +152,7 @@ struct wf_worker {
         int64_t count; /* of what `detail` names; 0: no number is told */
         char detail[160];
     } conditions[WF_CONDITION_COUNT];
+    wf_time crowded_at; /* when an act last filled the queue to the busy mark; 0: never */
     wf_time stuck_since, refusing_since, refused_at, next_watch;
     unsigned watched; /* the next of the domain's watched conditions */
 

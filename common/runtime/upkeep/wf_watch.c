@@ -6,6 +6,7 @@
 #include <string.h>
 
 static const wf_time refusing_long = 10 * WF_SECOND;
+static const wf_time crowded_for = 3 * WF_SECOND;
 static const wf_time watch_every = 10 * WF_SECOND; /* one condition at a time */
 static const wf_time full_for = WF_MINUTE;         /* after the last event that had no room */
 enum { NAME = 64, COUNTED_MOST = 1000 /* of one partition */ };
@@ -30,8 +31,11 @@ static void watch_store(struct wf_worker *worker)
 /* The doors answer BUSY because queues are full.  A lost or full store has a condition of its own. */
 static void watch_doors(struct wf_worker *worker)
 {
-    bool refuses = wf_worker_is_busy(worker) && !worker->is_store_lost && !worker->is_draining &&
-                   !worker->is_stopping && worker->full_until <= worker->monotonic;
+    /* Each turn has just made room in the queue, so it is rarely full at this point. */
+    bool was_crowded = worker->crowded_at && worker->monotonic - worker->crowded_at < crowded_for;
+    bool refuses = (was_crowded || wf_worker_is_busy(worker)) && !worker->is_store_lost &&
+                   !worker->is_draining && !worker->is_stopping &&
+                   worker->full_until <= worker->monotonic;
     if (!refuses)
         worker->refusing_since = 0;
     else if (!worker->refusing_since)
