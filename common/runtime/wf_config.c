@@ -3,14 +3,152 @@
 #include "wf_config.h"
 
 #include "wf_conf_file.h"
-#include "wf_config_inner.h"
 #include "wf_log.h"
 #include "wf_store.h"
 
 #include <ctype.h>
+#include <errno.h>
+#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+enum { WF_SECRETS_MAX = 16 };
+
+struct wf_config {
+    const struct wf_domain *domain;
+    char **values; /* by row of the table: common settings, then the service's */
+    struct {
+        char name[32];
+        char value[200];
+    } secrets[WF_SECRETS_MAX];
+    unsigned secret_count;
+};
+
+enum { INSTANCES_MAX = 16 };
+
+/* ---- instances ---- */
+
+/* The number after "<service>=" in the list: 1 if it is absent, 0 if it is not between 1 and 16. */
+static unsigned listed(const char *list, const char *service)
+{
+    size_t length = strlen(service);
+    for (const char *at = list; at; at = strchr(at, ',') ? strchr(at, ',') + 1 : NULL) {
+        if (strncmp(at, service, length) == 0 && at[length] == '=') {
+            long count = strtol(at + length + 1, NULL, 10);
+            return count >= 1 && count <= INSTANCES_MAX ? (unsigned)count : 0;
+        }
+    }
+    return 1;
+}
+
+static int check_instances(const struct wf_config *config, struct wf_error *error)
+{
+    const char *list = wf_config_text(config, "instances");
+    for (int service = 0; service < WF_SERVICE_COUNT; service++) {
+        if (!listed(list, wf_service_name((enum wf_service)service)))
+            return wf_fail(error, WF_CONFIG, "instances: %s takes a number from 1 to %d",
+                           wf_service_name((enum wf_service)service), INSTANCES_MAX);
+    }
+    if (wf_config_number(config, "instance") >=
+        wf_config_instances(config, config->domain->service))
+        return wf_fail(error, WF_CONFIG, "instance is %lld, but instances says there are %u of %s",
+                       (long long)wf_config_number(config, "instance"),
+                       wf_config_instances(config, config->domain->service),
+                       config->domain->program);
+    return 0;
+}
+
+unsigned wf_config_instances(const struct wf_config *config, enum wf_service service)
+{
+    return listed(wf_config_text(config, "instances"), wf_service_name(service));
+}
+
+/* ---- secrets ---- */
+
+static FILE *open_bundle(const struct wf_config *config, char path[static 400],
+                         struct wf_error *error)
+{
+    int64_t descriptor = wf_config_number(config, "secrets_fd");
+    const char *file = wf_config_text(config, "secrets_file");
+    FILE *in = NULL;
+    if (descriptor >= 0) {
+        (void)snprintf(path, 400, "descriptor %lld", (long long)descriptor);
+        in = fdopen((int)descriptor, "r");
+    } else {
+        if (*file)
+            (void)snprintf(path, 400, "%s", file);
+        else
+            (void)snprintf(path, 400, "%s/secrets/%s.secrets", wf_config_text(config, "state_dir"),
+                           wf_service_name(config->domain->service));
+        in = fopen(path, "re");
+    }
+    if (!in)
+        (void)wf_fail(error, WF_CONFIG, "the credential of %s cannot be read from %s: %s",
+                      config->domain->program, path, strerror(errno));
+    return in;
+}
+
+static int read_secrets(struct wf_config *config, struct wf_error *error)
+{
+    char path[400];
+    char line[256];
+    FILE *in = open_bundle(config, path, error);
+    if (!in)
+        return -1;
+    int number = 0;
+    int bad = 0;
+    while (!bad && fgets(line, sizeof line, in)) {
+        number++;
+        line[strcspn(line, "\r\n")] = '\0';
+        size_t name = strcspn(line, " ");
+        if (line[0] == '\0' || line[0] == '#')
+            continue;
+        bad = line[name] != ' ' || name >= sizeof config->secrets[0].name ||
+              strlen(line + name + 1) >= sizeof config->secrets[0].value ||
+              config->secret_count == WF_SECRETS_MAX;
+        if (bad)
+            break;
+        memcpy(config->secrets[config->secret_count].name, line, name);
+        memcpy(config->secrets[config->secret_count].value, line + name + 1,
+               strlen(line + name + 1));
+        config->secret_count++;
+    }
+    sodium_memzero(line, sizeof line);
+    (void)fclose(in);
+    return bad ? wf_fail(error, WF_CONFIG,
+                         "%s, line %d: a secret is 'name value', at most %d of them", path, number,
+                         WF_SECRETS_MAX)
+               : 0;
+}
+
+static void forget_secrets(struct wf_config *config)
+{
+    sodium_memzero(config->secrets, sizeof config->secrets);
+}
+
+const char *wf_config_secret(const struct wf_config *config, const char *name)
+{
+    for (unsigned i = 0; i < config->secret_count; i++) {
+        if (strcmp(config->secrets[i].name, name) == 0)
+            return config->secrets[i].value;
+    }
+    return NULL;
+}
+
+int wf_config_key(const struct wf_config *config, const char *name, uint8_t key[static 32],
+                  struct wf_error *error)
+{
+    const char *text = wf_config_secret(config, name);
+    size_t length = 0;
+    if (text && strlen(text) == 64 && sodium_hex2bin(key, 32, text, 64, NULL, &length, NULL) == 0 &&
+        length == 32)
+        return 0;
+    return wf_fail(error, WF_CONFIG, "the credential of %s %s '%s', 64 hexadecimal digits",
+                   config->domain->program, text ? "has a wrong" : "lacks", name);
+}
+
+/* ---- settings ---- */
 
 static const struct wf_setting common_settings[] = {
     {"config", WF_SETTING_TEXT, "", 0, 0, "Settings file; the environment and flags override it."},
@@ -307,9 +445,8 @@ static int read_all(struct wf_config *config, int argc, char **argv, struct wf_e
     fill_paths(config);
     /* A check needs the credential too, because no service opens without it. */
     if (wf_config_flag(config, "print_config"))
-        return wf_config_check_instances(config, error);
-    return wf_config_check_instances(config, error) < 0 ? -1
-                                                        : wf_config_read_secrets(config, error);
+        return check_instances(config, error);
+    return check_instances(config, error) < 0 ? -1 : read_secrets(config, error);
 }
 
 int wf_config_read(struct wf_config **result, const struct wf_domain *domain, int argc, char **argv,
@@ -366,6 +503,6 @@ void wf_config_destroy(struct wf_config **result)
     for (size_t i = 0; i < setting_count(config); i++)
         free(config->values[i]);
     free(config->values);
-    wf_config_forget_secrets(config);
+    forget_secrets(config);
     free(config);
 }
