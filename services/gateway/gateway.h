@@ -122,6 +122,17 @@ bool gateway_query_read(struct gateway *gateway, const struct wf_http_request *r
  * of range. */
 bool gateway_query_number(const struct http_form *query, const char *name, int64_t fallback,
                           int64_t least, int64_t most, int64_t *number);
+/* Reads milliseconds or RFC 3339; 0 if it is absent. */
+bool gateway_query_time(const struct http_form *query, const char *name, wf_time *time);
+/* Like gateway_query_read(), but also refuses a parameter that is not among `names` ("after limit") or
+ * has two values. */
+bool gateway_query_only(struct gateway *gateway, const struct wf_http_request *request,
+                        struct http_form *query, const char *names);
+/* Reads a page's `limit`.  On failure, answers the request and returns false. */
+bool gateway_query_limit(struct gateway *gateway, const struct wf_http_request *request,
+                         const struct http_form *query, int64_t *limit);
+/* Sets `next`, which a client passes as `after`.  Without a cursor, this is the last page. */
+void gateway_page_next(json_t *page, const char *cursor);
 /* Authenticates the portal.  On failure, answers the request and returns NULL. */
 struct portal_place *gateway_portal(struct gateway *gateway, const struct wf_http_request *request);
 

@@ -18,43 +18,6 @@
 
 enum { LIMIT_DEFAULT = 100, OUTCOME_ARENA = 128 * 1024, COPY_AWAY_MS = 3000 };
 
-static bool number_read(const char *text, int64_t *number)
-{
-    size_t digits = strspn(text, "0123456789");
-    if (!digits || digits > 18 || text[digits])
-        return false;
-    *number = strtoll(text, NULL, 10);
-    return true;
-}
-
-bool gateway_query_number(const struct http_form *query, const char *name, int64_t fallback,
-                          int64_t least, int64_t most, int64_t *number)
-{
-    const char *text = http_form_value(query, name);
-    *number = fallback;
-    return !text || (number_read(text, number) && *number >= least && *number <= most);
-}
-
-/* Milliseconds or RFC 3339. */
-static bool query_time(const struct http_form *query, const char *name, wf_time *time)
-{
-    const char *text = http_form_value(query, name);
-    *time = 0;
-    return !text || number_read(text, time) || wf_time_parse(text, time);
-}
-
-bool gateway_query_read(struct gateway *gateway, const struct wf_http_request *request,
-                        struct http_form *query)
-{
-    struct wf_error error = {0};
-    struct wf_bytes bytes = {.data = (const uint8_t *)request->query,
-                             .length = strlen(request->query)};
-    if (http_form_read(query, bytes, &error) == 0)
-        return true;
-    gateway_send_problem(gateway, request->ticket, 400, error.text, "query", "invalid");
-    return false;
-}
-
 static void send_unreadable(struct gateway *gateway, uint64_t ticket)
 {
     gateway_send_busy(gateway, ticket, 503, 2000, TEXT_UNREADABLE);
@@ -75,7 +38,7 @@ static const char *held_query(const struct http_form *query, struct held_page *p
     int64_t limit;
     const char *cursor = http_form_value(query, "cursor");
     const char *source = http_form_value(query, "source");
-    if (!query_time(query, "since", &since))
+    if (!gateway_query_time(query, "since", &since))
         return "since";
     if (!gateway_query_number(query, "limit", LIMIT_DEFAULT, 1, HELD_LIMIT_MAX, &limit))
         return "limit";
