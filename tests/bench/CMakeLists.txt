@@ -1,4 +1,4 @@
-# The benchmarks behind deploy/bench: built only when asked for.
+# The benchmarks behind deploy/bench.  They are built with the tests, so that they keep building.
 file(GLOB bench_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 add_executable(endorse-bench EXCLUDE_FROM_ALL ${bench_sources})
 target_link_libraries(
@@ -8,6 +8,7 @@ target_compile_definitions(endorse-bench PRIVATE WF_SOURCE_DIR="${CMAKE_SOURCE_D
 
 # The smallest store benchmark is also a test: it fails if an ended application takes more than 12 KB of Redis.
 if(NOT WF_SANITIZE)
+  set_target_properties(endorse-bench PROPERTIES EXCLUDE_FROM_ALL FALSE)
   add_test(NAME store_size_test COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/store.py 2000 --journals 20)
   set_tests_properties(store_size_test PROPERTIES LABELS integration TIMEOUT 900 ENVIRONMENT "ENDORSE_BUILD=${CMAKE_BINARY_DIR}")
 endif()
