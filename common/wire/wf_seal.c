@@ -2,6 +2,10 @@
 
 #include "wf_error.h"
 
+/* libcrypto's SHA-256 uses the processor's instructions for it, which libsodium's does not.  Its direct
+ * functions need no allocation and no provider. */
+#define OPENSSL_API_COMPAT 10101
+#include <openssl/sha.h>
 #include <sodium.h>
 #include <string.h>
 
@@ -40,14 +44,32 @@ bool wf_unseal(const uint8_t key[static 32], const char *place, struct wf_bytes 
     return true;
 }
 
-void wf_sha256(struct wf_bytes bytes, uint8_t digest[static 32])
+static void hash_both(struct wf_bytes first, struct wf_bytes second, uint8_t digest[static 32])
 {
-    WF_ASSERT(sodium_init() >= 0);
-    WF_ASSERT(crypto_hash_sha256(digest, bytes.data, bytes.length) == 0);
+    SHA256_CTX state;
+    WF_ASSERT(SHA256_Init(&state) && SHA256_Update(&state, first.data, first.length) &&
+              SHA256_Update(&state, second.data, second.length) && SHA256_Final(digest, &state));
 }
 
+void wf_sha256(struct wf_bytes bytes, uint8_t digest[static 32])
+{
+    hash_both(bytes, (struct wf_bytes){0}, digest);
+}
+
+static void hash_keyed(const uint8_t key[static 32], uint8_t pad, struct wf_bytes bytes,
+                       uint8_t digest[static 32])
+{
+    uint8_t block[SHA256_CBLOCK];
+    for (size_t i = 0; i < sizeof block; i++)
+        block[i] = i < 32 ? key[i] ^ pad : pad;
+    hash_both((struct wf_bytes){block, sizeof block}, bytes, digest);
+    sodium_memzero(block, sizeof block);
+}
+
+/* RFC 2104 */
 void wf_hmac(const uint8_t key[static 32], struct wf_bytes bytes, uint8_t digest[static 32])
 {
-    WF_ASSERT(sodium_init() >= 0);
-    WF_ASSERT(crypto_auth_hmacsha256(digest, bytes.data, bytes.length, key) == 0);
+    uint8_t inner[32];
+    hash_keyed(key, 0x36, bytes, inner);
+    hash_keyed(key, 0x5c, (struct wf_bytes){inner, sizeof inner}, digest);
 }

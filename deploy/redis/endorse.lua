@@ -18,6 +18,7 @@
 -- writes themselves, which saves a call each: the lane counts on (HINCRBY) and the act's key is set if
 -- it is free (SET NX GET).  They come last, nothing that can fail comes between, and what another
 -- check refuses is taken back.  Loops are bounded by the header.  User text never goes into an error.
+-- Numbers go to Redis as strings, because it would print a Lua number as a double.
 
 -- The layout's version: raised together with REDIS_FUNCTIONS_VERSION of the adapter.  The library's
 -- own name stays, so that FUNCTION LOAD REPLACE exchanges it in one step.
@@ -43,7 +44,7 @@ local function logs_grow(call, keys, key, args, arg, count)
     if letter == 'l' or letter == 'k' then
       local name = keys[key + i]
       if not last[name] then
-        local newest = call('XREVRANGE', name, '+', '-', 'COUNT', 1)[1]
+        local newest = call('XREVRANGE', name, '+', '-', 'COUNT', '1')[1]
         last[name] = newest and tonumber(string.match(newest[1], '^%d+')) or 0
       end
       local id = tonumber(string.match(args[arg + 3 * i + 1], '^%d+'))
@@ -88,7 +89,7 @@ local function refused(call, keys, args, lane, first, before, act, indexes, key,
   local grows = indexes == 0 or logs_grow(call, keys, key + act, args, arg + 2 * act, indexes)
   local taken
   if first > 0 then
-    taken = call('HINCRBY', keys[2], lane, 1)
+    taken = call('HINCRBY', keys[2], lane, '1')
     if taken ~= first then
       uncount(call, keys[2], lane, taken)
       return taken > first and DUPLICATE or GAP
@@ -108,6 +109,9 @@ end
 -- One command over so many arguments, in pieces: Lua unpacks some 8,000 at once.
 local PIECE = 4000
 local function in_pieces(call, command, key, args, arg, count)
+  if count <= PIECE then
+    return call(command, key, unpack(args, arg, arg + count - 1))
+  end
   for first = arg, arg + count - 1, PIECE do
     call(command, key, unpack(args, first, math.min(first + PIECE, arg + count) - 1))
   end
@@ -121,9 +125,13 @@ local function write_state(call, aggregate, args, before, after, puts, drops, ar
     if after ~= before then
       call('HSET', aggregate, '_v', after)
     end
-    in_pieces(call, 'HSET', aggregate, args, arg, 2 * puts)
+    if puts > 0 then
+      in_pieces(call, 'HSET', aggregate, args, arg, 2 * puts)
+    end
   end
-  in_pieces(call, 'HDEL', aggregate, args, arg + 2 * puts, drops)
+  if drops > 0 then
+    in_pieces(call, 'HDEL', aggregate, args, arg + 2 * puts, drops)
+  end
 end
 
 -- A timer or a dead letter: an empty value takes it away.
@@ -175,9 +183,13 @@ local function commit(keys, args)
     id = call('XADD', keys[key], '*', 'm', args[arg])
     key, arg = key + 1, arg + 1
   end
-  in_pieces(call, 'HSET', keys[key], args, arg, 2 * outgoing)
+  if outgoing > 0 then
+    in_pieces(call, 'HSET', keys[key], args, arg, 2 * outgoing)
+  end
   arg = arg + 2 * outgoing
-  in_pieces(call, 'HDEL', keys[key], args, arg, trims)
+  if trims > 0 then
+    in_pieces(call, 'HDEL', keys[key], args, arg, trims)
+  end
   arg = arg + trims
   if outgoing + trims > 0 then
     key = key + 1
