@@ -1,4 +1,24 @@
 file(GLOB templates CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/templates/*)
+
+# The documentation for portals is made from the tables and embedded with the templates.
+set(root ${CMAKE_SOURCE_DIR})
+file(GLOB described CONFIGURE_DEPENDS
+  ${root}/proto/docs/*.* ${root}/proto/endorse/v1/* ${root}/common/base/wf_address.h ${root}/common/wire/wf_fields.h
+  ${root}/services/intake/*.def ${root}/services/intake/*/*.def ${root}/services/renewal/*.def gateway_routes.def)
+set(documents openapi.json asyncapi.json)
+foreach(page start guide requests events outcomes objects reasons)
+  list(APPEND documents docs_${page}.html)
+endforeach()
+list(TRANSFORM documents PREPEND ${CMAKE_CURRENT_BINARY_DIR}/)
+find_program(SYSTEM_PYTHON python3 HINTS /usr/bin REQUIRED)
+add_custom_command(
+  OUTPUT ${documents}
+  DEPENDS ${described}
+  COMMAND ${SYSTEM_PYTHON} -B ${root}/proto/docs/make.py ${CMAKE_CURRENT_BINARY_DIR}
+  VERBATIM)
+list(APPEND templates ${documents} ${root}/proto/endorse/v1/door.proto ${root}/proto/endorse/v1/events.proto
+  ${root}/deploy/examples/portal/outbox.py)
+
 set(assets ${CMAKE_CURRENT_BINARY_DIR}/gateway_assets_data.c)
 add_custom_command(
   OUTPUT ${assets}

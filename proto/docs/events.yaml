@@ -1,0 +1,442 @@
+# What the events mean.  Their names, fields, and limits come from messages.def, events.proto, and fields.def.
+# The examples of a group are one story, on November 2, 2026; portal_journey_test.py publishes them in this order.
+opening: |
+  # Events
+  Send these to [POST /v1/events](/docs/requests#publish). The full type of `application.submitted` is `org.endorse.application.submitted.v1`.
+  The examples are dated as if today were November 2, 2026, and many build on earlier ones.
+
+  An **ID** has letters, digits, and `. _ ~ -`, and does not start with `.` or `-`. A **code** has lowercase letters, digits, and single hyphens.
+  A boolean that you leave out is false.
+
+  Besides the outcomes listed, any event can be [refused, held, or change nothing](/docs/guide#results). Any fact can complete an application or renewal that was waiting for it.
+  An operator decides which associations your portal acts for, and can limit it to some types.
+envelope: |
+  specversion  1.0|    The version of CloudEvents.
+  id           string  Your ID for the event, unique for its subject: 1 to 64 visible ASCII characters.
+  source       string  A URI for your portal. It is only a label; the token says who you are.
+  type         string  The full type.
+  subject      string  `application/{id}` or `person/{id}`, with your own ID of up to 64 characters (47 for a person).
+  time?        time    When it happened. The rules use the dates in `data`.
+  traceparent? string  Your W3C trace context.
+  datacontenttype? application/json| The format of `data`.
+  data         object  The fields of this type. Unknown fields are refused.
+senders:
+  application: The portal that registered the application
+  association: Any portal of the association
+  person: The person's own portal, which is the first that sent an event about them
+  hours: The person's own portal, or one that has had an application of theirs
+groups:
+  People:
+    person.name.changed:
+      does: Sets the name that emails and the registry show. The first event about a person creates their record.
+      example: {displayName: Avery Example}
+    person.address.changed:
+      does: Sets the email address. If the person is a rater with an open request, the request is sent again.
+      example: {email: avery@home.example}
+    person.residence.changed:
+      does: Sets where the person lives. Some associations take applications only from their own region.
+      example: {region: US-MA, country: US}
+    person.profile.changed:
+      does: Replaces the details that could identify the person in an essay. We use them to redact exam papers and to find readers' conflicts of interest.
+      example: {formerNames: [Avery Sample], employers: [Example Family Center], places: [Exampleton]}
+    membership.expired:
+      does: Ends a membership. Its last day is the day before `expiredOn`.
+      example: {association: MassAIMH, expiredOn: 2026-01-01}
+    membership.verified:
+      does: Records a membership. Send `untilOn`, or send `boughtOn` and the association's rule sets the end.
+      example: {association: MassAIMH, untilOn: 2027-12-31}
+    reviewer.enrolled:
+      does: Lets the person review applications for the association. Until then, their decisions are kept but do not count.
+      brings: [application.reviewer.checked]
+      id: reviewer-1
+      example: {association: MassAIMH, category: MHS, ageLine: IMH}
+    exam.reader.enrolled:
+      does: Lets the person score exam papers. It replaces their earlier enrollment.
+      id: reader-1
+      example: {qualifications: [{category: MHM_P, untilOn: 2028-12-31}], languages: [en], capacity: 6, windowDays: 90, active: true}
+    person.endorsement.verified:
+      does: Records an endorsement that a rater or supervisor holds elsewhere, so that their ratings and hours count. Without a category, it records that the coordinator vetted them. It does not put anyone on the registry.
+      id: supervisor-1
+      example: {association: MassAIMH, category: MHM_C, ageLine: IMH, fromOn: 2018-03-01}
+    person.endorsement.withdrawn:
+      does: Takes back a `person.endorsement.verified` that was sent by mistake.
+      id: supervisor-1
+      example: {association: MassAIMH, category: MHM_C, ageLine: IMH, fromOn: 2018-03-01, reason: Entered for the wrong person}
+    person.joined:
+      does: Merges two records of one person. The subject continues and takes over the other record's active endorsements.
+      brings: [standing.changed]
+      id: reviewer-1
+      example: {otherPersonId: supervisor-1, reason: Signed up twice}
+    person.erasure.requested:
+      does: Erases the person's name and address and takes them off the registry. This cannot be undone.
+      brings: [person.erased, standing.changed]
+      id: reader-1
+      example: {requestedOn: 2026-11-02}
+
+  Applications:
+    application.registered:
+      does: Opens an application and emails the applicant. Events that were held for it are now applied in order.
+      brings: [application.accepted]
+      example: {association: MassAIMH, personId: P-1, category: FS, ageLine: IMH, registeredOn: 2026-09-01, sector: SECTOR_HOME_VISITING}
+    application.category.changed:
+      does: Changes the category of a draft. This is possible until the first rater is named.
+      brings: [application.category.recorded]
+      example: {category: MHM_P, ageLine: IMH, changedOn: 2026-09-02}
+    application.advisor.assigned:
+      does: Names the applicant's advisor, who is then emailed when the state changes.
+      example: {advisorId: advisor-1}
+    application.confirmation.requested:
+      does: Emails the applicant a dated proof of registration. You can ask as often as needed.
+      brings: [application.confirmed]
+      example: {}
+    application.extended:
+      does: Moves the next deadline (of the draft, the exam, or emerging status), if the association has one. It reopens an expired application.
+      brings: [application.corrected]
+      example: {untilOn: 2029-06-30, reason: Family leave, decidedBy: coordinator-1}
+    application.withdrawn:
+      does: Closes the application and cancels its open rating requests.
+      brings: [application.withdrawal.recorded]
+      example: {reason: moved-away}
+    application.reopened:
+      does: Takes back a withdrawal. The application continues where it was, and its deadlines move by the days it was closed.
+      brings: [application.corrected]
+      example: {reason: Withdrawn by mistake}
+
+  Evidence and fees:
+    application.education.added:
+      does: Adds a degree, certificate, or license.
+      example: {entryId: education-1, level: EDUCATION_MASTER, field: early-childhood, completedOn: 2018-05-20}
+    application.transcript.received:
+      does: Records the transcript for an education entry. It may arrive before that entry.
+      example: {entryId: education-1, official: true}
+    application.work.added:
+      does: Adds work experience. Leave out `untilOn` if the job continues.
+      example: {entryId: work-1, role: program-director, kind: WORK_LEADERSHIP, fromOn: 2019-01-07, hoursPerWeek: 40, paid: true}
+    application.training.added:
+      does: Adds training hours.
+      example: {entryId: training-1, topic: TRAINING_IMH, hoursHundredths: 3000, completedOn: 2026-04-17}
+    application.rsc.added:
+      does: Adds hours of reflective supervision/consultation (RSC) that the applicant received.
+      example: {entryId: rsc-1, providerId: rater-1, providerCategory: MHM_C, providerAgeLine: IMH, hoursHundredths: 2400, fromOn: 2025-01-06, untilOn: 2026-06-30}
+    application.entry.withdrawn:
+      does: Takes back an entry of education, work, training, or supervision. To correct an entry, withdraw it and add it again.
+      example: {entryId: rsc-1}
+    application.ethics.signed:
+      does: Records the signature on the Code of Ethics. The text and its version are at `/ethics/{association}`.
+      example: {version: "2024", signedOn: 2026-09-03}
+    application.agreement.signed:
+      does: Records the signature on the Endorsement Agreement.
+      example: {version: "2024", signedOn: 2026-09-03}
+    application.fee.paid:
+      does: Records a payment toward the registration, processing, or reinstatement fee.
+      example: {paymentId: payment-1, kind: FEE_REGISTRATION, amountMinor: 2500, currency: USD, paidOn: 2026-09-01}
+    application.fee.refunded:
+      does: Records that money was returned. The payment still counts.
+      brings: [application.corrected]
+      example: {paymentId: payment-1, amountMinor: 1000, refundedOn: 2026-09-10, reason: Scholarship}
+    application.fee.withdrawn:
+      does: Takes back a payment that was never made or that bounced. An earlier approval stands.
+      brings: [application.corrected]
+      example: {paymentId: payment-1, reason: The check bounced}
+    application.exception.granted:
+      does: Waives one requirement, or lets one entry count. Send either `requirement` or `entryId`.
+      brings: [application.corrected]
+      example: {exceptionId: exception-1, requirement: processing-fee, reason: Scholarship, decidedBy: coordinator-1}
+    application.exception.withdrawn:
+      does: Takes back an exception. A submitted application is judged again when it is approved.
+      brings: [application.corrected]
+      example: {exceptionId: exception-1, reason: Granted on the wrong application}
+
+  Raters:
+    application.rater.named:
+      does: Emails the rater a private link to the rating form, and reminds them. Send their name and address to `person/{raterId}`.
+      brings: [application.rating.changed]
+      example: {raterId: rater-1, role: RATER_SUPERVISOR, endorsed: true, endorsedCategory: MHS}
+    application.waiver.chosen:
+      does: Records whether the applicant waives the right to see this rating. The rater is shown the choice.
+      example: {raterId: rater-1, waived: true}
+    application.rater.replaced:
+      does: Cancels one rater's request and asks another rater. A completed rating stays and counts.
+      brings: [application.rating.changed]
+      example: {raterId: rater-1, newRaterId: rater-2, role: RATER_SUPERVISOR}
+    application.rater.vetted:
+      does: Lets a rater count as endorsed, because the coordinator approved them.
+      example: {raterId: rater-2, vetted: true}
+    application.rating.received:
+      does: Records a rating that came in on paper or through another system. No request is sent.
+      brings: [application.rating.changed]
+      example: {raterId: rater-3, role: RATER_TEACHER, receivedOn: 2026-09-21, recommended: true, keptBy: association-office}
+
+  Review:
+    application.submitted:
+      does: Judges the requirements as of `submittedOn`. If any are not met, you get the reason `incomplete` with the list. The submission then waits, and is judged again with each fact dated on or before that day.
+      brings: [application.submission.accepted, application.review.started, application.endorsed]
+      example: {submittedOn: 2026-10-01}
+    application.reviewer.assigned:
+      does: Assigns a reviewer, who must be enrolled (`reviewer.enrolled`) and have no other role in the application.
+      brings: [application.review.started, application.reviewer.checked]
+      example: {reviewerId: reviewer-1}
+    application.decision.recorded:
+      does: Records a reviewer's decision. Once enough reviewers agree, it takes effect. An approval endorses the applicant, unless the category has an exam.
+      brings: [application.endorsed, standing.changed, application.exam.eligible, application.emerging, application.information.requested, application.deferred, application.review.split]
+      example: {reviewerId: reviewer-1, decision: DECISION_APPROVE, decidedOn: 2026-10-09}
+    application.decision.withdrawn:
+      does: Takes back a decision. Unless the other reviewers reach the same result, the review reopens and any endorsement is revoked.
+      brings: [application.corrected, standing.changed]
+      example: {reviewerId: reviewer-1, reason: Recorded on the wrong application}
+    application.amended:
+      does: Answers a request for more information and starts a new round of review. Add the new entries first.
+      brings: [application.submission.accepted, application.review.started]
+      example: {note: training}
+    application.reviewer.withdrawn:
+      does: Takes a reviewer off the application. Their decision no longer counts.
+      example: {reviewerId: reviewer-1, reason: unavailable}
+
+  Exams:
+    exam.scheduled:
+      does: Sets the exam date of an approved applicant. It can be moved until a result arrives.
+      brings: [exam.sitting.recorded]
+      example: {examId: exam-1, sittingOn: 2026-11-02}
+    exam.part.resulted:
+      does: Reports the result of part one, the multiple-choice part.
+      brings: [exam.part.recorded, exam.result.released, application.endorsed]
+      example: {examId: exam-1, part: 1, correct: 52, items: 60}
+    exam.part.withdrawn:
+      does: Takes back the result of part one. An endorsement based on it is revoked.
+      brings: [application.corrected, standing.changed]
+      example: {examId: exam-1, part: 1, reason: Copied from the wrong row}
+    exam.essay.submitted:
+      does: Hands in part two. Exam readers score it without knowing who wrote it, and you see no scores until the result is released.
+      brings: [exam.review.started, exam.result.released, application.endorsed]
+      example: {examId: exam-1, form: mentor-policy-1, language: en, answers: [I would begin by listening to the families., I would bring the agencies to one table.]}
+    exam.retake.requested:
+      does: Asks to retake a failed part. Once it is accepted, schedule the exam for that day under a new `examId`.
+      brings: [exam.retake.accepted]
+      example: {part: 2, requestedOn: 2026-11-02, sittingOn: 2027-11-08}
+    exam.appeal.requested:
+      does: Appeals a failed part two, once for each kind of appeal. An appeal never lowers the result.
+      brings: [exam.appeal.started, exam.result.released]
+      example: {examId: exam-1, kind: APPEAL_RESCORE, requestedOn: 2026-11-02}
+
+  Imports:
+    standing.imported:
+      does: Puts someone who is already endorsed on the registry. No emails or deadlines start until the import is released.
+      brings: [standing.changed]
+      example: {association: MassAIMH, category: FA, ageLine: IMH, endorsedOn: 2020-06-15, renewedUntilOn: 2026-12-31, importId: import-1}
+    standing.import.released:
+      does: Starts emails and deadlines for an imported person. They have at least 30 days to renew.
+      example: {association: MassAIMH, importId: import-1}
+    standing.import.withdrawn:
+      does: Undoes a person's import, within 30 days.
+      brings: [standing.changed]
+      id: P-2
+      example: {association: MassAIMH, importId: import-1, reason: Imported from an old list}
+
+  Renewals:
+    renewal.activity.added:
+      sender: hours
+      does: Adds hours of training or reflective supervision. Send them once; they count for every category the person holds.
+      brings: &renewing [renewal.judged, standing.changed, renewal.audit.changed]
+      example: {activityId: activity-1, topic: TRAINING_DEI, trainingHundredths: 1500, fromOn: 2026-03-02, untilOn: 2026-03-06}
+    renewal.fee.paid:
+      does: Records a renewal, late, or reinstatement fee.
+      brings: *renewing
+      example: {association: MassAIMH, paymentId: payment-2, kind: FEE_RENEWAL, amountMinor: 4000, currency: USD, paidOn: 2026-11-02}
+    renewal.ethics.attested:
+      does: Records the signature on the Code of Ethics for this renewal.
+      brings: *renewing
+      example: {association: MassAIMH, version: "2024", signedOn: 2026-11-02}
+    renewal.no-sanction.attested:
+      does: Records the person's statement that no licensing board has sanctioned them.
+      brings: *renewing
+      example: {association: MassAIMH, attestedOn: 2026-11-02}
+    renewal.submitted:
+      does: Hands in the renewal form for one category. The endorsement is renewed as soon as everything is in, in any order.
+      brings: *renewing
+      example: {association: MassAIMH, category: FA, ageLine: IMH, submittedOn: 2026-11-02}
+    renewal.audit.answered:
+      does: Records the result of an audit that `renewal.audit.changed` announced.
+      brings: *renewing
+      example: {association: MassAIMH, satisfied: true, answeredOn: 2026-11-02}
+    renewal.withdrawn:
+      does: Takes back a renewal form. A renewal that depended on it reopens.
+      brings: &judged [renewal.judged, standing.changed]
+      example: {association: MassAIMH, category: FA, ageLine: IMH, reason: Entered for the wrong person}
+    renewal.activity.withdrawn:
+      sender: hours
+      does: Takes back an entry of hours. A renewal that depended on it reopens.
+      brings: *judged
+      example: {activityId: activity-1, reason: Wrong number of hours}
+    renewal.fee.refunded:
+      does: Records that money was returned. A completed renewal stands.
+      brings: [renewal.judged]
+      example: {association: MassAIMH, paymentId: payment-2, amountMinor: 1000, refundedOn: 2026-11-02, reason: Overpaid}
+    renewal.fee.withdrawn:
+      does: Takes back a payment. A renewal that depended on it reopens.
+      brings: *judged
+      example: {association: MassAIMH, paymentId: payment-2, reason: The check bounced}
+    standing.extended:
+      does: Moves the person's next deadline (of an audit, a leave, or the renewal).
+      brings: *judged
+      example: {association: MassAIMH, untilOn: 2027-02-28, reason: Illness, decidedBy: coordinator-1}
+    standing.exception.granted:
+      does: Waives one requirement of the current renewal or reinstatement, or lets one entry of hours count in full.
+      brings: *renewing
+      example: {association: MassAIMH, exceptionId: exception-2, requirement: training, reason: Family leave, decidedBy: coordinator-1}
+    standing.exception.withdrawn:
+      does: Takes back an exception. A renewal that depended on it reopens.
+      brings: *judged
+      example: {association: MassAIMH, exceptionId: exception-2, reason: Granted to the wrong person}
+
+  Changes of standing:
+    standing.category.archived:
+      does: Takes one of the person's categories off the registry.
+      brings: *judged
+      example: {association: MassAIMH, category: FA, ageLine: IMH}
+    standing.category.added:
+      does: Restores an archived category, until its renewal would have been due. A new category needs an application.
+      brings: *judged
+      example: {association: MassAIMH, category: FA, ageLine: IMH}
+    standing.sanction.reported:
+      does: Makes all of the person's endorsements at the association inactive at once.
+      brings: *judged
+      example: {association: MassAIMH, reportedOn: 2026-11-02}
+    standing.sanction.lifted:
+      does: Records that the sanction is over. The person stays inactive until they are reinstated.
+      brings: *judged
+      example: {association: MassAIMH, liftedOn: 2026-11-02}
+    standing.change.withdrawn:
+      does: Takes back a sanction, leave, or retirement that was reported by mistake. Lost time is given back.
+      brings: *judged
+      example: {association: MassAIMH, change: CHANGE_SANCTION, reason: Reported for the wrong person}
+    standing.transferred:
+      sender: association
+      does: Moves the person's active endorsements to another association, with their original dates.
+      brings: *judged
+      example: {fromAssociation: MassAIMH, toAssociation: VAIMH, "on": 2026-11-02}
+    standing.leave.started:
+      does: Makes the person's endorsements inactive for a time, if the association offers a leave.
+      brings: *judged
+      example: {association: VAIMH, fromOn: 2026-11-02, untilOn: 2027-04-30}
+    standing.reinstatement.requested:
+      does: Starts the return from a lapse, leave, or lifted sanction. If the association asks for new ratings or a review, register an application with `returning` instead.
+      brings: *judged
+      example: {association: VAIMH, requestedOn: 2026-11-02}
+    standing.retired:
+      does: Gives the person emeritus status, if the association offers it.
+      brings: *judged
+      id: P-3
+      example: {association: CT-AIMH, "on": 2026-11-02}
+
+# By JSON name.  Message.name wins where a name means something else.
+fields:
+  aboutGivenRsc: The sessions were about the supervision that the applicant provides.
+  active: The reader takes new papers.
+  activityId: Your ID for this entry of hours.
+  addresses: Street addresses of home and office.
+  advisorId: The advisor's person ID.
+  ageLine: The age range.
+  amountMinor: The amount in cents.
+  answeredOn: The day the audit was decided.
+  answers: One plain-text answer for each prompt, in the order of the form.
+  association: The association's ID.
+  attestedOn: The day the statement was signed.
+  boughtOn: The day the membership was bought.
+  capacity: The most papers within `windowDays`.
+  category: The category of endorsement.
+  change: Which change to take back.
+  changedOn: The day of the change.
+  completedOn: The day it was completed.
+  correct: The number of correct answers.
+  country: The country.
+  currency: The association's currency.
+  decidedBy: The person ID of whoever decided.
+  decidedOn: The day of the decision.
+  decision: What the reviewer decided.
+  discipline: Your code for the profession, such as `social-work`. It affects no decision.
+  displayName: The full name.
+  email: The email address.
+  employers: Current and past employers.
+  endorsed: The rater is endorsed.
+  endorsedCategory: The category that the rater holds.
+  endorsedOn: The day the person was first endorsed.
+  entryId: Your ID for the entry.
+  examId: Your ID for this attempt.
+  exceptionId: Your ID for the exception.
+  expiredOn: The first day without membership.
+  families: The number of families served in that time.
+  field: Your code for the field of study.
+  form: The name of the exam form.
+  ReaderQualification.form: The exam form. Leave it out for every form of the category.
+  formerNames: Earlier names.
+  fromAssociation: The association that the person leaves.
+  fromOn: The first day.
+  givesRsc: The person provides reflective supervision, and so needs training in it.
+  group: The sessions were in a group.
+  hoursHundredths: Hours times 100, so 150 is an hour and a half.
+  hoursPerWeek: Whole hours of work in a week.
+  imported: The application began elsewhere. No emails are sent until it is submitted here.
+  importId: Your ID for everything that is imported together.
+  items: The number of questions.
+  keptBy: The ID of the person or office that keeps the form.
+  AppealRequested.kind: The kind of appeal.
+  FeePaid.kind: Which fee was paid.
+  WorkAdded.kind: The kind of work. Leave it out for practice with families.
+  language: The language of the answers, such as `en`.
+  languages: The languages that the reader scores.
+  level: The level of education.
+  liftedOn: The day the sanction ended.
+  newRaterId: The new rater's person ID.
+  nicknames: Other names that the person goes by.
+  note: Your code for what was amended.
+  official: The transcript is an official one.
+  "on": The day it takes effect.
+  otherPersonId: The record that ends.
+  paid: The work was paid.
+  paidOn: The day of the payment.
+  part: 1 for multiple choice, 2 for the essays.
+  paymentId: Your ID for the payment.
+  peer: It was peer supervision, with no provider.
+  personId: The applicant's person ID.
+  phones: Phone numbers.
+  places: Towns and regions where the person lived or worked.
+  programmes: Programs in which the person worked.
+  providerAgeLine: The age range of the provider's endorsement.
+  providerCategory: The category that the provider held.
+  providerId: The person ID of the provider of reflective supervision.
+  qualifications: What the reader may score.
+  raterId: The rater's person ID.
+  reason: Why. It stays on record, so do not include names.
+  reasons: Your codes for what is lacking, such as `training-short`. The applicant's email lists them.
+  receivedOn: The day the rating came in.
+  recommended: The rater recommends the applicant.
+  refundedOn: The day of the refund.
+  region: The state or province.
+  registeredOn: The day of the registration.
+  renewedUntilOn: The last day through which the endorsement is renewed.
+  reportedOn: The day the sanction takes effect.
+  requestedOn: The day of the request.
+  requirement: The code of the requirement to waive.
+  returning: This is a reinstatement after a lapse, with its own shorter requirements.
+  reviewerId: The reviewer's person ID.
+  reviewing: The training hours were earned by advising or reviewing.
+  role: How the rater knows the applicant.
+  WorkAdded.role: Your code for the job.
+  rscHundredths: Hours of reflective supervision times 100.
+  satisfied: The person passed the audit.
+  sector: Where the applicant mainly works. It affects no decision.
+  signedOn: The day it was signed.
+  sittingOn: The day of the exam.
+  submittedOn: The day it was submitted.
+  supervisorId: The person ID of an internship's supervisor.
+  supervisors: The names of supervisors.
+  toAssociation: The association that the person joins.
+  topic: The topic of the training.
+  trainingHundredths: Hours of training times 100.
+  transferFrom: The association where the person already holds this endorsement.
+  unavailable: Periods in which the reader takes no papers.
+  untilOn: The last day.
+  version: The version that was signed.
+  vetted: The coordinator approves this rater.
+  waived: The applicant waives the right to see the rating.
+  windowDays: The period for `capacity`, in days.

@@ -1,0 +1,662 @@
+# The routes of services/gateway/gateway_routes.def.
+#
+# Members are lines of `name type description`; a name that ends in ? is optional, and +Shape includes a shape.
+# A type is string, integer, number, boolean, object, date, time, a shape, or an enum of a .proto file.
+# Type[] is a list, Type|null may be null, and a|b|c (or a| alone) lists the possible strings.
+# An answer is `type description`, with - for no body.
+opening: |
+  # Requests
+  Send `Authorization: Bearer` and your token with every request, except for the public registry. You see only your own portal's cases.
+  Errors come as a [Problem](/docs/objects#Problem). Any request with a token can get these:
+statuses:
+  400: The request is not valid. `field` and `detail` say what to correct.
+  401: The token is missing, malformed, or expired.
+  403: Your portal is not allowed to do this.
+  429: You are over your limit. Send the same request again after `Retry-After` seconds.
+  503: The service is busy. Send the same request again after `Retry-After` seconds.
+# The first segments of routes that are pages for people or belong to operators.
+pages: ["", assets, docs, ethics, favicon.ico, livez, metrics, ops, questions, rate, rated, readyz, registry, robots.txt, sandbox]
+
+groups:
+  Events and outcomes:
+    POST /v1/events:
+      id: publish
+      title: Send events
+      does: |
+        Send one [event](/docs/events) of up to 128 KiB as `application/cloudevents+json`, or a list of up to 500 (1 MiB) as `application/cloudevents-batch+json`.
+        The binary mode of CloudEvents (`ce-` headers) works too. A 2xx status does not mean that the rules agreed: [check `result`](/docs/guide#results).
+      query: dryRun? boolean Judge without storing anything. Each event of a batch is judged alone.
+      header: |
+        Content-Encoding? gzip|  The size limits apply to the unpacked body.
+        Idempotency-Key?  string Up to 255 characters, kept for 30 days. Event IDs already make resending safe.
+      body: Event
+      answers:
+        200: Receipt,Batch We had this event already, it was a dry run, or the whole batch is on disk.
+        202: Receipt The event is on disk.
+        207: Batch Not all events are on disk. Check the `status` of each.
+        413: Problem The body is too large.
+        415: Problem The content type or encoding is not one of those above.
+        422: Problem The event's ID or the `Idempotency-Key` was used for other content.
+      gives: |
+        RateLimit-Policy string Your quota of events (`q`) for a window of seconds (`w`).
+        RateLimit        string The events you have left (`r`), and the seconds until the quota is full again (`t`).
+    GET /v1/events/{id}:
+      id: getEvent
+      title: See what became of an event
+      does: Gives the result as it stands now. Use it for an event that was `held` or `pending`.
+      path: id string The event's ID.
+      query: subject string The event's subject.
+      answers:
+        200: EventState The event's result.
+        404: Problem We did not accept such an event from you in the last 30 days.
+    GET /v1/events:
+      id: listEvents
+      title: List your events
+      does: Lists the events that we accepted from you in the last 30 days, oldest first. Compare it with your own records.
+      query: |
+        subject? string Only events with this subject.
+        since?   string Only events accepted since this time (RFC 3339, or milliseconds since 1970).
+        source?  string A label that the answer repeats. It does not filter.
+        cursor?  string Another name for `after`.
+        +Paging
+      answers: {200: EventPage One page.}
+    GET /v1/outcomes:
+      id: listOutcomes
+      title: Read your outcomes
+      does: Reads your log in order. Store the `sequence` of the last outcome that you handled, and send it as `after` next time.
+      query: |
+        subject? string Only outcomes with this subject.
+        type?    string Only outcomes whose full type starts with this.
+        cause?   string Only outcomes of the event with this ID.
+        +Paging
+      answers: {200: OutcomePage One page.}
+
+  Applications and people:
+    GET /v1/applications/{id}:
+      id: getApplication
+      title: Read an application
+      does: Shows the state, what the application waits for, and each requirement. Before the registration, it shows the held events.
+      path: id string The application's ID.
+      <<: &cached
+        header: If-None-Match? string The `ETag` of the answer that you have.
+        gives: ETag string Identifies this content.
+      answers:
+        200: Application,HeldApplication The application.
+        304: &same "- Nothing has changed."
+        404: &unknown Problem Your portal has nothing with this ID.
+    GET /v1/applications:
+      id: listApplications
+      title: List applications
+      does: Lists your applications, in a stable but unsorted order.
+      query: |
+        association? string   Only this association's.
+        personId?    string   Only this applicant's.
+        state?       string   Only those in this [state](/docs/objects#ApplicationSummary).
+        waitingFor?  string   Only those that [wait for this](/docs/objects#Waiting).
+        category?    Category Only this category.
+        ageLine?     AgeLine  Only this age range.
+        +Paging
+      <<: *cached
+      answers: {200: ApplicationPage One page., 304: *same}
+    GET /v1/applications/{id}/ratings:
+      id: getRatings
+      title: Read ratings for a reviewer
+      does: Gives what the raters wrote. Show it to that reviewer and no one else. An operator must allow this for your portal, and each access is recorded.
+      path: id string The application's ID.
+      query: |
+        reviewer string The person ID of an assigned, enrolled reviewer.
+        after?   string The `next` of the previous page.
+      answers: {200: RatingPage One page.}
+    GET /v1/people/{id}:
+      id: getPerson
+      title: Read a person
+      does: Shows their endorsements, their next renewal, and what it still needs. Names and addresses are not returned.
+      path: id string The person's ID.
+      <<: *cached
+      answers: {200: Person The person., 304: *same, 404: *unknown}
+    GET /v1/people:
+      id: listPeople
+      title: List people
+      does: Lists your people. With filters, one of a person's endorsements must match them all.
+      query: |
+        association?  string         Endorsed by this association.
+        status?       StandingStatus With this status.
+        category?     Category       In this category.
+        ageLine?      AgeLine        For this age range.
+        renewalDueBy? date           Due for renewal on or before this day.
+        +Paging
+      <<: *cached
+      answers: {200: PersonPage One page., 304: *same}
+
+  Associations:
+    GET /v1/associations:
+      id: listAssociations
+      title: List your associations
+      does: Lists the associations that your portal acts for.
+      <<: *cached
+      answers: {200: AssociationPage All of them., 304: *same}
+    GET /v1/associations/{association}/requirements:
+      id: getRequirements
+      title: Read an association's requirements
+      does: Gives the categories, hours, fees, raters' roles, exam forms, and dates, so that your forms need no copy of the rules.
+      path: &association association string The association's ID.
+      query: on? date The day whose rules you want. The default is today.
+      <<: *cached
+      answers: {200: AssociationRules The rules., 304: *same, 404: *unknown}
+
+  Webhooks:
+    GET /v1/webhook:
+      id: getWebhook
+      title: Read your webhook
+      does: Shows your endpoint and how far delivery has come.
+      answers: {200: Webhook Your webhook.}
+    POST /v1/webhook:
+      id: setWebhook
+      title: Set your webhook
+      does: Sets the endpoint to which we push outcomes. What you leave out stays as it is.
+      header: &key Idempotency-Key? string Makes it safe to send this request again.
+      body: |
+        url?     string|null A public HTTPS address, or null to stop. An operator can allow private addresses.
+        ed25519? boolean     Also sign with Ed25519.
+      example: {url: "https://portal.example/hook"}
+      answers:
+        200: Webhook Your webhook.
+        409: &reused Problem The `Idempotency-Key` was used for other content.
+        422: Problem We do not push to this address.
+    GET /v1/webhook/secret:
+      id: getSecret
+      title: Read the signing secret
+      does: Gives the secret with which you check `webhook-signature`.
+      answers: {200: Secret The secret.}
+    POST /v1/webhook/secret:
+      id: setSecret
+      title: Change the signing secret
+      does: Replaces the secret. For seven days, requests are signed with both the old and the new one.
+      header: *key
+      body: |
+        secret?       string  `whsec_` and 24 to 64 bytes in Base64. If you leave it out, we make one.
+        keepPrevious? boolean Send false to stop using the old secret at once.
+      example: {keepPrevious: true}
+      answers: {200: Secret The new secret., 409: *reused}
+    POST /v1/webhook/test:
+      id: testWebhook
+      title: Send a test event
+      does: Pushes one signed [test event](/docs/objects#WebhookTest) and waits for your endpoint's answer. It is not retried and is not in your log.
+      header: *key
+      body: ""
+      example: {}
+      answers:
+        200: Delivery How it went. Check `delivered`.
+        202: PendingDelivery There is no answer after 20 seconds. Look for it among the deliveries.
+        409: *reused
+        422: Problem No webhook is set.
+    GET /v1/webhook/deliveries:
+      id: listDeliveries
+      title: List recent deliveries
+      does: Lists the last 100 attempts, newest first, with what your endpoint answered.
+      query: +Paging
+      answers: {200: DeliveryPage One page.}
+    POST /v1/webhook/push:
+      id: pushAgain
+      title: Push outcomes again
+      does: Pushes your log again from a number on. This also restarts a stopped webhook.
+      header: *key
+      body: from integer The first `sequence` to push.
+      example: {from: 1}
+      answers:
+        200: Webhook Your webhook.
+        409: *reused
+        422: Problem No webhook is set, or there is no such outcome yet.
+
+  Sandbox:
+    GET /v1/sandbox/mail:
+      id: listMail
+      title: Read the emails of your cases
+      does: A sandbox without a mail server keeps its emails. This lists yours, newest first, including raters' links. Emails to exam readers are never shown.
+      query: |
+        case? string Only emails about `application/{id}` or `person/{id}`.
+        to?   string Only emails to this address.
+        +Paging
+      answers: {200: MailPage One page.}
+    GET /v1/sandbox/clock:
+      id: getClock
+      title: Read the clock
+      does: Gives the time by which the sandbox judges dates and deadlines.
+      answers: {200: Clock The clock.}
+    POST /v1/sandbox/clock:
+      id: moveClock
+      title: Move the clock
+      does: Moves time forward, so that reminders and deadlines happen. All portals of the sandbox share one clock, and it never goes back.
+      body: |
+        by? string How far, such as `30d`, `12h`, or `45m`.
+        to? time   Or to when. This form is safe to send twice.
+      example: {by: 45m}
+      answers:
+        200: Clock Everything that fell due has happened.
+        202: Clock The clock is still moving. Read it until `movingTo` is null.
+        409: Problem The clock is already moving.
+        422: Problem The clock cannot move that far.
+
+  Public:
+    GET /v1/registry/{association}:
+      id: getRegistry
+      title: Search the registry
+      public: true
+      does: Lists endorsed professionals by name. The page for people is `/registry/{association}`.
+      path: *association
+      query: |
+        name?     string   Part of a name, in any case.
+        category? Category Only this category.
+        line?     AgeLine  Only this age range.
+        status?   string   `active` or `inactive`, if the association shows both.
+        page?     integer  The page, counted from 1.
+        limit?    integer  The size of a page.
+      <<: *cached
+      answers: {200: RegistryPage One page., 304: *same, 400: Problem A filter is not valid., 404: &none Problem There is nothing at this address.}
+    GET /v1/registry/{association}/credentials/{handle}:
+      id: getCredential
+      title: Download a credential
+      <<: &signed
+        public: true
+        media: application/vc+jwt
+        answers: {200: string A signed JWT., 404: *none}
+      does: Gives the verifiable credential of an active endorsement.
+      path: |
+        association string The association's ID.
+        handle      string From the registry entry's `credential`.
+    GET /v1/registry/{association}/revoked/{list}:
+      id: getRevocationList
+      title: Check credentials
+      <<: *signed
+      does: Gives the Bitstring Status List that says which credentials are revoked.
+      path: &list |
+        association string  The association's ID.
+        list        integer From the credential's `credentialStatus`.
+    GET /v1/registry/{association}/status/{list}:
+      id: getStatusList
+      title: Check older credentials
+      <<: *signed
+      does: Gives the status list for credentials that name this address.
+      path: *list
+    GET /v1/registry/{association}/issuer:
+      id: getIssuer
+      title: Read the issuer's profile
+      public: true
+      does: Describes the association as an issuer of credentials.
+      path: *association
+      answers: {200: object The profile., 404: *none}
+    GET /.well-known/jwks.json:
+      id: listKeys
+      title: List the public keys
+      public: true
+      does: Gives the keys that verify credentials.
+      answers: {200: object A JSON Web Key Set.}
+    GET /v1/keys/{thumbprint}:
+      id: getKey
+      title: Read one public key
+      public: true
+      does: Gives the key that a credential names.
+      path: thumbprint string The key's thumbprint.
+      answers: {200: object A JSON Web Key., 404: *none}
+    GET /v1/openapi.json:
+      id: getOpenApi
+      title: Download the OpenAPI document
+      public: true
+      does: Describes these requests, for generators of clients.
+      answers: {200: object OpenAPI 3.1.}
+    GET /v1/asyncapi.json:
+      id: getAsyncApi
+      title: Download the AsyncAPI document
+      public: true
+      does: Describes the ZeroMQ door and the webhooks.
+      answers: {200: object AsyncAPI 3.0.}
+
+shapes:
+  Problem: |
+    type    string  Always `about:blank`.
+    title   string  The name of the status.
+    status  integer The HTTP status.
+    detail  string  What is wrong and what to do.
+    field?  string  The field, parameter, or header at fault.
+    reason? string  The [reason's code](/docs/reasons#requests).
+  Paging: |
+    after? string  The `next` of the previous page.
+    limit? integer The most items on a page, from 1 to 500. The default is 100.
+  Page: next string|null Send this as `after` for the next page. It is null on the last one.
+  Result: |
+    result? applied|held|refused|unchanged|pending [What became of the event](/docs/guide#results).
+    reason? string The [reason's code](/docs/reasons).
+    text?   string The reason as a sentence.
+  Receipt: |
+    id       string  The event's ID.
+    status   accepted|duplicate|judged A duplicate repeats the first answer. A dry run is only judged.
+    receipt? string  Proof that the event is on disk.
+    +Result
+    dryRun?  boolean Nothing was stored.
+    details? object  In a dry run, the data of the `event.refused`, `event.held`, or `event.unchanged` that would follow.
+  Batch: results BatchResult[] One result for each event, in order.
+  BatchResult: |
+    id?         string  The event's ID, if we could read it.
+    status      accepted|duplicate|judged|conflict|invalid|denied|busy Only the first two are on disk. Send a busy event again.
+    receipt?    string  Proof that the event is on disk.
+    +Result
+    dryRun?     boolean Nothing was stored.
+    details?    object  As in a single receipt.
+    detail?     string  Why the event was not stored.
+    field?      string  The field at fault.
+    retryAfter? integer The seconds to wait.
+  EventState: |
+    id      string The event's ID.
+    subject string Its subject.
+    receipt string Proof that it is on disk.
+    +Result
+  EventPage: |
+    events  AcceptedEvent[] The events.
+    source? string The label that you sent.
+    cursor  string Like `next`, but empty on the last page.
+    +Page
+  AcceptedEvent: |
+    id         string The event's ID.
+    subject    string Its subject.
+    acceptedAt time   When we accepted it.
+  OutcomePage: |
+    outcomes Outcome[] The outcomes.
+    last     integer   The highest `sequence` in your whole log. Do not use it as `after`: you would skip what is not on this page.
+    +Page
+
+  ApplicationPage: |
+    applications ApplicationSummary[] The applications.
+    +Page
+  ApplicationSummary: |
+    id           string   The application's ID.
+    state        registered|submitted|under-review|more-information|deferred|emerging|exam-eligible|endorsed|withdrawn|expired The state.
+    association  string   The association's ID.
+    personId     string   The applicant.
+    category     Category The category of endorsement.
+    ageLine      AgeLine  The age range.
+    registeredOn date     The day of the registration.
+    submittedOn? date     The day it was submitted.
+    decidedOn?   date     The day it was decided.
+    waiting?     Waiting  What has to happen next.
+  Waiting: |
+    for    registration|submission|review-window|reviewer|decision|information|exam-scheduling|exam-sitting|exam-result|exam-retake The next step.
+    since  date The day the wait began.
+    until? date The deadline.
+  Application: |
+    +ApplicationSummary
+    text               string        The state as a sentence.
+    edition            string        The edition of the rules that applies.
+    judgedOn           date          The day as of which the requirements were judged.
+    complete           boolean       Every requirement is met.
+    missing            string[]      The codes of those that are not.
+    requirements       Requirement[] Every requirement, met or not.
+    notCounted         NotCounted[]  What does not count, and why.
+    notCountedLeftOut? integer       How many did not fit in `notCounted`.
+    submission?        Submission    An incomplete submission that waits.
+    round              integer       The round of review.
+    reasons?           string[]      The codes that the reviewers gave.
+    advisorId?         string        The advisor.
+    emergingUntil?     date          The last day of emerging status.
+    entries            Entry[]       Education, work, training, and supervision.
+    fees               Payment[]     The payments.
+    raters             Rater[]       The rating requests.
+    reviewers          Reviewer[]    The reviewers.
+    exam?              Exam          The latest attempt at the exam.
+  HeldApplication: |
+    id         string         The application's ID.
+    state      held|          It is not registered yet.
+    text       string         The state as a sentence.
+    waiting    Waiting        What has to happen next.
+    heldEvents WaitingEvent[] Your events that wait for the registration.
+  WaitingEvent: |
+    event string The event's ID.
+    type  string Its type.
+    until time   When we give up waiting and refuse it.
+  Submission: |
+    event       string   The ID of the submitting event.
+    submittedOn date     Only facts dated on or before this day count for it.
+    missing     string[] The codes of the requirements that it does not meet.
+    text        string   What to do.
+  Entry: |
+    entryId          string  Your ID for the entry.
+    kind             education|work|training|rsc The kind of entry.
+    fromOn?          date    The first day.
+    untilOn?         date    The last day.
+    completedOn?     date    The day it was completed.
+    hoursHundredths? integer Hours times 100.
+    withdrawn        boolean The entry was taken back.
+  Fee: |
+    kind        FeeKind Which fee.
+    amountMinor integer The amount in cents.
+  Payment: |
+    paymentId     string  Your ID for the payment.
+    +Fee
+    currency      string  The currency.
+    paidOn?       date    The day of the payment.
+    refundedMinor integer The cents that were returned.
+  Rater: |
+    request     integer     The number of the request.
+    raterId     string      The rater's person ID.
+    role        RaterRole   How they know the applicant.
+    state       RatingState The state of the request.
+    countable   boolean     The rating is complete and counts.
+    waived      boolean     The applicant waived the right to see it.
+    validUntil? time        When it stops counting.
+  Reviewer: |
+    reviewerId string   The reviewer's person ID.
+    withdrawn  boolean  They were taken off the application.
+    enrolled?  boolean  They are enrolled, so their decision counts.
+    decision?  Decision What they decided in this round.
+    decidedOn? date     The day of the decision.
+  Exam: |
+    examId    string     Your ID for the attempt.
+    attempt   integer    The attempt, counted from 1.
+    sittingOn date       The day of the exam.
+    status    scheduled|being-scored|passed|not-passed|canceled Nothing more is shown until the result.
+    result?   ExamResult The released result.
+  RatingPage: |
+    application string   The application's ID.
+    reviewer    string   The reviewer's person ID.
+    ratings     Rating[] The ratings.
+    next?       integer  Send this as `after` for the next page.
+  Rating: |
+    request             integer  The number of the request.
+    raterId             string   The rater's person ID.
+    role                string   How they know the applicant, in words.
+    state               string   The state of the request.
+    answeredAt?         string   When they answered.
+    marked              boolean  The reviewer should read this rating before deciding.
+    waived              boolean  The applicant waived the right to see it.
+    applicantMayLearn?  nothing|reasons|form What the rater was promised.
+    readable            boolean  The answers are available.
+    recommendation?     string   `recommend` if the rater recommends the applicant.
+    recommendationText? string   Their choice in the form's words.
+    remarks?            string   Their closing remarks.
+    most?               integer  The top of the scale.
+    domains?            object[] Each has `domain`, `mean`, and `answers` with `item`, `question`, `score`, `answer`, and `remark`.
+    reason?             string   Why they declined.
+    reasonWithheld?     boolean  That reason is not for reviewers.
+
+  PersonPage: |
+    people PersonSummary[] The people.
+    +Page
+  PersonSummary: |
+    id          string       The person's ID.
+    state       known|erased|joined The state of the record.
+    joinedTo?   string       The record that continues this one.
+    hasName     boolean      We have a name. Without one, they are not shown on the registry.
+    hasEmail    boolean      We have an email address.
+    memberships Membership[] Their memberships.
+    standings   Standing[]   Their endorsements.
+  Person: |
+    +PersonSummary
+    renewals Renewal[] Their next renewal at each association.
+  Membership: |
+    association string The association's ID.
+    untilOn?    date   The last day.
+  Renewal: |
+    association    string            The association's ID.
+    state          current|open|grace|lapsed|leave|sanctioned|lifted|returning|emeritus|none|erased The state.
+    text           string            The state as a sentence.
+    categories     CategoryRenewal[] What each category needs.
+    reinstatement? Reinstatement     What an inactive person needs to return.
+  RenewalDates: |
+    renewalDue date    The last day to renew on time.
+    opensOn?   date    The first day to renew.
+    lateUntil? date    The last day for a late renewal.
+    attested   boolean The association takes the form's word for the hours.
+  CategoryRenewal: |
+    category       Category      The category of endorsement.
+    ageLine        AgeLine       The age range.
+    edition        string        The edition of the rules that applies.
+    +RenewalDates
+    extendedUntil? date          The extended deadline.
+    submittedOn?   date          The day of the renewal form.
+    missing        string[]      The codes of the requirements that are not met.
+    requirements   Requirement[] Every requirement, met or not.
+    notCounted     NotCounted[]  What does not count, and why.
+  Reinstatement: |
+    byApplication boolean       It takes an application registered with `returning`.
+    missing       string[]      The codes of the requirements that are not met.
+    requirements  Requirement[] Every requirement, met or not.
+
+  AssociationPage: |
+    associations Association[] The associations.
+    +Page
+  Association: |
+    id   string The association's ID.
+    name string Its full name.
+  AssociationRules: |
+    association string          The association's ID.
+    name        string          Its full name.
+    on          date            The day whose rules these are.
+    edition     string          The edition in force on that day.
+    editions    string[]        All editions.
+    timeZone    string          The time zone in which days begin and end.
+    currency    string          The currency of all fees.
+    ageLines    AgeLine[]       The age ranges on offer.
+    raterRoles  RaterRole[]     The roles that a rater can have.
+    ethics?     CodeOfEthics    The code that applicants sign.
+    draftDays?  integer         The days from registration until a draft expires.
+    ratings     RatingRules     The rules for ratings.
+    review      ReviewRules     The rules for reviews.
+    renewal     RenewalRules    The rules for renewals.
+    categories  CategoryRules[] The categories on offer.
+  CodeOfEthics: |
+    version string The version to send with a signature.
+    title   string Its title.
+    url     string The page with its text.
+  RatingRules: |
+    answerDays integer The days that a rater has to answer.
+    validDays? integer The days for which a rating counts.
+  ReviewRules: |
+    reviewers integer How many reviewers must agree.
+    consensus boolean No reviewer may differ.
+    opensOn   date    When the review of an application submitted on that day starts.
+  RenewalRules: |
+    cycleYears integer The years between renewals.
+    +RenewalDates
+  CategoryRules: |
+    category                Category         The category of endorsement.
+    names                   CategoryName[]   Its name for each age range.
+    fees                    Fee[]            Its fees.
+    requirements            Rule[]           What an application needs.
+    educationLevels         EducationLevel[] The levels of education that count.
+    holdsOneOf              Category[]       The applicant must already hold one of these, if any.
+    rscProviderCategories   Category[]       Who may provide reflective supervision.
+    endorsedRaterCategories Category[]       Who counts as an endorsed rater.
+    rscWithinMonths?        integer          The months within which the supervision must fall.
+    emerging                boolean          Emerging status is on offer.
+    exam?                   ExamRules        The exam.
+    renewal                 RenewalHours     The hours that a renewal needs.
+  CategoryName: |
+    ageLine      AgeLine The age range.
+    name         string  The full name.
+    abbreviation string  The short name.
+    questions    string  The page with the questions that raters get.
+  ExamRules: |
+    items          integer    The number of questions in part one.
+    itemsToPass    integer    How many must be correct.
+    eligibleDays?  integer    The days from approval in which to take the exam.
+    retakeWaitDays integer    The days before a retake.
+    forms          ExamForm[] The forms for part two.
+  ExamForm: |
+    form     string  The name to send with the essays.
+    title    string  Its title.
+    language string  Its language.
+    answers  integer How many answers it takes.
+  RenewalHours: |
+    trainingHundredths  integer Hours of training times 100.
+    diversityHundredths integer Of those, on diversity, equity, and inclusion.
+    givingRscHundredths integer Of those, on providing reflective supervision, for people who provide it.
+    rscHundredths       integer Hours of reflective supervision times 100.
+
+  Webhook: |
+    url       string|null Your endpoint.
+    state     none|active|failing|stopped The state of delivery.
+    ed25519   boolean     Requests are also signed with Ed25519.
+    publicKey string      The key that verifies those signatures: `whpk_` and Base64.
+    delivered integer     The last `sequence` that was delivered.
+    last      integer     The highest `sequence` in your log.
+  WebhookHeaders: |
+    webhook-id        string The same for each attempt. Use it to drop duplicates.
+    webhook-timestamp string The time of this attempt, in seconds since 1970.
+    webhook-signature string Signatures, separated by spaces. `v1,` is HMAC-SHA256 and `v1a,` is Ed25519.
+  WebhookTest: |
+    specversion     1.0|   The version of CloudEvents.
+    id              string The test's ID.
+    source          string A URI for Endorse.
+    type            org.endorse.webhook.test.v1| A test has no `sequence`.
+    subject         string `portal/{id}`.
+    time            time   When it was sent.
+    datacontenttype application/json| The format of `data`.
+    data            object It has one member, `text`.
+  Secret: |
+    secret        string    `whsec_` and Base64.
+    previousUntil time|null Until then, the previous secret signs too.
+  PendingDelivery: id string The `webhook-id`.
+  Delivery: |
+    +PendingDelivery
+    type       string       The type of what was pushed.
+    sequence   integer|null Its place in your log, or null for a test.
+    time       time         The time of the attempt.
+    delivered  boolean      Your endpoint answered 2xx.
+    status     integer|null The HTTP status, if there was an answer.
+    answer     string       The status or the failure, such as `503` or `timeout`.
+    durationMs integer      How long it took, in milliseconds.
+  DeliveryPage: |
+    deliveries    Delivery[] The attempts.
+    nextAttemptAt time|null  When we try again after a failure.
+    +Page
+  MailPage: |
+    mails Mail[] The emails.
+    +Page
+  Mail: |
+    id      string   The email's ID.
+    case    string   The application or person that it is about.
+    to      string   The recipient.
+    from    string   The sender.
+    subject string   The subject line.
+    date    string   The `Date` header.
+    text    string   The text.
+    links   string[] The links in the text.
+  Clock: |
+    now      time      The time in the sandbox.
+    movingTo time|null Where the clock is moving.
+
+  RegistryPage: |
+    association string          The association's ID.
+    entries     RegistryEntry[] The endorsements.
+    total       integer         How many match.
+    page        integer         This page's number.
+    pages       integer         The number of pages.
+    next?       string          The address of the next page.
+  RegistryEntry: |
+    name        string   The person's name.
+    category    Category The category of endorsement.
+    label       string   The category's name.
+    ageLine     AgeLine  The age range.
+    status      string   `active` or `inactive`.
+    since?      date     The day this status began.
+    renewalDue? date     The last day through which it is held.
+    credential? string   The address of its credential.
