@@ -43,7 +43,7 @@ static const char *index_type(enum wf_index_op op)
         [WF_INDEX_HASH_PUT] = "x:h:",    [WF_INDEX_HASH_DROP] = "x:h:",
         [WF_INDEX_ZSET_PUT] = "x:z:",    [WF_INDEX_ZSET_DROP] = "x:z:",
         [WF_INDEX_LOG_APPEND] = "x:l:",  [WF_INDEX_COUNT_UP] = "x:n:",
-        [WF_INDEX_HASH_NUMBER] = "x:h:",
+        [WF_INDEX_HASH_NUMBER] = "x:h:", [WF_INDEX_VALUE_PUT] = "x:v:",
     };
     return types[op];
 }
@@ -198,14 +198,14 @@ static void put_index(struct redis_link *link, const struct wf_index *index)
     static const char letters[] = {
         [WF_INDEX_HASH_PUT] = 'h',    [WF_INDEX_HASH_DROP] = 'H',  [WF_INDEX_ZSET_PUT] = 'z',
         [WF_INDEX_ZSET_DROP] = 'Z',   [WF_INDEX_LOG_APPEND] = 'l', [WF_INDEX_COUNT_UP] = 'n',
-        [WF_INDEX_HASH_NUMBER] = 'c',
+        [WF_INDEX_HASH_NUMBER] = 'c', [WF_INDEX_VALUE_PUT] = 'v',
     };
     bool is_log = index->op == WF_INDEX_LOG_APPEND, is_scored = index->op == WF_INDEX_ZSET_PUT;
     const char *cutting = is_log && index->member.length     ? "k"
                           : is_scored && index->value.length ? "y"
                                                              : &letters[index->op];
     redis_put_bytes(link, cutting, 1);
-    if (is_log)
+    if (is_log || index->op == WF_INDEX_VALUE_PUT)
         put_score(link, index->score, index->member);
     else
         redis_put(link, index->member);

@@ -9,7 +9,7 @@
 
 /* The version of deploy/redis/endorse.lua that this adapter speaks: its layout of keys and
  * arguments, and its results.  Raise both together. */
-enum { REDIS_FUNCTIONS_VERSION = 5 };
+enum { REDIS_FUNCTIONS_VERSION = 6 };
 
 /* Redis reads about 20 KiB per connection at a time, then flushes once for everything it read.  Several
  * connections let one flush cover more commits.  A small batch uses one connection, to save system
@@ -113,6 +113,8 @@ int redis_counts(struct wf_store *store, const char *name, uint64_t *counts,
 int redis_secret(struct wf_store *store, unsigned partition, const char *name,
                  struct wf_bytes fresh, bool must_fit, struct wf_buffer *value,
                  struct wf_error *error);
+int redis_value(struct wf_store *store, unsigned partition, const char *prefix, const char *name,
+                struct wf_buffer *value, struct wf_error *error);
 int redis_secrets(struct wf_store *store, struct wf_secret_read *reads, size_t count,
                   struct wf_error *error);
 int redis_forget(struct wf_store *store, unsigned partition, const char *name,

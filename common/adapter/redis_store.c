@@ -178,6 +178,7 @@ static const struct wf_store_ops redis_ops = {
     .zset = redis_zset,
     .counts = redis_counts,
     .secret = redis_secret,
+    .value = redis_value,
     .secrets = redis_secrets,
     .forget = redis_forget,
     .rewrite = redis_rewrite,

@@ -6,6 +6,23 @@
 
 enum { SECRETS_BATCH = 512 };
 
+int redis_value(struct wf_store *store, unsigned partition, const char *prefix, const char *name,
+                struct wf_buffer *value, struct wf_error *error)
+{
+    struct redis_store *redis = redis_of(store);
+    redis_put_head(redis_link_of(redis, partition), 2);
+    redis_put_text(redis_link_of(redis, partition), "GET");
+    redis_put_key(redis, partition, prefix, name);
+    redisReply *reply =
+        redis_expect(redis, partition, REDIS_REPLY_STRING, true, "read a value", error);
+    if (!reply)
+        return -1;
+    if (reply->type == REDIS_REPLY_STRING)
+        wf_buffer_append(value, reply->str, reply->len);
+    freeReplyObject(reply);
+    return 0;
+}
+
 /* ---- keys of persons and papers ---- */
 
 int redis_secret(struct wf_store *store, unsigned partition, const char *name,

@@ -247,16 +247,38 @@ int wf_store_counts(struct wf_store *store, const char *name, uint64_t counts[st
     return store->ops->counts(store, name, counts, error);
 }
 
+int wf_store_value(struct wf_store *store, unsigned partition, enum wf_value_kind kind,
+                   const char *name, struct wf_buffer *value, struct wf_error *error)
+{
+    wf_buffer_clear(value);
+    return store->ops->value(store, partition, kind == WF_VALUE_ACT ? "y:" : "x:v:", name, value,
+                             error);
+}
+
+static int secret(struct wf_store *store, unsigned partition, const char *name,
+                  struct wf_bytes fresh, bool must_fit, struct wf_buffer *value,
+                  struct wf_error *error)
+{
+    if (!store->is_dry || !fresh.length)
+        return store->ops->secret(store, partition, name, fresh, must_fit, value, error);
+    struct wf_secret_read read = {.partition = partition, .name = name, .value = *value};
+    int status = store->ops->secrets(store, &read, 1, error);
+    *value = read.value;
+    if (!status && !value->length)
+        wf_buffer_append(value, fresh.data, fresh.length);
+    return status;
+}
+
 int wf_store_secret(struct wf_store *store, unsigned partition, const char *name,
                     struct wf_bytes fresh, struct wf_buffer *value, struct wf_error *error)
 {
-    return store->ops->secret(store, partition, name, fresh, true, value, error);
+    return secret(store, partition, name, fresh, true, value, error);
 }
 
 int wf_store_accepted_secret(struct wf_store *store, unsigned partition, const char *name,
                              struct wf_bytes fresh, struct wf_buffer *value, struct wf_error *error)
 {
-    return store->ops->secret(store, partition, name, fresh, false, value, error);
+    return secret(store, partition, name, fresh, false, value, error);
 }
 
 int wf_store_secrets(struct wf_store *store, struct wf_secret_read *reads, size_t count,

@@ -28,8 +28,8 @@ struct wf_store; /* one per process, one service, one thread */
  *   k:<kind>:<id>   list    parked messages of an aggregate, in order
  *   d               hash    dead letters: <dead id> -> packed DeadLetter
  *   y:<actor>:<key> string  what an act with this idempotency key was answered
- *   x:<type>:<name> any     indexes that a service writes in its commits; <type> is h, z, l or n
- *                           (hash, zset, log, count): two uses of one name never meet in one key
+ *   x:<type>:<name> any     indexes that a service writes in its commits; <type> is h, z, l, n or v
+ *                           (hash, zset, log, count, value): two uses of one name never meet in one key
  *   s:<name>        string  key of one person or paper, wrapped; destroyed at erasure */
 
 struct wf_field {
@@ -84,7 +84,8 @@ enum wf_index_op {
     WF_INDEX_ZSET_DROP,  /* name, member */
     WF_INDEX_LOG_APPEND, /* stream: name, score = its id "<score>-0", value; member: lowest score that must be kept, or empty */
     WF_INDEX_COUNT_UP,   /* string: name; increments by one: readers' change mark */
-    WF_INDEX_HASH_NUMBER /* name, member: gets a permanent number 0, 1, 2, ...; never drop from this hash */
+    WF_INDEX_HASH_NUMBER, /* name, member: gets a permanent number 0, 1, 2, ...; never drop from this hash */
+    WF_INDEX_VALUE_PUT /* string: name, value; score: seconds until it expires */
 };
 struct wf_index {
     enum wf_index_op op;
@@ -215,6 +216,11 @@ int wf_store_zset(struct wf_store *store, unsigned partition, const char *name, 
  * see where something changed.  Absent: 0. */
 int wf_store_counts(struct wf_store *store, const char *name, uint64_t counts[static WF_PARTITIONS],
                     struct wf_error *error) WF_MUST_CHECK;
+/* Reads a value that expires: an act's answer by its key, or a VALUE_PUT index by its name.  *value is
+ * empty if there is none. */
+enum wf_value_kind { WF_VALUE_ACT, WF_VALUE_INDEX };
+int wf_store_value(struct wf_store *store, unsigned partition, enum wf_value_kind kind,
+                   const char *name, struct wf_buffer *value, struct wf_error *error) WF_MUST_CHECK;
 
 /* ---- keys of persons and papers, outside every journal so that they can be destroyed ----
  * Gives the value stored under s:<name>; if there is none, stores `fresh` and gives that.  With an
@@ -303,6 +309,8 @@ struct wf_store_ops {
     int (*zset)(struct wf_store *, unsigned, const char *, int64_t, size_t, wf_store_zset_f *,
                 void *, struct wf_error *);
     int (*counts)(struct wf_store *, const char *, uint64_t *, struct wf_error *);
+    int (*value)(struct wf_store *, unsigned, const char *prefix, const char *, struct wf_buffer *,
+                 struct wf_error *);
     int (*secret)(struct wf_store *, unsigned, const char *, struct wf_bytes, bool must_fit,
                   struct wf_buffer *, struct wf_error *);
     int (*secrets)(struct wf_store *, struct wf_secret_read *, size_t, struct wf_error *);
@@ -322,6 +330,7 @@ struct wf_store_ops {
 struct wf_store {
     const struct wf_store_ops *ops;
     enum wf_service service;
+    bool is_dry; /* during a dry run: a fresh key is given back without being stored */
 };
 
 #endif

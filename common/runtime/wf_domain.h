@@ -202,6 +202,12 @@ void wf_plan_index(struct wf_plan *plan, const struct wf_index *index);
 void wf_plan_watch(struct wf_plan *plan, enum wf_condition condition, wf_time was_due, wf_time due);
 /* Copied; handed to domain.perform after the commit. */
 void wf_plan_perform(struct wf_plan *plan, const void *job, size_t size);
+/* What became of the act that `actor` sent under `key`, as an EventResult (door.proto).  That of the act in
+ * hand goes into its answer; that of an earlier act is stored for wf_results.h.  The last call counts. */
+void wf_plan_result(struct wf_plan *plan, const char *actor, const char *key,
+                    const ProtobufCMessage *result);
+/* True in a dry run, whose plan is never carried out. */
+bool wf_plan_is_dry(const struct wf_plan *plan);
 /* Name of the policy edition that decided; kept in the journal line. */
 void wf_plan_edition(struct wf_plan *plan, const char *edition);
 /* A packed Judgement (journal.proto): what rules decided on the strength of what; kept in the journal

@@ -95,6 +95,7 @@ struct wf_ask {
     const char *traceparent; /* or "" */
     wf_time happened;        /* as the sender says; 0 if unknown */
     struct wf_bytes payload; /* packed */
+    bool is_dry;             /* the act is judged and nothing is written */
     wf_time timeout;         /* ms */
     wf_act_done_f *done;     /* called once: WF_REPLY_BUSY if no answer came in time */
     void *context;

@@ -8,7 +8,7 @@
 --         one piece because every argument costs
 --         act: answer, seconds to keep
 --         indexes: three each: letter, member or log id, value or score; letters k and y have the least
---         that stays behind a log's id or a score
+--         that stays behind a log's id or a score; letter v has the seconds to keep in place of a member
 --         fields to put: name, value   fields to drop: name
 --         journal line   outbox entries: id, envelope   entries to trim: id
 --         timer: member, due time or "" to clear   dead letter: id, letter or "" to drop
@@ -22,7 +22,7 @@
 
 -- The layout's version: raised together with REDIS_FUNCTIONS_VERSION of the adapter.  The library's
 -- own name stays, so that FUNCTION LOAD REPLACE exchanges it in one step.
-local VERSION = 5
+local VERSION = 6
 local HEADER = '>BBBBBBBBBBHHHHHBc0Bc0Bc0d'
 
 -- Must agree with enum wf_commit_result (common/port/wf_store.h).
@@ -75,6 +75,8 @@ local function write_index(call, key, letter, member, value)
     local score, least = string.match(value, '^(%S+) (%S+)$')
     call('ZADD', key, score, member)
     call('ZREMRANGEBYSCORE', key, '-inf', '(' .. least)
+  elseif letter == 'v' then
+    call('SET', key, value, 'EX', member)
   elseif letter == 'c' then
     call('HSETNX', key, member, call('HLEN', key))
   else

@@ -8,6 +8,7 @@
 #include "wf_log.h"
 #include "wf_messages.h"
 #include "wf_outcomes.h"
+#include "wf_results.h"
 #include "wf_say.h"
 #include "wf_share.h"
 #include "wf_validate.h"
@@ -33,7 +34,7 @@ enum {
 struct door {
     struct wf_worker *worker;
     struct portal_cards cards;
-    struct wf_arena arena;
+    struct wf_arena arena, results;
     unsigned instance, instances;
     wf_time look_at; /* monotonic; for cards of other instances */
     bool stale;      /* cards have changed here */
@@ -101,6 +102,7 @@ static void refuse(struct door *door, const struct wf_peer *peer,
     send_receipt(door, peer, request->request, &receipt);
 }
 
+#define ACCEPTED ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_ACCEPTED
 #define INVALID ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_INVALID
 #define DENIED ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_DENIED
 #define BUSY ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_BUSY
@@ -111,6 +113,7 @@ struct pending {
     struct door *door;
     struct wf_peer peer;
     uint64_t request;
+    bool is_dry;
     int portal; /* place of its card */
     char id[WF_ID_MAX + 1];
 };
@@ -122,7 +125,7 @@ static Endorse__V1__ReceiptStatus status_of(enum wf_reply reply)
     switch (reply) {
     case WF_REPLY_OK:
     case WF_REPLY_REFUSED:
-        return ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_ACCEPTED;
+        return ACCEPTED;
     case WF_REPLY_DUPLICATE:
         return ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_DUPLICATE;
     case WF_REPLY_CONFLICT:
@@ -155,6 +158,11 @@ static void published(void *context, const struct wf_outcome *outcome)
     receipt.text = (char *)(outcome->text ? outcome->text : "");
     if (receipt.status == BUSY)
         receipt.retry_after_ms = outcome->retry_after_ms ? outcome->retry_after_ms : DOOR_BUSY_MS;
+    wf_arena_clear(&door->results);
+    if (receipt.status == ACCEPTED || outcome->reply == WF_REPLY_DUPLICATE)
+        receipt.result = wf_result_of(outcome, &door->results);
+    if (receipt.status == ACCEPTED && pending->is_dry)
+        receipt.status = ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_JUDGED;
     send_receipt(door, &pending->peer, pending->request, &receipt);
     door->cards.list[pending->portal].unanswered--;
     free(pending);
@@ -171,7 +179,7 @@ static bool hand_over(struct door *door, const Endorse__V1__Publish *publish,
 {
     struct wf_address to = wf_address_make(WF_INTAKE, event->kind, event->id);
     char to_text[WF_ADDRESS_MAX + 1];
-    if (is_ours(door, event->id)) {
+    if (is_ours(door, event->id) && !publish->dry_run) {
         struct wf_act act = {.message = (enum wf_message)event->message,
                              .to = to,
                              .actor = actor,
@@ -191,6 +199,7 @@ static bool hand_over(struct door *door, const Endorse__V1__Publish *publish,
                          .traceparent = publish->traceparent,
                          .happened = publish->time_ms,
                          .payload = wf_buffer_bytes(&event->payload),
+                         .is_dry = publish->dry_run,
                          .timeout = DOOR_ASK_MS,
                          .done = published,
                          .context = pending};
@@ -212,8 +221,11 @@ static void hand_in(struct door *door, const struct wf_peer *peer,
     char actor[WF_ID_MAX + 8];
     struct pending *pending = malloc(sizeof *pending);
     WF_ASSERT(pending);
-    *pending = (struct pending){
-        .door = door, .peer = *peer, .request = request->request, .portal = portal};
+    *pending = (struct pending){.door = door,
+                                .peer = *peer,
+                                .request = request->request,
+                                .is_dry = publish->dry_run,
+                                .portal = portal};
     memcpy(pending->id, publish->id, strlen(publish->id));
     (void)snprintf(actor, sizeof actor, "portal/%s", card->id);
     card->unanswered++;
@@ -450,6 +462,21 @@ static void read_held(struct door *door, const struct wf_peer *peer,
     wf_buffer_fini(&page);
 }
 
+static void read_event(struct door *door, const struct wf_peer *peer,
+                       const Endorse__V1__DoorRequest *request, const char *portal)
+{
+    Endorse__V1__Receipt receipt = ENDORSE__V1__RECEIPT__INIT;
+    struct wf_error error = {0};
+    wf_arena_clear(&door->results);
+    if (wf_result_read(wf_worker_store(door->worker), portal, request->event, &door->results,
+                       &receipt, &error) == 0)
+        send_receipt(door, peer, request->request, &receipt);
+    else if (error.code == WF_NOT_FOUND)
+        refuse(door, peer, request, INVALID, "event.id", "not-found", error.text);
+    else
+        refuse(door, peer, request, BUSY, "", "busy", TEXT_HELD_UNREADABLE);
+}
+
 static void welcome(struct door *door, const struct wf_peer *peer, uint64_t request,
                     const char *portal)
 {
@@ -492,6 +519,9 @@ static void serve(struct door *door, const struct wf_peer *peer,
         return;
     case ENDORSE__V1__DOOR_REQUEST__BODY_HELD:
         read_held(door, peer, request, id);
+        return;
+    case ENDORSE__V1__DOOR_REQUEST__BODY_EVENT:
+        read_event(door, peer, request, id);
         return;
     case ENDORSE__V1__DOOR_REQUEST__BODY_PING:
         pong(door, peer, request->request);
@@ -573,6 +603,7 @@ int door_open(struct door **door, struct wf_worker *worker, const char *endpoint
     opened->worker = worker;
     opened->instance = (unsigned)wf_config_number(config, "instance");
     opened->instances = wf_config_instances(config, WF_INTAKE);
+    wf_arena_init(&opened->results, WF_RESULT_ARENA);
     wf_arena_init(&opened->arena, DOOR_ARENA);
     if (portal_cards_refresh(&opened->cards, wf_worker_store(worker), error) < 0 ||
         wf_bus_open_door(wf_worker_bus(worker), endpoint, secret_key_z85, is_allowed, opened,
@@ -589,6 +620,7 @@ void door_close(struct door **door)
     if (!*door)
         return;
     portal_cards_fini(&(*door)->cards);
+    wf_arena_fini(&(*door)->results);
     wf_arena_fini(&(*door)->arena);
     free(*door);
     *door = NULL;

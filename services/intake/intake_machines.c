@@ -23,6 +23,7 @@ static const struct {
     {&person_machine, person_decode, false},
     {&page_machine, page_decode, false},
     {&portal_machine, portal_decode, false},
+    {&request_key_machine, request_key_decode, false},
     {&paper_machine, paper_decode, true},
     {&reader_machine, reader_decode, true},
     {&operator_machine, operator_decode, true},

@@ -15,4 +15,8 @@ const struct wf_handler *intake_handlers(size_t *count);
 bool intake_exam_perform(struct intake *intake, const struct wf_address *aggregate, const void *job,
                          size_t size);
 
+extern const struct wf_machine request_key_machine;
+int request_key_decode(void *service, const ProtobufCMessage *payload, void *event,
+                       struct wf_error *error);
+
 #endif

@@ -2,6 +2,7 @@
 
 #include "wf_messages.h"
 
+#include "endorse/v1/door.pb-c.h"
 #include "endorse/v1/events.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
 
@@ -43,6 +44,56 @@ static void subject_of(const struct wf_address *self, char subject[static WF_ADD
     (void)snprintf(subject, WF_ADDRESS_MAX + 1, "%s/%s", self->kind, self->id);
 }
 
+/* ---- results ---- */
+
+#define RESULT(kind) ENDORSE__V1__RESULT_KIND__RESULT_KIND_##kind
+
+static void set_result(struct telling *telling, Endorse__V1__ResultKind kind, const char *judge)
+{
+    Endorse__V1__EventResult result = ENDORSE__V1__EVENT_RESULT__INIT;
+    result.kind = kind;
+    result.judged_by = (char *)(judge ? judge : "");
+    wf_plan_result(telling->plan, telling->meta->actor, telling->meta->message_id, &result.base);
+}
+
+void telling_pending(struct telling *telling, const char *judge)
+{
+    if (portal_id(telling->meta->actor))
+        set_result(telling, RESULT(PENDING), judge);
+}
+
+static Endorse__V1__ResultKind result_told_by(enum intake_outcome outcome)
+{
+    static const Endorse__V1__ResultKind kinds[INTAKE_OUTCOME_COUNT] = {
+        [INTAKE_OUTCOME_EVENT_REFUSED] = RESULT(REFUSED),
+        [INTAKE_OUTCOME_EVENT_HELD] = RESULT(HELD),
+        [INTAKE_OUTCOME_EVENT_UNCHANGED] = RESULT(UNCHANGED),
+        [INTAKE_OUTCOME_SUBMISSION_ACCEPTED] = RESULT(APPLIED)};
+    bool is_applied = strcmp(intake_outcome_type(outcome), "org.endorse.event.applied.v1") == 0;
+    return is_applied ? RESULT(APPLIED) : kinds[outcome];
+}
+
+static char *text_in(const json_t *data, const char *name)
+{
+    const char *text = json_string_value(json_object_get(data, name));
+    return (char *)(text ? text : "");
+}
+
+static void note_result(struct telling *telling, const struct told *told, char *data_json)
+{
+    Endorse__V1__EventResult result = ENDORSE__V1__EVENT_RESULT__INIT;
+    result.kind = result_told_by(told->outcome);
+    if (result.kind == RESULT(UNSPECIFIED) || !told->cause[0])
+        return;
+    result.reason = text_in(told->data, "reason");
+    result.text = text_in(told->data, "text");
+    if (wf_plan_is_dry(telling->plan))
+        result.details_json = data_json;
+    wf_plan_result(telling->plan, told->portal, told->cause, &result.base);
+}
+
+/* ---- accepted events and outcomes ---- */
+
 void telling_hold(struct telling *telling)
 {
     const char *portal = portal_id(telling->meta->actor);
@@ -66,6 +117,7 @@ void telling_hold(struct telling *telling)
                              .value = bytes_of(least),
                              .score = wf_plan_now(telling->plan)};
     wf_plan_index(telling->plan, &index);
+    set_result(telling, RESULT(APPLIED), NULL);
 }
 
 void telling_effect_id(struct telling *telling, char id[static 33])
@@ -85,8 +137,9 @@ void telling_tell(struct telling *telling, struct told told)
     }
     struct wf_address to = wf_address_make(WF_INTAKE, "portal", portal);
     char *data = json_dumps(told.data, JSON_COMPACT);
-    json_decref(told.data);
     WF_ASSERT(data);
+    note_result(telling, &told, data);
+    json_decref(told.data);
     subject_of(&telling->meta->self, subject);
     telling_effect_id(telling, id);
     message.id = id;

@@ -23,8 +23,12 @@ struct told {
 
 const char *intake_outcome_type(enum intake_outcome outcome);
 
-/* Puts the current event into held:<portal>, if a portal sent it.  proto/SPEC.md 5.5. */
+/* Puts the current event into held:<portal>, if a portal sent it (proto/SPEC.md 5.5).  Its result is
+ * "applied" unless the plan goes on to say otherwise. */
 void telling_hold(struct telling *telling);
+/* The current event is judged later: in this aggregate (NULL), or in the record `judge` of the same kind. */
+void telling_pending(struct telling *telling, const char *judge);
+/* An outcome that tells what became of its cause is also that event's result.  proto/SPEC.md 5.3. */
 void telling_tell(struct telling *telling, struct told told);
 /* Returns the members that every EVENT_REFUSED has. */
 json_t *telling_refusal(const char *event, const char *type, const char *reason, const char *text);

@@ -16,19 +16,20 @@
 enum { LINE = 64 * 1024, TYPES = 128 };
 
 static const ProtobufCMessageDescriptor *types[TYPES] = {
-    &endorse__v1__envelope__descriptor,     &endorse__v1__ack_item__descriptor,
-    &endorse__v1__ack_batch__descriptor,    &endorse__v1__ping__descriptor,
-    &endorse__v1__pong__descriptor,         &endorse__v1__request__descriptor,
-    &endorse__v1__reply__descriptor,        &endorse__v1__publish__descriptor,
-    &endorse__v1__receipt__descriptor,      &endorse__v1__outcomes_request__descriptor,
-    &endorse__v1__outcome__descriptor,      &endorse__v1__outcomes_page__descriptor,
-    &endorse__v1__held_request__descriptor, &endorse__v1__held_event__descriptor,
-    &endorse__v1__held_page__descriptor,    &endorse__v1__door_hello__descriptor,
-    &endorse__v1__door_welcome__descriptor, &endorse__v1__door_ping__descriptor,
-    &endorse__v1__door_pong__descriptor,    &endorse__v1__door_request__descriptor,
-    &endorse__v1__door_reply__descriptor,
+    &endorse__v1__envelope__descriptor,      &endorse__v1__ack_item__descriptor,
+    &endorse__v1__ack_batch__descriptor,     &endorse__v1__ping__descriptor,
+    &endorse__v1__pong__descriptor,          &endorse__v1__request__descriptor,
+    &endorse__v1__reply__descriptor,         &endorse__v1__publish__descriptor,
+    &endorse__v1__receipt__descriptor,       &endorse__v1__outcomes_request__descriptor,
+    &endorse__v1__outcome__descriptor,       &endorse__v1__outcomes_page__descriptor,
+    &endorse__v1__held_request__descriptor,  &endorse__v1__held_event__descriptor,
+    &endorse__v1__held_page__descriptor,     &endorse__v1__door_hello__descriptor,
+    &endorse__v1__door_welcome__descriptor,  &endorse__v1__door_ping__descriptor,
+    &endorse__v1__door_pong__descriptor,     &endorse__v1__door_request__descriptor,
+    &endorse__v1__door_reply__descriptor,    &endorse__v1__event_result__descriptor,
+    &endorse__v1__event_request__descriptor,
 };
-static size_t type_count = 21;
+static size_t type_count = 23;
 /* One bit for each field that some sample gives a value to. */
 static uint64_t covered[TYPES];
 

@@ -72,7 +72,8 @@ static bool should_read(const char *program, const char *owner, const char *rest
         return is(owner, "intake") &&
                (person || is(rest, "x:h:portals") || strncmp(rest, "x:l:log:", 8) == 0);
     if (is(program, "gateway"))
-        return (is(owner, "intake") && (person || rest[0] == 'x')) ||
+        return (is(owner, "intake") &&
+                (person || rest[0] == 'x' || strncmp(rest, "y:portal/", 9) == 0)) ||
                (is(owner, "renewal") && rest[0] == 'x');
     return false;
 }
@@ -119,7 +120,9 @@ START_TEST(a_chosen_name_does_not_open_a_key)
 {
     start();
     const char *const get[] = {"GET", "{intake:4}:y:portal/MA:}:s:person:P-1"};
-    ck_assert(!may("gateway", get, 2));
+    const char *const other[] = {"GET", "{intake:4}:y:operator/ann:}:s:person:P-1:}:y:portal/MA"};
+    ck_assert(may("gateway", get, 2)); /* as the receipt that it is */
+    ck_assert(!may("gateway", other, 2));
     ck_assert(!may("courier", get, 2));
     const char *const real[] = {"GET", "{intake:4}:s:person:P-1"};
     ck_assert(may("gateway", real, 2));

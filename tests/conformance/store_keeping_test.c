@@ -239,6 +239,35 @@ START_TEST(a_number_is_given_once_and_never_again)
 }
 END_TEST
 
+static void expect_value(enum wf_value_kind kind, const char *name, const char *expected)
+{
+    struct wf_buffer value = {0};
+    ck_assert_int_eq(wf_store_value(store, wf_partition("A-1"), kind, name, &value, &error), 0);
+    ck_assert_str_eq(wf_buffer_string(&value), expected);
+    wf_buffer_fini(&value);
+}
+
+START_TEST(values_and_answers_of_acts_are_read_back)
+{
+    open_store(_i);
+    const struct wf_index values[] = {
+        {WF_INDEX_VALUE_PUT, text("name"), text(""), text("first"), 3600},
+        {WF_INDEX_VALUE_PUT, text("name"), text(""), text("second"), 3600},
+    };
+    struct wf_commit one = base("A-1", 0);
+    one.indexes = values;
+    one.index_count = 2;
+    one.act_key = text("name");
+    one.act_answer = text("answer");
+    one.act_ttl_s = 3600;
+    ck_assert_int_eq(commit(&one), WF_COMMIT_OK);
+    expect_value(WF_VALUE_INDEX, "name", "second");
+    expect_value(WF_VALUE_ACT, "name", "answer");
+    expect_value(WF_VALUE_INDEX, "other", "");
+    close_store(_i);
+}
+END_TEST
+
 START_TEST(a_log_that_would_not_grow_breaks_the_whole_commit)
 {
     open_store(_i);
@@ -404,6 +433,7 @@ int main(void)
         indexes_of_every_kind_are_written_and_read,
         old_rows_leave_with_a_new_one,
         a_number_is_given_once_and_never_again,
+        values_and_answers_of_acts_are_read_back,
         a_log_that_would_not_grow_breaks_the_whole_commit,
         parked_frames_are_kept_in_order_until_unmarked,
         a_key_is_made_once_and_destroyed_for_good,

@@ -134,7 +134,7 @@ static void write_index(struct wf_store *store, const struct wf_index *index, un
         [WF_INDEX_HASH_PUT] = "x:h:",    [WF_INDEX_HASH_DROP] = "x:h:",
         [WF_INDEX_ZSET_PUT] = "x:z:",    [WF_INDEX_ZSET_DROP] = "x:z:",
         [WF_INDEX_LOG_APPEND] = "x:l:",  [WF_INDEX_COUNT_UP] = "x:n:",
-        [WF_INDEX_HASH_NUMBER] = "x:h:",
+        [WF_INDEX_HASH_NUMBER] = "x:h:", [WF_INDEX_VALUE_PUT] = "x:v:",
     };
     struct mem_store *mem = mem_of(store);
     g_autofree char *key = mem_key(store, partition, kinds[index->op], index->name);
@@ -158,6 +158,10 @@ static void write_index(struct wf_store *store, const struct wf_index *index, un
         break;
     case WF_INDEX_COUNT_UP:
         mem_make(mem, key)->count++;
+        break;
+    case WF_INDEX_VALUE_PUT:
+        mem_hash_put(mem, key, MEM_TEXT(""), index->value);
+        mem_make(mem, key)->expires = mem->world->now + 1000u * (uint64_t)index->score;
         break;
     case WF_INDEX_HASH_NUMBER:
         put_number(mem, key, index->member);

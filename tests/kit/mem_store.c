@@ -406,6 +406,21 @@ unsigned mem_store_secrets(struct wf_store *store, const char *beginning)
     return count;
 }
 
+static int mem_value(struct wf_store *store, unsigned partition, const char *prefix,
+                     const char *name, struct wf_buffer *value, struct wf_error *error)
+{
+    struct mem_store *mem = mem_of(store);
+    if (mem_fails(mem, error))
+        return -1;
+    g_autofree char *key = mem_key(store, partition, prefix, MEM_TEXT(name));
+    const struct mem_container *container = mem_find(mem, key);
+    if (container && container->expires > mem->world->now) {
+        struct wf_bytes bytes = mem_view(mem_hash_get(mem, key, MEM_TEXT("")));
+        wf_buffer_append(value, bytes.data, bytes.length);
+    }
+    return 0;
+}
+
 static int mem_secrets(struct wf_store *store, struct wf_secret_read *reads, size_t count,
                        struct wf_error *error)
 {
@@ -508,6 +523,7 @@ static const struct wf_store_ops mem_ops = {
     .zset = mem_zset,
     .counts = mem_counts,
     .secret = mem_secret,
+    .value = mem_value,
     .secrets = mem_secrets,
     .forget = mem_forget,
     .rewrite = mem_rewrite,

@@ -23,6 +23,9 @@ int wf_dead_list(struct wf_worker *worker, const struct wf_ask_in *ask, struct w
 int wf_dead_mend(struct wf_worker *worker, const struct wf_ask_in *ask,
                  struct wf_error *error) WF_MUST_CHECK;
 
+/* ---- wf_dry_run.c ---- */
+void wf_dry_run(struct wf_worker *worker, const struct wf_ask_in *ask);
+
 /* ---- wf_questions.c ---- */
 /* Whether the runtime itself answers this, in every program. */
 bool wf_operator_answers(enum wf_message message);

@@ -232,10 +232,22 @@ static int is_in_list(struct wf_worker *worker, const struct wf_address *aggrega
     return 0;
 }
 
+/* NULL unless the parked frame is an act with a key. */
+static const char *act_key_of(struct wf_worker *worker, struct wf_bytes frame)
+{
+    struct wf_work parked = wf_work_blank;
+    char key[WF_ACT_KEY];
+    if (!wf_parking_restore(worker, frame, &parked) || !parked.key[0])
+        return NULL;
+    wf_work_act_key(parked.actor, &parked.self, parked.key, key);
+    return wf_pool_text(&worker->pool, key);
+}
+
 /* The act itself, on the aggregate's chain. */
 static enum wf_end note_act(struct wf_worker *worker, const struct wf_ask_in *ask,
-                            const struct wf_address *aggregate, const char *id, bool is_buried,
-                            bool is_last, struct wf_error *error)
+                            const struct wf_address *aggregate, const char *id,
+                            struct wf_bytes frame, bool is_buried, bool is_last,
+                            struct wf_error *error)
 {
     worker->work_count = 0;
     struct wf_work *work = wf_work_new(worker);
@@ -250,6 +262,7 @@ static enum wf_end note_act(struct wf_worker *worker, const struct wf_ask_in *as
     work->happened = worker->business;
     work->payload = ask->payload;
     work->dead_id = id;
+    work->dead_act = act_key_of(worker, frame);
     work->is_buried = is_buried;
     work->is_last_parked = is_last;
     wf_log(WF_LOG_OPERATOR, "actor=%s type=%s aggregate=%s/%s dead=%s", ask->actor, work->type,
@@ -286,7 +299,8 @@ int wf_dead_mend(struct wf_worker *worker, const struct wf_ask_in *ask, struct w
     wf_time since = ask->message == WF_MESSAGE_DEAD_RETRY ? letter->time_ms : 0;
     if (is_in_list(worker, &aggregate, wanted.id, &is_first, &is_last, error))
         return -1;
-    enum wf_end end = note_act(worker, ask, &aggregate, wanted.id, !is_first, is_last, error);
+    enum wf_end end =
+        note_act(worker, ask, &aggregate, wanted.id, frame, !is_first, is_last, error);
     if (end == WF_END_OPEN)
         return -1;
     if (end == WF_END_DUPLICATE)

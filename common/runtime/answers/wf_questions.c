@@ -166,6 +166,10 @@ void wf_questions_run(struct wf_worker *worker)
         const struct wf_ask_in *ask = &worker->asks[i];
         struct wf_error error = {0};
         struct wf_buffer reply = {0};
+        if (ask->is_dry_run) {
+            wf_dry_run(worker, ask);
+            continue;
+        }
         if (!ask->question) {
             wf_operator_run(worker, ask);
             continue;

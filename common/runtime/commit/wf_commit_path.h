@@ -49,6 +49,9 @@ bool wf_settle_uses_kept(const struct wf_work *work);
 /* Nobody is going to use the kept payload: what was sealed for it alone goes. */
 void wf_settle_discard(struct wf_worker *worker, struct wf_work *work);
 void wf_settle_commit(struct wf_worker *worker, struct wf_work *work);
+/* Ends an act whose key was used before, as a duplicate or a conflict.  `prior` is the stored ActRecord. */
+void wf_settle_repeated(struct wf_worker *worker, struct wf_work *work, struct wf_bytes prior);
+struct wf_outcome wf_settle_outcome(const struct wf_work *work);
 /* Tells whoever waits. */
 void wf_settle_tell(struct wf_worker *worker, struct wf_work *work);
 void wf_settle_acks(struct wf_worker *worker);
@@ -59,6 +62,9 @@ void wf_settle_reply(struct wf_worker *worker, const struct wf_peer *peer, uint6
 /* Decides one work on its loaded entity: sets intent and, if there is something to write, a commit.
  * Or ends it at once. */
 void wf_step_one(struct wf_worker *worker, struct wf_work *work);
+/* Ends a work that failed, so that its sender retries or corrects it.  False: it must be parked instead. */
+bool wf_step_turn_away(struct wf_worker *worker, struct wf_work *work, const char *path,
+                       const struct wf_error *error);
 /* Reads the entity's fields into worker->before. */
 int wf_step_read(struct wf_worker *worker, const struct wf_machine *machine,
                  const struct wf_entity *entity, struct wf_error *error) WF_MUST_CHECK;

@@ -201,12 +201,15 @@ void wf_draft_act_record(struct wf_worker *worker, struct wf_work *work, enum wf
     if (work->source != WF_WORK_ACT || !work->key[0] || work->is_from_parked)
         return;
     Endorse__V1__ActRecord record = ENDORSE__V1__ACT_RECORD__INIT;
-    const char *key = wf_pool_format(&worker->pool, "%s:%s/%s:%s", work->actor, work->self.kind,
-                                     work->self.id, work->key);
+    char act_key[WF_ACT_KEY];
+    wf_work_act_key(work->actor, &work->self, work->key, act_key);
+    const char *key = wf_pool_text(&worker->pool, act_key);
     record.fingerprint = (ProtobufCBinaryData){.data = work->fingerprint, .len = 32};
     record.reply = reply;
     record.reason = (char *)work->reason;
     record.text = (char *)work->text;
+    record.payload =
+        (ProtobufCBinaryData){.data = (uint8_t *)work->result.data, .len = work->result.length};
     record.receipt = (char *)work->receipt;
     work->commit->act_key = (struct wf_bytes){.data = (const uint8_t *)key, .length = strlen(key)};
     work->commit->act_answer = wf_pool_pack(&worker->pool, &record.base);

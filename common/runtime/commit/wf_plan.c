@@ -1,6 +1,7 @@
 #include "wf_plan.h"
 
 #include "wf_seal.h"
+#include "wf_worker_state.h"
 
 #include "endorse/v1/envelope.pb-c.h"
 #include "endorse/v1/journal.pb-c.h"
@@ -162,6 +163,37 @@ void wf_plan_perform(struct wf_plan *plan, const void *job, size_t size)
     added->bytes = wf_pool_copy(plan->pool, (struct wf_bytes){.data = job, .length = size});
     *plan->last_job = added;
     plan->last_job = &added->next;
+}
+
+struct wf_index wf_plan_later_result(struct wf_pool *pool, const char *act_key,
+                                     const ProtobufCMessage *result)
+{
+    return (struct wf_index){
+        .op = WF_INDEX_VALUE_PUT,
+        .name = {.data = (const uint8_t *)wf_pool_text(pool, act_key), .length = strlen(act_key)},
+        .value = wf_pool_pack(pool, result),
+        .score = WF_ACT_TTL_S};
+}
+
+void wf_plan_result(struct wf_plan *plan, const char *actor, const char *key,
+                    const ProtobufCMessage *result)
+{
+    const struct wf_work *work = plan->work;
+    char act_key[WF_ACT_KEY];
+    if (work->source == WF_WORK_ACT && !work->is_from_parked && strcmp(work->actor, actor) == 0 &&
+        strcmp(work->message_id, key) == 0) {
+        plan->result = wf_pool_pack(plan->pool, result);
+        return;
+    }
+    wf_work_act_key(actor, &work->self, key, act_key);
+    plan->ends =
+        grow(plan->pool, plan->ends, plan->end_count, &plan->end_capacity, sizeof *plan->ends);
+    plan->ends[plan->end_count++] = wf_plan_later_result(plan->pool, act_key, result);
+}
+
+bool wf_plan_is_dry(const struct wf_plan *plan)
+{
+    return plan->work->is_dry;
 }
 
 void wf_plan_edition(struct wf_plan *plan, const char *edition)

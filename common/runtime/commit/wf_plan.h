@@ -33,11 +33,17 @@ struct wf_plan {
     struct wf_plan_job *first_job, **last_job;
     const char *edition;
     struct wf_bytes judgement;
+    struct wf_bytes result; /* of the act in hand */
+    struct wf_index *ends;  /* results of earlier acts */
+    size_t end_count, end_capacity;
     bool is_ending;
 };
 
 struct wf_plan *wf_plan_begin(struct wf_pool *pool, const struct wf_work *work,
                               struct wf_entity *entity, wf_time now);
+/* The index row that stores a result which came later than the act's answer. */
+struct wf_index wf_plan_later_result(struct wf_pool *pool, const char *act_key,
+                                     const ProtobufCMessage *result);
 /* True for aggregates that take one message in their life (SPEC 3.5). */
 bool wf_plan_is_one_shot(enum wf_service service, const char *kind);
 /* SPEC 3.7. */

@@ -97,12 +97,10 @@ static void written(struct wf_worker *worker, struct wf_work *work)
     settle_sends(worker, work);
 }
 
-/* The act's key was used before, with the same content or with different content. */
-static void repeated(struct wf_worker *worker, struct wf_work *work)
+void wf_settle_repeated(struct wf_worker *worker, struct wf_work *work, struct wf_bytes prior)
 {
-    Endorse__V1__ActRecord *record =
-        (Endorse__V1__ActRecord *)wf_unpack(&endorse__v1__act_record__descriptor,
-                                            wf_buffer_bytes(&work->commit->prior), &worker->frames);
+    Endorse__V1__ActRecord *record = (Endorse__V1__ActRecord *)wf_unpack(
+        &endorse__v1__act_record__descriptor, prior, &worker->frames);
     bool is_same =
         record && record->fingerprint.len == sizeof work->fingerprint &&
         memcmp(record->fingerprint.data, work->fingerprint, sizeof work->fingerprint) == 0;
@@ -113,6 +111,7 @@ static void repeated(struct wf_worker *worker, struct wf_work *work)
     }
     wf_work_end(worker, work, WF_END_DUPLICATE, record->reason, record->text);
     work->receipt = wf_pool_text(&worker->pool, record->receipt);
+    work->result = (struct wf_bytes){.data = record->payload.data, .length = record->payload.len};
 }
 
 static void full(struct wf_worker *worker, struct wf_work *work)
@@ -167,7 +166,7 @@ void wf_settle_commit(struct wf_worker *worker, struct wf_work *work)
         wf_work_end(worker, work, WF_END_GAP, "gap", "");
         break;
     case WF_COMMIT_REPEATED:
-        repeated(worker, work);
+        wf_settle_repeated(worker, work, wf_buffer_bytes(&commit->prior));
         break;
     case WF_COMMIT_FULL:
         full(worker, work);
@@ -244,18 +243,19 @@ static void again_later(struct wf_worker *worker, struct wf_work *work)
     work->slot = NULL;
 }
 
-static struct wf_outcome outcome_of(const struct wf_work *work)
+struct wf_outcome wf_settle_outcome(const struct wf_work *work)
 {
     return (struct wf_outcome){.reply = told[work->end].reply,
                                .reason = work->reason,
                                .text = work->text,
                                .retry_after_ms = work->retry_after_ms,
+                               .payload = work->result,
                                .receipt = work->receipt ? work->receipt : ""};
 }
 
 void wf_settle_tell(struct wf_worker *worker, struct wf_work *work)
 {
-    struct wf_outcome outcome = outcome_of(work);
+    struct wf_outcome outcome = wf_settle_outcome(work);
     if (work->source != WF_WORK_TICK)
         count_end(worker, work);
     switch (work->tell) {

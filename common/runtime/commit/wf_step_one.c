@@ -1,8 +1,13 @@
 /* One decision: payload -> event -> step -> commit.  It updates the cached entity as if the commit had
  * succeeded; wf_settle.c drops the entity if it has not. */
 #include "wf_commit_path.h"
+#include "wf_say.h"
+
+#include "endorse/v1/door.pb-c.h"
 
 #include <string.h>
+
+#include "result_texts.def"
 
 int wf_step_read(struct wf_worker *worker, const struct wf_machine *machine,
                  const struct wf_entity *entity, struct wf_error *error)
@@ -32,6 +37,23 @@ static void set_timer(struct wf_work *work, struct wf_commit *commit, wf_time du
     entity->due = due;
 }
 
+/* Ends a parked act that no plan speaks for. */
+static void end_parked(struct wf_worker *worker, struct wf_commit *commit, const char *act_key,
+                       bool is_discarded)
+{
+    Endorse__V1__EventResult result = ENDORSE__V1__EVENT_RESULT__INIT;
+    struct wf_index *index = wf_pool_take(&worker->pool, sizeof *index);
+    result.kind = ENDORSE__V1__RESULT_KIND__RESULT_KIND_UNCHANGED;
+    if (is_discarded) {
+        result.kind = ENDORSE__V1__RESULT_KIND__RESULT_KIND_REFUSED;
+        result.reason = (char *)"discarded";
+        result.text = (char *)TEXT_RESULT_DISCARDED;
+    }
+    *index = wf_plan_later_result(&worker->pool, act_key, &result.base);
+    commit->indexes = index;
+    commit->index_count = 1;
+}
+
 static void ignored(struct wf_worker *worker, struct wf_work *work)
 {
     work->intent = WF_END_IGNORED;
@@ -45,13 +67,21 @@ static void ignored(struct wf_worker *worker, struct wf_work *work)
         work->receipt = wf_draft_receipt(worker, work->entity);
         return;
     }
-    (void)wf_draft_begin(worker, work);
+    struct wf_commit *commit = wf_draft_begin(worker, work);
+    if (work->is_from_parked && work->key[0]) {
+        char act_key[WF_ACT_KEY];
+        wf_work_act_key(work->actor, &work->self, work->key, act_key);
+        end_parked(worker, commit, act_key, false);
+    }
     wf_draft_act_record(worker, work, WF_REPLY_OK);
 }
 
 static void write_plan(struct wf_worker *worker, struct wf_work *work, struct wf_commit *commit)
 {
-    const struct wf_plan *plan = work->plan;
+    struct wf_plan *plan = work->plan;
+    work->result = plan->result;
+    for (size_t i = 0; i < plan->end_count; i++)
+        wf_plan_index(plan, &plan->ends[i]);
     struct wf_outgoing *outgoing =
         wf_pool_take(&worker->pool, (plan->send_count + 1) * sizeof *outgoing);
     for (size_t i = 0; i < plan->send_count; i++)
@@ -192,15 +222,12 @@ static bool is_not_due(struct wf_worker *worker, struct wf_work *work)
     return true;
 }
 
-/* `kept` is empty of data where the payload could not be kept. */
-static void failed(struct wf_worker *worker, struct wf_work *work, const struct wf_bytes *kept,
-                   const char *path, const struct wf_error *error)
+bool wf_step_turn_away(struct wf_worker *worker, struct wf_work *work, const char *path,
+                       const struct wf_error *error)
 {
-    bool is_planned = work->plan != NULL;
     bool is_transient =
         error->code == WF_AGAIN || error->code == WF_UNKNOWN || error->code == WF_LIMIT;
     bool is_answered = work->source == WF_WORK_ACT && !work->is_from_parked;
-    work->plan = NULL;
     if (is_transient && work->source == WF_WORK_TICK)
         wf_work_hold_tick(worker, work);
     if (is_transient)
@@ -212,6 +239,17 @@ static void failed(struct wf_worker *worker, struct wf_work *work, const struct 
     else if (is_answered && error->code == WF_DENIED)
         wf_work_end(worker, work, WF_END_DENIED, "denied", error->text);
     else
+        return false;
+    return true;
+}
+
+/* `kept` is empty of data where the payload could not be kept. */
+static void failed(struct wf_worker *worker, struct wf_work *work, const struct wf_bytes *kept,
+                   const char *path, const struct wf_error *error)
+{
+    bool is_planned = work->plan != NULL;
+    work->plan = NULL;
+    if (!wf_step_turn_away(worker, work, path, error))
         wf_parking_park(worker, work, kept, error->text);
     if (is_planned)
         wf_entity_forget(work->entity); /* the plan has counted its lanes on */
@@ -239,6 +277,8 @@ static void note_operator(struct wf_worker *worker, struct wf_work *work)
     wf_draft_act_record(worker, work, WF_REPLY_OK);
     if (work->operator_act != WF_OPERATOR_DISCARDS)
         return;
+    if (work->dead_act)
+        end_parked(worker, commit, work->dead_act, true);
     commit->dead_id = work->dead_id;
     commit->dead_drop = true;
     commit->unpark = !work->is_buried;
@@ -296,7 +336,7 @@ void wf_step_one(struct wf_worker *worker, struct wf_work *work)
 {
     work->plan = NULL;
     work->commit = NULL;
-    work->kept = (struct wf_bytes){0};
+    work->kept = work->result = (struct wf_bytes){0};
     step(worker, work);
     /* Discards before the commit, so a crash cannot leave the key of a refused event behind.  A parked
      * message needs its key until it leaves the list. */

@@ -54,6 +54,8 @@ static const char *refusal(struct wf_worker *worker, const Endorse__V1__Request 
         return "another program answers this";
     if (request->payload.len > row->bytes_max)
         return "the payload is too large";
+    if (request->dry_key[0] && !is_of_portal(request, row, from))
+        return "only a portal's event can have a dry run";
     *status = WF_REPLY_DENIED;
     if (!(row->from & (1u << from)) && !is_of_portal(request, row, from))
         return "this program may not ask for that";
@@ -88,6 +90,24 @@ static bool find_aggregate(struct wf_worker *worker, const Endorse__V1__Request 
            strcmp(address->kind, machine->kind) == 0;
 }
 
+/* Waits among the questions, and so never enters a batch. */
+static void take_dry_run(struct wf_worker *worker, const struct wf_frame *frame,
+                         const Endorse__V1__Request *request, enum wf_message message,
+                         const struct wf_address *to)
+{
+    struct wf_bytes payload = {.data = request->payload.data, .length = request->payload.len};
+    worker->asks[worker->ask_count++] =
+        (struct wf_ask_in){.peer = frame->peer,
+                           .request = request->request,
+                           .message = message,
+                           .actor = wf_pool_text(&worker->pool, request->actor),
+                           .key = wf_pool_text(&worker->pool, request->key),
+                           .to = *to,
+                           .payload = wf_pool_copy(&worker->pool, payload),
+                           .is_dry_run = true,
+                           .happened = request->time_ms};
+}
+
 static void take_act(struct wf_worker *worker, const struct wf_frame *frame,
                      const Endorse__V1__Request *request, const struct wf_message_row *row,
                      const struct wf_handler *handler)
@@ -105,6 +125,10 @@ static void take_act(struct wf_worker *worker, const struct wf_frame *frame,
     }
     if (!wf_owns(worker, wf_partition(self.id)) || wf_worker_is_busy(worker)) {
         reply(worker, frame, request->request, WF_REPLY_BUSY, "busy", "try again");
+        return;
+    }
+    if (request->dry_key[0]) {
+        take_dry_run(worker, frame, request, handler->message, &self);
         return;
     }
     if (wf_share_holds_back(worker, request->actor)) {
@@ -173,6 +197,8 @@ void wf_dispatch_request(struct wf_worker *worker, const struct wf_frame *frame,
         wf_count(&worker->metrics, WF_METRIC_FRAMES_BAD);
         return;
     }
+    if (request->dry_key[0])
+        request->key = request->dry_key;
     enum wf_message message = wf_message_find(request->type);
     if (message == WF_MESSAGE_TICK) {
         reply(worker, frame, request->request, WF_REPLY_INVALID, "type", "the type is unknown");

@@ -75,7 +75,10 @@ static void frame_request(struct wf_worker *worker, const struct wf_ask *ask,
     request.from = (char *)wf_service_name(worker->domain->service);
     request.actor = (char *)ask->actor;
     request.to = (char *)ask->to;
-    request.key = (char *)ask->key;
+    if (ask->is_dry)
+        request.dry_key = (char *)ask->key;
+    else
+        request.key = (char *)ask->key;
     request.traceparent = (char *)ask->traceparent;
     request.partition = ask->partition;
     request.time_ms = ask->happened;

@@ -1,24 +1,27 @@
 /* How a work begins, finds its machine, and ends. */
 #include "wf_worker_state.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+const struct wf_work wf_work_blank = {.from_text = "",
+                                      .actor = "",
+                                      .key = "",
+                                      .type = "",
+                                      .message_id = "",
+                                      .causation = "",
+                                      .correlation = "",
+                                      .traceparent = "",
+                                      .reason = "",
+                                      .text = ""};
 
 struct wf_work *wf_work_new(struct wf_worker *worker)
 {
     if (worker->work_count == WF_BATCH_MAX)
         return NULL;
     struct wf_work *work = &worker->works[worker->work_count++];
-    *work = (struct wf_work){.from_text = "",
-                             .actor = "",
-                             .key = "",
-                             .type = "",
-                             .message_id = "",
-                             .causation = "",
-                             .correlation = "",
-                             .traceparent = "",
-                             .reason = "",
-                             .text = ""};
+    *work = wf_work_blank;
     return work;
 }
 
@@ -55,6 +58,7 @@ void wf_work_end(struct wf_worker *worker, struct wf_work *work, enum wf_end end
                  const char *reason, const char *text)
 {
     work->end = end;
+    work->result = (struct wf_bytes){0};
     work->reason = wf_pool_text(&worker->pool, reason);
     work->text = wf_pool_text(&worker->pool, text);
 }
@@ -70,4 +74,11 @@ void wf_work_hold_tick(struct wf_worker *worker, struct wf_work *work)
 {
     wf_timers_hold(&worker->timers, work->self.kind, work->self.id, work->happened,
                    worker->monotonic + WF_MINUTE);
+}
+
+void wf_work_act_key(const char *actor, const struct wf_address *to, const char *key,
+                     char text[static WF_ACT_KEY])
+{
+    int length = snprintf(text, WF_ACT_KEY, "%s:%s/%s:%s", actor, to->kind, to->id, key);
+    WF_ASSERT(length < WF_ACT_KEY);
 }

@@ -61,6 +61,7 @@ struct wf_work {
     bool is_from_parked;   /* retried by an operator: steps although the aggregate is parked */
     bool is_last_parked;   /* nothing is behind it in the list */
     bool is_buried;        /* it is in no list: only the dead letter goes */
+    bool is_dry;           /* wf_dry_run.c */
     const char *stray;     /* why nobody handles it; NULL: somebody does */
 
     enum wf_operator {
@@ -69,7 +70,8 @@ struct wf_work {
         WF_OPERATOR_DISCARDS
     } operator_act; /* only a journal line; DISCARDS also takes the first parked one away */
     const char *dead_id;
-    wf_time dead_since; /* of the dead letter that is retried; 0: it has none yet */
+    const char *dead_act; /* DISCARDS: wf_work_act_key() of the act that is given up, or NULL */
+    wf_time dead_since;   /* of the dead letter that is retried; 0: it has none yet */
 
     enum wf_tell tell;
     struct wf_peer peer;
@@ -90,8 +92,17 @@ struct wf_work {
     wf_time due_after; /* tick: what the deadline is now */
     const char *reason, *text;
     const char *receipt;
+    struct wf_bytes result; /* packed EventResult, or empty */
     const char *park_cause; /* the store said that its commit never fits */
     uint32_t retry_after_ms;
 };
+
+/* All of its texts are empty. */
+extern const struct wf_work wf_work_blank;
+
+/* "<actor>:<kind>/<id>:<key>", under which an act's answer and its later result are stored. */
+enum { WF_ACT_KEY = 256 };
+void wf_work_act_key(const char *actor, const struct wf_address *to, const char *key,
+                     char text[static WF_ACT_KEY]);
 
 #endif

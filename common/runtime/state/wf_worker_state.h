@@ -65,6 +65,8 @@ struct wf_ask_in {
     const char *actor, *key;            /* these and the payload outlive the turn's frames */
     struct wf_address to;               /* where the question has a machine */
     struct wf_bytes payload;
+    bool is_dry_run;              /* of the act `message` */
+    wf_time happened;             /* dry run */
     struct wf_archived *archived; /* old lines that it waited for (wf_archive); NULL: it did not */
 };
 

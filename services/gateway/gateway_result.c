@@ -1,0 +1,70 @@
+/* What became of an event: in its receipt, and at GET /v1/events/{id}.  GATEWAY 2.6. */
+#include "gateway_result.h"
+
+#include "gateway.h"
+#include "wf_say.h"
+#include "wf_validate.h"
+
+#include "gateway_texts.def"
+
+void gateway_result_add(json_t *object, const Endorse__V1__EventResult *result)
+{
+    static const char *const words[] = {
+        [ENDORSE__V1__RESULT_KIND__RESULT_KIND_APPLIED] = "applied",
+        [ENDORSE__V1__RESULT_KIND__RESULT_KIND_HELD] = "held",
+        [ENDORSE__V1__RESULT_KIND__RESULT_KIND_REFUSED] = "refused",
+        [ENDORSE__V1__RESULT_KIND__RESULT_KIND_UNCHANGED] = "unchanged",
+        [ENDORSE__V1__RESULT_KIND__RESULT_KIND_PENDING] = "pending"};
+    if (!result || (size_t)result->kind >= sizeof words / sizeof words[0])
+        return;
+    model_optional(object, "result", words[result->kind]);
+    model_optional(object, "reason", *result->reason ? result->reason : NULL);
+    model_optional(object, "text", *result->text ? result->text : NULL);
+    if (*result->details_json)
+        (void)json_object_set_new(object, "details", json_loads(result->details_json, 0, NULL));
+}
+
+static void send_result(struct gateway *gateway, uint64_t ticket, const char *portal,
+                        const Endorse__V1__EventRequest *event)
+{
+    Endorse__V1__Receipt receipt = ENDORSE__V1__RECEIPT__INIT;
+    struct wf_error error = {0};
+    struct wf_arena arena;
+    wf_arena_init(&arena, WF_RESULT_ARENA);
+    int status = wf_result_read(gateway->intake.store, portal, event, &arena, &receipt, &error);
+    if (error.code == WF_NOT_FOUND) {
+        gateway_send_problem(gateway, ticket, 404, error.text, NULL, "not-found");
+    } else if (gateway_read_went(gateway, &gateway->intake, status, &error)) {
+        json_t *object = json_object();
+        model_text(object, "id", event->id);
+        model_text(object, "subject", event->subject);
+        model_optional(object, "receipt", *receipt.receipt ? receipt.receipt : NULL);
+        gateway_result_add(object, receipt.result);
+        gateway_send_json(gateway, ticket, 200, object);
+    } else {
+        gateway_send_busy(gateway, ticket, 503, 2000, TEXT_UNREADABLE);
+    }
+    wf_arena_fini(&arena);
+}
+
+void serve_event(void *context, const struct wf_http_request *request,
+                 const struct http_params *params)
+{
+    struct gateway *gateway = context;
+    Endorse__V1__EventRequest event = ENDORSE__V1__EVENT_REQUEST__INIT;
+    struct wf_error error = {0};
+    struct http_form query;
+    char path[WF_PATH_MAX];
+    const struct portal_place *place = gateway_portal(gateway, request);
+    if (!place || !gateway_query_only(gateway, request, &query, "subject id"))
+        return;
+    const char *id =
+        http_form_value(&query, "id"); /* for an ID that no path can carry, such as "a/b" */
+    event.id = (char *)(id ? id : params->values[0]);
+    event.subject = (char *)http_form_value(&query, "subject");
+    if (wf_validate(&event.base, path, &error))
+        gateway_send_problem(gateway, request->ticket, 400, error.text, path, "invalid");
+    else
+        send_result(gateway, request->ticket, place->id, &event);
+    http_form_fini(&query);
+}
