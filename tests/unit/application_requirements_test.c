@@ -311,6 +311,33 @@ START_TEST(a_rating_is_valid_to_its_instant)
 }
 END_TEST
 
+START_TEST(reinstatement_needs_a_lapse_a_fee_recent_hours_and_new_ratings)
+{
+    struct wf_edition *edition = &script.book->associations[0].editions[0];
+    edition->reinstate_fee_minor = 2500;
+    edition->reinstate_training_hundredths = 1500;
+    edition->reinstate_provider = true;
+    edition->reinstate_ratings = 1;
+    edition->categories[1].renewal_rsc_hundredths = 1200;
+    again("return FA One p1 2026-03-01; was applicant p1 FA 2020-01-01 2026-03-02 One; "
+          "fee f1 reinstatement 2499; training t1 1500 imh 2025-03-02; "
+          "rsc x1 s1 1200 2024-04-01 2025-03-02");
+    assert_result(REQUIREMENT_LAPSED, 1, 0, false);
+    assert_result(REQUIREMENT_RETURN_FEE, 2500, 2499, false);
+    assert_result(REQUIREMENT_RETURN_TRAINING, 1500, 0, false);
+    assert_result(REQUIREMENT_RETURN_PROVIDER, 1, 0, false);
+    assert_result(REQUIREMENT_RETURN_RATINGS, 1, 0, false);
+    again("return FA One p1 2026-03-01; was applicant p1 FA 2020-01-01 2026-03-01 One; "
+          "fee f1 reinstatement 2500; training t1 1500 imh 2025-03-03; "
+          "rsc x1 s1 1200 2024-04-01 2025-03-03; received r1 supervisor 2026-03-01");
+    assert_result(REQUIREMENT_LAPSED, 1, 1, true);
+    assert_result(REQUIREMENT_RETURN_FEE, 2500, 2500, true);
+    assert_result(REQUIREMENT_RETURN_TRAINING, 1500, 1500, true);
+    assert_result(REQUIREMENT_RETURN_PROVIDER, 1, 1, true);
+    assert_result(REQUIREMENT_RETURN_RATINGS, 1, 1, true);
+}
+END_TEST
+
 START_TEST(registration_must_come_long_enough_before)
 {
     script.book->associations[0].editions[0].register_lead_days = 28;
@@ -415,6 +442,7 @@ int main(void)
     tcase_add_test(tests, each_role_needs_a_rater_of_its_own);
     tcase_add_test(tests, a_vetted_rater_counts_like_an_endorsed_one_while_it_holds);
     tcase_add_test(tests, a_rating_is_valid_to_its_instant);
+    tcase_add_test(tests, reinstatement_needs_a_lapse_a_fee_recent_hours_and_new_ratings);
     tcase_add_test(tests, registration_must_come_long_enough_before);
     tcase_add_test(tests, scenario_1_two_of_three_ratings);
     tcase_add_test(tests, scenario_2_a_rating_with_too_little_information);
