@@ -1,0 +1,155 @@
+#!/usr/bin/python3
+"""Finds the steps of the recipes in services/README.md that compile when forgotten: rows that lead nowhere.
+
+It looks for names in the sources, so it proves that a step was taken, not that it is right."""
+import functools
+import pathlib
+import re
+import sys
+
+import yaml
+
+from forms import without_comments
+from texts import STRING, arguments
+
+FILES = {str(path): without_comments(path.read_text()) for top in ("common", "services", "proto", "tests")
+         for path in sorted(pathlib.Path(top).rglob("*")) if path.suffix in (".c", ".h", ".def")}
+PRODUCT = r"(common|services)/.*\.c"
+APPLICATION = "services/intake/application/application"
+# Fields of events that only the journal keeps.
+JOURNAL_ONLY = {"application_amended.note", "application_withdrawn.reason", "erasure_requested.requested_on",
+                "reviewer_withdrawn.reason", "appeal_requested.requested_on", "renewal_withdrawn.reason",
+                "standing_change_withdrawn.reason", "person_joined.reason", "import_withdrawn.reason"}
+# Stored fields that only tell a repeated entry from a changed one.
+COMPARED_ONLY = {"provider_age_line"}
+
+
+@functools.cache
+def code(where):
+    found = [text for path, text in FILES.items() if re.fullmatch(where, path)]
+    assert found, f"no file matches {where}"
+    return "\n".join(found)
+
+
+@functools.cache
+def words(text):
+    return set(re.findall(r"\w+", text))
+
+
+def rows(where, macro):
+    """The cells of each row of a table, without their quotes."""
+    found = [[cell.strip().strip('"') for cell in re.findall(rf'(?:{STRING}|[^",])+', arguments(code(where), row.end()))]
+             for row in re.finditer(rf"^{macro}\(", code(where), re.M)]
+    assert found, f"{where} has no row {macro}"
+    return found
+
+
+def blocks(text, head):
+    """The functions or tables in which `head` stands, from there to their end."""
+    return "\n".join(re.findall(rf"{head}.*?^}}", text, re.M | re.S))
+
+
+def policy_keys():
+    network = pathlib.Path("deploy/policy/network.conf").read_text()
+    for key, *_ in rows(".*/policy_keys.def", "WF_(?:EDITION|CATEGORY)_KEY"):
+        if not re.search(rf"^ *{key} *=", network, re.M):
+            yield f"deploy/policy/network.conf does not set {key}"
+
+
+def requirements():
+    keys = {row[0] for row in rows(".*/policy_keys.def", r"WF_\w+_KEY")}
+    names = {row[1] for row in rows(".*/ctl_names.def", "CTL_NAME") if row[0] == "requirement"}
+    tests = code(r"tests/(unit|table)/application_.*\.c")
+    lacked = " ".join(re.findall(r'\blacks\("(.*?)"', tests)).split()
+    for symbol, name, *_, key in rows(".*/requirements.def", "REQUIREMENT"):
+        if key and key not in keys:
+            yield f"policy_keys.def lacks {key}, which requirements.def names"
+        if f"REQUIREMENT_{symbol}" not in words(code(r".*/requirements\w*_core\.c")):
+            yield f"requirements.def: nothing judges {symbol}"
+        if name not in names:
+            yield f"ctl_names.def lacks the requirement {name}"
+        if f"REQUIREMENT_{symbol}" not in words(tests) and name not in lacked:
+            yield f"requirements.def: nothing tests {symbol}; add it to application_requirements_test.c"
+
+
+def event_fields():
+    events = {row[3]: row[2] for row in rows(r"proto/.*/messages\w*.def", "WF_MESSAGE") if "PORTAL" in row[4]}
+    readers = {event: blocks(code(r"services/(intake|renewal)/.*\.c"), rf"{message}\b") for event, message in events.items()}
+    described = yaml.safe_load(pathlib.Path("proto/docs/events.yaml").read_text())["fields"]
+    for event, field, *_ in rows("proto/.*/fields.def", "WF_FIELD"):
+        if event not in events:
+            continue
+        name = re.sub(r"_(\w)", lambda letter: letter[1].upper(), field)
+        if name not in described and f"{events[event]}.{name}" not in described:
+            yield f"proto/docs/events.yaml does not describe the field {name}"
+        if field not in words(readers[event]) and f"{event}.{field}" not in JOURNAL_ONLY:
+            yield f"fields.def: nothing reads {event}.{field}"
+
+
+def stored_fields():
+    comparison = blocks(code(APPLICATION + "_evidence_core.c"), "bool same_entry")
+    users = code(r"services/intake/(application|requirements)/.*(?<!_events)\.c").replace(comparison, "")
+    for content, *_, field in rows(APPLICATION + "_fields.def", r"FIELD\w*"):
+        if field not in COMPARED_ONLY and not re.search(rf"(\.|->){field}\b", users):
+            yield f"application_fields.def: nothing shows or judges {content}.{field}"
+        if content == "entry" and field not in words(comparison) | {"id", "withdrawn"}:
+            yield f"application_evidence_core.c: same_entry does not compare {field}"
+
+
+def values():
+    """The reverse of texts.py: a value that is given must be named by a text."""
+    for path, text in FILES.items():
+        if not re.fullmatch(PRODUCT, path) or not (tables := re.findall(r'#include "(\w+_texts\.def)"', text)):
+            continue
+        texts = {name: re.sub(r'"\s+"', "", said) for name, said in rows(f".*/({'|'.join(tables)})", "WF_(?:TEXT|PHRASE)")}
+        for call in re.finditer(r"\bwf_say\(\w+,\s*TEXT_(\w+),", text):
+            for name in re.findall(r'{"([\w-]+)",', arguments(text, call.end())):
+                if call[1] in texts and "{{" + name + "}}" not in texts[call[1]]:
+                    yield f"{path}: {call[1]} has no place for the value {name}"
+
+
+def metrics():
+    for symbol, *_ in rows(".*/wf_metrics.def", "WF_METRIC"):
+        if f"WF_METRIC_{symbol}" not in words(code(PRODUCT)):
+            yield f"wf_metrics.def: nothing counts {symbol}"
+
+
+@functools.cache
+def traffic(program):
+    """The messages that a program sends, and those that it handles."""
+    text = code(rf"(common|services/{program.lower()})/.*\.c")
+    tables = r"struct wf_(?:handler|question) \w+\[\] ="
+    decoding = r"(?:case |[=!]= |\[)WF_MESSAGE_\w+"
+    sent = re.sub(rf"{tables}.*?^}}|{decoding}", "", text, flags=re.M | re.S)
+    handled = blocks(text, tables) + code(".*/wf_questions.c")
+    if program == "INTAKE":  # it makes its handler rows from messages.def
+        handled += code(r"services/intake/.*(_codec|_events|_seal|_machines|links_plan)\.c")
+    return words(sent), {word.removeprefix("WF_MESSAGE_") for word in words(handled)}
+
+
+def messages():
+    for symbol, _, _, _, senders, receiver, _, _, served in rows(r"proto/.*/messages\w*.def", "WF_MESSAGE"):
+        programs = re.findall(r"WF_FROM_(\w+)", senders)
+        if programs != ["PORTAL"] and not any(f"WF_MESSAGE_{symbol}" in traffic(program)[0] for program in programs):
+            yield f"messages.def: nothing sends {symbol}"
+        if served == "1" and symbol not in traffic(receiver.removeprefix("WF_"))[1]:
+            yield f"messages.def: its receiver does not handle {symbol}"
+
+
+def machines():
+    for path, text in FILES.items():
+        folder = path.rpartition("/")[0]
+        if re.fullmatch(r"services/.*_cells\.def", path):
+            prefix = re.search(r"define WF_CELLS.* (\w+)##", code(path.replace("_cells.def", "_core.h")))[1]
+            for event, *_ in rows(path, "WF_CELLS")[1:]:  # the first is the tick
+                if prefix + event not in words(code(rf"{folder}/.*(?<!_core)(?<!_words)\.c")):
+                    yield f"{path}: no message is decoded to {event}"
+        for effects in re.findall(r"enum \w+_effect_id {(.*?)}", text, re.S):
+            for effect in sorted(words(effects) - words(code(rf"{folder}/.*_core\.c"))):
+                if not effect.endswith("_NONE"):
+                    yield f"{path}: no rule has the effect {effect}"
+
+
+if __name__ == "__main__":
+    checks = (policy_keys, requirements, event_fields, stored_fields, values, metrics, messages, machines)
+    sys.exit("\n".join(finding for check in checks for finding in check()) or 0)
