@@ -76,8 +76,8 @@ def event_fields():
     events = {row[3]: row[2] for row in rows(r"proto/.*/messages\w*.def", "WF_MESSAGE") if "PORTAL" in row[4]}
     readers = {event: blocks(code(r"services/(intake|renewal)/.*\.c"), rf"{message}\b") for event, message in events.items()}
     described = yaml.safe_load(pathlib.Path("proto/docs/events.yaml").read_text())["fields"]
-    for event, field, *_ in rows("proto/.*/fields.def", "WF_FIELD"):
-        if event not in events:
+    for event, field, *_, presence in rows("proto/.*/fields.def", "WF_FIELD"):
+        if event not in events or presence == "ABSENT":
             continue
         name = re.sub(r"_(\w)", lambda letter: letter[1].upper(), field)
         if name not in described and f"{events[event]}.{name}" not in described:
