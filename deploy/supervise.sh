@@ -400,8 +400,8 @@ program_flags() { # program_flags NAME INSTANCE
     case $1 in
     courier | gateway) printf '%s' " --ethics-dir '$root/deploy/ethics'" ;;
     esac
-    # Links in emails and credentials lead here unless public_url is set.
-    if [[ $1 =~ ^(courier|intake)$ ]] && ! is_set public_url; then
+    # Links in emails, credentials, and /docs lead here unless public_url is set.
+    if [[ $1 =~ ^(courier|gateway|intake)$ ]] && ! is_set public_url; then
         printf '%s' " --public-url http://127.0.0.1:$http_port"
     fi
     case $1 in

@@ -171,6 +171,8 @@ class Api:
         self.compare("route", real, set(routes.values()))
         for row in rows.values():
             row["parameters"] = {place: self.members(row.get(place, "")) for place in ("path", "query", "header")}
+        queries = [{name.rstrip("?") for name in row["parameters"]["query"]} for row in rows.values()]
+        self.compare("query", {"&".join(sorted(names)) for names in self.tables.queries() if names not in queries}, set())
         return {name: row for name, row in rows.items() if routes[name] in real}
 
     def read_codes(self, lists: Json) -> Json:

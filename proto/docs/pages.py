@@ -49,7 +49,7 @@ def kind(schema: Json) -> str:
         return " or ".join(map(kind, schema["anyOf"]))
     if "items" in schema:
         return (f"list of up to {schema['maxItems']}: " if "maxItems" in schema else "list of ") + kind(schema["items"])
-    words: str = schema.get("x-kind") or schema.get("format") or schema.get("type", "")
+    words = str(schema.get("x-kind") or schema.get("format") or schema.get("type", ""))
     if "maximum" in schema:
         return f"{words}, {schema['minimum']:,} to {schema['maximum']:,}"
     return f"{words}, up to {schema['maxLength']:,} bytes" if "maxLength" in schema and "ISO" not in words else words
@@ -68,7 +68,7 @@ def members(api: Api, schema: Json) -> str:
 
 
 def request(api: Api, name: str, row: Json) -> str:
-    parts = {"Parameters": row["parameters"]["path"] | row["parameters"]["query"], "Headers": row["parameters"]["header"],
+    parts = {"Path": row["parameters"]["path"], "Query": row["parameters"]["query"], "Headers": row["parameters"]["header"],
              "Body": api.members(row["body"]) if "example" in row else {}}
     html = f'<p class="route"><code>{name}</code></p>{prose(row["does"])}'
     html += "".join(f"<h4>{title}</h4>{members(api, record(part))}" for title, part in parts.items() if part)
@@ -131,8 +131,8 @@ def page(name: str, html: str) -> str:
                    for tab, title in TABS.items())
     contents = "".join(f'<li><a href="#{anchor(title)}">{title}</a></li>' for title in re.findall("<h2>(.*?)</h2>", html))
     html = re.sub("<h2>(.*?)</h2>", lambda match: f'<h2 id="{anchor(match[1])}">{match[1]}</h2>', html)
-    head, mark, rest = html.replace("<pre>", '<pre tabindex="0">').partition("<h2")
-    return (f'<nav class="tabs" aria-label="Documentation"><ul>{tabs}</ul></nav>\n<div class="docs"><div>{head}</div>\n'
+    head, mark, rest = html.partition("<h2")
+    return (f'<nav class="tabs docs-tabs" aria-label="Documentation"><ul>{tabs}</ul></nav>\n<div class="docs"><div>{head}</div>\n'
             f'<nav aria-label="On this page"><ul>{contents}</ul></nav>\n<div>{mark}{rest}</div></div>\n')
 
 

@@ -45,7 +45,9 @@ groups:
       title: See what became of an event
       does: Gives the result as it stands now. Use it for an event that was `held` or `pending`.
       path: id string The event's ID.
-      query: subject string The event's subject.
+      query: |
+        subject string The event's subject.
+        id?     string For an ID with a slash, send it here and put `-` in the path.
       answers:
         200: EventState The event's result.
         404: Problem We did not accept such an event from you in the last 30 days.
@@ -156,7 +158,7 @@ groups:
       does: Sets the endpoint to which we push outcomes. What you leave out stays as it is.
       header: &key Idempotency-Key? string Makes it safe to send this request again.
       body: |
-        url?     string|null A public HTTPS address, or null to stop. An operator can allow private addresses.
+        url?     string|null A public HTTPS address, or null to stop. A sandbox also calls its own machine, and an operator can allow private addresses.
         ed25519? boolean     Also sign with Ed25519.
       example: {url: "https://portal.example/hook"}
       answers:
@@ -346,9 +348,9 @@ shapes:
     field?      string  The field at fault.
     retryAfter? integer The seconds to wait.
   EventState: |
-    id      string The event's ID.
-    subject string Its subject.
-    receipt string Proof that it is on disk.
+    id       string The event's ID.
+    subject  string Its subject.
+    receipt? string Proof that it is on disk.
     +Result
   EventPage: |
     events  AcceptedEvent[] The events.

@@ -93,4 +93,9 @@ class Tables:
         """The doors have no table of reasons.  These are the literals that end their calls of a refusing function."""
         sources = [*self.root.glob("services/gateway/*.c"), *self.root.glob("services/intake/door*.c")]
         pattern = r'(?:(?:problem|refus|reject|deny)\w*\([^;{]*,|reason =)\s+"([a-z]+(?:-[a-z]+)*)"(?:\);|[;,}]$)'
-        return {code for path in sources for code in re.findall(pattern, path.read_text(encoding="utf-8"), re.MULTILINE)}
+        return {code for path in sources for code in re.findall(pattern, self.text(str(path)), re.MULTILINE)}
+
+    def queries(self) -> list[set[str]]:
+        """The parameters that each of the gateway's handlers accepts."""
+        text = "".join(self.text(str(path)) for path in self.root.glob("services/gateway/*.c"))
+        return [set(re.findall(r"\w+", names)) for names in re.findall(rf'gateway_query_only\([^")]*((?:{STRING}\s*)+)', text)]

@@ -296,6 +296,9 @@ int main(int argc, char **argv)
     mail_pages();
     front_page();
     message_page();
+    write_page("docs.html", "docs_start.html",
+               json_pack("{ss}", "address", "https://endorse.example"),
+               (struct gateway_frame){.title = "For developers", .wide = true});
     free(book);
     return 0;
 }
