@@ -4,6 +4,7 @@
 #include "wf_arena.h"
 #include "wf_days.h"
 
+#include "endorse/v1/exam.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
 
 #include <string.h>
@@ -62,6 +63,26 @@ static void report(const struct effect_event *event, const struct effect *before
     reported.link_generation = sent->link_generation;
     reported.days_late = (uint32_t)days;
     wf_plan_send(plan, message, sent->asker.id, &reported.base);
+}
+
+/* This report goes on to exam, so it names no person, letter, or answer of the relay.  Exam SPEC 6.10. */
+static void report_delay(const struct effect *before, const struct effect *after,
+                         const struct effect_effects *effects, struct wf_plan *plan)
+{
+    const struct effect_mail *mail = &after->mail;
+    Endorse__V1__NoticeDelayed message = ENDORSE__V1__NOTICE_DELAYED__INIT;
+    bool ends = effects->report && !effect_ended(before->state);
+    bool was_late = after->late || effect_days_late(after) > 0;
+    if (!effects->say_late && !(ends && was_late))
+        return;
+    for (int32_t i = 0; i < mail->argument_count; i++) {
+        if (strcmp(mail->arguments[i].name, "due_on") == 0)
+            message.due_on = (char *)mail->arguments[i].value;
+    }
+    message.reader = (char *)mail->asker.id;
+    message.waiting = !ends;
+    message.days = ends ? (uint32_t)effect_days_late(after) : 0;
+    wf_plan_send(plan, WF_MESSAGE_NOTICE_DELAYED_READER, mail->asker.id, &message.base);
 }
 
 /* A replacement tells the letter it replaced how it ended. */
@@ -156,7 +177,20 @@ static void list(const char *id, const struct effect *before, const struct effec
 
 /* ---- the attempt ---- */
 
-/* A late letter names the extended deadline, and a reader's sign-in link lasts that much longer.  SPEC 2.11. */
+/* A reader's sign-in link lasts as much longer as its letter is late, and the letter says so.  SPEC 2.12. */
+static void extend_sign_in(struct effect *job)
+{
+    struct effect_mail *mail = &job->mail;
+    wf_time since = job->asked && job->asked < job->requested ? job->asked : job->requested;
+    int32_t days = wf_days_lost(since, job->begun);
+    mail->link_request += (uint32_t)days;
+    for (int32_t i = 0; days && i < mail->argument_count; i++) {
+        if (strcmp(mail->arguments[i].name, "until_on") == 0)
+            wf_date_format((wf_date)mail->link_request, mail->arguments[i].value);
+    }
+}
+
+/* A late letter names the extended deadline.  SPEC 2.11. */
 static void name_later_days(struct effect *job)
 {
     static const char *const deadlines[][2] = {
@@ -167,7 +201,7 @@ static void name_later_days(struct effect *job)
     struct effect_mail *mail = &job->mail;
     int32_t days = effect_days_late(job);
     if (mail->link_purpose == ENDORSE__V1__LINK_PURPOSE__LINK_DESK)
-        mail->link_request += (uint32_t)wf_days_lost(job->requested, job->begun);
+        extend_sign_in(job);
     for (size_t i = 0; days && i < sizeof deadlines / sizeof deadlines[0]; i++) {
         for (int32_t n = 0; n < mail->argument_count; n++) {
             struct effect_argument *argument = &mail->arguments[n];
@@ -196,7 +230,9 @@ int effect_plan(void *service, const void *before, const void *event_at, struct 
         name_later_days(&job);
         wf_plan_perform(plan, &job, sizeof job);
     }
-    if (effects->report || effects->say_late || effects->ask_anew)
+    if (strcmp(after->mail.asker.kind, "reader") == 0)
+        report_delay(before, after, effects, plan);
+    else if (effects->report || effects->say_late || effects->ask_anew)
         report(event, before, after, effects, plan);
     tell_replaced(after, effects, plan);
     note_refused(event->meta.self.id, before, after, plan);

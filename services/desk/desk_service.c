@@ -86,6 +86,7 @@ const struct wf_machine reader_machine = {
 const struct wf_handler desk_handlers[] = {
     {WF_MESSAGE_SEAT_OFFERED, &seat_machine, seat_seal, seat_decode, NULL},
     {WF_MESSAGE_SEAT_TEXT_REPLACED, &seat_machine, seat_seal, seat_decode, NULL},
+    {WF_MESSAGE_SEAT_EXTENDED, &seat_machine, NULL, seat_decode, NULL},
     {WF_MESSAGE_SEAT_PAUSED, &seat_machine, NULL, seat_decode, NULL},
     {WF_MESSAGE_SEAT_CLOSED, &seat_machine, NULL, seat_decode, NULL},
     {WF_MESSAGE_SEAT_CORRECTION_ALLOWED, &seat_machine, NULL, seat_decode, NULL},

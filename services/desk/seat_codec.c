@@ -101,6 +101,16 @@ static int decode_text(struct desk_service *service, const Endorse__V1__SeatText
     return check_text(service, event, NULL, error);
 }
 
+static int decode_extended(const Endorse__V1__SeatExtended *from, struct seat_event *event,
+                           struct wf_error *error)
+{
+    struct wf_payload_reader reader = {.error = error};
+    event->kind = SEAT_EVENT_EXTENDED;
+    PAYLOAD_DATE(&reader, event->respond_by, from, respond_by_on);
+    PAYLOAD_DATE(&reader, event->due, from, due_on);
+    return reader.bad ? -1 : 0;
+}
+
 /* ---- a reader's acts ---- */
 
 /* fields.def allows no more rows than the arrays have. */
@@ -209,6 +219,8 @@ int seat_decode(void *service, const ProtobufCMessage *payload, void *event, str
     case WF_MESSAGE_SEAT_PAUSED:
         seat->kind = SEAT_EVENT_PAUSED;
         return 0;
+    case WF_MESSAGE_SEAT_EXTENDED:
+        return decode_extended((const Endorse__V1__SeatExtended *)payload, seat, error);
     case WF_MESSAGE_SEAT_CLOSED:
         seat->kind = SEAT_EVENT_CLOSED;
         return 0;

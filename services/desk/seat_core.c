@@ -82,6 +82,14 @@ static struct wf_verdict rule_pause(struct turn *turn)
     return wf_applied();
 }
 
+static struct wf_verdict rule_extend(struct turn *turn)
+{
+    turn->after->respond_by = turn->event->respond_by;
+    turn->after->due = turn->event->due;
+    turn->effects->list = true;
+    return wf_applied();
+}
+
 /* Ends the seat for its reader: drops the text, its key, and the line on the list. */
 static struct wf_verdict leave(struct turn *turn, enum seat_state_name state)
 {

@@ -85,7 +85,7 @@ struct seat_event {
     uint32_t text_version; /* and submit */
     uint8_t text_sha256[32];
     struct seat_paper text;
-    wf_date respond_by, due;
+    wf_date respond_by, due; /* and extended */
     /* allowed, save, submit */
     uint32_t sheet_version;
     struct seat_paper sheet;

@@ -71,6 +71,14 @@ struct exam_text {
     uint8_t sealed[EXAM_TEXT_MAX];
 };
 
+/* An email to a reader did not leave on time.  SPEC 6.10. */
+struct exam_delay {
+    char reader[EXAM_ID_MAX + 1];
+    wf_date due;  /* the day that it announces */
+    bool waiting; /* it has not left yet */
+    int32_t days; /* that the reader lost, once it has ended */
+};
+
 /* Who signed an act, as verified by the shell.  SPEC 6.6. */
 struct exam_operator {
     char id[WF_ID_MAX + 1];

@@ -106,6 +106,9 @@ static const struct record_member seat_rows[] = {
     RECORD(17, LONG, seat, judge_at),
     RECORD(18, LONG, seat, locked_at),
     RECORD(19, BOOL, seat, forgotten),
+    RECORD(20, INT, seat, notice.due),
+    RECORD(21, LONG, seat, notice.due_until),
+    RECORD(22, BOOL, seat, notice.waiting),
 };
 static const struct record_member seat_sheet_rows[] = {SHEET(seat)};
 

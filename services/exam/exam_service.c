@@ -151,10 +151,12 @@ const struct wf_handler exam_handlers[] = {
     ROW(CALIBRATION_CHOSEN, paper_machine, paper_decode),
     ROW(SEAT_TOLD, paper_machine, paper_decode),
     ROW(PAPER_GATED, paper_machine, paper_decode),
+    ROW(NOTICE_DELAYED_PAPER, paper_machine, paper_decode),
     ACT(SPLIT_DECIDED, paper_machine, paper_decode),
     ACT(NON_CONFLICT_PINNED, paper_machine, paper_decode),
     ROW(SEAT_WANTED, seat_machine, seat_decode),
     ROW(SEAT_ORDERED, seat_machine, seat_decode),
+    ROW(NOTICE_DELAYED_SEAT, seat_machine, seat_decode),
     ROW(SEAT_ACCEPTED, seat_machine, seat_decode),
     ROW(SEAT_DECLINED, seat_machine, seat_decode),
     ROW(SEAT_OPENED, seat_machine, seat_decode),
@@ -168,6 +170,7 @@ const struct wf_handler exam_handlers[] = {
     ROW(PAPER_NEEDS, pool_machine, pool_decode),
     ROW(READER_TOLD, pool_machine, pool_decode),
     ROW(POOL_PLANNED, pool_machine, pool_decode),
+    ROW(NOTICE_DELAYED_POOL, pool_machine, pool_decode),
     ROW(OPERATOR_CARD, operator_machine, operator_decode),
 };
 const size_t exam_handler_count = sizeof exam_handlers / sizeof exam_handlers[0];

@@ -78,6 +78,10 @@ void exam_take_sheet(struct wf_payload_reader *reader, const Endorse__V1__SeatSu
                      struct exam_sheet *sheet, struct exam_scores *scores);
 void exam_take_by(struct wf_payload_reader *reader, const Endorse__V1__OperatorSeal *seal,
                   const Endorse__V1__OperatorChecked *checked, struct exam_operator *by);
+void exam_take_delay(struct wf_payload_reader *reader, const Endorse__V1__NoticeDelayed *from,
+                     struct exam_delay *delay);
+void exam_send_delay(struct wf_plan *plan, enum wf_message type, const char *to,
+                     const struct exam_delay *delay);
 /* wf_domain.aside: the keys of texts, which no journal keeps (SPEC 5.4). */
 int exam_lay_aside(void *service, enum wf_message message, ProtobufCMessage *payload,
                    struct wf_buffer *aside, struct wf_error *error);

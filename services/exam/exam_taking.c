@@ -123,3 +123,25 @@ void exam_take_by(struct wf_payload_reader *reader, const Endorse__V1__OperatorS
     by->members_known = checked->members_known;
     EXAM_NEED(reader, by->id, seal, operator_);
 }
+
+void exam_take_delay(struct wf_payload_reader *reader, const Endorse__V1__NoticeDelayed *from,
+                     struct exam_delay *delay)
+{
+    EXAM_NEED(reader, delay->reader, from, reader);
+    PAYLOAD_DATE(reader, delay->due, from, due_on);
+    delay->waiting = from->waiting;
+    delay->days = from->days > INT16_MAX ? INT16_MAX : (int32_t)from->days;
+}
+
+void exam_send_delay(struct wf_plan *plan, enum wf_message type, const char *to,
+                     const struct exam_delay *delay)
+{
+    char due[WF_DATE_TEXT];
+    Endorse__V1__NoticeDelayed message = ENDORSE__V1__NOTICE_DELAYED__INIT;
+    wf_date_format(delay->due, due);
+    message.reader = (char *)delay->reader;
+    message.due_on = due;
+    message.waiting = delay->waiting;
+    message.days = (uint32_t)delay->days;
+    wf_plan_send(plan, type, to, &message.base);
+}

@@ -172,6 +172,10 @@ def check_life_is_alike(house, name, measured, work):
     """Questioned, redacted anew, locked, asked to be corrected: the same answers, and the paper of the result is untouched."""
     old = house.handle_of(measured)
     before = house.ctl("exam", "show", old)
+    late = house.exam_pb2.NoticeDelayed(reader=name, due_on=house.offers()[work].respond_by_on, days=1)
+    assert house.intake.tell("notice.delayed.pool", f"reader/{name}", "pool/readers", late) == "applied"
+    wait_until("both get the lost day",
+               lambda: all("endorse.desk.seat.extended.v1" in desk_heard(house, code) for code in (measured, work)))
     answers = {}
     for code in (measured, work):
         handle = house.handle_of(code)
@@ -195,7 +199,7 @@ def check_life_is_alike(house, name, measured, work):
         said += [house.submit(code, GOOD, version=2, text_version=2), house.of_seat(
             code, "writer.known", house.exam_pb2.SeatWriterKnown(known=1))]
     assert answers[measured] == answers[work], answers
-    assert desk_heard(house, measured) == desk_heard(house, work)
+    wait_until("the desk has heard the same", lambda: desk_heard(house, measured) == desk_heard(house, work))
     wait_until("judged", lambda: house.workload(name)["calibrations"] == 1)
     assert house.workload(name)["within"] == 1
     after = house.ctl("exam", "show", old)

@@ -160,6 +160,8 @@ def check_text(house):
     assert house.of_paper(handle, "paper.text.replaced", text) == "applied"
     wait_until("both resumed", lambda: len(house.desk_peer.of("endorse.desk.seat.text.replaced.v1")) == 2)
     assert len({payload for _, payload in house.desk_peer.of("endorse.desk.seat.text.replaced.v1")}) == 1
+    (_, extended), = wait_until("new deadlines", lambda: house.desk_peer.of("endorse.desk.seat.extended.v1", f"desk/seat/{first}"))
+    assert house.exam_pb2.SeatExtended.FromString(extended).due_on > house.offers()[first].due_on
     house.read(first, [4, 4, 4, 4], text_version=2)
     assert house.wait_result(handle).score_hundredths == 1600
 

@@ -119,6 +119,7 @@ static void fill(struct paper_event *event, enum paper_state_id state, enum pape
     event->pack = small_pack();
     event->text.version = kind == PAPER_EVENT_SEALED ? 1 : 2;
     event->text_version = 1;
+    (void)strcpy(event->delay.reader, state == PAPER_RELEASED ? "R8" : "R1");
     event->held = event->rescore = event->agrees = true;
     event->choice = event->round = event->resolution = 1;
     event->slot_count = 1;

@@ -61,6 +61,7 @@ static void fill(struct seat_event *event, enum seat_event_kind kind)
     (void)strcpy(event->scores.criterion[0], "trait1");
     event->scores.points[0] = 5;
     event->text.version = 2;
+    event->delay.waiting = true;
 }
 
 static void play(const struct cell *cell, struct wf_buffer *then)
@@ -129,6 +130,56 @@ START_TEST(a_sheet_that_crossed_a_pause_or_a_new_text_is_locked)
 }
 END_TEST
 
+static enum wf_step step_at(struct seat *seat, enum seat_event_kind kind, struct exam_delay delay,
+                            wf_time now)
+{
+    static struct seat_event event;
+    fill(&event, kind);
+    event.delay = delay;
+    return seat_step(&policy, seat, &event, now, seat, &(struct seat_effects){0}).step;
+}
+
+static void lose_days(struct seat *seat, wf_time now, int32_t days)
+{
+    struct exam_delay late = {.due = seat->notice.due, .waiting = true};
+    struct exam_delay left = {.due = late.due, .days = days};
+    struct exam_delay other = {.due = late.due + 1, .days = days};
+    wf_time then = now + days * WF_DAY;
+    ck_assert_int_eq(step_at(seat, SEAT_EVENT_DELAYED, late, now), WF_APPLIED);
+    ck_assert_int_eq(seat_next_deadline(&policy, seat), WF_NEVER);
+    ck_assert_int_eq(step_at(seat, SEAT_EVENT_TICK, late, then), WF_IGNORED);
+    ck_assert_int_eq(step_at(seat, SEAT_EVENT_DELAYED, other, then), WF_IGNORED);
+    ck_assert_int_eq(step_at(seat, SEAT_EVENT_DELAYED, left, then), WF_APPLIED);
+    ck_assert_int_eq(step_at(seat, SEAT_EVENT_DELAYED, left, then), WF_IGNORED);
+}
+
+/* When a silent reader loses the seat, if their email number `late` (from 0) is that many days late. */
+static wf_time end_of_seat(bool accepts, int32_t late, int32_t days)
+{
+    struct seat seat = {0};
+    wf_time now = BEGUN_DAY * WF_DAY + WF_HOUR;
+    (void)step_on(&seat, SEAT_EVENT_WANTED, 1);
+    if (accepts)
+        (void)step_on(&seat, SEAT_EVENT_ACCEPTED, 1);
+    while (seat_is_live(&seat)) {
+        if (seat.reminders == late)
+            lose_days(&seat, now, days);
+        now = seat_next_deadline(&policy, &seat);
+        ck_assert_int_eq(step_at(&seat, SEAT_EVENT_TICK, (struct exam_delay){0}, now), WF_APPLIED);
+    }
+    ck_assert_int_eq(seat.reminders, accepts ? 3 : 1);
+    return now;
+}
+
+/* Each of the four emails of an accepted seat, then the two of an unanswered offer. */
+START_TEST(a_reader_has_as_many_days_as_without_the_outage)
+{
+    for (int32_t days = 0; days <= 40; days++)
+        ck_assert_int_eq(end_of_seat(_i < 4, _i % 4, days),
+                         end_of_seat(_i < 4, -1, 0) + days * WF_DAY);
+}
+END_TEST
+
 /* A wrong character of a code is noticed, whichever it is. */
 START_TEST(a_code_checks_itself)
 {
@@ -154,6 +205,7 @@ int main(void)
     TCase *tests = tcase_create("cells");
     tcase_add_test(tests, every_cell);
     tcase_add_test(tests, a_sheet_that_crossed_a_pause_or_a_new_text_is_locked);
+    tcase_add_loop_test(tests, a_reader_has_as_many_days_as_without_the_outage, 0, 6);
     tcase_add_test(tests, a_code_checks_itself);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);

@@ -177,8 +177,10 @@ static void make_reader(int kind)
 
 static const char *tell_reader(struct wf_buffer *did, struct wf_buffer *facts)
 {
-    static const char *const names[] = {
-        [READER_GATHER] = "gather", [READER_SEND_CARD] = "card", [READER_MAIL] = "mail"};
+    static const char *const names[] = {[READER_GATHER] = "gather",
+                                        [READER_SEND_CARD] = "card",
+                                        [READER_MAIL] = "mail",
+                                        [READER_SEND_DELAY] = "delay"};
     for (int32_t i = 0; i < effects.reader.count; i++)
         wf_buffer_format(did, " %s", names[effects.reader.list[i]]);
     wf_buffer_format(facts, "; %s; link %u for %d days",

@@ -195,6 +195,10 @@ int paper_decode(void *service, const ProtobufCMessage *payload, void *event,
     case WF_MESSAGE_NON_CONFLICT_PINNED:
         decode_pinned(&reader, (const void *)payload, paper);
         break;
+    case WF_MESSAGE_NOTICE_DELAYED_PAPER:
+        paper->kind = PAPER_EVENT_DELAYED;
+        exam_take_delay(&reader, (const void *)payload, &paper->delay);
+        break;
     case WF_MESSAGE_PAPER_GATED:
         decode_gated(&reader, (const void *)payload, paper);
         break;

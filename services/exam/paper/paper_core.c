@@ -690,6 +690,23 @@ static struct wf_verdict rule_appeal(const struct paper_turn *turn)
     return wf_applied();
 }
 
+/* A reader has at most one seat of a paper (E2).  SPEC 6.10. */
+static struct wf_verdict rule_pass_delay(const struct paper_turn *turn)
+{
+    const struct paper *paper = turn->after;
+    const char *reader = turn->event->delay.reader, *code = NULL;
+    for (int32_t i = 0; i < paper->seat_count; i++)
+        if (strcmp(paper->seats[i].reader, reader) == 0)
+            code = paper->seats[i].code;
+    for (int32_t i = 0; i < paper->lent_count; i++)
+        if (strcmp(paper->lent[i].reader, reader) == 0)
+            code = paper->lent[i].code;
+    if (!code)
+        return wf_ignored();
+    memcpy(turn->effects->delayed, code, sizeof turn->effects->delayed);
+    return wf_applied();
+}
+
 /* ---- the grid ---- */
 
 static struct wf_verdict rule_nothing(const struct paper_turn *turn)

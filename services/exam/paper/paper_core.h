@@ -126,6 +126,7 @@ struct paper_slot {
 struct paper_event {
     struct wf_event_meta meta;
     enum paper_event_kind kind;
+    struct exam_delay delay; /* delayed */
     /* sealed; text */
     int32_t category, age_line;
     char form[EXAM_NAME_MAX + 1];
@@ -188,6 +189,7 @@ struct paper_effects {
     bool questioned; /* PaperQuestioned */
     bool gate;       /* the gate is asked */
     bool put_text, drop_text;
+    char delayed[EXAM_CODE + 1]; /* the seat that is told of the delay; empty: none */
 };
 
 struct wf_verdict paper_step(const void *policy, const void *before, const void *event, wf_time now,

@@ -351,6 +351,9 @@ int paper_plan(void *service, const void *before, const void *event, struct wf_v
     if (want_seats(&out, error))
         return -1;
     order_seats(&out);
+    if (out.effects->delayed[0])
+        exam_send_delay(plan, WF_MESSAGE_NOTICE_DELAYED_SEAT, out.effects->delayed,
+                        &out.event->delay);
     if (out.effects->put_text || out.effects->drop_text)
         change_text(&out);
     if (out.effects->needs)

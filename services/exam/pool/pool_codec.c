@@ -180,6 +180,10 @@ int pool_decode(void *service, const ProtobufCMessage *payload, void *event, str
     case WF_MESSAGE_READER_TOLD:
         decode_told(&reader, (const void *)payload, pool);
         break;
+    case WF_MESSAGE_NOTICE_DELAYED_POOL:
+        pool->kind = POOL_EVENT_DELAYED;
+        exam_take_delay(&reader, (const void *)payload, &pool->delay);
+        break;
     case WF_MESSAGE_POOL_PLANNED:
         decode_planned(&reader, (const void *)payload, pool);
         break;

@@ -805,6 +805,44 @@ static struct wf_verdict rule_take_needs(const struct pool_turn *turn)
 
 /* ---- notices ---- */
 
+/* The pool knows no seats, so it tells each paper that the reader has.  SPEC 6.10. */
+static struct wf_verdict tell_delay(const struct pool_turn *turn, int32_t reader,
+                                    const struct exam_delay *delay)
+{
+    const struct pool *pool = turn->pool;
+    turn->effects->delay = *delay;
+    for (int32_t i = 0; i < pool->paper_count; i++) {
+        bool reads = pool->readers[reader].lent.paper == i + 1;
+        for (int32_t place = 0; place < EXAM_PLACES; place++)
+            reads = reads || pool->papers[i].slots[place].reader == reader;
+        turn->effects->delayed[i] = reads && pool->papers[i].handle[0];
+    }
+    return wf_applied();
+}
+
+static struct wf_verdict rule_pass_delay(const struct pool_turn *turn)
+{
+    const struct exam_delay *delay = &turn->event->delay;
+    int32_t at = pool_reader_of(turn->pool, delay->reader);
+    if (at == POOL_NOBODY)
+        return wf_ignored();
+    struct pool_reader *reader = &turn->pool->readers[at];
+    if (reader->noticed_due == delay->due) {
+        reader->noticed_waiting = delay->waiting;
+        reader->noticed_due += delay->days; /* the day that the email named in the end */
+    }
+    return tell_delay(turn, at, delay);
+}
+
+/* A seat that shares an email also shares its delay. */
+static struct wf_verdict share_notice(const struct pool_turn *turn, int32_t at)
+{
+    const struct pool_reader *reader = &turn->pool->readers[at];
+    struct exam_delay delay = {.due = reader->noticed_due, .waiting = true};
+    memcpy(delay.reader, reader->id, sizeof delay.reader);
+    return reader->noticed_waiting ? tell_delay(turn, at, &delay) : wf_ignored();
+}
+
 /* Seats on the same day share one email: the number of emails would reveal how many papers came. */
 static struct wf_verdict rule_notice(const struct pool_turn *turn)
 {
@@ -815,7 +853,8 @@ static struct wf_verdict rule_notice(const struct pool_turn *turn)
     struct pool_reader *reader = &turn->pool->readers[at];
     if (reader->noticed_kind == event->notice && reader->noticed_on == turn->today &&
         reader->noticed_due == event->due)
-        return wf_ignored();
+        return share_notice(turn, at);
+    reader->noticed_waiting = false;
     reader->noticed_kind = event->notice;
     reader->noticed_on = turn->today;
     reader->noticed_due = event->due;

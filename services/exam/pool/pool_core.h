@@ -102,6 +102,7 @@ struct pool_reader {
     bool recalibrating;
     int32_t noticed_kind; /* proto enum ReaderNoticeKind, of the last notice */
     wf_date noticed_on, noticed_due;
+    bool noticed_waiting; /* its email is late and has not left yet */
 };
 
 struct pool_slot {
@@ -182,6 +183,7 @@ enum pool_told { POOL_TOLD_OPENED = 1, POOL_TOLD_GONE, POOL_TOLD_WITHIN, POOL_TO
 struct pool_event {
     struct wf_event_meta meta;
     enum pool_event_kind kind;
+    struct exam_delay delay;      /* delayed */
     char reader[EXAM_ID_MAX + 1]; /* card, notice, calibration */
     bool too_large;
     struct pool_card card;
@@ -236,6 +238,8 @@ struct pool_effects {
     bool seeded;                   /* a new seed: its hash is published */
     int32_t lending_count;
     struct pool_lending lendings[POOL_LENDINGS_MAX];
+    struct exam_delay delay;
+    bool delayed[POOL_PAPERS_MAX]; /* the paper is told of the delay */
 };
 
 struct wf_verdict pool_step(const void *policy, const void *before, const void *event, wf_time now,

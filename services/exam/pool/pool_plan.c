@@ -73,6 +73,10 @@ int pool_plan(void *service, const void *before, const void *event, struct wf_ve
             choose(event, pool, done, i, plan);
     for (int32_t i = 0; i < done->lending_count; i++)
         lend(pool, &done->lendings[i], plan);
+    for (int32_t i = 0; i < pool->paper_count; i++)
+        if (done->delayed[i])
+            exam_send_delay(plan, WF_MESSAGE_NOTICE_DELAYED_PAPER, pool->papers[i].handle,
+                            &done->delay);
     if (done->notice)
         notify(event, plan);
     if (done->plan) {

@@ -49,6 +49,7 @@ static const struct record_member reader_rows[] = {
     RECORD(22, INT, pool_reader, noticed_kind),
     RECORD(23, INT, pool_reader, noticed_on),
     RECORD(24, INT, pool_reader, noticed_due),
+    RECORD(25, BOOL, pool_reader, noticed_waiting),
 };
 enum { TOKENS = 30, AUTHORS }; /* numbers of members that are as long as their lists */
 

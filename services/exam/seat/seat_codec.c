@@ -98,6 +98,10 @@ int seat_decode(void *service, const ProtobufCMessage *payload, void *event, str
     case WF_MESSAGE_SEAT_WANTED:
         decode_wanted(&reader, (const void *)payload, seat);
         break;
+    case WF_MESSAGE_NOTICE_DELAYED_SEAT:
+        seat->kind = SEAT_EVENT_DELAYED;
+        exam_take_delay(&reader, (const void *)payload, &seat->delay);
+        break;
     case WF_MESSAGE_SEAT_ORDERED:
         decode_ordered(&reader, (const void *)payload, seat);
         break;

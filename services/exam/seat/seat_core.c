@@ -75,7 +75,7 @@ wf_time seat_next_deadline(const void *policy, const void *state)
         return seat->judge_at;
     if (seat->state == SEAT_COUNTED)
         return end_of_keeping(policy, seat);
-    if (!seat_is_live(seat) || seat->paused_at)
+    if (!seat_is_live(seat) || seat->paused_at || seat->notice.waiting)
         return WF_NEVER;
     wf_time reminder = next_reminder(seat), end = end_of(policy, seat);
     return reminder < end ? reminder : end;
@@ -96,6 +96,15 @@ static void tell_pool(const struct turn *turn, enum seat_calibration what)
 {
     if (turn->after->calibration)
         turn->effects->calibration = what;
+}
+
+static void notify(const struct turn *turn, int32_t notice)
+{
+    struct seat *seat = turn->after;
+    wf_time until = seat->state == SEAT_OFFERED ? seat->respond_until : seat->due_until;
+    seat->notice =
+        (struct seat_notice){.due = (wf_date)((until - 1) / WF_DAY), .due_until = seat->due_until};
+    turn->effects->notice = notice;
 }
 
 static struct wf_verdict leave(const struct turn *turn, enum seat_state_id state, const char *why)
@@ -124,7 +133,7 @@ static struct wf_verdict rule_offer(const struct turn *turn)
     seat->due_until = exam_end_of_day(turn->now, turn->policy->due_days);
     seat->state = SEAT_OFFERED;
     turn->effects->desk = SEAT_DESK_OFFERED;
-    turn->effects->notice = NOTICE_OFFERED;
+    notify(turn, NOTICE_OFFERED);
     return wf_applied();
 }
 
@@ -132,7 +141,7 @@ static struct wf_verdict rule_pass_time(const struct turn *turn)
 {
     struct seat *seat = turn->after;
     bool due = false;
-    if (seat->paused_at)
+    if (seat->paused_at || seat->notice.waiting)
         return wf_ignored();
     if (turn->now >= end_of(turn->policy, seat))
         return leave(turn, seat->state == SEAT_OFFERED ? SEAT_EXPIRED : SEAT_TAKEN_OVER,
@@ -147,7 +156,7 @@ static struct wf_verdict rule_pass_time(const struct turn *turn)
         return wf_ignored();
     seat->reminders++;
     bool last = seat->reminders == EXAM_REMINDERS_MAX || next_reminder(seat) == WF_NEVER;
-    turn->effects->notice = last && seat->state != SEAT_OFFERED ? NOTICE_LAST : NOTICE_REMINDER;
+    notify(turn, last && seat->state != SEAT_OFFERED ? NOTICE_LAST : NOTICE_REMINDER);
     return wf_applied();
 }
 
@@ -261,6 +270,7 @@ static struct wf_verdict rule_correct(const struct turn *turn)
     turn->after->correction_wanted = false;
     turn->after->due_until = exam_end_of_day(turn->now, turn->policy->respond_days);
     turn->after->points_passed = 0;
+    turn->after->notice = (struct seat_notice){0};
     turn->effects->desk = SEAT_DESK_CORRECTION;
     return enter(turn, SEAT_OPENED);
 }
@@ -305,6 +315,23 @@ static struct wf_verdict rule_resume(const struct turn *turn)
         return wf_ignored();
     seat->text_version = turn->event->text.version;
     turn->effects->desk = SEAT_DESK_TEXT;
+    return wf_applied();
+}
+
+/* Deadlines wait for a late email, then move to the days that it names.  Counting from the notice
+ * gives the same days only once if two emails were late together.  SPEC 6.10. */
+static struct wf_verdict rule_delay(const struct turn *turn)
+{
+    const struct exam_delay *delay = &turn->event->delay;
+    struct seat *seat = turn->after;
+    wf_time longer = seat->notice.due_until + delay->days * WF_DAY - seat->due_until;
+    if (delay->due != seat->notice.due || (delay->waiting == seat->notice.waiting && longer <= 0))
+        return wf_ignored();
+    seat->notice.waiting = delay->waiting;
+    if (longer > 0) {
+        seat->respond_until += longer;
+        seat->due_until += longer;
+    }
     return wf_applied();
 }
 

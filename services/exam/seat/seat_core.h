@@ -45,6 +45,11 @@ struct seat {
     int32_t reminders;                /* sent */
     uint32_t points_passed;           /* bit per reminder point, sent or not */
     wf_time paused_at;                /* 0: not paused */
+    struct seat_notice {
+        wf_date due;       /* the day that it announced; 0: none */
+        wf_time due_until; /* the seat's, at that time */
+        bool waiting;      /* its email is late, so no deadline fires */
+    } notice;              /* the latest */
     bool correction_wanted;
     int32_t known; /* proto enum WriterKnown */
     struct exam_sheet sheet;
@@ -53,6 +58,7 @@ struct seat {
 struct seat_event {
     struct wf_event_meta meta;
     enum seat_event_kind kind;
+    struct exam_delay delay; /* delayed */
     /* wanted */
     char handle[EXAM_ID_MAX + 1];
     char reader[EXAM_ID_MAX + 1];

@@ -47,6 +47,17 @@ static void replace_text(const struct outgoing *out)
     wf_plan_send(out->plan, WF_MESSAGE_SEAT_TEXT_REPLACED, out->code, &message.base);
 }
 
+static void extend(const struct outgoing *out)
+{
+    char respond_by[WF_DATE_TEXT], due[WF_DATE_TEXT];
+    Endorse__V1__SeatExtended message = ENDORSE__V1__SEAT_EXTENDED__INIT;
+    last_day(out->after->respond_until, respond_by);
+    last_day(out->after->due_until, due);
+    message.respond_by_on = respond_by;
+    message.due_on = due;
+    wf_plan_send(out->plan, WF_MESSAGE_SEAT_EXTENDED, out->code, &message.base);
+}
+
 static void tell_desk(const struct outgoing *out)
 {
     Endorse__V1__SeatPaused paused = ENDORSE__V1__SEAT_PAUSED__INIT;
@@ -133,7 +144,7 @@ static void tell_pool(const struct outgoing *out)
     message.reader = (char *)out->after->reader;
     if (out->effects->notice) {
         bool offered = out->after->state == SEAT_OFFERED;
-        last_day(offered ? out->after->respond_until : out->after->due_until, due);
+        wf_date_format(out->after->notice.due, due);
         if (offered)
             last_day(out->after->due_until, scores_due);
         notice.kind = (Endorse__V1__ReaderNoticeKind)out->effects->notice;
@@ -155,14 +166,16 @@ static void tell_pool(const struct outgoing *out)
 int seat_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
               const void *after, const void *effects, struct wf_plan *plan, struct wf_error *error)
 {
+    const struct seat *was = before;
     (void)service;
-    (void)before;
     (void)error;
     if (verdict.step != WF_APPLIED)
         return 0;
     struct outgoing out = {.event = event, .after = after, .effects = effects, .plan = plan};
     out.code = out.event->meta.self.id;
     tell_desk(&out);
+    if (was->state != SEAT_UNKNOWN && was->due_until != out.after->due_until)
+        extend(&out);
     tell_paper(&out);
     tell_pool(&out);
     return 0;

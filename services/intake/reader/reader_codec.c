@@ -145,6 +145,15 @@ static void decode_notice(struct wf_payload_reader *reader, const ProtobufCMessa
     PAYLOAD_DATE(reader, event->is.notice.scores_due, from, scores_due_on);
 }
 
+static void decode_delayed(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                           struct reader_event *event)
+{
+    const Endorse__V1__NoticeDelayed *from = (const Endorse__V1__NoticeDelayed *)payload;
+    PAYLOAD_DATE(reader, event->is.delay.due, from, due_on);
+    event->is.delay.waiting = from->waiting;
+    event->is.delay.days = from->days;
+}
+
 static void decode_nothing(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                            struct reader_event *event)
 {
@@ -161,6 +170,7 @@ static const struct {
     [WF_MESSAGE_PERSON_TOUCHED_READER] = {READER_EVENT_TOUCHED, decode_touched},
     [WF_MESSAGE_READER_GATHERED] = {READER_EVENT_GATHERED, decode_gathered},
     [WF_MESSAGE_READER_NOTICE] = {READER_EVENT_NOTICE, decode_notice},
+    [WF_MESSAGE_NOTICE_DELAYED_READER] = {READER_EVENT_DELAYED, decode_delayed},
     [WF_MESSAGE_READER_LINK_WANTED] = {READER_EVENT_LINK_WANTED, decode_nothing},
 };
 

@@ -117,6 +117,13 @@ static struct wf_verdict rule_link_wanted(struct work *work)
     return mail(work, READER_NOTICE_LINK, WF_NO_DATE, WF_NO_DATE);
 }
 
+/* Also for an erased reader, whose seats would otherwise wait forever. */
+static struct wf_verdict rule_delayed(struct work *work)
+{
+    push(work, READER_SEND_DELAY);
+    return wf_applied();
+}
+
 typedef struct wf_verdict rule_f(struct work *work);
 static rule_f *const cells[READER_EVENT_COUNT][READER_STATE_COUNT] = {
 #define WF_CELLS(event, ...) WF_ROW(READER_STATE_COUNT, rule_, __VA_ARGS__),

@@ -88,10 +88,21 @@ struct reader_event {
             wf_date
                 scores_due; /* only while the paper is offered; `due` is then the day to answer by */
         } notice;
+        struct {
+            wf_date due;
+            bool waiting;
+            uint32_t days;
+        } delay;
     } is;
 };
 
-enum reader_effect_id { READER_EFFECT_NONE, READER_GATHER, READER_SEND_CARD, READER_MAIL };
+enum reader_effect_id {
+    READER_EFFECT_NONE,
+    READER_GATHER,
+    READER_SEND_CARD,
+    READER_MAIL,
+    READER_SEND_DELAY
+};
 struct reader_effects {
     int32_t count;
     enum reader_effect_id list[2];

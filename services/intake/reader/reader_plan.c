@@ -125,6 +125,18 @@ static void send_mail(struct wf_plan *plan, const struct intake *intake, const c
     wf_plan_send(plan, WF_MESSAGE_MAIL_REQUESTED, id, &message.base);
 }
 
+static void send_delay(struct wf_plan *plan, const struct reader_event *event)
+{
+    char due[WF_DATE_TEXT];
+    Endorse__V1__NoticeDelayed message = ENDORSE__V1__NOTICE_DELAYED__INIT;
+    wf_date_format(event->is.delay.due, due);
+    message.reader = (char *)event->meta.self.id;
+    message.due_on = due;
+    message.waiting = event->is.delay.waiting;
+    message.days = event->is.delay.days;
+    wf_plan_send(plan, WF_MESSAGE_NOTICE_DELAYED_POOL, "readers", &message.base);
+}
+
 static int reader_plan(void *service, const void *before, const void *event,
                        struct wf_verdict verdict, const void *after, const void *effects,
                        struct wf_plan *plan, struct wf_error *error)
@@ -148,6 +160,9 @@ static int reader_plan(void *service, const void *before, const void *event,
             break;
         case READER_MAIL:
             send_mail(plan, service, told->meta.self.id, reader, list);
+            break;
+        case READER_SEND_DELAY:
+            send_delay(plan, told);
             break;
         case READER_EFFECT_NONE:
             break;

@@ -133,6 +133,7 @@ static struct wf_bytes pack_event(struct wf_pool *pool, const struct pool_event 
         *message = WF_MESSAGE_READER_TOLD;
         return pack_told(pool, event);
     case POOL_EVENT_NOTICE:
+    case POOL_EVENT_DELAYED:
     case POOL_EVENT_COUNT:
         break;
     }
