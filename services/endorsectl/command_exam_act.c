@@ -208,13 +208,11 @@ int ctl_exam_unblind(struct ctl *ctl, int argc, char **argv)
         result = ctl_usage(ctl);
     } else if (ctl_operator_option(ctl, &argc, argv, &who, &error) == 0) {
         const char *to = ctl_address(WF_INTAKE, "paper", handle);
-        if (argc != 2 || (reason && strcmp(what, "request") != 0))
-            result = ctl_usage(ctl);
-        else if (strcmp(what, "request") == 0)
+        if (argc == 2 && strcmp(what, "request") == 0)
             result = request(ctl, &who, to, reason, &error);
-        else if (strcmp(what, "approve") == 0)
+        else if (argc == 2 && !reason && strcmp(what, "approve") == 0)
             result = approve(ctl, &who, to, &error);
-        else if (strcmp(what, "view") == 0)
+        else if (argc == 2 && !reason && strcmp(what, "view") == 0)
             result = view(ctl, &who, to, &error);
         else
             result = ctl_usage(ctl);

@@ -200,13 +200,12 @@ int ctl_operators(struct ctl *ctl, int argc, char **argv)
         return make_key(ctl, id, &error) < 0 ? ctl_complain(&error) : CTL_OK;
     if (ctl_installation_read(ctl, &error) < 0)
         return ctl_complain(&error);
+    bool has_id = wf_id_is_valid(id) && strlen(id) <= WF_OPERATOR_ID_MAX;
     if (strcmp(what, "list") == 0)
         result = list_all(ctl, &error);
-    else if (!wf_id_is_valid(id) || strlen(id) > WF_OPERATOR_ID_MAX)
-        return ctl_usage(ctl);
-    else if (strcmp(what, "add") == 0)
+    else if (has_id && strcmp(what, "add") == 0)
         result = add(ctl, id, argc - 2, argv + 2, &error);
-    else if (strcmp(what, "revoke") == 0)
+    else if (has_id && strcmp(what, "revoke") == 0)
         result = revoke_operator(ctl, id, argc - 2, argv + 2, &error);
     else
         return ctl_usage(ctl);
