@@ -144,14 +144,14 @@ START_TEST(a_lost_connection_is_told_and_made_again)
 }
 END_TEST
 
-/* Old lines leave; those of exam and desk are given back to nobody, so they stay. */
-START_TEST(the_audits_user_cuts_the_journals_that_it_answers_for)
+/* Old lines leave; exam's stay, because it reads them before each result. */
+START_TEST(the_audits_user_cuts_the_journals_that_may_leave)
 {
     static const struct {
         enum wf_service service;
         bool is_cut;
     } rows[] = {{WF_INTAKE, true}, {WF_REFERENCE, true}, {WF_RENEWAL, true},  {WF_COURIER, true},
-                {WF_EXAM, false},  {WF_DESK, false},     {WF_GATEWAY, false}, {WF_AUDIT, false}};
+                {WF_EXAM, false},  {WF_DESK, true},      {WF_GATEWAY, false}, {WF_AUDIT, false}};
     struct wf_journals_memory memory = {0};
     redis_fixture_stop(&fixture);
     redis_fixture_start_users(&fixture, "maxmemory 300mb");
@@ -225,7 +225,7 @@ int main(void)
     tcase_add_test(tests, what_is_no_line_comes_as_its_texts);
     tcase_add_test(tests, a_key_that_is_no_stream_any_more_is_empty_and_the_others_are_told);
     tcase_add_test(tests, a_lost_connection_is_told_and_made_again);
-    tcase_add_test(tests, the_audits_user_cuts_the_journals_that_it_answers_for);
+    tcase_add_test(tests, the_audits_user_cuts_the_journals_that_may_leave);
     tcase_add_test(tests, a_cut_takes_all_up_to_its_entry);
     tcase_add_test(tests, a_copier_sees_a_real_stream_cut);
     suite_add_tcase(suite, tests);

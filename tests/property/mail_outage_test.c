@@ -256,9 +256,11 @@ static wf_date live_draft(const struct wf_association *association, int32_t days
         ck_assert_int_eq(file(&report, now + days * WF_DAY), WF_APPLIED);
     }
     event = (struct application_event){.kind = APPLICATION_EVENT_TICK};
-    now = application_next_deadline(NULL, &application);
-    ck_assert(now != WF_NEVER);
-    ck_assert_int_eq(file(&event, now), WF_APPLIED);
+    for (int deadline = 0; deadline < 2; deadline++) { /* the reminder, then the end */
+        now = application_next_deadline(NULL, &application);
+        ck_assert(now != WF_NEVER);
+        ck_assert_int_eq(file(&event, now), WF_APPLIED);
+    }
     ck_assert_int_eq(application.state, APPLICATION_EXPIRED);
     return wf_policy_local_date(book, association, now);
 }

@@ -142,14 +142,10 @@ END_TEST
 
 START_TEST(an_unreadable_text_is_refused_in_messages_without_rows_too)
 {
-    Endorse__V1__MailArgument argument = ENDORSE__V1__MAIL_ARGUMENT__INIT;
-    Endorse__V1__MailArgument *arguments[] = {&argument};
     Endorse__V1__MailRequested message = ENDORSE__V1__MAIL_REQUESTED__INIT;
-    message.n_arguments = 1;
-    message.arguments = arguments;
     assert_valid(&message.base);
-    argument.value = text(bad_names[_i]);
-    assert_refused(&message.base, "arguments[0].value", "UTF-8 without NUL");
+    message.association = text(bad_names[_i]);
+    assert_refused(&message.base, "association", "UTF-8 without NUL");
 }
 END_TEST
 
