@@ -218,6 +218,11 @@ void wf_plan_judgement(struct wf_plan *plan, const ProtobufCMessage *judgement);
 void wf_plan_end(struct wf_plan *plan);
 /* What domain.aside took out of this message; empty in a replay. */
 struct wf_bytes wf_plan_aside(const struct wf_plan *plan);
+/* What began the chain of messages that led to this decision: "portal/<id> <subject> <event>", "operator",
+ * "deadline", or else the name of the program where its trace ends.  Journals do not keep it, so it must
+ * decide nothing.  `text` is room for the result. */
+enum { WF_ORIGIN = 4 * (WF_ID_MAX + 1) };
+const char *wf_plan_origin(const struct wf_plan *plan, char text[static WF_ORIGIN]);
 uint64_t wf_plan_version(const struct wf_plan *plan); /* after this commit */
 uint64_t wf_plan_lane_sequence(const struct wf_plan *plan,
                                const struct wf_address *to); /* last sent */

@@ -22,6 +22,7 @@ struct portal_place {
     wf_time filled_at; /* when the bucket was last filled */
     int64_t tokens;    /* thousandths of an event */
     unsigned unanswered;
+    unsigned listings; /* lists of cases that are being collected */
 };
 
 struct portal_door {

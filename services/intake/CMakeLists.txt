@@ -8,7 +8,7 @@ wf_library(
   SOURCES ${shell}
   DEPENDS wf_intake_core wf_record wf_forms wf_runtime wf_wire wf_port wf_people
   PRIVATE PkgConfig::JANSSON PkgConfig::ZLIB PkgConfig::GLIB PkgConfig::SODIUM)
-foreach(folder application badge links operator paper person portal reader redact requirements)
+foreach(folder application badge links operator paper person portal read reader redact requirements)
   target_include_directories(wf_intake_core PUBLIC ${CMAKE_CURRENT_SOURCE_DIR}/${folder})
 endforeach()
 wf_program(endorse-intake LINKS wf_intake wf_program_main)

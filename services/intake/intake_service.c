@@ -11,6 +11,7 @@
 #include "paper_view.h"
 #include "person_find.h"
 #include "portal_plan.h"
+#include "read.h"
 #include "wf_arena.h"
 #include "wf_config.h"
 #include "wf_ethics.h"
@@ -231,6 +232,11 @@ static const struct wf_question questions[] = {
     {WF_MESSAGE_PORTAL_LIST, NULL, NULL, portal_list},
     {WF_MESSAGE_PEOPLE_ASKED, NULL, NULL, person_find_answer},
     {WF_MESSAGE_APPLICATION_LIST, NULL, NULL, application_list_answer},
+    {WF_MESSAGE_READ_APPLICATION, &application_machine, NULL, read_application},
+    {WF_MESSAGE_READ_APPLICATIONS, NULL, NULL, read_applications},
+    {WF_MESSAGE_READ_PERSON, &person_machine, NULL, read_person},
+    {WF_MESSAGE_READ_PEOPLE, NULL, NULL, read_people},
+    {WF_MESSAGE_READ_REQUIREMENTS, NULL, NULL, read_requirements},
     {WF_MESSAGE_REVIEWER_ASKED, &application_machine, NULL, portal_reviewer_answer},
     {WF_MESSAGE_BADGE_ASKED, &person_machine, NULL, badge_answer},
     {WF_MESSAGE_BADGE_DOCUMENT_ASKED, NULL, NULL, badge_document_answer},

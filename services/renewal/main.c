@@ -1,6 +1,7 @@
 /* endorse-renewal: SPEC.md.  Wiring only. */
 #include "standing_service.h"
 
+#include "wf_read.h"
 #include "wf_worker.h"
 
 #include <stdlib.h>
@@ -36,6 +37,20 @@ static const void *policy(void *service)
     return &((struct standing_service *)service)->policy;
 }
 
+/* The gateway asks only after intake has confirmed that the standing is the portal's own. */
+static int read_standing(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                         const char *id, const void *state, struct wf_buffer *reply,
+                         struct wf_error *error)
+{
+    struct standing_case at = standing_case_at(policy(service), state, wf_worker_now(worker));
+    (void)payload, (void)id;
+    return wf_read_reply(standing_portal_json(&at), NULL, reply, error);
+}
+
+static const struct wf_question questions[] = {
+    {WF_MESSAGE_READ_STANDING, &standing_machine, NULL, read_standing},
+};
+
 int main(int argc, char **argv)
 {
     const struct wf_domain domain = {
@@ -44,6 +59,8 @@ int main(int argc, char **argv)
         .summary = "keeps every endorsement renewed or lapsed on time, and the public registry",
         .handlers = standing_handlers,
         .handler_count = standing_handler_count,
+        .questions = questions,
+        .question_count = sizeof questions / sizeof questions[0],
         .settings = settings,
         .setting_count = sizeof settings / sizeof settings[0],
         .open = open_renewal,

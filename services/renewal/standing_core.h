@@ -307,6 +307,9 @@ wf_date standing_first_due(const struct wf_association *association, wf_date app
  * have a policy. */
 struct standing_mail standing_cycle_needs(const struct standing_policy *policy,
                                           const struct standing *standing, wf_date today);
+/* The same for the cycle that ends on `due`. */
+struct standing_mail standing_needs_by(const struct standing_policy *policy,
+                                       const struct standing *standing, wf_date due, wf_date today);
 
 /* What a return needs on a day, whether or not it was requested yet.  SPEC 2.10. */
 struct standing_return {

@@ -7,6 +7,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 /* A list names at most ENTRIES_MAX entries, so that it fits its message.  The journal has all of them. */
 enum { ENTRIES_MAX = 12, PERCENT = 100 };
@@ -59,8 +60,7 @@ struct lists {
     json_t *requirements, *not_counted;
 };
 
-/* The form itself is left out: the message around the lists says what became of it. */
-static struct lists lists_of(const struct standing_case *at, int32_t place, bool gives_rsc)
+static struct lists lists_with_form(const struct standing_case *at, int32_t place, bool gives_rsc)
 {
     Endorse__V1__Judgement *judgement = standing_judge_one(at, place, gives_rsc);
     wf_date due = at->standing->designations[place].term.due;
@@ -69,9 +69,8 @@ static struct lists lists_of(const struct standing_case *at, int32_t place, bool
         const Endorse__V1__JudgedRule *rule = judgement->rules[i];
         const struct standing_exception *waiver =
             standing_waiver(at->standing, due, rule->requirement);
-        if (standing_need_of(rule) != STANDING_NEED_FORM)
-            (void)json_array_append_new(lists.requirements,
-                                        rule_json(rule, judgement->edition, waiver));
+        (void)json_array_append_new(lists.requirements,
+                                    rule_json(rule, judgement->edition, waiver));
     }
     for (size_t i = 0; i < judgement->n_doubts && i < ENTRIES_MAX; i++) {
         const Endorse__V1__JudgedDoubt *doubt = judgement->doubts[i];
@@ -79,6 +78,14 @@ static struct lists lists_of(const struct standing_case *at, int32_t place, bool
                                     wf_judged_doubt_json(doubt, standing_doubt_text(doubt)));
     }
     wf_judgement_free(judgement);
+    return lists;
+}
+
+/* Leaves out the first rule, which is the form: the message around the lists says what became of it. */
+static struct lists lists_of(const struct standing_case *at, int32_t place, bool gives_rsc)
+{
+    struct lists lists = lists_with_form(at, place, gives_rsc);
+    (void)json_array_remove(lists.requirements, 0);
     return lists;
 }
 
@@ -133,6 +140,89 @@ char *standing_audit_note(const struct standing *after, const struct standing_ef
                             states[after->audit], "until", date_json(after->audit_until), "seed",
                             seed, "draw", (int)(after->audit_seed % PERCENT), "edition",
                             effects->edition));
+}
+
+/* ---- what a portal reads: the next renewal, or the way back ---- */
+
+static void put_date(json_t *object, const char *name, wf_date date)
+{
+    if (date != 0 && date != WF_NO_DATE)
+        (void)json_object_set_new(object, name, date_json(date));
+}
+
+/* Hours that the form attests need no entries, so they are never missing. */
+static json_t *missing_json(const json_t *requirements, bool is_attested)
+{
+    json_t *codes = json_array();
+    for (size_t i = 0; i < json_array_size(requirements); i++) {
+        const json_t *row = json_array_get(requirements, i);
+        const char *unit = json_string_value(json_object_get(row, "unit"));
+        bool is_hours = strcmp(unit, "hour-hundredths") == 0 || strcmp(unit, "months") == 0;
+        if (json_is_false(json_object_get(row, "met")) && !(is_hours && is_attested))
+            (void)json_array_append(codes, json_object_get(row, "requirement"));
+    }
+    return codes;
+}
+
+static json_t *renewal_json(const struct standing_case *at, int32_t place)
+{
+    const struct standing_designation *one = &at->standing->designations[place];
+    const struct standing_term *term = &one->term;
+    const struct wf_edition *edition = standing_edition(at->association, term->due);
+    struct standing_mail days = standing_needs_by(at->policy, at->standing, term->due, at->today);
+    struct lists lists = lists_with_form(
+        at, place, term->renewal_on != 0 ? term->gives_rsc : at->standing->gives_rsc);
+    json_t *object =
+        json_pack("{s:s s:s s:s}", "category", wf_category_code(one->category), "ageLine",
+                  standing_age_line_code(one->age_line), "edition", edition->name);
+    put_date(object, "renewalDue", term->due);
+    put_date(object, "opensOn", wf_policy_window_opens(edition, term->due));
+    put_date(object, "extendedUntil", days.due > term->due ? days.due : 0);
+    put_date(object, "lateUntil", days.until > days.due ? days.until : 0);
+    put_date(object, "submittedOn", term->renewal_on);
+    (void)json_object_set_new(object, "attested", json_boolean(edition->renewal_attested));
+    (void)json_object_set_new(object, "missing",
+                              missing_json(lists.requirements, edition->renewal_attested));
+    (void)json_object_set_new(object, "requirements", lists.requirements);
+    (void)json_object_set_new(object, "notCounted", lists.not_counted);
+    return object;
+}
+
+static json_t *return_json(const struct standing_case *at)
+{
+    struct standing_return needs = standing_return_needs(at->policy, at->standing, at->today);
+    Endorse__V1__Judgement *judgement = standing_judge_return(at, &needs);
+    json_t *rules = json_array();
+    for (size_t i = 0; i < judgement->n_rules; i++) {
+        const Endorse__V1__JudgedRule *rule = judgement->rules[i];
+        const char *text = standing_return_text(standing_need_of(rule));
+        (void)json_array_append_new(rules, wf_judged_rule_json(rule, text, judgement->edition));
+    }
+    wf_judgement_free(judgement);
+    return json_pack("{s:b s:o s:o}", "byApplication", needs.is_by_application, "missing",
+                     missing_json(rules, false), "requirements", rules);
+}
+
+json_t *standing_portal_json(const struct standing_case *at)
+{
+    const struct standing *standing = at->standing;
+    bool can_return = standing->phase == STANDING_LAPSED || standing->phase == STANDING_LEAVE ||
+                      standing->phase == STANDING_LIFTED || standing->phase == STANDING_RETURNING;
+    struct wf_buffer text = {0};
+    json_t *categories = json_array();
+    for (int32_t i = 0; at->association != NULL && i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        if (one->status == STANDING_IS_ACTIVE || one->overdue)
+            (void)json_array_append_new(categories, renewal_json(at, i));
+    }
+    standing_say_waiting_on(at, &text);
+    json_t *object = json_pack("{s:s s:s s:s s:o}", "association", standing->association, "state",
+                               standing_phase_name(standing->phase), "text",
+                               wf_buffer_string(&text), "categories", categories);
+    if (at->association != NULL && can_return)
+        (void)json_object_set_new(object, "reinstatement", return_json(at));
+    wf_buffer_fini(&text);
+    return object;
 }
 
 /* ---- for operators ---- */

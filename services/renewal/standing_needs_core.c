@@ -241,8 +241,14 @@ static struct standing_mail needs_of(const struct standing_work *work, wf_date d
 struct standing_mail standing_cycle_needs(const struct standing_policy *policy,
                                           const struct standing *standing, wf_date today)
 {
+    return standing_needs_by(policy, standing, standing->cycle.due, today);
+}
+
+struct standing_mail standing_needs_by(const struct standing_policy *policy,
+                                       const struct standing *standing, wf_date due, wf_date today)
+{
     struct standing_work work = standing_view(policy, standing, today);
-    return needs_of(&work, standing->cycle.due);
+    return needs_of(&work, due);
 }
 
 struct standing_mail *standing_cycle_mail(struct standing_work *work,

@@ -60,6 +60,9 @@ struct standing_items standing_return_items(const struct standing_case *at);
 const char *standing_locale(const void *policy, const void *state);
 void standing_say_event(const void *event, const char *locale, struct wf_buffer *out);
 void standing_say_waiting(const void *policy, const void *state, struct wf_buffer *out);
+void standing_say_waiting_on(const struct standing_case *at, struct wf_buffer *out);
+/* The sentence of a requirement as it applies to a reinstatement. */
+const char *standing_return_text(enum standing_need need);
 
 /* ---- standing_json.c: the caller frees each returned text ---- */
 struct standing_refusal {
@@ -72,6 +75,8 @@ bool standing_refusal_note(const struct standing_case *at, const struct standing
 /* How a form that was just received or accepted was judged; NULL if there is no policy. */
 char *standing_judged_note(struct standing_case at, int32_t place, bool is_accepted);
 char *standing_audit_note(const struct standing *after, const struct standing_effects *effects);
+/* What a portal reads, as a new object. */
+json_t *standing_portal_json(const struct standing_case *at);
 void standing_judged(const void *policy, const void *state, wf_time now, struct wf_buffer *json);
 void standing_show(const void *state, struct wf_buffer *json);
 

@@ -272,21 +272,40 @@ static void say_more(const struct standing_case *at, struct wf_buffer *out)
         wf_buffer_text(then(out), TEXT_LETTER_UNSENT);
 }
 
-void standing_say_waiting(const void *policy, const void *state, struct wf_buffer *out)
+void standing_say_waiting_on(const struct standing_case *at, struct wf_buffer *out)
 {
-    const struct standing *standing = state;
-    struct standing_case at = standing_case_at(policy, standing, 0);
-    at.today = standing->phase_since;
+    const struct standing *standing = at->standing;
     for (int32_t i = 0; i < standing->designation_count; i++) {
         if (standing->designations[i].unreleased) {
             wf_say(out, TEXT_UNRELEASED, {"import", standing->designations[i].application});
             return;
         }
     }
-    if (at.association == NULL) {
+    if (at->association == NULL) {
         wf_buffer_text(out, TEXT_NO_POLICY);
         return;
     }
-    say_state(&at, out);
-    say_more(&at, out);
+    say_state(at, out);
+    say_more(at, out);
+}
+
+void standing_say_waiting(const void *policy, const void *state, struct wf_buffer *out)
+{
+    const struct standing *standing = state;
+    struct standing_case at = standing_case_at(policy, standing, 0);
+    at.today = standing->phase_since;
+    standing_say_waiting_on(&at, out);
+}
+
+const char *standing_return_text(enum standing_need need)
+{
+    static const char *const texts[STANDING_NEED_COUNT] = {
+        [STANDING_NEED_TRAINING] = TEXT_TO_RETURN_TRAINING,
+        [STANDING_NEED_RSC] = TEXT_TO_RETURN_RSC,
+        [STANDING_NEED_FEE] = TEXT_TO_RETURN_FEE,
+        [STANDING_NEED_ETHICS] = TEXT_TO_RETURN_ETHICS,
+        [STANDING_NEED_NO_SANCTION] = TEXT_TO_RETURN_NO_SANCTION,
+        [STANDING_NEED_MEMBERSHIP] = TEXT_TO_RETURN_MEMBERSHIP,
+    };
+    return texts[need];
 }

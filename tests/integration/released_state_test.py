@@ -83,6 +83,22 @@ def check_list(system):
     assert registered and listed == registered, listed ^ registered
 
 
+def check_reads(system):
+    """Each portal reads the applications and standings that it was told of, and no other portal's applications."""
+    with lzma.open(os.path.join(KEPT, "expected-1f67f0d.json.xz")) as file:
+        logs = json.load(file)["outcomes"]
+    for name, log in logs.items():
+        portal = HttpPortal(system, name)
+        for path, kind in (("applications", "application.accepted"), ("people", "standing.changed")):
+            told = {o["subject"].split("/")[1] for o in log if o["type"] == f"org.endorse.{kind}.v1"}
+            listed = {row["id"] for row in portal.listed(path) if path == "applications" or row["standings"]}
+            assert listed == told, (name, listed ^ told)
+            for key in told:
+                case = portal.get(f"/v1/{path}/{key}").json
+                assert case["requirements" if path == "applications" else "renewals"], dump(case)
+                assert "exam" not in case or ("result" in case["exam"]) == case["exam"]["status"].endswith("passed")
+
+
 def check_explanations(system):
     """Other rules of deciding would come to other ends today: what was recorded is the explanation."""
     for case in ("Alliance-0200", "SCIMHA~p-0300"):
@@ -192,6 +208,7 @@ def main():
     with System(state=state) as system:
         check_snapshot(system)
         check_list(system)
+        check_reads(system)
         check_explanations(system)
         check_raters(system)
         check_held_event(system)

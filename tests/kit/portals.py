@@ -91,6 +91,16 @@ class HttpPortal:
     def get(self, path):
         return fetch(self.http + path, headers=self.headers())
 
+    def listed(self, name, query=""):
+        """Every row of /v1/<name>, page by page."""
+        rows, after = [], ""
+        while after is not None:
+            answer = self.get(f"/v1/{name}?after={after}" + (f"&{query}" if query else ""))
+            assert answer.status == 200, answer
+            rows += answer.json[name]
+            after = answer.json["next"]
+        return rows
+
     def held(self):
         """Every event that is held, page by page."""
         events, cursor = [], ""

@@ -3,6 +3,7 @@
 #include "application_outcomes.h"
 #include "application_trial.h"
 #include "portal_core.h"
+#include "read.h"
 #include "telling.h"
 
 #include <check.h>
@@ -137,6 +138,12 @@ static void except_everything(void)
     }
 }
 
+static json_t *read_back(void)
+{
+    return read_application_json(&trial.script.policy, "A", "A-1", &trial.script.state,
+                                 trial.script.now);
+}
+
 /* The largest file with the longest ids, everything doubted: the outcome still fits. */
 START_TEST(the_largest_refusal_fits_its_message)
 {
@@ -162,6 +169,70 @@ START_TEST(the_largest_refusal_fits_its_message)
     ck_assert_ptr_nonnull(strstr(text, "byLeftOut"));
     free(text);
     json_decref(data);
+    struct wf_buffer reply = {0};
+    struct wf_error error = {0};
+    ck_assert_int_eq(wf_read_reply(read_back(), NULL, &reply, &error), 0);
+    wf_buffer_fini(&reply);
+}
+END_TEST
+
+/* ---- what the portal reads back: intake SPEC 15.1 ---- */
+
+/* Releases `before`. */
+static void assert_reads_as(json_t *before)
+{
+    json_t *now = read_back();
+    ck_assert(json_equal(before, now));
+    json_decref(now);
+    json_decref(before);
+}
+
+START_TEST(a_read_withholds_ratings_and_reasons_about_them)
+{
+    decided("defer", "");
+    struct application_state *state = &trial.script.state;
+    state->raters[0].waived = true;
+    json_t *before = read_back();
+    char *text = json_dumps(before, JSON_COMPACT);
+    ck_assert_ptr_nonnull(strstr(text, REASON_RATING));
+    ck_assert_ptr_null(strstr(text, "reflection"));
+    free(text);
+    for (int32_t i = 0; i < state->rater_count; i++) {
+        state->raters[i].recommended = !state->raters[i].recommended;
+        state->raters[i].marked = !state->raters[i].marked;
+        state->raters[i].not_enough_information++;
+    }
+    assert_reads_as(before);
+}
+END_TEST
+
+static void assert_exam(const char *status, bool has_result)
+{
+    json_t *object = read_back();
+    const json_t *exam = json_object_get(object, "exam");
+    ck_assert_str_eq(json_string_value(json_object_get(exam, "status")), status);
+    ck_assert_int_eq(json_object_get(exam, "result") != NULL, has_result);
+    json_decref(object);
+}
+
+/* Even when the essays have their score and only part one is still out. */
+START_TEST(an_exam_is_being_scored_until_its_result)
+{
+    struct application_exam *exam = &trial.script.state.exam;
+    trial_make("VAIMH", MHM_P, IMH, "2025-03-03");
+    application_file_play(&trial.file, &trial.script, -1);
+    application_file_approve(&trial.file, &trial.script);
+    exam->attempt = 1;
+    exam->step = EXAM_SCORING;
+    assert_exam("being-scored", false);
+    json_t *before = read_back();
+    strcpy(exam->paper, "handle");
+    exam->part_two = EXAM_NOT_PASSED;
+    exam->resolution = 1;
+    exam->score_hundredths = 1200;
+    assert_reads_as(before);
+    exam->step = EXAM_FAILED;
+    assert_exam("not-passed", true);
 }
 END_TEST
 
@@ -176,6 +247,8 @@ int main(void)
     tcase_add_test(tests, no_outcome_says_what_a_rating_says);
     tcase_add_test(tests, approval_names_rule_edition_and_who_decided);
     tcase_add_test(tests, the_largest_refusal_fits_its_message);
+    tcase_add_test(tests, a_read_withholds_ratings_and_reasons_about_them);
+    tcase_add_test(tests, an_exam_is_being_scored_until_its_result);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

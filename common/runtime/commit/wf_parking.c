@@ -21,6 +21,7 @@ static struct wf_bytes pack_parked(struct wf_worker *worker, const struct wf_wor
     parked.actor = (char *)work->actor;
     parked.key = (char *)work->key;
     parked.causation_id = (char *)work->causation;
+    parked.origin = (char *)(work->origin ? work->origin : "");
     parked.correlation_id = (char *)work->correlation;
     parked.traceparent = (char *)work->traceparent;
     parked.happened_ms = work->happened;
@@ -136,6 +137,7 @@ bool wf_parking_restore(struct wf_worker *worker, struct wf_bytes frame, struct 
     work->type = parked->type;
     work->message_id = parked->message_id;
     work->causation = parked->causation_id;
+    work->origin = parked->origin;
     work->correlation = parked->correlation_id;
     work->traceparent = parked->traceparent;
     work->happened = parked->happened_ms;

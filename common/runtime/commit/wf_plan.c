@@ -96,6 +96,22 @@ static void *grow(struct wf_pool *pool, void *rows, size_t count, size_t *capaci
     return grown;
 }
 
+const char *wf_plan_origin(const struct wf_plan *plan, char text[static WF_ORIGIN])
+{
+    const struct wf_work *work = plan->work;
+    if (work->source == WF_WORK_LANE)
+        return work->origin && work->origin[0] ? work->origin : wf_service_name(work->from.service);
+    if (work->source == WF_WORK_TICK)
+        return "deadline";
+    if (strncmp(work->actor, "operator/", strlen("operator/")) == 0)
+        return "operator";
+    if (strncmp(work->actor, "portal/", strlen("portal/")) != 0)
+        return wf_service_name(work->self.service);
+    (void)snprintf(text, WF_ORIGIN, "%s %s/%s %s", work->actor, work->self.kind, work->self.id,
+                   work->message_id);
+    return text;
+}
+
 void wf_plan_send(struct wf_plan *plan, enum wf_message message, const char *id,
                   const ProtobufCMessage *payload)
 {
@@ -116,7 +132,7 @@ void wf_plan_send(struct wf_plan *plan, enum wf_message message, const char *id,
     send->entry =
         wf_plan_entry(plan->from_text, send->to_text, plan->entity->incarnation, send->sequence);
 
-    char message_id[WF_ENTRY_TEXT];
+    char message_id[WF_ENTRY_TEXT], origin[WF_ORIGIN];
     wf_plan_entry_text(send->entry, message_id);
     struct wf_bytes packed = wf_pool_pack(plan->pool, payload);
     const struct wf_work *work = plan->work;
@@ -128,6 +144,7 @@ void wf_plan_send(struct wf_plan *plan, enum wf_message message, const char *id,
     envelope.incarnation = plan->entity->incarnation;
     envelope.sequence = send->sequence;
     if (!crosses_blind_border(work->self.service, row->to)) {
+        envelope.origin = (char *)wf_plan_origin(plan, origin);
         envelope.causation_id = (char *)work->message_id;
         envelope.correlation_id =
             (char *)(work->correlation[0] ? work->correlation : work->message_id);

@@ -12,6 +12,8 @@ bool application_judge(const struct intake_policy *policy, const struct applicat
 bool application_judge_on(const struct intake_policy *policy, const struct application_state *state,
                           wf_date on, wf_time now, struct requirement_list *list);
 
+/* It is the applicant's turn to complete it and submit it. */
+bool application_is_draft(enum application_state_id state);
 /* A submission cannot be dated before the registration or the previous submission. */
 wf_date application_earliest_submission(const struct application_state *state);
 

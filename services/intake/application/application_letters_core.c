@@ -1,6 +1,8 @@
 /* Who gets a letter, and what happens when one is late or fails.  SPEC 7 and 2.16. */
 #include "application_rules.h"
 
+#include "application_judge.h"
+
 #include <string.h>
 
 static void push_mail(struct application_work *work, enum application_mail_id mail, wf_date day,
@@ -26,7 +28,7 @@ static bool is_with_reviewers(enum application_state_id state)
     return state == APPLICATION_SUBMITTED || state == APPLICATION_UNDER_REVIEW;
 }
 
-static bool can_name_raters(enum application_state_id state)
+bool application_is_draft(enum application_state_id state)
 {
     return state == APPLICATION_REGISTERED || state == APPLICATION_MORE_INFORMATION ||
            state == APPLICATION_DEFERRED || state == APPLICATION_EMERGING;
@@ -36,7 +38,7 @@ static bool can_name_raters(enum application_state_id state)
 void application_mail_about_rater(struct application_work *work, int32_t place)
 {
     struct application_rater *rater = &work->after->raters[place];
-    if (!can_name_raters(work->after->state))
+    if (!application_is_draft(work->after->state))
         return;
     if (rater->state == RATING_IS_BOUNCED)
         rater->tell_at = work->now + WF_HOUR;
@@ -51,7 +53,7 @@ static bool mail_about_unreached(struct application_work *work)
     bool any = false;
     for (int32_t i = 0; i < work->after->rater_count; i++) {
         struct application_rater *rater = &work->after->raters[i];
-        if (rater->state != RATING_IS_BOUNCED || !can_name_raters(work->after->state))
+        if (rater->state != RATING_IS_BOUNCED || !application_is_draft(work->after->state))
             rater->tell_at = 0;
         if (rater->tell_at == 0 || work->now < rater->tell_at ||
             work->event->kind != APPLICATION_EVENT_TICK)

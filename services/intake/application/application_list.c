@@ -9,8 +9,6 @@
 #include <glib.h>
 #include <string.h>
 
-#define INDEX "applications" /* deploy/redis/list-applications.lua names it too */
-
 enum { PAGE = 50 }; /* whole applications are loaded, and other work waits meanwhile */
 
 static struct wf_bytes bytes_of(const char *text)
@@ -27,12 +25,15 @@ void application_list_plan(struct wf_plan *plan, const char *id,
                            const struct application_state *before,
                            const struct application_state *after)
 {
+    if (is_registered(before) || !is_registered(after))
+        return;
+    char *whose = g_strdup_printf("%s person/%s", after->portal, after->registration.person);
     struct wf_index row = {.op = WF_INDEX_HASH_PUT,
-                           .name = bytes_of(INDEX),
+                           .name = bytes_of(APPLICATION_INDEX),
                            .member = bytes_of(id),
-                           .value = bytes_of("1")};
-    if (!is_registered(before) && is_registered(after))
-        wf_plan_index(plan, &row);
+                           .value = bytes_of(whose)};
+    wf_plan_index(plan, &row);
+    g_free(whose);
 }
 
 static int by_id(const void *left, const void *right, void *unused)
@@ -105,7 +106,7 @@ int application_list_answer(void *service, struct wf_worker *worker,
     (void)service;
     (void)id;
     (void)state;
-    int result = wf_store_hash(store, asked->partition, INDEX, take_id, ids, error);
+    int result = wf_store_hash(store, asked->partition, APPLICATION_INDEX, take_id, ids, error);
     GTreeNode *node = g_tree_upper_bound(ids, asked->after);
     for (; node && count < PAGE; node = g_tree_node_next(node))
         loads[count++] = (struct wf_load){.kind = "application", .id = g_tree_node_key(node)};

@@ -147,8 +147,7 @@ json_t *application_answer(const struct intake_policy *policy,
 
 /* ---- steps of an application ---- */
 
-/* Where the raters' questions can be read beforehand, at the gateway. */
-static json_t *json_questions(const struct application_registration *registration)
+json_t *application_questions_json(const struct application_registration *registration)
 {
     const ProtobufCEnumValue *category = protobuf_c_enum_descriptor_get_value(
         &endorse__v1__category__descriptor, registration->category);
@@ -169,7 +168,7 @@ static json_t *accepted(const struct application_state *state,
     json_member(data, "category", json_category(registration->category));
     json_member(data, "ageLine", json_age_line(registration->age_line));
     json_member(data, "edition", json_string(state->edition));
-    json_member(data, "questions", json_questions(registration));
+    json_member(data, "questions", application_questions_json(registration));
     json_member(data, "registeredOn", json_date(registration->on));
     json_member(data, "draftUntil", json_date(effect->day));
     if (registration->transfer_from[0])
@@ -177,12 +176,18 @@ static json_t *accepted(const struct application_state *state,
     return data;
 }
 
-static json_t *rating_changed(const struct application_rater *rater)
+json_t *application_rater_json(const struct application_rater *rater)
 {
     json_t *data = json_object();
     json_member(data, "request", json_integer(rater->request));
     json_member(data, "raterId", json_string(rater->id));
     json_member(data, "role", named(&endorse__v1__rater_role__descriptor, rater->role));
+    return data;
+}
+
+static json_t *rating_changed(const struct application_rater *rater)
+{
+    json_t *data = application_rater_json(rater);
     json_member(data, "state", named(&endorse__v1__rating_state__descriptor, rater->state));
     json_member(data, "countable", json_boolean(rater->state == RATING_IS_COMPLETED));
     if (rater->state == RATING_IS_COMPLETED || rater->state == RATING_IS_NOT_COUNTABLE)

@@ -16,6 +16,10 @@ json_t *application_outcome(const struct intake_policy *policy,
 json_t *application_answer(const struct intake_policy *policy,
                            const struct application_state *state,
                            const struct application_effect *effect, const char *type, wf_time now);
+/* Where the raters' questions can be read beforehand, at the gateway. */
+json_t *application_questions_json(const struct application_registration *registration);
+/* {request, raterId, role} */
+json_t *application_rater_json(const struct application_rater *rater);
 /* Stands in for any reason about a rating that the applicant may not see. */
 #define REASON_RATING "reference-rating"
 bool application_waived_any(const struct application_state *state);

@@ -402,25 +402,30 @@ static void say_special_cases(const struct application_state *state, const char 
     }
 }
 
-void application_say_waiting(const void *policy, const void *state, struct wf_buffer *out)
+void application_say_waiting_with(const struct intake_policy *policy,
+                                  const struct application_state *state, const json_t *codes,
+                                  struct wf_buffer *out)
 {
-    const struct application_state *application = state;
     const char *locale = application_locale(policy, state);
-    wf_date last =
-        application->due ? application_day(policy, state, application->due - 1) : WF_NO_DATE;
+    wf_date last = state->due ? application_day(policy, state, state->due - 1) : WF_NO_DATE;
     struct wf_buffer reasons = {0};
-    json_t *codes = application_decision_reasons(state);
     for (size_t i = 0; i < json_array_size(codes); i++)
         list_reason(json_string_value(json_array_get(codes, i)), &reasons);
     wf_say(out, waiting_text(state),
-           {"since", wf_day(locale, application_day(policy, state, application->since))},
-           {"last", wf_day(locale, last)}, {"decided", wf_day(locale, application->decided_on)},
+           {"since", wf_day(locale, application_day(policy, state, state->since))},
+           {"last", wf_day(locale, last)}, {"decided", wf_day(locale, state->decided_on)},
            {"reasons", wf_buffer_string(&reasons)});
-    json_decref(codes);
     wf_buffer_fini(&reasons);
-    if (application->state == APPLICATION_NONE)
+    if (state->state == APPLICATION_NONE)
         return;
-    if (!application_state_is_final(application->state))
+    if (!application_state_is_final(state->state))
         say_open_work(policy, state, locale, out);
     say_special_cases(state, locale, out);
+}
+
+void application_say_waiting(const void *policy, const void *state, struct wf_buffer *out)
+{
+    json_t *codes = application_decision_reasons(state);
+    application_say_waiting_with(policy, state, codes, out);
+    json_decref(codes);
 }

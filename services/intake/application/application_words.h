@@ -11,6 +11,10 @@
 const char *application_locale(const void *policy, const void *state);
 void application_say_event(const void *event, const char *locale, struct wf_buffer *out);
 void application_say_waiting(const void *policy, const void *state, struct wf_buffer *out);
+/* The same with these codes as the reviewers' reasons, for readers who may not see them all. */
+void application_say_waiting_with(const struct intake_policy *policy,
+                                  const struct application_state *state, const json_t *codes,
+                                  struct wf_buffer *out);
 
 /* Appends "an Infant Family Specialist (IFS)", or the association's own name for it.  `edition` may be NULL. */
 void application_say_category(const struct wf_edition *edition, int32_t category, int32_t age_line,

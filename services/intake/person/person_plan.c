@@ -5,6 +5,7 @@
 #include "intake_machines.h"
 #include "intake_service.h"
 #include "person_codec.h"
+#include "read.h"
 #include "telling.h"
 #include "wf_arena.h"
 #include "wf_messages.h"
@@ -730,6 +731,7 @@ int person_plan(void *service, const void *before, const void *event, struct wf_
     for (int32_t i = 0; i < list->count; i++)
         carry_out(&planning, &list->list[i]);
     person_registry_plan(before, after, told->meta.self.id, plan);
+    read_index_person(plan, told->meta.self.id, before, after);
     return 0;
 }
 

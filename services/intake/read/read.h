@@ -1,0 +1,56 @@
+/* read.h - what a portal reads back: its applications, its people, and the rules.  SPEC 15. */
+#ifndef READ_H
+#define READ_H
+
+#include "application_core.h"
+#include "person_core.h"
+#include "wf_read.h"
+#include "wf_worker.h"
+
+/* wf_question.answer */
+typedef int read_answer_f(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                          const char *id, const void *state, struct wf_buffer *reply,
+                          struct wf_error *error);
+read_answer_f read_application, read_applications, read_person, read_people, read_requirements;
+
+/* The whole application as a new object; NULL unless it is the portal's own. */
+json_t *read_application_json(const struct intake_policy *policy, const char *portal,
+                              const char *id, const struct application_state *state, wf_time now);
+/* Maintains the index from which read_people lists. */
+void read_index_person(struct wf_plan *plan, const char *id, const struct person_state *before,
+                       const struct person_state *after);
+
+/* ---- read_query.c ---- */
+
+/* Whether an actor ("portal/MA") is the portal with this ID ("MA"). */
+bool read_is_portal(const char *actor, const char *portal);
+/* NULL: the query does not have it. */
+const char *read_parameter(const Endorse__V1__PortalRead *asked, const char *name);
+/* True if the query has no such parameter, or its value is the JSON string. */
+bool read_matches(const Endorse__V1__PortalRead *asked, const char *name, const json_t *value);
+/* True if a parameter has a value that nothing can match.  The reply then says what would be right. */
+bool read_refuses(const Endorse__V1__PortalRead *asked, struct wf_buffer *reply);
+/* The name of an enum's value; NULL for 0 or an unknown number. */
+json_t *read_name(const ProtobufCEnumDescriptor *descriptor, int32_t number);
+/* The names of the values whose bits are set. */
+json_t *read_names(const ProtobufCEnumDescriptor *descriptor, uint32_t bits);
+/* Everything that an application can wait for. */
+json_t *read_waits(void);
+
+/* ---- read_list.c ---- */
+
+struct read_list {
+    const struct wf_machine *machine;
+    /* A hash of IDs.  Each value lists "portal/<id>" for the owners and "person/<id>" for an applicant, with
+     * spaces between them.  It only saves loading; "1" says nothing. */
+    const char *index;
+    /* NULL: not the portal's own. */
+    json_t *(*row)(const struct intake_policy *policy, const Endorse__V1__PortalRead *asked,
+                   const char *id, const void *state);
+    bool (*matches)(const Endorse__V1__PortalRead *asked, const json_t *row);
+};
+/* Answers with one slice of the list, and says where the next one starts. */
+int read_slice(const struct read_list *list, void *service, const ProtobufCMessage *payload,
+               struct wf_buffer *reply, struct wf_error *error) WF_MUST_CHECK;
+
+#endif

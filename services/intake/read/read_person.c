@@ -1,0 +1,122 @@
+/* A person as their portal reads them: references only.  The gateway adds their renewals.  SPEC 15.2. */
+#include "read.h"
+
+#include "intake_machines.h"
+#include "intake_service.h"
+#include "person_plan.h"
+#include "telling.h"
+
+#include <string.h>
+
+#define INDEX "person-portals" /* deploy/redis/list-applications.lua names it too */
+
+static bool is_own(const struct person_state *state, const char *portal)
+{
+    bool own = read_is_portal(state->keeper, portal);
+    for (int32_t i = 0; i < state->portal_count; i++)
+        own |= read_is_portal(state->portals[i].portal, portal);
+    return own;
+}
+
+static void list_owners(const struct person_state *state, struct wf_buffer *out)
+{
+    wf_buffer_text(out, state->keeper);
+    for (int32_t i = 0; i < state->portal_count; i++) {
+        const char *actor = state->portals[i].portal;
+        if (person_is_portal(actor) && strcmp(actor, state->keeper) != 0)
+            wf_buffer_format(out, "%s%s", out->length ? " " : "", actor);
+    }
+}
+
+void read_index_person(struct wf_plan *plan, const char *id, const struct person_state *before,
+                       const struct person_state *after)
+{
+    struct wf_buffer were = {0}, are = {0};
+    list_owners(before, &were);
+    list_owners(after, &are);
+    if (are.length > 0 && strcmp(wf_buffer_string(&were), wf_buffer_string(&are)) != 0) {
+        struct wf_index row = {.op = WF_INDEX_HASH_PUT,
+                               .name = {(const uint8_t *)INDEX, strlen(INDEX)},
+                               .member = {(const uint8_t *)id, strlen(id)},
+                               .value = wf_buffer_bytes(&are)};
+        wf_plan_index(plan, &row);
+    }
+    wf_buffer_fini(&were);
+    wf_buffer_fini(&are);
+}
+
+static bool serves(const Endorse__V1__PortalRead *asked, const char *association)
+{
+    for (size_t i = 0; i < asked->n_associations; i++) {
+        if (strcmp(asked->associations[i], association) == 0)
+            return true;
+    }
+    return false;
+}
+
+static json_t *person_json(const struct intake_policy *policy, const Endorse__V1__PortalRead *asked,
+                           const char *id, const void *state)
+{
+    const struct person_state *person = state;
+    (void)policy;
+    if (!person || !is_own(person, asked->portal))
+        return NULL;
+    json_t *memberships = json_array(), *standings = json_array();
+    for (int32_t i = 0; i < person->membership_count; i++) {
+        const struct person_membership *one = &person->memberships[i];
+        if (serves(asked, one->association))
+            (void)json_array_append_new(memberships,
+                                        json_pack("{s:s s:o*}", "association", one->association,
+                                                  "untilOn", json_date(one->until)));
+    }
+    for (int32_t i = 0; i < person->standing_count; i++) {
+        if (serves(asked, person->standings[i].association))
+            (void)json_array_append_new(standings, person_standing_json(&person->standings[i]));
+    }
+    json_t *object = json_pack("{s:s s:s}", "id", id, "state", person_state_name(person->state));
+    if (person->joined[0])
+        json_member(object, "joinedTo", json_string(person->joined));
+    json_member(object, "hasName", json_boolean(person->name.length > 0));
+    json_member(object, "hasEmail", json_boolean(person->email.length > 0));
+    json_member(object, "memberships", memberships);
+    json_member(object, "standings", standings);
+    return object;
+}
+
+int read_person(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                const char *id, const void *state, struct wf_buffer *reply, struct wf_error *error)
+{
+    const struct intake *intake = service;
+    const Endorse__V1__PortalRead *asked = (const Endorse__V1__PortalRead *)payload;
+    (void)worker;
+    return wf_read_reply(person_json(&intake->policy, asked, id, state), NULL, reply, error);
+}
+
+static bool standing_matches(const Endorse__V1__PortalRead *asked, const json_t *standing)
+{
+    static const char *const members[] = {"association", "status", "category", "ageLine"};
+    const char *by = read_parameter(asked, "renewalDueBy");
+    const char *due = json_string_value(json_object_get(standing, "renewalDue"));
+    bool all = !by || (due && strcmp(due, by) <= 0); /* such dates sort as text */
+    for (size_t i = 0; i < sizeof members / sizeof members[0]; i++)
+        all &= read_matches(asked, members[i], json_object_get(standing, members[i]));
+    return all;
+}
+
+/* One standing must pass all filters. */
+static bool matches(const Endorse__V1__PortalRead *asked, const json_t *row)
+{
+    const json_t *standings = json_object_get(row, "standings");
+    bool any = asked->n_parameters == 0;
+    for (size_t i = 0; i < json_array_size(standings); i++)
+        any |= standing_matches(asked, json_array_get(standings, i));
+    return any;
+}
+
+int read_people(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                const char *id, const void *state, struct wf_buffer *reply, struct wf_error *error)
+{
+    static const struct read_list list = {&person_machine, INDEX, person_json, matches};
+    (void)worker, (void)id, (void)state;
+    return read_slice(&list, service, payload, reply, error);
+}

@@ -1,0 +1,235 @@
+/* What an association requires on a day, in the names and units of a portal's events.  SPEC 15.3. */
+#include "read.h"
+
+#include "application_judge.h"
+#include "application_outcomes.h"
+#include "intake_service.h"
+#include "requirements_words.h"
+#include "telling.h"
+#include "wf_category_names.h"
+#include "wf_ethics.h"
+
+#include <glib.h>
+
+struct rules {
+    const struct intake_policy *policy;
+    const struct wf_association *association;
+    wf_date on, renewal_due;
+    const struct wf_edition *edition, *renewing; /* in force on those two days */
+};
+
+/* In a policy, 0 means no limit. */
+static json_t *limit_json(int32_t limit)
+{
+    return limit > 0 ? json_integer(limit) : NULL;
+}
+
+static json_t *categories_json(uint16_t bits)
+{
+    return read_names(&endorse__v1__category__descriptor, bits);
+}
+
+static struct application_registration registration_for(const struct rules *rules, int32_t category)
+{
+    struct application_registration registration = {.category = category, .on = rules->on};
+    (void)g_strlcpy(registration.association, rules->association->id,
+                    sizeof registration.association);
+    return registration;
+}
+
+/* Judges an empty application, so the list cannot differ from what a real one is judged by. */
+static json_t *requirements_json(const struct rules *rules, int32_t category)
+{
+    static const char *const members[] = {"requirement", "text", "unit", "needed", "rule", "roles"};
+    struct application_state *empty = g_new0(struct application_state, 1);
+    struct requirement_list list;
+    json_t *judged = json_object(), *rows = json_array();
+    empty->registration = registration_for(rules, category);
+    if (application_judge_on(rules->policy, empty, rules->on, wf_time_from_utc_date(rules->on),
+                             &list))
+        requirements_tell(judged, empty, &list, 0);
+    const json_t *results = json_object_get(judged, "requirements");
+    for (size_t i = 0; i < json_array_size(results); i++) {
+        const json_t *result = json_array_get(results, i);
+        json_t *row = json_object();
+        for (size_t m = 0; m < G_N_ELEMENTS(members); m++)
+            json_member(row, members[m], json_incref(json_object_get(result, members[m])));
+        (void)json_array_append_new(rows, row);
+    }
+    json_decref(judged);
+    g_free(empty);
+    return rows;
+}
+
+static json_t *names_json(const struct rules *rules, int32_t category)
+{
+    struct application_registration registration = registration_for(rules, category);
+    json_t *names = json_array();
+    for (int32_t line = ENDORSE__V1__AGE_LINE__IMH; line <= ENDORSE__V1__AGE_LINE__ECMH; line++) {
+        if (!(rules->edition->age_lines >> line & 1))
+            continue;
+        json_t *name = json_object();
+        registration.age_line = line;
+        json_member(name, "ageLine", json_age_line(line));
+        json_member(name, "name", json_string(wf_category_title(rules->edition, category, line)));
+        json_member(name, "abbreviation", json_string(wf_category_short(category, line)));
+        json_member(name, "questions", application_questions_json(&registration));
+        (void)json_array_append_new(names, name);
+    }
+    return names;
+}
+
+static json_t *fees_json(const struct rules *rules, int32_t category)
+{
+    const struct wf_category_policy *own = &rules->edition->categories[category];
+    const int64_t amounts[] = {
+        [ENDORSE__V1__FEE_KIND__FEE_REGISTRATION] = own->registration_fee_minor,
+        [ENDORSE__V1__FEE_KIND__FEE_PROCESSING] = own->processing_fee_minor,
+        [ENDORSE__V1__FEE_KIND__FEE_RENEWAL] =
+            rules->renewing->categories[category].renewal_fee_minor,
+        [ENDORSE__V1__FEE_KIND__FEE_LATE] = rules->renewing->renewal_late_fee_minor,
+        [ENDORSE__V1__FEE_KIND__FEE_REINSTATEMENT] = rules->edition->reinstate_fee_minor,
+    };
+    json_t *fees = json_array();
+    for (int32_t kind = 0; kind < (int32_t)G_N_ELEMENTS(amounts); kind++) {
+        if (amounts[kind] == 0)
+            continue;
+        json_t *fee = json_object();
+        json_member(fee, "kind", read_name(&endorse__v1__fee_kind__descriptor, kind));
+        json_member(fee, "amountMinor", json_integer(amounts[kind]));
+        (void)json_array_append_new(fees, fee);
+    }
+    return fees;
+}
+
+/* Names the forms, but never their questions.  The private-use language "qaa" marks the canary's form. */
+static json_t *exam_json(const struct rules *rules, int32_t category)
+{
+    const struct wf_exam_book *book = rules->policy->forms;
+    json_t *exam = json_object(), *forms = json_array();
+    for (int32_t i = 0; i < book->count; i++) {
+        const struct wf_exam_form *form = &book->forms[i];
+        if (form->categories >> category & 1 && g_strcmp0(form->language, "qaa") != 0)
+            (void)json_array_append_new(
+                forms, json_pack("{s:s s:s s:s s:i}", "form", form->name, "title", form->title,
+                                 "language", form->language, "answers", form->prompt_count));
+    }
+    json_member(exam, "items", json_integer(rules->edition->exam_part1_items));
+    json_member(exam, "itemsToPass", json_integer(rules->edition->exam_part1_pass));
+    json_member(exam, "eligibleDays", limit_json(rules->edition->exam_eligibility_days));
+    json_member(exam, "retakeWaitDays", json_integer(rules->edition->exam_retake_wait_days));
+    json_member(exam, "forms", forms);
+    return exam;
+}
+
+static json_t *renewal_hours_json(const struct wf_category_policy *own)
+{
+    json_t *hours = json_object();
+    json_member(hours, "trainingHundredths", json_integer(own->renewal_training_hundredths));
+    json_member(hours, "diversityHundredths", json_integer(own->renewal_dei_hundredths));
+    json_member(hours, "givingRscHundredths", json_integer(own->renewal_rsc_training_hundredths));
+    json_member(hours, "rscHundredths", json_integer(own->renewal_rsc_hundredths));
+    return hours;
+}
+
+static json_t *category_json(const struct rules *rules, int32_t category)
+{
+    const struct wf_category_policy *own = &rules->edition->categories[category];
+    json_t *object = json_object();
+    json_member(object, "category", json_category(category));
+    json_member(object, "names", names_json(rules, category));
+    json_member(object, "fees", fees_json(rules, category));
+    json_member(object, "requirements", requirements_json(rules, category));
+    json_member(object, "educationLevels",
+                read_names(&endorse__v1__education_level__descriptor, own->education_levels));
+    json_member(object, "holdsOneOf", categories_json(own->holds_one_of));
+    json_member(object, "rscProviderCategories", categories_json(own->rsc_provider_categories));
+    json_member(object, "endorsedRaterCategories", categories_json(own->endorsed_rater_categories));
+    json_member(object, "rscWithinMonths", limit_json(own->rsc_months_max));
+    json_member(object, "emerging", json_boolean(own->emerging));
+    if (own->exam)
+        json_member(object, "exam", exam_json(rules, category));
+    json_member(object, "renewal", renewal_hours_json(&rules->renewing->categories[category]));
+    return object;
+}
+
+static void add_dates(json_t *object, const struct rules *rules)
+{
+    const struct wf_edition *edition = rules->edition;
+    wf_date due = rules->renewal_due, late = wf_policy_grace_end(rules->renewing, due);
+    json_t *ratings = json_object(), *review = json_object(), *renewal = json_object();
+    json_member(ratings, "answerDays", json_integer(edition->rating_link_days));
+    json_member(ratings, "validDays", limit_json(edition->rating_valid_days));
+    json_member(review, "reviewers", json_integer(edition->reviewers));
+    json_member(review, "consensus", json_boolean(edition->consensus));
+    json_member(review, "opensOn", json_date(wf_policy_review_opens(edition, rules->on)));
+    json_member(renewal, "cycleYears", json_integer(rules->renewing->cycle_years));
+    json_member(renewal, "renewalDue", json_date(due));
+    json_member(renewal, "opensOn", json_date(wf_policy_window_opens(rules->renewing, due)));
+    json_member(renewal, "lateUntil", late > due ? json_date(late) : NULL);
+    json_member(renewal, "attested", json_boolean(rules->renewing->renewal_attested));
+    json_member(object, "draftDays", limit_json(edition->draft_expiry_days));
+    json_member(object, "ratings", ratings);
+    json_member(object, "review", review);
+    json_member(object, "renewal", renewal);
+}
+
+static json_t *ethics_json(const struct wf_ethics_book *book, const char *association)
+{
+    const struct wf_ethics *code = book ? wf_ethics_of(book, association) : NULL;
+    if (!code)
+        return NULL;
+    return json_pack("{s:s s:s s:s+}", "version", code->version, "title", code->title, "url",
+                     "/ethics/", association);
+}
+
+static json_t *rules_json(const struct rules *rules)
+{
+    const struct wf_association *association = rules->association;
+    json_t *object =
+        json_pack("{s:s s:s}", "association", association->id, "name", association->name);
+    json_t *editions = json_array(), *categories = json_array();
+    for (int32_t i = 0; i < association->edition_count; i++)
+        (void)json_array_append_new(editions, json_string(association->editions[i].name));
+    for (int32_t category = 1; category < WF_CATEGORIES; category++) {
+        if (rules->edition->categories[category].offered)
+            (void)json_array_append_new(categories, category_json(rules, category));
+    }
+    json_member(object, "on", json_date(rules->on));
+    json_member(object, "edition", json_string(rules->edition->name));
+    json_member(object, "editions", editions);
+    json_member(object, "timeZone", json_string(association->time_zone));
+    json_member(object, "currency", json_string(rules->edition->currency));
+    json_member(object, "ageLines",
+                read_names(&endorse__v1__age_line__descriptor, rules->edition->age_lines));
+    json_member(object, "raterRoles", read_names(&endorse__v1__rater_role__descriptor, UINT32_MAX));
+    json_member(object, "ethics", ethics_json(rules->policy->ethics, association->id));
+    add_dates(object, rules);
+    json_member(object, "categories", categories);
+    return object;
+}
+
+int read_requirements(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                      const char *id, const void *state, struct wf_buffer *reply,
+                      struct wf_error *error)
+{
+    const Endorse__V1__PortalRead *asked = (const Endorse__V1__PortalRead *)payload;
+    const char *on = read_parameter(asked, "on");
+    struct rules rules = {.policy = &((const struct intake *)service)->policy};
+    (void)id, (void)state;
+    if (asked->n_associations == 1)
+        rules.association = wf_policy_association(rules.policy->book, asked->associations[0]);
+    if (!rules.association)
+        return wf_read_reply(NULL, NULL, reply, error);
+    if (read_refuses(asked, reply))
+        return 0;
+    if (!on || !wf_date_parse(on, &rules.on))
+        rules.on =
+            wf_policy_local_date(rules.policy->book, rules.association, wf_worker_now(worker));
+    rules.edition = wf_policy_edition(rules.association, rules.on);
+    rules.renewal_due = wf_policy_next_due(rules.edition, rules.on - 1);
+    rules.renewing = wf_policy_edition(rules.association, rules.renewal_due);
+    if (wf_policy_next_due(rules.renewing, rules.renewal_due - 1) != rules.renewal_due)
+        rules.renewing = rules.edition; /* the later edition has no such deadline */
+    return wf_read_reply(rules_json(&rules), NULL, reply, error);
+}

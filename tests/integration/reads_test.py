@@ -1,0 +1,146 @@
+#!/usr/bin/python3
+"""A portal reads back its applications, its people, and the rules, and nothing of another portal's.  Intake SPEC 15."""
+import itertools
+import json
+
+from desk_house import partition
+from portals import HttpPortal, cloud_event, day, fetch, registration, training
+from story import application, endorse
+from system import System, dump
+
+
+def send(system, portal, *events):
+    answer = portal.post(list(events), "application/cloudevents-batch+json")
+    assert answer.status == 200, answer
+    system.wait_quiet()
+
+
+def read(portal, path):
+    answer = portal.get("/v1/" + path)
+    assert answer.status == 200, (path, answer)
+    return answer.json
+
+
+def by(member, rows):
+    return {row[member]: row for row in rows}
+
+
+def ids(portal, name, query=""):
+    return sorted(row["id"] for row in portal.listed(name, query))
+
+
+def check_draft(system, portal):
+    """Held, then registered; what is short and by how much; the tag changes only with the answer."""
+    send(system, portal, training("early", "D-1"))
+    held = read(portal, "applications/D-1")
+    assert held["waiting"]["for"] == "registration" and [e["event"] for e in held["heldEvents"]] == ["early"], held
+    send(system, portal, registration("d1", "D-1"),
+         cloud_event("d2", "application.submitted", "application/D-1", submittedOn=day(5)))
+    first = portal.get("/v1/applications/D-1")
+    draft = first.json
+    hours = by("requirement", draft["requirements"])["training"]
+    assert (hours["have"], hours["short"], hours["by"]) == (150, hours["needed"] - 150, ["T-1"]), hours
+    assert draft["waiting"]["for"] == "submission" and not draft["complete"] and "training" in draft["missing"], draft
+    assert draft["submission"]["event"] == "d2" and "ratings" in draft["submission"]["missing"], draft["submission"]
+
+    def again():
+        return fetch(system.http + "/v1/applications/D-1",
+                     headers={**portal.headers(), "If-None-Match": first.headers["ETag"]})
+    assert again().status == 304 and "private" in first.headers["Cache-Control"]
+    send(system, portal, training("d3", "D-1", "T-2", hours["short"]))
+    assert "training" not in again().json["missing"] and set(by("entryId", again().json["entries"])) == {"T-1", "T-2"}
+
+
+def check_requirements(portal):
+    """They are those that the draft is judged by."""
+    assert [row["id"] for row in read(portal, "associations")["associations"]] == ["MassAIMH"]
+    draft = read(portal, "applications/D-1")
+    rules = read(portal, "associations/MassAIMH/requirements?on=" + draft["edition"])
+    categories = by("category", rules["categories"])
+    assert [(r["requirement"], r["needed"], r.get("roles")) for r in categories["FA"]["requirements"]] == \
+        [(r["requirement"], r["needed"], r.get("roles")) for r in draft["requirements"]], dump(categories["FA"])
+    assert [form["form"] for form in categories["MHM_P"]["exam"]["forms"]] == ["mentor-policy-1"], dump(categories["MHM_P"])
+    assert "FEE_REGISTRATION" in by("kind", categories["FA"]["fees"]) and rules["renewal"]["renewalDue"] >= rules["on"]
+    for link in (rules["ethics"]["url"], categories["FA"]["names"][0]["questions"]):
+        assert portal.get(link).status == 200, link
+    other = portal.get("/v1/associations/VAIMH/requirements")
+    assert other.status == 404 and "MassAIMH" in other.json["detail"], other
+
+
+def check_endorsed(portal, case):
+    done = read(portal, f"applications/{case.id}")
+    assert done["state"] == "endorsed" and done["complete"] and "waiting" not in done, dump(done)
+    assert [rater["countable"] for rater in done["raters"]] == [True, True, False, True], done["raters"]
+    person = read(portal, f"people/{case.person}")
+    (standing,), (renewal,) = person["standings"], person["renewals"][0]["categories"]
+    assert standing["status"] == "STANDING_ACTIVE" and renewal["renewalDue"] == standing["renewalDue"], dump(person)
+    assert "submission" in renewal["missing"], dump(renewal)
+    assert person["hasName"] and case.name not in json.dumps(person) and "@" not in json.dumps(person)
+    assert ids(portal, "people", "status=STANDING_ACTIVE&renewalDueBy=" + standing["renewalDue"]) == [case.person]
+    assert ids(portal, "people", "renewalDueBy=" + day(2)) == []
+    assert {"P-1", case.person, case.raters[0].id} <= set(ids(portal, "people"))
+
+
+def check_other_portals(system, portal, case):
+    """One of the same association, and one of another that has an application of the same person."""
+    rival, far = HttpPortal(system, "rival"), HttpPortal(system, "far")
+    send(system, portal, training("h1", "H-1"))
+    send(system, rival, training("r1", "D-1", "T-9"),
+         cloud_event("r2", "person.name.changed", f"person/{case.person}", displayName="Other Example"))
+    for name, key in (("applications", "D-1"), ("applications", "H-1"), ("people", case.person), ("people", "no%20id")):
+        theirs, none = rival.get(f"/v1/{name}/{key}"), rival.get(f"/v1/{name}/none")
+        assert (theirs.status, theirs.body) == (404, none.body), (theirs, none)
+        assert read(rival, name) == {name: [], "next": None}
+        assert fetch(f"{system.http}/v1/{name}/{key}").status == 401
+    send(system, far, registration("f1", "F-1", case.person, "VAIMH"))
+    shared = read(far, f"people/{case.person}")
+    assert shared["standings"] == shared["memberships"] == shared["renewals"] == [], shared
+    assert ids(far, "people") == [case.person] and ids(far, "people", "status=STANDING_ACTIVE") == []
+    assert ids(portal, "applications", f"personId={case.person}") == [case.id]
+
+
+def check_lists(system, portal, case):
+    """More in one partition than intake reads at a time."""
+    many = list(itertools.islice((key for n in itertools.count() if partition(key := f"L-{n}") == 127), 53))
+    events = [registration(key, key, key) for key in many]
+    for event in events:
+        event["data"]["imported"] = True  # no letters
+    send(system, portal, *events)
+    everything = sorted(many + ["D-1", case.id])
+    for limit in (1, 7, 54, 500):
+        assert ids(portal, "applications", f"limit={limit}") == everything, limit
+    assert len(read(portal, "applications?limit=7")["applications"]) <= 7
+    assert ids(portal, "applications", "state=endorsed&association=MassAIMH") == [case.id]
+    assert ids(portal, "applications", "waitingFor=submission&category=FA&limit=20") == sorted(many + ["D-1"])
+    assert ids(portal, "applications", "ageLine=ECMH") == []
+    for path, field, hint in (("applications?state=done", "state", "under-review"),
+                              ("applications?category=", "category", "MHM_C"),
+                              ("applications?association=VAIMH", "association", "MassAIMH"),
+                              ("applications?waitingFor=%C3%A9", "waitingFor", "exam-result"),
+                              ("applications?personId=a%20b", "personId", "ID"),
+                              ("applications?status=endorsed", "status", "state"),
+                              ("applications?after=a%2Fb", "after", "next"),
+                              ("people?limit=0", "limit", "500"),
+                              ("people?renewalDueBy=2026-02-30", "renewalDueBy", "real day"),
+                              ("associations/MassAIMH/requirements?on=soon", "on", "real day")):
+        answer = portal.get("/v1/" + path)
+        assert answer.status == 400 and answer.json["field"] == field and hint in answer.json["detail"], (path, answer)
+    for extreme in ("0000-01-01", "1900-01-01", "1970-01-01", "2199-12-31", "9999-12-31"):
+        assert portal.get("/v1/associations/MassAIMH/requirements?on=" + extreme).status in (200, 400), extreme
+
+
+def main():
+    with System() as system:
+        for name, association in (("own", "MassAIMH"), ("rival", "MassAIMH"), ("far", "VAIMH")):
+            system.add_portal(name, association)
+        portal, case = HttpPortal(system, "own"), application(1, "own", "decline")
+        check_draft(system, portal)
+        check_requirements(portal)
+        endorse(system, case)
+        check_endorsed(portal, case)
+        check_other_portals(system, portal, case)
+        check_lists(system, portal, case)
+
+
+if __name__ == "__main__":
+    main()
