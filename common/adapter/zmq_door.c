@@ -8,7 +8,10 @@
 
 #include <string.h>
 
-enum { DOOR_FRAME_MAX = 96 * 1024, HANDSHAKE_MS = 5000, KEY_BYTES = 32, ZAP_PARTS = 7 };
+/* libzmq closes the connection on a longer frame, and the receipts that are still due are lost.  So this is far
+ * above what the door accepts, and the short queue bounds the memory of a connection. */
+enum { DOOR_FRAME_MAX = 4 * 1024 * 1024, DOOR_QUEUE_FRAMES = 128 };
+enum { HANDSHAKE_MS = 5000, KEY_BYTES = 32, ZAP_PARTS = 7 };
 
 static const char zap_endpoint[] = "inproc://zeromq.zap.01"; /* fixed by ZeroMQ RFC 27 */
 static const char zap_domain[] = "portals";
@@ -29,6 +32,7 @@ static bool bind_door(struct zmq_bus *bus, const char *endpoint, const char *sec
     if (!door)
         return false;
     zmq_end_bound(door, DOOR_FRAME_MAX);
+    zmq_end_option(door, ZMQ_RCVHWM, DOOR_QUEUE_FRAMES);
     zmq_end_option(door, ZMQ_ROUTER_MANDATORY, 1);
     zmq_end_option(door, ZMQ_CURVE_SERVER, 1);
     zmq_end_option(door, ZMQ_HANDSHAKE_IVL, HANDSHAKE_MS);

@@ -2,6 +2,7 @@
 
 #include "http_address.h"
 #include "http_chunks.h"
+#include "http_coding.h"
 #include "http_head.h"
 #include "http_listen.h"
 #include "http_places.h"
@@ -50,6 +51,7 @@ struct connection {
     struct http_chunks chunks;
     struct wf_buffer body; /* a chunked one */
     size_t longest_body;
+    bool decodes;
     char *path;      /* decoded */
     uint64_t ticket; /* 0: nothing is to be answered */
     struct wf_buffer out;
@@ -282,7 +284,15 @@ static void handle(struct wf_http *http, struct connection *connection, struct w
     struct wf_http_request request = request_of(connection);
     request.body = body;
     connection->is_called = true;
-    http->front.handler(http->front.context, &request);
+    struct wf_buffer room = {0};
+    struct wf_http_response refusal = {0};
+    if (!body.length || !connection->decodes ||
+        http_decode(field(connection, "Content-Encoding"), connection->longest_body, &request.body,
+                    &room, &refusal))
+        http->front.handler(http->front.context, &request);
+    else
+        wf_http_answer(http, connection->ticket, &refusal);
+    wf_buffer_fini(&room);
     connection->is_called = false;
     forget_request(connection, used);
     if (!connection->ticket)
@@ -373,6 +383,7 @@ static void begin_request(struct wf_http *http, struct connection *connection)
     }
     if (!admit(http, connection, &place))
         return;
+    connection->decodes = place.decodes;
     connection->longest_body = place.longest_body;
     if (!take_place(http, connection, place.share, place.client))
         refuse(http, connection, 503, TEXT_BUSY);

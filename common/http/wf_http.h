@@ -53,6 +53,7 @@ struct wf_http_place {
     unsigned share;      /* 0 unless said otherwise */
     uint64_t client;     /* by address unless said otherwise */
     size_t longest_body; /* as the guard has it unless less is said */
+    bool decodes; /* a gzip body is unpacked, up to longest_body; other codings are refused */
 };
 /* Called after the headers and before the body.  It either assigns the share or answers at once, in
  * which case the body is not read. */

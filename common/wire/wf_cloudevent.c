@@ -54,14 +54,14 @@ static const struct attribute {
 } attributes[] = {
     {"specversion", true, NOT_COPIED, 3, is_version, "must be \"1.0\""},
     {"id", true, offsetof(struct wf_cloudevent, id), 64, wf_text_is_key,
-     "must be 1 to 64 visible ASCII characters"},
+     "must be 1 to 64 visible ASCII characters, without spaces"},
     {"source", true, offsetof(struct wf_cloudevent, source), 256, is_source,
      "must be a URI reference of 1 to 256 ASCII characters"},
     {"type", true, offsetof(struct wf_cloudevent, type), 128, wf_text_is_type,
      "must be the name of an event: lowercase letters, digits, dots, and hyphens"},
     {"subject", true, offsetof(struct wf_cloudevent, subject), 96, is_any_subject,
-     "must be application/<id> or person/<id>, where a person's ID has at most 47 characters"},
-    {"time", false, AS_TIME, 40, is_time, "must be an RFC 3339 time"},
+     "must be " WF_SUBJECT_RULE},
+    {"time", false, AS_TIME, 40, is_time, "must be an RFC 3339 time, such as 2026-11-02T14:30:00Z"},
     {"datacontenttype", false, NOT_COPIED, VALUE_MAX, is_json, "must be application/json"},
 };
 enum { ATTRIBUTES = sizeof attributes / sizeof attributes[0] };
@@ -159,7 +159,9 @@ int wf_cloudevent_read_structured(struct wf_bytes body, struct wf_cloudevent *ev
             wf_json_dump(content, data);
             failed = 0;
         } else {
-            (void)refuse("data", "must be a JSON object", path, error);
+            (void)refuse("data",
+                         content ? "must be a JSON object" : "is missing. It must be a JSON object",
+                         path, error);
         }
     }
     json_decref(object);

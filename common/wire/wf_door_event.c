@@ -30,10 +30,7 @@ static int find_row(const char *type, const char *subject, struct wf_door_event 
     if (message == WF_MESSAGE_TICK || !(row->from & WF_FROM_PORTAL))
         return fail_at(path, "type", error, "is not an event that a portal can publish");
     if (!wf_subject_parse(subject, result->kind, result->id))
-        return fail_at(
-            path, "subject", error,
-            "must be application/<id> or person/<id>, where a person's ID has at most 47 "
-            "characters of A-Z a-z 0-9 . _ ~ -");
+        return fail_at(path, "subject", error, "must be " WF_SUBJECT_RULE);
     if (strcmp(result->kind, row->kind) != 0) {
         (void)snprintf(path, WF_PATH_MAX, "subject");
         return wf_fail(error, WF_INVALID, "subject must be %s/<id> for this type.", row->kind);

@@ -231,18 +231,6 @@ static bool read_field(struct reader *reader, const json_t *json,
     return read_value(reader, json, field, (char *)message + field->offset);
 }
 
-static const ProtobufCFieldDescriptor *find_member(const ProtobufCMessageDescriptor *descriptor,
-                                                   const char *member)
-{
-    for (unsigned i = 0; i < descriptor->n_fields; i++) {
-        char name[WF_JSON_NAME_MAX];
-        wf_json_name(descriptor->fields[i].name, name);
-        if (strcmp(member, name) == 0 || strcmp(member, descriptor->fields[i].name) == 0)
-            return &descriptor->fields[i];
-    }
-    return NULL;
-}
-
 /* An unknown name is echoed only if it looks like a field name. */
 static const char *printable(const char *member)
 {
@@ -255,7 +243,7 @@ static bool read_member(struct reader *reader, const char *member, const json_t 
                         ProtobufCMessage *message, uint64_t *seen)
 {
     const ProtobufCMessageDescriptor *descriptor = message->descriptor;
-    const ProtobufCFieldDescriptor *field = find_member(descriptor, member);
+    const ProtobufCFieldDescriptor *field = wf_json_field(descriptor, member);
     bool good = false;
     if (!field) {
         (void)snprintf(reader->what, sizeof reader->what, "is not a field of %s",

@@ -51,3 +51,15 @@ void wf_path_index(char path[static WF_PATH_MAX], size_t index)
     prepend_dot(path);
     prepend(path, text);
 }
+
+const ProtobufCFieldDescriptor *wf_json_field(const ProtobufCMessageDescriptor *descriptor,
+                                              const char *member)
+{
+    for (unsigned i = 0; i < descriptor->n_fields; i++) {
+        char name[WF_JSON_NAME_MAX];
+        wf_json_name(descriptor->fields[i].name, name);
+        if (strcmp(member, name) == 0 || strcmp(member, descriptor->fields[i].name) == 0)
+            return &descriptor->fields[i];
+    }
+    return NULL;
+}

@@ -10,6 +10,9 @@
 /* A field name as JSON has it: "hours_hundredths" is "hoursHundredths". */
 enum { WF_JSON_NAME_MAX = 48 };
 void wf_json_name(const char *field, char name[static WF_JSON_NAME_MAX]);
+/* The field with this name, as JSON or the .proto file spells it, or NULL. */
+const ProtobufCFieldDescriptor *wf_json_field(const ProtobufCMessageDescriptor *descriptor,
+                                              const char *member);
 
 /* Prepend "<name>" or "[<index>]".  A path is only for people to read, so a long one is truncated. */
 void wf_path_name(char path[static WF_PATH_MAX], const char *name);

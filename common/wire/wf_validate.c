@@ -96,8 +96,7 @@ static bool text_fits(const char *text, size_t length, const struct wf_field_row
 static void explain(const struct wf_field_row *row, char text[static 120])
 {
     static const char *const fixed[WF_RULE_COUNT] = {
-        [WF_RULE_SUBJECT] =
-            "application/<id> or person/<id>, where a person's ID has at most 47 characters",
+        [WF_RULE_SUBJECT] = WF_SUBJECT_RULE,
         [WF_RULE_TRACE] = "a W3C traceparent of version 00",
         [WF_RULE_EMAIL] = ("an email address such as name@example.org, without spaces, double "
                            "quotes, commas, or brackets"),
@@ -111,7 +110,7 @@ static void explain(const struct wf_field_row *row, char text[static 120])
     static const char *const bounded[WF_RULE_COUNT] = {
         [WF_RULE_ID] = "characters of A-Z a-z 0-9 . _ ~ - and not begin with . or -",
         [WF_RULE_CODE] = "letters, digits or hyphens, the first a letter",
-        [WF_RULE_KEY] = "visible ASCII characters",
+        [WF_RULE_KEY] = "visible ASCII characters, without spaces",
         [WF_RULE_SLUG] = "lowercase letters, digits, and single hyphens between them",
         [WF_RULE_TYPE] = "lowercase letters, digits, dots, and hyphens",
         [WF_RULE_TOKEN] = "characters of A-Z a-z 0-9 - _",
@@ -136,7 +135,7 @@ static void explain(const struct wf_field_row *row, char text[static 120])
 /* The error, collected as the recursion unwinds. */
 struct fault {
     char path[WF_PATH_MAX];
-    char what[140];
+    char what[148];
 };
 
 static bool refuse(const struct wf_field_row *row, struct fault *fault)
@@ -144,6 +143,14 @@ static bool refuse(const struct wf_field_row *row, struct fault *fault)
     char allowed[120];
     explain(row, allowed);
     (void)snprintf(fault->what, sizeof fault->what, "must be %s", allowed);
+    return false;
+}
+
+static bool miss(const struct wf_field_row *row, struct fault *fault)
+{
+    char allowed[120];
+    explain(row, allowed);
+    (void)snprintf(fault->what, sizeof fault->what, "is missing. It must be %s", allowed);
     return false;
 }
 
@@ -167,7 +174,7 @@ static bool check_text(const struct value *value, struct fault *fault)
     size_t length = strlen(text);
     const struct wf_field_row *row = value->row;
     if (row && length == 0)
-        return row->presence != WF_PRESENCE_REQUIRED || refuse(row, fault);
+        return row->presence != WF_PRESENCE_REQUIRED || miss(row, fault);
     if (!wf_text_is_readable(text, length, has_breaks(row))) {
         (void)snprintf(fault->what, sizeof fault->what,
                        "must be UTF-8 without NUL, control characters, or characters that change "
@@ -186,8 +193,8 @@ static bool check_choice(const struct value *value, struct fault *fault)
     bool required = value->row && value->row->presence == WF_PRESENCE_REQUIRED;
     if (protobuf_c_enum_descriptor_get_value(type, number) && (number != 0 || !required))
         return true;
-    (void)snprintf(fault->what, sizeof fault->what, "must be one of the names of %s%s",
-                   type->short_name, number ? "" : ", and it is required");
+    (void)snprintf(fault->what, sizeof fault->what, "%smust be one of the names of %s",
+                   number ? "" : "is missing. It ", type->short_name);
     return false;
 }
 
@@ -214,6 +221,12 @@ static bool check_number(const struct value *value, struct fault *fault)
     if (!row || row->rule == WF_RULE_ANY)
         return true;
     int64_t number = number_of(value);
+    if (number == 0 && row->least > 0) { /* protobuf cannot tell the two apart */
+        char allowed[120];
+        explain(row, allowed);
+        (void)snprintf(fault->what, sizeof fault->what, "is missing or 0. It must be %s", allowed);
+        return false;
+    }
     return (number >= row->least && number <= row->most) || refuse(row, fault);
 }
 
@@ -233,7 +246,7 @@ static bool check_inner(const struct value *value, struct fault *fault)
     const ProtobufCMessage *inner = *(ProtobufCMessage *const *)value->at;
     const struct wf_field_row *row = value->row;
     if (!inner)
-        return !row || row->presence != WF_PRESENCE_REQUIRED || refuse(row, fault);
+        return !row || row->presence != WF_PRESENCE_REQUIRED || miss(row, fault);
     if (row && row->presence == WF_PRESENCE_ABSENT) {
         (void)snprintf(fault->what, sizeof fault->what, "must be left out");
         return false;
@@ -265,7 +278,8 @@ static bool check_count(const struct wf_field_row *row, size_t count, struct fau
     size_t least = row->presence == WF_PRESENCE_REQUIRED;
     if (count >= least && count <= row->items)
         return true;
-    (void)snprintf(fault->what, sizeof fault->what, "must have %zu to %u items", least, row->items);
+    (void)snprintf(fault->what, sizeof fault->what, "%smust have %zu to %u items",
+                   count ? "" : "is missing. It ", least, row->items);
     return false;
 }
 
@@ -350,8 +364,8 @@ int wf_validate_subject(const ProtobufCMessage *message, const char *kind,
         if (given == person)
             continue;
         wf_json_name(field->name, path);
-        return wf_fail(error, WF_INVALID, "%s must be %s where the subject is %s/<id>.", path,
-                       person ? "given" : "left out", kind);
+        return wf_fail(error, WF_INVALID, "%s %s where the subject is %s/<id>.", path,
+                       person ? "is missing. It must be given" : "must be left out", kind);
     }
     return 0;
 }

@@ -38,4 +38,8 @@ enum { WF_EMAIL_SMTP = 255 };
  * left as it is.  Returns false if it cannot be given to a relay. */
 bool wf_email_for_smtp(const char *text, char address[static WF_EMAIL_SMTP]);
 
+#define WF_SUBJECT_RULE                                                                            \
+    "application/<id> or person/<id>, with up to 64 (a person: 47) characters of A-Z a-z 0-9 . _ " \
+    "~ - and no . or - first"
+
 #endif

@@ -23,6 +23,8 @@ const struct wf_setting gateway_settings[] = {
     {"public_url", WF_SETTING_TEXT, "http://127.0.0.1:8080", 0, 0,
      "Public address of these pages. Unless it is a sandbox on this machine, the operations pages "
      "need their token."},
+    {"portal_rate", WF_SETTING_NUMBER, "500", 1, 1000000,
+     "Events a second that one portal may send over HTTP; it may send twice as many at once."},
     {"policy_dir", WF_SETTING_TEXT, "deploy/policy", 0, 0,
      "Folder of the associations' policy files."},
     {"forms_dir", WF_SETTING_TEXT, "deploy/forms", 0, 0, "Folder of the rating forms."},
@@ -70,6 +72,7 @@ static int read_settings(struct gateway *gateway, struct wf_error *error)
         return -1; /* fail before anything starts */
     struct wf_clock *clock = wf_worker_clock(gateway->worker);
     gateway->is_open = wf_config_flag(config, "sandbox") && is_own(url);
+    gateway->portals.rate = wf_config_number(config, "portal_rate");
     gateway->is_https = strncmp(url, "https://", 8) == 0;
     gateway->ops_links_after = clock->wall(clock);
     gateway->sandbox_mail = !*wf_config_text(config, "smtp_url");
@@ -171,6 +174,7 @@ static void on_head(void *context, const struct wf_http_request *request,
     const struct portal_place *portal = gateway_portal(gateway, request);
     place->client = (uintptr_t)portal;
     place->longest_body = longest;
+    place->decodes = true;
     if (longest > HTTP_BODY_MAX)
         place->share = GATEWAY_BATCHES;
 }

@@ -7,6 +7,7 @@
 #include "wf_outcome.h"
 #include "wf_outcomes.h"
 #include "wf_say.h"
+#include "wf_text.h"
 
 #include "endorse/v1/door.pb-c.h"
 
@@ -15,12 +16,24 @@
 #include <string.h>
 
 #include "gateway_texts.def"
+#include "request_texts.def"
 
-enum { LIMIT_DEFAULT = 100, OUTCOME_ARENA = 128 * 1024, COPY_AWAY_MS = 3000 };
+enum {
+    OUTCOME_ARENA = 128 * 1024,
+    COPY_AWAY_MS = 3000,
+    SCAN_ROWS = 500, /* with a filter, so many outcomes are read at a time */
+    SCAN_ROUNDS = 8  /* and so often for one request */
+};
 
 static void send_unreadable(struct gateway *gateway, uint64_t ticket)
 {
     gateway_send_busy(gateway, ticket, 503, 2000, TEXT_UNREADABLE);
+}
+
+static bool refuse(struct gateway *gateway, uint64_t ticket, const char *name, const char *text)
+{
+    gateway_send_problem(gateway, ticket, 400, text, name, "invalid");
+    return false;
 }
 
 /* ---- what is held ---- */
@@ -31,26 +44,28 @@ static bool subject_is_valid(const char *subject)
     return slash && slash != subject && slash - subject <= WF_KIND_MAX && wf_id_is_valid(slash + 1);
 }
 
-/* Returns the name of an invalid parameter, or NULL. */
-static const char *held_query(const struct http_form *query, struct held_page *page)
+/* False: the request has been answered. */
+static bool held_query(struct gateway *gateway, const struct wf_http_request *request,
+                       const struct http_form *query, struct held_page *page)
 {
     wf_time since;
     int64_t limit;
-    const char *cursor = http_form_value(query, "cursor");
+    const char *place = http_form_value(query, "after") ? "after" : "cursor";
+    const char *cursor = http_form_value(query, place);
     const char *source = http_form_value(query, "source");
     if (!gateway_query_time(query, "since", &since))
-        return "since";
-    if (!gateway_query_number(query, "limit", LIMIT_DEFAULT, 1, HELD_LIMIT_MAX, &limit))
-        return "limit";
+        return refuse(gateway, request->ticket, "since", TEXT_BAD_SINCE);
+    if (!gateway_query_limit(gateway, request, query, &limit))
+        return false;
     if (source && strlen(source) > 256)
-        return "source";
+        return refuse(gateway, request->ticket, "source", TEXT_BAD_QUERY);
     held_page_begin(page, since, (size_t)limit);
     page->subject = http_form_value(query, "subject");
     if (page->subject && !subject_is_valid(page->subject))
-        return "subject";
+        return refuse(gateway, request->ticket, "subject", TEXT_BAD_SUBJECT);
     if (cursor && *cursor && !held_cursor_read(cursor, &page->after))
-        return "cursor";
-    return NULL;
+        return refuse(gateway, request->ticket, place, TEXT_BAD_CURSOR);
+    return true;
 }
 
 void serve_held(void *context, const struct wf_http_request *request,
@@ -62,18 +77,18 @@ void serve_held(void *context, const struct wf_http_request *request,
     struct wf_error error = {0};
     struct portal_place *place = gateway_portal(gateway, request);
     (void)params;
-    if (!place || !gateway_query_read(gateway, request, &query))
+    if (!place ||
+        !gateway_query_only(gateway, request, &query, "after limit since subject source cursor"))
         return;
-    const char *field = held_query(&query, &page);
-    if (field)
-        gateway_send_problem(gateway, request->ticket, 400, TEXT_BAD_QUERY, field, "invalid");
-    else if (gateway_read_went(gateway, &gateway->intake,
-                               held_page_read(&page, gateway->intake.store, place->id, &error),
-                               &error))
-        gateway_send_json(gateway, request->ticket, 200,
-                          held_page_json(&page, http_form_value(&query, "source")));
-    else
-        send_unreadable(gateway, request->ticket);
+    if (held_query(gateway, request, &query, &page)) {
+        if (gateway_read_went(gateway, &gateway->intake,
+                              held_page_read(&page, gateway->intake.store, place->id, &error),
+                              &error))
+            gateway_send_json(gateway, request->ticket, 200,
+                              held_page_json(&page, http_form_value(&query, "source")));
+        else
+            send_unreadable(gateway, request->ticket);
+    }
     held_page_fini(&page);
     http_form_fini(&query);
 }
@@ -84,26 +99,77 @@ void serve_held(void *context, const struct wf_http_request *request,
 struct outcomes {
     struct gateway *gateway;
     uint64_t ticket;
+    char portal[WF_ID_MAX + 1];
+    struct http_form query;
+    const char *subject, *type, *cause; /* filters, in the query; NULL: none */
+    int64_t after;                      /* the last one that was looked at */
+    int64_t limit;
+    unsigned rounds;
+    json_t *found;
 };
 
-static json_t *outcomes_json(const struct wf_outcome_rows *rows)
+static void outcomes_free(struct outcomes *outcomes)
 {
-    json_t *array = json_array();
+    http_form_fini(&outcomes->query);
+    json_decref(outcomes->found);
+    free(outcomes);
+}
+
+static bool begins_with(const char *text, const char *beginning)
+{
+    return strncmp(text, beginning, strlen(beginning)) == 0;
+}
+
+static bool is_wanted(const struct outcomes *outcomes, const Endorse__V1__Outcome *outcome)
+{
+    return (!outcomes->subject || strcmp(outcome->subject, outcomes->subject) == 0) &&
+           (!outcomes->cause || strcmp(outcome->cause, outcomes->cause) == 0) &&
+           (!outcomes->type || begins_with(outcome->type, outcomes->type));
+}
+
+static bool has_room(const struct outcomes *outcomes)
+{
+    return json_array_size(outcomes->found) < (size_t)outcomes->limit;
+}
+
+static void collect(struct outcomes *outcomes, const struct wf_outcome_rows *rows)
+{
     struct wf_arena arena;
     wf_arena_init(&arena, OUTCOME_ARENA);
-    for (size_t i = 0; i < rows->count; i++) {
+    for (size_t i = 0; i < rows->count && has_room(outcomes); i++) {
         wf_arena_clear(&arena);
         const Endorse__V1__Outcome *outcome = (const Endorse__V1__Outcome *)wf_unpack(
             &endorse__v1__outcome__descriptor, rows->rows[i].value, &arena);
-        if (outcome)
-            (void)json_array_append_new(array, wf_outcome_json(outcome, rows->rows[i].sequence));
+        if (outcome && is_wanted(outcomes, outcome))
+            (void)json_array_append_new(outcomes->found,
+                                        wf_outcome_json(outcome, rows->rows[i].sequence));
+        outcomes->after = (int64_t)rows->rows[i].sequence;
     }
     wf_arena_fini(&arena);
-    return array;
 }
 
-static void send_outcomes(void *context, const struct wf_outcome_rows *rows,
-                          const struct wf_error *error)
+static void send_outcomes(const struct outcomes *outcomes, int64_t last)
+{
+    char next[24];
+    json_t *object = json_pack("{sO}", "outcomes", outcomes->found);
+    (void)snprintf(next, sizeof next, "%lld", (long long)outcomes->after);
+    model_number(object, "last", last);
+    gateway_page_next(object, outcomes->after < last ? next : NULL);
+    gateway_send_json(outcomes->gateway, outcomes->ticket, 200, object);
+}
+
+static wf_outcomes_f take_rows;
+
+static void read_outcomes(struct outcomes *outcomes)
+{
+    bool is_filtered = outcomes->subject || outcomes->type || outcomes->cause;
+    wf_outcomes_read(outcomes->gateway->worker, outcomes->gateway->intake.store, outcomes->portal,
+                     (uint64_t)outcomes->after, is_filtered ? SCAN_ROWS : (size_t)outcomes->limit,
+                     SIZE_MAX, take_rows, outcomes);
+}
+
+static void take_rows(void *context, const struct wf_outcome_rows *rows,
+                      const struct wf_error *error)
 {
     struct outcomes *outcomes = context;
     struct gateway *gateway = outcomes->gateway;
@@ -111,24 +177,58 @@ static void send_outcomes(void *context, const struct wf_outcome_rows *rows,
         gateway_send_busy(gateway, outcomes->ticket, 503, COPY_AWAY_MS,
                           TEXT_OLD_OUTCOMES_UNREADABLE);
     } else if (gateway_read_went(gateway, &gateway->intake, error ? -1 : 0, error)) {
-        json_t *object = json_object();
-        (void)json_object_set_new(object, "outcomes", outcomes_json(rows));
-        model_number(object, "last", (int64_t)rows->last);
-        gateway_send_json(gateway, outcomes->ticket, 200, object);
+        collect(outcomes, rows);
+        if (has_room(outcomes) && outcomes->after < (int64_t)rows->last &&
+            ++outcomes->rounds < SCAN_ROUNDS) {
+            read_outcomes(outcomes);
+            return;
+        }
+        send_outcomes(outcomes, (int64_t)rows->last);
     } else {
         send_unreadable(gateway, outcomes->ticket);
     }
-    free(outcomes);
+    outcomes_free(outcomes);
 }
 
-static void read_outcomes(struct gateway *gateway, uint64_t ticket, const char *portal,
-                          int64_t after, int64_t limit)
+/* A type that no outcome has would look like an empty log.  False: the request has been answered. */
+static bool check_type(const struct outcomes *outcomes)
 {
-    struct outcomes *outcomes = calloc(1, sizeof *outcomes);
-    WF_ASSERT(outcomes);
-    *outcomes = (struct outcomes){gateway, ticket};
-    wf_outcomes_read(gateway->worker, gateway->intake.store, portal, (uint64_t)after, (size_t)limit,
-                     SIZE_MAX, send_outcomes, outcomes);
+    static const char *const types[] = {
+#define INTAKE_OUTCOME(symbol, type, ...) type,
+#include "../intake/outcomes.def"
+#undef INTAKE_OUTCOME
+    };
+    enum { TYPES = sizeof types / sizeof types[0] };
+    struct wf_buffer names = {0}, text = {0};
+    for (size_t i = 0; i < TYPES; i++) {
+        if (begins_with(types[i], outcomes->type))
+            return true;
+    }
+    wf_say_list(&names, types, TYPES);
+    wf_say(&text, TEXT_BAD_OUTCOME_TYPE, {"names", wf_buffer_string(&names)});
+    (void)refuse(outcomes->gateway, outcomes->ticket, "type", wf_buffer_string(&text));
+    wf_buffer_fini(&names);
+    wf_buffer_fini(&text);
+    return false;
+}
+
+/* False: the request has been answered. */
+static bool outcomes_query(struct outcomes *outcomes, const struct wf_http_request *request)
+{
+    struct gateway *gateway = outcomes->gateway;
+    const struct http_form *query = &outcomes->query;
+    outcomes->subject = http_form_value(query, "subject");
+    outcomes->type = http_form_value(query, "type");
+    outcomes->cause = http_form_value(query, "cause");
+    if (!gateway_query_number(query, "after", 0, 0, INT64_MAX, &outcomes->after))
+        return refuse(gateway, request->ticket, "after", TEXT_BAD_AFTER);
+    if (outcomes->subject && !subject_is_valid(outcomes->subject))
+        return refuse(gateway, request->ticket, "subject", TEXT_BAD_SUBJECT);
+    if (outcomes->cause &&
+        (!wf_text_is_key(outcomes->cause) || strlen(outcomes->cause) > WF_ID_MAX))
+        return refuse(gateway, request->ticket, "cause", TEXT_BAD_CAUSE);
+    return gateway_query_limit(gateway, request, query, &outcomes->limit) &&
+           (!outcomes->type || check_type(outcomes));
 }
 
 void serve_outcomes(void *context, const struct wf_http_request *request,
@@ -136,16 +236,17 @@ void serve_outcomes(void *context, const struct wf_http_request *request,
 {
     struct gateway *gateway = context;
     struct http_form query;
-    int64_t after = 0, limit = 0;
     struct portal_place *place = gateway_portal(gateway, request);
     (void)params;
-    if (!place || !gateway_query_read(gateway, request, &query))
+    if (!place || !gateway_query_only(gateway, request, &query, "after limit subject type cause"))
         return;
-    if (!gateway_query_number(&query, "after", 0, 0, INT64_MAX, &after))
-        gateway_send_problem(gateway, request->ticket, 400, TEXT_BAD_AFTER, "after", "invalid");
-    else if (!gateway_query_number(&query, "limit", LIMIT_DEFAULT, 1, 500, &limit))
-        gateway_send_problem(gateway, request->ticket, 400, TEXT_BAD_LIMIT, "limit", "invalid");
+    struct outcomes *outcomes = malloc(sizeof *outcomes);
+    WF_ASSERT(outcomes);
+    *outcomes = (struct outcomes){
+        .gateway = gateway, .ticket = request->ticket, .query = query, .found = json_array()};
+    memcpy(outcomes->portal, place->id, sizeof outcomes->portal);
+    if (outcomes_query(outcomes, request))
+        read_outcomes(outcomes);
     else
-        read_outcomes(gateway, request->ticket, place->id, after, limit);
-    http_form_fini(&query);
+        outcomes_free(outcomes);
 }

@@ -1,18 +1,26 @@
 /* POST /v1/events: one event or a batch is validated, handed to intake, and answered after the commit.  GATEWAY 2.1, 2.2. */
 
 #include "gateway.h"
+#include "gateway_result.h"
 #include "wf_cloudevent.h"
+#include "wf_json.h"
 #include "wf_log.h"
 #include "wf_messages.h"
 #include "wf_say.h"
+#include "wf_seal.h"
 #include "wf_share.h"
 
+#include "endorse/v1/internal.pb-c.h"
+
+#include <inttypes.h>
+#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #include "gateway_texts.def"
+#include "request_texts.def"
 
 /*      symbol           word         alone  counted as */
 #define GATEWAY_RECEIPTS(X)                                                                        \
@@ -30,8 +38,8 @@ struct event_end {
         GATEWAY_RECEIPTS(X)
 #undef X
     } receipt;
-    const char *proof; /* accepted, duplicate */
-    const char *text;  /* else: one sentence */
+    const struct wf_outcome *taken; /* accepted, duplicate */
+    const char *text;               /* else: one sentence */
     const char *field, *reason;
     uint32_t retry_after_ms; /* busy */
 };
@@ -55,66 +63,33 @@ static const struct {
 #undef X
 };
 
-static const char *event_word(enum event_receipt receipt)
-{
-    return receipts[receipt].word;
-}
-
-static unsigned event_status(enum event_receipt receipt)
-{
-    return receipts[receipt].status;
-}
-
 static bool allows_association(const void *place, const char *association)
 {
     return portal_may_speak_for(place, association);
 }
 
-/* Validates and authorizes the event into *door, which the caller frees.  On failure, *end gives the
- * reason and borrows from `path` and `error`. */
-static bool event_judge(const struct portal_place *place, const struct wf_cloudevent *event,
-                        struct wf_bytes data, struct wf_door_event *door, struct event_end *end,
-                        char path[static WF_PATH_MAX], struct wf_error *error)
+/* Says why the portal may not send a valid event, and what it may send.  False: it may. */
+static bool is_denied(const struct portal_place *place, const char *type,
+                      const struct wf_door_event *door, struct event_end *end,
+                      struct wf_buffer *text)
 {
-    if (wf_door_event_from_json(event, data, door, path, error) != 0) {
-        *end = (struct event_end){
-            .receipt = EVENT_INVALID, .text = error->text, .field = path, .reason = "invalid"};
-    } else if (!portal_may_send(place, event->type)) {
-        *end = (struct event_end){.receipt = EVENT_DENIED,
-                                  .text = TEXT_TYPE_NOT_ALLOWED,
-                                  .field = "type",
-                                  .reason = "type-not-allowed"};
+    struct wf_buffer names = {0};
+    if (!portal_may_send(place, type)) {
+        *end = (struct event_end){.field = "type", .reason = "type-not-allowed"};
+        portal_say_types(place, &names);
+        wf_buffer_format(text, "%s ", TEXT_TYPE_NOT_ALLOWED);
+        wf_say(text, TEXT_TYPES_ALLOWED, {"names", wf_buffer_string(&names)});
     } else if (!wf_door_event_is_allowed(door, allows_association, place)) {
-        *end = (struct event_end){.receipt = EVENT_DENIED,
-                                  .text = TEXT_ASSOCIATION_NOT_ALLOWED,
-                                  .field = "association",
-                                  .reason = "association-not-allowed"};
+        *end = (struct event_end){.field = "association", .reason = "association-not-allowed"};
+        portal_say_associations(place, &names);
+        wf_buffer_format(text, "%s ", TEXT_ASSOCIATION_NOT_ALLOWED);
+        wf_say(text, TEXT_ASSOCIATIONS_ALLOWED, {"names", wf_buffer_string(&names)});
     } else {
-        return true;
+        return false;
     }
-    return false;
-}
-
-/* Asks intake; done gets the outcome, which event_end_of reads. */
-static void event_hand_on(struct gateway *gateway, const struct portal_place *place,
-                          const struct wf_cloudevent *event, const struct wf_door_event *door,
-                          wf_act_done_f *done, void *context)
-{
-    char actor[WF_ID_MAX + 8], to[WF_ADDRESS_MAX + 1];
-    struct wf_address address = wf_address_make(WF_INTAKE, door->kind, door->id);
-    (void)snprintf(actor, sizeof actor, "portal/%s", place->id);
-    wf_address_format(&address, to);
-    struct wf_ask ask = {.message = (enum wf_message)door->message,
-                         .to = to,
-                         .actor = actor,
-                         .key = event->id,
-                         .traceparent = event->traceparent,
-                         .happened = event->time,
-                         .payload = wf_buffer_bytes(&door->payload),
-                         .timeout = GATEWAY_ASK_MS,
-                         .done = done,
-                         .context = context};
-    wf_worker_ask(gateway->worker, &ask);
+    end->receipt = EVENT_DENIED;
+    wf_buffer_fini(&names);
+    return true;
 }
 
 static struct event_end event_end_of(const struct wf_outcome *outcome)
@@ -123,10 +98,10 @@ static struct event_end event_end_of(const struct wf_outcome *outcome)
     struct event_end end = {.text = outcome->text, .reason = outcome->reason};
     switch (outcome->reply) {
     case WF_REPLY_OK:
-    case WF_REPLY_REFUSED: /* stored; an outcome gives the reason (proto/SPEC.md 5.3) */
-        return (struct event_end){.receipt = EVENT_ACCEPTED, .proof = outcome->receipt};
+    case WF_REPLY_REFUSED: /* stored; its result gives the reason (proto/SPEC.md 5.3) */
+        return (struct event_end){.receipt = EVENT_ACCEPTED, .taken = outcome};
     case WF_REPLY_DUPLICATE:
-        return (struct event_end){.receipt = EVENT_DUPLICATE, .proof = outcome->receipt};
+        return (struct event_end){.receipt = EVENT_DUPLICATE, .taken = outcome};
     case WF_REPLY_CONFLICT:
         return (struct event_end){
             .receipt = EVENT_CONFLICT, .text = TEXT_CONFLICT, .field = "id", .reason = "conflict"};
@@ -146,14 +121,22 @@ static struct event_end event_end_of(const struct wf_outcome *outcome)
                               .retry_after_ms = outcome->retry_after_ms};
 }
 
-/* An event that waits for intake's commit. */
-struct publish {
-    struct gateway *gateway;
-    uint64_t ticket;
-    struct portal_place *place;
-    char id[65];
-    char subject[97];
-};
+/* The answer depends on the header alone, so it does not tell which portals exist. */
+static void send_unknown_token(struct gateway *gateway, const struct wf_http_request *request)
+{
+    const char *header = wf_http_header(request, "Authorization");
+    char id[WF_ID_MAX + 1];
+    struct wf_bytes token;
+    if (!header)
+        gateway_send_problem(gateway, request->ticket, 401, TEXT_TOKEN_NEEDED, NULL,
+                             "token-missing");
+    else if (!portal_token_read(header, id, &token))
+        gateway_send_problem(gateway, request->ticket, 401, TEXT_TOKEN_MALFORMED, NULL,
+                             "token-malformed");
+    else
+        gateway_send_problem(gateway, request->ticket, 401, TEXT_TOKEN_EXPIRED, NULL,
+                             "token-expired");
+}
 
 struct portal_place *gateway_portal(struct gateway *gateway, const struct wf_http_request *request)
 {
@@ -173,7 +156,7 @@ struct portal_place *gateway_portal(struct gateway *gateway, const struct wf_htt
         return place;
     case PORTAL_UNKNOWN:
         gateway_event_count(gateway, EVENT_DENIED);
-        gateway_send_problem(gateway, request->ticket, 401, TEXT_TOKEN_NEEDED, NULL, NULL);
+        send_unknown_token(gateway, request);
         return NULL;
     case PORTAL_REVOKED:
         gateway_event_count(gateway, EVENT_DENIED);
@@ -215,112 +198,43 @@ static enum mode mode_of(const struct wf_http_request *request)
     return MODE_OTHER;
 }
 
-/* ---- the answer ---- */
-
-static void send_receipt(struct gateway *gateway, uint64_t ticket, const char *id,
-                         const char *subject, const struct event_end *end)
+/* Returns -1 if the body is not a list. */
+static int count_events(struct wf_bytes body)
 {
-    struct wf_buffer location = {0};
-    json_t *object = json_object();
-    model_text(object, "id", id);
-    model_text(object, "status", event_word(end->receipt));
-    model_text(object, "receipt", end->proof);
-    char *text = json_dumps(object, JSON_COMPACT);
-    WF_ASSERT(text);
-    wf_buffer_text(&location, "/v1/events?subject=");
-    http_url_component(&location, subject);
-    wf_buffer_append(&location, "", 1);
-    struct wf_http_response response = {
-        .status = event_status(end->receipt),
-        .type = "application/json",
-        .body = {.data = (const uint8_t *)text, .length = strlen(text)}};
-    http_field(&response, "Location", (char *)location.data);
-    wf_http_answer(gateway->http, ticket, &response);
-    wf_buffer_fini(&location);
-    free(text);
-    json_decref(object);
+    struct wf_cloudevent_list list = {.rest = body};
+    struct wf_bytes event;
+    int count = 0, step;
+    while ((step = wf_cloudevent_next(&list, &event)) > 0)
+        count++;
+    return step < 0 ? -1 : count;
 }
 
-static void send_refusal(struct gateway *gateway, uint64_t ticket, const struct event_end *end)
+/* Other parameters are ignored, but a misspelled dryRun must not store the event.  False: the request has been
+ * answered. */
+static bool read_dry_run(struct gateway *gateway, const struct wf_http_request *request,
+                         bool *is_dry)
 {
-    gateway_event_count(gateway, end->receipt);
-    if (end->receipt == EVENT_BUSY)
-        gateway_send_busy(gateway, ticket, 503, end->retry_after_ms, end->text);
-    else
-        gateway_send_problem(gateway, ticket, event_status(end->receipt), end->text, end->field,
-                             end->reason);
-}
-
-static void on_published(void *context, const struct wf_outcome *outcome)
-{
-    struct publish *publish = context;
-    struct event_end end = event_end_of(outcome);
-    portal_done(publish->place);
-    if (end.proof) {
-        gateway_event_count(publish->gateway, end.receipt);
-        send_receipt(publish->gateway, publish->ticket, publish->id, publish->subject, &end);
-    } else {
-        send_refusal(publish->gateway, publish->ticket, &end);
-    }
-    free(publish);
-}
-
-/* ---- the request ---- */
-
-/* Fills the event; false if the request has been answered. */
-static bool read_event(struct gateway *gateway, const struct wf_http_request *request,
-                       struct wf_cloudevent *event, struct wf_buffer *data)
-{
-    char path[WF_PATH_MAX] = "";
-    struct wf_error error = {0};
-    int result = -1;
-    enum mode mode = mode_of(request);
-    if (mode == MODE_STRUCTURED) {
-        result = wf_cloudevent_read_structured(request->body, event, data, path, &error);
-    } else if (mode == MODE_BINARY) {
-        wf_buffer_append(data, request->body.data, request->body.length);
-        result = wf_cloudevent_read_binary(event_header, (void *)(uintptr_t)request, event, path,
-                                           &error);
-    } else {
-        gateway_event_count(gateway, EVENT_INVALID);
-        gateway_send_problem(gateway, request->ticket, 415, TEXT_BAD_MEDIA_TYPE, "Content-Type",
-                             NULL);
+    struct http_form query;
+    if (!strcasestr(request->query, "dry"))
+        return true;
+    if (!gateway_query_only(gateway, request, &query, "dryRun"))
         return false;
-    }
-    if (result != 0) {
-        const struct event_end end = {
-            .receipt = EVENT_INVALID, .text = error.text, .field = path, .reason = "invalid"};
-        send_refusal(gateway, request->ticket, &end);
-    }
-    return result == 0;
+    const char *value = http_form_value(&query, "dryRun");
+    *is_dry = value && strcasecmp(value, "true") == 0;
+    bool is_valid = !value || *is_dry || strcasecmp(value, "false") == 0;
+    if (!is_valid)
+        gateway_send_problem(gateway, request->ticket, 400, TEXT_BAD_DRY_RUN, "dryRun", "invalid");
+    http_form_fini(&query);
+    return is_valid;
 }
 
-static void publish_event(struct gateway *gateway, uint64_t ticket, struct portal_place *place,
-                          const struct wf_cloudevent *event, struct wf_bytes data)
-{
-    char path[WF_PATH_MAX] = "";
-    struct wf_error error = {0};
-    struct wf_door_event door = {0};
-    struct event_end end;
-    if (!event_judge(place, event, data, &door, &end, path, &error)) {
-        send_refusal(gateway, ticket, &end);
-    } else if (!portal_take(place, gateway->monotonic)) {
-        gateway_event_count(gateway, EVENT_BUSY);
-        gateway_send_busy(gateway, ticket, 429, 1000, TEXT_TOO_MANY);
-    } else {
-        struct publish *publish = calloc(1, sizeof *publish);
-        WF_ASSERT(publish);
-        *publish = (struct publish){.gateway = gateway, .ticket = ticket, .place = place};
-        memcpy(publish->id, event->id, sizeof publish->id);
-        memcpy(publish->subject, event->subject, sizeof publish->subject);
-        event_hand_on(gateway, place, event, &door, on_published, publish);
-    }
-    wf_door_event_fini(&door);
-}
+/* ---- a request in hand: a single event is a batch of one ---- */
 
-/* ---- a batch ---- */
-
-enum { BATCH_EVENTS = 500, BATCH_WINDOW = 32 /* asked of intake at a time */ };
+enum {
+    BATCH_EVENTS = 500,
+    BATCH_WINDOW = 32 /* asked of intake at a time */,
+    REQUEST_KEY_MAX = 255
+};
 
 struct batch_event {
     struct batch *batch;
@@ -333,46 +247,158 @@ struct batch {
     struct gateway *gateway;
     uint64_t ticket;
     struct portal_place *place;
-    json_t *results; /* one for each event, in order */
-    bool is_busy;    /* events after a busy one are not sent, to keep their order */
+    json_t *results; /* one for each event, in order; NULL: a single event, answered as it ends */
+    bool is_dry;
+    bool has_credit;
+    bool is_busy; /* events after a busy one are not sent, to keep their order */
     unsigned count, next, flying;
     unsigned ended[EVENT_BUSY + 1];
     struct batch_event events[];
 };
 
+static void batch_free(struct batch *batch)
+{
+    for (unsigned i = 0; i < batch->count; i++)
+        wf_door_event_fini(&batch->events[i].door);
+    if (batch->has_credit)
+        portal_done(batch->place);
+    json_decref(batch->results);
+    free(batch);
+}
+
+/* ---- the answer ---- */
+
+/* With the portal's quota, as draft-ietf-httpapi-ratelimit-headers writes it. */
+static void send_answer(const struct batch *batch, struct wf_http_response response)
+{
+    char policy[64], left[64];
+    struct portal_quota quota = portal_quota(batch->place, batch->gateway->monotonic);
+    (void)snprintf(policy, sizeof policy, "\"events\";q=%" PRId64 ";w=%d", quota.most,
+                   PORTAL_BURST_S);
+    (void)snprintf(left, sizeof left, "\"events\";r=%" PRId64 ";t=%" PRId64, quota.left,
+                   ((quota.left ? quota.until_full : quota.until_next) + WF_SECOND - 1) /
+                       WF_SECOND);
+    http_field(&response, "RateLimit-Policy", policy);
+    http_field(&response, "RateLimit", left);
+    wf_http_answer(batch->gateway->http, batch->ticket, &response);
+}
+
+/* Takes ownership of the object.  With a subject, Location points to its events. */
+static void send_object(const struct batch *batch, unsigned status, json_t *object,
+                        const char *subject)
+{
+    struct wf_buffer body = {0}, location = {0};
+    wf_json_dump(object, &body);
+    struct wf_http_response response = {
+        .status = status, .type = "application/json", .body = wf_buffer_bytes(&body)};
+    if (subject) {
+        wf_buffer_text(&location, "/v1/events?subject=");
+        http_url_component(&location, subject);
+        http_field(&response, "Location", wf_buffer_string(&location));
+    }
+    send_answer(batch, response);
+    wf_buffer_fini(&location);
+    wf_buffer_fini(&body);
+    json_decref(object);
+}
+
+static void send_refusal(const struct batch *batch, unsigned status, const struct event_end *end)
+{
+    char seconds[16];
+    struct wf_buffer body = {0};
+    struct wf_http_response response = {0};
+    bool is_busy = end->receipt == EVENT_BUSY;
+    http_problem(&response, &body, status, end->text, end->field, is_busy ? "busy" : end->reason);
+    (void)snprintf(seconds, sizeof seconds, "%u", end->retry_after_ms / 1000 + 1);
+    if (is_busy)
+        http_field(&response, "Retry-After", seconds);
+    send_answer(batch, response);
+    wf_buffer_fini(&body);
+}
+
+/* Refuses the whole request, of which no event has gone to intake. */
+static void turn_away(struct batch *batch, unsigned status, struct event_end end)
+{
+    gateway_event_count(batch->gateway, end.receipt);
+    send_refusal(batch, status, &end);
+    batch_free(batch);
+}
+
+static void add_text(json_t *object, const char *name, const char *text)
+{
+    model_optional(object, name, text && *text ? text : NULL);
+}
+
+static json_t *end_json(const struct batch_event *event, const struct event_end *end)
+{
+    bool is_dry = event->batch->is_dry;
+    json_t *object = json_object();
+    add_text(object, "id", event->event.id);
+    add_text(object, "status",
+             is_dry && end->receipt == EVENT_ACCEPTED ? "judged" : receipts[end->receipt].word);
+    add_text(object, "detail", end->text);
+    add_text(object, "field", end->field);
+    add_text(object, "reason", end->reason);
+    if (end->receipt == EVENT_BUSY)
+        model_number(object, "retryAfter", end->retry_after_ms / 1000 + 1);
+    if (!end->taken)
+        return object;
+    struct wf_arena arena;
+    wf_arena_init(&arena, end->taken->payload.length + WF_KIB);
+    add_text(object, "receipt", end->taken->receipt);
+    if (is_dry)
+        (void)json_object_set_new(object, "dryRun", json_true());
+    gateway_result_add(object, wf_result_of(end->taken, &arena));
+    wf_arena_fini(&arena);
+    return object;
+}
+
 static void end_event(struct batch_event *event, const struct event_end *end)
 {
     struct batch *batch = event->batch;
-    json_t *result = json_object();
-    model_optional(result, "id", *event->event.id ? event->event.id : NULL);
-    model_text(result, "status", event_word(end->receipt));
-    model_optional(result, "receipt", end->proof);
-    model_optional(result, "detail", end->text && *end->text ? end->text : NULL);
-    model_optional(result, "field", end->field && *end->field ? end->field : NULL);
-    model_optional(result, "reason", end->reason && *end->reason ? end->reason : NULL);
-    if (end->receipt == EVENT_BUSY)
-        model_number(result, "retryAfter", end->retry_after_ms / 1000 + 1);
-    (void)json_array_set_new(batch->results, (size_t)(event - batch->events), result);
-    gateway_event_count(batch->gateway, end->receipt);
+    unsigned status = receipts[end->receipt].status;
+    if (batch->results)
+        (void)json_array_set_new(batch->results, (size_t)(event - batch->events),
+                                 end_json(event, end));
+    else if (!end->taken)
+        send_refusal(batch, status, end);
+    else if (batch->is_dry)
+        send_object(batch, 200, end_json(event, end), NULL);
+    else
+        send_object(batch, status, end_json(event, end), event->event.subject);
+    if (!batch->is_dry)
+        gateway_event_count(batch->gateway, end->receipt);
     batch->ended[end->receipt]++;
     event->has_ended = true;
-    wf_door_event_fini(&event->door);
 }
 
 /* 200 if all events were stored, 503 if all were busy, and otherwise 207. */
-static void answer_batch(struct batch *batch)
+static void answer_batch(const struct batch *batch)
 {
+    const struct event_end busy = {
+        .receipt = EVENT_BUSY, .text = TEXT_BATCH_BUSY, .retry_after_ms = WF_SECOND};
     unsigned held = batch->ended[EVENT_ACCEPTED] + batch->ended[EVENT_DUPLICATE];
-    if (batch->count && batch->ended[EVENT_BUSY] == batch->count) {
-        json_decref(batch->results);
-        gateway_send_busy(batch->gateway, batch->ticket, 503, WF_SECOND, TEXT_BATCH_BUSY);
-    } else {
-        json_t *object = json_object();
-        (void)json_object_set_new(object, "results", batch->results);
-        gateway_send_json(batch->gateway, batch->ticket, held == batch->count ? 200 : 207, object);
-    }
-    portal_done(batch->place);
-    free(batch);
+    if (batch->count && batch->ended[EVENT_BUSY] == batch->count)
+        send_refusal(batch, 503, &busy);
+    else
+        send_object(batch, held == batch->count ? 200 : 207,
+                    json_pack("{sO}", "results", batch->results), NULL);
+}
+
+/* ---- asking intake ---- */
+
+static void ask_intake(const struct batch *batch, const char *kind, const char *id,
+                       struct wf_ask ask)
+{
+    char actor[WF_ID_MAX + 8], to[WF_ADDRESS_MAX + 1];
+    struct wf_address address = wf_address_make(WF_INTAKE, kind, id);
+    (void)snprintf(actor, sizeof actor, "portal/%s", batch->place->id);
+    wf_address_format(&address, to);
+    ask.to = to;
+    ask.actor = actor;
+    ask.is_dry = batch->is_dry;
+    ask.timeout = GATEWAY_ASK_MS;
+    wf_worker_ask(batch->gateway->worker, &ask);
 }
 
 static void on_done(void *context, const struct wf_outcome *outcome);
@@ -390,10 +416,20 @@ static void go_on(struct batch *batch)
             continue;
         }
         batch->flying++;
-        event_hand_on(batch->gateway, batch->place, &event->event, &event->door, on_done, event);
+        ask_intake(batch, event->door.kind, event->door.id,
+                   (struct wf_ask){.message = (enum wf_message)event->door.message,
+                                   .key = event->event.id,
+                                   .traceparent = event->event.traceparent,
+                                   .happened = event->event.time,
+                                   .payload = wf_buffer_bytes(&event->door.payload),
+                                   .done = on_done,
+                                   .context = event});
     }
-    if (!batch->flying)
+    if (batch->flying)
+        return;
+    if (batch->results)
         answer_batch(batch);
+    batch_free(batch);
 }
 
 static void on_done(void *context, const struct wf_outcome *outcome)
@@ -406,77 +442,166 @@ static void on_done(void *context, const struct wf_outcome *outcome)
     go_on(event->batch);
 }
 
-static void read_batch_event(struct batch_event *event, struct wf_bytes text)
+/* ---- Idempotency-Key: bound to the request's events before any of them is sent.  GATEWAY 2.2 ---- */
+
+static void on_key_bound(void *context, const struct wf_outcome *outcome)
 {
+    struct event_end end = event_end_of(outcome);
+    if (end.receipt == EVENT_CONFLICT)
+        end = (struct event_end){.receipt = EVENT_CONFLICT,
+                                 .text = TEXT_REQUEST_KEY_CONFLICT,
+                                 .field = "Idempotency-Key",
+                                 .reason = "idempotency-conflict"};
+    if (end.taken)
+        go_on(context);
+    else
+        turn_away(context, receipts[end.receipt].status, end);
+}
+
+/* Subjects and IDs are enough, because each ID is bound to its content in turn. */
+static void digest_events(const struct batch *batch, uint8_t digest[static 32])
+{
+    struct wf_buffer names = {0};
+    for (unsigned i = 0; i < batch->count; i++)
+        wf_buffer_format(&names, "%s %s\n", batch->events[i].event.subject,
+                         batch->events[i].event.id);
+    wf_sha256(wf_buffer_bytes(&names), digest);
+    wf_buffer_fini(&names);
+}
+
+static void bind_key(struct batch *batch, const char *key)
+{
+    Endorse__V1__RequestKeyUsed used = ENDORSE__V1__REQUEST_KEY_USED__INIT;
+    struct wf_buffer packed = {0};
+    uint8_t digest[32];
+    char name[33];
+    wf_sha256((struct wf_bytes){.data = (const uint8_t *)key, .length = strlen(key)}, digest);
+    (void)sodium_bin2hex(name, sizeof name, digest, sizeof name / 2);
+    digest_events(batch, digest);
+    used.events_sha256 = (ProtobufCBinaryData){.data = digest, .len = sizeof digest};
+    wf_pack(&used.base, &packed);
+    /* The last two digits spread the keys over the partitions. */
+    ask_intake(batch, "request", name + strlen(name) - 2,
+               (struct wf_ask){.message = WF_MESSAGE_REQUEST_KEY_USED,
+                               .key = name,
+                               .traceparent = "",
+                               .payload = wf_buffer_bytes(&packed),
+                               .done = on_key_bound,
+                               .context = batch});
+    wf_buffer_fini(&packed);
+}
+
+/* ---- the request ---- */
+
+/* Validates and authorizes the batch's next event, and ends it if that fails.  `binary` is the request whose headers
+ * have the attributes, or NULL. */
+static void read_event(struct batch *batch, struct wf_bytes body,
+                       const struct wf_http_request *binary)
+{
+    struct batch_event *event = &batch->events[batch->count++];
     char path[WF_PATH_MAX] = "";
     struct wf_error error = {0};
-    struct wf_buffer data = {0};
-    struct event_end end = {0};
-    if (wf_cloudevent_read_structured(text, &event->event, &data, path, &error) != 0) {
-        end = (struct event_end){
-            .receipt = EVENT_INVALID, .text = error.text, .field = path, .reason = "invalid"};
-        end_event(event, &end);
-    } else if (!event_judge(event->batch->place, &event->event, wf_buffer_bytes(&data),
-                            &event->door, &end, path, &error)) {
+    struct wf_buffer data = {0}, text = {0};
+    struct event_end end = {.receipt = EVENT_INVALID, .field = path, .reason = "invalid"};
+    event->batch = batch;
+    if (binary ? wf_cloudevent_read_binary(event_header, (void *)(uintptr_t)binary, &event->event,
+                                           path, &error)
+               : wf_cloudevent_read_structured(body, &event->event, &data, path, &error))
+        wf_buffer_text(&text, error.text);
+    else if (wf_door_event_from_json(&event->event, binary ? body : wf_buffer_bytes(&data),
+                                     &event->door, path, &error))
+        wf_door_event_explain(event->event.type, path, &error, &text);
+    if (text.length || is_denied(batch->place, event->event.type, &event->door, &end, &text)) {
+        end.text = wf_buffer_string(&text);
         end_event(event, &end);
     }
     wf_buffer_fini(&data);
+    wf_buffer_fini(&text);
 }
 
-/* Returns -1 if the body is not a list. */
-static int count_events(struct wf_bytes body)
+/* This and the next two return false when they have answered the request and freed the batch. */
+static bool take_quota(struct batch *batch, unsigned count)
+{
+    wf_time now = batch->gateway->monotonic;
+    batch->has_credit = portal_take_batch(batch->place, now, count);
+    if (batch->has_credit)
+        return true;
+    turn_away(
+        batch, 429,
+        (struct event_end){.receipt = EVENT_BUSY,
+                           .text = TEXT_TOO_MANY,
+                           .retry_after_ms = (uint32_t)portal_quota(batch->place, now).until_next});
+    return false;
+}
+
+static bool read_single(struct batch *batch, const struct wf_http_request *request)
+{
+    read_event(batch, request->body, mode_of(request) == MODE_BINARY ? request : NULL);
+    if (!batch->events[0].has_ended)
+        return take_quota(batch, 1);
+    batch_free(batch);
+    return false;
+}
+
+static bool read_batch(struct batch *batch, struct wf_bytes body, unsigned count)
 {
     struct wf_cloudevent_list list = {.rest = body};
-    struct wf_bytes event;
-    int count = 0, step;
-    while ((step = wf_cloudevent_next(&list, &event)) > 0)
-        count++;
-    return step < 0 ? -1 : count;
+    struct wf_bytes text;
+    if (!take_quota(batch, count))
+        return false;
+    batch->results = json_array();
+    while (wf_cloudevent_next(&list, &text) > 0) {
+        (void)json_array_append_new(batch->results, json_null());
+        read_event(batch, text, NULL);
+    }
+    return true;
 }
 
-/* Publishes the events of a batch and answers when the last one has ended.  GATEWAY 2.2. */
-static void gateway_publish_batch(struct gateway *gateway, const struct wf_http_request *request,
-                                  struct portal_place *place)
+/* Returns how many events the request has, or answers it and returns -1. */
+static int check_request(struct gateway *gateway, const struct wf_http_request *request,
+                         const char *key)
 {
-    struct wf_cloudevent_list list = {.rest = request->body};
-    struct wf_bytes text;
-    int count = count_events(request->body);
-    if (count < 0 || count > BATCH_EVENTS) {
-        gateway_event_count(gateway, EVENT_INVALID);
+    enum mode mode = mode_of(request);
+    int count = mode == MODE_BATCH && request->body.length ? count_events(request->body) : 1;
+    if (mode == MODE_OTHER)
+        gateway_send_problem(gateway, request->ticket, 415, TEXT_BAD_MEDIA_TYPE, "Content-Type",
+                             NULL);
+    else if (!request->body.length)
+        gateway_send_problem(gateway, request->ticket, 400, TEXT_EMPTY_BODY, NULL, "invalid");
+    else if (count < 0 || count > BATCH_EVENTS)
         gateway_send_problem(gateway, request->ticket, 400,
                              count < 0 ? TEXT_BAD_BATCH : TEXT_BATCH_TOO_LONG, NULL, "invalid");
-        return;
-    }
-    if (!portal_take_batch(place, gateway->monotonic, (unsigned)count)) {
-        gateway_event_count(gateway, EVENT_BUSY);
-        gateway_send_busy(gateway, request->ticket, 429, 1000, TEXT_TOO_MANY);
-        return;
-    }
-    struct batch *batch = calloc(1, sizeof *batch + (size_t)count * sizeof batch->events[0]);
-    WF_ASSERT(batch);
-    batch->gateway = gateway;
-    batch->ticket = request->ticket;
-    batch->place = place;
-    batch->results = json_array();
-    for (; wf_cloudevent_next(&list, &text) > 0; batch->count++) {
-        (void)json_array_append_new(batch->results, json_null());
-        batch->events[batch->count].batch = batch;
-        read_batch_event(&batch->events[batch->count], text);
-    }
-    go_on(batch);
+    else if (key && strlen(key) > REQUEST_KEY_MAX)
+        gateway_send_problem(gateway, request->ticket, 400, TEXT_BAD_REQUEST_KEY, "Idempotency-Key",
+                             "invalid");
+    else
+        return count;
+    gateway_event_count(gateway, EVENT_INVALID);
+    return -1;
 }
 
 void serve_publish(void *context, const struct wf_http_request *request,
                    const struct http_params *params)
 {
     struct gateway *gateway = context;
-    struct wf_cloudevent event = {0};
-    struct wf_buffer data = {0};
+    const char *key = wf_http_header(request, "Idempotency-Key");
     struct portal_place *place = gateway_portal(gateway, request);
+    bool is_dry = false;
     (void)params;
-    if (place && mode_of(request) == MODE_BATCH)
-        gateway_publish_batch(gateway, request, place);
-    else if (place && read_event(gateway, request, &event, &data))
-        publish_event(gateway, request->ticket, place, &event, wf_buffer_bytes(&data));
-    wf_buffer_fini(&data);
+    if (!place || !read_dry_run(gateway, request, &is_dry))
+        return;
+    int count = check_request(gateway, request, key);
+    if (count < 0)
+        return;
+    struct batch *batch = calloc(1, sizeof *batch + (size_t)count * sizeof batch->events[0]);
+    WF_ASSERT(batch);
+    *batch = (struct batch){
+        .gateway = gateway, .ticket = request->ticket, .place = place, .is_dry = is_dry};
+    if (!(mode_of(request) == MODE_BATCH ? read_batch(batch, request->body, (unsigned)count)
+                                         : read_single(batch, request)))
+        return;
+    if (key && *key && count && !is_dry)
+        bind_key(batch, key);
+    else
+        go_on(batch);
 }

@@ -79,8 +79,9 @@ static void send_ratings(struct reading *reading, const char *ratings_json, uint
     model_text(object, "application", reading->application);
     model_text(object, "reviewer", reading->reviewer);
     (void)json_object_set_new(object, "ratings", ratings ? ratings : json_array());
-    if (next)
-        model_number(object, "next", next);
+    char cursor[16];
+    (void)snprintf(cursor, sizeof cursor, "%u", next);
+    gateway_page_next(object, next ? cursor : NULL);
     gateway_send_json(reading->gateway, reading->ticket, 200, object);
     finish(reading);
 }
@@ -183,7 +184,7 @@ void serve_ratings(void *context, const struct wf_http_request *request,
     struct http_form query;
     struct reading wanted = {0};
     struct portal_place *place = gateway_portal(gateway, request);
-    if (!place || !gateway_query_read(gateway, request, &query))
+    if (!place || !gateway_query_only(gateway, request, &query, "reviewer after"))
         return;
     const char *field = read_wanted(params, &query, &wanted);
     http_form_fini(&query);

@@ -1,4 +1,4 @@
-/* What became of an event: in its receipt, and at GET /v1/events/{id}.  GATEWAY 2.6. */
+/* What became of an event: in its receipt, and at GET /v1/events/{id}.  proto/SPEC.md 5.3. */
 #include "gateway_result.h"
 
 #include "gateway.h"

@@ -1,6 +1,6 @@
 #include "held_page.h"
 
-#include "gateway_page.h"
+#include "gateway.h"
 
 #include <sodium.h>
 #include <stdio.h>
@@ -152,6 +152,7 @@ json_t *held_page_json(const struct held_page *page, const char *source)
     model_optional(object, "source", source);
     (void)json_object_set_new(object, "events", events);
     model_text(object, "cursor", cursor);
+    gateway_page_next(object, cursor);
     return object;
 }
 

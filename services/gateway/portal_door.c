@@ -1,6 +1,7 @@
 #include "portal_door.h"
 
 #include "wf_arena.h"
+#include "wf_say.h"
 #include "wf_seal.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -50,8 +51,11 @@ static struct portal_place *take_place(struct portal_door *door, const char *id,
     if (!oldest)
         return NULL;
     wf_buffer_fini(&oldest->card);
-    *oldest = (struct portal_place){
-        .read_at = -PORTAL_CARD_MS, .filled_at = now, .tokens = PORTAL_BURST * 1000};
+    int64_t rate = door->rate ? door->rate : PORTAL_RATE;
+    *oldest = (struct portal_place){.read_at = -PORTAL_CARD_MS,
+                                    .filled_at = now,
+                                    .rate = rate,
+                                    .tokens = rate * PORTAL_BURST_S * 1000};
     memcpy(oldest->id, id, strlen(id) + 1);
     return oldest;
 }
@@ -174,6 +178,43 @@ bool portal_may_read_ratings(const struct portal_place *place)
     return may;
 }
 
+void portal_say_types(const struct portal_place *place, struct wf_buffer *names)
+{
+    struct wf_arena arena;
+    wf_arena_init(&arena, CARD_ARENA);
+    const Endorse__V1__PortalCard *card = open_card(place, &arena);
+    if (card)
+        wf_say_list(names, (const char *const *)card->allowed_types, card->n_allowed_types);
+    wf_arena_fini(&arena);
+}
+
+void portal_say_associations(const struct portal_place *place, struct wf_buffer *names)
+{
+    struct wf_arena arena;
+    wf_arena_init(&arena, CARD_ARENA);
+    const Endorse__V1__PortalCard *card = open_card(place, &arena);
+    if (card)
+        wf_say_list(names, (const char *const *)card->associations, card->n_associations);
+    wf_arena_fini(&arena);
+}
+
+/* Events a second are thousandths of an event a millisecond. */
+static int64_t tokens_at(const struct portal_place *place, wf_time now)
+{
+    int64_t most = place->rate * PORTAL_BURST_S * 1000;
+    int64_t tokens = place->tokens + (now - place->filled_at) * place->rate;
+    return tokens < most ? tokens : most;
+}
+
+struct portal_quota portal_quota(const struct portal_place *place, wf_time now)
+{
+    int64_t tokens = tokens_at(place, now), most = place->rate * PORTAL_BURST_S;
+    return (struct portal_quota){.most = most,
+                                 .left = tokens > 0 ? tokens / 1000 : 0,
+                                 .until_full = (most * 1000 - tokens) / place->rate,
+                                 .until_next = tokens < 1000 ? (1000 - tokens) / place->rate : 0};
+}
+
 bool portal_take(struct portal_place *place, wf_time now)
 {
     return portal_take_batch(place, now, 1);
@@ -181,11 +222,8 @@ bool portal_take(struct portal_place *place, wf_time now)
 
 bool portal_take_batch(struct portal_place *place, wf_time now, unsigned events)
 {
-    int64_t most = PORTAL_BURST * 1000;
-    place->tokens += (now - place->filled_at) * PORTAL_RATE; /* thousandths a millisecond */
+    place->tokens = tokens_at(place, now);
     place->filled_at = now;
-    if (place->tokens > most)
-        place->tokens = most;
     if (place->tokens < 1000 || place->unanswered >= PORTAL_CREDIT)
         return false;
     place->tokens -= (int64_t)events * 1000;

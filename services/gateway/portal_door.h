@@ -9,8 +9,8 @@ enum {
     PORTAL_PLACES = 64,
     PORTAL_CARD_MS = 2000,
     PORTAL_TOKEN_SECRET = 43, /* characters behind "<portal id>." */
-    PORTAL_BURST = 1000,
-    PORTAL_RATE = 500, /* events a second */
+    PORTAL_RATE = 500,        /* events a second, unless it is set */
+    PORTAL_BURST_S = 2,       /* the bucket holds the events of so many seconds */
     PORTAL_CREDIT = 256
 };
 
@@ -18,6 +18,7 @@ struct portal_place {
     char id[WF_ID_MAX + 1]; /* "": free */
     struct wf_buffer card;  /* packed PortalCard; empty: no such portal */
     wf_time read_at;        /* monotonic */
+    int64_t rate;
     wf_time used_at;
     wf_time filled_at; /* when the bucket was last filled */
     int64_t tokens;    /* thousandths of an event */
@@ -27,6 +28,7 @@ struct portal_place {
 
 struct portal_door {
     struct portal_place places[PORTAL_PLACES];
+    int64_t rate; /* 0: PORTAL_RATE */
 };
 
 enum portal_answer {
@@ -54,6 +56,15 @@ bool portal_may_read_ratings(const struct portal_place *place);
 bool portal_take(struct portal_place *place, wf_time now);
 /* A batch takes one credit, and one token per event.  The bucket may go negative. */
 bool portal_take_batch(struct portal_place *place, wf_time now, unsigned events);
+/* What is left in the bucket, for the RateLimit headers. */
+struct portal_quota {
+    int64_t most, left;             /* events */
+    wf_time until_full, until_next; /* ms */
+};
+struct portal_quota portal_quota(const struct portal_place *place, wf_time now);
+/* Append what the portal may name, as a list for a sentence. */
+void portal_say_types(const struct portal_place *place, struct wf_buffer *names);
+void portal_say_associations(const struct portal_place *place, struct wf_buffer *names);
 void portal_done(struct portal_place *place);
 void portal_door_fini(struct portal_door *door);
 

@@ -27,6 +27,7 @@ enum {
     DOOR_HEARTBEAT_MS = 5000,
     DOOR_BUSY_MS = 500,
     DOOR_ASK_MS = 10 * 1000,
+    DOOR_FRAME_MAX = 96 * 1024,
     DOOR_ARENA = 256 * 1024,
     CARDS_LOOK_MS = 2000
 };
@@ -236,6 +237,16 @@ static void hand_in(struct door *door, const struct wf_peer *peer,
     refuse(door, peer, request, BUSY, "", "busy", TEXT_BUSY);
 }
 
+static void refuse_invalid(struct door *door, const struct wf_peer *peer,
+                           const Endorse__V1__DoorRequest *request, const char *path,
+                           const struct wf_error *error)
+{
+    struct wf_buffer text = {0};
+    wf_door_event_explain(request->publish->type, path, error, &text);
+    refuse(door, peer, request, INVALID, path, "invalid", wf_buffer_string(&text));
+    wf_buffer_fini(&text);
+}
+
 static void publish_event(struct door *door, const struct wf_peer *peer,
                           const Endorse__V1__DoorRequest *request, int portal)
 {
@@ -265,7 +276,7 @@ static void publish_event(struct door *door, const struct wf_peer *peer,
     }
     if (wf_door_event_from_protobuf(publish->type, publish->subject, data, &event, path, &error) <
         0)
-        refuse(door, peer, request, INVALID, path, "invalid", error.text);
+        refuse_invalid(door, peer, request, path, &error);
     else if (!wf_door_event_is_allowed(&event, allows_association, card))
         refuse(door, peer, request, DENIED, "association", "association-not-allowed",
                TEXT_ASSOCIATION_NOT_ALLOWED);
@@ -542,12 +553,29 @@ static void refresh_cards(struct door *door)
         wf_log(WF_LOG_DECISION, "door=cards code=%s", wf_error_name(error.code));
 }
 
+/* The answer names the request and the event if the frame can be read. */
+static void refuse_large(struct door *door, const struct wf_frame *frame)
+{
+    const Endorse__V1__DoorRequest unreadable = ENDORSE__V1__DOOR_REQUEST__INIT;
+    struct wf_arena arena;
+    wf_arena_init(&arena, frame->bytes.length + DOOR_ARENA);
+    const Endorse__V1__DoorRequest *request = (const Endorse__V1__DoorRequest *)wf_unpack(
+        &endorse__v1__door_request__descriptor, frame->bytes, &arena);
+    refuse(door, &frame->peer, request ? request : &unreadable, INVALID, "", "frame-too-large",
+           TEXT_FRAME_TOO_LARGE);
+    wf_arena_fini(&arena);
+}
+
 void door_frame(struct door *door, const struct wf_frame *frame)
 {
     struct wf_error error = {0};
     char path[WF_PATH_MAX] = "";
     if (door->stale)
         refresh_cards(door);
+    if (frame->bytes.length > DOOR_FRAME_MAX) {
+        refuse_large(door, frame);
+        return;
+    }
     wf_arena_clear(&door->arena);
     const Endorse__V1__DoorRequest *request = (const Endorse__V1__DoorRequest *)wf_unpack(
         &endorse__v1__door_request__descriptor, frame->bytes, &door->arena);

@@ -87,7 +87,7 @@ def check_raw_http(system):
 
 
 def check_tokens(system, portal):
-    """Absent, malformed, of nobody and wrong in one character: 401 in the same words."""
+    """Absent, malformed, of nobody and wrong in one character: 401, which does not tell whether the portal exists."""
     token = portal.token
     wrong = [None, "x", "nobody." + "A" * 43, token[:-1] + ("A" if token[-1] != "A" else "B"), token + "A"]
     answers = []
@@ -97,7 +97,7 @@ def check_tokens(system, portal):
             headers["Authorization"] = "Bearer " + each
         answers.append(fetch(system.http + "/v1/events", json.dumps(training("t", "A-1")).encode(), headers))
     assert {answer.status for answer in answers} == {401}, answers
-    assert len({answer.body for answer in answers}) == 1, "the cause can be told apart"
+    assert answers[2].body == answers[3].body and answers[1].body == answers[4].body, answers
 
 
 def check_what_a_portal_may(system):

@@ -133,7 +133,7 @@ def outcomes(system, token):
     assert [outcome["sequence"] for outcome in page["outcomes"]] == list(range(1, page["last"] + 1))
     assert any(outcome.get("cause") == "h41" for outcome in page["outcomes"]), page
     rest = call(system, f"/v1/outcomes?after={page['last']}", token)[1]
-    assert rest == {"outcomes": [], "last": page["last"]}, rest
+    assert rest == {"outcomes": [], "last": page["last"], "next": None}, rest
     assert call(system, "/v1/outcomes?after=-1", token)[0] == 400
 
 

@@ -171,7 +171,7 @@ START_TEST(credit_and_rate_are_bounded)
         portal_done(place);
         taken++;
     }
-    ck_assert_int_eq(taken, PORTAL_BURST);
+    ck_assert_int_eq(taken, 1000);
     ck_assert(portal_take(place, 2)); /* 500 a second: one in 2 ms */
     ck_assert(!portal_take(place, 2));
 }
