@@ -7,44 +7,148 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { BASE64 = sodium_base64_VARIANT_ORIGINAL, DIGEST = 32, BASE64_TEXT = 45 };
-_Static_assert(sodium_base64_ENCODED_LEN(DIGEST, BASE64) == BASE64_TEXT, "a digest in base64");
-_Static_assert(WF_WEBHOOK_SECRET_TEXT == 6 + BASE64_TEXT, "whsec_ and a digest");
-_Static_assert(WF_WEBHOOK_SIGNATURE_TEXT == 3 + BASE64_TEXT, "v1, and a digest");
+#define SECRET_PREFIX "whsec_"
+
+enum { BASE64 = sodium_base64_VARIANT_ORIGINAL, DIGEST = 32, SECRET_LEAST = 24, SECRET_MOST = 64 };
+_Static_assert(WF_WEBHOOK_SECRET_TEXT == 6 + sodium_base64_ENCODED_LEN(SECRET_MOST, BASE64),
+               "the longest secret");
+_Static_assert(WF_WEBHOOK_SEALED_TEXT == 2 * (WF_WEBHOOK_SECRET_TEXT - 1 + WF_SEAL_EXTRA) + 1,
+               "the longest secret, sealed");
+
+static void derive(const uint8_t webhook_key[static 32], const char *purpose, const char *portal,
+                   uint8_t key[static DIGEST])
+{
+    struct wf_buffer name = {0};
+    wf_buffer_format(&name, "%s/%s", purpose, portal);
+    wf_hmac(webhook_key, wf_buffer_bytes(&name), key);
+    wf_buffer_fini(&name);
+}
+
+static void encode(const char *prefix, const uint8_t *bytes, size_t length, char *text, size_t size)
+{
+    sodium_bin2base64(stpcpy(text, prefix), size - strlen(prefix), bytes, length, BASE64);
+}
+
+/* Returns the length of the key, or 0 if the secret is malformed. */
+static size_t decode(const char *secret, uint8_t key[static SECRET_MOST])
+{
+    size_t length = 0, prefix = strlen(SECRET_PREFIX);
+    if (strncmp(secret, SECRET_PREFIX, prefix) != 0 ||
+        sodium_base642bin(key, SECRET_MOST, secret + prefix, strlen(secret) - prefix, NULL, &length,
+                          NULL, BASE64) != 0)
+        return 0;
+    return length;
+}
+
+bool wf_webhook_secret_is_valid(const char *secret)
+{
+    uint8_t key[SECRET_MOST];
+    size_t length = decode(secret, key);
+    sodium_memzero(key, sizeof key);
+    return length >= SECRET_LEAST;
+}
+
+void wf_webhook_seal(const uint8_t webhook_key[static 32], const char *portal, const char *secret,
+                     char sealed[static WF_WEBHOOK_SEALED_TEXT])
+{
+    uint8_t key[DIGEST];
+    struct wf_buffer bytes = {0};
+    derive(webhook_key, "webhook-seal/1", portal, key);
+    wf_seal(key, portal, (struct wf_bytes){(const uint8_t *)secret, strlen(secret)}, &bytes);
+    sodium_bin2hex(sealed, WF_WEBHOOK_SEALED_TEXT, bytes.data, bytes.length);
+    wf_buffer_fini(&bytes);
+    sodium_memzero(key, sizeof key);
+}
+
+static bool unseal(const uint8_t webhook_key[static 32], const char *portal, const char *sealed,
+                   char text[static WF_WEBHOOK_SECRET_TEXT])
+{
+    uint8_t key[DIGEST], bytes[WF_WEBHOOK_SEALED_TEXT / 2];
+    size_t length = 0;
+    struct wf_buffer secret = {0};
+    derive(webhook_key, "webhook-seal/1", portal, key);
+    bool opens =
+        sodium_hex2bin(bytes, sizeof bytes, sealed, strlen(sealed), NULL, &length, NULL) == 0 &&
+        wf_unseal(key, portal, (struct wf_bytes){bytes, length}, &secret);
+    if (opens) {
+        memcpy(text, secret.data, secret.length);
+        text[secret.length] = '\0';
+        sodium_memzero(secret.data, secret.length);
+    }
+    wf_buffer_fini(&secret);
+    sodium_memzero(key, sizeof key);
+    return opens;
+}
 
 /* Number 0 is what portals have had since the first release. */
-static void derive(const uint8_t webhook_key[static 32], const char *portal, uint32_t number,
-                   uint8_t secret[static DIGEST])
-{
-    char purpose[128];
-    int length = number ? snprintf(purpose, sizeof purpose, "webhook-secret/2/%" PRIu32 "/%s",
-                                   number, portal)
-                        : snprintf(purpose, sizeof purpose, "webhook-secret/1/%s", portal);
-    wf_hmac(webhook_key, (struct wf_bytes){(const uint8_t *)purpose, (size_t)length}, secret);
-}
-
 void wf_webhook_secret(const uint8_t webhook_key[static 32], const char *portal, uint32_t number,
-                       char text[static WF_WEBHOOK_SECRET_TEXT])
+                       const char *sealed, char text[static WF_WEBHOOK_SECRET_TEXT])
 {
     uint8_t secret[DIGEST];
-    derive(webhook_key, portal, number, secret);
-    memcpy(text, "whsec_", 6);
-    sodium_bin2base64(text + 6, BASE64_TEXT, secret, sizeof secret, BASE64);
+    char purpose[32] = "webhook-secret/1";
+    if (sealed[0] && unseal(webhook_key, portal, sealed, text))
+        return;
+    if (number)
+        (void)snprintf(purpose, sizeof purpose, "webhook-secret/2/%" PRIu32, number);
+    derive(webhook_key, purpose, portal, secret);
+    encode(SECRET_PREFIX, secret, sizeof secret, text, WF_WEBHOOK_SECRET_TEXT);
     sodium_memzero(secret, sizeof secret);
 }
 
-void wf_webhook_sign(const uint8_t webhook_key[static 32], const char *portal, uint32_t number,
-                     const char *id, int64_t seconds, struct wf_bytes body,
-                     char signature[static WF_WEBHOOK_SIGNATURE_TEXT])
+static struct wf_buffer signed_content(const char *id, int64_t seconds, struct wf_bytes body)
 {
-    uint8_t secret[DIGEST], digest[DIGEST];
     struct wf_buffer content = {0};
-    derive(webhook_key, portal, number, secret);
     wf_buffer_format(&content, "%s.%" PRId64 ".", id, seconds);
     wf_buffer_append(&content, body.data, body.length);
-    wf_hmac(secret, wf_buffer_bytes(&content), digest);
+    return content;
+}
+
+void wf_webhook_sign(const char *secret, const char *id, int64_t seconds, struct wf_bytes body,
+                     char signature[static WF_WEBHOOK_SIGNATURE_TEXT])
+{
+    uint8_t key[SECRET_MOST] = {0}, digest[DIGEST];
+    crypto_auth_hmacsha256_state state;
+    struct wf_buffer content = signed_content(id, seconds, body);
+    crypto_auth_hmacsha256_init(&state, key, decode(secret, key));
+    crypto_auth_hmacsha256_update(&state, content.data, content.length);
+    crypto_auth_hmacsha256_final(&state, digest);
+    encode("v1,", digest, sizeof digest, signature, WF_WEBHOOK_SIGNATURE_TEXT);
     wf_buffer_fini(&content);
-    memcpy(signature, "v1,", 3);
-    sodium_bin2base64(signature + 3, BASE64_TEXT, digest, sizeof digest, BASE64);
-    sodium_memzero(secret, sizeof secret);
+    sodium_memzero(key, sizeof key);
+}
+
+struct key_pair {
+    uint8_t public_key[crypto_sign_PUBLICKEYBYTES], secret_key[crypto_sign_SECRETKEYBYTES];
+};
+
+static void derive_pair(const uint8_t webhook_key[static 32], const char *portal,
+                        struct key_pair *pair)
+{
+    uint8_t seed[DIGEST];
+    derive(webhook_key, "webhook-ed25519/1", portal, seed);
+    crypto_sign_seed_keypair(pair->public_key, pair->secret_key, seed);
+    sodium_memzero(seed, sizeof seed);
+}
+
+void wf_webhook_public_key(const uint8_t webhook_key[static 32], const char *portal,
+                           char text[static WF_WEBHOOK_PUBLIC_KEY_TEXT])
+{
+    struct key_pair pair;
+    derive_pair(webhook_key, portal, &pair);
+    encode("whpk_", pair.public_key, sizeof pair.public_key, text, WF_WEBHOOK_PUBLIC_KEY_TEXT);
+    sodium_memzero(&pair, sizeof pair);
+}
+
+void wf_webhook_sign_ed25519(const uint8_t webhook_key[static 32], const char *portal,
+                             const char *id, int64_t seconds, struct wf_bytes body,
+                             char signature[static WF_WEBHOOK_SIGNATURE_TEXT])
+{
+    struct key_pair pair;
+    uint8_t bytes[crypto_sign_BYTES];
+    struct wf_buffer content = signed_content(id, seconds, body);
+    derive_pair(webhook_key, portal, &pair);
+    crypto_sign_detached(bytes, NULL, content.data, content.length, pair.secret_key);
+    encode("v1a,", bytes, sizeof bytes, signature, WF_WEBHOOK_SIGNATURE_TEXT);
+    wf_buffer_fini(&content);
+    sodium_memzero(&pair, sizeof pair);
 }

@@ -72,6 +72,8 @@ static int read_settings(struct courier *courier, const struct wf_config *config
     courier->bounce_domain = wf_config_text(config, "mail_bounce_domain");
     courier->in_hand_most = (unsigned)wf_config_number(config, "mails_in_hand_most");
     courier->desk_url = wf_config_text(config, "desk_url");
+    courier->names_cases =
+        wf_config_flag(config, "sandbox") && !wf_config_text(config, "smtp_url")[0];
     if (!is_url(courier->public_url) || !is_url(courier->desk_url))
         return wf_fail(error, WF_CONFIG,
                        "%s must be http:// or https://, without a slash at its end",

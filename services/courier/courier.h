@@ -27,6 +27,7 @@ struct courier {
     char mail_domain[255];     /* of Message-IDs */
     const char *bounce_domain; /* "": bounces go to mail_from */
     char mail_address[255];
+    bool names_cases; /* a sandbox that keeps its emails */
     uint8_t person_key[32], link_key[32], desk_link_key[32], webhook_key[32];
 
     /* from courier_start on */

@@ -1,6 +1,7 @@
 #include "effect_list.h"
 
 #include "courier_acts.h"
+#include "webhook_deliveries.h"
 #include "wf_arena.h"
 #include "wf_config.h"
 #include "wf_worker.h"
@@ -139,6 +140,7 @@ static int answer_desk(void *service, struct wf_worker *worker, const ProtobufCM
 const struct wf_question effect_questions[] = {
     {WF_MESSAGE_MAIL_LIST, NULL, NULL, answer_list},
     {WF_MESSAGE_MAIL_DESK, NULL, NULL, answer_desk},
+    {WF_MESSAGE_DELIVERIES_WANTED, &endpoint_machine, NULL, webhook_deliveries_answer},
 };
 const struct wf_watched effect_watched[] = {
     {.condition = WF_CONDITION_MAILS_FAILED, .noun = "letter"},

@@ -3,6 +3,7 @@
 #include "courier_codec.h"
 #include "courier_json.h"
 #include "record_collection.h"
+#include "webhook_deliveries.h"
 #include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -44,9 +45,25 @@ int endpoint_decode_requested(void *service, const ProtobufCMessage *payload, vo
     (void)service;
     const Endorse__V1__WebhookRequested *message = (const Endorse__V1__WebhookRequested *)payload;
     struct endpoint_event *event = event_at;
+    if (message->test_id[0]) {
+        struct wf_payload_reader reader = {.error = error};
+        event->kind = ENDPOINT_ON_TEST;
+        PAYLOAD_TEXT(&reader, event->request.id, message, test_id);
+        return reader.bad ? -1 : 0;
+    }
     event->kind = ENDPOINT_ON_REQUESTED;
     event->sequence = message->sequence;
     return event->sequence ? 0 : wf_fail(error, WF_INVALID, "sequence: begins at 1");
+}
+
+static void take_request(struct wf_payload_reader *reader, const Endorse__V1__WebhookDelivery *from,
+                         struct endpoint_request *request)
+{
+    PAYLOAD_TEXT(reader, request->id, from, id);
+    PAYLOAD_TEXT(reader, request->type, from, type);
+    request->at = from->at_ms;
+    request->duration_ms = from->duration_ms;
+    request->status = from->status;
 }
 
 int endpoint_decode_attempted(void *service, const ProtobufCMessage *payload, void *event_at,
@@ -80,6 +97,10 @@ int endpoint_decode_attempted(void *service, const ProtobufCMessage *payload, vo
     event->sequence = message->sequence;
     struct wf_payload_reader reader = {.error = error};
     courier_take_clean(&reader, event->detail, sizeof event->detail, message->detail, "detail");
+    if (message->is_test)
+        event->kind = ENDPOINT_ON_TESTED;
+    if (message->delivery)
+        take_request(&reader, message->delivery, &event->request);
     return reader.bad ? -1 : 0;
 }
 
@@ -101,6 +122,7 @@ static const struct record_member head[] = {
     RECORD(8, INT, endpoint, unreported),
     RECORD(9, TEXT, endpoint, detail),
     RECORD(10, LONG, endpoint, latest),
+    RECORD(11, LONG, endpoint, requests),
 };
 
 static void write_endpoint(const void *state, struct wf_fields *fields)
@@ -131,10 +153,11 @@ static json_t *head_json(const struct endpoint *endpoint)
 
 /* ---- plans ---- */
 
-static void perform(const struct endpoint *after, struct wf_plan *plan)
+static void perform(const struct endpoint *after, const char *test_id, struct wf_plan *plan)
 {
     struct endpoint_job job = {.attempt = after->attempt, .after = after->delivered};
     memcpy(job.url, after->url, sizeof job.url);
+    memcpy(job.test_id, test_id, strlen(test_id) + 1);
     wf_plan_perform(plan, &job, sizeof job);
 }
 
@@ -151,7 +174,11 @@ static int plan_endpoint(void *service, const void *before, const void *event_at
     if (verdict.step != WF_APPLIED)
         return 0;
     if (effects->send)
-        perform(after, plan);
+        perform(after, "", plan);
+    if (effects->test)
+        perform(after, event->request.id, plan);
+    if (event->request.at)
+        webhook_deliveries_add(plan, after->requests, event);
     if (effects->report) {
         Endorse__V1__WebhookReported reported = ENDORSE__V1__WEBHOOK_REPORTED__INIT;
         reported.sequence = after->delivered;

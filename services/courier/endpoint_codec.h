@@ -13,6 +13,7 @@ struct endpoint_job {
     uint32_t attempt;
     uint64_t after; /* send the outcome that follows this one in the portal's log */
     char url[ENDPOINT_URL_MAX + 1];
+    char test_id[WF_ID_MAX + 1]; /* not empty: send a test event instead */
 };
 
 int endpoint_decode_set(void *service, const ProtobufCMessage *payload, void *event,

@@ -209,6 +209,13 @@ static struct wf_verdict rule_send_again(const struct work *work)
     return work->now >= work->after->due ? attempt(work) : wf_ignored();
 }
 
+/* A test is sent once, even to a webhook that was given up, and its result decides nothing.  SPEC 3.6. */
+static struct wf_verdict rule_test(const struct work *work)
+{
+    work->effects->test = true;
+    return wf_applied();
+}
+
 typedef struct wf_verdict rule_f(const struct work *work);
 static rule_f *const cells[ENDPOINT_KIND_COUNT][ENDPOINT_STATE_COUNT] = {
 #define WF_CELLS(event, ...) WF_ROW(ENDPOINT_STATE_COUNT, rule_, __VA_ARGS__),
@@ -223,6 +230,10 @@ struct wf_verdict endpoint_step(const void *policy, const void *before, const vo
     struct endpoint next = *(const struct endpoint *)before;
     struct work work = {.event = event, .now = now, .after = &next, .effects = effects};
     struct wf_verdict verdict = cells[work.event->kind][next.state](&work);
+    if (work.event->request.at) { /* a result that decides nothing is listed too */
+        next.requests++;
+        verdict = wf_applied();
+    }
     if (verdict.step == WF_APPLIED)
         *(struct endpoint *)after = next;
     return verdict;

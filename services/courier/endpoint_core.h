@@ -7,6 +7,7 @@
 enum {
     ENDPOINT_URL_MAX = 512,
     ENDPOINT_DETAIL_MAX = 39,
+    ENDPOINT_TYPE_MAX = 128,
     ENDPOINT_REPORT_EVERY = 8,
     ENDPOINT_TOLD_AFTER = 3
 };
@@ -38,7 +39,16 @@ struct endpoint {
     uint64_t delivered;             /* the cursor: the outcome after it is sent next */
     uint64_t latest;                /* the newest outcome that we heard of */
     uint32_t unreported;            /* deliveries since the last report */
+    uint64_t requests;              /* listed so far; numbers the list of deliveries */
     char detail[ENDPOINT_DETAIL_MAX + 1];
+};
+
+/* A request that was made, for the list of deliveries. */
+struct endpoint_request {
+    char id[WF_ID_MAX + 1];
+    char type[ENDPOINT_TYPE_MAX + 1];
+    wf_time at; /* real time; 0: none was made */
+    uint32_t duration_ms, status;
 };
 
 struct endpoint_event {
@@ -49,11 +59,13 @@ struct endpoint_event {
     uint64_t sequence; /* requested: the new outcome; accepted: the one that was sent */
     uint32_t attempt;  /* results */
     uint32_t retry_after_s;
+    struct endpoint_request request; /* results; test: only the ID */
     char detail[ENDPOINT_DETAIL_MAX + 1];
 };
 
 struct endpoint_effects {
     bool send; /* the outcome after the cursor */
+    bool test;
     bool report;
     bool disabled; /* part of the report: switched off by itself */
     bool failing;  /* part of the report: failed for the third time */

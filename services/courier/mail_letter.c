@@ -135,6 +135,13 @@ static const char *in_words(const char *value, const char *locale, char text[sta
     return is_date ? wf_locale_date(locale, date, text) : value;
 }
 
+/* By this header, a sandbox shows portals the emails of their own cases.  An exam reader's never has it. */
+static void write_case(const struct effect_mail *mail, struct wf_buffer *message)
+{
+    if (mail->link_purpose != ENDORSE__V1__LINK_PURPOSE__LINK_DESK)
+        wf_buffer_format(message, "X-Endorse-Case: %s/%s\r\n", mail->asker.kind, mail->asker.id);
+}
+
 bool mail_letter_write(const struct courier *courier, const struct mail_letter *letter,
                        struct wf_buffer *message)
 {
@@ -163,6 +170,8 @@ bool mail_letter_write(const struct courier *courier, const struct mail_letter *
     mail_template_render(which, values, count, &subject, &body);
     bool takes_replies =
         sender.contact->email[0] && wf_email_for_smtp(sender.contact->email, reply_to);
+    if (courier->names_cases)
+        write_case(mail, message);
     mail_message_write(&(struct mail_parts){.from_name = sender.name,
                                             .from = courier->mail_address,
                                             .reply_to = takes_replies ? reply_to : NULL,

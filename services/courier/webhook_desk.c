@@ -13,12 +13,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Each endpoint has at most one call waiting and one in progress. */
+/* Each endpoint has at most one outcome and one test waiting, and one call in progress. */
 struct call {
     struct webhook_desk *desk;
     char portal[WF_ID_MAX + 1];
     struct endpoint_job job;
     uint64_t sequence; /* of the outcome, once it is read */
+    struct endpoint_request request;
+    wf_time posted; /* monotonic */
     bool on_the_way;
     struct call *next;
 };
@@ -88,10 +90,19 @@ static void report(struct call *call, const struct wf_http_answer *answer)
     payload.retry_after_s = waiting_time(answer);
     payload.detail = (char *)answer->detail;
     payload.sequence = call->sequence;
+    payload.is_test = call->job.test_id[0] != '\0';
+    Endorse__V1__WebhookDelivery delivery = ENDORSE__V1__WEBHOOK_DELIVERY__INIT;
+    delivery.id = call->request.id;
+    delivery.type = call->request.type;
+    delivery.at_ms = call->request.at;
+    delivery.duration_ms = (uint32_t)(monotonic(call->desk) - call->posted);
+    delivery.status = (uint32_t)answer->status;
+    payload.delivery = call->request.at ? &delivery : NULL;
     bool delivered = payload.result == ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_ACCEPTED;
-    wf_worker_count(call->desk->courier->worker,
-                    delivered ? WF_METRIC_WEBHOOKS_DELIVERED : WF_METRIC_WEBHOOKS_FAILED);
-    if (!delivered)
+    if (!payload.is_test)
+        wf_worker_count(call->desk->courier->worker,
+                        delivered ? WF_METRIC_WEBHOOKS_DELIVERED : WF_METRIC_WEBHOOKS_FAILED);
+    if (!payload.is_test && !delivered)
         wf_log(WF_LOG_EFFECT_FAILED, "endpoint=%s attempt=%u status=%d", call->portal,
                call->job.attempt, answer->status);
     courier_report(call->desk->courier->worker, WF_MESSAGE_WEBHOOK_ATTEMPTED, "endpoint",
@@ -110,13 +121,20 @@ static void answered(void *context, const struct wf_http_answer *answer)
 static void sign(const struct courier *courier, const char *portal, const struct webhook_push *push,
                  int64_t seconds, struct wf_buffer *line)
 {
-    char signature[WF_WEBHOOK_SIGNATURE_TEXT];
+    char secret[WF_WEBHOOK_SECRET_TEXT], signature[WF_WEBHOOK_SIGNATURE_TEXT];
     struct wf_bytes body = wf_buffer_bytes(&push->body);
-    wf_webhook_sign(courier->webhook_key, portal, push->secret, push->id, seconds, body, signature);
+    wf_webhook_secret(courier->webhook_key, portal, push->secret, push->sealed, secret);
+    wf_webhook_sign(secret, push->id, seconds, body, signature);
     wf_buffer_format(line, "webhook-signature: %s", signature);
     if (push->secret && wf_worker_now(courier->worker) < push->former_until) {
-        wf_webhook_sign(courier->webhook_key, portal, push->secret - 1, push->id, seconds, body,
-                        signature);
+        wf_webhook_secret(courier->webhook_key, portal, push->secret - 1, push->former_sealed,
+                          secret);
+        wf_webhook_sign(secret, push->id, seconds, body, signature);
+        wf_buffer_format(line, " %s", signature);
+    }
+    explicit_bzero(secret, sizeof secret);
+    if (push->ed25519) {
+        wf_webhook_sign_ed25519(courier->webhook_key, portal, push->id, seconds, body, signature);
         wf_buffer_format(line, " %s", signature);
     }
     wf_buffer_append(line, "", 1);
@@ -127,7 +145,11 @@ static int post(struct call *call, const struct webhook_push *push, struct wf_er
 {
     struct courier *courier = call->desk->courier;
     struct wf_clock *clock = wf_worker_clock(courier->worker);
-    int64_t seconds = clock->wall(clock) / WF_SECOND;
+    call->posted = monotonic(call->desk);
+    call->request.at = clock->wall(clock);
+    memcpy(call->request.id, push->id, sizeof push->id);
+    memcpy(call->request.type, push->type, sizeof push->type);
+    int64_t seconds = call->request.at / WF_SECOND;
     struct wf_buffer signatures = {0};
     char id_line[96], time_line[64];
     sign(courier, call->portal, push, seconds, &signatures);
@@ -152,14 +174,29 @@ static void fail(struct call *call, const char *word)
     answered(call, &answer);
 }
 
+/* A test has no second attempt, so a connection that was lost while idle is replaced at once. */
+static int read_source(const struct call *call, const struct wf_outcome_row *outcome,
+                       struct webhook_push *push, struct wf_error *error)
+{
+    struct wf_store *intake = call->desk->courier->people;
+    int result = webhook_source_read(intake, call->portal, outcome, push, error);
+    if (result && !outcome && error->code != WF_DENIED && !wf_store_reconnect(intake, error))
+        result = webhook_source_read(intake, call->portal, NULL, push, error);
+    return result;
+}
+
+/* NULL: a test event. */
 static void send_outcome(struct call *call, const struct wf_outcome_row *outcome)
 {
     struct webhook_push push = {0};
     struct wf_error error = {0};
     memcpy(push.url, call->job.url, sizeof push.url);
-    call->sequence = outcome->sequence;
-    if (webhook_source_read(call->desk->courier->people, call->portal, outcome, &push, &error) ||
-        post(call, &push, &error))
+    if (outcome)
+        call->sequence = outcome->sequence;
+    else
+        webhook_source_test(call->portal, call->job.test_id,
+                            wf_worker_now(call->desk->courier->worker), &push);
+    if (read_source(call, outcome, &push, &error) || post(call, &push, &error))
         fail(call, error.code == WF_DENIED ? "no webhook wanted" : wf_error_name(error.code));
     wf_buffer_fini(&push.body);
 }
@@ -179,10 +216,19 @@ static void outcome_read(void *context, const struct wf_outcome_rows *rows,
     fail(call, "outcome not readable");
 }
 
-static struct call *find(const struct webhook_desk *desk, const char *portal, bool on_the_way)
+static bool is_calling(const struct webhook_desk *desk, const char *portal)
+{
+    const struct call *call = desk->first;
+    while (call && (!call->on_the_way || strcmp(call->portal, portal) != 0))
+        call = call->next;
+    return call != NULL;
+}
+
+static struct call *find_waiting(const struct webhook_desk *desk, const char *portal, bool is_test)
 {
     struct call *call = desk->first;
-    while (call && (call->on_the_way != on_the_way || strcmp(call->portal, portal) != 0))
+    while (call && (call->on_the_way || (call->job.test_id[0] != '\0') != is_test ||
+                    strcmp(call->portal, portal) != 0))
         call = call->next;
     return call;
 }
@@ -190,7 +236,7 @@ static struct call *find(const struct webhook_desk *desk, const char *portal, bo
 /* Only an endpoint's latest attempt counts, so it replaces one that has not started. */
 void webhook_desk_add(struct webhook_desk *desk, const char *portal, const struct endpoint_job *job)
 {
-    struct call *call = find(desk, portal, false), **at = &desk->first;
+    struct call *call = find_waiting(desk, portal, job->test_id[0] != '\0'), **at = &desk->first;
     if (call) {
         call->job = *job;
         return;
@@ -213,13 +259,16 @@ wf_time webhook_desk_turn(struct webhook_desk *desk, wf_time now)
     for (struct call *call = desk->first, *after; call; call = after) {
         after = call->next;
         if (call->on_the_way || desk->on_the_way >= COURIER_WEBHOOKS_AT_ONCE ||
-            find(desk, call->portal, true))
+            is_calling(desk, call->portal))
             continue;
         next = now; /* a new transfer needs another turn at once */
         call->on_the_way = true;
         desk->on_the_way++;
-        wf_outcomes_read(desk->courier->worker, desk->courier->people, call->portal,
-                         call->job.after, 1, SIZE_MAX, outcome_read, call);
+        if (call->job.test_id[0])
+            send_outcome(call, NULL);
+        else
+            wf_outcomes_read(desk->courier->worker, desk->courier->people, call->portal,
+                             call->job.after, 1, SIZE_MAX, outcome_read, call);
     }
     return next;
 }

@@ -1,11 +1,16 @@
 #include "webhook_source.h"
 
+#include "courier_codec.h"
 #include "wf_arena.h"
+#include "wf_cloudevent.h"
 #include "wf_outcome.h"
+#include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
 #include <string.h>
+
+#include "courier_texts.def"
 
 enum { ARENA = 128 * 1024 };
 
@@ -38,6 +43,10 @@ static void take_card(void *context, struct wf_bytes member, struct wf_bytes val
         copy(reading->push->url, sizeof reading->push->url, card->webhook->url);
         reading->push->secret = card->webhook->secret;
         reading->push->former_until = card->webhook->former_until_ms;
+        reading->push->ed25519 = card->webhook->ed25519;
+        copy(reading->push->sealed, WF_WEBHOOK_SEALED_TEXT, card->webhook->sealed_secret);
+        copy(reading->push->former_sealed, WF_WEBHOOK_SEALED_TEXT,
+             card->webhook->former_sealed_secret);
     }
 }
 
@@ -50,6 +59,7 @@ static int take_outcome(struct reading *reading, const struct wf_outcome_row *ro
     if (!outcome)
         return wf_fail(error, WF_BROKEN, "the log has something else there");
     copy(reading->push->id, sizeof reading->push->id, outcome->id);
+    copy(reading->push->type, sizeof reading->push->type, outcome->type);
     wf_outcome_write(outcome, row->sequence, &reading->push->body);
     return 0;
 }
@@ -63,8 +73,22 @@ int webhook_source_read(struct wf_store *intake, const char *portal,
     int result = wf_store_hash(intake, wf_partition(portal), "portals", take_card, &reading, error);
     if (!result && reading.is_denied)
         result = wf_fail(error, WF_DENIED, "the portal wants no webhook");
-    if (!result)
+    if (!result && outcome)
         result = take_outcome(&reading, outcome, error);
     wf_arena_fini(&reading.arena);
     return result;
+}
+
+/* It has no sequence, because it is not in the portal's log. */
+void webhook_source_test(const char *portal, const char *id, wf_time now, struct webhook_push *push)
+{
+    char time[WF_TIME_TEXT];
+    wf_time_format(now, time);
+    copy(push->id, sizeof push->id, id);
+    copy(push->type, sizeof push->type, WF_WEBHOOK_TEST_TYPE);
+    courier_show(json_pack("{s:s s:s s:s s:s s:s+ s:s s:s s:{s:s}}", "specversion", "1.0", "id", id,
+                           "source", WF_OUTCOME_SOURCE, "type", push->type, "subject", "portal/",
+                           portal, "time", time, "datacontenttype", "application/json", "data",
+                           "text", TEXT_HOOK_TEST),
+                 &push->body);
 }

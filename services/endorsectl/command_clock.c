@@ -4,58 +4,43 @@
 
 #include "ctl_rows.h"
 #include "endorse/v1/internal.pb-c.h"
+#include "wf_advance.h"
 #include "wf_condition.h"
 
 #include <poll.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 enum { QUIET_POLL_MS = 25, QUIET_MS_MAX = 60000, JUMP_TEXT = 200 };
 
-struct quiet {
-    bool is_quiet;
-    wf_time next_due; /* earliest of all programs; WF_NEVER: none */
-    wf_time offset;   /* the smallest in use, so it shows when all have the new one */
-};
-
-static int look(struct ctl *ctl, struct quiet *quiet, struct wf_error *error)
+static int look(struct ctl *ctl, struct wf_quiet *quiet, struct wf_error *error)
 {
     json_t *rows = json_array();
     size_t index = 0;
     json_t *row = NULL;
-    *quiet = (struct quiet){.is_quiet = true, .next_due = WF_NEVER, .offset = WF_NEVER};
+    *quiet = WF_QUIET_START;
     if (ctl_rows_collect(ctl, rows, error) < 0) {
         json_decref(rows);
         return -1;
     }
     json_array_foreach(rows, index, row)
     {
-        const json_t *due = json_object_get(row, "next_due_ms");
-        const json_t *offset = json_object_get(row, "clock_offset_ms");
-        quiet->is_quiet = quiet->is_quiet && offset && ctl_is(row, "quiet");
-        if (json_integer_value(due) > 0 && json_integer_value(due) < quiet->next_due)
-            quiet->next_due = json_integer_value(due);
-        if (offset && json_integer_value(offset) < quiet->offset)
-            quiet->offset = json_integer_value(offset);
+        wf_quiet_add(quiet, row);
     }
     json_decref(rows);
     return 0;
 }
 
-/* Waits until all programs use `offset` and are idle.  That must hold twice in a row, because a message may
- * be between two programs when they are asked. */
-static int settle(struct ctl *ctl, wf_time offset, struct quiet *quiet, struct wf_error *error)
+/* Waits until all programs use `offset` and are idle. */
+static int settle(struct ctl *ctl, wf_time offset, struct wf_quiet *quiet, struct wf_error *error)
 {
     int calm = 0;
     for (int waited = 0; waited < QUIET_MS_MAX; waited += QUIET_POLL_MS) {
         if (look(ctl, quiet, error) < 0)
             return -1;
-        bool now = quiet->is_quiet && quiet->offset == offset &&
-                   quiet->next_due > ctl_wall_clock() + offset;
-        calm = now ? calm + 1 : 0;
-        if (calm == 2)
+        calm = wf_quiet_holds(quiet, offset, ctl_wall_clock()) ? calm + 1 : 0;
+        if (calm == WF_QUIET_ROUNDS)
             return 0;
         (void)poll(NULL, 0, QUIET_POLL_MS);
     }
@@ -82,28 +67,9 @@ static int set_offset(struct ctl *ctl, wf_time offset, bool only_asks, struct wf
     return send_clock(ctl, &set, error);
 }
 
-/* Parses "30d", "12h" or "45m"; 0 for anything else. */
-static wf_time parse_duration(const char *text)
-{
-    char *end = NULL;
-    long count = strtol(text, &end, 10);
-    if (end == text || count < 1 || count > 36500 || strlen(end) != 1)
-        return 0;
-    switch (*end) {
-    case 'd':
-        return count * WF_DAY;
-    case 'h':
-        return count * WF_HOUR;
-    case 'm':
-        return count * WF_MINUTE;
-    default:
-        return 0;
-    }
-}
-
 static int advance(struct ctl *ctl, wf_time by, struct wf_error *error)
 {
-    struct quiet quiet;
+    struct wf_quiet quiet;
     unsigned stops = 0;
     if (look(ctl, &quiet, error) < 0)
         return -1;
@@ -118,12 +84,7 @@ static int advance(struct ctl *ctl, wf_time by, struct wf_error *error)
         wf_time now = ctl_wall_clock() + offset;
         if (now >= target)
             break;
-        /* Programs pick up the new time one by one.  All must reach a deadline before any passes it, or an
-         * email would carry the date of the previous stop.  Deadlines within one minute share a stop. */
-        wf_time stop = quiet.next_due >= target - WF_MINUTE   ? target
-                       : quiet.next_due > now + 2 * WF_MINUTE ? quiet.next_due - WF_MINUTE
-                                                              : quiet.next_due + WF_MINUTE;
-        offset += stop > now ? stop - now + 1 : 1;
+        offset += wf_advance_step(&quiet, now, target);
         if (set_offset(ctl, offset, false, error) < 0 || settle(ctl, offset, &quiet, error) < 0)
             return -1;
         stops++;
@@ -186,9 +147,9 @@ static int accept_jump(struct ctl *ctl, struct wf_error *error)
 int ctl_clock(struct ctl *ctl, int argc, char **argv)
 {
     struct wf_error error = {0};
-    struct quiet quiet;
+    struct wf_quiet quiet;
     const char *what = argc > 0 ? argv[0] : "show";
-    wf_time by = argc == 2 ? parse_duration(argv[1]) : 0;
+    wf_time by = argc == 2 ? wf_advance_duration(argv[1]) : 0;
     if (strcmp(what, "advance") == 0 && by > 0)
         return advance(ctl, by, &error) < 0 ? ctl_complain(&error) : CTL_OK;
     if (strcmp(what, "accept") == 0 && argc == 1)

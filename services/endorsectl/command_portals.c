@@ -28,13 +28,14 @@ static json_t *row_json(const Endorse__V1__PortalRow *row)
     for (size_t i = 0; i < row->n_associations; i++)
         (void)json_array_append_new(associations, json_string(row->associations[i]));
     return json_pack(
-        "{s:s,s:o,s:i,s:i,s:s,s:b,s:b,s:I,s:I,s:b,s:o,s:s,s:i,s:I}", "id", row->id, "associations",
-        associations, "keys", (int)row->keys, "tokens", (int)row->tokens, "webhook",
+        "{s:s,s:o,s:i,s:i,s:s,s:b,s:b,s:I,s:I,s:b,s:o,s:s,s:i,s:I,s:b}", "id", row->id,
+        "associations", associations, "keys", (int)row->keys, "tokens", (int)row->tokens, "webhook",
         row->webhook_url, "webhook_off", (int)row->webhook_off, "revoked", (int)row->revoked,
         "outcomes", (json_int_t)row->outcomes, "delivered", (json_int_t)row->delivered,
         "reads_ratings", (int)row->reads_ratings, "undelivered_from", undelivered_from(row),
         "webhook_answer", row->webhook_answer, "webhook_secret", (int)row->webhook_secret,
-        "former_secret_until_ms", (json_int_t)row->former_secret_until_ms);
+        "former_secret_until_ms", (json_int_t)row->former_secret_until_ms, "webhook_secret_chosen",
+        (int)row->webhook_secret_chosen);
 }
 
 static void add_rows(json_t *rows, const void *answer)
@@ -216,7 +217,7 @@ static void make_keys(const char *portal, const char *own_public_key, struct fre
     crypto_hash_sha256(keys->token_hash, (const uint8_t *)keys->token, strlen(keys->token));
 }
 
-/* Derives the portal's current webhook secret.  *row gets a new reference to the portal's row. */
+/* Derives the portal's webhook secret; "" if the portal chose its own.  *row gets a new reference to the portal's row. */
 static int find_webhook_secret(struct ctl *ctl, const char *portal,
                                char secret[static WF_WEBHOOK_SECRET_TEXT], json_t **row,
                                struct wf_error *error)
@@ -232,7 +233,9 @@ static int find_webhook_secret(struct ctl *ctl, const char *portal,
         length != sizeof key)
         return wf_fail(error, WF_CONFIG,
                        "The webhook-key in endorsectl.secrets is not a valid key.");
-    wf_webhook_secret(key, portal, (uint32_t)ctl_number(*row, "webhook_secret"), secret);
+    secret[0] = '\0';
+    if (!ctl_is(*row, "webhook_secret_chosen"))
+        wf_webhook_secret(key, portal, (uint32_t)ctl_number(*row, "webhook_secret"), "", secret);
     sodium_memzero(key, sizeof key);
     return 0;
 }
@@ -271,7 +274,8 @@ static int show_keys(const struct ctl *ctl, const char *portal, const struct fre
                  portal, ctl_installation_text(ctl, "http"), keys->token,
                  ctl_installation_text(ctl, "door"), ctl_installation_text(ctl, "door_public"),
                  keys->public_key, keys->secret_key[0] ? keys->secret_key : "(kept by the portal)",
-                 keys->webhook_secret);
+                 keys->webhook_secret[0] ? keys->webhook_secret
+                                         : "(a secret that the portal chose)");
     return CTL_OK;
 }
 

@@ -1,5 +1,6 @@
 #include "gateway.h"
 
+#include "gateway_call.h"
 #include "http_address.h"
 #include "http_guard.h"
 #include "wf_bus.h"
@@ -107,6 +108,7 @@ void gateway_destroy(struct gateway **out)
         return;
     wf_http_close(&gateway->http);
     gateway_mail_close(gateway);
+    gateway_calls_close(gateway);
     wf_store_destroy(&gateway->intake.store);
     wf_store_destroy(&gateway->renewal.store);
     registry_feed_close(&gateway->registry);
@@ -297,5 +299,6 @@ wf_time gateway_turn(struct gateway *gateway, wf_time now)
     gateway_read_beats(gateway);
     next = earlier(next, gateway->ops_read_at + GATEWAY_OPS_MS);
     next = earlier(next, wf_http_turn(gateway->http, now));
+    next = earlier(next, gateway_calls_turn(gateway));
     return gateway_mail_turn(gateway) ? now : next;
 }

@@ -45,6 +45,7 @@ struct gateway {
     wf_time ops_links_after; /* wall time; older links are invalid */
     char mail_folder[512];
     struct mail_scan *mail_scan; /* owned; NULL until /sandbox/mail is first opened */
+    struct gateway_call *calls;  /* owned; a list */
     bool sandbox_mail;           /* no relay is set: kept mail is shown */
     const struct wf_policy_book *policies;
     struct wf_form_book *forms;

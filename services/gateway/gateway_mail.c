@@ -1,7 +1,7 @@
 /* /sandbox/mail: emails that were saved instead of sent.  GATEWAY 6. */
 
-#include "gateway.h"
-#include "mail_view.h"
+#include "gateway_mail.h"
+
 #include "wf_say.h"
 
 #include <dirent.h>
@@ -27,6 +27,8 @@ struct visitor {
     uint64_t ticket;
     size_t page;
     struct gateway_frame frame;
+    gateway_mail_keys_f *done; /* instead of a page */
+    void *context;
 };
 /* Sorting by date takes a stat() of every file, which can take seconds.  So the maildir is read a few files per
  * turn, and other requests are served in between.  A visitor who arrives during a scan waits for the next one,
@@ -66,6 +68,15 @@ static bool read_mail(const struct gateway *gateway, unsigned box, const char *f
     }
     free(bytes);
     return got >= 0;
+}
+
+bool gateway_mail_read(const struct gateway *gateway, const char *file, struct mail *mail,
+                       struct wf_buffer *body)
+{
+    bool found = false;
+    for (unsigned box = 0; box < BOXES && !found; box++)
+        found = mail_file_is_valid(file) && read_mail(gateway, box, file, mail, body);
+    return found;
 }
 
 /* True if the page exists for this visitor; otherwise it has been answered. */
@@ -127,6 +138,18 @@ static void send_list(struct gateway *gateway, GSequence *all, const struct visi
     g_free(mails);
 }
 
+static char **keys_of(GSequence *all)
+{
+    char **keys = g_malloc0_n((size_t)g_sequence_get_length(all) + 1, sizeof *keys), **key = keys;
+    for (GSequenceIter *at = g_sequence_get_begin_iter(all); !g_sequence_iter_is_end(at);
+         at = g_sequence_iter_next(at)) {
+        const struct found *found = g_sequence_get(at);
+        *key++ =
+            g_strdup_printf("%0*lld-%s", MAIL_KEY_DIGITS, (long long)found->changed, found->file);
+    }
+    return keys;
+}
+
 bool gateway_mail_turn(struct gateway *gateway)
 {
     struct mail_scan *scan = gateway->mail_scan;
@@ -141,7 +164,10 @@ bool gateway_mail_turn(struct gateway *gateway)
         scan_next(gateway, scan);
     if (scan->box < BOXES)
         return true;
-    send_list(gateway, scan->found, &scan->visitors[0]);
+    if (scan->visitors[0].done)
+        scan->visitors[0].done(scan->visitors[0].context, keys_of(scan->found));
+    else
+        send_list(gateway, scan->found, &scan->visitors[0]);
     scan->waiting--;
     memmove(&scan->visitors[0], &scan->visitors[1], scan->waiting * sizeof scan->visitors[0]);
     if (--scan->served == 0) {
@@ -162,6 +188,22 @@ void gateway_mail_close(struct gateway *gateway)
     gateway->mail_scan = NULL;
 }
 
+static bool add_visitor(struct gateway *gateway, struct visitor visitor)
+{
+    if (!gateway->mail_scan)
+        gateway->mail_scan = g_malloc0(sizeof *gateway->mail_scan);
+    struct mail_scan *scan = gateway->mail_scan;
+    if (scan->waiting == VISITORS_MAX)
+        return false;
+    scan->visitors[scan->waiting++] = visitor;
+    return true;
+}
+
+bool gateway_mail_keys(struct gateway *gateway, gateway_mail_keys_f *done, void *context)
+{
+    return add_visitor(gateway, (struct visitor){.done = done, .context = context});
+}
+
 void serve_mail_list(void *context, const struct wf_http_request *request,
                      const struct http_params *params)
 {
@@ -174,13 +216,9 @@ void serve_mail_list(void *context, const struct wf_http_request *request,
     if (g_str_has_prefix(request->query, "page="))
         (void)g_ascii_string_to_unsigned(request->query + strlen("page="), 10, 1, G_MAXINT, &page,
                                          NULL);
-    if (!gateway->mail_scan)
-        gateway->mail_scan = g_malloc0(sizeof *gateway->mail_scan);
-    struct mail_scan *scan = gateway->mail_scan;
-    if (scan->waiting == VISITORS_MAX)
+    if (!add_visitor(gateway,
+                     (struct visitor){.ticket = request->ticket, .page = page, .frame = frame}))
         gateway_send_busy(gateway, request->ticket, 503, WF_SECOND, TEXT_BUSY);
-    else
-        scan->visitors[scan->waiting++] = (struct visitor){request->ticket, page, frame};
 }
 
 void serve_mail(void *context, const struct wf_http_request *request,
@@ -190,13 +228,9 @@ void serve_mail(void *context, const struct wf_http_request *request,
     struct gateway_frame frame;
     struct mail mail = {0};
     struct wf_buffer body = {0};
-    bool found = false;
     if (!is_served(gateway, request, &frame))
         return;
-    for (unsigned box = 0; box < BOXES && !found; box++)
-        found = mail_file_is_valid(params->values[0]) &&
-                read_mail(gateway, box, params->values[0], &mail, &body);
-    if (found)
+    if (gateway_mail_read(gateway, params->values[0], &mail, &body))
         gateway_send_html(gateway, request->ticket, 200, "mail.html",
                           mail_model(&mail, wf_buffer_bytes(&body)), &frame);
     else

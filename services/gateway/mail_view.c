@@ -1,6 +1,7 @@
 #include "mail_view.h"
 
 #include "gateway_page.h"
+#include "wf_address.h"
 #include "wf_say.h"
 
 #include <glib.h>
@@ -63,7 +64,8 @@ static char *field_of(struct parse *parse, const char *name, size_t length)
     } rows[] = {{"To", parse->mail->to},
                 {"From", parse->mail->from},
                 {"Subject", parse->mail->subject},
-                {"Date", parse->mail->date}};
+                {"Date", parse->mail->date},
+                {"X-Endorse-Case", parse->mail->asker}};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         if (strlen(rows[i].name) == length && strncasecmp(rows[i].name, name, length) == 0)
             return rows[i].field;
@@ -146,14 +148,33 @@ static void append_body(const char *coding, struct text body, struct wf_buffer *
     wf_buffer_fini(&raw);
 }
 
+/* Decodes the encoded words that the courier writes (RFC 2047). */
+static void decode_words(char header[static MAIL_HEADER_MAX + 1])
+{
+    static const char head[] = "=?UTF-8?Q?";
+    struct wf_buffer text = {0};
+    const char *at = header, *end;
+    while (g_str_has_prefix(at, head) && (end = strstr(at + strlen(head), "?=")) != NULL) {
+        at += strlen(head);
+        append_quoted((struct text){at, (size_t)(end - at)}, &text);
+        at = end + 2;
+        at += at[0] == ' ' && g_str_has_prefix(at + 1, head);
+    }
+    wf_buffer_append(&text, at, strlen(at) + 1);
+    memcpy(header, text.data, text.length);
+    wf_buffer_fini(&text);
+}
+
 void mail_read(struct wf_bytes bytes, struct mail *mail, struct wf_buffer *body)
 {
     struct text rest = {(const char *)bytes.data, bytes.length};
     struct text line;
     struct parse parse = {.mail = mail};
-    mail->to[0] = mail->from[0] = mail->subject[0] = mail->date[0] = '\0';
+    mail->to[0] = mail->from[0] = mail->subject[0] = mail->date[0] = mail->asker[0] = '\0';
     while (next_line(&rest, &line) && line.length)
         take_header(&parse, line);
+    decode_words(mail->from);
+    decode_words(mail->subject);
     if (body && rest.length)
         append_body(parse.coding, rest, body);
 }
@@ -232,4 +253,40 @@ json_t *mail_model(const struct mail *mail, struct wf_bytes body)
     g_free(text);
     (void)json_object_set_new(model, "parts", parts);
     return model;
+}
+
+bool mail_case_of(const struct mail *mail, struct mail_case *found)
+{
+    const char *id = strchr(mail->asker, '/'), *person = strchr(mail->asker, '~');
+    *found = (struct mail_case){0};
+    if (!id || !wf_id_is_valid(++id))
+        return false;
+    if (g_str_has_prefix(mail->asker, "application/") ||
+        g_str_has_prefix(mail->asker, "ratings/")) {
+        (void)snprintf(found->subject, sizeof found->subject, "application/%s", id);
+    } else if (g_str_has_prefix(mail->asker, "standing/") && person && person > id &&
+               wf_id_is_valid(person + 1)) {
+        (void)snprintf(found->subject, sizeof found->subject, "person/%s", person + 1);
+        memcpy(found->association, id, (size_t)(person - id));
+    }
+    return found->subject[0] != '\0';
+}
+
+json_t *mail_json(const struct mail *mail, const struct mail_case *its_case, struct wf_bytes body)
+{
+    json_t *object = mail_model(mail, body), *links = json_array(), *part;
+    size_t i;
+    json_array_foreach(json_object_get(object, "parts"), i, part)
+    {
+        if (json_string_length(json_object_get(part, "link")))
+            (void)json_array_append(links, json_object_get(part, "link"));
+    }
+    (void)json_object_del(object, "parts");
+    (void)json_object_del(object, "file");
+    model_text(object, "id", mail->file);
+    model_text(object, "case", its_case->subject);
+    (void)json_object_set_new(
+        object, "text", json_stringn(body.length ? (const char *)body.data : "", body.length));
+    (void)json_object_set_new(object, "links", links);
+    return object;
 }

@@ -54,6 +54,8 @@ static bool fill(struct wf_handler *handler, enum wf_message message)
         handler->decode = application_decode_essay;
         handler->seal = application_seal_essay;
     }
+    if (message == WF_MESSAGE_WEBHOOK_ORDERED)
+        handler->seal = portal_seal_order;
     return handler->machine != NULL;
 }
 

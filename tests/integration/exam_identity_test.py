@@ -194,6 +194,8 @@ def check_mails(system):
         if "@readers" in letter.to:
             assert not any(word in letter.text + letter.subject for word in WRITTEN), letter.text
             assert "MassAIMH" not in letter.text + letter.subject and "mentor" not in letter.text.lower()
+    shown = HttpPortal(system, PORTAL).get("/v1/sandbox/mail?limit=500").body.decode()
+    assert "/rate/" in shown and "/enter/" not in shown and "@readers" not in shown, "the portal sees a reader's letter"
 
 
 def check_secrecy(system, case):

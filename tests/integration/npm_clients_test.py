@@ -6,6 +6,7 @@ import shutil
 import subprocess
 import tempfile
 
+from portals import HttpPortal
 from system import BUILD, ROOT, System, free_ports, skip, wait_until
 
 CLIENTS = os.path.join(ROOT, "tests", "integration", "clients")
@@ -79,6 +80,9 @@ def main():
             publish(system, keys["token"])
             publish_what_is_refused(system)
             outcomes_arrive(system, receiver)
+            portal = HttpPortal(system, PORTAL)
+            assert portal.send("/v1/webhook", {"ed25519": True}).status == 200
+            assert portal.send("/v1/webhook/test", {}).json["status"] == 204, "the library takes v1 beside v1a"
         finally:
             receiver.stop()
     shutil.rmtree(folder)

@@ -219,6 +219,10 @@ def check_refused():
         code, said = run(system, "portals", "add", "near", "--associations", "MassAIMH", "--webhook", system.http + "/hook")
         assert code == 1 and "webhook_allow_private" in said, said
         assert system.doors.ctl("portals", "list") == []
+        system.add_portal("live", "MassAIMH")
+        live = HttpPortal(system, "live")
+        for answer in (live.get("/v1/sandbox/mail"), live.get("/v1/sandbox/clock"), live.send("/v1/sandbox/clock", {"by": "1d"})):
+            assert (answer.status, answer.json["reason"]) == (403, "not-a-sandbox"), answer
 
 
 def main():

@@ -101,6 +101,10 @@ class HttpPortal:
             after = answer.json["next"]
         return rows
 
+    def send(self, path, body, **headers):
+        """POSTs plain JSON."""
+        return fetch(self.http + path, json.dumps(body).encode(), self.headers("application/json") | headers, timeout=60)
+
     def held(self):
         """Every event that is held, page by page."""
         events, cursor = [], ""

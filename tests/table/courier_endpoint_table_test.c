@@ -100,9 +100,10 @@ START_TEST(a_case_holds)
     enum wf_step verdict = step(now);
     ck_assert(verdict == WF_APPLIED || verdict == WF_IGNORED);
     if (verdict == WF_APPLIED)
-        (void)snprintf(found, sizeof found, "applied %s%s%s%s%s", states[after.state],
-                       effects.send ? " send" : "", effects.report ? " report" : "",
-                       effects.disabled ? " disabled" : "", effects.failing ? " failing" : "");
+        (void)snprintf(found, sizeof found, "applied %s%s%s%s%s%s", states[after.state],
+                       effects.test ? " test" : "", effects.send ? " send" : "",
+                       effects.report ? " report" : "", effects.disabled ? " disabled" : "",
+                       effects.failing ? " failing" : "");
     const char *then = row->column[3];
     ck_assert_msg(strlen(found) == strcspn(then, ",") && strstr(then, found) == then, "line %d: %s",
                   row->line, found);

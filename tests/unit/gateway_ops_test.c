@@ -197,6 +197,32 @@ static struct wf_bytes bytes_of(const char *text)
     return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
 }
 
+START_TEST(only_applications_and_standings_are_cases)
+{
+    static const char *const cases[][2] = {{"X-Endorse-Case: ratings/A~1", "application/A~1"},
+                                           {"X-Endorse-Case: standing/One~P-1", "person/P-1"},
+                                           {"X-Endorse-Case: standing/One~", ""},
+                                           {"X-Endorse-Case: reader/P-1", ""},
+                                           {"To: a\n\nX-Endorse-Case: application/A-1", ""}};
+    struct mail mail = {0};
+    struct mail_case found;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        mail_read(bytes_of(cases[i][0]), &mail, NULL);
+        ck_assert(mail_case_of(&mail, &found) == (cases[i][1][0] != '\0'));
+        ck_assert_str_eq(found.subject, cases[i][1]);
+    }
+}
+END_TEST
+
+START_TEST(encoded_words_are_decoded)
+{
+    struct mail mail = {0};
+    mail_read(bytes_of("From: =?UTF-8?Q?=5A=6F?=\r\n =?UTF-8?Q?=C3=AB?=\r\n <a@example.org>\r\n"),
+              &mail, NULL);
+    ck_assert_str_eq(mail.from, "Zo\xc3\xab <a@example.org>");
+}
+END_TEST
+
 START_TEST(a_quoted_printable_mail_is_read)
 {
     struct mail mail = {0};
@@ -273,6 +299,8 @@ int main(void)
     tcase_add_test(test, history_is_a_ring);
     tcase_add_test(test, metrics_are_well_formed);
     tcase_add_test(test, a_quoted_printable_mail_is_read);
+    tcase_add_test(test, only_applications_and_standings_are_cases);
+    tcase_add_test(test, encoded_words_are_decoded);
     tcase_add_test(test, any_bytes_are_a_mail);
     tcase_add_test(test, links_end_where_the_address_ends);
     tcase_add_test(test, only_plain_names_are_mail_files);

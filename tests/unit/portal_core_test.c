@@ -285,6 +285,41 @@ START_TEST(outcomes_are_pushed_again_from_any_number)
 }
 END_TEST
 
+static void begin_order(const char *actor, enum portal_order order, const char *url)
+{
+    begin(PORTAL_EVENT_ORDER);
+    (void)snprintf(event->meta.actor, sizeof event->meta.actor, "%s", actor);
+    (void)snprintf(event->is.put.webhook_url, sizeof event->is.put.webhook_url, "%s", url);
+    event->is.put.order = order;
+    event->is.put.sets_url = true;
+    event->is.put.reach = wf_reach_of_url(url);
+}
+
+START_TEST(a_portal_changes_only_its_own_webhook)
+{
+    put("One", 'A', "https://portal.example/hook");
+    for (enum portal_order order = PORTAL_ORDER_ENDPOINT; order <= PORTAL_ORDER_PUSH; order++) {
+        begin_order("portal/MA2", order, "");
+        step();
+        assert_refused(PORTAL_REASON_OTHER_PORTAL);
+        begin_order("portal/MA", order, "https://portal.example/new");
+        event->is.put.next = 1;
+        event->is.put.part = PORTAL_PART_RATINGS;
+        event->is.put.reads_ratings = event->is.put.has_token = true;
+        strcpy(event->is.put.sealed_secret, "5ea1ed");
+        step();
+        ck_assert_int_eq(verdict.step, WF_APPLIED);
+        ck_assert(!state.reads_ratings && !state.token_count && state.association_count == 1);
+    }
+    ck_assert_str_eq(state.sealed_secret, "5ea1ed");
+    simple(PORTAL_EVENT_REVOKE);
+    ck_assert_str_eq(state.sealed_secret, "");
+    begin_order("portal/MA", PORTAL_ORDER_ENDPOINT, "https://portal.example/new");
+    step();
+    assert_refused(PORTAL_REASON_REVOKED);
+}
+END_TEST
+
 START_TEST(what_will_never_be_called_is_refused)
 {
     static const struct {
@@ -302,6 +337,9 @@ START_TEST(what_will_never_be_called_is_refused)
     put("One", 'A', "https://portal.example/hook");
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         rules.policy.webhooks = cases[i].allowed;
+        begin_order("portal/MA", PORTAL_ORDER_ENDPOINT, cases[i].url);
+        step();
+        ck_assert_int_eq(verdict.step, cases[i].taken ? WF_APPLIED : WF_REFUSED);
         set_part(PORTAL_PART_WEBHOOK, cases[i].url, 0);
         if (cases[i].taken)
             ck_assert_str_eq(state.webhook_url, cases[i].url);
@@ -343,6 +381,7 @@ int main(void)
     tcase_add_test(tests, a_report_that_came_late_stops_nothing);
     tcase_add_test(tests, outcomes_are_pushed_again_from_any_number);
     tcase_add_test(tests, what_will_never_be_called_is_refused);
+    tcase_add_test(tests, a_portal_changes_only_its_own_webhook);
     tcase_add_test(tests, a_changed_secret_overlaps_and_a_revoked_one_does_not);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);

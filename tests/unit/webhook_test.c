@@ -117,15 +117,15 @@ START_TEST(spec_3_2_signature)
     char secret[WF_WEBHOOK_SECRET_TEXT], signature[WF_WEBHOOK_SIGNATURE_TEXT];
     for (uint8_t i = 0; i < 32; i++)
         key[i] = i;
-    wf_webhook_secret(key, "MA", 0, secret); /* as since the first release */
+    wf_webhook_secret(key, "MA", 0, "", secret); /* as since the first release */
     ck_assert_str_eq(secret, "whsec_JVQk+GDpaf0aRZzMMckTANIVMFmzdhGQvgxpCXUO/Dw=");
-    wf_webhook_sign(key, "MA", 0, "msg-1", 1700000000, bytes_of("{\"a\":1}"), signature);
+    wf_webhook_sign(secret, "msg-1", 1700000000, bytes_of("{\"a\":1}"), signature);
     ck_assert_str_eq(signature, "v1,wrVIX/BkLuxrxUH9wMqsjAnMEkDLAIJlpmw7+MlUqp4=");
-    wf_webhook_secret(key, "SC", 0, secret);
+    wf_webhook_secret(key, "SC", 0, "", secret);
     ck_assert_str_ne(secret, "whsec_JVQk+GDpaf0aRZzMMckTANIVMFmzdhGQvgxpCXUO/Dw=");
-    wf_webhook_secret(key, "MA", 1, secret);
+    wf_webhook_secret(key, "MA", 1, "", secret);
     ck_assert_str_eq(secret, "whsec_Fq9EZjzeq2pHWl8/GQctj594EPYWRVpQ5CT7YW+qiEA=");
-    wf_webhook_sign(key, "MA", 1, "msg-1", 1700000000, bytes_of("{\"a\":1}"), signature);
+    wf_webhook_sign(secret, "msg-1", 1700000000, bytes_of("{\"a\":1}"), signature);
     ck_assert_str_eq(signature, "v1,rkFMJmTJclUvo2CNM8+Ir9VVkYCSBpzeC6dBVURTVgE=");
 }
 END_TEST
@@ -162,6 +162,25 @@ START_TEST(an_outcome_is_a_cloudevent_with_its_numbers)
 }
 END_TEST
 
+START_TEST(a_chosen_secret_opens_only_for_its_portal)
+{
+    const uint8_t key[32] = {1}, new_key[32] = {2};
+    char longest[WF_WEBHOOK_SECRET_TEXT] = "whsec_", secret[WF_WEBHOOK_SECRET_TEXT];
+    char sealed[WF_WEBHOOK_SEALED_TEXT];
+    memset(longest + 6, 'A', 88);
+    ck_assert(!wf_webhook_secret_is_valid(longest)); /* 66 bytes */
+    longest[92] = longest[93] = '=';
+    ck_assert(wf_webhook_secret_is_valid(longest));
+    wf_webhook_seal(key, "MA", longest, sealed);
+    wf_webhook_secret(key, "MA", 1, sealed, secret);
+    ck_assert_str_eq(secret, longest);
+    wf_webhook_secret(key, "SC", 1, sealed, secret);
+    ck_assert_str_ne(secret, longest);
+    wf_webhook_secret(new_key, "MA", 1, sealed, secret);
+    ck_assert_str_ne(secret, longest);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("webhook");
@@ -169,6 +188,7 @@ int main(void)
     tcase_add_test(cases, spec_3_2_what_an_address_needs);
     tcase_add_test(cases, spec_3_2_what_a_url_needs);
     tcase_add_test(cases, spec_3_2_signature);
+    tcase_add_test(cases, a_chosen_secret_opens_only_for_its_portal);
     tcase_add_test(cases, an_outcome_is_a_cloudevent_with_its_numbers);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);

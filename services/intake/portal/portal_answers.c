@@ -1,6 +1,7 @@
-/* Queries about portals: their list, their failing webhooks, and their access to ratings.  SPEC 5. */
+/* Queries about portals: their list, their failing webhooks, and what they may read.  SPEC 5. */
 
 #include "application_core.h"
+#include "person_core.h"
 #include "portal_codec.h"
 #include "portal_plan.h"
 #include "wf_arena.h"
@@ -12,7 +13,6 @@
 #include "endorse/v1/internal.pb-c.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "portal_texts.def"
@@ -55,6 +55,7 @@ static void append_row(const char *id, const struct portal_state *state, void *r
     row.reads_ratings = state->reads_ratings;
     row.webhook_answer = (char *)state->webhook_answer;
     row.webhook_secret = state->webhook_secret;
+    row.webhook_secret_chosen = state->sealed_secret[0] != '\0';
     row.former_secret_until_ms = state->former_secret_until;
     page.n_portals = 1;
     page.portals = rows;
@@ -153,14 +154,55 @@ int portal_reviewer_answer(void *service, struct wf_worker *worker, const Protob
 {
     const Endorse__V1__ReviewerAsked *asked = (const Endorse__V1__ReviewerAsked *)payload;
     const struct application_state *application = state;
-    char owner[WF_ID_MAX + 8];
     (void)service;
     (void)worker;
     (void)id;
     (void)reply;
-    (void)snprintf(owner, sizeof owner, "portal/%s", asked->portal);
-    if (application && strcmp(application->portal, owner) == 0 &&
+    if (application && portal_is_actor(asked->portal, application->portal) &&
         !application_state_is_final(application->state) && reviews(application, asked->reviewer_id))
         return 0;
     return wf_fail(error, WF_DENIED, "%s", TEXT_NOT_ASSIGNED);
+}
+
+/* ---- whose emails a portal may read in a sandbox ---- */
+
+int portal_owns_application(void *service, struct wf_worker *worker,
+                            const ProtobufCMessage *payload, const char *id, const void *state,
+                            struct wf_buffer *reply, struct wf_error *error)
+{
+    const Endorse__V1__OwnerAsked *asked = (const Endorse__V1__OwnerAsked *)payload;
+    const struct application_state *application = state;
+    (void)service;
+    (void)worker;
+    (void)id;
+    (void)reply;
+    bool owns = application && portal_is_actor(asked->portal, application->portal);
+    return owns ? 0 : wf_fail(error, WF_DENIED, "not this portal's application");
+}
+
+/* The portals of the person's applications at the association, or their keeper if there are none. */
+static bool hears_of(const struct person_state *person, const Endorse__V1__OwnerAsked *asked)
+{
+    bool has_any = false;
+    for (int32_t i = 0; i < person->portal_count; i++) {
+        const struct person_portal *known = &person->portals[i];
+        if (strcmp(known->association, asked->association) != 0)
+            continue;
+        if (portal_is_actor(asked->portal, known->portal))
+            return true;
+        has_any = has_any || person_is_portal(known->portal);
+    }
+    return !has_any && portal_is_actor(asked->portal, person->keeper);
+}
+
+int portal_owns_standing(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                         const char *id, const void *state, struct wf_buffer *reply,
+                         struct wf_error *error)
+{
+    (void)service;
+    (void)worker;
+    (void)id;
+    (void)reply;
+    bool owns = state && hears_of(state, (const Endorse__V1__OwnerAsked *)payload);
+    return owns ? 0 : wf_fail(error, WF_DENIED, "not this portal's standing");
 }

@@ -26,6 +26,9 @@ static const struct record_member head[] = {
     RECORD(9, INT, portal_state, webhook_secret),
     RECORD(10, LONG, portal_state, former_secret_until),
     RECORD(11, BOOL, portal_state, webhook_failing),
+    RECORD(12, TEXT, portal_state, sealed_secret),
+    RECORD(13, TEXT, portal_state, former_sealed_secret),
+    RECORD(14, BOOL, portal_state, signs_ed25519),
 };
 static const struct record_member association[] = {RECORD(1, TEXT, portal_association, id)};
 static const struct record_member type[] = {RECORD(1, TEXT, portal_type, prefix)};
@@ -134,6 +137,29 @@ static void decode_set(struct wf_payload_reader *reader, const ProtobufCMessage 
     event->is.put.next = from->webhook_next;
 }
 
+#define CHECK_ORDER(name)                                                                          \
+    _Static_assert((int)PORTAL_ORDER_##name == (int)ENDORSE__V1__WEBHOOK_ORDER__WEBHOOK_##name,    \
+                   "the orders are the wire's")
+CHECK_ORDER(ENDPOINT);
+CHECK_ORDER(SECRET);
+CHECK_ORDER(TEST);
+CHECK_ORDER(PUSH);
+
+static void decode_order(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                         struct portal_event *event)
+{
+    const Endorse__V1__WebhookOrdered *from = (const Endorse__V1__WebhookOrdered *)payload;
+    PAYLOAD_FIELD(reader, event->is.put.webhook_url, webhook_ordered, from, url);
+    PAYLOAD_FIELD(reader, event->is.put.sealed_secret, webhook_ordered, from, sealed_secret);
+    event->is.put.order = (enum portal_order)from->order;
+    event->is.put.reach = wf_reach_of_url(from->url);
+    event->is.put.sets_url = from->sets_url;
+    event->is.put.sets_ed25519 = from->sets_ed25519;
+    event->is.put.ed25519 = from->ed25519;
+    event->is.put.ends_previous = from->ends_previous;
+    event->is.put.next = from->from;
+}
+
 static void decode_rotate(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                           struct portal_event *event)
 {
@@ -179,6 +205,7 @@ struct decoding {
 static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_PORTAL_PUT] = {PORTAL_EVENT_PUT, decode_put},
     [WF_MESSAGE_PORTAL_SET] = {PORTAL_EVENT_SET, decode_set},
+    [WF_MESSAGE_WEBHOOK_ORDERED] = {PORTAL_EVENT_ORDER, decode_order},
     [WF_MESSAGE_PORTAL_ROTATE] = {PORTAL_EVENT_ROTATE, decode_rotate},
     [WF_MESSAGE_PORTAL_REVOKE] = {PORTAL_EVENT_REVOKE, decode_nothing},
     [WF_MESSAGE_OUTCOME_RECORDED] = {PORTAL_EVENT_OUTCOME, decode_outcome},

@@ -11,5 +11,8 @@ int portal_read(const struct wf_fields *fields, void *state, struct wf_error *er
 void portal_write(const void *state, struct wf_fields *fields);
 int portal_decode(void *service, const ProtobufCMessage *payload, void *event,
                   struct wf_error *error);
+/* Seals the secret in a WebhookOrdered before it is journaled (portal_webhook.c). */
+int portal_seal_order(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                      struct wf_buffer *kept, struct wf_error *error);
 
 #endif

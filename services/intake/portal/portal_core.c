@@ -159,6 +159,18 @@ static struct wf_verdict set_next(struct work *work)
     return wf_applied();
 }
 
+static struct wf_verdict set_secret(struct work *work)
+{
+    struct portal_state *after = work->after;
+    memcpy(after->former_sealed_secret, after->sealed_secret, sizeof after->sealed_secret);
+    memcpy(after->sealed_secret, work->event->is.put.sealed_secret, sizeof after->sealed_secret);
+    after->webhook_secret++;
+    after->former_secret_until =
+        work->event->is.put.ends_previous ? 0 : work->now + PORTAL_SECRETS_OVERLAP;
+    push(work, PORTAL_CARD);
+    return wf_applied();
+}
+
 static struct wf_verdict rule_put(struct work *work)
 {
     struct portal_state *after = work->after;
@@ -204,10 +216,7 @@ static struct wf_verdict rule_set(struct work *work)
         set_webhook(work);
         return wf_applied();
     case PORTAL_PART_SECRET:
-        work->after->webhook_secret++;
-        work->after->former_secret_until = work->now + PORTAL_SECRETS_OVERLAP;
-        push(work, PORTAL_CARD);
-        return wf_applied();
+        return set_secret(work);
     case PORTAL_PART_NEXT:
         return set_next(work);
     case PORTAL_PART_RATINGS:
@@ -215,6 +224,47 @@ static struct wf_verdict rule_set(struct work *work)
         push(work, PORTAL_CARD);
         return wf_applied();
     case PORTAL_PART_NONE:
+        break;
+    }
+    return wf_ignored();
+}
+
+static struct wf_verdict set_endpoint(struct work *work)
+{
+    if (is_out_of_reach(work))
+        return refuse(PORTAL_REASON_WEBHOOK_REFUSED);
+    if (work->event->is.put.sets_url)
+        set_webhook(work);
+    if (work->event->is.put.sets_ed25519)
+        work->after->signs_ed25519 = work->event->is.put.ed25519;
+    push(work, PORTAL_CARD);
+    return wf_applied();
+}
+
+bool portal_is_actor(const char *portal, const char *actor)
+{
+    return strncmp(actor, "portal/", strlen("portal/")) == 0 &&
+           strcmp(actor + strlen("portal/"), portal) == 0;
+}
+
+/* A portal manages its own webhook.  Nothing here touches its keys or its rights. */
+static struct wf_verdict rule_order(struct work *work)
+{
+    if (!portal_is_actor(work->event->meta.self.id, work->event->meta.actor))
+        return refuse(PORTAL_REASON_OTHER_PORTAL);
+    switch (work->event->is.put.order) {
+    case PORTAL_ORDER_ENDPOINT:
+        return set_endpoint(work);
+    case PORTAL_ORDER_SECRET:
+        return set_secret(work);
+    case PORTAL_ORDER_PUSH:
+        return set_next(work);
+    case PORTAL_ORDER_TEST:
+        if (!work->after->webhook_url[0])
+            return refuse(PORTAL_REASON_NO_WEBHOOK);
+        push(work, PORTAL_TEST);
+        return wf_applied();
+    case PORTAL_ORDER_NONE:
         break;
     }
     return wf_ignored();
@@ -241,6 +291,9 @@ static struct wf_verdict rule_revoke(struct work *work)
     after->key_count = 0;
     after->token_count = 0;
     memset(after->webhook_url, 0, sizeof after->webhook_url);
+    memset(after->sealed_secret, 0, sizeof after->sealed_secret);
+    memset(after->former_sealed_secret, 0, sizeof after->former_sealed_secret);
+    after->signs_ed25519 = false;
     after->former_secret_until = 0;
     after->reads_ratings = false;
     push(work, PORTAL_CARD);

@@ -15,6 +15,7 @@ enum {
     PORTAL_KEY = 40,
     PORTAL_TOKEN = 32,
     PORTAL_URL = 500,
+    PORTAL_SEALED = 268,
     PORTAL_ANSWER = 39,
     PORTAL_OUTCOME = 16 * 1024
 };
@@ -63,6 +64,15 @@ enum portal_part {
     PORTAL_PART_NEXT
 };
 
+/* What a portal itself asks of its webhook; numbers of the protocol's WebhookOrder. */
+enum portal_order {
+    PORTAL_ORDER_NONE,
+    PORTAL_ORDER_ENDPOINT,
+    PORTAL_ORDER_SECRET,
+    PORTAL_ORDER_TEST,
+    PORTAL_ORDER_PUSH
+};
+
 struct portal_state {
     enum portal_state_id state;
     int32_t association_count, type_count, key_count, token_count;
@@ -80,13 +90,17 @@ struct portal_state {
     bool reads_ratings;                     /* for reviewers whom it names */
     uint64_t outcomes;
     uint64_t delivered; /* the last outcome delivered or skipped */
+
+    char sealed_secret[PORTAL_SEALED + 1]; /* chosen by the portal; empty: derived */
+    char former_sealed_secret[PORTAL_SEALED + 1];
+    bool signs_ed25519;
 };
 
 struct portal_event {
     struct wf_event_meta meta;
     enum portal_event_id kind;
     union {
-        struct { /* PUT; ROTATE: only key and token; SET: only the part it names */
+        struct { /* PUT; ROTATE: only key and token; SET, ORDER: only what they name */
             enum portal_part part;
             bool reads_ratings;
             int32_t association_count, type_count;
@@ -98,6 +112,9 @@ struct portal_event {
             char webhook_url[PORTAL_URL + 1];
             enum wf_reach reach; /* what the URL requires */
             uint64_t next;       /* outcome */
+            enum portal_order order;
+            bool sets_url, sets_ed25519, ed25519, ends_previous;
+            char sealed_secret[PORTAL_SEALED + 1];
         } put;
         struct {
             char id[WF_ID_MAX + 1];
@@ -122,6 +139,7 @@ enum portal_effect_id {
     PORTAL_ENDPOINT, /* the courier must know */
     PORTAL_LOG,      /* the current outcome, as number `outcomes` */
     PORTAL_PUSH,     /* the courier must know that there is one */
+    PORTAL_TEST,     /* the courier sends a test event */
     PORTAL_GIVEN_UP  /* the portal is told so */
 };
 struct portal_effects {
@@ -135,6 +153,8 @@ struct wf_verdict portal_step(const void *policy, const void *before, const void
 wf_time portal_next_deadline(const void *policy, const void *state);
 bool portal_holds(const void *state, const char **broken);
 const char *portal_state_name(enum portal_state_id state);
+/* True if the actor is "portal/<portal>". */
+bool portal_is_actor(const char *portal, const char *actor);
 extern const struct wf_reason portal_reasons[PORTAL_REASON_COUNT];
 
 #endif

@@ -12,6 +12,7 @@
 #include "endorse/v1/door.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -66,6 +67,9 @@ static void put_card(struct planning *planning)
     webhook.url = (char *)after->webhook_url;
     webhook.secret = after->webhook_secret;
     webhook.former_until_ms = after->former_secret_until;
+    webhook.sealed_secret = (char *)after->sealed_secret;
+    webhook.former_sealed_secret = (char *)after->former_sealed_secret;
+    webhook.ed25519 = after->signs_ed25519;
     card.webhook = &webhook;
     wf_pack(&card.base, &packed);
     struct wf_index put = {.op = WF_INDEX_HASH_PUT,
@@ -154,6 +158,13 @@ static void push_webhook(struct planning *planning)
     wf_plan_send(planning->plan, WF_MESSAGE_WEBHOOK_REQUESTED, planning->id, &message.base);
 }
 
+static void push_test(struct planning *planning)
+{
+    Endorse__V1__WebhookRequested message = ENDORSE__V1__WEBHOOK_REQUESTED__INIT;
+    message.test_id = (char *)planning->event->meta.message_id;
+    wf_plan_send(planning->plan, WF_MESSAGE_WEBHOOK_REQUESTED, planning->id, &message.base);
+}
+
 int portal_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
                 const void *after, const void *effects, struct wf_plan *plan,
                 struct wf_error *error)
@@ -184,6 +195,9 @@ int portal_plan(void *service, const void *before, const void *event, struct wf_
         case PORTAL_PUSH:
             push_webhook(&planning);
             break;
+        case PORTAL_TEST:
+            push_test(&planning);
+            break;
         case PORTAL_EFFECT_NONE:
             break;
         }
@@ -198,11 +212,19 @@ static void say_event(const void *event, const char *locale, struct wf_buffer *o
 #include "portal_cells.def"
 #undef WF_CELLS
     };
+    static const char *const orders[] = {[PORTAL_ORDER_NONE] = TEXT_ORDER,
+                                         [PORTAL_ORDER_ENDPOINT] = TEXT_ORDER,
+                                         [PORTAL_ORDER_SECRET] = TEXT_ORDER_SECRET,
+                                         [PORTAL_ORDER_TEST] = TEXT_ORDER_TEST,
+                                         [PORTAL_ORDER_PUSH] = TEXT_ORDER_PUSH};
     const struct portal_event *told = event;
     (void)locale;
     if (told->kind == PORTAL_EVENT_OUTCOME)
         wf_say(out, TEXT_OUTCOME, {"type", told->is.outcome.type},
                {"subject", told->is.outcome.subject});
+    else if (told->kind == PORTAL_EVENT_ORDER)
+        wf_say(out, orders[told->is.put.order],
+               {"number", wf_number(MIN(told->is.put.next, UINT32_MAX))});
     else
         wf_buffer_text(out, texts[told->kind]);
 }

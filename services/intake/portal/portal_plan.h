@@ -22,4 +22,18 @@ int portal_reviewer_answer(void *service, struct wf_worker *worker, const Protob
                            const char *id, const void *state, struct wf_buffer *reply,
                            struct wf_error *error);
 
+/* Answer OwnerAsked: WF_DENIED unless the portal gets the outcomes of this application, or of this person's
+ * standing at the association. */
+int portal_owns_application(void *service, struct wf_worker *worker,
+                            const ProtobufCMessage *payload, const char *id, const void *state,
+                            struct wf_buffer *reply, struct wf_error *error);
+int portal_owns_standing(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                         const char *id, const void *state, struct wf_buffer *reply,
+                         struct wf_error *error);
+
+/* Answers WebhookWanted (portal_webhook.c). */
+int portal_webhook_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                          const char *id, const void *state, struct wf_buffer *reply,
+                          struct wf_error *error);
+
 #endif

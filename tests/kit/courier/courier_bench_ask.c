@@ -237,8 +237,9 @@ void courier_bench_check_signature(struct courier_bench *bench, json_t *request,
     read_key(bench, "webhook-key", key);
     const char *seconds = json_string_value(json_object_get(headers, "webhook-timestamp"));
     ck_assert_ptr_nonnull(seconds);
-    wf_webhook_sign(key, portal, secret, id, strtoll(seconds, NULL, 10), wf_buffer_bytes(&body),
-                    signature);
+    char text[WF_WEBHOOK_SECRET_TEXT];
+    wf_webhook_secret(key, portal, secret, "", text);
+    wf_webhook_sign(text, id, strtoll(seconds, NULL, 10), wf_buffer_bytes(&body), signature);
     const char *signatures = json_string_value(json_object_get(headers, "webhook-signature"));
     wf_buffer_append(&body, "", 1);
     ck_assert_str_eq(json_string_value(json_object_get(headers, "webhook-id")), id);

@@ -1,0 +1,30 @@
+/* wf_advance.h - how a sandbox's clock is advanced: it stops at each deadline until all programs are idle, so
+ * things happen in the same order as in real time. */
+#ifndef WF_ADVANCE_H
+#define WF_ADVANCE_H
+
+#include "wf_time.h"
+
+#include <jansson.h>
+#include <stdbool.h>
+
+/* What the programs' heartbeat rows say together. */
+struct wf_quiet {
+    bool is_quiet;
+    wf_time next_due; /* earliest of all programs; WF_NEVER: none */
+    wf_time offset;   /* the smallest in use, so it shows when all have the new one */
+};
+#define WF_QUIET_START ((struct wf_quiet){true, WF_NEVER, WF_NEVER})
+
+/* Quiet must hold twice in a row, because a message may be between two programs when they are asked. */
+enum { WF_QUIET_ROUNDS = 2 };
+
+void wf_quiet_add(struct wf_quiet *quiet, const json_t *row);
+/* True if all programs use `offset` and are idle. */
+bool wf_quiet_holds(const struct wf_quiet *quiet, wf_time offset, wf_time wall);
+/* The distance from `now` to the next stop on the way to `target`. */
+wf_time wf_advance_step(const struct wf_quiet *quiet, wf_time now, wf_time target);
+/* Parses "30d", "12h", or "45m"; 0 for anything else. */
+wf_time wf_advance_duration(const char *text);
+
+#endif

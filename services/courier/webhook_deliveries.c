@@ -1,0 +1,105 @@
+#include "webhook_deliveries.h"
+
+#include "courier_codec.h"
+#include "wf_arena.h"
+#include "wf_worker.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+#include <glib.h>
+#include <inttypes.h>
+#include <stdio.h>
+
+#define INDEX_NAME "requests:%s"
+
+enum { KEPT = 100 };
+
+void webhook_deliveries_add(struct wf_plan *plan, uint64_t number,
+                            const struct endpoint_event *result)
+{
+    Endorse__V1__WebhookDelivery delivery = ENDORSE__V1__WEBHOOK_DELIVERY__INIT;
+    struct wf_buffer name = {0}, oldest = {0}, packed = {0};
+    delivery.id = (char *)result->request.id;
+    delivery.type = (char *)result->request.type;
+    delivery.sequence = result->sequence;
+    delivery.at_ms = result->request.at;
+    delivery.duration_ms = result->request.duration_ms;
+    delivery.status = result->request.status;
+    delivery.answer = (char *)result->detail;
+    wf_pack(&delivery.base, &packed);
+    wf_buffer_format(&name, INDEX_NAME, result->meta.self.id);
+    wf_buffer_format(&oldest, "%" PRIu64, number - MIN(number, KEPT) + 1);
+    wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_LOG_APPEND,
+                                           .name = wf_buffer_bytes(&name),
+                                           .member = wf_buffer_bytes(&oldest),
+                                           .value = wf_buffer_bytes(&packed),
+                                           .score = (int64_t)number});
+    wf_buffer_fini(&name);
+    wf_buffer_fini(&oldest);
+    wf_buffer_fini(&packed);
+}
+
+static json_t *number_or_null(uint64_t number)
+{
+    return number ? json_integer((json_int_t)number) : json_null();
+}
+
+static void prepend(void *list, uint64_t number, struct wf_bytes value)
+{
+    char time[WF_TIME_TEXT];
+    Endorse__V1__WebhookDelivery *row =
+        endorse__v1__webhook_delivery__unpack(NULL, value.length, value.data);
+    (void)number;
+    if (!row)
+        return;
+    wf_time_format(row->at_ms, time);
+    json_t *object =
+        json_pack("{s:s s:s s:o s:s s:b s:o s:s s:I}", "id", row->id, "type", row->type, "sequence",
+                  number_or_null(row->sequence), "time", time, "delivered", row->status / 100 == 2,
+                  "status", number_or_null(row->status), "answer", row->answer, "durationMs",
+                  (json_int_t)row->duration_ms);
+    (void)json_array_insert_new(list, 0, object);
+    endorse__v1__webhook_delivery__free_unpacked(row, NULL);
+}
+
+/* Takes the list. */
+static void write_page(const struct endpoint *endpoint, json_t *list, uint64_t next,
+                       struct wf_buffer *reply)
+{
+    Endorse__V1__WebhookText text = ENDORSE__V1__WEBHOOK_TEXT__INIT;
+    struct wf_buffer json = {0};
+    char due[WF_TIME_TEXT];
+    wf_time_format(endpoint->due, due);
+    courier_show(json_pack("{s:o s:s? s:o}", "deliveries", list, "nextAttemptAt",
+                           endpoint->state == ENDPOINT_WAITING ? due : NULL, "next",
+                           next ? json_sprintf("%" PRIu64, next) : json_null()),
+                 &json);
+    wf_buffer_append(&json, "", 1);
+    text.json = (char *)json.data;
+    wf_pack(&text.base, reply);
+    wf_buffer_fini(&json);
+}
+
+int webhook_deliveries_answer(void *service, struct wf_worker *worker,
+                              const ProtobufCMessage *payload, const char *id, const void *state,
+                              struct wf_buffer *reply, struct wf_error *error)
+{
+    const Endorse__V1__DeliveriesWanted *wanted = (const Endorse__V1__DeliveriesWanted *)payload;
+    const struct endpoint *endpoint = state;
+    uint64_t dropped = endpoint->requests - MIN(endpoint->requests, KEPT), last = 0;
+    uint64_t newest =
+        wanted->before ? MIN(wanted->before - 1, endpoint->requests) : endpoint->requests;
+    uint64_t count = newest > dropped ? MIN(newest - dropped, wanted->limit) : 0;
+    uint64_t after = newest - count;
+    char name[sizeof INDEX_NAME + WF_ID_MAX];
+    json_t *list = json_array();
+    (void)service;
+    (void)snprintf(name, sizeof name, INDEX_NAME, id);
+    if (count && wf_store_log(wf_worker_store(worker), wf_partition(id), name, after, count,
+                              prepend, list, &last, error)) {
+        json_decref(list);
+        return -1;
+    }
+    write_page(endpoint, list, after > dropped ? after + 1 : 0, reply);
+    return 0;
+}
