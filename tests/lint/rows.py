@@ -88,7 +88,7 @@ def event_fields():
 
 def stored_fields():
     comparison = blocks(code(APPLICATION + "_evidence_core.c"), "bool same_entry")
-    users = code(r"services/intake/(application|requirements)/.*(?<!_events)\.c").replace(comparison, "")
+    users = code(r"services/intake/(application|requirements|read)/.*(?<!_events)\.c").replace(comparison, "")
     for content, *_, field in rows(APPLICATION + "_fields.def", r"FIELD\w*"):
         if field not in COMPARED_ONLY and not re.search(rf"(\.|->){field}\b", users):
             yield f"application_fields.def: nothing shows or judges {content}.{field}"
