@@ -128,10 +128,14 @@ def traffic(program):
 
 
 def messages():
-    for symbol, _, _, _, senders, receiver, _, _, served in rows(r"proto/.*/messages\w*.def", "WF_MESSAGE"):
+    table = rows(r"proto/.*/messages\w*.def", "WF_MESSAGE")
+    for symbol, _, _, _, senders, receiver, kind, _, served in table:
         programs = re.findall(r"WF_FROM_(\w+)", senders)
         if programs != ["PORTAL"] and not any(f"WF_MESSAGE_{symbol}" in traffic(program)[0] for program in programs):
             yield f"messages.def: nothing sends {symbol}"
+        is_alone = [row[5:7] for row in table].count([receiver, kind]) == 1
+        if receiver == "WF_INTAKE" and is_alone and f'.kind = "{kind}"' in code(r"services/intake/.*\.c"):
+            continue  # a machine with one message has no reason to name it
         if served == "1" and symbol not in traffic(receiver.removeprefix("WF_"))[1]:
             yield f"messages.def: its receiver does not handle {symbol}"
 
