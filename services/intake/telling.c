@@ -1,5 +1,6 @@
 #include "telling.h"
 
+#include "cause.h"
 #include "wf_messages.h"
 
 #include "endorse/v1/door.pb-c.h"
@@ -66,11 +67,11 @@ static Endorse__V1__ResultKind result_told_by(enum intake_outcome outcome)
 {
     static const Endorse__V1__ResultKind kinds[INTAKE_OUTCOME_COUNT] = {
         [INTAKE_OUTCOME_EVENT_REFUSED] = RESULT(REFUSED),
+        [INTAKE_OUTCOME_EVENT_APPLIED] = RESULT(APPLIED),
         [INTAKE_OUTCOME_EVENT_HELD] = RESULT(HELD),
         [INTAKE_OUTCOME_EVENT_UNCHANGED] = RESULT(UNCHANGED),
         [INTAKE_OUTCOME_SUBMISSION_ACCEPTED] = RESULT(APPLIED)};
-    bool is_applied = strcmp(intake_outcome_type(outcome), "org.endorse.event.applied.v1") == 0;
-    return is_applied ? RESULT(APPLIED) : kinds[outcome];
+    return kinds[outcome];
 }
 
 static char *text_in(const json_t *data, const char *name)
@@ -136,6 +137,8 @@ void telling_tell(struct telling *telling, struct told told)
         return;
     }
     struct wf_address to = wf_address_make(WF_INTAKE, "portal", portal);
+    char cause[WF_ORIGIN];
+    message.cause = (char *)cause_add(telling, &told, cause);
     char *data = json_dumps(told.data, JSON_COMPACT);
     WF_ASSERT(data);
     note_result(telling, &told, data);
@@ -146,7 +149,6 @@ void telling_tell(struct telling *telling, struct told told)
     message.type = (char *)intake_outcome_type(told.outcome);
     message.subject = subject;
     message.time_ms = wf_plan_now(telling->plan);
-    message.cause = (char *)told.cause;
     message.data_json = data;
     /* An aggregate sends a portal only outcomes, so the lane's sequence numbers them.  SPEC 6. */
     message.number = wf_plan_lane_sequence(telling->plan, &to) + 1;

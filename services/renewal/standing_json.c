@@ -188,6 +188,13 @@ static json_t *renewal_json(const struct standing_case *at, int32_t place)
     return object;
 }
 
+char *standing_opened_note(const struct standing_case *at, int32_t place)
+{
+    json_t *object = json_pack("{s:s}", "association", at->standing->association);
+    (void)json_object_update_new(object, renewal_json(at, place));
+    return dumped(object);
+}
+
 static json_t *return_json(const struct standing_case *at)
 {
     struct standing_return needs = standing_return_needs(at->policy, at->standing, at->today);

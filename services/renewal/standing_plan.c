@@ -28,23 +28,33 @@ static void report(const struct standing *standing, int32_t index, struct wf_pla
     wf_plan_send(plan, WF_MESSAGE_STANDING_CHANGED, standing->person, &message.base);
 }
 
-/* The portal hears of a fact that a rule refused, that changed nothing, or that is kept but not enough. */
+bool standing_is_awaited(const struct standing_event *event)
+{
+    return strncmp(event->fact_portal, "portal/", strlen("portal/")) == 0 &&
+           event->kind != STANDING_ON_MEMBER && event->kind != STANDING_ON_MEMBER_ENDED &&
+           event->kind != STANDING_ON_ACTIVITY && event->kind != STANDING_ON_ACTIVITY_WITHDRAWN;
+}
+
+/* The portal hears of a fact that a rule refused, that changed nothing, or that is kept but not enough.  If it
+ * awaits an answer, it also hears that the fact was applied. */
 static void tell_reason(const struct standing_case *at, const struct standing_event *event,
                         uint16_t number, bool is_unchanged, struct wf_plan *plan)
 {
     const struct wf_reason *reason = &standing_machine.reasons[number];
-    if (number == STANDING_BECAUSE_NONE || event->fact_event[0] == '\0')
+    bool is_applied = number == STANDING_BECAUSE_NONE;
+    if (event->fact_event[0] == '\0' || (is_applied && !standing_is_awaited(event)))
         return;
     Endorse__V1__StandingFactRefused message = ENDORSE__V1__STANDING_FACT_REFUSED__INIT;
     message.association = (char *)event->association;
     message.type = (char *)event->fact_type;
     message.event_id = (char *)event->fact_event;
     message.portal = (char *)event->fact_portal;
-    message.reason = (char *)reason->code;
-    message.text = (char *)reason->text;
+    message.reason = (char *)(is_applied ? "" : reason->code);
+    message.text = (char *)(is_applied ? "" : reason->text);
+    message.applied = is_applied;
     message.unchanged = is_unchanged;
     struct standing_refusal refusal = {.edition = ""};
-    if (standing_refusal_note(at, event, &refusal)) {
+    if (!is_applied && standing_refusal_note(at, event, &refusal)) {
         message.requirements_json = refusal.requirements;
         message.not_counted_json = refusal.not_counted;
         message.edition = (char *)refusal.edition;
@@ -83,6 +93,21 @@ static void tell_forms(const struct standing_case *at, const struct standing *be
                            standing_form_of(at->policy, before, i) != STANDING_FORM_RECEIVED;
         if (is_accepted || is_received)
             note(after, "judged", standing_judged_note(*at, i, is_accepted), plan);
+    }
+}
+
+/* Also when a correction or an extension opens a renewal again. */
+static void tell_opening(const struct standing_case *at, const struct standing *before,
+                         struct wf_plan *plan)
+{
+    const struct standing *after = at->standing;
+    bool was_open = before->phase == STANDING_OPEN && before->cycle.due == after->cycle.due;
+    if (at->association == NULL || after->phase != STANDING_OPEN || was_open)
+        return;
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        const struct standing_designation *one = &after->designations[i];
+        if (one->status == STANDING_IS_ACTIVE && one->term.due == after->cycle.due)
+            note(after, "opened", standing_opened_note(at, i), plan);
     }
 }
 
@@ -184,13 +209,11 @@ int standing_plan(void *service, const void *before, const void *event, struct w
     const struct standing *standing = is_applied ? after : before;
     struct standing_case at = standing_case_at(policy, standing, wf_plan_now(plan));
     (void)error;
-    record(plan, standing_judge_event(policy, before, event, is_applied ? after : NULL,
-                                      wf_plan_now(plan)));
+    if (!is_applied || done->told != STANDING_BECAUSE_UNCHANGED)
+        record(plan, standing_judge_event(policy, before, event, is_applied ? after : NULL,
+                                          wf_plan_now(plan)));
     if (!is_applied) {
-        bool is_unchanged = verdict.step == WF_IGNORED;
-        tell_reason(&at, event,
-                    is_unchanged ? (uint16_t)STANDING_BECAUSE_UNCHANGED : verdict.reason,
-                    is_unchanged, plan);
+        tell_reason(&at, event, verdict.reason, false, plan);
         return 0;
     }
     for (int32_t i = 0; i < standing->designation_count; i++) {
@@ -198,6 +221,7 @@ int standing_plan(void *service, const void *before, const void *event, struct w
             report(standing, i, plan);
     }
     move_away(standing, event, done->moves, plan);
+    tell_opening(&at, before, plan);
     tell_forms(&at, before, plan);
     tell_reason(&at, event, done->told, done->told_unchanged, plan);
     if (done->audit_changed)

@@ -31,13 +31,29 @@ static const struct wf_reason reasons[STANDING_REASON_COUNT] = {
 #undef STANDING_REASON
 };
 
+/* The runtime makes no plan for an ignored event, so one that a portal awaits is applied without a change. */
+static struct wf_verdict step(const void *policy, const void *before, const void *event,
+                              wf_time now, void *after, void *effects)
+{
+    struct wf_verdict verdict = standing_step(policy, before, event, now, after, effects);
+    struct standing_effects *done = effects;
+    if (verdict.step != WF_IGNORED || !standing_is_awaited(event))
+        return verdict;
+    if (((const struct standing *)before)->person[0] == '\0')
+        return wf_refused(STANDING_BECAUSE_NOT_ENDORSED); /* there is no standing to store */
+    memcpy(after, before, sizeof(struct standing));
+    done->told = STANDING_BECAUSE_UNCHANGED;
+    done->told_unchanged = true;
+    return wf_applied();
+}
+
 const struct wf_machine standing_machine = {
     .kind = "standing",
     .is_ruled = true,
     .state_size = sizeof(struct standing),
     .event_size = sizeof(struct standing_event),
     .effects_size = sizeof(struct standing_effects),
-    .step = standing_step,
+    .step = step,
     .next_deadline = standing_next_deadline,
     .holds = standing_holds,
     .reasons = reasons,

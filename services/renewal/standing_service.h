@@ -32,6 +32,9 @@ int standing_decode(void *service, const ProtobufCMessage *payload, void *event,
                     struct wf_error *error);
 
 /* ---- standing_plan.c: decisions -> messages and registry entries ---- */
+/* A portal's event is pending until renewal answers it.  Memberships and hours are not: the person's record
+ * has applied them. */
+bool standing_is_awaited(const struct standing_event *event);
 int standing_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
                   const void *after, const void *effects, struct wf_plan *plan,
                   struct wf_error *error);
@@ -74,6 +77,7 @@ bool standing_refusal_note(const struct standing_case *at, const struct standing
                            struct standing_refusal *refusal);
 /* How a form that was just received or accepted was judged; NULL if there is no policy. */
 char *standing_judged_note(struct standing_case at, int32_t place, bool is_accepted);
+char *standing_opened_note(const struct standing_case *at, int32_t place);
 char *standing_audit_note(const struct standing *after, const struct standing_effects *effects);
 /* What a portal reads, as a new object. */
 json_t *standing_portal_json(const struct standing_case *at);

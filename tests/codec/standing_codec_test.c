@@ -230,7 +230,9 @@ START_TEST(spec_6_mails_say_what_is_missing)
     grant();
     struct standing_event tick = {.kind = STANDING_ON_TICK};
     ck_assert_int_eq(run(&tick, at("2025-10-01")), WF_APPLIED);
-    const Endorse__V1__MailRequested *mail = sent(0, WF_MESSAGE_MAIL_REQUESTED, NULL);
+    const Endorse__V1__RenewalNoted *note = sent(0, WF_MESSAGE_RENEWAL_NOTED, "p1");
+    ck_assert_str_eq(note->about, "opened");
+    const Endorse__V1__MailRequested *mail = sent(1, WF_MESSAGE_MAIL_REQUESTED, NULL);
     ck_assert_str_eq(mail->template_name, "renewal-opened");
     ck_assert_uint_eq(mail->n_arguments, 7);
     ck_assert_str_eq(mail->arguments[1]->name, "due_on");

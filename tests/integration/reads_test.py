@@ -1,12 +1,14 @@
 #!/usr/bin/python3
-"""A portal reads back its applications, its people, and the rules, and nothing of another portal's.  Intake SPEC 15."""
+"""A portal reads back its applications, its people, and the rules, and nothing of another portal's.
+Every outcome names its cause.  Intake SPEC 15 and 6."""
+import datetime
 import itertools
 import json
 
 from desk_house import partition
 from portals import HttpPortal, cloud_event, day, fetch, registration, training
 from story import application, endorse
-from system import System, dump
+from system import System, dump, wait_until
 
 
 def send(system, portal, *events):
@@ -129,8 +131,89 @@ def check_lists(system, portal, case):
         assert portal.get("/v1/associations/MassAIMH/requirements?on=" + extreme).status in (200, 400), extreme
 
 
+# ---- outcomes ----
+
+def told(portal, kind, subject):
+    return [o for o in portal.outcomes() if o["type"] == f"org.endorse.{kind}.v1" and o["subject"] == subject]
+
+
+def causes(portal, kind, subject):
+    return [outcome["data"]["causedBy"]["kind"] for outcome in told(portal, kind, subject)]
+
+
+def ends(portal, key):
+    """What the portal was told about its event."""
+    return [o["type"].split(".")[3] for o in portal.outcomes() if o["data"].get("event") == key]
+
+
+def check_causes(system, portal, case):
+    """Through other programs and subjects; another portal's event is not named."""
+    subject, person = f"application/{case.id}", f"person/{case.person}"
+    assert causes(portal, "application.rater.declined", subject) == ["rater"]
+    assert causes(portal, "application.file.completed", subject) == ["rater"]
+    (decided,), (standing,) = told(portal, "application.endorsed", subject), told(portal, "standing.changed", person)
+    assert standing["cause"] == decided["cause"], dump(standing)
+    assert standing["data"]["causedBy"] == {"kind": "event", "event": decided["cause"], "subject": subject}, dump(standing)
+    send(system, HttpPortal(system, "rival"),
+         cloud_event("r3", "standing.extended", person, association="MassAIMH", reason="Illness", decidedBy="c-1",
+                     untilOn=after(standing["data"]["renewalDue"], 5)))
+    foreign = told(portal, "standing.changed", person)[-1]
+    assert "cause" not in foreign and foreign["data"]["causedBy"] == {"kind": "other-portal"}, dump(foreign)
+
+
+def check_late_ends(system, portal):
+    """Events that were held, or that another record judges."""
+    assert ends(portal, "early") == ["held", "applied"] and ends(portal, "d3") == []
+    send(system, portal, cloud_event("j1", "person.joined", "person/J-1", otherPersonId="J-2", reason="Entered twice"))
+    send(system, portal, *(cloud_event(key, "person.name.changed", "person/J-2", displayName="Joined Example")
+                           for key in ("j2", "j3")),
+         cloud_event("e1", "person.name.changed", "person/E-1", displayName="Erased Example"),
+         cloud_event("e2", "person.erasure.requested", "person/E-1", requestedOn=day(1)))
+    assert [ends(portal, key) for key in ("j1", "j2", "j3")] == [["applied"], ["applied"], ["unchanged"]]
+    assert wait_until("the erasure", lambda: told(portal, "person.erased", "person/E-1"))[0]["cause"] == "e2"
+    assert read(portal, "people/E-1")["state"] == "erased"
+
+
+def after(date, days):
+    return (datetime.date.fromisoformat(date) + datetime.timedelta(days=days)).isoformat()
+
+
+def today(portal):
+    return read(portal, "associations/MassAIMH/requirements")["on"]
+
+
+def advance(system, portal, date):
+    days = (datetime.date.fromisoformat(date) - datetime.date.fromisoformat(today(portal))).days
+    if days > 0:
+        system.doors.ctl("clock", "advance", f"{days}d")
+    system.wait_quiet()
+
+
+def check_time(system, portal, case):
+    """A rater is not reached and then stays silent; a renewal opens, gets a fee twice, and lapses."""
+    person = f"person/{case.person}"
+
+    def renewal():
+        return read(portal, f"people/{case.person}")["renewals"][0]
+    send(system, portal, cloud_event("t1", "application.rater.named", "application/D-1", raterId="R-1", role="RATER_TEACHER"))
+    assert wait_until("no address", lambda: causes(portal, "application.rater.unreachable", "application/D-1")) == ["delivery"]
+    send(system, portal, cloud_event("t2", "person.address.changed", "person/R-1", email="r1@office.example"))
+    due = renewal()["categories"][0]["renewalDue"]
+    advance(system, portal, after(due, 2))  # within the extension
+    opened, = wait_until("the opening", lambda: told(portal, "renewal.opened", person))
+    assert opened["data"]["renewalDue"] == due and "submission" in opened["data"]["missing"], dump(opened)
+    for key in ("t3", "t4"):
+        send(system, portal, cloud_event(key, "renewal.fee.paid", person, association="MassAIMH", paymentId="pay-r",
+                                         kind="FEE_RENEWAL", amountMinor=50000, currency="USD", paidOn=due))
+    assert [ends(portal, key) for key in ("t3", "t4")] == [["applied"], ["unchanged"]]
+    assert by("requirement", renewal()["categories"][0]["requirements"])["renewal-fee"]["have"] == 50000
+    advance(system, portal, after(due, 200))
+    assert wait_until("silence", lambda: causes(portal, "application.rater.silent", "application/D-1")) == ["deadline"]
+    assert wait_until("the lapse", lambda: renewal().get("reinstatement"))["missing"], dump(renewal())
+
+
 def main():
-    with System() as system:
+    with System(settings='sandbox = "yes"\n') as system:
         for name, association in (("own", "MassAIMH"), ("rival", "MassAIMH"), ("far", "VAIMH")):
             system.add_portal(name, association)
         portal, case = HttpPortal(system, "own"), application(1, "own", "decline")
@@ -139,7 +222,11 @@ def main():
         endorse(system, case)
         check_endorsed(portal, case)
         check_other_portals(system, portal, case)
+        check_causes(system, portal, case)
+        check_late_ends(system, portal)
+        check_time(system, portal, case)
         check_lists(system, portal, case)
+        assert all(outcome["data"]["causedBy"]["kind"] != "service" for outcome in portal.outcomes())
 
 
 if __name__ == "__main__":

@@ -20,7 +20,7 @@ def day(ago):
     return (datetime.date.today() - datetime.timedelta(days=ago)).isoformat()
 
 
-def cloud_event(key, kind, subject, **data):
+def cloud_event(key, kind, subject, /, **data):
     return {"specversion": "1.0", "id": key, "source": "urn:portal:test", "type": f"org.endorse.{kind}.v1",
             "subject": subject, "data": data}
 

@@ -165,7 +165,8 @@ START_TEST(the_largest_refusal_fits_its_message)
                                       "org.endorse.application.submitted.v1", trial.script.now);
     char *text = json_dumps(data, JSON_COMPACT);
     ck_assert_ptr_nonnull(text);
-    ck_assert_uint_lt(strlen(text), PORTAL_OUTCOME - 512); /* the rest of the message */
+    ck_assert_uint_lt(strlen(text),
+                      PORTAL_OUTCOME - 800); /* its cause, and the rest of the message */
     ck_assert_ptr_nonnull(strstr(text, "byLeftOut"));
     free(text);
     json_decref(data);

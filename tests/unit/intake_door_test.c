@@ -188,8 +188,8 @@ START_TEST(outcomes_are_numbered_and_say_why)
     ck_assert_int_eq(submit("e2")->status, ACCEPTED);
     (void)sign(first_key, "e0", "application/A-2");
     const Endorse__V1__OutcomesPage *page = intake_world_outcomes(&world, first_key, 0);
-    ck_assert_uint_eq(page->n_outcomes, 4);
-    ck_assert_uint_eq(page->last, 4);
+    ck_assert_uint_eq(page->n_outcomes, 5);
+    ck_assert_uint_eq(page->last, 5);
     uint64_t of_first = 0;
     for (size_t i = 0; i < page->n_outcomes; i++) {
         const Endorse__V1__Outcome *outcome = page->outcomes[i];
@@ -211,7 +211,7 @@ START_TEST(outcomes_are_numbered_and_say_why)
     ck_assert_str_eq(json_string_value(json_object_get(data, "event")), "e2");
     ck_assert_uint_gt(json_array_size(json_object_get(data, "requirements")), 5);
     json_decref(data);
-    ck_assert_uint_eq(intake_world_outcomes(&world, first_key, 3)->n_outcomes, 1);
+    ck_assert_uint_eq(intake_world_outcomes(&world, first_key, 4)->n_outcomes, 1);
 }
 END_TEST
 

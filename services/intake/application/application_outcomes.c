@@ -541,6 +541,12 @@ json_t *application_outcome(const struct intake_policy *policy,
     case INTAKE_OUTCOME_MAIL_FAILED:
         return mail_failed(&event->is.mail);
     case INTAKE_OUTCOME_NONE:
+    case INTAKE_OUTCOME_EVENT_APPLIED:
+    case INTAKE_OUTCOME_RATER_SILENT:
+    case INTAKE_OUTCOME_RATER_DECLINED:
+    case INTAKE_OUTCOME_RATER_UNREACHABLE:
+    case INTAKE_OUTCOME_FILE_COMPLETED:
+    case INTAKE_OUTCOME_RENEWAL_OPENED:
     case INTAKE_OUTCOME_STANDING_CHANGED:
     case INTAKE_OUTCOME_RENEWAL_JUDGED:
     case INTAKE_OUTCOME_AUDIT_CHANGED:

@@ -296,6 +296,8 @@ static int application_plan(void *service, const void *before, const void *event
         return wf_fail(error, WF_BROKEN, "application %s has more effects than fit", planning.id);
     for (int32_t i = 0; i < list->count; i++)
         carry_out(&planning, &list->list[i]);
+    application_tell_news(&(struct application_news){&planning.telling, &planning.intake->policy,
+                                                     before, after, list});
     if (planning.after->edition[0])
         wf_plan_edition(plan, planning.after->edition);
     application_record(plan, &planning.intake->policy, planning.after, list);

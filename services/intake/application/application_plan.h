@@ -3,6 +3,7 @@
 #define APPLICATION_PLAN_H
 
 #include "application_core.h"
+#include "telling.h"
 #include "wf_domain.h"
 
 /* Puts the judgement of a submission, correction, or review into the journal line, if the effects show one. */
@@ -13,5 +14,14 @@ void application_record(struct wf_plan *plan, const struct intake_policy *policy
 void application_show(const void *state, struct wf_buffer *json);
 /* Judges as of today, or as of the submission once that is waiting or decided. */
 void application_judged(const void *policy, const void *state, wf_time now, struct wf_buffer *json);
+
+/* A step that was applied. */
+struct application_news {
+    struct telling *telling;
+    const struct intake_policy *policy;
+    const struct application_state *before, *after;
+    const struct application_effects *effects;
+};
+void application_tell_news(const struct application_news *news);
 
 #endif

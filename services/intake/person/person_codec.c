@@ -29,6 +29,7 @@ static const struct record_member head[] = {
     RECORD(7, INT, person_state, pages),
     RECORD(8, BOOL, person_state, is_listed),
     RECORD(9, TEXT, person_state, joined),
+    RECORD(10, TEXT, person_state, erasure),
 };
 static const struct record_member membership_rows[] = {
     RECORD(1, TEXT, person_membership, association),
@@ -233,6 +234,7 @@ static void decode_fact_refused(struct wf_payload_reader *reader, const Protobuf
     PAYLOAD_TEXT(reader, event->is.refusal.reason, from, reason);
     PAYLOAD_TEXT(reader, event->is.refusal.text, from, text);
     event->is.refusal.unchanged = from->unchanged;
+    event->is.refusal.applied = from->applied;
     PAYLOAD_TEXT(reader, event->is.refusal.edition, from, edition);
     PAYLOAD_TEXT(reader, event->is.refusal.requirements, from, requirements_json);
     PAYLOAD_TEXT(reader, event->is.refusal.not_counted, from, not_counted_json);

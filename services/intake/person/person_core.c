@@ -1188,6 +1188,7 @@ static struct wf_verdict person_erase_all(struct person_work *work)
 
 static struct wf_verdict rule_erase(struct person_work *work)
 {
+    memcpy(work->after->erasure, work->event->meta.message_id, sizeof work->after->erasure);
     return may_erase(work) ? person_erase_all(work) : person_refuse(PERSON_REASON_OTHER_PORTAL);
 }
 
@@ -1205,6 +1206,7 @@ static struct wf_verdict rule_key_destroyed(struct person_work *work)
     if (work->after->key_due == 0)
         return wf_ignored();
     work->after->key_due = 0;
+    memset(work->after->erasure, 0, sizeof work->after->erasure);
     person_push(work, PERSON_TELL_ERASED, 0);
     return wf_applied();
 }

@@ -117,7 +117,8 @@ struct person_state {
     char reader[PERSON_READER_NAME + 1]; /* random name as exam reader; empty: none */
     char region[12];
     char country[3];
-    wf_time key_due; /* ERASED: when to retry destroying the key; 0: done */
+    wf_time key_due;             /* ERASED: when to retry destroying the key; 0: done */
+    char erasure[WF_ID_MAX + 1]; /* the event that asked for it, until the key is destroyed */
     int32_t membership_count, enrolment_count, link_count, portal_count, standing_count;
     int32_t activity_count, span_count;
     char joined[WF_ID_MAX + 1]; /* JOINED: the record that continues */
@@ -184,6 +185,7 @@ struct person_event {
             char reason[PERSON_CODE];
             char text[PERSON_TEXT];
             bool unchanged; /* not refused, but it had no effect */
+            bool applied;   /* not refused, and it counts */
             char edition[32];
             char requirements[PERSON_NOTE], not_counted[PERSON_NOTE]; /* JSON, or "" */
         } refusal;

@@ -549,8 +549,65 @@ static json_t *fact_refusal_json(const struct person_event *event)
     return data;
 }
 
+static void tell_applied(struct person_telling *person, const char *portal, const char *event,
+                         const char *type)
+{
+    telling_tell(&person->telling,
+                 (struct told){.outcome = INTAKE_OUTCOME_EVENT_APPLIED,
+                               .portal = portal,
+                               .cause = event,
+                               .data = json_pack("{s:s s:s}", "event", event, "type", type)});
+}
+
+/* Passes on what renewal made of a portal's event. */
+static void tell_fact(struct person_telling *person)
+{
+    const struct person_event *event = person->event;
+    const char *portal = event->is.refusal.portal, *id = event->is.refusal.event;
+    enum intake_outcome outcome =
+        event->is.refusal.unchanged ? INTAKE_OUTCOME_EVENT_UNCHANGED : INTAKE_OUTCOME_EVENT_REFUSED;
+    if (event->is.refusal.applied)
+        tell_applied(person, portal, id, event->is.refusal.type);
+    else
+        telling_tell(&person->telling, (struct told){.outcome = outcome,
+                                                     .portal = portal,
+                                                     .cause = id,
+                                                     .data = fact_refusal_json(event)});
+}
+
+static bool has_effect(const struct person_effects *effects, enum person_effect_id kind)
+{
+    for (int32_t i = 0; i < effects->count; i++) {
+        if (effects->list[i].kind == kind)
+            return true;
+    }
+    return false;
+}
+
+/* An event that renewal or another record judges is pending, and whoever judges it tells its end.  SPEC 6. */
+static void tell_progress(struct person_telling *person, const struct person_effects *effects)
+{
+    const struct person_event *event = person->event;
+    const struct wf_event_meta *meta = &event->meta;
+    bool is_forwarded = meta->from.kind[0] && meta->actor[0];
+    if (has_effect(effects, PERSON_FORWARD))
+        telling_pending(&person->telling, person->after->joined);
+    else if (has_effect(effects, PERSON_JOIN_OTHER))
+        telling_pending(&person->telling, event->is.join.person);
+    else if (event->kind == PERSON_EVENT_STANDING_FACT || event->kind == PERSON_EVENT_TRANSFERRED)
+        telling_pending(&person->telling, NULL);
+    else if (event->kind == PERSON_EVENT_JOINING)
+        tell_applied(person, event->is.join.portal, event->is.join.event,
+                     wf_message_row(WF_MESSAGE_PERSON_JOINED)->type);
+    else if (is_forwarded && !has_effect(effects, PERSON_TELL_UNCHANGED))
+        tell_applied(person, meta->actor, meta->message_id,
+                     wf_message_row((enum wf_message)meta->message)->type);
+}
+
 static enum intake_outcome outcome_of_note(const char *about)
 {
+    if (strcmp(about, "opened") == 0)
+        return INTAKE_OUTCOME_RENEWAL_OPENED;
     return strcmp(about, "audit") == 0 ? INTAKE_OUTCOME_AUDIT_CHANGED
                                        : INTAKE_OUTCOME_RENEWAL_JUDGED;
 }
@@ -628,12 +685,7 @@ static void carry_out(struct person_telling *person, const struct person_effect 
                                    .data = person_standing_json(&person->event->is.standing)});
         break;
     case PERSON_TELL_REFUSAL:
-        telling_tell(&person->telling, (struct told){.outcome = person->event->is.refusal.unchanged
-                                                                    ? INTAKE_OUTCOME_EVENT_UNCHANGED
-                                                                    : INTAKE_OUTCOME_EVENT_REFUSED,
-                                                     .portal = person->event->is.refusal.portal,
-                                                     .cause = person->event->is.refusal.event,
-                                                     .data = fact_refusal_json(person->event)});
+        tell_fact(person);
         break;
     case PERSON_TELL_UNCHANGED:
         tell_unchanged(person);
@@ -681,7 +733,7 @@ static void carry_out(struct person_telling *person, const struct person_effect 
     case PERSON_TELL_ERASED:
         telling_tell(&person->telling, (struct told){.outcome = INTAKE_OUTCOME_PERSON_ERASED,
                                                      .portal = person->after->keeper,
-                                                     .cause = "",
+                                                     .cause = person->before->erasure,
                                                      .data = json_object()});
         break;
     case PERSON_EFFECT_NONE:
@@ -730,6 +782,7 @@ int person_plan(void *service, const void *before, const void *event, struct wf_
     }
     for (int32_t i = 0; i < list->count; i++)
         carry_out(&planning, &list->list[i]);
+    tell_progress(&planning, list);
     person_registry_plan(before, after, told->meta.self.id, plan);
     read_index_person(plan, told->meta.self.id, before, after);
     return 0;

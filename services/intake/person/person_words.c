@@ -89,6 +89,13 @@ static void say_fact(const struct person_event *told, struct wf_buffer *out)
         wf_say(out, texts[told->meta.message], {"association", told->is.fact.association});
 }
 
+static const char *note_text(const char *about)
+{
+    if (strcmp(about, "opened") == 0)
+        return TEXT_RENEWAL_OPENED;
+    return strcmp(about, "audit") == 0 ? TEXT_AUDIT_NOTED : TEXT_RENEWAL_NOTED;
+}
+
 void person_say_event(const void *event, const char *locale, struct wf_buffer *out)
 {
     const struct person_event *told = event;
@@ -160,13 +167,14 @@ void person_say_event(const void *event, const char *locale, struct wf_buffer *o
         say_fact(told, out);
         break;
     case PERSON_EVENT_FACT_REFUSED:
-        wf_say(out, TEXT_FACT_REFUSED, {"event", told->is.refusal.event},
-               {"reason", told->is.refusal.text});
+        if (told->is.refusal.applied)
+            wf_say(out, TEXT_FACT_APPLIED, {"event", told->is.refusal.event});
+        else
+            wf_say(out, TEXT_FACT_REFUSED, {"event", told->is.refusal.event},
+                   {"reason", told->is.refusal.text});
         break;
     case PERSON_EVENT_NOTED:
-        wf_say(out,
-               strcmp(told->is.note.about, "audit") == 0 ? TEXT_AUDIT_NOTED : TEXT_RENEWAL_NOTED,
-               {"association", told->is.note.association});
+        wf_say(out, note_text(told->is.note.about), {"association", told->is.note.association});
         break;
     case PERSON_EVENT_LINKED:
         person_say_link(&told->is.linked.link, told->is.linked.ended, out);

@@ -142,6 +142,7 @@ static json_t *category_json(const struct rules *rules, int32_t category)
     json_member(object, "requirements", requirements_json(rules, category));
     json_member(object, "educationLevels",
                 read_names(&endorse__v1__education_level__descriptor, own->education_levels));
+    json_member(object, "workMonths", limit_json(own->work_months));
     json_member(object, "holdsOneOf", categories_json(own->holds_one_of));
     json_member(object, "rscProviderCategories", categories_json(own->rsc_provider_categories));
     json_member(object, "endorsedRaterCategories", categories_json(own->endorsed_rater_categories));

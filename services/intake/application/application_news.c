@@ -1,0 +1,135 @@
+/* Outcomes that decide nothing: they follow from comparing the states before and after a step.  SPEC 6. */
+#include "application_plan.h"
+
+#include "application_codec.h"
+#include "application_judge.h"
+#include "application_outcomes.h"
+#include "requirements_words.h"
+#include "wf_say.h"
+
+#include <string.h>
+
+#include "application_texts.def"
+
+static void tell(const struct application_news *news, enum intake_outcome outcome,
+                 const char *cause, json_t *data)
+{
+    telling_tell(news->telling, (struct told){.outcome = outcome,
+                                              .portal = news->after->portal,
+                                              .cause = cause,
+                                              .data = data});
+}
+
+/* ---- events that end later than their receipt ---- */
+
+/* The owner has been told how the event ended, or will be when its submission is judged. */
+static bool has_its_answer(const struct application_news *news, const char *event)
+{
+    for (int32_t i = 0; i < news->effects->count; i++) {
+        const struct application_effect *effect = &news->effects->list[i];
+        bool is_answer = effect->outcome == INTAKE_OUTCOME_EVENT_REFUSED ||
+                         effect->outcome == INTAKE_OUTCOME_EVENT_UNCHANGED ||
+                         effect->outcome == INTAKE_OUTCOME_SUBMISSION_ACCEPTED;
+        bool is_to_owner = !effect->portal[0] || strcmp(effect->portal, news->after->portal) == 0;
+        if (is_answer && is_to_owner && strcmp(effect->event, event) == 0)
+            return true;
+    }
+    return strcmp(news->after->form.event, event) == 0;
+}
+
+static void tell_held_events(const struct application_news *news)
+{
+    for (int32_t i = 0; i < news->before->held_count; i++) {
+        const struct application_held *held = &news->before->held[i];
+        uint8_t entry = held->kind == APPLICATION_EVENT_ENTRY ? held->is.entry.kind : 0;
+        if (strcmp(held->portal, news->after->portal) == 0 && !has_its_answer(news, held->event))
+            tell(news, INTAKE_OUTCOME_EVENT_APPLIED, held->event,
+                 json_pack("{s:s s:s}", "event", held->event, "type",
+                           application_event_type(held->kind, entry)));
+    }
+}
+
+/* A submission is pending until people's records have answered.  The application can end before they do. */
+static void tell_submission(const struct application_news *news)
+{
+    const struct application_form *was = &news->before->form, *is = &news->after->form;
+    const struct wf_reason *reason =
+        &application_reasons[application_state_is_final(news->after->state)
+                                 ? APPLICATION_REASON_ENDED
+                                 : APPLICATION_REASON_SUBMITTED];
+    if (is->tell_by != 0 && strcmp(is->event, news->telling->meta->message_id) == 0)
+        telling_pending(news->telling, NULL);
+    if (was->tell_by == 0 || has_its_answer(news, was->event))
+        return;
+    const char *type = application_event_type(
+        was->amends ? APPLICATION_EVENT_AMENDED : APPLICATION_EVENT_SUBMITTED, 0);
+    tell(news, INTAKE_OUTCOME_EVENT_REFUSED, was->event,
+         telling_refusal(was->event, type, reason->code, reason->text));
+}
+
+/* ---- a rater who will not answer ---- */
+
+static void tell_raters(const struct application_news *news)
+{
+    static const struct {
+        int32_t state;
+        enum intake_outcome outcome;
+        const char *text;
+    } troubles[] = {{RATING_IS_SILENT, INTAKE_OUTCOME_RATER_SILENT, TEXT_NEWS_SILENT},
+                    {RATING_IS_DECLINED, INTAKE_OUTCOME_RATER_DECLINED, TEXT_NEWS_DECLINED},
+                    {RATING_IS_BOUNCED, INTAKE_OUTCOME_RATER_UNREACHABLE, TEXT_NEWS_UNREACHABLE}};
+    for (int32_t i = 0; i < news->before->rater_count; i++) {
+        const struct application_rater *rater = &news->after->raters[i];
+        for (size_t t = 0; t < sizeof troubles / sizeof troubles[0]; t++) {
+            if (rater->state != troubles[t].state || rater->state == news->before->raters[i].state)
+                continue;
+            json_t *data = application_rater_json(rater);
+            json_member(data, "text", json_string(troubles[t].text));
+            tell(news, troubles[t].outcome, "", data);
+        }
+    }
+}
+
+/* ---- a file that is ready to be submitted ---- */
+
+/* The first day to submit it, or WF_NO_DATE if it lacks more than the waiting time after its registration. */
+static wf_date ready_from(const struct application_news *news,
+                          const struct application_state *state, struct requirement_list *list)
+{
+    if (!application_judge(news->policy, state, wf_plan_now(news->telling->plan), list))
+        return WF_NO_DATE;
+    wf_date from = list->on;
+    for (int32_t i = 0; i < list->count; i++) {
+        const struct requirement_result *result = &list->results[i];
+        if (result->met)
+            continue;
+        if (result->id != REQUIREMENT_REGISTER_LEAD)
+            return WF_NO_DATE;
+        from += (wf_date)(result->needed - result->have);
+    }
+    return from;
+}
+
+static void tell_completion(const struct application_news *news)
+{
+    struct requirement_list list, earlier;
+    if (!application_is_draft(news->after->state))
+        return;
+    wf_date from = ready_from(news, news->after, &list);
+    if (from == WF_NO_DATE || ready_from(news, news->before, &earlier) != WF_NO_DATE)
+        return;
+    json_t *data = json_object();
+    json_member(data, "edition", json_string(list.edition));
+    json_member(data, "judgedOn", json_date(list.on));
+    json_member(data, "submitFrom", json_date(from));
+    requirements_tell(data, news->after, &list, REQUIREMENTS_TOLD_BYTES);
+    tell(news, INTAKE_OUTCOME_FILE_COMPLETED, "", data);
+}
+
+void application_tell_news(const struct application_news *news)
+{
+    tell_held_events(news);
+    tell_submission(news);
+    tell_raters(news);
+    tell_completion(news);
+}

@@ -1,0 +1,41 @@
+#include "cause.h"
+
+#include <glib.h>
+#include <string.h>
+
+enum { PORTAL, SUBJECT, EVENT, WORDS }; /* of an origin that is a portal's event */
+
+/* The kinds are public: never change one. */
+static const char *kind_of(const char *origin)
+{
+    static const struct {
+        const char *origin, *kind;
+    } kinds[] = {{"portal/", "other-portal"}, {"operator", "operator"}, {"deadline", "deadline"},
+                 {"reference", "rater"},      {"courier", "delivery"},  {"exam", "exam"}};
+    for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
+        if (g_str_has_prefix(origin, kinds[i].origin))
+            return kinds[i].kind;
+    }
+    return "service";
+}
+
+/* An event that the machine names wins over the origin: a held event, or a submission that a later fact completed. */
+const char *cause_add(const struct telling *telling, const struct told *told,
+                      char room[static WF_ORIGIN])
+{
+    const struct wf_address *self = &telling->meta->self;
+    char **origin = g_strsplit(wf_plan_origin(telling->plan, room), " ", WORDS);
+    bool is_own = g_strv_length(origin) == WORDS && strcmp(origin[PORTAL], told->portal) == 0 &&
+                  (!told->cause[0] || strcmp(told->cause, origin[EVENT]) == 0);
+    (void)g_strlcpy(room, is_own ? origin[EVENT] : told->cause, WF_ORIGIN);
+    json_t *cause = json_pack("{s:s}", "kind", room[0] ? "event" : kind_of(origin[PORTAL]));
+    if (room[0]) {
+        json_member(cause, "event", json_string(room));
+        json_member(cause, "subject",
+                    is_own ? json_string(origin[SUBJECT])
+                           : json_sprintf("%s/%s", self->kind, self->id));
+    }
+    json_member(told->data, "causedBy", cause);
+    g_strfreev(origin);
+    return room;
+}
