@@ -1,10 +1,12 @@
 /* links: intake_kit wf_intake wf_intake_core wf_policy wf_wire wf_base wf_port */
 /* What portals and applicants are told of a decision, and what not.  intake SPEC 2.4, 4.4. */
 #include "application_outcomes.h"
+#include "application_plan.h"
 #include "application_trial.h"
 #include "portal_core.h"
 #include "read.h"
 #include "telling.h"
+#include "wf_plan.h"
 
 #include <check.h>
 #include <stdio.h>
@@ -237,6 +239,59 @@ START_TEST(an_exam_is_being_scored_until_its_result)
 }
 END_TEST
 
+/* ---- outcomes from comparing states: intake SPEC 6 ---- */
+
+/* Plays one event and counts the outcomes that contain the text. */
+static int news_of(const char *event, const char *text)
+{
+    static struct application_state before;
+    struct application_script *script = &trial.script;
+    struct wf_event_meta meta = {.self = wf_address_make(WF_INTAKE, "application", "A-1")};
+    struct wf_work work = {.self = meta.self,
+                           .message_id = "",
+                           .correlation = "",
+                           .traceparent = "",
+                           .actor = "",
+                           .key = ""};
+    struct wf_pool pool = {0};
+    struct wf_entity entity = {0};
+    struct telling telling = {.plan = wf_plan_begin(&pool, &work, &entity, script->now),
+                              .meta = &meta};
+    int count = 0;
+    before = script->state;
+    application_script_play(script, event);
+    application_tell_news(&(struct application_news){&telling, &script->policy, &before,
+                                                     &script->state, &script->effects});
+    for (size_t i = 0; i < telling.plan->send_count; i++) {
+        struct wf_bytes sent = telling.plan->sends[i].envelope;
+        count += memmem(sent.data, sent.length, text, strlen(text)) != NULL;
+    }
+    free(entity.lanes);
+    wf_pool_fini(&pool);
+    return count;
+}
+
+/* Arizona wants 28 days between registration and submission. */
+START_TEST(a_file_is_complete_once_and_before_its_waiting_time_ends)
+{
+    trial_make("AzAIMH", FA, IMH, "2026-03-10");
+    int32_t last = application_file_find(&trial.file, "ethics");
+    application_file_play(&trial.file, &trial.script, last);
+    trial.script.state.registration.on = trial_day("2026-03-01");
+    ck_assert_int_eq(news_of(trial.file.events[last], "\"submitFrom\":\"2026-03-29\""), 1);
+    ck_assert_int_eq(news_of("training extra 100 imh 2025-01-01", "file.completed"), 0);
+}
+END_TEST
+
+START_TEST(a_pending_submission_is_answered_when_the_application_ends)
+{
+    trial_make("AzAIMH", FA, IMH, "2026-03-10");
+    application_script_play(&trial.script, trial.file.events[0]);
+    ck_assert_int_eq(news_of("submit", "event.refused"), 0);
+    ck_assert_int_eq(news_of("withdraw", "\"reason\":\"ended\""), 1);
+}
+END_TEST
+
 int main(void)
 {
     trial_read_policies();
@@ -250,6 +305,8 @@ int main(void)
     tcase_add_test(tests, the_largest_refusal_fits_its_message);
     tcase_add_test(tests, a_read_withholds_ratings_and_reasons_about_them);
     tcase_add_test(tests, an_exam_is_being_scored_until_its_result);
+    tcase_add_test(tests, a_file_is_complete_once_and_before_its_waiting_time_ends);
+    tcase_add_test(tests, a_pending_submission_is_answered_when_the_application_ends);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);
