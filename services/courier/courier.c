@@ -23,7 +23,8 @@ const struct wf_setting courier_settings[] = {
     {"desk_url", WF_SETTING_TEXT, "http://127.0.0.1:8081", 0, 0,
      "Where exam readers reach the desk; begins every sign-in link."},
     {"mail_from", WF_SETTING_TEXT, MAIL_NO_SENDER, 0, 0,
-     "The address that letters come from, in ASCII. Each letter shows its association's name."},
+     "The sender, in ASCII: \"Name <address>\", or only an address to show each association's "
+     "name."},
     {"mail_bounce_domain", WF_SETTING_TEXT, "", 0, 0,
      "Return paths are <effect id>@ this domain; empty: the address of mail_from."},
     {"bounce_maildir", WF_SETTING_TEXT, "", 0, 0,
@@ -78,7 +79,8 @@ static int read_settings(struct courier *courier, const struct wf_config *config
         return wf_fail(error, WF_CONFIG,
                        "%s must be http:// or https://, without a slash at its end",
                        is_url(courier->public_url) ? "desk_url" : "public_url");
-    if (!mail_header_address(wf_config_text(config, "mail_from"), courier->mail_address))
+    courier->mail_from = wf_config_text(config, "mail_from");
+    if (!mail_header_address(courier->mail_from, courier->mail_address))
         return wf_fail(error, WF_CONFIG,
                        "mail_from must be an address or \"Name <address>\" in ASCII");
     (void)strcpy(courier->mail_domain, strchr(courier->mail_address, '@') + 1);

@@ -26,6 +26,7 @@ struct courier {
     const char *desk_url;
     char mail_domain[255];     /* of Message-IDs */
     const char *bounce_domain; /* "": bounces go to mail_from */
+    const char *mail_from;     /* as the operator wrote it */
     char mail_address[255];
     bool names_cases; /* a sandbox that keeps its emails */
     uint8_t person_key[32], link_key[32], desk_link_key[32], webhook_key[32];

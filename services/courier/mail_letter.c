@@ -1,6 +1,8 @@
 #include "mail_letter.h"
 
 #include "mail_message.h"
+#include "mail_older.h"
+#include "mail_relay.h"
 #include "mail_template.h"
 #include "wf_link.h"
 #include "wf_locale.h"
@@ -86,16 +88,21 @@ struct sender {
     const char *name, *locale;
     const struct wf_contact *contact;
     bool has_registry;
-    int32_t offset_s; /* from UTC, at the date of the letter */
+    int32_t offset_s;                 /* from UTC, at the date of the letter */
+    const struct wf_edition *edition; /* of that date, or NULL */
 };
 
 static struct sender sender_of(const struct courier *courier, const char *id, wf_time date)
 {
     static const struct wf_contact no_contact;
     const struct wf_association *found = wf_policy_association(courier->policies, id);
-    return found ? (struct sender){found->name, found->locale, &found->contact, true,
-                                   wf_policy_offset(courier->policies, found, date)}
-                 : (struct sender){id, "", &no_contact, false, 0};
+    return found ? (struct sender){found->name,
+                                   found->locale,
+                                   &found->contact,
+                                   true,
+                                   wf_policy_offset(courier->policies, found, date),
+                                   wf_policy_edition(found, wf_time_to_utc_date(date))}
+                 : (struct sender){id, "", &no_contact, false, 0, NULL};
 }
 
 static void write_values(const struct courier *courier, const struct mail_letter *letter,
@@ -142,10 +149,17 @@ static void write_case(const struct effect_mail *mail, struct wf_buffer *message
         wf_buffer_format(message, "X-Endorse-Case: %s/%s\r\n", mail->asker.kind, mail->asker.id);
 }
 
+static bool has_own_name(const char *mail_from)
+{
+    const char *bracket = strchr(mail_from, '<');
+    return bracket && bracket > mail_from + strspn(mail_from, " ") &&
+           strcmp(mail_from, MAIL_NO_SENDER) != 0;
+}
+
 bool mail_letter_write(const struct courier *courier, const struct mail_letter *letter,
                        struct wf_buffer *message)
 {
-    const struct effect_mail *mail = &letter->effect->mail;
+    g_autofree struct effect_mail *mail = g_memdup2(&letter->effect->mail, sizeof *mail);
     const struct mail_template *which = mail_template_find(courier->templates, mail->template_name);
     if (!which)
         return false;
@@ -159,6 +173,7 @@ bool mail_letter_write(const struct courier *courier, const struct mail_letter *
 #undef MAIL_VALUE
     };
     size_t count = 0;
+    mail_older_reword(mail, sender.edition, sender.locale);
     write_values(courier, letter, &sender, texts);
     for (; count < VALUE_COUNT; count++) {
         wf_buffer_append(&texts[count], "", 1);
@@ -168,21 +183,23 @@ bool mail_letter_write(const struct courier *courier, const struct mail_letter *
         values[count++] = (struct wf_value){
             mail->arguments[i].name, in_words(mail->arguments[i].value, sender.locale, dates[i])};
     mail_template_render(which, values, count, &subject, &body);
+    bool is_named = has_own_name(courier->mail_from);
     bool takes_replies =
         sender.contact->email[0] && wf_email_for_smtp(sender.contact->email, reply_to);
     if (courier->names_cases)
         write_case(mail, message);
-    mail_message_write(&(struct mail_parts){.from_name = sender.name,
-                                            .from = courier->mail_address,
-                                            .reply_to = takes_replies ? reply_to : NULL,
-                                            .to = letter->address,
-                                            .id = letter->id,
-                                            .domain = courier->mail_domain,
-                                            .date = date,
-                                            .offset_s = sender.offset_s,
-                                            .subject = wf_buffer_bytes(&subject),
-                                            .body = wf_buffer_bytes(&body)},
-                       message);
+    mail_message_write(
+        &(struct mail_parts){.from_name = is_named ? NULL : sender.name,
+                             .from = is_named ? courier->mail_from : courier->mail_address,
+                             .reply_to = takes_replies ? reply_to : NULL,
+                             .to = letter->address,
+                             .id = letter->id,
+                             .domain = courier->mail_domain,
+                             .date = date,
+                             .offset_s = sender.offset_s,
+                             .subject = wf_buffer_bytes(&subject),
+                             .body = wf_buffer_bytes(&body)},
+        message);
     for (size_t i = 0; i < VALUE_COUNT; i++)
         wf_buffer_fini(&texts[i]);
     wf_buffer_fini(&subject);

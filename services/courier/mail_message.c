@@ -115,7 +115,10 @@ static void write_date(wf_time date, int32_t offset_s, struct wf_buffer *out)
 
 void mail_message_write(const struct mail_parts *parts, struct wf_buffer *message)
 {
-    write_from(parts->from_name, parts->from, message);
+    if (parts->from_name)
+        write_from(parts->from_name, parts->from, message);
+    else
+        wf_buffer_format(message, "From: %s\r\n", parts->from);
     if (parts->reply_to)
         wf_buffer_format(message, "Reply-To: %s\r\n", parts->reply_to);
     wf_buffer_format(message, "To: %s\r\n", parts->to);

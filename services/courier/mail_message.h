@@ -9,8 +9,8 @@
 #include <stdbool.h>
 
 struct mail_parts {
-    const char *from_name; /* UTF-8, one line */
-    const char *from;      /* an address */
+    const char *from_name; /* UTF-8, one line; NULL: `from` has its own */
+    const char *from;      /* an address, or "Name <address>" */
     const char *reply_to;  /* an address, or NULL */
     const char *to;        /* an address */
     const char *id;        /* effect id */

@@ -1,6 +1,7 @@
 /* links: wf_courier wf_courier_core wf_wire wf_base PkgConfig::GLIB */
 /* Courier SPEC 2.8: what an association's policy puts into its letters, and what is left out without it. */
 #include "mail_letter.h"
+#include "mail_relay.h"
 #include "mail_template.h"
 
 #include <check.h>
@@ -37,6 +38,7 @@ static const struct {
     {"", "{{registry-link}}", "https://e.example/registry/X\r\n"},
 };
 
+static const char *mail_from = "office@endorse.example";
 static char folder[] = "/tmp/endorse-letter-XXXXXX";
 
 static void put(const char *name, const char *head, const char *text, const char *tail)
@@ -64,14 +66,16 @@ static void check_letter(const struct effect *effect, const char *keys, const ch
     struct courier courier = {.policies = book,
                               .ethics = &ethics,
                               .public_url = "https://e.example",
+                              .mail_from = mail_from,
                               .mail_address = "office@endorse.example"};
     ck_assert_msg(!wf_ethics_read(WF_SOURCE_DIR "/deploy/ethics", &ethics, &error) &&
                       !mail_templates_load(&courier.templates, folder, &error),
                   "%s", error.text);
     ck_assert(mail_letter_write(
         &courier, &(struct mail_letter){"e", effect, "a@mail.example", "", ""}, &message));
-    wf_buffer_append(&message, "", 1);
-    ck_assert_msg(strstr((char *)message.data, written), "%s", (char *)message.data);
+    g_autoptr(GString) unwrapped = g_string_new(wf_buffer_string(&message));
+    (void)g_string_replace(unwrapped, "=\r\n", "", 0);
+    ck_assert_msg(strstr(unwrapped->str, written), "%s", unwrapped->str);
     wf_buffer_fini(&message);
     mail_templates_free(&courier.templates);
     free(book);
@@ -105,6 +109,88 @@ START_TEST(a_letter_is_dated_the_day_of_what_it_tells)
 }
 END_TEST
 
+/* Arguments as the programs of data format 1 wrote them, in the shipped templates. */
+static const struct {
+    const char *template_name, *arguments, *written;
+} older[] = {
+    {"renewal-reminder",
+     "categories=Family Specialist (IMH-E)|due_on=2026-12-31|needs=the renewal form with 15.00 h "
+     "of training, the code of ethics, signed again, 2.50 more training hours, the fee of USD "
+     "40.00, a membership through 2026-12-31",
+     "as an Infant Family Specialist (IFS) needs to be renewed by December 31, 2026.\r\n\r\n"
+     "Still missing:\r\n- the renewal form with 15 hours of training\r\n"
+     "- a new signature on the Code of Ethics\r\n- 2.5 more training hours\r\n"
+     "- the fee of $40\r\n- a membership through December 31, 2026\r\n"},
+    {"reinstatement-received",
+     "categories=Infant Family Worker (IMH-E)|needs=the audit, satisfied, ...",
+     "Still missing:\r\n- the records for your audit\r\n- other items;"},
+    {"renewal-opened", "categories=Infant Family Worker (IMH-E)|due_on=2026-12-31|needs=nothing",
+     "as an Infant Family Worker. Please finish by December 31, 2026.\r\n\r\nAre you"},
+    {"standing-lapsed",
+     "categories=Family Associate (ECMH-E), Mental Health Mentor - Policy "
+     "(IMH-E)|lapsed_on=2027-01-01",
+     "as an Early Childhood Family Associate (ECFA) and Infant Mental Health Mentor, Policy "
+     "(IMHM-P) lapsed"},
+    {"rating-request",
+     "category=Family Specialist, Early Childhood Mental Health|role=their "
+     "colleague|due_on=2026-12-31|waiver=has kept",
+     "as an Early Childhood Family Specialist (ECFS) and named you"},
+    {"rating-reminder",
+     "category=Family Specialist, Infant Mental Health|role=their "
+     "colleague|due_on=2026-12-31|waiver=has kept",
+     "The applicant has kept the right to know"},
+    {"application-deferred",
+     "application=A-1|category=FS|age-line=IMH|reasons=rsc-short, reference-rating, training-dates",
+     "reasons:\r\n- not enough hours of reflective supervision\r\n- the reference ratings\r\n- "
+     "training dates\r\n"},
+    {"application-endorsed",
+     "application=A-1|category=MHM_P|age-line=IMH|endorsed-on=2026-12-31|reasons=",
+     "endorsed as an Infant Mental Health Mentor, Policy (IMHM-P) as of"},
+    {"registration-confirmation",
+     "application=A-1|category=FS|age-line=IMH|registered-on=2026-01-01|confirmed-on=2026-12-31|"
+     "state=more-information",
+     "the application is waiting for more information."},
+    {"exam-feedback",
+     "application=A-1|category=MHS|age-line=IMH|result=not passed|criteria=Thinking: 2.50 of 5; "
+     "Reflection: 3.00 of 5|next=It can be taken again from 2027-03-01.",
+     "- Thinking: 2.5 of 5\r\n- Reflection: 3 of 5\r\n\r\nIt can be taken again from March 1, "
+     "2027."},
+    /* Today's arguments stay as they are. */
+    {"application-deferred",
+     "category=an Infant Family Specialist (IFS)|age-line=IMH|reasons=- one, two",
+     "reasons:\r\n- one, two\r\n"},
+};
+
+START_TEST(an_older_letter_reads_whole)
+{
+    struct effect effect = thanks;
+    g_auto(GStrv) words = g_strsplit_set(older[_i].arguments, "=|", -1);
+    (void)g_strlcpy(effect.mail.template_name, older[_i].template_name,
+                    sizeof effect.mail.template_name);
+    for (char **pair = words; *pair; pair += 2) {
+        struct effect_argument *argument = &effect.mail.arguments[effect.mail.argument_count++];
+        (void)g_strlcpy(argument->name, pair[0], sizeof argument->name);
+        (void)g_strlcpy(argument->value, pair[1], sizeof argument->value);
+    }
+    check_letter(&effect, "", "x", older[_i].written);
+}
+END_TEST
+
+START_TEST(a_name_in_mail_from_wins)
+{
+    static const char *const senders[][2] = {
+        {"Our Office <office@endorse.example>", "From: Our Office <office@endorse.example>\r\n"},
+        {"\"A, B\" <office@endorse.example>", "From: \"A, B\" <office@endorse.example>\r\n"},
+        {"office@endorse.example", "From: \"Example Society\" <"},
+        {" <office@endorse.example>", "From: \"Example Society\" <"},
+        {MAIL_NO_SENDER, "From: \"Example Society\" <"}};
+    const char *usual = mail_from;
+    mail_from = senders[_i][0];
+    check_letter(&thanks, "", "x", senders[_i][1]);
+    mail_from = usual;
+}
+END_TEST
+
 static void run_on_folder(const char *command)
 {
     g_autofree char *whole = g_strconcat(command, " ", folder, NULL);
@@ -119,6 +205,8 @@ int main(void)
     TCase *cases = tcase_create("SPEC 2.8");
     tcase_add_loop_test(cases, a_letter_says_what_the_policy_has, 0, G_N_ELEMENTS(letters));
     tcase_add_loop_test(cases, a_letter_is_dated_the_day_of_what_it_tells, 0, 3);
+    tcase_add_loop_test(cases, an_older_letter_reads_whole, 0, G_N_ELEMENTS(older));
+    tcase_add_loop_test(cases, a_name_in_mail_from_wins, 0, 5);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);
