@@ -281,7 +281,9 @@ static json_t *pairs(const struct scores_file *file)
                      "agreement", agreements(file));
 }
 
-static int answer(const struct ctl *ctl, struct scores_file *file, double cut, const char *page)
+/* Scripts rely on JSON for a crossed table, so its text has to be asked for. */
+static int answer(const struct ctl *ctl, struct scores_file *file, double cut, const char *page,
+                  bool as_text)
 {
     struct wf_error error = {0};
     json_t *value = file->crossed ? crossed(file, cut) : pairs(file);
@@ -291,7 +293,7 @@ static int answer(const struct ctl *ctl, struct scores_file *file, double cut, c
         code = ctl_complain(&error);
     else if (page && !ctl->json)
         (void)printf("Wrote %s\n", page);
-    else if (ctl->json)
+    else if (ctl->json || (file->crossed && !as_text))
         ctl_json(value);
     else if (file->crossed)
         print_crossed(ctl, value, cut);
@@ -312,6 +314,7 @@ int ctl_exam_stats(struct ctl *ctl, int argc, char **argv)
         return ctl_exam_stats_running(ctl, argc, argv);
     const char *cut_text = ctl_option(&argc, argv, "--cut", true);
     const char *page = ctl_option(&argc, argv, "--page", true);
+    bool as_text = ctl_option(&argc, argv, "--text", false) != NULL;
     if (cut_text)
         cut = strtod(cut_text, &end);
     bool wrong = end && (end == cut_text || *end || !(cut >= 0 && cut <= SCORES_POINTS_MAX));
@@ -319,7 +322,7 @@ int ctl_exam_stats(struct ctl *ctl, int argc, char **argv)
         return ctl_usage(ctl);
     if (scores_file_read(path, &file, &error))
         return ctl_complain(&error);
-    int code = answer(ctl, &file, cut, page);
+    int code = answer(ctl, &file, cut, page, as_text);
     scores_file_free(&file);
     return code;
 }

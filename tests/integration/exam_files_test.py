@@ -68,6 +68,11 @@ class Scores(unittest.TestCase):
                 self.assertIn(":32: ", value.pop("warnings")[0])
                 self.assertEqual(value, stats(plain))
 
+    def test_a_crossed_table_gives_json_unless_text_is_asked_for(self):
+        table = "exam,rater_1,rater_2,rater_3\n" + csv(CROSSED)
+        self.assertEqual(json.loads(run(table, "stats", "--scores").stdout), stats(table))
+        self.assertIn("ICC(2,1)", run(table, "stats", "--text", "--scores").stdout)
+
     def test_readers_in_another_order(self):
         self.assertEqual(stats("rater_3,rater_2,rater_1,exam\n" + csv(row[::-1] for row in CROSSED)),
                          stats("exam,rater_1,rater_2,rater_3\n" + csv(CROSSED)))
@@ -87,7 +92,14 @@ class Scores(unittest.TestCase):
         self.assertRegex(said, "1 of 2 +2 of 2")
         self.assertIn("at least 30 exams", said)
         self.assertNotIn(" - ", said)
-        self.assertIn("at least 30 exams", run("exam,rater_1,rater_2\n1,2,3\n", "stats", "--scores").stdout)
+        self.assertIn("at least 30 exams", run("exam,rater_1,rater_2\n1,2,3\n", "stats", "--text", "--scores").stdout)
+
+    def test_set_8_follows_its_published_formula(self):
+        """Each trait in turn is one point higher for the first reader."""
+        header = [HEADER.strip(), *(f"rater{r}_trait{t}" for r in (1, 2) for t in range(1, 7))]
+        rows = [[high, 8, 10, 10, *(2 + (t == high) for t in range(1, 7)), *[2] * 6] for high in range(1, 7)]
+        value = ask(csv([header, *rows]), "adjudicate", "--rules", RULES / "asap-8.conf", "--scores")
+        self.assertEqual([line["score"] - 20 for line in value["results"]], [1, 1, 0, 0, 1, 2])
 
     def test_traits_decide_and_an_odd_total_is_a_warning(self):
         header = [HEADER.strip(), "rater3_domain1", *(f"rater{r}_trait{t}" for r in (1, 2, 3) for t in range(1, 7))]
