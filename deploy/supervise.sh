@@ -193,13 +193,21 @@ public_url() {
     sed -nE 's/^[[:space:]]*public_url[[:space:]]*=[[:space:]]*"?([^"\\[:space:]]+).*/\1/p' "$config_file" | tail -n 1
 }
 
+# The programs' policy folder as an absolute path, escaped for JSON.
+policy_folder() {
+    local folder
+    folder=$(sed -nE "s/^[[:space:]]*policy_dir[[:space:]]*=[[:space:]]*(\"([^\"]*)\"|'([^']*)'|([^[:space:]#]+)).*/\2\3\4/p" \
+        "$config_file" | tail -n 1)
+    realpath -m -- "${folder:-$root/deploy/policy}" | sed 's/["\\]/\\&/g'
+}
+
 # What endorsectl needs to find the programs.
 write_installation() {
     local name counts=""
     for name in $spokes; do counts+="\"$name\":${instances[$name]},"; done
     cat >"$state_dir/installation.json" <<JSON
 {"run_dir":"$run_dir","http":"http://127.0.0.1:$http_port","url":"$(public_url)","door":"tcp://127.0.0.1:$((http_port + 2))",
- "door_public":"$(cat "$state_dir/door.public")","instances":{${counts%,}}}
+ "door_public":"$(cat "$state_dir/door.public")","policy_dir":"$(policy_folder)","instances":{${counts%,}}}
 JSON
     chmod 0644 "$state_dir/installation.json"
 }

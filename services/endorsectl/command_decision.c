@@ -1,6 +1,7 @@
 /* endorsectl decision explain: what was decided, by which rules, and on what evidence.  The owning program
  * also replays the journal, which reveals a changed journal, core or rule. */
 #include "ctl_installation.h"
+#include "ctl_locale.h"
 #include "ctl_replay.h"
 
 #include <limits.h>
@@ -47,7 +48,8 @@ static bool is_recorded_only(const json_t *row)
 }
 
 /* What deciding again has shown. */
-static void print_check(const json_t *row, const char *rules, const char *release)
+static void print_check(const struct ctl *ctl, const json_t *row, const char *rules,
+                        const char *release)
 {
     const char *digest = ctl_text(row, "rulesWas");
     bool has_other_files = *digest && strcmp(digest, rules) != 0;
@@ -62,7 +64,7 @@ static void print_check(const json_t *row, const char *rules, const char *releas
     else
         ctl_say(has_other_files && !is_tampered ? TEXT_DIFFERS_BY_FILES : TEXT_DISAGREES,
                 {"result", ctl_name("result", ctl_text(row, "now"))},
-                {"edition", ctl_text(row, "editionNow")});
+                {"edition", ctl_locale_day(ctl, ctl_text(row, "editionNow"))});
     if (is_tampered)
         (void)puts(TEXT_TAMPERED);
 }
@@ -75,20 +77,22 @@ static void print_line(const struct ctl *ctl, const json_t *row, const char *rul
     const char *decision = ctl_text(judgement, "decision");
     (void)printf("\n== %s\n",
                  ctl_fill(TEXT_VERSION, {"version", wf_number(ctl_number(row, "version"))},
-                          {"time", ctl_moment(ctl_number(row, "time_ms"))},
+                          {"time", ctl_locale_moment(ctl, ctl_number(row, "time_ms"))},
                           {"release", ctl_text(row, "release")}));
     ctl_say(TEXT_DECIDED,
             {"decision", *decision ? ctl_name("decision", decision)
                                    : ctl_fill(TEXT_EVENT, {"type", ctl_text(row, "type")})},
             {"result", ctl_name("result", ctl_text(row, "was"))},
             {"association", ctl_text(judgement, "association")},
-            {"date", ctl_text(judgement, "judgedOn")},
-            {"edition", *decision ? ctl_text(judgement, "edition") : ctl_text(row, "editionWas")});
+            {"date", ctl_locale_day(ctl, ctl_text(judgement, "judgedOn"))},
+            {"edition", ctl_locale_day(ctl, *decision ? ctl_text(judgement, "edition")
+                                                      : ctl_text(row, "editionWas"))});
     for (size_t i = 0; i < json_array_size(reasons); i++)
         ctl_line(2, reason_words(json_string_value(json_array_get(reasons, i))));
-    print_check(row, rules, release);
+    print_check(ctl, row, rules, release);
     ctl_print_requirements(ctl, json_object_get(judgement, "rules"), true);
-    ctl_print_doubts(json_object_get(judgement, "doubts"), strcmp(decision, "standing") == 0, true);
+    ctl_print_doubts(ctl, json_object_get(judgement, "doubts"), strcmp(decision, "standing") == 0,
+                     true);
     if (!ctl_is(row, "agrees") && !is_recorded_only(row))
         print_differences(ctl, judgement, json_object_get(row, "judgementNow"));
 }
@@ -145,6 +149,8 @@ static void print_all(struct ctl *ctl, const char *id, const struct explanation 
                                "decisions", all->shown));
         return;
     }
+    json_array_foreach(all->rows, index, row)
+        ctl_locale_use(ctl, ctl_text(json_object_get(row, "judgementWas"), "association"));
     ctl_say(TEXT_CHECKED, {"entries", wf_counted(json_array_size(all->rows), "entry", "entries")},
             {"id", id});
     json_array_foreach(all->shown, index, row)

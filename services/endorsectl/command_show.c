@@ -1,6 +1,7 @@
 /* endorsectl show: the history of a record, what it is waiting for, and which requirements it meets. */
 #include "ctl_installation.h"
 #include "ctl_judged.h"
+#include "ctl_locale.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -76,6 +77,18 @@ static void name_rows(json_t *rows)
     }
 }
 
+/* A person can belong to several associations; the first membership counts. */
+static const char *association_of(const json_t *stories)
+{
+    const char *id = "";
+    for (size_t i = 0; !*id && i < json_array_size(stories); i++) {
+        const json_t *state = json_object_get(json_array_get(stories, i), "state");
+        const json_t *membership = json_array_get(json_object_get(state, "memberships"), 0);
+        id = ctl_text(membership ? membership : state, "association");
+    }
+    return id;
+}
+
 static void print_story(struct ctl *ctl, const char *id, json_t *stories, json_t *lines)
 {
     static const char *const columns[] = {"time",   "time", "record",        "record", "result",
@@ -85,6 +98,11 @@ static void print_story(struct ctl *ctl, const char *id, json_t *stories, json_t
         ctl_json_new(json_pack("{s:s,s:O,s:O}", "id", id, "stories", stories, "lines", lines));
         return;
     }
+    ctl_locale_use(ctl, association_of(stories));
+    for (size_t i = 0; i < json_array_size(lines); i++) {
+        json_t *line = json_array_get(lines, i);
+        ctl_set_text(line, "time", ctl_locale_moment(ctl, ctl_number(line, "time_ms")));
+    }
     name_rows(lines);
     name_rows(stories);
     ctl_table(ctl, lines, TEXT_NO_HISTORY, columns);
@@ -93,7 +111,7 @@ static void print_story(struct ctl *ctl, const char *id, json_t *stories, json_t
     for (size_t i = 0; i < json_array_size(stories); i++) {
         const json_t *story = json_array_get(stories, i);
         ctl_print_requirements(ctl, json_object_get(story, "requirements"), false);
-        ctl_print_doubts(json_object_get(story, "notCounted"),
+        ctl_print_doubts(ctl, json_object_get(story, "notCounted"),
                          strstr(ctl_text(story, "aggregate"), "/standing/"), false);
     }
 }

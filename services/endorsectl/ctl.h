@@ -19,11 +19,13 @@ enum { CTL_OK = 0, CTL_NO = 1, CTL_DISAGREES = 2, CTL_UNAVAILABLE = 75, CTL_USAG
 struct ctl {
     const char *state_dir; /* folder of the installation */
     bool json;
-    const char *command;       /* the words that name it: "portals add" */
-    const char *actor;         /* "operator/<user>": who acts, for the audit chain */
-    struct ctl_client *client; /* opened at the first question */
-    json_t *installation;      /* <state>/installation.json, read when needed */
-    const char *to;            /* address of the aggregate being asked, or NULL */
+    const char *command;             /* the words that name it: "portals add" */
+    const char *actor;               /* "operator/<user>": who acts, for the audit chain */
+    struct ctl_client *client;       /* opened at the first question */
+    json_t *installation;            /* <state>/installation.json, read when needed */
+    struct wf_policy_book *policies; /* these two: ctl_locale.h */
+    const struct wf_association *association;
+    const char *to; /* address of the aggregate being asked, or NULL */
 };
 
 /* ---- commands (ctl_commands.c) ---- */

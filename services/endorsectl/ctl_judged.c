@@ -1,5 +1,6 @@
 #include "ctl_judged.h"
 
+#include "ctl_locale.h"
 #include "wf_category_names.h"
 
 #include "endorse/v1/events.pb-c.h"
@@ -61,14 +62,15 @@ static const char *two_places(json_int_t minor)
 }
 
 /* "" for a requirement that is simply met or not. */
-static const char *amounts(const json_t *rule)
+static const char *amounts(const struct ctl *ctl, const json_t *rule)
 {
-    const char *unit = ctl_text(rule, "unit");
+    const char *unit = ctl_text(rule, "unit"), *edition = ctl_text(rule, "edition");
     json_int_t have = ctl_number(rule, "have"), needed = ctl_number(rule, "needed");
     if (strcmp(unit, "yes") == 0 || (!have && !needed))
         return "";
     if (strcmp(unit, "minor-units") == 0)
-        return ctl_fill(TEXT_PAID, {"have", two_places(have)}, {"needed", two_places(needed)});
+        return ctl_fill(TEXT_PAID, {"have", ctl_locale_fee(ctl, edition, have)},
+                        {"needed", ctl_locale_fee(ctl, edition, needed)});
     if (strcmp(unit, "hour-hundredths") == 0)
         return ctl_fill(TEXT_HAS, {"have", wf_hundredths(have, "hour", "hours")},
                         {"needed", wf_hundredths(needed, "", "")});
@@ -140,16 +142,18 @@ void ctl_print_requirements(const struct ctl *ctl, const json_t *requirements, b
         const json_t *rule = json_array_get(requirements, i);
         (void)json_array_append_new(rows, json_pack("{s:s,s:s,s:s,s:s,s:s}", "name",
                                                     requirement_name(rule), "met", status_of(rule),
-                                                    "has", amounts(rule), "rule",
+                                                    "has", amounts(ctl, rule), "rule",
                                                     ctl_text(rule, "rule"), "by", evidence(rule)));
     }
     (void)puts("");
     ctl_table(ctl, rows, "", with_rules ? full : brief);
     json_decref(rows);
-    ctl_say(TEXT_RULES_OF, {"edition", ctl_text(json_array_get(requirements, 0), "edition")});
+    ctl_say(TEXT_RULES_OF,
+            {"edition", ctl_locale_day(ctl, ctl_text(json_array_get(requirements, 0), "edition"))});
 }
 
-void ctl_print_doubts(const json_t *doubts, bool of_standing, bool with_rules)
+void ctl_print_doubts(const struct ctl *ctl, const json_t *doubts, bool of_standing,
+                      bool with_rules)
 {
     if (json_array_size(doubts))
         (void)printf("\n%s\n", TEXT_SOME_NOT_COUNTED);
@@ -160,6 +164,6 @@ void ctl_print_doubts(const json_t *doubts, bool of_standing, bool with_rules)
         (void)printf("  %s: %s\n", entry_name(ctl_text(doubt, "id")), why);
         if (with_rules)
             ctl_line(4, ctl_fill(TEXT_BY_RULE, {"rule", ctl_text(doubt, "rule")},
-                                 {"edition", ctl_text(doubt, "edition")}));
+                                 {"edition", ctl_locale_day(ctl, ctl_text(doubt, "edition"))}));
     }
 }

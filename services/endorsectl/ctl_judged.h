@@ -13,6 +13,7 @@ const char *ctl_category_name(const char *category, const char *age_line);
 void ctl_judged_rule_words(const json_t *rule, char *text, size_t size);
 /* Both print nothing for an empty array.  `with_rules` adds the keys of the policy file. */
 void ctl_print_requirements(const struct ctl *ctl, const json_t *requirements, bool with_rules);
-void ctl_print_doubts(const json_t *doubts, bool of_standing, bool with_rules);
+void ctl_print_doubts(const struct ctl *ctl, const json_t *doubts, bool of_standing,
+                      bool with_rules);
 
 #endif

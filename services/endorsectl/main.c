@@ -24,5 +24,6 @@ int main(int argc, char **argv)
     int code = ctl_run(&ctl, argc, argv);
     ctl_client_close(&ctl.client);
     json_decref(ctl.installation);
+    free(ctl.policies);
     return code;
 }

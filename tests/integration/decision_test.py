@@ -3,6 +3,8 @@
 that somebody changed is noticed."""
 import json
 import os
+import pathlib
+import re
 import shutil
 import subprocess
 import tempfile
@@ -50,6 +52,21 @@ def check_explain(system, case):
         assert wanted in text, text
         assert not any(code in text for code in ("hour-hundredths", "minor-units", "code-of-ethics", "intake/")), text
     return submission["version"]
+
+
+def check_locale(system, case):
+    """The text follows the installation's own policy files, from whatever folder the command is run."""
+    path = pathlib.Path(system.rules, "MassAIMH.conf")
+    policy = path.read_text()
+    for locale, day, fee in (("en-AU", r"\d+ [A-Z]\w+ \d{4}", r"US\$\d+"), ("en-US", r"[A-Z]\w+ \d+, \d{4}", r"\$\d+")):
+        path.write_text(policy.replace("en-US", locale))
+        for words in (("show",), ("decision", "explain")):
+            text = subprocess.check_output([system.doors.endorsectl, "--state", system.state, *words, case.id],
+                                           text=True, cwd=system.state)
+            assert re.search(rf"{day}, \d+:\d\d:\d\d [ap]\.m\. E[SD]T", text), text
+            assert re.search(rf" {fee} paid \(needs {fee}\)", text), text
+            assert not re.search(r"\d{4}-\d\d-\d\d", text), text
+    assert re.fullmatch(r"[\d-]{10} [\d:]{8}Z", system.story(case.id)["lines"][0]["time"])
 
 
 def other_rules(folder):
@@ -186,6 +203,7 @@ def main():
         endorse(system, *cases)
         system.wait_quiet()
         check_explain(system, cases[0])
+        check_locale(system, cases[0])
         check_dry_run(system, cases, rules)
         check_new_rules(system, cases[0], shipped, rules)
         assert HttpPortal(system, PORTAL).held(), "the programs go on"
