@@ -123,7 +123,9 @@ static void print(const struct ctl *ctl, const json_t *rows, const json_t *weeks
         ctl_json_new(json_pack("{s:O,s:O}", "mails", rows, "examDesk", weeks));
         return;
     }
-    ctl_table(ctl, rows, is_filter ? "No undelivered email matches." : "Every email has been sent.",
+    ctl_table(ctl, rows,
+              is_filter ? "No undelivered email matches."
+                        : "No undelivered email is listed. One that failed is listed for 30 days.",
               columns);
     json_array_foreach(weeks, i, week)
     {

@@ -5,6 +5,7 @@
 #include "courier_bench.h"
 #include "effect_list.h"
 #include "wf_arena.h"
+#include "wf_worker_state.h"
 
 #include "endorse/v1/envelope.pb-c.h"
 
@@ -228,6 +229,28 @@ START_TEST(spec_2_10_withdrawn_letters_do_not_hold_up_those_behind_them)
     else
         courier_bench_advance(&bench, 6 * WF_MINUTE);
     courier_bench_until_shown(&bench, "effect", "e-wanted", "\"state\":\"sent\"");
+}
+END_TEST
+
+static int64_t failed_in_status(void)
+{
+    struct wf_error error = {0};
+    for (int turn = 0; turn < 2; turn++) {
+        courier_bench_advance_monotonic(&bench, WF_SECOND);
+        ck_assert_msg(!wf_worker_turn(bench.worker, 0, &error), "%s", error.text);
+    }
+    return bench.worker->conditions[WF_CONDITION_MAILS_FAILED].count;
+}
+
+START_TEST(spec_2_12_the_status_counts_what_is_listed)
+{
+    bench.worker->next_watch = WF_NEVER; /* the periodic count must not be needed */
+    (void)report_of("e-counted", "gone@mail.example");
+    ck_assert_int_eq(failed_in_status(), 1);
+    courier_bench_advance(&bench, 31 * WF_DAY);
+    courier_bench_until_gone(&bench, "effect", "e-counted");
+    (void)report_of("e-next", "ok@mail.example"); /* by now, the removal is settled */
+    ck_assert_int_eq(failed_in_status(), 0);
 }
 END_TEST
 
@@ -504,6 +527,7 @@ int main(void)
     tcase_add_test(cases, spec_2_7_an_ended_mail_is_removed_after_its_retention);
     tcase_add_test(cases, spec_6_no_name_and_no_address_is_written_in_clear);
     tcase_add_loop_test(cases, spec_2_10_withdrawn_letters_do_not_hold_up_those_behind_them, 0, 2);
+    tcase_add_test(cases, spec_2_12_the_status_counts_what_is_listed);
     tcase_add_test(cases, spec_2_11_lost_days_are_reported_once);
     tcase_add_test(cases,
                    spec_2_12_letters_of_the_exam_desk_are_not_listed_and_are_retried_together);

@@ -31,6 +31,7 @@ struct wf_plan {
     struct wf_index *indexes;
     size_t index_count, index_capacity;
     struct wf_plan_job *first_job, **last_job;
+    uint64_t recount; /* bit per condition whose count this commit changes */
     const char *edition;
     struct wf_bytes judgement;
     struct wf_bytes result; /* of the act in hand */

@@ -93,6 +93,8 @@ static void written(struct wf_worker *worker, struct wf_work *work)
                work->type, work->reason);
     if (commit->unmark)
         wf_timers_unhold(&worker->timers, commit->kind, commit->id);
+    if (work->plan)
+        worker->recount |= work->plan->recount;
     settle_timer(worker, work);
     settle_sends(worker, work);
 }

@@ -157,6 +157,8 @@ struct wf_worker {
     wf_time crowded_at; /* when an act last filled the queue to the busy mark; 0: never */
     wf_time stuck_since, refusing_since, refused_at, next_watch;
     unsigned watched; /* the next of the domain's watched conditions */
+    uint64_t recount; /* bit per condition whose count a commit has changed */
+    wf_time next_recount;
 
     /* the rules in force: since when, and what is wrong with newer ones ("": nothing) */
     void *rules;

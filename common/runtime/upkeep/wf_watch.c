@@ -85,12 +85,33 @@ static int count_waiting(struct wf_worker *worker, const struct wf_watched *watc
     return 0;
 }
 
+_Static_assert(WF_CONDITION_COUNT <= 64, "`recount` has a bit for each condition");
+
+/* Keeps the status in step with the lists that it points to, at most once a second.  A secret count waits
+ * for its turn, because the moment of a change can reveal whose it is. */
+static int recount(struct wf_worker *worker, struct wf_error *error)
+{
+    if (!worker->recount || worker->monotonic < worker->next_recount)
+        return 0;
+    worker->next_recount = worker->monotonic + WF_SECOND;
+    for (size_t i = 0; i < worker->domain->watched_count; i++) {
+        const struct wf_watched *watched = &worker->domain->watched[i];
+        if ((worker->recount >> watched->condition & 1) && !watched->is_number_secret &&
+            count_waiting(worker, watched, error))
+            return -1;
+    }
+    worker->recount = 0;
+    return 0;
+}
+
 int wf_watch_turn(struct wf_worker *worker, struct wf_error *error)
 {
     const struct wf_domain *domain = worker->domain;
     watch_doors(worker);
     if (domain->service != WF_AUDIT)
         watch_store(worker);
+    if (recount(worker, error))
+        return -1;
     if (!domain->watched_count || worker->monotonic < worker->next_watch)
         return 0;
     worker->next_watch = worker->monotonic + watch_every;
@@ -104,6 +125,8 @@ void wf_plan_watch(struct wf_plan *plan, enum wf_condition condition, wf_time wa
     const char *id = plan->work->self.id;
     if (was_due == due)
         return;
+    if ((was_due <= plan->now) != (due <= plan->now))
+        plan->recount |= UINT64_C(1) << condition;
     index_name(condition, name);
     struct wf_index index = {.op = due == WF_NEVER ? WF_INDEX_ZSET_DROP : WF_INDEX_ZSET_PUT,
                              .name = {(const uint8_t *)name, strlen(name)},

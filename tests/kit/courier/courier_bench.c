@@ -5,6 +5,7 @@
 #include "curl_http_client.h"
 #include "curl_mailer.h"
 #include "effect_codec.h"
+#include "effect_list.h"
 #include "endpoint_codec.h"
 #include "sys_clock.h"
 #include "zmq_bus.h"
@@ -70,6 +71,8 @@ static const struct wf_domain *domain(void)
                                 .handler_count = courier_handler_count,
                                 .settings = courier_settings,
                                 .setting_count = courier_setting_count,
+                                .watched = effect_watched,
+                                .watched_count = effect_watched_count,
                                 .open = courier_open,
                                 .rules = &wf_policy_rules,
                                 .use_rules = courier_use_rules,
