@@ -40,6 +40,10 @@ def entries(system, application):
             and line["result"] == "applied" and line["type"].endswith("training.added.v1")]
 
 
+def result(portal, application, key):
+    return portal.get(f"/v1/events/{key}?subject=application/{application}").json["result"]
+
+
 def letters(system):
     return system.doors.ctl("dead", "list", may_fail=True)
 
@@ -71,6 +75,7 @@ def check_parked(system, portal, letter, application, count):
     assert "PARKED" in system.log("intake.0")
     story = system.story(application)
     assert "damaged" in dump(story) and len(entries(system, application)) == 1, dump(story)
+    assert result(portal, application, "late-1") == "pending"
     # Everyone else flows.
     assert publish(portal, registration("reg", application + "-neighbour")).status == 202
     wait_until("a neighbour's outcome", lambda: [
@@ -94,6 +99,7 @@ def check_retry(system, portal):
     for number in range(1, 5):
         answer = portal.post(training(f"late-{number}", "mended", entry=f"T-{number}"))
         assert answer.status == 200, f"was accepted before: {answer}"
+        assert result(portal, "mended", f"late-{number}") == "applied"
     order = [row["id"] for row in portal.held() if row["subject"] == "application/mended"]
     assert order == ["reg", "whole", "late-1", "late-2", "late-3", "late-4"], order
     assert system.doors.ctl("status")["well"]
@@ -110,6 +116,7 @@ def check_discard(system, portal):
     assert system.doors.run("dead", "discard", letter["id"], "--reason", "sent by mistake") == 0
     wait_until("no dead letter", lambda: letters(system) == [])
     system.wait_quiet()
+    assert [result(portal, "thrown", key) for key in ("late-1", "late-2")] == ["refused", "applied"]
     lines = entries(system, "thrown")
     assert len(lines) == 2, f"the one before and the one behind: {dump(lines)}"
     assert system.doors.ctl("status")["well"]

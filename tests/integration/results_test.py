@@ -92,8 +92,15 @@ def check_later_ends(portal):
     bad = training("bad", "later", entry="T-2", completedOn=day(-400))
     expect(portal.send(bad), 202, result="held")
     expect(portal.look(bad), 200, result="held")
-    portal.send(registration("reg", "later"))
-    assert portal.end(bad)["result"] == "refused"
+    good, form = training("good", "later"), cloud_event("late", "application.submitted", "application/later", submittedOn=day(1))
+    portal.send([good, form, registration("reg", "later"), named("name", "J-1"), named("name", "J-2")])
+    assert [portal.end(event)["result"] for event in (bad, good, form)] == ["refused", "applied", "refused"]
+    renewal = cloud_event("renew", "renewal.submitted", "person/J-2", association="MassAIMH", category="FA", ageLine="IMH",
+                          submittedOn=day(1))
+    join = cloud_event("join", "person.joined", "person/J-1", otherPersonId="J-2", reason="one person")
+    for event, end in (join, "applied"), (named("passed-on", "J-2", "Blair Example"), "applied"), (renewal, "refused"):
+        expect(portal.send(event), 202, result="pending")
+        assert portal.end(event)["result"] == end, event
     lives = [int(portal.system.redis("TTL", key)) for key in portal.system.redis("KEYS", "*:x:v:*").split()]
     assert lives and min(lives) > 29 * 86400, lives
 

@@ -237,6 +237,32 @@ START_TEST(the_whole_credit_is_there_again_after_every_round)
 }
 END_TEST
 
+START_TEST(events_keep_their_order_while_intake_comes_up)
+{
+    struct wf_frame asked;
+    struct wf_bytes body;
+    uint64_t count = 0;
+    wf_bus_destroy(&intake);
+    for (unsigned i = 0; i < 20; i++)
+        post("early", submitted);
+    intake = fake_bus_create(world.network, WF_INTAKE, 0);
+    post("late", submitted);
+    for (unsigned i = 0; i < 3; i++)
+        toy_world_turn(&world, 100);
+    while (wf_bus_receive(intake, &asked)) {
+        ck_assert_int_eq(wf_prelude_read(asked.bytes, &body), WF_KIND_REQUEST);
+        const Endorse__V1__Request *request =
+            (const void *)wf_unpack(&endorse__v1__request__descriptor, body, &arena);
+        count++;
+        ck_assert_uint_eq(request->request, count);
+    }
+    ck_assert_uint_eq(count, 21);
+    toy_world_turn(&world, GATEWAY_ASK_MS);
+    toy_world_turn(&world, 1);
+    ck_assert_uint_eq(unanswered(), 0);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("a portal's credit");
@@ -248,6 +274,7 @@ int main(void)
     tcase_add_test(tests, a_question_without_answer_gives_its_credit_back_once);
     tcase_add_test(tests, what_is_never_asked_takes_no_credit);
     tcase_add_test(tests, the_whole_credit_is_there_again_after_every_round);
+    tcase_add_test(tests, events_keep_their_order_while_intake_comes_up);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

@@ -22,6 +22,8 @@ struct wf_requests {
     GHashTable *table;
     gint64 latest;
     wf_time wake;
+    /* By instance.  After a failed send, later requests wait too, so that none overtakes it.  0: open. */
+    wf_time blocked_until[WF_SERVICE_COUNT][WF_PARTITIONS];
 };
 
 static void free_asked(gpointer pointer)
@@ -56,9 +58,12 @@ size_t wf_requests_count(const struct wf_worker *worker)
 
 static void try_send(struct wf_worker *worker, struct wf_asked *asked)
 {
-    bool is_sent = wf_bus_send(worker->bus, asked->service, asked->instance,
-                               wf_buffer_bytes(&asked->frame), NULL) == 0;
-    asked->send_at = worker->monotonic + (is_sent ? resend_after : blocked_for);
+    wf_time *blocked_until = &worker->requests->blocked_until[asked->service][asked->instance];
+    bool is_sent = !*blocked_until && wf_bus_send(worker->bus, asked->service, asked->instance,
+                                                  wf_buffer_bytes(&asked->frame), NULL) == 0;
+    if (!is_sent && !*blocked_until)
+        *blocked_until = worker->monotonic + blocked_for;
+    asked->send_at = is_sent ? worker->monotonic + resend_after : *blocked_until;
     if (is_sent)
         wf_count(&worker->metrics, WF_METRIC_FRAMES_OUT);
     wf_time wake = asked->send_at < asked->deadline ? asked->send_at : asked->deadline;
@@ -145,20 +150,27 @@ static void give_up(struct wf_worker *worker, gint64 request)
     done(context, &outcome);
 }
 
+static gint by_number(gconstpointer one, gconstpointer other)
+{
+    return ((const struct wf_asked *)one)->request < ((const struct wf_asked *)other)->request ? -1
+                                                                                               : 1;
+}
+
 void wf_requests_turn(struct wf_worker *worker)
 {
     struct wf_requests *requests = worker->requests;
-    GHashTableIter iterator;
-    gpointer value;
     if (worker->monotonic < requests->wake)
         return;
-    /* done() may ask again, which an iterator does not survive: first the numbers, then the calls. */
+    /* done() may ask again, and must not overtake those that wait: first the numbers, then the calls. */
     size_t count = 0;
     gint64 *late = wf_pool_take(&worker->pool, (wf_requests_count(worker) + 1) * sizeof *late);
     requests->wake = WF_NEVER;
-    g_hash_table_iter_init(&iterator, requests->table);
-    while (g_hash_table_iter_next(&iterator, NULL, &value)) {
-        struct wf_asked *asked = value;
+    g_autoptr(GList) all = g_list_sort(g_hash_table_get_values(requests->table), by_number);
+    for (const GList *link = all; link; link = link->next) {
+        struct wf_asked *asked = link->data;
+        wf_time *blocked_until = &requests->blocked_until[asked->service][asked->instance];
+        if (*blocked_until <= worker->monotonic)
+            *blocked_until = 0;
         if (asked->deadline <= worker->monotonic)
             late[count++] = asked->request;
         else if (asked->send_at <= worker->monotonic)
