@@ -255,7 +255,7 @@ static int read_job(struct job *job, struct import_answers *answers, struct wf_e
     struct wf_policy_files *files = NULL;
     struct wf_error ignored;
     int none = 0;
-    if (wf_policy_files_open(ctl_policy_folder(&none, NULL), &files, &ignored) == 0) {
+    if (wf_policy_files_open(ctl_policy_folder(job->ctl, &none, NULL), &files, &ignored) == 0) {
         bool is_known = wf_policy_association(wf_policy_files_book(files), job->association);
         wf_policy_files_close(&files);
         if (!is_known)

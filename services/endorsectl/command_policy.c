@@ -1,6 +1,7 @@
 /* endorsectl policy: writes, checks, shows, and compares policy files. */
 #include "command_policy.h"
 
+#include "ctl_installation.h"
 #include "ctl_rows.h"
 
 #include <errno.h>
@@ -29,11 +30,22 @@ int ctl_policy(struct ctl *ctl, int argc, char **argv)
 
 /* ---- what the sub-commands share ---- */
 
-const char *ctl_policy_folder(int *argc, char **argv)
+static const char *installed_folder(struct ctl *ctl)
+{
+    static const char shipped[] = "deploy/policy";
+    struct wf_error ignored = {0};
+    if (ctl_installation_read(ctl, &ignored) < 0)
+        return shipped;
+    const char *folder = ctl_installation_text(ctl, "policy_dir");
+    g_autofree char *absolute = g_canonicalize_filename(shipped, NULL);
+    return *folder && strcmp(folder, absolute) != 0 ? folder : shipped;
+}
+
+const char *ctl_policy_folder(struct ctl *ctl, int *argc, char **argv)
 {
     const char *folder = ctl_option(argc, argv, "--policy", true);
     folder = folder ? folder : getenv("ENDORSE_POLICY_DIR");
-    return folder ? folder : "deploy/policy";
+    return folder ? folder : installed_folder(ctl);
 }
 
 bool ctl_policy_date(int *argc, char **argv, const char *name, wf_date *date)
@@ -99,7 +111,7 @@ int ctl_policy_new(struct ctl *ctl, int argc, char **argv)
     struct wf_error error = {0};
     struct wf_policy_files *files = NULL;
     struct wf_buffer text = {0};
-    const char *folder = ctl_policy_folder(&argc, argv);
+    const char *folder = ctl_policy_folder(ctl, &argc, argv);
     if (argc != 1)
         return ctl_usage(ctl);
     g_autofree char *path = g_strdup_printf("%s/%s.conf", folder, argv[0]);
@@ -211,7 +223,7 @@ int ctl_policy_check(struct ctl *ctl, int argc, char **argv)
     struct wf_error error = {0};
     char folder[512];
     const char *only = NULL;
-    const char *fallback = ctl_policy_folder(&argc, argv);
+    const char *fallback = ctl_policy_folder(ctl, &argc, argv);
     bool strict = ctl_option(&argc, argv, "--strict", false) != NULL;
     if (argc > 1)
         return ctl_usage(ctl);

@@ -17,8 +17,8 @@ int ctl_policy_diff(struct ctl *ctl, int argc, char **argv);
 int ctl_policy_reload(struct ctl *ctl, int argc, char **argv);
 int ctl_policy_dry_run(struct ctl *ctl, int argc, char **argv);
 
-/* The folder that --policy, else the environment, else the default names. */
-const char *ctl_policy_folder(int *argc, char **argv);
+/* The folder that --policy, else the environment, else the installation, else the default names. */
+const char *ctl_policy_folder(struct ctl *ctl, int *argc, char **argv);
 /* Reads "--name YYYY-MM-DD"; the default is today.  Prints an error and returns false if it is not a date. */
 bool ctl_policy_date(int *argc, char **argv, const char *name, wf_date *date);
 /* Every figure as an array of objects: key, words, whole, category, value, file, edition, line, source. */

@@ -279,7 +279,7 @@ int ctl_policy_diff(struct ctl *ctl, int argc, char **argv)
     wf_date from = 0;
     wf_date to = 0;
     int arguments = argc;
-    const char *folder = ctl_policy_folder(&argc, argv);
+    const char *folder = ctl_policy_folder(ctl, &argc, argv);
     if (!ctl_policy_date(&argc, argv, "--from", &from) ||
         !ctl_policy_date(&argc, argv, "--to", &to))
         return CTL_USAGE;

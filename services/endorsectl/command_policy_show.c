@@ -117,7 +117,7 @@ int ctl_policy_show(struct ctl *ctl, int argc, char **argv)
     struct wf_error error = {0};
     struct wf_policy_files *files = NULL;
     struct page page = {0};
-    const char *folder = ctl_policy_folder(&argc, argv);
+    const char *folder = ctl_policy_folder(ctl, &argc, argv);
     if (!ctl_policy_date(&argc, argv, "--on", &page.on))
         return CTL_USAGE;
     page.category = ctl_option(&argc, argv, "--category", true);

@@ -102,6 +102,8 @@ static void print_story(struct ctl *ctl, const char *id, json_t *stories, json_t
     for (size_t i = 0; i < json_array_size(lines); i++) {
         json_t *line = json_array_get(lines, i);
         ctl_set_text(line, "time", ctl_locale_moment(ctl, ctl_number(line, "time_ms")));
+        if (strncmp(ctl_text(line, "result"), "refused", strlen("refused")) == 0)
+            ctl_set_text(line, "text", ctl_fill(TEXT_REFUSED, {"event", ctl_text(line, "text")}));
     }
     name_rows(lines);
     name_rows(stories);

@@ -3,6 +3,7 @@ import json
 import os
 import pathlib
 import re
+import shutil
 import subprocess
 import tempfile
 import unittest
@@ -22,6 +23,16 @@ class Words(unittest.TestCase):
 
     def test_a_silent_worker_has_no_uptime_and_no_progress(self):
         self.assertEqual(self.ctl("workers").stdout.splitlines()[1].split(), ["intake.0", "silent", "-", "-", "-", "-"])
+
+    def test_policy_commands_read_the_installations_folder(self):
+        shipped = ROOT / "deploy/policy"
+        own = shutil.copytree(shipped, self.state / "policy")
+        (own / "MassAIMH.conf").unlink()
+        (self.state / "installation.json").write_text(json.dumps({"policy_dir": str(own)}))
+        self.assertIn(f'"folder": "{own}"', self.ctl("policy", "check", "--json").stdout)
+        self.assertEqual(self.ctl("policy", "show", "CoAIMH").returncode, 0)
+        self.assertNotEqual(self.ctl("policy", "show", "MassAIMH").returncode, 0)
+        self.assertEqual(self.ctl("policy", "show", "MassAIMH", "--policy", shipped).returncode, 0)
 
     def test_every_command_has_help(self):
         table = (ROOT / "services/endorsectl/ctl_commands.def").read_text()

@@ -9,7 +9,7 @@ import shutil
 import subprocess
 import tempfile
 
-from portals import HttpPortal
+from portals import HttpPortal, training
 from story import application, endorse
 from system import ROOT, System, wait_until
 
@@ -67,6 +67,14 @@ def check_locale(system, case):
             assert re.search(rf" {fee} paid \(needs {fee}\)", text), text
             assert not re.search(r"\d{4}-\d\d-\d\d", text), text
     assert re.fullmatch(r"[\d-]{10} [\d:]{8}Z", system.story(case.id)["lines"][0]["time"])
+
+
+def check_refused_entry(system, case):
+    """The application has ended, so it takes no more entries."""
+    subprocess.run([system.doors.endorsectl, "--state", system.state, "publish", "--portal", PORTAL, "-"],
+                   input=json.dumps(training("too-late", case.id, "T-late")), text=True, capture_output=True, check=False)
+    text = subprocess.check_output([system.doors.endorsectl, "--state", system.state, "show", case.id], text=True)
+    assert 'This was refused and did not take effect: "Training T-late' in text, text
 
 
 def other_rules(folder):
@@ -208,6 +216,7 @@ def main():
         check_new_rules(system, cases[0], shipped, rules)
         assert HttpPortal(system, PORTAL).held(), "the programs go on"
         check_standing(system, cases[1])
+        check_refused_entry(system, cases[1])
         check_saved_events(system, folder)
         code, told = ctl(system, "decision", "explain", tampered_case(system).id)
         assert code == DISAGREES and not told["agrees"], told
