@@ -93,7 +93,9 @@ static void print_story(struct ctl *ctl, const char *id, json_t *stories, json_t
 {
     static const char *const columns[] = {"time",   "time", "record",        "record", "result",
                                           "result", "text", "what happened", NULL};
-    static const char *const waits[] = {"record", "record", "waiting", "what comes next", NULL};
+    /* A row begins with its address: `audit show` takes it, and scripts look for it. */
+    static const char *const waits[] = {"aggregate", "address",         "record", "record",
+                                        "waiting",   "what comes next", NULL};
     if (ctl->json) {
         ctl_json_new(json_pack("{s:s,s:O,s:O}", "id", id, "stories", stories, "lines", lines));
         return;

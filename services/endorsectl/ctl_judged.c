@@ -131,8 +131,9 @@ static const char *status_of(const json_t *rule)
 
 void ctl_print_requirements(const struct ctl *ctl, const json_t *requirements, bool with_rules)
 {
-    static const char *const brief[] = {"name",      "requirement", "met",      "status", "has",
-                                        "on record", "by",          "based on", NULL};
+    /* A row begins with its code: an exception is granted by it, and scripts look for it. */
+    static const char *const brief[] = {"code", "code",      "name", "requirement", "met", "status",
+                                        "has",  "on record", "by",   "based on",    NULL};
     static const char *const full[] = {"name", "requirement", "met", "status",   "has", "on record",
                                        "rule", "rule",        "by",  "based on", NULL};
     if (!json_array_size(requirements))
@@ -140,7 +141,8 @@ void ctl_print_requirements(const struct ctl *ctl, const json_t *requirements, b
     json_t *rows = json_array();
     for (size_t i = 0; i < json_array_size(requirements); i++) {
         const json_t *rule = json_array_get(requirements, i);
-        (void)json_array_append_new(rows, json_pack("{s:s,s:s,s:s,s:s,s:s}", "name",
+        (void)json_array_append_new(rows, json_pack("{s:s,s:s,s:s,s:s,s:s,s:s}", "code",
+                                                    ctl_text(rule, "requirement"), "name",
                                                     requirement_name(rule), "met", status_of(rule),
                                                     "has", amounts(ctl, rule), "rule",
                                                     ctl_text(rule, "rule"), "by", evidence(rule)));

@@ -50,6 +50,9 @@ def check_explain(system, case):
                           (("decision", "explain", standing), "Family Associate: granted")):
         text = subprocess.check_output([system.doors.endorsectl, "--state", system.state, *words], text=True)
         assert wanted in text, text
+        if words[0] == "show":  # scripts find a row by its first word; the rest is for people
+            assert "\nregistration-fee " in text and "\nreference/ratings/" in text, text
+            text = re.sub(r"(?m)^\S+", "", text)
         assert not any(code in text for code in ("hour-hundredths", "minor-units", "code-of-ethics", "intake/")), text
     return submission["version"]
 
