@@ -9,9 +9,9 @@
 #include <string.h>
 
 /* libzmq closes the connection on a longer frame, and the receipts that are still due are lost.  So this is far
- * above what the door accepts.  The queue is twice a portal's credit, which never holds up a portal that
- * keeps to it. */
-enum { DOOR_FRAME_MAX = 4 * 1024 * 1024, DOOR_QUEUE_FRAMES = 512 };
+ * above what the door accepts.  The queue is short, so that one connection holds at most 256 MiB here; the rest
+ * of a portal's credit waits in TCP and in its own queue. */
+enum { DOOR_FRAME_MAX = 4 * 1024 * 1024, DOOR_QUEUE_FRAMES = 64 };
 enum { HANDSHAKE_MS = 5000, KEY_BYTES = 32, ZAP_PARTS = 7 };
 
 static const char zap_endpoint[] = "inproc://zeromq.zap.01"; /* fixed by ZeroMQ RFC 27 */
