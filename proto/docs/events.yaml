@@ -21,6 +21,7 @@ envelope: |
   datacontenttype? application/json| The format of `data`.
   data         object  The fields of this type. Unknown fields are refused.
 senders:
+  any: Any portal
   application: The portal that registered the application
   association: Any portal of the association
   person: The person's own portal, which is the first that sent an event about them
@@ -51,6 +52,7 @@ groups:
       id: reviewer-1
       example: {association: MassAIMH, category: MHS, ageLine: IMH}
     exam.reader.enrolled:
+      sender: any
       does: Lets the person score exam papers. It replaces their earlier enrollment.
       id: reader-1
       example: {qualifications: [{category: MHM_P, untilOn: 2028-12-31}], languages: [en], capacity: 6, windowDays: 90, active: true}
@@ -150,14 +152,14 @@ groups:
   Raters:
     application.rater.named:
       does: Emails the rater a private link to the rating form, and reminds them. Send their name and address to `person/{raterId}`.
-      brings: [application.rating.changed]
+      brings: &asking [application.rating.changed, application.rater.unreachable, application.rater.declined, application.rater.silent]
       example: {raterId: rater-1, role: RATER_SUPERVISOR, endorsed: true, endorsedCategory: MHS}
     application.waiver.chosen:
       does: Records whether the applicant waives the right to see this rating. The rater is shown the choice.
       example: {raterId: rater-1, waived: true}
     application.rater.replaced:
       does: Cancels one rater's request and asks another rater. A completed rating stays and counts.
-      brings: [application.rating.changed]
+      brings: *asking
       example: {raterId: rater-1, newRaterId: rater-2, role: RATER_SUPERVISOR}
     application.rater.vetted:
       does: Lets a rater count as endorsed, because the coordinator approved them.
@@ -225,6 +227,7 @@ groups:
       example: {association: MassAIMH, category: FA, ageLine: IMH, endorsedOn: 2020-06-15, renewedUntilOn: 2026-12-31, importId: import-1}
     standing.import.released:
       does: Starts emails and deadlines for an imported person. They have at least 30 days to renew.
+      brings: [renewal.opened]
       example: {association: MassAIMH, importId: import-1}
     standing.import.withdrawn:
       does: Undoes a person's import, within 30 days.
@@ -260,7 +263,7 @@ groups:
       example: {association: MassAIMH, satisfied: true, answeredOn: 2026-11-02}
     renewal.withdrawn:
       does: Takes back a renewal form. A renewal that depended on it reopens.
-      brings: &judged [renewal.judged, standing.changed]
+      brings: &judged [renewal.opened, renewal.judged, standing.changed]
       example: {association: MassAIMH, category: FA, ageLine: IMH, reason: Entered for the wrong person}
     renewal.activity.withdrawn:
       sender: hours

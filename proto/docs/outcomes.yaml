@@ -23,6 +23,8 @@ groups:
     event.held:
       does: Your event arrived before the application was registered. It is applied once you register it.
       members: until time When we give up waiting and refuse the event.
+    event.applied:
+      does: An event that was held or pending is now applied. A submission gets `application.submission.accepted` instead.
     event.unchanged:
       does: Your event changed nothing, usually because we had the fact already.
   Applications:

@@ -9,7 +9,7 @@ Requests:
     clock-moving: The clock is already moving. Wait until `movingTo` is null.
     clock-refused: The clock cannot move that far. Choose an earlier time.
     conflict: This ID or key was used for other content. Use a new one.
-    empty-body: The request has no body. Send the event as JSON.
+    discarded: We stored the event but could not apply it, and an operator discarded it. Send it under a new ID.
     frame-too-large: The ZeroMQ frame has more than 96 KiB. Shorten the event.
     frame-unreadable: The ZeroMQ frame is not a `DoorRequest`. Send one frame, without an empty delimiter.
     idempotency-conflict: This `Idempotency-Key` was used for other events. Use a new one.
@@ -121,6 +121,7 @@ Requirements of applications:
     code-of-ethics: Send `application.ethics.signed`.
     endorsed-raters: Send `person.endorsement.verified` for the rater, or `application.rater.vetted`.
     membership: Send `membership.verified` for the person.
+    register-lead: Submit again on a later day. In a sandbox, [move the clock](/docs/requests#moveClock).
     residence: Send `person.residence.changed`.
     transcripts: Send `application.transcript.received`.
 Requirements of renewals:

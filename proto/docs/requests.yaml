@@ -247,7 +247,7 @@ groups:
       does: Lists endorsed professionals by name. The page for people is `/registry/{association}`.
       path: *association
       query: |
-        name?     string   Part of a name, in any case.
+        name?     string   Words of a name, in any case.
         category? Category Only this category.
         line?     AgeLine  Only this age range.
         status?   string   `active` or `inactive`, if the association shows both.
@@ -460,7 +460,7 @@ shapes:
     application string   The application's ID.
     reviewer    string   The reviewer's person ID.
     ratings     Rating[] The ratings.
-    next?       integer  Send this as `after` for the next page.
+    +Page
   Rating: |
     request             integer  The number of the request.
     raterId             string   The rater's person ID.
@@ -568,6 +568,7 @@ shapes:
     rscProviderCategories   Category[]       Who may provide reflective supervision.
     endorsedRaterCategories Category[]       Who counts as an endorsed rater.
     rscWithinMonths?        integer          The months within which the supervision must fall.
+    workMonths?             integer          The months of work needed, also where work can stand in for a degree.
     emerging                boolean          Emerging status is on offer.
     exam?                   ExamRules        The exam.
     renewal                 RenewalHours     The hours that a renewal needs.
@@ -649,6 +650,7 @@ shapes:
   RegistryPage: |
     association string          The association's ID.
     entries     RegistryEntry[] The endorsements.
+    didYouMean? RegistryEntry[] Up to 10 near matches for `name`, on the first page. They are not in `total`.
     total       integer         How many match.
     page        integer         This page's number.
     pages       integer         The number of pages.
@@ -657,6 +659,7 @@ shapes:
     name        string   The person's name.
     category    Category The category of endorsement.
     label       string   The category's name.
+    abbreviation string  Its short name.
     ageLine     AgeLine  The age range.
     status      string   `active` or `inactive`.
     since?      date     The day this status began.

@@ -89,13 +89,17 @@ class Tables:
         return sum((-1 if sign == "-" else 1) * (int(term) if term.isdigit() else self.number(self.constants[term]))
                    for sign, term in re.findall(r"([+-]?) *(\w+)", expression))
 
+    def door_sources(self) -> str:
+        patterns = ("services/gateway/*.c", "services/intake/door*.c", "common/http/*.c")
+        return "".join(self.text(str(path)) for pattern in patterns for path in self.root.glob(pattern))
+
     def door_reasons(self) -> set[str]:
-        """The doors have no table of reasons.  These are the literals that end their calls of a refusing function."""
-        sources = [*self.root.glob("services/gateway/*.c"), *self.root.glob("services/intake/door*.c")]
-        pattern = r'(?:(?:problem|refus|reject|deny)\w*\([^;{]*,|reason =)\s+"([a-z]+(?:-[a-z]+)*)"(?:\);|[;,}]$)'
-        return {code for path in sources for code in re.findall(pattern, self.text(str(path)), re.MULTILINE)}
+        """The doors have no table of reasons.  These are the literals that they assign, or pass last to a refusal."""
+        code = r'\s+"([a-z]+(?:-[a-z]+)*)"'
+        pattern = rf"(?:problem|refus)\w*\([^;{{]*,{code}\);|(?:DENIED|INVALID), {STRING},{code}|reason ={code}"
+        return set(map("".join, re.findall(pattern, self.door_sources())))
 
     def queries(self) -> list[set[str]]:
         """The parameters that each of the gateway's handlers accepts."""
-        text = "".join(self.text(str(path)) for path in self.root.glob("services/gateway/*.c"))
-        return [set(re.findall(r"\w+", names)) for names in re.findall(rf'gateway_query_only\([^")]*((?:{STRING}\s*)+)', text)]
+        pattern = rf'(?:gateway_query_only\([^")]*|\.parameters =\s*)((?:{STRING}\s*)+)'
+        return [set(re.findall(r"\w+", names)) for names in re.findall(pattern, self.door_sources())]

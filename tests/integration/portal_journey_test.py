@@ -1,0 +1,211 @@
+#!/usr/bin/python3
+"""A developer with the address, a token, and /docs: the walk runs as it is printed, every example works, every answer
+is as documented, a generated client works, and the example outbox survives a crash of the service."""
+import contextlib
+import datetime
+import html
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+from documented_portal import DocumentedPortal
+from system import BUILD, PATIENCE, ROOT, System, wait_until
+
+EXAMPLE = Path(ROOT, "deploy", "examples", "portal")
+sys.path.insert(0, str(EXAMPLE))
+import outbox  # noqa: E402
+from portal import sign_up  # noqa: E402
+
+EXAMPLE_YEAR = 2026
+# These examples are valid, but their story has no deadline, failed exam, or audit for them to act on.
+REFUSED = {"application-extended-1": "nothing-ends", "exam-retake-requested-1": "nothing-failed",
+           "exam-appeal-requested-1": "nothing-failed", "renewal-audit-answered-1": "no-audit"}
+AFTER_ANY_EVENT = {f"org.endorse.{name}.v1" for name in ("event.applied", "event.refused", "application.file.completed")}
+
+
+@contextlib.contextmanager
+def running(*command, **options):
+    with subprocess.Popen([sys.executable, *command], text=True, **options) as process:
+        try:
+            yield process
+        finally:
+            process.kill()
+
+
+def run(portal, *command, cwd=None, **environment):
+    done = subprocess.run(command, cwd=cwd, capture_output=True, text=True, check=False, timeout=PATIENCE,
+                          env=dict(os.environ, TOKEN=portal.token, **environment))
+    assert done.returncode == 0, done.stdout[-3000:] + done.stderr
+    return done.stdout
+
+
+def check_walk(portal, hook):
+    blocks = re.findall(r'<code class="language-sh">(.*?)</code>', portal.page("/docs"), re.DOTALL)
+    script = html.unescape("".join(blocks))
+    assert script.startswith(f"URL={portal.url}\n"), script[:100]
+    said = run(portal, "bash", "-euc", script, HOOK=hook)
+    results = re.findall(r'"result":"(\w+)"', said)
+    assert [result for result in results if result != "applied"] == ["refused"] and "about:blank" not in said, said
+    for sign in ('"reason":"incomplete"', '"short": 2970', '"name": "Avery Example', "STANDING_ACTIVE",
+                 "org.endorse.application.endorsed.v1", '"delivered":true'):
+        assert sign in said, (sign, said)
+
+
+def check_webhook(portal, hook, received):
+    for name in ("getSecret", "setSecret", "testWebhook", "pushAgain", "getWebhook", "listDeliveries"):
+        portal.call(name)
+    portal.call("setWebhook", {"url": hook, "ed25519": True})
+    wait_until("the endorsement at the endpoint", lambda: "application.endorsed" in received.read_text())
+    portal.call("setWebhook", {"url": None})
+    for push in map(json.loads, received.read_text().split("\n")[:-1]):
+        body = json.loads(push["body"])
+        portal.check(body, portal.schemas["Outcome" if "sequence" in body else "WebhookTest"])
+
+
+def prepare(portal, example, year):
+    """What happens in the examples' story between two of them."""
+    subject, name = example["subject"], example["id"].removesuffix("-1")
+    if name == "application-submitted":
+        for code in set(portal.call("getApplication", id="A-1")["missing"]):
+            portal.send(subject, "application.exception.granted", exceptionId=code, requirement=code, reason="Test", decidedBy="c")
+    elif name == "application-amended":
+        portal.send(subject, "application.decision.recorded", reviewerId="reviewer-1", decision="DECISION_MORE_INFORMATION",
+                    decidedOn=f"{year}-10-09")
+    elif name == "exam-scheduled":
+        portal.send(subject, "application.reviewer.assigned", reviewerId="reviewer-1")
+        portal.send(subject, "application.decision.recorded", reviewerId="reviewer-1", decision="DECISION_APPROVE",
+                    decidedOn=f"{year}-11-02")
+        wait_until("the approval", lambda: portal.call("getApplication", id="A-1")["state"] == "exam-eligible")
+    elif name in ("standing-import-withdrawn", "standing-retired"):
+        portal.send(subject, "standing.imported", association=example["data"]["association"], category="FA", ageLine="IMH",
+                    endorsedOn="2020-06-15", renewedUntilOn=f"{year}-12-31", importId="import-1")
+    elif name == "standing-leave-started":
+        wait_until("the transfer", lambda: portal.call("listPeople", association="VAIMH")["people"])
+
+
+def check_examples(system, portal):
+    """The examples are dated for a November 2, so the clock moves to the next one, and their years with it."""
+    year = int(portal.call("moveClock")["now"][:4]) + 1
+    portal.call("moveClock", {"to": f"{year}-11-02T17:00:00Z"})
+    wait_until("November", lambda: not portal.call("getClock")["movingTo"])
+    printed = html.unescape(",".join(re.findall(r"<pre[^>]*><code>(.*?)</code>", portal.page("/docs/events"), re.DOTALL)))
+    assert json.loads(f"[{printed}]") == [example for schema in portal.types.values() for example in schema.get("examples", [])]
+    examples = json.loads(re.sub(r"\d{4}(?=-\d\d-\d\d)", lambda match: str(int(match[0]) + year - EXAMPLE_YEAR), f"[{printed}]"))
+    refused = {}
+    for example in examples:
+        prepare(portal, example, year)
+        portal.call("publish", example, dryRun="true")
+        portal.call("publish", example, expect=[202])
+
+        def judged():
+            state = portal.call("getEvent", id=example["id"], subject=example["subject"])
+            return state["result"] != "pending" and state
+        state = wait_until(f"the result of {example['id']}", judged)
+        if state["result"] != "applied":
+            refused[example["id"]] = state["reason"]
+        kind, key = example["subject"].split("/")
+        portal.call("get" + kind.title(), id=key)
+    assert refused == REFUSED, refused
+    system.wait_quiet()
+    brings = {example["id"]: AFTER_ANY_EVENT.union(portal.types[example["type"]]["x-outcomes"]) for example in examples}
+    surprises = {(outcome["cause"], outcome["type"]) for outcome in portal.outcomes()
+                 if outcome.get("cause") in brings and outcome["type"] not in brings[outcome["cause"]]}
+    assert not surprises, sorted(surprises)
+    assert {answer["status"] for answer in portal.call("publish", examples[:3])["results"]} == {"duplicate"}
+
+
+def check_reads(portal):
+    """Calls every route that has not been called yet."""
+    portal.send("application/early", "application.submitted", submittedOn="2026-01-05")
+    assert portal.call("getApplication", id="early")["state"] == "held"
+    portal.call("getApplication", id="unknown", expect=[404])
+    for row in portal.call("listApplications")["applications"]:
+        portal.call("getApplication", id=row["id"])
+    for association in portal.call("listAssociations")["associations"]:
+        portal.call("getRequirements", association=association["id"])
+    portal.call("getRatings", id="A-1", reviewer="reviewer-1")
+    entry = portal.call("getRegistry", association="MassAIMH", name="Avery Example P-")["entries"][-1]
+    portal.call("getCredential", association="MassAIMH", handle=entry["credential"].split("/")[-1])
+    portal.call("getIssuer", association="MassAIMH")
+    portal.call("getKey", thumbprint=portal.call("listKeys")["keys"][0]["kid"].split("/")[-1])
+    for name in ("getRevocationList", "getStatusList"):
+        portal.call(name, association="MassAIMH", list=0)
+    for name in sorted(set(portal.operations) - portal.called):
+        portal.call(name)
+    for path in set(re.findall(r'href="(/docs/[^"#]+)', portal.page("/docs/guide"))):
+        assert portal.page(path)
+
+
+def check_generated_client(portal, folder):
+    (folder / "node_modules").symlink_to(Path(BUILD, "node", "node_modules"))
+    (folder / "openapi.json").write_text(portal.page("/v1/openapi.json"))
+    shutil.copy(Path(__file__).parent / "clients" / "generated.mts", folder)
+    run(portal, "node_modules/.bin/openapi-typescript", "openapi.json", "-o", "endorse.d.ts", cwd=folder)
+    run(portal, "node_modules/.bin/tsc", "--strict", "--skipLibCheck", "--module", "nodenext", "generated.mts", cwd=folder)
+    assert json.loads(run(portal, "node", "generated.mjs", cwd=folder, URL=portal.url)) == [202, 400, "registered"]
+
+
+def check_outbox(system, portal, path):
+    environment = dict(os.environ, ENDORSE_URL=portal.url, ENDORSE_TOKEN=portal.token)
+    database = outbox.connect(path)
+
+    def command(*words, **changes):
+        return subprocess.run([sys.executable, EXAMPLE / words[0], path, *words[1:]], env=environment | changes,
+                              capture_output=True, text=True, check=False, timeout=PATIENCE)
+
+    keys = [sign_up(database, "MassAIMH", f"Blake Sample {n}", f"blake{n}@home.example", datetime.date(2026, 1, 5))
+            for n in range(40)]
+    # Our lock keeps the relay from noting its first receipts, so the crash always comes with events on both sides.
+    database.execute("BEGIN IMMEDIATE")
+    with running(EXAMPLE / "outbox.py", path, "relay", env=environment, stderr=subprocess.PIPE) as relay:
+        wait_until("the first events", lambda: portal.call("listEvents")["events"])
+        for service in system.services():
+            if service.startswith(("redis", "intake", "gateway")):
+                assert system.kill(service)
+        database.rollback()
+        assert relay.wait(PATIENCE) == 0, relay.stderr.read()
+
+    # The portal loses some receipts, and has others for events that Endorse lacks.
+    keys.append(command("portal.py", "MassAIMH", "Casey Sample", "casey@home.example", "2026-01-05").stdout.strip())
+    with database:
+        database.execute("UPDATE outbox SET status = 'accepted', receipt = 'lost' WHERE status IS NULL")
+        database.execute("UPDATE outbox SET status = NULL, receipt = NULL WHERE position <= 6")
+        database.execute("UPDATE outbox SET result = 'pending' WHERE position = 9")
+    assert command("outbox.py", "reconcile").returncode == 0
+    assert database.execute("SELECT count(*) FROM outbox WHERE result = 'applied' AND receipt != 'lost'").fetchone() == (123,)
+    system.wait_quiet()
+    assert sorted(outcome["data"]["personId"] for outcome in portal.outcomes(type="org.endorse.application.accepted")) == sorted(keys)
+    assert not portal.outcomes(type="org.endorse.event."), "an event was judged twice"
+
+    sign_up(database, "MassAIMH", "Devon Sample", "no address", datetime.date(2199, 1, 1))
+    assert command("outbox.py", "relay", ENDORSE_TOKEN="wrong").returncode == 2
+    failed = command("outbox.py", "relay")
+    assert (failed.returncode, len(failed.stdout.splitlines())) == (1, 2), failed
+
+
+def main():
+    with System() as system, tempfile.TemporaryDirectory() as name, \
+            running(Path(ROOT, "tests", "kit", "webhook_server.py"), name, stdout=subprocess.PIPE) as receiver:
+        folder, hook = Path(name), f"http://127.0.0.1:{int(receiver.stdout.readline())}/ok"
+        system.add_portal("walk", "MassAIMH")
+        system.add_portal("examples", "MassAIMH", "VAIMH", "CT-AIMH")
+        system.add_portal("outbox", "MassAIMH")
+        system.doors.ctl("portals", "set", "examples", "--ratings", "yes")
+        walk, examples, relayed = (DocumentedPortal(system.http, system.token(each)) for each in ("walk", "examples", "outbox"))
+        check_walk(walk, hook)
+        check_webhook(walk, hook, folder / "received.jsonl")
+        check_generated_client(walk, folder)
+        check_examples(system, examples)
+        walk.outcomes()
+        examples.called |= walk.called
+        check_reads(examples)
+        check_outbox(system, relayed, folder / "portal.db")
+
+
+if __name__ == "__main__":
+    main()
