@@ -98,9 +98,15 @@ local function refused(call, keys, args, lane, first, before, act, indexes, key,
     end
   end
   local verdict = not fits and CONFLICT or not grows and BROKEN
-  if not verdict and act == 1 then
-    local prior = call('SET', keys[key], args[arg], 'NX', 'GET', 'EX', args[arg + 1])
-    verdict = prior and { REPEATED, prior }
+  if act == 1 then
+    -- A repetition is known whatever else is wrong, or a run of them would take one round each.
+    local prior
+    if verdict then
+      prior = call('GET', keys[key])
+    else
+      prior = call('SET', keys[key], args[arg], 'NX', 'GET', 'EX', args[arg + 1])
+    end
+    verdict = prior and { REPEATED, prior } or verdict
   end
   if verdict and taken then
     uncount(call, keys[2], lane, taken)

@@ -167,6 +167,10 @@ START_TEST(an_act_is_answered_once_and_remembered)
     ck_assert_int_eq(one.result, WF_COMMIT_REPEATED);
     ck_assert_uint_eq(one.prior.length, 12);
     ck_assert_mem_eq(one.prior.data, "first answer", 12);
+    /* Behind another repetition it was decided on a version that never came, and is still known. */
+    one.version_before++, one.version_after++;
+    ck_assert_int_eq(wf_store_commit(store, &one, 1, &error), 0);
+    ck_assert_int_eq(one.result, WF_COMMIT_REPEATED);
     wf_buffer_fini(&one.prior);
     assert_field("A-1", "status", NULL);
     assert_field("A-1", "_v", "1");

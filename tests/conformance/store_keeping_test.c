@@ -134,7 +134,7 @@ START_TEST(old_rows_leave_with_a_new_one)
     open_store(_i);
     unsigned partition = wf_partition("A-1");
     for (int i = 1; i <= 500; i++) {
-        char member[8], least[2][8];
+        char member[16], least[2][16];
         (void)snprintf(member, sizeof member, "m%d", i);
         (void)snprintf(least[0], sizeof least[0], "%d", i - 2);
         (void)snprintf(least[1], sizeof least[1], "%d", i > 50 ? i - 50 : 1);

@@ -116,7 +116,7 @@ def check_examples(system, portal):
     surprises = {(outcome["cause"], outcome["type"]) for outcome in portal.outcomes()
                  if outcome.get("cause") in brings and outcome["type"] not in brings[outcome["cause"]]}
     assert not surprises, sorted(surprises)
-    assert {answer["status"] for answer in portal.call("publish", examples[:3])["results"]} == {"duplicate"}
+    assert {answer["status"] for answer in portal.call("publish", examples)["results"]} == {"duplicate"}
 
 
 def check_reads(portal):

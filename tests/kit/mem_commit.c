@@ -80,13 +80,13 @@ static enum wf_commit_result gates(struct wf_store *store, struct wf_commit *com
         if (lane != WF_COMMIT_OK)
             return lane;
     }
+    if (commit->act_key.length && !mem_of(store)->world->are_gates_open &&
+        !act_gate(store, commit, partition))
+        return WF_COMMIT_REPEATED;
     if (!version_gate(store, commit))
         return WF_COMMIT_CONFLICT;
     if (!logs_gate(store, commit, partition))
         return WF_COMMIT_BROKEN;
-    if (commit->act_key.length && !mem_of(store)->world->are_gates_open &&
-        !act_gate(store, commit, partition))
-        return WF_COMMIT_REPEATED;
     return WF_COMMIT_OK;
 }
 
