@@ -261,7 +261,7 @@ void serve_entry(void *context, const struct wf_http_request *request,
     const struct registry_entry *entry = find_entry(gateway, params);
     struct gateway_frame frame = gateway_public_frame(gateway, request, TEXT_REGISTRY, NULL);
     const struct wf_association *association =
-        wf_policy_association(gateway->policies, params->values[0]);
+        registry_association(gateway->policies, params->values[0]);
     if (!entry || !association) {
         gateway_send_message(gateway, request->ticket, 404, &frame, TEXT_NO_ENTRY,
                              TEXT_NO_ENTRY_HELP, TEXT_SEE_HOME_PAGE);

@@ -55,7 +55,7 @@ static bool look_begin(struct gateway *gateway, const struct wf_http_request *re
     struct wf_bytes bytes = {.data = (const uint8_t *)request->query,
                              .length = strlen(request->query)};
     *field = NULL;
-    *look = (struct look){.association = wf_policy_association(gateway->policies, id)};
+    *look = (struct look){.association = registry_association(gateway->policies, id)};
     if (!look->association)
         return false;
     look->list = registry_feed_list(&gateway->registry, gateway->policies, id);
@@ -124,6 +124,7 @@ void serve_registry(void *context, const struct wf_http_request *request,
         return;
     }
     look.query.limit = REGISTRY_PAGE_ROWS;
+    look.query.order = REGISTRY_BY_LAST_NAME;
     look_do(&look);
     struct registry_page page = page_of(&look);
     page.edition = gateway_edition(gateway, look.association);

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "gateway_texts.def"
 
@@ -249,10 +250,21 @@ wf_time registry_feed_next(const struct registry_feed *feed)
     return feed->behind ? 0 : feed->looked_at + REGISTRY_LOOK_MS;
 }
 
+const struct wf_association *registry_association(const struct wf_policy_book *policies,
+                                                  const char *id)
+{
+    const struct wf_association *found = wf_policy_association(policies, id);
+    for (int i = 0; !found && i < policies->count; i++) {
+        if (strcasecmp(policies->associations[i].id, id) == 0)
+            found = &policies->associations[i];
+    }
+    return found;
+}
+
 struct registry_list *registry_feed_list(struct registry_feed *feed,
                                          const struct wf_policy_book *policies, const char *id)
 {
-    const struct wf_association *association = wf_policy_association(policies, id);
+    const struct wf_association *association = registry_association(policies, id);
     return association ? feed->lists[association - policies->associations] : NULL;
 }
 

@@ -47,4 +47,8 @@ struct registry_list *registry_feed_list(struct registry_feed *feed,
 uint64_t registry_feed_count(const struct registry_feed *feed);
 void registry_feed_close(struct registry_feed *feed);
 
+/* The association that an address names, in any letter case, or NULL. */
+const struct wf_association *registry_association(const struct wf_policy_book *policies,
+                                                  const char *id);
+
 #endif

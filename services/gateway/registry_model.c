@@ -74,6 +74,15 @@ static void add_lists(json_t *model, const struct registry_page *page)
     (void)json_object_set_new(model, "lists", array);
 }
 
+static void add_near(json_t *model, const struct registry_page *page)
+{
+    json_t *entries = json_array();
+    for (size_t i = 0; i < page->result->near_count; i++)
+        (void)json_array_append_new(entries, row_model(page, page->result->near[i]));
+    (void)json_object_set_new(model, "near", entries);
+    model_flag(model, "has_near", page->result->near_count > 0);
+}
+
 static void add_categories(json_t *model, const struct registry_page *page)
 {
     json_t *array = json_array();
@@ -208,7 +217,8 @@ json_t *registry_page_model(const struct registry_page *page)
     add_tabs(model, page);
     add_tally(model, page, searched || query->line);
     add_lists(model, page);
-    if (!page->result->count)
+    add_near(model, page);
+    if (!page->result->count && !page->result->near_count)
         add_empty(model, page);
     model_flag(model, "paged", pages > 1);
     model_number(model, "page", (int64_t)page->page);
@@ -268,6 +278,12 @@ json_t *registry_json(const struct registry_page *page)
     for (size_t i = 0; i < page->result->count; i++)
         (void)json_array_append_new(entries, entry_json(page->result->rows[i]));
     (void)json_object_set_new(object, "entries", entries);
+    if (*page->query->name) {
+        json_t *near = json_array();
+        for (size_t i = 0; i < page->result->near_count; i++)
+            (void)json_array_append_new(near, entry_json(page->result->near[i]));
+        (void)json_object_set_new(object, "didYouMean", near);
+    }
     model_number(object, "total", (int64_t)page->result->total);
     model_number(object, "page", (int64_t)page->page);
     model_number(object, "pages", (int64_t)pages_of(page));

@@ -1,6 +1,7 @@
 #include "registry_view.h"
 
 #include "wf_error.h"
+#include "wf_names.h"
 
 #include <glib.h>
 #include <stdlib.h>
@@ -17,24 +18,23 @@ struct slice {
     size_t wanting;         /* of them that want a name */
 };
 
-/* Search keys are stored contiguously: following a pointer for each of 100,000 entries would cost
+/* Filtered values are stored contiguously: following a pointer for each of 100,000 entries would cost
  * several milliseconds. */
 struct shown {
     struct registry_entry *entry;
-    const char *key; /* the entry's */
-    uint64_t trigrams;
     uint8_t category, line;
     bool is_active;
 };
 
 struct registry_list {
     struct slice slices[WF_PARTITIONS];
-    struct shown *sorted; /* in display order; includes removed entries until settled */
-    size_t sorted_count, sorted_capacity;
+    struct shown *sorted[REGISTRY_ORDERS]; /* include removed entries until settled */
+    size_t sorted_count;
     struct entries to_sort; /* named since */
     struct entries gone;    /* owned until then */
     bool is_stale;          /* an entry of `sorted` is not as it was */
-    size_t counts[2][3];    /* of `sorted`: active or not, by line */
+    size_t counts[2][3];    /* of named entries: active or not, by line */
+    struct wf_names *names;
 };
 
 static void append(struct entries *entries, struct registry_entry *entry)
@@ -47,17 +47,22 @@ static void append(struct entries *entries, struct registry_entry *entry)
     entries->rows[entries->count++] = entry;
 }
 
-static void free_entry(struct registry_entry *entry)
+static void free_name(struct registry_entry *entry)
 {
     g_free(entry->name);
-    g_free(entry->key);
-    free(entry);
+    entry->name = NULL;
+    for (int order = 0; order < REGISTRY_ORDERS; order++) {
+        free(entry->keys[order]);
+        entry->keys[order] = NULL;
+    }
 }
 
 static void free_entries(struct entries *entries)
 {
-    for (size_t i = 0; i < entries->count; i++)
-        free_entry(entries->rows[i]);
+    for (size_t i = 0; i < entries->count; i++) {
+        free_name(entries->rows[i]);
+        free(entries->rows[i]);
+    }
     entries->count = 0;
 }
 
@@ -65,6 +70,7 @@ struct registry_list *registry_list_create(void)
 {
     struct registry_list *list = calloc(1, sizeof *list);
     WF_ASSERT(list);
+    list->names = wf_names_create();
     return list;
 }
 
@@ -79,7 +85,9 @@ void registry_list_destroy(struct registry_list **list)
     }
     free_entries(&old->gone);
     free(old->gone.rows);
-    free(old->sorted);
+    for (int order = 0; order < REGISTRY_ORDERS; order++)
+        free(old->sorted[order]);
+    wf_names_destroy(&old->names);
     free(old->to_sort.rows);
     free(old);
     *list = NULL;
@@ -100,9 +108,25 @@ static int compare_rows(const void *left, const void *right)
     return compare_members(left, right);
 }
 
+static bool is_active(const struct registry_entry *entry)
+{
+    return strcmp(entry->row.status, "active") == 0;
+}
+
+static void drop_name(struct registry_list *list, struct registry_entry *entry)
+{
+    if (entry->place == REGISTRY_NAMELESS)
+        return;
+    list->is_stale |= entry->place == REGISTRY_SHOWN;
+    list->counts[is_active(entry)][entry->row.line]--;
+    wf_names_remove(list->names, entry->name_id);
+    free_name(entry);
+    entry->place = REGISTRY_NAMELESS;
+}
+
 static void leave(struct registry_list *list, struct slice *slice, struct registry_entry *entry)
 {
-    list->is_stale |= entry->place == REGISTRY_SHOWN;
+    drop_name(list, entry);
     slice->wanting -= entry->wants_name;
     entry->place = REGISTRY_GONE;
     append(&list->gone, entry);
@@ -119,18 +143,17 @@ static struct registry_entry *enter(struct slice *slice, const struct registry_r
     return entry;
 }
 
-static bool is_active(const struct registry_entry *entry)
-{
-    return strcmp(entry->row.status, "active") == 0;
-}
-
 /* Updates the status and dates of an existing entry. */
 static void stay(struct registry_list *list, struct registry_entry *entry,
                  const struct registry_row *row)
 {
     bool was = is_active(entry);
     entry->row = *row;
-    list->is_stale |= was != is_active(entry);
+    if (was == is_active(entry) || entry->place == REGISTRY_NAMELESS)
+        return;
+    list->is_stale = true;
+    list->counts[was][row->line]--;
+    list->counts[!was][row->line]++;
 }
 
 void registry_list_put(struct registry_list *list, unsigned partition,
@@ -188,34 +211,6 @@ size_t registry_list_wanting(struct registry_list *list, struct registry_entry *
     return count;
 }
 
-/* Name searches ignore case, width, and accents. */
-static char *folded(const char *name)
-{
-    char *decomposed = g_utf8_normalize(name, -1, G_NORMALIZE_NFKD);
-    if (!decomposed)
-        return g_strdup("");
-    char *lower = g_utf8_casefold(decomposed, -1);
-    GString *plain = g_string_new(NULL);
-    for (const char *at = lower; *at; at = g_utf8_next_char(at)) {
-        gunichar c = g_utf8_get_char(at);
-        if (!g_unichar_ismark(c))
-            g_string_append_unichar(plain, c);
-    }
-    g_free(decomposed);
-    g_free(lower);
-    return g_string_free(plain, FALSE);
-}
-
-/* One bit for each run of three bytes.  A name can contain a text only if it has all of the text's bits, so a
- * search skips nearly every name without reading it. */
-static uint64_t trigrams_of(const char *key)
-{
-    uint64_t bits = 0;
-    for (const uint8_t *at = (const uint8_t *)key; at[0] && at[1] && at[2]; at++)
-        bits |= UINT64_C(1) << ((uint32_t)(at[0] << 16 | at[1] << 8 | at[2]) * 2654435761u >> 26);
-    return bits;
-}
-
 static struct slice *slice_of(struct registry_list *list, const struct registry_entry *entry)
 {
     char standing[REGISTRY_ASSOCIATION_MAX + WF_ID_MAX + 2];
@@ -230,16 +225,14 @@ void registry_list_name(struct registry_list *list, struct registry_entry *entry
     entry->wants_name = false;
     if (entry->name && strcmp(entry->name, known) == 0)
         return;
-    list->is_stale |= entry->place == REGISTRY_SHOWN;
-    g_free(entry->name);
-    g_free(entry->key);
-    entry->name = g_strdup(known);
-    entry->key = folded(known);
-    entry->trigrams = trigrams_of(entry->key);
-    if (!*known) {
-        entry->place = REGISTRY_NAMELESS;
+    drop_name(list, entry);
+    if (!*known)
         return;
-    }
+    entry->name = g_strdup(known);
+    entry->keys[REGISTRY_BY_FULL_NAME] = wf_name_folded(known);
+    entry->keys[REGISTRY_BY_LAST_NAME] = wf_name_last_first(known);
+    entry->name_id = wf_names_add(list->names, known, entry);
+    list->counts[is_active(entry)][entry->row.line]++;
     /* This may queue the entry twice; duplicates are dropped later. */
     entry->place = REGISTRY_TO_SORT;
     append(&list->to_sort, entry);
@@ -259,28 +252,35 @@ void registry_list_rename(struct registry_list *list, const bool homes[static WF
 
 /* ---- the sorted list ---- */
 
-static int compare_entries(const struct registry_entry *a, const struct registry_entry *b)
+static int compare_entries(const struct registry_entry *a, const struct registry_entry *b,
+                           enum registry_order order)
 {
     if (a->row.line != b->row.line)
         return a->row.line - b->row.line;
-    int names = strcmp(a->key, b->key);
+    int names = strcmp(a->keys[order], b->keys[order]);
     if (names)
         return names;
     int persons = strcmp(a->row.person, b->row.person);
     return persons ? persons : a->row.category - b->row.category;
 }
 
-static int compare_pointers(const void *left, const void *right)
+static int compare_pointers(const void *left, const void *right, void *order)
 {
     return compare_entries(*(const struct registry_entry *const *)left,
-                           *(const struct registry_entry *const *)right);
+                           *(const struct registry_entry *const *)right,
+                           *(enum registry_order *)order);
+}
+
+static void sort(struct entries *entries, enum registry_order order)
+{
+    if (entries->count)
+        qsort_r(entries->rows, entries->count, sizeof(struct registry_entry *), compare_pointers,
+                &order);
 }
 
 static struct shown shown_of(struct registry_entry *entry)
 {
     return (struct shown){.entry = entry,
-                          .key = entry->key,
-                          .trigrams = entry->trigrams,
                           .category = (uint8_t)entry->row.category,
                           .line = (uint8_t)entry->row.line,
                           .is_active = is_active(entry)};
@@ -289,10 +289,13 @@ static struct shown shown_of(struct registry_entry *entry)
 static void refresh(struct registry_list *list)
 {
     size_t kept = 0;
-    for (size_t i = 0; i < list->sorted_count; i++) {
-        struct registry_entry *entry = list->sorted[i].entry;
-        if (entry->place == REGISTRY_SHOWN)
-            list->sorted[kept++] = shown_of(entry);
+    for (int order = 0; order < REGISTRY_ORDERS; order++) {
+        struct shown *sorted = list->sorted[order];
+        kept = 0;
+        for (size_t i = 0; i < list->sorted_count; i++) {
+            if (sorted[i].entry->place == REGISTRY_SHOWN)
+                sorted[kept++] = shown_of(sorted[i].entry);
+        }
     }
     list->sorted_count = kept;
     list->is_stale = false;
@@ -310,86 +313,134 @@ static void take_fresh(struct registry_list *list)
         list->to_sort.rows[kept++] = entry;
     }
     list->to_sort.count = kept;
-    if (kept)
-        qsort(list->to_sort.rows, kept, sizeof(struct registry_entry *), compare_pointers);
 }
 
 /* Merges backward, so no second array is needed. */
-static void merge(struct registry_list *list)
+static void merge(struct registry_list *list, enum registry_order order)
 {
     size_t old = list->sorted_count, fresh = list->to_sort.count;
-    if (old + fresh > list->sorted_capacity) {
-        list->sorted_capacity = (old + fresh) * 2;
-        list->sorted = realloc(list->sorted, list->sorted_capacity * sizeof *list->sorted);
-        WF_ASSERT(list->sorted);
-    }
-    list->sorted_count = old + fresh;
-    for (size_t to = old + fresh; fresh > 0; to--) {
+    if (!fresh)
+        return;
+    struct shown *sorted = realloc(list->sorted[order], (old + fresh) * sizeof *sorted);
+    WF_ASSERT(sorted);
+    list->sorted[order] = sorted;
+    sort(&list->to_sort, order);
+    for (; fresh > 0; fresh--) {
         struct registry_entry *last = list->to_sort.rows[fresh - 1];
-        if (old > 0 && compare_entries(list->sorted[old - 1].entry, last) > 0) {
-            list->sorted[to - 1] = list->sorted[--old];
-        } else {
-            list->sorted[to - 1] = shown_of(last);
-            fresh--;
+        size_t low = 0;
+        for (size_t high = old; low < high;) {
+            size_t middle = low + (high - low) / 2;
+            if (compare_entries(sorted[middle].entry, last, order) > 0)
+                high = middle;
+            else
+                low = middle + 1;
         }
+        memmove(sorted + low + fresh, sorted + low, (old - low) * sizeof *sorted);
+        sorted[low + fresh - 1] = shown_of(last);
+        old = low;
     }
-    list->to_sort.count = 0;
 }
 
 static void settle(struct registry_list *list)
 {
-    if (!list->is_stale && !list->to_sort.count && !list->gone.count)
-        return;
     if (list->is_stale)
         refresh(list);
     take_fresh(list);
-    merge(list);
+    merge(list, REGISTRY_BY_FULL_NAME);
+    merge(list, REGISTRY_BY_LAST_NAME);
+    list->sorted_count += list->to_sort.count;
+    list->to_sort.count = 0;
     free_entries(&list->gone);
-    memset(list->counts, 0, sizeof list->counts);
-    for (size_t i = 0; i < list->sorted_count; i++)
-        list->counts[list->sorted[i].is_active][list->sorted[i].line]++;
 }
 
 /* ---- looking ---- */
 
-/* Which of the two kinds of status a query wants. */
-struct wanted {
-    bool active, inactive;
-    const char *key;
-    uint64_t trigrams;
-    int category;
+enum {
+    HITS_SORTED_MAX = 4096, /* more are picked from the sorted list instead */
+    GONE_MAX = 4096         /* removed entries that may wait to be freed */
 };
 
-static struct wanted wanted_of(const struct registry_query *query, const char *key)
+struct search {
+    const struct registry_query *query;
+    struct registry_result *result;
+    bool active, inactive; /* the statuses wanted */
+    size_t limit;
+    struct entries hits;
+};
+
+static bool is_wanted(const struct search *search, struct shown shown)
 {
-    bool active = strcmp(query->status, "active") == 0;
-    return (struct wanted){.active = active || !*query->status,
-                           .inactive = !active,
-                           .key = key,
-                           .trigrams = trigrams_of(key),
-                           .category = query->category};
+    return (shown.is_active ? search->active : search->inactive) &&
+           (!search->query->category || shown.category == search->query->category);
 }
 
-static bool matches(const struct shown *shown, const struct wanted *wanted)
+static void add_row(struct search *search, struct shown shown)
 {
-    return (shown->trigrams & wanted->trigrams) == wanted->trigrams &&
-           (shown->is_active ? wanted->active : wanted->inactive) &&
-           (!wanted->category || shown->category == wanted->category) &&
-           (!*wanted->key || strstr(shown->key, wanted->key) != NULL);
+    struct registry_result *result = search->result;
+    result->by_line[shown.line]++;
+    if (search->query->line && shown.line != search->query->line)
+        return;
+    if (result->total++ >= search->query->offset && result->count < search->limit)
+        result->rows[result->count++] = shown.entry;
 }
 
-static void search(const struct registry_list *list, const struct registry_query *query,
-                   const struct wanted *wanted, size_t limit, struct registry_result *result)
+/* Keeps the first few in display order. */
+static void add_near(struct search *search, const struct registry_entry *entry)
 {
+    const struct registry_query *query = search->query;
+    struct registry_result *result = search->result;
+    if (query->offset || (query->line && entry->row.line != query->line))
+        return;
+    size_t at = result->near_count;
+    for (; at > 0 && compare_entries(result->near[at - 1], entry, query->order) > 0; at--) {
+        if (at < REGISTRY_NEAR_MAX)
+            result->near[at] = result->near[at - 1];
+    }
+    if (at < REGISTRY_NEAR_MAX)
+        result->near[at] = entry;
+    result->near_count += result->near_count < REGISTRY_NEAR_MAX;
+}
+
+static void found(void *context, void *entry, enum wf_name_match match)
+{
+    struct search *search = context;
+    if (!is_wanted(search, shown_of(entry)))
+        return;
+    if (match == WF_NAME_MATCHES)
+        append(&search->hits, entry);
+    else
+        add_near(search, entry);
+}
+
+/* A usual search does not need the sorted list, so it does not wait for changes to be sorted in. */
+static void search_names(struct registry_list *list, struct search *search)
+{
+    struct entries *hits = &search->hits;
+    (void)wf_names_search(list->names, search->query->name, found, search);
+    if (hits->count <= HITS_SORTED_MAX) {
+        sort(hits, search->query->order);
+        for (size_t i = 0; i < hits->count; i++)
+            add_row(search, shown_of(hits->rows[i]));
+    } else {
+        settle(list);
+        for (size_t i = 0; i < hits->count; i++)
+            hits->rows[i]->is_hit = true;
+        for (size_t i = 0; i < list->sorted_count; i++) {
+            struct shown shown = list->sorted[search->query->order][i];
+            if (shown.entry->is_hit)
+                add_row(search, shown);
+            shown.entry->is_hit = false;
+        }
+    }
+    free(hits->rows);
+}
+
+static void filter(const struct registry_list *list, struct search *search)
+{
+    const struct shown *sorted = list->sorted[search->query->order];
     for (size_t i = 0; i < list->sorted_count; i++) {
-        const struct shown *shown = &list->sorted[i];
-        if (!matches(shown, wanted))
-            continue;
-        result->by_line[shown->line]++;
-        if (query->line && shown->line != query->line)
-            continue;
-        if (result->total++ >= query->offset && result->count < limit)
-            result->rows[result->count++] = shown->entry;
+        if (is_wanted(search, sorted[i]))
+            add_row(search, sorted[i]);
     }
 }
 
@@ -400,39 +451,47 @@ static void browse(const struct registry_list *list, const struct registry_query
     size_t begin = query->line == 2 ? result->by_line[1] : 0;
     result->total = query->line ? result->by_line[query->line] : list->sorted_count;
     for (size_t i = query->offset; i < result->total && result->count < limit; i++)
-        result->rows[result->count++] = list->sorted[begin + i].entry;
+        result->rows[result->count++] = list->sorted[query->order][begin + i].entry;
 }
 
 void registry_list_query(struct registry_list *list, const struct registry_query *query,
                          struct registry_result *result)
 {
-    char *key = folded(query->name);
-    size_t limit = query->limit < REGISTRY_LIMIT_MAX ? query->limit : REGISTRY_LIMIT_MAX;
-    struct wanted wanted = wanted_of(query, key);
-    settle(list);
-    result->all = result->total = result->count = 0;
+    bool only_active = strcmp(query->status, "active") == 0;
+    struct search search = {.query = query,
+                            .result = result,
+                            .active = only_active || !*query->status,
+                            .inactive = !only_active,
+                            .limit = query->limit < REGISTRY_LIMIT_MAX ? query->limit
+                                                                       : REGISTRY_LIMIT_MAX};
+    if (!*query->name || list->gone.count > GONE_MAX)
+        settle(list);
+    result->all = result->total = result->count = result->near_count = 0;
     memset(result->by_line, 0, sizeof result->by_line);
     for (int line = 1; line < 3; line++) {
-        size_t count = (wanted.active ? list->counts[1][line] : 0) +
-                       (wanted.inactive ? list->counts[0][line] : 0);
+        size_t count = (search.active ? list->counts[1][line] : 0) +
+                       (search.inactive ? list->counts[0][line] : 0);
         result->all += count;
         result->by_line[line] = count;
     }
-    if (result->all == list->sorted_count && !*key && !query->category) {
-        browse(list, query, limit, result);
-    } else {
-        memset(result->by_line, 0, sizeof result->by_line);
-        search(list, query, &wanted, limit, result);
+    if (result->all == list->sorted_count && !*query->name && !query->category) {
+        browse(list, query, search.limit, result);
+        return;
     }
-    g_free(key);
+    memset(result->by_line, 0, sizeof result->by_line);
+    if (*query->name)
+        search_names(list, &search);
+    else
+        filter(list, &search);
 }
 
 const struct registry_entry *registry_list_find(struct registry_list *list, const char *handle)
 {
     settle(list);
     for (size_t i = 0; *handle && i < list->sorted_count; i++) {
-        if (strcmp(list->sorted[i].entry->handle, handle) == 0)
-            return list->sorted[i].entry;
+        const struct registry_entry *entry = list->sorted[REGISTRY_BY_FULL_NAME][i].entry;
+        if (g_ascii_strcasecmp(entry->handle, handle) == 0)
+            return entry;
     }
     return NULL;
 }

@@ -1,6 +1,6 @@
 /* registry_view.h - the public registry in memory: each partition's rows, and one list per association
- * sorted by name.  Reloading a partition touches only the entries that differ, so the cost follows the
- * number of changes.  GATEWAY 4. */
+ * sorted and indexed by name.  Reloading a partition touches only the entries that differ, so the cost
+ * follows the number of changes.  GATEWAY 4. */
 #ifndef REGISTRY_VIEW_H
 #define REGISTRY_VIEW_H
 
@@ -14,6 +14,7 @@ enum {
     REGISTRY_ASSOCIATION_MAX = 31,
     REGISTRY_STATUS_MAX = 24,
     REGISTRY_HANDLE_TEXT = 33,
+    REGISTRY_NEAR_MAX = 10,
     REGISTRY_PAGE_ROWS = 100,
     REGISTRY_LIMIT_MAX = 1000
 };
@@ -31,6 +32,7 @@ struct registry_row {
  * index; false if they are not shaped so. */
 bool registry_row_read(const char *member, const char *value, struct registry_row *row);
 
+enum registry_order { REGISTRY_BY_FULL_NAME, REGISTRY_BY_LAST_NAME, REGISTRY_ORDERS };
 enum registry_place { REGISTRY_NAMELESS, REGISTRY_TO_SORT, REGISTRY_SHOWN, REGISTRY_GONE };
 
 struct registry_entry {
@@ -39,9 +41,10 @@ struct registry_entry {
     bool wants_name;                   /* has not been named, or must be named again */
     char handle[REGISTRY_HANDLE_TEXT]; /* its public name; "" until it has been named */
     enum registry_place place;
-    char *name;        /* owned; NULL or "" while unknown: then not shown */
-    uint64_t trigrams; /* of the key */
-    char *key;         /* owned; folded name, for sorting and searching */
+    char *name;                  /* owned; NULL or "" while unknown: then not shown */
+    char *keys[REGISTRY_ORDERS]; /* owned; for sorting */
+    uint32_t name_id;            /* in the index of names */
+    bool is_hit;                 /* only during a search */
 };
 
 struct registry_list; /* one association */
@@ -69,10 +72,11 @@ void registry_list_rename(struct registry_list *list, const bool homes[static WF
 const struct registry_entry *registry_list_find(struct registry_list *list, const char *handle);
 
 struct registry_query {
-    const char *name;   /* part of a name, any case; "" all */
+    const char *name;   /* matched as wf_names.h says; "" all */
     int category;       /* 0 all */
     int line;           /* 0 all */
     const char *status; /* "" all */
+    enum registry_order order;
     size_t offset, limit;
 };
 struct registry_result {
@@ -81,6 +85,9 @@ struct registry_result {
     size_t by_line[3];                                     /* that match but for the line */
     size_t count;                                          /* of them in rows */
     const struct registry_entry *rows[REGISTRY_LIMIT_MAX]; /* borrowed until the list changes */
+    /* Near matches: on the first page only, and in none of the counts above. */
+    size_t near_count;
+    const struct registry_entry *near[REGISTRY_NEAR_MAX];
 };
 /* Sorted by line, then name, then category. */
 void registry_list_query(struct registry_list *list, const struct registry_query *query,

@@ -149,6 +149,48 @@ START_TEST(names_are_found_whatever_their_case_and_accents)
 }
 END_TEST
 
+static const char *const searches[][2] = {
+    {"Minh Chau Nguyen", "Nguyễn Thị Minh Châu"},
+    {"Garcia, Maria", "Maria Garcia"},
+    {"jose lopez", "José García López"},
+    {"osullivan", "Sean O’Sullivan"},
+    {"Elizabeth Van der Berg", "Elizabeth \"Betsy\" Van der Berg"}};
+
+START_TEST(people_are_found_as_visitors_type_and_sorted_by_last_name)
+{
+    char member[32];
+    for (unsigned i = 0; i < 5; i++) {
+        (void)snprintf(member, sizeof member, "SC~p%u~FA~IMH", i);
+        put(member, "active||", searches[i][1]);
+    }
+    ck_assert_uint_eq(ask("Maria Garcia ", 0, ""), 1);
+    for (size_t i = 0; i < 5; i++) {
+        ck_assert_uint_eq(ask(searches[i][0], 0, ""), 1);
+        ck_assert_str_eq(result.rows[0]->name, searches[i][1]);
+        struct registry_query query = {
+            .name = "", .status = "", .order = REGISTRY_BY_LAST_NAME, .offset = i, .limit = 1};
+        registry_list_query(list, &query, &result);
+        ck_assert_str_eq(result.rows[0]->name, searches[i][1]);
+    }
+}
+END_TEST
+
+START_TEST(near_names_stand_apart_and_reveal_nobody_hidden)
+{
+    struct registry_query query = {.name = "Maria Sample", .status = "active", .limit = 10};
+    put("SC~p1~FA~IMH", "active||", "Mario Sample");
+    put("SC~p2~FA~IMH", "inactive||", "Marta Sample");
+    put("SC~p3~FA~IMH", "inactive||", "Maria Sample");
+    registry_list_query(list, &query, &result);
+    json_t *answer = registry_json(
+        &(struct registry_page){.id = "SC", .query = &query, .result = &result, .page = 1});
+    ck_assert_uint_eq(result.total, 0);
+    ck_assert_uint_eq(json_array_size(json_object_get(answer, "didYouMean")), 1);
+    ck_assert_str_eq(result.near[0]->name, "Mario Sample");
+    json_decref(answer);
+}
+END_TEST
+
 START_TEST(one_list_of_the_two_can_be_asked_for)
 {
     struct registry_query query = {.name = "", .status = "active", .limit = 10, .line = 2};
@@ -399,6 +441,7 @@ START_TEST(rules_read_anew_take_no_name_away)
     ck_assert(!feed.behind);
     ck_assert_uint_eq(registry_feed_count(&feed), 1);
     ck_assert_ptr_nonnull(registry_feed_list(&feed, book, "CoAIMH"));
+    ck_assert_ptr_eq(registry_association(book, "massaimh"), &book->associations[1]);
 }
 END_TEST
 
@@ -412,6 +455,8 @@ int main(void)
     tcase_add_test(test, a_row_is_read);
     tcase_add_test(test, an_entry_writes_dates_as_its_association_does);
     tcase_add_test(test, names_are_found_whatever_their_case_and_accents);
+    tcase_add_test(test, people_are_found_as_visitors_type_and_sorted_by_last_name);
+    tcase_add_test(test, near_names_stand_apart_and_reveal_nobody_hidden);
     tcase_add_test(test, pages_join_without_gap);
     tcase_add_test(test, one_list_of_the_two_can_be_asked_for);
     tcase_add_test(test, a_changed_name_moves_to_its_place);

@@ -1,0 +1,1 @@
+wf_library(wf_names PRIVATE PkgConfig::GLIB)

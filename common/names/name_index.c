@@ -1,0 +1,279 @@
+/* An inverted index.  A name is listed under each run of two to four bytes of its letters, which finds
+ * parts of words, and under each whole word, which finds nicknames and corrected typing errors.  Keys are
+ * hashes: a collision only adds a candidate, and the matcher judges every candidate. */
+#include "name_words.h"
+
+#include <glib.h>
+#include <string.h>
+
+enum {
+    GRAM_MIN = 2,
+    GRAM_MAX = 4,
+    IDS_PER_MATCH = 64 /* about how many IDs can be read in the time it takes to judge a name */
+};
+enum key_kind { KEY_GRAM = 1, KEY_WORD };
+
+struct postings {
+    uint32_t key; /* first, for g_int_hash */
+    uint32_t count, capacity, removed;
+    uint32_t *ids; /* a name is listed once for each time it has the key */
+};
+
+struct slot {
+    struct name_words *words; /* NULL once removed */
+    void *owner;
+};
+
+struct wf_names {
+    GHashTable *postings;
+    struct slot *slots; /* by ID; never reused, since postings may still list a removed name */
+    uint32_t count, capacity;
+};
+
+static void free_postings(void *postings)
+{
+    g_free(((struct postings *)postings)->ids);
+    g_free(postings);
+}
+
+struct wf_names *wf_names_create(void)
+{
+    struct wf_names *names = g_malloc0(sizeof *names);
+    names->postings = g_hash_table_new_full(g_int_hash, g_int_equal, free_postings, NULL);
+    return names;
+}
+
+void wf_names_destroy(struct wf_names **names)
+{
+    struct wf_names *old = *names;
+    if (!old)
+        return;
+    for (uint32_t id = 0; id < old->count; id++)
+        g_free(old->slots[id].words);
+    g_hash_table_destroy(old->postings);
+    g_free(old->slots);
+    g_free(old);
+    *names = NULL;
+}
+
+/* FNV-1a. */
+static uint32_t key_of(enum key_kind kind, struct name_span span)
+{
+    uint32_t hash = (2166136261u ^ (uint32_t)kind) * 16777619u;
+    for (size_t i = 0; i < span.length; i++)
+        hash = (hash ^ (uint8_t)span.text[i]) * 16777619u;
+    return hash;
+}
+
+static struct postings *postings_of(const struct wf_names *names, uint32_t key)
+{
+    return g_hash_table_lookup(names->postings, &key);
+}
+
+/* ---- changes ---- */
+
+static void each_key(struct wf_names *names, const struct name_words *words,
+                     void (*visit)(struct wf_names *, uint32_t key))
+{
+    for (size_t length = GRAM_MIN; length <= GRAM_MAX; length++) {
+        for (size_t at = 0; at + length <= words->starts[words->count]; at++)
+            visit(names, key_of(KEY_GRAM, (struct name_span){words->letters + at, length}));
+    }
+    for (unsigned i = 0; i < words->count; i++) {
+        unsigned last = name_after_particles(words, i);
+        visit(names, key_of(KEY_WORD, name_run(words, i, i)));
+        if (last != i)
+            visit(names, key_of(KEY_WORD, name_run(words, i, last)));
+    }
+}
+
+static void list_newest(struct wf_names *names, uint32_t key)
+{
+    struct postings *postings = postings_of(names, key);
+    if (!postings) {
+        postings = g_malloc0(sizeof *postings);
+        postings->key = key;
+        (void)g_hash_table_add(names->postings, postings);
+    }
+    if (postings->count == postings->capacity) {
+        postings->capacity += postings->capacity / 2 + 6;
+        postings->ids = g_realloc_n(postings->ids, postings->capacity, sizeof *postings->ids);
+    }
+    postings->ids[postings->count++] = names->count - 1;
+}
+
+uint32_t wf_names_add(struct wf_names *names, const char *name, void *owner)
+{
+    if (names->count == names->capacity) {
+        names->capacity = names->capacity * 2 + 16;
+        names->slots = g_realloc_n(names->slots, names->capacity, sizeof *names->slots);
+    }
+    uint32_t id = names->count++;
+    names->slots[id] = (struct slot){name_words_read(name), owner};
+    each_key(names, names->slots[id].words, list_newest);
+    return id;
+}
+
+/* Compacts a list once half of it is removed, so a removal takes constant time on average. */
+static void note_removal(struct wf_names *names, uint32_t key)
+{
+    struct postings *postings = postings_of(names, key);
+    if (!postings)
+        return;
+    if (++postings->removed * 2 < postings->count)
+        return;
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < postings->count; i++) {
+        if (names->slots[postings->ids[i]].words)
+            postings->ids[kept++] = postings->ids[i];
+    }
+    postings->count = kept;
+    postings->removed = 0;
+    if (!kept)
+        (void)g_hash_table_remove(names->postings, &key);
+}
+
+void wf_names_remove(struct wf_names *names, uint32_t id)
+{
+    struct name_words *words = names->slots[id].words;
+    names->slots[id] = (struct slot){0};
+    each_key(names, words, note_removal);
+    g_free(words);
+}
+
+/* ---- searching ---- */
+
+/* The postings that together list every name one word of a search could pair with. */
+struct choice {
+    const struct wf_names *names;
+    GSList *postings;
+    size_t ids;
+};
+
+static void choose(struct choice *choice, struct postings *postings)
+{
+    if (!postings)
+        return;
+    choice->postings = g_slist_prepend(choice->postings, postings);
+    choice->ids += postings->count;
+}
+
+static void choose_word(struct choice *choice, struct name_span word)
+{
+    choose(choice, postings_of(choice->names, key_of(KEY_WORD, word)));
+}
+
+static void choose_rarest_gram(struct choice *choice, struct name_span word)
+{
+    struct postings *rarest = NULL;
+    size_t length = MIN(word.length, (size_t)GRAM_MAX);
+    for (size_t at = 0; at + length <= word.length; at++) {
+        struct postings *postings = postings_of(
+            choice->names, key_of(KEY_GRAM, (struct name_span){word.text + at, length}));
+        if (!postings)
+            return;
+        if (!rarest || postings->count < rarest->count)
+            rarest = postings;
+    }
+    choose(choice, rarest);
+}
+
+/* The word with `cut` letters at `at` replaced by `put`. */
+static void choose_edit(struct choice *choice, struct name_span word, size_t at, size_t cut,
+                        struct name_span put)
+{
+    char text[NAME_TYPO_LETTERS_MAX + 1];
+    if (at + cut > word.length || (cut == put.length && memcmp(word.text + at, put.text, cut) == 0))
+        return;
+    memcpy(text, word.text, at);
+    memcpy(text + at, put.text, put.length);
+    memcpy(text + at + put.length, word.text + at + cut, word.length - at - cut);
+    choose_word(choice, (struct name_span){text, word.length - cut + put.length});
+}
+
+static void choose_corrections(struct choice *choice, struct name_span word)
+{
+    for (size_t at = 0; at <= word.length; at++) {
+        choose_edit(choice, word, at, 1, (struct name_span){"", 0});
+        for (const char *letter = "abcdefghijklmnopqrstuvwxyz"; *letter; letter++) {
+            choose_edit(choice, word, at, 0, (struct name_span){letter, 1});
+            choose_edit(choice, word, at, 1, (struct name_span){letter, 1});
+        }
+        if (at + 2 <= word.length) {
+            const char swapped[] = {word.text[at + 1], word.text[at]};
+            choose_edit(choice, word, at, 2, (struct name_span){swapped, 2});
+        }
+    }
+}
+
+static struct choice choice_of(const struct wf_names *names, const struct name_term *term)
+{
+    struct choice choice = {.names = names};
+    choose_rarest_gram(&choice, term->word);
+    for (unsigned i = 0; i < term->nickname_count; i++)
+        choose_word(&choice, term->nicknames[i]);
+    if (term->may_be_mistyped)
+        choose_corrections(&choice, term->word);
+    return choice;
+}
+
+static void narrow(uint64_t *candidates, size_t blocks, const struct choice *choice)
+{
+    uint64_t *listed = g_malloc0_n(blocks, sizeof *listed);
+    for (const GSList *link = choice->postings; link; link = link->next) {
+        const struct postings *postings = link->data;
+        for (uint32_t i = 0; i < postings->count; i++)
+            listed[postings->ids[i] / 64] |= UINT64_C(1) << postings->ids[i] % 64;
+    }
+    for (size_t i = 0; i < blocks; i++)
+        candidates[i] &= listed[i];
+    g_free(listed);
+}
+
+/* A bit for each ID worth judging.  A word far more common than the rarest is left to the matcher. */
+static uint64_t *candidates_of(const struct wf_names *names, const struct name_search *search,
+                               size_t blocks)
+{
+    struct choice choices[NAME_WORDS_MAX];
+    size_t count = 0, fewest = SIZE_MAX;
+    uint64_t *candidates = g_malloc_n(blocks, sizeof *candidates);
+    memset(candidates, 0xff, blocks * sizeof *candidates);
+    candidates[blocks - 1] = (UINT64_C(1) << names->count % 64) - 1;
+    for (unsigned i = 0; i < search->words->count; i++) {
+        const struct name_term *term = &search->terms[i];
+        if (term->is_optional || term->word.length < GRAM_MIN)
+            continue;
+        choices[count] = choice_of(names, term);
+        fewest = MIN(fewest, choices[count].ids);
+        count++;
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (choices[i].ids / IDS_PER_MATCH <= fewest)
+            narrow(candidates, blocks, &choices[i]);
+        g_slist_free(choices[i].postings);
+    }
+    return candidates;
+}
+
+size_t wf_names_search(const struct wf_names *names, const char *search, wf_names_found *found,
+                       void *context)
+{
+    struct name_search typed;
+    size_t blocks = names->count / 64 + 1, judged = 0;
+    name_search_read(&typed, search);
+    uint64_t *candidates = candidates_of(names, &typed, blocks);
+    for (size_t block = 0; block < blocks; block++) {
+        for (uint64_t bits = candidates[block]; bits; bits &= bits - 1) {
+            const struct slot *slot = &names->slots[block * 64 + (size_t)__builtin_ctzll(bits)];
+            if (!slot->words)
+                continue;
+            enum wf_name_match match = name_search_match(&typed, slot->words);
+            judged++;
+            if (match != WF_NAME_OTHER)
+                found(context, slot->owner, match);
+        }
+    }
+    g_free(candidates);
+    g_free(typed.words);
+    return judged;
+}

@@ -1,0 +1,317 @@
+#include "name_words.h"
+
+#include <glib.h>
+#include <string.h>
+
+static const char particles[] =
+    "al bin d da das de del della den der di dos du el la las le los mac mc o st ten ter van von";
+static const char titles[] =
+    "dr mr mrs ms mx jr sr ii iii iv edd lcsw licsw lmft lmsw lpc md msw phd psyd rn";
+static const char *const nicknames[] = {
+#define NICKNAMES(row) row,
+#include "nicknames.def"
+#undef NICKNAMES
+};
+
+static bool equal(struct name_span a, struct name_span b)
+{
+    return a.length == b.length && memcmp(a.text, b.text, a.length) == 0;
+}
+
+static struct name_span take_word(const char **list)
+{
+    struct name_span word = {*list, 0};
+    while (word.text[word.length] && word.text[word.length] != ' ')
+        word.length++;
+    *list += word.length + (word.text[word.length] == ' ');
+    return word;
+}
+
+static bool is_among(struct name_span word, const char *list)
+{
+    while (*list) {
+        if (equal(take_word(&list), word))
+            return true;
+    }
+    return false;
+}
+
+/* ---- reading ---- */
+
+char *wf_name_folded(const char *name)
+{
+    if (g_str_is_ascii(name))
+        return g_ascii_strdown(name, -1);
+    if (!g_utf8_validate(name, -1, NULL))
+        return g_strdup("");
+    char *decomposed = g_utf8_normalize(name, -1, G_NORMALIZE_NFKD);
+    char *lower = g_utf8_casefold(decomposed, -1);
+    GString *plain = g_string_new(NULL);
+    for (const char *at = lower; *at; at = g_utf8_next_char(at)) {
+        gunichar c = g_utf8_get_char(at);
+        if (!g_unichar_ismark(c))
+            g_string_append_unichar(plain, c);
+    }
+    g_free(decomposed);
+    g_free(lower);
+    return g_string_free(plain, FALSE);
+}
+
+/* Unicode counts the Hawaiian okina and similar apostrophes as letters. */
+static bool is_letter(gunichar c)
+{
+    return g_unichar_isalnum(c) && (c < 0x2b9 || c > 0x2bf);
+}
+
+/* Spells out the Latin letters that Unicode does not split into a letter and an accent. */
+static void append_letter(GString *letters, gunichar c)
+{
+    static const struct {
+        gunichar letter;
+        const char *plain;
+    } spellings[] = {{U'æ', "ae"}, {U'ð', "d"}, {U'ø', "o"}, {U'þ', "th"}, {U'đ', "d"},
+                     {U'ħ', "h"},  {U'ı', "i"}, {U'ł', "l"}, {U'œ', "oe"}};
+    for (size_t i = 0; i < G_N_ELEMENTS(spellings); i++) {
+        if (spellings[i].letter == c) {
+            g_string_append(letters, spellings[i].plain);
+            return;
+        }
+    }
+    g_string_append_unichar(letters, c);
+}
+
+struct name_words *name_words_read(const char *name)
+{
+    char *folded = g_strstrip(wf_name_folded(name));
+    GString *letters = g_string_new(NULL);
+    uint32_t starts[NAME_WORDS_MAX + 1] = {0};
+    unsigned count = 0;
+    bool in_word = false;
+    for (const char *at = folded; *at; at = g_utf8_next_char(at)) {
+        gunichar c = g_utf8_get_char(at);
+        bool may_start = !in_word && count < NAME_WORDS_MAX;
+        in_word = is_letter(c);
+        if (!in_word)
+            continue;
+        count += may_start;
+        append_letter(letters, c);
+        starts[count] = (uint32_t)letters->len;
+    }
+    size_t folded_size = strlen(folded) + 1;
+    struct name_words *words = g_malloc0(sizeof *words + letters->len + 1 + folded_size);
+    words->count = count;
+    memcpy(words->starts, starts, sizeof starts);
+    memcpy(words->letters, letters->str, letters->len);
+    words->folded = memcpy(words->letters + letters->len + 1, folded, folded_size);
+    for (unsigned i = 0; i < count; i++)
+        words->particles |= (uint32_t)is_among(name_run(words, i, i), particles) << i;
+    (void)g_string_free(letters, TRUE);
+    g_free(folded);
+    return words;
+}
+
+struct name_span name_run(const struct name_words *words, unsigned first, unsigned last)
+{
+    return (struct name_span){words->letters + words->starts[first],
+                              words->starts[last + 1] - words->starts[first]};
+}
+
+unsigned name_after_particles(const struct name_words *words, unsigned first)
+{
+    while (first + 1 < words->count && (words->particles >> first & 1))
+        first++;
+    return first;
+}
+
+char *wf_name_last_first(const char *name)
+{
+    char *folded = wf_name_folded(name);
+    GString *key = g_string_new(NULL), *word = g_string_new(NULL);
+    bool after_particle = false, in_remark = false;
+    for (const char *rest = folded; *rest;) {
+        struct name_span part = take_word(&rest);
+        const char *at = part.text;
+        g_string_truncate(word, 0);
+        for (; at < part.text + part.length && *at != ','; at = g_utf8_next_char(at)) {
+            in_remark = *at == '(' || (in_remark && *at != ')');
+            if (!in_remark && is_letter(g_utf8_get_char(at)))
+                append_letter(word, g_utf8_get_char(at));
+        }
+        struct name_span letters = {word->str, word->len};
+        if (word->len && !is_among(letters, titles)) {
+            bool is_given_name = !key->len; /* "Al", "Van" */
+            if (!after_particle)
+                g_string_truncate(key, 0);
+            g_string_append(key, word->str);
+            after_particle = !is_given_name && word->len > 1 && is_among(letters, particles);
+        }
+        if (*at == ',')
+            break;
+    }
+    g_string_append(g_string_append(key, " "), folded);
+    (void)g_string_free(word, TRUE);
+    g_free(folded);
+    return g_string_free(key, FALSE);
+}
+
+static bool is_latin(struct name_span word)
+{
+    for (size_t i = 0; i < word.length; i++) {
+        if (!g_ascii_islower(word.text[i]))
+            return false;
+    }
+    return true;
+}
+
+static void add_nicknames(struct name_term *term)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(nicknames); i++) {
+        const char *row = nicknames[i];
+        if (!is_among(term->word, row))
+            continue;
+        while (*row && term->nickname_count < NAME_NICKNAMES_MAX)
+            term->nicknames[term->nickname_count++] = take_word(&row);
+    }
+}
+
+void name_search_read(struct name_search *search, const char *text)
+{
+    bool any_required = false;
+    *search = (struct name_search){.words = name_words_read(text)};
+    for (unsigned i = 0; i < search->words->count; i++) {
+        struct name_term *term = &search->terms[i];
+        struct name_span word = name_run(search->words, i, i);
+        term->word = word;
+        term->is_optional = (word.length == 1 && is_latin(word)) || is_among(word, particles) ||
+                            is_among(word, titles);
+        term->may_be_mistyped =
+            word.length >= 3 && word.length <= NAME_TYPO_LETTERS_MAX && is_latin(word);
+        add_nicknames(term);
+        any_required |= !term->is_optional;
+    }
+    for (unsigned i = 0; i < search->words->count; i++)
+        search->terms[i].is_optional &= any_required;
+}
+
+/* ---- matching ---- */
+
+/* Each word of the name answers for one word of the search at most. */
+struct pairing {
+    const struct name_words *name;
+    uint32_t taken;
+};
+
+static uint32_t bits_of(unsigned first, unsigned last)
+{
+    return (2u << last) - (1u << first);
+}
+
+static bool take(struct pairing *pairing, unsigned first, unsigned last)
+{
+    if (pairing->taken & bits_of(first, last))
+        return false;
+    pairing->taken |= bits_of(first, last);
+    return true;
+}
+
+static bool take_equal(struct pairing *pairing, struct name_span wanted)
+{
+    const struct name_words *name = pairing->name;
+    for (unsigned first = 0; first < name->count; first++) {
+        for (unsigned last = first; last < name->count; last++) {
+            if (equal(name_run(name, first, last), wanted) && take(pairing, first, last))
+                return true;
+        }
+    }
+    return false;
+}
+
+static bool is_short_form(const struct name_term *term, struct name_span word)
+{
+    for (unsigned i = 0; i < term->nickname_count; i++) {
+        if (equal(term->nicknames[i], word))
+            return true;
+    }
+    word.length = MIN(word.length, term->word.length);
+    return equal(term->word, word);
+}
+
+static bool is_mistyped(const struct name_term *term, struct name_span word)
+{
+    struct name_span typed = term->word;
+    if (!term->may_be_mistyped || MAX(word.length, typed.length) < 4 || !is_latin(word))
+        return false;
+    while (typed.length && word.length && *typed.text == *word.text) {
+        typed = (struct name_span){typed.text + 1, typed.length - 1};
+        word = (struct name_span){word.text + 1, word.length - 1};
+    }
+    while (typed.length && word.length &&
+           typed.text[typed.length - 1] == word.text[word.length - 1]) {
+        typed.length--;
+        word.length--;
+    }
+    if (typed.length == 2 && word.length == 2)
+        return typed.text[0] == word.text[1] && typed.text[1] == word.text[0];
+    return typed.length <= 1 && word.length <= 1;
+}
+
+static bool take_similar(struct pairing *pairing, const struct name_term *term,
+                         bool (*is_similar)(const struct name_term *, struct name_span))
+{
+    const struct name_words *name = pairing->name;
+    for (unsigned i = 0; i < name->count; i++) {
+        unsigned last = name_after_particles(name, i);
+        if ((is_similar(term, name_run(name, i, i)) && take(pairing, i, i)) ||
+            (last != i && is_similar(term, name_run(name, i, last)) && take(pairing, i, last)))
+            return true;
+    }
+    return false;
+}
+
+/* Returns a bit for each word of the search that the name does not have. */
+static uint32_t pair_equal_words(struct pairing *pairing, const struct name_words *typed)
+{
+    uint32_t missing = 0;
+    for (unsigned first = 0; first < typed->count;) {
+        unsigned last = first;
+        while (last < typed->count && !take_equal(pairing, name_run(typed, first, last)))
+            last++;
+        if (last < typed->count)
+            first = last + 1;
+        else
+            missing |= 1u << first++;
+    }
+    return missing;
+}
+
+enum wf_name_match name_search_match(const struct name_search *search,
+                                     const struct name_words *name)
+{
+    if (strstr(name->folded, search->words->folded))
+        return WF_NAME_MATCHES;
+    if (!search->words->count)
+        return WF_NAME_OTHER;
+    struct pairing pairing = {.name = name};
+    uint32_t missing = pair_equal_words(&pairing, search->words);
+    bool has_typo = false;
+    for (unsigned i = 0; i < search->words->count; i++) {
+        const struct name_term *term = &search->terms[i];
+        if (!(missing >> i & 1) || term->is_optional || take_similar(&pairing, term, is_short_form))
+            continue;
+        if (has_typo || !take_similar(&pairing, term, is_mistyped))
+            return WF_NAME_OTHER;
+        has_typo = true;
+    }
+    return missing ? WF_NAME_NEAR : WF_NAME_MATCHES;
+}
+
+enum wf_name_match wf_name_compare(const char *search, const char *name)
+{
+    struct name_search typed;
+    struct name_words *words = name_words_read(name);
+    name_search_read(&typed, search);
+    enum wf_name_match match = name_search_match(&typed, words);
+    g_free(typed.words);
+    g_free(words);
+    return match;
+}

@@ -1,0 +1,42 @@
+/* wf_names.h - the one way to find and sort people's names.
+ *
+ * Case, width, and accents never count.  A name MATCHES if it contains the search as typed, or if it has
+ * each word of the search, in any order.  Punctuation separates words, and neighboring words may be written
+ * as one on either side ("osullivan", "Vanderberg").
+ *
+ * A name is NEAR if it would match but for nicknames, shortened words, particles, titles, or initials that
+ * it lacks, and at most one typing error: a letter added, dropped, changed, or swapped with the next, in a
+ * word of four or more Latin letters.  A near name may be someone else's, so show it apart. */
+#ifndef WF_NAMES_H
+#define WF_NAMES_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+enum wf_name_match { WF_NAME_OTHER, WF_NAME_NEAR, WF_NAME_MATCHES };
+
+enum wf_name_match wf_name_compare(const char *search, const char *name);
+
+/* Keys for strcmp; release them with free().  Invalid UTF-8 counts as "". */
+char *wf_name_folded(const char *name);
+/* A name is one text, so its last name is a guess: the last word before any comma, with its particles
+ * ("Van der Berg" is under V) and without "Jr." or a remark in parentheses. */
+char *wf_name_last_first(const char *name);
+
+/* An index gives the answers of wf_name_compare, but reads only names that resemble the search.  A search
+ * without two letters or digits in a row reads them all. */
+struct wf_names;
+
+struct wf_names *wf_names_create(void);
+void wf_names_destroy(struct wf_names **names);
+/* Copies the name and borrows the owner.  Returns the ID to remove it by. */
+uint32_t wf_names_add(struct wf_names *names, const char *name, void *owner);
+void wf_names_remove(struct wf_names *names, uint32_t id);
+
+typedef void wf_names_found(void *context, void *owner, enum wf_name_match match);
+/* Reports each matching or near name once; `found` must not change the index.  Returns how many names
+ * were read. */
+size_t wf_names_search(const struct wf_names *names, const char *search, wf_names_found *found,
+                       void *context);
+
+#endif

@@ -1,0 +1,106 @@
+/* links: wf_names */
+#include "wf_names.h"
+
+#include <check.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+static const struct {
+    const char *search, *name;
+    enum wf_name_match match;
+} cases[] = {
+    {"ery exa", "Avery Example", WF_NAME_MATCHES},
+    {"-", "Avery Example-Sample", WF_NAME_MATCHES},
+    {"Sample,  Avery", "Avery Example-Sample", WF_NAME_MATCHES},
+    {"O'Sample", "Sean O’Sample", WF_NAME_MATCHES},
+    {"van der sample", "Kim Vandersample", WF_NAME_MATCHES},
+    {"vandersample kim", "Kim van der Sample", WF_NAME_MATCHES},
+    {"soren dang", "Søren Đặng", WF_NAME_MATCHES},
+    {"kaiulani", "Kaʻiulani Example", WF_NAME_MATCHES},
+    {"пример анна", "Анна Пример", WF_NAME_MATCHES},
+    {"b c d e f g h i j k l m n o p q r", "a b c d e f g h i j k l m n o p q r", WF_NAME_MATCHES},
+    {"Peggy Example", "Margaret Example", WF_NAME_NEAR},
+    {"William Exmaple", "Bill Example", WF_NAME_NEAR},
+    {"Maria Sample", "Mariana Sample", WF_NAME_NEAR},
+    {"Dr. Avery Q. de Example", "Avery Example", WF_NAME_NEAR},
+    {"osmple", "Sean O'Sample", WF_NAME_NEAR},
+    {"Averyy", "Avery Example", WF_NAME_NEAR},
+    {"Every", "Avery Example", WF_NAME_NEAR},
+    {"Every Exmaple", "Avery Example", WF_NAME_OTHER},
+    {"Avery Avery", "Avery Example", WF_NAME_OTHER},
+    {"Tim Example", "Kim Example", WF_NAME_OTHER},
+    {"van", "Avery Example", WF_NAME_OTHER},
+    {"?", "Avery \xff", WF_NAME_OTHER}};
+enum { CASES = sizeof cases / sizeof *cases };
+
+static void note(void *context, void *owner, enum wf_name_match match)
+{
+    (void)context;
+    *(enum wf_name_match *)owner = match;
+}
+
+START_TEST(index_and_matcher_agree_while_names_are_removed)
+{
+    enum wf_name_match seen[CASES];
+    uint32_t ids[CASES];
+    const char *search = cases[_i].search;
+    struct wf_names *names = wf_names_create();
+    ck_assert_int_eq(wf_name_compare(search, cases[_i].name), cases[_i].match);
+    for (size_t i = 0; i < CASES; i++)
+        ids[i] = wf_names_add(names, cases[i].name, &seen[i]);
+    for (size_t gone = 0; gone < CASES; gone++) {
+        memset(seen, 0, sizeof seen);
+        (void)wf_names_search(names, search, note, NULL);
+        for (size_t i = 0; i < CASES; i++)
+            ck_assert_int_eq(seen[i],
+                             i < gone ? WF_NAME_OTHER : wf_name_compare(search, cases[i].name));
+        wf_names_remove(names, ids[gone]);
+    }
+    wf_names_destroy(&names);
+}
+END_TEST
+
+START_TEST(a_search_reads_only_similar_names)
+{
+    char name[32];
+    enum wf_name_match seen;
+    struct wf_names *names = wf_names_create();
+    for (unsigned i = 0; i < 3000; i++) {
+        (void)snprintf(name, sizeof name, "Example %04u", i);
+        (void)wf_names_add(names, name, &seen);
+    }
+    ck_assert_uint_eq(wf_names_search(names, "1234 example", note, NULL), 1);
+    wf_names_destroy(&names);
+}
+END_TEST
+
+START_TEST(the_last_name_leads_the_sort_key)
+{
+    static const char *const keys[][2] = {{"Al Sample Jr.", "sample "},
+                                          {"Kim D. Sample, IMH-E", "sample "},
+                                          {"Sample, Kim", "sample "},
+                                          {"Kim de la Sample (she, her)", "delasample "},
+                                          {"Kim Example-Sample", "examplesample "}};
+    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+        char *key = wf_name_last_first(keys[i][0]);
+        ck_assert_msg(strstr(key, keys[i][1]) == key, "%s", key);
+        free(key);
+    }
+}
+END_TEST
+
+int main(void)
+{
+    Suite *suite = suite_create("person_names");
+    TCase *test = tcase_create("names");
+    tcase_add_loop_test(test, index_and_matcher_agree_while_names_are_removed, 0, CASES);
+    tcase_add_test(test, a_search_reads_only_similar_names);
+    tcase_add_test(test, the_last_name_leads_the_sort_key);
+    suite_add_tcase(suite, test);
+    SRunner *runner = srunner_create(suite);
+    srunner_run_all(runner, CK_NORMAL);
+    int failed = srunner_ntests_failed(runner);
+    srunner_free(runner);
+    return failed != 0;
+}
