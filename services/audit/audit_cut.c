@@ -48,7 +48,8 @@ static void drop_days(struct audit_stream *stream)
            audit_state_is_cut(stream, stream->days[gone].ms, stream->days[gone].n))
         gone++;
     stream->day_count -= gone;
-    memmove(stream->days, stream->days + gone, stream->day_count * sizeof *stream->days);
+    if (gone)
+        memmove(stream->days, stream->days + gone, stream->day_count * sizeof *stream->days);
 }
 
 /* ---- cuts ---- */

@@ -261,9 +261,11 @@ enum standing_template {
 };
 
 /* A letter to send.  The figures behind `missing` come from the judgement (standing_judgement.h). */
+/* Without padding, because it is copied whole and effects are compared byte by byte. */
 struct standing_mail {
     enum standing_template template;
     uint16_t designations; /* bits by index */
+    uint16_t missing;      /* WF_NEED_... of any of the designations */
     /* ACCEPTED, REINSTATED, RESTORED: the next due date.  An open renewal: the last day to be on time.
  * Otherwise the first day of the new status. */
     wf_date due;
@@ -272,7 +274,6 @@ struct standing_mail {
     wf_date cycle_due;      /* identifies the cycle */
     wf_date listed_until;   /* the last day on the registry */
     wf_date member_through; /* membership must last through this day */
-    uint16_t missing;       /* WF_NEED_... of any of the designations */
 };
 
 struct standing_effects {
