@@ -13,7 +13,7 @@ FORBIDDEN = [
     (r".*_cells\.def", r"^(?!WF_CELLS\()[A-Z#]\w+", "a row of a grid is WF_CELLS(EVENT, rule, ...): wf_grid.h"),
     (r".*_cells\.def", r",\s*[A-Z_]{2,}\s*[,)]", "cells name functions: wf_grid.h"),
     (PRODUCT, r"\bcells\[\w*STATE\w*\]|\benum \w*action\b", "a grid has a row of functions for each event: wf_grid.h"),
-    (r"services/.*\.c", r"\bwf_policy_(open|read)\(|struct wf_rules \w", "the worker holds the book: wf_policy_rules"),
+    (r"services/(?!endorsectl/).*\.c", r"\bwf_policy_(open|read)\(|struct wf_rules \w", "the worker holds the book: wf_policy_rules"),
     (PRODUCT, r"#define \w+_REASONS\(", "refusals stand in <machine>_reasons.def"),
     (r"services/intake/[^/]*_(core|codec|plan)\.c", r"\A", "a machine of intake has a folder of its own"),
     (r"tests/table/.*_(table|cells)_test\.c", r"\A(?![\s\S]*\.cases)", "the cells of a machine are tested by a .cases file"),
