@@ -96,7 +96,7 @@ static bool text_fits(const char *text, size_t length, const struct wf_field_row
 static void explain(const struct wf_field_row *row, char text[static 120])
 {
     static const char *const fixed[WF_RULE_COUNT] = {
-        [WF_RULE_SUBJECT] = WF_SUBJECT_RULE,
+        [WF_RULE_SUBJECT] = (WF_SUBJECT_RULE),
         [WF_RULE_TRACE] = "a W3C traceparent of version 00",
         [WF_RULE_EMAIL] = ("an email address such as name@example.org, without spaces, double "
                            "quotes, commas, or brackets"),
