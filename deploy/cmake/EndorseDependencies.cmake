@@ -17,6 +17,7 @@ wf_dependency(CONFUSE libconfuse)
 wf_dependency(IDN2 libidn2)
 wf_dependency(ZLIB zlib)
 wf_dependency(ZIP libzip)
+wf_dependency(XLSXWRITER xlsxwriter)
 wf_dependency(EXPAT expat)
 wf_dependency(SQLITE sqlite3)
 # Running needs no test library: without it the tests are simply not built.

@@ -6,7 +6,7 @@ wf_library(wf_intake_core SOURCES ${cores} DEPENDS wf_core wf_ethics wf_policy)
 wf_library(
   wf_intake
   SOURCES ${shell}
-  DEPENDS wf_intake_core wf_record wf_forms wf_runtime wf_wire wf_port wf_people
+  DEPENDS wf_intake_core wf_record wf_forms wf_runtime wf_wire wf_port wf_people wf_names wf_mirror
   PRIVATE PkgConfig::JANSSON PkgConfig::ZLIB PkgConfig::GLIB PkgConfig::SODIUM)
 foreach(folder application badge links operator paper person portal read reader redact requirements)
   target_include_directories(wf_intake_core PUBLIC ${CMAKE_CURRENT_SOURCE_DIR}/${folder})

@@ -9,6 +9,7 @@
 #include "operator_codec.h"
 #include "paper_gather.h"
 #include "paper_view.h"
+#include "person_directory.h"
 #include "person_find.h"
 #include "portal_plan.h"
 #include "read.h"
@@ -134,6 +135,7 @@ static void close_intake(void **service)
     if (!intake)
         return;
     door_close(&intake->door);
+    person_directory_close(intake);
     free(intake->forms);
     free(intake->ethics);
     explicit_bzero(intake, sizeof *intake);
@@ -220,6 +222,8 @@ static wf_time turn(void *service, struct wf_worker *worker, wf_time now)
 {
     struct intake *intake = service;
     wf_time next = rewrite_log(intake, now);
+    wf_time names = person_directory_turn(intake, now);
+    next = names < next ? names : next;
     if (!intake->door) /* of one instance alone */
         return next;
     wf_time door = door_turn(intake->door, now);

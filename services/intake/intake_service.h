@@ -25,6 +25,7 @@ struct intake {
     wf_time rewrite_at;            /* monotonic: next rewrite of the store's log (SPEC 3.7), or 0 */
     bool paper_forgotten;          /* a paper's key was destroyed since the last turn */
     struct intake_habit habit;
+    struct person_directory *directory; /* owned; NULL until someone asks for a name */
 };
 
 /* The service definition; there is one per process. */

@@ -5,6 +5,7 @@
 #include "intake_machines.h"
 #include "intake_service.h"
 #include "person_codec.h"
+#include "person_directory.h"
 #include "read.h"
 #include "telling.h"
 #include "wf_arena.h"
@@ -784,6 +785,7 @@ int person_plan(void *service, const void *before, const void *event, struct wf_
         carry_out(&planning, &list->list[i]);
     tell_progress(&planning, list);
     person_registry_plan(before, after, told->meta.self.id, plan);
+    person_directory_plan(plan, told->meta.self.id, before, after);
     read_index_person(plan, told->meta.self.id, before, after);
     return 0;
 }

@@ -1,0 +1,31 @@
+/* wf_mirror.h - lets an owner keep a view of all its aggregates of one kind in memory, for lists and
+ * searches.  It covers every partition, whichever instance commits there.
+ *
+ * A commit that changes the view stamps its aggregate in an index.  A refresh loads only the aggregates with
+ * a new stamp, and takes one round trip if there are none. */
+#ifndef WF_MIRROR_H
+#define WF_MIRROR_H
+
+#include "wf_domain.h"
+
+struct wf_mirror_source {
+    const char *kind;
+    const char *index;    /* the name of the stamps */
+    const char *seeds[3]; /* hash indexes that list aggregates without a stamp; ends with NULL */
+    /* Replaces what the view holds of these aggregates.  After a failure they are given again. */
+    int (*take)(void *context, const struct wf_load *loads, size_t count, struct wf_error *error);
+};
+
+struct wf_mirror;
+
+/* Borrows the source and the context. */
+struct wf_mirror *wf_mirror_create(const struct wf_mirror_source *source, void *context);
+void wf_mirror_destroy(struct wf_mirror **mirror);
+
+/* Within a plan: the view of this aggregate changes. */
+void wf_mirror_touch(struct wf_plan *plan, const struct wf_mirror_source *source, const char *id);
+/* Brings the view up to what is committed.  WF_AGAIN: there is too much for one call, and the next goes on. */
+int wf_mirror_refresh(struct wf_mirror *mirror, struct wf_store *store,
+                      struct wf_error *error) WF_MUST_CHECK;
+
+#endif

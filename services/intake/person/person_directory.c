@@ -1,0 +1,277 @@
+#include "person_directory.h"
+
+#include "intake_service.h"
+#include "person_codec.h"
+#include "wf_arena.h"
+#include "wf_log.h"
+#include "wf_mirror.h"
+#include "wf_people.h"
+
+#include "endorse/v1/events.pb-c.h"
+
+#include <glib.h>
+#include <string.h>
+
+enum { PROFILE_ARENA = 128 * 1024 };
+
+struct person_directory {
+    struct wf_mirror *mirror;
+    GHashTable *entries; /* by ID; owns them */
+    GPtrArray *sorted;   /* empty when it is out of date */
+    struct wf_names *names;
+    wf_time refresh_at;
+    struct person_state state; /* room to read one record */
+};
+
+/* ---- whose person it is ---- */
+
+static bool has_word(const char *words, const char *word)
+{
+    size_t length = strlen(word);
+    for (const char *at = words; *at; at = strchr(at, ' ') + 1) {
+        if (strncmp(at, word, length) == 0 && at[length] == ' ')
+            return true;
+    }
+    return false;
+}
+
+static void add_word(struct wf_buffer *words, const char *word)
+{
+    if (!has_word(wf_buffer_string(words), word))
+        wf_buffer_format(words, "%s ", word);
+}
+
+static const char *list_associations(const struct person_state *state, struct wf_buffer *words)
+{
+    if (state->state != PERSON_KNOWN)
+        return "";
+    for (int32_t i = 0; i < state->portal_count; i++)
+        add_word(words, state->portals[i].association);
+    for (int32_t i = 0; i < state->standing_count; i++)
+        add_word(words, state->standings[i].association);
+    for (int32_t i = 0; i < state->membership_count; i++)
+        add_word(words, state->memberships[i].association);
+    for (int32_t i = 0; i < state->enrolment_count; i++)
+        add_word(words, state->enrolments[i].association);
+    return wf_buffer_string(words);
+}
+
+bool person_entry_is_at(const struct person_entry *entry, const char *association)
+{
+    return has_word(entry->associations, association);
+}
+
+/* ---- reading records ---- */
+
+static void free_entry(void *item)
+{
+    struct person_entry *entry = item;
+    const char *const texts[] = {entry->id,    entry->name,   entry->email,       entry->sort_key,
+                                 entry->place, entry->postal, entry->associations};
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        explicit_bzero((char *)texts[i], strlen(texts[i]));
+        g_free((char *)texts[i]);
+    }
+    g_free(entry);
+}
+
+static void read_profile(struct person_entry *entry, struct wf_bytes packed)
+{
+    struct wf_arena arena;
+    if (packed.length == 0) {
+        entry->place = g_strdup("");
+        entry->postal = g_strdup("");
+        return;
+    }
+    wf_arena_init(&arena, PROFILE_ARENA);
+    const Endorse__V1__PersonProfileChanged *profile =
+        (const void *)wf_unpack(&endorse__v1__person_profile_changed__descriptor, packed, &arena);
+    entry->place = g_strdup(profile && profile->n_places ? profile->places[0] : "");
+    entry->postal = g_strdup(profile && profile->n_addresses ? profile->addresses[0] : "");
+    wf_arena_clear(&arena);
+    wf_arena_fini(&arena);
+}
+
+static void put_entry(struct person_directory *directory, const struct wf_person_card *card,
+                      struct wf_bytes profile)
+{
+    const struct person_entry *old = g_hash_table_lookup(directory->entries, card->id);
+    struct person_entry *entry = g_new(struct person_entry, 1);
+    struct wf_buffer words = {0};
+    *entry = (struct person_entry){.id = g_strdup(card->id),
+                                   .name = g_strdup(card->name),
+                                   .email = g_strdup(card->email),
+                                   .sort_key = wf_name_last_first(card->name),
+                                   .associations =
+                                       g_strdup(list_associations(&directory->state, &words))};
+    read_profile(entry, profile);
+    if (old)
+        wf_names_remove(directory->names, old->name_id);
+    entry->name_id = wf_names_add(directory->names, entry->name, entry);
+    (void)g_hash_table_replace(directory->entries, (char *)entry->id, entry);
+    g_ptr_array_set_size(directory->sorted, 0);
+    wf_buffer_fini(&words);
+}
+
+/* A damaged record keeps its name, but is on no association's list. */
+static int take_person(struct intake *intake, const struct wf_load *load,
+                       const struct wf_person_card *card, struct wf_error *error)
+{
+    struct person_state *state = &intake->directory->state;
+    const struct wf_field *sealed = wf_fields_find(&load->fields, "profile");
+    struct wf_buffer profile = {0};
+    struct wf_error damage = {0};
+    memset(state, 0, sizeof *state);
+    if (person_read(&load->fields, state, &damage) < 0)
+        state->state = PERSON_NONE;
+    if (sealed && card->name[0] &&
+        wf_people_open(wf_worker_store(intake->worker), intake->person_key, load->id, "profile",
+                       sealed->value, &profile, error))
+        return -1;
+    put_entry(intake->directory, card, wf_buffer_bytes(&profile));
+    if (profile.data)
+        explicit_bzero(profile.data, profile.length);
+    wf_buffer_fini(&profile);
+    return 0;
+}
+
+/* One key that does not open must not hide everyone else. */
+static int read_cards(const struct intake *intake, struct wf_person_card *cards, size_t count,
+                      struct wf_error *error)
+{
+    struct wf_store *store = wf_worker_store(intake->worker);
+    if (wf_people_read(store, intake->person_key, cards, count, error) == 0)
+        return 0;
+    for (size_t i = 0; i < count; i++) {
+        if (wf_people_read(store, intake->person_key, &cards[i], 1, error) &&
+            error->code != WF_BROKEN)
+            return -1;
+    }
+    return 0;
+}
+
+static int take_people(void *intake, const struct wf_load *loads, size_t count,
+                       struct wf_error *error)
+{
+    struct wf_person_card *cards = g_new0(struct wf_person_card, count);
+    for (size_t i = 0; i < count; i++)
+        (void)g_strlcpy(cards[i].id, loads[i].id, sizeof cards[i].id);
+    int result = read_cards(intake, cards, count, error);
+    for (size_t i = 0; result == 0 && i < count; i++)
+        result = take_person(intake, &loads[i], &cards[i], error);
+    explicit_bzero(cards, count * sizeof *cards);
+    g_free(cards);
+    return result;
+}
+
+static const struct wf_mirror_source source = {
+    "person", "directory", {"people", "person-portals"}, take_people};
+
+int person_directory_refresh(struct intake *intake, struct wf_error *error)
+{
+    if (!intake->directory) {
+        struct person_directory *directory = g_new0(struct person_directory, 1);
+        directory->mirror = wf_mirror_create(&source, intake);
+        directory->entries = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, free_entry);
+        directory->sorted = g_ptr_array_new();
+        directory->names = wf_names_create();
+        intake->directory = directory;
+    }
+    return wf_mirror_refresh(intake->directory->mirror, wf_worker_store(intake->worker), error);
+}
+
+wf_time person_directory_turn(struct intake *intake, wf_time now)
+{
+    struct wf_error error = {0};
+    if (!intake->directory)
+        return WF_NEVER;
+    if (now >= intake->directory->refresh_at) {
+        intake->directory->refresh_at = now + WF_MINUTE;
+        if (person_directory_refresh(intake, &error) < 0 && error.code != WF_AGAIN)
+            wf_log(WF_LOG_STORE_LOST, "cause=%s", error.text);
+    }
+    return intake->directory->refresh_at;
+}
+
+void person_directory_close(struct intake *intake)
+{
+    struct person_directory *directory = intake->directory;
+    if (!directory)
+        return;
+    wf_mirror_destroy(&directory->mirror);
+    wf_names_destroy(&directory->names);
+    g_ptr_array_unref(directory->sorted);
+    g_hash_table_destroy(directory->entries);
+    g_free(directory);
+    intake->directory = NULL;
+}
+
+void person_directory_plan(struct wf_plan *plan, const char *id, const struct person_state *before,
+                           const struct person_state *after)
+{
+    struct wf_buffer were = {0}, are = {0};
+    if (memcmp(&before->name, &after->name, sizeof after->name) != 0 ||
+        memcmp(&before->email, &after->email, sizeof after->email) != 0 ||
+        memcmp(&before->profile, &after->profile, sizeof after->profile) != 0 ||
+        strcmp(list_associations(before, &were), list_associations(after, &are)) != 0)
+        wf_mirror_touch(plan, &source, id);
+    wf_buffer_fini(&were);
+    wf_buffer_fini(&are);
+}
+
+/* ---- looking people up ---- */
+
+const struct person_entry *person_directory_get(const struct intake *intake, const char *id)
+{
+    static const struct person_entry unknown = {"", "", "", "", "", "", "", 0};
+    const struct person_entry *entry = g_hash_table_lookup(intake->directory->entries, id);
+    return entry ? entry : &unknown;
+}
+
+static int by_last_name(const void *left, const void *right)
+{
+    const struct person_entry *one = *(void *const *)left, *other = *(void *const *)right;
+    int order = strcmp(one->sort_key, other->sort_key);
+    return order ? order : strcmp(one->id, other->id);
+}
+
+const struct person_entry *const *person_directory_sorted(const struct intake *intake,
+                                                          size_t *count)
+{
+    GPtrArray *sorted = intake->directory->sorted;
+    GHashTableIter all;
+    void *entry = NULL;
+    if (sorted->len == 0) {
+        g_hash_table_iter_init(&all, intake->directory->entries);
+        while (g_hash_table_iter_next(&all, NULL, &entry))
+            g_ptr_array_add(sorted, entry);
+        g_ptr_array_sort(sorted, by_last_name);
+    }
+    *count = sorted->len;
+    return (const struct person_entry *const *)sorted->pdata;
+}
+
+static void search_addresses(const struct intake *intake, const char *email, wf_names_found *found,
+                             void *context)
+{
+    size_t count = 0;
+    const struct person_entry *const *all = person_directory_sorted(intake, &count);
+    for (size_t i = 0; i < count; i++) {
+        if (g_ascii_strcasecmp(all[i]->email, email) == 0)
+            found(context, (void *)all[i], WF_NAME_MATCHES);
+    }
+}
+
+void person_directory_search(const struct intake *intake, const char *search, wf_names_found *found,
+                             void *context)
+{
+    char *typed = g_strstrip(g_strdup(search));
+    struct person_entry *numbered = g_hash_table_lookup(intake->directory->entries, typed);
+    if (numbered && wf_name_compare(typed, numbered->name) == WF_NAME_OTHER)
+        found(context, numbered, WF_NAME_MATCHES);
+    if (strchr(typed, '@'))
+        search_addresses(intake, typed, found, context);
+    else
+        (void)wf_names_search(intake->directory->names, typed, found, context);
+    g_free(typed);
+}

@@ -1,0 +1,42 @@
+/* person_directory.h - everyone's name, opened in memory for the staff's lists and searches.  SPEC 3.11.
+ *
+ * It is read at the first refresh, and covers all partitions.  Entries live until the next refresh. */
+#ifndef PERSON_DIRECTORY_H
+#define PERSON_DIRECTORY_H
+
+#include "wf_domain.h"
+#include "wf_names.h"
+
+struct intake;
+struct person_state;
+
+/* A text is "" if it is unknown. */
+struct person_entry {
+    const char *id, *name, *email;
+    const char *sort_key;       /* for strcmp: last name first */
+    const char *place, *postal; /* the first place and mailing address of the profile */
+    const char *associations;   /* use person_entry_is_at */
+    uint32_t name_id;
+};
+
+/* Call it once in each answer, before any of the following. */
+int person_directory_refresh(struct intake *intake, struct wf_error *error) WF_MUST_CHECK;
+/* Never NULL: for an unknown ID, every text is "". */
+const struct person_entry *person_directory_get(const struct intake *intake, const char *id);
+/* By name, whole email address, or ID, over all associations.  Each owner is a struct person_entry. */
+void person_directory_search(const struct intake *intake, const char *search, wf_names_found *found,
+                             void *context);
+/* All entries, by last name. */
+const struct person_entry *const *person_directory_sorted(const struct intake *intake,
+                                                          size_t *count);
+/* True for the association's applicants, endorsed people, members, and reviewers, unless the record was
+ * erased or joined to another. */
+bool person_entry_is_at(const struct person_entry *entry, const char *association);
+
+void person_directory_plan(struct wf_plan *plan, const char *id, const struct person_state *before,
+                           const struct person_state *after);
+/* Drops erased names even if no one asks.  Returns the monotonic time of its next turn. */
+wf_time person_directory_turn(struct intake *intake, wf_time now);
+void person_directory_close(struct intake *intake);
+
+#endif
