@@ -7,6 +7,9 @@
 static const char *const months[] = {"January",   "February", "March",    "April",
                                      "May",       "June",     "July",     "August",
                                      "September", "October",  "November", "December"};
+static const char *const spanish_months[] = {"enero",      "febrero", "marzo",     "abril",
+                                             "mayo",       "junio",   "julio",     "agosto",
+                                             "septiembre", "octubre", "noviembre", "diciembre"};
 
 const char *wf_locale_date(const char *locale, wf_date date, char text[static WF_LOCALE_DATE])
 {
@@ -17,8 +20,23 @@ const char *wf_locale_date(const char *locale, wf_date date, char text[static WF
     const char *month = months[(unsigned)(civil.month - 1) % 12];
     if (strcmp(locale, "en-AU") == 0)
         (void)snprintf(text, WF_LOCALE_DATE, "%d %s %d", civil.day, month, civil.year);
+    else if (strcmp(locale, "es-US") == 0)
+        (void)snprintf(text, WF_LOCALE_DATE, "%d de %s de %d", civil.day,
+                       spanish_months[(unsigned)(civil.month - 1) % 12], civil.year);
     else
         (void)snprintf(text, WF_LOCALE_DATE, "%s %d, %d", month, civil.day, civil.year);
+    return text;
+}
+
+const char *wf_locale_time(const char *locale, int minute, char text[static WF_LOCALE_DATE])
+{
+    int hour = minute / 60;
+    const char *half = hour < 12 ? "AM" : "PM";
+    if (strcmp(locale, "en-AU") == 0)
+        half = hour < 12 ? "am" : "pm";
+    else if (strcmp(locale, "es-US") == 0)
+        half = hour < 12 ? "a. m." : "p. m.";
+    (void)snprintf(text, WF_LOCALE_DATE, "%d:%02d %s", (hour + 11) % 12 + 1, minute % 60, half);
     return text;
 }
 

@@ -220,6 +220,9 @@ struct wf_contact {
     char application_url[301], new_application_url[301], renewal_url[301];
 };
 
+enum wf_language { WF_LANGUAGE_OF_BROWSER, WF_LANGUAGE_ENGLISH, WF_LANGUAGE_SPANISH };
+enum wf_namesakes { WF_NAMESAKES_BY_DATE, WF_NAMESAKES_BY_PLACE, WF_NAMESAKES_BY_NUMBER };
+
 struct wf_association {
     char id[32]; /* "MassAIMH" */
     /* Of the files that were read: the first digits of SHA-256 over network.conf and then the
@@ -232,8 +235,12 @@ struct wf_association {
     char regions[96];     /* its own, "US-MA US-RI"; "elsewhere": wherever no association is */
     struct wf_contact contact;
     bool shows_inactive;
-    enum wf_judged_by judged_by;      /* requirements */
-    enum wf_judged_by exam_judged_by; /* whether there is an exam */
+    enum wf_language language; /* for people who have not chosen one */
+    enum wf_namesakes
+        namesakes_by; /* on the registry; place and number need the person's consent */
+    char trademark_line[240], copyright_line[240]; /* under pages and certificates */
+    enum wf_judged_by judged_by;                   /* requirements */
+    enum wf_judged_by exam_judged_by;              /* whether there is an exam */
     int32_t edition_count;
     struct wf_edition editions[WF_EDITIONS_MAX]; /* by date, earliest first */
 };

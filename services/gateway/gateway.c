@@ -149,9 +149,7 @@ static void on_request(void *context, const struct wf_http_request *request)
     } else if (status == 405 || strncmp(request->path, "/v1/", 4) == 0) {
         send_no_route(gateway, request, status);
     } else {
-        struct gateway_frame frame = gateway_public_frame(gateway, request, TEXT_NOT_FOUND, NULL);
-        gateway_send_message(gateway, request->ticket, status, &frame, TEXT_NOT_FOUND,
-                             TEXT_NOT_FOUND_HELP, NULL);
+        gateway_send_not_found(gateway, request);
     }
 }
 

@@ -111,6 +111,14 @@ void gateway_redirect(struct gateway *gateway, uint64_t ticket, const char *loca
 struct gateway_frame gateway_public_frame(const struct gateway *gateway,
                                           const struct wf_http_request *request, const char *title,
                                           const char *here);
+/* The frame of a page in English or Spanish.  It borrows nothing from the request. */
+struct gateway_frame gateway_visitor_frame(const struct gateway *gateway,
+                                           const struct wf_http_request *request,
+                                           const char *title);
+/* Makes it an association's page, which can change its locale.  `association` may be NULL. */
+void gateway_frame_for(const struct gateway *gateway, struct gateway_frame *frame,
+                       const struct wf_association *association);
+void gateway_send_not_found(struct gateway *gateway, const struct wf_http_request *request);
 /* May this request see the operations pages?  GATEWAY 5.1. */
 bool gateway_is_operator(const struct gateway *gateway, const struct wf_http_request *request);
 /* Like gateway_is_operator(), but also sends the refusal. */

@@ -10,46 +10,46 @@
 
 #include "gateway_texts.def"
 
-static void send_bytes(struct gateway *gateway, uint64_t ticket, unsigned status, const char *type,
-                       const struct wf_buffer *body)
+static struct wf_http_response response_of(unsigned status, const char *type,
+                                           const struct wf_buffer *body)
 {
     struct wf_http_response response = {
         .status = status, .type = type, .body = wf_buffer_bytes(body)};
     if (status == 503)
         http_field(&response, "Retry-After", "5");
-    wf_http_answer(gateway->http, ticket, &response);
+    return response;
 }
 
 /* A page that fails to render is our bug, so the visitor gets a plain 500. */
-static void send_page(struct gateway *gateway, uint64_t ticket, unsigned status, int made,
-                      struct wf_buffer *html, const struct wf_error *error)
-{
-    if (made != 0) {
-        wf_log(WF_LOG_PAGE_BROKEN, "why=%s", error->text);
-        gateway_send_problem(gateway, ticket, 500, TEXT_PAGE_BROKEN, NULL, NULL);
-    } else {
-        send_bytes(gateway, ticket, status, "text/html; charset=utf-8", html);
-    }
-    wf_buffer_fini(html);
-}
-
 void gateway_send_html(struct gateway *gateway, uint64_t ticket, unsigned status,
                        const char *template_name, json_t *model, const struct gateway_frame *frame)
 {
+    char cookie[96];
     struct wf_buffer html = {0};
     struct wf_error error = {0};
-    int made = gateway_page(template_name, model, frame, &html, &error);
-    send_page(gateway, ticket, status, made, &html, &error);
+    if (gateway_page(template_name, model, frame, &html, &error) != 0) {
+        wf_log(WF_LOG_PAGE_BROKEN, "why=%s", error.text);
+        gateway_send_problem(gateway, ticket, 500, TEXT_PAGE_BROKEN, NULL, NULL);
+        wf_buffer_fini(&html);
+        return;
+    }
+    struct wf_http_response response = response_of(status, "text/html; charset=utf-8", &html);
+    if (frame->remembers) {
+        (void)snprintf(cookie, sizeof cookie,
+                       "lang=%.2s; Path=/; Max-Age=31536000; HttpOnly; SameSite=Lax%s",
+                       frame->chosen, gateway->is_https ? "; Secure" : "");
+        http_field(&response, "Set-Cookie", cookie);
+    }
+    wf_http_answer(gateway->http, ticket, &response);
+    wf_buffer_fini(&html);
 }
 
 void gateway_send_message(struct gateway *gateway, uint64_t ticket, unsigned status,
                           const struct gateway_frame *frame, const char *heading, const char *first,
                           const char *second)
 {
-    struct wf_buffer html = {0};
-    struct wf_error error = {0};
-    int made = gateway_message_page(frame, heading, first, second, &html, &error);
-    send_page(gateway, ticket, status, made, &html, &error);
+    gateway_send_html(gateway, ticket, status, "message.html",
+                      gateway_message(frame, heading, first, second), frame);
 }
 
 void gateway_send_json(struct gateway *gateway, uint64_t ticket, unsigned status, json_t *object)
@@ -57,7 +57,8 @@ void gateway_send_json(struct gateway *gateway, uint64_t ticket, unsigned status
     struct wf_buffer body = {0};
     wf_json_dump(object, &body);
     json_decref(object);
-    send_bytes(gateway, ticket, status, "application/json", &body);
+    struct wf_http_response response = response_of(status, "application/json", &body);
+    wf_http_answer(gateway->http, ticket, &response);
     wf_buffer_fini(&body);
 }
 
@@ -93,12 +94,9 @@ void gateway_redirect(struct gateway *gateway, uint64_t ticket, const char *loca
     wf_http_answer(gateway->http, ticket, &response);
 }
 
-struct gateway_frame gateway_public_frame(const struct gateway *gateway,
-                                          const struct wf_http_request *request, const char *title,
-                                          const char *here)
+void gateway_send_not_found(struct gateway *gateway, const struct wf_http_request *request)
 {
-    return (struct gateway_frame){.title = title,
-                                  .here = here,
-                                  .local = gateway_is_operator(gateway, request),
-                                  .sandbox = gateway->sandbox_mail};
+    struct gateway_frame frame = gateway_visitor_frame(gateway, request, TEXT_NOT_FOUND);
+    gateway_send_message(gateway, request->ticket, 404, &frame, TEXT_NOT_FOUND, TEXT_NOT_FOUND_HELP,
+                         NULL);
 }

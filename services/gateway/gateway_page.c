@@ -14,9 +14,30 @@ static void add_link(json_t *links, const struct gateway_frame *frame, const cha
 {
     json_t *link = json_object();
     model_text(link, "href", href);
-    model_text(link, "text", text);
+    model_text(link, "text", wf_in(frame->locale, text));
     model_flag(link, "here", frame->here && strcmp(frame->here, href) == 0);
     (void)json_array_append_new(links, link);
+}
+
+static void add_language(json_t *model, const struct gateway_frame *frame)
+{
+    const char *language = frame->locale ? wf_language_known(frame->locale) : "en";
+    model_text(model, "language", language);
+    model_flag(model, "is_spanish", strcmp(language, "es") == 0);
+    if (frame->locale)
+        (void)json_object_set_new(
+            model, "other_language",
+            json_sprintf("%s?%slang=", frame->path ? frame->path : "", frame->query));
+}
+
+static int render(const char *name, const json_t *model, const char *locale, struct wf_buffer *html,
+                  struct wf_error *error)
+{
+    struct wf_buffer text = {0};
+    wf_language_template(locale, wf_asset_bytes(gateway_assets, name), &text);
+    int result = wf_template_render(wf_buffer_bytes(&text), model, html, error);
+    wf_buffer_fini(&text);
+    return result;
 }
 
 static json_t *frame_model(const struct gateway_frame *frame, const struct wf_buffer *content)
@@ -24,7 +45,7 @@ static json_t *frame_model(const struct gateway_frame *frame, const struct wf_bu
     char title[200];
     json_t *model = json_object();
     json_t *links = json_array();
-    (void)snprintf(title, sizeof title, "%s - Endorse", frame->title);
+    (void)snprintf(title, sizeof title, "%s - Endorse", wf_in(frame->locale, frame->title));
     model_text(model, "title", title);
     model_text(model, "kind", frame->wide ? "wide" : "");
     model_flag(model, "quiet", frame->quiet);
@@ -38,7 +59,11 @@ static json_t *frame_model(const struct gateway_frame *frame, const struct wf_bu
     (void)json_object_set_new(model, "links", wrapper);
     (void)json_object_set_new(model, "content",
                               json_stringn_nocheck((const char *)content->data, content->length));
-    model_text(model, "footer", frame->quiet ? TEXT_FOOTER_PRIVATE : TEXT_FOOTER);
+    model_text(model, "footer",
+               wf_in(frame->locale, frame->quiet ? TEXT_FOOTER_PRIVATE : TEXT_FOOTER));
+    model_text(model, "script", frame->script);
+    model_text(model, "style", frame->style);
+    add_language(model, frame);
     return model;
 }
 
@@ -46,12 +71,11 @@ int gateway_page(const char *name, json_t *model, const struct gateway_frame *fr
                  struct wf_buffer *html, struct wf_error *error)
 {
     struct wf_buffer content = {0};
-    int result = wf_template_render(wf_asset_bytes(gateway_assets, name), model, &content, error);
+    int result = render(name, model, frame->locale, &content, error);
     json_decref(model);
     if (result == 0) {
         json_t *outer = frame_model(frame, &content);
-        result =
-            wf_template_render(wf_asset_bytes(gateway_assets, "layout.html"), outer, html, error);
+        result = render("layout.html", outer, frame->locale, html, error);
         json_decref(outer);
     }
     wf_buffer_fini(&content);
@@ -70,15 +94,22 @@ json_t *gateway_paragraph(const char *text)
     return json_pack("{s:o}", "parts", parts);
 }
 
-int gateway_message_page(const struct gateway_frame *frame, const char *heading, const char *first,
-                         const char *second, struct wf_buffer *html, struct wf_error *error)
+json_t *gateway_message(const struct gateway_frame *frame, const char *heading, const char *first,
+                        const char *second)
 {
     json_t *model = json_object();
     json_t *paragraphs = json_array();
-    model_text(model, "heading", heading);
-    (void)json_array_append_new(paragraphs, gateway_paragraph(first));
+    model_text(model, "heading", wf_in(frame->locale, heading));
+    (void)json_array_append_new(paragraphs, gateway_paragraph(wf_in(frame->locale, first)));
     if (second)
-        (void)json_array_append_new(paragraphs, gateway_paragraph(second));
+        (void)json_array_append_new(paragraphs, gateway_paragraph(wf_in(frame->locale, second)));
     (void)json_object_set_new(model, "paragraphs", paragraphs);
-    return gateway_page("message.html", model, frame, html, error);
+    return model;
+}
+
+int gateway_message_page(const struct gateway_frame *frame, const char *heading, const char *first,
+                         const char *second, struct wf_buffer *html, struct wf_error *error)
+{
+    return gateway_page("message.html", gateway_message(frame, heading, first, second), frame, html,
+                        error);
 }

@@ -4,16 +4,25 @@
 
 #include "wf_bytes.h"
 #include "wf_error.h"
+#include "wf_language.h"
 #include "wf_model.h"
 
 /* The layout around the content. */
 struct gateway_frame {
-    const char *title; /* of the window, without the product's name */
-    bool quiet;        /* a rater's page: no links away from it */
-    bool wide;         /* tables */
-    bool local;        /* links for operations are shown */
-    bool sandbox;      /* ... and the one to the kept mail */
-    const char *here;  /* path of the page in the main links, or NULL */
+    const char *title;          /* of the window, without the product's name */
+    bool quiet;                 /* a rater's page: no links away from it */
+    bool wide;                  /* tables */
+    bool local;                 /* links for operations are shown */
+    bool sandbox;               /* ... and the one to the kept mail */
+    const char *here;           /* path of the page in the main links, or NULL */
+    const char *script, *style; /* the page's own files in templates/, or NULL */
+    char association[32];       /* whose page it is, or "" */
+
+    const char *locale;           /* NULL: the page exists only in English */
+    const char *chosen, *browser; /* languages, or NULL */
+    bool remembers;               /* the choice was just made, so a cookie keeps it */
+    const char *path;             /* of the link to the other language; NULL: the page's own */
+    char query[480];              /* of that link, up to "lang=" */
 };
 
 /* Appends the page; takes the model (and frees it).  WF_BROKEN: template and model do not fit. */
@@ -24,6 +33,10 @@ int gateway_page(const char *name, json_t *model, const struct gateway_frame *fr
 int gateway_message_page(const struct gateway_frame *frame, const char *heading, const char *first,
                          const char *second, struct wf_buffer *html,
                          struct wf_error *error) WF_MUST_CHECK;
+
+/* Its model, translated. */
+json_t *gateway_message(const struct gateway_frame *frame, const char *heading, const char *first,
+                        const char *second);
 
 /* The model of a paragraph: "parts", each with "words" or, if it stood between backticks, "code". */
 json_t *gateway_paragraph(const char *text);

@@ -5,6 +5,7 @@
 #include "http_asset.h"
 #include "wf_say.h"
 
+#include <glib.h>
 #include <string.h>
 
 #include "gateway_texts.def"
@@ -29,24 +30,27 @@ void serve_front(void *context, const struct wf_http_request *request,
     gateway_send_html(gateway, request->ticket, 200, "front.html", model, &frame);
 }
 
-static void serve_file(struct gateway *gateway, const struct wf_http_request *request,
-                       const char *name, const char *type)
+static const char *asset_type(const char *name)
 {
-    http_asset_answer(gateway->http, request, gateway_assets, name, type);
+    if (g_str_has_suffix(name, ".css"))
+        return "text/css; charset=utf-8";
+    if (g_str_has_suffix(name, ".js"))
+        return "text/javascript; charset=utf-8";
+    return g_str_has_suffix(name, ".svg") ? "image/svg+xml" : NULL;
 }
 
-void serve_style(void *context, const struct wf_http_request *request,
+void serve_asset(void *context, const struct wf_http_request *request,
                  const struct http_params *params)
 {
-    (void)params;
-    serve_file(context, request, "style.css", "text/css; charset=utf-8");
-}
-
-void serve_icon(void *context, const struct wf_http_request *request,
-                const struct http_params *params)
-{
-    (void)params;
-    serve_file(context, request, "icon.svg", "image/svg+xml");
+    struct gateway *gateway = context;
+    const struct wf_asset *asset = gateway_assets;
+    while (asset->name && strcmp(asset->name, params->values[0]) != 0)
+        asset++;
+    if (asset->name && asset_type(asset->name))
+        http_asset_answer(gateway->http, request, gateway_assets, asset->name,
+                          asset_type(asset->name));
+    else
+        gateway_send_not_found(gateway, request);
 }
 
 void serve_icon_again(void *context, const struct wf_http_request *request,

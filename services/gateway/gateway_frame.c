@@ -1,0 +1,57 @@
+/* Whom a page is for: the visitor's language and the association. */
+
+#include "gateway.h"
+
+#include <glib.h>
+#include <string.h>
+
+struct gateway_frame gateway_public_frame(const struct gateway *gateway,
+                                          const struct wf_http_request *request, const char *title,
+                                          const char *here)
+{
+    return (struct gateway_frame){.title = title,
+                                  .here = here,
+                                  .local = gateway_is_operator(gateway, request),
+                                  .sandbox = gateway->sandbox_mail};
+}
+
+/* Takes `lang` from the query, and keeps the rest for the link to the other language. */
+static void read_query(struct gateway_frame *frame, const char *query)
+{
+    char **pairs = g_strsplit(query, "&", -1);
+    for (char **pair = pairs; *pair; pair++) {
+        if (g_str_has_prefix(*pair, "lang=")) {
+            frame->chosen = wf_language_known(*pair + strlen("lang="));
+        } else if (g_str_is_ascii(*pair) &&
+                   strlen(frame->query) + strlen(*pair) + 1 < sizeof frame->query) {
+            (void)g_strlcat(frame->query, *pair, sizeof frame->query);
+            (void)g_strlcat(frame->query, "&", sizeof frame->query);
+        }
+    }
+    g_strfreev(pairs);
+}
+
+struct gateway_frame gateway_visitor_frame(const struct gateway *gateway,
+                                           const struct wf_http_request *request, const char *title)
+{
+    char remembered[8];
+    struct gateway_frame frame = gateway_public_frame(gateway, request, title, NULL);
+    read_query(&frame, request->query);
+    frame.remembers = frame.chosen != NULL;
+    if (!frame.chosen &&
+        http_cookie(wf_http_header(request, "Cookie"), "lang", remembered, sizeof remembered))
+        frame.chosen = wf_language_known(remembered);
+    frame.browser = wf_language_accepted(wf_http_header(request, "Accept-Language"));
+    frame.locale = wf_language_locale(frame.chosen, NULL, frame.browser);
+    return frame;
+}
+
+void gateway_frame_for(const struct gateway *gateway, struct gateway_frame *frame,
+                       const struct wf_association *association)
+{
+    (void)gateway;
+    (void)g_strlcpy(frame->association, association ? association->id : "",
+                    sizeof frame->association);
+    if (frame->locale)
+        frame->locale = wf_language_locale(frame->chosen, association, frame->browser);
+}
