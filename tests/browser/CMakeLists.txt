@@ -3,7 +3,7 @@ add_executable(sample_pages sample_pages.c)
 target_link_libraries(sample_pages PRIVATE wf_gateway wf_instrument wf_warnings)
 target_compile_definitions(sample_pages PRIVATE WF_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
 set_target_properties(sample_pages PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
-# A real browser drives the pages; browser.py says what it needs.
+# A real browser drives the pages; tests/kit/browser.py says what it needs.
 file(GLOB scripts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*_test.py)
 foreach(script ${scripts})
   get_filename_component(name ${script} NAME_WE)

@@ -11,7 +11,7 @@ import sys
 
 from system import BUILD, ROOT, System, skip, wait_until
 
-sys.path[:0] = [os.path.join(ROOT, "deploy", "canary"), os.path.join(ROOT, "tests", "browser")]
+sys.path[:0] = [os.path.join(ROOT, "deploy", "canary")]
 import course  # noqa: E402
 import scanner  # noqa: E402
 import watch  # noqa: E402

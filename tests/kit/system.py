@@ -25,12 +25,12 @@ def skip(reason):
 
 
 def free_ports():
-    """A port N with N+1 and N+2 free too."""
+    """A port N with N+1 to N+3 free too."""
     for _ in range(200):
         port = random.randrange(15000, 32000)  # below those that the system gives to whoever connects
         sockets = []
         try:
-            for offset in range(3):
+            for offset in range(4):
                 sockets.append(socket.socket())
                 sockets[-1].bind(("127.0.0.1", port + offset))
             return port
@@ -39,7 +39,7 @@ def free_ports():
         finally:
             for each in sockets:
                 each.close()
-    raise RuntimeError("no three free ports in a row")
+    raise RuntimeError("no four free ports in a row")
 
 
 def slowdown():

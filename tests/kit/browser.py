@@ -2,38 +2,39 @@
 import base64
 import os
 import shutil
-import tempfile
 
 from system import BUILD, wait_until
 
 AXE = os.path.join(BUILD, "node", "node_modules", "axe-core", "axe.min.js")
-FLAGS = ["--headless", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--hide-scrollbars",
+# The program itself comes first: ending Debian's script of the same name would leave it running.
+SEARCH = "/usr/lib/chromium:" + os.environ["PATH"]
+FLAGS = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--hide-scrollbars",
          "--disable-background-networking", "--disable-component-update", "--disable-sync",
          "--disable-dev-shm-usage",
-         # Even headless, Chromium spends CPU on drawing its toolbar and on a new frame for each page.
-         "--kiosk", "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,WebUIReloadButton,RenderDocument"]
+         "--disable-features=RenderDocument"]  # a new frame for each page costs processor time
 
 
 class Browser:
     """with Browser(skip) as browser: skip(reason) is called when the machine has no browser."""
 
     def __init__(self, skip, javascript=True):
-        if not os.path.exists("/usr/bin/chromium") or not os.path.exists("/usr/bin/chromedriver"):
-            skip("chromium and chromium-driver are needed; deploy/test installs them")
+        shell, driver = shutil.which("chromium-headless-shell", path=SEARCH), shutil.which("chromedriver")
+        if not shell or not driver:
+            skip("chromium-headless-shell and chromium-driver are needed; deploy/test installs them")
         if not os.path.exists(AXE):
             skip("axe-core is needed; deploy/test fetches it with npm")
         from selenium import webdriver
         from selenium.webdriver.chrome.options import Options
         from selenium.webdriver.chrome.service import Service
-        self.profile = tempfile.mkdtemp(prefix="endorse-browser-")
         options = Options()
-        options.binary_location = "/usr/bin/chromium"
-        for flag in [*FLAGS, f"--user-data-dir={self.profile}"]:
+        options.binary_location = shell
+        for flag in FLAGS:
             options.add_argument(flag)
+        if os.geteuid() == 0:
+            options.add_argument("--no-sandbox")  # Chromium does not start as root with it on
         options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
-        if not javascript:
-            options.add_experimental_option("prefs", {"profile.managed_default_content_settings.javascript": 2})
-        self.driver = webdriver.Chrome(service=Service("/usr/bin/chromedriver"), options=options)
+        self.driver = webdriver.Chrome(service=Service(driver), options=options)
+        self.allow_script(javascript)
         with open(AXE, encoding="utf-8") as file:
             self.axe = file.read()
 
@@ -42,7 +43,9 @@ class Browser:
 
     def __exit__(self, *_):
         self.driver.quit()
-        shutil.rmtree(self.profile, ignore_errors=True)
+
+    def allow_script(self, is_allowed):
+        self.driver.execute_cdp_cmd("Emulation.setScriptExecutionDisabled", {"value": not is_allowed})
 
     def size(self, width, scheme="light"):
         """The page that is open, on a screen of this width."""
@@ -63,7 +66,8 @@ class Browser:
 
     def is_there(self):
         return self.driver.execute_script(
-            "return document.readyState === 'complete' && document.body !== null && document.body.childElementCount > 0")
+            "return document.readyState === 'complete' && "
+            "(location.protocol === 'chrome-error:' || document.body?.childElementCount > 0)")
 
     def picture(self, name):
         """The whole page as a file in the folder ENDORSE_PICTURES, for people to look at; without it, nothing."""
@@ -73,11 +77,11 @@ class Browser:
             with open(os.path.join(folder, name + ".png"), "wb") as file:
                 file.write(base64.b64decode(taken["data"]))
 
-    def follow(self, element):
+    def follow(self, element, activate=lambda element: element.click()):
         """Clicks what leads to another page, and waits until that is there."""
         from selenium.common.exceptions import WebDriverException
         before = self.driver.find_element("tag name", "html").id
-        element.click()
+        activate(element)
 
         def is_next():
             try:
