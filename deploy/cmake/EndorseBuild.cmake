@@ -12,6 +12,7 @@ endif()
 set(WF_SANITIZE "" CACHE STRING "empty, address,undefined or thread")
 option(WF_FUZZ "build the libFuzzer harnesses (clang only)" OFF)
 
+find_program(MOLD mold)
 find_program(CCACHE ccache)
 if(CCACHE)
   set(CMAKE_C_COMPILER_LAUNCHER ${CCACHE})
@@ -21,7 +22,7 @@ add_library(wf_instrument INTERFACE) # reaches generated code too
 # A plain if(): the comma in "address,undefined" breaks a generator expression.
 if(WF_SANITIZE)
   target_compile_options(wf_instrument INTERFACE -fsanitize=${WF_SANITIZE} -fno-omit-frame-pointer
-                                                 -fno-sanitize-recover=all -g)
+                                                 -fno-sanitize-recover=all)
   target_link_options(wf_instrument INTERFACE -fsanitize=${WF_SANITIZE})
 endif()
 
@@ -74,6 +75,17 @@ function(wf_test source)
   cmake_parse_arguments(A "" "LABEL" "LINKS" ${ARGN})
   get_filename_component(name ${source} NAME_WE)
   add_executable(${name} ${source})
+  if(NOT TARGET ${A_LABEL}_tests)
+    add_custom_target(${A_LABEL}_tests) # what one layer needs
+  endif()
+  add_dependencies(${A_LABEL}_tests ${name})
+  # Most tests run for less time than it takes to optimize and link them.
+  if(NOT A_LABEL MATCHES "property|sim")
+    target_compile_options(${name} PRIVATE -O0)
+  endif()
+  if(MOLD)
+    target_link_options(${name} PRIVATE -fuse-ld=mold)
+  endif()
   target_link_libraries(${name} PRIVATE ${A_LINKS} PkgConfig::CHECK wf_instrument wf_warnings)
   target_compile_definitions(${name} PRIVATE WF_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)

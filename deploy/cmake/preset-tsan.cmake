@@ -1,4 +1,4 @@
 # Optimised a little: an unoptimised sanitizer build is several times slower and finds no more.
-set(CMAKE_C_FLAGS_DEBUG "-O1 -g" CACHE STRING "")
+set(CMAKE_C_FLAGS_DEBUG "-O1 -g1" CACHE STRING "")
 set(CMAKE_BUILD_TYPE Debug CACHE STRING "")
 set(WF_SANITIZE "thread" CACHE STRING "")
