@@ -1,7 +1,15 @@
 # shellcheck shell=bash
-# common.sh - what deploy/run, deploy/test and deploy/bench share: packages and the build.
+# common.sh - what the scripts here share: where things are, packages, and the build.
 
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+# share: this folder, which is PREFIX/share/endorse once installed.  bin: the programs.
+share=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+root=${share%/*}
+# shellcheck disable=SC2034 # for the scripts that read this one
+if [[ $share == */share/endorse ]]; then
+    is_installed=yes bin=${root%/*}/libexec/endorse run_command=endorse-run
+else
+    is_installed="" bin=${ENDORSE_BUILD:-$root/build}/bin run_command=deploy/run
+fi
 
 # Never fails: with a closed terminal or a full disk, the work must go on.
 say() { printf '%s\n' "$*" >&2 || true; }
@@ -32,7 +40,7 @@ missing_packages() {
 }
 
 install_packages() { # install_packages GROUP...
-    local missing=() as_root=() log
+    local missing=() as_root=() log package
     mapfile -t missing < <(missing_packages "$@")
     [ ${#missing[@]} -gt 0 ] || return 0
     command -v apt-get >/dev/null || fail 78 "apt-get was not found, so please install these packages yourself: ${missing[*]}"
@@ -50,10 +58,12 @@ install_packages() { # install_packages GROUP...
         fail 75 "the installation failed; the lines above are the end of $log"
     fi
     rm -f "$log"
-    # Endorse runs its own Redis.  The stock service that came with the package would only occupy a port.
-    if [[ " ${missing[*]} " == *" redis-server "* ]] && [ -d /run/systemd/system ]; then
-        "${as_root[@]}" systemctl disable --quiet --now redis-server || true
-    fi
+    # Endorse and its tests start their own servers.  The stock services of these packages would only occupy ports.
+    for package in redis-server nginx caddy; do
+        if [[ " ${missing[*]} " == *" $package "* ]] && [ -d /run/systemd/system ]; then
+            "${as_root[@]}" systemctl disable --quiet --now "$package" || true
+        fi
+    done
 }
 
 # Reduces apt's output to its progress.  apt also sets up what it upgrades, and what it finds half installed.

@@ -2,10 +2,10 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <glib.h>
 #include <stdbool.h>
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 static bool is_wanted(const char *name, const char *ending)
 {
@@ -14,32 +14,58 @@ static bool is_wanted(const char *name, const char *ending)
     return name[0] != '.' && length > end && strcmp(name + length - end, ending) == 0;
 }
 
-/* alphasort would follow the locale. */
-static int by_name(const struct dirent **a, const struct dirent **b)
+/* A folder may have a colon in its name. */
+static GStrv split(const char *folders)
 {
-    return strcmp((*a)->d_name, (*b)->d_name);
+    return g_strsplit(folders, ":", g_file_test(folders, G_FILE_TEST_IS_DIR) ? 1 : 0);
 }
 
-int wf_conf_folder_read(const char *folder, const char *ending, wf_conf_each_f *each, void *context,
-                        struct wf_error *error)
+char *wf_conf_folder_find(const char *folders, const char *name)
 {
-    struct dirent **entries = NULL;
-    char path[WF_CONF_PATH_MAX];
-    int result = 0;
-    int count = scandir(folder, &entries, NULL, by_name);
-    if (count < 0)
+    g_auto(GStrv) list = split(folders);
+    for (char **folder = list; *folder; folder++) {
+        struct stat status;
+        g_autofree char *path = g_build_filename(*folder, name, NULL);
+        /* A broken link is a mistake to report, and no reason to use the shipped file. */
+        if (lstat(path, &status) == 0 || errno != ENOENT)
+            return g_steal_pointer(&path);
+    }
+    return g_build_filename(list[0] ? list[0] : "", name, NULL);
+}
+
+static int add_names(const char *folder, const char *ending, GPtrArray *names,
+                     struct wf_error *error)
+{
+    DIR *listing = opendir(folder);
+    if (!listing)
         return wf_fail(error, WF_CONFIG, "the folder %s cannot be read: %s", folder,
                        strerror(errno));
-    for (int i = 0; i < count; i++) {
-        const char *name = entries[i]->d_name;
-        if (!result && is_wanted(name, ending)) {
-            int length = snprintf(path, sizeof path, "%s/%s", folder, name);
-            result = length < (int)sizeof path
-                         ? each(context, path, name, error)
-                         : wf_fail(error, WF_CONFIG, "the path of %s is too long", name);
-        }
-        free(entries[i]);
+    for (const struct dirent *entry = readdir(listing); entry; entry = readdir(listing)) {
+        if (is_wanted(entry->d_name, ending) &&
+            !g_ptr_array_find_with_equal_func(names, entry->d_name, g_str_equal, NULL))
+            g_ptr_array_add(names, g_strdup(entry->d_name));
     }
-    free(entries);
+    (void)closedir(listing);
+    return 0;
+}
+
+static int by_name(const void *a, const void *b)
+{
+    return strcmp(*(char *const *)a, *(char *const *)b);
+}
+
+int wf_conf_folder_read(const char *folders, const char *ending, wf_conf_each_f *each,
+                        void *context, struct wf_error *error)
+{
+    g_auto(GStrv) list = split(folders);
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    int result = *list ? 0 : wf_fail(error, WF_CONFIG, "a folder without a name cannot be read");
+    for (char **folder = list; !result && *folder; folder++)
+        result = add_names(*folder, ending, names, error);
+    g_ptr_array_sort(names, by_name);
+    for (guint i = 0; !result && i < names->len; i++) {
+        g_autofree char *path = wf_conf_folder_find(folders, names->pdata[i]);
+        result = each(context, path, names->pdata[i], error);
+    }
     return result;
 }

@@ -2,6 +2,7 @@
 
 #include "policy_words.h"
 #include "wf_category_names.h"
+#include "wf_conf_folder.h"
 
 #include <string.h>
 
@@ -245,7 +246,7 @@ void wf_policy_source_read(const char *folder, const char *name,
                            const struct wf_policy_source *network, struct wf_policy_source *source)
 {
     struct wf_error error = {0};
-    g_autofree char *path = g_build_filename(folder, name, NULL);
+    g_autofree char *path = wf_conf_folder_find(folder, name);
     g_autoptr(GPtrArray) strangers = g_ptr_array_new_with_free_func(g_free);
     *source = (struct wf_policy_source){
         .name = g_strdup(name),

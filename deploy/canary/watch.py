@@ -13,6 +13,11 @@ import urllib.request
 import mailbox_reader
 
 
+def installation(state: str) -> dict[str, str]:
+    with open(os.path.join(state, "installation.json"), encoding="utf-8") as file:
+        return dict(json.load(file))
+
+
 class Redis:
     """As the administrator, over the socket of the installation; answers as bytes.  Nothing is written."""
 
@@ -20,7 +25,7 @@ class Redis:
         with open(os.path.join(state, "secrets", "admin.secrets"), encoding="utf-8") as file:
             password = dict(line.split() for line in file)["redis-password"]
         self.socket = socket.socket(socket.AF_UNIX)
-        self.socket.connect(os.path.join(state, "run", "redis.sock"))
+        self.socket.connect(os.path.join(installation(state)["run_dir"], "redis.sock"))
         self.stream = self.socket.makefile("rwb")
         self.ask("AUTH", "admin", password)
 
@@ -129,6 +134,12 @@ def look_at_exports(report, doors, handles):
 
 
 def look_at_logs(report, state):
+    if installation(state).get("supervisor") == "systemd":
+        lines = subprocess.run(["journalctl", "--quiet", "--all", "--output=cat", "--unit=endorse*", "--since=-1d"],
+                               capture_output=True, check=False).stdout
+        if not lines:  # logs that were not seen must not count as clean
+            raise OSError("the system's journal shows no lines of Endorse")
+        report.look("logs", "the system's journal", lines)
     for place, _, names in os.walk(os.path.join(state, "log")):
         for name in names:
             if name == "lock":

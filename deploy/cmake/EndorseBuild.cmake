@@ -10,6 +10,7 @@ if(NOT CMAKE_BUILD_TYPE)
 endif()
 
 set(WF_SANITIZE "" CACHE STRING "empty, address,undefined or thread")
+option(WF_WERROR "warnings stop the build; off for packages, whose compiler may be newer" ON)
 option(WF_FUZZ "build the libFuzzer harnesses (clang only)" OFF)
 
 find_program(MOLD mold)
@@ -33,7 +34,7 @@ endif()
 add_library(wf_warnings INTERFACE) # our own code only
 target_compile_options(
   wf_warnings
-  INTERFACE -Wall -Wextra -Werror -Wshadow -Wformat=2 -Wconversion -Wstrict-prototypes
+  INTERFACE -Wall -Wextra $<$<BOOL:${WF_WERROR}>:-Werror> -Wshadow -Wformat=2 -Wconversion -Wstrict-prototypes
             -Wmissing-prototypes -Wswitch-enum -Wvla -Wundef -Wwrite-strings
             -fstack-protector-strong)
 if(CMAKE_C_COMPILER_ID MATCHES Clang)

@@ -2,17 +2,26 @@
 import datetime
 import json
 import os
+import shlex
+import shutil
 import subprocess
 import urllib.parse
 import urllib.request
+
+
+def find_endorsectl() -> str:
+    """In the prefix where this file is installed, or in the build folder of its checkout."""
+    share = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
+    if share.endswith("/share/endorse"):
+        return share.removesuffix("share/endorse") + "bin/endorsectl"
+    return os.path.join(os.environ.get("ENDORSE_BUILD") or os.path.join(share, "..", "build"), "bin", "endorsectl")
 
 
 class Doors:
     def __init__(self, state, port):
         self.state = state
         self.http = f"http://127.0.0.1:{port}"
-        build = os.environ.get("ENDORSE_BUILD") or os.path.join(os.path.dirname(__file__), "..", "..", "build")
-        self.endorsectl = os.path.join(build, "bin", "endorsectl")
+        self.endorsectl = find_endorsectl()
 
     def ctl(self, *arguments, text=None, may_fail=False):
         done = subprocess.run([self.endorsectl, "--state", self.state, "--json", *arguments], input=text,
@@ -21,6 +30,11 @@ class Doors:
             raise SystemExit(f"demo: endorsectl {' '.join(arguments)} ended with {done.returncode}:\n"
                              f"{done.stderr}{done.stdout[-2000:]}")
         return json.loads(done.stdout) if done.stdout.strip() else None
+
+    def command_line(self) -> str:
+        """How a person calls endorsectl for this installation."""
+        program = min(self.endorsectl, os.path.relpath(self.endorsectl), key=len)
+        return shlex.join(["endorsectl" if shutil.which("endorsectl") == self.endorsectl else program, "--state", self.state])
 
     def run(self, *arguments):
         """The exit code of a command whose output does not matter."""

@@ -323,7 +323,7 @@ static int ask(struct ctl *ctl, enum wf_message message, const ProtobufCMessage 
         return ctl_complain(&error);
     if (!ctl_instances(ctl, WF_AUDIT)) {
         (void)wf_fail(&error, WF_NOT_FOUND,
-                      "The audit program is not running. Start it with deploy/run.");
+                      "The audit program is not running. Start Endorse first.");
         return ctl_complain(&error);
     }
     if (ctl_ask_instance(ctl, message, WF_AUDIT, 0, 0, NULL, payload, &answer, &error) < 0)

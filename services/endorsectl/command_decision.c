@@ -1,5 +1,6 @@
 /* endorsectl decision explain: what was decided, by which rules, and on what evidence.  The owning program
  * also replays the journal, which reveals a changed journal, core or rule. */
+#include "command_policy.h"
 #include "ctl_installation.h"
 #include "ctl_locale.h"
 #include "ctl_replay.h"
@@ -227,7 +228,8 @@ int ctl_decision(struct ctl *ctl, int argc, char **argv)
     if (given && !realpath(given, folder))
         return ctl_refuse(CTL_NO, ctl_fill(TEXT_NO_FOLDER, {"folder", given}));
     struct explanation all = {json_array(), json_array(), json_object(), 0, 0};
-    int result = explain(ctl, argv[1], version, folder, &all, &error);
+    int result = explain(ctl, argv[1], version, given ? ctl_policy_completed(ctl, folder) : "",
+                         &all, &error);
     json_decref(all.rows);
     json_decref(all.shown);
     json_decref(all.total);

@@ -3,6 +3,7 @@
 
 #include "ctl_installation.h"
 #include "ctl_rows.h"
+#include "wf_conf_folder.h"
 
 #include <errno.h>
 #include <glib.h>
@@ -32,20 +33,29 @@ int ctl_policy(struct ctl *ctl, int argc, char **argv)
 
 static const char *installed_folder(struct ctl *ctl)
 {
-    static const char shipped[] = "deploy/policy";
+    static const char relative[] = "deploy/policy";
     struct wf_error ignored = {0};
-    if (ctl_installation_read(ctl, &ignored) < 0)
-        return shipped;
-    const char *folder = ctl_installation_text(ctl, "policy_dir");
-    g_autofree char *absolute = g_canonicalize_filename(shipped, NULL);
-    return *folder && strcmp(folder, absolute) != 0 ? folder : shipped;
+    const char *folder =
+        ctl_installation_read(ctl, &ignored) ? "" : ctl_installation_text(ctl, "policy_dir");
+    folder = *folder ? folder : ctl_shipped("policy");
+    g_autofree char *absolute = g_canonicalize_filename(relative, NULL);
+    return strcmp(folder, absolute) != 0 ? folder : relative;
+}
+
+const char *ctl_policy_completed(struct ctl *ctl, const char *folder)
+{
+    g_autofree char *network = wf_conf_folder_find(folder, "network.conf");
+    if (g_file_test(network, G_FILE_TEST_EXISTS))
+        return folder;
+    g_autofree char *rest = g_canonicalize_filename(installed_folder(ctl), NULL);
+    return ctl_format("%s:%s", folder, rest);
 }
 
 const char *ctl_policy_folder(struct ctl *ctl, int *argc, char **argv)
 {
     const char *folder = ctl_option(argc, argv, "--policy", true);
     folder = folder ? folder : getenv("ENDORSE_POLICY_DIR");
-    return folder ? folder : installed_folder(ctl);
+    return folder ? ctl_policy_completed(ctl, folder) : installed_folder(ctl);
 }
 
 bool ctl_policy_date(int *argc, char **argv, const char *name, wf_date *date)
@@ -114,7 +124,7 @@ int ctl_policy_new(struct ctl *ctl, int argc, char **argv)
     const char *folder = ctl_policy_folder(ctl, &argc, argv);
     if (argc != 1)
         return ctl_usage(ctl);
-    g_autofree char *path = g_strdup_printf("%s/%s.conf", folder, argv[0]);
+    g_autofree char *path = wf_conf_folder_find(folder, ctl_format("%s.conf", argv[0]));
     bool failed =
         wf_policy_files_open(folder, &files, &error) ||
         wf_policy_template(files, argv[0], wf_time_to_utc_date(ctl_wall_clock()), &text, &error) ||
@@ -221,14 +231,15 @@ static void add_remarks(const char *folder, const char *only, json_t *unsourced,
 int ctl_policy_check(struct ctl *ctl, int argc, char **argv)
 {
     struct wf_error error = {0};
-    char folder[512];
+    char named[512];
     const char *only = NULL;
     const char *fallback = ctl_policy_folder(ctl, &argc, argv);
     bool strict = ctl_option(&argc, argv, "--strict", false) != NULL;
     if (argc > 1)
         return ctl_usage(ctl);
     struct check check = {.files = json_array()};
-    split_path(argc == 1 ? argv[0] : fallback, folder, sizeof folder, &only);
+    split_path(argc == 1 ? argv[0] : fallback, named, sizeof named, &only);
+    const char *folder = ctl_policy_completed(ctl, named);
     if (wf_policy_check(folder, only, add_checked, &check, &error) < 0) {
         json_decref(check.files);
         return ctl_complain(&error);

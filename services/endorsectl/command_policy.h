@@ -17,6 +17,8 @@ int ctl_policy_diff(struct ctl *ctl, int argc, char **argv);
 int ctl_policy_reload(struct ctl *ctl, int argc, char **argv);
 int ctl_policy_dry_run(struct ctl *ctl, int argc, char **argv);
 
+/* A folder without network.conf holds only some files: adds the installation's folders behind it. */
+const char *ctl_policy_completed(struct ctl *ctl, const char *folder);
 /* The folder that --policy, else the environment, else the installation, else the default names. */
 const char *ctl_policy_folder(struct ctl *ctl, int *argc, char **argv);
 /* Reads "--name YYYY-MM-DD"; the default is today.  Prints an error and returns false if it is not a date. */

@@ -288,7 +288,8 @@ int ctl_policy_diff(struct ctl *ctl, int argc, char **argv)
         return ctl_usage(ctl);
     json_t *changes = json_array();
     int result = dates ? diff_dates(folder, argv[0], from, to, changes, &error)
-                       : diff_folders(argv[0], argv[1], changes, &error);
+                       : diff_folders(ctl_policy_completed(ctl, argv[0]),
+                                      ctl_policy_completed(ctl, argv[1]), changes, &error);
     if (!result && ctl->json)
         ctl_json(changes);
     else if (!result)

@@ -296,10 +296,11 @@ int ctl_policy_dry_run(struct ctl *ctl, int argc, char **argv)
         return ctl_usage(ctl);
     if (!realpath(given, folder))
         return ctl_refuse(CTL_NO, ctl_fill(TEXT_POLICY_NO_FOLDER, {"folder", given}));
-    if (check_folder(folder, association, &error))
+    const char *folders = ctl_policy_completed(ctl, folder);
+    if (check_folder(folders, association, &error))
         return ctl_complain(&error);
     Endorse__V1__Replay wanted = ENDORSE__V1__REPLAY__INIT;
-    wanted.folder = folder;
+    wanted.folder = (char *)(uintptr_t)folders;
     if (association)
         wanted.association = (char *)(uintptr_t)association;
     json_t *rows = json_array();

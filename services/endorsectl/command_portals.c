@@ -251,7 +251,8 @@ static int keep_secret_key(const struct ctl *ctl, const char *portal, const stru
     int file = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
     if (file < 0)
         return wf_fail(error, WF_CONFIG,
-                       "Cannot write %s. Run this as the user who started deploy/run.", path);
+                       "Cannot write %s. Run this with sudo, or as the user who started Endorse.",
+                       path);
     int written = dprintf(file, "secret %s\ntoken %s\n", keys->secret_key, keys->token);
     (void)close(file);
     return written > 0 ? 0 : wf_fail(error, WF_AGAIN, "Cannot write %s.", path);

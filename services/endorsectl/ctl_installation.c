@@ -1,7 +1,35 @@
 /* What deploy/run left in <state>/installation.json: where the doors are, how many of each program run. */
 #include "ctl_installation.h"
 
+#include <glib.h>
+#include <stdlib.h>
 #include <string.h>
+
+/* deploy/cmake/EndorseInstall.cmake lays out both. */
+#define INSTALLED_SHARE "../../share/endorse"
+#define CHECKOUT_SHARE "../deploy"
+
+/* NULL if there is no such folder. */
+static const char *beside_program(const char *relative)
+{
+    g_autofree char *program = g_file_read_link("/proc/self/exe", NULL);
+    g_autofree char *folder = g_path_get_dirname(program ? program : "");
+    g_autofree char *path = realpath(ctl_format("%s/%s", folder, relative), NULL);
+    return g_intern_string(path);
+}
+
+const char *ctl_shipped(const char *name)
+{
+    const char *share = beside_program(CHECKOUT_SHARE);
+    share = share ? share : beside_program(INSTALLED_SHARE);
+    return ctl_format("%s/%s", share ? share : "deploy", name);
+}
+
+const char *ctl_default_state(void)
+{
+    bool is_here = g_file_test("var/installation.json", G_FILE_TEST_EXISTS);
+    return !is_here && beside_program(INSTALLED_SHARE) ? "/var/lib/endorse" : "var";
+}
 
 int ctl_installation_read(struct ctl *ctl, struct wf_error *error)
 {
@@ -12,10 +40,9 @@ int ctl_installation_read(struct ctl *ctl, struct wf_error *error)
     (void)snprintf(path, sizeof path, "%s/installation.json", ctl->state_dir);
     ctl->installation = json_load_file(path, 0, &problem);
     if (!ctl->installation)
-        return wf_fail(
-            error, WF_CONFIG,
-            "Cannot read %s. Start Endorse with deploy/run, or name its folder with --state. (%s)",
-            path, problem.text);
+        return wf_fail(error, WF_CONFIG,
+                       "Cannot read %s. Start Endorse first, or name its folder with --state. (%s)",
+                       path, problem.text);
     return 0;
 }
 
@@ -40,7 +67,8 @@ int ctl_secret_line(const struct ctl *ctl, const char *file, const char *name, c
     FILE *in = fopen(path, "re");
     if (!in)
         return wf_fail(error, WF_CONFIG,
-                       "Cannot read %s. Run this as the user who started deploy/run.", path);
+                       "Cannot read %s. Run this with sudo, or as the user who started Endorse.",
+                       path);
     size_t length = strlen(name);
     bool found = false;
     while (!found && fgets(line, sizeof line, in)) {

@@ -6,6 +6,12 @@
 
 #include <stdio.h>
 
+/* "var", unless this is an installed endorsectl and no installation is there: then the service's folder. */
+const char *ctl_default_state(void);
+/* The path of a shipped file, such as "policy": in PREFIX/share/endorse, or in deploy/ of the checkout.  It lives
+ * until the program ends. */
+const char *ctl_shipped(const char *name);
+
 /* Reads it once; the other calls need it. */
 int ctl_installation_read(struct ctl *ctl, struct wf_error *error) WF_MUST_CHECK;
 /* "door", "door_public", "http", "run_dir"; "" if absent. */

@@ -47,7 +47,8 @@ int import_store_write(const struct ctl *ctl, const json_t *record, struct wf_er
     if (json_dump_file(record, fresh, JSON_COMPACT) == 0 && rename(fresh, path) == 0)
         return 0;
     return wf_fail(error, WF_CONFIG,
-                   "Cannot write %.100s. Run this as the user who started deploy/run.", path);
+                   "Cannot write %.100s. Run this with sudo, or as the user who started Endorse.",
+                   path);
 }
 
 json_t *import_store_all(const struct ctl *ctl)

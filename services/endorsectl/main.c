@@ -1,5 +1,5 @@
 /* main.c - endorsectl: the options that all commands share. */
-#include "ctl.h"
+#include "ctl_installation.h"
 
 #include <locale.h>
 #include <sodium.h>
@@ -20,7 +20,7 @@ int main(int argc, char **argv)
     ctl.json = ctl_option(&argc, argv, "--json", false) != NULL;
     ctl.state_dir = ctl_option(&argc, argv, "--state", true);
     ctl.state_dir = ctl.state_dir ? ctl.state_dir : getenv("ENDORSE_STATE");
-    ctl.state_dir = ctl.state_dir ? ctl.state_dir : "var";
+    ctl.state_dir = ctl.state_dir ? ctl.state_dir : ctl_default_state();
     int code = ctl_run(&ctl, argc, argv);
     ctl_client_close(&ctl.client);
     json_decref(ctl.installation);

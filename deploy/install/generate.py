@@ -1,0 +1,139 @@
+"""Writes the installed files that come from tables: units, users, manual pages, and completion.
+
+Usage: generate.py PROGRAMS-FOLDER PREFIX OUTPUT-FOLDER
+"""
+import pathlib
+import re
+import subprocess
+import sys
+from typing import Iterator, NamedTuple
+
+DEPLOY = pathlib.Path(__file__).resolve().parent.parent
+# Whoever starts the programs sets these.
+NOT_FOR_OPERATORS = re.compile(r"state_dir|run_dir|redis_socket|instances?|secrets_file|\w+_fd|\w+_config|data_format|group_sockets")
+# The default of these is worked out at each start, as the manual page's introduction says.
+DERIVED = re.compile(r"(policy|forms|ethics|mail|rules|exam_forms)_dir|door_endpoint")
+
+Files = Iterator[tuple[str, str]]  # path below the prefix, and content
+
+
+class Program(NamedTuple):
+    """A row of deploy/programs."""
+    name: str
+    instances: str
+    network: str
+    stop: str
+    writes: str
+
+
+def read(path: str, **values: str) -> str:
+    text = (DEPLOY / path).read_text(encoding="utf-8")
+    return re.sub(r"@([A-Z_]+)@", lambda mark: values[mark[1].lower()].rstrip("\n"), text)
+
+
+def output_of(*command: str) -> str:
+    return subprocess.check_output(command, encoding="utf-8")
+
+
+def units_of(programs: list[Program]) -> str:
+    return " ".join(f"endorse@{program.name}.service" for program in programs)
+
+
+def drop_in(program: Program, programs: list[Program]) -> str:
+    """What one program's unit adds to the template.  Units stop in the reverse order of After=."""
+    later = units_of([other for other in programs if other.stop > program.stop])
+    text = f"[Unit]\nAfter={later}\n\n" if later else ""
+    text += "[Service]\n"
+    if program.writes != "-":
+        text += f"ReadWritePaths=/var/lib/endorse/{program.writes}\n"
+    if program.network == "yes":
+        text += read("systemd/network.inc")
+    return text
+
+
+def systemd_files(programs: list[Program], prefix: str) -> Files:
+    for unit in DEPLOY.glob("systemd/endorse*"):
+        yield f"lib/systemd/system/{unit.name}", read(f"systemd/{unit.name}", prefix=prefix, program_units=units_of(programs),
+                                                      sandbox=read("systemd/sandbox.inc"))
+    for program in programs:
+        yield f"lib/systemd/system/{units_of([program])}.d/10-program.conf", drop_in(program, programs)
+    users = [program.name for program in programs] + ["redis"]
+    yield "lib/sysusers.d/endorse.conf", "g endorse -\n" + "".join(f'u endorse-{name} -:endorse "Endorse {name}"\n' for name in users)
+    yield "lib/tmpfiles.d/endorse.conf", read("systemd/tmpfiles.conf", prefix=prefix)
+
+
+def roff(text: str) -> str:
+    escaped = " ".join(text.split()).replace("\\", r"\e").replace("-", r"\-").replace("|", r"|\:")
+    return r"\&" + re.sub(r"`([^`]*)`", r"\\fB\1\\fR", escaped)
+
+
+def entry(heading: str, text: str) -> str:
+    return f".TP\n\\fB{roff(heading)}\\fR\n{roff(text)}\n"
+
+
+def help_entries(text: str) -> list[tuple[str, str]]:
+    return re.findall(r"^  (\S.*)\n((?: {6}.*\n)+)", text, re.M)
+
+
+def command_helps(folder: str) -> dict[str, str]:
+    table = (DEPLOY.parent / "services/endorsectl/ctl_commands.def").read_text(encoding="utf-8")
+    commands = ["", *re.findall(r'^CTL_(?:COMMAND|FORM)\("([^"]+)"', table, re.M)]
+    return {command: output_of(f"{folder}/endorsectl", *command.split(), "--help") for command in commands}
+
+
+def commands_manual(helps: dict[str, str]) -> Iterator[str]:
+    for command, text in helps.items():
+        usage, summary = re.findall(r"\AUsage: endorsectl (.*)\n((?:\S.*\n)*)", text)[0]
+        if command:
+            yield entry(usage, summary)
+        options = [entry(*pair) for pair in help_entries(text) if pair[0].startswith("--")]
+        if options and " " not in command:
+            yield from [".RS\n", *options, ".RE\n"] if command else options
+
+
+def settings_manual(folder: str, programs: list[Program]) -> Iterator[str]:
+    settings: dict[str, tuple[str, str]] = {}
+    for program in programs:
+        printed = output_of(f"{folder}/endorse-{program.name}", "--print-config")
+        for meaning, name, default in re.findall(r'^# (.*)\n# (\w+) = (".*")$', printed, re.M):
+            settings.setdefault(name, (meaning[0].upper() + meaning[1:].rstrip(".") + ".", default))
+    for name, (meaning, default) in sorted(settings.items()):
+        if DERIVED.fullmatch(name):
+            yield entry(name, meaning.split(";")[0].rstrip(".") + ". See above.")
+        elif not NOT_FOR_OPERATORS.fullmatch(name):
+            yield entry(f"{name} = {default}", meaning)
+
+
+def run_manual() -> Iterator[str]:
+    for option, text in re.findall(r"^  (--\S+(?: [A-Z]+)?) +(.*\n(?: {20}.*\n)*)", output_of(str(DEPLOY / "run"), "--help"), re.M):
+        if option != "--build-only":
+            yield entry(option, text)
+
+
+def completions(helps: dict[str, str]) -> Iterator[str]:
+    for command, text in helps.items():
+        children = [other.split()[-1] for other in helps if other and other.split()[:-1] == command.split()]
+        fixed_word = re.findall(rf"\AUsage: endorsectl {command} ([a-z]+)\b", text)
+        words = children or fixed_word + sorted(set(re.findall(r"--[a-z-]+", text)))
+        yield f'        ["{f"endorsectl {command}".strip()}"]="{" ".join(words)}"\n'
+
+
+def documents(folder: str, programs: list[Program], prefix: str) -> Files:
+    helps = command_helps(folder)
+    for page, entries in (("endorsectl.1", commands_manual(helps)), ("endorse-run.1", run_manual()),
+                          ("endorse.conf.5", settings_manual(folder, programs))):
+        yield f"share/man/man{page[-1]}/{page}", read(f"install/{page}", entries="".join(entries), prefix=prefix)
+    yield "share/bash-completion/completions/endorsectl", read("install/endorsectl.bash", words="".join(completions(helps)))
+    yield "share/bash-completion/completions/endorse-run", "complete -F _longopt endorse-run\n"
+
+
+def main(folder: str, prefix: str, output: str) -> None:
+    programs = [Program(*line.split()) for line in read("programs").splitlines() if line[:1].isalpha()]
+    for name, text in (*systemd_files(programs, prefix), *documents(folder, programs, prefix)):
+        path = pathlib.Path(output, name)
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(text, encoding="utf-8")
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])

@@ -1,0 +1,88 @@
+# shellcheck shell=bash
+# secrets.sh - the secrets of an installation: one file for each program, with only what that program needs.
+# shellcheck disable=SC2154 # state.sh says what is set
+
+random_hex() { od -An -tx1 -N"$1" /dev/urandom | tr -d ' \n'; }
+
+# Which programs hold each secret.  The values are created at the first start and never change.
+secret_holders() {
+    cat <<'TABLE'
+person-key       intake gateway courier
+fingerprint-key  intake reference exam renewal courier desk
+link-key         reference courier
+answers-key      reference
+essay-key        intake
+conflict-key     intake
+desk-key         intake desk
+desk-link-key    courier desk
+webhook-key      intake courier endorsectl
+badge-key        intake
+import-key       endorsectl
+ops-token        gateway endorsectl
+staff-key        staff
+staff-link-key   staff courier endorsectl
+audit-key        audit
+archive-intake   intake audit
+archive-reference reference audit
+archive-renewal  renewal audit
+archive-courier  courier audit
+archive-gateway  gateway audit
+TABLE
+}
+
+make_secrets() {
+    local folder=$state_dir/secrets name program holders
+    umask 077
+    for name in $spokes endorsectl admin; do
+        [ -f "$folder/$name.secrets" ] || printf 'redis-password %s\n' "$(random_hex 32)" >"$folder/$name.secrets"
+    done
+    while read -r name holders; do
+        local value=""
+        for program in $holders; do
+            [ -f "$folder/$program.secrets" ] || continue # not part of this installation
+            grep -qs "^$name " "$folder/$program.secrets" || {
+                # shellcheck disable=SC2086 # a list of programs
+                value=${value:-$(known_value "$name" $holders)}
+                printf '%s %s\n' "$name" "$value" >>"$folder/$program.secrets"
+            }
+        done
+    done < <(secret_holders)
+    if ! grep -q '^door-secret-key ' "$folder/intake.secrets"; then
+        "$bin/endorsectl" keys new | while read -r name value; do
+            case $name in
+            public) printf '%s\n' "$value" >"$state_dir/door.public" ;;
+            secret) printf 'door-secret-key %s\n' "$value" >>"$folder/intake.secrets" ;;
+            esac
+        done
+        chmod 0644 "$state_dir/door.public"
+    fi
+    umask 022
+}
+
+known_value() { # the value that a holder has already, or a new one
+    local name=$1 program
+    shift
+    for program in "$@"; do
+        awk -v name="$name" '$1 == name { print $2; found = 1 } END { exit !found }' \
+            "$state_dir/secrets/$program.secrets" 2>/dev/null && return
+    done
+    random_hex 32
+}
+
+# New secrets would make the existing data unreadable.
+refuse_lost_secrets() {
+    local name
+    [ -d "$state_dir/redis/appendonlydir" ] || return 0
+    for name in $spokes endorsectl admin; do
+        # A folder from before the workspace gets its secrets now.
+        [ "$name" != staff ] || grep -qs '"staff":1' "$state_dir/installation.json" || continue
+        [ -s "$state_dir/secrets/$name.secrets" ] ||
+            fail 78 "$state_dir/secrets/$name.secrets is missing or empty, and the data cannot be read without it." \
+                "Restore it from your backup."
+    done
+    for name in $(secret_holders | cut -d ' ' -f 1) door-secret-key; do
+        # Data of the first release comes without these.
+        [[ $name =~ ^(import-key|ops-token|archive-.*|staff-.*)$ ]] || grep -q "^$name " "$state_dir"/secrets/*.secrets ||
+            fail 78 "the secret $name is missing from $state_dir/secrets. Restore that folder from your backup."
+    done
+}

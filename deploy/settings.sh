@@ -1,0 +1,81 @@
+# shellcheck shell=bash
+# settings.sh - reads the settings, and works out those that depend on where Endorse is installed.
+# shellcheck disable=SC2154 # state.sh says what is set
+
+# Prints a setting as the programs read it: from the environment, the file, or the default.
+setting() { # setting NAME [DEFAULT]
+    local variable=ENDORSE_${1^^} line value=""
+    local pattern="^[[:space:]]*$1[[:space:]]*=[[:space:]]*(\"([^\"]*)\"|'([^']*)'|([^[:space:]#]+))"
+    while read -r line || [ -n "$line" ]; do
+        [[ $line == \#* || ! $line =~ $pattern ]] || value=${BASH_REMATCH[2]}${BASH_REMATCH[3]}${BASH_REMATCH[4]}
+    done <"$config_file"
+    printf '%s\n' "${!variable:-${value:-${2:-}}}"
+}
+
+# What is worked out here reaches the programs in their environment, where each takes the names it knows.
+declare -A derived=()
+
+# With PORT, the doors are on it and the next ones.  Without, the settings may place each door.
+derive_settings() { # derive_settings [PORT]
+    local name
+    http_port=${1:-$(setting http_port 8080)}
+    [[ $http_port =~ ^[1-9][0-9]{0,4}$ ]] || fail 78 "http_port takes a port number, not '$http_port'"
+    derived=([http_port]=$http_port [desk_port]=$((http_port + 1))
+        [door_endpoint]=tcp://127.0.0.1:$((http_port + 2)) [staff_port]=$((http_port + 3)))
+    [ -n "${1:-}" ] || for name in "${!derived[@]}"; do derived[$name]=$(setting "$name" "${derived[$name]}"); done
+    derived[public_url]=$(setting public_url "http://127.0.0.1:$http_port")
+    derived[desk_url]=$(setting desk_url "http://127.0.0.1:${derived[desk_port]}")
+    derived[staff_url]=$(setting staff_url "http://127.0.0.1:${derived[staff_port]}")
+    for name in "${!text_folders[@]}"; do derived[$name]=$(folder_list "$name"); done
+}
+
+declare -A text_folders=([policy_dir]=policy [forms_dir]=forms [ethics_dir]=ethics [mail_dir]=mail
+    [rules_dir]=exam/rules [exam_forms_dir]=exam/forms)
+
+# Prints "OWN:SHIPPED" (common/conf/wf_conf_folder.h).  OWN is the setting, or else a folder in $own_dir.
+folder_list() { # folder_list SETTING
+    local shipped=$share/${text_folders[$1]} named folder
+    named=$(setting "$1")
+    folder=${named:-$own_dir/${text_folders[$1]}}
+    [[ $folder == /* ]] || folder=$PWD/$folder
+    if [ -z "$named" ] && [ ! -d "$folder" ]; then
+        echo "$shipped"
+    elif [ "$1" = mail_dir ]; then # the courier has the shipped letters built in
+        echo "$folder"
+    elif [ "$1" = policy_dir ] && [ -n "$named" ] && [ -f "$folder/network.conf" ]; then # a whole network
+        echo "$folder"
+    else
+        echo "$folder:$shipped"
+    fi
+}
+
+# Prints lines that both sh and systemd's EnvironmentFile read.
+print_environment() {
+    local name
+    for name in "${!derived[@]}"; do echo "ENDORSE_${name^^}=${derived[$name]}"; done |
+        sed -E 's/["\\$`]/\\&/g; s/=(.*)/="\1"/' | sort
+}
+
+# Every program checks the settings before any starts, so mistakes appear in the terminal.
+check_settings() { # check_settings SECRETS-FOLDER
+    local name said environment=()
+    for name in "${!derived[@]}"; do environment+=("ENDORSE_${name^^}=${derived[$name]}"); done
+    for name in $spokes; do
+        said=$(env "${environment[@]}" "$bin/endorse-$name" --config "$config_file" --state-dir "$state_dir" \
+            --secrets-file "$1/$name.secrets" --check-config yes 2>&1) ||
+            fail 78 "endorse-$name is misconfigured: $(tail -n 1 <<<"$said" | sed 's/.*"text":"\(.*\)"}$/\1/')"
+    done
+}
+
+# Prints a settings file with every setting commented out, with its description and default.
+write_settings() {
+    local name
+    echo "# Settings of Endorse.  To change one, remove the # from its line, then restart $run_command."
+    echo "# This installation is a sandbox: its business clock may be advanced (endorsectl clock)."
+    echo 'sandbox = "yes"'
+    "$bin/endorse-intake" --print-config | sed '/^# ---- endorse-/,$d'
+    for name in $spokes; do
+        echo
+        "$bin/endorse-$name" --print-config | sed -n '/^# ---- endorse-/,$p'
+    done
+}

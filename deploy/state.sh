@@ -1,0 +1,142 @@
+# shellcheck shell=bash
+# state.sh - the folder of an installation and its store, whoever runs the programs: s6 (supervise.sh) or systemd
+# (service).
+#
+# The caller sets state_dir, run_dir, config_file, own_dir (files that go before the shipped ones), and supervisor.
+# With separate_users=yes, each program has an OS user of its own.
+# shellcheck disable=SC2154
+
+# shellcheck source=deploy/settings.sh
+. "$share/settings.sh"
+# shellcheck source=deploy/secrets.sh
+. "$share/secrets.sh"
+
+spokes=$(awk '/^[a-z]/ { printf "%s%s", gap, $1; gap = " " }' "$share/programs")
+group=endorse separate_users=""
+declare -A instances=()
+
+# Ends what this script has started.  supervise.sh has more to do.
+stop_all() { :; }
+
+own() { # own USER FILE...: does nothing without separate users
+    local user=$1
+    shift
+    [ -z "$separate_users" ] || chown -R "$user:${group}" "$@"
+}
+
+make_folders() {
+    mkdir -p "$state_dir"/{secrets,redis,audit,mail/tmp,mail/new,mail/cur} "$run_dir"
+    chmod 0700 "$state_dir/secrets" "$state_dir/redis" "$state_dir/audit"
+    if [ -n "$separate_users" ]; then
+        chgrp "$group" "$run_dir" && chmod 1770 "$run_dir"
+        chown -R "endorse-courier:$group" "$state_dir/mail" && chmod -R u=rwX,g=rX,o= "$state_dir/mail"
+        chown -R endorse-audit "$state_dir/audit"
+        own endorse-redis "$state_dir/redis"
+    else
+        chmod 0700 "$run_dir"
+    fi
+}
+
+json_text() {
+    local text=${1//\\/\\\\}
+    printf '"%s"' "${text//\"/\\\"}"
+}
+
+# What endorsectl needs to find the programs.
+write_installation() {
+    local name counts=""
+    for name in $spokes; do counts+="\"$name\":${instances[$name]:-1},"; done
+    cat >"$state_dir/installation.json" <<JSON
+{"run_dir":$(json_text "$run_dir"),"http":"http://127.0.0.1:$http_port","url":$(json_text "$(setting public_url)"),
+ "door":$(json_text "${derived[door_endpoint]/\*/127.0.0.1}"),"door_public":"$(cat "$state_dir/door.public")",
+ "staff":$(json_text "${derived[staff_url]}"),"policy_dir":$(json_text "${derived[policy_dir]}"),
+ "supervisor":"$supervisor","config":$(json_text "$config_file"),"instances":{${counts%,}}}
+JSON
+    chmod 0644 "$state_dir/installation.json"
+}
+
+# Every program may create files in run_dir, so this replaces what is there and follows no link.
+write_run_file() { # write_run_file NAME [OWNER] <CONTENT
+    rm -f "$run_dir/$1"
+    (set -o noclobber && cat >"$run_dir/$1")
+    [ -z "${2:-}" ] || own "$2" "$run_dir/$1"
+}
+
+# ---- one store for one folder ----
+# The Redis process itself holds the lock on its data, so the lock outlives a killed deploy/run.  Two servers on one
+# data folder would lose accepted events.
+
+data_is_free() {
+    [ -d "$state_dir/redis" ] || return 0
+    (exec 9>>"$state_dir/redis/lock" && flock -n 9) 2>/dev/null &&
+        ! redis-cli -s "$state_dir/run/redis.sock" PING >/dev/null 2>&1 # the first release held no lock
+}
+
+# In MiB: the setting, or half of the memory of the machine or of our cgroup.
+redis_memory() {
+    local mib bytes
+    mib=$(setting redis_memory_mib 0)
+    if [ "$mib" = 0 ]; then
+        mib=$(awk '$1 == "MemTotal:" { print int($2 / 2048) }' /proc/meminfo)
+        bytes=$(cat /sys/fs/cgroup/memory.max 2>/dev/null || echo max)
+        [ "$bytes" = max ] || [ $((bytes / 2097152)) -ge "$mib" ] || mib=$((bytes / 2097152))
+    fi
+    echo $((mib < 16 ? 16 : mib))
+}
+
+configure_store() {
+    local text
+    text=$(<"$share/redis/redis.conf")
+    text=${text//@RUN_DIR@/"$run_dir"}
+    printf '%s\nmaxmemory %smb\n' "${text//@DATA_DIR@/"$state_dir/redis"}" "$(redis_memory)" |
+        write_run_file redis.conf endorse-redis
+    "$share/redis/make-acl" "$state_dir/secrets" | write_run_file redis.acl endorse-redis
+}
+
+admin_redis() {
+    REDISCLI_AUTH=$(awk '$1 == "redis-password" { print $2 }' "$state_dir/secrets/admin.secrets") \
+        redis-cli --no-auth-warning -s "$run_dir/redis.sock" --user admin "$@"
+}
+
+# Makes a store that has loaded its data ready for the programs of this release.
+open_store() {
+    refuse_newer "$(admin_redis GET wf:format)"
+    admin_redis -e FUNCTION LOAD REPLACE "$(cat "$share/redis/endorse.lua")" >/dev/null ||
+        { stop_all; fail 78 "Redis refused $share/redis/endorse.lua"; }
+    [ -n "$(admin_redis GET wf:format)" ] ||
+        admin_redis -e EVAL "$(cat "$share/redis/list-applications.lua")" 0 >/dev/null ||
+        { stop_all; fail 78 "Redis refused $share/redis/list-applications.lua"; }
+    mark_format
+}
+
+# ---- the format of the data ----
+# It is recorded in Redis and in the folder's own endorse.conf, even when --config names another file.  The first
+# release checks no format, but it refuses a settings file with an unknown name.
+format_line='^[[:space:]]*data_format[[:space:]]*=[[:space:]]*'
+
+check_format() {
+    data_format=$("$bin/endorse-intake" --print-config | sed -n 's/^# data_format = "\(.*\)"$/\1/p')
+    refuse_newer "$(sed -n "s/$format_line//p" "$state_dir/endorse.conf" | tail -n 1 | tr -d '"')"
+}
+
+refuse_newer() { # refuse_newer STORED: "3 0.3.0"; empty: the first release's
+    [ -n "$1" ] || return 0
+    [ "${1%% *}" -le "${data_format%% *}" ] 2>/dev/null || {
+        stop_all
+        fail 78 "the data in $state_dir is newer than this release: start Endorse ${1#* } or a later one"
+    }
+}
+
+# Runs before any program writes.  Programs read older records and rewrite each one when it changes.
+mark_format() {
+    local file=$state_dir/endorse.conf line="data_format = \"$data_format\""
+    {
+        if grep -q "$format_line" "$file"; then
+            sed -i --follow-symlinks "s/$format_line.*/$line/" "$file"
+        else
+            printf '\n# Releases before %s cannot read the data in this folder.  Leave this line.\n%s\n' \
+                "${data_format#* }" "$line" >>"$file"
+        fi
+    } 2>/dev/null || { stop_all; fail 78 "cannot write to $file; put this line into it: $line"; }
+    admin_redis SET wf:format "$data_format" >/dev/null
+}
