@@ -33,7 +33,8 @@ static const char *const first_values[][2] = {
     {"shows_inactive", "false"},
     {"regions", "US-XX"},
     {"judged_by", "submission"},
-    {"exam_judged_by", "decision"}};
+    {"exam_judged_by", "decision"},
+    {"redaction_check", "always"}};
 
 static void write_value(const struct wf_policy_key *key, const char *value, struct wf_buffer *out)
 {
@@ -108,6 +109,10 @@ static void write_inherited(cfg_t *network, wf_date on, int category, struct wf_
               *section = wf_policy_giver(network, on, category, key->name, &edition);
         bool is_list = wf_policy_key_is_list(key);
         write_meaning(key, category ? "    " : "  ", out);
+        if (first_value(key->name, NULL)) {
+            wf_buffer_format(out, "%s = %s  # assumed\n", key->name, first_value(key->name, ""));
+            continue;
+        }
         wf_buffer_format(out, "# %s = %s", key->name, is_list ? "{" : "");
         for (unsigned n = 0; section && n < cfg_size(section, key->name); n++) {
             wf_buffer_text(out, n ? ", " : "");

@@ -97,6 +97,7 @@ enum wf_disclosure { WF_DISCLOSE_NOTHING, WF_DISCLOSE_REASONS, WF_DISCLOSE_FORM 
 /* What makes the first renewal easier: it falls in the cycle of the submission, or of the endorsement; or
  * twelve full months must pass first. */
 enum wf_first_renewal { WF_FIRST_BY_SUBMISSION, WF_FIRST_BY_ENDORSEMENT, WF_FIRST_FULL_YEAR };
+enum wf_redaction_check { WF_CHECK_DOUBTS, WF_CHECK_ALWAYS, WF_CHECK_NEVER }; /* stored */
 enum wf_reconciliation { WF_SPLIT_THIRD_REVIEWER, WF_SPLIT_AVERAGE, WF_SPLIT_CONSENSUS };
 /* Which date chooses the edition that judges an application. */
 enum wf_judged_by { WF_JUDGED_BY_REGISTRATION, WF_JUDGED_BY_SUBMISSION, WF_JUDGED_BY_DECISION };
@@ -176,6 +177,7 @@ struct wf_edition {
     int32_t exam_retake_wait_days, exam_retake_notice_days;
     int32_t exam_reviewers;
     enum wf_reconciliation exam_reconciliation;
+    enum wf_redaction_check redaction_check;
     /* renewal */
     enum wf_renewal_model renewal;
     int32_t cycle_years;              /* 1, or 3 for the fixed model */

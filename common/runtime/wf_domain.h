@@ -126,6 +126,7 @@ struct wf_watched {
     const char *
         index; /* a ZSET index of its own, by the business time since when; NULL: of wf_plan_watch */
     bool is_number_secret; /* only that there are any is told */
+    wf_time patience;      /* how long one may wait before it counts */
 };
 
 /* ---- the whole of a service ---- */

@@ -41,6 +41,9 @@ void intake_watch_application(struct wf_plan *plan, const struct application_sta
 const struct wf_watched intake_watched[] = {
     {.condition = WF_CONDITION_RATERS_SILENT, .noun = "application"},
     {.condition = WF_CONDITION_REVIEWER_MISSING, .noun = "application"},
-    {.condition = WF_CONDITION_PAPER_UNCHECKED, .index = "redaction", .is_number_secret = true},
+    {.condition = WF_CONDITION_PAPER_UNCHECKED,
+     .index = "redaction",
+     .is_number_secret = true,
+     .patience = 3 * WF_DAY},
 };
 const size_t intake_watched_count = sizeof intake_watched / sizeof intake_watched[0];

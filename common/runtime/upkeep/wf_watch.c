@@ -71,7 +71,7 @@ static int count_waiting(struct wf_worker *worker, const struct wf_watched *watc
 {
     char own[NAME];
     const char *name = watched->index ? watched->index : own;
-    struct waiting waiting = {.until = worker->business, .oldest = WF_NEVER};
+    struct waiting waiting = {.until = worker->business - watched->patience, .oldest = WF_NEVER};
     index_name(watched->condition, own);
     for (unsigned p = 0; p < WF_PARTITIONS; p++) {
         if (wf_owns(worker, p) &&
