@@ -114,6 +114,7 @@ static struct standing end_of(const struct life *life, const wf_date *told_on)
             if (!is_told[i] && (next < 0 || told_on[i] < told_on[next]))
                 next = i;
         }
+        ck_assert_int_ge(next, 0);
         is_told[next] = true;
         wf_date_format(told_on[next], today);
         tell(life, next, today);

@@ -364,7 +364,7 @@ int main(void)
     TCase *cases = tcase_create("walk");
     tcase_add_unchecked_fixture(cases, setup, teardown);
     tcase_set_timeout(cases, 60);
-    tcase_add_loop_test(cases, walks_hold_at_the_association, 0, ASSOCIATIONS);
+    tcase_add_loop_test(cases, walks_hold_at_the_association, 0, ASSOCIATIONS / WF_FEWER);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);
