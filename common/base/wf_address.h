@@ -28,6 +28,7 @@ enum {
     X(WF_GATEWAY, "gateway")                                                                       \
     X(WF_AUDIT, "audit")                                                                           \
     X(WF_ENDORSECTL, "endorsectl")                                                                 \
+    X(WF_STAFF, "staff")                                                                           \
     X(WF_ANY, "any")
 
 enum wf_service {
@@ -47,6 +48,7 @@ enum {
     WF_FROM_COURIER = 1 << WF_COURIER,
     WF_FROM_GATEWAY = 1 << WF_GATEWAY,
     WF_FROM_ENDORSECTL = 1 << WF_ENDORSECTL,
+    WF_FROM_STAFF = 1 << WF_STAFF,
     WF_FROM_PORTAL = 1 << (WF_SERVICE_COUNT + 1)
 };
 

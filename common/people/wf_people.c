@@ -3,6 +3,7 @@
 
 #include "wf_address.h"
 #include "wf_seal.h"
+#include "wf_staff.h"
 
 #include <sodium.h>
 #include <stdio.h>
@@ -24,9 +25,15 @@ static void wipe(struct wf_buffer *buffer)
     wf_buffer_fini(buffer);
 }
 
+/* What portals say of a person never changes the address to which a sign-in link goes. */
+static const char *kind_of(const char *id)
+{
+    return wf_is_staff_account(id) ? "account" : "person";
+}
+
 static void key_name(char name[static PLACE_MAX], const char *person_id)
 {
-    (void)snprintf(name, PLACE_MAX, "person:%s", person_id);
+    (void)snprintf(name, PLACE_MAX, "%s:%s", kind_of(person_id), person_id);
 }
 
 static int unwrap(const uint8_t *master_key, const char *person_id, struct wf_bytes wrapped,
@@ -182,7 +189,7 @@ int wf_people_read(struct wf_store *intake, const uint8_t master_key[static 32],
     int result = 0;
     WF_ASSERT(loads && openings);
     for (size_t i = 0; i < count; i++)
-        loads[i] = (struct wf_load){.kind = "person", .id = cards[i].id};
+        loads[i] = (struct wf_load){.kind = kind_of(cards[i].id), .id = cards[i].id};
     if (count > 0)
         result = wf_store_load(intake, loads, count, error);
     for (size_t i = 0; result == 0 && i < count; i++) {

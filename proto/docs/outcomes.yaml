@@ -27,6 +27,8 @@ groups:
       does: An event that was held or pending is now applied. A submission gets `application.submission.accepted` instead.
     event.unchanged:
       does: Your event changed nothing, usually because we had the fact already.
+    staff.acted:
+      does: The association's staff changed your case in their workspace. Read the case again to see how it stands.
   Applications:
     application.accepted: {does: The application is registered.}
     application.confirmed: {does: This is the dated proof of registration that was requested.}
@@ -162,6 +164,7 @@ members: |
   score           number        The score of the essays.
   since           date          The day this status began.
   sittingOn       date          The day of the exam.
+  staffId         string        The ID of the staff member who acted.
   state           string        The [application's state](/docs/objects#ApplicationSummary).
   submitFrom      date          The earliest `submittedOn` with which it is complete.
   submittedOn     date          The day it was submitted.

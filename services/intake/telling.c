@@ -2,6 +2,7 @@
 
 #include "cause.h"
 #include "wf_messages.h"
+#include "wf_staff.h"
 
 #include "endorse/v1/door.pb-c.h"
 #include "endorse/v1/events.pb-c.h"
@@ -59,7 +60,7 @@ static void set_result(struct telling *telling, Endorse__V1__ResultKind kind, co
 
 void telling_pending(struct telling *telling, const char *judge)
 {
-    if (portal_id(telling->meta->actor))
+    if (portal_id(telling->meta->actor) || wf_is_staff(telling->meta->actor))
         set_result(telling, RESULT(PENDING), judge);
 }
 
@@ -101,6 +102,8 @@ void telling_hold(struct telling *telling)
     char subject[WF_ADDRESS_MAX + 1];
     char name[WF_ID_MAX + 8];
     char member[WF_ADDRESS_MAX + WF_ID_MAX + 4];
+    if (wf_is_staff(telling->meta->actor))
+        set_result(telling, RESULT(APPLIED), NULL);
     if (!portal)
         return;
     subject_of(&telling->meta->self, subject);
@@ -126,16 +129,29 @@ void telling_effect_id(struct telling *telling, char id[static 33])
     wf_plan_effect_id(telling->plan, telling->ordinal++, id);
 }
 
+/* Staff have no log of outcomes: their page waits for the result. */
+static void tell_staff(struct telling *telling, const struct told *told)
+{
+    char *data = json_dumps(told->data, JSON_COMPACT);
+    WF_ASSERT(data);
+    note_result(telling, told, data);
+    free(data);
+}
+
 void telling_tell(struct telling *telling, struct told told)
 {
     Endorse__V1__OutcomeRecorded message = ENDORSE__V1__OUTCOME_RECORDED__INIT;
     const char *portal = portal_id(told.portal);
     char subject[WF_ADDRESS_MAX + 1];
     char id[33];
+    if (wf_is_staff(told.portal))
+        tell_staff(telling, &told);
     if (!portal) {
         json_decref(told.data);
         return;
     }
+    if (wf_is_staff(telling->meta->actor) && strcmp(told.cause, telling->meta->message_id) == 0)
+        told.cause = ""; /* the portal sent no such event */
     struct wf_address to = wf_address_make(WF_INTAKE, "portal", portal);
     char cause[WF_ORIGIN];
     message.cause = (char *)cause_add(telling, &told, cause);
@@ -154,6 +170,18 @@ void telling_tell(struct telling *telling, struct told told)
     message.number = wf_plan_lane_sequence(telling->plan, &to) + 1;
     wf_plan_send(telling->plan, WF_MESSAGE_OUTCOME_RECORDED, portal, &message.base);
     free(data);
+}
+
+void telling_staff_act(struct telling *telling, const char *portal, const char *actor,
+                       const char *type)
+{
+    if (!wf_is_staff(actor))
+        return;
+    json_t *data = json_pack("{s:s, s:s}", "type", type, "staffId", wf_staff_account(actor));
+    telling_tell(telling, (struct told){.outcome = INTAKE_OUTCOME_STAFF_ACTED,
+                                        .portal = portal,
+                                        .cause = "",
+                                        .data = data});
 }
 
 json_t *telling_refusal(const char *event, const char *type, const char *reason, const char *text)

@@ -16,7 +16,7 @@ struct telling {
 
 struct told {
     enum intake_outcome outcome;
-    const char *portal; /* "portal/<id>"; other actors get no outcomes */
+    const char *portal; /* "portal/<id>"; a staff actor gets only the result, others nothing */
     const char *cause;  /* id of the portal's event, or "" */
     json_t *data;       /* taken */
 };
@@ -30,6 +30,9 @@ void telling_hold(struct telling *telling);
 void telling_pending(struct telling *telling, const char *judge);
 /* An outcome that tells what became of its cause is also that event's result.  proto/SPEC.md 5.3. */
 void telling_tell(struct telling *telling, struct told told);
+/* Tells the owning portal of an applied act, if the actor is staff. */
+void telling_staff_act(struct telling *telling, const char *portal, const char *actor,
+                       const char *type);
 /* Returns the members that every EVENT_REFUSED has. */
 json_t *telling_refusal(const char *event, const char *type, const char *reason, const char *text);
 /* Id for the next effect of this decision. */

@@ -1,6 +1,7 @@
 #include "wf_plan.h"
 
 #include "wf_seal.h"
+#include "wf_staff.h"
 #include "wf_worker_state.h"
 
 #include "endorse/v1/envelope.pb-c.h"
@@ -103,7 +104,7 @@ const char *wf_plan_origin(const struct wf_plan *plan, char text[static WF_ORIGI
         return work->origin && work->origin[0] ? work->origin : wf_service_name(work->from.service);
     if (work->source == WF_WORK_TICK)
         return "deadline";
-    if (strncmp(work->actor, "operator/", strlen("operator/")) == 0)
+    if (strncmp(work->actor, "operator/", strlen("operator/")) == 0 || wf_is_staff(work->actor))
         return "operator";
     if (strncmp(work->actor, "portal/", strlen("portal/")) != 0)
         return wf_service_name(work->self.service);

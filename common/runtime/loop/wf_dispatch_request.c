@@ -2,6 +2,7 @@
  * SPEC 4.6. */
 #include "wf_loop.h"
 #include "wf_share.h"
+#include "wf_staff.h"
 #include "wf_validate.h"
 
 #include <string.h>
@@ -42,6 +43,16 @@ static bool is_of_portal(const Endorse__V1__Request *request, const struct wf_me
            strncmp(request->actor, portal, sizeof portal - 1) == 0;
 }
 
+/* Staff enter by hand what a portal would publish, but essays and exam readers never pass through them. */
+static bool is_of_staff(const Endorse__V1__Request *request, const struct wf_message_row *row,
+                        enum wf_service from)
+{
+    return from == WF_STAFF && wf_is_staff(request->actor) &&
+           (row->from & (WF_FROM_PORTAL | WF_FROM_STAFF)) && row->kind[0] &&
+           row != wf_message_row(WF_MESSAGE_ESSAY_SUBMITTED) &&
+           row != wf_message_row(WF_MESSAGE_EXAM_READER_ENROLLED);
+}
+
 /* Why a request is not for us; NULL: it is. */
 static const char *refusal(struct wf_worker *worker, const Endorse__V1__Request *request,
                            const struct wf_message_row *row, enum wf_reply *status)
@@ -54,10 +65,11 @@ static const char *refusal(struct wf_worker *worker, const Endorse__V1__Request 
         return "another program answers this";
     if (request->payload.len > row->bytes_max)
         return "the payload is too large";
-    if (request->dry_key[0] && !is_of_portal(request, row, from))
+    bool is_event = is_of_portal(request, row, from) || is_of_staff(request, row, from);
+    if (request->dry_key[0] && !is_event)
         return "only a portal's event can have a dry run";
     *status = WF_REPLY_DENIED;
-    if (!(row->from & (1u << from)) && !is_of_portal(request, row, from))
+    if (!(row->from & (1u << from)) && !is_event)
         return "this program may not ask for that";
     return NULL;
 }

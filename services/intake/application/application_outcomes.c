@@ -541,6 +541,7 @@ json_t *application_outcome(const struct intake_policy *policy,
     case INTAKE_OUTCOME_MAIL_FAILED:
         return mail_failed(&event->is.mail);
     case INTAKE_OUTCOME_NONE:
+    case INTAKE_OUTCOME_STAFF_ACTED:
     case INTAKE_OUTCOME_EVENT_APPLIED:
     case INTAKE_OUTCOME_RATER_SILENT:
     case INTAKE_OUTCOME_RATER_DECLINED:

@@ -1,0 +1,70 @@
+/* wf_staff.h - how the owners of records know staff.  Pure.
+ *
+ * The actor of an act from the workspace is "staff/<association>/<account>".  endorse-staff has checked that the
+ * account has the role for it; the owner checks that the record is of that association. */
+#ifndef WF_STAFF_H
+#define WF_STAFF_H
+
+#include <stdbool.h>
+#include <string.h>
+
+#define STAFF_ACTOR "staff/"
+#define STAFF_OPS "ops" /* in place of an association: the whole installation */
+#define STAFF_ACCOUNT "staff."
+
+enum { STAFF_PLACE_MAX = 16, STAFF_ACCOUNT_LENGTH = 26 };
+
+/* Stored: never change a number. */
+enum staff_role {
+    STAFF_COORDINATOR = 1,
+    STAFF_REVIEWER = 2,
+    STAFF_OPERATIONS = 4,
+    STAFF_AUDITOR = 8
+};
+
+static inline bool wf_is_staff(const char *actor)
+{
+    return strncmp(actor, STAFF_ACTOR, strlen(STAFF_ACTOR)) == 0;
+}
+
+/* The association for which the actor works; "" unless they are staff. */
+static inline const char *wf_staff_association(const char *actor,
+                                               char code[static STAFF_PLACE_MAX + 1])
+{
+    const char *from = wf_is_staff(actor) ? actor + strlen(STAFF_ACTOR) : "";
+    size_t length = 0;
+    for (; length < STAFF_PLACE_MAX && from[length] && from[length] != '/'; length++)
+        code[length] = from[length];
+    code[length] = '\0';
+    return code;
+}
+
+static inline bool wf_is_staff_of(const char *actor, const char *association)
+{
+    char code[STAFF_PLACE_MAX + 1];
+    return association[0] && strcmp(wf_staff_association(actor, code), association) == 0;
+}
+
+/* An account's id serves as a person's id wherever a name is read or an email is sent. */
+static inline bool wf_is_staff_account(const char *id)
+{
+    if (strlen(id) != STAFF_ACCOUNT_LENGTH ||
+        strncmp(id, STAFF_ACCOUNT, strlen(STAFF_ACCOUNT)) != 0)
+        return false;
+    for (const char *at = id + strlen(STAFF_ACCOUNT); *at; at++) {
+        if ((*at < '0' || *at > '9') && (*at < 'a' || *at > 'f'))
+            return false;
+    }
+    return true;
+}
+
+/* "" unless the actor is staff. */
+static inline const char *wf_staff_account(const char *actor)
+{
+    size_t length = strlen(actor);
+    return wf_is_staff(actor) && length > STAFF_ACCOUNT_LENGTH
+               ? actor + length - STAFF_ACCOUNT_LENGTH
+               : "";
+}
+
+#endif
