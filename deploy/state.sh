@@ -103,7 +103,7 @@ open_store() {
     refuse_newer "$(admin_redis GET wf:format)"
     admin_redis -e FUNCTION LOAD REPLACE "$(cat "$share/redis/endorse.lua")" >/dev/null ||
         { stop_all; fail 78 "Redis refused $share/redis/endorse.lua"; }
-    [ -n "$(admin_redis GET wf:format)" ] ||
+    [ -n "$(admin_redis GET wf:listed)" ] ||
         admin_redis -e EVAL "$(cat "$share/redis/list-applications.lua")" 0 >/dev/null ||
         { stop_all; fail 78 "Redis refused $share/redis/list-applications.lua"; }
     mark_format

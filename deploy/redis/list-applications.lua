@@ -1,5 +1,5 @@
 #!lua flags=allow-oom,no-cluster
--- Data format 1 has no index of applications or people.  This builds both, once, before the programs start: only
+-- Older data has no index of applications, people, or standings.  This builds them, once, before the programs start: only
 -- the administrator may list keys.  Running it again changes nothing.  Intake SPEC 2.17 and 15.4.
 local count = 0
 for kind, index in pairs({application = 'applications', person = 'person-portals'}) do
@@ -10,4 +10,12 @@ for kind, index in pairs({application = 'applications', person = 'person-portals
         end
     end
 end
+-- Renewal SPEC 4.3.
+for _, key in ipairs(redis.call('KEYS', '{renewal:*}:a:standing:*')) do
+    local partition, id = key:match('^({renewal:%d+}):a:standing:(.+)$')
+    if id then
+        count = count + redis.call('HSETNX', partition .. ':x:h:standings', id, '1')
+    end
+end
+redis.call('SET', 'wf:listed', '1')
 return count

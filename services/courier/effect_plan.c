@@ -48,8 +48,8 @@ static void report(const struct effect_event *event, const struct effect *before
     enum wf_message message = report_to(&sent->asker);
     /* Lost days are reported once, and not again when a sent letter bounces later.  SPEC 2.11. */
     int32_t days = effects->report && !effect_ended(before->state) ? effect_days_late(after) : 0;
-    if (message == WF_MESSAGE_TICK ||
-        (message == WF_MESSAGE_MAIL_REPORTED_STANDING && !after->late && !days))
+    if (message == WF_MESSAGE_TICK || (message == WF_MESSAGE_MAIL_REPORTED_STANDING &&
+                                       !after->late && !days && after->state != EFFECT_BOUNCED))
         return; /* a standing does nothing with a letter that left in time */
     bool doubtful = after->state == EFFECT_SENT && after->possibly_twice;
     Endorse__V1__MailReported reported = ENDORSE__V1__MAIL_REPORTED__INIT;

@@ -11,6 +11,7 @@
 #include "paper_view.h"
 #include "person_directory.h"
 #include "person_find.h"
+#include "person_views.h"
 #include "portal_plan.h"
 #include "read.h"
 #include "wf_arena.h"
@@ -238,6 +239,7 @@ static const struct wf_question questions[] = {
     {WF_MESSAGE_APPLICATION_OWNER_ASKED, &application_machine, NULL, portal_owns_application},
     {WF_MESSAGE_PERSON_OWNER_ASKED, &person_machine, NULL, portal_owns_standing},
     {WF_MESSAGE_PEOPLE_ASKED, NULL, NULL, person_find_answer},
+    {WF_MESSAGE_PEOPLE_READ, NULL, NULL, person_views_answer},
     {WF_MESSAGE_APPLICATION_LIST, NULL, NULL, application_list_answer},
     {WF_MESSAGE_READ_APPLICATION, &application_machine, NULL, read_application},
     {WF_MESSAGE_READ_APPLICATIONS, NULL, NULL, read_applications},

@@ -1,5 +1,5 @@
 /* endorse-renewal: SPEC.md.  Wiring only. */
-#include "standing_service.h"
+#include "standing_roster.h"
 
 #include "wf_read.h"
 #include "wf_worker.h"
@@ -22,6 +22,7 @@ static int open_renewal(struct wf_worker *worker, void **service, struct wf_erro
 
 static void close_renewal(void **service)
 {
+    roster_forget(*service);
     standing_service_fini(*service);
     free(*service);
     *service = NULL;
@@ -30,6 +31,7 @@ static void close_renewal(void **service)
 static void use_rules(void *service, const void *book)
 {
     ((struct standing_service *)service)->policy.book = book;
+    roster_forget(service);
 }
 
 static const void *policy(void *service)
@@ -49,6 +51,8 @@ static int read_standing(void *service, struct wf_worker *worker, const Protobuf
 
 static const struct wf_question questions[] = {
     {WF_MESSAGE_READ_STANDING, &standing_machine, NULL, read_standing},
+    {WF_MESSAGE_RENEWAL_READ, &standing_machine, NULL, standing_detail_answer},
+    {WF_MESSAGE_RENEWALS_READ, NULL, NULL, standing_lists_answer},
 };
 
 int main(int argc, char **argv)

@@ -3,6 +3,7 @@
 #include "standing_service.h"
 
 #include "wf_payload.h"
+#include "wf_staff.h"
 
 #include <string.h>
 
@@ -273,6 +274,12 @@ READING(import_withdrawn, ImportWithdrawn)
 {
     check_self(reader, event, from->association, NULL);
     PAYLOAD_FIELD(reader, event->reference, import_withdrawn, from, import_id);
+    event->spares_changed = wf_is_staff(event->fact_portal);
+}
+
+READING(nothing, Empty)
+{
+    (void)reader, (void)from, (void)event;
 }
 
 typedef void read_f(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
@@ -312,6 +319,9 @@ static const struct fact {
     {WF_MESSAGE_STANDING_IMPORTED, STANDING_ON_IMPORTED, fact_imported},
     {WF_MESSAGE_IMPORT_RELEASED, STANDING_ON_IMPORT_RELEASED, fact_import_released},
     {WF_MESSAGE_IMPORT_WITHDRAWN, STANDING_ON_IMPORT_WITHDRAWN, fact_import_withdrawn},
+    {WF_MESSAGE_RENEWAL_REMINDED, STANDING_ON_REMINDED, fact_nothing},
+    {WF_MESSAGE_RENEWAL_REMINDER_WITHDRAWN, STANDING_ON_REMINDER_WITHDRAWN, fact_nothing},
+    {WF_MESSAGE_STANDING_EXTENSION_WITHDRAWN, STANDING_ON_EXTENSION_WITHDRAWN, fact_nothing},
 };
 
 static const struct fact *fact_of(const char *type)
@@ -385,6 +395,7 @@ static void read_mail(struct wf_payload_reader *reader, const Endorse__V1__MailR
     };
     event->kind = STANDING_ON_MAIL;
     event->is_late = from->state == ENDORSE__V1__MAIL_STATE__MAIL_LATE;
+    event->is_bounced = from->state == ENDORSE__V1__MAIL_STATE__MAIL_BOUNCED;
     event->days = from->days_late < INT16_MAX ? (int32_t)from->days_late : INT16_MAX;
     PAYLOAD_TEXT(reader, event->reference, from, effect_id);
     while (event->letter < STANDING_MAIL_COUNT &&
@@ -406,6 +417,8 @@ int standing_decode(void *service, const ProtobufCMessage *payload, void *event,
         read_fact(service, &reader, (const Endorse__V1__StandingFact *)payload, standing);
     } else if (standing->meta.message == WF_MESSAGE_MAIL_REPORTED_STANDING) {
         read_mail(&reader, (const Endorse__V1__MailReported *)payload, standing);
+    } else if (standing->meta.message == WF_MESSAGE_RENEWAL_LINK_WANTED) {
+        standing->kind = STANDING_ON_LINK_WANTED;
     } else {
         standing->kind = STANDING_ON_ERASED;
         check_self(&reader, standing, standing->association,

@@ -168,6 +168,8 @@ static struct wf_verdict standing_pass_time(struct standing_work *work)
         return wf_ignored();
     if (work->after->asks_at != 0 && work->now >= work->after->asks_at)
         return standing_ask(work);
+    if (work->after->reminds_at != 0 && work->now >= work->after->reminds_at)
+        return standing_send_reminder(work);
     if (work->after->leave_until != 0)
         return standing_leave_time(work);
     if (work->after->cycle.due == 0)
@@ -269,6 +271,7 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
         next.phase_since = work.today;
     if (standing_is_unreleased(&next))
         done.mail_count = 0;
+    standing_note_letters(&work);
     standing_recall(&work);
     edition_note(&work, was);
     *(struct standing *)after = next;

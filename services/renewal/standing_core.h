@@ -13,11 +13,13 @@ enum {
     STANDING_ACTIVITIES_MAX = 128,
     STANDING_EXCEPTIONS_MAX = 16,
     STANDING_MAILS_MAX = 4,
-    STANDING_WHY_MAX = 200,    /* bytes of an exception's reason */
-    STANDING_FAIR_DAYS = 30,   /* minimum days left when a deadline is reset; SPEC 2.15 */
-    STANDING_ASK_MINUTES = 15, /* lets facts sent together arrive before we ask for any */
-    STANDING_UNDO_DAYS = 30,   /* time to withdraw an import */
-    STANDING_LEAVE_DAYS = 30,  /* from the reminder to the end of a leave */
+    STANDING_WHY_MAX = 200,     /* bytes of an exception's reason */
+    STANDING_FAIR_DAYS = 30,    /* minimum days left when a deadline is reset; SPEC 2.15 */
+    STANDING_ASK_MINUTES = 15,  /* lets facts sent together arrive before we ask for any */
+    STANDING_HOLD_MINUTES = 30, /* time to undo a reminder */
+    STANDING_REMIND_DAYS = 7,   /* between two reminders */
+    STANDING_UNDO_DAYS = 30,    /* time to withdraw an import */
+    STANDING_LEAVE_DAYS = 30,   /* from the reminder to the end of a leave */
     STANDING_EDITION_MAX = 31,
     STANDING_TYPE_MAX = 64 /* a name of messages.def */
 };
@@ -157,6 +159,11 @@ struct standing_cycle {
     wf_date paid_until;     /* its renewal used the payments through this day; 0: none yet */
     int32_t reminders;      /* sent or skipped */
     int32_t given;          /* days added to its deadlines for delayed letters; SPEC 3.1 */
+    struct {                /* what the last extension replaced */
+        bool is_possible, extended_late;
+        wf_date extended_until;
+        int32_t given;
+    } undo;
 };
 
 /* The deadlines that pause while the letter announcing them is unsent.  SPEC 3.1. */
@@ -192,6 +199,9 @@ struct standing {
     wf_date audit_until; /* ASKED: the last day of its answer */
     uint64_t audit_seed; /* of the last draw; 0: none was made */
     wf_time asks_at;     /* when to send the letter about missing items; 0: none */
+    wf_time reminds_at;  /* when a coordinator's reminder leaves; 0: none is held */
+    wf_time bounced_at;  /* the last letter came back; 0: it did not */
+    wf_date reminded_on, reminded_by_hand_on; /* the last reminder, and the last of a coordinator */
     struct standing_late late[STANDING_END_COUNT];
     int32_t payment_count;
     int32_t designation_count;
@@ -224,6 +234,8 @@ struct standing_event {
     int32_t letter;                                      /* MAIL: enum standing_template */
     int32_t days;                                        /* MAIL: days of delay */
     bool is_late;                                        /* MAIL: still unsent */
+    bool is_bounced;                                     /* MAIL */
+    bool spares_changed;                                 /* IMPORT_WITHDRAWN */
     enum standing_change change;                         /* CHANGE_WITHDRAWN */
     char target[sizeof((struct wf_association *)0)->id]; /* TRANSFERRED: where to */
     struct standing_activity activity;
@@ -252,7 +264,8 @@ struct standing_event {
     X(LATE, "renewal-late")                                                                        \
     X(EXTENDED, "renewal-extended")                                                                \
     X(RESTORED, "standing-restored")                                                               \
-    X(LEAVE_ENDING, "leave-ending")
+    X(LEAVE_ENDING, "leave-ending")                                                                \
+    X(LINK, "renewal-link")
 enum standing_template {
 #define STANDING_X(symbol, name) STANDING_MAIL_##symbol,
     STANDING_TEMPLATES(STANDING_X)

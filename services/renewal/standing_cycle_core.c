@@ -231,7 +231,8 @@ static struct wf_verdict time_open(struct standing_work *work)
     if (past <= after->cycle.reminders)
         return wf_ignored();
     after->cycle.reminders = past;
-    (void)standing_cycle_mail(work, STANDING_MAIL_REMINDER, after->cycle.due);
+    if (work->today - after->reminded_by_hand_on >= STANDING_REMIND_DAYS)
+        (void)standing_cycle_mail(work, STANDING_MAIL_REMINDER, after->cycle.due);
     return wf_applied();
 }
 
@@ -278,6 +279,8 @@ wf_time standing_next_deadline(const void *policy, const void *state)
     struct standing_work work = standing_view(policy, state, 0);
     const struct standing *standing = work.after;
     wf_time asks_at = standing->asks_at != 0 ? standing->asks_at : WF_NEVER;
+    if (standing->reminds_at != 0)
+        asks_at = earlier(asks_at, standing->reminds_at);
     if (work.association == NULL || standing_is_unreleased(standing))
         return WF_NEVER;
     if (standing->leave_until != 0)

@@ -131,5 +131,6 @@ void standing_give_time(struct standing_work *work, wf_date from)
     wf_date left = until - later(from, opens);
     cycle->extended_until = work->today + later(left, STANDING_FAIR_DAYS);
     cycle->extended_late = false;
+    cycle->undo.is_possible = false;
     cycle->given = 0;
 }

@@ -47,6 +47,18 @@ static const struct record_member head[] = {
     RECORD(41, INT, standing, late[STANDING_END_LEAVE].given_on),
     RECORD(42, INT, standing, lifted_on),
     RECORD(43, INT, standing, reminded_of),
+    RECORD(44, LONG, standing, reminds_at),
+    RECORD(45, LONG, standing, bounced_at),
+    RECORD(46, INT, standing, reminded_on),
+    RECORD(47, INT, standing, reminded_by_hand_on),
+    RECORD(48, BOOL, standing, cycle.undo.is_possible),
+    RECORD(49, BOOL, standing, cycle.undo.extended_late),
+    RECORD(50, INT, standing, cycle.undo.extended_until),
+    RECORD(51, INT, standing, cycle.undo.given),
+    RECORD(52, BOOL, standing, last.undo.is_possible),
+    RECORD(53, BOOL, standing, last.undo.extended_late),
+    RECORD(54, INT, standing, last.undo.extended_until),
+    RECORD(55, INT, standing, last.undo.given),
 };
 static const struct record_member designation[] = {
     RECORD(1, INT, standing_designation, category),

@@ -91,6 +91,16 @@ struct wf_verdict standing_release(struct standing_work *work)
     return wf_applied();
 }
 
+static bool is_changed(const struct standing *standing, const struct standing_designation *one)
+{
+    const struct standing_cycle *cycle = &standing->cycle;
+    return one->status != STANDING_IS_ACTIVE || one->term.renewal_on != 0 ||
+           one->last.renewal_on != 0 || cycle->ethics_on != 0 || cycle->no_sanction_on != 0 ||
+           cycle->undo.is_possible || standing->exception_count > 0 ||
+           (standing->payment_count > 0 &&
+            standing->payments[standing->payment_count - 1].paid_on >= cycle->paid_from);
+}
+
 struct wf_verdict standing_withdraw_import(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -101,6 +111,8 @@ struct wf_verdict standing_withdraw_import(struct standing_work *work)
             continue;
         if (work->today > one->imported_on + STANDING_UNDO_DAYS)
             return standing_refuse(STANDING_BECAUSE_IMPORT_SETTLED);
+        if (work->event->spares_changed && is_changed(after, one))
+            return standing_refuse(STANDING_BECAUSE_IMPORT_CHANGED);
         is_known = true;
         *one = (struct standing_designation){
             .category = one->category, .age_line = one->age_line, .since = one->since};

@@ -97,7 +97,7 @@ static void give_days(struct standing_work *work, const struct standing_late *wa
 }
 
 /* If two letters were delayed over the same days, those days are given back once. */
-struct wf_verdict standing_hear_mail(struct standing_work *work)
+static struct wf_verdict hear_delay(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
     if (work->association == NULL || !letters[event->letter].is_announced)
@@ -118,6 +118,15 @@ struct wf_verdict standing_hear_mail(struct standing_work *work)
     *late = (struct standing_late){.given_on = days > 0 ? work->today : late->given_on};
     if (days > 0)
         give_days(work, &was, days);
+    return wf_applied();
+}
+
+struct wf_verdict standing_hear_mail(struct standing_work *work)
+{
+    struct wf_verdict verdict = hear_delay(work);
+    if (!work->event->is_bounced)
+        return verdict;
+    work->after->bounced_at = work->now;
     return wf_applied();
 }
 

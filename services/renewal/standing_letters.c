@@ -2,6 +2,7 @@
  * Dates travel as YYYY-MM-DD, so that the courier can move a deadline when a letter is late.  SPEC 6. */
 #include "standing_service.h"
 
+#include "wf_json.h"
 #include "wf_locale.h"
 #include "wf_say.h"
 
@@ -18,6 +19,7 @@ struct letter {
     const char *names[ARGUMENTS_MAX];
     struct wf_buffer values[ARGUMENTS_MAX];
     size_t count;
+    Endorse__V1__MailArgument rows[ARGUMENTS_MAX], *list[ARGUMENTS_MAX];
 };
 
 static struct wf_buffer *argument(struct letter *letter, const char *name)
@@ -196,47 +198,66 @@ static void (*const fills[STANDING_MAIL_COUNT])(struct letter *letter) = {
     [STANDING_MAIL_TRANSFERRED] = fill_transferred,
 };
 
-static void send_letter(struct letter *letter, int32_t ordinal, struct wf_plan *plan)
+static void fill(struct letter *letter)
+{
+    const struct standing_mail *mail = letter->mail;
+    WF_ASSERT(letter->at->association != NULL); /* no rule writes a letter without a policy */
+    letter->first = letter->at->standing->designations;
+    for (unsigned bits = mail->designations; bits != 0 && (bits & 1) == 0; bits >>= 1)
+        letter->first++;
+    struct standing_items categories = standing_category_items(letter->at, mail->designations);
+    standing_items_say(&categories, argument(letter, "categories"), NULL);
+    fills[mail->template](letter);
+}
+
+/* The message borrows from the letter. */
+static Endorse__V1__MailRequested request_of(struct letter *letter)
 {
     static const char *const templates[STANDING_MAIL_COUNT] = {
 #define STANDING_X(symbol, name) name,
         STANDING_TEMPLATES(STANDING_X)
 #undef STANDING_X
     };
-    Endorse__V1__MailArgument rows[ARGUMENTS_MAX], *list[ARGUMENTS_MAX];
     Endorse__V1__MailRequested message = ENDORSE__V1__MAIL_REQUESTED__INIT;
-    char effect[33];
+    if (fills[letter->mail->template] != NULL)
+        fill(letter);
     for (size_t i = 0; i < letter->count; i++) {
-        endorse__v1__mail_argument__init(&rows[i]);
-        rows[i].name = (char *)letter->names[i];
-        rows[i].value = (char *)wf_buffer_string(&letter->values[i]);
-        list[i] = &rows[i];
+        endorse__v1__mail_argument__init(&letter->rows[i]);
+        letter->rows[i].name = (char *)letter->names[i];
+        letter->rows[i].value = (char *)wf_buffer_string(&letter->values[i]);
+        letter->list[i] = &letter->rows[i];
     }
     message.template_name = (char *)templates[letter->mail->template];
     message.to_person_id = (char *)letter->at->standing->person;
     message.association = (char *)letter->at->standing->association;
-    message.arguments = list;
+    message.arguments = letter->list;
     message.n_arguments = letter->count;
-    wf_plan_effect_id(plan, (unsigned)ordinal, effect);
-    wf_plan_send(plan, WF_MESSAGE_MAIL_REQUESTED, effect, &message.base);
+    return message;
+}
+
+static void letter_fini(struct letter *letter)
+{
+    for (size_t i = 0; i < letter->count; i++)
+        wf_buffer_fini(&letter->values[i]);
 }
 
 void standing_letter(const struct standing_case *at, const struct standing_event *event,
                      const struct standing_effects *effects, int32_t ordinal, struct wf_plan *plan)
 {
-    const struct standing_mail *mail = &effects->mails[ordinal];
-    struct letter letter = {.at = at,
-                            .event = event,
-                            .effects = effects,
-                            .mail = mail,
-                            .first = at->standing->designations};
-    WF_ASSERT(at->association != NULL); /* no rule writes a letter without a policy */
-    for (unsigned bits = mail->designations; bits != 0 && (bits & 1) == 0; bits >>= 1)
-        letter.first++;
-    struct standing_items categories = standing_category_items(at, mail->designations);
-    standing_items_say(&categories, argument(&letter, "categories"), NULL);
-    fills[mail->template](&letter);
-    send_letter(&letter, ordinal, plan);
-    for (size_t i = 0; i < letter.count; i++)
-        wf_buffer_fini(&letter.values[i]);
+    struct letter letter = {
+        .at = at, .event = event, .effects = effects, .mail = &effects->mails[ordinal]};
+    Endorse__V1__MailRequested message = request_of(&letter);
+    char effect[33];
+    wf_plan_effect_id(plan, (unsigned)ordinal, effect);
+    wf_plan_send(plan, WF_MESSAGE_MAIL_REQUESTED, effect, &message.base);
+    letter_fini(&letter);
+}
+
+json_t *standing_letter_json(const struct standing_case *at, const struct standing_mail *mail)
+{
+    struct letter letter = {.at = at, .mail = mail};
+    Endorse__V1__MailRequested message = request_of(&letter);
+    json_t *json = wf_json_write(&message.base);
+    letter_fini(&letter);
+    return json;
 }

@@ -213,6 +213,10 @@ struct wf_verdict standing_extend(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_EXTENSION_LONG);
     bool is_late = work->today > standing_in_time_until(work, due);
     take_up(work, due);
+    after->cycle.undo.is_possible = true;
+    after->cycle.undo.extended_until = after->cycle.extended_until;
+    after->cycle.undo.extended_late = after->cycle.extended_late;
+    after->cycle.undo.given = after->cycle.given;
     after->cycle.extended_until = until;
     after->cycle.given = 0;
     after->cycle.extended_late = is_late;
@@ -222,6 +226,31 @@ struct wf_verdict standing_extend(struct standing_work *work)
         standing_cycle_open(work);
     (void)standing_cycle_mail(work, STANDING_MAIL_EXTENDED, due);
     standing_try(work);
+    return wf_applied();
+}
+
+/* The person was told of the extension, so they are told the old date again.  If that has passed, the next
+ * tick does what was due then. */
+struct wf_verdict standing_withdraw_extension(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    struct standing_cycle *cycle = &after->cycle;
+    if (cycle->due == 0 || !cycle->undo.is_possible)
+        return standing_refuse(STANDING_BECAUSE_EXTENSION_UNKNOWN);
+    cycle->extended_until = cycle->undo.extended_until;
+    cycle->extended_late = cycle->undo.extended_late;
+    cycle->given += cycle->undo.given;
+    memset(&cycle->undo, 0, sizeof cycle->undo);
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        if (standing_is_open(&after->designations[i], cycle->due))
+            standing_report(work, &after->designations[i]);
+    }
+    if (after->phase == STANDING_OPEN)
+        standing_cycle_open(work);
+    wf_date ends = after->phase == STANDING_GRACE ? standing_listed_until(work, cycle->due)
+                                                  : standing_in_time_until(work, cycle->due);
+    if (work->today <= ends)
+        (void)standing_cycle_mail(work, STANDING_MAIL_REMINDER, cycle->due);
     return wf_applied();
 }
 

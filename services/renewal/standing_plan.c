@@ -1,6 +1,8 @@
 /* Decisions -> messages to intake and courier, and the registry's entries.  SPEC 4 to 6. */
 #include "standing_registry.h"
-#include "standing_service.h"
+#include "standing_roster.h"
+
+#include "wf_staff.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -30,7 +32,7 @@ static void report(const struct standing *standing, int32_t index, struct wf_pla
 
 bool standing_is_awaited(const struct standing_event *event)
 {
-    return strncmp(event->fact_portal, "portal/", strlen("portal/")) == 0 &&
+    return (g_str_has_prefix(event->fact_portal, "portal/") || wf_is_staff(event->fact_portal)) &&
            event->kind != STANDING_ON_MEMBER && event->kind != STANDING_ON_MEMBER_ENDED &&
            event->kind != STANDING_ON_ACTIVITY && event->kind != STANDING_ON_ACTIVITY_WITHDRAWN;
 }
@@ -233,6 +235,7 @@ int standing_plan(void *service, const void *before, const void *event, struct w
             wf_plan_send(plan, WF_MESSAGE_MAIL_WITHDRAWN, done->recall[i], &withdrawn.base);
     }
     registry_change(policy->book, before, standing, plan);
+    roster_plan(plan, before, standing);
     if (done->edition[0] != '\0')
         wf_plan_edition(plan, done->edition);
     return 0;

@@ -163,6 +163,7 @@ struct wf_verdict standing_refund_fee(struct standing_work *work);
 struct wf_verdict standing_withdraw_form(struct standing_work *work);
 struct wf_verdict standing_withdraw_grant(struct standing_work *work);
 struct wf_verdict standing_extend(struct standing_work *work);
+struct wf_verdict standing_withdraw_extension(struct standing_work *work);
 struct wf_verdict standing_except(struct standing_work *work);
 struct wf_verdict standing_withdraw_exception(struct standing_work *work);
 /* Reopens a renewal that depended on something just withdrawn. */
@@ -178,6 +179,20 @@ struct wf_verdict standing_release(struct standing_work *work);
 struct wf_verdict standing_withdraw_import(struct standing_work *work);
 /* An import has no letters or deadlines until someone checks and releases it. */
 bool standing_is_unreleased(const struct standing *standing);
+
+/* ---- standing_remind_core.c: SPEC 2.19 ---- */
+/* The due date of the renewal that is open or can still be done late; 0: none. */
+wf_date standing_owed_due(const struct standing_work *work);
+/* Why the person cannot be reminded today; NONE if they can. */
+enum standing_reason standing_remind_refusal(const struct standing_work *work);
+/* Whether a deadline would pass while a reminder is held. */
+bool standing_is_urgent(const struct standing_work *work);
+struct wf_verdict standing_remind(struct standing_work *work);
+struct wf_verdict standing_send_reminder(struct standing_work *work);
+struct wf_verdict standing_withdraw_reminder(struct standing_work *work);
+struct wf_verdict standing_send_link(struct standing_work *work);
+/* Keeps in the state what the step's letters mean for later ones. */
+void standing_note_letters(struct standing_work *work);
 
 /* ---- standing_core.c ---- */
 struct wf_verdict standing_refuse(enum standing_reason reason);

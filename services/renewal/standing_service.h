@@ -11,8 +11,9 @@
 #include "endorse/v1/internal.pb-c.h"
 
 struct standing_service {
-    struct standing_policy policy; /* the book, for the core */
-    struct wf_arena arena;         /* for the facts inside a StandingFact */
+    struct standing_policy policy;    /* the book, for the core */
+    struct wf_arena arena;            /* for the facts inside a StandingFact */
+    struct standing_rosters *rosters; /* owned; NULL until someone asks for a list */
 };
 /* The caller lends it policy.book. */
 void standing_service_init(struct standing_service *service);
@@ -43,6 +44,8 @@ int standing_plan(void *service, const void *before, const void *event, struct w
 /* Requests the step's letter number `ordinal` from the courier. */
 void standing_letter(const struct standing_case *at, const struct standing_event *event,
                      const struct standing_effects *effects, int32_t ordinal, struct wf_plan *plan);
+/* The MailRequested of a letter about an open renewal, for a preview. */
+json_t *standing_letter_json(const struct standing_case *at, const struct standing_mail *mail);
 
 /* ---- standing_words.c: lists and the story, from standing_texts.def ---- */
 enum { STANDING_ITEMS_MAX = STANDING_DESIGNATIONS_MAX };

@@ -97,6 +97,7 @@ static struct standing_event event_draw(const struct wf_association *association
     event.change = (enum standing_change)(1 + draw(3));
     event.exception.id[0] = (char)('a' + draw(26));
     strcpy(event.exception.requirement, requirements[draw(4)]);
+    event.is_bounced = event.spares_changed = event.satisfied;
     event.is_return = draw(2) != 0;
     if (event.kind == STANDING_ON_IMPORTED)
         event.on = event.on < today ? event.on : today;
@@ -129,7 +130,7 @@ static void deadline_agrees(const struct standing *state, wf_time deadline)
 {
     bool running = state->phase == STANDING_CURRENT || state->phase == STANDING_OPEN ||
                    state->phase == STANDING_GRACE || state->leave_until != 0;
-    running |= state->asks_at != 0;
+    running |= state->asks_at != 0 || state->reminds_at != 0;
     for (int32_t i = 0; i < state->designation_count; i++)
         running &= !state->designations[i].unreleased;
     ck_assert_int_eq(deadline != WF_NEVER, running);
@@ -315,7 +316,7 @@ static void walk(const struct wf_association *association)
             now = deadline;
         else
             now += (wf_time)draw(20) * WF_DAY;
-        if (draw(12) == 0)
+        if (draw(9) == 0)
             renew_orderly(association, &state, &history, now);
         else
             walk_step(&state, &history, now, &event);

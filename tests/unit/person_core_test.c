@@ -566,6 +566,34 @@ START_TEST(spec_3_2_an_import_waits_for_the_portal_of_its_association)
 }
 END_TEST
 
+START_TEST(spec_3_12_staff_change_only_their_own_people)
+{
+    say_address("portal/A", 1);
+    say_address("staff/One/robin", 2);
+    assert_refused(PERSON_REASON_OTHER_ASSOCIATION);
+    say_link("app-1", LINKED_RATER, false);
+    say_address("staff/One/robin", 2);
+    ck_assert_uint_eq(count_effects(PERSON_TELL_STAFF_ACT), 1);
+    ck_assert_str_eq(state->keeper, "portal/A");
+
+    say_standing("Two", 2, STANDING_ACTIVE); /* naming a rater does not take them from there */
+    say_address("staff/One/robin", 3);
+    assert_refused(PERSON_REASON_OTHER_ASSOCIATION);
+    say_address("staff/Two/sam", 3);
+    ck_assert_int_eq(state->email.bytes[0], 3);
+}
+END_TEST
+
+START_TEST(spec_3_12_a_record_entered_by_hand_is_the_association_s)
+{
+    say_address("staff/One/robin", 1);
+    ck_assert_str_eq(state->keeper, "");
+    ck_assert(person_is_imported(state, "One"));
+    say_address("staff/Two/sam", 2);
+    assert_refused(PERSON_REASON_OTHER_ASSOCIATION);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("person");
@@ -591,6 +619,8 @@ int main(void)
     tcase_add_test(tests, spec_3_8_a_record_under_a_sanction_goes_on);
     tcase_add_test(tests, spec_3_8_a_joined_record_reads_no_exams);
     tcase_add_test(tests, spec_3_2_an_import_waits_for_the_portal_of_its_association);
+    tcase_add_test(tests, spec_3_12_staff_change_only_their_own_people);
+    tcase_add_test(tests, spec_3_12_a_record_entered_by_hand_is_the_association_s);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -8,6 +8,7 @@
 #include "wf_arena.h"
 #include "wf_messages.h"
 #include "wf_payload.h"
+#include "wf_staff.h"
 
 #include "endorse/v1/events.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
@@ -30,6 +31,7 @@ static const struct record_member head[] = {
     RECORD(8, BOOL, person_state, is_listed),
     RECORD(9, TEXT, person_state, joined),
     RECORD(10, TEXT, person_state, erasure),
+    RECORD(11, LONG, person_state, addressed_at),
 };
 static const struct record_member membership_rows[] = {
     RECORD(1, TEXT, person_membership, association),
@@ -154,6 +156,7 @@ int person_read(const struct wf_fields *fields, void *state, struct wf_error *er
 /* ---- messages become events ---- */
 
 enum { PERSON_ARENA = 64 * 1024 };
+#define FROM_OUTSIDE (WF_FROM_PORTAL | WF_FROM_ENDORSECTL | WF_FROM_STAFF | WF_FROM_GATEWAY)
 
 typedef void decode_f(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                       struct person_event *event);
@@ -302,6 +305,14 @@ DECODING_FACT(exception_withdrawn, ExceptionWithdrawn)
 DECODING_FACT(imported, StandingImported)
 DECODING_FACT(import_released, ImportReleased)
 DECODING_FACT(import_withdrawn, ImportWithdrawn)
+
+/* An act of staff without data is about the standing at their own association. */
+static void decode_staff_act(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                             struct person_event *event)
+{
+    (void)reader, (void)payload;
+    (void)wf_staff_association(event->meta.actor, event->is.fact.association);
+}
 
 static void decode_transferred(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                                struct person_event *event)
@@ -520,6 +531,13 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
                                            .as = WF_MESSAGE_IMPORT_RELEASED},
     [WF_MESSAGE_IMPORT_WITHDRAWAL_ORDERED] = {decode_import_withdrawn, PERSON_EVENT_STANDING_FACT,
                                               .as = WF_MESSAGE_IMPORT_WITHDRAWN},
+    [WF_MESSAGE_RENEWAL_REMINDED] = {decode_staff_act, PERSON_EVENT_STANDING_FACT},
+    [WF_MESSAGE_RENEWAL_REMINDER_WITHDRAWN] = {decode_staff_act, PERSON_EVENT_STANDING_FACT},
+    [WF_MESSAGE_STANDING_EXTENSION_WITHDRAWN] = {decode_staff_act, PERSON_EVENT_STANDING_FACT},
+    [WF_MESSAGE_OWN_HOURS_ADDED] = {decode_activity, PERSON_EVENT_ACTIVITY,
+                                    .as = WF_MESSAGE_ACTIVITY_ADDED},
+    [WF_MESSAGE_OWN_HOURS_WITHDRAWN] = {decode_activity_withdrawn, PERSON_EVENT_ACTIVITY_WITHDRAWN,
+                                        .as = WF_MESSAGE_ACTIVITY_WITHDRAWN},
     [WF_MESSAGE_LEAVE_STARTED] = {decode_leave, PERSON_EVENT_STANDING_FACT},
     [WF_MESSAGE_RETIRED] = {decode_retired, PERSON_EVENT_STANDING_FACT},
     [WF_MESSAGE_ENDORSEMENT_WITHDRAWN] = {decode_verified_withdrawn,
@@ -567,8 +585,7 @@ static int decode_as(enum wf_message message, const ProtobufCMessage *payload,
         return wf_fail(error, WF_INVALID, "persons take no such message");
     event->kind = decoding->kind;
     event->meta.message = decoding->as ? decoding->as : message;
-    if (wf_message_row(message)->from & (WF_FROM_PORTAL | WF_FROM_ENDORSECTL) &&
-        keep_raw(payload, event, error))
+    if (wf_message_row(message)->from & FROM_OUTSIDE && keep_raw(payload, event, error))
         return -1;
     decoding->decode(&reader, payload, event);
     return reader.bad ? -1 : 0;
@@ -583,7 +600,7 @@ static int decode_forwarded(const Endorse__V1__PersonForwarded *from, struct per
     enum wf_message message = wf_message_find(from->type);
     const struct wf_message_row *row = wf_message_row(message);
     struct wf_bytes data = {.data = from->data.data, .length = from->data.len};
-    if (!(row->from & (WF_FROM_PORTAL | WF_FROM_ENDORSECTL)))
+    if (!(row->from & FROM_OUTSIDE))
         return wf_fail(error, WF_INVALID, "%s is no event of a portal", from->type);
     memset(event->meta.actor, 0, sizeof event->meta.actor);
     memset(event->meta.message_id, 0, sizeof event->meta.message_id);

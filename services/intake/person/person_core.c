@@ -2,7 +2,9 @@
 
 #include "person_core.h"
 
+#include "person_staff_core.h"
 #include "wf_grid.h"
+#include "wf_staff.h"
 
 #include <string.h>
 
@@ -92,9 +94,11 @@ static void person_meet(struct person_work *work)
         memcpy(after->keeper, work->event->meta.actor, sizeof after->keeper);
 }
 
+/* Staff pass, because person_staff_may() has judged them. */
 static bool is_kept_elsewhere(const struct person_work *work)
 {
-    return work->after->keeper[0] && strcmp(work->after->keeper, work->event->meta.actor) != 0;
+    const char *actor = person_actor_of(work->event);
+    return work->after->keeper[0] && strcmp(work->after->keeper, actor) != 0 && !wf_is_staff(actor);
 }
 
 /* One effect notifies all pages, and covers several roles. */
@@ -232,6 +236,9 @@ static struct wf_verdict rule_address(struct person_work *work)
     if (is_kept_elsewhere(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
     person_meet(work);
+    if (work->after->email.length > 0 &&
+        memcmp(&work->after->email, &work->event->is.sealed, sizeof work->after->email) != 0)
+        work->after->addressed_at = work->now;
     work->after->email = work->event->is.sealed;
     person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
     person_touch_papers(work);
@@ -274,7 +281,7 @@ static struct wf_verdict rule_standing_fact(struct person_work *work)
     enum person_reason_id reason = person_may_pass_on(work, work->event->is.fact.association);
     if (reason != PERSON_REASON_NONE)
         return person_refuse(reason);
-    if (!person_is_portal(work->event->meta.actor))
+    if (!person_is_portal(work->event->meta.actor) && !wf_is_staff(work->event->meta.actor))
         person_remember_portal(work->after, work->event->is.fact.association,
                                work->event->meta.actor);
     person_meet(work);
@@ -619,7 +626,7 @@ static bool may_add(const struct person_work *work)
 {
     const struct person_state *after = work->after;
     const char *actor = work->event->meta.actor;
-    if (!after->keeper[0] || strcmp(after->keeper, actor) == 0)
+    if (!is_kept_elsewhere(work) || strcmp(actor, PERSON_SELF) == 0)
         return true;
     for (int32_t i = 0; i < after->portal_count; i++) {
         if (strcmp(after->portals[i].portal, actor) == 0)
@@ -1219,7 +1226,7 @@ static struct wf_verdict rule_join(struct person_work *work)
     const char *other = work->event->is.join.person;
     if (strcmp(other, work->event->meta.self.id) == 0)
         return person_refuse(PERSON_REASON_JOINED_WITH_SELF);
-    if (after->keeper[0] && strcmp(after->keeper, work->event->meta.actor) != 0)
+    if (is_kept_elsewhere(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
     for (int32_t i = 0; i < after->other_count; i++) {
         if (strcmp(after->others[i].id, other) == 0) {
@@ -1358,7 +1365,7 @@ static bool is_inactive(const struct person_state *state)
 static struct wf_verdict rule_end_in(struct person_work *work)
 {
     struct person_state *after = work->after;
-    if (after->keeper[0] && strcmp(after->keeper, work->event->is.join.portal) != 0)
+    if (is_kept_elsewhere(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
     if (is_inactive(after))
         return person_refuse(PERSON_REASON_JOINED_INACTIVE);
@@ -1467,6 +1474,20 @@ static bool says_nothing_new(const struct person_state *before, struct person_st
     return is_same;
 }
 
+/* A new record becomes the association's, and the portals hear of an act once it counts.  SPEC 3.12. */
+static void finish_staff_act(struct person_work *work, const struct person_state *before,
+                             bool is_same)
+{
+    const struct person_event *event = work->event;
+    char association[STAFF_PLACE_MAX + 1];
+    if (!wf_staff_association(person_actor_of(event), association)[0])
+        return;
+    if (event->kind == PERSON_EVENT_FACT_REFUSED ? event->is.refusal.applied : !is_same)
+        tell_portals(work, PERSON_TELL_STAFF_ACT, 0, association);
+    if (!before->keeper[0] && before->portal_count == 0 && work->after->state == PERSON_KNOWN)
+        person_remember_portal(work->after, association, STAFF_ACTOR);
+}
+
 /* A repeated fact changes nothing: rating links stay valid, and only the sender is told.  SPEC 3.2. */
 static void finish(struct person_work *work, const struct person_state *before)
 {
@@ -1479,6 +1500,7 @@ static void finish(struct person_work *work, const struct person_state *before)
     }
     if (!is_same && what & SHARED && after->other_count > 0)
         person_push(work, PERSON_SAY_OTHERS, 0);
+    finish_staff_act(work, before, is_same);
     person_follow_providers(work);
     after->is_listed = after->name.length > 0 || after->email.length > 0;
 }
@@ -1489,6 +1511,8 @@ struct wf_verdict person_step(const void *policy, const void *before, const void
     const struct person_state *person = before;
     struct person_work work = {
         .policy = policy, .event = event, .now = now, .after = after, .effects = effects};
+    if (!person_staff_may(person, work.event))
+        return person_refuse(PERSON_REASON_OTHER_ASSOCIATION);
     *work.after = *person;
     struct wf_verdict verdict = cells[work.event->kind][person->state](&work);
     if (verdict.step != WF_APPLIED)

@@ -113,6 +113,7 @@ struct person_state {
     enum person_state_id state;
     char keeper[WF_ID_MAX + 1]; /* portal of the first event, as actor */
     struct person_sealed name, email;
+    wf_time addressed_at; /* when the email address last replaced another; 0: never */
     struct person_profile profile;
     char reader[PERSON_READER_NAME + 1]; /* random name as exam reader; empty: none */
     char region[12];
@@ -237,6 +238,7 @@ enum person_effect_id {
     PERSON_TELL_STANDING,   /* the current standing, portal */
     PERSON_TELL_REFUSAL,    /* the current refusal, to the portal it names */
     PERSON_TELL_UNCHANGED,  /* tells the sending portal that nothing changed */
+    PERSON_TELL_STAFF_ACT,  /* portal */
     PERSON_TELL_NOTE,       /* the current note, portal */
     PERSON_PASS_MEMBERSHIP, /* association, until */
     PERSON_PASS_ACTIVITY,   /* index of the activity, association; "": all with a

@@ -104,6 +104,7 @@ static void put_entry(struct person_directory *directory, const struct wf_person
                                    .sort_key = wf_name_last_first(card->name),
                                    .associations =
                                        g_strdup(list_associations(&directory->state, &words))};
+    entry->addressed_at = directory->state.addressed_at;
     read_profile(entry, profile);
     if (old)
         wf_names_remove(directory->names, old->name_id);
@@ -223,12 +224,12 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
 
 const struct person_entry *person_directory_get(const struct intake *intake, const char *id)
 {
-    static const struct person_entry unknown = {"", "", "", "", "", "", "", 0};
+    static const struct person_entry unknown = {"", "", "", "", "", "", "", 0, 0};
     const struct person_entry *entry = g_hash_table_lookup(intake->directory->entries, id);
     return entry ? entry : &unknown;
 }
 
-static int by_last_name(const void *left, const void *right)
+int person_entry_order(const void *left, const void *right)
 {
     const struct person_entry *one = *(void *const *)left, *other = *(void *const *)right;
     int order = strcmp(one->sort_key, other->sort_key);
@@ -245,7 +246,7 @@ const struct person_entry *const *person_directory_sorted(const struct intake *i
         g_hash_table_iter_init(&all, intake->directory->entries);
         while (g_hash_table_iter_next(&all, NULL, &entry))
             g_ptr_array_add(sorted, entry);
-        g_ptr_array_sort(sorted, by_last_name);
+        g_ptr_array_sort(sorted, person_entry_order);
     }
     *count = sorted->len;
     return (const struct person_entry *const *)sorted->pdata;

@@ -16,6 +16,7 @@ struct person_entry {
     const char *sort_key;       /* for strcmp: last name first */
     const char *place, *postal; /* the first place and mailing address of the profile */
     const char *associations;   /* use person_entry_is_at */
+    wf_time addressed_at;       /* as in struct person_state */
     uint32_t name_id;
 };
 
@@ -26,6 +27,8 @@ const struct person_entry *person_directory_get(const struct intake *intake, con
 /* By name, whole email address, or ID, over all associations.  Each owner is a struct person_entry. */
 void person_directory_search(const struct intake *intake, const char *search, wf_names_found *found,
                              void *context);
+/* Compares two pointers to entries by last name, for sorting. */
+int person_entry_order(const void *left, const void *right);
 /* All entries, by last name. */
 const struct person_entry *const *person_directory_sorted(const struct intake *intake,
                                                           size_t *count);

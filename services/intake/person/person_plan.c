@@ -6,6 +6,7 @@
 #include "intake_service.h"
 #include "person_codec.h"
 #include "person_directory.h"
+#include "person_staff_core.h"
 #include "read.h"
 #include "telling.h"
 #include "wf_arena.h"
@@ -637,6 +638,17 @@ static void tell_unchanged(struct person_telling *person)
                      .data = telling_refusal(meta->message_id, type, "unchanged", TEXT_UNCHANGED)});
 }
 
+static void tell_staff_act(struct person_telling *person, const char *portal)
+{
+    const struct person_event *event = person->event;
+    enum wf_message message = event->kind == PERSON_EVENT_JOINING
+                                  ? WF_MESSAGE_PERSON_JOINED
+                                  : (enum wf_message)event->meta.message;
+    telling_staff_act(&person->telling, portal, person_actor_of(event),
+                      event->kind == PERSON_EVENT_FACT_REFUSED ? event->is.refusal.type
+                                                               : wf_message_row(message)->type);
+}
+
 /* Sends this record's data as it was before the join. */
 static void say_all(struct person_telling *person)
 {
@@ -690,6 +702,9 @@ static void carry_out(struct person_telling *person, const struct person_effect 
         break;
     case PERSON_TELL_UNCHANGED:
         tell_unchanged(person);
+        break;
+    case PERSON_TELL_STAFF_ACT:
+        tell_staff_act(person, effect->portal);
         break;
     case PERSON_TELL_NOTE:
         tell_note(person, effect->portal);

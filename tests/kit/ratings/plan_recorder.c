@@ -70,3 +70,8 @@ wf_time wf_plan_now(const struct wf_plan *plan)
 {
     return plan->now;
 }
+
+uint64_t wf_plan_version(const struct wf_plan *plan)
+{
+    return plan->version;
+}

@@ -16,7 +16,8 @@
  *   no-hours ID      no-fee ID      refund ID renewal AMOUNT      no-form CAT LINE      no-grant CAT LINE on DATE      join PERSON
  *   no-change sanction|leave|retirement      extend DATE
  *   except ID waive REQUIREMENT | except ID count HOURS-ID      no-exception ID
- *   import CAT LINE ID endorsed DATE until DATE      release ID      no-import ID */
+ *   import CAT LINE ID endorsed DATE until DATE      release ID      no-import ID [spare]
+ *   remind      no-remind      no-extend      link */
 #include "standing_script.h"
 
 #include <check.h>
@@ -182,6 +183,7 @@ static void read_letter(struct standing_event *event, const char *word)
         strcpy(event->reference, word);
     }
     event->is_late |= strcmp(word, "late") == 0;
+    event->is_bounced |= strcmp(word, "bounced") == 0;
     event->days += (int32_t)strtol(word, NULL, 10);
 }
 
@@ -236,8 +238,12 @@ static void read_own(struct reading *reading, char *word)
     case STANDING_ON_EXCEPTION_WITHDRAWN:
     case STANDING_ON_IMPORTED:
     case STANDING_ON_IMPORT_RELEASED:
-    case STANDING_ON_IMPORT_WITHDRAWN:
         strcpy(event->reference, word);
+        break;
+    case STANDING_ON_IMPORT_WITHDRAWN:
+        event->spares_changed = strcmp(word, "spare") == 0;
+        if (!event->spares_changed)
+            strcpy(event->reference, word);
         break;
     case STANDING_ON_MAIL:
         read_letter(event, word);
@@ -253,6 +259,10 @@ static void read_own(struct reading *reading, char *word)
     case STANDING_ON_REINSTATEMENT:
     case STANDING_ON_ERASED:
     case STANDING_ON_FORM_WITHDRAWN:
+    case STANDING_ON_REMINDED:
+    case STANDING_ON_REMINDER_WITHDRAWN:
+    case STANDING_ON_EXTENSION_WITHDRAWN:
+    case STANDING_ON_LINK_WANTED:
     case STANDING_EVENT_COUNT:
         ck_abort_msg("unknown word '%s'", word);
     }
@@ -293,6 +303,10 @@ static const struct {
              {"import", STANDING_ON_IMPORTED},
              {"release", STANDING_ON_IMPORT_RELEASED},
              {"no-import", STANDING_ON_IMPORT_WITHDRAWN},
+             {"remind", STANDING_ON_REMINDED},
+             {"no-remind", STANDING_ON_REMINDER_WITHDRAWN},
+             {"no-extend", STANDING_ON_EXTENSION_WITHDRAWN},
+             {"link", STANDING_ON_LINK_WANTED},
              {"letter", STANDING_ON_MAIL}};
 
 static enum standing_kind kind_of(const char *verb)

@@ -1,0 +1,30 @@
+/* wf_views.h - answers a StaffQuestion whose arguments name one of several views: {"view": "rows", ...}. */
+#ifndef WF_VIEWS_H
+#define WF_VIEWS_H
+
+#include "wf_bytes.h"
+#include "wf_error.h"
+
+#include "endorse/v1/staff.pb-c.h"
+
+#include <jansson.h>
+
+struct wf_view {
+    const char *name; /* NULL ends a list */
+    /* A new reference, or NULL with the error set. */
+    json_t *(*make)(void *context, const json_t *asked, struct wf_error *error);
+};
+int wf_view_answer(const struct wf_view *views, void *context,
+                   const Endorse__V1__StaffQuestion *question, struct wf_buffer *reply,
+                   struct wf_error *error) WF_MUST_CHECK;
+/* Takes the JSON.  WF_BROKEN: it does not fit a frame. */
+int wf_view_reply(json_t *json, struct wf_buffer *reply, struct wf_error *error) WF_MUST_CHECK;
+
+/* As many IDs as fit a frame, from the argument "offset" on: {"ids": "a b ", "next": 2, "mark": 7}.  The last
+ * slice has no "next".  Slices with different marks are of a list that changed in between. */
+json_t *wf_view_ids(const json_t *asked, const char *const *ids, size_t count);
+
+const char *wf_view_text(const json_t *object, const char *name); /* "" if absent */
+int64_t wf_view_number(const json_t *object, const char *name);   /* 0 if absent */
+
+#endif

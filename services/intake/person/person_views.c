@@ -1,0 +1,299 @@
+#include "person_views.h"
+
+#include "intake_service.h"
+#include "person_codec.h"
+#include "person_directory.h"
+#include "wf_people.h"
+#include "wf_views.h"
+
+#include <glib.h>
+#include <string.h>
+
+enum { NEAR_MAX = 10, DOUBLES_MAX = 20, MATCHES_MAX = 5, PROVIDERS_MAX = 50, NEW_ID_DIGITS = 20 };
+
+struct viewing {
+    const struct intake *intake;
+    const char *association;
+    struct person_state *state; /* room to read one record */
+};
+
+static const struct person_entry *own_entry(const struct viewing *viewing, const char *id)
+{
+    const struct person_entry *entry = person_directory_get(viewing->intake, id);
+    return person_entry_is_at(entry, viewing->association) ? entry : NULL;
+}
+
+/* By last name. */
+static GPtrArray *own_entries(const struct viewing *viewing)
+{
+    size_t count = 0;
+    const struct person_entry *const *all = person_directory_sorted(viewing->intake, &count);
+    GPtrArray *own = g_ptr_array_new();
+    for (size_t i = 0; i < count; i++) {
+        if (person_entry_is_at(all[i], viewing->association))
+            g_ptr_array_add(own, (void *)all[i]);
+    }
+    return own;
+}
+
+static int load_state(const struct viewing *viewing, const char *id, struct wf_error *error)
+{
+    struct wf_load load = {.kind = "person", .id = id};
+    int result = wf_store_load(wf_worker_store(viewing->intake->worker), &load, 1, error);
+    memset(viewing->state, 0, sizeof *viewing->state);
+    if (result == 0)
+        result = person_read(&load.fields, viewing->state, error);
+    wf_fields_fini(&load.fields);
+    return result;
+}
+
+static json_t *row_json(const struct person_entry *entry)
+{
+    return json_pack("{s:s s:s s:s s:s s:s s:I}", "id", entry->id, "name", entry->name, "email",
+                     entry->email, "place", entry->place, "postal", entry->postal, "addressedAt",
+                     (json_int_t)entry->addressed_at);
+}
+
+/* ---- searching ---- */
+
+struct search {
+    const char *association; /* NULL: all */
+    enum wf_name_match wanted;
+    GPtrArray *entries;
+};
+
+static void take_found(void *context, void *entry, enum wf_name_match match)
+{
+    struct search *search = context;
+    if (match == search->wanted &&
+        (!search->association || person_entry_is_at(entry, search->association)))
+        g_ptr_array_add(search->entries, entry);
+}
+
+static GPtrArray *find(const struct viewing *viewing, const char *association, const char *typed,
+                       enum wf_name_match wanted)
+{
+    struct search search = {association, wanted, g_ptr_array_new()};
+    if (typed[0])
+        person_directory_search(viewing->intake, typed, take_found, &search);
+    g_ptr_array_sort(search.entries, person_entry_order);
+    return search.entries;
+}
+
+/* "ids" {}, {find}, {near}, or {withoutEmail} */
+static json_t *view_ids(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const char *typed = wf_view_text(asked, "find"), *near = wf_view_text(asked, "near");
+    bool without_email = json_is_true(json_object_get(asked, "withoutEmail"));
+    g_autoptr(GPtrArray) ids = g_ptr_array_new();
+    g_autoptr(GPtrArray) entries =
+        typed[0]  ? find(viewing, viewing->association, typed, WF_NAME_MATCHES)
+        : near[0] ? find(viewing, viewing->association, near, WF_NAME_NEAR)
+                  : own_entries(viewing);
+    (void)error;
+    for (guint i = 0; i < entries->len && (!near[0] || i < NEAR_MAX); i++) {
+        const struct person_entry *entry = entries->pdata[i];
+        if (!without_email || !entry->email[0])
+            g_ptr_array_add(ids, (char *)entry->id);
+    }
+    return wf_view_ids(asked, (const char *const *)ids->pdata, ids->len);
+}
+
+/* "rows" {ids} */
+static json_t *view_rows(void *viewing, const json_t *asked, struct wf_error *error)
+{
+    g_auto(GStrv) ids = g_strsplit(wf_view_text(asked, "ids"), " ", 0);
+    json_t *rows = json_object();
+    (void)error;
+    for (char **id = ids; *id; id++) {
+        const struct person_entry *entry = own_entry(viewing, *id);
+        if (entry)
+            (void)json_object_set_new(rows, *id, row_json(entry));
+    }
+    return rows;
+}
+
+/* "doubles": pairs of records with one email address */
+static json_t *view_doubles(void *viewing, const json_t *asked, struct wf_error *error)
+{
+    g_autoptr(GPtrArray) entries = own_entries(viewing);
+    g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    json_t *pairs = json_array();
+    (void)asked, (void)error;
+    for (guint i = 0; i < entries->len && json_array_size(pairs) < DOUBLES_MAX; i++) {
+        const struct person_entry *entry = entries->pdata[i];
+        char *email = g_ascii_strdown(entry->email, -1);
+        const struct person_entry *first = g_hash_table_lookup(seen, email);
+        if (first && email[0])
+            (void)json_array_append_new(pairs, json_pack("{s:s s:s s:s}", "id", first->id, "name",
+                                                         first->name, "other", entry->id));
+        (void)g_hash_table_insert(seen, email, (void *)entry);
+    }
+    return json_pack("{s:o}", "pairs", pairs);
+}
+
+/* ---- one person ---- */
+
+static json_t *hours_json(const struct viewing *viewing)
+{
+    json_t *hours = json_array();
+    for (int32_t i = viewing->state->activity_count; i-- > 0;) {
+        const struct person_activity *one = &viewing->state->activities[i];
+        (void)json_array_append_new(
+            hours,
+            json_pack("{s:s s:i s:i s:i s:b s:b s:i s:i s:s}", "id", one->id, "topic", one->topic,
+                      "training", one->training, "rsc", one->rsc, "peer", one->peer, "reviewing",
+                      one->reviewing, "from", one->from, "until", one->until, "provider",
+                      person_directory_get(viewing->intake, one->provider)->name));
+    }
+    return hours;
+}
+
+/* "one" {person}; of a record that was joined, only {"joinedTo"} */
+static json_t *view_one(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const char *id = wf_view_text(asked, "person");
+    const struct person_entry *entry = own_entry(viewing, id);
+    bool is_known = person_directory_get(viewing->intake, id)->id[0] != '\0';
+    if (!entry && is_known && load_state(viewing, id, error) == 0 &&
+        own_entry(viewing, viewing->state->joined))
+        return json_pack("{s:s}", "joinedTo", viewing->state->joined);
+    if (!entry) {
+        (void)wf_fail(error, WF_NOT_FOUND, "the association has no such person");
+        return NULL;
+    }
+    if (load_state(viewing, id, error))
+        return NULL;
+    wf_date until =
+        person_member_until(viewing->intake->policy.book, viewing->state, viewing->association,
+                            wf_time_to_utc_date(wf_worker_now(viewing->intake->worker)));
+    json_t *person = row_json(entry);
+    (void)json_object_update_new(person, json_pack("{s:i s:b s:o}", "memberUntil",
+                                                   until == WF_NO_DATE ? 0 : until, "hasPortal",
+                                                   viewing->state->keeper[0] != '\0', "hours",
+                                                   hours_json(viewing)));
+    return person;
+}
+
+/* ---- whom a typed name means ---- */
+
+/* Only people on a public registry, or whom this association verified, can be found this way. */
+static bool may_provide(const struct viewing *viewing)
+{
+    const struct person_state *state = viewing->state;
+    bool may = false;
+    for (int32_t i = 0; i < state->standing_count; i++)
+        may |= state->standings[i].status == STANDING_ACTIVE;
+    for (int32_t i = 0; i < state->span_count; i++)
+        may |= state->spans[i].is_verified &&
+               strcmp(state->spans[i].association, viewing->association) == 0;
+    return may && state->state == PERSON_KNOWN;
+}
+
+/* "provider" {find}: how many supervisors match, and the ID of one */
+static json_t *view_provider(void *viewing, const json_t *asked, struct wf_error *error)
+{
+    g_autoptr(GPtrArray) entries =
+        find(viewing, NULL, wf_view_text(asked, "find"), WF_NAME_MATCHES);
+    const char *id = "";
+    int count = entries->len > PROVIDERS_MAX ? PROVIDERS_MAX : 0;
+    for (guint i = 0; i < entries->len && count < 2; i++) {
+        const struct person_entry *entry = entries->pdata[i];
+        if (load_state(viewing, entry->id, error))
+            return NULL;
+        if (may_provide(viewing)) {
+            id = entry->id;
+            count++;
+        }
+    }
+    return json_pack("{s:i s:s}", "count", count, "id", id);
+}
+
+/* The same row always gives the same ID, and no one without the key can tell whose it is. */
+static json_t *new_id(const struct viewing *viewing, const char *name, const char *email)
+{
+    char handle[WF_HANDLE_TEXT];
+    g_autofree char *text = g_strdup_printf("%s\n%s", name, email);
+    g_autofree char *folded = g_utf8_casefold(text, -1);
+    wf_people_handle(viewing->intake->person_key, viewing->association, folded, 0, 0, handle);
+    return json_sprintf("e-%.*s", NEW_ID_DIGITS, handle);
+}
+
+/* A number on the list that belongs to someone else is not used. */
+static bool may_use_id(const struct viewing *viewing, const json_t *row)
+{
+    const char *id = wf_view_text(row, "id");
+    const struct person_entry *holder = person_directory_get(viewing->intake, id);
+    bool has_email =
+        holder->email[0] && g_ascii_strcasecmp(holder->email, wf_view_text(row, "email")) == 0;
+    if (!wf_id_is_valid(id) || strlen(id) + 1 + strlen(viewing->association) > WF_ID_MAX)
+        return false;
+    if (own_entry(viewing, id))
+        return has_email || !holder->name[0] ||
+               wf_name_compare(wf_view_text(row, "name"), holder->name) != WF_NAME_OTHER;
+    return !holder->id[0] || (has_email && !holder->associations[0]);
+}
+
+static void add_matches(json_t *matches, const GPtrArray *entries, const char *name,
+                        const char *email)
+{
+    for (guint i = 0; i < entries->len && json_object_size(matches) < MATCHES_MAX; i++) {
+        const struct person_entry *entry = entries->pdata[i];
+        bool has_name = name[0] && wf_name_compare(name, entry->name) == WF_NAME_MATCHES &&
+                        wf_name_compare(entry->name, name) != WF_NAME_OTHER;
+        bool has_email = email[0] && g_ascii_strcasecmp(entry->email, email) == 0;
+        if (has_name || has_email)
+            (void)json_object_set_new(matches, entry->id,
+                                      json_pack("{s:s s:s s:b s:b}", "name", entry->name, "email",
+                                                entry->email, "hasName", has_name, "hasEmail",
+                                                has_email));
+    }
+}
+
+static json_t *match_json(const struct viewing *viewing, const json_t *row)
+{
+    const char *name = wf_view_text(row, "name"), *email = wf_view_text(row, "email");
+    g_autoptr(GPtrArray) addressed = find(viewing, viewing->association, email, WF_NAME_MATCHES);
+    g_autoptr(GPtrArray) named = find(viewing, viewing->association, name, WF_NAME_MATCHES);
+    json_t *id = may_use_id(viewing, row) ? json_string(wf_view_text(row, "id"))
+                                          : new_id(viewing, name, email);
+    const struct person_entry *there = own_entry(viewing, json_string_value(id));
+    json_t *matches = json_object();
+    add_matches(matches, addressed, name, email);
+    add_matches(matches, named, name, email);
+    return json_pack("{s:o s:b s:s s:o}", "id", id, "isThere", there != NULL, "name",
+                     there ? there->name : "", "matches", matches);
+}
+
+/* "match" {rows: [{id, name, email}]}: the ID that each row would get, and who has its name or address */
+static json_t *view_match(void *viewing, const json_t *asked, struct wf_error *error)
+{
+    const json_t *rows = json_object_get(asked, "rows");
+    json_t *answers = json_array();
+    (void)error;
+    for (size_t i = 0; i < json_array_size(rows); i++)
+        (void)json_array_append_new(answers, match_json(viewing, json_array_get(rows, i)));
+    return json_pack("{s:o}", "rows", answers);
+}
+
+int person_views_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                        const char *id, const void *state, struct wf_buffer *reply,
+                        struct wf_error *error)
+{
+    static const struct wf_view views[] = {{"ids", view_ids},
+                                           {"rows", view_rows},
+                                           {"doubles", view_doubles},
+                                           {"one", view_one},
+                                           {"provider", view_provider},
+                                           {"match", view_match},
+                                           {0}};
+    const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
+    g_autofree struct person_state *room = g_new(struct person_state, 1);
+    struct viewing viewing = {service, question->association, room};
+    (void)worker, (void)id, (void)state;
+    if (person_directory_refresh(service, error))
+        return -1;
+    return wf_view_answer(views, &viewing, question, reply, error);
+}

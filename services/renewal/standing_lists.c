@@ -1,0 +1,255 @@
+/* What the staff workspace and the renewal page ask of renewal.  SPEC 4.3. */
+#include "standing_roster.h"
+
+#include "wf_views.h"
+#include "wf_worker.h"
+
+#include <string.h>
+
+/* Lists that cut across the stages.  Each stage is a list too. */
+enum list {
+    LIST_ENDORSED = STANDING_STAGE_COUNT,
+    LIST_OWING,
+    LIST_REMINDABLE,
+    LIST_HELD,
+    LIST_BOUNCED,
+    LIST_TO_CONFIRM,
+    LIST_AUDITED,
+    LIST_COUNT
+};
+
+static const char *list_name(int list)
+{
+    static const char *const names[LIST_COUNT] = {
+        [LIST_ENDORSED] = "endorsed", [LIST_OWING] = "owing",     [LIST_REMINDABLE] = "remindable",
+        [LIST_HELD] = "held",         [LIST_BOUNCED] = "bounced", [LIST_TO_CONFIRM] = "to-confirm",
+        [LIST_AUDITED] = "audited"};
+    return list < STANDING_STAGE_COUNT ? standing_stage_names[list] : names[list];
+}
+
+static bool is_on(const struct standing_summary *summary, int list)
+{
+    switch (list) {
+    case LIST_ENDORSED:
+        return summary->is_endorsed;
+    case LIST_OWING:
+        return summary->is_owing;
+    case LIST_REMINDABLE:
+        return summary->can_remind;
+    case LIST_HELD:
+        return summary->reminds_at != 0;
+    case LIST_BOUNCED:
+        return summary->is_owing && summary->bounced_at != 0;
+    case LIST_TO_CONFIRM:
+        return summary->is_to_confirm;
+    case LIST_AUDITED:
+        return summary->is_audited;
+    default:
+        return (int)summary->stage == list;
+    }
+}
+
+/* ---- "summary" {since}: the size of each list, the next due date, and the imports ---- */
+
+struct tally {
+    const struct roster *roster;
+    wf_date since;
+    int counts[LIST_COUNT], completed;
+    wf_date due, reminded_on, waits_since;
+    wf_time held_until;
+    json_t *imports;
+};
+
+static int64_t earliest(int64_t one, int64_t other)
+{
+    return one == 0 || (other != 0 && other < one) ? other : one;
+}
+
+static void count_up(json_t *object, const char *name)
+{
+    (void)json_object_set_new(object, name, json_integer(wf_view_number(object, name) + 1));
+}
+
+static void tally_import(struct tally *tally, const struct roster_import *import)
+{
+    wf_date undo_until = import->on + STANDING_UNDO_DAYS;
+    if (!import->is_unreleased && tally->roster->at.today > undo_until)
+        return;
+    json_t *row = json_object_get(tally->imports, import->id);
+    if (row == NULL) {
+        row = json_pack("{s:i s:i}", "on", import->on, "undoUntil", undo_until);
+        (void)json_object_set_new(tally->imports, import->id, row);
+    }
+    count_up(row, "endorsements");
+    if (import->is_unreleased)
+        count_up(row, "unreleased");
+}
+
+static void tally_entry(void *person, void *item, void *context)
+{
+    const struct roster_entry *entry = item;
+    const struct standing_summary *summary = &entry->summary;
+    struct tally *tally = context;
+    (void)person;
+    for (int list = 0; list < LIST_COUNT; list++)
+        tally->counts[list] += is_on(summary, list);
+    for (guint i = 0; i < entry->imports->len; i++)
+        tally_import(tally, &g_array_index(entry->imports, struct roster_import, i));
+    tally->completed +=
+        summary->stage == STANDING_STAGE_COMPLETE && summary->form_on >= tally->since;
+    tally->held_until = earliest(tally->held_until, summary->reminds_at);
+    tally->due = (wf_date)earliest(tally->due, summary->due);
+    if (summary->is_owing)
+        tally->reminded_on = MAX(tally->reminded_on, summary->reminded_on);
+    if (summary->is_to_confirm)
+        tally->waits_since = (wf_date)earliest(tally->waits_since, summary->form_on);
+}
+
+static json_t *dates_json(const struct wf_association *association, wf_date due)
+{
+    const struct wf_edition *edition = standing_edition(association, due);
+    json_t *reminders = json_array();
+    wf_date opens = wf_policy_window_opens(edition, due);
+    for (int32_t i = 0; i < edition->renewal_reminders; i++) {
+        if (due - edition->renewal_reminder_days[i] >= opens)
+            (void)json_array_append_new(reminders,
+                                        json_integer(due - edition->renewal_reminder_days[i]));
+    }
+    return json_pack(
+        "{s:i s:i s:o s:i s:i s:I}", "due", due, "opensOn", opens == WF_NO_DATE ? 0 : opens,
+        "reminders", reminders, "listedUntil", wf_policy_listed_until(edition, due), "lastDay",
+        wf_policy_grace_end(edition, due), "lateFee", (json_int_t)edition->renewal_late_fee_minor);
+}
+
+static json_t *view_summary(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct roster *roster = context;
+    struct tally tally = {.roster = roster,
+                          .since = (wf_date)MAX(wf_view_number(asked, "since"), 1),
+                          .imports = json_object()};
+    json_t *counts = json_object();
+    (void)error;
+    g_hash_table_foreach(roster->entries, tally_entry, &tally);
+    for (int list = 0; list < LIST_COUNT; list++)
+        (void)json_object_set_new(counts, list_name(list), json_integer(tally.counts[list]));
+    return json_pack("{s:o s:o s:i s:i s:i s:I s:o*}", "counts", counts, "imports", tally.imports,
+                     "completed", tally.completed, "remindedOn", tally.reminded_on,
+                     "toConfirmSince", tally.waits_since, "heldUntil", (json_int_t)tally.held_until,
+                     "dates",
+                     tally.due != 0 ? dates_json(roster->at.association, tally.due) : NULL);
+}
+
+/* ---- "ids" {list}, {import}, or {year, isLapse, category, ageLine} ---- */
+
+struct choice {
+    const json_t *asked;
+    const char *import;
+    int list;
+    GPtrArray *people;
+};
+
+static void choose_entry(void *person, void *item, void *context)
+{
+    const struct roster_entry *entry = item;
+    struct choice *choice = context;
+    bool is_chosen = is_on(&entry->summary, choice->list);
+    for (guint i = 0; choice->import[0] && i < entry->imports->len; i++)
+        is_chosen |=
+            strcmp(g_array_index(entry->imports, struct roster_import, i).id, choice->import) == 0;
+    if (is_chosen)
+        g_ptr_array_add(choice->people, g_strdup(person));
+}
+
+static void choose_milestone(void *context, const char *person,
+                             const struct standing_milestone *milestone)
+{
+    struct choice *choice = context;
+    int64_t category = wf_view_number(choice->asked, "category");
+    bool is_its_kind = category == milestone->category &&
+                       wf_view_number(choice->asked, "ageLine") == milestone->age_line;
+    if (milestone->is_lapse == json_is_true(json_object_get(choice->asked, "isLapse")) &&
+        (category == 0 || is_its_kind))
+        g_ptr_array_add(choice->people, g_strdup(person));
+}
+
+static json_t *view_ids(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct roster *roster = context;
+    g_autoptr(GPtrArray) people = g_ptr_array_new_with_free_func(g_free);
+    struct choice choice = {
+        .asked = asked, .import = wf_view_text(asked, "import"), .people = people};
+    int32_t year = (int32_t)wf_view_number(asked, "year");
+    while (choice.list < LIST_COUNT &&
+           strcmp(list_name(choice.list), wf_view_text(asked, "list")) != 0)
+        choice.list++;
+    if (year == 0)
+        g_hash_table_foreach(roster->entries, choose_entry, &choice);
+    else if (roster_milestones(roster, year, choose_milestone, &choice, error))
+        return NULL;
+    return wf_view_ids(asked, (const char *const *)people->pdata, people->len);
+}
+
+/* ---- "rows" {ids} and "figures" {year} ---- */
+
+static json_t *view_rows(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct roster *roster = context;
+    g_auto(GStrv) ids = g_strsplit(wf_view_text(asked, "ids"), " ", 0);
+    json_t *rows = json_object();
+    (void)error;
+    for (char **id = ids; *id; id++) {
+        if (roster_open(roster, *id))
+            (void)json_object_set_new(rows, *id, standing_row_json(&roster->at, roster->now));
+    }
+    return rows;
+}
+
+static void count_milestone(void *figures, const char *person,
+                            const struct standing_milestone *milestone)
+{
+    g_autofree char *name = g_strdup_printf("%s %d %d", milestone->is_lapse ? "lapsed" : "renewed",
+                                            (int)milestone->category, (int)milestone->age_line);
+    (void)person;
+    count_up(figures, name);
+}
+
+static json_t *view_figures(void *roster, const json_t *asked, struct wf_error *error)
+{
+    json_t *figures = json_object();
+    if (roster_milestones(roster, (int32_t)wf_view_number(asked, "year"), count_milestone, figures,
+                          error) == 0)
+        return figures;
+    json_decref(figures);
+    return NULL;
+}
+
+int standing_lists_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                          const char *id, const void *state, struct wf_buffer *reply,
+                          struct wf_error *error)
+{
+    static const struct wf_view views[] = {{"summary", view_summary},
+                                           {"ids", view_ids},
+                                           {"rows", view_rows},
+                                           {"figures", view_figures},
+                                           {0}};
+    const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
+    struct roster roster;
+    (void)id, (void)state;
+    if (roster_read(service, wf_worker_store(worker), wf_worker_now(worker), question->association,
+                    &roster, error))
+        return -1;
+    return wf_view_answer(views, &roster, question, reply, error);
+}
+
+/* Without a standing, the answer is an empty object. */
+int standing_detail_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                           const char *id, const void *state, struct wf_buffer *reply,
+                           struct wf_error *error)
+{
+    wf_time now = wf_worker_now(worker);
+    struct standing_case at =
+        standing_case_at(&((struct standing_service *)service)->policy, state, now);
+    (void)payload, (void)id;
+    return wf_view_reply(at.association != NULL ? standing_detail_json(&at, now) : json_object(),
+                         reply, error);
+}

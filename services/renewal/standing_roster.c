@@ -1,0 +1,231 @@
+#include "standing_roster.h"
+
+#include "wf_mirror.h"
+
+#include <string.h>
+
+struct standing_rosters {
+    struct wf_mirror *mirror;
+    GHashTable *associations; /* code -> its entries */
+    struct standing standing; /* room to read one */
+};
+
+static void free_entry(void *item)
+{
+    struct roster_entry *entry = item;
+    g_free(entry->person);
+    wf_fields_fini(&entry->fields);
+    g_array_unref(entry->milestones);
+    g_array_unref(entry->imports);
+    g_free(entry);
+}
+
+static void free_entries(void *entries)
+{
+    g_hash_table_destroy(entries);
+}
+
+static GHashTable *entries_of(struct standing_rosters *rosters, const char *association)
+{
+    GHashTable *entries = g_hash_table_lookup(rosters->associations, association);
+    if (entries == NULL) {
+        entries = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, free_entry);
+        (void)g_hash_table_insert(rosters->associations, g_strdup(association), entries);
+    }
+    return entries;
+}
+
+static bool read_standing(const struct wf_fields *fields, struct standing *standing)
+{
+    struct wf_error damage = {0};
+    const char *broken = NULL;
+    memset(standing, 0, sizeof *standing);
+    return standing_read(fields, standing, &damage) == 0 && standing->person[0] != '\0' &&
+           standing_holds(standing, &broken);
+}
+
+static GArray *imports_of(const struct standing *standing)
+{
+    GArray *imports = g_array_new(FALSE, FALSE, sizeof(struct roster_import));
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        struct roster_import import = {.on = one->imported_on, .is_unreleased = one->unreleased};
+        memcpy(import.id, one->application, sizeof import.id);
+        if (one->imported_on != 0 && one->status != STANDING_IS_NOTHING)
+            g_array_append_val(imports, import);
+    }
+    return imports;
+}
+
+static struct roster_entry *make_entry(const struct standing *standing)
+{
+    struct standing_milestone milestones[STANDING_MILESTONES_MAX];
+    struct roster_entry *entry = g_new0(struct roster_entry, 1);
+    guint count = (guint)standing_milestones(standing, milestones);
+    entry->person = g_strdup(standing->person);
+    entry->milestones =
+        g_array_append_vals(g_array_new(FALSE, FALSE, sizeof *milestones), milestones, count);
+    entry->imports = imports_of(standing);
+    standing_write(standing, &entry->fields);
+    return entry;
+}
+
+/* A damaged standing is left out.  Its next message or deadline becomes a dead letter. */
+static int take_standings(void *context, const struct wf_load *loads, size_t count,
+                          struct wf_error *error)
+{
+    struct standing_rosters *rosters = context;
+    (void)error;
+    for (size_t i = 0; i < count; i++) {
+        if (!read_standing(&loads[i].fields, &rosters->standing))
+            continue;
+        struct roster_entry *entry = make_entry(&rosters->standing);
+        (void)g_hash_table_replace(entries_of(rosters, rosters->standing.association),
+                                   entry->person, entry);
+    }
+    return 0;
+}
+
+/* deploy/redis/list-applications.lua names the index too. */
+static const struct wf_mirror_source source = {"standing", "standings", {NULL}, take_standings};
+
+bool roster_open(const struct roster *roster, const char *person)
+{
+    const struct roster_entry *entry = g_hash_table_lookup(roster->entries, person);
+    return entry != NULL && read_standing(&entry->fields, (struct standing *)roster->at.standing);
+}
+
+static void summarize(void *person, void *item, void *context)
+{
+    const struct roster *roster = context;
+    struct roster_entry *entry = item;
+    if (entry->summarized_on == roster->at.today || !roster_open(roster, person))
+        return;
+    entry->summary = standing_summarize(&roster->at);
+    entry->summarized_on = roster->at.today;
+}
+
+int roster_read(struct standing_service *service, struct wf_store *store, wf_time now,
+                const char *association, struct roster *roster, struct wf_error *error)
+{
+    const struct wf_association *known = wf_policy_association(service->policy.book, association);
+    if (known == NULL)
+        return wf_fail(error, WF_NOT_FOUND, "there is no such association");
+    if (service->rosters == NULL) {
+        service->rosters = g_new0(struct standing_rosters, 1);
+        service->rosters->mirror = wf_mirror_create(&source, service->rosters);
+        service->rosters->associations =
+            g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_entries);
+    }
+    *roster = (struct roster){
+        .store = store, .now = now, .entries = entries_of(service->rosters, association)};
+    roster->at =
+        (struct standing_case){&service->policy, known, &service->rosters->standing,
+                               wf_policy_local_date(service->policy.book, known, roster->now)};
+    if (wf_mirror_refresh(service->rosters->mirror, roster->store, error))
+        return -1;
+    g_hash_table_foreach(roster->entries, summarize, roster);
+    return 0;
+}
+
+void roster_forget(struct standing_service *service)
+{
+    if (service->rosters == NULL)
+        return;
+    wf_mirror_destroy(&service->rosters->mirror);
+    g_hash_table_destroy(service->rosters->associations);
+    g_free(service->rosters);
+    service->rosters = NULL;
+}
+
+/* ---- milestones that the state no longer shows: an index for each association and year ---- */
+
+enum { PERSON, IS_LAPSE, CATEGORY, AGE_LINE, DATE, WORDS }; /* of a member */
+
+static char *year_index(const char *association, int32_t year)
+{
+    return g_strdup_printf("year:%s:%d", association, (int)year);
+}
+
+static char *member_of(const char *person, const struct standing_milestone *one)
+{
+    return g_strdup_printf("%s %d %d %d %d", person, one->is_lapse, (int)one->category,
+                           (int)one->age_line, (int)one->on);
+}
+
+static struct wf_bytes bytes_of(const char *text)
+{
+    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
+}
+
+void roster_plan(struct wf_plan *plan, const struct standing *before, const struct standing *after)
+{
+    struct standing_milestone passed[STANDING_MILESTONES_MAX];
+    g_autofree char *id = g_strdup_printf("%s~%s", after->association, after->person);
+    wf_mirror_touch(plan, &source, id);
+    for (size_t i = standing_milestones_passed(before, after, passed); i-- > 0;) {
+        g_autofree char *name = year_index(after->association, wf_date_to_civil(passed[i].on).year);
+        g_autofree char *member = member_of(after->person, &passed[i]);
+        wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
+                                               .name = bytes_of(name),
+                                               .member = bytes_of(member),
+                                               .value = bytes_of("1")});
+        wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_COUNT_UP, .name = bytes_of(name)});
+    }
+}
+
+static void take_member(void *members, struct wf_bytes member, struct wf_bytes value)
+{
+    (void)value;
+    (void)g_hash_table_add(members, g_strndup((const char *)member.data, member.length));
+}
+
+static int read_year(const struct roster *roster, int32_t year, GHashTable *members,
+                     struct wf_error *error)
+{
+    g_autofree char *name = year_index(roster->at.association->id, year);
+    uint64_t counts[WF_PARTITIONS];
+    int result = wf_store_counts(roster->store, name, counts, error);
+    for (unsigned partition = 0; result == 0 && partition < WF_PARTITIONS; partition++) {
+        if (counts[partition] > 0)
+            result = wf_store_hash(roster->store, partition, name, take_member, members, error);
+    }
+    return result;
+}
+
+static void report_member(const char *member, roster_milestone_f *each, void *context)
+{
+    g_auto(GStrv) words = g_strsplit(member, " ", WORDS);
+    int32_t numbers[WORDS] = {0};
+    if (g_strv_length(words) != WORDS)
+        return;
+    for (int i = IS_LAPSE; i < WORDS; i++)
+        numbers[i] = (int32_t)g_ascii_strtoll(words[i], NULL, 10);
+    each(context, words[PERSON],
+         &(struct standing_milestone){numbers[IS_LAPSE] != 0, numbers[CATEGORY], numbers[AGE_LINE],
+                                      numbers[DATE]});
+}
+
+/* After a withdrawn grant, a lapse is both in the index and in the state, so they meet in a set. */
+int roster_milestones(const struct roster *roster, int32_t year, roster_milestone_f *each,
+                      void *context, struct wf_error *error)
+{
+    g_autoptr(GHashTable) members = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    GHashTableIter all;
+    void *item = NULL;
+    if (read_year(roster, year, members, error))
+        return -1;
+    for (g_hash_table_iter_init(&all, roster->entries);
+         g_hash_table_iter_next(&all, NULL, &item);) {
+        const struct roster_entry *entry = item;
+        for (guint i = 0; i < entry->milestones->len; i++) {
+            const struct standing_milestone *one =
+                &g_array_index(entry->milestones, struct standing_milestone, i);
+            if (wf_date_to_civil(one->on).year == year)
+                (void)g_hash_table_add(members, member_of(entry->person, one));
+        }
+    }
+    for (g_hash_table_iter_init(&all, members); g_hash_table_iter_next(&all, &item, NULL);)
+        report_member(item, each, context);
+    return 0;
+}

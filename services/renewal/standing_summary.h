@@ -1,0 +1,52 @@
+/* standing_summary.h - a standing as the staff workspace and the renewal page read it.  SPEC 4.3.
+ *
+ * The association must have a policy.  In the JSON, which the caller owns, a date is a number of days, or 0. */
+#ifndef STANDING_SUMMARY_H
+#define STANDING_SUMMARY_H
+
+#include "standing_service.h"
+
+/* Each standing is at one stage. */
+#define STANDING_STAGES(X)                                                                         \
+    X(NONE, "none")                                                                                \
+    X(COMPLETE, "complete") X(NOT_BEGUN, "not-begun") X(MISSING, "missing")                        \
+        X(MORE_TIME, "more-time") X(LATE, "late") X(LAPSED, "lapsed") X(INACTIVE, "inactive")
+enum standing_stage {
+#define STANDING_X(symbol, name) STANDING_STAGE_##symbol,
+    STANDING_STAGES(STANDING_X)
+#undef STANDING_X
+        STANDING_STAGE_COUNT
+};
+extern const char *const standing_stage_names[STANDING_STAGE_COUNT];
+
+/* What lists select by.  It holds for one day under one policy. */
+struct standing_summary {
+    enum standing_stage stage;
+    wf_date due; /* of the renewal that is owed, or else of the next one */
+    bool is_endorsed, is_owing, can_remind;
+    bool is_to_confirm; /* the person has done their part: only membership or payment is missing */
+    bool is_audited;
+    wf_date reminded_on, audit_until, form_on;
+    wf_time reminds_at, bounced_at;
+};
+struct standing_summary standing_summarize(const struct standing_case *at);
+
+json_t *standing_row_json(const struct standing_case *at, wf_time now);
+/* The row with each requirement, payment, and exception. */
+json_t *standing_detail_json(const struct standing_case *at, wf_time now);
+
+/* A renewal, dated by its due date, or a lapse: what the figures of a year count. */
+struct standing_milestone {
+    bool is_lapse;
+    int32_t category, age_line;
+    wf_date on;
+};
+enum { STANDING_MILESTONES_MAX = 2 * STANDING_DESIGNATIONS_MAX };
+/* Those that the state shows.  Both return the count. */
+size_t standing_milestones(const struct standing *standing,
+                           struct standing_milestone found[static STANDING_MILESTONES_MAX]);
+/* Those that a step removed from the state although they happened. */
+size_t standing_milestones_passed(const struct standing *before, const struct standing *after,
+                                  struct standing_milestone found[static STANDING_MILESTONES_MAX]);
+
+#endif
