@@ -293,7 +293,11 @@ static struct http_guard_verdict judge_host(const struct head *head)
 
 const char *http_guard_too_large(size_t most)
 {
-    return most > HTTP_BODY_MAX ? TEXT_BATCH_TOO_LARGE : TEXT_BODY_TOO_LARGE;
+    if (most == HTTP_BODY_MAX)
+        return TEXT_BODY_TOO_LARGE;
+    if (most == HTTP_UPLOAD_MAX)
+        return TEXT_UPLOAD_TOO_LARGE;
+    return most == HTTP_BATCH_MAX ? TEXT_BATCH_TOO_LARGE : TEXT_TOO_LARGE_HERE;
 }
 
 static struct http_guard_verdict judge_length(struct slice value, struct http_frame *frame)
@@ -308,13 +312,21 @@ static struct http_guard_verdict judge_length(struct slice value, struct http_fr
     return frame->length > frame->most ? refuse(413, http_guard_too_large(frame->most)) : pass;
 }
 
-static size_t longest_body(const struct head *head)
+static bool has_type(const struct head *head, const char *wanted)
 {
-    static const char batch[] = "application/cloudevents-batch+json";
     struct slice type = head->values[SINGLE_TYPE];
-    if (type.length > strlen(batch) && strchr("; \t", type.at[strlen(batch)]))
-        type.length = strlen(batch);
-    return slice_is_any_case(type, batch) ? HTTP_BATCH_MAX : HTTP_BODY_MAX;
+    if (type.length > strlen(wanted) && strchr("; \t", type.at[strlen(wanted)]))
+        type.length = strlen(wanted);
+    return slice_is_any_case(type, wanted);
+}
+
+static size_t longest_body(const struct head *head, size_t body, size_t upload)
+{
+    if (upload && has_type(head, "multipart/form-data"))
+        return upload;
+    if (body)
+        return body;
+    return has_type(head, "application/cloudevents-batch+json") ? HTTP_BATCH_MAX : HTTP_BODY_MAX;
 }
 
 static struct http_guard_verdict judge_body(const struct head *head, struct http_frame *frame)
@@ -326,7 +338,6 @@ static struct http_guard_verdict judge_body(const struct head *head, struct http
         return refuse(400, TEXT_CODING_IN_1_0);
     if (coded && !slice_is_any_case(head->values[SINGLE_CODING], "chunked"))
         return refuse(501, TEXT_BAD_CODING);
-    frame->most = longest_body(head);
     if (counted) {
         struct http_guard_verdict verdict = judge_length(head->values[SINGLE_LENGTH], frame);
         if (verdict.step != HTTP_GUARD_PASS)
@@ -345,7 +356,7 @@ static struct http_guard_verdict judge_body(const struct head *head, struct http
     return pass;
 }
 
-static struct http_guard_verdict judge_block(struct slice block)
+static struct http_guard_verdict judge_block(struct slice block, size_t body, size_t upload)
 {
     size_t whole = block.length + 2; /* with its empty line */
     struct head head = {0};
@@ -363,7 +374,7 @@ static struct http_guard_verdict judge_block(struct slice block)
         block.at += length + 2;
         block.length -= length + 2;
     }
-    struct http_frame frame = {.block = whole};
+    struct http_frame frame = {.block = whole, .most = longest_body(&head, body, upload)};
     struct http_guard_verdict verdict = judge_host(&head);
     if (verdict.step == HTTP_GUARD_PASS)
         verdict = judge_body(&head, &frame);
@@ -385,6 +396,12 @@ static bool line_ends_are_clean(struct slice bytes)
 
 struct http_guard_verdict http_guard(const uint8_t *bytes, size_t length)
 {
+    return http_guard_within(bytes, length, 0, 0);
+}
+
+struct http_guard_verdict http_guard_within(const uint8_t *bytes, size_t length, size_t body,
+                                            size_t upload)
+{
     const uint8_t *end = length ? memmem(bytes, length, "\r\n\r\n", 4) : NULL;
     size_t block = end ? (size_t)(end - bytes) + 4 : length;
     const uint8_t *line = length ? memmem(bytes, length, "\r\n", 2) : NULL;
@@ -399,5 +416,5 @@ struct http_guard_verdict http_guard(const uint8_t *bytes, size_t length)
         return refuse(431, TEXT_HEADERS_TOO_LONG);
     if (!end)
         return (struct http_guard_verdict){.step = HTTP_GUARD_MORE};
-    return judge_block((struct slice){bytes, block - 2});
+    return judge_block((struct slice){bytes, block - 2}, body, upload);
 }

@@ -13,7 +13,8 @@ enum {
     HTTP_GUARD_BLOCK_MAX = 16384, /* request line and headers */
     HTTP_GUARD_HEADERS_MAX = 64,
     HTTP_BODY_MAX = 128 * 1024,
-    HTTP_BATCH_MAX = 1024 * 1024 /* the body of an application/cloudevents-batch+json */
+    HTTP_UPLOAD_MAX = 8 * 1024 * 1024, /* for servers that take files */
+    HTTP_BATCH_MAX = 1024 * 1024       /* the body of an application/cloudevents-batch+json */
 };
 
 /* The framing of a valid request. */
@@ -41,5 +42,8 @@ struct http_guard_verdict {
 const char *http_guard_too_large(size_t most);
 
 struct http_guard_verdict http_guard(const uint8_t *bytes, size_t length);
+/* With other bounds for any body, and for multipart/form-data; 0 leaves one as it is. */
+struct http_guard_verdict http_guard_within(const uint8_t *bytes, size_t length, size_t body,
+                                            size_t upload);
 
 #endif

@@ -117,6 +117,10 @@ void http_head_write(const struct wf_http_response *response, bool keeps, time_t
     wf_buffer_format(out, "HTTP/1.1 %u %s\r\n", response->status,
                      http_status_phrase(response->status));
     write_date(out, now);
+    wf_buffer_format(out,
+                     "Content-Security-Policy: default-src 'self'; frame-ancestors %s; "
+                     "form-action 'self'; base-uri 'none'; object-src 'none'\r\n",
+                     response->may_be_framed ? "*" : "'none'");
     wf_buffer_text(out, usual_fields);
     for (unsigned i = 0; i < WF_HTTP_FIELDS_MAX && response->fields[i].name; i++) {
         cached |= strcasecmp(response->fields[i].name, "Cache-Control") == 0;

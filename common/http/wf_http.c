@@ -56,6 +56,7 @@ struct connection {
     uint64_t ticket; /* 0: nothing is to be answered */
     struct wf_buffer out;
     size_t sent;
+    uint64_t client;
 };
 
 struct wf_http {
@@ -259,6 +260,7 @@ static struct wf_http_request request_of(const struct connection *connection)
         .query = mark ? mark + 1 : "",
         .local = http_address_is_loopback(&connection->peer) &&
                  http_head_is_local(&connection->head, (const char *)connection->in.data),
+        .client = connection->client,
         .connection = connection};
 }
 
@@ -375,6 +377,7 @@ static void begin_request(struct wf_http *http, struct connection *connection)
                             http_head_last(&connection->head, block, "X-Forwarded-For"));
     struct wf_http_place place = {.client = http_address_client(&client),
                                   .longest_body = connection->frame.most};
+    connection->client = place.client;
     connection->is_cut = connection->frame.chunked || connection->frame.length;
     connection->path = http_path_decode(target, strcspn(target, "?"));
     if (!connection->path) {
@@ -395,7 +398,9 @@ static void begin_request(struct wf_http *http, struct connection *connection)
 
 static void read_head(struct wf_http *http, struct connection *connection)
 {
-    struct http_guard_verdict verdict = http_guard(connection->in.data, connection->in.length);
+    struct http_guard_verdict verdict =
+        http_guard_within(connection->in.data, connection->in.length, http->front.longest_body,
+                          http->front.longest_upload);
     if (verdict.step == HTTP_GUARD_MORE)
         return;
     connection->frame = verdict.frame;

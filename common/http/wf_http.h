@@ -27,6 +27,7 @@ struct wf_http_request {
     struct wf_bytes body;
     /* True for a loopback peer that uses a loopback host name and is not a forwarding proxy. */
     bool local;
+    uint64_t client; /* stands for its address, also behind a trusted proxy */
     const void *connection;
 };
 /* NULL if absent; of several the first. */
@@ -43,6 +44,7 @@ struct wf_http_response {
     const char *type;                                /* of the body; NULL: none */
     struct wf_bytes body;                            /* copied */
     struct wf_http_field fields[WF_HTTP_FIELDS_MAX]; /* copied; ends at the first NULL name */
+    bool may_be_framed;                              /* by any site */
 };
 
 typedef void wf_http_handler_f(void *context, const struct wf_http_request *request);
@@ -69,6 +71,7 @@ struct wf_http_front {
     wf_http_admit_f *admit; /* NULL: everyone, in the first share */
     void *context;
     unsigned places[WF_HTTP_SHARES_MAX]; /* of each share */
+    size_t longest_body, longest_upload; /* as in http_guard_within() */
 };
 
 /* How many requests and refusals there were: for the metrics. */

@@ -1,0 +1,59 @@
+#include "http_multipart.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+enum { BOUNDARY_MAX = 70 };
+
+/* Takes what comes before the mark, and moves behind it. */
+static bool take_until(struct wf_bytes *rest, const char *mark, struct wf_bytes *taken)
+{
+    const uint8_t *found =
+        rest->length ? memmem(rest->data, rest->length, mark, strlen(mark)) : NULL;
+    if (!found)
+        return false;
+    *taken = (struct wf_bytes){rest->data, (size_t)(found - rest->data)};
+    rest->data = found + strlen(mark);
+    rest->length -= taken->length + strlen(mark);
+    return true;
+}
+
+/* Browsers write a quote inside the value as %22. */
+static struct wf_bytes quoted(struct wf_bytes head, const char *opening)
+{
+    struct wf_bytes before, value = {0};
+    if (take_until(&head, opening, &before))
+        (void)take_until(&head, "\"", &value);
+    return value;
+}
+
+bool http_multipart_open(struct http_multipart *reader, const char *type, struct wf_bytes body)
+{
+    static const char wanted[] = "multipart/form-data";
+    struct wf_bytes before;
+    const char *boundary = type ? strcasestr(type, "boundary=") : NULL;
+    *reader = (struct http_multipart){.rest = body};
+    if (!boundary || strncasecmp(type, wanted, strlen(wanted)) != 0)
+        return false;
+    boundary += strlen("boundary=");
+    boundary += *boundary == '"';
+    size_t length = strcspn(boundary, "\";");
+    if (length == 0 || length > BOUNDARY_MAX)
+        return false;
+    (void)snprintf(reader->delimiter, sizeof reader->delimiter, "\r\n--%.*s", (int)length,
+                   boundary);
+    return take_until(&reader->rest, reader->delimiter + strlen("\r\n"), &before) && !before.length;
+}
+
+bool http_multipart_next(struct http_multipart *reader, struct http_part *part)
+{
+    struct wf_bytes head;
+    reader->is_whole = reader->rest.length >= 2 && memcmp(reader->rest.data, "--", 2) == 0;
+    if (reader->is_whole || !take_until(&reader->rest, "\r\n\r\n", &head) ||
+        !take_until(&reader->rest, reader->delimiter, &part->content))
+        return false;
+    part->name = quoted(head, "; name=\"");
+    part->file_name = quoted(head, "; filename=\"");
+    return part->name.length > 0;
+}

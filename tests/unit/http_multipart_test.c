@@ -1,0 +1,67 @@
+/* links: wf_http */
+#include "http_multipart.h"
+
+#include "http_guard.h"
+
+#include <check.h>
+#include <stdlib.h>
+#include <string.h>
+
+static const char type[] = "multipart/form-data; boundary=\"xy\"";
+static const uint8_t body[] =
+    "--xy\r\nContent-Disposition: form-data; name=\"a\"\r\n\r\n"
+    "\r\n--xy\r\nContent-Disposition: form-data; name=\"file\"; filename=\"b.png\"\r\n"
+    "Content-Type: image/png\r\n\r\n\0--xy\r\n\r\n--xy--";
+
+START_TEST(fields_and_files_come_as_they_were_sent)
+{
+    struct http_multipart reader;
+    struct http_part part;
+    ck_assert(http_multipart_open(&reader, type, (struct wf_bytes){body, sizeof body - 1}));
+    ck_assert(http_multipart_next(&reader, &part));
+    ck_assert(part.name.length == 1 && !part.file_name.data && !part.content.length);
+    ck_assert(http_multipart_next(&reader, &part));
+    ck_assert_mem_eq(part.file_name.data, "b.png", 5);
+    ck_assert_uint_eq(part.content.length, 7);
+    ck_assert(!http_multipart_next(&reader, &part) && reader.is_whole);
+}
+END_TEST
+
+START_TEST(a_body_that_is_cut_anywhere_is_not_whole)
+{
+    for (size_t length = 0; length < sizeof body - 1; length++) {
+        struct http_multipart reader;
+        struct http_part part;
+        bool goes_on = http_multipart_open(&reader, type, (struct wf_bytes){body, length});
+        while (goes_on)
+            goes_on = http_multipart_next(&reader, &part);
+        ck_assert(!reader.is_whole);
+    }
+}
+END_TEST
+
+START_TEST(a_larger_body_passes_only_where_the_server_says_so)
+{
+    static const uint8_t head[] = "POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 200000\r\n"
+                                  "Content-Type: multipart/form-data; boundary=xy\r\n\r\n";
+    ck_assert_uint_eq(http_guard(head, sizeof head - 1).status, 413);
+    ck_assert_uint_eq(http_guard_within(head, sizeof head - 1, 0, 199999).status, 413);
+    ck_assert_int_eq(http_guard_within(head, sizeof head - 1, 0, 200000).step, HTTP_GUARD_PASS);
+    ck_assert_int_eq(http_guard_within(head, sizeof head - 1, 200000, 0).step, HTTP_GUARD_PASS);
+}
+END_TEST
+
+int main(void)
+{
+    Suite *suite = suite_create("uploads");
+    TCase *cases = tcase_create("uploads");
+    tcase_add_test(cases, fields_and_files_come_as_they_were_sent);
+    tcase_add_test(cases, a_body_that_is_cut_anywhere_is_not_whole);
+    tcase_add_test(cases, a_larger_body_passes_only_where_the_server_says_so);
+    suite_add_tcase(suite, cases);
+    SRunner *runner = srunner_create(suite);
+    srunner_run_all(runner, CK_NORMAL);
+    int failed = srunner_ntests_failed(runner);
+    srunner_free(runner);
+    return failed ? EXIT_FAILURE : EXIT_SUCCESS;
+}
