@@ -70,6 +70,13 @@ const struct wf_form *wf_form_named(const struct wf_form_book *book, const char 
     return NULL;
 }
 
+const struct wf_form *wf_form_in(const struct wf_form_book *book, const struct wf_form *form,
+                                 const char *language)
+{
+    const struct wf_form *spanish = &book->spanish[form - book->forms];
+    return language[0] == 'e' && language[1] == 's' && spanish->name[0] ? spanish : form;
+}
+
 const struct wf_form_item *wf_form_item_find(const struct wf_form *form, const char *id)
 {
     for (int32_t i = 0; i < form->item_count; i++)

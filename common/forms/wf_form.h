@@ -102,10 +102,12 @@ enum wf_form_promise {
 /* Tells the rater who will read their answers. */
 const char *wf_form_privacy(const struct wf_form *form, bool waived, enum wf_form_promise promise);
 
-/* Every form of the folder; about 350 KB, so it lives on the heap of whoever reads it. */
+/* Every form of the folder; about 700 KB, so it lives on the heap of whoever reads it. */
 struct wf_form_book {
     int32_t count;
     struct wf_form forms[WF_FORMS_MAX];
+    struct wf_form
+        spanish[WF_FORMS_MAX]; /* of the form in the same place; no name: there is none */
 };
 
 /* The form for a category and age line on a date: of those in force, the one that names both, else
@@ -116,6 +118,9 @@ const struct wf_form *wf_form_for(const struct wf_form_book *book, int category,
 /* This exact form; NULL if it is no longer in the folder. */
 const struct wf_form *wf_form_named(const struct wf_form_book *book, const char *name,
                                     int32_t version);
+/* A form of the book in the words of a language or locale ("es", "es-US"); itself if it has none there. */
+const struct wf_form *wf_form_in(const struct wf_form_book *book, const struct wf_form *form,
+                                 const char *language);
 /* NULL if the form has no such item. */
 const struct wf_form_item *wf_form_item_find(const struct wf_form *form, const char *id);
 
@@ -150,7 +155,8 @@ enum wf_form_problem wf_form_check(const struct wf_form *form,
 int32_t wf_form_not_enough(const struct wf_form_answers *answers);
 
 /* ---- reading the folder ---- */
-/* Reads every *.conf of a folder.  On error the book is unchanged and the error names file, line
+/* Reads every *.conf of a folder, and their translations in its es/.
+ * On error the book is unchanged and the error names file, line
  * and reason (WF_CONFIG). */
 int wf_form_read(const char *folder, struct wf_form_book *book,
                  struct wf_error *error) WF_MUST_CHECK;

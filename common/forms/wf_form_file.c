@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 /* Texts of the whole form: a key of the file and the member of the same name. */
 #define FORM_TEXTS(X)                                                                              \
@@ -281,10 +282,42 @@ static int read_file(const char *path, struct wf_form *form, struct wf_error *er
     return result;
 }
 
+/* An answer must mean the same, and be promised the same, in either language. */
+static bool differs_only_in_words(const struct wf_form *one, const struct wf_form *other)
+{
+    bool same = one->item_count == other->item_count && one->scale_count == other->scale_count &&
+                one->item_remarks == other->item_remarks &&
+                one->item_remark_max == other->item_remark_max &&
+                one->remarks_max == other->remarks_max &&
+                !one->privacy_nothing[0] == !other->privacy_nothing[0] &&
+                !one->privacy_form[0] == !other->privacy_form[0];
+    for (int32_t i = 0; same && i < one->scale_count; i++)
+        same = one->scale[i].value == other->scale[i].value;
+    for (int32_t i = 0; same && i < one->item_count; i++)
+        same = strcmp(one->items[i].id, other->items[i].id) == 0 &&
+               one->items[i].domain == other->items[i].domain;
+    return same;
+}
+
+/* A translation lies beside its form, so an association's own form never gets the shipped one's. */
+static int read_spanish(const char *form_path, const char *name, const struct wf_form *form,
+                        struct wf_form *spanish, struct wf_error *error)
+{
+    char path[FILENAME_MAX];
+    int folder = (int)(strlen(form_path) - strlen(name));
+    if (snprintf(path, sizeof path, "%.*ses/%s", folder, form_path, name) >= (int)sizeof path ||
+        access(path, F_OK) != 0)
+        return 0;
+    if (read_file(path, spanish, error))
+        return -1;
+    if (!differs_only_in_words(form, spanish))
+        return wf_fail(error, WF_CONFIG, "%s: only its words may differ from ../%s", path, name);
+    return 0;
+}
+
 static int read_entry(void *context, const char *path, const char *name, struct wf_error *error)
 {
     struct wf_form_book *book = context;
-    (void)name;
     if (book->count == WF_FORMS_MAX)
         return wf_fail(error, WF_CONFIG, "%s: there are more than %d forms", path, WF_FORMS_MAX);
     struct wf_form *form = &book->forms[book->count];
@@ -293,8 +326,7 @@ static int read_entry(void *context, const char *path, const char *name, struct 
     if (wf_form_named(book, form->name, form->version))
         return wf_fail(error, WF_CONFIG, "%s: form %s version %d is already in another file", path,
                        form->name, form->version);
-    book->count++;
-    return 0;
+    return read_spanish(path, name, form, &book->spanish[book->count++], error);
 }
 
 int wf_form_read(const char *folder, struct wf_form_book *book, struct wf_error *error)

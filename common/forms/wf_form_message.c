@@ -19,7 +19,9 @@ bool wf_form_answers_from(const Endorse__V1__RatingForm *message, struct wf_form
         return false;
     for (size_t i = 0; i < message->n_answers; i++) {
         const Endorse__V1__RatingAnswer *from = message->answers[i];
-        struct wf_form_answer *row = &answers->rows[i];
+        if (from->unanswered)
+            continue;
+        struct wf_form_answer *row = &answers->rows[answers->count++];
         size_t length = strlen(from->item);
         if (length > WF_FORM_ID_MAX)
             return false;
@@ -27,7 +29,6 @@ bool wf_form_answers_from(const Endorse__V1__RatingForm *message, struct wf_form
         row->score = from->score;
         row->remark_bytes = bytes_of(from->remark);
     }
-    answers->count = (int32_t)message->n_answers;
     answers->remarks_bytes = bytes_of(message->remarks);
     *problem = WF_FORM_RECOMMENDATION_UNKNOWN;
     if (!wf_form_recommendation_find(message->recommendation, &answers->recommendation))

@@ -6,6 +6,7 @@
 #include "endorse/v1/envelope.pb-c.h"
 #include "endorse/v1/events.pb-c.h"
 #include "endorse/v1/exam.pb-c.h"
+#include "endorse/v1/face.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
 #include "endorse/v1/staff.pb-c.h"
 

@@ -3,6 +3,7 @@
 #include "effect_codec.h"
 #include "endpoint_codec.h"
 #include "mail_desk.h"
+#include "mail_look.h"
 #include "mail_message.h"
 #include "mail_relay.h"
 #include "mail_template.h"
@@ -22,6 +23,8 @@ const struct wf_setting courier_settings[] = {
      "Where raters reach the gateway; begins every rater's link."},
     {"desk_url", WF_SETTING_TEXT, "http://127.0.0.1:8081", 0, 0,
      "Where exam readers reach the desk; begins every sign-in link."},
+    {"staff_url", WF_SETTING_TEXT, "http://127.0.0.1:8083", 0, 0,
+     "Where staff reach the workspace; begins every link to it."},
     {"mail_from", WF_SETTING_TEXT, MAIL_NO_SENDER, 0, 0,
      "The sender, in ASCII: \"Name <address>\", or only an address to show each association's "
      "name."},
@@ -69,16 +72,19 @@ static bool is_url(const char *text)
 static int read_settings(struct courier *courier, const struct wf_config *config,
                          struct wf_error *error)
 {
+    static const char *const urls[] = {"public_url", "desk_url", "staff_url"};
     courier->public_url = wf_config_text(config, "public_url");
     courier->bounce_domain = wf_config_text(config, "mail_bounce_domain");
     courier->in_hand_most = (unsigned)wf_config_number(config, "mails_in_hand_most");
     courier->desk_url = wf_config_text(config, "desk_url");
     courier->names_cases =
         wf_config_flag(config, "sandbox") && !wf_config_text(config, "smtp_url")[0];
-    if (!is_url(courier->public_url) || !is_url(courier->desk_url))
-        return wf_fail(error, WF_CONFIG,
-                       "%s must be http:// or https://, without a slash at its end",
-                       is_url(courier->public_url) ? "desk_url" : "public_url");
+    courier->staff_url = wf_config_text(config, "staff_url");
+    for (size_t i = 0; i < sizeof urls / sizeof urls[0]; i++) {
+        if (!is_url(wf_config_text(config, urls[i])))
+            return wf_fail(error, WF_CONFIG,
+                           "%s must be http:// or https://, without a slash at its end", urls[i]);
+    }
     courier->mail_from = wf_config_text(config, "mail_from");
     if (!mail_header_address(courier->mail_from, courier->mail_address))
         return wf_fail(error, WF_CONFIG,
@@ -105,6 +111,8 @@ int courier_open(struct wf_worker *worker, void **service, struct wf_error *erro
         !wf_config_key(config, "person-key", courier->person_key, error) &&
         !wf_config_key(config, "link-key", courier->link_key, error) &&
         !wf_config_key(config, "desk-link-key", courier->desk_link_key, error) &&
+        (!wf_config_secret(config, "staff-link-key") ||
+         !wf_config_key(config, "staff-link-key", courier->staff_link_key, error)) &&
         !wf_config_key(config, "webhook-key", courier->webhook_key, error) &&
         !wf_ethics_read(wf_config_text(config, "ethics_dir"), courier->ethics, error) &&
         !mail_templates_load(&courier->templates, wf_config_text(config, "mail_dir"), error))
@@ -116,6 +124,7 @@ int courier_open(struct wf_worker *worker, void **service, struct wf_error *erro
 void courier_use_rules(void *service, const void *book)
 {
     ((struct courier *)service)->policies = book;
+    mail_looks_forget(service);
 }
 
 void courier_start(struct courier *courier, struct wf_worker *worker,
@@ -141,6 +150,7 @@ void courier_close(void **service)
     mail_desk_destroy(&courier->mail_desk);
     webhook_desk_destroy(&courier->webhook_desk);
     wf_store_destroy(&courier->people);
+    mail_looks_forget(courier);
     free(courier->ethics);
     mail_templates_free(&courier->templates);
     explicit_bzero(courier, sizeof *courier);

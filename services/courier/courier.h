@@ -24,18 +24,20 @@ struct courier {
     const struct wf_config *config;        /* borrowed */
     const char *public_url;
     const char *desk_url;
+    const char *staff_url;
     char mail_domain[255];     /* of Message-IDs */
     const char *bounce_domain; /* "": bounces go to mail_from */
     const char *mail_from;     /* as the operator wrote it */
     char mail_address[255];
     bool names_cases; /* a sandbox that keeps its emails */
-    uint8_t person_key[32], link_key[32], desk_link_key[32], webhook_key[32];
+    uint8_t person_key[32], link_key[32], desk_link_key[32], staff_link_key[32], webhook_key[32];
 
     /* from courier_start on */
     struct wf_worker *worker;
     struct wf_store *people; /* a store of intake, for reading only */
     struct wf_mailer *mailer;
     struct wf_http_client *client;
+    struct mail_looks *looks;
     struct mail_desk *mail_desk;
     struct webhook_desk *webhook_desk;
 };

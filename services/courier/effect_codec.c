@@ -109,8 +109,8 @@ int effect_decode_requested(void *service, const ProtobufCMessage *payload, void
     event->kind = EFFECT_ON_REQUESTED;
     if (!which)
         return wf_fail(error, WF_INVALID, "template_name: templates.def names no such template");
-    if (message->link_purpose != ENDORSE__V1__LINK_PURPOSE__LINK_PURPOSE_UNSPECIFIED &&
-        message->link_purpose != ENDORSE__V1__LINK_PURPOSE__LINK_DESK)
+    if (!protobuf_c_enum_descriptor_get_value(&endorse__v1__link_purpose__descriptor,
+                                              (int)message->link_purpose))
         return wf_fail(error, WF_INVALID, "link_purpose: not one of the list");
     PAYLOAD_TEXT(&reader, kept->template_name, message, template_name);
     take_id(&reader, kept->to_person, message->to_person_id, true, "to_person_id");
@@ -119,6 +119,7 @@ int effect_decode_requested(void *service, const ProtobufCMessage *payload, void
     take_id(&reader, kept->link_application, message->link_application, which->has_link,
             "link_application");
     take_id(&reader, kept->instead_of, message->instead_of, false, "instead_of");
+    PAYLOAD_TEXT(&reader, kept->language, message, language);
     take_arguments(&reader, message, which, kept);
     kept->hold = which->hold;
     kept->announces = is_announcing(which->name);
@@ -255,6 +256,7 @@ static const struct record_member mail[] = {
     RECORD(13, BOOL, effect, mail.announces),
     RECORD(14, LONG, effect, mail.not_before),
     RECORD(15, TEXT, effect, mail.instead_of),
+    RECORD(20, TEXT, effect, mail.language),
 };
 static const struct record_member argument[] = {
     RECORD(1, TEXT, effect_argument, name),

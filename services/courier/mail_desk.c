@@ -15,6 +15,7 @@
 #include "endorse/v1/internal.pb-c.h"
 
 #include <glib.h>
+#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -162,6 +163,45 @@ static int write_return_path(const struct courier *courier, const char *id, char
     return snprintf(path, size, "%s", courier->mail_address);
 }
 
+/* What a coordinator wrote to the recipient travels sealed under the recipient's key. */
+static int open_words(struct courier *courier, const struct effect_mail *mail,
+                      struct wf_buffer *words, struct wf_error *error)
+{
+    uint8_t sealed[EFFECT_VALUE_MAX / 2];
+    size_t length = 0;
+    for (int32_t i = 0; i < mail->argument_count; i++) {
+        const char *digits = mail->arguments[i].value;
+        if (strcmp(mail->arguments[i].name, "sealed-words") == 0 &&
+            sodium_hex2bin(sealed, sizeof sealed, digits, strlen(digits), NULL, &length, NULL) != 0)
+            return wf_fail(error, WF_BROKEN, "sealed-words is not hexadecimal");
+    }
+    if (!length)
+        return 0;
+    return wf_people_open(courier->people, courier->person_key, mail->to_person, "words",
+                          (struct wf_bytes){sealed, length}, words, error);
+}
+
+/* False if it cannot be written; that is then already reported. */
+static bool write_letter(struct mail_desk *desk, struct mail_letter letter,
+                         struct wf_buffer *message)
+{
+    const struct effect *effect = letter.effect;
+    struct wf_error error = {0};
+    struct wf_buffer words = {0};
+    letter.look = mail_look_of(desk->courier, &effect->mail, &error);
+    bool is_read = letter.look && !open_words(desk->courier, &effect->mail, &words, &error);
+    letter.words = wf_buffer_string(&words);
+    bool is_written = is_read && mail_letter_write(desk->courier, &letter, message);
+    wf_buffer_fini(&words);
+    if (!is_read)
+        report(desk, letter.id, effect->attempt, ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_FAILED,
+               "records not readable");
+    else if (!is_written)
+        report(desk, letter.id, effect->attempt, ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_REJECTED,
+               "no template");
+    return is_written;
+}
+
 /* False if it failed before sending; that is then already reported. */
 static bool send_one(struct mail_desk *desk, struct job *job, const struct wf_person_card *to,
                      const struct wf_person_card *about)
@@ -182,12 +222,13 @@ static bool send_one(struct mail_desk *desk, struct job *job, const struct wf_pe
     }
     (void)write_return_path(courier, job->id, return_path, sizeof return_path);
     struct wf_buffer message = {0};
-    struct mail_letter letter = {job->id, &job->effect, address, to->name, about->name};
-    if (!mail_letter_write(courier, &letter, &message)) {
-        report(desk, job->id, attempt, ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_REJECTED,
-               "no template");
+    struct mail_letter letter = {.id = job->id,
+                                 .effect = &job->effect,
+                                 .address = address,
+                                 .name = to->name,
+                                 .about_name = about->name};
+    if (!write_letter(desk, letter, &message))
         return false;
-    }
     struct wf_mail mail = {.id = job->id,
                            .attempt = attempt,
                            .return_path = return_path,

@@ -1,9 +1,11 @@
 #include "mail_letter.h"
 
+#include "mail_html.h"
 #include "mail_message.h"
 #include "mail_older.h"
 #include "mail_relay.h"
 #include "mail_template.h"
+#include "wf_language.h"
 #include "wf_link.h"
 #include "wf_locale.h"
 #include "wf_people.h"
@@ -14,14 +16,7 @@
 #include <glib.h>
 #include <string.h>
 
-#include "courier_texts.def"
-
-enum {
-#define MAIL_VALUE(symbol, placeholder, in_subject) VALUE_##symbol,
-#include "mail_values.def"
-#undef MAIL_VALUE
-    VALUE_COUNT
-};
+#include "letter_texts.def"
 
 static const char *name_or(const char *name, const char *otherwise)
 {
@@ -33,18 +28,38 @@ static const char *text_or(const char *text, const char *otherwise)
     return text[0] ? text : otherwise;
 }
 
+struct door {
+    const uint8_t *key;
+    const char *url, *path;
+};
+
+static struct door door_of(const struct courier *courier, uint8_t purpose)
+{
+    switch (purpose) {
+    case ENDORSE__V1__LINK_PURPOSE__LINK_DESK:
+        return (struct door){courier->desk_link_key, courier->desk_url, "enter"};
+    case ENDORSE__V1__LINK_PURPOSE__LINK_STAFF:
+        return (struct door){courier->staff_link_key, courier->staff_url, "staff/enter"};
+    default:
+        return (struct door){courier->link_key, courier->public_url, "rate"};
+    }
+}
+
 static void write_secure_link(const struct courier *courier, const struct effect_mail *mail,
                               struct wf_buffer *out)
 {
     char token[WF_LINK_TEXT];
     struct wf_link link = {.request = mail->link_request, .generation = mail->link_generation};
-    bool to_desk = mail->link_purpose == ENDORSE__V1__LINK_PURPOSE__LINK_DESK;
+    struct door door = door_of(courier, mail->link_purpose);
     if (!mail->link_application[0])
         return;
+    if (mail->link_purpose == ENDORSE__V1__LINK_PURPOSE__LINK_STAFF && !link.request) {
+        wf_buffer_format(out, "%s/staff", door.url); /* news, which signs no one in */
+        return;
+    }
     memcpy(link.id, mail->link_application, sizeof link.id);
-    wf_link_make(to_desk ? courier->desk_link_key : courier->link_key, &link, token);
-    wf_buffer_format(out, "%s/%s/%s", to_desk ? courier->desk_url : courier->public_url,
-                     to_desk ? "enter" : "rate", token);
+    wf_link_make(door.key, &link, token);
+    wf_buffer_format(out, "%s/%s/%s", door.url, door.path, token);
 }
 
 /* An address that needs an ID which the letter does not have is left out. */
@@ -60,10 +75,12 @@ static void write_portal_link(const char *url, const struct effect_mail *mail,
     g_free(person);
 }
 
-static void write_signature(const struct wf_contact *contact, const char *association,
-                            struct wf_buffer *out)
+static void write_signature(const struct mail_look *look, struct wf_buffer *out)
 {
-    const char *const lines[] = {contact->name, contact->name[0] ? TEXT_COORDINATOR : "",
+    const struct wf_contact *contact = &look->face.contact;
+    const char *association = look->face.name;
+    const char *const lines[] = {contact->name,
+                                 contact->name[0] ? wf_in(look->locale, TEXT_COORDINATOR) : "",
                                  association, contact->email, contact->phone};
     for (size_t i = 0; i < G_N_ELEMENTS(lines); i++) {
         if (lines[i][0])
@@ -71,60 +88,44 @@ static void write_signature(const struct wf_contact *contact, const char *associ
     }
 }
 
-static void write_contact(const struct wf_contact *contact, const char *association,
-                          struct wf_buffer *out)
+static void write_contact(const struct mail_look *look, struct wf_buffer *out)
 {
+    const struct wf_contact *contact = &look->face.contact;
+    const char *association = look->face.name;
     const char *way =
         text_or(contact->phone, text_or(contact->email, contact->name[0] ? association : ""));
     if (way[0])
-        wf_say(out, TEXT_CONTACT, {"name", text_or(contact->name, association)},
-               {"phone-or-email", way});
+        wf_say(out, wf_in(look->locale, TEXT_CONTACT),
+               {"name", text_or(contact->name, association)}, {"phone-or-email", way});
     else
         wf_buffer_text(out, association);
 }
 
-/* What a letter needs of an association, also of one whose policy file is gone. */
-struct sender {
-    const char *name, *locale;
-    const struct wf_contact *contact;
-    bool has_registry;
-    int32_t offset_s;                 /* from UTC, at the date of the letter */
-    const struct wf_edition *edition; /* of that date, or NULL */
-};
-
-static struct sender sender_of(const struct courier *courier, const char *id, wf_time date)
-{
-    static const struct wf_contact no_contact;
-    const struct wf_association *found = wf_policy_association(courier->policies, id);
-    return found ? (struct sender){found->name,
-                                   found->locale,
-                                   &found->contact,
-                                   true,
-                                   wf_policy_offset(courier->policies, found, date),
-                                   wf_policy_edition(found, wf_time_to_utc_date(date))}
-                 : (struct sender){id, "", &no_contact, false, 0, NULL};
-}
-
 static void write_values(const struct courier *courier, const struct mail_letter *letter,
-                         const struct sender *sender, struct wf_buffer out[static VALUE_COUNT])
+                         struct wf_buffer out[static VALUE_COUNT])
 {
     const struct effect_mail *mail = &letter->effect->mail;
     const struct wf_ethics *code = wf_ethics_of(courier->ethics, mail->association);
-    const struct wf_contact *contact = sender->contact;
-    wf_buffer_text(&out[VALUE_NAME], name_or(letter->name, TEXT_NO_NAME));
-    wf_buffer_text(&out[VALUE_ABOUT_NAME], name_or(letter->about_name, TEXT_NO_APPLICANT_NAME));
+    const struct mail_look *look = letter->look;
+    const struct wf_contact *contact = &look->face.contact;
+    wf_buffer_text(&out[VALUE_NAME], name_or(letter->name, wf_in(look->locale, TEXT_NO_NAME)));
+    wf_buffer_text(&out[VALUE_ABOUT_NAME],
+                   name_or(letter->about_name, wf_in(look->locale, TEXT_NO_APPLICANT_NAME)));
     wf_buffer_text(&out[VALUE_ABOUT_NAME_IF_KNOWN], name_or(letter->about_name, ""));
-    write_secure_link(courier, mail, &out[VALUE_LINK]);
+    if (letter->is_preview)
+        wf_buffer_text(&out[VALUE_LINK], wf_in(look->locale, TEXT_PERSONAL_LINK));
+    else
+        write_secure_link(courier, mail, &out[VALUE_LINK]);
     wf_buffer_text(&out[VALUE_ASSOCIATION], mail->association);
-    wf_buffer_text(&out[VALUE_ASSOCIATION_NAME], sender->name);
+    wf_buffer_text(&out[VALUE_ASSOCIATION_NAME], look->face.name);
     wf_buffer_text(&out[VALUE_CODE_TEXT], code->text);
     wf_buffer_text(&out[VALUE_CODE_VERSION], code->version);
     wf_buffer_format(&out[VALUE_CODE_LINK], "%s/ethics/%s", courier->public_url, mail->association);
-    if (sender->has_registry)
+    if (look->association)
         wf_buffer_format(&out[VALUE_REGISTRY_LINK], "%s/registry/%s", courier->public_url,
                          mail->association);
-    write_signature(contact, sender->name, &out[VALUE_SIGNATURE]);
-    write_contact(contact, sender->name, &out[VALUE_CONTACT]);
+    write_signature(look, &out[VALUE_SIGNATURE]);
+    write_contact(look, &out[VALUE_CONTACT]);
     wf_buffer_text(&out[VALUE_COORDINATOR_NAME], contact->name);
     wf_buffer_text(&out[VALUE_COORDINATOR_PHONE], contact->phone);
     wf_buffer_text(&out[VALUE_COORDINATOR_EMAIL], contact->email);
@@ -134,12 +135,104 @@ static void write_values(const struct courier *courier, const struct mail_letter
     write_portal_link(contact->renewal_url, mail, &out[VALUE_RENEWAL_LINK]);
 }
 
-/* An argument that is a date is written in the association's locale. */
-static const char *in_words(const char *value, const char *locale, char text[static WF_LOCALE_DATE])
+/* In a Spanish letter, an argument "<name>-es" stands in for "<name>". */
+static const char *value_in(const char *locale, const struct effect_mail *mail,
+                            const struct effect_argument *argument)
+{
+    g_autofree char *other = g_strdup_printf("%s-%.2s", argument->name, locale);
+    for (int32_t i = 0; i < mail->argument_count; i++) {
+        if (strcmp(mail->arguments[i].name, other) == 0)
+            return mail->arguments[i].value;
+    }
+    return argument->value;
+}
+
+/* Dates and known phrases are written in the letter's language. */
+static void write_argument(const char *value, const char *locale, struct wf_buffer *out)
 {
     wf_date date;
     bool is_date = strlen(value) == WF_DATE_TEXT - 1 && wf_date_parse(value, &date);
-    return is_date ? wf_locale_date(locale, date, text) : value;
+    g_auto(GStrv) lines = g_strsplit(is_date ? wf_day(locale, date) : value, "\n", -1);
+    for (char **line = lines; *line; line++)
+        wf_buffer_format(out, "%s%s", line == lines ? "" : "\n",
+                         **line ? wf_in(locale, *line) : "");
+}
+
+static void add_arguments(const struct mail_letter *letter, struct mail_filled *filled)
+{
+    const char *locale = letter->look->locale;
+    for (int32_t i = 0; i < filled->mail.argument_count && i < EFFECT_ARGUMENTS_MOST; i++) {
+        const struct effect_argument *argument = &filled->mail.arguments[i];
+        bool is_opened = letter->words && strcmp(argument->name, "sealed-words") == 0;
+        write_argument(is_opened ? letter->words : value_in(locale, &filled->mail, argument),
+                       locale, &filled->texts[filled->count]);
+        filled->values[filled->count++].name = is_opened ? "words" : argument->name;
+    }
+}
+
+static wf_time date_of(const struct mail_letter *letter)
+{
+    return MAX(letter->effect->requested, letter->effect->mail.not_before);
+}
+
+static const struct mail_template *template_of(const struct mail_look *look)
+{
+    return look->own.text ? &look->own : look->standard;
+}
+
+struct mail_filled *mail_letter_fill(const struct courier *courier,
+                                     const struct mail_letter *letter)
+{
+    const struct mail_look *look = letter->look;
+    wf_date day = wf_time_to_utc_date(date_of(letter));
+    struct mail_filled *filled = g_new0(struct mail_filled, 1);
+    filled->mail = letter->effect->mail;
+    mail_older_reword(&filled->mail,
+                      look->association ? wf_policy_edition(look->association, day) : NULL,
+                      look->locale);
+#define MAIL_VALUE(symbol, placeholder, in_subject)                                                \
+    filled->values[filled->count++].name = placeholder;
+#include "mail_values.def"
+#undef MAIL_VALUE
+    write_values(courier, letter, filled->texts);
+    add_arguments(letter, filled);
+    for (size_t i = 0; i < filled->count; i++)
+        filled->values[i].value = wf_buffer_string(&filled->texts[i]);
+    mail_template_render(template_of(look), filled->values, filled->count, &filled->subject,
+                         &filled->body);
+    return filled;
+}
+
+void mail_filled_free(struct mail_filled *filled)
+{
+    for (size_t i = 0; i < filled->count; i++)
+        wf_buffer_fini(&filled->texts[i]);
+    wf_buffer_fini(&filled->subject);
+    wf_buffer_fini(&filled->body);
+    g_free(filled);
+}
+
+static void write_html(const struct mail_look *look, struct mail_filled *filled,
+                       struct wf_buffer *html)
+{
+    bool is_form = filled->mail.link_purpose == ENDORSE__V1__LINK_PURPOSE__LINK_PURPOSE_UNSPECIFIED;
+    struct wf_buffer trusted = {0};
+    wf_buffer_text(&trusted, template_of(look)->body);
+    for (size_t i = 0; i < filled->count; i++) {
+        if (i == VALUE_WEBSITE || g_str_has_suffix(filled->values[i].name, "link"))
+            wf_buffer_format(&trusted, " %s", filled->values[i].value);
+    }
+    mail_html_write(&(struct mail_html){.locale = look->locale,
+                                        .sender = look->face.name,
+                                        .color = text_or(look->face.color, WF_PRODUCT_COLOR),
+                                        .subject = wf_buffer_string(&filled->subject),
+                                        .body = wf_buffer_string(&filled->body),
+                                        .trusted = wf_buffer_string(&trusted),
+                                        .link = filled->values[VALUE_LINK].value,
+                                        .button = wf_in(look->locale,
+                                                        is_form ? TEXT_OPEN_FORM : TEXT_OPEN_LINK)},
+                    html);
+    wf_buffer_fini(&trusted);
 }
 
 /* By this header, a sandbox shows portals the emails of their own cases.  An exam reader's never has it. */
@@ -156,53 +249,42 @@ static bool has_own_name(const char *mail_from)
            strcmp(mail_from, MAIL_NO_SENDER) != 0;
 }
 
+const char *mail_sender_name(const struct courier *courier, const struct mail_look *look)
+{
+    return has_own_name(courier->mail_from) ? NULL : look->face.name;
+}
+
 bool mail_letter_write(const struct courier *courier, const struct mail_letter *letter,
                        struct wf_buffer *message)
 {
-    g_autofree struct effect_mail *mail = g_memdup2(&letter->effect->mail, sizeof *mail);
-    const struct mail_template *which = mail_template_find(courier->templates, mail->template_name);
-    if (!which)
+    const struct mail_look *look = letter->look;
+    if (!look->standard)
         return false;
-    wf_time date = MAX(letter->effect->requested, mail->not_before);
-    struct sender sender = sender_of(courier, mail->association, date);
-    struct wf_buffer texts[VALUE_COUNT] = {0}, subject = {0}, body = {0};
-    char dates[EFFECT_ARGUMENTS_MOST][WF_LOCALE_DATE], reply_to[WF_EMAIL_SMTP];
-    struct wf_value values[VALUE_COUNT + EFFECT_ARGUMENTS_MOST] = {
-#define MAIL_VALUE(symbol, placeholder, in_subject) {placeholder, NULL},
-#include "mail_values.def"
-#undef MAIL_VALUE
-    };
-    size_t count = 0;
-    mail_older_reword(mail, sender.edition, sender.locale);
-    write_values(courier, letter, &sender, texts);
-    for (; count < VALUE_COUNT; count++) {
-        wf_buffer_append(&texts[count], "", 1);
-        values[count].value = (const char *)texts[count].data;
-    }
-    for (int32_t i = 0; i < mail->argument_count && i < EFFECT_ARGUMENTS_MOST; i++)
-        values[count++] = (struct wf_value){
-            mail->arguments[i].name, in_words(mail->arguments[i].value, sender.locale, dates[i])};
-    mail_template_render(which, values, count, &subject, &body);
-    bool is_named = has_own_name(courier->mail_from);
-    bool takes_replies =
-        sender.contact->email[0] && wf_email_for_smtp(sender.contact->email, reply_to);
+    struct mail_filled *filled = mail_letter_fill(courier, letter);
+    struct wf_buffer html = {0};
+    char reply_to[WF_EMAIL_SMTP];
+    const char *sender = mail_sender_name(courier, look);
+    bool takes_replies = look->face.reply_to[0] && wf_email_for_smtp(look->face.reply_to, reply_to);
+    wf_time date = date_of(letter);
+    int32_t offset_s =
+        look->association ? wf_policy_offset(courier->policies, look->association, date) : 0;
+    write_html(look, filled, &html);
     if (courier->names_cases)
-        write_case(mail, message);
+        write_case(&filled->mail, message);
     mail_message_write(
-        &(struct mail_parts){.from_name = is_named ? NULL : sender.name,
-                             .from = is_named ? courier->mail_from : courier->mail_address,
+        &(struct mail_parts){.from_name = sender,
+                             .from = sender ? courier->mail_address : courier->mail_from,
                              .reply_to = takes_replies ? reply_to : NULL,
                              .to = letter->address,
                              .id = letter->id,
                              .domain = courier->mail_domain,
                              .date = date,
-                             .offset_s = sender.offset_s,
-                             .subject = wf_buffer_bytes(&subject),
-                             .body = wf_buffer_bytes(&body)},
+                             .offset_s = offset_s,
+                             .subject = wf_buffer_bytes(&filled->subject),
+                             .body = wf_buffer_bytes(&filled->body),
+                             .html = wf_buffer_bytes(&html)},
         message);
-    for (size_t i = 0; i < VALUE_COUNT; i++)
-        wf_buffer_fini(&texts[i]);
-    wf_buffer_fini(&subject);
-    wf_buffer_fini(&body);
+    wf_buffer_fini(&html);
+    mail_filled_free(filled);
     return true;
 }

@@ -113,6 +113,28 @@ static void write_date(wf_time date, int32_t offset_s, struct wf_buffer *out)
     wf_buffer_text(out, text);
 }
 
+static void write_part(const char *subtype, struct wf_bytes text, struct wf_buffer *out)
+{
+    wf_buffer_format(out,
+                     "Content-Type: text/%s; charset=utf-8\r\n"
+                     "Content-Transfer-Encoding: quoted-printable\r\n\r\n",
+                     subtype);
+    write_quoted_printable(text, out);
+}
+
+/* "=_" cannot occur in quoted-printable text. */
+#define BOUNDARY "=_part"
+
+static void write_alternatives(const struct mail_parts *parts, struct wf_buffer *out)
+{
+    wf_buffer_text(out, "Content-Type: multipart/alternative; boundary=\"" BOUNDARY "\"\r\n");
+    wf_buffer_text(out, "\r\n--" BOUNDARY "\r\n");
+    write_part("plain", parts->body, out);
+    wf_buffer_text(out, "\r\n--" BOUNDARY "\r\n");
+    write_part("html", parts->html, out);
+    wf_buffer_text(out, "\r\n--" BOUNDARY "--\r\n");
+}
+
 void mail_message_write(const struct mail_parts *parts, struct wf_buffer *message)
 {
     if (parts->from_name)
@@ -126,11 +148,11 @@ void mail_message_write(const struct mail_parts *parts, struct wf_buffer *messag
     write_date(parts->date, parts->offset_s, message);
     wf_buffer_format(message, "Message-ID: <%s@%s>\r\n", parts->id, parts->domain);
     wf_buffer_text(message, "Auto-Submitted: auto-generated\r\n"
-                            "MIME-Version: 1.0\r\n"
-                            "Content-Type: text/plain; charset=utf-8\r\n"
-                            "Content-Transfer-Encoding: quoted-printable\r\n"
-                            "\r\n");
-    write_quoted_printable(parts->body, message);
+                            "MIME-Version: 1.0\r\n");
+    if (parts->html.length)
+        write_alternatives(parts, message);
+    else
+        write_part("plain", parts->body, message);
 }
 
 bool mail_header_address(const char *header, char address[static 255])

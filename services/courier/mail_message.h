@@ -19,6 +19,7 @@ struct mail_parts {
     int32_t offset_s;        /* of the time zone in which the date is written */
     struct wf_bytes subject; /* UTF-8, one line */
     struct wf_bytes body;    /* UTF-8, lines ended by LF */
+    struct wf_bytes html;    /* the same as HTML; may be empty */
 };
 /* The same parts give the same bytes. */
 void mail_message_write(const struct mail_parts *parts, struct wf_buffer *message);

@@ -1,6 +1,7 @@
 #include "mail_template.h"
 
 #include "courier_assets.h"
+#include "courier_spanish_assets.h"
 #include "wf_conf_text.h"
 #include "wf_validate.h"
 
@@ -23,7 +24,7 @@ static const struct mail_template rows[] = {
 enum { TEMPLATE_COUNT = sizeof rows / sizeof rows[0] };
 
 struct mail_templates {
-    struct mail_template rows[TEMPLATE_COUNT];
+    struct mail_template rows[TEMPLATE_COUNT], spanish[TEMPLATE_COUNT];
 };
 
 bool mail_template_next_argument(const char **at, char *name, size_t size, bool *optional)
@@ -69,6 +70,17 @@ static const struct common_value *common_value(const char *name)
             return &common_values[i];
     }
     return NULL;
+}
+
+bool mail_template_allows(const struct mail_template *which, const char *name, bool in_subject)
+{
+    const struct common_value *common = common_value(name);
+    if (common)
+        return (common->in_subject || !in_subject) &&
+               (which->has_link || strcmp(name, "link") != 0);
+    if (g_str_has_prefix(name, "sealed-") || g_str_has_suffix(name, "-es"))
+        return false; /* other forms of another argument */
+    return has_argument(which, name) && !(in_subject && strcmp(name, "words") == 0);
 }
 
 struct check {
@@ -146,30 +158,51 @@ static int read_text(struct mail_template *row, const char *path, struct wf_erro
 }
 
 /* An operator's own folder lacks the letters that came with a later release. */
-static bool take_shipped(struct mail_template *row, const char *folder, const char *path)
+static void take_shipped(struct mail_template *row, const struct wf_asset *shipped,
+                         const char *file)
 {
-    if (!g_file_test(folder, G_FILE_TEST_IS_DIR) || access(path, F_OK) == 0 || errno != ENOENT)
-        return false;
-    for (const struct wf_asset *asset = courier_assets; asset->name && !row->text; asset++) {
-        if (strcmp(asset->name, path + strlen(folder) + 1) == 0)
+    for (const struct wf_asset *asset = shipped; asset->name && !row->text; asset++) {
+        if (strcmp(asset->name, file) == 0)
             row->text = strndup((const char *)asset->bytes.data, asset->bytes.length);
     }
-    return row->text != NULL;
 }
 
-static int load(struct mail_template *row, const char *folder, struct wf_error *error)
+/* Lines that begin with "#" may stand before the subject: who translated it. */
+static void drop_notes(char *text)
+{
+    for (char *end; text[0] == '#' && (end = strchr(text, '\n')) != NULL;)
+        memmove(text, end + 1, strlen(end));
+}
+
+void mail_template_split(struct mail_template *which)
+{
+    char *line_end = strchr(which->text, '\n');
+    *line_end = '\0';
+    which->subject = which->text + strlen("Subject: ");
+    which->body = line_end + 2;
+}
+
+/* A letter without Spanish leaves row->text NULL. */
+static int load(struct mail_template *row, const char *folder, bool is_spanish,
+                struct wf_error *error)
 {
     char path[PATH_SIZE];
-    int length = snprintf(path, sizeof path, "%s/%s.txt", folder, row->name);
+    int length =
+        snprintf(path, sizeof path, "%s/%s%s.txt", folder, is_spanish ? "es/" : "", row->name);
     if (length < 0 || (size_t)length >= sizeof path)
         return wf_fail(error, WF_CONFIG, "mail_dir is too long");
-    if ((!take_shipped(row, folder, path) && read_text(row, path, error)) ||
-        check_text(row, path, error))
+    if (g_file_test(folder, G_FILE_TEST_IS_DIR) && access(path, F_OK) != 0 && errno == ENOENT) {
+        take_shipped(row, is_spanish ? courier_spanish_assets : courier_assets,
+                     strrchr(path, '/') + 1);
+        if (is_spanish && !row->text)
+            return 0;
+    }
+    if (!row->text && read_text(row, path, error))
         return -1;
-    char *line_end = strchr(row->text, '\n');
-    *line_end = '\0';
-    row->subject = row->text + strlen("Subject: ");
-    row->body = line_end + 2;
+    drop_notes(row->text);
+    if (check_text(row, path, error))
+        return -1;
+    mail_template_split(row);
     return 0;
 }
 
@@ -179,12 +212,15 @@ int mail_templates_load(struct mail_templates **templates_at, const char *folder
     struct mail_templates *templates = calloc(1, sizeof *templates);
     WF_ASSERT(templates);
     memcpy(templates->rows, rows, sizeof rows);
+    memcpy(templates->spanish, rows, sizeof rows);
     *templates_at = templates;
     for (size_t i = 0; i < TEMPLATE_COUNT; i++) {
-        if (!load(&templates->rows[i], folder, error))
-            continue;
-        mail_templates_free(templates_at);
-        return -1;
+        struct mail_template *spanish = &templates->spanish[i];
+        if (load(&templates->rows[i], folder, false, error) || load(spanish, folder, true, error)) {
+            mail_templates_free(templates_at);
+            return -1;
+        }
+        templates->rows[i].spanish = spanish->text ? spanish : NULL;
     }
     return 0;
 }
@@ -193,8 +229,10 @@ void mail_templates_free(struct mail_templates **templates)
 {
     if (!*templates)
         return;
-    for (size_t i = 0; i < TEMPLATE_COUNT; i++)
+    for (size_t i = 0; i < TEMPLATE_COUNT; i++) {
         free((*templates)->rows[i].text);
+        free((*templates)->spanish[i].text);
+    }
     free(*templates);
     *templates = NULL;
 }

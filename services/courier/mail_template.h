@@ -18,9 +18,11 @@ struct mail_template {
     char *text;            /* the file, cut at its line ends where needed */
     const char *subject;
     const char *body;
+    const struct mail_template *spanish; /* NULL: there is none */
 };
 
-/* Reads and checks every template of templates.def; one that the folder lacks keeps its shipped text.
+/* Reads and checks every template of templates.def, and its Spanish in es/.
+ * One that the folder lacks keeps its shipped text.
  * WF_CONFIG names the file, the line, and the fix. */
 int mail_templates_load(struct mail_templates **templates, const char *folder,
                         struct wf_error *error) WF_MUST_CHECK;
@@ -28,6 +30,11 @@ void mail_templates_free(struct mail_templates **templates);
 /* NULL if there is none of that name. */
 const struct mail_template *mail_template_find(const struct mail_templates *templates,
                                                const char *name);
+
+/* Whether the template's body, or its subject, may have this placeholder. */
+bool mail_template_allows(const struct mail_template *which, const char *name, bool in_subject);
+/* Points subject and body into which->text, which must have the shape of a file. */
+void mail_template_split(struct mail_template *which);
 
 /* Walks the argument names of a template: *at begins as template->arguments.  False at the end. */
 bool mail_template_next_argument(const char **at, char *name, size_t size, bool *optional);

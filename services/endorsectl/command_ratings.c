@@ -145,7 +145,9 @@ static int show_link(struct ctl *ctl, const char *to, uint32_t number, struct wf
                   &endorse__v1__rating_link_text__descriptor, error);
     if (!link)
         return -1;
-    (void)snprintf(url, sizeof url, "%s/rate/%s", ctl_installation_text(ctl, "http"), link->token);
+    const char *public_url = ctl_installation_text(ctl, "url");
+    (void)snprintf(url, sizeof url, "%s/rate/%s",
+                   *public_url ? public_url : ctl_installation_text(ctl, "http"), link->token);
     if (ctl->json) {
         ctl_json_new(json_pack("{s:s}", "link", url));
     } else {

@@ -53,6 +53,7 @@ enum { PLAIN, QUOTED, BASE64 };
 struct parse {
     char *field; /* of the header that a folded line continues, or NULL */
     char coding[32];
+    char type[MAIL_HEADER_MAX + 1];
     struct mail *mail;
 };
 
@@ -61,11 +62,9 @@ static char *field_of(struct parse *parse, const char *name, size_t length)
     const struct {
         const char *name;
         char *field;
-    } rows[] = {{"To", parse->mail->to},
-                {"From", parse->mail->from},
-                {"Subject", parse->mail->subject},
-                {"Date", parse->mail->date},
-                {"X-Endorse-Case", parse->mail->asker}};
+    } rows[] = {{"To", parse->mail->to},           {"From", parse->mail->from},
+                {"Subject", parse->mail->subject}, {"Content-Type", parse->type},
+                {"Date", parse->mail->date},       {"X-Endorse-Case", parse->mail->asker}};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         if (strlen(rows[i].name) == length && strncasecmp(rows[i].name, name, length) == 0)
             return rows[i].field;
@@ -165,6 +164,21 @@ static void decode_words(char header[static MAIL_HEADER_MAX + 1])
     wf_buffer_fini(&text);
 }
 
+/* The courier writes the plain text first, right behind the first boundary. */
+static struct text first_part(struct parse *parse, struct text body)
+{
+    struct text boundary, line;
+    if (!next_line(&body, &boundary))
+        return body;
+    while (next_line(&body, &line) && line.length)
+        take_header(parse, line);
+    struct text part = {body.at, 0};
+    while (next_line(&body, &line) &&
+           (line.length < boundary.length || memcmp(line.at, boundary.at, boundary.length) != 0))
+        part.length = (size_t)(line.at - part.at) + line.length;
+    return part;
+}
+
 void mail_read(struct wf_bytes bytes, struct mail *mail, struct wf_buffer *body)
 {
     struct text rest = {(const char *)bytes.data, bytes.length};
@@ -173,6 +187,8 @@ void mail_read(struct wf_bytes bytes, struct mail *mail, struct wf_buffer *body)
     mail->to[0] = mail->from[0] = mail->subject[0] = mail->date[0] = mail->asker[0] = '\0';
     while (next_line(&rest, &line) && line.length)
         take_header(&parse, line);
+    if (body && g_str_has_prefix(parse.type, "multipart/"))
+        rest = first_part(&parse, rest);
     decode_words(mail->from);
     decode_words(mail->subject);
     if (body && rest.length)

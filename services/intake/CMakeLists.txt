@@ -6,9 +6,10 @@ wf_library(wf_intake_core SOURCES ${cores} DEPENDS wf_core wf_ethics wf_policy)
 wf_library(
   wf_intake
   SOURCES ${shell}
-  DEPENDS wf_intake_core wf_record wf_forms wf_runtime wf_wire wf_port wf_people wf_names wf_mirror
+  DEPENDS wf_intake_core wf_record wf_face wf_forms wf_runtime wf_wire wf_port wf_people wf_names wf_mirror
   PRIVATE PkgConfig::JANSSON PkgConfig::ZLIB PkgConfig::GLIB PkgConfig::SODIUM)
-foreach(folder application badge links operator paper person portal read reader redact requirements)
+foreach(folder application badge face links operator paper person portal read reader redact requirements)
   target_include_directories(wf_intake_core PUBLIC ${CMAKE_CURRENT_SOURCE_DIR}/${folder})
 endforeach()
+target_include_directories(wf_intake_core PUBLIC ${CMAKE_SOURCE_DIR}/common/face)
 wf_program(endorse-intake LINKS wf_intake wf_program_main)

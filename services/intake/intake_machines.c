@@ -2,6 +2,7 @@
 
 #include "application_codec.h"
 #include "application_essay.h"
+#include "face_codec.h"
 #include "operator_codec.h"
 #include "operator_seal.h"
 #include "paper_codec.h"
@@ -22,6 +23,8 @@ static const struct {
     {&application_machine, application_decode, false},
     {&person_machine, person_decode, false},
     {&page_machine, page_decode, false},
+    {&face_machine, face_decode, false},
+    {&wording_machine, wording_decode, false},
     {&portal_machine, portal_decode, false},
     {&request_key_machine, request_key_decode, false},
     {&paper_machine, paper_decode, true},
@@ -33,7 +36,7 @@ static const struct {
 static bool is_question(enum wf_message message)
 {
     return message == WF_MESSAGE_BADGE_ASKED || message == WF_MESSAGE_REDACTION_VIEW ||
-           message == WF_MESSAGE_UNBLIND_VIEW;
+           message == WF_MESSAGE_UNBLIND_VIEW || message == WF_MESSAGE_WORDING_ASKED;
 }
 
 static bool fill(struct wf_handler *handler, enum wf_message message)

@@ -4,6 +4,7 @@
 #include "application_essay.h"
 #include "application_list.h"
 #include "door.h"
+#include "face_codec.h"
 #include "intake_machines.h"
 #include "intake_watch.h"
 #include "operator_codec.h"
@@ -235,6 +236,7 @@ static wf_time turn(void *service, struct wf_worker *worker, wf_time now)
 
 static const struct wf_question questions[] = {
     {WF_MESSAGE_PORTAL_LIST, NULL, NULL, portal_list},
+    {WF_MESSAGE_WORDING_ASKED, &wording_machine, NULL, wording_answer},
     {WF_MESSAGE_WEBHOOK_WANTED, &portal_machine, NULL, portal_webhook_answer},
     {WF_MESSAGE_APPLICATION_OWNER_ASKED, &application_machine, NULL, portal_owns_application},
     {WF_MESSAGE_PERSON_OWNER_ASKED, &person_machine, NULL, portal_owns_standing},

@@ -85,6 +85,10 @@ static int answer_view(void *service, struct wf_worker *worker, const ProtobufCM
     struct reference *reference = service;
     if (!state)
         return ratings_link_gone(error);
+    if (((const Endorse__V1__RatingView *)payload)->explains &&
+        ratings_dead_page(&reference->ratings, state, ratings_token(payload), wf_worker_now(worker),
+                          reply))
+        return 0;
     return ratings_page(&reference->ratings, state, id, ratings_token(payload),
                         wf_worker_now(worker), reply, error);
 }

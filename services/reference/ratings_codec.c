@@ -50,6 +50,7 @@ static int decode_asked(const Endorse__V1__RatingRequested *from, struct ratings
     event->age_line = (int32_t)from->age_line;
     event->role = (int32_t)from->role;
     event->waived = from->waived;
+    event->may_change = from->may_change;
     return reader.bad ? -1 : 0;
 }
 
@@ -137,6 +138,14 @@ static int take_paper(const Endorse__V1__RatingKept *kept, struct ratings_event 
     return 0;
 }
 
+static void take_answers(const Endorse__V1__RatingForm *form, struct ratings_event *event)
+{
+    (void)wf_form_answers_from(form, &event->answers, &event->problem);
+    event->is_merged = form->based_on.len == sizeof event->based_on;
+    if (event->is_merged)
+        memcpy(event->based_on, form->based_on.data, sizeof event->based_on);
+}
+
 static int open_answers(struct ratings_service *service, struct ratings_event *event,
                         struct wf_error *error)
 {
@@ -148,8 +157,7 @@ static int open_answers(struct ratings_service *service, struct ratings_event *e
         const ProtobufCMessage *form = wf_unpack(&endorse__v1__rating_form__descriptor,
                                                  wf_buffer_bytes(&plain), &service->arena);
         if (form)
-            (void)wf_form_answers_from((const Endorse__V1__RatingForm *)form, &event->answers,
-                                       &event->problem);
+            take_answers((const Endorse__V1__RatingForm *)form, event);
         else
             result = wf_fail(error, WF_BROKEN, "the sealed answers are not a form");
         wf_arena_clear(&service->arena);
@@ -167,7 +175,8 @@ static int decode_act(struct ratings_service *service, const ProtobufCMessage *p
         return wf_fail(error, WF_INVALID, "kept is missing");
     event->request = kept->request;
     event->generation = kept->generation;
-    if (event->kind == RATINGS_EVENT_BEGUN)
+    (void)snprintf(event->language, sizeof event->language, "%.2s", kept->language);
+    if (event->kind == RATINGS_EVENT_BEGUN || event->kind == RATINGS_EVENT_RENEWED)
         return 0;
     if (take_paper(kept, event, error))
         return -1;
@@ -181,6 +190,8 @@ static enum ratings_event_kind act_of(uint32_t message)
     switch (message) {
     case WF_MESSAGE_RATING_BEGUN:
         return RATINGS_EVENT_BEGUN;
+    case WF_MESSAGE_RATING_LINK_RENEWED:
+        return RATINGS_EVENT_RENEWED;
     case WF_MESSAGE_RATING_DRAFT_SAVED:
         return RATINGS_EVENT_DRAFT;
     case WF_MESSAGE_RATING_SUBMITTED:
@@ -207,6 +218,13 @@ int ratings_decode(void *service, const ProtobufCMessage *payload, void *event,
     case WF_MESSAGE_RATING_CANCELLED:
         ratings->kind = RATINGS_EVENT_CANCELLED;
         ratings->request = ((const Endorse__V1__RatingCancelled *)payload)->request;
+        return 0;
+    case WF_MESSAGE_RATINGS_CLOSED:
+        ratings->kind = RATINGS_EVENT_CLOSED;
+        return 0;
+    case WF_MESSAGE_RATING_RESENT:
+        ratings->kind = RATINGS_EVENT_RESENT;
+        ratings->request = ((const Endorse__V1__RatingLinkWanted *)payload)->request;
         return 0;
     case WF_MESSAGE_RATER_ADDRESS_CHANGED:
         return decode_address((const Endorse__V1__RaterAddressChanged *)payload, ratings, error);

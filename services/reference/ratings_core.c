@@ -31,6 +31,12 @@ static bool waits_for_rater(const struct ratings_request *request)
            request->state == RATINGS_OPENED;
 }
 
+static bool takes_changes(const struct ratings_request *request)
+{
+    return request->may_change &&
+           (request->state == RATINGS_COMPLETED || request->state == RATINGS_NOT_COUNTABLE);
+}
+
 bool ratings_link_is_over(const struct ratings_request *request, wf_time now)
 {
     return !request->late_letter[0] && now >= request->link_until;
@@ -43,17 +49,50 @@ const struct ratings_request *ratings_by_link(const struct ratings_state *state,
     if (place < 0)
         return NULL;
     const struct ratings_request *request = &state->requests[place];
-    bool good = waits_for_rater(request) && request->generation == generation &&
-                !ratings_link_is_over(request, now);
+    bool good = (waits_for_rater(request) || takes_changes(request)) &&
+                request->generation == generation && !ratings_link_is_over(request, now);
     return good ? request : NULL;
+}
+
+const struct ratings_request *ratings_numbered(const struct ratings_state *state, uint32_t number)
+{
+    int32_t place = place_of(state, number);
+    return place < 0 ? NULL : &state->requests[place];
+}
+
+const struct ratings_request *ratings_latest(const struct ratings_state *state,
+                                             const struct ratings_request *request)
+{
+    const struct ratings_request *latest = &state->requests[state->request_count - 1];
+    while (strcmp(latest->rater_id, request->rater_id) != 0)
+        latest--;
+    return latest;
+}
+
+const struct ratings_paper *ratings_newest_paper(const struct ratings_request *request)
+{
+    return request->change.length ? &request->change : &request->paper;
+}
+
+enum ratings_reason ratings_renewal_refused(const struct ratings_request *request, wf_time now)
+{
+    bool is_wanted = request->state == RATINGS_REQUESTED || request->state == RATINGS_OPENED ||
+                     (request->state == RATINGS_SILENT && request->may_change) ||
+                     takes_changes(request);
+    if (is_wanted && request->renewals &&
+        now - request->renewed_at < RATINGS_RENEW_MINUTES * WF_MINUTE)
+        return RATINGS_LINK_JUST_SENT;
+    return is_wanted && request->renewals < RATINGS_RENEWALS_MAX ? RATINGS_NO_REASON
+                                                                 : RATINGS_LINK_NOT_VALID;
 }
 
 bool ratings_may_read_link(const struct ratings_state *state, uint32_t number, wf_time now)
 {
     int32_t place = place_of(state, number);
     const struct ratings_request *request = place < 0 ? NULL : &state->requests[place];
-    return request && ratings_by_link(state, number, request->generation, now) &&
-           request->copied_at != 0 && now - request->copied_at <= RATINGS_COPY_MINUTES * WF_MINUTE;
+    return request && waits_for_rater(request) &&
+           ratings_by_link(state, number, request->generation, now) && request->copied_at != 0 &&
+           now - request->copied_at <= RATINGS_COPY_MINUTES * WF_MINUTE;
 }
 
 /* ---- time (SPEC 3) ---- */
@@ -159,6 +198,7 @@ static void enter(const struct turn *turn, enum ratings_state_name state)
 static void put_paper(const struct turn *turn)
 {
     request_of(turn)->paper = turn->event->paper;
+    request_of(turn)->change = (struct ratings_paper){0};
     turn->effects->paper[turn->place] = RATINGS_PAPER_PUT;
 }
 
@@ -169,6 +209,43 @@ static void drop_paper(const struct turn *turn)
         return;
     memset(&request->paper, 0, sizeof request->paper);
     turn->effects->paper[turn->place] = RATINGS_PAPER_DROP;
+}
+
+static void drop_change(const struct turn *turn)
+{
+    if (request_of(turn)->change.length)
+        turn->effects->paper[turn->place] = RATINGS_PAPER_DROP;
+    request_of(turn)->change = (struct ratings_paper){0};
+}
+
+/* From now on an answer is final, and an expired link stays dead.  SPEC 2.8. */
+static struct wf_verdict rule_close(struct turn *turn)
+{
+    struct ratings_request *request = request_of(turn);
+    if (!request->may_change)
+        return wf_ignored();
+    request->may_change = false;
+    drop_change(turn);
+    if (request->state == RATINGS_SILENT)
+        drop_paper(turn);
+    return wf_applied();
+}
+
+/* One person must not count twice. */
+static void close_earlier(const struct turn *turn)
+{
+    struct turn earlier = *turn;
+    for (earlier.place = 0; earlier.place < turn->place; earlier.place++) {
+        if (strcmp(request_of(&earlier)->rater_id, request_of(turn)->rater_id) == 0)
+            (void)rule_close(&earlier);
+    }
+}
+
+static wf_time end_of_new_link(const struct turn *turn)
+{
+    wf_date sent = wf_policy_local_date(turn->policy->book, turn->association, turn->now);
+    int32_t days = wf_policy_edition(turn->association, sent)->rating_link_days;
+    return wf_policy_midnight(turn->policy->book, turn->association, sent + days + 1);
 }
 
 static void send_link(const struct turn *turn)
@@ -182,13 +259,11 @@ static void send_link(const struct turn *turn)
     request->copied_at = 0;
     request->reminders = 0;
     const struct wf_edition *edition = edition_of(turn->policy, turn->association, request);
-    wf_date sent = wf_policy_local_date(turn->policy->book, turn->association, turn->now);
-    request->link_until = wf_policy_midnight(turn->policy->book, turn->association,
-                                             sent + edition->rating_link_days + 1);
+    request->link_until = end_of_new_link(turn);
     request->promise = ratings_promise_of(
         edition, wf_form_named(turn->policy->forms, request->form, request->form_version));
     turn->effects->mail[turn->place] = RATINGS_MAIL_REQUEST;
-    enter(turn, RATINGS_REQUESTED);
+    enter(turn, request->paper.length ? RATINGS_OPENED : RATINGS_REQUESTED);
 }
 
 static bool is_same_application(const struct ratings_state *state,
@@ -233,6 +308,8 @@ static struct wf_verdict rule_ask(struct turn *turn)
     request->asked_at = turn->now;
     memcpy(request->form, form->name, sizeof request->form);
     request->form_version = form->version;
+    request->may_change = event->may_change;
+    close_earlier(turn);
     send_link(turn);
     return wf_applied();
 }
@@ -253,7 +330,7 @@ static struct wf_verdict rule_cancel(struct turn *turn)
     return wf_applied();
 }
 
-/* Replaces the link and drops the draft, because someone else may have had the old address.
+/* Replaces the link.  A new address drops the draft, because someone else may have had the old one.
  * SPEC 2.4. */
 static struct wf_verdict rule_new_link(struct turn *turn)
 {
@@ -262,8 +339,39 @@ static struct wf_verdict rule_new_link(struct turn *turn)
     if (turn->event->kind == RATINGS_EVENT_AGAIN &&
         request_of(turn)->generation != turn->event->generation)
         return wf_ignored();
-    drop_paper(turn);
+    if (turn->event->kind == RATINGS_EVENT_ADDRESS)
+        drop_paper(turn);
     send_link(turn);
+    return wf_applied();
+}
+
+/* Whoever has the old address must not read or change the answers. */
+static struct wf_verdict rule_end_link(struct turn *turn)
+{
+    if (!request_of(turn)->may_change)
+        return wf_ignored();
+    request_of(turn)->generation++;
+    return wf_applied();
+}
+
+/* Emails the current link, or a new one if it has expired.  SPEC 4.2. */
+static struct wf_verdict rule_renew(struct turn *turn)
+{
+    struct ratings_request *request = request_of(turn);
+    enum ratings_reason refused = ratings_renewal_refused(request, turn->now);
+    if (refused != RATINGS_NO_REASON)
+        return wf_refused((uint16_t)refused);
+    if (!turn->association)
+        return wf_refused(RATINGS_ASSOCIATION_UNKNOWN);
+    if (takes_changes(request)) { /* the answer keeps its edition and its promise */
+        request->generation++;
+        request->link_until = end_of_new_link(turn);
+    } else if (request->state == RATINGS_SILENT || ratings_link_is_over(request, turn->now)) {
+        send_link(turn);
+    }
+    request->renewals++;
+    request->renewed_at = turn->now;
+    turn->effects->mail[turn->place] = RATINGS_MAIL_LINK;
     return wf_applied();
 }
 
@@ -322,7 +430,7 @@ static bool give_days(const struct turn *turn)
 static struct wf_verdict rule_mail_again(struct turn *turn)
 {
     const struct ratings_request *request = request_of(turn);
-    if (request->generation != turn->event->generation)
+    if (turn->event->kind == RATINGS_EVENT_AGAIN && request->generation != turn->event->generation)
         return wf_ignored();
     turn->effects->mail[turn->place] =
         request->mailed_at ? RATINGS_MAIL_REMINDER : RATINGS_MAIL_REQUEST;
@@ -336,7 +444,8 @@ static struct wf_verdict rule_pass_time(struct turn *turn)
     if (request->late_letter[0])
         return wf_ignored();
     if (turn->now >= request->link_until) {
-        drop_paper(turn);
+        if (!request->may_change) /* else the draft waits for a new link */
+            drop_paper(turn);
         enter(turn, RATINGS_SILENT);
         return wf_applied();
     }
@@ -355,6 +464,7 @@ static struct wf_verdict rule_expire(struct turn *turn)
 {
     if (turn->now < request_of(turn)->valid_until)
         return wf_ignored();
+    drop_change(turn);
     enter(turn, RATINGS_EXPIRED);
     return wf_applied();
 }
@@ -374,6 +484,9 @@ static struct wf_verdict check_answers(const struct turn *turn, bool draft)
         wf_form_named(turn->policy->forms, request->form, request->form_version);
     if (!form)
         return wf_refused(RATINGS_FORM_UNKNOWN);
+    if (event->is_merged &&
+        memcmp(event->based_on, ratings_newest_paper(request)->sha256, sizeof event->based_on) != 0)
+        return wf_refused(RATINGS_DRAFT_CHANGED);
     enum wf_form_problem problem = event->problem;
     if (problem == WF_FORM_OK)
         problem = wf_form_check(form, &event->answers, draft, NULL);
@@ -391,6 +504,14 @@ static struct wf_verdict rule_save_draft(struct turn *turn)
     if (request_of(turn)->state != RATINGS_OPENED)
         enter(turn, RATINGS_OPENED);
     return verdict;
+}
+
+/* The answer that was sent keeps counting until the change is sent too. */
+static struct wf_verdict rule_save_change(struct turn *turn)
+{
+    request_of(turn)->change = turn->event->paper;
+    turn->effects->paper[turn->place] = RATINGS_PAPER_PUT;
+    return check_answers(turn, true);
 }
 
 static wf_time end_of_validity(const struct turn *turn, int32_t valid_days)
@@ -496,12 +617,17 @@ static struct wf_verdict step_one(struct turn *turn)
     const struct ratings_event *event = turn->event;
     int32_t place = place_of(turn->after, event->request);
     enum ratings_state_name state = RATINGS_UNKNOWN;
+    if (place >= 0 && event->kind == RATINGS_EVENT_RENEWED)
+        place = place_of(turn->after,
+                         ratings_latest(turn->after, &turn->after->requests[place])->number);
     if (place >= 0)
         state = turn->after->requests[place].state;
     if (comes_by_link(event->kind) &&
         !ratings_by_link(turn->after, event->request, event->generation, turn->now))
         return wf_refused(RATINGS_LINK_NOT_VALID);
     turn->place = place >= 0 ? place : 0;
+    if (event->language[0])
+        memcpy(request_of(turn)->language, event->language, sizeof event->language);
     bool is_given = place >= 0 && give_days(turn);
     struct wf_verdict verdict = cells[event->kind][state](turn);
     return is_given && verdict.step == WF_IGNORED ? wf_applied() : verdict;
@@ -532,7 +658,7 @@ static struct wf_verdict step_rater(struct turn *turn)
 
 static struct wf_verdict step_event(struct turn *turn)
 {
-    if (turn->event->kind == RATINGS_EVENT_TICK)
+    if (turn->event->kind == RATINGS_EVENT_TICK || turn->event->kind == RATINGS_EVENT_CLOSED)
         return step_all(turn, wf_ignored());
     if (turn->event->kind == RATINGS_EVENT_READ && !turn->event->request)
         return step_all(turn, wf_refused(RATINGS_NOT_ANSWERED));
@@ -563,8 +689,9 @@ static const char *broken_request(const struct ratings_request *request)
 {
     bool answered = request->state == RATINGS_COMPLETED ||
                     request->state == RATINGS_NOT_COUNTABLE || request->state == RATINGS_EXPIRED;
-    bool may_have_paper =
-        answered || request->state == RATINGS_OPENED || request->state == RATINGS_DECLINED;
+    bool may_have_paper = answered || request->state == RATINGS_OPENED ||
+                          request->state == RATINGS_DECLINED ||
+                          (request->state == RATINGS_SILENT && request->may_change);
     if (request->state == RATINGS_UNKNOWN || request->state >= RATINGS_STATE_COUNT)
         return "a request has a state";
     if (!request->rater_id[0] || !request->form[0] || request->generation < 1)
@@ -578,6 +705,8 @@ static const char *broken_request(const struct ratings_request *request)
         return "recommendation, promise and paper are bounded";
     if (request->paper.length && !may_have_paper)
         return "only what was begun has a paper";
+    if (request->change.length && !takes_changes(request))
+        return "only an answer that can be changed has a change";
     if (request->link_until <= request->link_at || request->link_until == WF_NEVER)
         return "a link ends, after it was sent";
     if (request->late_letter[0] && request->state != RATINGS_REQUESTED &&

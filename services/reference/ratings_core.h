@@ -12,8 +12,10 @@ enum {
     RATINGS_ASSOCIATION_MAX = 31,
     /* Sealed answers: every remark a form may ask for, ids, scores, framing and the seal. */
     RATINGS_PAPER_MAX = WF_FORM_REMARKS_TOTAL_MAX + 4096,
-    RATINGS_COPY_MINUTES = 5, /* time to fetch a link after giving a reason */
-    RATINGS_READ_MINUTES = 5, /* time to fetch answers after the reader is recorded */
+    RATINGS_COPY_MINUTES = 5,   /* time to fetch a link after giving a reason */
+    RATINGS_READ_MINUTES = 5,   /* time to fetch answers after the reader is recorded */
+    RATINGS_RENEW_MINUTES = 10, /* between two links that a rater asks for, SPEC 4.2 */
+    RATINGS_RENEWALS_MAX = 10,
     RATINGS_REMINDER_HOUR = 9 /* hours after local midnight, SPEC 3 */
 };
 
@@ -75,6 +77,11 @@ struct ratings_request {
     bool marked;                     /* for the reviewers, SPEC 2.7 */
     wf_time read_at;                 /* when the last reader was recorded; 0: never */
     char reader[WF_ID_MAX + 1];      /* that reviewer; empty: an operator */
+    bool may_change;                 /* until the application is submitted, SPEC 2.8 */
+    struct ratings_paper change;     /* a draft that was saved after the answer */
+    char language[3];                /* of the rater's last page; "": not known */
+    int32_t renewals;                /* links that the rater asked for */
+    wf_time renewed_at;
 };
 
 struct ratings_state {
@@ -98,12 +105,16 @@ struct ratings_event {
     char applicant_id[WF_ID_MAX + 1];
     char association[RATINGS_ASSOCIATION_MAX + 1];
     int32_t category, age_line, role;
+    bool may_change;
     bool waived;                /* and waiver */
     char reason[201];           /* copied */
     char reader[WF_ID_MAX + 1]; /* read: the reviewer; empty: an operator */
     /* draft, submitted: the unsealed answers, or the problem that made them unreadable */
     struct wf_form_answers answers;
     enum wf_form_problem problem;
+    bool is_merged; /* with the paper whose hash follows */
+    uint8_t based_on[32];
+    char language[3]; /* any act of a rater */
     /* draft, submitted, declined */
     struct ratings_paper paper;
     uint8_t paper_bytes[RATINGS_PAPER_MAX];
@@ -114,6 +125,7 @@ enum ratings_mail {
     RATINGS_MAIL_REQUEST,
     RATINGS_MAIL_REMINDER,
     RATINGS_MAIL_THANKS,
+    RATINGS_MAIL_LINK,
     RATINGS_MAIL_COUNT
 };
 enum ratings_paper_change { RATINGS_PAPER_KEEP = 0, RATINGS_PAPER_PUT, RATINGS_PAPER_DROP };
@@ -144,6 +156,15 @@ wf_time ratings_request_deadline(const struct ratings_policy *policy,
 /* The request that a link opens, or NULL if the link is not valid now.  SPEC 4. */
 const struct ratings_request *ratings_by_link(const struct ratings_state *state, uint32_t number,
                                               uint32_t generation, wf_time now);
+/* NULL if there is no request of that number. */
+const struct ratings_request *ratings_numbered(const struct ratings_state *state, uint32_t number);
+/* The latest request to the same rater, which may be this one. */
+const struct ratings_request *ratings_latest(const struct ratings_state *state,
+                                             const struct ratings_request *request);
+/* What the rater wrote last, sent or not. */
+const struct ratings_paper *ratings_newest_paper(const struct ratings_request *request);
+/* Why the rater cannot have a link emailed now, or RATINGS_NO_REASON.  SPEC 4.2. */
+enum ratings_reason ratings_renewal_refused(const struct ratings_request *request, wf_time now);
 /* Whether an operator who has said why may read the link of this request now.  SPEC 4.1. */
 bool ratings_may_read_link(const struct ratings_state *state, uint32_t number, wf_time now);
 /* Whether this reviewer ("" for an operator) was just recorded as the answer's reader.  SPEC

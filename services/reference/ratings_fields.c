@@ -46,6 +46,12 @@ static const struct record_member request[] = {
     RECORD(28, TEXT, ratings_request, late_letter),
     RECORD(29, INT, ratings_request, late_days),
     RECORD(30, TEXT, ratings_request, failed_letter),
+    RECORD(31, BOOL, ratings_request, may_change),
+    RECORD(32, INT, ratings_request, change.length),
+    RECORD(33, BYTES, ratings_request, change.sha256),
+    RECORD(34, TEXT, ratings_request, language),
+    RECORD(35, INT, ratings_request, renewals),
+    RECORD(36, LONG, ratings_request, renewed_at),
 };
 static const struct record_collection requests[] = {
     RECORD_COLLECTION("request", ratings_state, request_count, requests, RATINGS_REQUESTS_MAX,

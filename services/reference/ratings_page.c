@@ -15,7 +15,12 @@ static int read_draft(struct ratings_service *service, const char *application,
     *draft = NULL;
     if (!request->paper.length)
         return 0;
-    int result = ratings_open_paper(service, application, request, &plain, error);
+    struct ratings_request newest = *request;
+    if (request->change.length) { /* which is kept like any draft */
+        newest.paper = request->change;
+        newest.answered_at = 0;
+    }
+    int result = ratings_open_paper(service, application, &newest, &plain, error);
     if (!result) {
         *draft = (Endorse__V1__RatingForm *)wf_unpack(&endorse__v1__rating_form__descriptor,
                                                       wf_buffer_bytes(&plain), &service->arena);
@@ -28,11 +33,22 @@ static int read_draft(struct ratings_service *service, const char *application,
     return result;
 }
 
+/* "" if nothing was sent. */
+static char *answered_on(const struct ratings_service *service, const struct ratings_state *state,
+                         const struct ratings_request *request, char text[static WF_DATE_TEXT])
+{
+    text[0] = '\0';
+    if (request->answered_at)
+        wf_date_format(ratings_local_date(&service->policy, state, request->answered_at), text);
+    return text;
+}
+
 static void pack_page(const struct ratings_service *service, const struct ratings_state *state,
                       const struct ratings_request *request, Endorse__V1__RatingForm *draft,
                       struct wf_buffer *reply)
 {
-    char due_on[WF_DATE_TEXT];
+    const struct ratings_paper *newest = ratings_newest_paper(request);
+    char due_on[WF_DATE_TEXT], answered[WF_DATE_TEXT];
     Endorse__V1__RatingPage page = ENDORSE__V1__RATING_PAGE__INIT;
     wf_date_format(ratings_due_on(&service->policy, state, request), due_on);
     page.applicant_id = (char *)state->applicant_id;
@@ -44,7 +60,12 @@ static void pack_page(const struct ratings_service *service, const struct rating
     page.due_on = due_on;
     page.form = (char *)request->form;
     page.form_version = (uint32_t)request->form_version;
-    page.begun = request->state == RATINGS_OPENED;
+    page.begun = request->state == RATINGS_OPENED || request->answered_at;
+    page.revision = (ProtobufCBinaryData){sizeof newest->sha256, (uint8_t *)newest->sha256};
+    page.answered_on = answered_on(service, state, request, answered);
+    page.may_change = request->may_change;
+    page.has_changes = request->change.length > 0;
+    page.language = (char *)request->language;
     page.promise = (Endorse__V1__RatingPromise)request->promise;
     page.draft = draft;
     wf_pack(&page.base, reply);
@@ -88,4 +109,45 @@ int ratings_page(struct ratings_service *service, const struct ratings_state *st
         pack_page(service, state, request, draft, reply);
     wf_arena_clear(&service->arena);
     return result;
+}
+
+static Endorse__V1__RatingDoor door_of(const struct ratings_request *request)
+{
+    if (request->state == RATINGS_DECLINED)
+        return ENDORSE__V1__RATING_DOOR__RATING_DOOR_DECLINED;
+    if (request->state == RATINGS_CANCELLED)
+        return ENDORSE__V1__RATING_DOOR__RATING_DOOR_NOT_NEEDED;
+    if (request->state == RATINGS_EXPIRED || (request->answered_at && !request->may_change))
+        return ENDORSE__V1__RATING_DOOR__RATING_DOOR_ANSWERED;
+    return ENDORSE__V1__RATING_DOOR__RATING_DOOR_EXPIRED;
+}
+
+bool ratings_dead_page(const struct ratings_service *service, const struct ratings_state *state,
+                       const char *token, wf_time now, struct wf_buffer *reply)
+{
+    Endorse__V1__RatingPage page = ENDORSE__V1__RATING_PAGE__INIT;
+    char due_on[WF_DATE_TEXT], answered[WF_DATE_TEXT];
+    struct wf_link link;
+    if (!wf_link_open(service->link_key, token, &link) ||
+        ratings_by_link(state, link.request, link.generation, now))
+        return false;
+    const struct ratings_request *request = ratings_numbered(state, link.request);
+    if (!request || link.generation > request->generation)
+        return false;
+    const struct ratings_request *latest = ratings_latest(state, request);
+    enum ratings_reason refused = ratings_renewal_refused(latest, now);
+    page.association = (char *)state->association;
+    page.language = (char *)latest->language;
+    page.offers_link = refused == RATINGS_NO_REASON;
+    page.link_just_sent = refused == RATINGS_LINK_JUST_SENT;
+    /* A replaced link may have gone to a stranger, so it tells nothing more. */
+    page.door = ENDORSE__V1__RATING_DOOR__RATING_DOOR_REPLACED;
+    if (latest == request && link.generation == request->generation) {
+        wf_date_format(ratings_due_on(&service->policy, state, request), due_on);
+        page.door = door_of(request);
+        page.due_on = due_on;
+        page.answered_on = answered_on(service, state, request, answered);
+    }
+    wf_pack(&page.base, reply);
+    return true;
 }

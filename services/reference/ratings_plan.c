@@ -50,6 +50,7 @@ static const char *const templates[RATINGS_MAIL_COUNT] = {
     [RATINGS_MAIL_REQUEST] = "rating-request",
     [RATINGS_MAIL_REMINDER] = "rating-reminder",
     [RATINGS_MAIL_THANKS] = "rating-thanks",
+    [RATINGS_MAIL_LINK] = "rating-link",
 };
 
 /* The edition in force on the day the link was sent; NULL if the association's policy is gone. */
@@ -62,28 +63,37 @@ static const struct wf_edition *edition_of(const struct outgoing *out)
     return association ? wf_policy_edition(association, sent) : NULL;
 }
 
+static const char *privacy_in(const struct outgoing *out, const char *language)
+{
+    const struct wf_form_book *forms = out->service->policy.forms;
+    const struct ratings_request *request = out->request;
+    const struct wf_form *form = wf_form_named(forms, request->form, request->form_version);
+    return form ? wf_form_privacy(wf_form_in(forms, form, language), request->waived,
+                                  request->promise)
+                : "";
+}
+
 static void mail(const struct outgoing *out, enum ratings_mail kind, unsigned ordinal)
 {
     const struct ratings_request *request = out->request;
-    const struct wf_form *form =
-        wf_form_named(out->service->policy.forms, request->form, request->form_version);
     char effect[33], due_on[WF_DATE_TEXT];
-    const char *category =
-        wf_category_title(edition_of(out), out->after->category, out->after->age_line);
     wf_date_format(ratings_due_on(&out->service->policy, out->after, request), due_on);
-    char *const pairs[][2] = {
-        {(char *)"category", (char *)category},
-        {(char *)"role", (char *)ratings_role_words(request->role)},
-        {(char *)"due_on", due_on},
-        {(char *)"waiver", (char *)(request->waived ? TEXT_WAIVED : TEXT_KEPT)},
-        {(char *)"privacy",
-         form ? (char *)wf_form_privacy(form, request->waived, request->promise) : (char *)""}};
+    struct wf_value pairs[] = {{"category", wf_category_title(edition_of(out), out->after->category,
+                                                              out->after->age_line)},
+                               {"role", ratings_role_words(request->role)},
+                               {"due_on", due_on},
+                               {"waiver", request->waived ? TEXT_WAIVED : TEXT_KEPT},
+                               {"privacy", privacy_in(out, "en")},
+                               {"privacy-es", privacy_in(out, "es")}};
     enum { PAIRS = sizeof pairs / sizeof pairs[0] };
+    size_t count = kind == RATINGS_MAIL_THANKS ? 1 : PAIRS;
+    if (kind == RATINGS_MAIL_THANKS && request->may_change)
+        pairs[count++] = (struct wf_value){"change-until", TEXT_UNTIL_SUBMITTED};
     Endorse__V1__MailArgument rows[PAIRS], *list[PAIRS];
-    for (size_t i = 0; i < PAIRS; i++) {
+    for (size_t i = 0; i < count; i++) {
         endorse__v1__mail_argument__init(&rows[i]);
-        rows[i].name = pairs[i][0];
-        rows[i].value = pairs[i][1];
+        rows[i].name = (char *)pairs[i].name;
+        rows[i].value = (char *)pairs[i].value;
         list[i] = &rows[i];
     }
     Endorse__V1__MailRequested message = ENDORSE__V1__MAIL_REQUESTED__INIT;
@@ -92,7 +102,8 @@ static void mail(const struct outgoing *out, enum ratings_mail kind, unsigned or
     message.about_person_id = (char *)out->after->applicant_id;
     message.association = (char *)out->after->association;
     message.arguments = list;
-    message.n_arguments = kind == RATINGS_MAIL_THANKS ? 1 : PAIRS;
+    message.n_arguments = count;
+    message.language = (char *)request->language;
     if (kind != RATINGS_MAIL_THANKS) {
         message.link_application = (char *)out->application;
         message.link_request = request->number;

@@ -256,6 +256,15 @@ static int seal_words(struct ratings_service *service, const struct wf_link *lin
     return result;
 }
 
+static char *language_of(const ProtobufCMessage *payload)
+{
+    if (payload->descriptor == &endorse__v1__rating_begin__descriptor)
+        return ((const Endorse__V1__RatingBegin *)payload)->language;
+    if (payload->descriptor == &endorse__v1__rating_form__descriptor)
+        return ((const Endorse__V1__RatingForm *)payload)->language;
+    return (char *)"";
+}
+
 static int seal_payload(struct ratings_service *service, const struct wf_event_meta *meta,
                         ProtobufCMessage *payload, struct wf_buffer *kept, struct wf_error *error)
 {
@@ -271,6 +280,7 @@ static int seal_payload(struct ratings_service *service, const struct wf_event_m
     if (!result) {
         message.request = link.request;
         message.generation = link.generation;
+        message.language = language_of(payload);
         message.sealed = (ProtobufCBinaryData){.len = sealed.length, .data = sealed.data};
         pack_kept(payload->descriptor, &message, kept);
     }

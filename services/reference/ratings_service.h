@@ -105,5 +105,8 @@ int ratings_link_text(struct ratings_service *service, const struct ratings_stat
 int ratings_page(struct ratings_service *service, const struct ratings_state *state,
                  const char *application, const char *token, wf_time now, struct wf_buffer *reply,
                  struct wf_error *error);
+/* Packs the page of a genuine link that opens no form; false for any other token.  SPEC 4.2. */
+bool ratings_dead_page(const struct ratings_service *service, const struct ratings_state *state,
+                       const char *token, wf_time now, struct wf_buffer *reply);
 
 #endif

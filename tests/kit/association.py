@@ -100,7 +100,7 @@ class Association:
         template = next((name for pattern, name in self.subjects if pattern.fullmatch(subject)), subject)
         moment = email.utils.parsedate_to_datetime(message["Date"]).astimezone(self.zone)
         on = (moment + datetime.timedelta(minutes=2)).date()  # programs take a new clock one after another: 23:59 is midnight
-        return Letter(message["To"].strip("<> "), template, on, subject, message.get_content())
+        return Letter(message["To"].strip("<> "), template, on, subject, message.get_body(("plain",)).get_content())
 
     def registry(self):
         """Every entry that visitors find, as the page's JSON has it."""

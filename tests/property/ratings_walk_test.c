@@ -30,6 +30,7 @@ struct memory {
     struct ratings_request answered[NUMBERS]; /* as submitted, by number */
     enum ratings_state_name reported[NUMBERS];
     unsigned reminders[NUMBERS][GENERATIONS];
+    unsigned renewals[NUMBERS];
     unsigned links[NUMBERS][GENERATIONS];
 };
 
@@ -67,7 +68,9 @@ static struct wf_verdict give_link_act(struct ratings_world *world, bool decline
     no.reason = (char *)"I know them too little";
     if (decline)
         return ratings_world_give(world, WF_MESSAGE_RATING_DECLINED, &no.base, now);
-    return ratings_world_give(world, WF_MESSAGE_RATING_BEGUN, &begin.base, now);
+    return ratings_world_give(world,
+                              roll(2) ? WF_MESSAGE_RATING_BEGUN : WF_MESSAGE_RATING_LINK_RENEWED,
+                              &begin.base, now);
 }
 
 static struct wf_verdict give_mail(struct ratings_world *world, uint32_t request, wf_time now)
@@ -90,6 +93,10 @@ static struct wf_verdict give_from_intake(struct ratings_world *world, uint32_t 
     Endorse__V1__RatingWaiverChanged waiver = ENDORSE__V1__RATING_WAIVER_CHANGED__INIT;
     Endorse__V1__RatingCancelled cancelled = ENDORSE__V1__RATING_CANCELLED__INIT;
     Endorse__V1__RaterAddressChanged address = ENDORSE__V1__RATER_ADDRESS_CHANGED__INIT;
+    Endorse__V1__RatingsClosed closed = ENDORSE__V1__RATINGS_CLOSED__INIT;
+    if (!roll(25))
+        return ratings_world_give(world, WF_MESSAGE_RATINGS_CLOSED, &closed.base, now);
+    world->may_change = roll(4) != 0;
     waiver.request = cancelled.request = request;
     waiver.waived = roll(2) == 1;
     address.rater_id = (char *)rater;
@@ -136,6 +143,8 @@ static void count_mail(struct memory *memory, const struct plan_send *send)
     uint32_t request = mail->link_request, generation = mail->link_generation;
     if (!strcmp(mail->template_name, "rating-thanks"))
         ck_assert_uint_eq(request, 0);
+    else if (!strcmp(mail->template_name, "rating-link"))
+        ck_assert_uint_le(++memory->renewals[request], RATINGS_RENEWALS_MAX);
     else if (!strcmp(mail->template_name, "rating-reminder"))
         ck_assert_uint_le(++memory->reminders[request][generation], REMINDERS_MOST);
     else
@@ -159,12 +168,12 @@ static bool is_answered(const struct ratings_request *request)
            request->state == RATINGS_EXPIRED;
 }
 
-/* A submitted rating never changes: only its validity passes. */
+/* A final rating never changes: only its validity passes. */
 static void check_answer(struct memory *memory, const struct ratings_request *request)
 {
     struct ratings_request *first = &memory->answered[request->number];
     if (!first->number) {
-        if (is_answered(request))
+        if (is_answered(request) && !request->may_change)
             *first = *request;
         return;
     }

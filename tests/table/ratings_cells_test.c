@@ -38,7 +38,7 @@ static bool has_paper(enum ratings_state_name state)
 }
 
 /* An application whose request 1 is in the state, asked on day 0. */
-static struct ratings_state in_state(enum ratings_state_name name)
+static struct ratings_state in_state(enum ratings_state_name name, bool is_final)
 {
     struct ratings_state state = {
         .applicant_id = "P-1", .association = "PA", .category = 5, .age_line = 1};
@@ -56,6 +56,7 @@ static struct ratings_state in_state(enum ratings_state_name name)
                                         .link_at = ratings_day(0),
                                         .link_until = ratings_day(31) - 10 * WF_HOUR,
                                         .reminders = 3,
+                                        .may_change = !is_final,
                                         .form = "small",
                                         .form_version = 3};
     if (answered) {
@@ -94,7 +95,8 @@ static struct ratings_event event_of(enum ratings_event_kind kind)
 static void outcome_text(struct wf_verdict verdict, const struct ratings_state *after,
                          const struct ratings_effects *effects, char text[static 64])
 {
-    static const char *const mails[] = {"", ", mail request", ", mail reminder", ", mail thanks"};
+    static const char *const mails[] = {"", ", mail request", ", mail reminder", ", mail thanks",
+                                        ", mail link"};
     static const char *const papers[] = {"", ", put paper", ", drop paper"};
     const struct ratings_request *request = &after->requests[0];
     if (verdict.step == WF_IGNORED)
@@ -114,7 +116,8 @@ START_TEST(the_case_holds)
         (enum ratings_state_name)find(state_names, RATINGS_STATE_COUNT, row->column[0]);
     enum ratings_event_kind kind =
         (enum ratings_event_kind)find(event_names, RATINGS_EVENT_COUNT, row->column[1]);
-    struct ratings_state before = in_state(name), same = before, after = {0};
+    struct ratings_state before = in_state(name, strstr(row->column[2], "final") != NULL),
+                         same = before, after = {0};
     static struct ratings_event event;
     struct ratings_effects effects = {0};
     const char *broken;

@@ -39,6 +39,7 @@ static const struct {
 };
 
 static const char *mail_from = "office@endorse.example";
+static const char *recipient = "";
 static char folder[] = "/tmp/endorse-letter-XXXXXX";
 
 static void put(const char *name, const char *head, const char *text, const char *tail)
@@ -71,8 +72,10 @@ static void check_letter(const struct effect *effect, const char *keys, const ch
     ck_assert_msg(!wf_ethics_read(WF_SOURCE_DIR "/deploy/ethics", &ethics, &error) &&
                       !mail_templates_load(&courier.templates, folder, &error),
                   "%s", error.text);
-    ck_assert(mail_letter_write(
-        &courier, &(struct mail_letter){"e", effect, "a@mail.example", "", ""}, &message));
+    struct mail_look look;
+    struct mail_letter letter = {"e", effect, "a@mail.example", recipient, "", &look, NULL, false};
+    mail_look_standard(&courier, &effect->mail, &look);
+    ck_assert(mail_letter_write(&courier, &letter, &message));
     g_autoptr(GString) unwrapped = g_string_new(wf_buffer_string(&message));
     (void)g_string_replace(unwrapped, "=\r\n", "", 0);
     ck_assert_msg(strstr(unwrapped->str, written), "%s", unwrapped->str);
@@ -85,6 +88,25 @@ static const struct effect thanks = {.mail = {.template_name = "rating-thanks",
                                               .to_person = "p-1",
                                               .association = "X",
                                               .asker = {.kind = "application", .id = "a-1"}}};
+
+START_TEST(the_html_links_our_addresses_and_keeps_a_name_as_text)
+{
+    recipient = "<b>Pat</b> https://w.exam";
+    check_letter(&thanks, "website = \"https://w.example\"\n", "{{name}} {{association-website}}.",
+                 "&lt;b&gt;Pat&lt;/b&gt; https://w.exam <a href=3D\"https://w.example\"");
+    recipient = "";
+}
+END_TEST
+
+START_TEST(the_persons_language_comes_before_the_associations)
+{
+    static struct effect english;
+    english = thanks;
+    strcpy(english.mail.language, "en");
+    check_letter(&thanks, "language = es\n", "Thanks.", "Ya la recibimos");
+    check_letter(&english, "language = es\n", "Thanks.", "Thanks.");
+}
+END_TEST
 
 START_TEST(a_letter_says_what_the_policy_has)
 {
@@ -203,6 +225,8 @@ int main(void)
     run_on_folder("cd '" WF_SOURCE_DIR "/deploy' && cp policy/network.conf");
     Suite *suite = suite_create("mail_letter");
     TCase *cases = tcase_create("SPEC 2.8");
+    tcase_add_test(cases, the_html_links_our_addresses_and_keeps_a_name_as_text);
+    tcase_add_test(cases, the_persons_language_comes_before_the_associations);
     tcase_add_loop_test(cases, a_letter_says_what_the_policy_has, 0, G_N_ELEMENTS(letters));
     tcase_add_loop_test(cases, a_letter_is_dated_the_day_of_what_it_tells, 0, 3);
     tcase_add_loop_test(cases, an_older_letter_reads_whole, 0, G_N_ELEMENTS(older));

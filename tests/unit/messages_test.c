@@ -67,8 +67,8 @@ static const struct {
     {WF_INTAKE, "paper"},       {WF_INTAKE, "reader"},     {WF_INTAKE, "operator"},
     {WF_EXAM, "paper"},         {WF_EXAM, "seat"},         {WF_EXAM, "pool"},
     {WF_EXAM, "operator"},      {WF_DESK, "seat"},         {WF_DESK, "reader"},
-    {WF_COURIER, "recall"},     {WF_INTAKE, "request"},    {WF_INTAKE, "account"},
-    {WF_INTAKE, "deeds"},
+    {WF_COURIER, "recall"},     {WF_INTAKE, "request"},    {WF_INTAKE, "face"},
+    {WF_INTAKE, "wording"},     {WF_INTAKE, "account"},    {WF_INTAKE, "deeds"},
 };
 
 static bool is_kind_of(enum wf_service service, const char *kind)

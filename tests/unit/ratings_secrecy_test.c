@@ -131,7 +131,7 @@ START_TEST(the_mail_names_category_role_day_and_waiver)
     ck_assert_str_eq(mail->link_application, RATINGS_WORLD_APPLICATION);
     ck_assert_uint_eq(mail->link_request, 1);
     ck_assert_uint_eq(mail->link_generation, 1);
-    ck_assert_uint_eq(mail->n_arguments, 5);
+    ck_assert_uint_eq(mail->n_arguments, 6);
     for (size_t i = 0; i < 5; i++) {
         ck_assert_str_eq(mail->arguments[i]->name, want[i][0]);
         ck_assert_str_eq(mail->arguments[i]->value, want[i][1]);

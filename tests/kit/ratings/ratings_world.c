@@ -293,7 +293,9 @@ void ratings_world_paper(struct ratings_world *world, uint32_t request, struct w
         const struct ratings_request *known = &world->state.requests[i];
         if (known->number != request || !known->answered_at || !known->paper.length)
             continue;
-        WF_ASSERT(!sealed->length); /* a final answer is in the journal only */
+        WF_ASSERT(sealed->length ==
+                  known->change.length); /* what was sent is in the journal only */
+        wf_buffer_clear(sealed);
         read |= ratings_read_paper(&world->service, RATINGS_WORLD_APPLICATION, known, sealed,
                                    &world->error);
     }
@@ -307,6 +309,7 @@ struct wf_verdict ratings_world_ask(struct ratings_world *world, uint32_t reques
 {
     Endorse__V1__RatingRequested message = ENDORSE__V1__RATING_REQUESTED__INIT;
     message.request = request;
+    message.may_change = world->may_change;
     message.rater_id = (char *)rater;
     message.applicant_id = (char *)"P-1";
     message.association = (char *)"PA";

@@ -23,6 +23,7 @@ struct ratings_world {
     struct ratings_service service;
     struct ratings_state state; /* as read back from the store */
     const char *actor;          /* of the next messages; NULL: nobody's */
+    bool may_change;            /* of the next requests */
     uint64_t version;
     struct ratings_line lines[RATINGS_WORLD_LINES_MAX];
     size_t line_count;

@@ -1,0 +1,57 @@
+#include "mail_html.h"
+
+#include "courier_assets.h"
+#include "wf_model.h"
+#include "wf_template.h"
+
+#include <glib.h>
+#include <string.h>
+
+static bool is_trusted(const struct mail_html *letter, const char *address)
+{
+    size_t length = strlen(address);
+    if (!g_str_has_prefix(address, "https://") && !g_str_has_prefix(address, "http://"))
+        return false;
+    for (const char *at = letter->trusted; (at = strstr(at, address)) != NULL; at++) {
+        char next = at[length + strspn(at + length, ".,;:)")];
+        if (!next || g_ascii_isspace(next))
+            return true;
+    }
+    return false;
+}
+
+/* The line as text and addresses by turns. */
+static json_t *line_model(const struct mail_html *letter, const char *line)
+{
+    char *whole[] = {(char *)line, NULL};
+    g_auto(GStrv) split =
+        strstr(line, "://") ? g_regex_split_simple("(https?://\\S*[^\\s.,;:)])", line, 0, 0) : NULL;
+    json_t *model = json_object(), *parts = json_array();
+    for (char **part = split ? split : whole; *part; part++)
+        (void)json_array_append_new(
+            parts, json_pack("{ss sb}", "text", *part, "is_link", is_trusted(letter, *part)));
+    (void)json_object_set_new(model, "parts", parts);
+    model_flag(model, "is_button", line[0] && strcmp(line, letter->link) == 0);
+    model_flag(model, "is_gap", !line[0]);
+    model_flag(model, "is_item", g_str_has_prefix(line, "- "));
+    return model;
+}
+
+void mail_html_write(const struct mail_html *letter, struct wf_buffer *html)
+{
+    g_auto(GStrv) texts = g_strsplit(letter->body, "\n", -1);
+    json_t *model = json_object(), *lines = json_array();
+    struct wf_error error = {0};
+    for (char **text = texts; *text; text++)
+        (void)json_array_append_new(lines, line_model(letter, *text));
+    (void)json_object_set_new(model, "lines", lines);
+    model_text(model, "locale", letter->locale);
+    model_text(model, "sender", letter->sender);
+    model_text(model, "color", letter->color);
+    model_text(model, "subject", letter->subject);
+    model_text(model, "link", letter->link);
+    model_text(model, "button", letter->button);
+    if (wf_template_render(wf_asset_bytes(courier_assets, "letter.html"), model, html, &error))
+        wf_buffer_clear(html); /* the plain text goes alone */
+    json_decref(model);
+}
