@@ -12,7 +12,7 @@ install(
   DESTINATION share/endorse
   USE_SOURCE_PERMISSIONS
   REGEX "/deploy/(README.md|bench|cmake|debian|install|package|packages|systemd|test)$" EXCLUDE
-  REGEX "/(__pycache__|SPEC.md)$" EXCLUDE)
+  REGEX "/(__pycache__|SPEC.md|make-alerts|make-dashboard)$" EXCLUDE)
 install(FILES ${deploy}/install/endorse.conf DESTINATION share/endorse)
 install(FILES ${deploy}/README.md DESTINATION share/doc/endorse)
 

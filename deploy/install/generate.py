@@ -10,7 +10,7 @@ from typing import Iterator, NamedTuple
 
 DEPLOY = pathlib.Path(__file__).resolve().parent.parent
 # Whoever starts the programs sets these.
-NOT_FOR_OPERATORS = re.compile(r"state_dir|run_dir|redis_socket|instances?|secrets_file|\w+_fd|\w+_config|data_format|group_sockets")
+NOT_FOR_OPERATORS = re.compile(r"state_dir|run_dir|redis_socket|instances?|secrets_file|\w+_fd|\w+_config|data_format|group_sockets|restored_ms")
 # The default of these is worked out at each start, as the manual page's introduction says.
 DERIVED = re.compile(r"(policy|forms|ethics|mail|rules|exam_forms)_dir|door_endpoint")
 
@@ -127,9 +127,16 @@ def documents(folder: str, programs: list[Program], prefix: str) -> Files:
     yield "share/bash-completion/completions/endorse-run", "complete -F _longopt endorse-run\n"
 
 
+def monitoring() -> Files:
+    """Their makers read the sources, which are not installed."""
+    for folder, name in (("prometheus", "alerts.yml"), ("grafana", "dashboard.json")):
+        for maker in DEPLOY.glob(f"{folder}/make-{name.split('.')[0]}"):
+            yield f"share/endorse/{folder}/{name}", output_of(str(maker))
+
+
 def main(folder: str, prefix: str, output: str) -> None:
     programs = [Program(*line.split()) for line in read("programs").splitlines() if line[:1].isalpha()]
-    for name, text in (*systemd_files(programs, prefix), *documents(folder, programs, prefix)):
+    for name, text in (*systemd_files(programs, prefix), *documents(folder, programs, prefix), *monitoring()):
         path = pathlib.Path(output, name)
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(text, encoding="utf-8")

@@ -98,6 +98,13 @@ groups:
       members: |
         undeliveredFrom integer The first `sequence` that you did not get.
         answer          string  What your endpoint last answered.
+  The service:
+    service.restored:
+      does: We went back to a backup. [Send your recent events again](/docs/guide#after-a-restore).
+      members: |
+        restoredAt  time    When Endorse was restored from a backup.
+        resendSince time    Events that we accepted since this time may be lost.
+        lastKept    integer The last `sequence` that the backup held.
 
 members: |
   ageLine         AgeLine       The age range.

@@ -361,9 +361,14 @@ shapes:
     id         string The event's ID.
     subject    string Its subject.
     acceptedAt time   When we accepted it.
+  Restore: |
+    restoredAt  time    When Endorse was restored from a backup.
+    resendSince time    Events that we accepted since this time may be lost.
+    lastKept    integer The last `sequence` that the backup held.
   OutcomePage: |
     outcomes Outcome[] The outcomes.
     last     integer   The highest `sequence` in your whole log. Do not use it as `after`: you would skip what is not on this page.
+    restored? Restore  The latest [restore from a backup](/docs/guide#after-a-restore).
     +Page
 
   ApplicationPage: |

@@ -5,12 +5,16 @@
 #include "wf_config.h"
 #include "wf_log.h"
 #include "wf_metrics.h"
+#include "wf_say.h"
 
 #include <inttypes.h>
 #include <jansson.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+
+#include "audit_texts.def"
 
 enum { READ_PIECE = 256 * 1024 }; /* bytes read per turn, which bounds how long a question waits */
 static const wf_time retry_after = 10 * WF_SECOND;
@@ -26,8 +30,15 @@ const struct wf_setting audit_settings[] = {
      "Size in MiB at which a file of the copy ends and the next begins."},
     {"audit_reread_lines", WF_SETTING_NUMBER, "50", 0, AUDIT_REREAD_MOST,
      "Copied lines that each check compares with Redis again; 0: none."},
+    {"backup_dir", WF_SETTING_TEXT, "", 0, 0,
+     "Folder of the backups; empty: /var/backups/endorse for the service, else "
+     "<state_dir>/backups."},
+    {"backup_keep_days", WF_SETTING_NUMBER, "14", 1, 36500,
+     "Days after which a new backup deletes an old one from backup_dir."},
+    {"backup_due_hours", WF_SETTING_NUMBER, "36", 0, 8760,
+     "Hours without a backup until the status says so; 0: never."},
     {"redis_memory_mib", WF_SETTING_NUMBER, "0", 0, 16777216,
-     "Memory limit that deploy/run gives Redis, in MiB; 0: half of the machine's memory."},
+     "Memory limit of Redis, in MiB; 0: half of the machine's memory."},
     {"portal_share_percent", WF_SETTING_NUMBER, "60", 1, 100,
      "Percent of the store that one portal's events may fill before it is answered \"busy\"."},
     {"journal_days", WF_SETTING_NUMBER, "30", 1, 36500,
@@ -316,8 +327,37 @@ static wf_time copy_turn(struct audit *audit, wf_time now)
     return audit->is_index_behind ? now : next;
 }
 
+/* When a file of the state folder was written; 0 if it is not there. */
+static wf_time written_at(const struct wf_config *config, const char *name)
+{
+    struct wf_buffer path = {0};
+    struct stat status;
+    wf_buffer_format(&path, "%s/%s", wf_config_text(config, "state_dir"), name);
+    wf_time at = stat(wf_buffer_string(&path), &status) == 0 ? status.st_mtime * WF_SECOND : 0;
+    wf_buffer_fini(&path);
+    return at;
+}
+
+/* SPEC 3.7.  The door's key is as old as the installation. */
+static void watch_backup(struct audit *audit)
+{
+    const struct wf_config *config = wf_worker_config(audit->worker);
+    struct wf_buffer detail = {0};
+    wf_time saved = written_at(config, "backup-saved");
+    wf_time since =
+        saved || wf_config_flag(config, "sandbox") ? saved : written_at(config, "door.public");
+    int64_t hours = (audit_wall(audit) - since) / WF_HOUR, due = setting(audit, "backup_due_hours");
+    if (since && due && hours >= due)
+        wf_say(&detail, TEXT_NO_BACKUP, {"hours", wf_counted(hours, "hour", "hours")});
+    wf_worker_condition(audit->worker, WF_CONDITION_BACKUP_OLD,
+                        detail.length ? wf_buffer_string(&detail) : NULL);
+    wf_buffer_fini(&detail);
+}
+
 wf_time audit_turn(struct audit *audit, wf_time now)
 {
+    if (now >= audit->next_memory)
+        watch_backup(audit);
     wf_time copy = copy_turn(audit, now), memory = audit_memory_turn(audit, now);
     return copy < memory ? copy : memory;
 }
@@ -367,6 +407,9 @@ void audit_report(const struct audit *audit, struct wf_buffer *json)
     wf_buffer_format(
         json, ",\"audit\":%s,\"store\":{\"used\":%" PRIu64 ",\"most\":%" PRIu64 ",\"over\":[%s]}",
         text, audit->memory.used, audit->memory.most, audit->over);
+    const struct wf_config *config = wf_worker_config(audit->worker);
+    wf_buffer_format(json, ",\"backup\":{\"saved_ms\":%" PRId64 ",\"checked_ms\":%" PRId64 "}",
+                     written_at(config, "backup-saved"), written_at(config, "backup-checked"));
     free(text);
     json_decref(object);
 }

@@ -3,6 +3,7 @@
 #include "audit_heads.h"
 
 #include "wf_journal.h"
+#include "wf_messages.h"
 #include "wf_seal.h"
 
 #include <inttypes.h>
@@ -110,6 +111,10 @@ void audit_state_judge(struct audit_state *state, unsigned stream, struct wf_byt
     bool fits = wf_journal_follows(bytes, line, judged->head);
     judged->fit = fits ? AUDIT_FITS : AUDIT_FITS_NOT;
     judged->is_ended = line->ended;
+    const char *slash = strchr(line->aggregate, '/');
+    if (fits && slash &&
+        strcmp(line->type, wf_message_row(WF_MESSAGE_PERSON_KEY_DESTROYED)->type) == 0)
+        judged->erased = slash + 1;
     judged->time = line->time_ms;
     /* A broken chain is reported once, not for every later line. */
     memcpy(judged->head, line->chain.data, AUDIT_HASH);

@@ -106,12 +106,14 @@ struct outcomes {
     int64_t limit;
     unsigned rounds;
     json_t *found;
+    json_t *restored; /* or NULL */
 };
 
 static void outcomes_free(struct outcomes *outcomes)
 {
     http_form_fini(&outcomes->query);
     json_decref(outcomes->found);
+    json_decref(outcomes->restored);
     free(outcomes);
 }
 
@@ -151,7 +153,8 @@ static void collect(struct outcomes *outcomes, const struct wf_outcome_rows *row
 static void send_outcomes(const struct outcomes *outcomes, int64_t last)
 {
     char next[24];
-    json_t *object = json_pack("{sO}", "outcomes", outcomes->found);
+    json_t *object =
+        json_pack("{sOsO*}", "outcomes", outcomes->found, "restored", outcomes->restored);
     (void)snprintf(next, sizeof next, "%lld", (long long)outcomes->after);
     model_number(object, "last", last);
     gateway_page_next(object, outcomes->after < last ? next : NULL);
@@ -245,6 +248,7 @@ void serve_outcomes(void *context, const struct wf_http_request *request,
     *outcomes = (struct outcomes){
         .gateway = gateway, .ticket = request->ticket, .query = query, .found = json_array()};
     memcpy(outcomes->portal, place->id, sizeof outcomes->portal);
+    outcomes->restored = portal_restored(place);
     if (outcomes_query(outcomes, request))
         read_outcomes(outcomes);
     else

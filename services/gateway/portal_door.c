@@ -6,6 +6,7 @@
 
 #include "endorse/v1/internal.pb-c.h"
 
+#include <jansson.h>
 #include <sodium.h>
 #include <string.h>
 
@@ -176,6 +177,23 @@ bool portal_may_read_ratings(const struct portal_place *place)
     bool may = card && card->reads_ratings;
     wf_arena_fini(&arena);
     return may;
+}
+
+json_t *portal_restored(const struct portal_place *place)
+{
+    struct wf_arena arena;
+    json_t *object = NULL;
+    wf_arena_init(&arena, CARD_ARENA);
+    const Endorse__V1__PortalCard *card = open_card(place, &arena);
+    if (card && card->restored) {
+        char at[WF_TIME_TEXT], since[WF_TIME_TEXT];
+        wf_time_format(card->restored->restored_ms, at);
+        wf_time_format(card->restored->resend_since_ms, since);
+        object = json_pack("{s:s,s:s,s:I}", "restoredAt", at, "resendSince", since, "lastKept",
+                           (json_int_t)card->restored->last_kept);
+    }
+    wf_arena_fini(&arena);
+    return object;
 }
 
 void portal_say_types(const struct portal_place *place, struct wf_buffer *names)

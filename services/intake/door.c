@@ -2,6 +2,7 @@
 #include "door.h"
 
 #include "portal_cards.h"
+#include "portal_codec.h"
 #include "wf_arena.h"
 #include "wf_cloudevent.h"
 #include "wf_config.h"
@@ -309,12 +310,15 @@ static void append_field(struct wf_buffer *bytes, unsigned field, struct wf_byte
 }
 
 /* Appends the packed OutcomesPage. */
-static void door_outcomes_page(const struct wf_outcome_rows *rows, struct wf_buffer *page)
+static void door_outcomes_page(const struct wf_outcome_rows *rows,
+                               const struct portal_restore *latest, struct wf_buffer *page)
 {
     Endorse__V1__OutcomesPage end = ENDORSE__V1__OUTCOMES_PAGE__INIT;
     for (size_t i = 0; i < rows->count; i++)
         append_field(page, 1, rows->rows[i].value);
     end.last = rows->last;
+    Endorse__V1__Restore restored = portal_restore_message(latest);
+    end.restored = latest->at ? &restored : NULL;
     wf_pack(&end.base, page);
 }
 
@@ -428,6 +432,7 @@ struct asked {
     struct door *door;
     struct wf_peer peer;
     uint64_t request;
+    struct portal_restore restored;
 };
 
 static void tell_outcomes(void *context, const struct wf_outcome_rows *rows,
@@ -440,7 +445,7 @@ static void tell_outcomes(void *context, const struct wf_outcome_rows *rows,
     if (error) {
         refuse(asked->door, &asked->peer, &request, BUSY, "", "busy", TEXT_OUTCOMES_UNREADABLE);
     } else {
-        door_outcomes_page(rows, &page);
+        door_outcomes_page(rows, &asked->restored, &page);
         send_page(asked->door, &asked->peer, asked->request, ENDORSE__V1__DOOR_REPLY__BODY_OUTCOMES,
                   &page);
     }
@@ -449,13 +454,14 @@ static void tell_outcomes(void *context, const struct wf_outcome_rows *rows,
 }
 
 static void read_outcomes(struct door *door, const struct wf_peer *peer,
-                          const Endorse__V1__DoorRequest *request, const char *portal)
+                          const Endorse__V1__DoorRequest *request, const struct portal_card *portal)
 {
     struct asked *asked = calloc(1, sizeof *asked);
     WF_ASSERT(asked);
-    *asked = (struct asked){door, *peer, request->request};
-    wf_outcomes_read(door->worker, wf_worker_store(door->worker), portal, request->outcomes->after,
-                     page_size(request->outcomes->limit), PAGE_BYTES, tell_outcomes, asked);
+    *asked = (struct asked){door, *peer, request->request, portal->restored};
+    wf_outcomes_read(door->worker, wf_worker_store(door->worker), portal->id,
+                     request->outcomes->after, page_size(request->outcomes->limit), PAGE_BYTES,
+                     tell_outcomes, asked);
 }
 
 static void read_held(struct door *door, const struct wf_peer *peer,
@@ -526,7 +532,7 @@ static void serve(struct door *door, const struct wf_peer *peer,
         publish_event(door, peer, request, portal);
         return;
     case ENDORSE__V1__DOOR_REQUEST__BODY_OUTCOMES:
-        read_outcomes(door, peer, request, id);
+        read_outcomes(door, peer, request, &door->cards.list[portal]);
         return;
     case ENDORSE__V1__DOOR_REQUEST__BODY_HELD:
         read_held(door, peer, request, id);

@@ -27,9 +27,9 @@ static const ProtobufCMessageDescriptor *types[TYPES] = {
     &endorse__v1__door_welcome__descriptor,  &endorse__v1__door_ping__descriptor,
     &endorse__v1__door_pong__descriptor,     &endorse__v1__door_request__descriptor,
     &endorse__v1__door_reply__descriptor,    &endorse__v1__event_result__descriptor,
-    &endorse__v1__event_request__descriptor,
+    &endorse__v1__event_request__descriptor, &endorse__v1__restore__descriptor,
 };
-static size_t type_count = 23;
+static size_t type_count = 24;
 /* One bit for each field that some sample gives a value to. */
 static uint64_t covered[TYPES];
 

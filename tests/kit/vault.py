@@ -48,7 +48,7 @@ class Vault:
         self.system = system
         out = os.path.join(system.state, "vault-pb2")
         os.makedirs(out, exist_ok=True)
-        files = [os.path.join(ROOT, "proto", "endorse", "v1", f"{name}.proto") for name in ("events", "exam", "internal", "journal")]
+        files = [os.path.join(ROOT, "proto", "endorse", "v1", f"{name}.proto") for name in ("door", "events", "exam", "internal", "journal")]
         subprocess.run(["protoc", "-I", os.path.join(ROOT, "proto"), "--python_out", out, *files], check=True)
         sys.path.insert(0, out)
         self.exam, self.events, self.internal, self.journal = (

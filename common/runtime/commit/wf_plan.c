@@ -158,9 +158,10 @@ void wf_plan_send(struct wf_plan *plan, enum wf_message message, const char *id,
 
 void wf_plan_effect_id(const struct wf_plan *plan, unsigned ordinal, char id[static 33])
 {
+    /* Versions come again after a restore, and receivers drop a webhook or an email whose ID they know. */
+    uint64_t life = plan->entity->incarnation ^ plan->restored_ms;
     struct wf_entry entry =
-        wf_plan_entry(plan->from_text, "effect",
-                      plan->entity->incarnation ^ (uint64_t)ordinal << 52, plan->version);
+        wf_plan_entry(plan->from_text, "effect", life ^ (uint64_t)ordinal << 52, plan->version);
     wf_plan_entry_text(entry, id);
 }
 

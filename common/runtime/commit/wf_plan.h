@@ -25,6 +25,7 @@ struct wf_plan {
     const char *from_text; /* address of the aggregate itself */
     wf_time now;
     uint64_t version, incarnation;
+    uint64_t restored_ms; /* the setting */
 
     struct wf_plan_send *sends;
     size_t send_count, send_capacity;

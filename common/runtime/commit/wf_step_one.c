@@ -1,6 +1,7 @@
 /* One decision: payload -> event -> step -> commit.  It updates the cached entity as if the commit had
  * succeeded; wf_settle.c drops the entity if it has not. */
 #include "wf_commit_path.h"
+#include "wf_config.h"
 #include "wf_say.h"
 
 #include "endorse/v1/door.pb-c.h"
@@ -110,6 +111,7 @@ static int make_plan(struct wf_worker *worker, struct wf_work *work, struct wf_v
     struct wf_entity *entity = work->entity;
     need_incarnation(worker, entity);
     work->plan = wf_plan_begin(&worker->pool, work, entity, worker->business);
+    work->plan->restored_ms = (uint64_t)wf_config_number(worker->config, "restored_ms");
     bool is_applied = verdict.step == WF_APPLIED;
     return work->machine->plan(worker->service, worker->before, worker->event, verdict,
                                is_applied ? worker->after : NULL,

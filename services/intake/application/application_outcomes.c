@@ -553,6 +553,7 @@ json_t *application_outcome(const struct intake_policy *policy,
     case INTAKE_OUTCOME_AUDIT_CHANGED:
     case INTAKE_OUTCOME_PERSON_ERASED:
     case INTAKE_OUTCOME_WEBHOOK_STOPPED:
+    case INTAKE_OUTCOME_SERVICE_RESTORED:
     case INTAKE_OUTCOME_COUNT:
         break;
     }

@@ -547,6 +547,7 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_ACTIVITY_ADDED] = {decode_activity, PERSON_EVENT_ACTIVITY},
     [WF_MESSAGE_TRANSFERRED] = {decode_transferred, PERSON_EVENT_TRANSFERRED},
     [WF_MESSAGE_ERASURE_REQUESTED] = {decode_nothing, PERSON_EVENT_ERASURE},
+    [WF_MESSAGE_ERASURE_REPEATED] = {decode_nothing, PERSON_EVENT_ERASURE},
     [WF_MESSAGE_PERSON_JOINED] = {decode_joined, PERSON_EVENT_JOINED},
     [WF_MESSAGE_PERSON_JOINING] = {decode_joining, PERSON_EVENT_JOINING},
     [WF_MESSAGE_PERSON_SAID] = {decode_said, PERSON_EVENT_SAID, .seal = person_seal_said},

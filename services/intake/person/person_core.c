@@ -1133,6 +1133,9 @@ static bool may_erase(const struct person_work *work)
 {
     const struct person_state *after = work->after;
     const char *actor = work->event->meta.actor;
+    /* After a restore, the operator repeats what a portal had asked for. */
+    if (strncmp(actor, "operator/", strlen("operator/")) == 0)
+        return true;
     if (after->keeper[0])
         return strcmp(after->keeper, actor) == 0;
     for (int32_t i = 0; i < after->portal_count; i++) {

@@ -41,6 +41,10 @@ static int32_t take_texts(char *to, size_t size, size_t most, char *const *from,
 static void fill_card(struct portal_card *card, const Endorse__V1__PortalCard *from)
 {
     card->revoked = from->revoked;
+    if (from->restored)
+        card->restored =
+            (struct portal_restore){from->restored->restored_ms, from->restored->resend_since_ms,
+                                    from->restored->last_kept};
     card->association_count =
         take_texts(card->associations[0].id, sizeof card->associations[0], PORTAL_ASSOCIATIONS,
                    from->associations, from->n_associations);

@@ -12,6 +12,7 @@ struct portal_card {
     struct portal_association associations[PORTAL_ASSOCIATIONS];
     struct portal_type types[PORTAL_TYPES];
     struct portal_key keys[PORTAL_GOOD];
+    struct portal_restore restored;
     uint32_t unanswered; /* publishes, over all connections */
 };
 

@@ -29,6 +29,9 @@ static const struct record_member head[] = {
     RECORD(12, TEXT, portal_state, sealed_secret),
     RECORD(13, TEXT, portal_state, former_sealed_secret),
     RECORD(14, BOOL, portal_state, signs_ed25519),
+    RECORD(15, LONG, portal_state, restored.at),
+    RECORD(16, LONG, portal_state, restored.resend_since),
+    RECORD(17, LONG, portal_state, restored.last_kept),
 };
 static const struct record_member association[] = {RECORD(1, TEXT, portal_association, id)};
 static const struct record_member type[] = {RECORD(1, TEXT, portal_type, prefix)};
@@ -61,6 +64,15 @@ int portal_read(const struct wf_fields *fields, void *state, struct wf_error *er
     if (record_read(RECORD_TABLE(head), head_field->value, state, error) < 0)
         return -1;
     return record_read_collections(collections, COLLECTIONS, fields, state, error);
+}
+
+Endorse__V1__Restore portal_restore_message(const struct portal_restore *restored)
+{
+    Endorse__V1__Restore message = ENDORSE__V1__RESTORE__INIT;
+    message.restored_ms = restored->at;
+    message.resend_since_ms = restored->resend_since;
+    message.last_kept = restored->last_kept;
+    return message;
 }
 
 /* ---- events ---- */
@@ -126,6 +138,7 @@ CHECK_PART(WEBHOOK, WEBHOOK);
 CHECK_PART(RATINGS, RATINGS);
 CHECK_PART(SECRET, WEBHOOK_SECRET);
 CHECK_PART(NEXT, WEBHOOK_NEXT);
+CHECK_PART(RESTORED, RESTORED);
 
 static void decode_set(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                        struct portal_event *event)
@@ -135,6 +148,10 @@ static void decode_set(struct wf_payload_reader *reader, const ProtobufCMessage 
     event->is.put.part = (enum portal_part)from->part;
     event->is.put.reads_ratings = from->reads_ratings;
     event->is.put.next = from->webhook_next;
+    if (from->restored)
+        event->is.put.restored =
+            (struct portal_restore){from->restored->restored_ms, from->restored->resend_since_ms,
+                                    from->restored->last_kept};
 }
 
 #define CHECK_ORDER(name)                                                                          \

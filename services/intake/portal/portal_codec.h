@@ -3,6 +3,8 @@
 #define PORTAL_CODEC_H
 
 #include "portal_core.h"
+
+#include "endorse/v1/door.pb-c.h"
 #include "wf_store.h"
 
 #include <protobuf-c/protobuf-c.h>
@@ -14,5 +16,7 @@ int portal_decode(void *service, const ProtobufCMessage *payload, void *event,
 /* Seals the secret in a WebhookOrdered before it is journaled (portal_webhook.c). */
 int portal_seal_order(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
                       struct wf_buffer *kept, struct wf_error *error);
+
+Endorse__V1__Restore portal_restore_message(const struct portal_restore *restored);
 
 #endif

@@ -223,6 +223,11 @@ static struct wf_verdict rule_set(struct work *work)
         work->after->reads_ratings = work->event->is.put.reads_ratings;
         push(work, PORTAL_CARD);
         return wf_applied();
+    case PORTAL_PART_RESTORED:
+        work->after->restored = work->event->is.put.restored;
+        push(work, PORTAL_CARD);
+        push(work, PORTAL_RESTORED);
+        return wf_applied();
     case PORTAL_PART_NONE:
         break;
     }

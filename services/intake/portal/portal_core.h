@@ -61,7 +61,8 @@ enum portal_part {
     PORTAL_PART_WEBHOOK,
     PORTAL_PART_RATINGS,
     PORTAL_PART_SECRET,
-    PORTAL_PART_NEXT
+    PORTAL_PART_NEXT,
+    PORTAL_PART_RESTORED
 };
 
 /* What a portal itself asks of its webhook; numbers of the protocol's WebhookOrder. */
@@ -71,6 +72,12 @@ enum portal_order {
     PORTAL_ORDER_SECRET,
     PORTAL_ORDER_TEST,
     PORTAL_ORDER_PUSH
+};
+
+/* The latest return to a backup; `at` is 0 if there was none. */
+struct portal_restore {
+    wf_time at, resend_since;
+    uint64_t last_kept; /* outcome */
 };
 
 struct portal_state {
@@ -94,6 +101,7 @@ struct portal_state {
     char sealed_secret[PORTAL_SEALED + 1]; /* chosen by the portal; empty: derived */
     char former_sealed_secret[PORTAL_SEALED + 1];
     bool signs_ed25519;
+    struct portal_restore restored;
 };
 
 struct portal_event {
@@ -113,6 +121,7 @@ struct portal_event {
             enum wf_reach reach; /* what the URL requires */
             uint64_t next;       /* outcome */
             enum portal_order order;
+            struct portal_restore restored;
             bool sets_url, sets_ed25519, ed25519, ends_previous;
             char sealed_secret[PORTAL_SEALED + 1];
         } put;
@@ -140,6 +149,7 @@ enum portal_effect_id {
     PORTAL_LOG,      /* the current outcome, as number `outcomes` */
     PORTAL_PUSH,     /* the courier must know that there is one */
     PORTAL_TEST,     /* the courier sends a test event */
+    PORTAL_RESTORED, /* the portal is told of a restore */
     PORTAL_GIVEN_UP  /* the portal is told so */
 };
 struct portal_effects {

@@ -71,6 +71,8 @@ static void put_card(struct planning *planning)
     webhook.former_sealed_secret = (char *)after->former_sealed_secret;
     webhook.ed25519 = after->signs_ed25519;
     card.webhook = &webhook;
+    Endorse__V1__Restore restored = portal_restore_message(&after->restored);
+    card.restored = restored.restored_ms ? &restored : NULL;
     wf_pack(&card.base, &packed);
     struct wf_index put = {.op = WF_INDEX_HASH_PUT,
                            .name = bytes_of("portals"),
@@ -135,20 +137,36 @@ static void log_outcome(struct planning *planning)
 
 /* The notice goes into the outcome log, so the portal finds it by polling or once its webhook is set
  * again. */
+static void tell_portal(struct planning *planning, struct told told)
+{
+    struct telling telling = {.plan = planning->plan, .meta = &planning->event->meta};
+    char portal[WF_ADDRESS_MAX + 1];
+    (void)snprintf(portal, sizeof portal, "portal/%s", planning->id);
+    told.portal = portal;
+    told.cause = "";
+    telling_tell(&telling, told);
+}
+
 static void tell_given_up(struct planning *planning)
 {
     const struct portal_state *after = planning->after;
-    struct telling telling = {.plan = planning->plan, .meta = &planning->event->meta};
-    char portal[WF_ADDRESS_MAX + 1];
     json_t *data = json_object();
     json_member(data, "undeliveredFrom", json_integer((json_int_t)after->delivered + 1));
     json_member(data, "answer", json_string(after->webhook_answer));
     json_member(data, "text", json_string(TEXT_WEBHOOK_STOPPED));
-    (void)snprintf(portal, sizeof portal, "portal/%s", planning->id);
-    telling_tell(&telling, (struct told){.outcome = INTAKE_OUTCOME_WEBHOOK_STOPPED,
-                                         .portal = portal,
-                                         .cause = "",
-                                         .data = data});
+    tell_portal(planning, (struct told){.outcome = INTAKE_OUTCOME_WEBHOOK_STOPPED, .data = data});
+}
+
+static void tell_restored(struct planning *planning)
+{
+    const struct portal_restore *restored = &planning->after->restored;
+    char at[WF_TIME_TEXT], since[WF_TIME_TEXT];
+    wf_time_format(restored->at, at);
+    wf_time_format(restored->resend_since, since);
+    json_t *data =
+        json_pack("{s:s,s:s,s:I,s:s}", "restoredAt", at, "resendSince", since, "lastKept",
+                  (json_int_t)restored->last_kept, "text", TEXT_SERVICE_RESTORED);
+    tell_portal(planning, (struct told){.outcome = INTAKE_OUTCOME_SERVICE_RESTORED, .data = data});
 }
 
 static void push_webhook(struct planning *planning)
@@ -192,6 +210,9 @@ int portal_plan(void *service, const void *before, const void *event, struct wf_
         case PORTAL_GIVEN_UP:
             tell_given_up(&planning);
             break;
+        case PORTAL_RESTORED:
+            tell_restored(&planning);
+            break;
         case PORTAL_PUSH:
             push_webhook(&planning);
             break;
@@ -222,6 +243,8 @@ static void say_event(const void *event, const char *locale, struct wf_buffer *o
     if (told->kind == PORTAL_EVENT_OUTCOME)
         wf_say(out, TEXT_OUTCOME, {"type", told->is.outcome.type},
                {"subject", told->is.outcome.subject});
+    else if (told->kind == PORTAL_EVENT_SET && told->is.put.part == PORTAL_PART_RESTORED)
+        wf_buffer_text(out, TEXT_RESTORED);
     else if (told->kind == PORTAL_EVENT_ORDER)
         wf_say(out, orders[told->is.put.order],
                {"number", wf_number(MIN(told->is.put.next, UINT32_MAX))});

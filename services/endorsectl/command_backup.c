@@ -1,0 +1,85 @@
+/* endorsectl backup: deploy/backup handles the files, and comes back here for its messages to intake. */
+#include "ctl_installation.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+#include <errno.h>
+#include <glib.h>
+#include <string.h>
+#include <unistd.h>
+
+int ctl_backup(struct ctl *ctl, int argc, char **argv)
+{
+    struct wf_error error = {0};
+    if (strcmp(ctl->command, "backup") == 0)
+        return ctl_usage(ctl);
+    g_autofree char *self = g_file_read_link("/proc/self/exe", NULL);
+    g_autoptr(GStrvBuilder) words = g_strv_builder_new();
+    g_strv_builder_add_many(words, ctl_shipped("backup/main.py"), "--state", ctl->state_dir,
+                            "--endorsectl", self, NULL);
+    if (ctl->json)
+        g_strv_builder_add(words, "--json");
+    for (int i = 0; i < argc; i++)
+        g_strv_builder_add(words, argv[i]);
+    g_auto(GStrv) command = g_strv_builder_end(words);
+    (void)execv(command[0], command);
+    (void)wf_fail(&error, WF_CONFIG, "Cannot run %s: %s", command[0], strerror(errno));
+    return ctl_complain(&error);
+}
+
+static int tell_portals(struct ctl *ctl, const json_t *order, struct wf_error *error)
+{
+    const char *portal = NULL;
+    const json_t *last_kept = NULL;
+    json_object_foreach(json_object_get(order, "last_kept"), portal, last_kept)
+    {
+        Endorse__V1__Restore restored = ENDORSE__V1__RESTORE__INIT;
+        Endorse__V1__PortalSet change = ENDORSE__V1__PORTAL_SET__INIT;
+        restored.restored_ms = ctl_number(order, "restored_ms");
+        restored.resend_since_ms = ctl_number(order, "resend_since_ms");
+        restored.last_kept = (uint64_t)json_integer_value(last_kept);
+        change.part = ENDORSE__V1__PORTAL_PART__PORTAL_RESTORED;
+        change.restored = &restored;
+        if (ctl_send(ctl, WF_MESSAGE_PORTAL_SET, ctl_address(WF_INTAKE, "portal", portal),
+                     &change.base, error))
+            return -1;
+    }
+    return 0;
+}
+
+/* Returns how many were erased.  Someone who is not in the backup, or is erased there, needs nothing. */
+static int repeat_erasures(struct ctl *ctl, const json_t *people, struct wf_error *error)
+{
+    int erased = 0;
+    for (size_t i = 0; i < json_array_size(people); i++) {
+        Endorse__V1__Empty empty = ENDORSE__V1__EMPTY__INIT;
+        struct ctl_answer answer;
+        const char *person = json_string_value(json_array_get(people, i));
+        if (!person || !wf_id_is_valid(person))
+            return wf_fail(error, WF_INVALID, "Erasure %zu does not name a person.", i + 1);
+        if (ctl_ask(ctl, WF_MESSAGE_ERASURE_REPEATED, ctl_address(WF_INTAKE, "person", person), 0,
+                    ctl_random_key(), &empty.base, &answer, error))
+            return -1;
+        if (!answer.ok && strcmp(answer.reason, "erased") != 0 &&
+            strcmp(answer.reason, "person-unknown") != 0)
+            return wf_fail(error, WF_INVALID, "Cannot erase %s: %s", person, answer.text);
+        erased += answer.ok;
+    }
+    return erased;
+}
+
+int ctl_backup_announce(struct ctl *ctl, int argc, char **argv)
+{
+    struct wf_error error = {0};
+    json_auto_t *order = argc || isatty(STDIN_FILENO) ? NULL : json_loadf(stdin, 0, NULL);
+    (void)argv;
+    if (!order)
+        return ctl_usage(ctl);
+    if (tell_portals(ctl, order, &error))
+        return ctl_complain(&error);
+    int erased = repeat_erasures(ctl, json_object_get(order, "erasures"), &error);
+    if (erased < 0)
+        return ctl_complain(&error);
+    ctl_json_new(json_pack("{s:i}", "erased", erased));
+    return CTL_OK;
+}

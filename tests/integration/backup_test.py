@@ -1,0 +1,127 @@
+#!/usr/bin/python3
+"""An operator saves a backup, loses everything, and restores it.  Portals find out what to do, and no one erased returns."""
+import json
+import os
+import pathlib
+import shutil
+import subprocess
+import tempfile
+import time
+
+from portals import HttpPortal, ZmqPortal, cloud_event, day, registration
+from system import PATIENCE, System, wait_until
+
+SETTINGS = 'sandbox = "yes"\naudit_cycle_seconds = 1\n'
+
+
+def backup(system, *words, code=0):
+    done = subprocess.run([system.doors.endorsectl, "--state", system.state, "backup", *words], capture_output=True, text=True,
+                          timeout=PATIENCE, check=False)
+    assert done.returncode == code and "Traceback" not in done.stderr, done
+    return done.stderr if code else done.stdout
+
+
+def publish(system, *events):
+    for event in events:
+        answer = HttpPortal(system, "MA").post(event)
+        assert answer.status == 202, answer
+    system.wait_quiet()
+
+
+def erasure(person):
+    return cloud_event(f"erase-{person}", "person.erasure.requested", f"person/{person}", requestedOn=day(1))
+
+
+def withdrawal(key):
+    return cloud_event(key, "application.withdrawn", "application/A-1")
+
+
+def age(path, hours):
+    path.touch()
+    os.utime(path, (time.time() - hours * 3600,) * 2)
+
+
+def check_saving(system, state):
+    """Returns the backup.  Its age is watched, and only this installation's old ones are deleted."""
+    assert "40 hours" in wait_until("the warning", lambda: system.conditions().get("backup-old"))["detail"]
+    (state / "backups").mkdir()
+    own, other = (state / f"backups/endorse-{name}-20200101T000000Z.age" for name in ((state / "audit/key.public").read_text()[:8], "other"))
+    for path in (own, other):
+        age(path, 15 * 24)
+    backup(system, "save", "--to", "no-key", code=1)
+    assert set((state / "backups").iterdir()) == {own, other}, "a failed backup leaves nothing and deletes nothing"
+    file = pathlib.Path(json.loads(backup(system, "save", "--json"))["file"])
+    assert other.exists() and not own.exists()
+    assert "is good" in backup(system, "check")
+    assert "Stop it first" in backup(system, "restore", file, code=1)
+    return file
+
+
+def check_bad_backups(system, safe, older, newer):
+    subprocess.run(["bash", "-ec", """
+        age-keygen -o other.key 2>/dev/null
+        head -c -10 "$1" >short.age
+        mkdir mixed
+        age -d -i backup.key "$2" | tar -xz -C mixed
+        age -d -i backup.key "$1" | tar -xz -C mixed state/redis
+        tar -cz -C mixed . | age -e -i backup.key >mixed.age""", "-", older, newer], cwd=safe, check=True)
+    assert not list((safe / "mixed").rglob("backup.key"))
+    assert "does not open" in backup(system, "check", older, "--key", safe / "other.key", code=1)
+    assert "damaged" in backup(system, "check", safe / "short.age", code=1)
+    assert "does not match the audit copy" in backup(system, "restore", safe / "mixed.age", code=1)
+    assert not os.path.exists(os.path.join(system.state, "replaced"))
+
+
+def check_portal(system, kept, lost):
+    portal = HttpPortal(system, "MA")
+    page = portal.get(f"/v1/outcomes?after={lost[-1]['sequence']}").json
+    assert page["restored"]["lastKept"] == len(kept), page
+    assert ZmqPortal(system, "MA").ask(outcomes={"after": 0}).outcomes.restored.last_kept == len(kept)
+    assert {event["id"] for event in portal.held()} == {"e-1", "e-2"}
+    publish(system, withdrawal("another"), registration("e-3", "A-3", "P-3"))
+    now = portal.outcomes()
+    assert now[:len(kept)] == kept
+    notice = now[len(kept)]
+    assert notice["type"] == "org.endorse.service.restored.v1" and page["restored"].items() <= notice["data"].items(), notice
+    assert not {each["id"] for each in now} & {each["id"] for each in lost}, "a receiver would drop these as repeats"
+    assert [portal.get(f"/v1/people/{person}").json["state"] for person in ("P-1", "P-2")] == ["known", "erased"]
+
+
+def main(safe):
+    system = System(settings=SETTINGS)
+    state = pathlib.Path(system.state)
+    age(state / "backup-saved", 40)
+    with system:
+        for portal in ("MA", "gone"):
+            system.add_portal(portal, "MassAIMH")
+        system.doors.ctl("portals", "revoke", "gone", "--reason", "ended")
+        publish(system, registration("e-1", "A-1"), registration("e-2", "A-2", "P-2"))
+        kept = HttpPortal(system, "MA").outcomes()
+        older = shutil.copy(check_saving(system, state), safe)
+        key = shutil.copy(state / "own/backup.key", safe)
+
+        publish(system, withdrawal("lost"), registration("e-3", "A-3", "P-3"))
+        publish(system, erasure("P-2"), erasure("P-3"))
+        lost = HttpPortal(system, "MA").outcomes()[len(kept):]
+        listed = state / "audit/erasures"
+        wait_until("the list of erasures", lambda: listed.exists() and listed.read_text().count("\n") == 2)
+        backup(system, "save", safe / "newer.age")
+        wait_until("the end of the warning", lambda: "backup-old" not in system.conditions())
+        system.stop()
+        check_bad_backups(system, safe, older, safe / "newer.age")
+        backup(system, "save")
+        assert "is good" in backup(system, "check"), "also of a stopped installation"
+
+        shutil.rmtree(state)
+        assert "--key" in backup(system, "restore", older, code=1)
+        assert "repeated: 1." in backup(system, "restore", older, "--key", key)
+        assert SETTINGS in (state / "endorse.conf").read_text()
+        system.start()
+        system.wait_quiet()
+        check_portal(system, kept, lost)
+        assert system.doors.ctl("audit", "status")["alarms"] == []
+
+
+if __name__ == "__main__":
+    with tempfile.TemporaryDirectory(prefix="endorse safe ") as folder:
+        main(pathlib.Path(folder))
