@@ -5,6 +5,7 @@ import datetime
 import email
 import email.policy
 import email.utils
+import glob
 import itertools
 import math
 import os
@@ -22,7 +23,7 @@ MAILS = os.path.join(ROOT, "deploy", "mail")
 def _subjects():
     """Template -> what its subject looks like, the most exact first: several may fit one letter."""
     found = []
-    for name in os.listdir(MAILS):
+    for name in glob.glob("*.txt", root_dir=MAILS):
         with open(os.path.join(MAILS, name), encoding="utf-8") as file:
             words = re.split(r"\{\{[^}]*\}\}", file.readline().removeprefix("Subject: ").strip())
         found.append((sum(map(len, words)), re.compile(".+".join(map(re.escape, words))), name.removesuffix(".txt")))
