@@ -7,8 +7,8 @@
 #include <stdio.h>
 #include <string.h>
 
-static const enum wf_service deciders[] = {WF_INTAKE, WF_REFERENCE, WF_RENEWAL, WF_GATEWAY,
-                                           WF_COURIER};
+static const enum wf_service deciders[] = {WF_INTAKE,  WF_REFERENCE, WF_RENEWAL,
+                                           WF_GATEWAY, WF_STAFF,     WF_COURIER};
 
 static void take_row(json_t *row, struct wf_bytes payload)
 {

@@ -1,5 +1,5 @@
 /* Finds the command that the arguments name, and prints the help. */
-#include "ctl.h"
+#include "ctl_record.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -108,7 +108,7 @@ int ctl_run(struct ctl *ctl, int argc, char **argv)
         return CTL_OK;
     }
     if (runner->run)
-        return runner->run(ctl, argc - taken, argv + taken);
+        return ctl_run_recorded(ctl, runner->run, argc - taken, argv + taken);
     return argc && named == commands
                ? ctl_refuse(CTL_USAGE, ctl_fill(TEXT_NO_COMMAND, {"name", argv[0]}))
                : ctl_usage(ctl);

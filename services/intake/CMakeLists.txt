@@ -2,13 +2,13 @@
 file(GLOB_RECURSE cores CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*_core.c)
 file(GLOB_RECURSE shell CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 list(FILTER shell EXCLUDE REGEX "(_core|/main)\\.c$")
-wf_library(wf_intake_core SOURCES ${cores} DEPENDS wf_core wf_ethics wf_policy)
+wf_library(wf_intake_core SOURCES ${cores} DEPENDS wf_account wf_core wf_ethics wf_policy)
 wf_library(
   wf_intake
   SOURCES ${shell}
   DEPENDS wf_intake_core wf_record wf_face wf_forms wf_runtime wf_wire wf_port wf_people wf_names wf_mirror
   PRIVATE PkgConfig::JANSSON PkgConfig::ZLIB PkgConfig::GLIB PkgConfig::SODIUM)
-foreach(folder application badge face links operator paper person portal read reader redact requirements)
+foreach(folder account application badge deeds face links operator paper person portal read reader redact requirements)
   target_include_directories(wf_intake_core PUBLIC ${CMAKE_CURRENT_SOURCE_DIR}/${folder})
 endforeach()
 target_include_directories(wf_intake_core PUBLIC ${CMAKE_SOURCE_DIR}/common/face)

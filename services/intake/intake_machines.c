@@ -2,6 +2,7 @@
 
 #include "application_codec.h"
 #include "application_essay.h"
+#include "deeds.h"
 #include "face_codec.h"
 #include "operator_codec.h"
 #include "operator_seal.h"
@@ -20,6 +21,8 @@ static const struct {
                   struct wf_error *error);
     bool needs_seal; /* an act from endorsectl must carry an operator's signature (SPEC 14) */
 } machines[] = {
+    {&account_machine, account_decode, false},
+    {&deeds_machine, deeds_decode, false},
     {&application_machine, application_decode, false},
     {&person_machine, person_decode, false},
     {&page_machine, page_decode, false},
@@ -59,6 +62,10 @@ static bool fill(struct wf_handler *handler, enum wf_message message)
     }
     if (message == WF_MESSAGE_WEBHOOK_ORDERED)
         handler->seal = portal_seal_order;
+    if (message == WF_MESSAGE_ACCOUNT_ACT)
+        handler->seal = account_seal;
+    if (message == WF_MESSAGE_DEED_ENTERED || message == WF_MESSAGE_STAFF_REVIEW_NOTED)
+        handler->seal = deeds_seal;
     return handler->machine != NULL;
 }
 

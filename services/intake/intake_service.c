@@ -3,6 +3,7 @@
 
 #include "application_essay.h"
 #include "application_list.h"
+#include "deeds.h"
 #include "door.h"
 #include "face_codec.h"
 #include "intake_machines.h"
@@ -140,6 +141,7 @@ static void close_intake(void **service)
     person_directory_close(intake);
     free(intake->forms);
     free(intake->ethics);
+    account_team_close(intake);
     explicit_bzero(intake, sizeof *intake);
     free(intake);
     *service = NULL;
@@ -235,6 +237,11 @@ static wf_time turn(void *service, struct wf_worker *worker, wf_time now)
 }
 
 static const struct wf_question questions[] = {
+    {WF_MESSAGE_ACCOUNT_ASKED, &account_machine, NULL, account_answer},
+    {WF_MESSAGE_TEAM_ASKED, NULL, NULL, account_team_answer},
+    {WF_MESSAGE_NAMES_ASKED, NULL, NULL, account_names_answer},
+    {WF_MESSAGE_RESULT_ASKED, NULL, NULL, account_result_answer},
+    {WF_MESSAGE_DEEDS_ASKED, &deeds_machine, NULL, deeds_answer},
     {WF_MESSAGE_PORTAL_LIST, NULL, NULL, portal_list},
     {WF_MESSAGE_WORDING_ASKED, &wording_machine, NULL, wording_answer},
     {WF_MESSAGE_WEBHOOK_WANTED, &portal_machine, NULL, portal_webhook_answer},

@@ -12,6 +12,7 @@ struct door;
 
 struct intake {
     struct intake_policy policy;
+    struct account_view *accounts; /* owned; made when first needed */
     struct wf_ethics_book *ethics; /* owned; NULL: any version of a code counts */
     struct wf_exam_book *forms;    /* owned: prompts, names and comments of the essays */
     const char *exam_office;       /* borrowed: the sender of exam readers' emails */

@@ -29,6 +29,7 @@
 /* Session, role, association, and the form's token are checked before a page runs. */
 struct staff_page {
     struct wf_worker *worker;
+    struct wf_store *intake; /* reads only the associations' faces */
     const struct wf_policy_book *book;
     const struct wf_association *policy; /* NULL under /staff/ops */
     const char *association;             /* its code, or STAFF_OPS */
@@ -46,7 +47,12 @@ typedef void staff_page_f(struct staff_page *page);
 
 /* ---- areas: each folder services/staff/<name>/ defines `const struct staff_area <name>_area` ---- */
 
-enum staff_method { STAFF_GET, STAFF_POST, STAFF_UPLOAD /* a POST of up to 8 MiB */ };
+enum staff_method {
+    STAFF_GET,
+    STAFF_POST,   /* up to 512 KiB */
+    STAFF_UPLOAD, /* a POST of up to 8 MiB */
+    STAFF_SEARCH /* a POST that changes nothing and needs no token: it keeps names out of addresses */
+};
 struct staff_route {
     enum staff_method method;
     const char *pattern; /* "/A/applications/{}", "/ops/dead"; A stands for the association */
@@ -64,6 +70,7 @@ struct staff_area {
     const struct staff_link *links;   /* end with {0}; may be NULL, as may the rest */
     staff_page_f *today;              /* calls staff_todo and staff_beside */
     staff_page_f *frame; /* before each page that is shown: staff_alarm, staff_place_name */
+    wf_time (*turn)(struct wf_worker *worker, wf_time monotonic); /* as wf_domain.turn */
 };
 
 /* ---- asking and acting ---- */
@@ -78,6 +85,7 @@ struct staff_call {
         number; /* tells apart acts of one form with the same message and address; a question with
                             another number is asked anew */
     wf_time delay;     /* ms to wait before it is sent */
+    wf_time patience;  /* ms to wait for its answer; 0: ten seconds */
     bool is_dry;       /* an act is judged and nothing is written */
     bool is_optional;  /* the page deals with a failure itself, as in bulk acts */
     const char *field; /* of the form: where an act's refusal is shown; NULL: only on top */
@@ -124,6 +132,7 @@ struct staff_deed {
     const char *reason; /* or NULL */
     const char
         *undoes; /* the `what` of the latest entry about the same, which is then marked; or NULL */
+    const char *association; /* under /staff/ops: whose Record also gets it; or NULL */
 };
 void staff_deed(struct staff_page *page, const struct staff_deed *deed);
 /* Replaces the count of acts in the entry: "All 7 went through." */
@@ -152,6 +161,7 @@ struct staff_file {
     struct wf_bytes bytes; /* empty: none was chosen */
 };
 struct staff_file staff_upload(struct staff_page *page, const char *field);
+const char *staff_hidden(struct staff_page *page, const char *name, const char *value); /* HTML */
 /* Hidden inputs that bring the same file along with the next form, which is multipart too. */
 const char *staff_carry_upload(struct staff_page *page, const char *field);
 
@@ -164,7 +174,7 @@ const char *staff_carry_upload(struct staff_page *page, const char *field);
  *   {{&reason_field}}          label, hint, input, and error of the field "reason"
  *   {{typed_X}}                what was sent as field X, else the model's own typed_X, else ""
  *   {{&error_X}} {{&invalid_X}}   the problem of field X as a paragraph; the attributes for its input
- * After a POST, boxes, radio buttons, and options are checked as they were sent.  A model with "narrow" gets the
+ * Boxes, radio buttons, and options are checked as they were sent.  A model with "narrow" gets the
  * narrow layout.  An area's *.css is part of the style sheet; style attributes do not work. */
 void staff_show(struct staff_page *page, const char *name, const char *title, json_t *model);
 /* A part of a page, for {{&part}}.  Borrows the model. */
@@ -223,6 +233,8 @@ const char *staff_clock(struct staff_page *page, wf_time time);    /* "5:00 p.m.
 const char *staff_age(struct staff_page *page, wf_time since);     /* "today", "9 days" */
 const char *staff_text_in(const json_t *object, const char *name); /* "" if absent */
 int64_t staff_number_in(const json_t *object, const char *name);
+/* By a member that is a number or a text; equal rows keep their order. */
+json_t *staff_sorted(struct staff_page *page, const json_t *rows, const char *name);
 json_t *staff_keep(struct staff_page *page, json_t *value); /* released when the run ends */
 /* Keeps one costly thing, such as a parsed spreadsheet, from run to run. */
 void staff_stash(struct staff_page *page, void *thing, void (*release)(void *thing));

@@ -1,0 +1,60 @@
+#include "ctl_record.h"
+
+#include "ctl_rows.h"
+#include "wf_staff.h"
+
+#include "endorse/v1/staff.pb-c.h"
+
+#include <glib.h>
+
+#include "staff_texts.def"
+
+/* Commands that do not enter themselves.  Acts on exam papers are never entered: their times would tell too much. */
+static const struct recorded {
+    const char *command, *what;
+    bool names_application;
+} recorded[] = {
+    {"ratings show", TEXT_DEED_RATINGS, true},
+    {"ratings link", TEXT_DEED_RATER_LINK, true},
+    {"confirm", TEXT_DEED_CONFIRM, true},
+    {"clock accept", TEXT_DEED_CLOCK, false},
+    {"policy reload", TEXT_DEED_POLICY, false},
+    {"import endorsed", TEXT_DEED_IMPORT, false},
+    {"import release", TEXT_DEED_IMPORT_RELEASE, false},
+    {"import undo", TEXT_DEED_IMPORT_UNDO, false},
+    {"audit acknowledge", TEXT_DEED_ALARM, false},
+    {"operators add", TEXT_DEED_OPERATOR_ADD, false},
+    {"operators revoke", TEXT_DEED_OPERATOR_REVOKE, false},
+    {0},
+};
+
+void ctl_record(struct ctl *ctl, const char *association, const char *what, const char *about, const char *reason)
+{
+    Endorse__V1__Deed deed = ENDORSE__V1__DEED__INIT;
+    struct wf_error error = {0};
+    deed.id = (char *)ctl_random_key();
+    deed.state = ENDORSE__V1__DEED_STATE__DEED_DONE;
+    deed.what = (char *)what;
+    deed.about = (char *)(about ? about : "");
+    deed.reason = (char *)(reason ? reason : "");
+    deed.wall_ms = ctl_wall_clock();
+    if (ctl_send(ctl, WF_MESSAGE_DEED_ENTERED, ctl_address(WF_INTAKE, "deeds", association), &deed.base, &error))
+        ctl_prose(stderr, 0, ctl_fill(TEXT_NOT_RECORDED, {"cause", error.text}));
+}
+
+int ctl_run_recorded(struct ctl *ctl, int (*run)(struct ctl *ctl, int argc, char **argv), int argc, char **argv)
+{
+    const struct recorded *row = recorded;
+    while (row->command && strcmp(row->command, ctl->command) != 0)
+        row++;
+    g_autofree char **words = g_memdup2(argv, ((size_t)argc + 1) * sizeof *argv);
+    int code = run(ctl, argc, argv);
+    if (!row->command || code != CTL_OK || ctl_option(&argc, words, "--dry-run", false))
+        return code;
+    const char *association = ctl_option(&argc, words, "--association", true);
+    const char *reason = ctl_option(&argc, words, "--reason", true);
+    int first = strchr(row->command, ' ') ? 1 : 0;
+    const char *about = row->names_application && first < argc ? ctl_format("application/%s", words[first]) : NULL;
+    ctl_record(ctl, association && wf_id_is_valid(association) ? association : STAFF_OPS, row->what, about, reason);
+    return code;
+}

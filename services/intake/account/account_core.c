@@ -1,0 +1,342 @@
+#include "account_core.h"
+
+#include "intake_policy.h"
+#include "wf_grid.h"
+
+#include <string.h>
+
+enum { LINKS_MAILED_MOST = 5 /* within the life of one */ };
+
+const struct wf_reason account_reasons[ACCOUNT_REASON_COUNT] = {
+#define ACCOUNT_REASON(symbol, its_code, its_text)                                                 \
+    [ACCOUNT_REASON_##symbol] = {.code = its_code, .text = its_text},
+#include "account_reasons.def"
+#undef ACCOUNT_REASON
+};
+
+struct work {
+    const struct intake_policy *policy;
+    const struct account_event *event;
+    wf_time now;
+    struct account_state *after;
+    struct account_effects *effects;
+};
+
+static void drop(void *items, size_t size, int32_t *count, int32_t place)
+{
+    uint8_t *at = (uint8_t *)items + size * (size_t)place;
+    size_t behind = size * (size_t)(--*count - place);
+    memmove(at, at + size, behind);
+    memset(at + behind, 0, size);
+}
+#define DROP(items, count, place) drop(items, sizeof *(items), &(count), place)
+
+static struct wf_verdict rule_nothing(struct work *work)
+{
+    (void)work;
+    return wf_ignored();
+}
+
+static struct wf_verdict rule_refuse_unknown(struct work *work)
+{
+    (void)work;
+    return wf_refused(ACCOUNT_REASON_UNKNOWN);
+}
+
+static struct wf_verdict rule_refuse_link(struct work *work)
+{
+    (void)work;
+    return wf_refused(ACCOUNT_REASON_LINK);
+}
+
+/* ---- roles ---- */
+
+static bool is_here(const struct work *work, const char *association)
+{
+    return strcmp(association, work->event->grant.association) == 0;
+}
+
+static struct account_grant *grant_here(struct work *work, uint32_t role)
+{
+    for (int32_t i = 0; i < work->after->grant_count; i++) {
+        struct account_grant *grant = &work->after->grants[i];
+        if (grant->role == role && is_here(work, grant->association))
+            return grant;
+    }
+    return NULL;
+}
+
+static uint16_t check_actor(const struct account_event *event)
+{
+    const char *actor = event->meta.actor;
+    if (!wf_is_staff(actor))
+        return ACCOUNT_REASON_NONE; /* the terminal */
+    if (strcmp(wf_staff_account(actor), event->meta.self.id) == 0)
+        return ACCOUNT_REASON_OWN;
+    if (!wf_is_staff_of(actor, event->grant.association) && !wf_is_staff_of(actor, STAFF_OPS))
+        return ACCOUNT_REASON_ELSEWHERE;
+    return ACCOUNT_REASON_NONE;
+}
+
+static bool fits_its_place(const struct work *work)
+{
+    const struct account_grant *grant = &work->event->grant;
+    if (is_here(work, STAFF_OPS))
+        return grant->role == STAFF_OPERATIONS || grant->role == STAFF_AUDITOR;
+    return wf_policy_association(work->policy->book, grant->association) &&
+           (grant->role == STAFF_COORDINATOR || grant->role == STAFF_REVIEWER ||
+            grant->role == STAFF_AUDITOR);
+}
+
+static struct wf_verdict rule_grant(struct work *work)
+{
+    const struct account_event *event = work->event;
+    uint16_t refusal = check_actor(event);
+    if (refusal)
+        return wf_refused(refusal);
+    if (!fits_its_place(work))
+        return wf_refused(ACCOUNT_REASON_PLACE);
+    if (grant_here(work, event->grant.role))
+        return wf_ignored();
+    if (work->after->grant_count == ACCOUNT_GRANTS)
+        return wf_refused(ACCOUNT_REASON_ROLES_FULL);
+    struct account_grant *grant = &work->after->grants[work->after->grant_count++];
+    *grant = event->grant;
+    grant->since = work->now;
+    grant->told_on = WF_NO_DATE;
+    work->effects->mail = event->is_quiet ? ACCOUNT_MAIL_NONE : ACCOUNT_MAIL_INVITATION;
+    return wf_applied();
+}
+
+/* Only the first invitation names a person: the Record of other associations shows that name. */
+static struct wf_verdict rule_open(struct work *work)
+{
+    struct account_state *after = work->after;
+    if (!after->name.length) {
+        after->name = work->event->name;
+        after->email = work->event->email;
+    }
+    if (!after->name.length || !after->email.length)
+        return wf_refused(ACCOUNT_REASON_NAMELESS);
+    return rule_grant(work);
+}
+
+static void forget_marks_here(const struct work *work, struct account_mark *marks, int32_t *count)
+{
+    for (int32_t i = *count - 1; i >= 0; i--) {
+        if (is_here(work, marks[i].association))
+            DROP(marks, *count, i);
+    }
+}
+
+static struct wf_verdict rule_end(struct work *work)
+{
+    struct account_state *after = work->after;
+    const struct account_grant *grant = grant_here(work, work->event->grant.role);
+    uint16_t refusal = check_actor(work->event);
+    if (refusal || !grant)
+        return wf_refused(refusal ? refusal : ACCOUNT_REASON_UNKNOWN);
+    if (grant->role == STAFF_COORDINATOR) {
+        forget_marks_here(work, after->aside, &after->aside_count);
+        forget_marks_here(work, after->told, &after->told_count);
+    }
+    DROP(after->grants, after->grant_count, (int32_t)(grant - after->grants));
+    memset(after->sessions, 0, sizeof after->sessions);
+    after->session_count = 0;
+    return wf_applied();
+}
+
+/* ---- links and sessions ---- */
+
+static int32_t mailed_lately(const struct account_state *account, wf_time wall)
+{
+    bool is_lately = wall > account->mailed_since - STAFF_LINK_LIFE &&
+                     wall < account->mailed_since + STAFF_LINK_LIFE;
+    return is_lately ? account->mailed : 0;
+}
+
+bool account_mails_link(const struct account_state *account, wf_time wall)
+{
+    return account->grant_count && mailed_lately(account, wall) < LINKS_MAILED_MOST;
+}
+
+static struct wf_verdict rule_mail_link(struct work *work)
+{
+    struct account_state *after = work->after;
+    wf_time wall = work->event->wall;
+    if (!account_mails_link(after, wall))
+        return wf_ignored();
+    after->mailed = mailed_lately(after, wall) + 1;
+    if (after->mailed == 1)
+        after->mailed_since = wall;
+    work->effects->mail = ACCOUNT_MAIL_LINK;
+    return wf_applied();
+}
+
+bool account_takes_link(const struct account_state *account, struct account_link link, wf_time wall)
+{
+    for (int32_t i = 0; i < account->used_count; i++) {
+        if (account->used[i].number == link.number)
+            return false;
+    }
+    return account->grant_count && link.until > wall && link.until > account->links_after;
+}
+
+static void use_link(struct account_state *after, struct account_link link)
+{
+    if (after->used_count == ACCOUNT_LINKS) {
+        if (after->used[0].until > after->links_after)
+            after->links_after = after->used[0].until;
+        DROP(after->used, after->used_count, 0);
+    }
+    after->used[after->used_count++] = link;
+}
+
+static struct wf_verdict rule_sign_in(struct work *work)
+{
+    struct account_state *after = work->after;
+    if (!account_takes_link(after, work->event->link, work->event->wall))
+        return wf_refused(ACCOUNT_REASON_LINK);
+    use_link(after, work->event->link);
+    if (after->session_count == ACCOUNT_SESSIONS)
+        DROP(after->sessions, after->session_count, 0);
+    struct account_session *session = &after->sessions[after->session_count++];
+    memcpy(session->sha256, work->event->session, sizeof session->sha256);
+    session->until = work->event->wall + STAFF_SESSION_LIFE;
+    return wf_applied();
+}
+
+static int32_t find_session(const struct account_state *account, const uint8_t sha256[static 32])
+{
+    for (int32_t i = 0; i < account->session_count; i++) {
+        if (memcmp(account->sessions[i].sha256, sha256, 32) == 0)
+            return i;
+    }
+    return -1;
+}
+
+bool account_has_session(const struct account_state *account, const uint8_t sha256[static 32],
+                         wf_time wall)
+{
+    int32_t place = find_session(account, sha256);
+    return place >= 0 && wall < account->sessions[place].until;
+}
+
+static struct wf_verdict rule_sign_out(struct work *work)
+{
+    int32_t place = find_session(work->after, work->event->session);
+    if (place < 0)
+        return wf_ignored();
+    DROP(work->after->sessions, work->after->session_count, place);
+    return wf_applied();
+}
+
+/* ---- Today, and emails about work ---- */
+
+static struct wf_verdict rule_visit(struct work *work)
+{
+    struct account_grant *grant = grant_here(work, STAFF_COORDINATOR);
+    if (!grant)
+        return wf_ignored();
+    if (work->now - grant->visit >= STAFF_VISIT_PAUSE)
+        grant->visit_before = grant->visit;
+    grant->visit = work->now;
+    return wf_applied();
+}
+
+static struct account_mark mark_here(const struct work *work, uint32_t line)
+{
+    struct account_mark mark = {.line = line, .until = work->event->day};
+    memcpy(mark.association, work->event->grant.association, sizeof mark.association);
+    return mark;
+}
+
+static struct wf_verdict rule_set_aside(struct work *work)
+{
+    struct account_state *after = work->after;
+    if (!grant_here(work, STAFF_COORDINATOR))
+        return wf_refused(ACCOUNT_REASON_UNKNOWN);
+    for (int32_t i = after->aside_count - 1; i >= 0; i--) {
+        const struct account_mark *mark = &after->aside[i];
+        if ((mark->line == work->event->line && is_here(work, mark->association)) ||
+            mark->until < wf_time_to_utc_date(work->now))
+            DROP(after->aside, after->aside_count, i);
+    }
+    if (work->event->day == WF_NO_DATE)
+        return wf_applied();
+    if (after->aside_count == ACCOUNT_MARKS)
+        return wf_refused(ACCOUNT_REASON_ASIDE_FULL);
+    after->aside[after->aside_count++] = mark_here(work, work->event->line);
+    return wf_applied();
+}
+
+static struct wf_verdict rule_choose(struct work *work)
+{
+    work->after->mails_off = work->event->mails_off;
+    if (work->event->name.length)
+        work->after->name = work->event->name;
+    return wf_applied();
+}
+
+static bool was_told(const struct work *work, uint32_t line)
+{
+    for (int32_t i = 0; i < work->after->told_count; i++) {
+        if (work->after->told[i].line == line && is_here(work, work->after->told[i].association))
+            return true;
+    }
+    return false;
+}
+
+static struct wf_verdict rule_tell_waiting(struct work *work)
+{
+    const struct account_event *event = work->event;
+    struct account_state *after = work->after;
+    struct account_grant *grant = grant_here(work, STAFF_COORDINATOR);
+    int32_t news = 0;
+    for (int32_t i = 0; i < event->line_count; i++)
+        news += !was_told(work, event->lines[i]);
+    if (!grant || !news || grant->told_on >= event->day || after->mails_off & STAFF_MAIL_WAITING)
+        return wf_ignored();
+    grant->told_on = event->day;
+    forget_marks_here(work, after->told, &after->told_count);
+    for (int32_t i = 0; i < event->line_count && after->told_count < ACCOUNT_MARKS; i++)
+        after->told[after->told_count++] = mark_here(work, event->lines[i]);
+    *work->effects = (struct account_effects){.mail = ACCOUNT_MAIL_WAITING, .new_lines = news};
+    return wf_applied();
+}
+
+static struct wf_verdict rule_tell_review(struct work *work)
+{
+    uint32_t which = work->event->is_reminder ? STAFF_MAIL_DUE : STAFF_MAIL_FILE;
+    if (!grant_here(work, STAFF_REVIEWER) || work->after->mails_off & which)
+        return wf_ignored();
+    work->effects->mail = ACCOUNT_MAIL_REVIEW;
+    return wf_applied();
+}
+
+typedef struct wf_verdict rule_f(struct work *work);
+static rule_f *const cells[ACCOUNT_EVENT_COUNT][ACCOUNT_STATE_COUNT] = {
+#define WF_CELLS(event, ...) WF_ROW(ACCOUNT_STATE_COUNT, rule_, __VA_ARGS__),
+#include "account_cells.def"
+#undef WF_CELLS
+};
+
+struct wf_verdict account_step(const void *policy, const void *before, const void *event,
+                               wf_time now, void *after, void *effects)
+{
+    struct work work = {
+        .policy = policy, .event = event, .now = now, .after = after, .effects = effects};
+    *work.after = *(const struct account_state *)before;
+    enum account_state_id state = work.after->grant_count ? ACCOUNT_ACTIVE : ACCOUNT_NONE;
+    struct wf_verdict verdict = cells[work.event->kind][state](&work);
+    if (verdict.step != WF_APPLIED)
+        memset(after, 0, sizeof *work.after);
+    return verdict;
+}
+
+bool account_holds(const void *state, const char **broken)
+{
+    const struct account_state *account = state;
+    *broken = "no one without a role is signed in";
+    return account->grant_count || !account->session_count;
+}

@@ -1,0 +1,115 @@
+/* account_core.h - one member of staff: roles, sign-in links, sessions, and what Today remembers.  Pure. */
+#ifndef ACCOUNT_CORE_H
+#define ACCOUNT_CORE_H
+
+#include "wf_account.h"
+#include "wf_step.h"
+
+enum {
+    ACCOUNT_GRANTS = 64,
+    ACCOUNT_SESSIONS = 16,
+    ACCOUNT_LINKS = 32,
+    ACCOUNT_MARKS = 200,
+    ACCOUNT_COORDINATORS = 32,
+    ACCOUNT_SEALED = 320
+};
+
+enum account_state_id {
+#define ACCOUNT_STATE(symbol, name) ACCOUNT_##symbol,
+#include "account_states.def"
+#undef ACCOUNT_STATE
+    ACCOUNT_STATE_COUNT
+};
+enum account_event_id {
+#define WF_CELLS(event, ...) ACCOUNT_EVENT_##event,
+#include "account_cells.def"
+#undef WF_CELLS
+    ACCOUNT_EVENT_COUNT
+};
+enum account_reason_id {
+#define ACCOUNT_REASON(symbol, code, text) ACCOUNT_REASON_##symbol,
+#include "account_reasons.def"
+#undef ACCOUNT_REASON
+    ACCOUNT_REASON_COUNT
+};
+
+struct account_sealed {
+    uint32_t length;
+    uint8_t bytes[ACCOUNT_SEALED];
+};
+struct account_grant {
+    char association[STAFF_PLACE_MAX + 1];
+    uint32_t role;
+    char person[WF_ID_MAX + 1]; /* "": the account's own id */
+    wf_time since;
+    wf_time visit, visit_before; /* to Today: the latest, and the last before a long pause */
+    wf_date told_on;             /* of the latest daily email */
+};
+/* Sessions and links end by the machine's clock. */
+struct account_session {
+    uint8_t sha256[32];
+    wf_time until;
+};
+struct account_link {
+    uint32_t number;
+    wf_time until;
+};
+/* A line of Today that is set aside, or that an email has counted. */
+struct account_mark {
+    char association[STAFF_PLACE_MAX + 1];
+    uint32_t line;
+    wf_date until;
+};
+
+struct account_state {
+    struct account_sealed name, email;
+    uint32_t mails_off;  /* enum staff_mail bits */
+    wf_time links_after; /* links that expire by then count as used */
+    wf_time mailed_since;
+    int32_t mailed; /* links, since then */
+    int32_t grant_count, session_count, used_count, aside_count, told_count;
+    struct account_grant grants[ACCOUNT_GRANTS];
+    struct account_session sessions[ACCOUNT_SESSIONS];
+    struct account_link used[ACCOUNT_LINKS];
+    struct account_mark aside[ACCOUNT_MARKS], told[ACCOUNT_MARKS];
+};
+
+struct account_event {
+    struct wf_event_meta meta;
+    enum account_event_id kind;
+    wf_time wall;
+    struct account_grant grant; /* association, role, and person */
+    struct account_sealed name, email;
+    bool is_quiet, is_reminder;
+    struct account_link link;
+    uint8_t session[32];
+    uint32_t line, mails_off;
+    wf_date day;
+    int32_t line_count, coordinator_count;
+    uint32_t lines[ACCOUNT_MARKS];
+    char coordinators[ACCOUNT_COORDINATORS][STAFF_ACCOUNT_LENGTH + 1];
+};
+
+struct account_effects {
+    enum account_mail {
+        ACCOUNT_MAIL_NONE,
+        ACCOUNT_MAIL_INVITATION,
+        ACCOUNT_MAIL_LINK,
+        ACCOUNT_MAIL_WAITING,
+        ACCOUNT_MAIL_REVIEW
+    } mail;
+    int32_t new_lines;
+};
+
+/* The policy is a struct intake_policy. */
+struct wf_verdict account_step(const void *policy, const void *before, const void *event,
+                               wf_time now, void *after, void *effects);
+bool account_holds(const void *state, const char **broken);
+bool account_has_session(const struct account_state *account, const uint8_t sha256[static 32],
+                         wf_time wall);
+bool account_mails_link(const struct account_state *account, wf_time wall);
+bool account_takes_link(const struct account_state *account, struct account_link link,
+                        wf_time wall);
+extern const struct wf_reason account_reasons[ACCOUNT_REASON_COUNT];
+
+#endif

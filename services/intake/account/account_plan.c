@@ -1,0 +1,105 @@
+/* The emails that a decision about an account sends. */
+#include "account.h"
+
+#include "telling.h"
+#include "wf_say.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+#include "account_texts.def"
+
+enum { ARGUMENTS = 2 };
+
+struct letter {
+    const char *name;
+    const char *to; /* NULL: the account itself */
+    const char *association; /* NULL: that of the event */
+    bool signs_in;
+    struct wf_value values[ARGUMENTS];
+};
+
+static void send_letter(struct telling *telling, const struct account_event *event, struct letter letter)
+{
+    Endorse__V1__MailRequested mail = ENDORSE__V1__MAIL_REQUESTED__INIT;
+    Endorse__V1__MailArgument rows[ARGUMENTS], *list[ARGUMENTS];
+    char id[33];
+    mail.arguments = list;
+    for (size_t i = 0; i < ARGUMENTS && letter.values[i].name && letter.values[i].value[0]; i++) {
+        endorse__v1__mail_argument__init(&rows[i]);
+        rows[i].name = (char *)letter.values[i].name;
+        rows[i].value = (char *)letter.values[i].value;
+        list[mail.n_arguments++] = &rows[i];
+    }
+    mail.template_name = (char *)letter.name;
+    mail.about_person_id = (char *)event->meta.self.id;
+    mail.to_person_id = letter.to ? (char *)letter.to : mail.about_person_id;
+    mail.association = (char *)(letter.association ? letter.association : event->grant.association);
+    mail.link_application = mail.to_person_id;
+    mail.link_purpose = ENDORSE__V1__LINK_PURPOSE__LINK_STAFF;
+    if (letter.signs_in) {
+        mail.link_request = wf_account_link_end(event->wall);
+        mail.link_generation = wf_account_link_number(event->meta.entropy, false);
+    }
+    telling_effect_id(telling, id);
+    wf_plan_send(telling->plan, WF_MESSAGE_MAIL_REQUESTED, id, &mail.base);
+}
+
+static void write_to_account(struct telling *telling, const struct account_event *event, const struct account_state *after, const struct account_effects *effects)
+{
+    char day[WF_DATE_TEXT] = "";
+    switch (effects->mail) {
+    case ACCOUNT_MAIL_NONE:
+        break;
+    case ACCOUNT_MAIL_INVITATION:
+        send_letter(telling, event, (struct letter){.name = "staff-invited", .signs_in = true, .values = {{"role", wf_role_code(event->grant.role)}}});
+        break;
+    case ACCOUNT_MAIL_LINK:
+        send_letter(telling, event, (struct letter){.name = "staff-link", .signs_in = true, .association = after->grants[0].association});
+        break;
+    case ACCOUNT_MAIL_WAITING:
+        send_letter(telling, event, (struct letter){.name = "staff-waiting", .values = {{"new", wf_counted(effects->new_lines, TEXT_NEW_ITEM, TEXT_NEW_ITEMS)}, {"all", wf_counted(event->line, TEXT_ITEM, TEXT_ITEMS)}}});
+        break;
+    case ACCOUNT_MAIL_REVIEW:
+        if (event->day != WF_NO_DATE)
+            wf_date_format(event->day, day);
+        send_letter(telling, event, (struct letter){.name = "staff-review", .values = {{"news", event->is_reminder ? TEXT_REVIEW_DUE : TEXT_REVIEW_CAME}, {"due-date", day}}});
+        break;
+    }
+}
+
+static int account_plan(void *service, const void *before, const void *event, struct wf_verdict verdict, const void *after, const void *effects, struct wf_plan *plan, struct wf_error *error)
+{
+    const struct account_event *act = event;
+    struct telling telling = {.plan = plan, .meta = &act->meta};
+    (void)service, (void)before, (void)error;
+    if (verdict.step != WF_APPLIED)
+        return 0;
+    if (act->kind == ACCOUNT_EVENT_GRANT || act->kind == ACCOUNT_EVENT_END)
+        account_team_touch(plan, act->meta.self.id);
+    write_to_account(&telling, act, after, effects);
+    for (int32_t i = 0; i < act->coordinator_count; i++)
+        send_letter(&telling, act, (struct letter){.name = "staff-role-given", .to = act->coordinators[i], .values = {{"role", wf_role_code(act->grant.role)}}});
+    return 0;
+}
+
+static wf_time no_deadline(const void *policy, const void *state)
+{
+    (void)policy, (void)state;
+    return WF_NEVER;
+}
+
+const struct wf_machine account_machine = {
+    .kind = "account",
+    .discreet = true,
+    .state_size = sizeof(struct account_state),
+    .event_size = sizeof(struct account_event),
+    .effects_size = sizeof(struct account_effects),
+    .step = account_step,
+    .next_deadline = no_deadline,
+    .holds = account_holds,
+    .reasons = account_reasons,
+    .reason_count = ACCOUNT_REASON_COUNT,
+    .read = account_read,
+    .write = account_write,
+    .plan = account_plan,
+};

@@ -1,0 +1,24 @@
+/* deeds.h - the Record: who did what, and why.  One log for each association, and one of all, deeds/ops.
+ *
+ * An entry is a tag and a packed Deed.  The tag binds it to its log and its number, so an entry that was changed,
+ * moved, or taken out shows.  Redis keeps the newest DEEDS_KEPT; the audit copy has all. */
+#ifndef DEEDS_H
+#define DEEDS_H
+
+#include "account.h"
+
+enum { DEEDS_KEPT = 200000, DEEDS_TAG = 32 };
+#define DEEDS_LOG "deeds:"
+#define DEEDS_REASON_PLACE "deeds/reason"
+
+struct deeds_state {
+    int64_t count;
+};
+
+extern const struct wf_machine deeds_machine;
+int deeds_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes payload, struct wf_buffer *kept, struct wf_error *error);
+int deeds_decode(void *service, const ProtobufCMessage *payload, void *event, struct wf_error *error);
+void deeds_tag(const struct intake *intake, const char *place, int64_t number, struct wf_bytes deed, uint8_t tag[static DEEDS_TAG]);
+account_answer_f deeds_answer;
+
+#endif

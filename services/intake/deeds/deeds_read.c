@@ -1,0 +1,166 @@
+/* Reading the Record, newest first and in slices.
+ *
+ * Arguments: {word?, about?, roles?, since?, afterWall?, most?, next?}.  Answer: {rows, next?, brokenAt?}.
+ * `next` carries what newer entries said about older ones: which have ended, and which were undone. */
+#include "deeds.h"
+
+#include "telling.h"
+#include "wf_json.h"
+#include "wf_seal.h"
+
+#include "endorse/v1/staff.pb-c.h"
+
+#include <glib.h>
+
+#define STATE(name) ENDORSE__V1__DEED_STATE__DEED_##name
+enum { CHUNK = 128, CHUNKS_MOST = 16, ROW_BYTES = 200, ANSWER_BYTES = 40 * 1024, OPEN_MOST = 64 };
+
+struct reading {
+    const struct intake *intake;
+    const Endorse__V1__StaffQuestion *question;
+    const char *word, *about;
+    json_int_t roles, since, after_wall, most;
+    json_int_t number; /* of the next entry; 0: the reading is over */
+    json_t *rows, *ended, *undone;
+    size_t bytes;
+    wf_time broken_at; /* when the last good entry before a bad one was written; -1: none has come yet */
+    int64_t first;     /* number of chunk[0] */
+    const Endorse__V1__Deed *chunk[CHUNK];
+    struct wf_arena arena;
+};
+
+static void take_entry(void *context, uint64_t number, struct wf_bytes entry)
+{
+    struct reading *reading = context;
+    int64_t place = (int64_t)number - reading->first;
+    uint8_t tag[DEEDS_TAG];
+    if (place < 0 || place >= CHUNK || entry.length <= DEEDS_TAG)
+        return;
+    struct wf_bytes packed = {entry.data + DEEDS_TAG, entry.length - DEEDS_TAG};
+    deeds_tag(reading->intake, reading->question->association, (int64_t)number, packed, tag);
+    if (memcmp(tag, entry.data, DEEDS_TAG) == 0)
+        reading->chunk[place] = (const void *)wf_unpack(&endorse__v1__deed__descriptor, packed, &reading->arena);
+}
+
+/* Operations reads only the reasons of operations. */
+static bool may_read_reason(const struct reading *reading, const Endorse__V1__Deed *deed)
+{
+    return reading->question->role != STAFF_OPERATIONS || deed->role == STAFF_OPERATIONS || strcmp(deed->association, STAFF_OPS) == 0;
+}
+
+static bool matches(const struct reading *reading, const Endorse__V1__Deed *deed, const char *reason)
+{
+    uint32_t role = deed->role ? deed->role : STAFF_OPERATIONS;
+    if ((reading->roles && !(reading->roles & role)) || (reading->about[0] && strcmp(reading->about, deed->about) != 0))
+        return false;
+    if (!reading->word[0])
+        return true;
+    g_autofree char *text = g_strjoin(" ", deed->what, deed->about, deed->result, reason, NULL);
+    return g_str_match_string(reading->word, text, TRUE);
+}
+
+static void add_row(struct reading *reading, const Endorse__V1__Deed *deed, json_int_t undone_at)
+{
+    struct wf_buffer reason = {0};
+    struct wf_bytes sealed = {deed->sealed_reason.data, deed->sealed_reason.len};
+    if (sealed.length && may_read_reason(reading, deed))
+        (void)wf_unseal(reading->intake->person_key, DEEDS_REASON_PLACE, sealed, &reason);
+    if (matches(reading, deed, wf_buffer_string(&reason))) {
+        json_t *row = json_pack("{s:s, s:s, s:s, s:s, s:s, s:s}", "id", deed->id, "actor", deed->actor, "association", deed->association, "what", deed->what, "about", deed->about, "result", deed->result);
+        json_member(row, "state", json_integer(deed->state));
+        json_member(row, "role", json_integer(deed->role));
+        json_member(row, "time", json_integer(deed->time_ms));
+        json_member(row, "undoneAt", json_integer(undone_at));
+        json_member(row, "reason", json_string(wf_buffer_string(&reason)));
+        json_member(row, "isWithheld", json_boolean(sealed.length && !reason.length));
+        json_array_append_new(reading->rows, row);
+        reading->bytes += ROW_BYTES + protobuf_c_message_get_packed_size(&deed->base);
+    }
+    wf_buffer_fini(&reason);
+}
+
+/* Notes that never find their entry make room, oldest first. */
+static void note(json_t *notes, const char *key, wf_time time)
+{
+    if (json_object_size(notes) >= OPEN_MOST)
+        json_object_del(notes, json_object_iter_key(json_object_iter(notes)));
+    json_object_set_new(notes, key, json_integer(time));
+}
+
+/* Returns when this deed was undone, or 0. */
+static json_int_t follow_undoing(struct reading *reading, const Endorse__V1__Deed *deed)
+{
+    g_autofree char *own = g_strjoin(" ", deed->association, deed->about, deed->what, NULL);
+    g_autofree char *other = g_strjoin(" ", deed->association, deed->about, deed->undoes, NULL);
+    json_int_t undone_at = json_integer_value(json_object_get(reading->undone, own));
+    json_object_del(reading->undone, own);
+    if (deed->undoes[0])
+        note(reading->undone, other, deed->time_ms);
+    return undone_at;
+}
+
+static void read_deed(struct reading *reading, const Endorse__V1__Deed *deed)
+{
+    if (!deed || reading->broken_at < 0)
+        reading->broken_at = deed ? deed->time_ms : -1;
+    if (!deed)
+        return;
+    if (deed->time_ms < reading->since || deed->wall_ms < reading->after_wall) {
+        reading->number = 0;
+        return;
+    }
+    if (json_object_get(reading->ended, deed->id)) {
+        if (deed->state == STATE(BEGUN))
+            json_object_del(reading->ended, deed->id);
+        return;
+    }
+    if (deed->role && (deed->state == STATE(DONE) || deed->state == STATE(REFUSED)))
+        note(reading->ended, deed->id, 0);
+    add_row(reading, deed, deed->state == STATE(DONE) ? follow_undoing(reading, deed) : 0);
+}
+
+static bool has_room(const struct reading *reading)
+{
+    return reading->bytes < ANSWER_BYTES && (json_int_t)json_array_size(reading->rows) < reading->most;
+}
+
+static int read_chunk(struct reading *reading, int64_t oldest, struct wf_error *error)
+{
+    const char *place = reading->question->association;
+    g_autofree char *name = g_strconcat(DEEDS_LOG, place, NULL);
+    uint64_t last = 0;
+    reading->first = MAX(reading->number - CHUNK + 1, oldest);
+    memset(reading->chunk, 0, sizeof reading->chunk);
+    wf_arena_clear(&reading->arena);
+    if (wf_store_log(wf_worker_store(reading->intake->worker), wf_partition(place), name, (uint64_t)reading->first - 1, CHUNK, take_entry, reading, &last, error))
+        return -1;
+    while (reading->number >= reading->first && has_room(reading))
+        read_deed(reading, reading->chunk[reading->number-- - reading->first]);
+    return 0;
+}
+
+int deeds_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload, const char *id, const void *state, struct wf_buffer *reply, struct wf_error *error)
+{
+    const Endorse__V1__StaffQuestion *question = (const void *)payload;
+    int64_t count = ((const struct deeds_state *)state)->count, oldest = MAX(count - DEEDS_KEPT + 1, 1);
+    json_auto_t *asked = json_loads(question->json, 0, NULL);
+    json_auto_t *rows = json_array();
+    json_auto_t *ended = json_object();
+    json_auto_t *undone = json_object();
+    struct reading reading = {.intake = service, .question = question, .word = "", .about = "", .most = ANSWER_BYTES, .number = count, .rows = rows, .ended = ended, .undone = undone};
+    int result = 0;
+    (void)worker;
+    if (strcmp(id, question->association) != 0 || question->role == STAFF_REVIEWER)
+        return wf_fail(error, WF_DENIED, "this record is not yours");
+    if (json_unpack(asked, "{s?s, s?s, s?I, s?I, s?I, s?I, s?[I, o, o]}", "word", &reading.word, "about", &reading.about, "roles", &reading.roles, "since", &reading.since, "afterWall", &reading.after_wall, "most", &reading.most, "next", &reading.number, &reading.ended, &reading.undone))
+        return wf_fail(error, WF_INVALID, "the arguments cannot be read");
+    wf_arena_init(&reading.arena, CHUNK * 5 * WF_KIB);
+    for (int i = 0; !result && i < CHUNKS_MOST && reading.number >= oldest && has_room(&reading); i++)
+        result = read_chunk(&reading, oldest, error);
+    wf_arena_fini(&reading.arena);
+    json_auto_t *answer = json_pack("{s:O, s:I}", "rows", rows, "brokenAt", (json_int_t)reading.broken_at);
+    if (reading.number >= oldest)
+        json_member(answer, "next", json_pack("[I, O, O]", reading.number, reading.ended, reading.undone));
+    wf_json_dump(answer, reply);
+    return result;
+}

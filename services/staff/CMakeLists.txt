@@ -1,0 +1,30 @@
+# The kit is here; each folder with sources is an area (staff_page.h), and its area.cmake may add libraries.
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
+list(FILTER sources EXCLUDE REGEX "/main\\.c$")
+file(GLOB areas CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */*.c)
+list(TRANSFORM areas REPLACE "(.*)/.*" "STAFF_AREA(\\1)\n")
+list(REMOVE_DUPLICATES areas)
+list(JOIN areas "" areas)
+file(CONFIGURE OUTPUT staff_areas.def CONTENT "${areas}")
+file(GLOB additions CONFIGURE_DEPENDS */area.cmake)
+foreach(addition ${additions})
+  include(${addition})
+endforeach()
+
+file(GLOB own_templates CONFIGURE_DEPENDS templates/*)
+file(GLOB area_templates CONFIGURE_DEPENDS */templates/*)
+set(templates ${own_templates} ${area_templates} ${CMAKE_SOURCE_DIR}/services/gateway/templates/icon.svg)
+set(assets ${CMAKE_CURRENT_BINARY_DIR}/staff_assets_data.c)
+add_custom_command(
+  OUTPUT ${assets}
+  DEPENDS ${templates} ${CMAKE_SOURCE_DIR}/deploy/cmake/embed.cmake
+  COMMAND ${CMAKE_COMMAND} -DOUT=${assets} -DTABLE=staff_assets "-DFILES=${templates}" -P
+          ${CMAKE_SOURCE_DIR}/deploy/cmake/embed.cmake
+  VERBATIM)
+wf_library(
+  wf_staff
+  SOURCES ${sources} ${assets}
+  DEPENDS wf_account wf_wire wf_port wf_runtime wf_http wf_policy wf_table PkgConfig::GLIB ${staff_libraries}
+  PRIVATE PkgConfig::SODIUM)
+target_include_directories(wf_staff PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
+wf_program(endorse-staff LINKS wf_staff wf_redis_store wf_program_main)

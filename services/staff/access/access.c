@@ -1,0 +1,256 @@
+/* Signing in and out, and one's own account.  SPEC 3. */
+#include "staff_visit.h"
+
+#include "wf_link.h"
+#include "wf_seal.h"
+#include "wf_validate.h"
+
+#include "access_texts.def"
+
+static json_t *narrow(void)
+{
+    return json_pack("{s:b}", "narrow", true);
+}
+
+static const char *home_of(struct staff_page *page, const json_t *account)
+{
+    const json_t *first = json_array_get(json_object_get(account, "grants"), 0);
+    return staff_home(page, staff_text_in(first, "association"), (unsigned)staff_number_in(first, "role"));
+}
+
+/* ---- asking for a link ---- */
+
+static void show_start(struct staff_page *page)
+{
+    if (!staff_field(page, "sent")[0] && staff_is_signed_in(page))
+        staff_done(page, home_of(page, visit_of(page)->run.account), NULL);
+    else
+        staff_show(page, "sign_in.html", TEXT_TITLE_SIGN_IN, narrow());
+}
+
+/* It asks first, so that an unknown address, or one that is tried again and again, leaves nothing in the store. */
+static void mail_link(struct staff_page *page)
+{
+    Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
+    act.kind = ACCOUNT_ACT(MAIL_LINK);
+    if (json_is_true(json_object_get(staff_ask_account(page, json_object()), "mailsLink")))
+        (void)staff_account_act(page, page->account, &act);
+}
+
+/* The answer waits for nothing, so not even its time tells a known address from an unknown one. */
+static void send_link_to(struct staff_page *page, const char *account)
+{
+    struct staff_visit *own = staff_visit_create(visit_of(page)->server, mail_link);
+    (void)g_strlcpy(own->account, account, sizeof own->account);
+    staff_visit_run(own);
+    staff_done(page, "/staff?sent=yes", NULL);
+}
+
+static void ask_for_link(struct staff_page *page)
+{
+    const char *email = staff_field(page, "email");
+    char account[STAFF_ACCOUNT_LENGTH + 1];
+    if (!wf_email_is_valid(email)) {
+        staff_problem(page, "email", TEXT_BAD_EMAIL);
+        staff_show(page, "sign_in.html", TEXT_TITLE_SIGN_IN, narrow());
+        return;
+    }
+    wf_account_id(visit_of(page)->server->link_key, email, account);
+    send_link_to(page, account);
+}
+
+/* ---- using a link ---- */
+
+static bool open_link(struct staff_page *page, struct wf_link *link)
+{
+    struct staff_visit *visit = visit_of(page);
+    if (!wf_link_open(visit->server->link_key, page->id, link) || !wf_is_staff_account(link->id))
+        return false;
+    (void)g_strlcpy(visit->account, link->id, sizeof visit->account);
+    return true;
+}
+
+/* The account that the link signs in to.  Else NULL, and the page offers a new link. */
+static const json_t *check_link(struct staff_page *page, struct wf_link *link)
+{
+    bool is_ours = open_link(page, link);
+    const json_t *account = is_ours ? staff_ask_account(page, json_pack("{s:I, s:I}", "link", (json_int_t)link->generation, "until", (json_int_t)link->request * WF_SECOND)) : NULL;
+    if (json_is_true(json_object_get(account, "takesLink")))
+        return account;
+    staff_show_status(page, 410, "dead_link.html", TEXT_TITLE_DEAD_LINK, json_pack("{s:b, s:b}", "narrow", true, "is_ours", is_ours));
+    return NULL;
+}
+
+static void show_link(struct staff_page *page)
+{
+    struct wf_link link;
+    if (check_link(page, &link))
+        staff_show(page, "enter.html", TEXT_TITLE_SIGN_IN, narrow());
+}
+
+static void renew_link(struct staff_page *page)
+{
+    struct wf_link link;
+    if (open_link(page, &link))
+        send_link_to(page, page->account);
+    else
+        staff_done(page, "/staff", NULL);
+}
+
+static void enter_printed_link(struct staff_page *page, const json_t *account)
+{
+    struct staff_visit *visit = visit_of(page);
+    const json_t *first = json_array_get(json_object_get(account, "grants"), 0);
+    (void)g_strlcpy(visit->association, staff_text_in(first, "association"), sizeof visit->association);
+    page->role = (enum staff_role)staff_number_in(first, "role");
+    staff_deed(page, &(struct staff_deed){.what = TEXT_DEED_PRINTED_LINK});
+}
+
+/* The page that asked for the sign-in, if this person has a role at its place. */
+static const char *next_url(struct staff_page *page, const json_t *account)
+{
+    const json_t *grants = json_object_get(account, "grants");
+    const char *next = staff_cookie(page, "next");
+    for (size_t i = 0; i < json_array_size(grants); i++) {
+        if (g_str_has_prefix(next, staff_format(page, "/staff/%s", staff_text_in(json_array_get(grants, i), "association"))))
+            return next;
+    }
+    return home_of(page, account);
+}
+
+static void sign_in(struct staff_page *page)
+{
+    Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
+    struct staff_visit *visit = visit_of(page);
+    struct wf_link link = {0};
+    char secret[STAFF_HEX + 1];
+    const json_t *account = check_link(page, &link);
+    if (!account)
+        return;
+    staff_mac(visit->server, staff_format(page, "session %s", page->form_id), secret);
+    const char *cookie = staff_format(page, "%s.%s", page->account, secret);
+    wf_sha256(staff_bytes(cookie), visit->session);
+    act.kind = ACCOUNT_ACT(SIGN_IN);
+    act.link = link.generation;
+    act.until_ms = link.request * WF_SECOND;
+    act.session_sha256 = (ProtobufCBinaryData){sizeof visit->session, visit->session};
+    if (!staff_account_act(page, page->account, &act)->is_ok) {
+        staff_show(page, "enter.html", TEXT_TITLE_SIGN_IN, narrow());
+        return;
+    }
+    if (link.generation & STAFF_LINK_PRINTED)
+        enter_printed_link(page, account);
+    staff_set_cookie(page, "session", cookie, STAFF_SESSION_LIFE);
+    staff_set_cookie(page, "next", "", 0);
+    staff_done(page, next_url(page, account), NULL);
+}
+
+/* ---- one's own account ---- */
+
+static const struct mail_choice {
+    const char *field;
+    unsigned mail, role;
+} mail_choices[] = {{"waiting", STAFF_MAIL_WAITING, STAFF_COORDINATOR}, {"file", STAFF_MAIL_FILE, STAFF_REVIEWER}, {"due", STAFF_MAIL_DUE, STAFF_REVIEWER}, {0}};
+
+static unsigned roles_held(const json_t *account)
+{
+    const json_t *grants = json_object_get(account, "grants");
+    unsigned roles = 0;
+    for (size_t i = 0; i < json_array_size(grants); i++)
+        roles |= (unsigned)staff_number_in(json_array_get(grants, i), "role");
+    return roles;
+}
+
+static void add_place(struct staff_page *page, json_t *places, const char *association, unsigned role)
+{
+    json_array_append_new(places, json_pack("{s:s, s:s, s:s}", "url", staff_format(page, "/staff/account/%s/%s", association, wf_role_code(role)), "role", staff_role_name(role), "place", staff_association_name(page, association)));
+}
+
+static json_t *places_of(struct staff_page *page, const json_t *grants)
+{
+    json_t *places = json_array();
+    for (size_t i = 0; i < json_array_size(grants); i++) {
+        const char *association = staff_text_in(json_array_get(grants, i), "association");
+        unsigned role = (unsigned)staff_number_in(json_array_get(grants, i), "role");
+        bool audits_all = role == STAFF_AUDITOR && strcmp(association, STAFF_OPS) == 0;
+        add_place(page, places, association, role);
+        for (int32_t k = 0; audits_all && k < page->book->count; k++)
+            add_place(page, places, page->book->associations[k].id, role);
+    }
+    return places;
+}
+
+static void show_account(struct staff_page *page)
+{
+    const json_t *account = visit_of(page)->run.account;
+    json_t *model = narrow();
+    model_text(model, "typed_name", staff_text_in(account, "name"));
+    model_text(model, "email", staff_text_in(account, "email"));
+    json_object_set_new(model, "places", places_of(page, json_object_get(account, "grants")));
+    for (const struct mail_choice *choice = mail_choices; choice->field; choice++) {
+        if (!(roles_held(account) & choice->role))
+            continue;
+        model_flag(model, "gets_mails", true);
+        json_object_set_new(model, choice->field, json_pack("{s:b}", "is_on", !(staff_number_in(account, "mailsOff") & choice->mail)));
+    }
+    staff_show(page, "account.html", TEXT_TITLE_ACCOUNT, model);
+}
+
+static void save_account(struct staff_page *page)
+{
+    Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
+    act.kind = ACCOUNT_ACT(CHOOSE);
+    act.name = (char *)staff_required(page, "name", STAFF_NAME_MOST, TEXT_NO_NAME);
+    for (const struct mail_choice *choice = mail_choices; choice->field; choice++) {
+        if (roles_held(visit_of(page)->run.account) & choice->role && !staff_field(page, choice->field)[0])
+            act.mails_off |= choice->mail;
+    }
+    if (staff_account_act(page, page->account, &act)->is_ok)
+        staff_done(page, "/staff/account", TEXT_SAVED);
+    else
+        show_account(page);
+}
+
+/* Only a preference: the gate checks each page. */
+static void work_as(struct staff_page *page)
+{
+    unsigned role = wf_role_of(page->second_id);
+    staff_set_cookie(page, "role", wf_role_code(role), STAFF_SESSION_LIFE);
+    staff_done(page, staff_home(page, page->id, role), NULL);
+}
+
+static void sign_out(struct staff_page *page)
+{
+    Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
+    struct staff_visit *visit = visit_of(page);
+    act.kind = ACCOUNT_ACT(SIGN_OUT);
+    act.session_sha256 = (ProtobufCBinaryData){sizeof visit->session, visit->session};
+    if (!staff_account_act(page, page->account, &act)->is_ok) {
+        show_account(page);
+        return;
+    }
+    staff_set_cookie(page, "session", "", 0);
+    staff_done(page, "/staff?out=yes", NULL);
+}
+
+static void go_home(struct staff_page *page)
+{
+    staff_done(page, staff_home(page, page->association, page->role), NULL);
+}
+
+/* A pattern that begins with /staff has no place, and a route without roles is open to all. */
+static const struct staff_route routes[] = {
+    {STAFF_GET, "/staff", 0, show_start},
+    {STAFF_POST, "/staff", 0, ask_for_link},
+    {STAFF_GET, "/staff/enter/{}", 0, show_link},
+    {STAFF_POST, "/staff/enter/{}", 0, sign_in},
+    {STAFF_POST, "/staff/enter/{}/again", 0, renew_link},
+    {STAFF_GET, "/staff/account", STAFF_ANY_ROLE, show_account},
+    {STAFF_POST, "/staff/account", STAFF_ANY_ROLE, save_account},
+    {STAFF_POST, "/staff/account/out", STAFF_ANY_ROLE, sign_out},
+    {STAFF_GET, "/staff/account/{}/{}", STAFF_ANY_ROLE, work_as},
+    {STAFF_GET, "/A", STAFF_ANY_ROLE, go_home},
+    {0},
+};
+
+const struct staff_area access_area = {.routes = routes};

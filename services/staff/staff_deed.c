@@ -1,0 +1,156 @@
+/* A visit's entry in the Record, and what the Record says has changed under a form.  SPEC 4. */
+#include "staff_visit.h"
+
+#include "staff_texts.def"
+
+enum { CHANGES_SHOWN = 20, WORDS_MOST = 380, REASON_MOST = 1900 };
+
+const char *staff_actor_name(struct staff_page *page, const char *actor)
+{
+    if (wf_is_staff(actor))
+        return staff_name(page, wf_staff_account(actor));
+    return strchr(actor, '/') ? strchr(actor, '/') + 1 : actor;
+}
+
+static void tell_changes(struct staff_page *page, const char *about)
+{
+    json_t *arguments = json_pack("{s:s, s:I, s:i}", "about", about, "afterWall",
+                                  (json_int_t)visit_of(page)->drawn + 1, "most", CHANGES_SHOWN);
+    const json_t *rows = json_object_get(
+        staff_ask(page, WF_MESSAGE_DEEDS_ASKED,
+                  staff_format(page, "intake/deeds/%s", page->association), arguments),
+        "rows");
+    bool has_changed = false;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        if (strcmp(staff_text_in(json_array_get(rows, i), "id"), page->form_id) == 0)
+            return; /* this very form has passed before */
+    }
+    for (size_t i = json_array_size(rows); i-- > 0;) {
+        const json_t *row = json_array_get(rows, i);
+        wf_time time = staff_number_in(row, "time");
+        if (staff_number_in(row, "state") != DEED_STATE(DONE))
+            continue;
+        has_changed = true;
+        staff_problem(page, NULL,
+                      staff_say(page, TEXT_CHANGED,
+                                {"name", staff_actor_name(page, staff_text_in(row, "actor"))},
+                                {"what", staff_text_in(row, "what")},
+                                {"date", staff_day(page, staff_date_of(page, time))},
+                                {"time", staff_clock(page, time)}));
+    }
+    if (has_changed)
+        staff_problem(page, NULL, TEXT_CHANGED_NEXT);
+}
+
+/* A copy that the Record takes; "" for NULL. */
+static const char *cut(struct staff_page *page, const char *text, int most)
+{
+    return staff_own(page,
+                     g_utf8_make_valid(staff_format(page, "%.*s", most, text ? text : ""), -1));
+}
+
+void staff_deed(struct staff_page *page, const struct staff_deed *deed)
+{
+    visit_of(page)->run.deed = (struct staff_deed){.what = cut(page, deed->what, WORDS_MOST),
+                                                   .about = cut(page, deed->about, WORDS_MOST),
+                                                   .reason = cut(page, deed->reason, REASON_MOST),
+                                                   .undoes = cut(page, deed->undoes, WORDS_MOST),
+                                                   .association = deed->association};
+    /* Reviewers work side by side and must not hear of each other. */
+    if (deed->about && deed->about[0] && page->is_post && page->role &&
+        page->role != STAFF_REVIEWER)
+        tell_changes(page, deed->about);
+}
+
+void staff_deed_result(struct staff_page *page, const char *sentence)
+{
+    visit_of(page)->run.deed_result = cut(page, sentence, WORDS_MOST);
+}
+
+static const struct staff_answer *enter(struct staff_page *page, Endorse__V1__DeedState state,
+                                        const char *result, wf_time wall)
+{
+    const struct staff_deed *deed = &visit_of(page)->run.deed;
+    Endorse__V1__Deed entry = ENDORSE__V1__DEED__INIT;
+    entry.id = (char *)page->form_id;
+    entry.state = state;
+    entry.role = page->role;
+    entry.what = (char *)deed->what;
+    entry.about = (char *)deed->about;
+    entry.reason = (char *)deed->reason;
+    entry.undoes = (char *)deed->undoes;
+    entry.result = (char *)result;
+    entry.wall_ms = wall;
+    return staff_own_act(
+        page, &(struct staff_call){
+                  .message = WF_MESSAGE_DEED_ENTERED,
+                  .to = staff_format(page, "intake/deeds/%s",
+                                     deed->association ? deed->association : page->association),
+                  .payload = &entry.base,
+                  .number = (unsigned)state});
+}
+
+bool staff_deed_begin(struct staff_page *page)
+{
+    struct staff_visit *visit = visit_of(page);
+    if (!visit->run.deed.what || !page->is_post)
+        return true;
+    const struct staff_answer *entered =
+        enter(page, DEED_STATE(BEGUN), "", staff_wall(visit->server));
+    /* Operations must be able to mend whatever keeps the Record from being written. */
+    if (entered->is_ok || (entered->has_come && page->role == STAFF_OPERATIONS))
+        return true;
+    if (entered->has_come)
+        staff_problem(page, NULL, TEXT_NOT_ENTERED);
+    return false;
+}
+
+/* "application/N" or "person/N" if the page is one of those. */
+static const char *subject_of(struct staff_page *page)
+{
+    const char *pattern = visit_of(page)->route->pattern;
+    if (g_str_has_prefix(pattern, "/A/applications/{}") ||
+        g_str_has_prefix(pattern, "/A/reviews/{}"))
+        return staff_format(page, "application/%s", page->id);
+    return g_str_has_prefix(pattern, "/A/people/{}") ? staff_format(page, "person/%s", page->id)
+                                                     : NULL;
+}
+
+/* What was only looked at is not shown unless its entry is stored. */
+static void enter_look(struct staff_page *page)
+{
+    struct staff_visit *visit = visit_of(page);
+    if (!visit->run.deed.what)
+        staff_deed(page,
+                   &(struct staff_deed){.what = staff_say(page, TEXT_LOOKED, {"page", visit->path}),
+                                        .about = page->is_post ? NULL : subject_of(page)});
+    const struct staff_answer *entered =
+        enter(page, DEED_STATE(NOTED), "", staff_wall(visit->server));
+    if (entered->has_come && !entered->is_ok)
+        visit->run.failure = STAFF_UNAVAILABLE;
+}
+
+void staff_deed_end(struct staff_page *page)
+{
+    struct staff_visit *visit = visit_of(page);
+    const struct staff_run *run = &visit->run;
+    unsigned acts = visit->acts_ok + visit->acts_failed;
+    if (!page->is_post || (visit->route && visit->route->method == STAFF_SEARCH)) {
+        if (!run->failure && run->response.status == 200 &&
+            (run->deed.what || page->role == STAFF_AUDITOR))
+            enter_look(page);
+        return;
+    }
+    /* Without any answer the entry stays begun. */
+    if (!run->deed.what || (visit->acts_unsure && !visit->acts_ok) ||
+        (!acts && (run->failure || !run->leads_to)))
+        return;
+    const char *result = run->deed_result ? run->deed_result : "";
+    if (!result[0] && visit->acts_failed && acts > 1)
+        result = staff_say(page, TEXT_WENT_THROUGH, {"done", wf_number(visit->acts_ok)},
+                           {"all", wf_number(acts)});
+    if (!visit->deed_ended)
+        visit->deed_ended = staff_wall(visit->server);
+    (void)enter(page, acts && !visit->acts_ok ? DEED_STATE(REFUSED) : DEED_STATE(DONE), result,
+                visit->deed_ended);
+}

@@ -1,0 +1,85 @@
+/* The areas' routes and links. */
+#include "staff_visit.h"
+
+#define STAFF_AREA(name) extern const struct staff_area name##_area;
+#include "staff_areas.def"
+#undef STAFF_AREA
+
+const struct staff_area *const staff_areas[] = {
+#define STAFF_AREA(name) &name##_area,
+#include "staff_areas.def"
+#undef STAFF_AREA
+    NULL};
+
+static bool matches(const struct staff_route *route, const char *path, struct http_params *params)
+{
+    unsigned status = 0;
+    *params = (struct http_params){0};
+    if (!http_route_find(&(struct http_route){.pattern = route->pattern}, 1, WF_HTTP_GET, path, params, &status))
+        return false;
+    for (size_t i = 0; i < HTTP_PARAMS_MAX && route->roles; i++) {
+        if (params->values[i][0] && !wf_id_is_valid(params->values[i]))
+            return false;
+    }
+    return true;
+}
+
+static const struct staff_route *find(bool is_post, const char *path, struct http_params *params)
+{
+    for (const struct staff_area *const *area = staff_areas; *area; area++) {
+        for (const struct staff_route *route = (*area)->routes; route->pattern; route++) {
+            if ((route->method != STAFF_GET) == is_post && matches(route, path, params))
+                return route;
+        }
+    }
+    return NULL;
+}
+
+const struct staff_route *staff_route_find(bool is_post, const char *path, char association[static STAFF_PLACE_MAX + 1], struct http_params *params)
+{
+    association[0] = '\0';
+    if (!g_str_has_prefix(path, "/staff"))
+        return NULL;
+    const struct staff_route *placeless = find(is_post, path, params);
+    if (placeless || !g_str_has_prefix(path, "/staff/"))
+        return placeless;
+    const char *place = path + strlen("/staff/");
+    size_t length = strcspn(place, "/");
+    if (!length || length > STAFF_PLACE_MAX)
+        return NULL;
+    (void)g_strlcpy(association, place, length + 1);
+    g_autofree char *general = g_strconcat(strcmp(association, STAFF_OPS) == 0 ? "/ops" : "/A", place + length, NULL);
+    return find(is_post, general, params);
+}
+
+static gint by_order(gconstpointer one, gconstpointer other)
+{
+    return ((const struct staff_link *)one)->order - ((const struct staff_link *)other)->order;
+}
+
+json_t *staff_links(struct staff_page *page, unsigned where)
+{
+    const char *place = page->policy ? "/A" : "/ops";
+    g_autoptr(GSList) found = NULL;
+    struct http_params params;
+    for (const struct staff_area *const *area = staff_areas; *area; area++) {
+        for (const struct staff_link *link = (*area)->links; link && link->path; link++) {
+            const struct staff_route *route = link->where == where && g_str_has_prefix(link->path, place) ? find(false, link->path, &params) : NULL;
+            if (route && route->roles & page->role)
+                found = g_slist_insert_sorted(found, (gpointer)link, by_order);
+        }
+    }
+    json_t *rows = staff_keep(page, json_array());
+    for (const GSList *each = found; each; each = each->next) {
+        const struct staff_link *link = each->data;
+        json_array_append_new(rows, json_pack("{s:s, s:s, s:s}", "url", staff_url(page, "%s", link->path + strlen(place)), "label", link->label, "hint", link->hint ? link->hint : ""));
+    }
+    return rows;
+}
+
+const char *staff_home(struct staff_page *page, const char *association, unsigned role)
+{
+    if (strcmp(association, STAFF_OPS) == 0)
+        return "/staff/ops";
+    return staff_format(page, "/staff/%s/%s", association, role == STAFF_REVIEWER ? "reviews" : "today");
+}

@@ -1,0 +1,100 @@
+/* Texts, dates, and times for pages, and small things about JSON. */
+#include "staff_visit.h"
+
+#include "staff_texts.def"
+
+const char *staff_format(struct staff_page *page, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    char *text = g_strdup_vprintf(format, arguments);
+    va_end(arguments);
+    return staff_own(page, text);
+}
+
+const char *staff_url(struct staff_page *page, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    g_autofree char *rest = g_strdup_vprintf(format, arguments);
+    va_end(arguments);
+    return staff_format(page, "/staff/%s%s", page->association, rest);
+}
+
+const char *staff_say_values(struct staff_page *page, const char *text, const struct wf_value *values, size_t count)
+{
+    struct wf_buffer said = {0};
+    wf_say_values(&said, text, values, count);
+    GString *sentence = g_string_new(wf_buffer_string(&said));
+    wf_buffer_fini(&said);
+    (void)g_string_replace(sentence, ".m..", ".m.", 0); /* a time at the end of a sentence */
+    return staff_own(page, g_string_free(sentence, FALSE));
+}
+
+wf_date staff_date_of(const struct staff_page *page, wf_time time)
+{
+    return page->policy ? wf_policy_local_date(page->book, page->policy, time) : wf_time_to_utc_date(time);
+}
+
+const char *staff_day(struct staff_page *page, wf_date date)
+{
+    return staff_format(page, "%s", wf_day(page->locale, date));
+}
+
+const char *staff_clock(struct staff_page *page, wf_time time)
+{
+    wf_time offset = page->policy ? wf_policy_offset(page->book, page->policy, time) * WF_SECOND : 0;
+    int minutes = (int)((time + offset) % WF_DAY / WF_MINUTE), hour = minutes / 60;
+    return staff_format(page, "%d:%02d %s%s", (hour + 11) % 12 + 1, minutes % 60, hour < 12 ? TEXT_AM : TEXT_PM, page->policy ? "" : " UTC");
+}
+
+const char *staff_age(struct staff_page *page, wf_time since)
+{
+    wf_date days = page->today - staff_date_of(page, since);
+    return days <= 0 ? TEXT_TODAY : staff_format(page, "%s", wf_counted(days, TEXT_DAY, TEXT_DAYS));
+}
+
+const char *staff_role_name(unsigned role)
+{
+    static const char *const names[] = {[STAFF_COORDINATOR] = TEXT_COORDINATOR, [STAFF_REVIEWER] = TEXT_REVIEWER, [STAFF_OPERATIONS] = TEXT_OPERATIONS, [STAFF_AUDITOR] = TEXT_AUDITOR};
+    return role < G_N_ELEMENTS(names) && names[role] ? names[role] : TEXT_TERMINAL;
+}
+
+const char *staff_association_name(struct staff_page *page, const char *association)
+{
+    const struct wf_association *policy = wf_policy_association(page->book, association);
+    if (strcmp(association, STAFF_OPS) == 0)
+        return TEXT_INSTALLATION;
+    return policy ? policy->name : association;
+}
+
+const char *staff_text_in(const json_t *object, const char *name)
+{
+    const char *text = json_string_value(json_object_get(object, name));
+    return text ? text : "";
+}
+
+int64_t staff_number_in(const json_t *object, const char *name)
+{
+    return json_integer_value(json_object_get(object, name));
+}
+
+static gint by_member(gconstpointer one, gconstpointer other, gpointer name)
+{
+    int64_t first = staff_number_in(one, name), second = staff_number_in(other, name);
+    if (first != second)
+        return first < second ? -1 : 1;
+    return g_ascii_strcasecmp(staff_text_in(one, name), staff_text_in(other, name));
+}
+
+json_t *staff_sorted(struct staff_page *page, const json_t *rows, const char *name)
+{
+    g_autoptr(GSList) list = NULL;
+    json_t *sorted = staff_keep(page, json_array());
+    for (size_t i = json_array_size(rows); i-- > 0;)
+        list = g_slist_prepend(list, json_array_get(rows, i));
+    list = g_slist_sort_with_data(list, by_member, (gpointer)name);
+    for (const GSList *each = list; each; each = each->next)
+        json_array_append(sorted, each->data);
+    return sorted;
+}

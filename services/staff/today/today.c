@@ -1,0 +1,110 @@
+/* Today: what only the coordinator can move.  SPEC 5. */
+#include "today.h"
+
+#include "today_texts.def"
+
+enum { ASIDE_DAYS_MOST = 366, ASIDE_DAYS_USUAL = 7 };
+static const wf_time visit_noted_every = 10 * WF_MINUTE;
+
+static void add_sides(struct staff_page *page, json_t *model)
+{
+    static const char *const names[] = {[STAFF_CHANGED] = "changed", [STAFF_OTHERS] = "others", [STAFF_DATES] = "dates"};
+    const json_t *rows = staff_sorted(page, visit_of(page)->run.besides, "date");
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        json_t *row = json_array_get(rows, i);
+        const char *name = names[staff_number_in(row, "side")];
+        if (!json_object_get(model, name))
+            json_object_set_new(model, name, json_pack("{s:[]}", "rows"));
+        json_array_append(json_object_get(json_object_get(model, name), "rows"), row);
+    }
+}
+
+static void note_visit(struct staff_page *page)
+{
+    Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
+    act.kind = ACCOUNT_ACT(VISIT);
+    act.association = (char *)page->association;
+    if (page->role == STAFF_COORDINATOR && page->now - staff_number_in(visit_of(page)->run.account, "visit") >= visit_noted_every)
+        (void)staff_own_act(page, &(struct staff_call){.message = WF_MESSAGE_ACCOUNT_ACT, .to = staff_format(page, "intake/account/%s", page->account), .payload = &act.base, .patience = WF_SECOND});
+}
+
+static void show_today(struct staff_page *page)
+{
+    struct today_lines lines = today_gather(page);
+    size_t count = json_array_size(lines.open), offset = staff_offset(page);
+    wf_time visit = today_visit_before(page);
+    json_t *shown = json_array();
+    for (size_t i = offset; i < MIN(count, offset + STAFF_PAGE_ROWS); i++)
+        json_array_append(shown, json_array_get(lines.open, i));
+    json_t *model = json_pack("{s:o, s:O, s:b}", "lines", shown, "aside", lines.aside, "is_whole", lines.is_whole);
+    model_text(model, "today", staff_day(page, page->today));
+    model_text(model, "pages", staff_pages(page, count));
+    model_optional(model, "count", count ? wf_counted(count, TEXT_THING_WAITS, TEXT_THINGS_WAIT) : NULL);
+    model_optional(model, "aside_count", json_array_size(lines.aside) ? wf_number(json_array_size(lines.aside)) : NULL);
+    model_optional(model, "visit", visit ? staff_day(page, staff_date_of(page, visit)) : NULL);
+    add_sides(page, model);
+    note_visit(page);
+    staff_show(page, "today.html", TEXT_TITLE, model);
+}
+
+static uint32_t line_of(const struct staff_page *page)
+{
+    return (uint32_t)(g_ascii_strtoull(page->id, NULL, 10) & INT32_MAX);
+}
+
+static void show_aside(struct staff_page *page)
+{
+    const json_t *open = today_gather(page).open;
+    char usual[WF_DATE_TEXT];
+    wf_date_format(page->today + ASIDE_DAYS_USUAL, usual);
+    for (size_t i = 0; i < json_array_size(open); i++) {
+        json_t *line = json_array_get(open, i);
+        if (staff_number_in(line, "line") == line_of(page))
+            staff_show(page, "aside.html", TEXT_TITLE_ASIDE, json_pack("{s:b, s:O, s:s}", "narrow", true, "line", line, "typed_until", usual));
+    }
+    staff_done(page, staff_url(page, "/today"), TEXT_GONE);
+}
+
+static bool mark(struct staff_page *page, wf_date until)
+{
+    Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
+    char day[WF_DATE_TEXT] = "";
+    if (until != WF_NO_DATE)
+        wf_date_format(until, day);
+    act.kind = ACCOUNT_ACT(SET_ASIDE);
+    act.association = (char *)page->association;
+    act.line = line_of(page);
+    act.day = day;
+    return staff_account_act(page, page->account, &act)->is_ok;
+}
+
+static void set_aside(struct staff_page *page)
+{
+    wf_date latest = page->today + ASIDE_DAYS_MOST;
+    wf_date until = staff_field(page, "open-ended")[0] ? latest : staff_date_field(page, "until");
+    if (until != WF_NO_DATE && (until <= page->today || until > latest))
+        staff_problem(page, "until", TEXT_BAD_DAY);
+    if (mark(page, until))
+        staff_done_undo(page, staff_url(page, "/today"), staff_say(page, TEXT_SET_ASIDE, {"date", staff_day(page, until)}), staff_url(page, "/today/%s/back", page->id));
+    else
+        show_aside(page);
+}
+
+static void bring_back(struct staff_page *page)
+{
+    if (mark(page, WF_NO_DATE))
+        staff_done(page, staff_url(page, "/today"), TEXT_BACK);
+    else
+        show_today(page);
+}
+
+static const struct staff_route routes[] = {
+    {STAFF_GET, "/A/today", STAFF_COORDINATOR | STAFF_AUDITOR, show_today},
+    {STAFF_GET, "/A/today/{}/aside", STAFF_COORDINATOR, show_aside},
+    {STAFF_POST, "/A/today/{}/aside", STAFF_COORDINATOR, set_aside},
+    {STAFF_POST, "/A/today/{}/back", STAFF_COORDINATOR, bring_back},
+    {0},
+};
+static const struct staff_link links[] = {{STAFF_MENU, 10, "/A/today", TEXT_TITLE, NULL}, {0}};
+
+const struct staff_area today_area = {.routes = routes, .links = links};

@@ -1,0 +1,17 @@
+/* today.h - the lines of Today, for its page and its daily email. */
+#ifndef TODAY_H
+#define TODAY_H
+
+#include "staff_visit.h"
+
+/* Each line has what staff_todo was given, and "line", the number by which an account remembers it. */
+struct today_lines {
+    json_t *open, *aside; /* most urgent first */
+    bool is_whole;        /* every area could be read */
+};
+
+struct today_lines today_gather(struct staff_page *page);
+/* 0: this is the first visit. */
+wf_time today_visit_before(const struct staff_page *page);
+
+#endif

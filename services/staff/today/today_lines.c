@@ -1,0 +1,104 @@
+/* Collects the areas' lines, and puts them in order. */
+#include "today.h"
+
+#include "today_texts.def"
+
+enum { SOON_DAYS = 14, LONG_DAYS = 30, FIRST_VISIT_DAYS = 7 };
+
+static const char *time_left(struct staff_page *page, wf_date due)
+{
+    wf_date days = due - page->today;
+    if (!days)
+        return TEXT_DUE_TODAY;
+    return staff_format(page, "%s", days > 0 ? wf_counted(days, TEXT_DAY_LEFT, TEXT_DAYS_LEFT) : wf_counted(-days, TEXT_DAY_LATE, TEXT_DAYS_LATE));
+}
+
+void staff_todo(struct staff_page *page, const struct staff_todo *todo)
+{
+    bool has_due = todo->due > 0, is_soon = has_due && todo->due - page->today <= SOON_DAYS;
+    wf_time since = todo->since ? todo->since : page->now;
+    json_t *line = json_object();
+    char mac[STAFF_HEX + 1];
+    staff_mac(visit_of(page)->server, staff_format(page, "line %s %lld", todo->key, (long long)todo->since), mac);
+    model_number(line, "line", g_ascii_strtoll(mac + STAFF_HEX - 8, NULL, 16) & INT32_MAX);
+    model_text(line, "title", todo->title);
+    model_text(line, "detail", todo->detail);
+    model_text(line, "url", todo->url ? todo->url : todo->button_url);
+    model_text(line, "button", todo->button);
+    model_text(line, "button_url", todo->button_url ? todo->button_url : todo->url);
+    /* A date is a smaller number than any time, so near deadlines come before the longest wait. */
+    model_number(line, "rank", is_soon ? todo->due : since);
+    model_flag(line, "is_late", is_soon || page->now - since >= LONG_DAYS * WF_DAY);
+    if (is_soon || (has_due && !todo->since))
+        model_text(line, "age", time_left(page, todo->due));
+    else
+        model_text(line, "age", todo->since ? staff_age(page, since) : "");
+    json_array_append_new(visit_of(page)->run.todos, line);
+}
+
+void staff_beside(struct staff_page *page, const struct staff_beside *line)
+{
+    json_t *row = json_pack("{s:i, s:i}", "side", (int)line->side, "date", line->date);
+    model_text(row, "label", line->label);
+    model_text(row, "url", line->url);
+    model_text(row, "figure", line->side == STAFF_DATES && !line->figure ? staff_day(page, line->date) : line->figure);
+    json_array_append_new(visit_of(page)->run.besides, row);
+}
+
+wf_time today_visit_before(const struct staff_page *page)
+{
+    const json_t *account = visit_of(page)->run.account;
+    wf_time latest = staff_number_in(account, "visit");
+    return page->now - latest >= STAFF_VISIT_PAUSE ? latest : staff_number_in(account, "visitBefore");
+}
+
+wf_time staff_last_visit(const struct staff_page *page)
+{
+    wf_time visit = today_visit_before(page);
+    return visit ? visit : page->now - FIRST_VISIT_DAYS * WF_DAY;
+}
+
+/* An area that cannot be read does not take the others with it. */
+static bool read_area(struct staff_page *page, size_t area)
+{
+    struct staff_visit *visit = visit_of(page);
+    const char *key = staff_format(page, "%s %zu", page->association, area);
+    wf_time last = staff_number_in(visit->server->today_read, key);
+    staff_areas[area]->today(page);
+    if (!visit->run.failure) {
+        if (!staff_is_waiting(page))
+            staff_remember(visit->server->today_read, key, json_integer(page->now));
+        return true;
+    }
+    visit->run.failure = STAFF_NO_FAILURE;
+    if (!json_array_size(visit->run.alarms))
+        staff_alarm(page, TEXT_INCOMPLETE, staff_say(page, TEXT_PART_UNREAD, {"date", last ? staff_day(page, staff_date_of(page, last)) : ""}, {"time", staff_clock(page, last)}), NULL);
+    return false;
+}
+
+static wf_date aside_until(const struct staff_page *page, const json_t *line)
+{
+    const json_t *marks = json_object_get(visit_of(page)->run.account, "aside");
+    for (size_t i = 0; i < json_array_size(marks); i++) {
+        if (staff_number_in(json_array_get(marks, i), "line") == staff_number_in(line, "line"))
+            return (wf_date)staff_number_in(json_array_get(marks, i), "until");
+    }
+    return WF_NO_DATE;
+}
+
+struct today_lines today_gather(struct staff_page *page)
+{
+    struct today_lines lines = {staff_keep(page, json_array()), staff_keep(page, json_array()), true};
+    for (size_t area = 0; staff_areas[area]; area++) {
+        if (staff_areas[area]->today && !read_area(page, area))
+            lines.is_whole = false;
+    }
+    const json_t *all = staff_sorted(page, visit_of(page)->run.todos, "rank");
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        json_t *line = json_array_get(all, i);
+        wf_date until = aside_until(page, line);
+        model_text(line, "until", staff_day(page, until));
+        json_array_append(until > page->today ? lines.aside : lines.open, line);
+    }
+    return lines;
+}

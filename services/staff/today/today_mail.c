@@ -1,0 +1,79 @@
+/* The daily email.  Each hour, every coordinator's Today is gathered as if they had opened it; their account
+ * decides whether anything is new and whether it has written today. */
+#include "today.h"
+
+enum { LINES_MOST = 200, FIRST_HOUR = 8, LAST_HOUR = 17, EPOCH_WEEKDAY = 3 /* from Monday */, WORKING_DAYS = 5 };
+
+static bool is_working_time(const struct staff_page *page)
+{
+    wf_time hour = (page->now - wf_policy_midnight(page->book, page->policy, page->today)) / WF_HOUR;
+    return (page->today + EPOCH_WEEKDAY) % 7 < WORKING_DAYS && hour >= FIRST_HOUR && hour <= LAST_HOUR;
+}
+
+static void tell_coordinator(struct staff_page *page)
+{
+    Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
+    uint32_t numbers[LINES_MOST];
+    char day[WF_DATE_TEXT];
+    if (!page->policy || !is_working_time(page))
+        return;
+    page->role = STAFF_COORDINATOR;
+    const json_t *account = visit_of(page)->run.account = staff_ask_account(page, json_object());
+    if (!account || staff_number_in(account, "toldOn") >= page->today || staff_number_in(account, "mailsOff") & STAFF_MAIL_WAITING)
+        return;
+    struct today_lines lines = today_gather(page);
+    /* The newest lines are last. */
+    for (size_t i = json_array_size(lines.open); i-- > 0 && act.n_lines < LINES_MOST;)
+        numbers[act.n_lines++] = (uint32_t)staff_number_in(json_array_get(lines.open, i), "line");
+    wf_date_format(page->today, day);
+    act.kind = ACCOUNT_ACT(TELL_WAITING);
+    act.association = (char *)page->association;
+    act.day = day;
+    act.lines = numbers;
+    act.line = (uint32_t)json_array_size(lines.open);
+    if (lines.is_whole && act.n_lines)
+        (void)staff_account_act(page, page->account, &act);
+}
+
+static void list_coordinators(struct staff_page *page)
+{
+    const json_t *team = staff_team(page, STAFF_COORDINATOR, true);
+    for (size_t i = 0; i < json_array_size(team); i++) {
+        const json_t *member = json_array_get(team, i);
+        json_array_append_new(visit_of(page)->server->to_tell, json_pack("{s:s, s:s}", "account", staff_text_in(member, "account"), "association", staff_text_in(member, "association")));
+    }
+}
+
+static bool is_at_it(const struct staff_server *server)
+{
+    for (const GList *link = server->visits.head; link; link = link->next) {
+        const struct staff_visit *visit = link->data;
+        if (visit->serve == tell_coordinator || visit->serve == list_coordinators)
+            return true;
+    }
+    return false;
+}
+
+static void begin(struct staff_server *server, staff_page_f *work, const char *association, const char *account)
+{
+    struct staff_visit *visit = staff_visit_create(server, work);
+    (void)g_strlcpy(visit->association, association, sizeof visit->association);
+    (void)g_strlcpy(visit->account, account, sizeof visit->account);
+    staff_visit_run(visit);
+}
+
+/* One at a time, so that people at work do not notice. */
+void staff_daily_turn(struct staff_server *server)
+{
+    wf_time hour = wf_worker_now(server->worker) / WF_HOUR;
+    while (json_array_size(server->to_tell) && !is_at_it(server)) {
+        const json_t *next = json_array_get(server->to_tell, 0);
+        begin(server, tell_coordinator, staff_text_in(next, "association"), staff_text_in(next, "account"));
+        json_array_remove(server->to_tell, 0);
+    }
+    if (hour == server->told_hour || is_at_it(server))
+        return;
+    if (server->told_hour) /* at the start, the owners may not be there yet */
+        begin(server, list_coordinators, STAFF_OPS, "");
+    server->told_hour = hour;
+}
