@@ -1,0 +1,192 @@
+/* The Record: who did what, and why.  SPEC 4. */
+#include "staff_visit.h"
+
+#include "wf_sheet.h"
+
+#include "log_texts.def"
+
+enum { ROWS_MOST = 10000, DAYS_MOST = 3660 };
+
+static json_t *filter_of(struct staff_page *page)
+{
+    guint64 days = 0;
+    (void)g_ascii_string_to_unsigned(staff_field(page, "days"), 10, 1, DAYS_MOST, &days, NULL);
+    return json_pack("{s:s, s:s, s:i, s:I}", "word", staff_field(page, "word"), "about",
+                     staff_field(page, "about"), "roles", (int)wf_role_of(staff_field(page, "who")),
+                     "since", (json_int_t)(days ? page->now - (wf_time)days * WF_DAY : 0));
+}
+
+/* The newest entries that match, at most `most`.  NULL: not yet. */
+static json_t *read_entries(struct staff_page *page, size_t most)
+{
+    json_t *entries = staff_keep(page, json_array()), *next = NULL;
+    wf_time broken_at = 0;
+    do {
+        json_t *filter = filter_of(page);
+        model_number(filter, "most", (int64_t)(most - json_array_size(entries)));
+        if (next)
+            json_object_set(filter, "next", next);
+        const json_t *slice =
+            staff_ask(page, WF_MESSAGE_DEEDS_ASKED,
+                      staff_format(page, "intake/deeds/%s", page->association), filter);
+        if (!slice)
+            return NULL;
+        json_array_extend(entries, json_object_get(slice, "rows"));
+        if (staff_number_in(slice, "brokenAt"))
+            broken_at = staff_number_in(slice, "brokenAt");
+        next = json_object_get(slice, "next");
+    } while (next && json_array_size(entries) < most);
+    if (broken_at)
+        staff_alarm(
+            page, TEXT_BROKEN,
+            staff_say(
+                page, TEXT_BROKEN_SINCE,
+                {"date", broken_at > 0 ? staff_day(page, staff_date_of(page, broken_at)) : ""}),
+            NULL);
+    return entries;
+}
+
+static void add_subject(struct staff_page *page, json_t *row, const json_t *entry)
+{
+    const char *about = staff_text_in(entry, "about"), *url = "";
+    const char *id = strchr(about, '/') ? strchr(about, '/') + 1 : about;
+    if (g_str_has_prefix(about, "application/")) {
+        about = staff_say(page, TEXT_FILE, {"number", id});
+        url = staff_url(page, "/applications/%s", id);
+    } else if (g_str_has_prefix(about, "person/")) {
+        about = staff_say(page, TEXT_PERSON, {"number", id});
+        url = staff_url(page, "/people/%s", id);
+    } else {
+        about = g_str_has_prefix(about, "account/") ? staff_name(page, id) : id;
+    }
+    model_text(row, "about", about);
+    model_text(row, "url", page->policy ? url : "");
+}
+
+static const char *mark_of(struct staff_page *page, const json_t *entry)
+{
+    wf_time undone = staff_number_in(entry, "undoneAt");
+    if (undone)
+        return staff_say(page, TEXT_UNDONE, {"date", staff_day(page, staff_date_of(page, undone))},
+                         {"time", staff_clock(page, undone)});
+    if (staff_number_in(entry, "state") == DEED_STATE(BEGUN))
+        return TEXT_UNFINISHED;
+    return staff_number_in(entry, "state") == DEED_STATE(REFUSED) ? TEXT_REFUSED : "";
+}
+
+static json_t *row_of(struct staff_page *page, json_t *entry)
+{
+    const char *association = staff_text_in(entry, "association");
+    const char *role = staff_role_name((unsigned)staff_number_in(entry, "role"));
+    json_t *row = json_copy(entry);
+    model_text(row, "clock", staff_clock(page, staff_number_in(entry, "time")));
+    model_text(row, "who", staff_actor_name(page, staff_text_in(entry, "actor")));
+    model_text(row, "role",
+               strcmp(association, page->association) == 0
+                   ? role
+                   : staff_format(page, "%s, %s", role, association));
+    model_text(row, "mark", mark_of(page, entry));
+    if (json_is_true(json_object_get(entry, "isWithheld")))
+        model_text(row, "reason", TEXT_WITHHELD);
+    add_subject(page, row, entry);
+    return row;
+}
+
+static json_t *by_day(struct staff_page *page, const json_t *entries, size_t from, size_t end)
+{
+    json_t *days = json_array(), *rows = NULL;
+    wf_date last = WF_NO_DATE;
+    for (size_t i = from; i < end; i++) {
+        json_t *entry = json_array_get(entries, i);
+        wf_date date = staff_date_of(page, staff_number_in(entry, "time"));
+        if (date != last) {
+            rows = json_array();
+            json_array_append_new(
+                days, json_pack("{s:s, s:o}", "day", staff_day(page, date), "rows", rows));
+        }
+        json_array_append_new(rows, row_of(page, entry));
+        last = date;
+    }
+    return days;
+}
+
+static void show_record(struct staff_page *page)
+{
+    size_t offset = MIN(staff_offset(page), ROWS_MOST - STAFF_PAGE_ROWS),
+           end = offset + STAFF_PAGE_ROWS;
+    const json_t *entries = read_entries(page, end + 1);
+    if (!entries)
+        return;
+    if (json_array_size(entries) > ROWS_MOST)
+        staff_alarm(page, "", staff_say(page, TEXT_TOO_DEEP, {"most", wf_number(ROWS_MOST)}), NULL);
+    json_t *model = json_pack("{s:o}", "days",
+                              by_day(page, entries, offset, MIN(end, json_array_size(entries))));
+    model_text(model, "query", visit_of(page)->query);
+    model_optional(model, "previous", offset ? staff_page_url(page, offset - 1) : NULL);
+    model_optional(model, "next",
+                   end < MIN(json_array_size(entries), ROWS_MOST) ? staff_page_url(page, end)
+                                                                  : NULL);
+    model_text(model, "pages",
+               offset || end < json_array_size(entries) ? staff_render(page, "pages.html", model)
+                                                        : "");
+    staff_show(page, "record.html", TEXT_TITLE, model);
+}
+
+static struct wf_sheet *sheet_of(struct staff_page *page, const json_t *entries)
+{
+    static const struct wf_value columns[] = {
+        {"clock", TEXT_COLUMN_TIME}, {"who", TEXT_COLUMN_WHO},     {"role", TEXT_COLUMN_ROLE},
+        {"what", TEXT_COLUMN_WHAT},  {"about", TEXT_COLUMN_ABOUT}, {"result", TEXT_COLUMN_RESULT},
+        {"mark", TEXT_COLUMN_MARK},  {"reason", TEXT_COLUMN_WHY}};
+    struct wf_sheet *sheet = wf_sheet_create(TEXT_MENU);
+    char day[WF_DATE_TEXT];
+    wf_sheet_text(sheet, TEXT_COLUMN_DAY);
+    for (size_t k = 0; k < G_N_ELEMENTS(columns); k++)
+        wf_sheet_text(sheet, columns[k].value);
+    wf_sheet_end_row(sheet);
+    for (size_t i = 0; i < json_array_size(entries); i++) {
+        json_auto_t *row = row_of(page, json_array_get(entries, i));
+        wf_date_format(staff_date_of(page, staff_number_in(row, "time")), day);
+        wf_sheet_date(sheet, day);
+        for (size_t k = 0; k < G_N_ELEMENTS(columns); k++)
+            wf_sheet_text(sheet, staff_text_in(row, columns[k].name));
+        wf_sheet_end_row(sheet);
+    }
+    return sheet;
+}
+
+static void download_record(struct staff_page *page)
+{
+    const char *name = strrchr(visit_of(page)->path, '/') + 1;
+    enum wf_sheet_format format = g_str_has_suffix(name, ".csv") ? WF_SHEET_CSV : WF_SHEET_XLSX;
+    const json_t *entries = read_entries(page, ROWS_MOST + 1);
+    struct wf_buffer file = {0};
+    if (json_array_size(entries) > ROWS_MOST) {
+        staff_problem(page, "days", staff_say(page, TEXT_TOO_MANY, {"most", wf_number(ROWS_MOST)}));
+        show_record(page);
+        return;
+    }
+    struct wf_sheet *sheet = sheet_of(page, entries);
+    staff_deed(page, &(struct staff_deed){.what = TEXT_DEED_DOWNLOAD});
+    if (!staff_is_waiting(page) && wf_sheet_write(sheet, format, &file, NULL) == 0)
+        staff_download(page, name, wf_sheet_media_type(format), wf_buffer_bytes(&file));
+    wf_sheet_free(&sheet);
+    wf_buffer_fini(&file);
+}
+
+static const struct staff_route routes[] = {
+    {STAFF_GET, "/A/record", STAFF_COORDINATOR | STAFF_AUDITOR, show_record},
+    {STAFF_GET, "/A/record.xlsx", STAFF_COORDINATOR | STAFF_AUDITOR, download_record},
+    {STAFF_GET, "/A/record.csv", STAFF_COORDINATOR | STAFF_AUDITOR, download_record},
+    {STAFF_GET, "/ops/record", STAFF_OPERATIONS | STAFF_AUDITOR, show_record},
+    {STAFF_GET, "/ops/record.xlsx", STAFF_OPERATIONS | STAFF_AUDITOR, download_record},
+    {STAFF_GET, "/ops/record.csv", STAFF_OPERATIONS | STAFF_AUDITOR, download_record},
+    {0},
+};
+static const struct staff_link links[] = {
+    {STAFF_MORE_PEOPLE, 90, "/A/record", TEXT_TITLE, TEXT_HINT},
+    {STAFF_MENU, 90, "/ops/record", TEXT_MENU, NULL},
+    {0},
+};
+
+const struct staff_area log_area = {.routes = routes, .links = links};

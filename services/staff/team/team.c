@@ -1,0 +1,218 @@
+/* Who works here: invite someone, change a role, end it.  Operations also names an association's first coordinator. */
+#include "staff_visit.h"
+
+#include "wf_validate.h"
+
+#include "team_texts.def"
+
+static unsigned roles_here(const struct staff_page *page)
+{
+    return STAFF_AUDITOR | (page->policy ? STAFF_COORDINATOR | STAFF_REVIEWER : STAFF_OPERATIONS);
+}
+
+static json_t *member_model(struct staff_page *page, json_t *member)
+{
+    const char *association = staff_text_in(member, "association"),
+               *account = staff_text_in(member, "account");
+    unsigned role = (unsigned)staff_number_in(member, "role");
+    bool is_here = strcmp(association, page->association) == 0,
+         is_me = strcmp(account, page->account) == 0;
+    json_t *row = json_copy(member);
+    model_text(row, "role", staff_role_name(role));
+    model_text(row, "since",
+               staff_day(page, staff_date_of(page, staff_number_in(member, "since"))));
+    model_text(row, "place", is_here ? "" : staff_association_name(page, association));
+    model_text(row, "change",
+               is_here && !is_me ? staff_url(page, "/staff/%s/%s", account, wf_role_code(role))
+                                 : "");
+    model_flag(row, "is_me", is_me);
+    return row;
+}
+
+static void show_team(struct staff_page *page)
+{
+    const json_t *team = staff_team(page, roles_here(page) | STAFF_COORDINATOR, !page->policy);
+    json_t *rows = json_array();
+    for (size_t i = 0; i < json_array_size(team); i++)
+        json_array_append_new(rows, member_model(page, json_array_get(team, i)));
+    staff_show(page, "team.html", page->policy ? TEXT_TITLE : TEXT_MENU,
+               json_pack("{s:o, s:b}", "rows", rows, "is_ops", !page->policy));
+}
+
+static const char *role_choices(struct staff_page *page, unsigned roles)
+{
+    json_t *model = staff_keep(page, json_pack("{s:b}", "is_ops", !page->policy));
+    for (unsigned role = 1; role <= STAFF_AUDITOR; role <<= 1)
+        model_flag(model, wf_role_code(role), roles & role);
+    return staff_render(page, "team_roles.html", model);
+}
+
+static unsigned role_field(struct staff_page *page, unsigned roles)
+{
+    unsigned role = wf_role_of(staff_field(page, "role")) & roles;
+    if (!role)
+        staff_problem(page, "role", TEXT_NO_ROLE);
+    return role;
+}
+
+/* ---- inviting ---- */
+
+static void show_invitation(struct staff_page *page)
+{
+    json_t *places = json_array();
+    for (int32_t i = 0; !page->policy && i < page->book->count; i++)
+        json_array_append_new(places, json_pack("{s:s, s:s}", "id", page->book->associations[i].id,
+                                                "name", page->book->associations[i].name));
+    staff_show(page, "team_invite.html", TEXT_TITLE_INVITE,
+               json_pack("{s:b, s:b, s:o, s:s}", "narrow", true, "is_ops", !page->policy, "places",
+                         places, "roles",
+                         role_choices(page, roles_here(page) | STAFF_COORDINATOR)));
+}
+
+/* Someone other than `account` who has the role, and this value as their member `name`. */
+static const json_t *other_with(struct staff_page *page, const char *account, unsigned role,
+                                const char *name, const char *value)
+{
+    const json_t *team = staff_team(page, role, !page->policy);
+    for (size_t i = 0; i < json_array_size(team); i++) {
+        const json_t *member = json_array_get(team, i);
+        if (strcmp(staff_text_in(member, name), value) == 0 &&
+            strcmp(staff_text_in(member, "account"), account) != 0)
+            return member;
+    }
+    return NULL;
+}
+
+static const char *association_without_coordinator(struct staff_page *page, const char *account)
+{
+    const char *association = staff_field(page, "association");
+    if (!wf_policy_association(page->book, association))
+        staff_problem(page, "association", TEXT_NO_ASSOCIATION);
+    else if (other_with(page, account, STAFF_COORDINATOR, "association", association))
+        staff_problem(page, "association", TEXT_HAS_COORDINATOR);
+    return association;
+}
+
+static const char *person_field(struct staff_page *page, const char *account)
+{
+    const char *person = staff_field(page, "person");
+    const json_t *other = other_with(page, account, STAFF_REVIEWER, "person", person);
+    if (person[0] && !wf_id_is_valid(person))
+        staff_problem(page, "person", TEXT_BAD_PERSON);
+    else if (other)
+        staff_problem(page, "person",
+                      staff_say(page, TEXT_PERSON_TAKEN, {"name", staff_text_in(other, "name")}));
+    return person;
+}
+
+static void invite(struct staff_page *page)
+{
+    Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
+    char account[STAFF_ACCOUNT_LENGTH + 1];
+    act.kind = ACCOUNT_ACT(GRANT);
+    act.name = (char *)staff_required(page, "name", STAFF_NAME_MOST, TEXT_NO_NAME);
+    act.email = (char *)staff_field(page, "email");
+    if (!wf_email_is_valid(act.email))
+        staff_problem(page, "email", TEXT_BAD_EMAIL);
+    wf_account_id(visit_of(page)->server->link_key, act.email, account);
+    act.role = role_field(page, roles_here(page) | STAFF_COORDINATOR);
+    act.association = (char *)page->association;
+    if (act.role == STAFF_COORDINATOR && !page->policy)
+        act.association = (char *)association_without_coordinator(page, account);
+    if (act.role == STAFF_REVIEWER)
+        act.person = (char *)person_field(page, account);
+    staff_deed(page, &(struct staff_deed){.what = staff_say(page, TEXT_DEED_GRANTED,
+                                                            {"role", wf_role_code(act.role)}),
+                                          .about = staff_format(page, "account/%s", account),
+                                          .reason = staff_reason(page),
+                                          .association = act.association});
+    const struct staff_answer *answer = staff_account_act(page, account, &act);
+    if (answer->is_unchanged)
+        staff_deed_result(page, TEXT_HAS_ROLE);
+    if (answer->is_ok)
+        staff_done(page, staff_url(page, "/staff"),
+                   answer->is_unchanged ? TEXT_HAS_ROLE
+                                        : staff_say(page, TEXT_INVITED, {"name", act.name}));
+    else
+        show_invitation(page);
+}
+
+/* ---- changing and ending ---- */
+
+static json_t *find_member(struct staff_page *page)
+{
+    const json_t *team = staff_colleagues(page, wf_role_of(page->second_id));
+    for (size_t i = 0; i < json_array_size(team); i++) {
+        if (strcmp(staff_text_in(json_array_get(team, i), "account"), page->id) == 0)
+            return json_array_get(team, i);
+    }
+    if (page->is_post)
+        staff_done(page, staff_url(page, "/staff"), TEXT_ROLE_GONE);
+    else
+        staff_not_found(page);
+    return NULL;
+}
+
+static void show_change(struct staff_page *page)
+{
+    json_t *member = find_member(page);
+    if (!member)
+        return;
+    json_t *model = member_model(page, member);
+    model_flag(model, "narrow", true);
+    model_text(model, "roles", role_choices(page, roles_here(page) & ~wf_role_of(page->second_id)));
+    staff_show(page, "team_change.html", TEXT_TITLE_CHANGE, model);
+}
+
+static bool act_on_role(struct staff_page *page, Endorse__V1__AccountActKind kind, unsigned role)
+{
+    Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
+    act.kind = kind;
+    act.association = (char *)page->association;
+    act.role = role;
+    return staff_account_act(page, page->id, &act)->is_ok;
+}
+
+static void change(struct staff_page *page)
+{
+    const json_t *member = find_member(page);
+    if (!member)
+        return;
+    bool ends = strcmp(staff_field(page, "role"), "none") == 0;
+    unsigned old = wf_role_of(page->second_id),
+             role = ends ? old : role_field(page, roles_here(page) & ~old);
+    staff_deed(page, &(struct staff_deed){
+                         .what = staff_say(page, ends ? TEXT_DEED_ENDED : TEXT_DEED_CHANGED,
+                                           {"old", page->second_id}, {"role", wf_role_code(role)}),
+                         .about = staff_format(page, "account/%s", page->id),
+                         .reason = staff_reason(page)});
+    if ((ends || act_on_role(page, ACCOUNT_ACT(GRANT), role)) &&
+        act_on_role(page, ACCOUNT_ACT(END), old))
+        staff_done(page, staff_url(page, "/staff"),
+                   staff_say(page, ends ? TEXT_ENDED : TEXT_CHANGED,
+                             {"name", staff_text_in(member, "name")},
+                             {"role", wf_role_code(role)}));
+    else
+        show_change(page);
+}
+
+static const struct staff_route routes[] = {
+    {STAFF_GET, "/A/staff", STAFF_COORDINATOR | STAFF_AUDITOR, show_team},
+    {STAFF_GET, "/A/staff/invite", STAFF_COORDINATOR, show_invitation},
+    {STAFF_POST, "/A/staff/invite", STAFF_COORDINATOR, invite},
+    {STAFF_GET, "/A/staff/{}/{}", STAFF_COORDINATOR, show_change},
+    {STAFF_POST, "/A/staff/{}/{}", STAFF_COORDINATOR, change},
+    {STAFF_GET, "/ops/staff", STAFF_OPERATIONS | STAFF_AUDITOR, show_team},
+    {STAFF_GET, "/ops/staff/invite", STAFF_OPERATIONS, show_invitation},
+    {STAFF_POST, "/ops/staff/invite", STAFF_OPERATIONS, invite},
+    {STAFF_GET, "/ops/staff/{}/{}", STAFF_OPERATIONS, show_change},
+    {STAFF_POST, "/ops/staff/{}/{}", STAFF_OPERATIONS, change},
+    {0},
+};
+static const struct staff_link links[] = {
+    {STAFF_MORE_PEOPLE, 10, "/A/staff", TEXT_TITLE, TEXT_HINT},
+    {STAFF_MENU, 80, "/ops/staff", TEXT_MENU, NULL},
+    {0},
+};
+
+const struct staff_area team_area = {.routes = routes, .links = links};
