@@ -20,12 +20,15 @@ struct member {
     const char *address, *about;
 };
 
-static int find_member(struct ctl *ctl, const char *email, struct member *member, struct wf_error *error)
+static int find_member(struct ctl *ctl, const char *email, struct member *member,
+                       struct wf_error *error)
 {
     char hex[2 * sizeof member->link_key + 1];
-    if (ctl_installation_read(ctl, error) || ctl_secret_line(ctl, "endorsectl.secrets", "staff-link-key", hex, sizeof hex, error))
+    if (ctl_installation_read(ctl, error) ||
+        ctl_secret_line(ctl, "endorsectl.secrets", "staff-link-key", hex, sizeof hex, error))
         return -1;
-    if (sodium_hex2bin(member->link_key, sizeof member->link_key, hex, strlen(hex), NULL, NULL, NULL))
+    if (sodium_hex2bin(member->link_key, sizeof member->link_key, hex, strlen(hex), NULL, NULL,
+                       NULL))
         return wf_fail(error, WF_CONFIG, "staff-link-key is not hexadecimal");
     wf_account_id(member->link_key, email, member->id);
     member->address = ctl_address(WF_INTAKE, "account", member->id);
@@ -34,18 +37,22 @@ static int find_member(struct ctl *ctl, const char *email, struct member *member
 }
 
 /* Appends all roles, or those of one account, association, or kind; each filter may be NULL. */
-static int read_team(struct ctl *ctl, const char *account, const char *association, const char *role, json_t *team, struct wf_error *error)
+static int read_team(struct ctl *ctl, const char *account, const char *association,
+                     const char *role, json_t *team, struct wf_error *error)
 {
     Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;
     question.association = (char *)(association ? association : STAFF_OPS);
     for (int from = 0;; from += STAFF_NAMES_MOST) {
         struct ctl_answer answer = {0};
-        question.json = (char *)ctl_format("{\"roles\":%u,\"everywhere\":%s,\"from\":%d}", role ? wf_role_of(role) : STAFF_ANY_ROLE, association ? "false" : "true", from);
+        question.json = (char *)ctl_format("{\"roles\":%u,\"everywhere\":%s,\"from\":%d}",
+                                           role ? wf_role_of(role) : STAFF_ANY_ROLE,
+                                           association ? "false" : "true", from);
         if (ctl_ask(ctl, WF_MESSAGE_TEAM_ASKED, "intake", 0, NULL, &question.base, &answer, error))
             return -1;
         if (!answer.ok)
             return wf_fail(error, WF_INVALID, "%s", answer.text);
-        json_auto_t *rows = json_loadb((const char *)answer.payload.data, answer.payload.length, 0, NULL);
+        json_auto_t *rows =
+            json_loadb((const char *)answer.payload.data, answer.payload.length, 0, NULL);
         for (size_t i = 0; i < json_array_size(rows); i++) {
             json_t *row = json_array_get(rows, i);
             ctl_set_text(row, "role", wf_role_code((uint32_t)ctl_number(row, "role")));
@@ -62,7 +69,8 @@ static int print_link(const struct ctl *ctl, const struct member *member)
     char token[WF_LINK_TEXT];
     uint8_t random[4];
     randombytes_buf(random, sizeof random);
-    struct wf_link link = {.request = wf_account_link_end(ctl_wall_clock()), .generation = wf_account_link_number(random, true)};
+    struct wf_link link = {.request = wf_account_link_end(ctl_wall_clock()),
+                           .generation = wf_account_link_number(random, true)};
     strcpy(link.id, member->id);
     wf_link_make(member->link_key, &link, token);
     const char *url = ctl_format("%s/staff/enter/%s", ctl_installation_text(ctl, "staff"), token);
@@ -91,15 +99,16 @@ int ctl_staff_add(struct ctl *ctl, int argc, char **argv)
     act.name = option_or(&argc, argv, "--name", "");
     act.person = option_or(&argc, argv, "--person", "");
     act.is_quiet = ctl_option(&argc, argv, "--no-email", false) != NULL;
-    act.wall_ms = ctl_wall_clock();
     if (argc != 1)
         return ctl_usage(ctl);
     if (!act.role)
         return ctl_refuse(CTL_USAGE, TEXT_STAFF_BAD_ROLE);
     act.email = argv[0];
-    if (find_member(ctl, act.email, &member, &error) || ctl_send(ctl, WF_MESSAGE_ACCOUNT_ACT, member.address, &act.base, &error))
+    if (find_member(ctl, act.email, &member, &error) ||
+        ctl_send(ctl, WF_MESSAGE_ACCOUNT_ACT, member.address, &act.base, &error))
         return ctl_complain(&error);
-    ctl_record(ctl, act.association, ctl_fill(TEXT_DEED_GRANTED, {"role", wf_role_code(act.role)}), member.about, reason);
+    ctl_record(ctl, act.association, ctl_fill(TEXT_DEED_GRANTED, {"role", wf_role_code(act.role)}),
+               member.about, reason);
     if (!ctl->json)
         ctl_line(0, TEXT_STAFF_ADDED);
     return print_link(ctl, &member);
@@ -107,7 +116,8 @@ int ctl_staff_add(struct ctl *ctl, int argc, char **argv)
 
 int ctl_staff_list(struct ctl *ctl, int argc, char **argv)
 {
-    static const char *const columns[] = {"name", "NAME", "email", "EMAIL", "role", "ROLE", "association", "ASSOCIATION", NULL};
+    static const char *const columns[] = {"name", "NAME",        "email",       "EMAIL", "role",
+                                          "ROLE", "association", "ASSOCIATION", NULL};
     struct wf_error error = {0};
     json_auto_t *team = json_array();
     const char *association = ctl_option(&argc, argv, "--association", true);
@@ -128,12 +138,14 @@ int ctl_staff_link(struct ctl *ctl, int argc, char **argv)
     const char *reason = ctl_option(&argc, argv, "--reason", true);
     if (argc != 1)
         return ctl_usage(ctl);
-    if (find_member(ctl, argv[0], &member, &error) || read_team(ctl, member.id, NULL, NULL, roles, &error))
+    if (find_member(ctl, argv[0], &member, &error) ||
+        read_team(ctl, member.id, NULL, NULL, roles, &error))
         return ctl_complain(&error);
     if (!json_array_size(roles))
         return ctl_refuse(CTL_NO, TEXT_STAFF_UNKNOWN);
     for (size_t i = 0; i < json_array_size(roles); i++)
-        ctl_record(ctl, ctl_text(json_array_get(roles, i), "association"), TEXT_DEED_LINK, member.about, reason);
+        ctl_record(ctl, ctl_text(json_array_get(roles, i), "association"), TEXT_DEED_LINK,
+                   member.about, reason);
     return print_link(ctl, &member);
 }
 
@@ -148,7 +160,8 @@ int ctl_staff_end(struct ctl *ctl, int argc, char **argv)
     const char *role = ctl_option(&argc, argv, "--role", true);
     if (argc != 1 || !reason)
         return ctl_usage(ctl);
-    if (find_member(ctl, argv[0], &member, &error) || read_team(ctl, member.id, association, role, roles, &error))
+    if (find_member(ctl, argv[0], &member, &error) ||
+        read_team(ctl, member.id, association, role, roles, &error))
         return ctl_complain(&error);
     act.kind = ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_END;
     for (size_t i = 0; i < json_array_size(roles); i++) {
@@ -156,7 +169,10 @@ int ctl_staff_end(struct ctl *ctl, int argc, char **argv)
         act.role = wf_role_of(ctl_text(json_array_get(roles, i), "role"));
         if (ctl_send(ctl, WF_MESSAGE_ACCOUNT_ACT, member.address, &act.base, &error))
             return ctl_complain(&error);
-        ctl_record(ctl, act.association, ctl_fill(TEXT_DEED_ENDED, {"role", wf_role_code(act.role)}), member.about, reason);
+        ctl_record(ctl, act.association,
+                   ctl_fill(TEXT_DEED_ENDED, {"role", wf_role_code(act.role)}), member.about,
+                   reason);
     }
-    return json_array_size(roles) ? ctl_done(ctl, TEXT_STAFF_ENDED) : ctl_refuse(CTL_NO, TEXT_STAFF_UNKNOWN);
+    return json_array_size(roles) ? ctl_done(ctl, TEXT_STAFF_ENDED)
+                                  : ctl_refuse(CTL_NO, TEXT_STAFF_UNKNOWN);
 }

@@ -48,7 +48,6 @@ json_t *staff_ask_account(struct staff_page *page, json_t *arguments)
 const struct staff_answer *staff_account_act(struct staff_page *page, const char *account,
                                              Endorse__V1__AccountAct *act)
 {
-    act->wall_ms = visit_of(page)->began;
     return staff_act(page,
                      &(struct staff_call){.message = WF_MESSAGE_ACCOUNT_ACT,
                                           .to = staff_format(page, "intake/account/%s", account),

@@ -26,17 +26,33 @@ static const char *problem_of(struct staff_page *page, const char *field)
     return NULL;
 }
 
+const char *staff_error_of(struct staff_page *page, const char *field)
+{
+    const char *problem = problem_of(page, field);
+    if (!problem)
+        return "";
+    return staff_format(page, "<p class=\"error\" id=\"%s-error\">%s</p>",
+                        staff_escape(page, field), staff_escape(page, problem));
+}
+
+const char *staff_invalid_of(struct staff_page *page, const char *field)
+{
+    if (!problem_of(page, field))
+        return "";
+    return staff_format(page, " aria-invalid=\"true\" aria-describedby=\"%s-error\"",
+                        staff_escape(page, field));
+}
+
 /* NULL: the name is not the kit's. */
 static const char *value_of(struct staff_page *page, const char *name)
 {
     const char *field = strchr(name, '_') ? strchr(name, '_') + 1 : "";
-    const char *problem = problem_of(page, field);
     if (g_str_has_prefix(name, "typed_"))
         return staff_field(page, field);
     if (g_str_has_prefix(name, "error_"))
-        return problem ? staff_format(page, "<p class=\"error\" id=\"%s-error\">%s</p>", field, staff_escape(page, problem)) : "";
+        return staff_error_of(page, field);
     if (g_str_has_prefix(name, "invalid_"))
-        return problem ? staff_format(page, " aria-invalid=\"true\" aria-describedby=\"%s-error\"", field) : "";
+        return staff_invalid_of(page, field);
     if (strcmp(name, "form") == 0)
         return staff_hidden(page, STAFF_TOKEN_FIELD, staff_token(page));
     if (strcmp(name, "reason_field") == 0)
@@ -51,7 +67,8 @@ static void add_names(struct staff_page *page, const char *template_text, json_t
     for (const char *at = strstr(template_text, "{{"); at; at = strstr(at, "{{")) {
         at += strspn(at, "{&#^");
         g_autofree char *name = g_strndup(at, strcspn(at, "}"));
-        bool was_sent = g_str_has_prefix(name, "typed_") && json_object_get(visit_of(page)->fields, name + strlen("typed_"));
+        bool was_sent = g_str_has_prefix(name, "typed_") &&
+                        json_object_get(visit_of(page)->fields, name + strlen("typed_"));
         const char *value = was_sent || !json_object_get(model, name) ? value_of(page, name) : NULL;
         if (value)
             model_text(model, name, value);
@@ -114,7 +131,8 @@ static const json_t *chosen_of(struct staff_page *page, json_t *sets, const char
     return json_object_get(sets, field);
 }
 
-static void append_choice(struct staff_page *page, json_t *sets, const char *tag, const char *select, struct wf_buffer *out)
+static void append_choice(struct staff_page *page, json_t *sets, const char *tag,
+                          const char *select, struct wf_buffer *out)
 {
     bool is_option = g_str_has_prefix(tag, "<option "), is_box = strstr(tag, " type=\"checkbox\"");
     bool is_input = is_box || strstr(tag, " type=\"radio\"");
@@ -123,7 +141,8 @@ static void append_choice(struct staff_page *page, json_t *sets, const char *tag
     const json_t *chosen = field ? chosen_of(page, sets, field) : NULL;
     /* A browser sends nothing for a box that was cleared. */
     if (chosen || (is_box && page->is_post && staff_has_problems(page)))
-        append_marked(out, tag, is_option ? " selected" : " checked", json_object_get(chosen, value ? value : "on"));
+        append_marked(out, tag, is_option ? " selected" : " checked",
+                      json_object_get(chosen, value ? value : "on"));
     else
         wf_buffer_text(out, tag);
 }

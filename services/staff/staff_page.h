@@ -143,6 +143,10 @@ void staff_deed_result(struct staff_page *page, const char *sentence);
  * Acts of one run leave in order without waiting for each other, so a bulk act is a loop. */
 const struct staff_answer *staff_act(struct staff_page *page, const struct staff_call *call);
 
+/* An act that only keeps books, such as noting that ratings are read.  It leaves in a GET too, and whatever
+ * problems the form has; it does not count for the deed, and its failure is the page's to deal with. */
+const struct staff_answer *staff_own_act(struct staff_page *page, const struct staff_call *call);
+
 /* ---- what was typed: the form's fields, then the address's query ---- */
 
 const char *staff_field(struct staff_page *page, const char *name); /* trimmed; "" if absent */
@@ -177,6 +181,9 @@ const char *staff_carry_upload(struct staff_page *page, const char *field);
  * Boxes, radio buttons, and options are checked as they were sent.  A model with "narrow" gets the
  * narrow layout.  An area's *.css is part of the style sheet; style attributes do not work. */
 void staff_show(struct staff_page *page, const char *name, const char *title, json_t *model);
+/* {{&error_X}} and {{&invalid_X}}, for fields that come from a table. */
+const char *staff_error_of(struct staff_page *page, const char *field);
+const char *staff_invalid_of(struct staff_page *page, const char *field);
 /* A part of a page, for {{&part}}.  Borrows the model. */
 const char *staff_render(struct staff_page *page, const char *name, json_t *model);
 /* Leads to `url`, which shows the sentence (may be NULL) once. */

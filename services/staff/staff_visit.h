@@ -124,7 +124,6 @@ void staff_gate(struct staff_page *page);
 /* Asks for the account of the cookie.  False: not yet, or no one is signed in. */
 bool staff_is_signed_in(struct staff_page *page);
 json_t *staff_ask_account(struct staff_page *page, json_t *arguments);
-/* An act on an account; fills in the time. */
 const struct staff_answer *staff_account_act(struct staff_page *page, const char *account,
                                              Endorse__V1__AccountAct *act);
 const char *staff_token(struct staff_page *page);
@@ -137,8 +136,6 @@ void staff_calls_open(struct staff_visit *visit);
 /* Sends what is due, and returns when the next is. */
 wf_time staff_calls_send(struct staff_visit *visit);
 void staff_ask_names(struct staff_page *page);
-/* An act of the kit's own: not counted, and not held back by the form's problems. */
-const struct staff_answer *staff_own_act(struct staff_page *page, const struct staff_call *call);
 json_t *staff_team(struct staff_page *page, unsigned roles, bool everywhere);
 
 /* ---- staff_deed.c ---- */

@@ -11,7 +11,8 @@
 #include <glib.h>
 
 #define KIND(name) ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_##name
-_Static_assert((int)KIND(TELL_REVIEW) == (int)ACCOUNT_EVENT_TELL_REVIEW, "the grid follows the protocol");
+_Static_assert((int)KIND(TELL_REVIEW) == (int)ACCOUNT_EVENT_TELL_REVIEW,
+               "the grid follows the protocol");
 
 static const struct record_member head[] = {
     RECORD(1, INT, account_state, mails_off),
@@ -21,8 +22,8 @@ static const struct record_member head[] = {
 };
 static const struct record_member grant[] = {
     RECORD(1, TEXT, account_grant, association), RECORD(2, INT, account_grant, role),
-    RECORD(3, TEXT, account_grant, person), RECORD(4, LONG, account_grant, since),
-    RECORD(5, LONG, account_grant, visit), RECORD(6, LONG, account_grant, visit_before),
+    RECORD(3, TEXT, account_grant, person),      RECORD(4, LONG, account_grant, since),
+    RECORD(5, LONG, account_grant, visit),       RECORD(6, LONG, account_grant, visit_before),
     RECORD(7, DATE, account_grant, told_on),
 };
 static const struct record_member session[] = {
@@ -40,7 +41,8 @@ static const struct record_member mark[] = {
 };
 static const struct record_collection collections[] = {
     RECORD_COLLECTION("grant", account_state, grant_count, grants, ACCOUNT_GRANTS, grant, NULL),
-    RECORD_COLLECTION("session", account_state, session_count, sessions, ACCOUNT_SESSIONS, session, NULL),
+    RECORD_COLLECTION("session", account_state, session_count, sessions, ACCOUNT_SESSIONS, session,
+                      NULL),
     RECORD_COLLECTION("used", account_state, used_count, used, ACCOUNT_LINKS, used, NULL),
     RECORD_COLLECTION("aside", account_state, aside_count, aside, ACCOUNT_MARKS, mark, NULL),
     RECORD_COLLECTION("told", account_state, told_count, told, ACCOUNT_MARKS, mark, NULL),
@@ -66,8 +68,10 @@ void account_write(const void *state, struct wf_fields *fields)
 {
     const struct account_state *account = state;
     record_write_field(RECORD_TABLE(head), "head", state, fields);
-    wf_fields_add(fields, bytes_of("name"), (struct wf_bytes){account->name.bytes, account->name.length});
-    wf_fields_add(fields, bytes_of("email"), (struct wf_bytes){account->email.bytes, account->email.length});
+    wf_fields_add(fields, bytes_of("name"),
+                  (struct wf_bytes){account->name.bytes, account->name.length});
+    wf_fields_add(fields, bytes_of("email"),
+                  (struct wf_bytes){account->email.bytes, account->email.length});
     record_write_collections(collections, G_N_ELEMENTS(collections), state, fields);
     wf_fields_sort(fields);
 }
@@ -78,7 +82,8 @@ int account_read(const struct wf_fields *fields, void *state, struct wf_error *e
     const struct wf_field *first = wf_fields_find(fields, "head");
     const struct wf_field *name = wf_fields_find(fields, "name");
     const struct wf_field *email = wf_fields_find(fields, "email");
-    if (!first || !name || !email || !take_sealed(&account->name, name->value.data, name->value.length) ||
+    if (!first || !name || !email ||
+        !take_sealed(&account->name, name->value.data, name->value.length) ||
         !take_sealed(&account->email, email->value.data, email->value.length))
         return wf_fail(error, WF_BROKEN, "account lacks its head, name, or email");
     if (record_read(RECORD_TABLE(head), first->value, state, error))
@@ -88,22 +93,28 @@ int account_read(const struct wf_fields *fields, void *state, struct wf_error *e
 
 /* ---- what the journal keeps ---- */
 
-static int seal_text(struct intake *intake, const char *id, const char *what, const char *text, struct wf_buffer *sealed, struct wf_error *error)
+static int seal_text(struct intake *intake, const char *id, const char *what, const char *text,
+                     struct wf_buffer *sealed, struct wf_error *error)
 {
     struct wf_clock *clock = wf_worker_clock(intake->worker);
     uint8_t fresh[32];
     if (!text[0])
         return 0;
     clock->entropy(clock, fresh, sizeof fresh);
-    int result = wf_people_seal(wf_worker_store(intake->worker), intake->person_key, id, what, bytes_of(text), fresh, sealed, error);
+    int result = wf_people_seal(wf_worker_store(intake->worker), intake->person_key, id, what,
+                                bytes_of(text), fresh, sealed, error);
     explicit_bzero(fresh, sizeof fresh);
     return result;
 }
 
-static int pack_with_coordinators(struct intake *intake, Endorse__V1__AccountAct act, struct wf_buffer *kept, struct wf_error *error)
+static int pack_with_coordinators(struct intake *intake, Endorse__V1__AccountAct act,
+                                  struct wf_buffer *kept, struct wf_error *error)
 {
     char *ids[ACCOUNT_COORDINATORS];
-    json_auto_t *team = act.kind == KIND(GRANT) ? account_team(intake, act.association, STAFF_COORDINATOR | STAFF_OPERATIONS, error) : json_array();
+    json_auto_t *team =
+        act.kind == KIND(GRANT)
+            ? account_team(intake, act.association, STAFF_COORDINATOR | STAFF_OPERATIONS, error)
+            : json_array();
     if (!team)
         return -1;
     act.coordinators = ids;
@@ -114,18 +125,22 @@ static int pack_with_coordinators(struct intake *intake, Endorse__V1__AccountAct
     return 0;
 }
 
-int account_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes payload, struct wf_buffer *kept, struct wf_error *error)
+int account_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                 struct wf_buffer *kept, struct wf_error *error)
 {
+    struct wf_clock *clock = wf_worker_clock(((struct intake *)service)->worker);
     struct wf_buffer name = {0}, email = {0};
     struct wf_arena arena;
     int result = -1;
     if (!wf_is_staff_account(meta->self.id))
         return wf_fail(error, WF_NOT_FOUND, "nothing here has that ID");
     wf_arena_init(&arena, 64 * WF_KIB);
-    Endorse__V1__AccountAct *act = (void *)wf_unpack(&endorse__v1__account_act__descriptor, payload, &arena);
+    Endorse__V1__AccountAct *act =
+        (void *)wf_unpack(&endorse__v1__account_act__descriptor, payload, &arena);
     WF_ASSERT(act); /* the runtime has validated it */
     if (!seal_text(service, meta->self.id, "name", act->name, &name, error) &&
         !seal_text(service, meta->self.id, "email", act->email, &email, error)) {
+        act->wall_ms = clock->wall(clock);
         act->name = act->email = (char *)"";
         act->sealed_name = (ProtobufCBinaryData){name.length, name.data};
         act->sealed_email = (ProtobufCBinaryData){email.length, email.data};
@@ -137,13 +152,15 @@ int account_seal(void *service, const struct wf_event_meta *meta, struct wf_byte
     return result;
 }
 
-int account_decode(void *service, const ProtobufCMessage *payload, void *event, struct wf_error *error)
+int account_decode(void *service, const ProtobufCMessage *payload, void *event,
+                   struct wf_error *error)
 {
     const Endorse__V1__AccountAct *act = (const void *)payload;
     struct account_event *to = event;
     struct wf_payload_reader reader = {.error = error};
     (void)service;
-    if ((unsigned)act->kind >= ACCOUNT_EVENT_COUNT || act->n_lines > ACCOUNT_MARKS || act->n_coordinators > ACCOUNT_COORDINATORS ||
+    if ((unsigned)act->kind >= ACCOUNT_EVENT_COUNT || act->n_lines > ACCOUNT_MARKS ||
+        act->n_coordinators > ACCOUNT_COORDINATORS ||
         !take_sealed(&to->name, act->sealed_name.data, act->sealed_name.len) ||
         !take_sealed(&to->email, act->sealed_email.data, act->sealed_email.len))
         return wf_fail(error, WF_INVALID, "the act does not fit an account");
@@ -163,6 +180,7 @@ int account_decode(void *service, const ProtobufCMessage *payload, void *event, 
     for (size_t i = 0; i < act->n_lines; i++)
         to->lines[to->line_count++] = act->lines[i];
     for (size_t i = 0; i < act->n_coordinators; i++)
-        wf_payload_text(&reader, to->coordinators[to->coordinator_count++], sizeof to->coordinators[0], act->coordinators[i], "coordinators");
+        wf_payload_text(&reader, to->coordinators[to->coordinator_count++],
+                        sizeof to->coordinators[0], act->coordinators[i], "coordinators");
     return reader.bad ? -1 : 0;
 }
