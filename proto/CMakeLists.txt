@@ -1,7 +1,7 @@
 # The generated protobuf-c code lives in the build folder; one command for all files, so that an
 # import is never out of step.
 set(generated ${CMAKE_CURRENT_BINARY_DIR}/gen)
-set(names archive envelope door events internal exam face journal staff)
+set(names archive envelope door events internal exam face journal ops staff)
 set(sources "")
 set(protos "")
 foreach(name ${names})

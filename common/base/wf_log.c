@@ -13,9 +13,9 @@
 
 static const struct {
     enum wf_log_level level;
-    const char *id;
+    const char *id, *meaning;
 } lines[WF_LOG_ID_COUNT] = {
-#define WF_LOG_ID(symbol, level, id, sentence) [WF_LOG_##symbol] = {level, id},
+#define WF_LOG_ID(symbol, level, id, sentence) [WF_LOG_##symbol] = {level, id, sentence},
 #include "wf_log_ids.def"
 #undef WF_LOG_ID
 };
@@ -25,6 +25,7 @@ static struct {
     const char *program;
     unsigned instance;
     enum wf_log_level least;
+    time_t turned_away; /* when that was last logged */
 } speaker = {.program = "endorse", .least = WF_LOG_INFO};
 
 void wf_log_open(const char *program, unsigned instance, enum wf_log_level least)
@@ -106,11 +107,21 @@ void wf_log(enum wf_log_id id, const char *format, ...)
     (void)vsnprintf(pairs, sizeof pairs, format, arguments);
     va_end(arguments);
     (void)clock_gettime(CLOCK_REALTIME, &now);
+    if (id == WF_LOG_TURNED_AWAY) { /* a portal that floods us must not flood the log */
+        if (speaker.turned_away == now.tv_sec)
+            return;
+        speaker.turned_away = now.tv_sec;
+    }
     wf_time_format((wf_time)now.tv_sec * 1000 + now.tv_nsec / 1000000, time);
     struct wf_buffer line = {0};
     wf_buffer_format(&line, "{\"time\":\"%s\",\"level\":\"%s\",\"id\":\"%s\",\"program\":\"%s.%u\"",
                      time, names[lines[id].level], lines[id].id, speaker.program, speaker.instance);
     append_pairs(&line, pairs);
+    if (lines[id].level >= WF_LOG_WARN) { /* a person is going to read it */
+        wf_buffer_text(&line, ",\"meaning\":\"");
+        append_escaped(&line, lines[id].meaning, strlen(lines[id].meaning));
+        wf_buffer_text(&line, "\"");
+    }
     wf_buffer_text(&line, "}\n");
     ssize_t written =
         write(STDERR_FILENO, line.data, line.length); /* one write, so lines stay whole */

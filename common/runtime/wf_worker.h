@@ -116,6 +116,10 @@ int wf_worker_find_payload(struct wf_worker *worker, const struct wf_payload_sea
 
 /* Takes nothing new and finishes what is in hand. */
 bool wf_worker_is_draining(const struct wf_worker *worker);
+/* An operator has paused the queue: the service begins nothing of its own accord.  SPEC 11.3. */
+bool wf_worker_is_paused(const struct wf_worker *worker);
+/* A ZSET index of portals, by the business time of their last event in that partition, to the minute. */
+#define WF_HEARD_INDEX "heard"
 /* The heartbeat row is written anew in this turn or the next: something in it has changed that a person
  * should see. */
 void wf_worker_report(struct wf_worker *worker);

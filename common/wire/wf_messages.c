@@ -8,6 +8,7 @@
 #include "endorse/v1/exam.pb-c.h"
 #include "endorse/v1/face.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
+#include "endorse/v1/ops.pb-c.h"
 #include "endorse/v1/staff.pb-c.h"
 
 #include <stdlib.h>

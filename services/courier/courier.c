@@ -151,6 +151,7 @@ void courier_close(void **service)
     webhook_desk_destroy(&courier->webhook_desk);
     wf_store_destroy(&courier->people);
     mail_looks_forget(courier);
+    free(courier->runs);
     free(courier->ethics);
     mail_templates_free(&courier->templates);
     explicit_bzero(courier, sizeof *courier);

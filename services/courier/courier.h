@@ -40,6 +40,7 @@ struct courier {
     struct mail_looks *looks;
     struct mail_desk *mail_desk;
     struct webhook_desk *webhook_desk;
+    struct mail_runs *runs; /* one block of mail_causes.c, or NULL */
 };
 
 enum { COURIER_MAILS_AT_ONCE = 16, COURIER_WEBHOOKS_AT_ONCE = 64 };

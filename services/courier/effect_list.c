@@ -1,6 +1,7 @@
 #include "effect_list.h"
 
 #include "courier_acts.h"
+#include "mail_causes.h"
 #include "mail_preview.h"
 #include "webhook_deliveries.h"
 #include "wf_arena.h"
@@ -141,6 +142,8 @@ static int answer_desk(void *service, struct wf_worker *worker, const ProtobufCM
 const struct wf_question effect_questions[] = {
     {WF_MESSAGE_MAIL_LIST, NULL, NULL, answer_list},
     {WF_MESSAGE_MAIL_DESK, NULL, NULL, answer_desk},
+    {WF_MESSAGE_MAIL_CAUSES, NULL, NULL, mail_causes_answer},
+    {WF_MESSAGE_MAIL_RESEND, NULL, NULL, mail_resend_answer},
     {WF_MESSAGE_LETTERS_ASKED, NULL, NULL, mail_answer_letters},
     {WF_MESSAGE_LETTER_PREVIEW, NULL, NULL, mail_answer_preview},
     {WF_MESSAGE_DELIVERIES_WANTED, &endpoint_machine, NULL, webhook_deliveries_answer},

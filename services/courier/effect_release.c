@@ -85,7 +85,7 @@ static void release_oldest(struct effect_release *release)
 
 wf_time effect_release_turn(struct effect_release *release, unsigned in_hand, wf_time now)
 {
-    if (!release->waiting.length ||
+    if (!release->waiting.length || wf_worker_is_paused(release->worker) ||
         (!release->is_open && wf_worker_now(release->worker) < release->probe_at))
         return WF_NEVER;
     if (now < release->next_step)

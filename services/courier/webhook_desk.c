@@ -103,8 +103,8 @@ static void report(struct call *call, const struct wf_http_answer *answer)
         wf_worker_count(call->desk->courier->worker,
                         delivered ? WF_METRIC_WEBHOOKS_DELIVERED : WF_METRIC_WEBHOOKS_FAILED);
     if (!payload.is_test && !delivered)
-        wf_log(WF_LOG_EFFECT_FAILED, "endpoint=%s attempt=%u status=%d", call->portal,
-               call->job.attempt, answer->status);
+        wf_log(WF_LOG_EFFECT_FAILED, "endpoint=%s attempt=%u status=%d portal=%s cause=%s",
+               call->portal, call->job.attempt, answer->status, call->portal, answer->detail);
     courier_report(call->desk->courier->worker, WF_MESSAGE_WEBHOOK_ATTEMPTED, "endpoint",
                    call->portal, call->job.attempt, &payload.base);
 }

@@ -316,10 +316,18 @@ static void send_refusal(const struct batch *batch, unsigned status, const struc
     wf_buffer_fini(&body);
 }
 
+static void count_end(const struct batch *batch, const struct event_end *end)
+{
+    gateway_event_count(batch->gateway, end->receipt);
+    if (!end->taken)
+        wf_log(WF_LOG_TURNED_AWAY, "door=http portal=%s cause=%s", batch->place->id,
+               end->reason && *end->reason ? end->reason : receipts[end->receipt].word);
+}
+
 /* Refuses the whole request, of which no event has gone to intake. */
 static void turn_away(struct batch *batch, unsigned status, struct event_end end)
 {
-    gateway_event_count(batch->gateway, end.receipt);
+    count_end(batch, &end);
     send_refusal(batch, status, &end);
     batch_free(batch);
 }
@@ -367,7 +375,7 @@ static void end_event(struct batch_event *event, const struct event_end *end)
     else
         send_object(batch, status, end_json(event, end), event->event.subject);
     if (!batch->is_dry)
-        gateway_event_count(batch->gateway, end->receipt);
+        count_end(batch, end);
     batch->ended[end->receipt]++;
     event->has_ended = true;
 }

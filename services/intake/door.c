@@ -38,8 +38,9 @@ struct door {
     struct portal_cards cards;
     struct wf_arena arena, results;
     unsigned instance, instances;
-    wf_time look_at; /* monotonic; for cards of other instances */
-    bool stale;      /* cards have changed here */
+    wf_time look_at;     /* monotonic; for cards of other instances */
+    const char *speaker; /* the portal whose frame is in hand, or NULL */
+    bool stale;          /* cards have changed here */
 };
 
 /* ---- replies ---- */
@@ -99,8 +100,11 @@ static void refuse(struct door *door, const struct wf_peer *peer,
     if (status == ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_BUSY)
         receipt.retry_after_ms = DOOR_BUSY_MS;
     count_refusal(door, status);
+    const char *portal = door->speaker ? door->speaker : "";
     if (status == ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_DENIED)
-        wf_log(WF_LOG_DENIED, "door=zeromq reason=%s", reason);
+        wf_log(WF_LOG_DENIED, "door=zeromq reason=%s portal=%s", reason, portal);
+    else if (published)
+        wf_log(WF_LOG_TURNED_AWAY, "door=zeromq portal=%s cause=%s", portal, reason);
     send_receipt(door, peer, request->request, &receipt);
 }
 
@@ -594,12 +598,14 @@ void door_frame(struct door *door, const struct wf_frame *frame)
         return;
     }
     int portal = portal_cards_find(&door->cards, frame->identity);
+    door->speaker = portal < 0 ? NULL : door->cards.list[portal].id;
     if (portal < 0)
         refuse(door, &frame->peer, request, DENIED, "", "key-unknown", TEXT_KEY_UNKNOWN);
     else if (wf_validate(&request->base, path, &error) < 0)
         refuse(door, &frame->peer, request, INVALID, path, "invalid", error.text);
     else
         serve(door, &frame->peer, request, portal);
+    door->speaker = NULL;
 }
 
 static bool is_allowed(void *context, const char *public_key_z85)

@@ -19,9 +19,33 @@ void wf_replay_end(struct wf_worker *worker);
 /* ---- wf_dead.c ---- */
 int wf_dead_list(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_buffer *reply,
                  struct wf_error *error) WF_MUST_CHECK;
-/* Retries or discards, as the message says. */
-int wf_dead_mend(struct wf_worker *worker, const struct wf_ask_in *ask,
-                 struct wf_error *error) WF_MUST_CHECK;
+
+/* ---- wf_dead_cards.c ---- */
+int wf_dead_cards(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_buffer *reply,
+                  struct wf_error *error) WF_MUST_CHECK;
+
+/* ---- wf_operator.c ---- */
+/* The request's payload, validated, in worker->frames.  NULL: WF_INVALID. */
+const void *wf_operator_payload(struct wf_worker *worker, const struct wf_ask_in *ask,
+                                struct wf_error *error);
+/* Begins a batch of one work, which writes the request on the aggregate's chain. */
+struct wf_work *wf_operator_begin(struct wf_worker *worker, const struct wf_ask_in *ask,
+                                  const struct wf_address *aggregate);
+/* 1: its key was used for the same act before, and nothing was written. */
+int wf_operator_commit(struct wf_worker *worker, struct wf_work *work,
+                       struct wf_error *error) WF_MUST_CHECK;
+int wf_operator_set_flow(struct wf_worker *worker, const struct wf_ask_in *ask,
+                         struct wf_error *error) WF_MUST_CHECK;
+
+/* ---- wf_mend.c ---- */
+/* Answers a DeadMend.  1: the question was kept, and runs again. */
+int wf_mend_answer(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_buffer *reply,
+                   struct wf_error *error) WF_MUST_CHECK;
+/* Retries or discards for a DeadAct, which fails if any message stays parked. */
+int wf_mend_plainly(struct wf_worker *worker, const struct wf_ask_in *ask,
+                    struct wf_error *error) WF_MUST_CHECK;
+/* Goes on with retries that were cut short. */
+int wf_mend_turn(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
 
 /* ---- wf_dry_run.c ---- */
 void wf_dry_run(struct wf_worker *worker, const struct wf_ask_in *ask);

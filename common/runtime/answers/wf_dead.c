@@ -1,4 +1,4 @@
-/* Dead letters for operators: list, retry, discard.  SPEC 4.5. */
+/* The list of dead letters, for the terminal.  SPEC 4.5. */
 #include "wf_answers.h"
 
 #include <stdlib.h>
@@ -7,11 +7,8 @@
 enum {
     LETTERS_DEFAULT = 100,
     LETTERS_MOST = 500,
-    REPLY_MOST = 100 * 1024, /* of the 128 KiB of a frame */
-    STEPS_MOST = 10000       /* parked messages that one retry steps */
+    REPLY_MOST = 100 * 1024 /* of the 128 KiB of a frame */
 };
-
-/* ---- the list ---- */
 
 struct letters {
     struct wf_worker *worker;
@@ -106,211 +103,12 @@ int wf_dead_list(struct wf_worker *worker, const struct wf_ask_in *ask, struct w
             return -1;
     }
     page.total = letters.total;
+    bool is_full =
+        page.n_letters == limit || protobuf_c_message_get_packed_size(&page.base) > REPLY_MOST;
     while (page.n_letters > 1 && protobuf_c_message_get_packed_size(&page.base) > REPLY_MOST)
         page.n_letters--;
-    if (page.n_letters == limit)
+    if (is_full)
         page.cursor = page.letters[page.n_letters - 1]->id;
     wf_pack(&page.base, reply);
     return 0;
-}
-
-/* ---- retry and discard ---- */
-
-struct wanted {
-    struct wf_worker *worker;
-    const char *id;
-    struct wf_bytes letter;
-};
-
-static void find_letter(void *context, const char *dead_id, struct wf_bytes letter)
-{
-    struct wanted *wanted = context;
-    if (strcmp(dead_id, wanted->id) == 0)
-        wanted->letter = wf_pool_copy(&wanted->worker->pool, letter);
-}
-
-static bool partition_of(const char *id, unsigned *partition)
-{
-    char digits[3] = {0};
-    char *end = NULL;
-    if (strlen(id) != WF_DEAD_ID - 1)
-        return false;
-    memcpy(digits, id, 2);
-    *partition = (unsigned)strtoul(digits, &end, 16);
-    return *end == '\0' && *partition < WF_PARTITIONS;
-}
-
-/* Runs a batch of this one work and says how it ended. */
-static enum wf_end run_one(struct wf_worker *worker, struct wf_error *error)
-{
-    if (wf_batch_run(worker, error))
-        return WF_END_OPEN;
-    return worker->works[0].end;
-}
-
-/* The first of the aggregate's list as a work; false: the list is empty. */
-static int take_first(struct wf_worker *worker, const struct wf_address *aggregate,
-                      struct wf_work **work, struct wf_error *error)
-{
-    struct wf_buffer frame = {0};
-    size_t count = 0;
-    *work = NULL;
-    if (wf_store_parked_first(worker->store, aggregate->kind, aggregate->id, &frame, &count,
-                              error)) {
-        wf_buffer_fini(&frame);
-        return -1;
-    }
-    struct wf_bytes bytes = wf_pool_copy(&worker->pool, wf_buffer_bytes(&frame));
-    wf_buffer_fini(&frame);
-    if (!count)
-        return 0;
-    worker->work_count = 0;
-    *work = wf_work_new(worker);
-    if (!wf_parking_restore(worker, bytes, *work))
-        return wf_fail(error, WF_BROKEN, "a parked message of %s/%s cannot be read",
-                       aggregate->kind, aggregate->id);
-    (*work)->is_last_parked = count == 1;
-    return 0;
-}
-
-static int still_parked(const struct wf_work *work, struct wf_error *error)
-{
-    return wf_fail(error, WF_BROKEN, "it still cannot be applied: %s", work->text);
-}
-
-/* Steps the list in order until it is empty or one cannot be applied. */
-static int step_list(struct wf_worker *worker, const struct wf_address *aggregate,
-                     wf_time first_since, struct wf_error *error)
-{
-    for (unsigned i = 0; i < STEPS_MOST; i++) {
-        struct wf_work *work = NULL;
-        wf_arena_clear(&worker->frames);
-        if (take_first(worker, aggregate, &work, error))
-            return -1;
-        if (!work)
-            return 0;
-        work->dead_since = i == 0 ? first_since : 0;
-        enum wf_end end = run_one(worker, error);
-        if (end == WF_END_OPEN)
-            return -1;
-        if (end == WF_END_PARKED)
-            return still_parked(work, error);
-        if (end == WF_END_BUSY)
-            return wf_fail(error, WF_AGAIN, "it cannot be applied just now");
-    }
-    return 0;
-}
-
-static int step_buried(struct wf_worker *worker, struct wf_bytes frame, wf_time since,
-                       struct wf_error *error)
-{
-    worker->work_count = 0;
-    struct wf_work *work = wf_work_new(worker);
-    if (!wf_parking_restore(worker, frame, work))
-        return wf_fail(error, WF_BROKEN, "the dead letter cannot be read");
-    work->is_buried = true;
-    work->dead_since = since;
-    enum wf_end end = run_one(worker, error);
-    if (end == WF_END_OPEN)
-        return -1;
-    return end == WF_END_PARKED || end == WF_END_INVALID ? still_parked(work, error) : 0;
-}
-
-/* True if the letter is the one of the first parked message: else it is in no list. */
-static int is_in_list(struct wf_worker *worker, const struct wf_address *aggregate, const char *id,
-                      bool *is_first, bool *is_last, struct wf_error *error)
-{
-    char first[WF_DEAD_ID] = "";
-    struct wf_work *work = NULL;
-    if (take_first(worker, aggregate, &work, error))
-        return -1;
-    if (work)
-        wf_draft_dead_id(work, first);
-    *is_first = work && strcmp(first, id) == 0;
-    *is_last = work && work->is_last_parked;
-    worker->work_count = 0;
-    return 0;
-}
-
-/* NULL unless the parked frame is an act with a key. */
-static const char *act_key_of(struct wf_worker *worker, struct wf_bytes frame)
-{
-    struct wf_work parked = wf_work_blank;
-    char key[WF_ACT_KEY];
-    if (!wf_parking_restore(worker, frame, &parked) || !parked.key[0])
-        return NULL;
-    wf_work_act_key(parked.actor, &parked.self, parked.key, key);
-    return wf_pool_text(&worker->pool, key);
-}
-
-/* The act itself, on the aggregate's chain. */
-static enum wf_end note_act(struct wf_worker *worker, const struct wf_ask_in *ask,
-                            const struct wf_address *aggregate, const char *id,
-                            struct wf_bytes frame, bool is_buried, bool is_last,
-                            struct wf_error *error)
-{
-    worker->work_count = 0;
-    struct wf_work *work = wf_work_new(worker);
-    work->source = WF_WORK_ACT;
-    work->operator_act =
-        ask->message == WF_MESSAGE_DEAD_DISCARD ? WF_OPERATOR_DISCARDS : WF_OPERATOR_RETRIES;
-    work->self = *aggregate;
-    work->actor = ask->actor;
-    work->key = ask->key;
-    work->message_id = ask->key;
-    work->type = wf_message_row(ask->message)->type;
-    work->happened = worker->business;
-    work->payload = ask->payload;
-    work->dead_id = id;
-    work->dead_act = act_key_of(worker, frame);
-    work->is_buried = is_buried;
-    work->is_last_parked = is_last;
-    wf_log(WF_LOG_OPERATOR, "actor=%s type=%s aggregate=%s/%s dead=%s", ask->actor, work->type,
-           aggregate->kind, aggregate->id, id);
-    return run_one(worker, error);
-}
-
-int wf_dead_mend(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_error *error)
-{
-    unsigned partition = 0;
-    struct wf_address aggregate;
-    bool is_first = false;
-    bool is_last = false;
-    Endorse__V1__DeadAct *act = (Endorse__V1__DeadAct *)wf_unpack(
-        &endorse__v1__dead_act__descriptor, ask->payload, &worker->frames);
-    if (!act || !partition_of(act->id, &partition))
-        return wf_fail(error, WF_INVALID, "id: a dead letter's id has 26 characters");
-    if (!ask->key[0] || !ask->actor[0])
-        return wf_fail(error, WF_INVALID, "an operator's act needs an actor and a key");
-    if (!wf_owns(worker, partition))
-        return wf_fail(error, WF_NOT_FOUND, "another instance owns that partition");
-    struct wanted wanted = {.worker = worker, .id = wf_pool_text(&worker->pool, act->id)};
-    if (wf_store_dead(worker->store, partition, find_letter, &wanted, error))
-        return -1;
-    Endorse__V1__DeadLetter *letter =
-        wanted.letter.data
-            ? (Endorse__V1__DeadLetter *)wf_unpack(&endorse__v1__dead_letter__descriptor,
-                                                   wanted.letter, &worker->frames)
-            : NULL;
-    if (!letter || !wf_address_parse(letter->aggregate, &aggregate))
-        return wf_fail(error, WF_NOT_FOUND, "there is no such dead letter");
-    struct wf_bytes frame = wf_pool_copy(
-        &worker->pool, (struct wf_bytes){.data = letter->frame.data, .length = letter->frame.len});
-    wf_time since = ask->message == WF_MESSAGE_DEAD_RETRY ? letter->time_ms : 0;
-    if (is_in_list(worker, &aggregate, wanted.id, &is_first, &is_last, error))
-        return -1;
-    enum wf_end end =
-        note_act(worker, ask, &aggregate, wanted.id, frame, !is_first, is_last, error);
-    if (end == WF_END_OPEN)
-        return -1;
-    if (end == WF_END_DUPLICATE)
-        return 0;
-    if (end == WF_END_CONFLICT)
-        return wf_fail(error, WF_CONFLICT, "the key was used for another act");
-    if (end != WF_END_APPLIED)
-        return wf_fail(error, WF_AGAIN, "the act could not be written");
-    if (!is_first)
-        return ask->message == WF_MESSAGE_DEAD_DISCARD ? 0
-                                                       : step_buried(worker, frame, since, error);
-    return step_list(worker, &aggregate, since, error);
 }

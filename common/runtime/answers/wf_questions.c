@@ -80,6 +80,9 @@ static int set_clock(struct wf_worker *worker, const struct wf_ask_in *ask, stru
         return wf_fail(error, WF_DENIED,
                        "the machine's clock has jumped: set it right, or say endorsectl clock "
                        "accept; then advance");
+    if (worker->halt)
+        return wf_fail(error, WF_DENIED,
+                       "deadlines wait while the queue is paused: say endorsectl queues resume");
     if (set->offset_ms < worker->offset)
         return wf_fail(error, WF_INVALID, "the clock only goes forward");
     if (set->offset_ms > 100 * 366 * WF_DAY)
@@ -142,8 +145,14 @@ void wf_operator_run(struct wf_worker *worker, const struct wf_ask_in *ask)
         result = wf_dead_list(worker, ask, &reply, &error);
     else if (ask->message == WF_MESSAGE_CLOCK_SET)
         result = set_clock(worker, ask, &error);
+    else if (ask->message == WF_MESSAGE_DEAD_CARDS)
+        result = wf_dead_cards(worker, ask, &reply, &error);
+    else if (ask->message == WF_MESSAGE_DEAD_MEND)
+        result = wf_mend_answer(worker, ask, &reply, &error);
+    else if (ask->message == WF_MESSAGE_FLOW_SET)
+        result = wf_operator_set_flow(worker, ask, &error);
     else
-        result = wf_dead_mend(worker, ask, &error);
+        result = wf_mend_plainly(worker, ask, &error);
     if (result == 0)
         error = (struct wf_error){0};
     if (result <= 0) /* else it was kept, and runs again */
@@ -157,7 +166,9 @@ bool wf_operator_answers(enum wf_message message)
     return message == WF_MESSAGE_SHOW || message == WF_MESSAGE_STATUS ||
            message == WF_MESSAGE_DEAD_LIST || message == WF_MESSAGE_DEAD_RETRY ||
            message == WF_MESSAGE_DEAD_DISCARD || message == WF_MESSAGE_CLOCK_SET ||
-           message == WF_MESSAGE_RELOAD || message == WF_MESSAGE_REPLAY;
+           message == WF_MESSAGE_RELOAD || message == WF_MESSAGE_REPLAY ||
+           message == WF_MESSAGE_DEAD_CARDS || message == WF_MESSAGE_DEAD_MEND ||
+           message == WF_MESSAGE_FLOW_SET;
 }
 
 void wf_questions_run(struct wf_worker *worker)

@@ -453,14 +453,6 @@ static size_t memory_of(const struct replay_case *replayed)
     return bytes;
 }
 
-/* Reads kind and id without unpacking, because most lines belong to other aggregates. */
-static bool begins_with(struct wf_bytes line, const char *aggregate)
-{
-    size_t length = strlen(aggregate);
-    return line.length > length + 2 && line.data[0] == 0x0a && line.data[1] == length &&
-           memcmp(line.data + 2, aggregate, length) == 0;
-}
-
 static bool is_other(const struct slice *slice, struct wf_bytes line)
 {
     const struct wf_address *one = &slice->replay->one;
@@ -468,7 +460,7 @@ static bool is_other(const struct slice *slice, struct wf_bytes line)
     if (!one->kind[0])
         return false;
     (void)snprintf(text, sizeof text, "%s/%s", one->kind, one->id);
-    return !begins_with(line, text);
+    return !wf_replay_is_line_of(line, text);
 }
 
 static void take(struct slice *slice, struct wf_bytes bytes)

@@ -125,6 +125,27 @@ void wf_replay_line(struct wf_worker *worker, const struct wf_address *self,
     state->version = line->version;
 }
 
+void wf_replay_work(struct wf_worker *worker, struct wf_work *work, struct wf_replayed *state,
+                    struct wf_replay_result *result)
+{
+    struct wf_error error = {0};
+    struct wf_bytes kept;
+    char path[WF_PATH_MAX];
+    *result = (struct wf_replay_result){.reason = "", .edition = "", .is_due = true};
+    int status = wf_event_keep(worker, work, no_entropy, &kept, path, &error) ||
+                 read_state(worker, work->machine, state, &error) ||
+                 wf_event_decode(worker, work, kept, no_entropy, &error) ||
+                 decide(worker, work, worker->business, state, result, &error);
+    settle(worker, status, &error, result);
+}
+
+bool wf_replay_is_line_of(struct wf_bytes line, const char *aggregate)
+{
+    size_t length = strlen(aggregate);
+    return line.length > length + 2 && line.data[0] == 0x0a && line.data[1] == length &&
+           memcmp(line.data + 2, aggregate, length) == 0;
+}
+
 void wf_replay_tick(struct wf_worker *worker, const struct wf_address *self, wf_time due,
                     struct wf_replayed *state, struct wf_replay_result *result)
 {

@@ -43,6 +43,18 @@ static char *take_text(struct wf_worker *worker)
     return text;
 }
 
+static const char *describe_mend(struct wf_worker *worker, const Endorse__V1__JournalLine *line)
+{
+    const Endorse__V1__DeadMend *mend = (const Endorse__V1__DeadMend *)wf_unpack(
+        &endorse__v1__dead_mend__descriptor,
+        (struct wf_bytes){line->payload.data, line->payload.len}, &worker->frames);
+    if (mend && mend->step == ENDORSE__V1__MEND_STEP__MEND_DISCARD)
+        return TEXT_DISCARDED;
+    if (mend && mend->step == ENDORSE__V1__MEND_STEP__MEND_RESTORE)
+        return TEXT_RESTORED;
+    return line->reason[0] ? TEXT_REPAIRED : TEXT_RETRIED;
+}
+
 /* The machine's sentence about the event; `type`, its type's name, where there is none. */
 static const char *describe(struct wf_worker *worker, const Endorse__V1__JournalLine *line,
                             const char *type, const char *locale)
@@ -57,6 +69,8 @@ static const char *describe(struct wf_worker *worker, const Endorse__V1__Journal
                            .source = line->from[0] ? WF_WORK_LANE : WF_WORK_ACT};
     if (strcmp(line->type, wf_message_row(WF_MESSAGE_TICK)->type) == 0)
         return TEXT_DEADLINE;
+    if (strcmp(line->type, wf_message_row(WF_MESSAGE_DEAD_MEND)->type) == 0)
+        return describe_mend(worker, line);
     wf_buffer_clear(&worker->kept);
     wf_buffer_format(&worker->kept, "%s/%s", wf_service_name(worker->domain->service),
                      line->aggregate);

@@ -223,9 +223,9 @@ static bool is_sendable(const struct wf_worker *worker)
 /* False: the batch must be committed here and now. */
 static bool take_off(struct wf_worker *worker)
 {
-    /* Questions must see this turn's commits, and a draining worker must finish them. */
+    /* Questions and retries must see this turn's commits, and a draining worker must finish them. */
     if (worker->flight_count == WF_FLIGHTS || worker->ask_count || worker->is_draining ||
-        !is_sendable(worker) ||
+        worker->works[0].is_from_parked || !is_sendable(worker) ||
         !wf_store_send(worker->store, worker->commits, worker->commit_count))
         return false;
     struct wf_flight *flight = flight_at(worker, worker->flight_count++);

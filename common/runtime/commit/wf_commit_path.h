@@ -23,6 +23,7 @@ struct wf_commit *wf_draft_begin(struct wf_worker *worker, struct wf_work *work)
 /* `after`: the fields of the new state, which become the entity's; NULL: they stay. */
 void wf_draft_fields(struct wf_worker *worker, struct wf_entity *entity, struct wf_commit *commit,
                      struct wf_fields *after);
+void wf_draft_copy_fields(const struct wf_fields *from, struct wf_fields *to);
 /* The journal line; it moves the entity's chain on. */
 void wf_draft_line(struct wf_worker *worker, struct wf_work *work, struct wf_commit *commit,
                    Endorse__V1__JournalStep step, const char *reason, struct wf_bytes payload,

@@ -145,6 +145,14 @@ void wf_draft_fields(struct wf_worker *worker, struct wf_entity *entity, struct 
     commit->puts = puts;
 }
 
+void wf_draft_copy_fields(const struct wf_fields *from, struct wf_fields *to)
+{
+    wf_fields_clear(to);
+    for (size_t i = 0; i < from->count; i++)
+        wf_fields_add(to, from->rows[i].name, from->rows[i].value);
+    wf_fields_sort(to);
+}
+
 void wf_draft_line(struct wf_worker *worker, struct wf_work *work, struct wf_commit *commit,
                    Endorse__V1__JournalStep step, const char *reason, struct wf_bytes payload,
                    const uint8_t entropy[32])

@@ -81,8 +81,8 @@ void wf_parking_park(struct wf_worker *worker, struct wf_work *work, const struc
         work->entity->is_parked = true;
     }
     wf_draft_act_record(worker, work, WF_REPLY_OK);
-    wf_log(WF_LOG_PARKED, "aggregate=%s/%s type=%s dead=%s cause=%s", work->self.kind,
-           work->self.id, work->type, commit->dead_id, cause);
+    wf_log(WF_LOG_PARKED, "aggregate=%s/%s type=%s portal=%s dead=%s cause=%s", work->self.kind,
+           work->self.id, work->type, wf_work_portal(worker, work), commit->dead_id, cause);
 }
 
 void wf_parking_bury(struct wf_worker *worker, struct wf_work *work, const char *cause)
@@ -99,8 +99,8 @@ void wf_parking_bury(struct wf_worker *worker, struct wf_work *work, const char 
     struct wf_commit *commit = wf_draft_begin(worker, work);
     put_letter(worker, work, commit, frame_of(worker, work, NULL), cause);
     wf_count(&worker->metrics, WF_METRIC_DENIED);
-    wf_log(WF_LOG_PARKED, "aggregate=%s/%s type=%s dead=%s cause=%s", work->self.kind,
-           work->self.id, work->type, commit->dead_id, cause);
+    wf_log(WF_LOG_PARKED, "aggregate=%s/%s type=%s portal=%s dead=%s cause=%s", work->self.kind,
+           work->self.id, work->type, wf_work_portal(worker, work), commit->dead_id, cause);
 }
 
 void wf_parking_queue(struct wf_worker *worker, struct wf_work *work, const struct wf_bytes *kept)

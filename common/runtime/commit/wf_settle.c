@@ -80,8 +80,9 @@ static void written(struct wf_worker *worker, struct wf_work *work)
         worker->full_until = 0; /* there is room again */
     worker->parked_count += commit->park.length > 0;
     worker->parked_count -= commit->unpark && worker->parked_count > 0;
-    worker->dead_count += commit->dead_id && !commit->dead_drop && !work->is_from_parked;
-    worker->dead_count -= commit->dead_drop && worker->dead_count > 0;
+    bool had_letter = work->dead_since || work->operator_act == WF_OPERATOR_DISCARDS;
+    worker->dead_count += commit->dead_id && !commit->dead_drop && !had_letter;
+    worker->dead_count -= commit->dead_drop && had_letter && worker->dead_count > 0;
     if (!worker->dead_count && !worker->parked_count)
         worker->stuck_since = 0;
     else if (!worker->stuck_since)
@@ -89,8 +90,8 @@ static void written(struct wf_worker *worker, struct wf_work *work)
     if (commit->dead_id && !commit->dead_drop)
         wf_count(&worker->metrics, WF_METRIC_DEAD);
     if (work->end == WF_END_REFUSED)
-        wf_log(WF_LOG_REFUSED, "aggregate=%s/%s type=%s reason=%s", work->self.kind, work->self.id,
-               work->type, work->reason);
+        wf_log(WF_LOG_REFUSED, "aggregate=%s/%s type=%s portal=%s reason=%s", work->self.kind,
+               work->self.id, work->type, wf_work_portal(worker, work), work->reason);
     if (commit->unmark)
         wf_timers_unhold(&worker->timers, commit->kind, commit->id);
     if (work->plan)

@@ -43,16 +43,18 @@ static void end_parked(struct wf_worker *worker, struct wf_commit *commit, const
                        bool is_discarded)
 {
     Endorse__V1__EventResult result = ENDORSE__V1__EVENT_RESULT__INIT;
-    struct wf_index *index = wf_pool_take(&worker->pool, sizeof *index);
+    struct wf_index *indexes =
+        wf_pool_take(&worker->pool, (commit->index_count + 1) * sizeof *indexes);
     result.kind = ENDORSE__V1__RESULT_KIND__RESULT_KIND_UNCHANGED;
     if (is_discarded) {
         result.kind = ENDORSE__V1__RESULT_KIND__RESULT_KIND_REFUSED;
         result.reason = (char *)"discarded";
         result.text = (char *)TEXT_RESULT_DISCARDED;
     }
-    *index = wf_plan_later_result(&worker->pool, act_key, &result.base);
-    commit->indexes = index;
-    commit->index_count = 1;
+    for (size_t i = 0; i < commit->index_count; i++)
+        indexes[i] = commit->indexes[i];
+    indexes[commit->index_count++] = wf_plan_later_result(&worker->pool, act_key, &result.base);
+    commit->indexes = indexes;
 }
 
 static void ignored(struct wf_worker *worker, struct wf_work *work)
@@ -77,10 +79,26 @@ static void ignored(struct wf_worker *worker, struct wf_work *work)
     wf_draft_act_record(worker, work, WF_REPLY_OK);
 }
 
+/* Once a minute is exact enough, and costs a busy portal nothing. */
+static void note_heard(struct wf_worker *worker, const struct wf_work *work)
+{
+    const char *portal = work->is_from_parked ? NULL : wf_actor_portal(work->actor);
+    gpointer minute = GSIZE_TO_POINTER((gsize)(worker->business / WF_MINUTE));
+    if (!portal || g_hash_table_lookup(worker->heard, portal) == minute)
+        return;
+    (void)g_hash_table_insert(worker->heard, g_strdup(portal), minute);
+    wf_plan_index(work->plan, &(struct wf_index){
+                                  .op = WF_INDEX_ZSET_PUT,
+                                  .name = {(const uint8_t *)WF_HEARD_INDEX, strlen(WF_HEARD_INDEX)},
+                                  .member = {(const uint8_t *)portal, strlen(portal)},
+                                  .score = worker->business});
+}
+
 static void write_plan(struct wf_worker *worker, struct wf_work *work, struct wf_commit *commit)
 {
     struct wf_plan *plan = work->plan;
     work->result = plan->result;
+    note_heard(worker, work);
     for (size_t i = 0; i < plan->end_count; i++)
         wf_plan_index(plan, &plan->ends[i]);
     struct wf_outgoing *outgoing =
@@ -271,9 +289,15 @@ static void note_operator(struct wf_worker *worker, struct wf_work *work)
     work->reason = work->text = "";
     struct wf_commit *commit = wf_draft_begin(worker, work);
     need_incarnation(worker, work->entity);
-    wf_draft_line(worker, work, commit, ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_OPERATOR, "",
-                  work->payload, NULL);
-    wf_draft_fields(worker, work->entity, commit, NULL);
+    wf_draft_line(worker, work, commit, ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_OPERATOR,
+                  work->fields ? "rewritten" : "", work->payload, NULL);
+    if (work->fields)
+        wf_draft_copy_fields(work->fields, &worker->scratch);
+    wf_draft_fields(worker, work->entity, commit, work->fields ? &worker->scratch : NULL);
+    commit->indexes = work->indexes;
+    commit->index_count = work->index_count;
+    commit->dead_id = work->restored.length ? work->dead_id : NULL;
+    commit->dead_letter = work->restored;
     work->entity->stamp = commit->version_after;
     work->intent = WF_END_APPLIED;
     wf_draft_act_record(worker, work, WF_REPLY_OK);

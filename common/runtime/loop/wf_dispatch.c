@@ -240,7 +240,8 @@ static void take_envelope(struct wf_worker *worker, const struct wf_frame *frame
     bool is_ours = wf_owns(worker, wf_partition(work->self.id));
     if (!is_ours)
         wf_count(&worker->metrics, WF_METRIC_MISROUTED);
-    if (!is_ours || !takes_work(worker)) {
+    bool must_wait = wf_worker_is_paused(worker) && work->from.service != work->self.service;
+    if (!is_ours || must_wait || !takes_work(worker)) {
         worker->work_count--;
         add_ack(worker, &frame->peer, envelope->delivery, ENDORSE__V1__ACK_STATUS__ACK_STATUS_BUSY,
                 WF_BUSY_MS);
@@ -362,7 +363,7 @@ void wf_dispatch_collect(struct wf_worker *worker)
         take_acts(worker, ACTS_FIRST);
         take_locals(worker, LOCALS_FIRST);
     }
-    if (takes_work(worker))
+    if (takes_work(worker) && !worker->halt)
         take_ticks(worker, TICKS_FIRST);
     for (size_t i = 0; i < FRAMES_MAX && worker->work_count < WF_BATCH_MAX &&
                        worker->ask_count < WF_QUESTIONS_MAX && arena_has_room(worker);

@@ -143,6 +143,10 @@ static void take_act(struct wf_worker *worker, const struct wf_frame *frame,
         take_dry_run(worker, frame, request, handler->message, &self);
         return;
     }
+    if (worker->halt && wf_actor_portal(request->actor)) {
+        reply(worker, frame, request->request, WF_REPLY_BUSY, "busy", "try again");
+        return;
+    }
     if (wf_share_holds_back(worker, request->actor)) {
         reply(worker, frame, request->request, WF_REPLY_BUSY, WF_SHARE_REASON, WF_SHARE_TEXT);
         return;
@@ -181,6 +185,7 @@ static void take_question(struct wf_worker *worker, const struct wf_frame *frame
         .key = wf_pool_text(&worker->pool, request->key),
         .payload = wf_pool_copy(&worker->pool, (struct wf_bytes){.data = request->payload.data,
                                                                  .length = request->payload.len})};
+    (void)wf_service_find(request->from, &ask.from);
     if (message == WF_MESSAGE_STATUS) { /* how it is when it is not well, too */
         wf_operator_run(worker, &ask);
         return;

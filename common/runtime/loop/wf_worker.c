@@ -52,6 +52,7 @@ int wf_worker_create_bare(struct wf_worker **worker, const struct wf_domain *dom
     made->committed = calloc(WF_BATCH_MAX, sizeof *made->committed);
     made->asks = calloc(WF_QUESTIONS_MAX, sizeof *made->asks);
     WF_ASSERT(made->works && made->commits && made->committed && made->asks);
+    made->heard = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     made->requests = wf_requests_create();
     wf_arena_init(&made->frames, WF_ARENA_FRAMES);
     wf_arena_init(&made->payload, WF_ARENA_PAYLOAD);
@@ -125,6 +126,8 @@ void wf_worker_destroy(struct wf_worker **worker)
     if (old->domain->close && old->service)
         old->domain->close(&old->service);
     free(old->rules);
+    endorse__v1__flow__free_unpacked(old->halt, NULL);
+    g_hash_table_destroy(old->heard);
     drop_acts(old);
     for (size_t i = 0; i < WF_BATCH_MAX; i++)
         wf_buffer_fini(&old->commits[i].prior);
@@ -180,7 +183,7 @@ static wf_time wait_time(const struct wf_worker *worker, wf_time patience)
         wake = sooner(wake, worker->reconnect_at);
     } else {
         wf_time due = wf_timers_next(&worker->timers);
-        if (due != WF_NEVER && !worker->is_draining && !worker->is_held)
+        if (due != WF_NEVER && !worker->is_draining && !worker->is_held && !worker->halt)
             wake = sooner(wake, worker->monotonic + (due - worker->business));
         wake = sooner(wake, acts_wake(worker));
         wake = sooner(wake, wf_flight_wake(worker));
@@ -226,7 +229,8 @@ static int work_with_store(struct wf_worker *worker, struct wf_error *error)
     wf_outbox_relay(&worker->outbox, worker->monotonic);
     wf_questions_run(worker);
     if (wf_resume_sweep(worker, error) || read_offset(worker, error) ||
-        wf_hold_turn(worker, error) || wf_watch_turn(worker, error))
+        wf_hold_turn(worker, error) || wf_watch_turn(worker, error) ||
+        wf_flow_turn(worker, error) || wf_mend_turn(worker, error))
         return -1;
     return wf_beat_turn(worker, error);
 }

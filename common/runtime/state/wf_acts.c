@@ -55,6 +55,8 @@ bool wf_worker_submit(struct wf_worker *worker, const struct wf_act *act)
     bool is_full = worker->act_count >= WF_ACTS_MAX || worker->act_bytes >= WF_ACT_BYTES_MAX;
     if ((is_full && act->done) || !fits(act->actor) || !fits(act->key) || !fits(act->message_id))
         return false;
+    if (worker->halt && act->done && wf_actor_portal(act->actor))
+        return false;
     (void)enqueue(worker, act);
     return true;
 }

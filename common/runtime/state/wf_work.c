@@ -54,6 +54,16 @@ void wf_work_route(struct wf_worker *worker, struct wf_work *work)
     }
 }
 
+const char *wf_work_portal(struct wf_worker *worker, const struct wf_work *work)
+{
+    const char *portal =
+        wf_actor_portal(work->origin && work->origin[0] ? work->origin : work->actor);
+    bool is_discreet = worker->domain->is_discreet || (work->machine && work->machine->discreet);
+    if (!portal || is_discreet)
+        return "";
+    return wf_pool_format(&worker->pool, "%.*s", (int)strcspn(portal, " "), portal);
+}
+
 void wf_work_end(struct wf_worker *worker, struct wf_work *work, enum wf_end end,
                  const char *reason, const char *text)
 {

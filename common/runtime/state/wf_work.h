@@ -67,9 +67,13 @@ struct wf_work {
 
     enum wf_operator {
         WF_OPERATOR_NONE = 0,
-        WF_OPERATOR_RETRIES,
+        WF_OPERATOR_NOTES,
         WF_OPERATOR_DISCARDS
-    } operator_act; /* only a journal line; DISCARDS also takes the first parked one away */
+    } operator_act; /* no machine steps; DISCARDS also takes the first parked one away */
+    const struct wf_fields *fields; /* that an operator puts in place of the stored ones, or NULL */
+    struct wf_index *indexes;       /* of an operator's act */
+    size_t index_count;
+    struct wf_bytes restored; /* the dead letter that an operator brings back, or empty */
     const char *dead_id;
     const char *dead_act; /* DISCARDS: wf_work_act_key() of the act that is given up, or NULL */
     wf_time dead_since;   /* of the dead letter that is retried; 0: it has none yet */

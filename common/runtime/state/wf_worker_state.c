@@ -16,6 +16,16 @@ bool wf_worker_is_draining(const struct wf_worker *worker)
     return worker->is_draining;
 }
 
+bool wf_worker_is_paused(const struct wf_worker *worker)
+{
+    return worker->halt && worker->halt->mode == ENDORSE__V1__FLOW_MODE__FLOW_PAUSED;
+}
+
+const char *wf_actor_portal(const char *actor)
+{
+    return actor && g_str_has_prefix(actor, "portal/") ? actor + strlen("portal/") : NULL;
+}
+
 void wf_worker_report(struct wf_worker *worker)
 {
     worker->next_beat = 0;

@@ -15,6 +15,7 @@
 
 #include "endorse/v1/envelope.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
+#include "endorse/v1/ops.pb-c.h"
 
 enum {
     WF_BATCH_MAX = 256,          /* works of one turn: one pipeline, one flush */
@@ -61,6 +62,7 @@ struct wf_ask_in {
     struct wf_peer peer;
     uint64_t request;
     enum wf_message message;
+    enum wf_service from;
     const struct wf_question *question; /* NULL: the runtime's own */
     const char *actor, *key;            /* these and the payload outlive the turn's frames */
     struct wf_address to;               /* where the question has a machine */
@@ -160,6 +162,13 @@ struct wf_worker {
     uint64_t recount; /* bit per condition whose count a commit has changed */
     wf_time next_recount;
 
+    /* operators: SPEC 11 */
+    Endorse__V1__Flow *halt; /* owned; NULL: the queue runs */
+    wf_time next_flow;
+    wf_time next_mend;              /* 0: no retry can have been cut short */
+    bool was_mended[WF_PARTITIONS]; /* has rows in WF_MENDED_INDEX */
+    GHashTable *heard;              /* portal -> the minute in which it was last noted */
+
     /* the rules in force: since when, and what is wrong with newer ones ("": nothing) */
     void *rules;
     wf_time rules_since;
@@ -177,7 +186,13 @@ static inline bool wf_owns(const struct wf_worker *worker, unsigned partition)
     return partition % worker->instances == worker->instance;
 }
 
+/* ---- wf_worker_state.c ---- */
+/* The portal's id if the actor is one, else NULL. */
+const char *wf_actor_portal(const char *actor);
+
 /* ---- wf_work.c ---- */
+/* The portal whose event began this work, for the log; "" if none did. */
+const char *wf_work_portal(struct wf_worker *worker, const struct wf_work *work);
 /* A work of its own, zeroed but for empty texts; NULL: the batch is full. */
 struct wf_work *wf_work_new(struct wf_worker *worker);
 /* The machine of a kind of aggregates; NULL: none of ours. */

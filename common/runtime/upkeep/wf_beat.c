@@ -28,6 +28,20 @@ static void write_rules(const struct wf_worker *worker, struct wf_buffer *json)
     json_decref(object);
 }
 
+static void write_halt(const struct wf_worker *worker, struct wf_buffer *json)
+{
+    const Endorse__V1__Flow *halt = worker->halt;
+    if (!halt)
+        return;
+    json_t *object = json_pack(
+        "{s:s,s:s,s:s,s:I}", "mode", wf_worker_is_paused(worker) ? "paused" : "draining", "reason",
+        halt->reason, "actor", halt->actor, "since", (json_int_t)halt->since_ms);
+    char *text = json_dumps(object, JSON_COMPACT);
+    wf_buffer_format(json, ",\"halt\":%s", text ? text : "{}");
+    free(text);
+    json_decref(object);
+}
+
 static void write_conditions(const struct wf_worker *worker, struct wf_buffer *json)
 {
     json_t *list = json_array();
@@ -88,6 +102,7 @@ void wf_beat_write(const struct wf_worker *worker, struct wf_buffer *json)
                      WF_VERSION);
     wf_buffer_append(json, queues.data, queues.length);
     write_rules(worker, json);
+    write_halt(worker, json);
     write_conditions(worker, json);
     if (worker->domain->report && worker->service)
         worker->domain->report(worker->service, json);

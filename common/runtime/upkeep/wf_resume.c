@@ -136,6 +136,22 @@ static int count_parked(struct wf_worker *worker, unsigned partition, struct wf_
     return result;
 }
 
+static void note_any(void *is_any, struct wf_bytes member, int64_t score)
+{
+    (void)member;
+    (void)score;
+    *(bool *)is_any = true;
+}
+
+static int find_mended(struct wf_worker *worker, unsigned partition, struct wf_error *error)
+{
+    int result = wf_store_zset(worker->store, partition, WF_MENDED_INDEX, 0, 1, note_any,
+                               &worker->was_mended[partition], error);
+    if (worker->was_mended[partition])
+        worker->next_mend = 1;
+    return result;
+}
+
 /* A program without handlers has no data in the store, and no right to read it. */
 static bool owns_aggregates(const struct wf_worker *worker)
 {
@@ -146,11 +162,12 @@ int wf_resume_all(struct wf_worker *worker, struct wf_error *error)
 {
     worker->dead_count = worker->parked_count = 0;
     worker->stuck_since = 0;
-    if (wf_store_clock_offset(worker->store, &worker->offset, error) || wf_hold_load(worker, error))
+    if (wf_store_clock_offset(worker->store, &worker->offset, error) ||
+        wf_hold_load(worker, error) || wf_flow_load(worker, error))
         return -1;
     for (unsigned p = 0; p < WF_PARTITIONS && owns_aggregates(worker); p++) {
         if (wf_owns(worker, p) && (load_outbox(worker, p, error) || load_timers(worker, p, error) ||
-                                   count_parked(worker, p, error)))
+                                   count_parked(worker, p, error) || find_mended(worker, p, error)))
             return -1;
     }
     worker->next_sweep = worker->monotonic + sweep_every;

@@ -21,7 +21,18 @@ void wf_rules_swap(struct wf_worker *worker, void **rules);
 /* Reads anew what may change without a restart; -1: what was in force stays so. */
 int wf_worker_reload(struct wf_worker *worker, struct wf_error *error);
 
+/* ---- wf_flow.c ---- */
+/* The aggregate that keeps a program's Flow, and its one field. */
+#define WF_FLOW_KIND "queue"
+#define WF_FLOW_ID "all"
+#define WF_FLOW_FIELD "flow"
+int wf_flow_load(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
+/* Instances that do not own that aggregate read it now and then. */
+int wf_flow_turn(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
+
 /* ---- wf_resume.c ---- */
+/* A ZSET index of the aggregates on whose dead letters an operator has acted lately. */
+#define WF_MENDED_INDEX "mended"
 int wf_resume_all(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
 /* The store stopped answering: everything known of it is forgotten. */
 void wf_resume_lost(struct wf_worker *worker, const struct wf_error *error);

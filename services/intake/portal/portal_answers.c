@@ -13,6 +13,7 @@
 #include "endorse/v1/internal.pb-c.h"
 
 #include <inttypes.h>
+#include <jansson.h>
 #include <string.h>
 
 #include "portal_texts.def"
@@ -34,8 +35,21 @@ static void take_id(void *context, struct wf_bytes member, struct wf_bytes value
     listing->ids[listing->count++][member.length] = '\0';
 }
 
-static void append_row(const char *id, const struct portal_state *state, void *reply)
+struct answering {
+    json_t *heard; /* portal -> time of its last event */
+    struct wf_buffer *reply;
+};
+
+static void take_heard(void *heard, struct wf_bytes portal, int64_t time)
 {
+    const char *id = (const char *)portal.data;
+    if (time > json_integer_value(json_object_getn(heard, id, portal.length)))
+        (void)json_object_setn_new(heard, id, portal.length, json_integer(time));
+}
+
+static void append_row(const char *id, const struct portal_state *state, void *context)
+{
+    const struct answering *answering = context;
     Endorse__V1__PortalPage page = ENDORSE__V1__PORTAL_PAGE__INIT;
     Endorse__V1__PortalRow row = ENDORSE__V1__PORTAL_ROW__INIT;
     Endorse__V1__PortalRow *rows[] = {&row};
@@ -57,10 +71,12 @@ static void append_row(const char *id, const struct portal_state *state, void *r
     row.webhook_secret = state->webhook_secret;
     row.webhook_secret_chosen = state->sealed_secret[0] != '\0';
     row.former_secret_until_ms = state->former_secret_until;
+    row.webhook_failing = state->webhook_failing;
+    row.last_heard_ms = json_integer_value(json_object_get(answering->heard, id));
     page.n_portals = 1;
     page.portals = rows;
     /* Concatenated messages of one type parse as a single message with all their items. */
-    wf_pack(&page.base, reply);
+    wf_pack(&page.base, answering->reply);
 }
 
 /* An unreadable record is passed as empty, so that it and all later ones are still listed. */
@@ -110,7 +126,13 @@ int portal_list(void *service, struct wf_worker *worker, const ProtobufCMessage 
     (void)payload;
     (void)id;
     (void)state;
-    return each_portal(worker, append_row, reply, error);
+    json_auto_t *heard = json_object();
+    for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
+        if (wf_store_zset(wf_worker_store(worker), partition, WF_HEARD_INDEX, 0, SIZE_MAX,
+                          take_heard, heard, error))
+            return -1;
+    }
+    return each_portal(worker, append_row, &(struct answering){heard, reply}, error);
 }
 
 static void name_if_dead(const char *id, const struct portal_state *state, void *text)

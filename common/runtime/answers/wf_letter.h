@@ -1,0 +1,61 @@
+/* wf_letter.h - one dead letter, and the record that it holds up.  SPEC 4.5, 11.  For this folder alone. */
+#ifndef WF_LETTER_H
+#define WF_LETTER_H
+
+#include "wf_replay.h"
+
+#include <jansson.h>
+
+#define WF_DISCARDED_INDEX "discarded"
+#define WF_DISCARDED_KEPT (30 * WF_DAY)
+#define WF_CAUSE_RESTORED "brought back after a discard"
+
+/* Texts and bytes live in the turn's pool. */
+struct wf_letter {
+    const char *id, *type, *from, *cause;
+    struct wf_address aggregate;
+    wf_time since; /* wall clock */
+    struct wf_bytes frame;
+    bool is_confidential; /* it could tell of a paper or its readers */
+};
+
+/* ---- wf_letter.c ---- */
+/* Appends the letters of this instance to an array of struct wf_letter. */
+int wf_letters_all(struct wf_worker *worker, GArray *letters, struct wf_error *error) WF_MUST_CHECK;
+/* WF_INVALID: that is no id.  WF_NOT_FOUND: there is none, or its copy has expired. */
+int wf_letter_find(struct wf_worker *worker, const char *id, bool is_discarded,
+                   struct wf_letter *letter, struct wf_error *error) WF_MUST_CHECK;
+struct wf_bytes wf_letter_pack(struct wf_worker *worker, const struct wf_letter *letter);
+/* The name of the index that holds the copy of a discarded letter. */
+const char *wf_letter_copy_name(struct wf_worker *worker, const char *id);
+/* Appends the JSON text and releases the value. */
+void wf_letter_reply(json_t *value, struct wf_buffer *reply);
+
+/* ---- wf_repair.c ---- */
+enum wf_mend_reason {
+#define MEND_REASON(symbol, code, text, help) MEND_##symbol,
+#include "mend_reasons.def"
+#undef MEND_REASON
+};
+/* Why a letter does not go through; zeroed if it does. */
+struct wf_obstacle {
+    enum wf_mend_reason code;
+    const char *detail;
+};
+/* Whether the stored record cannot be read, or breaks its machine's invariants. */
+int wf_repair_is_needed(struct wf_worker *worker, const struct wf_address *aggregate,
+                        bool *is_damaged, struct wf_error *error) WF_MUST_CHECK;
+/* Suspends the question until the aggregate's old lines have come.  False: there are none to wait for. */
+bool wf_repair_awaits_lines(struct wf_worker *worker, const struct wf_ask_in *ask,
+                            const struct wf_address *aggregate);
+/* Makes the state anew from the journal, or names the obstacle.  `old` may be NULL.  Writes nothing; the caller
+ * frees the state's fields. */
+int wf_repair_rebuild(struct wf_worker *worker, const struct wf_address *aggregate,
+                      const struct wf_archived *old, struct wf_replayed *state,
+                      struct wf_obstacle *obstacle, struct wf_error *error) WF_MUST_CHECK;
+/* Judges the letter against a rebuilt state, or with NULL against the stored one, which wf_repair_is_needed has
+ * loaded.  Writes nothing. */
+struct wf_obstacle wf_repair_try(struct wf_worker *worker, const struct wf_letter *letter,
+                                 const struct wf_replayed *rebuilt);
+
+#endif

@@ -1,0 +1,353 @@
+/* Operators' acts on dead letters: trial, retry, repair, discard, and bringing back.  SPEC 4.5, 11.2. */
+#include "wf_letter.h"
+
+#include <string.h>
+
+#define STEP(name) ENDORSE__V1__MEND_STEP__MEND_##name
+
+enum { STEPS_MOST = 10000 /* parked messages in one turn */, INDEXES_MOST = 3 };
+static const wf_time go_on_after = WF_SECOND;
+
+/* One act on one letter, and how far it has come. */
+struct mend {
+    struct wf_worker *worker;
+    const struct wf_ask_in *ask;
+    Endorse__V1__MendStep step;
+    struct wf_letter letter;
+    bool is_first, is_last; /* of the parked list; if not the first, it is in no list */
+    bool is_repaired;
+    struct wf_replayed rebuilt;
+    unsigned taken;              /* messages that are done with, this one first */
+    struct wf_obstacle obstacle; /* of the next */
+};
+
+/* ---- the parked list ---- */
+
+/* Begins a batch with the first of the aggregate's list; *work is NULL if the list is empty. */
+static int take_first(struct wf_worker *worker, const struct wf_address *aggregate,
+                      struct wf_work **work, struct wf_error *error)
+{
+    struct wf_buffer frame = {0};
+    size_t count = 0;
+    *work = NULL;
+    int result =
+        wf_store_parked_first(worker->store, aggregate->kind, aggregate->id, &frame, &count, error);
+    struct wf_bytes bytes = wf_pool_copy(&worker->pool, wf_buffer_bytes(&frame));
+    wf_buffer_fini(&frame);
+    if (result || !count)
+        return result;
+    worker->work_count = 0;
+    *work = wf_work_new(worker);
+    if (!wf_parking_restore(worker, bytes, *work))
+        return wf_fail(error, WF_BROKEN, "a parked message cannot be read");
+    (*work)->is_last_parked = count == 1;
+    return 0;
+}
+
+/* The id that the letter of the list's first message has or would have; "" if the list is empty. */
+static int peek(struct mend *mend, char id[static WF_DEAD_ID], struct wf_error *error)
+{
+    struct wf_work *work = NULL;
+    id[0] = '\0';
+    if (take_first(mend->worker, &mend->letter.aggregate, &work, error))
+        return -1;
+    if (work)
+        wf_draft_dead_id(work, id);
+    mend->is_last = work && work->is_last_parked;
+    mend->worker->work_count = 0;
+    return 0;
+}
+
+static int step_one(struct mend *mend, struct wf_work *work, struct wf_error *error)
+{
+    work->dead_since = mend->taken ? 0 : mend->letter.since;
+    if (wf_batch_run(mend->worker, error))
+        return -1;
+    if (work->end == WF_END_PARKED || work->end == WF_END_INVALID)
+        mend->obstacle = (struct wf_obstacle){MEND_FAILS_AGAIN, work->text};
+    else if (work->end == WF_END_BUSY)
+        mend->obstacle = (struct wf_obstacle){MEND_BUSY, ""};
+    else
+        mend->taken++;
+    return 0;
+}
+
+/* Steps the list in order until it is empty or one cannot be applied.  If anything else ends it, wf_mend_turn
+ * goes on. */
+static int step_list(struct mend *mend, struct wf_error *error)
+{
+    struct wf_worker *worker = mend->worker;
+    wf_time planned = worker->next_mend;
+    worker->next_mend = worker->monotonic + go_on_after;
+    while (mend->taken < STEPS_MOST && !mend->obstacle.code) {
+        struct wf_work *work = NULL;
+        wf_arena_clear(&worker->frames);
+        if (take_first(worker, &mend->letter.aggregate, &work, error) ||
+            (work && step_one(mend, work, error)))
+            return -1;
+        if (!work || work->end == WF_END_PARKED) {
+            worker->next_mend = planned;
+            break;
+        }
+    }
+    return 0;
+}
+
+static int step_buried(struct mend *mend, struct wf_error *error)
+{
+    mend->worker->work_count = 0;
+    struct wf_work *work = wf_work_new(mend->worker);
+    if (!wf_parking_restore(mend->worker, mend->letter.frame, work))
+        return wf_fail(error, WF_BROKEN, "the dead letter cannot be read");
+    work->is_buried = true;
+    return step_one(mend, work, error);
+}
+
+/* ---- the act itself, on the aggregate's chain ---- */
+
+static struct wf_bytes bytes_of(const char *text)
+{
+    return (struct wf_bytes){(const uint8_t *)text, strlen(text)};
+}
+
+static void list_for_a_while(struct wf_worker *worker, struct wf_work *work, const char *index,
+                             const char *member)
+{
+    wf_time now = worker->clock->wall(worker->clock);
+    wf_time least = now > WF_DISCARDED_KEPT ? now - WF_DISCARDED_KEPT : 0;
+    work->indexes[work->index_count++] = (struct wf_index){
+        .op = WF_INDEX_ZSET_PUT,
+        .name = bytes_of(index),
+        .member = bytes_of(member),
+        .value = bytes_of(wf_pool_format(&worker->pool, "%lld", (long long)least)),
+        .score = now};
+}
+
+static void put_copy(struct mend *mend, struct wf_work *work, struct wf_bytes copy, wf_time life)
+{
+    work->indexes[work->index_count++] =
+        (struct wf_index){.op = WF_INDEX_VALUE_PUT,
+                          .name = bytes_of(wf_letter_copy_name(mend->worker, mend->letter.id)),
+                          .value = copy,
+                          .score = life / WF_SECOND};
+}
+
+/* A confidential letter leaves no copy: it may hold a key that must not outlive it. */
+static void prepare_discard(struct mend *mend, struct wf_work *work)
+{
+    struct wf_worker *worker = mend->worker;
+    struct wf_work parked = wf_work_blank;
+    char key[WF_ACT_KEY];
+    work->operator_act = WF_OPERATOR_DISCARDS;
+    if (wf_parking_restore(worker, mend->letter.frame, &parked) && parked.key[0]) {
+        wf_work_act_key(parked.actor, &parked.self, parked.key, key);
+        work->dead_act = wf_pool_text(&worker->pool, key);
+    }
+    if (mend->letter.is_confidential || parked.aside.length)
+        return;
+    put_copy(mend, work, wf_letter_pack(worker, &mend->letter), WF_DISCARDED_KEPT);
+    list_for_a_while(worker, work, WF_DISCARDED_INDEX, mend->letter.id);
+}
+
+/* The letter comes back into no list, so it holds nothing up. */
+static void prepare_restore(struct mend *mend, struct wf_work *work)
+{
+    mend->letter.cause = WF_CAUSE_RESTORED;
+    work->restored = wf_letter_pack(mend->worker, &mend->letter);
+    put_copy(mend, work, bytes_of(""), WF_SECOND);
+}
+
+/* 1: it was done before. */
+static int note_act(struct mend *mend, struct wf_error *error)
+{
+    struct wf_worker *worker = mend->worker;
+    char aggregate[WF_ADDRESS_MAX + 1];
+    struct wf_work *work = wf_operator_begin(worker, mend->ask, &mend->letter.aggregate);
+    work->dead_id = mend->letter.id;
+    work->is_buried = !mend->is_first;
+    work->is_last_parked = mend->is_last;
+    work->fields = mend->is_repaired ? &mend->rebuilt.fields : NULL;
+    work->indexes = wf_pool_take(&worker->pool, INDEXES_MOST * sizeof *work->indexes);
+    wf_address_format(&work->self, aggregate);
+    list_for_a_while(worker, work, WF_MENDED_INDEX, aggregate);
+    worker->was_mended[wf_partition(work->self.id)] = true;
+    if (mend->step == STEP(DISCARD))
+        prepare_discard(mend, work);
+    if (mend->step == STEP(RESTORE))
+        prepare_restore(mend, work);
+    return wf_operator_commit(worker, work, error);
+}
+
+static int act(struct mend *mend, struct wf_error *error)
+{
+    char first[WF_DEAD_ID];
+    if (peek(mend, first, error))
+        return -1;
+    mend->is_first = strcmp(first, mend->letter.id) == 0;
+    int noted = note_act(mend, error);
+    if (noted < 0)
+        return -1;
+    if (mend->step == STEP(DISCARD) || mend->step == STEP(RESTORE)) {
+        mend->taken = 1;
+        return mend->is_first && !noted && mend->step == STEP(DISCARD) ? step_list(mend, error) : 0;
+    }
+    return mend->is_first ? step_list(mend, error) : step_buried(mend, error);
+}
+
+/* 1: the question waits for old lines, and runs again. */
+static int rebuild_if_damaged(struct mend *mend, bool may_wait, struct wf_error *error)
+{
+    const struct wf_address *aggregate = &mend->letter.aggregate;
+    bool is_damaged = false;
+    if (wf_repair_is_needed(mend->worker, aggregate, &is_damaged, error))
+        return -1;
+    if (!is_damaged)
+        return 0;
+    if (wf_repair_rebuild(mend->worker, aggregate, mend->ask->archived, &mend->rebuilt,
+                          &mend->obstacle, error))
+        return -1;
+    mend->is_repaired = !mend->obstacle.code;
+    return !mend->is_repaired && may_wait &&
+           wf_repair_awaits_lines(mend->worker, mend->ask, aggregate);
+}
+
+static int run(struct mend *mend, bool may_wait, struct wf_error *error)
+{
+    bool is_trial = mend->step == STEP(TRIAL);
+    int result =
+        is_trial || mend->step == STEP(REPAIR) ? rebuild_if_damaged(mend, may_wait, error) : 0;
+    bool is_ready = !result && !mend->obstacle.code;
+    if (is_ready && is_trial) {
+        mend->obstacle =
+            wf_repair_try(mend->worker, &mend->letter, mend->is_repaired ? &mend->rebuilt : NULL);
+        mend->taken = !mend->obstacle.code;
+    } else if (is_ready) {
+        result = act(mend, error);
+    }
+    wf_fields_fini(&mend->rebuilt.fields);
+    return result;
+}
+
+/* ---- requests ---- */
+
+int wf_mend_plainly(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_error *error)
+{
+    struct mend mend = {.worker = worker, .ask = ask};
+    mend.step = ask->message == WF_MESSAGE_DEAD_DISCARD ? STEP(DISCARD) : STEP(RETRY);
+    const Endorse__V1__DeadAct *wanted = wf_operator_payload(worker, ask, error);
+    if (!wanted || wf_letter_find(worker, wanted->id, false, &mend.letter, error) ||
+        run(&mend, false, error))
+        return -1;
+    if (!mend.obstacle.code)
+        return 0;
+    if (mend.obstacle.code == MEND_BUSY)
+        return wf_fail(error, WF_AGAIN, "it cannot be applied just now");
+    return wf_fail(error, WF_BROKEN, "it still cannot be applied: %s", mend.obstacle.detail);
+}
+
+/* The answer says whether any went through and whether any did not, but not how many. */
+static int mend_confidential(const struct mend *model, struct wf_buffer *reply,
+                             struct wf_error *error)
+{
+    bool is_any_done = false, is_any_left = false;
+    if (model->step != STEP(TRIAL) && model->step != STEP(REPAIR))
+        return wf_fail(error, WF_INVALID, "id: this step takes one dead letter");
+    g_autoptr(GArray) letters = g_array_new(FALSE, FALSE, sizeof(struct wf_letter));
+    if (wf_letters_all(model->worker, letters, error))
+        return -1;
+    for (guint i = 0; i < letters->len; i++) {
+        struct mend mend = *model;
+        struct wf_error untold = {0};
+        mend.letter = g_array_index(letters, struct wf_letter, i);
+        if (!mend.letter.is_confidential)
+            continue;
+        is_any_left |= run(&mend, false, &untold) || mend.obstacle.code;
+        is_any_done |= mend.taken > 0;
+    }
+    wf_letter_reply(json_pack("{s:b,s:b}", "done", is_any_done, "stuck", is_any_left), reply);
+    return 0;
+}
+
+/* The cause of a later message is left out, because that message may be confidential. */
+static json_t *result_of(const struct mend *mend)
+{
+    static const struct {
+        const char *code, *text, *help;
+    } reasons[] = {
+#define MEND_REASON(symbol, code, text, help) {code, text, help},
+#include "mend_reasons.def"
+#undef MEND_REASON
+    };
+    bool is_done = mend->taken > 0;
+    enum wf_mend_reason why = is_done ? MEND_NONE : mend->obstacle.code;
+    g_autofree char *detail = g_utf8_make_valid(why ? mend->obstacle.detail : "", -1);
+    return json_pack("{s:b,s:b,s:b,s:b,s:I,s:s,s:s,s:s,s:s}", "confidential",
+                     mend->letter.is_confidential, "done", is_done, "repaired", mend->is_repaired,
+                     "stuck", mend->obstacle.code != MEND_NONE, "followed",
+                     (json_int_t)(mend->taken - is_done), "why", reasons[why].code, "text",
+                     reasons[why].text, "help", reasons[why].help, "detail", detail);
+}
+
+int wf_mend_answer(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_buffer *reply,
+                   struct wf_error *error)
+{
+    const Endorse__V1__DeadMend *wanted = wf_operator_payload(worker, ask, error);
+    if (!wanted)
+        return -1;
+    struct mend mend = {.worker = worker, .ask = ask, .step = wanted->step};
+    if (!wanted->id[0])
+        return mend_confidential(&mend, reply, error);
+    if (wf_letter_find(worker, wanted->id, mend.step == STEP(RESTORE), &mend.letter, error))
+        return -1;
+    if (mend.letter.is_confidential && ask->from != WF_ENDORSECTL)
+        return wf_fail(error, WF_NOT_FOUND, "there is no such dead letter");
+    int result = run(&mend, true, error);
+    if (!result)
+        wf_letter_reply(result_of(&mend), reply);
+    return result;
+}
+
+/* ---- a retry that was cut short: its letter is gone, and messages still wait ---- */
+
+static void take_address(void *addresses, struct wf_bytes member, int64_t score)
+{
+    struct wf_address address;
+    g_autofree char *text = g_strndup((const char *)member.data, member.length);
+    (void)score;
+    if (wf_address_parse(text, &address))
+        g_array_append_val(addresses, address);
+}
+
+static int go_on(struct wf_worker *worker, const struct wf_address *aggregate,
+                 struct wf_error *error)
+{
+    struct mend mend = {.worker = worker, .letter.aggregate = *aggregate};
+    struct wf_letter letter;
+    char first[WF_DEAD_ID];
+    if (peek(&mend, first, error))
+        return -1;
+    if (!first[0] || wf_letter_find(worker, first, false, &letter, error) == 0)
+        return 0;
+    return error->code == WF_NOT_FOUND ? step_list(&mend, error) : -1;
+}
+
+int wf_mend_turn(struct wf_worker *worker, struct wf_error *error)
+{
+    if (!worker->next_mend || worker->monotonic < worker->next_mend)
+        return 0;
+    worker->next_mend = 0;
+    g_autoptr(GArray) mended = g_array_new(FALSE, FALSE, sizeof(struct wf_address));
+    if (wf_flight_land(worker, WF_FLIGHT_ALL, error))
+        return -1;
+    for (unsigned p = 0; p < WF_PARTITIONS; p++) {
+        if (worker->was_mended[p] && wf_store_zset(worker->store, p, WF_MENDED_INDEX, 0, SIZE_MAX,
+                                                   take_address, mended, error))
+            return -1;
+    }
+    for (guint i = 0; i < mended->len; i++) {
+        if (go_on(worker, &g_array_index(mended, struct wf_address, i), error) &&
+            error->code != WF_BROKEN)
+            return -1;
+    }
+    return 0;
+}
