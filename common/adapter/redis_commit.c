@@ -410,7 +410,8 @@ static int take_arrived(struct redis_store *redis, size_t *taken, struct wf_erro
     int status = read_links(redis, error);
     while (!status && *taken < redis->sent_count) {
         struct wf_commit *commit = redis->sent[*taken];
-        redisReply *reply = redis_link_arrived(link_of(redis, commit));
+        redisReply *reply;
+        status = redis_link_arrived(link_of(redis, commit), &reply, error);
         if (!reply)
             break;
         (*taken)++;

@@ -271,3 +271,8 @@ struct wf_journals *redis_journals_open(const char *socket, const char *user, co
     redis_link_init(&journals->link, socket, user, password, timeout_ms);
     return &journals->base;
 }
+
+void redis_journals_confirm(struct wf_journals *journals, unsigned replicas)
+{
+    journals_of(journals)->link.replicas = replicas;
+}

@@ -44,7 +44,9 @@ void redis_link_close(struct redis_link *link)
     if (link->context)
         redisFree(link->context);
     link->context = NULL;
-    link->pending = 0;
+    link->pending = link->unsent = link->confirmed = 0;
+    g_queue_clear(&link->batches);
+    g_queue_clear_full(&link->held, freeReplyObject);
     wf_buffer_clear(&link->out);
 }
 
@@ -67,7 +69,10 @@ static int sign_in(struct redis_link *link, struct wf_error *error)
         redis_put_text(link, "AUTH");
         redis_put_text(link, link->user);
         redis_put_text(link, link->password ? link->password : "");
+        unsigned replicas = link->replicas;
+        link->replicas = 0; /* signing in tells nothing about the data */
         redisReply *reply = redis_link_expect(link, REDIS_REPLY_STATUS, false, "sign in", error);
+        link->replicas = replicas;
         /* The command held the password. */
         explicit_bzero(link->out.data, link->out.capacity);
         if (!reply)
@@ -138,6 +143,7 @@ void redis_put_head(struct redis_link *link, size_t words)
 {
     put_count(link, '*', words);
     link->pending++;
+    link->unsent++;
 }
 
 void redis_put_bytes(struct redis_link *link, const void *data, size_t length)
@@ -181,6 +187,18 @@ static int lost(struct redis_link *link, struct wf_error *error)
     return status;
 }
 
+static void end_batch(struct redis_link *link)
+{
+    if (link->replicas) {
+        g_queue_push_tail(&link->batches, GSIZE_TO_POINTER(link->unsent));
+        put_count(link, '*', 3);
+        redis_put_text(link, "WAIT");
+        redis_put_number(link, link->replicas);
+        redis_put_number(link, link->timeout_ms / 2);
+    }
+    link->unsent = 0;
+}
+
 /* Hands everything put so far to the connection, which writes it while it waits for the reply. */
 static bool hand_over(struct redis_link *link)
 {
@@ -188,6 +206,7 @@ static bool hand_over(struct redis_link *link)
         return false;
     if (!link->out.length)
         return true;
+    end_batch(link);
     int status =
         redisAppendFormattedCommand(link->context, (const char *)link->out.data, link->out.length);
     wf_buffer_clear(&link->out);
@@ -203,14 +222,58 @@ void redis_link_send(struct redis_link *link)
     }
 }
 
+/* Takes over a reply: holds it, or, if it answers a WAIT, releases those before it. */
+static int hold(struct redis_link *link, redisReply *reply, struct wf_error *error)
+{
+    if (link->held.length < GPOINTER_TO_SIZE(g_queue_peek_head(&link->batches))) {
+        g_queue_push_tail(&link->held, reply);
+        return 0;
+    }
+    int status = 0;
+    if (reply->type != REDIS_REPLY_INTEGER)
+        status = redis_reply_fails(reply, "wait for a second machine", error);
+    else if (reply->integer < link->replicas)
+        status = wf_fail(error, WF_AGAIN,
+                         "no second machine confirms the data: see endorsectl machines status");
+    freeReplyObject(reply);
+    link->confirmed = GPOINTER_TO_SIZE(g_queue_pop_head(&link->batches));
+    if (status)
+        redis_link_close(link);
+    return status;
+}
+
+/* `get` is the hiredis function that waits for a reply, or the one that does not. */
+static int next_reply(struct redis_link *link, int (*get)(redisContext *, void **),
+                      redisReply **next, struct wf_error *error)
+{
+    *next = NULL;
+    while (!link->confirmed) {
+        void *reply = NULL;
+        if (!link->context || get(link->context, &reply) != REDIS_OK)
+            return lost(link, error);
+        if (!reply)
+            return 0;
+        if (!link->replicas) {
+            link->pending--;
+            *next = reply;
+            return 0;
+        }
+        if (hold(link, reply, error))
+            return -1;
+    }
+    link->confirmed--;
+    link->pending--;
+    *next = g_queue_pop_head(&link->held);
+    return 0;
+}
+
 redisReply *redis_link_reply(struct redis_link *link, struct wf_error *error)
 {
-    void *reply = NULL;
-    if (!hand_over(link) || redisGetReply(link->context, &reply) != REDIS_OK) {
+    redisReply *reply = NULL;
+    if (hand_over(link))
+        (void)next_reply(link, redisGetReply, &reply, error);
+    else
         (void)lost(link, error);
-        return NULL;
-    }
-    link->pending--;
     return reply;
 }
 
@@ -222,13 +285,9 @@ int redis_link_read(struct redis_link *link, struct wf_error *error)
     return -1;
 }
 
-redisReply *redis_link_arrived(struct redis_link *link)
+int redis_link_arrived(struct redis_link *link, redisReply **reply, struct wf_error *error)
 {
-    void *reply = NULL;
-    if (!link->context || redisGetReplyFromReader(link->context, &reply) != REDIS_OK || !reply)
-        return NULL;
-    link->pending--;
-    return reply;
+    return next_reply(link, redisGetReplyFromReader, reply, error);
 }
 
 struct meaning {
@@ -243,6 +302,9 @@ static const struct meaning meanings[] = {
     {"BUSY", WF_AGAIN, "a script keeps it busy"},
     {"MISCONF", WF_AGAIN, "it cannot write to its disk: look at its log and the free space"},
     {"READONLY", WF_AGAIN, "it is a replica: it takes no writes"},
+    {"ERR WAIT cannot be used with replica", WF_AGAIN,
+     "it is a replica: another machine is the active one"},
+    {"UNBLOCKED", WF_AGAIN, "it has become a replica"},
     {"MASTERDOWN", WF_AGAIN, "its primary is away"},
     {"TRYAGAIN", WF_AGAIN, "its cluster is being changed"},
     {"CLUSTERDOWN", WF_AGAIN, "its cluster is down"},

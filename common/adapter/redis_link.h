@@ -1,11 +1,17 @@
 /* redis_link.h - one connection to Redis: pipelining, time limits, and what an error means.  Shared
- * by the files of redis_store only. */
+ * by the files of redis_store only.
+ *
+ * With `replicas`, every batch of commands ends with WAIT, and its replies are held back until that many replicas have
+ * confirmed.  Reads too: what a portal has seen must not vanish with a machine.  (Redis 7.0 waits for all writes up to
+ * the connection's last command, whoever made them; redis_replica_test checks it.)  A WAIT that falls short takes nothing
+ * back, so it counts as a lost connection: the result is unknown. */
 #ifndef WF_REDIS_LINK_H
 #define WF_REDIS_LINK_H
 
 #include "wf_bytes.h"
 #include "wf_error.h"
 
+#include <glib.h>
 #include <hiredis/hiredis.h>
 
 #include <stdbool.h>
@@ -18,6 +24,11 @@ struct redis_link {
     int timeout_ms;
     struct wf_buffer out; /* commands not yet handed to the connection */
     size_t pending;       /* commands whose replies have not been read */
+    unsigned replicas;
+    size_t unsent;    /* commands in `out` */
+    GQueue batches;   /* sizes of those whose WAIT is not answered */
+    GQueue held;      /* replies */
+    size_t confirmed; /* the first so many of them may be given out */
 };
 
 /* Copies the texts; opens nothing. */
@@ -59,8 +70,8 @@ redisReply *redis_link_expect(struct redis_link *link, int type, bool or_nil, co
 /* Buffers incoming bytes; call it when the connection is readable.  -1: the connection is lost and
  * closed. */
 int redis_link_read(struct redis_link *link, struct wf_error *error);
-/* The next reply if it was read already; NULL: not yet. */
-redisReply *redis_link_arrived(struct redis_link *link);
+/* The next reply if it was read already; NULL: not yet.  -1: the connection is lost and closed. */
+int redis_link_arrived(struct redis_link *link, redisReply **reply, struct wf_error *error);
 /* Discards pending replies, so the next command gets its own. */
 void redis_link_skip(struct redis_link *link);
 /* Translates a Redis error reply into an error code. */

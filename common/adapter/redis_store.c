@@ -211,3 +211,14 @@ int redis_store_open(struct wf_store **store, enum wf_service service, const cha
     wf_store_destroy(store);
     return -1;
 }
+
+int redis_store_confirm(struct wf_store **store, unsigned replicas, struct wf_error *error)
+{
+    struct redis_store *redis = redis_of(*store);
+    for (size_t i = 0; i < REDIS_LINKS; i++)
+        redis->links[i].replicas = replicas;
+    if (!replicas || !check_format(&redis->links[0], error))
+        return 0;
+    wf_store_destroy(store);
+    return -1;
+}

@@ -17,6 +17,11 @@ int redis_store_open(struct wf_store **store, enum wf_service service, const cha
                      const char *user, const char *password, int timeout_ms,
                      struct wf_error *error) WF_MUST_CHECK;
 
+/* From now on, nothing is written or read without so many replicas confirming it; calls fail with WF_AGAIN where they
+ * do not, and on a Redis that is itself a replica.  If that is so already, the store is destroyed. */
+int redis_store_confirm(struct wf_store **store, unsigned replicas,
+                        struct wf_error *error) WF_MUST_CHECK;
+
 /* Loads the function library at `path` (deploy/redis/endorse.lua) with the administrator's credential,
  * replacing any other version.  WF_AGAIN as above. */
 int redis_store_install(const char *socket, const char *user, const char *password, int timeout_ms,

@@ -171,6 +171,8 @@ static const struct wf_setting common_settings[] = {
      "Sockets are open to the group: each program has its own OS user."},
     {"log_level", WF_SETTING_TEXT, "info", 0, 0,
      "Lowest level that is logged: debug, info, warn, error."},
+    {"replicas_confirm", WF_SETTING_NUMBER, "0", 0, 1,
+     "1: nothing counts until a second machine has it on disk. endorsectl machines sets this."},
     {"drain_ms", WF_SETTING_NUMBER, "5000", 0, 600000,
      "Milliseconds to finish current work when stopping."},
     {"ready_fd", WF_SETTING_NUMBER, "-1", -1, 1023,
@@ -412,6 +414,7 @@ static void fill_paths(struct wf_config *config)
     } paths[] = {{"run_dir", "state_dir", "%s/run"}, {"redis_socket", "run_dir", "%s/redis.sock"}};
     for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
         size_t index = find(config, paths[i].name);
+        WF_ASSERT(config->values[index]);
         if (config->values[index][0])
             continue;
         struct wf_buffer path = {0};

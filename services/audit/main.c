@@ -21,6 +21,7 @@ static int start(void *service, struct wf_worker *worker, struct wf_error *error
     struct wf_journals *journals = redis_journals_open(wf_config_text(config, "redis_socket"),
                                                        password ? wf_service_name(WF_AUDIT) : NULL,
                                                        password, JOURNALS_TIMEOUT_MS);
+    redis_journals_confirm(journals, (unsigned)wf_config_number(config, "replicas_confirm"));
     return audit_start(service, &journals, error);
 }
 

@@ -6,13 +6,11 @@
 #include "curl_mailer.h"
 #include "mail_relay.h"
 #include "maildir_mailer.h"
-#include "redis_store.h"
+#include "program/wf_reader_store.h"
 #include "wf_config.h"
 
 #include <stdio.h>
 #include <string.h>
-
-enum { STORE_TIMEOUT_MS = 2000 };
 
 /* With "auto", the certificate must be valid unless the relay is on this machine.  SPEC 5.2. */
 static enum curl_mailer_tls tls_of(const struct wf_config *config)
@@ -59,9 +57,7 @@ static int open_outside(struct courier_outside *outside, struct wf_worker *worke
         .most = COURIER_WEBHOOKS_AT_ONCE,
         .timeout = 15 * WF_SECOND,
     };
-    if (redis_store_open(&outside->people, WF_INTAKE, wf_config_text(config, "redis_socket"),
-                         wf_service_name(WF_COURIER), wf_config_secret(config, "redis-password"),
-                         STORE_TIMEOUT_MS, error) ||
+    if (wf_program_open_reader(&outside->people, config, WF_COURIER, WF_INTAKE, error) ||
         open_mailer(&outside->mailer, worker, error))
         return -1;
     return curl_http_client_create(&outside->client, wf_worker_bus(worker), &webhooks, error);

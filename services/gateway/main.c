@@ -1,9 +1,7 @@
 /* endorse-gateway: wiring only. */
 #include "gateway.h"
 
-#include "redis_store.h"
-
-enum { STORE_TIMEOUT_MS = 2000 };
+#include "program/wf_reader_store.h"
 
 static int open_gateway(struct wf_worker *worker, void **service, struct wf_error *error)
 {
@@ -13,21 +11,13 @@ static int open_gateway(struct wf_worker *worker, void **service, struct wf_erro
     return result;
 }
 
-static int open_reader(struct wf_store **store, struct wf_worker *worker, enum wf_service service,
-                       struct wf_error *error)
-{
-    const struct wf_config *config = wf_worker_config(worker);
-    const char *password = wf_config_secret(config, "redis-password");
-    return redis_store_open(store, service, wf_config_text(config, "redis_socket"),
-                            password ? wf_service_name(WF_GATEWAY) : NULL, password,
-                            STORE_TIMEOUT_MS, error);
-}
-
 static int start(void *service, struct wf_worker *worker, struct wf_error *error)
 {
     struct wf_store *intake = NULL, *renewal = NULL;
-    if (open_reader(&intake, worker, WF_INTAKE, error) != 0 ||
-        open_reader(&renewal, worker, WF_RENEWAL, error) != 0) {
+    if (wf_program_open_reader(&intake, wf_worker_config(worker), WF_GATEWAY, WF_INTAKE, error) !=
+            0 ||
+        wf_program_open_reader(&renewal, wf_worker_config(worker), WF_GATEWAY, WF_RENEWAL, error) !=
+            0) {
         wf_store_destroy(&intake);
         return -1;
     }

@@ -1,18 +1,20 @@
 /* endorse-staff: wiring only. */
 #include "staff_visit.h"
 
-#include "redis_store.h"
+#include "program/wf_reader_store.h"
 #include "wf_config.h"
 
-enum { STORE_TIMEOUT_MS = 2000 };
-
 static const struct wf_setting settings[] = {
-    {"http_address", WF_SETTING_TEXT, "127.0.0.1", 0, 0, "Numeric address to listen on; put a TLS proxy in front of a public one."},
-    {"trusted_proxies", WF_SETTING_TEXT, "127.0.0.1, ::1", 0, 0, "Addresses and networks of proxies whose X-Forwarded-For header is trusted."},
+    {"http_address", WF_SETTING_TEXT, "127.0.0.1", 0, 0,
+     "Numeric address to listen on; put a TLS proxy in front of a public one."},
+    {"trusted_proxies", WF_SETTING_TEXT, "127.0.0.1, ::1", 0, 0,
+     "Addresses and networks of proxies whose X-Forwarded-For header is trusted."},
     {"staff_port", WF_SETTING_NUMBER, "8083", 0, 65535, "Port of the staff workspace."},
-    {"staff_url", WF_SETTING_TEXT, "http://127.0.0.1:8083", 0, 0, "Where staff reach the workspace; with https their cookies are for https only."},
+    {"staff_url", WF_SETTING_TEXT, "http://127.0.0.1:8083", 0, 0,
+     "Where staff reach the workspace; with https their cookies are for https only."},
     {"public_url", WF_SETTING_TEXT, "http://127.0.0.1:8080", 0, 0, "Where the public pages are."},
-    {"policy_dir", WF_SETTING_TEXT, "deploy/policy", 0, 0, "Folder of the associations' policy files."},
+    {"policy_dir", WF_SETTING_TEXT, "deploy/policy", 0, 0,
+     "Folder of the associations' policy files."},
     {"forms_dir", WF_SETTING_TEXT, "deploy/forms", 0, 0, "Folder of the rating forms."},
 };
 
@@ -20,8 +22,7 @@ static int start(void *service, struct wf_worker *worker, struct wf_error *error
 {
     struct staff_server *server = service;
     const struct wf_config *config = wf_worker_config(worker);
-    const char *password = wf_config_secret(config, "redis-password");
-    if (redis_store_open(&server->intake, WF_INTAKE, wf_config_text(config, "redis_socket"), password ? wf_service_name(WF_STAFF) : NULL, password, STORE_TIMEOUT_MS, error))
+    if (wf_program_open_reader(&server->intake, config, WF_STAFF, WF_INTAKE, error))
         return -1;
     return staff_listen(server, error);
 }

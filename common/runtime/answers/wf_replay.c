@@ -605,6 +605,7 @@ int wf_replay_answer(struct wf_worker *worker, const struct wf_ask_in *ask, stru
     } else if (!worker->replay || strcmp(worker->replay->session, wanted->session) != 0) {
         return wf_fail(error, WF_NOT_FOUND, "that replay is over, or was given up: begin again");
     }
+    WF_ASSERT(worker->replay);
     if (!ask->archived && old_lines_wants(&worker->replay->old)) {
         old_lines_ask(worker, ask, &worker->replay->old, &worker->replay->one,
                       worker->replay->partition);

@@ -4,6 +4,7 @@
 #include "wf_config.h"
 #include "wf_log.h"
 #include "wf_loop.h"
+#include "wf_reader_store.h"
 #include "wf_ready.h"
 #include "wf_signal.h"
 #include "zmq_bus.h"
@@ -14,6 +15,7 @@
 #include <unistd.h>
 
 enum {
+    READER_TIMEOUT_MS = 2000,
     STORE_TIMEOUT_MS = 5000, /* a commit waits for the disk; longer is no answer */
     OPEN_EVERY_MS = 100,
     OPEN_TRIES = 150 /* 15 s: then the supervisor decides */
@@ -50,17 +52,33 @@ static void signalled(void *context, int fd, int ready)
         program->worker->is_reload_wanted = true;
 }
 
+static int connect_store(struct wf_store **store, const struct wf_config *config,
+                         enum wf_service user, enum wf_service owner, int timeout_ms,
+                         struct wf_error *error)
+{
+    const char *password = wf_config_secret(config, "redis-password");
+    if (redis_store_open(store, owner, wf_config_text(config, "redis_socket"),
+                         password ? wf_service_name(user) : NULL, password, timeout_ms, error))
+        return -1;
+    return redis_store_confirm(store, (unsigned)wf_config_number(config, "replicas_confirm"),
+                               error);
+}
+
+int wf_program_open_reader(struct wf_store **store, const struct wf_config *config,
+                           enum wf_service reader, enum wf_service owner, struct wf_error *error)
+{
+    return connect_store(store, config, reader, owner, READER_TIMEOUT_MS, error);
+}
+
 /* Redis may still be starting or loading; only a refused credential is final.  A signal ends the
  * waiting. */
 static int open_store(struct program *program, struct wf_error *error)
 {
-    const char *password = wf_config_secret(program->config, "redis-password");
+    enum wf_service service = program->domain->service;
     struct pollfd signal = {.fd = program->signal_fd, .events = POLLIN};
     for (unsigned i = 0; i < OPEN_TRIES; i++) {
-        if (redis_store_open(&program->store, program->domain->service,
-                             wf_config_text(program->config, "redis_socket"),
-                             password ? wf_service_name(program->domain->service) : NULL, password,
-                             STORE_TIMEOUT_MS, error) == 0)
+        if (connect_store(&program->store, program->config, service, service, STORE_TIMEOUT_MS,
+                          error) == 0)
             return 0;
         if (error->code != WF_AGAIN || poll(&signal, 1, OPEN_EVERY_MS) > 0)
             return -1;

@@ -1,0 +1,189 @@
+/* links: wf_kit wf_redis_store wf_port */
+/* A store that waits for a replica says nothing that the replica does not have. */
+#include "redis_fixture.h"
+#include "redis_store.h"
+
+#include <check.h>
+#include <netinet/in.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+enum { MANY = 300 };
+
+static struct redis_fixture primary, replica;
+static struct wf_store *store;
+static struct wf_error error;
+static struct wf_buffer value;
+static const struct wf_bytes word = {(const uint8_t *)"word", 4};
+
+static unsigned free_port(void)
+{
+    struct sockaddr_in address = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
+    socklen_t length = sizeof address;
+    int fd = socket(AF_INET, SOCK_STREAM, 0);
+    ck_assert(!bind(fd, (struct sockaddr *)&address, length) &&
+              !getsockname(fd, (struct sockaddr *)&address, &length));
+    (void)close(fd);
+    return ntohs(address.sin_port);
+}
+
+static void open_confirmed(void)
+{
+    do
+        store = redis_fixture_store(&primary, WF_INTAKE);
+    while (redis_store_confirm(&store, 1, &error) && error.code == WF_AGAIN);
+    ck_assert_msg(store, "%s", error.text);
+}
+
+static void start(void)
+{
+    char settings[80];
+    unsigned port = free_port();
+    (void)snprintf(settings, sizeof settings, "bind 127.0.0.1\nport %u\n", port);
+    redis_fixture_start(&primary, settings);
+    redis_fixture_install(&primary);
+    (void)snprintf(settings, sizeof settings, "replicaof 127.0.0.1 %u\n", port);
+    redis_fixture_start(&replica, settings);
+    open_confirmed();
+}
+
+static void stop(void)
+{
+    wf_store_destroy(&store);
+    redis_fixture_stop(&replica);
+    redis_fixture_stop(&primary);
+    wf_buffer_fini(&value);
+}
+
+static struct wf_commit first_commit(const char *id)
+{
+    return (struct wf_commit){.kind = "application",
+                              .id = id,
+                              .version_after = 1,
+                              .lane_from = "reference/ratings/R",
+                              .lane_incarnation = 1,
+                              .lane_sequence = 1};
+}
+
+/* As the loop does: it takes results only when the store's descriptor says so. */
+static int collect_all(void)
+{
+    int status = 0;
+    while (!status && wf_store_under_way(store)) {
+        ck_assert_int_eq(
+            poll(&(struct pollfd){.fd = wf_store_fd(store), .events = POLLIN}, 1, 30000), 1);
+        status = wf_store_collect(store, NULL, &error);
+    }
+    return status;
+}
+
+START_TEST(what_was_answered_is_on_the_replica)
+{
+    static struct wf_commit commits[MANY];
+    static char ids[MANY][12];
+    for (int i = 0; i < MANY; i++) {
+        (void)snprintf(ids[i], sizeof ids[i], "A-%d", i);
+        commits[i] = first_commit(ids[i]);
+    }
+    for (size_t sent = 0, piece = 1; sent < MANY; sent += piece++)
+        ck_assert(wf_store_send(store, commits + sent, piece));
+    ck_assert_msg(!collect_all(), "%s", error.text);
+    for (int i = 0; i < MANY; i++)
+        ck_assert_int_eq(commits[i].result, WF_COMMIT_OK);
+    redis_fixture_kill(&primary);
+    redis_fixture_do(&replica, NULL, NULL, &value, (const char *[]){"DBSIZE"}, 1);
+    ck_assert_int_ge(strtol((const char *)value.data, NULL, 10), MANY);
+}
+END_TEST
+
+static int commit_and_wait(struct wf_commit *commit)
+{
+    return wf_store_commit(store, commit, 1, &error);
+}
+
+static int commit_in_flight(struct wf_commit *commit)
+{
+    ck_assert(wf_store_send(store, commit, 1));
+    return collect_all();
+}
+
+static void write_unconfirmed(struct wf_commit commit)
+{
+    struct wf_store *other = redis_fixture_store(&primary, WF_INTAKE);
+    ck_assert(!wf_store_commit(other, &commit, 1, &error) &&
+              !wf_store_secret(other, 0, "other", word, &value, &error));
+    wf_store_destroy(&other);
+}
+
+static int repeat_a_commit(struct wf_commit *commit)
+{
+    write_unconfirmed(*commit);
+    return commit_and_wait(commit);
+}
+
+static int read_what_another_wrote(struct wf_commit *commit)
+{
+    write_unconfirmed(*commit);
+    return wf_store_secret(store, 0, "other", (struct wf_bytes){0}, &value, &error);
+}
+
+static int make_a_key(struct wf_commit *commit)
+{
+    return wf_store_secret(store, 0, commit->id, word, &value, &error);
+}
+
+static int destroy_a_key(struct wf_commit *commit)
+{
+    return wf_store_forget(store, 0, commit->kind, &error);
+}
+
+START_TEST(nothing_is_answered_while_the_replica_hangs)
+{
+    static int (*const acts[])(struct wf_commit *) = {commit_and_wait, commit_in_flight,
+                                                      repeat_a_commit, read_what_another_wrote,
+                                                      make_a_key,      destroy_a_key};
+    for (size_t i = 0; i < sizeof acts / sizeof *acts; i++) {
+        const char id[] = {(char)('A' + i), '\0'};
+        struct wf_commit commit = first_commit(id);
+        ck_assert(!wf_store_secret(store, 0, commit.kind, word, &value, &error));
+        ck_assert(!kill(replica.pid, SIGSTOP) && waitpid(replica.pid, NULL, WUNTRACED) > 0);
+        ck_assert_msg(acts[i](&commit) && error.code == WF_AGAIN, "act %zu was answered", i);
+        ck_assert_int_eq(commit.result, WF_COMMIT_UNKNOWN);
+        ck_assert(!kill(replica.pid, SIGCONT));
+        while (wf_store_reconnect(store, &error))
+            ck_assert_int_eq(error.code, WF_AGAIN);
+    }
+}
+END_TEST
+
+START_TEST(a_primary_that_became_a_replica_stays_lost)
+{
+    char port[12];
+    (void)snprintf(port, sizeof port, "%u", free_port());
+    redis_fixture_do(&primary, NULL, NULL, &value, (const char *[]){"REPLICAOF", "127.0.0.1", port},
+                     3);
+    ck_assert(wf_store_reconnect(store, &error) && error.code == WF_AGAIN);
+    ck_assert_msg(strstr(error.text, "another machine is the active one"), "%s", error.text);
+}
+END_TEST
+
+int main(void)
+{
+    Suite *suite = suite_create("a store with a replica");
+    TCase *tests = tcase_create("confirmation");
+    tcase_add_checked_fixture(tests, start, stop);
+    tcase_add_test(tests, what_was_answered_is_on_the_replica);
+    tcase_add_test(tests, nothing_is_answered_while_the_replica_hangs);
+    tcase_add_test(tests, a_primary_that_became_a_replica_stays_lost);
+    suite_add_tcase(suite, tests);
+    SRunner *runner = srunner_create(suite);
+    srunner_run_all(runner, CK_ENV);
+    int failed = srunner_ntests_failed(runner);
+    srunner_free(runner);
+    return failed ? EXIT_FAILURE : EXIT_SUCCESS;
+}
