@@ -30,6 +30,14 @@ archive-gateway  gateway audit
 TABLE
 }
 
+has_secret() { # has_secret NAME FILE...
+    local wanted=$1 file name
+    for file in "${@:2}"; do
+        while read -r name _ || [ -n "$name" ]; do [ "$name" != "$wanted" ] || return 0; done <"$file"
+    done
+    return 1
+}
+
 make_secrets() {
     local folder=$state_dir/secrets name program holders
     umask 077
@@ -40,7 +48,7 @@ make_secrets() {
         local value=""
         for program in $holders; do
             [ -f "$folder/$program.secrets" ] || continue # not part of this installation
-            grep -qs "^$name " "$folder/$program.secrets" || {
+            has_secret "$name" "$folder/$program.secrets" || {
                 # shellcheck disable=SC2086 # a list of programs
                 value=${value:-$(known_value "$name" $holders)}
                 printf '%s %s\n' "$name" "$value" >>"$folder/$program.secrets"
@@ -82,7 +90,7 @@ refuse_lost_secrets() {
     done
     for name in $(secret_holders | cut -d ' ' -f 1) door-secret-key; do
         # Data of the first release comes without these.
-        [[ $name =~ ^(import-key|ops-token|archive-.*|staff-.*)$ ]] || grep -q "^$name " "$state_dir"/secrets/*.secrets ||
+        [[ $name =~ ^(import-key|ops-token|archive-.*|staff-.*)$ ]] || has_secret "$name" "$state_dir"/secrets/*.secrets ||
             fail 78 "the secret $name is missing from $state_dir/secrets. Restore that folder from your backup."
     done
 }

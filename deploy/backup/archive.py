@@ -118,7 +118,7 @@ def unpack(file: Path, key: Path, folder: Path) -> int:
         call("bash", "-o", "pipefail", "-c", 'age --decrypt --identity "$2" <"$1" | tar -xpz --no-same-owner -C "$3"',
              "backup", file, key, folder)
     except Refused as error:
-        cause = str(error).removeprefix("bash failed: ").splitlines()[0]
+        cause = str(error).splitlines()[0]
         if "no identity matched" in cause:
             raise Refused(f"The key {key} does not open this backup. Name the key that you kept with --key.") from None
         raise Refused(f"Cannot unpack {file}. It is damaged or no backup, or the disk is full. ({cause})") from None

@@ -20,7 +20,7 @@ class Refused(Exception):
 def call(*command: str | Path, **options: Any) -> str:
     done = subprocess.run(command, capture_output=True, text=True, check=False, **options)
     if done.returncode:
-        raise Refused(f"{Path(command[0]).name} failed: {(done.stderr or done.stdout).strip()}")
+        raise Refused((done.stderr or done.stdout).strip().removeprefix("endorse: ") or f"{command[0]} ended with {done.returncode}.")
     return str(done.stdout).strip()
 
 

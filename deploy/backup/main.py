@@ -132,7 +132,7 @@ def refuse_other_folder(state: Path) -> None:
         raise Refused(f"{state} is neither empty nor an installation. Choose another folder with --state.")
 
 
-def go_back(here: Installation, file: Path, key: Path | None, force: bool) -> Result:
+def go_back(here: Installation, file: Path, key: Path | None, force: bool, keep_settings: bool) -> Result:
     here.state.mkdir(mode=0o711, parents=True, exist_ok=True)
     if not here.is_service:
         refuse_other_folder(here.state)
@@ -143,11 +143,13 @@ def go_back(here: Installation, file: Path, key: Path | None, force: bool) -> Re
             if not force:
                 copy.prove()
             lists = restore.erasure_lists(here, copy, file)
+            if keep_settings:
+                restore.copy_settings(here, work)
             with restore.restored_settings(here, work, aside):
                 erased = restore.announce(here, copy, saved_ms, lists)
         restore.exchange(here, work / "state", aside)
         call("sync", "--file-system", here.state)
-    lines = [f"Restored the data and settings of {moment(saved_ms)}. Portals will be told to send their later events again.",
+    lines = [f"Restored the backup of {moment(saved_ms)}. Portals will be told to send their later events again.",
              f"Later erasures that were repeated: {erased}." if lists else
              "No list of erasures was beside the backup. Anyone erased since then is back until their portal asks again."]
     if any(path.is_file() for path in aside.rglob("*")):
@@ -181,6 +183,7 @@ def read_arguments() -> argparse.Namespace:
     commands["restore"].add_argument("file", type=Path)
     commands["restore"].add_argument("--key", type=Path)
     commands["restore"].add_argument("--force", action="store_true")
+    commands["restore"].add_argument("--keep-settings", action="store_true")
     return parser.parse_args()
 
 

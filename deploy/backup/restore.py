@@ -10,7 +10,7 @@ from typing import Iterator
 
 import archive
 import erasures
-from installation import Installation
+from installation import Installation, Refused
 from trial import Trial
 
 CLOCKS_DIFFER_MS = 5 * 60 * 1000  # a portal judges by its own clock which events to send again
@@ -34,6 +34,14 @@ def erasure_lists(target: Installation, copy: Trial, file: Path) -> list[Path]:
     return [each for each in lists if each.exists()]
 
 
+def copy_settings(source: Installation, folder: Path) -> None:
+    shutil.rmtree(folder / "own", ignore_errors=True)
+    if source.own.exists():
+        shutil.copytree(source.own, folder / "own", symlinks=True, ignore=shutil.ignore_patterns(archive.KEY))
+    if source.usual_config.exists():
+        shutil.copy(source.usual_config, folder)
+
+
 def put_settings(target: Installation, source: Path) -> None:
     """The keys of backups stay, and every one of them opens the next backup."""
     target.own.mkdir(exist_ok=True)
@@ -55,13 +63,11 @@ def restored_settings(target: Installation, work: Path, aside: Path) -> Iterator
     """The present ones go to `aside`, and come back if the restore fails."""
     aside.parent.mkdir(mode=0o700, exist_ok=True)
     aside.mkdir()
-    if target.own.exists():
-        shutil.copytree(target.own, aside / "own", symlinks=True, ignore=shutil.ignore_patterns(archive.KEY))
-    if target.usual_config.exists():
-        shutil.copy(target.usual_config, aside)
+    copy_settings(target, aside)
     config = work / "endorse.conf"
     config.write_bytes(re.sub(rb"(?m)^[ \t]*audit_dir\b", b"# The restored copy is in the state folder.\n# audit_dir", config.read_bytes()))
-    if not target.is_service:
+    if not target.is_service:  # there, the settings also hold the mark of the data's format, which the next start writes
+        config.write_bytes(re.sub(rb"(?m)^(data_format\b|# Releases before ).*\n", b"", config.read_bytes()))
         shutil.copy(config, work / "state")
     try:
         put_settings(target, work)
@@ -80,7 +86,10 @@ def announce(target: Installation, copy: Trial, saved_ms: int, lists: list[Path]
     os.utime(copy.state / "backup-saved", (saved_ms / 1000,) * 2)
     last = json.loads(copy.redis("EVAL", LAST_OUTCOMES, "0"))  # before intake logs more
     copy.config, copy.own = target.usual_config, target.own
-    copy.step("prepare")
+    try:
+        copy.step("prepare")
+    except Refused as error:
+        raise Refused(f"{error}\nNothing was restored. To use this machine's settings and rules, add --keep-settings.") from None
     copy.start_program("intake", "--door-endpoint=")
     order = {"restored_ms": now, "resend_since_ms": saved_ms - CLOCKS_DIFFER_MS,
              "last_kept": {row["id"]: last[row["id"]] for row in copy.ctl("portals", "list") if not row["revoked"]},

@@ -1,0 +1,157 @@
+#!/usr/bin/python3
+"""The package on an emulated Debian with its own systemd: install, the demo in the hardened units, crashes, a backup,
+an upgrade and the way back, a purge and a restore, the first release's data, and a power cut.
+
+Usage, as root: tests/integration/live_units.py PACKAGE.deb
+It takes many minutes and the group "machine" of deploy/packages, so deploy/test does not run it.
+"""
+import json
+import lzma
+import pathlib
+import re
+import sys
+import tempfile
+import time
+
+TESTS = pathlib.Path(__file__).resolve().parent.parent
+sys.path.insert(0, str(TESTS / "kit"))
+from machine import Machine, call, disk_for  # noqa: E402
+from system import wait_until  # noqa: E402
+
+CONFIG = "/etc/endorse/endorse.conf"
+
+
+def make_later_release(package, folder):
+    """The same code with a higher version and a higher number for the format of its data."""
+    tree = folder / "later"
+    call("dpkg-deb", "--raw-extract", package, tree)
+    programs = tree / "usr/libexec/endorse"
+    present = re.search(r'data_format = "(.*)"', call(programs / "endorse-intake", "--print-config"))[1].encode()
+    for program in programs.iterdir():
+        program.write_bytes(program.read_bytes().replace(present, re.sub(rb"\d", b"9", present)))
+    call("sed", "-i", "s/^Version: .*/Version: 9.9.9/", tree / "DEBIAN/control")
+    call("dpkg-deb", "-Znone", "--build", tree, folder / "later.deb")
+    return folder / "later.deb"
+
+
+def refused(machine, script):
+    done = machine.attempt(script)
+    assert done.returncode, done.stdout
+    return done.stdout
+
+
+def pid(machine, program):
+    return int(machine.run(f"systemctl show --property MainPID --value endorse@{program}"))
+
+
+def wait_well(machine):
+    wait_until("all is well", lambda: machine.attempt("systemctl is-active endorse; endorsectl status").returncode == 0, 180, pause=5)
+
+
+def snapshot(machine):
+    wait_well(machine)
+    return json.loads(machine.run("python3 snapshot.py /var/lib/endorse 8080"))
+
+
+def check_holds(machine, before):
+    now = snapshot(machine)
+    for association, entries in before["registry"].items():
+        assert [entry["name"] for entry in now["registry"][association]] == [entry["name"] for entry in entries]
+    for portal, outcomes in before["outcomes"].items():
+        assert outcomes and now["outcomes"][portal][:len(outcomes)] == outcomes, portal
+
+
+def newest_backup(machine):
+    return machine.run("ls -t /var/backups/endorse/*.age").split()[0]
+
+
+def install(machine):
+    assert "backup.key" in machine.run("dpkg -i present.deb")
+    wait_well(machine)
+    machine.run("systemctl is-active endorse-backup.timer; endorsectl policy new Trial; test -f /etc/endorse/policy/Trial.conf\n"
+                "systemctl reload endorse; endorsectl portals add trial --associations Trial")
+    exposures = dict(re.findall(r"^(endorse\S+) +([\d.]+)", machine.run("systemd-analyze security"), re.M))
+    print(exposures)
+    assert "endorse@intake.service" in exposures and max(map(float, exposures.values())) <= 1.5
+
+
+def play_demo(machine):
+    refused(machine, f"echo 'sandbx = yes' >>{CONFIG}; systemctl restart endorse")
+    assert "sandbx" in refused(machine, "systemctl status endorse")
+    machine.run(f"sed -i s/sandbx/sandbox/ {CONFIG}; systemctl restart endorse")
+    machine.run("/usr/share/endorse/demo/play --state /var/lib/endorse --port 8080")
+
+
+def crash(machine):
+    intake, gateway = pid(machine, "intake"), pid(machine, "gateway")
+    machine.run("systemctl kill --signal KILL endorse-redis endorse@gateway")
+    wait_until("another gateway", lambda: pid(machine, "gateway") not in (0, gateway), pause=3)
+    wait_well(machine)
+    assert pid(machine, "intake") == intake
+
+
+def upgrade_and_go_back(machine):
+    before, intake = snapshot(machine), pid(machine, "intake")
+    said = refused(machine, f"echo 'dropped = 1' >>{CONFIG}; dpkg -i later.deb")
+    assert "Saved" in said and "dropped" in said and pid(machine, "intake") == intake, said
+    machine.run(f"sed -i /^dropped/d {CONFIG}; dpkg --configure endorse")
+    backup = newest_backup(machine)
+    check_holds(machine, before)
+    assert pid(machine, "intake") != intake
+    assert "newer than this release" in machine.run("systemctl stop endorse; dpkg -i present.deb")
+    # That backup holds the mistake in the settings.
+    assert "--keep-settings" in refused(machine, f"endorsectl backup restore {backup}")
+    machine.run(f"endorsectl backup restore {backup} --keep-settings; systemctl start endorse")
+    check_holds(machine, before)
+
+
+def lose_everything(machine):
+    before = snapshot(machine)
+    machine.run("systemctl start endorse-backup")
+    backup = pathlib.Path(newest_backup(machine)).name
+    erasure = {"specversion": "1.0", "id": "erase", "source": "urn:trial", "type": "org.endorse.person.erasure.requested.v1",
+               "subject": "person/p-0100", "data": {"requestedOn": "2026-01-01"}}
+    machine.run(f"echo '{json.dumps(erasure)}' | endorsectl publish --portal demo-massaimh -")
+    wait_until("the list of erasures", lambda: machine.attempt("grep p-0100 /var/backups/endorse/*.txt").returncode == 0, pause=5)
+    before["registry"] = snapshot(machine)["registry"]
+    machine.run("cp -r /var/backups/endorse safe; cp /etc/endorse/backup.key safe; dpkg --purge endorse\n"
+                "test -d /var/lib/endorse/redis; rm -r /var/lib/endorse /var/backups/endorse /etc/endorse; dpkg -i present.deb")
+    said = machine.run(f"systemctl stop endorse; endorsectl backup restore safe/{backup} --key safe/backup.key; systemctl start endorse")
+    assert "repeated: 1." in said, said
+    check_holds(machine, before)
+    machine.run("test -f /etc/endorse/policy/Trial.conf")
+
+
+def move_in_first_release(machine):
+    machine.put(TESTS / "released/state-1f67f0d.tar.xz", "released.tar.xz")
+    machine.run("dpkg --purge endorse; rm -r /var/lib/endorse; python3 -m tarfile -e released.tar.xz .; mv state /var/lib/endorse")
+    assert "Saved" in machine.run("dpkg -i present.deb")
+    with lzma.open(TESTS / "released/expected-1f67f0d.json.xz") as file:
+        check_holds(machine, json.load(file) | {"registry": {}})  # who is listed depends on today's date
+
+
+def cut_power(machine):
+    before = snapshot(machine)
+    machine.run("sync")  # for what dpkg and this test wrote
+    machine.stop()
+    machine.start(None)
+    check_holds(machine, before)
+
+
+def main(package):
+    with tempfile.TemporaryDirectory() as folder, Machine(folder).start(disk_for(package, is_prepared=True)) as machine:
+        machine.put(package, "present.deb")
+        machine.put(make_later_release(package, machine.folder))
+        machine.put(TESTS / "released/snapshot.py")
+        for step in (install, play_demo, crash, upgrade_and_go_back, lose_everything, move_in_first_release, cut_power):
+            began = time.monotonic()
+            try:
+                step(machine)
+            except AssertionError:
+                print(machine.attempt("journalctl --unit 'endorse*' --lines 60; endorsectl status").stdout)
+                raise
+            print(f"{step.__name__}: good, {time.monotonic() - began:.0f} s", flush=True)
+
+
+if __name__ == "__main__":
+    main(sys.argv[1] if len(sys.argv) == 2 else sys.exit(__doc__))

@@ -1,0 +1,170 @@
+#!/usr/bin/python3
+"""A bare Debian 12, as a folder to chroot into or as an emulated machine with its own systemd.  Needs root.
+
+  machine.py start FOLDER PACKAGE.deb   boots a machine, with the package in /root and its dependencies in apt's cache
+  machine.py run FOLDER [COMMAND]       runs a command in it as root, or a shell
+  machine.py put FOLDER FILE [PATH]     copies a file in
+  machine.py get FOLDER PATH FILE       copies a file out
+  machine.py stop FOLDER                cuts the power; the disk stays in FOLDER, for another start
+
+A machine reaches no network.  Only its SSH port is forwarded, to this machine's loopback address.
+What is slow to make is kept in $ENDORSE_MACHINES, or else in build/machines.
+"""
+import contextlib
+import fcntl
+import hashlib
+import os
+import pathlib
+import shlex
+import shutil
+import socket
+import subprocess
+import sys
+import tempfile
+
+from system import BUILD, free_ports, wait_until
+
+KEPT = pathlib.Path(os.environ.get("ENDORSE_MACHINES") or pathlib.Path(BUILD, "machines"))
+KEY = KEPT / "key"
+# What a rented server has beyond Debian's smallest system.
+SERVER = "systemd-sysv,udev,dbus,linux-image-cloud-amd64,openssh-server,sudo,curl"
+NETWORK = "[Match]\nName=eth0\n[Network]\nAddress=10.0.2.15/24\n"
+
+
+def call(*command, **options):
+    done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False, **options)
+    assert done.returncode == 0, f"{command} ended with {done.returncode}:\n{done.stdout[-4000:]}"
+    return done.stdout
+
+
+def kept(name, make):
+    """The path of something that `make` creates once, whole or not at all."""
+    KEPT.mkdir(parents=True, exist_ok=True)
+    with open(KEPT / f"{name}.lock", "wb") as lock, tempfile.TemporaryDirectory(dir=KEPT) as work:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not (KEPT / name).exists():
+            make(pathlib.Path(work, name))
+            os.rename(pathlib.Path(work, name), KEPT / name)
+    return KEPT / name
+
+
+def inside(root, script):
+    """Runs a script in a root.  No systemd runs there, and its mounts and processes end with it."""
+    environment = {"PATH": "/usr/sbin:/usr/bin", "DEBIAN_FRONTEND": "noninteractive", "LANG": "C.UTF-8"}
+    return call("unshare", "--mount", "--pid", "--kill-child", f"--root={root}", "bash", "-ec",
+                "mount -t proc proc /proc\n" + script, env=environment, stdin=subprocess.DEVNULL)
+
+
+def make_root(root):
+    call("mmdebstrap", "--mode=root", "--variant=minbase", f"--include={SERVER}", "bookworm", root, "http://deb.debian.org/debian")
+    if not KEY.exists():
+        call("ssh-keygen", "-t", "ed25519", "-N", "", "-C", "", "-f", KEY)
+    call("install", "-D", "-m", "600", f"{KEY}.pub", root / "root/.ssh/authorized_keys")
+    (root / "etc/systemd/network/host.network").write_text(NETWORK)
+    (root / "etc/hostname").write_text("trial\n")
+    call("systemctl", f"--root={root}", "enable", "systemd-networkd")
+    call("systemctl", f"--root={root}", "mask", "apt-daily.timer", "apt-daily-upgrade.timer")
+
+
+@contextlib.contextmanager
+def bare_root():
+    """A copy of the bare system that apt can install into."""
+    original = kept("root", make_root)
+    with tempfile.TemporaryDirectory(dir=KEPT) as work:
+        root = pathlib.Path(work, "root")
+        call("cp", "-a", original, root)
+        call("cp", "/etc/hosts", "/etc/resolv.conf", root / "etc")
+        inside(root, "apt-get update")
+        yield root
+
+
+def disk_for(package, is_prepared=False):
+    """A disk with what the package depends on: in apt's cache, or installed, which saves an emulated machine minutes."""
+    wanted = ", ".join(filter(None, (call("dpkg-deb", "--field", package, name).strip() for name in ("Depends", "Recommends"))))
+    script = f"apt-get satisfy -y {'--no-install-recommends' if is_prepared else '--download-only'} {shlex.quote(wanted)}"
+
+    def make(disk):
+        with bare_root() as root:
+            inside(root, script)
+            (root / "etc/hosts").write_text("127.0.0.1 localhost trial\n")
+            (root / "etc/resolv.conf").write_text("")
+            call("mkfs.ext4", "-q", "-d", root, disk, "16G")
+    return kept(f"disk-{hashlib.sha256(script.encode()).hexdigest()[:12]}", make)
+
+
+class Machine:
+    """with Machine(folder).start(disk) as machine: ...   Each folder is one machine."""
+
+    def __init__(self, folder):
+        self.folder = pathlib.Path(folder).resolve()
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        self.stop()
+
+    def start(self, disk, *qemu_options):
+        """More options may add a network card that joins several machines."""
+        self.folder.mkdir(parents=True, exist_ok=True)
+        own, port = self.folder / "disk", free_ports()
+        if not own.exists():
+            call("qemu-img", "create", "-f", "qcow2", "-F", "raw", "-b", disk, own)
+        call("qemu-system-x86_64", "-accel", "tcg", "-m", "2G", "-nodefaults", "-display", "none", "-daemonize",
+             "-pidfile", self.folder / "pid", "-monitor", f"unix:{self.folder}/monitor,server,nowait",
+             "-kernel", KEPT / "root/vmlinuz", "-initrd", KEPT / "root/initrd.img",
+             # With fixed addresses, the emulator translates a library once and not for each process.
+             "-append", "root=/dev/vda rw console=ttyS0 quiet net.ifnames=0 mitigations=off norandmaps",
+             "-serial", f"file:{self.folder}/console", "-drive", f"file={own},if=virtio,cache=unsafe", "-device", "virtio-rng-pci",
+             "-nic", f"user,model=virtio-net-pci,restrict=on,hostfwd=tcp:127.0.0.1:{port}-:22", *qemu_options)
+        (self.folder / "ssh").write_text(
+            f'HostName 127.0.0.1\nPort {port}\nUser root\nIdentityFile "{KEY}"\nIdentitiesOnly yes\nBatchMode yes\nLogLevel error\n'
+            f'StrictHostKeyChecking accept-new\nUserKnownHostsFile "{self.folder}/host"\nConnectTimeout 20\n'
+            f'KexAlgorithms curve25519-sha256\nControlMaster auto\nControlPersist 600\nControlPath "{self.folder}/control"\n')
+        try:
+            wait_until("the machine's start", lambda: self.attempt("true").returncode == 0, 300, pause=2)
+        except BaseException:
+            self.stop()
+            raise
+        return self
+
+    def stop(self):
+        with contextlib.suppress(FileNotFoundError, ConnectionError), socket.socket(socket.AF_UNIX) as monitor:
+            monitor.connect(str(self.folder / "monitor"))
+            monitor.sendall(b"quit\n")
+            wait_until("the machine's end", lambda: not (self.folder / "pid").exists())
+
+    def ssh(self):
+        return ["ssh", "-F", str(self.folder / "ssh"), "machine"]
+
+    def attempt(self, script):
+        return subprocess.run([*self.ssh(), "set -e\n" + script], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                              stderr=subprocess.STDOUT, text=True, check=False)
+
+    def run(self, script):
+        """What a script prints, errors included.  It must succeed."""
+        return call(*self.ssh(), "set -e\n" + script, stdin=subprocess.DEVNULL)
+
+    def put(self, file, path=""):
+        call("scp", "-F", self.folder / "ssh", file, f"machine:{path}")
+
+    def get(self, path, file):
+        call("scp", "-F", self.folder / "ssh", f"machine:{path}", file)
+
+
+def main():
+    match sys.argv[1:]:
+        case ["start", folder, package]:
+            if os.geteuid() != 0 or not shutil.which("qemu-system-x86_64"):
+                sys.exit('This needs root, and the group "machine" of deploy/packages.')
+            Machine(folder).start(disk_for(package)).put(package)
+        case ["run", folder, *command]:
+            os.execvp("ssh", Machine(folder).ssh() + command)
+        case ["put" | "get" | "stop" as action, folder, *arguments]:
+            getattr(Machine(folder), action)(*arguments)
+        case _:
+            sys.exit(__doc__)
+
+
+if __name__ == "__main__":
+    main()
