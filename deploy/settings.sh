@@ -18,7 +18,7 @@ declare -A derived=()
 # With PORT, the doors are on it and the next ones.  Without, the settings may place each door.
 derive_settings() { # derive_settings [PORT]
     local name
-    http_port=${1:-$(setting http_port 8080)}
+    http_port=${1:-$(setting http_port "${usual_port:-8080}")}
     [[ $http_port =~ ^[1-9][0-9]{0,4}$ ]] || fail 78 "http_port takes a port number, not '$http_port'"
     derived=([http_port]=$http_port [desk_port]=$((http_port + 1))
         [door_endpoint]=tcp://127.0.0.1:$((http_port + 2)) [staff_port]=$((http_port + 3)))

@@ -52,7 +52,7 @@ claim_state() { # claim_state DIR
 refuse_taken_ports() {
     local each
     for each in "$http_port" "${derived[desk_port]}" "${derived[door_endpoint]##*:}" "${derived[staff_port]}"; do
-        port_is_free "$each" || fail 75 "port $each is taken; choose four free ones in a row, such as --port 8090"
+        port_is_free "$each" || fail 75 "port $each is taken; choose four free ones in a row, such as --port $((http_port + 10))"
     done
 }
 

@@ -107,7 +107,7 @@ def settings_manual(folder: str, programs: list[Program]) -> Iterator[str]:
 def run_manual() -> Iterator[str]:
     for option, text in re.findall(r"^  (--\S+(?: [A-Z]+)?) +(.*\n(?: {20}.*\n)*)", output_of(str(DEPLOY / "run"), "--help"), re.M):
         if option != "--build-only":
-            yield entry(option, text)
+            yield entry(option, text.replace("8080", "8090"))  # as it is once installed
 
 
 def completions(helps: dict[str, str]) -> Iterator[str]:

@@ -120,7 +120,7 @@ def check_pages(installed, proxy):
 
 
 def check_sign_in(installed, proxy, name):
-    added = installed.run(f"endorsectl staff add {name}@office.example --name 'Pat Example' --role operator --no-email")
+    added = installed.run(f"endorsectl staff add {name}@office.example --name 'Pat Example' --role coordinator --association MassAIMH --no-email")
     link = re.search(rf"{STAFF}/\S+", added)[0]
     form = rater.read(proxy.ask(link)[1]).forms[0]
     status, page = proxy.ask(link, "--location", "--header", "Sec-Fetch-Site: same-origin", "--data", urllib.parse.urlencode(form["hidden"]))

@@ -70,6 +70,8 @@ def install(machine):
     wait_well(machine)
     machine.run("systemctl is-active endorse-backup.timer; endorsectl policy new Trial; test -f /etc/endorse/policy/Trial.conf\n"
                 "systemctl reload endorse; endorsectl portals add trial --associations Trial")
+    for heading in ("A first event", "Back up"):
+        machine.run(re.search(rf"## {heading}\n.*?```sh\n(.*?)```", (TESTS.parent / "deploy/README.md").read_text(), re.S)[1])
     exposures = dict(re.findall(r"^(endorse\S+) +([\d.]+)", machine.run("systemd-analyze security"), re.M))
     print(exposures)
     assert "endorse@intake.service" in exposures and max(map(float, exposures.values())) <= 1.5
