@@ -2,6 +2,7 @@
 #include "wf_people.h"
 
 #include "wf_address.h"
+#include "wf_entry.h"
 #include "wf_seal.h"
 #include "wf_staff.h"
 
@@ -28,6 +29,8 @@ static void wipe(struct wf_buffer *buffer)
 /* What portals say of a person never changes the address to which a sign-in link goes. */
 static const char *kind_of(const char *id)
 {
+    if (wf_is_watcher(id))
+        return "watcher";
     return wf_is_staff_account(id) ? "account" : "person";
 }
 

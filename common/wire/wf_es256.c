@@ -88,3 +88,22 @@ void wf_es256_sign(const uint8_t secret[static 32], struct wf_bytes text,
     EVP_MD_CTX_free(context);
     EVP_PKEY_free(key);
 }
+
+bool wf_es256_verify(const uint8_t secret[static 32], struct wf_bytes text,
+                     const uint8_t signature[static 64])
+{
+    uint8_t der[80], *end = der;
+    EVP_PKEY *key = open_key(secret);
+    EVP_MD_CTX *context = EVP_MD_CTX_new();
+    ECDSA_SIG *pair = ECDSA_SIG_new();
+    WF_ASSERT(context && pair &&
+              ECDSA_SIG_set0(pair, BN_bin2bn(signature, 32, NULL),
+                             BN_bin2bn(signature + 32, 32, NULL)) == 1);
+    bool is_ours = i2d_ECDSA_SIG(pair, &end) > 0 &&
+                   EVP_DigestVerifyInit(context, NULL, EVP_sha256(), NULL, key) == 1 &&
+                   EVP_DigestVerify(context, der, (size_t)(end - der), text.data, text.length) == 1;
+    ECDSA_SIG_free(pair);
+    EVP_MD_CTX_free(context);
+    EVP_PKEY_free(key);
+    return is_ours;
+}

@@ -72,3 +72,36 @@ void wf_jws_sign(const struct wf_jws_key *key, struct wf_bytes header, struct wf
     wf_buffer_text(text, ".");
     wf_base64url((struct wf_bytes){.data = signature, .length = sizeof signature}, text);
 }
+
+bool wf_jws_payload(const char *text, struct wf_buffer *payload)
+{
+    static const char alphabet[] =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.";
+    const char *first = strchr(text, '.'), *last = strrchr(text, '.');
+    if (first == last || text[strspn(text, alphabet)])
+        return false;
+    size_t room = (size_t)(last - first), length = 0;
+    wf_buffer_reserve(payload, room);
+    if (sodium_base642bin(payload->data + payload->length, room, first + 1, room - 1, NULL, &length,
+                          NULL, BASE64) != 0)
+        return false;
+    payload->length += length;
+    return true;
+}
+
+bool wf_jws_verify(const struct wf_jws_key *key, const char *text)
+{
+    uint8_t signature[crypto_sign_BYTES], public_key[crypto_sign_PUBLICKEYBYTES];
+    size_t length = 0;
+    const char *last = strrchr(text, '.');
+    if (!last ||
+        sodium_base642bin(signature, sizeof signature, last + 1, strlen(last + 1), NULL, &length,
+                          NULL, BASE64) != 0 ||
+        length != sizeof signature)
+        return false;
+    struct wf_bytes said = {(const uint8_t *)text, (size_t)(last - text)};
+    if (key->algorithm == WF_JWS_ES256)
+        return wf_es256_verify(key->secret, said, signature);
+    return crypto_sign_ed25519_sk_to_pk(public_key, key->secret) == 0 &&
+           crypto_sign_verify_detached(signature, said.data, said.length, public_key) == 0;
+}

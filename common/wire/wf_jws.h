@@ -5,6 +5,7 @@
 
 #include "wf_bytes.h"
 
+#include <stdbool.h>
 #include <stdint.h>
 
 enum { WF_JWS_TEXT = 44 }; /* 32 bytes in base64url, and the NUL */
@@ -25,6 +26,10 @@ const char *wf_jws_name(const struct wf_jws_key *key);
 /* Appends header, payload and signature; header and payload are JSON.  An ES256 signature differs each time. */
 void wf_jws_sign(const struct wf_jws_key *key, struct wf_bytes header, struct wf_bytes payload,
                  struct wf_buffer *text);
+/* Appends the payload without checking the signature.  False: the text is no compact JWS. */
+bool wf_jws_payload(const char *text, struct wf_buffer *payload);
+/* Did this key sign it?  The algorithm is the key's, whatever the header says. */
+bool wf_jws_verify(const struct wf_jws_key *key, const char *text);
 /* Appends without padding. */
 void wf_base64url(struct wf_bytes bytes, struct wf_buffer *text);
 

@@ -15,7 +15,7 @@ statuses:
   429: You are over your limit. Send the same request again after `Retry-After` seconds.
   503: The service is busy. Send the same request again after `Retry-After` seconds.
 # The first segments of routes that are pages for people or belong to operators.
-pages: ["", assets, docs, ethics, favicon.ico, livez, metrics, ops, questions, rate, rated, readyz, registry, robots.txt, sandbox]
+pages: ["", assets, check, docs, ethics, favicon.ico, listing, livez, metrics, ops, questions, rate, rated, readyz, registry, robots.txt, sandbox, watcher]
 
 groups:
   Events and outcomes:
@@ -668,5 +668,7 @@ shapes:
     ageLine     AgeLine  The age range.
     status      string   `active` or `inactive`.
     since?      date     The day this status began.
-    renewalDue? date     The last day through which it is held.
+    renewalDue? date     The last day through which it is held. Absent for everyone while anyone on this registry is in the grace period.
+    place?      string   The town or region, if the association and the person agree to show it.
+    number?     string   The credential number, if they agree to show it.
     credential? string   The address of its credential.

@@ -5,6 +5,7 @@
 #include "mail_older.h"
 #include "mail_relay.h"
 #include "mail_template.h"
+#include "wf_entry.h"
 #include "wf_language.h"
 #include "wf_link.h"
 #include "wf_locale.h"
@@ -58,7 +59,12 @@ static void write_secure_link(const struct courier *courier, const struct effect
         return;
     }
     memcpy(link.id, mail->link_application, sizeof link.id);
-    wf_link_make(door.key, &link, token);
+    if (mail->link_purpose == ENDORSE__V1__LINK_PURPOSE__LINK_REGISTRY) {
+        door.path = wf_is_watcher(link.id) ? "watcher" : "listing";
+        wf_entry_link_make(courier->person_key, door.path, &link, token);
+    } else {
+        wf_link_make(door.key, &link, token);
+    }
     wf_buffer_format(out, "%s/%s/%s", door.url, door.path, token);
 }
 
@@ -73,6 +79,16 @@ static void write_portal_link(const char *url, const struct effect_mail *mail,
     wf_say(out, url, {"application", application}, {"person", person});
     g_free(application);
     g_free(person);
+}
+
+static void write_entry_link(const struct courier *courier, const struct effect_mail *mail,
+                             struct wf_buffer *out)
+{
+    for (int32_t i = 0; i < mail->argument_count; i++) {
+        if (strcmp(mail->arguments[i].name, "entry") == 0)
+            wf_buffer_format(out, "%s/registry/%s/entry/%s", courier->public_url, mail->association,
+                             mail->arguments[i].value);
+    }
 }
 
 static void write_signature(const struct mail_look *look, struct wf_buffer *out)
@@ -124,6 +140,7 @@ static void write_values(const struct courier *courier, const struct mail_letter
     if (look->association)
         wf_buffer_format(&out[VALUE_REGISTRY_LINK], "%s/registry/%s", courier->public_url,
                          mail->association);
+    write_entry_link(courier, mail, &out[VALUE_ENTRY_LINK]);
     write_signature(look, &out[VALUE_SIGNATURE]);
     write_contact(look, &out[VALUE_CONTACT]);
     wf_buffer_text(&out[VALUE_COORDINATOR_NAME], contact->name);

@@ -1,19 +1,22 @@
 #include "gateway.h"
 
+#include "draw_queue.h"
 #include "gateway_call.h"
 #include "http_address.h"
 #include "http_guard.h"
+#include "registry_wishes.h"
 #include "wf_bus.h"
 #include "wf_log.h"
 #include "wf_say.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "gateway_texts.def"
 
-enum { RECONNECT_MS = 2000 };
+enum { RECONNECT_MS = 2000, DRAWING_LOOK_MS = 10 };
 
 const struct wf_setting gateway_settings[] = {
     {"http_address", WF_SETTING_TEXT, "127.0.0.1", 0, 0,
@@ -88,6 +91,9 @@ int gateway_create(struct gateway **out, struct wf_worker *worker, struct wf_err
     gateway->config = wf_worker_config(worker);
     gateway->forms = calloc(1, sizeof *gateway->forms);
     gateway->ethics = calloc(1, sizeof *gateway->ethics);
+    gateway->faces = g_new0(struct wf_faces, 1);
+    gateway->wishes = registry_wishes_create();
+    gateway->drawings = draw_queue_create();
     WF_ASSERT(gateway->forms && gateway->ethics);
     if (read_settings(gateway, error) != 0 ||
 
@@ -106,6 +112,7 @@ void gateway_destroy(struct gateway **out)
     struct gateway *gateway = *out;
     if (!gateway)
         return;
+    draw_queue_destroy(&gateway->drawings);
     wf_http_close(&gateway->http);
     gateway_mail_close(gateway);
     gateway_calls_close(gateway);
@@ -117,6 +124,8 @@ void gateway_destroy(struct gateway **out)
     ops_view_clear(&gateway->ops);
     free(gateway->forms);
     free(gateway->ethics);
+    g_free(gateway->faces);
+    registry_wishes_destroy(&gateway->wishes);
     explicit_bzero(gateway->person_key, sizeof gateway->person_key);
     free(gateway);
     *out = NULL;
@@ -135,13 +144,27 @@ static void send_no_route(struct gateway *gateway, const struct wf_http_request 
     wf_buffer_fini(&body);
 }
 
+/* People type the registry's addresses from paper, in any letter case and with a slash at the end. */
+static const struct http_route *find_route(const struct wf_http_request *request,
+                                           struct http_params *params, unsigned *status)
+{
+    const struct http_route *route = http_route_find(
+        gateway_routes, gateway_route_count, request->method, request->path, params, status);
+    g_autofree char *path = route ? NULL : g_ascii_strdown(request->path, -1);
+    if (route || !(g_str_has_prefix(path, "/registry") || g_str_has_prefix(path, "/check")))
+        return route;
+    if (g_str_has_suffix(path, "/"))
+        path[strlen(path) - 1] = '\0';
+    return http_route_find(gateway_routes, gateway_route_count, request->method, path, params,
+                           status);
+}
+
 static void on_request(void *context, const struct wf_http_request *request)
 {
     struct gateway *gateway = context;
     struct http_params params;
     unsigned status = 0;
-    const struct http_route *route = http_route_find(
-        gateway_routes, gateway_route_count, request->method, request->path, &params, &status);
+    const struct http_route *route = find_route(request, &params, &status);
     if (route) {
         route->serve(gateway, request, &params);
     } else if (strncmp(request->path, "/rate/", 6) == 0) {
@@ -160,15 +183,16 @@ static void on_head(void *context, const struct wf_http_request *request,
     struct gateway *gateway = context;
     struct http_params params;
     unsigned status = 0;
-    const struct http_route *route = http_route_find(
-        gateway_routes, gateway_route_count, request->method, request->path, &params, &status);
-    size_t longest = place->longest_body;
+    const struct http_route *route = find_route(request, &params, &status);
+    size_t longest = place->longest_body == HTTP_BATCH_MAX ? HTTP_BATCH_MAX : HTTP_BODY_MAX;
     place->longest_body = HTTP_BODY_MAX;
     if (!route) {
         on_request(gateway, request);
         return;
     }
     place->share = route->share;
+    if (route->share == GATEWAY_UPLOADS)
+        gateway_admit_file(gateway, request, place);
     if (route->share != GATEWAY_PORTALS)
         return;
     const struct portal_place *portal = gateway_portal(gateway, request);
@@ -204,7 +228,9 @@ int gateway_start(struct gateway *gateway, struct wf_store **intake, struct wf_s
                    [GATEWAY_RATERS] = 256,
                    [GATEWAY_PORTALS] = 512,
                    [GATEWAY_BATCHES] = 64,
-                   [GATEWAY_OPERATIONS] = 32}};
+                   [GATEWAY_OPERATIONS] = 32,
+                   [GATEWAY_UPLOADS] = 16},
+        .longest_upload = HTTP_UPLOAD_MAX};
     if (wf_http_open(&gateway->http, &front, error) != 0)
         return -1;
     wf_bus_watch(wf_worker_bus(gateway->worker), wf_http_fd(gateway->http), WF_WATCH_READ, on_ready,
@@ -298,5 +324,9 @@ wf_time gateway_turn(struct gateway *gateway, wf_time now)
     next = earlier(next, gateway->ops_read_at + GATEWAY_OPS_MS);
     next = earlier(next, wf_http_turn(gateway->http, now));
     next = earlier(next, gateway_calls_turn(gateway));
+    if (draw_queue_turn(gateway->drawings))
+        next = earlier(next, now + DRAWING_LOOK_MS);
+    if (registry_wishes_turn(gateway))
+        next = now;
     return gateway_mail_turn(gateway) ? now : next;
 }

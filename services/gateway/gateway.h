@@ -24,7 +24,8 @@ enum gateway_share {
     GATEWAY_RATERS,
     GATEWAY_PORTALS,
     GATEWAY_BATCHES,
-    GATEWAY_OPERATIONS
+    GATEWAY_OPERATIONS,
+    GATEWAY_UPLOADS
 };
 
 /* A read-only connection to another service's keys, and when to retry it. */
@@ -32,6 +33,13 @@ struct gateway_reader {
     struct wf_store *store; /* owned */
     bool lost;
     wf_time retry_at;
+};
+
+/* Who had a letter sent from a public page in this hour. */
+struct gateway_letters {
+    wf_time until; /* monotonic */
+    size_t count;
+    uint64_t clients[300];
 };
 
 struct gateway {
@@ -53,6 +61,10 @@ struct gateway {
     struct portal_door portals;
     struct registry_feed registry;
     struct gateway_kept badges;
+    struct registry_wishes *wishes; /* owned */
+    struct draw_queue *drawings;    /* owned */
+    struct wf_faces *faces;         /* owned */
+    struct gateway_letters letters;
     const struct wf_config *config;
     char tier[16];
     struct ops_view ops;
@@ -89,6 +101,16 @@ void gateway_mail_close(struct gateway *gateway);
 /* The association's rules in force today. */
 const struct wf_edition *gateway_edition(const struct gateway *gateway,
                                          const struct wf_association *association);
+
+/* Its name, logo, color, and contact, at most a second old. */
+const struct wf_face *gateway_face(const struct gateway *gateway,
+                                   const struct wf_association *association);
+/* Appends its logo, if it has one.  False: the store does not answer. */
+bool gateway_logo(struct gateway *gateway, const struct wf_association *association,
+                  struct wf_buffer *logo);
+/* Before the body of an upload is read: makes room for it, or answers that it is too large. */
+void gateway_admit_file(struct gateway *gateway, const struct wf_http_request *request,
+                        struct wf_http_place *place);
 
 /* Records the result of a read and returns true on success.  A failure schedules a reconnect. */
 bool gateway_read_went(struct gateway *gateway, struct gateway_reader *reader, int result,

@@ -27,13 +27,17 @@ void gateway_send_html(struct gateway *gateway, uint64_t ticket, unsigned status
     char cookie[96];
     struct wf_buffer html = {0};
     struct wf_error error = {0};
-    if (gateway_page(template_name, model, frame, &html, &error) != 0) {
+    struct gateway_frame dressed = *frame;
+    dressed.policy = wf_policy_association(gateway->policies, frame->association);
+    dressed.face = dressed.policy ? gateway_face(gateway, dressed.policy) : NULL;
+    if (gateway_page(template_name, model, &dressed, &html, &error) != 0) {
         wf_log(WF_LOG_PAGE_BROKEN, "why=%s", error.text);
         gateway_send_problem(gateway, ticket, 500, TEXT_PAGE_BROKEN, NULL, NULL);
         wf_buffer_fini(&html);
         return;
     }
     struct wf_http_response response = response_of(status, "text/html; charset=utf-8", &html);
+    response.may_be_framed = frame->is_embedded;
     if (frame->remembers) {
         (void)snprintf(cookie, sizeof cookie,
                        "lang=%.2s; Path=/; Max-Age=31536000; HttpOnly; SameSite=Lax%s",

@@ -253,25 +253,3 @@ void serve_badge(void *context, const struct wf_http_request *request,
                    wf_category_code(entry->row.category));
     ask(made, WF_MESSAGE_BADGE_ASKED, address, 0, &asked.base);
 }
-
-void serve_entry(void *context, const struct wf_http_request *request,
-                 const struct http_params *params)
-{
-    struct gateway *gateway = context;
-    const struct registry_entry *entry = find_entry(gateway, params);
-    struct gateway_frame frame = gateway_public_frame(gateway, request, TEXT_REGISTRY, NULL);
-    const struct wf_association *association =
-        registry_association(gateway->policies, params->values[0]);
-    if (!entry || !association) {
-        gateway_send_message(gateway, request->ticket, 404, &frame, TEXT_NO_ENTRY,
-                             TEXT_NO_ENTRY_HELP, TEXT_SEE_HOME_PAGE);
-        return;
-    }
-    const struct registry_page page = {.id = association->id,
-                                       .name = association->name,
-                                       .disclaimer = association->disclaimer,
-                                       .locale = association->locale,
-                                       .edition = gateway_edition(gateway, association)};
-    gateway_send_html(gateway, request->ticket, 200, "entry.html",
-                      registry_entry_model(entry, &page), &frame);
-}

@@ -28,7 +28,7 @@ void serve_ethics(void *context, const struct wf_http_request *request,
 {
     struct gateway *gateway = context;
     const struct wf_association *association =
-        wf_policy_association(gateway->policies, params->values[0]);
+        registry_association(gateway->policies, params->values[0]);
     struct gateway_frame frame = gateway_public_frame(gateway, request, TEXT_ETHICS, NULL);
     if (!association) {
         gateway_send_message(gateway, request->ticket, 404, &frame, TEXT_NO_ASSOCIATION,
@@ -38,7 +38,7 @@ void serve_ethics(void *context, const struct wf_http_request *request,
     const struct wf_ethics *code = wf_ethics_of(gateway->ethics, association->id);
     json_t *model = json_object();
     model_text(model, "id", association->id);
-    model_text(model, "name", association->name);
+    gateway_frame_for(gateway, &frame, association);
     model_text(model, "title", code->title);
     model_text(model, "version", code->version);
     (void)json_object_set_new(model, "paragraphs", paragraphs_of(code->text));

@@ -49,9 +49,11 @@ struct gateway_frame gateway_visitor_frame(const struct gateway *gateway,
 void gateway_frame_for(const struct gateway *gateway, struct gateway_frame *frame,
                        const struct wf_association *association)
 {
-    (void)gateway;
+    const char *language = frame->chosen;
+    if (!language && association)
+        language = gateway_face(gateway, association)->language;
     (void)g_strlcpy(frame->association, association ? association->id : "",
                     sizeof frame->association);
     if (frame->locale)
-        frame->locale = wf_language_locale(frame->chosen, association, frame->browser);
+        frame->locale = wf_language_locale(language, association, frame->browser);
 }

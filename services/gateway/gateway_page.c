@@ -4,7 +4,7 @@
 #include "wf_say.h"
 #include "wf_template.h"
 
-#include <stdio.h>
+#include <glib.h>
 #include <string.h>
 
 #include "gateway_texts.def"
@@ -30,11 +30,46 @@ static void add_language(json_t *model, const struct gateway_frame *frame)
             json_sprintf("%s?%slang=", frame->path ? frame->path : "", frame->query));
 }
 
+static void add_face(json_t *model, const struct wf_association *association,
+                     const struct wf_face *face)
+{
+    json_t *shown = json_object();
+    model_text(shown, "id", association->id);
+    model_text(shown, "name", face->name);
+    model_text(shown, "color", face->color);
+    model_number(shown, "version", face->version);
+    model_text(shown, "person", face->contact.name);
+    model_text(shown, "phone", face->contact.phone);
+    model_text(shown, "email", face->contact.email);
+    model_text(shown, "website", face->contact.website);
+    model_text(shown, "trademark", association->trademark_line);
+    model_text(shown, "copyright", association->copyright_line);
+    (void)json_object_set_new(model, "face", shown);
+    if (face->logo[0])
+        (void)json_object_set_new(
+            model, "logo", json_sprintf("/registry/%s/logo?v=%s", association->id, face->logo));
+}
+
+/* Appends a template in one language, with each {{>other.html}} replaced by that template. */
+static void assemble(const char *name, const char *locale, struct wf_buffer *text)
+{
+    struct wf_bytes rest = wf_asset_bytes(gateway_assets, name);
+    for (const uint8_t *open; (open = memmem(rest.data, rest.length, "{{>", 3));) {
+        const char *inner = (const char *)open + 3;
+        g_autofree char *other = g_strndup(inner, strcspn(inner, "}"));
+        size_t before = (size_t)(open - rest.data), used = before + strlen(other) + strlen("{{>}}");
+        wf_language_template(locale, (struct wf_bytes){rest.data, before}, text);
+        assemble(other, locale, text);
+        rest = (struct wf_bytes){rest.data + used, rest.length - used};
+    }
+    wf_language_template(locale, rest, text);
+}
+
 static int render(const char *name, const json_t *model, const char *locale, struct wf_buffer *html,
                   struct wf_error *error)
 {
     struct wf_buffer text = {0};
-    wf_language_template(locale, wf_asset_bytes(gateway_assets, name), &text);
+    assemble(name, locale, &text);
     int result = wf_template_render(wf_buffer_bytes(&text), model, html, error);
     wf_buffer_fini(&text);
     return result;
@@ -42,17 +77,22 @@ static int render(const char *name, const json_t *model, const char *locale, str
 
 static json_t *frame_model(const struct gateway_frame *frame, const struct wf_buffer *content)
 {
-    char title[200];
     json_t *model = json_object();
     json_t *links = json_array();
-    (void)snprintf(title, sizeof title, "%s - Endorse", wf_in(frame->locale, frame->title));
-    model_text(model, "title", title);
+    model_text(model, "title", wf_in(frame->locale, frame->title));
+    model_text(model, "picture", frame->picture);
+    model_flag(model, "is_unlisted", frame->is_unlisted);
+    model_flag(model, "is_embedded", frame->is_embedded);
+    model_flag(model, "is_product", !frame->face && !frame->locale && !frame->quiet);
+    if (frame->face)
+        add_face(model, frame->policy, frame->face);
     model_text(model, "kind", frame->wide ? "wide" : "");
     model_flag(model, "quiet", frame->quiet);
     add_link(links, frame, "/", TEXT_REGISTRIES);
-    if (frame->local)
+    add_link(links, frame, "/check", TEXT_CHECK);
+    if (frame->local && !frame->face)
         add_link(links, frame, "/ops", TEXT_OPERATIONS);
-    if (frame->local && frame->sandbox)
+    if (frame->local && !frame->face && frame->sandbox)
         add_link(links, frame, "/sandbox/mail", TEXT_MAIL);
     json_t *wrapper = json_object();
     (void)json_object_set_new(wrapper, "each", links);

@@ -4,6 +4,7 @@
 
 #include "wf_bytes.h"
 #include "wf_error.h"
+#include "wf_face.h"
 #include "wf_language.h"
 #include "wf_model.h"
 
@@ -17,6 +18,12 @@ struct gateway_frame {
     const char *here;           /* path of the page in the main links, or NULL */
     const char *script, *style; /* the page's own files in templates/, or NULL */
     char association[32];       /* whose page it is, or "" */
+    bool is_unlisted;           /* search engines should leave it out */
+    bool is_embedded;           /* other sites may frame it */
+    const char *picture;        /* URL for previews of a shared link, or NULL */
+    /* Looked up when the page is sent, because policies may be reloaded while a request waits. */
+    const struct wf_association *policy;
+    const struct wf_face *face;
 
     const char *locale;           /* NULL: the page exists only in English */
     const char *chosen, *browser; /* languages, or NULL */

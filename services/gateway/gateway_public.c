@@ -8,20 +8,21 @@
 #include <glib.h>
 #include <string.h>
 
-#include "gateway_texts.def"
+#include "registry_texts.def"
 
 void serve_front(void *context, const struct wf_http_request *request,
                  const struct http_params *params)
 {
     struct gateway *gateway = context;
-    struct gateway_frame frame = gateway_public_frame(gateway, request, TEXT_FRONT, "/");
+    struct gateway_frame frame = gateway_visitor_frame(gateway, request, TEXT_FRONT);
+    frame.here = "/";
     json_t *model = json_object();
     json_t *associations = json_array();
     (void)params;
     for (int i = 0; i < gateway->policies->count; i++) {
         json_t *row = json_object();
         model_text(row, "id", gateway->policies->associations[i].id);
-        model_text(row, "name", gateway->policies->associations[i].name);
+        model_text(row, "name", gateway_face(gateway, &gateway->policies->associations[i])->name);
         (void)json_array_append_new(associations, row);
     }
     (void)json_object_set_new(model, "associations", associations);
@@ -76,6 +77,7 @@ void serve_robots(void *context, const struct wf_http_request *request,
     (void)params;
     send_text(context, request->ticket, 200,
               "User-agent: *\nDisallow: /rate/\nDisallow: /rated/\nDisallow: /ops\n"
+              "Disallow: /watcher/\nDisallow: /listing/\n"
               "Disallow: /sandbox/\nDisallow: /v1/\n");
 }
 

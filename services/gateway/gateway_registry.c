@@ -2,13 +2,14 @@
 
 #include "gateway.h"
 #include "gateway_labels.h"
-#include "registry_model.h"
+#include "gateway_visit.h"
 #include "wf_say.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "gateway_texts.def"
+#include "registry_texts.def"
 
 /* One search of a registry. */
 struct look {
@@ -77,7 +78,7 @@ static bool look_begin(struct gateway *gateway, const struct wf_http_request *re
     if (!status_of(look))
         return false;
     *field = "name";
-    return strlen(look->query.name) <= 120;
+    return strlen(look->query.name) <= REGISTRY_SEARCH_MAX;
 }
 
 static void look_do(struct look *look)
@@ -91,16 +92,15 @@ static void look_do(struct look *look)
     registry_list_query(look->list, &look->query, look->result);
 }
 
-static struct registry_page page_of(const struct look *look)
+static struct registry_page page_of(struct gateway *gateway, const struct look *look,
+                                    const char *locale)
 {
-    return (struct registry_page){.id = look->association->id,
-                                  .name = look->association->name,
-                                  .disclaimer = look->association->disclaimer,
-                                  .shows_inactive = look->association->shows_inactive,
-                                  .status = look->status,
-                                  .query = &look->query,
-                                  .result = look->result,
-                                  .page = look->page};
+    struct registry_page page = gateway_registry_page(gateway, look->association, locale);
+    page.status = look->status;
+    page.query = &look->query;
+    page.result = look->result;
+    page.page = look->page;
+    return page;
 }
 
 static void look_end(struct look *look)
@@ -109,28 +109,39 @@ static void look_end(struct look *look)
     free(look->result);
 }
 
+static void serve_list(struct gateway *gateway, const struct wf_http_request *request,
+                       const char *id, bool is_embedded)
+{
+    struct visit visit = visit_begin(gateway, request, "registry.html", TEXT_REGISTRY);
+    struct look look;
+    const char *field;
+    visit.frame.is_embedded = visit.frame.is_unlisted = is_embedded;
+    gateway_frame_for(gateway, &visit.frame, registry_association(gateway->policies, id));
+    if (!look_begin(gateway, request, id, &look, &field)) {
+        visit_message(&visit, field ? 400 : 404, field ? TEXT_BAD_SEARCH : TEXT_NO_REGISTRY,
+                      field ? TEXT_BAD_SEARCH_HELP : TEXT_SEE_HOME_PAGE);
+    } else if (visit_is_ready(&visit)) {
+        look.query.limit = REGISTRY_PAGE_ROWS;
+        look.query.order = REGISTRY_BY_LAST_NAME;
+        look_do(&look);
+        struct registry_page page = page_of(gateway, &look, visit.frame.locale);
+        page.is_embedded = is_embedded;
+        (void)json_object_update_new(visit.model, registry_page_model(&page));
+        visit_show(&visit, 200, NULL);
+    }
+    look_end(&look);
+}
+
 void serve_registry(void *context, const struct wf_http_request *request,
                     const struct http_params *params)
 {
-    struct gateway *gateway = context;
-    struct gateway_frame frame = gateway_public_frame(gateway, request, TEXT_REGISTRY, NULL);
-    struct look look;
-    const char *field;
-    if (!look_begin(gateway, request, params->values[0], &look, &field)) {
-        gateway_send_message(gateway, request->ticket, field ? 400 : 404, &frame,
-                             field ? TEXT_BAD_SEARCH : TEXT_NO_REGISTRY,
-                             field ? TEXT_BAD_SEARCH_HELP : TEXT_SEE_HOME_PAGE, NULL);
-        look_end(&look);
-        return;
-    }
-    look.query.limit = REGISTRY_PAGE_ROWS;
-    look.query.order = REGISTRY_BY_LAST_NAME;
-    look_do(&look);
-    struct registry_page page = page_of(&look);
-    page.edition = gateway_edition(gateway, look.association);
-    gateway_send_html(gateway, request->ticket, 200, "registry.html", registry_page_model(&page),
-                      &frame);
-    look_end(&look);
+    serve_list(context, request, params->values[0], false);
+}
+
+void serve_embedded(void *context, const struct wf_http_request *request,
+                    const struct http_params *params)
+{
+    serve_list(context, request, params->values[0], true);
 }
 
 static void send_with_tag(struct gateway *gateway, const struct wf_http_request *request,
@@ -167,7 +178,7 @@ void serve_registry_json(void *context, const struct wf_http_request *request,
         if (!look.query.limit)
             look.query.limit = REGISTRY_PAGE_ROWS;
         look_do(&look);
-        struct registry_page page = page_of(&look);
+        struct registry_page page = page_of(gateway, &look, NULL);
         send_with_tag(gateway, request, registry_json(&page));
     }
     look_end(&look);

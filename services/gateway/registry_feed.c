@@ -102,7 +102,9 @@ static int read_partition(struct registry_feed *feed, const struct registry_sour
                           unsigned partition, struct wf_error *error)
 {
     struct reading reading = {0};
-    if (wf_store_hash(sources->renewal, partition, "registry", take_row, &reading, error) != 0) {
+    if (wf_store_hash(sources->renewal, partition, "registry", take_row, &reading, error) != 0 ||
+        wf_store_hash(sources->renewal, partition, "registry-ended", take_row, &reading, error) !=
+            0) {
         free(reading.rows);
         return -1;
     }

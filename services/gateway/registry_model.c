@@ -5,10 +5,11 @@
 #include "http_text.h"
 #include "wf_say.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "gateway_texts.def"
+#include "registry_texts.def"
 
 static const struct {
     const char *id, *title, *subtitle;
@@ -39,12 +40,48 @@ static void add_category(json_t *model, const struct registry_page *page,
                gateway_abbreviation(page->edition, entry->row.category, entry->row.line));
 }
 
-static json_t *row_model(const struct registry_page *page, const struct registry_entry *entry)
+static const char *locale_of(const struct registry_page *page)
+{
+    return page->locale ? page->locale : "en-US";
+}
+
+/* What both the association and the person agree to show. */
+static struct registry_listing agreed(const struct registry_page *page,
+                                      const struct registry_entry *entry)
+{
+    struct registry_listing listing = *registry_wishes_listing(page->wishes, entry->handle);
+    listing.shows_number &= page->namesakes_by == WF_NAMESAKES_BY_NUMBER;
+    if (page->namesakes_by != WF_NAMESAKES_BY_PLACE)
+        listing.place[0] = '\0';
+    return listing;
+}
+
+/* What tells this person from another of the same name. */
+static void add_apart(json_t *row, const struct registry_page *page,
+                      const struct registry_entry *entry)
+{
+    char number[WF_ENTRY_NUMBER];
+    struct registry_listing listing = agreed(page, entry);
+    struct wf_buffer text = {0};
+    wf_buffer_text(&text,
+                   listing.shows_number ? wf_entry_number(entry->handle, number) : listing.place);
+    if (!page->query || *page->query->name || registry_has_namesake(entry)) {
+        wf_buffer_text(&text, text.length ? "\n" : "");
+        wf_say(&text,
+               wf_in(page->locale, is_active(entry) ? TEXT_ENDORSED_SINCE : TEXT_INACTIVE_SINCE),
+               {"date", wf_day(locale_of(page), entry->row.since)});
+    }
+    model_optional(row, "apart", wf_buffer_string(&text));
+    wf_buffer_fini(&text);
+}
+
+json_t *registry_row_model(const struct registry_page *page, const struct registry_entry *entry)
 {
     json_t *row = json_object();
     model_text(row, "name", entry->name);
     add_address(row, "entry", "/registry", "entry", entry);
     add_category(row, page, entry);
+    add_apart(row, page, entry);
     /* A status, never its reason. */
     model_flag(row, "inactive", !is_active(entry));
     return row;
@@ -58,7 +95,7 @@ static void add_lists(json_t *model, const struct registry_page *page)
         json_t *entries = json_array();
         for (size_t i = 0; i < result->count; i++) {
             if (result->rows[i]->row.line == line)
-                (void)json_array_append_new(entries, row_model(page, result->rows[i]));
+                (void)json_array_append_new(entries, registry_row_model(page, result->rows[i]));
         }
         if (json_array_size(entries) == 0) {
             json_decref(entries);
@@ -66,8 +103,8 @@ static void add_lists(json_t *model, const struct registry_page *page)
         }
         json_t *list = json_object();
         model_text(list, "id", lists[line].id);
-        model_text(list, "title", lists[line].title);
-        model_text(list, "subtitle", lists[line].subtitle);
+        model_text(list, "title", wf_in(page->locale, lists[line].title));
+        model_text(list, "subtitle", wf_in(page->locale, lists[line].subtitle));
         (void)json_object_set_new(list, "entries", entries);
         (void)json_array_append_new(array, list);
     }
@@ -78,7 +115,7 @@ static void add_near(json_t *model, const struct registry_page *page)
 {
     json_t *entries = json_array();
     for (size_t i = 0; i < page->result->near_count; i++)
-        (void)json_array_append_new(entries, row_model(page, page->result->near[i]));
+        (void)json_array_append_new(entries, registry_row_model(page, page->result->near[i]));
     (void)json_object_set_new(model, "near", entries);
     model_flag(model, "has_near", page->result->near_count > 0);
 }
@@ -119,7 +156,10 @@ static void add_page_link(json_t *model, const char *name, const char *base,
 {
     const struct registry_query *query = page->query;
     struct wf_buffer url = {0};
-    wf_buffer_format(&url, "%s/%s?page=%zu", base, page->id, number);
+    wf_buffer_format(&url, "%s/%s%s?page=%zu", base, page->id, page->is_embedded ? "/embed" : "",
+                     number);
+    if (page->is_embedded) /* a frame on another site gets no cookies */
+        wf_buffer_format(&url, "&lang=%s", wf_language_known(locale_of(page)));
     if (*query->name) {
         wf_buffer_text(&url, "&name=");
         http_url_component(&url, query->name);
@@ -147,7 +187,7 @@ static void add_tabs(json_t *model, const struct registry_page *page)
         char count[24];
         json_t *tab = json_object();
         (void)snprintf(count, sizeof count, "%zu", line ? by_line[line] : by_line[1] + by_line[2]);
-        model_text(tab, "text", texts[line]);
+        model_text(tab, "text", wf_in(page->locale, texts[line]));
         model_text(tab, "number", count);
         add_page_link(tab, "href", "/registry", page, line, 1);
         model_flag(tab, "here", page->query->line == line);
@@ -165,7 +205,7 @@ static void add_statuses(json_t *model, const struct registry_page *page)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         json_t *row = json_object();
         model_text(row, "code", rows[i][0]);
-        model_text(row, "label", rows[i][1]);
+        model_text(row, "label", wf_in(page->locale, rows[i][1]));
         model_flag(row, "chosen", strcmp(page->status ? page->status : "", rows[i][0]) == 0);
         (void)json_array_append_new(array, row);
     }
@@ -181,23 +221,48 @@ static void add_empty(json_t *model, const struct registry_page *page)
 {
     json_t *empty = json_object();
     if (page->result->all) {
-        model_text(empty, "heading", TEXT_NO_MATCHES);
-        model_text(empty, "text", TEXT_NO_MATCHES_HELP);
+        model_text(empty, "heading", wf_in(page->locale, TEXT_NO_MATCHES));
+        model_text(empty, "text", wf_in(page->locale, TEXT_NO_MATCHES_HELP));
     } else {
-        model_text(empty, "heading", TEXT_NO_NAMES);
-        model_text(empty, "text", TEXT_NO_NAMES_HELP);
+        model_text(empty, "heading", wf_in(page->locale, TEXT_NO_NAMES));
+        model_text(empty, "text", wf_in(page->locale, TEXT_NO_NAMES_HELP));
     }
     (void)json_object_set_new(model, "empty", empty);
 }
 
 static void add_tally(json_t *model, const struct registry_page *page, bool filtered)
 {
-    const char *all = wf_counted(page->result->all, TEXT_ENDORSEMENT, TEXT_ENDORSEMENTS);
+    const char *all = wf_counted(page->result->all, wf_in(page->locale, TEXT_ENDORSEMENT),
+                                 wf_in(page->locale, TEXT_ENDORSEMENTS));
     if (filtered)
-        model_say(model, "tally", TEXT_SOME_OF, {"count", wf_number(page->result->total)},
-                  {"all", all});
+        model_say(model, "tally", wf_in(page->locale, TEXT_SOME_OF),
+                  {"count", wf_number(page->result->total)}, {"all", all});
     else
         model_text(model, "tally", all);
+}
+
+static void add_association(json_t *model, const struct registry_page *page)
+{
+    model_text(model, "disclaimer", wf_in(page->locale, page->disclaimer));
+    model_text(model, "language", wf_language_known(locale_of(page)));
+    model_text(model, "public_url", page->public_url);
+}
+
+static void add_search(json_t *model, const struct registry_page *page)
+{
+    const struct registry_query *query = page->query;
+    g_autofree char *path =
+        g_strconcat("/registry/", page->id, page->is_embedded ? "/embed" : "", NULL);
+    g_autofree char *escaped = g_uri_escape_string(query->name, NULL, FALSE);
+    model_text(model, "path", path);
+    model_text(model, "escaped", escaped);
+    model_text(model, "anchor",
+               page->is_embedded ? "" : "#results"); /* it would scroll the outer site */
+    model_text(model, "query_name", query->name);
+    model_text(model, "query_line", gateway_line_code(query->line));
+    model_flag(model, "is_embedded", page->is_embedded);
+    model_flag(model, "answers_first", page->is_embedded || *query->name);
+    model_flag(model, "has_filter", query->category || (page->status && *page->status));
 }
 
 json_t *registry_page_model(const struct registry_page *page)
@@ -206,11 +271,8 @@ json_t *registry_page_model(const struct registry_page *page)
     const struct registry_query *query = page->query;
     bool searched = *query->name || query->category || (page->status && *page->status);
     json_t *model = json_object();
-    model_text(model, "id", page->id);
-    model_text(model, "name", page->name);
-    model_text(model, "disclaimer", page->disclaimer);
-    model_text(model, "query_name", query->name);
-    model_text(model, "query_line", gateway_line_code(query->line));
+    add_association(model, page);
+    add_search(model, page);
     model_flag(model, "filtered", searched || query->line);
     add_categories(model, page);
     add_statuses(model, page);
@@ -230,9 +292,10 @@ json_t *registry_page_model(const struct registry_page *page)
     return model;
 }
 
-static json_t *entry_json(const struct registry_entry *entry)
+static json_t *entry_json(const struct registry_page *page, const struct registry_entry *entry)
 {
-    char since[WF_DATE_TEXT], due[WF_DATE_TEXT];
+    struct registry_listing listing = agreed(page, entry);
+    char number[WF_ENTRY_NUMBER], since[WF_DATE_TEXT], due[WF_DATE_TEXT];
     json_t *row = json_object();
     wf_date_format(entry->row.since, since);
     wf_date_format(entry->row.due, due);
@@ -243,30 +306,88 @@ static json_t *entry_json(const struct registry_entry *entry)
     model_text(row, "ageLine", gateway_line_code(entry->row.line));
     model_text(row, "status", is_active(entry) ? "active" : "inactive");
     model_optional(row, "since", since);
-    model_optional(row, "renewalDue", due);
+    model_optional(row, "renewalDue", page->hides_due ? "" : due);
+    model_optional(row, "place", listing.place);
+    model_optional(row, "number",
+                   listing.shows_number ? wf_entry_number(entry->handle, number) : "");
     if (is_active(entry) && *entry->handle)
         add_address(row, "credential", "/v1/registry", "credentials", entry);
     return row;
 }
 
+static void add_moment(json_t *model, const struct registry_page *page)
+{
+    g_autoptr(GTimeZone) zone =
+        g_time_zone_new_identifier(page->time_zone ? page->time_zone : "UTC");
+    g_autoptr(GDateTime) utc = g_date_time_new_from_unix_utc(page->now / WF_SECOND);
+    g_autoptr(GDateTime) there = zone ? g_date_time_to_timezone(utc, zone) : g_date_time_ref(utc);
+    wf_time local = page->now + g_date_time_get_utc_offset(there) / G_TIME_SPAN_MILLISECOND;
+    g_autofree char *time =
+        g_strjoin(" ", wf_clock_time(locale_of(page), (int)(local % WF_DAY / WF_MINUTE)),
+                  g_date_time_get_timezone_abbreviation(there), NULL);
+    model_text(model, "today", wf_day(locale_of(page), wf_time_to_utc_date(local)));
+    model_text(model, "time", time);
+}
+
+/* A status, never its reason. */
+static void add_status(json_t *model, const struct registry_page *page,
+                       const struct registry_entry *entry)
+{
+    static const struct {
+        const char *status, *verdict;
+    } words[] = {[WF_SHOWN_ACTIVE] = {TEXT_ACTIVE, TEXT_IS_VALID},
+                 [WF_SHOWN_INACTIVE] = {TEXT_INACTIVE, TEXT_IS_INACTIVE},
+                 [WF_SHOWN_NOT] = {TEXT_NO_ENTRY, TEXT_HAS_ENDED}};
+    const char *locale = locale_of(page);
+    enum wf_shown shown = registry_shown(entry);
+    model_text(model, "status", wf_in(locale, words[shown].status));
+    model_say(model, "verdict", wf_in(locale, words[shown].verdict),
+              {"date", wf_day(locale, entry->row.due)});
+    model_flag(model, "is_active", shown == WF_SHOWN_ACTIVE);
+    model_flag(model, "has_ended", shown == WF_SHOWN_NOT);
+    model_optional(model, "since", wf_day(locale, entry->row.since));
+    if (shown != WF_SHOWN_ACTIVE)
+        return;
+    add_address(model, "credential", "/v1/registry", "credentials", entry);
+    model_optional(model, "due", page->hides_due ? "" : wf_day(locale, entry->row.due));
+}
+
+/* Someone who moved up a category must not look unendorsed to whoever has the old link. */
+static void add_others(json_t *model, const struct registry_page *page,
+                       const struct registry_entry *entry)
+{
+    json_t *others = json_array();
+    for (const struct registry_entry *other = entry->alike; other && other != entry;
+         other = other->alike) {
+        if (strcmp(other->row.person, entry->row.person) == 0 && is_active(other))
+            (void)json_array_append_new(others, registry_row_model(page, other));
+    }
+    (void)json_object_set_new(model, "others", others);
+}
+
 json_t *registry_entry_model(const struct registry_entry *entry, const struct registry_page *page)
 {
-    char issuer[160];
-    const char *locale = page->locale ? page->locale : "en-US";
-    json_t *model = json_object();
-    model_text(model, "association", page->id);
+    char number[WF_ENTRY_NUMBER];
+    struct registry_listing listing = agreed(page, entry);
+    json_t *model = registry_row_model(page, entry);
+    add_association(model, page);
+    add_status(model, page, entry);
+    add_moment(model, page);
+    add_others(model, page, entry);
     model_text(model, "association_name", page->name);
-    model_text(model, "disclaimer", page->disclaimer);
-    model_text(model, "name", entry->name);
-    add_category(model, page, entry);
-    model_text(model, "line", lists[entry->row.line].title);
-    model_text(model, "status", is_active(entry) ? TEXT_ACTIVE : TEXT_INACTIVE);
-    model_optional(model, "since", wf_day(locale, entry->row.since));
-    model_optional(model, "due", wf_day(locale, entry->row.due));
-    (void)snprintf(issuer, sizeof issuer, "/v1/registry/%s/issuer", page->id);
-    model_text(model, "issuer", issuer);
-    if (is_active(entry))
-        add_address(model, "credential", "/v1/registry", "credentials", entry);
+    model_text(model, "line", wf_in(page->locale, lists[entry->row.line].title));
+    model_text(model, "number", wf_entry_number(entry->handle, number));
+    model_text(model, "place", listing.place);
+    model_flag(model, "shows_number", listing.shows_number);
+    model_flag(model, "has_namesake", registry_has_namesake(entry));
+    model_flag(model, "may_choose", page->namesakes_by != WF_NAMESAKES_BY_DATE);
+    model_flag(model, "by_place", page->namesakes_by == WF_NAMESAKES_BY_PLACE);
+    (void)json_object_set_new(model, "issuer",
+                              json_sprintf("/v1/registry/%s/issuer", entry->row.association));
+    (void)json_object_set_new(model, "url",
+                              json_sprintf("%s/registry/%s/entry/%s",
+                                           page->public_url ? page->public_url : "",
+                                           entry->row.association, entry->handle));
     return model;
 }
 
@@ -276,12 +397,12 @@ json_t *registry_json(const struct registry_page *page)
     json_t *entries = json_array();
     model_text(object, "association", page->id);
     for (size_t i = 0; i < page->result->count; i++)
-        (void)json_array_append_new(entries, entry_json(page->result->rows[i]));
+        (void)json_array_append_new(entries, entry_json(page, page->result->rows[i]));
     (void)json_object_set_new(object, "entries", entries);
     if (*page->query->name) {
         json_t *near = json_array();
         for (size_t i = 0; i < page->result->near_count; i++)
-            (void)json_array_append_new(near, entry_json(page->result->near[i]));
+            (void)json_array_append_new(near, entry_json(page, page->result->near[i]));
         (void)json_object_set_new(object, "didYouMean", near);
     }
     model_number(object, "total", (int64_t)page->result->total);

@@ -2,7 +2,8 @@
 #ifndef REGISTRY_MODEL_H
 #define REGISTRY_MODEL_H
 
-#include "registry_view.h"
+#include "registry_wishes.h"
+#include "wf_policy.h"
 
 #include <jansson.h>
 
@@ -13,6 +14,13 @@ struct registry_page {
     const char *locale;               /* NULL: en-US */
     const struct wf_edition *edition; /* for the association's own category names; may be NULL */
     bool shows_inactive;
+    bool hides_due; /* for everyone, because one missing date would show who is late */
+    enum wf_namesakes namesakes_by;
+    const struct registry_wishes *wishes; /* may be NULL */
+    const char *public_url, *time_zone;   /* may be NULL */
+    wf_time now;
+
+    bool is_embedded;
     const char *status; /* as it was asked for; NULL or "": whatever is shown */
     const struct registry_query *query;
     const struct registry_result *result;
@@ -22,6 +30,8 @@ struct registry_page {
 json_t *registry_page_model(const struct registry_page *page);
 /* The page of one entry.  It uses only the members of `page` that describe the association. */
 json_t *registry_entry_model(const struct registry_entry *entry, const struct registry_page *page);
+/* The same for its line in a list. */
+json_t *registry_row_model(const struct registry_page *page, const struct registry_entry *entry);
 json_t *registry_json(const struct registry_page *page);
 
 #endif

@@ -16,6 +16,8 @@ struct entries {
 struct slice {
     struct entries entries; /* owned; by person, category and line */
     size_t wanting;         /* of them that want a name */
+    size_t ended;
+    wf_date first_due; /* of the active ones; 0: none */
 };
 
 /* Filtered values are stored contiguously: following a pointer for each of 100,000 entries would cost
@@ -35,6 +37,8 @@ struct registry_list {
     bool is_stale;          /* an entry of `sorted` is not as it was */
     size_t counts[2][3];    /* of named entries: active or not, by line */
     struct wf_names *names;
+    GHashTable *by_digits; /* handles and numbers of named entries */
+    GHashTable *by_name;   /* one entry of each ring, by its own key */
 };
 
 static void append(struct entries *entries, struct registry_entry *entry)
@@ -71,6 +75,8 @@ struct registry_list *registry_list_create(void)
     struct registry_list *list = calloc(1, sizeof *list);
     WF_ASSERT(list);
     list->names = wf_names_create();
+    list->by_digits = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    list->by_name = g_hash_table_new(g_str_hash, g_str_equal);
     return list;
 }
 
@@ -87,6 +93,8 @@ void registry_list_destroy(struct registry_list **list)
     free(old->gone.rows);
     for (int order = 0; order < REGISTRY_ORDERS; order++)
         free(old->sorted[order]);
+    g_hash_table_unref(old->by_digits);
+    g_hash_table_unref(old->by_name);
     wf_names_destroy(&old->names);
     free(old->to_sort.rows);
     free(old);
@@ -113,13 +121,67 @@ static bool is_active(const struct registry_entry *entry)
     return strcmp(entry->row.status, "active") == 0;
 }
 
-static void drop_name(struct registry_list *list, struct registry_entry *entry)
+static bool has_ended(const struct registry_row *row)
 {
-    if (entry->place == REGISTRY_NAMELESS)
+    return strcmp(row->status, "ended") == 0;
+}
+
+static void make_known(struct registry_list *list, struct registry_entry *entry)
+{
+    struct registry_entry *other =
+        g_hash_table_lookup(list->by_name, entry->keys[REGISTRY_BY_FULL_NAME]);
+    entry->alike = other ? other->alike : entry;
+    if (other)
+        other->alike = entry;
+    else
+        (void)g_hash_table_insert(list->by_name, entry->keys[REGISTRY_BY_FULL_NAME], entry);
+    (void)g_hash_table_insert(list->by_digits, g_strdup(entry->handle), entry);
+    (void)g_hash_table_insert(list->by_digits, g_strndup(entry->handle, WF_ENTRY_DIGITS), entry);
+}
+
+static void make_unknown(struct registry_list *list, struct registry_entry *entry)
+{
+    g_autofree char *number = g_strndup(entry->handle, WF_ENTRY_DIGITS);
+    struct registry_entry *before = entry;
+    while (before->alike != entry)
+        before = before->alike;
+    before->alike = entry->alike;
+    entry->alike = NULL;
+    if (before == entry)
+        (void)g_hash_table_remove(list->by_name, entry->keys[REGISTRY_BY_FULL_NAME]);
+    else
+        (void)g_hash_table_replace(list->by_name, before->keys[REGISTRY_BY_FULL_NAME], before);
+    (void)g_hash_table_remove(list->by_digits, entry->handle);
+    (void)g_hash_table_remove(list->by_digits, number);
+}
+
+/* Puts a named entry into lists and searches, unless it has ended. */
+static void show(struct registry_list *list, struct registry_entry *entry)
+{
+    entry->place = has_ended(&entry->row) ? REGISTRY_BY_LINK_ONLY : REGISTRY_TO_SORT;
+    if (entry->place == REGISTRY_BY_LINK_ONLY)
+        return;
+    entry->name_id = wf_names_add(list->names, entry->name, entry);
+    list->counts[is_active(entry)][entry->row.line]++;
+    /* This may queue the entry twice; duplicates are dropped later. */
+    append(&list->to_sort, entry);
+}
+
+static void hide(struct registry_list *list, struct registry_entry *entry)
+{
+    if (entry->place == REGISTRY_BY_LINK_ONLY)
         return;
     list->is_stale |= entry->place == REGISTRY_SHOWN;
     list->counts[is_active(entry)][entry->row.line]--;
     wf_names_remove(list->names, entry->name_id);
+}
+
+static void drop_name(struct registry_list *list, struct registry_entry *entry)
+{
+    if (entry->place == REGISTRY_NAMELESS)
+        return;
+    hide(list, entry);
+    make_unknown(list, entry);
     free_name(entry);
     entry->place = REGISTRY_NAMELESS;
 }
@@ -147,13 +209,25 @@ static struct registry_entry *enter(struct slice *slice, const struct registry_r
 static void stay(struct registry_list *list, struct registry_entry *entry,
                  const struct registry_row *row)
 {
-    bool was = is_active(entry);
+    bool moves = entry->place != REGISTRY_NAMELESS && strcmp(entry->row.status, row->status) != 0;
+    if (moves)
+        hide(list, entry);
     entry->row = *row;
-    if (was == is_active(entry) || entry->place == REGISTRY_NAMELESS)
-        return;
-    list->is_stale = true;
-    list->counts[was][row->line]--;
-    list->counts[!was][row->line]++;
+    if (moves)
+        show(list, entry);
+}
+
+static void sum_up(struct slice *slice)
+{
+    slice->ended = 0;
+    slice->first_due = 0;
+    for (size_t i = 0; i < slice->entries.count; i++) {
+        const struct registry_entry *entry = slice->entries.rows[i];
+        slice->ended += has_ended(&entry->row);
+        if (is_active(entry) && entry->row.due != WF_NO_DATE &&
+            (!slice->first_due || entry->row.due < slice->first_due))
+            slice->first_due = entry->row.due;
+    }
 }
 
 void registry_list_put(struct registry_list *list, unsigned partition,
@@ -183,6 +257,7 @@ void registry_list_put(struct registry_list *list, unsigned partition,
     }
     while (at < old.count)
         leave(list, slice, old.rows[at++]);
+    sum_up(slice);
     free(wanted);
     free(old.rows);
 }
@@ -191,7 +266,7 @@ size_t registry_list_count(const struct registry_list *list)
 {
     size_t all = 0;
     for (unsigned i = 0; i < WF_PARTITIONS; i++)
-        all += list->slices[i].entries.count;
+        all += list->slices[i].entries.count - list->slices[i].ended;
     return all;
 }
 
@@ -231,11 +306,8 @@ void registry_list_name(struct registry_list *list, struct registry_entry *entry
     entry->name = g_strdup(known);
     entry->keys[REGISTRY_BY_FULL_NAME] = wf_name_folded(known);
     entry->keys[REGISTRY_BY_LAST_NAME] = wf_name_last_first(known);
-    entry->name_id = wf_names_add(list->names, known, entry);
-    list->counts[is_active(entry)][entry->row.line]++;
-    /* This may queue the entry twice; duplicates are dropped later. */
-    entry->place = REGISTRY_TO_SORT;
-    append(&list->to_sort, entry);
+    make_known(list, entry);
+    show(list, entry);
 }
 
 void registry_list_rename(struct registry_list *list, const bool homes[static WF_PARTITIONS])
@@ -252,16 +324,20 @@ void registry_list_rename(struct registry_list *list, const bool homes[static WF
 
 /* ---- the sorted list ---- */
 
-static int compare_entries(const struct registry_entry *a, const struct registry_entry *b,
-                           enum registry_order order)
+static int compare_names(const struct registry_entry *a, const struct registry_entry *b,
+                         enum registry_order order)
 {
-    if (a->row.line != b->row.line)
-        return a->row.line - b->row.line;
     int names = strcmp(a->keys[order], b->keys[order]);
     if (names)
         return names;
     int persons = strcmp(a->row.person, b->row.person);
     return persons ? persons : a->row.category - b->row.category;
+}
+
+static int compare_entries(const struct registry_entry *a, const struct registry_entry *b,
+                           enum registry_order order)
+{
+    return a->row.line != b->row.line ? a->row.line - b->row.line : compare_names(a, b, order);
 }
 
 static int compare_pointers(const void *left, const void *right, void *order)
@@ -485,13 +561,74 @@ void registry_list_query(struct registry_list *list, const struct registry_query
         filter(list, &search);
 }
 
+static void keep_first(const struct registry_entry **rows, size_t *count, size_t most,
+                       const struct registry_entry *entry)
+{
+    size_t low = 0;
+    if (*count == most && compare_names(rows[most - 1], entry, REGISTRY_BY_LAST_NAME) <= 0)
+        return;
+    for (size_t high = *count; low < high;) {
+        size_t middle = low + (high - low) / 2;
+        if (compare_names(rows[middle], entry, REGISTRY_BY_LAST_NAME) > 0)
+            high = middle;
+        else
+            low = middle + 1;
+    }
+    *count += *count < most;
+    memmove(rows + low + 1, rows + low, (*count - low - 1) * sizeof(struct registry_entry *));
+    rows[low] = entry;
+}
+
+static void gather(void *context, void *entry, enum wf_name_match match)
+{
+    struct search *search = context;
+    struct registry_result *result = search->result;
+    if (!is_wanted(search, shown_of(entry)))
+        return;
+    result->total += match == WF_NAME_MATCHES;
+    if (match == WF_NAME_MATCHES)
+        keep_first(result->rows, &result->count, search->query->limit, entry);
+    else
+        keep_first(result->near, &result->near_count, REGISTRY_NEAR_MAX, entry);
+}
+
+void registry_list_gather(struct registry_list *list, const struct registry_query *query,
+                          struct registry_result *result)
+{
+    struct search search = {
+        .query = query, .result = result, .active = true, .inactive = !*query->status};
+    WF_ASSERT(query->limit > 0 && query->limit <= REGISTRY_LIMIT_MAX);
+    (void)wf_names_search(list->names, query->name, gather, &search);
+}
+
 const struct registry_entry *registry_list_find(struct registry_list *list, const char *handle)
 {
-    settle(list);
-    for (size_t i = 0; *handle && i < list->sorted_count; i++) {
-        const struct registry_entry *entry = list->sorted[REGISTRY_BY_FULL_NAME][i].entry;
-        if (g_ascii_strcasecmp(entry->handle, handle) == 0)
-            return entry;
+    g_autofree char *digits = g_ascii_strdown(handle, -1);
+    return *digits ? g_hash_table_lookup(list->by_digits, digits) : NULL;
+}
+
+enum wf_shown registry_shown(const struct registry_entry *entry)
+{
+    if (!entry || has_ended(&entry->row))
+        return WF_SHOWN_NOT;
+    return is_active(entry) ? WF_SHOWN_ACTIVE : WF_SHOWN_INACTIVE;
+}
+
+bool registry_has_namesake(const struct registry_entry *entry)
+{
+    for (const struct registry_entry *other = entry->alike; other && other != entry;
+         other = other->alike) {
+        if (strcmp(other->row.person, entry->row.person) != 0)
+            return true;
     }
-    return NULL;
+    return false;
+}
+
+bool registry_list_has_overdue(const struct registry_list *list, wf_date today)
+{
+    for (unsigned i = 0; i < WF_PARTITIONS; i++) {
+        if (list->slices[i].first_due && list->slices[i].first_due < today)
+            return true;
+    }
+    return false;
 }

@@ -5,6 +5,7 @@
 #define REGISTRY_VIEW_H
 
 #include "wf_address.h"
+#include "wf_entry.h"
 #include "wf_time.h"
 
 #include <stdbool.h>
@@ -15,6 +16,8 @@ enum {
     REGISTRY_STATUS_MAX = 24,
     REGISTRY_HANDLE_TEXT = 33,
     REGISTRY_NEAR_MAX = 10,
+    REGISTRY_SEARCH_MAX = 120, /* bytes of a name that is searched for */
+    REGISTRY_SEARCH_ROWS = 50, /* on a page of the search over all associations */
     REGISTRY_PAGE_ROWS = 100,
     REGISTRY_LIMIT_MAX = 1000
 };
@@ -25,15 +28,21 @@ struct registry_row {
     char person[WF_ID_MAX + 1];
     int category;                         /* proto enum Category */
     int line;                             /* proto enum AgeLine */
-    char status[REGISTRY_STATUS_MAX + 1]; /* "active" */
-    wf_date since, due;
+    char status[REGISTRY_STATUS_MAX + 1]; /* "active", "inactive", or "ended" */
+    wf_date since, due;                   /* ended: `due` is the first day off the registry */
 };
 /* Member "<association>~<person>~<CATEGORY>~<LINE>" and value "<status>|<since>|<due>" of the
  * index; false if they are not shaped so. */
 bool registry_row_read(const char *member, const char *value, struct registry_row *row);
 
 enum registry_order { REGISTRY_BY_FULL_NAME, REGISTRY_BY_LAST_NAME, REGISTRY_ORDERS };
-enum registry_place { REGISTRY_NAMELESS, REGISTRY_TO_SORT, REGISTRY_SHOWN, REGISTRY_GONE };
+enum registry_place {
+    REGISTRY_NAMELESS,
+    REGISTRY_TO_SORT,
+    REGISTRY_SHOWN,
+    REGISTRY_BY_LINK_ONLY,
+    REGISTRY_GONE
+};
 
 struct registry_entry {
     struct registry_row row;
@@ -41,10 +50,11 @@ struct registry_entry {
     bool wants_name;                   /* has not been named, or must be named again */
     char handle[REGISTRY_HANDLE_TEXT]; /* its public name; "" until it has been named */
     enum registry_place place;
-    char *name;                  /* owned; NULL or "" while unknown: then not shown */
-    char *keys[REGISTRY_ORDERS]; /* owned; for sorting */
-    uint32_t name_id;            /* in the index of names */
-    bool is_hit;                 /* only during a search */
+    char *name;                   /* owned; NULL or "" while unknown: then not shown */
+    char *keys[REGISTRY_ORDERS];  /* owned; for sorting */
+    uint32_t name_id;             /* in the index of names */
+    struct registry_entry *alike; /* a ring of the named entries with this name, or NULL */
+    bool is_hit;                  /* only during a search */
 };
 
 struct registry_list; /* one association */
@@ -56,7 +66,7 @@ void registry_list_destroy(struct registry_list **list);
  * are removed.  Duplicate rows count once. */
 void registry_list_put(struct registry_list *list, unsigned partition,
                        const struct registry_row *rows, size_t count);
-size_t registry_list_count(const struct registry_list *list); /* named or not */
+size_t registry_list_count(const struct registry_list *list); /* named or not, but not ended */
 
 /* ---- names ---- */
 /* Up to `most` entries that want a name, borrowed until the next put. */
@@ -68,8 +78,15 @@ void registry_list_name(struct registry_list *list, struct registry_entry *entry
 void registry_list_rename(struct registry_list *list, const bool homes[static WF_PARTITIONS]);
 
 /* ---- looking ---- */
-/* The entry with this handle that is shown, or NULL; borrowed until the list changes. */
+/* The named entry with this handle, or with these digits of a number, or NULL.  It may have ended.
+ * Borrowed until the list changes. */
 const struct registry_entry *registry_list_find(struct registry_list *list, const char *handle);
+/* `entry` may be NULL. */
+enum wf_shown registry_shown(const struct registry_entry *entry);
+/* Does someone else have the same name?  People whose endorsement has ended count too. */
+bool registry_has_namesake(const struct registry_entry *entry);
+/* Is anyone listed past the due date of their renewal? */
+bool registry_list_has_overdue(const struct registry_list *list, wf_date today);
 
 struct registry_query {
     const char *name;   /* matched as wf_names.h says; "" all */
@@ -92,5 +109,9 @@ struct registry_result {
 /* Sorted by line, then name, then category. */
 void registry_list_query(struct registry_list *list, const struct registry_query *query,
                          struct registry_result *result);
+/* Adds this list's matches of a name to `result`, which starts zeroed: `total`, `near`, and the first `limit`
+ * rows by last name, whatever their line. */
+void registry_list_gather(struct registry_list *list, const struct registry_query *query,
+                          struct registry_result *result);
 
 #endif

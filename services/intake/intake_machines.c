@@ -4,6 +4,7 @@
 #include "application_essay.h"
 #include "deeds.h"
 #include "face_codec.h"
+#include "listing_codec.h"
 #include "operator_codec.h"
 #include "operator_seal.h"
 #include "paper_codec.h"
@@ -12,6 +13,7 @@
 #include "person_plan.h"
 #include "portal_codec.h"
 #include "reader_codec.h"
+#include "watcher_codec.h"
 
 #include <string.h>
 
@@ -29,6 +31,8 @@ static const struct {
     {&face_machine, face_decode, false},
     {&wording_machine, wording_decode, false},
     {&portal_machine, portal_decode, false},
+    {&watcher_machine, watcher_decode, false},
+    {&listing_machine, listing_decode, false},
     {&request_key_machine, request_key_decode, false},
     {&paper_machine, paper_decode, true},
     {&reader_machine, reader_decode, true},
@@ -60,6 +64,10 @@ static bool fill(struct wf_handler *handler, enum wf_message message)
         handler->decode = application_decode_essay;
         handler->seal = application_seal_essay;
     }
+    if (message == WF_MESSAGE_WATCH_ASKED)
+        handler->seal = watcher_seal;
+    if (message == WF_MESSAGE_LISTING_CHOSEN)
+        handler->seal = listing_seal;
     if (message == WF_MESSAGE_WEBHOOK_ORDERED)
         handler->seal = portal_seal_order;
     if (message == WF_MESSAGE_ACCOUNT_ACT)

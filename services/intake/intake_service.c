@@ -16,6 +16,7 @@
 #include "person_views.h"
 #include "portal_plan.h"
 #include "read.h"
+#include "watcher_codec.h"
 #include "wf_arena.h"
 #include "wf_config.h"
 #include "wf_ethics.h"
@@ -188,6 +189,8 @@ static void perform(void *service, struct wf_worker *worker, const struct wf_add
         return;
     if (strcmp(aggregate->kind, "person") == 0)
         destroy_key(worker, aggregate);
+    else if (strcmp(aggregate->kind, watcher_machine.kind) == 0)
+        watcher_forget(worker, aggregate);
     else {
         if (intake->door)
             door_cards_changed(intake->door);

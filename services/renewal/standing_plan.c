@@ -155,6 +155,22 @@ static struct wf_bytes bytes_of(const char *text)
     return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
 }
 
+/* Remembers for whoever has the link since when an entry is gone; true if that changed. */
+static bool ending_change(const struct standing *before, const struct standing *after,
+                          int32_t index, bool shows_inactive, struct wf_plan *plan)
+{
+    char member[STANDING_MEMBER_TEXT];
+    char value[STANDING_VALUE_TEXT];
+    if (!standing_registry_ending(before, after, index, shows_inactive, value))
+        return false;
+    standing_registry_member(after, index, member);
+    wf_plan_index(plan, &(struct wf_index){.op = value[0] ? WF_INDEX_HASH_PUT : WF_INDEX_HASH_DROP,
+                                           .name = bytes_of("registry-ended"),
+                                           .member = bytes_of(member),
+                                           .value = bytes_of(value)});
+    return true;
+}
+
 /* Writes or drops the entry of one designation if it changed; true if it did. */
 static bool entry_change(const struct standing *before, const struct standing *after, int32_t index,
                          bool shows_inactive, struct wf_plan *plan)
@@ -183,8 +199,10 @@ static void registry_change(const struct wf_policy_book *book, const struct stan
     const struct wf_association *association = wf_policy_association(book, after->association);
     bool shows_inactive = association != NULL && association->shows_inactive;
     bool changed = false;
-    for (int32_t i = 0; i < after->designation_count; i++)
+    for (int32_t i = 0; i < after->designation_count; i++) {
         changed |= entry_change(before, after, i, shows_inactive, plan);
+        changed |= ending_change(before, after, i, shows_inactive, plan);
+    }
     if (!changed)
         return;
     struct wf_index mark = {.op = WF_INDEX_COUNT_UP, .name = bytes_of("registry-mark")};

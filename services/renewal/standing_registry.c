@@ -35,3 +35,24 @@ bool standing_registry_value(const struct standing *standing, int32_t designatio
                    active ? due : "");
     return true;
 }
+
+bool standing_registry_ending(const struct standing *before, const struct standing *after,
+                              int32_t designation, bool shows_inactive,
+                              char value[static STANDING_VALUE_TEXT])
+{
+    const struct standing_designation *old = &before->designations[designation];
+    const struct standing_designation *new = &after->designations[designation];
+    char since[WF_DATE_TEXT], ended[WF_DATE_TEXT];
+    if (designation >= before->designation_count || old->status == new->status)
+        return false;
+    bool was_listed = standing_registry_value(before, designation, shows_inactive, value);
+    if (standing_registry_value(after, designation, shows_inactive, value) ||
+        new->status == STANDING_IS_ERASED || new->status == STANDING_IS_NOTHING) {
+        value[0] = '\0';
+        return old->status != STANDING_IS_ACTIVE;
+    }
+    wf_date_format(old->status == STANDING_IS_ACTIVE ? old->since : old->endorsed_on, since);
+    wf_date_format(new->since, ended);
+    (void)snprintf(value, STANDING_VALUE_TEXT, "ended|%s|%s", since, ended);
+    return was_listed; /* a later step, such as from a sanction to a lapse, must not move the date */
+}

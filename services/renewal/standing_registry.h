@@ -12,6 +12,11 @@ void standing_registry_member(const struct standing *standing, int32_t designati
 /* "<status>|<since>|<due>"; false: the designation has no entry. */
 bool standing_registry_value(const struct standing *standing, int32_t designation,
                              bool shows_inactive, char value[static STANDING_VALUE_TEXT]);
+/* "ended|<endorsed since>|<off the registry since>" when an entry goes; "" when it comes back, is erased, or
+ * was a mistake.  False: its row in `registry-ended` stays as it is. */
+bool standing_registry_ending(const struct standing *before, const struct standing *after,
+                              int32_t designation, bool shows_inactive,
+                              char value[static STANDING_VALUE_TEXT]);
 /* "IMH" or "ECMH"; "" for any other number. */
 const char *standing_age_line_code(int32_t age_line);
 

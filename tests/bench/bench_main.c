@@ -177,6 +177,7 @@ static void print_list(FILE *stream)
         (void)fprintf(stream, "  %-8s %s\n", benches[i].name, benches[i].sentence);
     (void)fputs(
         "  doors    events a second through each door of the shipped programs\n"
+        "  registry how long ten people wait for a search among 20,000 names\n"
         "  store    an installation that has had 1,000 applications, or as many as you say\n",
         stream);
 }

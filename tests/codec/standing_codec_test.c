@@ -206,7 +206,7 @@ START_TEST(spec_5_lapse_drops_the_entry_in_the_same_plan)
     ck_assert_str_eq(mail->arguments[1]->name, "lapsed_on");
     ck_assert_str_eq(mail->arguments[1]->value, "2026-02-01");
     ck_assert(index_is(0, WF_INDEX_HASH_DROP, "registry", "SCIMHA~p1~FS~IMH", ""));
-    ck_assert(index_is(1, WF_INDEX_COUNT_UP, "registry-mark", "", ""));
+    ck_assert(index_is(2, WF_INDEX_COUNT_UP, "registry-mark", "", ""));
 }
 END_TEST
 

@@ -25,6 +25,8 @@ def texts_of(path):
     content = path.read_text()
     if path.suffix == ".def":
         return [joined(text) for text in re.findall(rf"^\w+\((?:\s*(?:\w+|{STRING}),)+{STRINGS}\)", content, re.M)]
+    if path.suffix == ".conf":
+        return re.findall(r'disclaimer = "(.*?)"', content)
     return MARKED.findall(content)
 
 

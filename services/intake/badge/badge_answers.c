@@ -100,6 +100,45 @@ static wf_time valid_from(const struct intake *intake, const struct wf_associati
     return from <= now ? from : wf_policy_midnight(intake->policy.book, association, since - 1);
 }
 
+/* Is it unexpired, and from the time in which the standing is active now?  SPEC 9.7. */
+static bool is_current(const char *credential, unsigned number, wf_time now)
+{
+    struct wf_buffer payload = {0};
+    const char *place = "";
+    json_int_t until = 0;
+    (void)wf_jws_payload(credential, &payload);
+    json_t *document = json_loads(wf_buffer_string(&payload), 0, NULL);
+    bool holds = json_unpack(document, "{s:I, s:{s:s}}", "exp", &until, "credentialStatus",
+                             "statusListIndex", &place) == 0 &&
+                 now / WF_SECOND < until && strtoul(place, NULL, 10) == number;
+    json_decref(document);
+    wf_buffer_fini(&payload);
+    return holds;
+}
+
+static int answer_check(const struct intake *intake, const char *credential, const char *id,
+                        const struct person_standing *standing, struct wf_buffer *reply,
+                        struct wf_error *error)
+{
+    const struct badge_signer *signer = &intake->badge;
+    char member[BADGE_MEMBER_MAX];
+    unsigned number = 0;
+    bool is_ours = signer->is_able && (wf_jws_verify(&signer->key, credential) ||
+                                       wf_jws_verify(&signer->past, credential));
+    if (!is_ours || !standing) {
+        reply_text(is_ours ? "outdated" : "altered", reply);
+        return 0;
+    }
+    badge_member(id, standing, standing->ended, member);
+    if (badge_number(wf_worker_store(intake->worker), wf_partition(id), standing->association,
+                     member, &number, error))
+        return -1;
+    reply_text(is_current(credential, number, wf_worker_now(intake->worker)) ? "genuine"
+                                                                             : "outdated",
+               reply);
+    return 0;
+}
+
 int badge_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                  const char *id, const void *state, struct wf_buffer *reply, struct wf_error *error)
 {
@@ -108,6 +147,8 @@ int badge_answer(void *service, struct wf_worker *worker, const ProtobufCMessage
     const struct person_standing *standing = active_standing(state, asked);
     const struct wf_association *association =
         wf_policy_association(intake->policy.book, asked->association);
+    if (asked->presented[0])
+        return answer_check(intake, asked->presented, id, standing, reply, error);
     if (!intake->badge.is_able || !standing || !association)
         return not_there(error);
     char member[BADGE_MEMBER_MAX], handle[WF_HANDLE_TEXT];

@@ -1,0 +1,48 @@
+#include "wf_entry.h"
+
+#include "wf_seal.h"
+
+#include <ctype.h>
+#include <string.h>
+
+const char *wf_entry_number(const char *handle, char number[static WF_ENTRY_NUMBER])
+{
+    size_t length = 0;
+    for (size_t i = 0; i < WF_ENTRY_DIGITS && handle[i]; i++) {
+        if (i > 0 && i % 4 == 0)
+            number[length++] = '-';
+        number[length++] = (char)toupper((unsigned char)handle[i]);
+    }
+    number[length] = '\0';
+    return number;
+}
+
+static void derive(const uint8_t *person_key, const char *kind, uint8_t key[static 32])
+{
+    wf_hmac(person_key, (struct wf_bytes){(const uint8_t *)kind, strlen(kind)}, key);
+}
+
+void wf_entry_link_make(const uint8_t person_key[static 32], const char *kind,
+                        const struct wf_link *link, char token[static WF_LINK_TEXT])
+{
+    uint8_t key[32];
+    derive(person_key, kind, key);
+    wf_link_make(key, link, token);
+    explicit_bzero(key, sizeof key);
+}
+
+bool wf_entry_link_open(const uint8_t person_key[static 32], const char *kind, const char *token,
+                        struct wf_link *link)
+{
+    uint8_t key[32];
+    derive(person_key, kind, key);
+    bool is_ours = wf_link_open(key, token, link);
+    explicit_bzero(key, sizeof key);
+    return is_ours;
+}
+
+bool wf_is_watcher(const char *id)
+{
+    size_t prefix = strlen(WF_WATCHER_PREFIX);
+    return strncmp(id, WF_WATCHER_PREFIX, prefix) == 0 && strlen(id) == prefix + WF_WATCHER_DIGITS;
+}

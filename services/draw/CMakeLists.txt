@@ -1,0 +1,2 @@
+wf_library(wf_draw DEPENDS PkgConfig::PANGO PkgConfig::JANSSON PRIVATE PkgConfig::PIXBUF PkgConfig::QRENCODE m)
+wf_program(endorse-draw LINKS wf_draw)

@@ -1,0 +1,34 @@
+/* endorse-draw: an order on standard input becomes a file on standard output.  SPEC.md. */
+#include "draw.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+enum { EXIT_USAGE = 2, EXIT_NO_FONT = 3, PATIENCE_S = 30, NICENESS = 5 };
+
+static int draw(const json_t *order)
+{
+    struct drawing drawing = {.order = order};
+    g_autoptr(GByteArray) file = g_byte_array_new();
+    bool is_badge = strcmp(draw_member(&drawing, "kind"), "badge") == 0;
+    if (!(is_badge ? draw_badge(&drawing, file) : draw_certificate(&drawing, file)))
+        return EXIT_FAILURE;
+    if (drawing.lacks_letters)
+        return EXIT_NO_FONT;
+    bool is_written = fwrite(file->data, 1, file->len, stdout) == file->len && fflush(stdout) == 0;
+    return is_written ? EXIT_SUCCESS : EXIT_FAILURE;
+}
+
+int main(int argc, char **argv)
+{
+    (void)alarm(PATIENCE_S);
+    (void)setpriority(PRIO_PROCESS, 0, NICENESS);
+    json_t *order = argc == 1 ? json_loadf(stdin, 0, NULL) : NULL;
+    if (!order) {
+        (void)fprintf(stderr, "usage: %s < ORDER.json > FILE\n", argv[0]);
+        return EXIT_USAGE;
+    }
+    _exit(draw(order)); /* the font libraries keep threads and caches, which need no tidying */
+}

@@ -1,0 +1,64 @@
+/* An association's color and logo, which the layout asks for.  GATEWAY 4.9. */
+
+#include "gateway.h"
+
+const struct wf_face *gateway_face(const struct gateway *gateway,
+                                   const struct wf_association *association)
+{
+    return wf_faces_of(gateway->faces, gateway->intake.lost ? NULL : gateway->intake.store,
+                       association, gateway->monotonic);
+}
+
+bool gateway_logo(struct gateway *gateway, const struct wf_association *association,
+                  struct wf_buffer *logo)
+{
+    struct wf_error error = {0};
+    return !gateway->intake.lost &&
+           gateway_read_went(gateway, &gateway->intake,
+                             wf_face_logo(gateway->intake.store, association->id, logo, &error),
+                             &error);
+}
+
+/* The layout puts a version into the address, so browsers may keep the file.  Frees it. */
+static void send_file(struct gateway *gateway, const struct wf_http_request *request,
+                      const char *type, struct wf_buffer *file)
+{
+    struct wf_http_response response = {.status = 200, .type = type, .body = wf_buffer_bytes(file)};
+    http_field(&response, "Cache-Control", "public, max-age=86400");
+    if (type && file->length)
+        wf_http_answer(gateway->http, request->ticket, &response);
+    else
+        gateway_send_not_found(gateway, request);
+    wf_buffer_fini(file);
+}
+
+static void write_colors(struct wf_buffer *css, const char *media, const char *color)
+{
+    wf_buffer_format(css, "@media %s { :root { --accent: %s; } }\n", media, color);
+}
+
+void serve_face_style(void *context, const struct wf_http_request *request,
+                      const struct http_params *params)
+{
+    struct gateway *gateway = context;
+    struct wf_buffer css = {0};
+    const struct wf_association *association =
+        registry_association(gateway->policies, params->values[0]);
+    const struct wf_face *face = association ? gateway_face(gateway, association) : NULL;
+    if (face && face->color[0]) {
+        write_colors(&css, "all", face->color);
+        write_colors(&css, "(prefers-color-scheme: dark)", face->dark_color);
+    }
+    send_file(gateway, request, "text/css; charset=utf-8", &css);
+}
+
+void serve_logo(void *context, const struct wf_http_request *request,
+                const struct http_params *params)
+{
+    struct gateway *gateway = context;
+    struct wf_buffer logo = {0};
+    const struct wf_association *association =
+        registry_association(gateway->policies, params->values[0]);
+    bool is_read = association && gateway_logo(gateway, association, &logo) && logo.length;
+    send_file(gateway, request, is_read ? wf_face_logo_type(wf_buffer_bytes(&logo)) : NULL, &logo);
+}

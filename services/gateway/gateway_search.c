@@ -1,0 +1,81 @@
+/* /registry: one search over all associations.  GATEWAY 4.2. */
+
+#include "gateway_visit.h"
+
+#include <glib.h>
+#include <string.h>
+
+#include "registry_texts.def"
+
+static json_t *rows_of(const struct visit *visit, const struct registry_entry *const *entries,
+                       size_t count)
+{
+    const struct wf_policy_book *policies = visit->gateway->policies;
+    struct registry_page pages[WF_ASSOCIATIONS_MAX] = {0};
+    json_t *rows = json_array();
+    for (size_t i = 0; i < count; i++) {
+        const struct wf_association *association =
+            wf_policy_association(policies, entries[i]->row.association);
+        struct registry_page *page = &pages[association - policies->associations];
+        if (!page->id)
+            *page = gateway_registry_page(visit->gateway, association, visit->frame.locale);
+        json_t *row = registry_row_model(page, entries[i]);
+        model_text(row, "association_name", page->name);
+        (void)json_array_append_new(rows, row);
+    }
+    return rows;
+}
+
+static void search(struct visit *visit, const char *name, size_t page)
+{
+    const struct wf_policy_book *policies = visit->gateway->policies;
+    const char *locale = visit->frame.locale;
+    g_autofree struct registry_result *result = g_new0(struct registry_result, 1);
+    g_autofree char *escaped = g_uri_escape_string(name, NULL, FALSE);
+    struct registry_query query = {.name = name, .limit = page * REGISTRY_SEARCH_ROWS};
+    for (int i = 0; i < policies->count; i++) {
+        query.status = policies->associations[i].shows_inactive ? "" : "active";
+        registry_list_gather(visit->gateway->registry.lists[i], &query, result);
+    }
+    size_t first = MIN(query.limit - REGISTRY_SEARCH_ROWS, result->count);
+    bool has_more = result->total > result->count;
+    json_t *model = visit->model;
+    (void)json_object_set_new(model, "entries",
+                              rows_of(visit, result->rows + first, result->count - first));
+    (void)json_object_set_new(model, "near", rows_of(visit, result->near, result->near_count));
+    model_text(model, "tally",
+               wf_counted(result->total, wf_in(locale, TEXT_ENDORSEMENT),
+                          wf_in(locale, TEXT_ENDORSEMENTS)));
+    model_flag(model, "has_entries", result->total > 0);
+    model_flag(model, "has_near", page == 1 && result->near_count > 0);
+    model_flag(model, "paged", has_more || page > 1);
+    model_flag(model, "is_cut", has_more && query.limit == REGISTRY_LIMIT_MAX);
+    model_text(model, "escaped", escaped);
+    model_number(model, "previous", (int64_t)page - 1);
+    model_number(model, "next",
+                 has_more && query.limit < REGISTRY_LIMIT_MAX ? (int64_t)page + 1 : 0);
+}
+
+void serve_search(void *context, const struct wf_http_request *request,
+                  const struct http_params *params)
+{
+    struct http_form query = {0};
+    int64_t page = 1;
+    (void)params;
+    if (!gateway_query_read(context, request, &query))
+        return;
+    struct visit visit = visit_begin(context, request, "search.html", TEXT_SEARCH_ALL);
+    const char *typed = http_form_value(&query, "name");
+    g_autofree char *name = g_strdup(typed ? typed : "");
+    model_text(visit.model, "query_name", g_strstrip(name));
+    if (strlen(name) > REGISTRY_SEARCH_MAX ||
+        !gateway_query_number(&query, "page", 1, 1, REGISTRY_LIMIT_MAX / REGISTRY_SEARCH_ROWS,
+                              &page)) {
+        visit_message(&visit, 400, TEXT_BAD_SEARCH, TEXT_BAD_SEARCH_HELP);
+    } else if (visit_is_ready(&visit)) {
+        if (*name)
+            search(&visit, name, (size_t)page);
+        visit_show(&visit, 200, NULL);
+    }
+    http_form_fini(&query);
+}

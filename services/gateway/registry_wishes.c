@@ -1,0 +1,202 @@
+#include "registry_wishes.h"
+
+#include "gateway_visit.h"
+#include "wf_people.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+#include <glib.h>
+#include <string.h>
+
+enum { REPORTS_A_LOOK = 50 };
+
+struct opened {
+    struct registry_listing listing;
+    char row[]; /* as it is stored, so that it is opened only once */
+};
+struct registry_wishes {
+    GHashTable *listings; /* handle -> struct opened */
+    GArray *watches[WF_PARTITIONS];
+    uint64_t marks[WF_PARTITIONS], wanted[WF_PARTITIONS];
+    wf_time look_at;
+    bool is_compared; /* since the last look */
+};
+
+struct registry_wishes *registry_wishes_create(void)
+{
+    struct registry_wishes *wishes = g_new0(struct registry_wishes, 1);
+    wishes->listings = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    for (unsigned i = 0; i < WF_PARTITIONS; i++)
+        wishes->watches[i] = g_array_new(FALSE, FALSE, sizeof(struct registry_watch));
+    return wishes;
+}
+
+void registry_wishes_destroy(struct registry_wishes **wishes)
+{
+    for (unsigned i = 0; i < WF_PARTITIONS; i++)
+        g_array_unref((*wishes)->watches[i]);
+    g_hash_table_unref((*wishes)->listings);
+    g_free(g_steal_pointer(wishes));
+}
+
+static struct registry_watch *watch_at(const GArray *watches, unsigned index)
+{
+    return &g_array_index(watches, struct registry_watch, index);
+}
+
+const struct registry_listing *registry_wishes_listing(const struct registry_wishes *wishes,
+                                                       const char *handle)
+{
+    static const struct registry_listing none;
+    const struct opened *opened = wishes ? g_hash_table_lookup(wishes->listings, handle) : NULL;
+    return opened ? &opened->listing : &none;
+}
+
+const struct registry_watch *registry_wishes_watch(const struct registry_wishes *wishes,
+                                                   const struct wf_link *link)
+{
+    const GArray *watches = wishes->watches[wf_partition(link->id)];
+    for (unsigned i = 0; i < watches->len; i++) {
+        const struct registry_watch *watch = watch_at(watches, i);
+        if (watch->link.request == link->request && strcmp(watch->link.id, link->id) == 0)
+            return watch;
+    }
+    return NULL;
+}
+
+/* ---- reading ---- */
+
+static void take_row(void *rows, struct wf_bytes member, struct wf_bytes value)
+{
+    g_ptr_array_add(rows, g_strdup_printf("%.*s %.*s", (int)member.length, member.data,
+                                          (int)value.length, value.data));
+}
+
+static void add_watch(GArray *watches, const char *row)
+{
+    enum { WATCHER, NUMBER, ASSOCIATION, HANDLE, TOLD, WORDS };
+    g_auto(GStrv) words = g_strsplit(row, " ", -1);
+    if (g_strv_length(words) < WORDS)
+        return;
+    struct registry_watch watch = {.link.request = (uint32_t)strtoul(words[NUMBER], NULL, 10),
+                                   .told = (unsigned)strtoul(words[TOLD], NULL, 10)};
+    (void)g_strlcpy(watch.link.id, words[WATCHER], sizeof watch.link.id);
+    (void)g_strlcpy(watch.association, words[ASSOCIATION], sizeof watch.association);
+    (void)g_strlcpy(watch.handle, words[HANDLE], sizeof watch.handle);
+    (void)g_array_append_val(watches, watch);
+}
+
+static int open_listing(struct gateway *gateway, const char *row, struct wf_error *error)
+{
+    enum { HANDLE, PERSON, SHOWS_NUMBER, PLACE, WORDS };
+    g_auto(GStrv) words = g_strsplit(row, " ", -1);
+    struct opened *opened = g_hash_table_lookup(gateway->wishes->listings, words[HANDLE]);
+    if (g_strv_length(words) < WORDS || (opened && strcmp(opened->row, row) == 0))
+        return 0;
+    gsize length = 0;
+    struct wf_buffer place = {0};
+    g_autofree guchar *sealed = g_base64_decode(words[PLACE], &length);
+    if (length && wf_people_open(gateway->intake.store, gateway->person_key, words[PERSON], "place",
+                                 (struct wf_bytes){sealed, length}, &place, error) != 0)
+        return -1;
+    opened = g_malloc0(sizeof *opened + strlen(row) + 1);
+    memcpy(opened->row, row, strlen(row) + 1);
+    opened->listing.shows_number = words[SHOWS_NUMBER][0] == '1';
+    (void)g_strlcpy(opened->listing.place, wf_buffer_string(&place), sizeof opened->listing.place);
+    (void)g_hash_table_insert(gateway->wishes->listings, g_strdup(words[HANDLE]), opened);
+    wf_buffer_fini(&place);
+    return 0;
+}
+
+static int read_partition(struct gateway *gateway, unsigned partition, struct wf_error *error)
+{
+    g_autoptr(GPtrArray) watches = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GPtrArray) listings = g_ptr_array_new_with_free_func(g_free);
+    struct registry_wishes *wishes = gateway->wishes;
+    if (wf_store_hash(gateway->intake.store, partition, "watches", take_row, watches, error) != 0 ||
+        wf_store_hash(gateway->intake.store, partition, "listings", take_row, listings, error) != 0)
+        return -1;
+    (void)g_array_set_size(wishes->watches[partition], 0);
+    for (unsigned i = 0; i < watches->len; i++)
+        add_watch(wishes->watches[partition], watches->pdata[i]);
+    for (unsigned i = 0; i < listings->len; i++) {
+        if (open_listing(gateway, listings->pdata[i], error) != 0)
+            return -1;
+    }
+    wishes->marks[partition] = wishes->wanted[partition];
+    return 0;
+}
+
+bool registry_wishes_read(struct gateway *gateway, unsigned partition)
+{
+    struct wf_error error = {0};
+    return !gateway->intake.lost &&
+           gateway_read_went(gateway, &gateway->intake, read_partition(gateway, partition, &error),
+                             &error);
+}
+
+/* ---- comparing ---- */
+
+/* If a report is lost, the difference is still there at the next try. */
+static void ignore_answer(void *context, const struct wf_outcome *outcome)
+{
+    (void)context, (void)outcome;
+}
+
+static bool report_change(struct gateway *gateway, struct registry_watch *watch)
+{
+    struct registry_list *list =
+        registry_feed_list(&gateway->registry, gateway->policies, watch->association);
+    if (!list || !watch->told || gateway->monotonic < watch->retry_at)
+        return false;
+    Endorse__V1__WatchNamed seen = ENDORSE__V1__WATCH_NAMED__INIT;
+    seen.number = watch->link.request;
+    seen.shown = registry_shown(registry_list_find(list, watch->handle));
+    if (seen.shown == watch->told)
+        return false;
+    watch->retry_at = gateway->monotonic + GATEWAY_ASK_MS;
+    gateway_ask_intake(gateway, WF_MESSAGE_WATCH_SEEN, watch->link.id, &seen.base, ignore_answer,
+                       NULL);
+    return true;
+}
+
+static void compare(struct gateway *gateway)
+{
+    unsigned reports = 0;
+    gateway->wishes->is_compared = true;
+    if (wf_config_number(gateway->config, "instance") != 0)
+        return; /* two instances see a change at different times, and would contradict each other */
+    for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
+        const GArray *watches = gateway->wishes->watches[partition];
+        for (unsigned i = 0; i < watches->len && reports < REPORTS_A_LOOK; i++)
+            reports += report_change(gateway, watch_at(watches, i));
+    }
+}
+
+static bool look(struct gateway *gateway)
+{
+    struct wf_error error = {0};
+    struct registry_wishes *wishes = gateway->wishes;
+    wishes->look_at = gateway->monotonic + REGISTRY_LOOK_MS;
+    wishes->is_compared = false;
+    int result = wf_store_counts(gateway->intake.store, "wishes-mark", wishes->wanted, &error);
+    return gateway_read_went(gateway, &gateway->intake, result, &error);
+}
+
+bool registry_wishes_turn(struct gateway *gateway)
+{
+    struct registry_wishes *wishes = gateway->wishes;
+    if (gateway->intake.lost || gateway->renewal.lost)
+        return false;
+    if (gateway->monotonic >= wishes->look_at)
+        return look(gateway);
+    if (wishes->is_compared)
+        return false;
+    for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
+        if (wishes->marks[partition] != wishes->wanted[partition])
+            return registry_wishes_read(gateway, partition);
+    }
+    if (!gateway->registry.behind) /* an entry that is still being read would look removed */
+        compare(gateway);
+    return false;
+}

@@ -1,0 +1,37 @@
+/* registry_wishes.h - intake's indexes `listings` and `watches` in memory.  The gateway compares each watch
+ * with what the registry shows and reports any difference, so a change during downtime is told afterward.
+ * GATEWAY 4.8. */
+#ifndef REGISTRY_WISHES_H
+#define REGISTRY_WISHES_H
+
+#include "registry_view.h"
+
+struct gateway;
+struct registry_wishes;
+
+enum { REGISTRY_PLACE_MAX = 120 };
+struct registry_listing {
+    bool shows_number;
+    char place[REGISTRY_PLACE_MAX + 1];
+};
+struct registry_watch {
+    struct wf_link link; /* the watcher, and the watch's number */
+    char association[REGISTRY_ASSOCIATION_MAX + 1], handle[REGISTRY_HANDLE_TEXT];
+    unsigned told;    /* enum wf_shown; 0: not confirmed */
+    wf_time retry_at; /* monotonic */
+};
+
+struct registry_wishes *registry_wishes_create(void);
+void registry_wishes_destroy(struct registry_wishes **wishes);
+/* A bounded piece of work.  Returns true if there is more to do at once. */
+bool registry_wishes_turn(struct gateway *gateway);
+/* Reads a partition now, for a page that must not be a second late.  False: the store does not answer. */
+bool registry_wishes_read(struct gateway *gateway, unsigned partition);
+
+/* Both are borrowed until the next turn or read.  A listing is never NULL, though `wishes` may be. */
+const struct registry_listing *registry_wishes_listing(const struct registry_wishes *wishes,
+                                                       const char *handle);
+const struct registry_watch *registry_wishes_watch(const struct registry_wishes *wishes,
+                                                   const struct wf_link *link);
+
+#endif

@@ -1,0 +1,81 @@
+#include "listing_core.h"
+
+#include "wf_grid.h"
+
+const struct wf_reason listing_reasons[LISTING_REASON_COUNT] = {
+    {"none", ""},
+#define LISTING_REASON(symbol, code, text) {code, text},
+#include "listing_reasons.def"
+#undef LISTING_REASON
+};
+
+struct work {
+    const struct listing *before;
+    const struct listing_event *event;
+    wf_time now;
+    struct listing *after;
+};
+typedef struct wf_verdict rule_f(struct work *work);
+
+static bool has_live_link(const struct work *work)
+{
+    return work->now < work->before->link_until * WF_MINUTE;
+}
+
+static struct wf_verdict rule_nothing(struct work *work)
+{
+    (void)work;
+    return wf_ignored();
+}
+
+static struct wf_verdict rule_refuse_expired(struct work *work)
+{
+    (void)work;
+    return wf_refused(LISTING_REASON_EXPIRED);
+}
+
+/* Anyone can press the button, so it sends one letter a week at most. */
+static struct wf_verdict rule_invite(struct work *work)
+{
+    if (has_live_link(work))
+        return wf_refused(LISTING_REASON_SENT);
+    *work->after = *work->before;
+    work->after->link_until = (uint32_t)((work->now + LISTING_LINK_LASTS) / WF_MINUTE);
+    return wf_applied();
+}
+
+static struct wf_verdict rule_choose(struct work *work)
+{
+    if (!has_live_link(work) || work->event->link_until != work->before->link_until)
+        return rule_refuse_expired(work);
+    *work->after = *work->before;
+    work->after->choice = work->event->choice;
+    return wf_applied();
+}
+
+static rule_f *const cells[LISTING_EVENT_COUNT][LISTING_STATE_COUNT] = {
+#define WF_CELLS(event, ...) WF_ROW(LISTING_STATE_COUNT, rule_, __VA_ARGS__),
+#include "listing_cells.def"
+#undef WF_CELLS
+};
+
+struct wf_verdict listing_step(const void *policy, const void *before, const void *event,
+                               wf_time now, void *after, void *effects)
+{
+    struct work work = {.before = before, .event = event, .now = now, .after = after};
+    (void)policy, (void)effects;
+    return cells[work.event->kind][work.before->link_until ? LISTING_KNOWN : LISTING_NONE](&work);
+}
+
+wf_time listing_next_deadline(const void *policy, const void *state)
+{
+    (void)policy, (void)state;
+    return WF_NEVER;
+}
+
+bool listing_holds(const void *state, const char **broken)
+{
+    const struct listing *listing = state;
+    *broken = "nothing is shown unless the person had a link";
+    return listing->link_until || !(listing->choice.shows_number || listing->choice.place[0]);
+}

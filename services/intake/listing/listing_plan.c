@@ -1,0 +1,70 @@
+/* A listing's letter, and the index that the gateway shows. */
+#include "listing_codec.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+#include <glib.h>
+#include <string.h>
+
+static struct wf_bytes bytes_of(const char *text)
+{
+    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
+}
+
+static void send_link(struct wf_plan *plan, const struct listing_event *event,
+                      const struct listing *after)
+{
+    char effect[33];
+    Endorse__V1__MailRequested mail = ENDORSE__V1__MAIL_REQUESTED__INIT;
+    mail.template_name = (char *)"registry-listing";
+    mail.to_person_id = (char *)event->person;
+    mail.association = (char *)event->association;
+    mail.language = (char *)event->language;
+    mail.link_purpose = ENDORSE__V1__LINK_PURPOSE__LINK_REGISTRY;
+    mail.link_application = (char *)event->meta.self.id;
+    mail.link_request = after->link_until;
+    wf_plan_effect_id(plan, 0, effect);
+    wf_plan_send(plan, WF_MESSAGE_MAIL_REQUESTED, effect, &mail.base);
+}
+
+static void index_choice(struct wf_plan *plan, const struct listing_event *event)
+{
+    g_autofree char *value =
+        g_strdup_printf("%s %d %s", event->person, event->choice.shows_number, event->choice.place);
+    wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
+                                           .name = bytes_of("listings"),
+                                           .member = bytes_of(event->meta.self.id),
+                                           .value = bytes_of(value)});
+    wf_plan_index(plan,
+                  &(struct wf_index){.op = WF_INDEX_COUNT_UP, .name = bytes_of("wishes-mark")});
+}
+
+static int listing_plan(void *service, const void *before, const void *event,
+                        struct wf_verdict verdict, const void *after, const void *effects,
+                        struct wf_plan *plan, struct wf_error *error)
+{
+    const struct listing_event *told = event;
+    (void)service, (void)before, (void)effects, (void)error;
+    if (verdict.step != WF_APPLIED)
+        return 0;
+    if (told->kind == LISTING_EVENT_WANTED)
+        send_link(plan, told, after);
+    else
+        index_choice(plan, told);
+    return 0;
+}
+
+const struct wf_machine listing_machine = {
+    .kind = "listing",
+    .discreet = true,
+    .state_size = sizeof(struct listing),
+    .event_size = sizeof(struct listing_event),
+    .step = listing_step,
+    .next_deadline = listing_next_deadline,
+    .holds = listing_holds,
+    .reasons = listing_reasons,
+    .reason_count = LISTING_REASON_COUNT,
+    .read = listing_read,
+    .write = listing_write,
+    .plan = listing_plan,
+};

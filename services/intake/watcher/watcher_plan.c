@@ -1,0 +1,135 @@
+/* A watcher's letters, and the index by which the gateway notices changes. */
+#include "watcher_codec.h"
+
+#include "intake_service.h"
+#include "wf_entry.h"
+#include "wf_log.h"
+#include "wf_say.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+#include <glib.h>
+#include <string.h>
+
+#include "watcher_texts.def"
+
+static struct wf_bytes bytes_of(const char *text)
+{
+    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
+}
+
+enum letter { CONFIRM, CHANGED, EXPIRED };
+
+static const char *change_of(const struct watch *watch)
+{
+    if (watch->shown == WF_SHOWN_ACTIVE)
+        return TEXT_NOW_ACTIVE;
+    return watch->shown == WF_SHOWN_INACTIVE ? TEXT_NOW_INACTIVE : TEXT_NOW_OFF;
+}
+
+static void send_letter(struct wf_plan *plan, enum letter letter, const char *id,
+                        const struct watcher *watcher, int32_t at)
+{
+    static const char *const names[] = {"registry-confirm", "registry-changed", "registry-expired"};
+    const struct watch *watch = &watcher->watches[at];
+    char effect[33], number[WF_ENTRY_NUMBER];
+    const struct wf_value values[] = {{"number", wf_entry_number(watch->entry, number)},
+                                      {"entry", watch->entry},
+                                      {"change", change_of(watch)}};
+    Endorse__V1__MailArgument arguments[G_N_ELEMENTS(values)], *list[G_N_ELEMENTS(values)];
+    Endorse__V1__MailRequested mail = ENDORSE__V1__MAIL_REQUESTED__INIT;
+    for (size_t i = 0; i < G_N_ELEMENTS(values); i++) {
+        list[i] = &arguments[i];
+        endorse__v1__mail_argument__init(list[i]);
+        list[i]->name = (char *)values[i].name;
+        list[i]->value = (char *)values[i].value;
+    }
+    mail.arguments = list;
+    mail.n_arguments = G_N_ELEMENTS(values); /* the courier keeps those that the letter names */
+    mail.template_name = (char *)names[letter];
+    mail.to_person_id = (char *)id;
+    mail.about_person_id = (char *)watch->person;
+    mail.association = (char *)watch->association;
+    mail.language = (char *)watch->language;
+    if (letter != EXPIRED) {
+        mail.link_purpose = ENDORSE__V1__LINK_PURPOSE__LINK_REGISTRY;
+        mail.link_application = (char *)id;
+        mail.link_request = watch->number;
+    }
+    wf_plan_effect_id(plan, (unsigned)at, effect);
+    wf_plan_send(plan, WF_MESSAGE_MAIL_REQUESTED, effect, &mail.base);
+}
+
+static void index_watch(struct wf_plan *plan, const char *id, const struct watch *watch, bool stays)
+{
+    g_autofree char *member = g_strdup_printf("%s %u", id, watch->number);
+    g_autofree char *value = g_strdup_printf("%s %s %d", watch->association, watch->entry,
+                                             watch->is_confirmed ? watch->shown : 0);
+    wf_plan_index(plan, &(struct wf_index){.op = stays ? WF_INDEX_HASH_PUT : WF_INDEX_HASH_DROP,
+                                           .name = bytes_of("watches"),
+                                           .member = bytes_of(member),
+                                           .value = bytes_of(stays ? value : "")});
+}
+
+static int watcher_plan(void *service, const void *before, const void *event,
+                        struct wf_verdict verdict, const void *after, const void *effects,
+                        struct wf_plan *plan, struct wf_error *error)
+{
+    const struct watcher *old = before, *new = after;
+    const struct watcher_event *told = event;
+    const struct watcher_effects *done = effects;
+    const char *id = told->meta.self.id;
+    (void)service, (void)error;
+    if (verdict.step != WF_APPLIED)
+        return 0;
+    for (int32_t i = 0; i < old->watch_count; i++) {
+        if (watcher_find(new, old->watches[i].number) < 0)
+            index_watch(plan, id, &old->watches[i], false);
+        if (done->expired >> i & 1)
+            send_letter(plan, EXPIRED, id, old, i);
+    }
+    int32_t at = watcher_find(new, done->ask ? done->ask : told->watch.number);
+    if (at >= 0)
+        index_watch(plan, id, &new->watches[at], true);
+    if (at >= 0 && (done->ask || done->tell))
+        send_letter(plan, done->ask ? CONFIRM : CHANGED, id, new, at);
+    wf_plan_index(plan,
+                  &(struct wf_index){.op = WF_INDEX_COUNT_UP, .name = bytes_of("wishes-mark")});
+    if (done->forget)
+        wf_plan_perform(plan, id, strlen(id) + 1);
+    return 0;
+}
+
+/* Unlike an erasure, this waits for the daily rewrite of the store's log: visitors must not cause one. */
+void watcher_forget(struct wf_worker *worker, const struct wf_address *watcher)
+{
+    struct wf_error error = {0};
+    g_autofree char *key = g_strconcat("watcher:", watcher->id, NULL);
+    if (wf_store_forget(wf_worker_store(worker), wf_partition(watcher->id), key, &error) < 0) {
+        wf_log(WF_LOG_ERASURE, "person=%s cause=%s", watcher->id, error.text);
+        return;
+    }
+    (void)wf_worker_submit(worker, &(struct wf_act){.message = WF_MESSAGE_WATCHER_FORGOTTEN,
+                                                    .to = *watcher,
+                                                    .actor = "",
+                                                    .key = "",
+                                                    .message_id = "key-destroyed",
+                                                    .happened = wf_worker_now(worker),
+                                                    .payload = bytes_of("")});
+}
+
+const struct wf_machine watcher_machine = {
+    .kind = "watcher",
+    .discreet = true,
+    .state_size = sizeof(struct watcher),
+    .event_size = sizeof(struct watcher_event),
+    .effects_size = sizeof(struct watcher_effects),
+    .step = watcher_step,
+    .next_deadline = watcher_next_deadline,
+    .holds = watcher_holds,
+    .reasons = watcher_reasons,
+    .reason_count = WATCHER_REASON_COUNT,
+    .read = watcher_read,
+    .write = watcher_write,
+    .plan = watcher_plan,
+};

@@ -1,0 +1,194 @@
+#!/usr/bin/python3
+"""The public pages by plain HTTP: what they find, prove, hide, and refuse.  The journeys are in tests/browser."""
+import base64
+import datetime
+import pathlib
+import re
+import urllib.parse
+
+from registry_house import BY_NUMBER, BY_PLACE, COPYRIGHT, SPANISH, TRADEMARK, registry_house
+from system import wait_until
+
+VALID, ENDED = "This endorsement is valid today.", "No longer on the registry since"
+WORLDLY = "Nguyễn Thị Mẫu <b> & Пример 王小例 예시 مثال उदाहरण"
+
+
+def check(house, text):
+    return house.get("/check?credential=" + urllib.parse.quote(text))
+
+
+def upload(house, content):
+    body = b'--edge\r\nContent-Disposition: form-data; name="file"; filename="a"\r\n\r\n' + content + b"\r\n--edge--\r\n"
+    return house.get("/check", body, {"Content-Type": "multipart/form-data; boundary=edge"})
+
+
+def credential(house, person):
+    path = f"/v1/registry/{person.association}/credentials/{person.handle}"
+    wait_until("the credential", lambda: house.get(path).status == 200)
+    return house.get(path).body
+
+
+def one_search_covers_all(house):
+    found, near = house.get("/registry?name=maria+").says("4 endorsements").text.split("Did you mean")
+    assert re.findall(r"Mar[ií]\w (\w+)", found) == ["Dummy", "Ejemplo", "Ejemplo", "Zample"] and "Marta Mockup" in near, found
+    house.get("/registry?name=Nonesuch").says("No matches")
+    for query in ("name=" + "a" * 121, "name=a&page=21", "name=%ff"):
+        assert house.get("/registry?" + query).status == 400, query
+
+
+def language_is_chosen_in_order(house):
+    for association, query, headers, language in (
+            (BY_PLACE, "", {}, "en"), (BY_PLACE, "", {"Accept-Language": "fr, en;q=0.5, es-MX;q=0.8"}, "es"),
+            (BY_PLACE, "?lang=xx", {"Accept-Language": "es;q=0, est"}, "en"), (SPANISH, "", {"Accept-Language": "en"}, "es"),
+            (SPANISH, "", {"Cookie": "lang=en"}, "en"), (BY_PLACE, "?lang=es", {"Cookie": "lang=en"}, "es")):
+        page = house.get(f"/registry/{association}{query}", headers=headers)
+        page.says("Acerca de este registro El registro muestra" if language == "es" else "About this registry")
+        assert ("Set-Cookie" in page.headers) == (query == "?lang=es")
+
+
+def one_page_may_be_framed(house, person):
+    assert "frame-ancestors *" in house.get(f"/registry/{BY_PLACE}/embed").headers["Content-Security-Policy"]
+    for path in ("/", "/check", "/registry", f"/registry/{BY_PLACE}", person.path.upper() + "/", person.path + "/follow", f"/ethics/{BY_PLACE}"):
+        page = house.get(path).says()
+        assert "frame-ancestors 'none'" in page.headers["Content-Security-Policy"], path
+        assert not re.search(rb"\bEndorse\b", page.body.split(b"<footer")[0]), path
+    house.get(person.path).says(TRADEMARK, COPYRIGHT)
+    assert house.get("/assets/layout.html").status == 404
+
+
+def papers_show_any_name(house, person, unprintable):
+    certificate = house.get(person.path + "/certificate.pdf?lang=es").body
+    text, code = house.read_pdf(certificate)
+    assert all(words in text for words in (*WORLDLY.split()[:-1], person.number, "de marzo de 2020", TRADEMARK)), text
+    assert code == house.system.http + person.path
+    for file in (certificate, house.get(person.path + "/badge.png").body):
+        upload(house, file).says(VALID, WORLDLY, "make sure that the name")
+    house.get(unprintable.path + "/certificate.pdf").says("We do not have a font", status=500)
+
+
+def credentials_are_checked(house, person):
+    for typed in (person.number.lower().replace("-", " ").replace("0", "O"), house.system.http + person.path + "?lang=es"):
+        check(house, typed).says(VALID, person.number)
+    check(house, "0000-0000-0000").says("We cannot confirm")
+    for typed in ("", "Maria", person.number[:-1]):
+        check(house, typed).says("all 12 characters", status=422)
+    token = credential(house, person)
+    upload(house, token + b"\n").says(VALID, "no one has changed it")
+    head, payload, signature = token.split(b".")
+    other = base64.urlsafe_b64encode(base64.urlsafe_b64decode(payload + b"==").replace(b"Ejemplo", b"Someone")).rstrip(b"=")
+    for parts in ((head, other, signature), (head, payload, b""), (head, payload, b"A" * 86)):
+        assert VALID not in upload(house, b".".join(parts)).says("This file is not valid").text
+    for content in (b"", bytes(range(256)) * 1000):
+        upload(house, content).says("We cannot read", status=422)
+    upload(house, b"x" * 1000001).says("larger than 1 MB", status=413)
+    house.post("/check", file="a").says("We cannot read", status=400)
+    return token
+
+
+def follow(house, person, address, *choices):
+    house.post(person.path + "/follow", email=address).says("Please confirm by email")
+    link = house.letter(address, person.number).find("watcher")
+    house.get(link).says("Would you like")
+    for choice in choices:
+        house.post(link, do=choice).says()
+    return link
+
+
+def an_ending_is_told_without_its_reason(house, person, namesake, token):
+    link = follow(house, person, "told@employer.example", "confirm")
+    follow(house, person, "unsure@employer.example")
+    stopped = follow(house, person, "stopped@employer.example", "confirm", "stop_all")
+    house.system.kill("gateway.0")
+    day = house.sanction(person)
+    letter = house.letter("told@employer.example", "no longer on the registry")
+    page = house.get(person.path).says(f"{ENDED} {day:%B} {day.day}, {day.year}.", "March 1, 2020", status=404)
+    assert "sanction" not in (page.text + letter.text).lower() and person.path in letter.text and b"noindex" in page.body
+    assert person.handle.encode() not in house.get("/registry?name=Ejemplo").says("since March 2, 2020").body
+    house.get(namesake.path).says("More than one person with this name")
+    upload(house, token).says("not valid today", ENDED)
+    house.get(person.path + "/certificate.pdf").says("Only an active", status=404)
+    house.tell(person, "standing.change.withdrawn", association=person.association, change="CHANGE_SANCTION", reason="mistake")
+    house.letter("told@employer.example", "is now active")
+    assert [len(house.letters(f"{who}@employer.example")) for who in ("told", "unsure", "stopped")] == [3, 1, 1]
+    house.post(stopped, do="confirm").says("This request has ended", status=409)
+    house.post(link, do="other").says("could not read", status=400)
+    for wrong in (link[:-4], link.replace("/watcher/", "/listing/")):
+        house.get(wrong).says("do not recognize", status=404)
+
+
+def letters_are_limited(house, person):
+    path, client = person.path + "/follow", {"X-Forwarded-For": "192.0.2.7"}
+    for address in ("", "no address", "a@employer.example\r\nBcc: b@employer.example"):
+        house.post(path, email=address).says("Please enter an email address", status=422)
+    statuses = [house.post(path, client, email=f"Pestered+{n}@employer.example").status for n in range(31)]
+    assert statuses == [200] * 3 + [409] * 27 + [429], statuses
+
+
+def both_must_agree(house, by_place, by_number, by_date):
+    house.post(by_date.path + "/listing?lang=en").says("does not show places", status=404)
+    for person, shown, hidden in ((by_number, by_number.number, "Exampleton"), (by_place, "Exampleton", by_place.number)):
+        registry = f"/registry/{person.association}"
+        assert shown not in house.get(registry).text
+        house.post(person.path + "/listing").says("We are sending a link")
+        house.post(person.path + "/listing").says("it still works", status=409)
+        link = house.letter(person.email, "beside your name").find("listing")
+        house.post(link, do="save", place="x" * 121).says("shorter", status=422)
+        house.post(link, do="save", place="Exampleton", number="on").says("We saved")
+        house.waits_for(registry, shown)
+        assert hidden not in house.get(registry).text
+    house.post(link, do="save", place="").says("We saved")
+    wait_until("the place to go", lambda: "Exampleton" not in house.get(by_place.path).text)
+    return link
+
+
+def nothing_is_stored_in_the_clear(house):
+    state = pathlib.Path(house.system.state)
+    stored = b"".join(path.read_bytes() for pattern in ("**/*.aof", "log/*/current") for path in state.glob(pattern))
+    assert b"endorse.watch.asked" in stored and b"employer.example" not in stored and b"Exampleton" not in stored
+
+
+def grace_hides_every_date(house, late, punctual):
+    token = credential(house, late)
+    assert all("renewalDue" in entry for entry in house.entries(BY_NUMBER))
+    days = (datetime.date(house.year + 1, 1, 31) - house.system.doors.today()).days
+    house.system.doors.ctl("clock", "advance", f"{days}d")
+    wait_until("the dates to go", lambda: not any("renewalDue" in entry for entry in house.entries(BY_NUMBER)))
+    for person in (late, punctual):
+        assert "renewal" not in house.get(person.path).says(VALID).text
+    assert all("renewalDue" in entry for entry in house.entries(BY_PLACE))
+    wait_until("the file to expire", lambda: "out of date, but the person is endorsed" in upload(house, token).text)
+
+
+def an_erasure_leaves_no_page(house, person):
+    house.sanction(person)
+    house.waits_for(person.path, ENDED)
+    house.tell(person, "person.erasure.requested", requestedOn=str(house.system.doors.today()))
+    house.waits_for(person.path, "the link may be wrong")
+
+
+def main():
+    with registry_house() as house:
+        maria, namesake, worldly, unprintable, marta = house.endorse(
+            BY_PLACE, "María Ejemplo", "Maria Ejemplo", WORLDLY, "Rare \U0003134a Example", "Marta Mockup")
+        punctual, = house.endorse(BY_NUMBER, "Maria Zample")
+        late, = house.endorse(BY_NUMBER, "Lee Example", years=0)
+        elsewhere, = house.endorse(SPANISH, "Maria Dummy")
+        one_search_covers_all(house)
+        language_is_chosen_in_order(house)
+        one_page_may_be_framed(house, maria)
+        papers_show_any_name(house, worldly, unprintable)
+        an_ending_is_told_without_its_reason(house, maria, namesake, credentials_are_checked(house, maria))
+        letters_are_limited(house, maria)
+        link = both_must_agree(house, namesake, punctual, elsewhere)
+        nothing_is_stored_in_the_clear(house)
+        grace_hides_every_date(house, late, punctual)
+        house.post(link, do="save", place="Late").says("This link has expired", status=410)
+        wait_until("one watcher's key to be left", lambda: len(house.system.redis("KEYS", "*:s:watcher:*").split()) == 1)
+        an_erasure_leaves_no_page(house, marta)
+        house.system.doors.ctl("clock", "advance", "1096d")
+        house.letter("told@employer.example", "Your request has now ended")
+        assert not house.system.doors.ctl("dead", "list")
+
+
+if __name__ == "__main__":
+    main()
