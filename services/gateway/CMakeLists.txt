@@ -17,7 +17,7 @@ add_custom_command(
   COMMAND ${SYSTEM_PYTHON} -B ${root}/proto/docs/make.py ${CMAKE_CURRENT_BINARY_DIR}
   VERBATIM)
 list(APPEND templates ${documents} ${root}/proto/endorse/v1/door.proto ${root}/proto/endorse/v1/events.proto
-  ${root}/deploy/examples/portal/outbox.py)
+  ${root}/deploy/examples/portal/outbox.py ${root}/common/http/autosave.js)
 
 set(assets ${CMAKE_CURRENT_BINARY_DIR}/gateway_assets_data.c)
 add_custom_command(

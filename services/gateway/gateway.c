@@ -168,7 +168,7 @@ static void on_request(void *context, const struct wf_http_request *request)
     if (route) {
         route->serve(gateway, request, &params);
     } else if (strncmp(request->path, "/rate/", 6) == 0) {
-        gateway_send_dead_link(gateway, request->ticket); /* too long for a token, or beside one */
+        gateway_send_dead_link(gateway, request); /* too long for a token, or beside one */
     } else if (status == 405 || strncmp(request->path, "/v1/", 4) == 0) {
         send_no_route(gateway, request, status);
     } else {

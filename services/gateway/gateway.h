@@ -167,8 +167,8 @@ void gateway_page_next(json_t *page, const char *cursor);
 /* Authenticates the portal.  On failure, answers the request and returns NULL. */
 struct portal_place *gateway_portal(struct gateway *gateway, const struct wf_http_request *request);
 
-/* Every invalid link gets this same page, so that it reveals nothing.  GATEWAY 3.2. */
-void gateway_send_dead_link(struct gateway *gateway, uint64_t ticket);
+/* Every link that we did not make gets this same page, so that it reveals nothing.  GATEWAY 3.2. */
+void gateway_send_dead_link(struct gateway *gateway, const struct wf_http_request *request);
 
 /* ---- the handlers, one file a part ---- */
 extern const struct http_route gateway_routes[];

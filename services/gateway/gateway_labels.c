@@ -7,6 +7,7 @@
 #include <strings.h>
 
 #include "gateway_texts.def"
+#include "rate_texts.def"
 
 /* By the number of the proto enum AgeLine. */
 static const char *const lines[GATEWAY_LINE_COUNT] = {"", "IMH", "ECMH"};

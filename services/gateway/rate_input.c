@@ -1,12 +1,8 @@
 #include "rate_input.h"
 
-#include "wf_say.h"
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include "gateway_texts.def"
 
 static void clear(struct rate_input *input)
 {
@@ -44,7 +40,8 @@ void rate_input_from_draft(const struct wf_form *form, const Endorse__V1__Rating
         int item = item_number(form, draft->answers[i]->item);
         if (item < 0)
             continue;
-        input->scores[item] = draft->answers[i]->score;
+        input->scores[item] =
+            draft->answers[i]->unanswered ? RATE_UNANSWERED : draft->answers[i]->score;
         input->item_remarks[item] = draft->answers[i]->remark;
     }
     input->recommendation = draft->recommendation;
@@ -72,7 +69,7 @@ static const char *take(const struct wf_form *form, const struct http_pair *pair
                         struct rate_input *input)
 {
     const char *id;
-    if (strcmp(pair->name, "do") == 0)
+    if (strcmp(pair->name, "do") == 0 || strcmp(pair->name, "seen") == 0)
         return NULL;
     if (strcmp(pair->name, "recommendation") == 0) {
         input->recommendation = pair->value;
@@ -127,8 +124,6 @@ static void check_item(const struct wf_form *form, const struct rate_input *inpu
     if (input->scores[item] == RATE_UNANSWERED) {
         if (!draft)
             find(findings, item, "item:", id, wf_form_problem_sentence(WF_FORM_MISSING));
-        else if (remark) /* a comment is stored only with a score */
-            find(findings, item, "item:", id, TEXT_COMMENT_ALONE);
     } else if (!on_scale(form, input->scores[item])) {
         find(findings, item, "item:", id, wf_form_problem_sentence(WF_FORM_OUT_OF_SCALE));
     }
@@ -164,57 +159,21 @@ static char *borrowed(const char *text)
     return (char *)(uintptr_t)text;
 }
 
-static Endorse__V1__RatingAnswer *answer_of(struct rate_message *made, const char *item)
+void rate_message_make(const struct wf_form *form, const struct rate_input *input,
+                       struct rate_message *made)
 {
-    for (size_t i = 0; i < made->form.n_answers; i++) {
-        if (strcmp(made->answers[i].item, item) == 0)
-            return &made->answers[i];
-    }
-    return NULL;
-}
-
-static bool add_answer(struct rate_message *made, const char *item, const char *value)
-{
-    size_t place = made->form.n_answers;
-    int32_t score = 0;
-    if (place == WF_FORM_ITEMS_MAX || answer_of(made, item) || !score_read(value, &score))
-        return false;
-    endorse__v1__rating_answer__init(&made->answers[place]);
-    made->answers[place].item = borrowed(item);
-    made->answers[place].score = score;
-    made->pointers[place] = &made->answers[place];
-    made->form.n_answers++;
-    return true;
-}
-
-static bool add_pair(struct rate_message *made, const struct http_pair *pair)
-{
-    const char *id;
-    if (name_behind(pair->name, "item:", &id))
-        return add_answer(made, id, pair->value);
-    if (strcmp(pair->name, "recommendation") == 0)
-        made->form.recommendation = borrowed(pair->value);
-    else if (strcmp(pair->name, "remarks") == 0)
-        made->form.remarks = borrowed(pair->value);
-    return true;
-}
-
-bool rate_message_from_post(const struct http_form *post, const char *token,
-                            struct rate_message *made)
-{
-    const char *id;
     endorse__v1__rating_form__init(&made->form);
-    made->form.token = borrowed(token);
     made->form.answers = made->pointers;
-    for (size_t i = 0; i < post->count; i++) {
-        if (!add_pair(made, &post->pairs[i]))
-            return false;
+    made->form.recommendation = borrowed(input->recommendation);
+    made->form.remarks = borrowed(input->remarks);
+    for (int item = 0; item < form->item_count; item++) {
+        Endorse__V1__RatingAnswer *answer = &made->answers[item];
+        endorse__v1__rating_answer__init(answer);
+        answer->item = borrowed(form->items[item].id);
+        answer->unanswered = input->scores[item] == RATE_UNANSWERED;
+        answer->score = answer->unanswered ? 0 : input->scores[item];
+        answer->remark = borrowed(input->item_remarks[item]);
+        if (!answer->unanswered || answer->remark[0])
+            made->pointers[made->form.n_answers++] = answer;
     }
-    for (size_t i = 0; i < post->count; i++) {
-        Endorse__V1__RatingAnswer *answer =
-            name_behind(post->pairs[i].name, "remark:", &id) ? answer_of(made, id) : NULL;
-        if (answer)
-            answer->remark = borrowed(post->pairs[i].value);
-    }
-    return true;
 }

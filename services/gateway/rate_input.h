@@ -20,7 +20,7 @@ struct rate_input {
 
 struct rate_finding {
     char field[RATE_FIELD_MAX]; /* id of the control, "" if there is none */
-    const char *text;           /* static */
+    const char *text;           /* borrowed */
     int item;                   /* -1: not of an item */
 };
 struct rate_findings {
@@ -37,15 +37,13 @@ void rate_input_from_post(const struct wf_form *form, const struct http_form *po
 void rate_input_check(const struct wf_form *form, const struct rate_input *input, bool draft,
                       struct rate_findings *findings);
 
-/* Builds the message from the post alone, without the form's definition, so that a page sent twice
- * gives the same message even after the link is used.  Texts are borrowed from the post and the token.
- * Returns false for a malformed post. */
+/* Texts are borrowed from the form and the input. */
 struct rate_message {
     Endorse__V1__RatingForm form;
     Endorse__V1__RatingAnswer answers[WF_FORM_ITEMS_MAX];
     Endorse__V1__RatingAnswer *pointers[WF_FORM_ITEMS_MAX];
 };
-bool rate_message_from_post(const struct http_form *post, const char *token,
-                            struct rate_message *made);
+void rate_message_make(const struct wf_form *form, const struct rate_input *input,
+                       struct rate_message *made);
 
 #endif

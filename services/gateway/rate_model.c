@@ -3,25 +3,43 @@
 #include "gateway_labels.h"
 #include "gateway_page.h"
 #include "wf_locale.h"
+#include "wf_policy.h"
 #include "wf_say.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "gateway_texts.def"
+#include "rate_texts.def"
+
+static void put_said(json_t *model, const char *name, const struct rate_view *view,
+                     const char *english)
+{
+    model_text(model, name, english && english[0] ? wf_in(view->locale, english) : "");
+}
+
+static json_t *link_model(const struct rate_view *view)
+{
+    const char *locale = view->locale ? view->locale : "";
+    wf_date answered = WF_NO_DATE;
+    json_t *model = json_object();
+    if (view->answered_on)
+        (void)wf_date_parse(view->answered_on, &answered);
+    model_text(model, "token", view->token);
+    model_text(model, "association", view->association);
+    model_text(model, "due", wf_day(locale, view->due));
+    model_text(model, "answered", wf_day(locale, answered));
+    model_text(model, "device_key", view->device_key);
+    model_flag(model, "may_change", view->may_change);
+    return model;
+}
 
 static json_t *head(const struct rate_view *view)
 {
-    char due[WF_LOCALE_DATE];
-    json_t *model = json_object();
-    model_text(model, "token", view->token);
-    model_text(model, "association", view->association);
+    json_t *model = link_model(view);
     model_text(model, "applicant", view->applicant);
     model_text(model, "category", wf_category_title(view->edition, view->category, view->age_line));
     model_text(model, "short", gateway_abbreviation(view->edition, view->category, view->age_line));
-    model_text(model, "role", gateway_role_label(view->role));
-    wf_locale_date(view->locale ? view->locale : "", view->due, due);
-    model_text(model, "due", due);
+    put_said(model, "role", view, gateway_role_label(view->role));
     model_text(model, "form_title", view->form->title);
     model_text(model, "introduction", view->form->introduction);
     model_text(model, "decline_question", view->form->decline_question);
@@ -32,7 +50,7 @@ static json_t *head(const struct rate_view *view)
 json_t *rate_intro_model(const struct rate_view *view, const char *problem)
 {
     json_t *model = head(view);
-    model_optional(model, "problem", problem);
+    put_said(model, "problem", view, problem);
     return model;
 }
 
@@ -151,7 +169,7 @@ static void add_recommendations(json_t *model, const struct wf_form *form, const
 }
 
 /* The summary links to each field by its question; the error itself is shown at the field. */
-static void add_findings(json_t *model, const struct wf_form *form,
+static void add_findings(json_t *model, const struct rate_view *view,
                          const struct rate_findings *findings)
 {
     json_t *list = json_array();
@@ -160,27 +178,78 @@ static void add_findings(json_t *model, const struct wf_form *form,
         json_t *row = json_object();
         model_text(row, "field", finding->field);
         model_text(row, "text",
-                   finding->item >= 0 ? form->items[finding->item].text : finding->text);
+                   finding->item >= 0 ? view->form->items[finding->item].text : finding->text);
         (void)json_array_append_new(list, row);
     }
     (void)json_object_set_new(model, "errors", list);
     model_flag(model, "errors_any", findings->count > 0);
-    model_say(model, "errors_title", findings->count == 1 ? TEXT_ONE_FINDING : TEXT_FINDINGS,
+    model_say(model, "errors_title",
+              wf_in(view->locale, findings->count == 1 ? TEXT_ONE_FINDING : TEXT_FINDINGS),
               {"count", wf_number(findings->count)});
+}
+
+static void add_progress(json_t *model, const struct wf_form *form, const struct rate_input *input)
+{
+    int done = 0;
+    for (int item = 0; item < form->item_count; item++)
+        done += input->scores[item] != RATE_UNANSWERED;
+    model_number(model, "done", done);
+    model_number(model, "total", form->item_count);
 }
 
 json_t *rate_form_model(const struct rate_view *view, const struct rate_input *input,
                         const struct rate_findings *findings, struct rate_notice notice)
 {
     json_t *model = head(view);
-    add_findings(model, view->form, findings);
-    (void)json_object_set_new(model, "sections", sections_model(view->form, input, findings));
+    struct rate_findings said = *findings;
+    for (unsigned i = 0; i < said.count; i++)
+        said.rows[i].text = wf_in(view->locale, said.rows[i].text);
+    add_findings(model, view, &said);
+    (void)json_object_set_new(model, "sections", sections_model(view->form, input, &said));
     add_recommendations(model, view->form, input->recommendation);
-    model_text(model, "recommendation_error", finding_of(findings, "recommendation", ""));
+    add_progress(model, view->form, input);
+    model_text(model, "recommendation_error", finding_of(&said, "recommendation", ""));
     model_text(model, "remarks", input->remarks);
-    model_text(model, "remarks_error", finding_of(findings, "remarks", ""));
+    model_text(model, "remarks_error", finding_of(&said, "remarks", ""));
     model_text(model, "saved", notice.done);
-    model_text(model, "problem", notice.problem);
+    put_said(model, "problem", view, notice.problem);
+    model_text(model, "seen", notice.seen);
+    model_flag(model, "is_unsaved", notice.is_unsaved);
+    return model;
+}
+
+static void add_typed_words(json_t *model, const struct http_form *post)
+{
+    json_t *words = json_array();
+    for (size_t i = 0; i < post->count; i++) {
+        if (strncmp(post->pairs[i].name, "remark", strlen("remark")) == 0 &&
+            post->pairs[i].value[0])
+            (void)json_array_append_new(words, json_string(post->pairs[i].value));
+    }
+    model_flag(model, "has_words", json_array_size(words) > 0);
+    (void)json_object_set_new(model, "words", words);
+}
+
+json_t *rate_door_model(const struct rate_view *view, const Endorse__V1__RatingPage *page,
+                        const struct http_form *post, const char *problem)
+{
+    const struct wf_contact *contact = view->contact;
+    json_t *model = link_model(view);
+    model_flag(model, "is_open", page->door == ENDORSE__V1__RATING_DOOR__RATING_DOOR_UNSPECIFIED);
+    model_flag(model, "is_final", page->door == ENDORSE__V1__RATING_DOOR__RATING_DOOR_ANSWERED);
+    model_flag(model, "is_declined", page->door == ENDORSE__V1__RATING_DOOR__RATING_DOOR_DECLINED);
+    model_flag(model, "is_not_needed",
+               page->door == ENDORSE__V1__RATING_DOOR__RATING_DOOR_NOT_NEEDED);
+    model_flag(model, "is_expired", page->door == ENDORSE__V1__RATING_DOOR__RATING_DOOR_EXPIRED);
+    model_flag(model, "is_replaced", page->door == ENDORSE__V1__RATING_DOOR__RATING_DOOR_REPLACED);
+    model_flag(model, "has_changes", page->has_changes);
+    model_flag(model, "offers_link", page->offers_link);
+    model_flag(model, "link_just_sent", page->link_just_sent);
+    model_text(model, "contact", contact && contact->name[0] ? contact->name : view->association);
+    model_text(model, "email", contact ? contact->email : "");
+    model_text(model, "phone", contact ? contact->phone : "");
+    put_said(model, "problem", view, problem);
+    add_typed_words(model, post);
     return model;
 }
 
@@ -206,7 +275,7 @@ json_t *rate_decline_model(const struct rate_view *view, const char *reason, con
 {
     json_t *model = head(view);
     model_text(model, "reason", reason);
-    model_text(model, "error", error);
+    put_said(model, "error", view, error);
     return model;
 }
 

@@ -10,7 +10,7 @@
 struct rate_view {
     const char *token;
     const char *association;          /* its name */
-    const char *locale;               /* its own; NULL: as in the United States */
+    const char *locale;               /* of the page; NULL: as in the United States */
     const struct wf_edition *edition; /* for the association's own category names; may be NULL */
     const char *applicant;
     int category, age_line, role;
@@ -18,6 +18,11 @@ struct rate_view {
     enum wf_form_promise promise;
     wf_date due; /* WF_NO_DATE: none */
     const struct wf_form *form;
+    /* Each of these may be NULL. */
+    const struct wf_contact *contact;
+    const char *answered_on; /* YYYY-MM-DD, or "" */
+    const char *device_key;  /* names the words kept on the device */
+    bool may_change;
 };
 
 json_t *rate_intro_model(const struct rate_view *view, const char *problem);
@@ -25,9 +30,14 @@ json_t *rate_intro_model(const struct rate_view *view, const char *problem);
 struct rate_notice {
     const char *done;
     const char *problem;
+    const char *seen; /* rate_merge.h */
+    bool is_unsaved;  /* the form shows more than is stored */
 };
 json_t *rate_form_model(const struct rate_view *view, const struct rate_input *input,
                         const struct rate_findings *findings, struct rate_notice notice);
+/* What a link says in place of the form.  The view needs no form.  Words in `post` are shown for copying. */
+json_t *rate_door_model(const struct rate_view *view, const Endorse__V1__RatingPage *page,
+                        const struct http_form *post, const char *problem);
 json_t *rate_questions_model(const struct rate_view *view);
 /* A page that keeps the posted answers for a retry, used when the form's definition is unavailable. */
 json_t *rate_again_model(const char *action, const struct http_form *post);

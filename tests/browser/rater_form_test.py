@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """From a portal's events to a rater's answer, in a real browser on the running system: the mail, the link,
-the form with its mistakes, saving, sending, and a link that then opens nothing.  axe-core looks at each page."""
+the form with its mistakes, saving, sending, and links that open nothing.  axe-core looks at each page."""
 import urllib.error
 import urllib.request
 
@@ -41,7 +41,7 @@ class Walk:
         assert self.browser.content_width() <= 390, self.driver.current_url
 
     def press(self, words):
-        self.browser.follow(self.driver.find_element(By.XPATH, f"//main//button[normalize-space()='{words}']"))
+        self.browser.follow(self.reach(self.driver.find_element(By.XPATH, f"//main//button[normalize-space()='{words}']")))
         self.look()
 
     def heading(self):
@@ -51,7 +51,17 @@ class Walk:
         return self.driver.find_elements(By.CSS_SELECTOR, css)
 
     def choose(self, name, value):
-        self.driver.find_element(By.CSS_SELECTOR, f"input[name='{name}'][value='{value}']").click()
+        self.reach(self.driver.find_element(By.CSS_SELECTOR, f"input[name='{name}'][value='{value}']")).click()
+
+    def reach(self, element):
+        """A phone shows one part of the form at a time."""
+        while not element.is_displayed():
+            self.in_view(self.all("[data-turn='1']")[0]).click()
+        return self.in_view(element)
+
+    def in_view(self, element):
+        self.driver.execute_script("arguments[0].scrollIntoView({block: 'center', behavior: 'instant'})", element)
+        return element
 
     def chosen(self):
         return {box.get_attribute("name"): box.get_attribute("value") for box in self.all("input:checked")}
@@ -92,11 +102,11 @@ def mistakes_come_back(walk, items):
 
 def save_and_come_back(walk, address, items):
     walk.choose(items[1], "4")
-    walk.driver.find_element(By.CSS_SELECTOR, f"[id='{items[1]}'] summary").click()
+    walk.reach(walk.driver.find_element(By.CSS_SELECTOR, f"[id='{items[1]}'] summary")).click()
     remark = items[1].replace("item:", "remark:")
     walk.driver.find_element(By.NAME, remark).send_keys("Thoughtful & calm, \"always\".\nEven <late>.")
-    walk.press("Save and continue later")
-    assert walk.all("[role=status]"), "it says that it is saved"
+    walk.press("Save")
+    assert walk.all(".done"), "it says that it is saved"
     walk.open("/")
     walk.open(address)
     assert walk.chosen() == {items[0]: "0", items[1]: "4"}
@@ -121,13 +131,13 @@ def answer(url, data=None):
 
 
 def dead_links_are_alike(walk, address):
-    used = answer(address)
+    first = answer(f"{walk.system.http}/rate/x")
     token = address.rsplit("/", 1)[1]
     other = token[:-2] + ("aa" if token[-2:] != "aa" else "bb")
     for unknown in (other, "nonsense", "zz" + token[2:], "0" * 300):
-        assert answer(f"{walk.system.http}/rate/{unknown}") == used, unknown
-    assert answer(f"{walk.system.http}/rate/{other}", data=b"do=submit") == used
-    assert used[0] == 404
+        assert answer(f"{walk.system.http}/rate/{unknown}") == first, unknown
+    assert answer(f"{walk.system.http}/rate/{other}", data=b"do=submit") == first
+    assert first[0] == 404
 
 
 def main():

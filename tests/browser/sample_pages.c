@@ -12,7 +12,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "gateway_texts.def"
+#include "rate_texts.def"
 
 static const char *folder;
 
@@ -67,7 +67,8 @@ static void rate_pages(const struct wf_form *form)
     input.scores[1] = WF_FORM_NOT_ENOUGH;
     input.item_remarks[0] = "She asked what the <quiet> child might be telling us.";
     write_page("rate-saved.html", "rate_form.html",
-               rate_form_model(&view, &input, &findings, (struct rate_notice){.done = TEXT_SAVED}),
+               rate_form_model(&view, &input, &findings,
+                               (struct rate_notice){.done = "Saved at 3:12 PM."}),
                frame);
     rate_input_check(form, &input, false, &findings);
     write_page("rate-errors.html", "rate_form.html",

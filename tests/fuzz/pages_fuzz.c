@@ -7,7 +7,7 @@
 #include "held_page.h"
 #include "mail_view.h"
 #include "ops_view.h"
-#include "rate_input.h"
+#include "rate_merge.h"
 #include "registry_view.h"
 
 static void rating(const uint8_t *data, size_t size)
@@ -29,8 +29,13 @@ static void rating(const uint8_t *data, size_t size)
     rate_input_from_post(&form, &post, &input, &findings);
     rate_input_check(&form, &input, false, &findings);
     WF_ASSERT(findings.count <= RATE_FINDINGS_MAX);
-    if (rate_message_from_post(&post, "0aToken", &message))
-        WF_ASSERT(message.form.n_answers <= WF_FORM_ITEMS_MAX);
+    struct rate_merge merge = {.form = &form, .posted = input};
+    const char *seen = http_form_value(&post, "seen");
+    rate_merge(&merge, NULL, seen ? seen : "");
+    rate_message_make(&form, &merge.merged, &message);
+    WF_ASSERT(message.form.n_answers <= WF_FORM_ITEMS_MAX);
+    json_decref(rate_merge_json(&merge));
+    rate_merge_fini(&merge);
     http_form_fini(&post);
 }
 

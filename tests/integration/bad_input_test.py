@@ -164,7 +164,7 @@ def check_oversize(system):
 
 
 def check_rater_tokens(system):
-    """Expired, used and unknown links are one page, byte by byte (used ones: clock_test.py, the browser test)."""
+    """Unknown links are one page, byte by byte."""
     pages = [fetch(f"{system.http}/rate/{token}") for token in
              ("x", "00" + "A" * 60, "zz" + "A" * 60, "7f" + "B" * 94, urllib.parse.quote("0\u00e4", safe=""))]
     assert {page.status for page in pages} == {404}, pages

@@ -26,7 +26,7 @@ def rating_states(portal, subject):
 
 
 def check_silent_rater(system, portal):
-    """Asked, reminded, silent: told to the portal, and the link is dead like one that never was."""
+    """Asked, reminded, silent: told to the portal, and the link is dead."""
     case = application(8001, PORTAL, "silent", ASSOCIATION, REGION)
     silent, answering = case.raters[2], case.raters[0]
     system.doors.publish(PORTAL, case.opening())
@@ -55,7 +55,8 @@ def check_links(system, links):
     pages["unknown"] = fetch(f"{system.http}/rate/{token[:-1]}{'A' if token[-1] != 'A' else 'B'}")
     pages["malformed"] = fetch(f"{system.http}/rate/x")
     assert {page.status for page in pages.values()} == {404}, pages
-    assert len({page.body for page in pages.values()}) == 1, "what ended a link can be told"
+    assert pages["unknown"].body == pages["malformed"].body
+    assert all(b"This link has expired" in pages[what].body for what in links), pages
 
 
 def subjects(system, case):

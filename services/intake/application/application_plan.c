@@ -39,6 +39,21 @@ static void tell(struct planning *planning, const struct application_effect *eff
 
 /* ---- reference ---- */
 
+static bool awaits_submission(const struct application_state *state)
+{
+    return state->state == APPLICATION_REGISTERED || state->state == APPLICATION_MORE_INFORMATION ||
+           state->state == APPLICATION_DEFERRED || state->state == APPLICATION_EMERGING;
+}
+
+/* Raters can change their answers until the application is submitted or ends.  Reference SPEC 2.8. */
+static void close_ratings(struct planning *planning, const struct application_state *before)
+{
+    Endorse__V1__RatingsClosed message = ENDORSE__V1__RATINGS_CLOSED__INIT;
+    if (before->rater_count && awaits_submission(before) && !awaits_submission(planning->after))
+        wf_plan_send(planning->telling.plan, WF_MESSAGE_RATINGS_CLOSED, planning->id,
+                     &message.base);
+}
+
 static void ask_rater(struct planning *planning, const struct application_rater *rater)
 {
     const struct application_registration *registration = &planning->after->registration;
@@ -51,6 +66,7 @@ static void ask_rater(struct planning *planning, const struct application_rater 
     message.age_line = (Endorse__V1__AgeLine)registration->age_line;
     message.role = (Endorse__V1__RaterRole)rater->role;
     message.waived = rater->waived;
+    message.may_change = awaits_submission(planning->after);
     wf_plan_send(planning->telling.plan, WF_MESSAGE_RATING_REQUESTED, planning->id, &message.base);
 }
 
@@ -296,6 +312,7 @@ static int application_plan(void *service, const void *before, const void *event
         return wf_fail(error, WF_BROKEN, "application %s has more effects than fit", planning.id);
     for (int32_t i = 0; i < list->count; i++)
         carry_out(&planning, &list->list[i]);
+    close_ratings(&planning, before);
     application_tell_news(&(struct application_news){&planning.telling, &planning.intake->policy,
                                                      before, after, list});
     if (planning.after->edition[0])

@@ -112,6 +112,7 @@ int wording_decode(void *service, const ProtobufCMessage *payload, void *event,
     struct wording_event *set = event;
     struct wf_payload_reader reader = {.error = error};
     (void)service;
+    WF_ASSERT(set->meta.message == WF_MESSAGE_WORDING_SET);
     if (from->is_draft)
         set->kind = WORDING_EVENT_DRAFT;
     else
