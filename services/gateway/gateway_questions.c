@@ -59,7 +59,10 @@ void serve_questions(void *context, const struct wf_http_request *request,
                              TEXT_NO_QUESTIONS_HELP, NULL);
         return;
     }
-    view.association = association->name;
+    frame = gateway_visitor_frame(gateway, request, TEXT_QUESTIONS);
+    gateway_frame_for(gateway, &frame, association);
+    view.locale = frame.locale;
+    view.form = wf_form_in(gateway->forms, view.form, frame.locale);
     gateway_send_html(gateway, request->ticket, 200, "rate_questions.html",
                       rate_questions_model(&view), &frame);
 }

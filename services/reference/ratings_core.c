@@ -509,9 +509,12 @@ static struct wf_verdict rule_save_draft(struct turn *turn)
 /* The answer that was sent keeps counting until the change is sent too. */
 static struct wf_verdict rule_save_change(struct turn *turn)
 {
+    struct wf_verdict verdict = check_answers(turn, true);
+    if (verdict.step != WF_APPLIED)
+        return verdict;
     request_of(turn)->change = turn->event->paper;
     turn->effects->paper[turn->place] = RATINGS_PAPER_PUT;
-    return check_answers(turn, true);
+    return verdict;
 }
 
 static wf_time end_of_validity(const struct turn *turn, int32_t valid_days)

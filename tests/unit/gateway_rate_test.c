@@ -146,6 +146,19 @@ START_TEST(the_message_holds_what_was_posted)
 }
 END_TEST
 
+START_TEST(every_shipped_form_is_also_in_spanish)
+{
+    for (const struct wf_form *english = book->forms; english < book->forms + book->count;
+         english++) {
+        const struct wf_form *spanish = wf_form_in(book, english, "es-US");
+        ck_assert_ptr_eq(wf_form_in(book, english, "en-AU"), english);
+        ck_assert_str_ne(spanish->privacy_waived, english->privacy_waived);
+        for (int i = 0; i < english->item_count; i++)
+            ck_assert_str_ne(spanish->items[i].text, english->items[i].text);
+    }
+}
+END_TEST
+
 START_TEST(what_a_rater_wrote_is_escaped_on_the_page)
 {
     struct wf_buffer html = {0};
@@ -186,6 +199,7 @@ int main(void)
     tcase_add_test(test, texts_are_bounded);
     tcase_add_test(test, a_remark_without_an_answer_is_not_lost_in_silence);
     tcase_add_test(test, the_message_holds_what_was_posted);
+    tcase_add_test(test, every_shipped_form_is_also_in_spanish);
     tcase_add_test(test, what_a_rater_wrote_is_escaped_on_the_page);
     suite_add_tcase(suite, test);
     SRunner *runner = srunner_create(suite);

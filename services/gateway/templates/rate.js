@@ -50,6 +50,13 @@
     boxOf(name).firstElementChild.after(note);
   }
 
+  /* A press of Send that waited for this save must not go through unseen. */
+  function holdBack() {
+    const stop = (event) => event.preventDefault();
+    form.addEventListener("submit", stop);
+    setTimeout(() => form.removeEventListener("submit", stop));
+  }
+
   function hear({ fields = {}, disputes = {}, unmerged }) {
     const shown = new FormData(form);
     const isShown = ([name, value]) => (shown.get(name) || "").replace(/\r/g, "").trim() === value.trim();
@@ -60,6 +67,7 @@
     Object.entries(disputes).forEach(([name, sentence]) => mark(name, sentence));
     const [first] = Object.keys(disputes);
     if (first) {
+      holdBack();
       showPartOf(boxOf(first));
       boxOf(first).scrollIntoView({ block: "nearest" });
     }
