@@ -15,7 +15,7 @@
 static struct intake intake;
 
 /* The others take part, but what operations see of them is told elsewhere. */
-enum { MACHINES = 12 };
+enum { MACHINES = WF_MESSAGE_COUNT };
 static struct wf_handler handlers[WF_MESSAGE_COUNT];
 static struct wf_machine quiet[MACHINES];
 
