@@ -129,7 +129,7 @@
       this.trouble = Object.assign(document.createElement("p"), { className: "autosave-trouble" });
       this.stored = entered(form); // what the server is known to have
       this.pending = "autosavePending" in form.dataset; // it may have something else
-      this.disputed = {}; // words of this device that wait for the person's choice
+      this.disputed = {}; // words of this device that wait for the person's choice, or for their field
       this.field = null;
       this.timer = 0;
       this.failures = 0;
@@ -168,9 +168,8 @@
     restore() {
       for (const [name, kept] of Object.entries(draftAt(this.key)?.fields || {})) {
         if (!(name in this.stored)) {
-          continue;
-        }
-        if (same(kept.now, this.stored[name])) {
+          this.disputed[name] = kept;
+        } else if (same(kept.now, this.stored[name])) {
           this.stored[name] = this.pending ? kept.was : kept.now;
         } else if (same(kept.was, this.stored[name])) {
           fill(this.form, name, kept.now);

@@ -13,6 +13,7 @@ import watch
 FORM, LANGUAGE = "canary-1", "qaa"  # deploy/exam/forms/canary-1.conf; "qaa" is a private-use code in ISO 639
 FAILS = {f"trait{i}": 1 for i in range(1, 5)}  # the canary must never be endorsed
 READERS = 2
+REDACTOR = "canary-redactor"  # intake SPEC 14.3
 
 
 class Stopped(Exception):
@@ -33,9 +34,9 @@ class Canary(cast.Application):
     """fields: name of the field -> words that the scanner looks for.  mail_domain: the domain of all its addresses, so that
     emails arrive; with None, each address gets a random domain."""
 
-    def __init__(self, association, region, association_words=(), mail_domain=None):
+    def __init__(self, association, region, association_words=(), mail_domain=None, has_profile=True):
         super().__init__(9000, (association, "canary-" + scanner.new_word().lower(), region), "mentor")
-        self.fields, self.mail_domain = {}, mail_domain
+        self.fields, self.mail_domain, self.has_profile = {}, mail_domain, has_profile
         word = self._word
         self.id, self.person = f"canary-{word('application')}", f"canary-{word('person')}"
         self.exam = f"canary-{word('exam')}"
@@ -88,7 +89,8 @@ class Canary(cast.Application):
         lines = super().opening()
         for key, name, email in self.supporters.values():
             lines += self.person_events(key, name, email)
-        lines.append(self.event("person.profile.changed", self.profile, f"person/{self.person}"))
+        if self.has_profile:
+            lines.append(self.event("person.profile.changed", self.profile, f"person/{self.person}"))
         lines.append(self.event("application.advisor.assigned", {"advisorId": self.supporters["advisor"][0]}))
         return lines
 
@@ -174,21 +176,41 @@ class Course:
             if not self.told("application.exam.eligible"):
                 self.publish([decision])
 
+    def bring_redactor(self) -> None:
+        if not any(row["id"] == REDACTOR for row in self.doors.ctl("operators", "list")):
+            self.doors.ctl("operators", "add", REDACTOR, "--role", "redactor", "--first")
+
+    def check_paper(self, others: set[str]) -> None:
+        """Without a profile, the canary's redactor takes every proposal and adds nothing.  With one it takes none, which
+        would hide a fault of the dictionary.  `others`: waiting papers that are not ours."""
+        for handle in self.waiting() - others:
+            show = ("exam", "redact", "show", handle, "--as", REDACTOR)
+            if self.doors.run(*show) != 0:
+                continue
+            spans = self.doors.ctl(*show)["spans"]
+            numbers = ",".join(str(span["number"]) for span in spans if not span["certain"] and not self.canary.has_profile)
+            self.doors.run("exam", "redact", "check", handle, *(["--accept", numbers] if numbers else []), "--as", REDACTOR)
+
+    def waiting(self) -> set[str]:
+        return {row["handle"] for row in self.doors.ctl("exam", "redact", "list")}
+
     def to_the_readers(self):
         before = {row["handle"] for row in self.doors.ctl("exam", "list")}
+        others = self.waiting()
+        self.bring_redactor()
         self.publish(self.canary.reader_events())
         self.publish(self.canary.exam_events())
         self.wait("exam.review.started")
-        self.handles = wait_until("a paper", lambda: sorted(
-            {row["handle"] for row in self.doors.ctl("exam", "list")} - before), self.seconds)
         addresses = {email for _, _, email in self.canary.readers}
 
         def entered():
+            self.check_paper(others)
             for letter in mailbox_reader.letters_in(self.maildir):
                 if letter.to in addresses and letter.entry and letter.to not in self.desks:
                     self.desks[letter.to] = reader.sign_in(letter.entry, watch.Recorder(self.report))
             return len(self.desks) == READERS
         wait_until("the links of both readers", entered, self.seconds)
+        self.handles = sorted({row["handle"] for row in self.doors.ctl("exam", "list")} - before)
 
     def read(self, look=None):
         """Each reader reads, and locks; `look` sees a desk at the moment when the text is on it."""

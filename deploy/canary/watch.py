@@ -87,6 +87,8 @@ class Recorder(urllib.request.BaseHandler):
         copy.msg = response.reason
         return copy
 
+    https_response = http_response
+
 
 ERRORS = ["/seat/0000000000000", "/seat/x", "/enter/none", "/nothing", "/robots.txt", "/livez", "/readyz", "/metrics",
           "/assets/desk.js", "/assets/desk.css", "/assets/style.css"]
@@ -94,7 +96,7 @@ ERRORS = ["/seat/0000000000000", "/seat/x", "/enter/none", "/nothing", "/robots.
 
 def look_at_desk(desk, codes):
     """Every page of a reader, the errors and refusals too."""
-    for path in ["/", *ERRORS, *(f"/seat/{code}" for code in codes)]:
+    for path in ["/", *ERRORS, *(f"/seat/{code}{view}" for code in codes for view in ("", "/print"))]:
         for data in (None, b"do=nonsense&csrf=x"):
             try:
                 desk.opener.open(desk.base + path, data, timeout=10).close()

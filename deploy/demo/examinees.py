@@ -4,6 +4,7 @@ The fourth is left for the visitor."""
 import re
 
 import cast
+from doors import Doors
 
 FORM = "mentor-policy-1"  # deploy/exam/forms; Part Two for the category of the demo's mentors
 
@@ -40,6 +41,7 @@ SHEETS = {
 # The demo recognizes each paper by a phrase in its answer.
 WORDS = {"mentor": "a morning with a visitor", "mentor-split": "halved the visits", "mentor-fails": "decide by the figures"}
 
+REDACTOR = "redactor@scoring.example"
 READERS = [(f"p-reader-{i}", f"Exam Reader {name}", f"reader{i}@scoring.example")
            for i, name in enumerate(["Alder", "Birch", "Cedar", "Dogwood"], 1)]
 
@@ -55,6 +57,18 @@ def reader_events(application):
             "qualifications": [{"category": "MHM_P", "untilOn": f"{cast.TODAY.year + 3}-12-31"}], "languages": ["en"],
             "capacity": 10, "windowDays": 90, "active": True}, subject))
     return lines
+
+
+def add_redactor(doors: Doors, applications: list[cast.Application]) -> None:
+    """The examinees have no profiles, so their papers wait for a check.  Where operators exist, only they could add a
+    redactor, and the examinees get profiles instead."""
+    mentors = [application for application in applications if application.story in ANSWERS]
+    if doors.run("operators", "add", "demo-coordinator", "--role", "coordinator", "--first") == 0:
+        doors.publish(mentors[0].portal, mentors[0].person_events("p-redactor", "Exam Redactor Elm", REDACTOR))
+        doors.ctl("operators", "add", "demo-redactor", "--role", "redactor", "--person", "p-redactor", "--as", "demo-coordinator")
+        return
+    for mentor in mentors:
+        doors.publish(mentor.portal, [mentor.event("person.profile.changed", {"places": ["Sampleton"]}, f"person/{mentor.person}")])
 
 
 def exam_events(application):

@@ -53,6 +53,12 @@ class Desk:
             self.page = answer.read().decode()
         return self.press(code, "known", known=known)
 
+    def check_papers(self) -> None:
+        """As a redactor: takes every suggestion in the papers that wait."""
+        for path in re.findall(r'href="(/check/\w+)"', self.get(self.base + "/")):
+            pairs = re.findall(r'name="(csrf|gathering|remove)" value="([^"]*)"', self.get(self.base + path))
+            self.opener.open(self.base + path, urllib.parse.urlencode([*pairs, ("do", "release")]).encode(), timeout=60).close()
+
 
 def sign_in(link, listener=None):
     """`listener`, a urllib handler, sees every response."""

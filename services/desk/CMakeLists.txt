@@ -5,7 +5,7 @@ wf_library(
   DEPENDS wf_core wf_forms)
 file(GLOB templates CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/templates/*)
 list(APPEND templates ${CMAKE_SOURCE_DIR}/services/gateway/templates/style.css
-     ${CMAKE_SOURCE_DIR}/services/gateway/templates/icon.svg)
+     ${CMAKE_SOURCE_DIR}/services/gateway/templates/icon.svg ${CMAKE_SOURCE_DIR}/common/http/autosave.js)
 set(assets ${CMAKE_CURRENT_BINARY_DIR}/desk_assets_data.c)
 add_custom_command(
   OUTPUT ${assets}
@@ -19,5 +19,5 @@ wf_library(
   wf_desk
   SOURCES ${sources} ${assets}
   DEPENDS desk_core wf_record wf_wire wf_port wf_runtime wf_http
-  PRIVATE wf_policy PkgConfig::SODIUM)
+  PRIVATE wf_policy PkgConfig::SODIUM PkgConfig::GLIB)
 wf_program(endorse-desk LINKS wf_desk wf_program_main)

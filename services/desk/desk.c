@@ -5,6 +5,7 @@
 #include "http_asset.h"
 #include "wf_bus.h"
 
+#include <glib.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -127,6 +128,25 @@ wf_time desk_turn(struct desk *desk, wf_time now)
     return wf_http_turn(desk->http, now);
 }
 
+void desk_ask(struct desk *desk, enum wf_message message, const char *handle,
+              const ProtobufCMessage *payload, wf_act_done_f *done, void *context)
+{
+    struct wf_buffer packed = {0};
+    g_autofree char *to = handle ? g_strconcat("intake/paper/", handle, NULL) : g_strdup("intake");
+    g_autofree char *key = g_uuid_string_random();
+    wf_pack(payload, &packed);
+    wf_worker_ask(desk->worker, &(struct wf_ask){.message = message,
+                                                 .to = to,
+                                                 .actor = "desk",
+                                                 .key = key,
+                                                 .traceparent = "",
+                                                 .payload = wf_buffer_bytes(&packed),
+                                                 .timeout = 10 * WF_SECOND,
+                                                 .done = done,
+                                                 .context = context});
+    desk_wipe(&packed);
+}
+
 /* ---- files and health ---- */
 
 static void serve_file(struct desk *desk, const struct wf_http_request *request, const char *name,
@@ -154,6 +174,13 @@ void serve_script(void *context, const struct wf_http_request *request,
 {
     (void)params;
     serve_file(context, request, "desk.js", "text/javascript; charset=utf-8");
+}
+
+void serve_autosave(void *context, const struct wf_http_request *request,
+                    const struct http_params *params)
+{
+    (void)params;
+    serve_file(context, request, "autosave.js", "text/javascript; charset=utf-8");
 }
 
 void serve_icon(void *context, const struct wf_http_request *request,

@@ -17,6 +17,7 @@ struct desk {
     uint8_t link_key[32];
     bool secure; /* readers reach the desk over https */
     wf_time monotonic;
+    wf_time lookups_paid_until; /* monotonic; DESK 4.5 */
 };
 
 int desk_create(struct desk **desk, struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
@@ -27,6 +28,9 @@ int desk_reload(struct desk *desk, struct wf_error *error) WF_MUST_CHECK;
 wf_time desk_turn(struct desk *desk, wf_time now);
 /* Which port was taken, when the setting was 0. */
 uint16_t desk_port(const struct desk *desk);
+/* Asks intake: one of its papers, or with a NULL handle the program.  `done` is called once, later. */
+void desk_ask(struct desk *desk, enum wf_message message, const char *handle,
+              const ProtobufCMessage *payload, wf_act_done_f *done, void *context);
 
 extern const struct wf_setting desk_settings[];
 extern const size_t desk_setting_count;
@@ -36,6 +40,7 @@ extern const size_t desk_setting_count;
 /* A request from a reader who is signed in. */
 struct desk_visit {
     char reader[WF_ID_MAX + 1];
+    char pass[WF_ID_MAX + 1]; /* of a redactor; else "" */
     uint8_t session_sha256[32];
     char csrf[DESK_SECRET_TEXT];
     struct reader_state state;
@@ -54,14 +59,19 @@ bool desk_form_is_ours(const struct wf_http_request *request, const struct http_
 bool desk_first_form_is_ours(const struct desk *desk, const struct wf_http_request *request,
                              const struct http_form *post);
 
+/* The name in a link or cookie is a reader's account, or a redactor's pass: "<account>~<proof>".  Only
+ * the account is ever stored.  DESK 6.1. */
+void desk_account_of(const char *name, char account[static WF_ID_MAX + 1]);
+
 enum { DESK_COOKIE_MAX = 256 };
 /* A fresh session: its cookie for the answer, its digest for the owner. */
 void desk_session_make(struct desk *desk, const char *reader, char cookie[static DESK_COOKIE_MAX],
                        uint8_t sha256[static 32]);
 void desk_session_drop(const struct desk *desk, char cookie[static DESK_COOKIE_MAX]);
-/* Makes the token and cookie for a form that is shown before sign-in. */
-void desk_first_form_make(struct desk *desk, char form[static DESK_SECRET_TEXT],
-                          char cookie[static DESK_COOKIE_MAX]);
+/* Makes the token and cookie for a form that is shown before sign-in.  That of the request (or NULL)
+ * is kept, so that a form in another tab stays good. */
+void desk_first_form_make(struct desk *desk, const struct wf_http_request *request,
+                          char form[static DESK_SECRET_TEXT], char cookie[static DESK_COOKIE_MAX]);
 
 /* What is stored of a reader; an unknown one is a zeroed state.  -1: the store did not answer. */
 int desk_reader_load(struct desk *desk, const char *reader, struct reader_state *state,
@@ -105,7 +115,7 @@ bool desk_read_post(struct desk *desk, const struct wf_http_request *request,
 struct desk_seat {
     struct seat_state state;
     const struct wf_exam_form *form;
-    const Endorse__V1__PaperText *text;  /* NULL: not to be shown now */
+    const Endorse__V1__PaperText *text;  /* NULL: it is paused */
     const Endorse__V1__SeatSheet *sheet; /* NULL: none */
     struct wf_arena arena;
 };
@@ -116,13 +126,17 @@ void desk_seat_free(struct desk_seat *seat);
 /* How to show a seat: with what was posted, and what is wrong with it. */
 struct desk_shown {
     unsigned status;
-    bool review;                         /* the page before locking */
+    bool review; /* the page before locking */
+    bool print;
     const struct desk_sheet *sheet;      /* NULL: the stored one */
     const char *problem, *problem_field; /* as in struct desk_view */
     const struct desk_findings *findings;
 };
 void desk_seat_send(struct desk *desk, uint64_t ticket, const struct desk_visit *visit,
                     const char *code, const struct desk_seat *seat, const struct desk_shown *shown);
+
+/* ---- desk_check.c ---- */
+void desk_send_checks(struct desk *desk, uint64_t ticket, const struct desk_visit *visit);
 
 /* ---- the handlers ---- */
 extern const struct http_route desk_routes[];

@@ -15,6 +15,7 @@ enum deed {
     X(OPEN, "open", OPEN)                                                                          \
     X(SAVE, "save", SAVE)                                                                          \
     X(AUTOSAVE, "autosave", SAVE)                                                                  \
+    X(STRANGER, "stranger", SAVE)                                                                  \
     X(REVIEW, "review", SAVE)                                                                      \
     X(SUBMIT, "submit", SUBMIT)                                                                    \
     X(RECUSE, "recuse", RECUSE)                                                                    \
@@ -104,6 +105,7 @@ static void send_seat(struct doing *doing, struct desk_shown shown)
     if (desk_seat_load(desk, doing->code, &seat, &error) == 0) {
         if (is_of_sheet(doing->deed) && seat.state.state == SEAT_OPENED) {
             desk_sheet_from_post(seat.form, &doing->post, &sheet, &ignored);
+            desk_sheet_keep(seat.sheet, &sheet);
             shown.sheet = &sheet;
         }
         enum seat_reason why = shown.review ? why_no_review(doing, &seat.state) : SEAT_NO_REASON;
@@ -258,7 +260,7 @@ static void act(struct doing *doing, const struct wf_exam_form *form,
     Endorse__V1__SeatAct payload = ENDORSE__V1__SEAT_ACT__INIT;
     payload.reader = doing->visit.reader;
     payload.kind = deeds[doing->deed].kind;
-    if (is_word(posted(doing, "reason")))
+    if (!sheet && is_word(posted(doing, "reason")))
         payload.reason = borrowed(posted(doing, "reason"));
     if (is_word(posted(doing, "prompt")))
         payload.prompt = borrowed(posted(doing, "prompt"));
@@ -292,6 +294,7 @@ static void act_on_sheet(struct doing *doing, const struct desk_seat *seat)
     struct desk_findings findings = {0};
     bool draft = doing->deed == DEED_SAVE || doing->deed == DEED_AUTOSAVE;
     desk_sheet_from_post(seat->form, &doing->post, &sheet, &findings);
+    desk_sheet_keep(seat->sheet, &sheet);
     desk_sheet_check(seat->form, &sheet, draft, &findings);
     if (findings.count && seat->state.state == SEAT_OPENED)
         send_findings(doing, seat, &sheet, &findings);
@@ -299,16 +302,28 @@ static void act_on_sheet(struct doing *doing, const struct desk_seat *seat)
         act(doing, seat->form, &sheet);
 }
 
+/* "I do not know the writer" is kept with the draft.  DESK 5.9. */
+static void act_as_stranger(struct doing *doing, const struct desk_seat *seat)
+{
+    struct desk_sheet sheet;
+    desk_sheet_from_message(seat->form, seat->sheet, &sheet);
+    sheet.writer_unknown = true;
+    act(doing, seat->form, &sheet);
+}
+
 static void act_on_seat(struct doing *doing)
 {
     struct desk_seat seat;
     struct wf_error error = {0};
-    if (!is_of_sheet(doing->deed)) {
+    if (!is_of_sheet(doing->deed) && doing->deed != DEED_STRANGER) {
         act(doing, NULL, NULL);
         return;
     }
     if (desk_seat_load(doing->desk, doing->code, &seat, &error) == 0) {
-        act_on_sheet(doing, &seat);
+        if (doing->deed == DEED_STRANGER)
+            act_as_stranger(doing, &seat);
+        else
+            act_on_sheet(doing, &seat);
     } else {
         if (error.code == WF_NOT_FOUND)
             desk_send_gone(doing->desk, doing->ticket, &doing->visit, &doing->post);

@@ -21,6 +21,7 @@ static json_t *frame_model(const struct desk_page *page, const struct wf_buffer 
     model_flag(model, "script", page->script);
     model_flag(model, "home", page->home);
     model_flag(model, "signed_in", page->visit != NULL);
+    model_flag(model, "redactor", page->visit && page->visit->pass[0]);
     model_text(model, "csrf", page->visit ? page->visit->csrf : "");
     (void)json_object_set_new(model, "content",
                               json_stringn_nocheck((const char *)content->data, content->length));
@@ -91,7 +92,7 @@ static bool is_shown_back(const struct http_pair *pair)
 {
     return *pair->value &&
            (strncmp(pair->name, "score:", 6) == 0 || strncmp(pair->name, "note:", 5) == 0 ||
-            strcmp(pair->name, "remarks") == 0);
+            strncmp(pair->name, "passage:", 8) == 0 || strcmp(pair->name, "remarks") == 0);
 }
 
 /* Labels a field.  The form is not known here, so a criterion goes by the number in its ID, trait1
@@ -102,6 +103,10 @@ static void write_name(const char *name, struct wf_buffer *text)
     const char *id = strchr(name, ':');
     if (!id) {
         wf_buffer_text(text, TEXT_KEPT_NOTES);
+        return;
+    }
+    if (*name == 'p') {
+        wf_say(text, TEXT_KEPT_PASSAGE, {"number", id + 1});
         return;
     }
     id += strncmp(id + 1, trait, sizeof trait - 1) == 0 ? sizeof trait : 1;
@@ -140,6 +145,7 @@ void desk_send_message(struct desk *desk, uint64_t ticket, unsigned status,
         (void)json_array_append_new(paragraphs, json_string(message->second));
     (void)json_object_set_new(model, "paragraphs", paragraphs);
     model_flag(model, "home", page->visit != NULL);
+    model_flag(model, "redactor", page->visit && page->visit->pass[0]);
     json_t *kept = message->post ? kept_model(message->post) : NULL;
     if (kept)
         (void)json_object_set_new(model, "kept", kept);

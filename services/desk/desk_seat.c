@@ -62,20 +62,18 @@ static int open_sheet(struct desk *desk, const char *code, const struct wf_buffe
     return result;
 }
 
-/* The text is shown from opening on, and not while it is paused. */
 static int read_papers(struct desk *desk, const char *code, struct desk_seat *seat,
                        struct wf_error *error)
 {
     char name[SEAT_INDEX_MAX];
     struct papers papers = {0};
-    bool shows_text = seat->state.state >= SEAT_OPENED && !seat->state.paused;
     seat_index_name(code, name);
     int result =
         wf_store_hash(desk->service.store, wf_partition(code), name, take_member, &papers, error);
     if (!result && (check_paper(&seat->state.text, &papers.text, error) ||
                     check_paper(&seat->state.sheet, &papers.sheet, error)))
         result = -1;
-    if (!result && shows_text)
+    if (!result && !seat->state.paused)
         result = open_text(desk, code, &papers.text, seat, error);
     if (!result && seat->state.sheet.length)
         result = open_sheet(desk, code, &papers.sheet, seat, error);
@@ -119,12 +117,14 @@ void desk_seat_free(struct desk_seat *seat)
 
 /* ---- showing ---- */
 
-static const char *template_of(const struct seat_state *seat, bool review)
+static const char *template_of(const struct seat_state *seat, const struct desk_shown *shown)
 {
+    if (shown->print && seat->state >= SEAT_OPENED)
+        return "print.html";
     if (seat->state == SEAT_LOCKED)
         return "locked.html";
     if (seat->state == SEAT_OPENED)
-        return review ? "review.html" : "score.html";
+        return shown->review ? "review.html" : "score.html";
     return "offer.html";
 }
 
@@ -144,6 +144,8 @@ void desk_seat_send(struct desk *desk, uint64_t ticket, const struct desk_visit 
                              .form = seat->form,
                              .seat = state,
                              .text = seat->text,
+                             .unsaved = shown->sheet != NULL,
+                             .print = shown->print,
                              .problem = shown->problem,
                              .problem_field = shown->problem_field,
                              .findings = shown->findings};
@@ -156,22 +158,22 @@ void desk_seat_send(struct desk *desk, uint64_t ticket, const struct desk_visit 
     desk_embed(model, "step_back", "step_back.html");
     (void)json_object_set_new(model, "offered", json_boolean(state->state == SEAT_OFFERED));
     (void)json_object_set_new(model, "accepted", json_boolean(state->state == SEAT_ACCEPTED));
-    bool scores = state->state == SEAT_OPENED && !shown->review;
-    const struct desk_page page = {
-        .title = title_of(shown), .visit = visit, .wide = scores, .script = scores};
-    desk_send(desk, ticket, shown->status, template_of(state, shown->review), model, &page);
+    bool scores = state->state == SEAT_OPENED && !shown->review && !shown->print;
+    const struct desk_page page = {.title = title_of(shown),
+                                   .visit = visit,
+                                   .wide = scores,
+                                   .script = state->state >= SEAT_OPENED};
+    desk_send(desk, ticket, shown->status, template_of(state, shown), model, &page);
 }
 
 /* Checks the reader's list before reading the seat, so a foreign code looks like an unknown one.
  * DESK 5.4. */
-void serve_seat(void *context, const struct wf_http_request *request,
-                const struct http_params *params)
+static void send_own(struct desk *desk, const struct wf_http_request *request, const char *code,
+                     bool print)
 {
-    struct desk *desk = context;
     struct desk_visit visit;
     struct desk_seat seat;
     struct wf_error error = {0};
-    const char *code = params->values[0];
     enum desk_visitor visitor = desk_visit(desk, request, &visit);
     if (visitor == DESK_UNKNOWN) {
         desk_send_again(desk, request->ticket, "", NULL);
@@ -187,7 +189,7 @@ void serve_seat(void *context, const struct wf_http_request *request,
     }
     if (desk_seat_load(desk, code, &seat, &error) == 0) {
         desk_seat_send(desk, request->ticket, &visit, code, &seat,
-                       &(struct desk_shown){.status = 200});
+                       &(struct desk_shown){.status = 200, .print = print});
     } else if (error.code == WF_NOT_FOUND) {
         desk_send_gone(desk, request->ticket, &visit, NULL);
     } else {
@@ -195,4 +197,16 @@ void serve_seat(void *context, const struct wf_http_request *request,
         desk_send_again(desk, request->ticket, "", NULL);
     }
     desk_seat_free(&seat);
+}
+
+void serve_seat(void *context, const struct wf_http_request *request,
+                const struct http_params *params)
+{
+    send_own(context, request, params->values[0], false);
+}
+
+void serve_print(void *context, const struct wf_http_request *request,
+                 const struct http_params *params)
+{
+    send_own(context, request, params->values[0], true);
 }

@@ -42,6 +42,14 @@ static bool secret_read(const char *text, uint8_t secret[static DESK_SECRET])
 
 /* ---- sessions ---- */
 
+void desk_account_of(const char *name, char account[static WF_ID_MAX + 1])
+{
+    size_t length = strcspn(name, "~");
+    WF_ASSERT(length <= WF_ID_MAX);
+    memcpy(account, name, length);
+    account[length] = '\0';
+}
+
 void desk_session_make(struct desk *desk, const char *reader, char cookie[static DESK_COOKIE_MAX],
                        uint8_t sha256[static 32])
 {
@@ -82,8 +90,10 @@ static bool read_session(const struct desk *desk, const struct wf_http_request *
     *dot = '\0';
     if (!wf_id_is_valid(value))
         return false;
-    memcpy(visit->reader, value, strlen(value) + 1);
-    return true;
+    desk_account_of(value, visit->reader);
+    if (strchr(value, '~'))
+        memcpy(visit->pass, value, strlen(value) + 1);
+    return visit->reader[0] != '\0';
 }
 
 int desk_reader_load(struct desk *desk, const char *reader, struct reader_state *state,
@@ -149,11 +159,15 @@ bool desk_form_is_ours(const struct wf_http_request *request, const struct http_
     return is_same_site(request) && texts_agree(http_form_value(post, "csrf"), visit->csrf);
 }
 
-void desk_first_form_make(struct desk *desk, char form[static DESK_SECRET_TEXT],
-                          char cookie[static DESK_COOKIE_MAX])
+void desk_first_form_make(struct desk *desk, const struct wf_http_request *request,
+                          char form[static DESK_SECRET_TEXT], char cookie[static DESK_COOKIE_MAX])
 {
     uint8_t random[DESK_SECRET];
-    desk->service.clock->entropy(desk->service.clock, random, sizeof random);
+    if (!request ||
+        !http_cookie(wf_http_header(request, "Cookie"), cookie_name(desk, false), form,
+                     DESK_SECRET_TEXT) ||
+        !secret_read(form, random))
+        desk->service.clock->entropy(desk->service.clock, random, sizeof random);
     secret_text(random, form);
     write_cookie(desk, false, form, 3600, cookie);
 }

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+enum { RANGES_MAX = 400, MARKS_BYTES_MAX = 20000 };
+
 static void clear(struct desk_sheet *sheet)
 {
     *sheet = (struct desk_sheet){.remarks = ""};
@@ -49,6 +51,30 @@ static void take_score(const struct wf_exam_form *form, const char *id, const ch
         sheet->points[place] = points;
 }
 
+/* The mark of a field such as "passage:3", or NULL. */
+static struct desk_mark *mark_of(struct desk_sheet *sheet, const char *name, const char *prefix)
+{
+    const char *digits = behind(name, prefix);
+    int32_t number = 0;
+    return digits && read_points(digits, &number) && number >= 1 && number <= DESK_MARKS_MAX
+               ? &sheet->marks[number - 1]
+               : NULL;
+}
+
+static bool take_mark(const struct http_pair *pair, struct desk_sheet *sheet)
+{
+    struct desk_mark *noted = mark_of(sheet, pair->name, "passage:");
+    struct desk_mark *marked = mark_of(sheet, pair->name, "mark:");
+    size_t length = strspn(pair->value, "0123456789,-");
+    if (noted)
+        noted->note = pair->value;
+    else if (marked && length <= RANGES_MAX && !pair->value[length])
+        marked->ranges = pair->value;
+    else
+        return false;
+    return true;
+}
+
 /* Form fields that are not part of the sheet. */
 static bool is_about_the_page(const char *name)
 {
@@ -63,7 +89,7 @@ static void take(const struct wf_exam_form *form, const struct http_pair *pair,
                  struct desk_sheet *sheet, struct desk_findings *findings)
 {
     const char *id;
-    if (is_about_the_page(pair->name))
+    if (is_about_the_page(pair->name) || take_mark(pair, sheet))
         return;
     if (strcmp(pair->name, "remarks") == 0) {
         sheet->remarks = pair->value;
@@ -105,6 +131,37 @@ void desk_sheet_from_message(const struct wf_exam_form *form, const Endorse__V1_
     }
     if (from)
         sheet->remarks = from->remarks;
+    desk_sheet_keep(from, sheet);
+}
+
+void desk_sheet_keep(const Endorse__V1__SeatSheet *stored, struct desk_sheet *sheet)
+{
+    sheet->writer_unknown = stored && stored->writer_unknown;
+    for (size_t i = 0; stored && i < stored->n_marks; i++) {
+        const Endorse__V1__SheetMark *from = stored->marks[i];
+        if (from->paragraph < 1 || from->paragraph > DESK_MARKS_MAX)
+            continue;
+        struct desk_mark *mark = &sheet->marks[from->paragraph - 1];
+        mark->ranges = mark->ranges ? mark->ranges : from->ranges;
+        mark->note = mark->note ? mark->note : from->note;
+    }
+}
+
+static size_t length_of(const char *text)
+{
+    return text ? strlen(text) : 0;
+}
+
+static bool marks_fit(const struct desk_sheet *sheet)
+{
+    size_t bytes = 0;
+    for (const struct desk_mark *mark = sheet->marks; mark < sheet->marks + DESK_MARKS_MAX;
+         mark++) {
+        if (length_of(mark->note) > WF_EXAM_REMARK_MAX)
+            return false;
+        bytes += length_of(mark->note) + length_of(mark->ranges);
+    }
+    return bytes <= MARKS_BYTES_MAX;
 }
 
 static bool is_found(const struct desk_findings *findings, const char *field)
@@ -127,12 +184,29 @@ void desk_sheet_check(const struct wf_exam_form *form, const struct desk_sheet *
     }
     if (strlen(sheet->remarks) > WF_EXAM_REMARKS_MAX)
         find(findings, "remarks", TEXT_NOTES_LONG);
+    if (!marks_fit(sheet))
+        find(findings, "", TEXT_PASSAGE_LONG);
 }
 
 /* protobuf-c's texts are char * and are only read; the cast is its convention, not a change. */
 static char *borrowed(const char *text)
 {
     return (char *)(uintptr_t)text;
+}
+
+static void add_marks(const struct desk_sheet *sheet, struct desk_sheet_message *message)
+{
+    message->sheet.marks = message->mark_list;
+    for (uint32_t i = 0; i < DESK_MARKS_MAX; i++) {
+        const struct desk_mark *mark = &sheet->marks[i];
+        Endorse__V1__SheetMark *row = &message->marks[i];
+        endorse__v1__sheet_mark__init(row);
+        row->paragraph = i + 1;
+        row->ranges = borrowed(mark->ranges);
+        row->note = borrowed(mark->note);
+        if (length_of(mark->ranges) || length_of(mark->note))
+            message->mark_list[message->sheet.n_marks++] = row;
+    }
 }
 
 void desk_sheet_to_message(const struct wf_exam_form *form, const struct desk_sheet *sheet,
@@ -142,6 +216,8 @@ void desk_sheet_to_message(const struct wf_exam_form *form, const struct desk_sh
     message->sheet.scores = message->score_list;
     message->sheet.comments = message->comments;
     message->sheet.remarks = borrowed(sheet->remarks);
+    message->sheet.writer_unknown = sheet->writer_unknown;
+    add_marks(sheet, message);
     for (int32_t i = 0; i < form->criterion_count; i++) {
         Endorse__V1__SheetScore *score = &message->scores[i];
         endorse__v1__sheet_score__init(score);

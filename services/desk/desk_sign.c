@@ -4,7 +4,9 @@
 #include "wf_model.h"
 #include "wf_seal.h"
 #include "wf_text.h"
+#include "wf_validate.h"
 
+#include <glib.h>
 #include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -33,7 +35,7 @@ static void send_link_page(struct desk *desk, uint64_t ticket, const char *token
     char form[DESK_SECRET_TEXT], cookie[DESK_COOKIE_MAX], kept[WF_LINK_TEXT];
     json_t *model = json_object();
     keep_token(token, kept);
-    desk_first_form_make(desk, form, cookie);
+    desk_first_form_make(desk, NULL, form, cookie);
     model_text(model, "token", kept);
     model_text(model, "form", form);
     const struct desk_page page = {.title = good ? TEXT_TITLE_SIGN_IN : TEXT_TITLE_DEAD_LINK,
@@ -47,10 +49,12 @@ static int judge_link(struct desk *desk, const char *token, struct wf_link *link
 {
     struct reader_state state;
     struct wf_error error = {0};
+    char account[WF_ID_MAX + 1];
     *good = false;
     if (strlen(token) >= WF_LINK_TEXT || !wf_link_open(desk->link_key, token, link))
         return 0;
-    if (desk_reader_load(desk, link->id, &state, &error))
+    desk_account_of(link->id, account);
+    if (desk_reader_load(desk, account, &state, &error))
         return -1;
     *good =
         reader_link_is_good(&state, link->generation, link->request, wf_worker_now(desk->worker));
@@ -85,9 +89,11 @@ static bool submit(struct desk *desk, enum wf_message message, const char *reade
                    const ProtobufCMessage *payload, wf_act_done_f *done, void *context)
 {
     struct wf_buffer packed = {0};
+    char account[WF_ID_MAX + 1];
+    desk_account_of(reader, account);
     wf_pack(payload, &packed);
     const struct wf_act act = {.message = message,
-                               .to = wf_address_make(WF_DESK, reader_machine.kind, reader),
+                               .to = wf_address_make(WF_DESK, reader_machine.kind, account),
                                .actor = "reader",
                                .key = key,
                                .message_id = key,
@@ -164,12 +170,23 @@ void serve_sign_in_post(void *context, const struct wf_http_request *request,
 
 /* ---- a new link: the same answer, whoever asks.  DESK 4.3 ---- */
 
-static void send_link_answer(struct desk *desk, uint64_t ticket)
+/* Does not wait for the result: the answer must not reveal whether the reader is real. */
+static void ask_for_link(struct desk *desk, const char *reader)
+{
+    Endorse__V1__ReaderLinkAsked message = ENDORSE__V1__READER_LINK_ASKED__INIT;
+    uint8_t random[32];
+    char key[KEY_TEXT];
+    desk->service.clock->entropy(desk->service.clock, random, sizeof random);
+    key_of("link", random, key);
+    (void)submit(desk, WF_MESSAGE_READER_LINK_ASKED, reader, key, &message.base, NULL, NULL);
+}
+
+static void send_link_answer(struct desk *desk, uint64_t ticket, const char *text)
 {
     const struct desk_page page = {.title = TEXT_TITLE_NEW_LINK};
     desk_send_message(desk, ticket, 200,
                       &(struct desk_message){.heading = TEXT_NEW_LINK_HEADING,
-                                             .first = TEXT_NEW_LINK,
+                                             .first = text,
                                              .second = TEXT_NEW_LINK_WAIT},
                       &page);
 }
@@ -186,18 +203,78 @@ void serve_link_post(void *context, const struct wf_http_request *request,
     if (!ours) {
         desk_send_denied(desk, request->ticket, NULL);
     } else {
-        Endorse__V1__ReaderLinkAsked message = ENDORSE__V1__READER_LINK_ASKED__INIT;
-        uint8_t random[32];
-        char key[KEY_TEXT];
-        desk->service.clock->entropy(desk->service.clock, random, sizeof random);
-        key_of("link", random, key);
-        /* Do not wait for the result: the answer must not reveal whether the link is real. */
         if (strlen(params->values[0]) < WF_LINK_TEXT &&
             wf_link_open(desk->link_key, params->values[0], &link))
-            (void)submit(desk, WF_MESSAGE_READER_LINK_ASKED, link.id, key, &message.base, NULL,
-                         NULL);
-        send_link_answer(desk, request->ticket);
+            ask_for_link(desk, link.id);
+        send_link_answer(desk, request->ticket, TEXT_NEW_LINK);
     }
+    http_form_fini(&post);
+}
+
+/* ---- a new link by email address.  DESK 4.5 ---- */
+
+static void send_welcome(struct desk *desk, const struct wf_http_request *request, unsigned status,
+                         const char *email, const char *problem)
+{
+    char form[DESK_SECRET_TEXT], cookie[DESK_COOKIE_MAX];
+    json_t *model = json_object();
+    desk_first_form_make(desk, request, form, cookie);
+    model_text(model, "form", form);
+    model_text(model, "email", email);
+    model_optional(model, "problem", problem);
+    const struct desk_page page = {.title = problem ? TEXT_TITLE_PROBLEM : TEXT_TITLE_WELCOME,
+                                   .cookie = cookie};
+    desk_send(desk, request->ticket, status, "welcome.html", model, &page);
+}
+
+static void on_accounts(void *context, const struct wf_outcome *outcome)
+{
+    struct signing *signing = context;
+    struct desk *desk = signing->desk;
+    const Endorse__V1__AccountsFound *found = (const Endorse__V1__AccountsFound *)wf_unpack(
+        &endorse__v1__accounts_found__descriptor, outcome->payload, &desk->service.arena);
+    if (outcome->reply == WF_REPLY_OK && found) {
+        send_link_answer(desk, signing->ticket, TEXT_NEW_LINK_BY_ADDRESS);
+        for (size_t i = 0; i < found->n_accounts; i++)
+            ask_for_link(desk, found->accounts[i]);
+    } else {
+        desk_send_again(desk, signing->ticket, "", NULL);
+    }
+    wf_arena_clear(&desk->service.arena);
+    free(signing);
+}
+
+/* Each lookup has intake read every account, and anyone can ask: 20 at once, then 20 a minute. */
+static bool may_look_up(struct desk *desk)
+{
+    wf_time paid_until = MAX(desk->lookups_paid_until, desk->monotonic) + 3 * WF_SECOND;
+    if (paid_until > desk->monotonic + WF_MINUTE)
+        return false;
+    desk->lookups_paid_until = paid_until;
+    return true;
+}
+
+void serve_address_post(void *context, const struct wf_http_request *request,
+                        const struct http_params *params)
+{
+    struct desk *desk = context;
+    struct http_form post = {0};
+    Endorse__V1__AccountsAsked question = ENDORSE__V1__ACCOUNTS_ASKED__INIT;
+    (void)params;
+    if (!desk_read_post(desk, request, &post))
+        return;
+    const char *typed = http_form_value(&post, "email");
+    g_autofree char *email = g_strdup(typed ? typed : "");
+    question.email = g_strstrip(email);
+    if (!desk_first_form_is_ours(desk, request, &post))
+        send_welcome(desk, request, 403, email, TEXT_ADDRESS_AGAIN);
+    else if (!wf_email_is_valid(email))
+        send_welcome(desk, request, 422, email, TEXT_ADDRESS_WRONG);
+    else if (!may_look_up(desk))
+        send_welcome(desk, request, 429, email, TEXT_ADDRESS_BUSY);
+    else
+        desk_ask(desk, WF_MESSAGE_ACCOUNTS_ASKED, NULL, &question.base, on_accounts,
+                 begin(desk, request->ticket, ""));
     http_form_fini(&post);
 }
 
@@ -261,13 +338,14 @@ void serve_front(void *context, const struct wf_http_request *request,
     struct desk_visit visit;
     (void)params;
     enum desk_visitor visitor = desk_visit(desk, request, &visit);
-    struct desk_page page = {.title = TEXT_TITLE_WELCOME};
     if (visitor == DESK_UNKNOWN) {
         desk_send_again(desk, request->ticket, "", NULL);
     } else if (visitor == DESK_STRANGER) {
-        desk_send(desk, request->ticket, 200, "welcome.html", json_object(), &page);
+        send_welcome(desk, request, 200, "", NULL);
+    } else if (visit.pass[0]) {
+        desk_send_checks(desk, request->ticket, &visit);
     } else {
-        page = (struct desk_page){.title = TEXT_TITLE_LIST, .visit = &visit, .home = true};
+        const struct desk_page page = {.title = TEXT_TITLE_LIST, .visit = &visit, .home = true};
         desk_send(desk, request->ticket, 200, "list.html",
                   desk_list_model(&visit.state, visit.csrf), &page);
     }

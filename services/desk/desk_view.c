@@ -34,14 +34,22 @@ static void model_time(json_t *object, const char *name, wf_time time)
 
 /* ---- text as headings and paragraphs ---- */
 
+static size_t paragraph_length(const char *text)
+{
+    for (const char *end = strchr(text, '\n'); end; end = strchr(end + 1, '\n')) {
+        if (end[1 + strspn(end + 1, "\r\t ")] == '\n')
+            return (size_t)(end - text);
+    }
+    return strlen(text);
+}
+
 /* Splits at empty lines.  A blank text gives an empty array, and the page says so. */
 static json_t *paragraphs_of(const char *text)
 {
     json_t *paragraphs = json_array();
     while (*text) {
         text += strspn(text, "\n\r\t ");
-        const char *end = strstr(text, "\n\n");
-        size_t length = end ? (size_t)(end - text) : strlen(text);
+        size_t length = paragraph_length(text);
         if (length)
             (void)json_array_append_new(paragraphs, json_stringn(text, length));
         text += length;
@@ -57,18 +65,63 @@ static const char *answer_of(const Endorse__V1__PaperText *text, const char *pro
     return "";
 }
 
+static int64_t count_words(const char *text)
+{
+    static const char space[] = "\n\r\t ";
+    int64_t count = 0;
+    for (text += strspn(text, space); *text; text += strspn(text, space)) {
+        text += strcspn(text, space);
+        count++;
+    }
+    return count;
+}
+
+/* Assumed: everything is read twice, and each criterion takes ten minutes.  In half hours, rounded up. */
+static void add_length(json_t *model, const struct desk_view *view)
+{
+    enum { WORDS_A_MINUTE = 150, CRITERION_MINUTES = 10 };
+    int64_t written = 0, given = 0;
+    for (int32_t i = 0; i < view->form->prompt_count; i++) {
+        written += count_words(answer_of(view->text, view->form->prompts[i].id));
+        given += count_words(view->form->prompts[i].vignette);
+    }
+    int64_t minutes = 2 * (written + given) / WORDS_A_MINUTE +
+                      (int64_t)view->form->criterion_count * CRITERION_MINUTES;
+    model_text(model, "words", wf_counted(written, TEXT_WORD, TEXT_WORDS));
+    model_text(model, "effort", wf_hundredths((minutes + 29) / 30 * 50, TEXT_HOUR, TEXT_HOURS));
+}
+
+/* *count runs on through all answers. */
+static json_t *numbered_paragraphs(const struct desk_view *view, const char *text, int32_t *count)
+{
+    json_t *paragraphs = paragraphs_of(text);
+    for (size_t i = 0; i < json_array_size(paragraphs); i++) {
+        bool has_mark = *count < DESK_MARKS_MAX;
+        json_t *row = json_pack("{s:O}", "text", json_array_get(paragraphs, i));
+        model_text(row, "ranges", has_mark ? view->sheet.marks[*count].ranges : NULL);
+        model_text(row, "note", has_mark ? view->sheet.marks[*count].note : NULL);
+        model_flag(row, "markable", has_mark && view->seat->state == SEAT_OPENED && !view->print);
+        model_number(row, "number", ++*count);
+        (void)json_array_set_new(paragraphs, i, row);
+    }
+    return paragraphs;
+}
+
 static json_t *answers_model(const struct desk_view *view)
 {
     json_t *answers = json_array();
-    for (int32_t i = 0; view->text && i < view->form->prompt_count; i++) {
+    int32_t paragraphs = 0;
+    bool shown = view->text && view->seat->state >= SEAT_OPENED;
+    for (int32_t i = 0; shown && i < view->form->prompt_count; i++) {
         const struct wf_exam_prompt *prompt = &view->form->prompts[i];
         json_t *row = json_object();
+        const char *text = answer_of(view->text, prompt->id);
+        model_text(row, "words", wf_counted(count_words(text), TEXT_WORD, TEXT_WORDS));
         model_text(row, "id", prompt->id);
         model_text(row, "title", prompt->title);
         (void)json_object_set_new(row, "vignette", paragraphs_of(prompt->vignette));
         (void)json_object_set_new(row, "question", paragraphs_of(prompt->question));
-        (void)json_object_set_new(row, "paragraphs",
-                                  paragraphs_of(answer_of(view->text, prompt->id)));
+        (void)json_object_set_new(row, "paragraphs", numbered_paragraphs(view, text, &paragraphs));
         (void)json_array_append_new(answers, row);
     }
     return answers;
@@ -236,6 +289,12 @@ json_t *desk_view_model(const struct desk_view *view)
     model_text(model, "status", status_words(seat_listed_state(seat)));
     model_day(model, "respond_by", seat->state == SEAT_OFFERED ? seat->respond_by : WF_NO_DATE);
     model_day(model, "due", seat->due);
+    model_flag(model, "moved", seat->moved);
+    if (view->text)
+        add_length(model, view);
+    model_flag(model, "ask_first",
+               view->text && seat->sheet_version == 1 && !view->sheet.writer_unknown);
+    model_flag(model, "unsaved", view->unsaved);
     model_flag(model, "paused", seat->paused);
     model_number(model, "text_version", seat->text_version);
     model_number(model, "sheet_version", seat->sheet_version);

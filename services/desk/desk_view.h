@@ -8,12 +8,20 @@
 
 #include <jansson.h>
 
+enum { DESK_MARKS_MAX = 150 }; /* paragraphs that can be marked */
+
+struct desk_mark {
+    const char *ranges, *note; /* as in SheetMark; NULL: not given */
+};
+
 /* What a reader has entered: borrowed texts. */
 struct desk_sheet {
     int32_t points[WF_EXAM_CRITERIA_MAX]; /* by the form's order; SEAT_NO_POINTS */
     const char *notes[WF_EXAM_CRITERIA_MAX];
     uint64_t comments; /* bits, by the form's order */
     const char *remarks;
+    struct desk_mark marks[DESK_MARKS_MAX]; /* by paragraph */
+    bool writer_unknown;
 };
 
 struct desk_finding {
@@ -32,8 +40,10 @@ struct desk_view {
     const char *csrf;
     const struct wf_exam_form *form;
     const struct seat_state *seat;
-    const Endorse__V1__PaperText *text; /* NULL: not shown */
+    const Endorse__V1__PaperText *text; /* NULL: none; only counted until the seat is opened */
     struct desk_sheet sheet;
+    bool unsaved; /* the sheet is as it was posted */
+    bool print;
     const char *problem;       /* NULL: none */
     const char *problem_field; /* "reason", "prompt", or "known"; NULL: top of the page */
     const struct desk_findings *findings;
@@ -51,6 +61,8 @@ void desk_sheet_from_post(const struct wf_exam_form *form, const struct http_for
                           struct desk_sheet *sheet, struct desk_findings *findings);
 void desk_sheet_from_message(const struct wf_exam_form *form, const Endorse__V1__SeatSheet *from,
                              struct desk_sheet *sheet);
+/* Takes from the stored sheet (or NULL) what the posting page did not have, such as marks in a paused text. */
+void desk_sheet_keep(const Endorse__V1__SeatSheet *stored, struct desk_sheet *sheet);
 /* Finds notes that are too long and, unless it is a draft, missing scores. */
 void desk_sheet_check(const struct wf_exam_form *form, const struct desk_sheet *sheet, bool draft,
                       struct desk_findings *findings);
@@ -59,6 +71,7 @@ void desk_sheet_check(const struct wf_exam_form *form, const struct desk_sheet *
 struct desk_sheet_message {
     Endorse__V1__SeatSheet sheet;
     Endorse__V1__SheetScore scores[WF_EXAM_CRITERIA_MAX], *score_list[WF_EXAM_CRITERIA_MAX];
+    Endorse__V1__SheetMark marks[DESK_MARKS_MAX], *mark_list[DESK_MARKS_MAX];
     char *comments[WF_EXAM_COMMENTS_MAX];
 };
 void desk_sheet_to_message(const struct wf_exam_form *form, const struct desk_sheet *sheet,

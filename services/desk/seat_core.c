@@ -86,6 +86,7 @@ static struct wf_verdict rule_extend(struct turn *turn)
 {
     turn->after->respond_by = turn->event->respond_by;
     turn->after->due = turn->event->due;
+    turn->after->moved = true;
     turn->effects->list = true;
     return wf_applied();
 }

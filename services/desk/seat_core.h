@@ -8,7 +8,7 @@
 
 enum {
     SEAT_TEXT_MAX = 92 * 1024,  /* of a sealed text, as exam passes it on */
-    SEAT_SHEET_MAX = 16 * 1024, /* of a sealed sheet */
+    SEAT_SHEET_MAX = 48 * 1024, /* of a sealed sheet */
     SEAT_WORD_MAX = 40,
     SEAT_LANGUAGE_MAX = 35, /* a BCP 47 tag; same limit as the doors */
     SEAT_NO_POINTS = -1
@@ -55,6 +55,7 @@ struct seat_state {
     struct seat_paper text;  /* sealed */
     uint8_t text_sha256[32]; /* of the packed PaperText, as exam and intake have it */
     wf_date respond_by, due;
+    bool moved;               /* since the offer */
     uint32_t sheet_version;   /* of the sheet that may be locked next, or that is locked */
     struct seat_paper sheet;  /* sealed */
     uint8_t sheet_sha256[32]; /* of the packed sheet; all zero until it is locked */

@@ -41,6 +41,7 @@ static const struct record_member head_rows[] = {
     RECORD(19, INT, seat_state, known),
     RECORD(20, BOOL, seat_state, correction_asked),
     RECORD(21, LONG, seat_state, wipe_at),
+    RECORD(22, BOOL, seat_state, moved),
 };
 
 void seat_write(const void *state, struct wf_fields *fields)

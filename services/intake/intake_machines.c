@@ -6,6 +6,7 @@
 #include "face_codec.h"
 #include "listing_codec.h"
 #include "operator_codec.h"
+#include "operator_desk.h"
 #include "operator_seal.h"
 #include "paper_codec.h"
 #include "paper_gather.h"
@@ -43,7 +44,7 @@ static const struct {
 static bool is_question(enum wf_message message)
 {
     return message == WF_MESSAGE_BADGE_ASKED || message == WF_MESSAGE_REDACTION_VIEW ||
-           message == WF_MESSAGE_UNBLIND_VIEW || message == WF_MESSAGE_WORDING_ASKED;
+           message == WF_MESSAGE_CHECK_VIEW || message == WF_MESSAGE_UNBLIND_VIEW || message == WF_MESSAGE_WORDING_ASKED;
 }
 
 static bool fill(struct wf_handler *handler, enum wf_message message)
@@ -60,6 +61,8 @@ static bool fill(struct wf_handler *handler, enum wf_message message)
         if (machines[i].needs_seal && row->from & WF_FROM_ENDORSECTL)
             handler->seal = operator_seal_act;
     }
+    if (message == WF_MESSAGE_CHECK_DONE)
+        handler->seal = operator_seal_check;
     if (message == WF_MESSAGE_ESSAY_SUBMITTED) {
         handler->decode = application_decode_essay;
         handler->seal = application_seal_essay;

@@ -16,6 +16,7 @@
 #include "person_views.h"
 #include "portal_plan.h"
 #include "read.h"
+#include "reader_codec.h"
 #include "watcher_codec.h"
 #include "wf_arena.h"
 #include "wf_config.h"
@@ -263,6 +264,9 @@ static const struct wf_question questions[] = {
     {WF_MESSAGE_BADGE_DOCUMENT_ASKED, NULL, NULL, badge_document_answer},
     {WF_MESSAGE_OPERATOR_LIST, NULL, NULL, operator_list},
     {WF_MESSAGE_REDACTION_LIST, NULL, NULL, paper_list_redactions},
+    {WF_MESSAGE_CHECK_LIST, NULL, NULL, paper_list_checks},
+    {WF_MESSAGE_CHECK_VIEW, &paper_machine, NULL, paper_view_check},
+    {WF_MESSAGE_ACCOUNTS_ASKED, NULL, NULL, reader_find_accounts},
     {WF_MESSAGE_REDACTION_VIEW, &paper_machine, NULL, paper_view_redaction},
     {WF_MESSAGE_UNBLIND_VIEW, &paper_machine, NULL, paper_view_unblinded},
 };

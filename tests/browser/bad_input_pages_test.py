@@ -18,6 +18,7 @@ def focus(reader):
 
 def forge(reader, css, **attributes):
     """As a tampered page would send it."""
+    reader.driver.execute_script("localStorage.clear()")  # or the device brings the real choice back
     box = reader.find(css)
     for name, value in attributes.items():
         if value is None:

@@ -1,32 +1,42 @@
 #!/usr/bin/python3
 """The whole way of a reader through the desk in a real browser: link, list, offer, text and rubric, mistakes, autosave,
-locking, and the question afterwards; then the same without JavaScript.  axe-core looks at each page, on a phone and on
+locking, and the question afterwards; then the same without JavaScript.  axe-core looks at each kind of page, by turns on a phone and on
 a wide screen, light and dark; no page says anything about anybody, nor does its accessibility tree."""
 from browser import Browser
 from desk_house import RUBRIC, House, random_name, today
+from desk_pages import by_turns
 from selenium.webdriver.common.by import By
 from system import skip, wait_until
 
 LONG = "\n\n".join("A paragraph of an answer that goes on for a while, so that the text has to be scrolled. " * 6 for _ in range(8))
 WIDTHS = ((390, "light"), (1280, "light"), (1280, "dark"), (390, "dark"))
+KIND = "return [...document.querySelectorAll('h1, h2, button, [open] > summary')].map(each => each.textContent).join()"
 
 
 class Walk:
+    seen = set()
+
     def __init__(self, house, browser, script=True):
         self.house, self.browser, self.driver, self.script = house, browser, browser.driver, script
 
     def open(self, path):
-        for width, scheme in WIDTHS if self.script else WIDTHS[:1]:
-            self.browser.open(self.house.url(path), width=width, scheme=scheme)
-            self.look(width)
+        self.browser.open(self.house.url(path), width=390)
+        self.look()
 
-    def look(self, width=None):
-        """Nothing for axe-core to find, nothing wider than the screen, a title that names nobody and no code."""
-        if self.script:
-            found = self.browser.violations()
-            assert not found, f"{self.driver.current_url}: {found}"
-        if width:
+    def look_closely(self, kind):
+        for width, scheme in WIDTHS:
+            self.browser.size(width, scheme)
+            if self.script and (width, scheme) in by_turns(kind, WIDTHS):
+                found = self.browser.violations()
+                assert not found, f"{self.driver.current_url}: {found}"
             assert self.browser.content_width() <= width, (self.driver.current_url, width)
+
+    def look(self):
+        """Nothing for axe-core to find, nothing wider than the screen, a title that names nobody and no code."""
+        kind = self.driver.execute_script(KIND)
+        if (kind, self.script) not in self.seen:
+            self.seen.add((kind, self.script))
+            self.look_closely(kind)
         assert self.driver.title.endswith(" - Exam desk"), self.driver.title
         assert not any(char.isdigit() for char in self.driver.title), self.driver.title
 
@@ -67,7 +77,7 @@ def to_the_text(walk, code):
     walk.press("Accept")
     walk.press("Open the paper")
     walk.open(f"/seat/{code}")
-    titles = [element.text for element in walk.all(".reading h2")]
+    titles = [element.text for element in walk.all(".answer h2")]
     assert titles == ["A visit that no one wants to end", "Two homes, two lullabies"], titles
     assert [each.tag_name for each in walk.all(".reading .none")] == ["p"], "an emptied answer is shown as such"
 
@@ -86,7 +96,7 @@ def mistakes_come_back(walk):
 
 def drafts_save_themselves(walk, code):
     walk.driver.find_element(By.NAME, "remarks").send_keys("Saved by itself & \"kept\".")
-    wait_until("autosave", lambda: "moment ago" in walk.driver.find_element(By.ID, "saved").text)
+    wait_until("autosave", lambda: "Draft saved at" in walk.driver.find_element(By.ID, "saved").text)
     walk.open(f"/seat/{code}")
     assert walk.driver.find_element(By.NAME, "remarks").get_attribute("value") == "Saved by itself & \"kept\"."
 
@@ -161,7 +171,7 @@ def main():
         other_pages(house, browser)
         complaints = [line for line in browser.complaints() if " 404 " not in line and " 422 " not in line]
         assert not complaints, complaints
-    with Browser(skip, javascript=False) as browser, House() as house:
+        browser.allow_script(False)
         whole_way(house, browser, script=False)
     print("the reader's way: ok")
 

@@ -22,7 +22,10 @@ static void job(struct told *told, const struct wf_address *aggregate, const voi
     }
     const struct paper_job *given = job;
     ck_assert_uint_eq(size, sizeof *given);
-    told_say(told, "job %s %u", given->kind == PAPER_JOB_GATHER ? "gather" : "forget",
+    told_say(told, "job %s %u",
+             given->kind == PAPER_JOB_GATHER ? "gather"
+             : given->kind == PAPER_JOB_CALL ? "call"
+                                             : "forget",
              given->gathering);
 }
 

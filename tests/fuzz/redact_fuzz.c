@@ -53,6 +53,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     uint32_t count = redact(&dictionary, &allowed, &text, spans);
     WF_ASSERT(count <= cut.count);
     check_spans(spans, count, data, size);
+    uint32_t all = redact_propose(&allowed, &text, spans, count);
+    WF_ASSERT(all <= cut.count);
+    check_spans(spans + count, all - count, data, size);
     free(spans);
     redact_tokens_fini(&cut);
     return 0;

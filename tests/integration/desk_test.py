@@ -184,7 +184,7 @@ def check_script(house):
     wait_listed(reader, code)
     page = reader.open(code)
     assert "&lt;script&gt;alert(1)&lt;/script&gt; &amp; &quot;quotes&quot;" in page.text
-    assert page.text.count("<script") == 1 and 'src="/assets/desk.js"' in page.text
+    assert page.text.count("<script") == page.text.count("<script src=") == 2 and 'src="/assets/desk.js"' in page.text
     assert reader.act(code, "autosave", remarks="quietly").status == 204
     assert "quietly" in reader.get(f"/seat/{code}").text
     assert reader.act(code, "autosave", score__trait1="77").status == 422

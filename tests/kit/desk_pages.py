@@ -2,8 +2,10 @@
 serves them all; each has cookies of their own, as in a profile of their own."""
 import difflib
 import http.client
+import os
 import pprint
 import re
+import zlib
 
 from exam_installation import without_secrets
 from selenium.webdriver.common.by import By
@@ -15,6 +17,20 @@ GONE = "This assignment is not on your list"
 TRAITS = ("trait1", "trait2", "trait3", "trait4")
 # Nearly every test passes these pages; one checks them with JavaScript and one without.
 USUAL = ("sign-in", "list", "offer", "accepted", "score", "review", "locked")
+# The driver's click takes a dozen round trips.  This one takes one, and also fails for what is hidden or covered.
+CLICK = """const element = arguments[0];
+element.scrollIntoView({block: 'center'});
+const box = element.getBoundingClientRect();
+if (!element.contains(document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2)))
+    throw new Error('out of reach: ' + element.outerHTML);
+element.focus();
+if (!element.checked) element.click();"""
+
+
+def by_turns(name, screens):
+    """Those on which axe-core looks at a kind of page: one by ENDORSE_SEED, or all, as journey.py has it."""
+    turn = zlib.crc32(name.encode()) + int(os.environ.get("ENDORSE_SEED", "0"))
+    return screens if os.environ.get("ENDORSE_VARIANTS") == "all" else [screens[turn % len(screens)]]
 
 
 def assert_same(before, after, when):
@@ -36,12 +52,20 @@ def timeless(shape):
 
 class Pages:
     """The browser, and which pages were looked at; `script`: whether it runs JavaScript; `usual`: whether to look
-    at the USUAL pages too."""
+    at the USUAL pages too, and click with the mouse itself."""
 
     def __init__(self, exams, browser, script=True, usual=False):
         self.exams, self.browser, self.driver, self.script = exams, browser, browser.driver, script
         self.visitor, self.looked = None, set(() if usual else USUAL)
+        self.mouse = usual
         browser.size(WIDE)
+
+    def click(self, element):
+        """A box that is checked stays so."""
+        if not self.mouse:
+            self.driver.execute_script(CLICK, element)
+        elif not self.driver.execute_script("arguments[0].scrollIntoView({block: 'center'}); return arguments[0].checked", element):
+            element.click()
 
     def reader(self, examiner):
         return ReaderAtDesk(self, examiner)
@@ -58,7 +82,7 @@ class Pages:
         self.visitor = visitor
 
     def look(self, name):
-        """Once for each kind of page: nothing for axe-core to find on a phone and on a wide screen, nothing wider than the screen,
+        """Once for each kind of page: nothing for axe-core to find on a phone or a wide screen, nothing wider than the screen,
         a title that names the kind of page alone."""
         title = self.driver.title
         assert title.endswith(" - Exam desk") and not any(sign.isdigit() for sign in title), title
@@ -67,7 +91,7 @@ class Pages:
         self.looked.add(name)
         for width in (PHONE, WIDE):
             self.browser.size(width)
-            if self.script:
+            if self.script and width in by_turns(name, (PHONE, WIDE)):
                 found = self.browser.violations()
                 assert not found, f"{name} at {width}: {found}"
             assert self.browser.content_width() <= width, (name, width)
@@ -117,8 +141,7 @@ class ReaderAtDesk:
 
     def follow(self, element):
         self.pages.hand_over(self)
-        self.driver.execute_script("arguments[0].scrollIntoView({block: 'center'})", element)
-        self.pages.browser.follow(element)
+        self.pages.browser.follow(element, self.pages.click)
 
     def second_tab(self):
         return Tab(self.pages.browser)
@@ -130,10 +153,7 @@ class ReaderAtDesk:
         return self.driver.find_elements(By.CSS_SELECTOR, css)
 
     def choose(self, name, value):
-        box = self.find(f"input[name='{name}'][value='{value}']")
-        self.driver.execute_script("arguments[0].scrollIntoView({block: 'center'})", box)
-        if not box.is_selected():
-            box.click()
+        self.pages.click(self.find(f"input[name='{name}'][value='{value}']"))
 
     def unfold(self, words):
         """A part of the page that is folded away."""
@@ -143,10 +163,10 @@ class ReaderAtDesk:
             summary.click()
 
     def heading(self):
-        return self.find("h1").text
+        return self.driver.execute_script("return document.querySelector('h1').innerText")
 
     def text(self):
-        return self.find("body").text
+        return self.driver.execute_script("return document.body.innerText")
 
     def look(self, name):
         self.pages.look(name)
@@ -174,8 +194,8 @@ class ReaderAtDesk:
     def lines(self):
         """The own list: code -> words."""
         self.open("/")
-        return {line.find_element(By.CSS_SELECTOR, ".code").text: line.find_element(By.CSS_SELECTOR, ".words").text
-                for line in self.all(".seat")}
+        return dict(self.driver.execute_script("return [...document.querySelectorAll('.seat')].map("
+                                               "line => ['.code', '.words'].map(part => line.querySelector(part).innerText))"))
 
     def new_code(self, known=()):
         """The one line that is not among `known`."""
@@ -183,6 +203,9 @@ class ReaderAtDesk:
         return code
 
     def to_seat(self, code):
+        if not self.pages.mouse:
+            self.open(f"/seat/{code}")
+            return
         self.open("/")
         self.look("list")
         self.follow(self.find(f"a[href='/seat/{code}']"))
@@ -206,7 +229,7 @@ class ReaderAtDesk:
             self.choose("comment", comment)
 
     def saved_by_itself(self):
-        wait_until("the draft saves itself", lambda: "moment ago" in self.find("#saved").text)
+        wait_until("the draft saves itself", lambda: "Draft saved at" in self.find("#saved").text)
 
     def lock(self):
         self.press("Review and lock")
@@ -233,7 +256,8 @@ class ReaderAtDesk:
 
     def answers(self):
         """The redacted answers, as they stand on the page."""
-        return [each.text for each in self.all(".prose-text")]
+        return self.driver.execute_script("return [...document.querySelectorAll('.prose-text')].map("
+                                          "text => [...text.querySelectorAll('p')].map(p => p.innerText).join('\\n'))")
 
     def tree(self):
         """What a screen reader says, node by node: role and name.  Text boxes only repeat a text, cut where its lines wrap."""

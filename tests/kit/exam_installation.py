@@ -1,6 +1,9 @@
 """A whole installation in which exams can be read: all programs, mentors who may sit their exam, readers, operators.  Papers come
 through the doors, readers' links from the mails; nothing is played."""
 import datetime
+import email
+import email.policy
+import functools
 import re
 
 from story import application, play, wait_until
@@ -13,6 +16,15 @@ PLAIN = ("Before the board votes I would ask each of us to spend a morning with 
          "and so do I: shorter lists, and visitors who stay because somebody listens to them too.",
          "The toddlers are missing from this form, and so is Edda. I would count with her what it costs, and ask in six months "
          "who came back.")
+TELLING = ("As the only Portuguese-speaking mentor in Fall River, I know the list that Maud means. At Late Heron Family Center, my "
+           "supervisor Odile Quill kept one in our rooms by the old lighthouse.\r\n\r\nFrom Fraiberg we learned to listen first, and "
+           "the board could do the same before it votes.", PLAIN[1])
+
+
+@functools.cache
+def letter_at(path):
+    with open(path, "rb") as file:
+        return mailbox_reader.Letter(email.message_from_binary_file(file, policy=email.policy.default))
 
 
 class Examiner:
@@ -35,8 +47,9 @@ class Examiner:
 class ExamInstallation(System):
     """with ExamInstallation(mentors=1, readers=3) as exams: ...   With percent 0 nobody is given a calibration beside the papers."""
 
-    def __init__(self, mentors=1, readers=3, calibration_percent=0, settings=""):
+    def __init__(self, mentors=1, readers=3, calibration_percent=0, settings="", profiles=True):
         super().__init__(settings=f"sandbox = true\ncalibration_percent = {calibration_percent}\n" + settings)
+        self.profiles = profiles  # without one, a paper waits for a redactor
         self.cases = [application(7400 + number, PORTAL, "mentor") for number in range(mentors)]
         self.readers = [Examiner(number) for number in range(1, readers + 1)]
 
@@ -63,7 +76,19 @@ class ExamInstallation(System):
         wait_until("eligible", lambda: len(self.told("application.exam.eligible")) == len(self.cases))
         for name, role, *seal in (("ann", "coordinator", "--first"), ("rob", "redactor", "--as", "ann")):
             assert doors.run("operators", "add", name, "--role", role, *seal) == 0, name
+        if self.profiles:
+            self.give_profile(*self.cases)
         self.enrol(*self.readers)
+
+    def give_profile(self, *cases):
+        self.publish(*(case.event("person.profile.changed", {"places": ["Nowhereville"]}, f"person/{case.person}") for case in cases))
+
+    def redactor(self, person):
+        """Makes an Examiner who is not enrolled a redactor at the desk, and waits for the welcome."""
+        self.publish(*self.cases[0].person_events(person.key, person.name, person.address))
+        self.doors.ctl("operators", "add", person.key, "--role", "redactor", "--person", person.key, "--as", "ann")
+        self.fresh_link(person)
+        return person
 
     def enrol(self, *readers, **more):
         self.doors.publish(PORTAL, [line for reader in readers for line in reader.events(self.cases[0], **more)])
@@ -102,7 +127,8 @@ class ExamInstallation(System):
     # ---- mails ----
 
     def mails(self, reader):
-        return [letter for letter in mailbox_reader.letters(self.doors.state) if letter.to == reader.address]
+        letters = map(letter_at, mailbox_reader.files(mailbox_reader.sandbox(self.state)))
+        return [letter for letter in letters if letter.to == reader.address]
 
     def links(self, reader):
         return [letter.entry for letter in self.mails(reader) if letter.entry]

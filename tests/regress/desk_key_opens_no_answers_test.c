@@ -68,6 +68,7 @@ START_TEST(the_key_that_travels_opens_the_text_alone)
     const Endorse__V1__EssaySubmitted *essay = NULL;
     uint8_t key[PAPER_KEY];
     char answers[PAPER_PLACE];
+    intake_world_give_profile(&world, portal_key);
     ck_assert_int_eq(intake_world_hand_in(&world, portal_key, "e1", "X-1", "An answer.")->status,
                      ACCEPTED);
     ck_assert_int_eq(

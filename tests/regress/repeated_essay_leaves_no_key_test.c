@@ -75,6 +75,7 @@ END_TEST
 /* The key must be the one that the paper has: it is gathered and sealed with it. */
 START_TEST(the_one_that_stays_opens_the_paper)
 {
+    intake_world_give_profile(&world, portal_key);
     ck_assert_int_eq(hand_in("e1", "X-1", "The first answer."), ACCEPTED);
     ck_assert_int_eq(hand_in("e1", "X-1", "The first answer."), DUPLICATE);
     virtual_clock_advance(&world.clock, 2 * WF_MINUTE); /* nobody around the writer answers */

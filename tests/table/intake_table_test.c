@@ -92,12 +92,19 @@ static void make_paper(int kind)
         made->is.gathered.text.sha256[0] = has("different") ? 2 : 1;
         made->is.gathered.text.sealed.length = 1;
         made->is.gathered.tokens[made->is.gathered.token_count++].kind = has("different") ? 2 : 1;
-        made->is.gathered.hit_count = has("uncertain");
-        made->is.gathered.hits[0] =
-            (struct paper_named_hit){"vignette-1", {.begin = 5, .end = 9, .rule = REDACT_BY_NEAR}};
+        made->is.gathered.hit_count = has("uncertain") || has("proposed");
+        made->is.gathered.check = has("always")  ? WF_CHECK_ALWAYS
+                                  : has("never") ? WF_CHECK_NEVER
+                                                 : WF_CHECK_DOUBTS;
+        made->is.gathered.without_profile = has("no-profile");
+        made->is.gathered.crowded = has("crowded");
+        made->is.gathered.hits[0] = (struct paper_named_hit){
+            "vignette-1",
+            {.begin = 5, .end = 9, .rule = has("proposed") ? REDACT_BY_CAPITALS : REDACT_BY_NEAR}};
         break;
     case PAPER_EVENT_CHECKED:
         made->is.checked.version = number(2);
+        made->is.checked.gathering = has("stale") ? 99 : 0;
         made->is.checked.span_count = number(3) > 0;
         made->is.checked.spans[0] =
             (struct paper_named_hit){"vignette-1", {.begin = 5, .end = number(3)}};
@@ -166,6 +173,10 @@ static void make_reader(int kind)
     if (kind == READER_EVENT_PUT) {
         strcpy(made->is.put.person, "p-1");
         made->is.put.enrolment.active = true;
+    }
+    if (kind == READER_EVENT_CALLED) {
+        strcpy(made->is.called.person, "p-2");
+        made->is.called.welcome = has("welcome");
     }
     if (kind == READER_EVENT_TOUCHED)
         made->is.erased = has("erased");

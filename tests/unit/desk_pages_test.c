@@ -131,7 +131,8 @@ START_TEST(text_is_paragraphs_and_an_empty_answer_is_one)
         error.text);
     wf_buffer_append(&html, "", 1);
     const char *page = (const char *)html.data;
-    ck_assert_ptr_nonnull(strstr(page, "<p>First &lt;b&gt;[NAME]&lt;/b&gt;.</p>\n<p>Second.</p>"));
+    ck_assert_ptr_nonnull(strstr(page, "<p>First &lt;b&gt;[NAME]&lt;/b&gt;.</p>"));
+    ck_assert_ptr_nonnull(strstr(page, "2</span>\n<p>Second.</p>"));
     ck_assert_ptr_nonnull(strstr(page, "<p class=\"none\">No text.</p>"));
     wf_buffer_fini(&html);
     json_decref(model);

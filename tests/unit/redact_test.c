@@ -151,6 +151,49 @@ START_TEST(spec_10_2_the_writers_own_name_in_the_vignette_is_for_a_person)
 }
 END_TEST
 
+static const struct {
+    const char *text, *proposed;
+} proposals[] = {
+    {"As the only Portuguese-speaking mentor in Fall River, I see it.",
+     "the only Portuguese-speaking mentor in Fall River[REMOVED]"},
+    {"I was the first nurse here. We were first in the state",
+     "the first nurse here[REMOVED]first in the state[REMOVED]"},
+    {"Soy la única doula del pueblo.", "la única doula del pueblo[REMOVED]"},
+    {"I founded our clinic; it grew.", "I founded our clinic[REMOVED]"},
+    {"At St. Odile's Hospital in Fable Falls. Then home.",
+     "St. Odile's Hospital[EMPLOYER]Fable Falls[PLACE]"},
+    {"my supervisor Émile van der Quill and Dr. J. Fable",
+     "Émile van der Quill[PERSON]Dr. J. Fable[PERSON]"},
+    {"Odile, my supervisor, left. Wren said so. Fable came.\nI like Fable.",
+     "Odile[REMOVED]Wren[REMOVED]Fable[REMOVED]Fable[REMOVED]"},
+    {"near Avery Fable at QCAP", "Fable[REMOVED]QCAP[REMOVED]"},
+    {"Listening helps. Holding Teo, I asked Ms. Marisol on Monday: \"Why?\" It's hard. Let's try.",
+     ""},
+    {"The only way is to wait in the first year.", ""},
+    {"", ""},
+};
+
+START_TEST(spec_10_5_names_and_telling_phrases_are_proposed_without_a_record)
+{
+    const char *text = proposals[_i].text;
+    struct redact_tokens cut = {0};
+    struct redact_span spans[40];
+    struct wf_buffer said = {0};
+    redact_cut((struct wf_bytes){(const uint8_t *)text, strlen(text)}, &cut);
+    struct redact_text words = {.tokens = cut.tokens, .count = cut.count};
+    uint32_t found = redact(dictionary, allowed, &words, spans);
+    uint32_t count = redact_propose(allowed, &words, spans, found);
+    for (uint32_t i = found; i < count; i++) {
+        ck_assert(!spans[i].certain);
+        wf_buffer_append(&said, text + spans[i].begin, spans[i].end - spans[i].begin);
+        wf_buffer_text(&said, redact_placeholder((enum redact_kind)spans[i].kind));
+    }
+    ck_assert_str_eq(wf_buffer_string(&said), proposals[_i].proposed);
+    wf_buffer_fini(&said);
+    redact_tokens_fini(&cut);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("redaction");
@@ -161,6 +204,8 @@ int main(void)
     tcase_add_test(tests, a9_own_name_misspelt_surname_nickname_and_agency_go_the_client_stays);
     tcase_add_test(tests, a9_without_a_dictionary_nothing_is_found);
     tcase_add_test(tests, spec_10_2_the_writers_own_name_in_the_vignette_is_for_a_person);
+    tcase_add_loop_test(tests, spec_10_5_names_and_telling_phrases_are_proposed_without_a_record, 0,
+                        (int)(sizeof proposals / sizeof proposals[0]));
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

@@ -22,7 +22,13 @@ const char *operator_state_name(enum operator_state_id state)
     return names[state];
 }
 
-enum { ROLE_IS_COORDINATOR = 1, ROLE_IS_OPERATIONS = 4 };
+enum { ROLE_IS_COORDINATOR = 1, ROLE_IS_REDACTOR = 2, ROLE_IS_OPERATIONS = 4 };
+
+bool operator_checks_at_desk(const struct operator_state *state)
+{
+    return state->state == OPERATOR_ACTIVE && state->person[0] &&
+           (state->roles >> ROLE_IS_REDACTOR & 1) && !(state->roles >> ROLE_IS_COORDINATOR & 1);
+}
 
 struct work {
     const struct operator_event *event;

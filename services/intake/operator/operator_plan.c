@@ -2,6 +2,7 @@
 
 #include "intake_machines.h"
 #include "operator_codec.h"
+#include "operator_desk.h"
 #include "telling.h"
 #include "wf_arena.h"
 #include "wf_config.h"
@@ -66,17 +67,30 @@ static void list_it(struct wf_plan *plan, const char *id, const struct operator_
     wf_buffer_fini(&packed);
 }
 
+static void welcome(struct wf_plan *plan, const struct intake *intake, const char *id,
+                    const struct operator_state *after)
+{
+    Endorse__V1__RedactorCalled message = ENDORSE__V1__REDACTOR_CALLED__INIT;
+    char account[WF_ID_MAX + 1];
+    operator_account(intake, id, account);
+    message.person_id = (char *)after->person;
+    message.welcome = true;
+    wf_plan_send(plan, WF_MESSAGE_REDACTOR_CALLED, account, &message.base);
+}
+
 static int operator_plan(void *service, const void *before, const void *event,
                          struct wf_verdict verdict, const void *after, const void *effects,
                          struct wf_plan *plan, struct wf_error *error)
 {
     const struct operator_event *told = event;
-    (void)service;
     (void)before;
     (void)error;
     if (verdict.step != WF_APPLIED || !((const struct operator_effects *)effects)->tell)
         return 0;
-    tell_exam(plan, told->meta.self.id, after);
+    if (strcmp(told->meta.self.id, PAPER_CANARY_REDACTOR) != 0)
+        tell_exam(plan, told->meta.self.id, after);
+    if (operator_checks_at_desk(after))
+        welcome(plan, service, told->meta.self.id, after);
     list_it(plan, told->meta.self.id, after);
     return 0;
 }

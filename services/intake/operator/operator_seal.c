@@ -6,7 +6,7 @@
 #include "wf_messages.h"
 #include "wf_operator_seal.h"
 
-#include <stdio.h>
+#include <glib.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -41,6 +41,28 @@ static int is_reader(const struct intake *intake, const char *person, bool *read
     return result;
 }
 
+int operator_load(const struct intake *intake, const char *id, struct operator_state *state,
+                  struct paper_signer *signer, struct wf_error *error)
+{
+    if (load_operator(intake, id, state, error) < 0)
+        return -1;
+    *signer = (struct paper_signer){.roles = state->roles};
+    (void)g_strlcpy(signer->id, id, sizeof signer->id);
+    return is_reader(intake, state->person, &signer->reads, error);
+}
+
+static bool is_canary(const char *id)
+{
+    return strcmp(id, PAPER_CANARY_REDACTOR) == 0;
+}
+
+/* No one vouches for the canary's redactor, so its seal is good for nothing else.  SPEC 14.3. */
+static bool may_sign(const char *id, const ProtobufCMessage *act)
+{
+    return !is_canary(id) || act->descriptor == &endorse__v1__redaction_view__descriptor ||
+           act->descriptor == &endorse__v1__redaction_checked__descriptor;
+}
+
 int operator_check(const struct intake *intake, const char *type, const struct wf_address *self,
                    const ProtobufCMessage *act, const Endorse__V1__OperatorSeal *seal,
                    struct paper_signer *signer, struct wf_error *error)
@@ -51,45 +73,49 @@ int operator_check(const struct intake *intake, const char *type, const struct w
     if (!seal || seal->signature.len != WF_OPERATOR_SIGNATURE ||
         strlen(seal->operator_) > PAPER_OPERATOR || !wf_id_is_valid(seal->operator_))
         return wf_fail(error, WF_DENIED, "this needs an operator's seal");
-    if (load_operator(intake, seal->operator_, &state, error) < 0)
+    if (operator_load(intake, seal->operator_, &state, signer, error) < 0)
         return -1;
     wf_address_format(self, address);
     struct wf_operator_place place = {.type = type, .aggregate = address, .time = seal->time_ms};
     if (wf_operator_verify(state.key, &place, act, seal->signature.data,
                            wf_worker_now(intake->worker), error) < 0)
         return -1;
-    if (state.state != OPERATOR_ACTIVE)
+    if (state.state != OPERATOR_ACTIVE || !may_sign(signer->id, act))
         return wf_fail(error, WF_DENIED, "this needs an operator's seal");
-    (void)snprintf(signer->id, sizeof signer->id, "%s", seal->operator_);
-    signer->roles = state.roles;
-    return is_reader(intake, state.person, &signer->reads, error);
-}
-
-static void note_any(void *context, struct wf_bytes member, struct wf_bytes value)
-{
-    (void)member;
-    (void)value;
-    *(bool *)context = true;
-}
-
-static int is_first(const struct intake *intake, bool *first, struct wf_error *error)
-{
-    bool any = false;
-    for (unsigned partition = 0; partition < WF_PARTITIONS && !any; partition++) {
-        if (wf_store_hash(wf_worker_store(intake->worker), partition, "operators", note_any, &any,
-                          error) < 0)
-            return -1;
-    }
-    *first = !any;
     return 0;
 }
 
-/* Collects operator IDs as consecutive NUL-terminated strings. */
 static void take_id(void *context, struct wf_bytes member, struct wf_bytes value)
 {
+    g_autofree char *id = g_strndup((const char *)member.data, member.length);
     (void)value;
-    wf_buffer_append(context, member.data, member.length);
-    wf_buffer_append(context, "", 1);
+    g_strv_builder_add(context, id);
+}
+
+char **operator_ids(const struct intake *intake, struct wf_error *error)
+{
+    g_autoptr(GStrvBuilder) ids = g_strv_builder_new();
+    for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
+        if (wf_store_hash(wf_worker_store(intake->worker), partition, "operators", take_id, ids,
+                          error) < 0)
+            return NULL;
+    }
+    return g_strv_builder_end(ids);
+}
+
+/* The canary's redactor is always taken as a first operator, and never counts as one. */
+static int is_first(const struct intake *intake, const char *self,
+                    const Endorse__V1__OperatorPut *put, bool *first, struct wf_error *error)
+{
+    g_auto(GStrv) ids = operator_ids(intake, error);
+    if (!ids)
+        return -1;
+    if (is_canary(self))
+        *first = !put->person_id[0] && put->n_roles == 1 &&
+                 put->roles[0] == ENDORSE__V1__OPERATOR_ROLE__OPERATOR_REDACTOR;
+    else
+        *first = !ids[0] || (is_canary(ids[0]) && !ids[1]);
+    return 0;
 }
 
 /* A key cannot be reused, even after revocation, because it would count as two operators.  A repeat
@@ -97,24 +123,18 @@ static void take_id(void *context, struct wf_bytes member, struct wf_bytes value
 static int check_own_key(const struct intake *intake, const char *self,
                          const Endorse__V1__OperatorPut *put, struct wf_error *error)
 {
-    struct wf_buffer ids = {0};
-    int result = 0;
-    for (unsigned partition = 0; partition < WF_PARTITIONS && result == 0; partition++)
-        result = wf_store_hash(wf_worker_store(intake->worker), partition, "operators", take_id,
-                               &ids, error) < 0
-                     ? -1
-                     : 0;
-    for (size_t at = 0; at < ids.length && result == 0;
-         at += strlen((const char *)ids.data + at) + 1) {
+    g_auto(GStrv) ids = operator_ids(intake, error);
+    if (!ids)
+        return -1;
+    for (char **id = ids; *id; id++) {
         struct operator_state state;
-        result = load_operator(intake, (const char *)ids.data + at, &state, error);
-        if (result == 0 && strcmp((const char *)ids.data + at, self) != 0 &&
-            put->public_key.len == sizeof state.key &&
+        if (load_operator(intake, *id, &state, error) < 0)
+            return -1;
+        if (strcmp(*id, self) != 0 && put->public_key.len == sizeof state.key &&
             memcmp(put->public_key.data, state.key, sizeof state.key) == 0)
-            result = wf_fail(error, WF_DENIED, "this key is or was another operator's");
+            return wf_fail(error, WF_DENIED, "this key is or was another operator's");
     }
-    wf_buffer_fini(&ids);
-    return result;
+    return 0;
 }
 
 /* Returns the address of the act's named field. */
@@ -137,7 +157,8 @@ static int fill_in(const struct intake *intake, const struct wf_event_meta *meta
         check_own_key(intake, meta->self.id, (const Endorse__V1__OperatorPut *)act, error) < 0)
         return -1;
     if (!seal && meta->message == WF_MESSAGE_OPERATOR_PUT) {
-        if (is_first(intake, &first, error) < 0)
+        if (is_first(intake, meta->self.id, (const Endorse__V1__OperatorPut *)act, &first, error) <
+            0)
             return -1;
         checked->first = first;
         return first ? 0 : wf_fail(error, WF_DENIED, "this needs an operator's seal");

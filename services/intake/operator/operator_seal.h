@@ -3,7 +3,7 @@
 #define OPERATOR_SEAL_H
 
 #include "intake_service.h"
-#include "paper_core.h"
+#include "operator_core.h"
 
 #include "endorse/v1/exam.pb-c.h"
 
@@ -15,5 +15,11 @@ int operator_seal_act(void *service, const struct wf_event_meta *meta, struct wf
 int operator_check(const struct intake *intake, const char *type, const struct wf_address *self,
                    const ProtobufCMessage *act, const Endorse__V1__OperatorSeal *seal,
                    struct paper_signer *signer, struct wf_error *error);
+
+/* The IDs of all current and former operators, for g_strfreev(); NULL if the store fails. */
+char **operator_ids(const struct intake *intake, struct wf_error *error);
+/* Reads an operator, and what they would be as a signer.  An unknown one has the state NONE. */
+int operator_load(const struct intake *intake, const char *id, struct operator_state *state,
+                  struct paper_signer *signer, struct wf_error *error) WF_MUST_CHECK;
 
 #endif

@@ -44,6 +44,9 @@ static const struct record_member head[] = {
     RECORD(29, TEXT, paper_state, unblinding.approver),
     RECORD(30, LONG, paper_state, unblinding.approved),
     RECORD(31, BOOL, paper_state, pulled),
+    RECORD(32, INT, paper_state, check),
+    RECORD(33, BOOL, paper_state, unread),
+    RECORD(34, BOOL, paper_state, read),
 };
 static const struct record_member prompt_rows[] = {
     RECORD(1, TEXT, paper_prompt, id),
@@ -260,6 +263,9 @@ static void decode_gathered(const struct intake *intake, struct wf_payload_reade
     const Endorse__V1__PaperGathered *from = (const Endorse__V1__PaperGathered *)payload;
     (void)intake;
     event->is.gathered.gathering = from->gathering;
+    event->is.gathered.check = (enum wf_redaction_check)from->check;
+    event->is.gathered.without_profile = from->without_profile;
+    event->is.gathered.crowded = from->crowded;
     take_text(reader, from, &event->is.gathered.text);
     for (size_t i = 0; i < from->n_lengths && i < PAPER_PROMPTS; i++)
         event->is.gathered.lengths[i] = from->lengths[i];
@@ -350,15 +356,11 @@ static void take_signer(struct wf_payload_reader *reader, const Endorse__V1__Sea
         reader->bad = true;
 }
 
-static void decode_checked(const struct intake *intake, struct wf_payload_reader *reader,
-                           const ProtobufCMessage *payload, struct paper_event *event)
+static void take_spans(struct wf_payload_reader *reader, Endorse__V1__RedactionSpan *const *rows,
+                       size_t count, struct paper_event *event)
 {
-    const Endorse__V1__RedactionChecked *from = (const Endorse__V1__RedactionChecked *)payload;
-    (void)intake;
-    take_signer(reader, from->checked, from->seal, event);
-    event->is.checked.version = from->text_version;
-    for (size_t i = 0; i < from->n_accepted && i < PAPER_HITS; i++) {
-        const Endorse__V1__RedactionSpan *row = from->accepted[i];
+    for (size_t i = 0; i < count && i < PAPER_HITS; i++) {
+        const Endorse__V1__RedactionSpan *row = rows[i];
         struct paper_hit *span = &event->is.checked.spans[i].hit;
         PAYLOAD_FIELD(reader, event->is.checked.spans[i].prompt, redaction_span, row, prompt);
         span->begin = row->begin;
@@ -371,6 +373,27 @@ static void decode_checked(const struct intake *intake, struct wf_payload_reader
         }
         event->is.checked.span_count++;
     }
+}
+
+static void decode_checked(const struct intake *intake, struct wf_payload_reader *reader,
+                           const ProtobufCMessage *payload, struct paper_event *event)
+{
+    const Endorse__V1__RedactionChecked *from = (const Endorse__V1__RedactionChecked *)payload;
+    (void)intake;
+    take_signer(reader, from->checked, from->seal, event);
+    event->is.checked.version = from->text_version;
+    take_spans(reader, from->accepted, from->n_accepted, event);
+}
+
+static void decode_check_done(const struct intake *intake, struct wf_payload_reader *reader,
+                              const ProtobufCMessage *payload, struct paper_event *event)
+{
+    const Endorse__V1__CheckDone *from = (const Endorse__V1__CheckDone *)payload;
+    (void)intake;
+    take_signer(reader, from->checked, from->seal, event);
+    event->is.checked.version = from->text_version;
+    event->is.checked.gathering = from->gathering;
+    take_spans(reader, from->accepted, from->n_accepted, event);
 }
 
 static void decode_hold_ordered(const struct intake *intake, struct wf_payload_reader *reader,
@@ -412,6 +435,7 @@ static const struct {
     [WF_MESSAGE_PAPER_QUESTIONED] = {PAPER_EVENT_QUESTIONED, decode_questioned},
     [WF_MESSAGE_PAPER_WAITING] = {PAPER_EVENT_WAITING, decode_waiting},
     [WF_MESSAGE_REDACTION_CHECKED] = {PAPER_EVENT_CHECKED, decode_checked},
+    [WF_MESSAGE_CHECK_DONE] = {PAPER_EVENT_CHECKED, decode_check_done},
     [WF_MESSAGE_PAPER_HOLD_ORDERED] = {PAPER_EVENT_HOLD_ORDERED, decode_hold_ordered},
     [WF_MESSAGE_UNBLIND_REQUESTED] = {PAPER_EVENT_UNBLIND_REQUESTED, decode_unblind_requested},
     [WF_MESSAGE_UNBLIND_APPROVED] = {PAPER_EVENT_UNBLIND_APPROVED, decode_unblind_approved},

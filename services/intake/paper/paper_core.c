@@ -183,24 +183,34 @@ static const struct paper_hit *find_span(const struct paper_hit *list, int32_t c
     return NULL;
 }
 
+bool paper_hit_lasts(const struct paper_hit *hit)
+{
+    return hit->rule == REDACT_BY_HUMAN ||
+           (redact_is_proposal(hit->rule) && hit->judgement == HIT_GOES);
+}
+
 /* Takes the new hits, keeping a redactor's decisions and additions.  Returns true if any need a
- * decision. */
+ * decision.  A proposal alone does not call back a text that readers have as it is. */
 static bool merge_hits(struct paper_state *after, const struct paper_event *event)
 {
     const struct paper_state *before = after;
     struct paper_hit merged[PAPER_HITS];
     int32_t count = event->is.gathered.hit_count;
     bool open = false;
+    bool is_out =
+        after->text.version > 0 &&
+        memcmp(after->text.sha256, event->is.gathered.text.sha256, sizeof after->text.sha256) == 0;
     memset(merged, 0, sizeof merged);
     place_hits(after, event->is.gathered.hits, count, merged);
     for (int32_t i = 0; i < count; i++) {
         const struct paper_hit *known = find_span(before->hits, before->hit_count, &merged[i]);
         merged[i].judgement = known ? known->judgement : HIT_OPEN;
         merged[i].blank = known && known->blank;
-        open |= !merged[i].certain && merged[i].judgement == HIT_OPEN;
+        open |= !merged[i].certain && merged[i].judgement == HIT_OPEN &&
+                !(is_out && redact_is_proposal(merged[i].rule));
     }
     for (int32_t i = 0; i < before->hit_count && count < PAPER_HITS; i++) {
-        if (before->hits[i].rule == REDACT_BY_HUMAN && !find_span(merged, count, &before->hits[i]))
+        if (paper_hit_lasts(&before->hits[i]) && !find_span(merged, count, &before->hits[i]))
             merged[count++] = before->hits[i];
     }
     memcpy(after->hits, merged, sizeof after->hits);
@@ -233,6 +243,26 @@ static void take_text(struct work *work)
         push(work, PAPER_EXCLUDE, i);
 }
 
+enum wf_redaction_check paper_check_policy(const struct wf_policy_book *book,
+                                           const struct paper_state *state, wf_time now)
+{
+    if (state->text.version > 0)
+        return state->check;
+    const struct wf_association *association = wf_policy_association(book, state->association);
+    const struct wf_edition *edition =
+        association ? wf_policy_edition(association, wf_policy_local_date(book, association, now))
+                    : NULL;
+    return edition ? edition->redaction_check : WF_CHECK_ALWAYS;
+}
+
+static bool needs_reading(const struct paper_state *state, const struct paper_event *event)
+{
+    if (state->text.version > 0 || state->read)
+        return false;
+    return state->check == WF_CHECK_ALWAYS || event->is.gathered.crowded ||
+           (state->check == WF_CHECK_DOUBTS && event->is.gathered.without_profile);
+}
+
 static struct wf_verdict rule_gathered(struct work *work)
 {
     struct paper_state *after = work->after;
@@ -243,7 +273,9 @@ static struct wf_verdict rule_gathered(struct work *work)
     after->due = 0;
     for (int32_t i = 0; i < after->prompt_count; i++)
         after->prompts[i].length = work->event->is.gathered.lengths[i];
-    bool open = merge_hits(after, work->event) || after->questioned[0];
+    after->check = work->event->is.gathered.check;
+    after->unread = needs_reading(after, work->event);
+    bool open = merge_hits(after, work->event) || after->questioned[0] || after->unread;
     if (take_tokens(after, work->event) && after->text.version > 0)
         push(work, PAPER_CHANGE_TOKENS, 0);
     if (open) {
@@ -266,10 +298,17 @@ static bool is_excluded(const struct paper_state *state, const char *operator_id
     return false;
 }
 
+bool paper_is_canary(const struct paper_state *state)
+{
+    return strcmp(state->form, "canary-1") == 0 && strcmp(state->language, "qaa") == 0;
+}
+
 enum paper_reason_id paper_may_redact(const struct paper_state *state,
                                       const struct paper_signer *signer)
 {
     if (!(signer->roles >> ROLE_IS_REDACTOR & 1) || signer->roles >> ROLE_IS_COORDINATOR & 1)
+        return PAPER_REASON_ROLE;
+    if (strcmp(signer->id, PAPER_CANARY_REDACTOR) == 0 && !paper_is_canary(state))
         return PAPER_REASON_ROLE;
     if (signer->reads)
         return PAPER_REASON_READS;
@@ -321,7 +360,8 @@ static struct wf_verdict rule_checked(struct work *work)
         return refuse(reason);
     if (after->due != 0)
         return refuse(PAPER_REASON_JOB_OUT);
-    if (work->event->is.checked.version != after->text.version + 1)
+    if (work->event->is.checked.version != after->text.version + 1 ||
+        (work->event->is.checked.gathering && work->event->is.checked.gathering != after->gathered))
         return refuse(PAPER_REASON_VERSION);
     memset(spans, 0, sizeof spans);
     place_hits(after, work->event->is.checked.spans, count, spans);
@@ -329,6 +369,7 @@ static struct wf_verdict rule_checked(struct work *work)
     if (reason != PAPER_REASON_NONE)
         return refuse(reason);
     judge_hits(after, spans, count);
+    after->read |= after->unread;
     memset(after->questioned, 0, sizeof after->questioned);
     gather(work);
     enter(work, resting(after));

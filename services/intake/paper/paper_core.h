@@ -15,12 +15,14 @@ enum {
     PAPER_TOKENS = 96,
     PAPER_TOKEN = 16,
     PAPER_HITS = 400,
+    PAPER_PROPOSALS = 200, /* are added up to this many hits; the rest is room for a redactor */
     PAPER_PROMPTS = 6,
     PAPER_OPERATORS = 8,
     PAPER_OPERATOR = 48,
     PAPER_EFFECTS = 2 * PAPER_PEOPLE + PAPER_OPERATORS + 8
 };
 #define PAPER_JOB_PATIENCE WF_MINUTE
+#define PAPER_CANARY_REDACTOR "canary-redactor" /* SPEC 14.3 */
 #define PAPER_UNBLIND_LIFE WF_HOUR
 
 enum paper_state_id {
@@ -102,6 +104,9 @@ struct paper_state {
     uint32_t gathered;              /* of the last result */
     char questioned[EXAM_CODE + 1]; /* prompt */
     bool pulled;                    /* exam needs the text again, even unchanged */
+    enum wf_redaction_check check;  /* fixed once a text is out */
+    bool unread;                    /* a person must read it, even if nothing was found */
+    bool read;                      /* and one has */
     char waiting[EXAM_CODE + 1];    /* exam's state name */
     uint32_t resolution;
     bool passed;
@@ -148,6 +153,8 @@ struct paper_event {
         } touched;
         struct {
             uint32_t gathering;
+            enum wf_redaction_check check;
+            bool without_profile, crowded;
             int32_t token_count, hit_count;
             uint32_t lengths[PAPER_PROMPTS];
             struct paper_token tokens[PAPER_TOKENS];
@@ -156,6 +163,7 @@ struct paper_event {
         } gathered;
         struct {
             uint32_t version;
+            uint32_t gathering; /* whose hits the redactor saw; 0: not told */
             int32_t span_count;
             struct paper_named_hit spans[PAPER_HITS];
         } checked;
@@ -200,6 +208,13 @@ wf_time paper_next_deadline(const void *policy, const void *state);
 bool paper_holds(const void *state, const char **broken);
 const char *paper_state_name(enum paper_state_id state);
 extern const struct wf_reason paper_reasons[PAPER_REASON_COUNT];
+
+/* When a person checks this paper, by its association's policy.  SPEC 10.6. */
+enum wf_redaction_check paper_check_policy(const struct wf_policy_book *book,
+                                           const struct paper_state *state, wf_time now);
+/* Whether a passage stays removed even when a later job does not find it. */
+bool paper_hit_lasts(const struct paper_hit *hit);
+bool paper_is_canary(const struct paper_state *state);
 
 /* Whether an operator may see the writer now.  SPEC 11.3. */
 bool paper_is_unblinded_for(const struct paper_state *state, const char *operator_id, wf_time now);

@@ -1,6 +1,7 @@
 #include "paper_gather.h"
 
 #include "conflict_tokens.h"
+#include "operator_desk.h"
 #include "paper_codec.h"
 #include "paper_key.h"
 #include "paper_redact.h"
@@ -38,8 +39,8 @@ static void submit(struct intake *intake, enum wf_message message, const struct 
 
 /* ---- opening ---- */
 
-static int load_paper(const struct intake *intake, const char *handle, struct paper_state *state,
-                      struct wf_error *error)
+int paper_load(const struct intake *intake, const char *handle, struct paper_state *state,
+               struct wf_error *error)
 {
     struct wf_load load = {.kind = "paper", .id = handle};
     int result = wf_store_load(wf_worker_store(intake->worker), &load, 1, error);
@@ -82,6 +83,8 @@ struct gathering {
     struct redact_dictionary dictionary;
     struct conflict_set tokens;
     struct redact_result result;
+    enum wf_redaction_check check;
+    bool without_profile;
 };
 
 static int gather_person(struct gathering *gathering, const char *id, bool writer,
@@ -91,6 +94,9 @@ static int gather_person(struct gathering *gathering, const char *id, bool write
     if (paper_record_open(gathering->intake, id, &record, error) < 0)
         return -1;
     if (writer) {
+        const Endorse__V1__PersonProfileChanged *profile = record.profile;
+        gathering->without_profile = !profile->n_employers && !profile->n_places &&
+                                     !profile->n_programmes && !profile->n_supervisors;
         conflict_of_writer(&gathering->tokens, &record);
         redact_learn_writer(&gathering->dictionary, &record);
     } else {
@@ -173,6 +179,9 @@ static void tell(struct gathering *gathering, const struct wf_address *paper, ui
                     hit_list);
     wf_sha256(wf_buffer_bytes(&gathering->result.text), digest);
     message.gathering = number;
+    message.check = gathering->check;
+    message.without_profile = gathering->without_profile;
+    message.crowded = gathering->result.crowded;
     message.text_version = version;
     message.sealed_text = (ProtobufCBinaryData){.len = sealed->length, .data = sealed->data};
     message.sealed_key = (ProtobufCBinaryData){.len = sealed_key->length, .data = sealed_key->data};
@@ -205,6 +214,9 @@ static int gather(struct gathering *gathering, const struct wf_address *paper, u
         (void)wf_fail(error, WF_CONFIG, "form %s is not in exam_forms_dir any more",
                       gathering->state->form);
     if (result == 0) {
+        gathering->check = paper_check_policy(gathering->intake->policy.book, gathering->state,
+                                              wf_worker_now(gathering->intake->worker));
+        gathering->result.unattended = gathering->check == WF_CHECK_NEVER;
         redact_essay(&gathering->dictionary, form, gathering->state, essay, &gathering->result);
         result = seal_text(gathering, version, &sealed, &sealed_key, error);
     }
@@ -227,7 +239,7 @@ static int perform_gather(struct intake *intake, const struct wf_address *paper,
     gathering->intake = intake;
     gathering->handle = paper->id;
     gathering->state = state;
-    int result = load_paper(intake, paper->id, state, error);
+    int result = paper_load(intake, paper->id, state, error);
     if (result == 0 && state->gathering == number && state->answers.length > 0)
         result = gather(gathering, paper, number, error);
     explicit_bzero(&gathering->dictionary, sizeof gathering->dictionary);
@@ -244,6 +256,8 @@ void paper_perform(struct intake *intake, const struct wf_address *paper,
     int result;
     if (job->kind == PAPER_JOB_GATHER) {
         result = perform_gather(intake, paper, job->gathering, &error);
+    } else if (job->kind == PAPER_JOB_CALL) {
+        result = operator_call_redactors(intake, &error);
     } else {
         result = paper_key_forget(wf_worker_store(intake->worker), paper->id, &error);
         if (result == 0)

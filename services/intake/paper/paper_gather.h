@@ -9,7 +9,7 @@
 
 #include <protobuf-c/protobuf-c.h>
 
-enum { PAPER_JOB_GATHER = 1, PAPER_JOB_FORGET };
+enum { PAPER_JOB_GATHER = 1, PAPER_JOB_FORGET, PAPER_JOB_CALL };
 struct paper_job {
     int kind;
     uint32_t gathering;
@@ -22,6 +22,10 @@ void paper_perform(struct intake *intake, const struct wf_address *paper,
 /* wf_domain.aside: takes the desk's key out of PaperGathered so that it is never journaled. */
 int paper_lay_aside(void *service, enum wf_message message, ProtobufCMessage *payload,
                     struct wf_buffer *aside, struct wf_error *error);
+
+/* Reads a stored paper into a zeroed state. */
+int paper_load(const struct intake *intake, const char *handle, struct paper_state *state,
+               struct wf_error *error) WF_MUST_CHECK;
 
 /* Decrypts the original answers into the arena, which the caller wipes.  Returns NULL on failure. */
 struct wf_arena;

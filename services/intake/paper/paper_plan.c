@@ -221,6 +221,8 @@ static void carry_out(struct planning *planning, const struct paper_effect *effe
         break;
     case PAPER_QUEUE:
         queue(planning, WF_INDEX_ZSET_PUT);
+        if (!paper_is_canary(planning->after))
+            perform(planning, PAPER_JOB_CALL);
         break;
     case PAPER_UNQUEUE:
         queue(planning, WF_INDEX_ZSET_DROP);

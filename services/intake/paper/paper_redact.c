@@ -90,31 +90,79 @@ static void remove_whole(struct redact_result *result, const struct answer *answ
     (void)add_hit(result, &whole);
 }
 
-static void find_hits(const struct redact_dictionary *dictionary,
-                      const struct redact_allowed *allowed, const struct answer *answer,
-                      struct redact_result *result)
+/* What is proposed waits here until all answers are searched, so that it never crowds out a match. */
+struct proposals {
+    int32_t count;
+    struct paper_hit hits[PAPER_PROPOSALS];
+};
+
+static struct paper_hit hit_of(const struct redact_span *span, const struct answer *answer,
+                               bool unattended)
+{
+    return (struct paper_hit){.prompt = answer->prompt,
+                              .begin = span->begin,
+                              .end = span->end,
+                              .kind = span->kind,
+                              .rule = span->rule,
+                              .certain = span->certain || unattended};
+}
+
+static void allow_names(struct redact_allowed *allowed, const struct wf_exam_prompt *prompt)
+{
+    for (int32_t i = 0; i < prompt->name_count; i++)
+        redact_allow(allowed, prompt->names[i]);
+}
+
+static void find_hits(const struct redact_dictionary *dictionary, const struct wf_exam_form *form,
+                      const struct answer *answer, struct redact_result *result,
+                      struct proposals *proposals)
 {
     struct redact_tokens cut = {0};
     redact_cut((struct wf_bytes){.data = (const uint8_t *)answer->text, .length = answer->length},
                &cut);
     struct redact_text text = {.tokens = cut.tokens, .count = cut.count};
     struct redact_span *spans = calloc(cut.count + 1, sizeof *spans);
-    WF_ASSERT(spans);
-    uint32_t count = redact(dictionary, allowed, &text, spans);
+    struct redact_allowed *allowed = calloc(1, sizeof *allowed);
+    WF_ASSERT(spans && allowed);
+    allow_names(allowed, &form->prompts[answer->prompt]);
+    uint32_t found = redact(dictionary, allowed, &text, spans);
+    for (int32_t i = 0; i < form->prompt_count; i++) /* an answer may speak of another vignette */
+        allow_names(allowed, &form->prompts[i]);
+    uint32_t count = redact_propose(allowed, &text, spans, found);
     for (uint32_t i = 0; i < count; i++) {
-        struct paper_hit hit = {.prompt = answer->prompt,
-                                .begin = spans[i].begin,
-                                .end = spans[i].end,
-                                .kind = spans[i].kind,
-                                .rule = spans[i].rule,
-                                .certain = spans[i].certain};
-        if (add_hit(result, &hit))
-            continue;
-        remove_whole(result, answer);
-        break;
+        struct paper_hit hit = hit_of(&spans[i], answer, result->unattended);
+        if (i >= found && proposals->count < PAPER_PROPOSALS) {
+            proposals->hits[proposals->count++] = hit;
+        } else if (i >= found) {
+            result->crowded = true;
+        } else if (!add_hit(result, &hit)) {
+            remove_whole(result, answer);
+            break;
+        }
     }
+    free(allowed);
     free(spans);
     redact_tokens_fini(&cut);
+}
+
+static struct answer answer_of(const Endorse__V1__EssaySubmitted *essay, size_t place)
+{
+    return (struct answer){.prompt = (int32_t)place,
+                           .text = essay->answers[place],
+                           .length = (uint32_t)strlen(essay->answers[place])};
+}
+
+static void find_all(const struct redact_dictionary *dictionary, const struct wf_exam_form *form,
+                     const Endorse__V1__EssaySubmitted *essay, struct redact_result *result)
+{
+    struct proposals proposals = {0};
+    for (size_t i = 0; i < essay->n_answers && i < PAPER_PROMPTS; i++) {
+        struct answer answer = answer_of(essay, i);
+        find_hits(dictionary, form, &answer, result, &proposals);
+    }
+    for (int32_t i = 0; i < proposals.count; i++)
+        result->crowded |=
+            result->hit_count >= PAPER_PROPOSALS || !add_hit(result, &proposals.hits[i]);
 }
 
 /* ---- writing it without them ---- */
@@ -144,8 +192,7 @@ static size_t collect_going(const struct paper_state *state, const struct redact
     }
     for (int32_t i = 0; i < state->hit_count; i++) {
         const struct paper_hit *hit = &state->hits[i];
-        if (hit->prompt == answer->prompt && hit->rule == REDACT_BY_HUMAN &&
-            hit->end <= answer->length)
+        if (hit->prompt == answer->prompt && paper_hit_lasts(hit) && hit->end <= answer->length)
             going[count++] = *hit;
     }
     qsort(going, count, sizeof *going, by_place);
@@ -207,17 +254,10 @@ void redact_essay(const struct redact_dictionary *dictionary, const struct wf_ex
     Endorse__V1__PaperAnswer answers[PAPER_PROMPTS];
     Endorse__V1__PaperAnswer *list[PAPER_PROMPTS];
     struct wf_buffer texts[PAPER_PROMPTS] = {{0}};
-    struct redact_allowed *allowed = calloc(1, sizeof *allowed);
-    WF_ASSERT(allowed);
+    find_all(dictionary, form, essay, result);
     for (size_t i = 0; i < essay->n_answers && i < PAPER_PROMPTS; i++) {
         const struct wf_exam_prompt *prompt = &form->prompts[i];
-        struct answer answer = {.prompt = (int32_t)i,
-                                .text = essay->answers[i],
-                                .length = (uint32_t)strlen(essay->answers[i])};
-        allowed->count = 0;
-        for (int32_t k = 0; k < prompt->name_count; k++)
-            redact_allow(allowed, prompt->names[k]);
-        find_hits(dictionary, allowed, &answer, result);
+        struct answer answer = answer_of(essay, i);
         write_answer(state, result, &answer, &texts[i]);
         endorse__v1__paper_answer__init(&answers[i]);
         answers[i].prompt = (char *)prompt->id;
@@ -232,7 +272,6 @@ void redact_essay(const struct redact_dictionary *dictionary, const struct wf_ex
         explicit_bzero(texts[i].data, texts[i].length);
         wf_buffer_fini(&texts[i]);
     }
-    free(allowed);
 }
 
 void redact_result_fini(struct redact_result *result)

@@ -7,6 +7,8 @@
 #include "wf_exam_form.h"
 
 struct redact_result {
+    bool unattended;       /* set by the caller: no one will check, so every doubt is removed */
+    bool crowded;          /* there was no room for every proposal */
     struct wf_buffer text; /* packed PaperText */
     int32_t hit_count;
     struct paper_hit hits[PAPER_HITS];

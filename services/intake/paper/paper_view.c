@@ -1,5 +1,6 @@
 #include "paper_view.h"
 
+#include "operator_desk.h"
 #include "operator_seal.h"
 #include "paper_codec.h"
 #include "paper_gather.h"
@@ -11,10 +12,11 @@
 #include "endorse/v1/events.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
 
+#include <glib.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { ANSWERS_ARENA = 256 * 1024, LISTED = 500 };
+enum { ANSWERS_ARENA = 256 * 1024, LISTED = 500, LISTED_AT_DESK = 50 };
 
 static void append_paper(void *context, struct wf_bytes member, int64_t score)
 {
@@ -90,6 +92,15 @@ static int show(const struct intake *intake, const char *handle, const struct pa
     if (essay) {
         show_answers(paper, essay, rows, list, &shown);
         paper_pack_hits(paper, paper->hits, paper->hit_count, hits, hit_list);
+        for (int32_t i = 0; i < paper->hit_count; i++) {
+            const struct paper_hit *hit = &paper->hits[i];
+            hits[i].removed = hit->judgement == HIT_GOES;
+            hits[i].kept = hit->judgement == HIT_STAYS;
+            if (!hit->blank)
+                hits[i].placeholder = (char *)redact_placeholder((enum redact_kind)hit->kind);
+        }
+        shown.form = (char *)paper->form;
+        shown.gathering = paper->gathered;
         shown.n_hits = (size_t)paper->hit_count;
         shown.hits = hit_list;
         shown.text_version = paper->text.version + 1;
@@ -145,4 +156,88 @@ int paper_view_unblinded(void *service, struct wf_worker *worker, const Protobuf
     wf_pack(&shown.base, reply);
     explicit_bzero(&card, sizeof card);
     return 0;
+}
+
+/* ---- at the desk, SPEC 14.2 ---- */
+
+static bool waits_for(const struct paper_state *paper, const struct paper_signer *signer)
+{
+    return paper->state == PAPER_CHECKING && !paper_is_canary(paper) &&
+           paper_may_redact(paper, signer) == PAPER_REASON_NONE;
+}
+
+struct queued {
+    char handle[WF_ID_MAX + 1];
+    wf_time since;
+};
+
+static void take_queued(void *context, struct wf_bytes member, int64_t score)
+{
+    struct queued row = {.since = score};
+    memcpy(row.handle, member.data, MIN(member.length, WF_ID_MAX));
+    g_array_append_val((GArray *)context, row);
+}
+
+static int oldest_first(const void *one, const void *other)
+{
+    const struct queued *a = one, *b = other;
+    return (a->since > b->since) - (a->since < b->since);
+}
+
+static void append_check(char *handle, struct paper_state *paper, bool more,
+                         struct wf_buffer *reply)
+{
+    Endorse__V1__RedactionPage page = ENDORSE__V1__REDACTION_PAGE__INIT;
+    Endorse__V1__RedactionRow row = ENDORSE__V1__REDACTION_ROW__INIT;
+    Endorse__V1__RedactionRow *rows[] = {&row};
+    row.handle = handle;
+    row.since_ms = paper->since;
+    row.form = paper->form;
+    row.questioned = paper->questioned[0] != '\0';
+    page.papers = rows;
+    page.n_papers = !more;
+    page.more = more;
+    wf_pack(&page.base, reply);
+}
+
+int paper_list_checks(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                      const char *id, const void *state, struct wf_buffer *reply,
+                      struct wf_error *error)
+{
+    struct paper_signer signer = {0};
+    g_autoptr(GArray) queue = g_array_new(FALSE, FALSE, sizeof(struct queued));
+    (void)id;
+    (void)state;
+    if (operator_check_pass(service, ((const Endorse__V1__CheckList *)payload)->pass, &signer,
+                            error) < 0)
+        return -1;
+    for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
+        if (wf_store_zset(wf_worker_store(worker), partition, "redaction", 0, LISTED, take_queued,
+                          queue, error) < 0)
+            return -1;
+    }
+    g_array_sort(queue, oldest_first);
+    for (guint i = 0, listed = 0; i < queue->len && listed <= LISTED_AT_DESK; i++) {
+        char *handle = g_array_index(queue, struct queued, i).handle;
+        g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
+        if (paper_load(service, handle, paper, error) < 0)
+            return -1;
+        if (waits_for(paper, &signer))
+            append_check(handle, paper, listed++ == LISTED_AT_DESK, reply);
+    }
+    return 0;
+}
+
+int paper_view_check(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                     const char *id, const void *state, struct wf_buffer *reply,
+                     struct wf_error *error)
+{
+    struct paper_signer signer = {0};
+    (void)worker;
+    if (operator_check_pass(service, ((const Endorse__V1__CheckView *)payload)->pass, &signer,
+                            error) < 0)
+        return -1;
+    if (!waits_for(state, &signer))
+        return wf_fail(error, WF_NOT_FOUND, "%s", paper_reasons[PAPER_REASON_NOT_CHECKING].text);
+    return show(service, id, state, reply, error);
 }

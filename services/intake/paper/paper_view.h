@@ -12,6 +12,13 @@ int paper_list_redactions(void *service, struct wf_worker *worker, const Protobu
 int paper_view_redaction(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                          const char *id, const void *state, struct wf_buffer *reply,
                          struct wf_error *error);
+/* The same two for a redactor at the desk: the oldest papers of all instances, and one that waits. */
+int paper_list_checks(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                      const char *id, const void *state, struct wf_buffer *reply,
+                      struct wf_error *error);
+int paper_view_check(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                     const char *id, const void *state, struct wf_buffer *reply,
+                     struct wf_error *error);
 /* Shows the writer to the two operators who unblinded the paper, for one hour. */
 int paper_view_unblinded(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                          const char *id, const void *state, struct wf_buffer *reply,

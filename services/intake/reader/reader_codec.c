@@ -27,6 +27,9 @@ static const struct record_member head[] = {
     RECORD(9, INT, reader_state, enrolment.capacity),
     RECORD(10, INT, reader_state, enrolment.window_days),
     RECORD(11, BOOL, reader_state, enrolment.active),
+    RECORD(12, BOOL, reader_state, redacts),
+    RECORD(13, LONG, reader_state, called_at),
+    RECORD(14, BOOL, reader_state, call_waits),
 };
 static const struct record_member qualification[] = {
     RECORD(1, INT, reader_qualification, category),
@@ -154,6 +157,14 @@ static void decode_delayed(struct wf_payload_reader *reader, const ProtobufCMess
     event->is.delay.days = from->days;
 }
 
+static void decode_called(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                          struct reader_event *event)
+{
+    const Endorse__V1__RedactorCalled *from = (const Endorse__V1__RedactorCalled *)payload;
+    PAYLOAD_TEXT(reader, event->is.called.person, from, person_id);
+    event->is.called.welcome = from->welcome;
+}
+
 static void decode_nothing(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                            struct reader_event *event)
 {
@@ -172,6 +183,7 @@ static const struct {
     [WF_MESSAGE_READER_NOTICE] = {READER_EVENT_NOTICE, decode_notice},
     [WF_MESSAGE_NOTICE_DELAYED_READER] = {READER_EVENT_DELAYED, decode_delayed},
     [WF_MESSAGE_READER_LINK_WANTED] = {READER_EVENT_LINK_WANTED, decode_nothing},
+    [WF_MESSAGE_REDACTOR_CALLED] = {READER_EVENT_CALLED, decode_called},
 };
 
 int reader_decode(void *service, const ProtobufCMessage *payload, void *event,

@@ -12,6 +12,12 @@ void reader_write(const void *state, struct wf_fields *fields);
 int reader_decode(void *service, const ProtobufCMessage *payload, void *event,
                   struct wf_error *error);
 
+/* Answers AccountsAsked from the index of accounts. */
+#define READER_INDEX "desk-accounts"
+int reader_find_accounts(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                         const char *id, const void *state, struct wf_buffer *reply,
+                         struct wf_error *error);
+
 /* The job: makes the reader's conflict tokens from their record and submits them as an act. */
 struct reader_job {
     uint32_t gathering;

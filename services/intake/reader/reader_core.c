@@ -42,14 +42,6 @@ static struct wf_verdict rule_nothing(struct work *work)
     return wf_ignored();
 }
 
-static struct wf_verdict rule_gather_again(struct work *work)
-{
-    if (work->after->due == 0 || work->now < work->after->due)
-        return wf_ignored();
-    gather(work);
-    return wf_applied();
-}
-
 static struct wf_verdict rule_put(struct work *work)
 {
     struct reader_state *after = work->after;
@@ -124,6 +116,42 @@ static struct wf_verdict rule_delayed(struct work *work)
     return wf_applied();
 }
 
+/* The papers of one sitting share an email. */
+static struct wf_verdict call(struct work *work)
+{
+    struct reader_state *after = work->after;
+    after->call_waits = work->now < after->called_at + READER_CALL_PAUSE;
+    if (!after->call_waits) {
+        after->called_at = work->now;
+        after->call_waits =
+            mail(work, READER_NOTICE_CHECK, WF_NO_DATE, WF_NO_DATE).step != WF_APPLIED;
+    }
+    return wf_applied();
+}
+
+static struct wf_verdict rule_called(struct work *work)
+{
+    struct reader_state *after = work->after;
+    if (after->state == READER_KNOWN && !after->redacts)
+        return wf_ignored();
+    after->state = READER_KNOWN;
+    after->redacts = true;
+    memcpy(after->person, work->event->is.called.person, sizeof after->person);
+    return work->event->is.called.welcome
+               ? mail(work, READER_NOTICE_WELCOME, WF_NO_DATE, WF_NO_DATE)
+               : call(work);
+}
+
+static struct wf_verdict rule_pass_time(struct work *work)
+{
+    if (work->now < reader_next_deadline(NULL, work->after))
+        return wf_ignored();
+    if (work->after->call_waits)
+        return call(work);
+    gather(work);
+    return wf_applied();
+}
+
 typedef struct wf_verdict rule_f(struct work *work);
 static rule_f *const cells[READER_EVENT_COUNT][READER_STATE_COUNT] = {
 #define WF_CELLS(event, ...) WF_ROW(READER_STATE_COUNT, rule_, __VA_ARGS__),
@@ -148,6 +176,8 @@ wf_time reader_next_deadline(const void *policy, const void *state)
 {
     const struct reader_state *reader = state;
     (void)policy;
+    if (reader->call_waits)
+        return reader->called_at + READER_CALL_PAUSE;
     return reader->due == 0 ? WF_NEVER : reader->due;
 }
 

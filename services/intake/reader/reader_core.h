@@ -13,6 +13,7 @@ enum {
     READER_LINK_DAYS = 7, /* assumed */
     READER_LINKS_A_DAY = 20
 };
+#define READER_CALL_PAUSE (6 * WF_HOUR) /* between two emails that call a redactor */
 
 enum reader_state_id {
 #define READER_STATE(symbol, name) READER_##symbol,
@@ -31,7 +32,9 @@ enum reader_notice_id { /* the protocol's ReaderNoticeKind */
                         READER_NOTICE_OFFERED,
                         READER_NOTICE_REMINDER,
                         READER_NOTICE_LAST,
-                        READER_NOTICE_LINK /* requested by the reader */
+                        READER_NOTICE_LINK,    /* requested by the reader */
+                        READER_NOTICE_WELCOME, /* this and the next: to a redactor */
+                        READER_NOTICE_CHECK
 };
 
 struct reader_qualification {
@@ -60,7 +63,10 @@ struct reader_state {
     wf_time due;        /* when to retry a running job; 0: none is running */
     uint32_t gathering; /* number of the last job */
     bool erased;
-    uint32_t link; /* number of the last link */
+    bool redacts; /* the account of a redactor: exam never hears of it */
+    wf_time called_at;
+    bool call_waits; /* another paper came since */
+    uint32_t link;   /* number of the last link */
     wf_date links_on;
     int32_t links_today;
     int32_t token_count;
@@ -76,6 +82,10 @@ struct reader_event {
             char person[WF_ID_MAX + 1];
             struct reader_enrolment enrolment;
         } put;
+        struct {
+            char person[WF_ID_MAX + 1];
+            bool welcome;
+        } called;
         bool erased; /* TOUCHED */
         struct {
             uint32_t gathering;

@@ -1,6 +1,7 @@
 /* Turns a reader's effects into messages, and runs the token job.  SPEC 12. */
 #include "conflict_tokens.h"
 #include "intake_machines.h"
+#include "operator_desk.h"
 #include "paper_codec.h"
 #include "reader_codec.h"
 #include "telling.h"
@@ -98,17 +99,19 @@ static void send_mail(struct wf_plan *plan, const struct intake *intake, const c
     static const char *const templates[] = {[READER_NOTICE_OFFERED] = "exam-reader-offered",
                                             [READER_NOTICE_REMINDER] = "exam-reader-reminder",
                                             [READER_NOTICE_LAST] = "exam-reader-last",
-                                            [READER_NOTICE_LINK] = "exam-reader-link"};
+                                            [READER_NOTICE_LINK] = "exam-reader-link",
+                                            [READER_NOTICE_WELCOME] = "exam-redactor-welcome",
+                                            [READER_NOTICE_CHECK] = "exam-redactor-waiting"};
     Endorse__V1__MailRequested message = ENDORSE__V1__MAIL_REQUESTED__INIT;
     struct arguments arguments;
     char until[WF_DATE_TEXT], due[WF_DATE_TEXT], scores_due[WF_DATE_TEXT];
-    char id[33];
+    char id[33], pass[WF_ID_MAX + 1];
     wf_date_format(effects->until, until);
     wf_date_format(effects->due, due);
     wf_date_format(effects->scores_due, scores_due);
     message.arguments = arguments.list;
     add_argument(&message, &arguments, "until_on", until);
-    if (effects->notice != READER_NOTICE_LINK)
+    if (effects->notice < READER_NOTICE_LINK)
         add_argument(&message, &arguments, "due_on", due);
     if (effects->notice == READER_NOTICE_OFFERED || effects->notice == READER_NOTICE_REMINDER)
         add_argument(&message, &arguments, "scores_due_on", scores_due);
@@ -117,7 +120,9 @@ static void send_mail(struct wf_plan *plan, const struct intake *intake, const c
     message.template_name = (char *)(uintptr_t)templates[effects->notice];
     message.to_person_id = (char *)after->person;
     message.association = (char *)intake->exam_office;
-    message.link_application = (char *)reader;
+    if (after->redacts)
+        operator_pass(intake, reader, effects->until, pass);
+    message.link_application = after->redacts ? pass : (char *)reader;
     message.link_request = (uint32_t)effects->until;
     message.link_generation = after->link;
     message.link_purpose = ENDORSE__V1__LINK_PURPOSE__LINK_DESK;
@@ -137,6 +142,16 @@ static void send_delay(struct wf_plan *plan, const struct reader_event *event)
     wf_plan_send(plan, WF_MESSAGE_NOTICE_DELAYED_POOL, "readers", &message.base);
 }
 
+/* Without its person: the gateway can read intake's indexes. */
+static void list_account(struct wf_plan *plan, const char *account)
+{
+    struct wf_index index = {.op = WF_INDEX_ZSET_PUT,
+                             .name = {(const uint8_t *)READER_INDEX, strlen(READER_INDEX)},
+                             .member = {(const uint8_t *)account, strlen(account)},
+                             .score = 1};
+    wf_plan_index(plan, &index);
+}
+
 static int reader_plan(void *service, const void *before, const void *event,
                        struct wf_verdict verdict, const void *after, const void *effects,
                        struct wf_plan *plan, struct wf_error *error)
@@ -146,6 +161,8 @@ static int reader_plan(void *service, const void *before, const void *event,
     const struct reader_effects *list = effects;
     (void)before;
     (void)error;
+    if (verdict.step == WF_APPLIED)
+        list_account(plan, told->meta.self.id);
     for (int32_t i = 0; verdict.step == WF_APPLIED && i < list->count; i++) {
         struct reader_job job;
         switch (list->list[i]) {

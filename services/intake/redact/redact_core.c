@@ -52,7 +52,7 @@ bool redact_rule_find(const char *name, uint8_t *rule)
 
 /* ---- words ---- */
 
-static bool is_same(const struct redact_word *a, const struct redact_word *b)
+bool redact_is_same(const struct redact_word *a, const struct redact_word *b)
 {
     return a->length == b->length &&
            memcmp(a->letters, b->letters, a->length * sizeof a->letters[0]) == 0;
@@ -90,10 +90,10 @@ bool redact_is_near(const struct redact_word *a, const struct redact_word *b)
            is_same_rest(a, (uint8_t)(n + 2), b, (uint8_t)(n + 2));
 }
 
-static bool is_allowed(const struct redact_allowed *allowed, const struct redact_word *word)
+bool redact_is_allowed(const struct redact_allowed *allowed, const struct redact_word *word)
 {
     for (int32_t i = 0; i < allowed->count; i++) {
-        if (is_same(&allowed->words[i], word))
+        if (redact_is_same(&allowed->words[i], word))
             return true;
     }
     return false;
@@ -164,7 +164,7 @@ static struct hit judge_single(const struct search *search, const struct redact_
                                struct hit hit)
 {
     const struct redact_token *first = token(search, 0);
-    if (hit.tokens == 1 && is_allowed(search->allowed, &first->word)) {
+    if (hit.tokens == 1 && redact_is_allowed(search->allowed, &first->word)) {
         if (entry->kind != REDACT_NAME)
             return (struct hit){0};
         hit.rule = REDACT_BY_ALLOWED;
@@ -203,9 +203,10 @@ static struct hit match_near(const struct search *search, const struct redact_en
         const struct redact_token *here = token(search, w);
         if (!here || here->kind != REDACT_LETTERS || (w && here->gap > REDACT_GAP_SPACE))
             return (struct hit){0};
-        if (is_same(&here->word, &entry->words[w]))
+        if (redact_is_same(&here->word, &entry->words[w]))
             continue;
-        if (!may_be_near(&here->word, &entry->words[w]) || is_allowed(search->allowed, &here->word))
+        if (!may_be_near(&here->word, &entry->words[w]) ||
+            redact_is_allowed(search->allowed, &here->word))
             return (struct hit){0};
         hit.tokens = entry->count; /* a slip somewhere; without one it is whole */
     }

@@ -58,6 +58,7 @@ struct redact_token {
     bool capital;        /* begins with a capital */
     bool capitals;       /* has two letters at least, all of them capitals */
     bool stop;           /* a full stop follows at once */
+    bool opens;          /* follows the end of a sentence or line, or a quotation mark */
     struct redact_word word;
 };
 struct redact_text {
@@ -92,6 +93,12 @@ struct redact_span {
 uint32_t redact(const struct redact_dictionary *dictionary, const struct redact_allowed *allowed,
                 const struct redact_text *text, struct redact_span *spans);
 
+/* Adds uncertain spans behind the `found` ones of redact(): what looks like a name, or singles someone
+ * out.  None overlaps another.  Returns how many spans there are now. */
+uint32_t redact_propose(const struct redact_allowed *allowed, const struct redact_text *text,
+                        struct redact_span *spans, uint32_t found);
+bool redact_is_proposal(uint8_t rule);
+
 const char *redact_kind_name(enum redact_kind kind);
 const char *redact_placeholder(enum redact_kind kind);
 const char *redact_rule_name(enum redact_rule rule);
@@ -99,6 +106,8 @@ const char *redact_rule_name(enum redact_rule rule);
 bool redact_kind_find(const char *name, uint8_t *kind);
 bool redact_rule_find(const char *name, uint8_t *rule);
 
+bool redact_is_same(const struct redact_word *a, const struct redact_word *b);
+bool redact_is_allowed(const struct redact_allowed *allowed, const struct redact_word *word);
 /* True if at most one letter is added, missing, or changed, or two are swapped. */
 bool redact_is_near(const struct redact_word *a, const struct redact_word *b);
 

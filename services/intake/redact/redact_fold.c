@@ -106,6 +106,7 @@ struct cutter {
     const char *begin, *at, *end;
     enum redact_gap gap;
     unsigned breaks; /* line breaks since the last token */
+    bool opens;
     struct redact_tokens *tokens;
 };
 
@@ -124,6 +125,8 @@ static struct redact_token *add_token(struct cutter *cutter, enum redact_class k
     token->begin = (uint32_t)(cutter->at - cutter->begin);
     token->end = (uint32_t)(to - cutter->begin);
     token->stop = to < cutter->end && *to == '.';
+    token->opens = cutter->opens;
+    cutter->opens = false;
     cutter->at = to;
     cutter->gap = REDACT_GAP_NONE;
     cutter->breaks = 0;
@@ -191,12 +194,18 @@ static bool is_soft(gunichar c)
     return g_unichar_isspace(c) || c == '(' || c == ')' || c == '+' || c == '/' || c == '&';
 }
 
+static bool comes_before_sentence(gunichar c)
+{
+    return c == '.' || c == '?' || c == '!' || c == ':' || c == '\n' || c == '"' || c == 0x201c;
+}
+
 static void pass_over(struct cutter *cutter)
 {
     gunichar c = g_utf8_get_char(cutter->at);
     enum redact_gap gap = is_tight(c)  ? REDACT_GAP_TIGHT
                           : is_soft(c) ? REDACT_GAP_SPACE
                                        : REDACT_GAP_HARD;
+    cutter->opens |= comes_before_sentence(c);
     cutter->breaks += c == '\n';
     if (cutter->breaks > 1)
         gap = REDACT_GAP_HARD;

@@ -249,6 +249,15 @@ const Endorse__V1__Receipt *intake_world_hand_in(struct intake_world *world, con
                                 "application/A-1", &essay.base);
 }
 
+void intake_world_give_profile(struct intake_world *world, const char *key)
+{
+    Endorse__V1__PersonProfileChanged profile = ENDORSE__V1__PERSON_PROFILE_CHANGED__INIT;
+    profile.places = (char *[]){(char *)"Nowhereville"};
+    profile.n_places = 1;
+    (void)intake_world_publish(world, key, "profile", "org.endorse.person.profile.changed.v1",
+                               "person/p1", &profile.base);
+}
+
 /* ---- the outbox ---- */
 
 struct search {

@@ -51,6 +51,8 @@ const Endorse__V1__DoorReply *intake_world_ask(struct intake_world *world, const
 const Endorse__V1__Receipt *intake_world_publish(struct intake_world *world, const char *key,
                                                  const char *event, const char *type,
                                                  const char *subject, const ProtobufCMessage *data);
+/* Gives the writer of the sitting a profile, without which their paper waits for a redactor. */
+void intake_world_give_profile(struct intake_world *world, const char *key);
 /* The outcomes after a sequence. */
 const Endorse__V1__OutcomesPage *intake_world_outcomes(struct intake_world *world, const char *key,
                                                        uint64_t after);

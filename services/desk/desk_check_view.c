@@ -1,0 +1,219 @@
+/* What a redactor chooses and sees.  DESK 6. */
+#include "desk_check.h"
+
+#include "wf_locale.h"
+#include "wf_model.h"
+
+#include <glib.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { WORDS_MAX = 8000, LINES_MAX = 100 };
+
+/* ---- choosing ---- */
+
+static bool is_settled(const Endorse__V1__RedactionHit *hit)
+{
+    return hit->certain || hit->removed;
+}
+
+static bool was_posted(const struct http_form *post, const char *name, size_t number)
+{
+    g_autofree char *value = g_strdup_printf("%zu", number);
+    for (size_t i = 0; i < post->count; i++) {
+        if (strcmp(post->pairs[i].name, name) == 0 && strcmp(post->pairs[i].value, value) == 0)
+            return true;
+    }
+    return false;
+}
+
+static void add_span(struct check_choice *choice, char *prompt, uint32_t begin, uint32_t end,
+                     char *placeholder)
+{
+    Endorse__V1__RedactionSpan *span = &choice->spans[choice->span_count++];
+    endorse__v1__redaction_span__init(span);
+    span->prompt = prompt;
+    span->begin = begin;
+    span->end = end;
+    span->placeholder = placeholder;
+}
+
+/* Whole words, in any case, however the lines break.  NULL: too long to search for. */
+static GRegex *pattern_of(const char *line)
+{
+    g_autofree char *escaped = g_regex_escape_string(line, -1);
+    g_auto(GStrv) words = g_regex_split_simple("\\s+", escaped, 0, 0);
+    g_autofree char *joined = g_strjoinv("\\s+", words);
+    g_autofree char *pattern = g_strconcat("(?<!\\pL)", joined, "(?!\\pL)", NULL);
+    return g_regex_new(pattern, G_REGEX_CASELESS, 0, NULL);
+}
+
+static void add_line(struct check_choice *choice, const char *line)
+{
+    static char removed[] = "[REMOVED]";
+    g_autoptr(GRegex) pattern = pattern_of(line);
+    size_t before = choice->added;
+    for (size_t i = 0; pattern && i < choice->paper->n_answers; i++) {
+        const Endorse__V1__PaperAnswer *answer = choice->paper->answers[i];
+        g_autoptr(GMatchInfo) match = NULL;
+        int begin = 0, end = 0;
+        bool found = g_regex_match(pattern, answer->text, 0, &match);
+        for (; found; found = g_match_info_next(match, NULL)) {
+            if (choice->paper->n_hits + ++choice->added > CHECK_SPANS_MAX) {
+                wf_buffer_text(&choice->mistake, TEXT_CHECK_TOO_MANY);
+                return;
+            }
+            (void)g_match_info_fetch_pos(match, 0, &begin, &end);
+            add_span(choice, answer->prompt, (uint32_t)begin, (uint32_t)end, removed);
+        }
+    }
+    if (choice->added == before)
+        wf_say(&choice->mistake, TEXT_CHECK_NOT_FOUND, {"words", line});
+}
+
+static void add_words(struct check_choice *choice)
+{
+    g_auto(GStrv) lines = g_strsplit(choice->words, "\n", LINES_MAX + 1);
+    if (strlen(choice->words) > WORDS_MAX || g_strv_length(lines) > LINES_MAX)
+        wf_buffer_text(&choice->mistake, TEXT_CHECK_TOO_LONG);
+    for (char **line = lines; *line && !choice->mistake.length; line++) {
+        if (*g_strstrip(*line))
+            add_line(choice, *line);
+    }
+}
+
+void check_choose(const Endorse__V1__RedactionShown *paper, const struct http_form *post,
+                  struct check_choice *choice)
+{
+    const char *words = post ? http_form_value(post, "words") : NULL;
+    WF_ASSERT(paper->n_hits <= CHECK_SPANS_MAX);
+    choice->paper = paper;
+    choice->words = words ? words : "";
+    choice->stale = post && !was_posted(post, "gathering", paper->gathering);
+    for (size_t i = 0; i < paper->n_hits; i++) {
+        const Endorse__V1__RedactionHit *hit = paper->hits[i];
+        choice->chosen[i] = post && !choice->stale ? was_posted(post, "remove", i) : !hit->kept;
+        if (is_settled(hit) || choice->chosen[i])
+            add_span(choice, hit->prompt, hit->begin, hit->end, hit->placeholder);
+    }
+    add_words(choice);
+}
+
+/* ---- showing: an answer is a row of pieces ---- */
+
+struct cut {
+    uint32_t begin, end;
+    size_t place; /* of its hit, or in a preview of its span */
+};
+
+static int by_place(const void *one, const void *other)
+{
+    const struct cut *a = one, *b = other;
+    return a->begin != b->begin ? (int)a->begin - (int)b->begin : (int)b->end - (int)a->end;
+}
+
+static size_t cuts_of(const struct check_choice *choice, const char *prompt, bool preview,
+                      struct cut cuts[static CHECK_SPANS_MAX])
+{
+    size_t count = 0;
+    for (size_t i = 0; preview && i < choice->span_count; i++) {
+        if (strcmp(choice->spans[i].prompt, prompt) == 0)
+            cuts[count++] = (struct cut){choice->spans[i].begin, choice->spans[i].end, i};
+    }
+    for (size_t i = 0; !preview && i < choice->paper->n_hits; i++) {
+        const Endorse__V1__RedactionHit *hit = choice->paper->hits[i];
+        if (strcmp(hit->prompt, prompt) == 0)
+            cuts[count++] = (struct cut){hit->begin, hit->end, i};
+    }
+    qsort(cuts, count, sizeof *cuts, by_place);
+    return count;
+}
+
+/* A passage given by its bytes in endorsectl may end inside a character. */
+static json_t *add_piece(json_t *pieces, const char *kind, const char *text, size_t length)
+{
+    g_autofree char *valid = g_utf8_make_valid(text, (gssize)length);
+    json_t *piece = json_pack("{s:b,s:s}", kind, true, "text", valid);
+    (void)json_array_append_new(pieces, piece);
+    return piece;
+}
+
+static void add_hit(json_t *pieces, const struct check_choice *choice, size_t place,
+                    const char *text, size_t length)
+{
+    json_t *piece = add_piece(
+        pieces, is_settled(choice->paper->hits[place]) ? "settled" : "proposed", text, length);
+    model_number(piece, "number", (int64_t)place);
+    model_flag(piece, "checked", choice->chosen[place]);
+}
+
+static json_t *pieces_of(const struct check_choice *choice, const Endorse__V1__PaperAnswer *answer,
+                         bool preview)
+{
+    struct cut cuts[CHECK_SPANS_MAX];
+    size_t count = cuts_of(choice, answer->prompt, preview, cuts);
+    size_t at = 0, length = strlen(answer->text);
+    json_t *pieces = json_array();
+    for (const struct cut *cut = cuts; cut < cuts + count; cut++) {
+        size_t begin = MAX(cut->begin, at);
+        if (cut->end <= begin || cut->end > length)
+            continue;
+        (void)add_piece(pieces, "plain", answer->text + at, begin - at);
+        if (!preview) {
+            add_hit(pieces, choice, cut->place, answer->text + begin, cut->end - begin);
+        } else if (cut->begin >= at) {
+            const char *placeholder = choice->spans[cut->place].placeholder;
+            (void)add_piece(pieces, "replaced", placeholder, strlen(placeholder));
+        }
+        at = cut->end;
+    }
+    (void)add_piece(pieces, "plain", answer->text + at, length - at);
+    return pieces;
+}
+
+static json_t *answer_model(const struct wf_exam_form *form, const struct check_choice *choice,
+                            const Endorse__V1__PaperAnswer *answer, bool preview)
+{
+    int32_t place = form ? wf_exam_prompt_find(form, answer->prompt) : -1;
+    return json_pack("{s:s,s:s,s:b,s:o}", "title",
+                     place < 0 ? answer->prompt : form->prompts[place].title, "vignette",
+                     place < 0 ? "" : form->prompts[place].vignette, "questioned",
+                     strcmp(choice->paper->questioned, answer->prompt) == 0, "pieces",
+                     pieces_of(choice, answer, preview));
+}
+
+json_t *check_model(const struct wf_exam_form *form, const struct check_choice *choice,
+                    bool preview)
+{
+    const Endorse__V1__RedactionShown *paper = choice->paper;
+    json_t *answers = json_array(), *chosen = json_array();
+    for (size_t i = 0; i < paper->n_answers; i++)
+        (void)json_array_append_new(answers,
+                                    answer_model(form, choice, paper->answers[i], preview));
+    for (size_t i = 0; i < paper->n_hits; i++) {
+        if (choice->chosen[i])
+            (void)json_array_append_new(chosen, json_pack("{s:i}", "number", (int)i));
+    }
+    json_t *model = json_pack("{s:o,s:o}", "answers", answers, "chosen", chosen);
+    model_text(model, "form_title", form ? form->title : paper->form);
+    model_number(model, "gathering", paper->gathering);
+    model_text(model, "words", choice->words);
+    return model;
+}
+
+json_t *check_list_model(const struct wf_exam_book *book, const Endorse__V1__RedactionPage *page)
+{
+    json_t *rows = json_array();
+    for (size_t i = 0; i < page->n_papers; i++) {
+        const Endorse__V1__RedactionRow *paper = page->papers[i];
+        const struct wf_exam_form *form = wf_exam_form_named(book, paper->form);
+        json_t *row = json_object();
+        model_text(row, "handle", paper->handle);
+        model_text(row, "title", form ? form->title : paper->form);
+        model_text(row, "since", wf_day("en-US", wf_time_to_utc_date(paper->since_ms)));
+        model_flag(row, "questioned", paper->questioned);
+        (void)json_array_append_new(rows, row);
+    }
+    return json_pack("{s:o,s:b,s:b}", "papers", rows, "any", page->n_papers > 0, "more",
+                     page->more);
+}

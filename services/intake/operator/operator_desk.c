@@ -1,0 +1,149 @@
+#include "operator_desk.h"
+
+#include "operator_seal.h"
+#include "wf_arena.h"
+#include "wf_seal.h"
+
+#include <glib.h>
+#include <sodium.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum {
+    TAG_TEXT = 65,
+    CHECK_ARENA = 256 * 1024,
+    PASS_SPARE_DAYS = 7 /* for an email that leaves late, and the session that it begins */
+};
+
+static void make_tag(const struct intake *intake, const char *purpose, const char *text,
+                     char tag[static TAG_TEXT])
+{
+    uint8_t digest[32];
+    g_autofree char *whole = g_strconcat(purpose, "/", text, NULL);
+    wf_hmac(intake->essay_key, (struct wf_bytes){(const uint8_t *)whole, strlen(whole)}, digest);
+    (void)sodium_bin2hex(tag, TAG_TEXT, digest, sizeof digest);
+}
+
+void operator_account(const struct intake *intake, const char *operator_id,
+                      char account[static WF_ID_MAX + 1])
+{
+    char tag[TAG_TEXT];
+    make_tag(intake, "account", operator_id, tag);
+    (void)g_snprintf(account, WF_ID_MAX + 1, "check-%.16s", tag);
+}
+
+void operator_pass(const struct intake *intake, const char *account, wf_date until,
+                   char pass[static WF_ID_MAX + 1])
+{
+    char tag[TAG_TEXT];
+    g_autofree char *claim = g_strdup_printf("%s~%d", account, until);
+    make_tag(intake, "pass", claim, tag);
+    (void)g_snprintf(pass, WF_ID_MAX + 1, "%s~%.32s", claim, tag);
+}
+
+static bool is_pass_of(const struct intake *intake, const char *pass, const char *operator_id)
+{
+    char account[WF_ID_MAX + 1], wanted[WF_ID_MAX + 1];
+    const char *day = strchr(pass, '~');
+    wf_date until = day ? (wf_date)strtol(day + 1, NULL, 10) : 0;
+    operator_account(intake, operator_id, account);
+    operator_pass(intake, account, until, wanted);
+    return strlen(pass) == strlen(wanted) && sodium_memcmp(pass, wanted, strlen(wanted)) == 0 &&
+           wf_time_to_utc_date(wf_worker_now(intake->worker)) - PASS_SPARE_DAYS <= until;
+}
+
+int operator_check_pass(const struct intake *intake, const char *pass, struct paper_signer *signer,
+                        struct wf_error *error)
+{
+    struct operator_state state = {0};
+    g_auto(GStrv) ids = operator_ids(intake, error);
+    if (!ids)
+        return -1;
+    for (char **id = ids; *id; id++) {
+        if (is_pass_of(intake, pass, *id) && operator_load(intake, *id, &state, signer, error) < 0)
+            return -1;
+    }
+    if (!operator_checks_at_desk(&state) || signer->reads)
+        return wf_fail(error, WF_DENIED, "%s", paper_reasons[PAPER_REASON_ROLE].text);
+    return 0;
+}
+
+static int keep_check(const struct intake *intake, Endorse__V1__CheckDone done,
+                      struct wf_buffer *kept, struct wf_error *error)
+{
+    Endorse__V1__SealChecked checked = ENDORSE__V1__SEAL_CHECKED__INIT;
+    Endorse__V1__OperatorSeal seal = ENDORSE__V1__OPERATOR_SEAL__INIT;
+    Endorse__V1__OperatorRole role = ENDORSE__V1__OPERATOR_ROLE__OPERATOR_REDACTOR;
+    struct paper_signer signer = {0};
+    if (operator_check_pass(intake, done.pass, &signer, error) < 0)
+        return -1;
+    checked.known = true;
+    checked.roles = &role;
+    checked.n_roles = 1;
+    seal.operator_ = signer.id;
+    done.pass = NULL;
+    done.checked = &checked;
+    done.seal = &seal;
+    wf_pack(&done.base, kept);
+    return 0;
+}
+
+int operator_seal_check(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                        struct wf_buffer *kept, struct wf_error *error)
+{
+    struct wf_arena arena;
+    (void)meta;
+    wf_arena_init(&arena, CHECK_ARENA);
+    const Endorse__V1__CheckDone *done = (const Endorse__V1__CheckDone *)wf_unpack(
+        &endorse__v1__check_done__descriptor, payload, &arena);
+    int result = done ? keep_check(service, *done, kept, error)
+                      : wf_fail(error, WF_INVALID, "the payload is not a redactor's check");
+    wf_arena_fini(&arena);
+    return result;
+}
+
+/* ---- calling ---- */
+
+static void on_called(void *context, const struct wf_outcome *outcome)
+{
+    (void)context;
+    (void)outcome;
+}
+
+/* As a request, because the account may belong to another instance. */
+static void call(struct intake *intake, const char *operator_id, char *person)
+{
+    Endorse__V1__RedactorCalled message = ENDORSE__V1__REDACTOR_CALLED__INIT;
+    struct wf_buffer packed = {0};
+    char account[WF_ID_MAX + 1];
+    operator_account(intake, operator_id, account);
+    g_autofree char *to = g_strconcat("intake/reader/", account, NULL);
+    g_autofree char *key = g_uuid_string_random();
+    message.person_id = person;
+    wf_pack(&message.base, &packed);
+    wf_worker_ask(intake->worker, &(struct wf_ask){.message = WF_MESSAGE_REDACTOR_CALLED,
+                                                   .to = to,
+                                                   .actor = "paper",
+                                                   .key = key,
+                                                   .traceparent = "",
+                                                   .payload = wf_buffer_bytes(&packed),
+                                                   .timeout = 10 * WF_SECOND,
+                                                   .done = on_called});
+    wf_buffer_fini(&packed);
+}
+
+int operator_call_redactors(struct intake *intake, struct wf_error *error)
+{
+    g_auto(GStrv) ids = operator_ids(intake, error);
+    if (!ids)
+        return -1;
+    for (char **id = ids; *id; id++) {
+        struct operator_state state;
+        struct paper_signer signer;
+        if (operator_load(intake, *id, &state, &signer, error) < 0)
+            return -1;
+        if (operator_checks_at_desk(&state) && !signer.reads)
+            call(intake, *id, state.person);
+    }
+    return 0;
+}

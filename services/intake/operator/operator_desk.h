@@ -1,0 +1,24 @@
+/* operator_desk.h - redactors at the exam desk: their accounts, passes, and emails.  SPEC 14.2. */
+#ifndef OPERATOR_DESK_H
+#define OPERATOR_DESK_H
+
+#include "intake_service.h"
+#include "operator_core.h"
+
+/* The name under which the desk and the machine `reader` know an operator. */
+void operator_account(const struct intake *intake, const char *operator_id,
+                      char account[static WF_ID_MAX + 1]);
+/* What a redactor's sign-in link carries in place of the account; `until` is the link's last day. */
+void operator_pass(const struct intake *intake, const char *account, wf_date until,
+                   char pass[static WF_ID_MAX + 1]);
+/* Finds whose pass this is.  WF_DENIED: it is forged or too old, or its operator may not redact. */
+int operator_check_pass(const struct intake *intake, const char *pass, struct paper_signer *signer,
+                        struct wf_error *error) WF_MUST_CHECK;
+/* wf_handler.seal of CheckDone: puts the operator in the place of their pass. */
+int operator_seal_check(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                        struct wf_buffer *kept, struct wf_error *error);
+/* Has every redactor told that a paper waits.  Nothing retries this: the condition paper-unchecked
+ * stands behind it. */
+int operator_call_redactors(struct intake *intake, struct wf_error *error) WF_MUST_CHECK;
+
+#endif

@@ -1,0 +1,61 @@
+/* Finds who signs in at the desk with an email address.  SPEC 12. */
+#include "reader_codec.h"
+#include "wf_arena.h"
+#include "wf_people.h"
+
+#include "endorse/v1/exam.pb-c.h"
+
+#include <glib.h>
+#include <string.h>
+
+/* Anyone can type an address, and must not use up the links that the day's offers need. */
+enum { LINKS_BY_ADDRESS = READER_LINKS_A_DAY / 2, OF_ONE_PARTITION = 500 };
+
+static void take_account(void *context, struct wf_bytes account, int64_t score)
+{
+    (void)score;
+    g_ptr_array_add(context, g_strndup((const char *)account.data, account.length));
+}
+
+static int add_if_theirs(const struct intake *intake, char *account, const char *email,
+                         struct wf_buffer *reply, struct wf_error *error)
+{
+    Endorse__V1__AccountsFound found = ENDORSE__V1__ACCOUNTS_FOUND__INIT;
+    struct wf_store *store = wf_worker_store(intake->worker);
+    struct wf_load load = {.kind = "reader", .id = account};
+    struct reader_state state = {0};
+    struct wf_person_card card = {.id = ""};
+    bool failed = wf_store_load(store, &load, 1, error) || reader_read(&load.fields, &state, error);
+    wf_fields_fini(&load.fields);
+    memcpy(card.id, state.person, sizeof card.id);
+    if (failed || wf_people_read(store, intake->person_key, &card, 1, error))
+        return -1;
+    bool has_links = state.links_on != wf_time_to_utc_date(wf_worker_now(intake->worker)) ||
+                     state.links_today < LINKS_BY_ADDRESS;
+    found.accounts = &account;
+    found.n_accounts = 1;
+    if (has_links && g_ascii_strcasecmp(card.email, email) == 0)
+        wf_pack(&found.base, reply); /* concatenated messages parse as one */
+    explicit_bzero(&card, sizeof card);
+    return 0;
+}
+
+int reader_find_accounts(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                         const char *id, const void *state, struct wf_buffer *reply,
+                         struct wf_error *error)
+{
+    const char *email = ((const Endorse__V1__AccountsAsked *)payload)->email;
+    g_autoptr(GPtrArray) accounts = g_ptr_array_new_with_free_func(g_free);
+    (void)id;
+    (void)state;
+    for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
+        if (wf_store_zset(wf_worker_store(worker), partition, READER_INDEX, 0, OF_ONE_PARTITION,
+                          take_account, accounts, error) < 0)
+            return -1;
+    }
+    for (guint i = 0; i < accounts->len; i++) {
+        if (add_if_theirs(service, accounts->pdata[i], email, reply, error) < 0)
+            return -1;
+    }
+    return 0;
+}
