@@ -4,6 +4,7 @@
 #ifndef WF_HEALTH_H
 #define WF_HEALTH_H
 
+#include "wf_address.h"
 #include "wf_condition.h"
 #include "wf_time.h"
 
@@ -48,6 +49,9 @@ json_t *wf_health_list(const struct wf_health *health);
 
 /* ---- wf_sight.c: looking, for those who run beside the programs ---- */
 
+/* The rows for struct wf_sight, owned by the caller: one for each instance that should run, taken from `beats`
+ * ({"intake.0": row}), or silent if it has never reported. */
+json_t *wf_sight_rows(const json_t *beats, const unsigned instances[static WF_SERVICE_COUNT]);
 /* What the supervisor left in `run_dir`, owned by the caller; NULL: there is none, or it has ended. */
 json_t *wf_sight_supervisor(const char *run_dir);
 /* Bytes that are free for `folder`; -1: unknown. */

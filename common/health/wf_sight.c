@@ -6,6 +6,22 @@
 #include <stdio.h>
 #include <sys/statvfs.h>
 
+json_t *wf_sight_rows(const json_t *beats, const unsigned instances[static WF_SERVICE_COUNT])
+{
+    json_t *rows = json_array();
+    for (enum wf_service service = WF_INTAKE; service < WF_ANY; service++) {
+        for (unsigned i = 0; service != WF_ENDORSECTL && i < instances[service]; i++) {
+            json_t *name = json_sprintf("%s.%u", wf_service_name(service), i);
+            json_t *beat = json_object_get(beats, json_string_value(name));
+            json_t *row =
+                json_is_object(beat) ? json_copy(beat) : json_pack("{s:s}", "state", "silent");
+            (void)json_object_set_new(row, "name", name);
+            (void)json_array_append_new(rows, row);
+        }
+    }
+    return rows;
+}
+
 json_t *wf_sight_supervisor(const char *run_dir)
 {
     char path[512];

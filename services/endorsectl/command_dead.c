@@ -1,113 +1,264 @@
 /* endorsectl dead: messages that could not be applied. */
 #include "ctl_installation.h"
+#include "ctl_record.h"
 
 #include "endorse/v1/internal.pb-c.h"
+#include "endorse/v1/ops.pb-c.h"
 
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
+
+#include "mend_texts.def"
+
+#define STEP(name) ENDORSE__V1__MEND_STEP__MEND_##name
 
 static const enum wf_service owners[] = {WF_INTAKE,  WF_REFERENCE, WF_EXAM,
                                          WF_RENEWAL, WF_COURIER,   WF_DESK};
 
-static void add_letters(json_t *rows, enum wf_service service, unsigned instance,
-                        struct wf_bytes payload)
+static const struct verb {
+    const char *word;
+    Endorse__V1__MendStep step;
+    const char *deed; /* NULL: nothing changes */
+} verbs[] = {{"try", STEP(TRIAL), NULL},
+             {"retry", STEP(RETRY), TEXT_DEED_RETRY},
+             {"repair", STEP(REPAIR), TEXT_DEED_REPAIR},
+             {"discard", STEP(DISCARD), TEXT_DEED_DISCARD},
+             {"restore", STEP(RESTORE), TEXT_DEED_RESTORE}};
+
+/* ---- lists ---- */
+
+struct listing {
+    const char *record, *cause; /* texts that they must contain */
+    bool is_discarded;
+    json_t *rows;
+};
+
+static json_t *letter_json(struct ctl_place place, const Endorse__V1__DeadLetter *letter)
 {
-    Endorse__V1__DeadPage *page =
-        endorse__v1__dead_page__unpack(NULL, payload.length, payload.data);
-    for (size_t i = 0; page && i < page->n_letters; i++) {
-        const Endorse__V1__DeadLetter *letter = page->letters[i];
-        (void)json_array_append_new(
-            rows, json_pack("{s:s,s:s,s:i,s:s,s:I,s:s,s:s,s:s,s:s,s:i}", "id", letter->id,
-                            "program", wf_service_name(service), "instance", (int)instance, "time",
-                            ctl_moment(letter->time_ms), "time_ms", (json_int_t)letter->time_ms,
-                            "aggregate", letter->aggregate, "type", letter->type, "from",
-                            letter->from, "cause", letter->cause, "behind", (int)letter->behind));
-    }
-    if (page)
-        endorse__v1__dead_page__free_unpacked(page, NULL);
+    return json_pack("{s:s,s:s,s:i,s:s,s:I,s:s,s:s,s:s,s:s,s:i}", "id", letter->id, "program",
+                     wf_service_name(place.service), "instance", (int)place.instance, "time",
+                     ctl_moment(letter->time_ms), "time_ms", (json_int_t)letter->time_ms,
+                     "aggregate", letter->aggregate, "type", letter->type, "from", letter->from,
+                     "cause", letter->cause, "behind", (int)letter->behind);
 }
 
-static int collect_letters(struct ctl *ctl, json_t *rows, struct wf_error *error)
+static int add_letters(struct ctl *ctl, struct ctl_place place, struct listing *listing,
+                       struct wf_error *error)
 {
     Endorse__V1__DeadList question = ENDORSE__V1__DEAD_LIST__INIT;
+    do {
+        const Endorse__V1__DeadPage *page =
+            ctl_query(ctl, WF_MESSAGE_DEAD_LIST, wf_service_name(place.service), place.instance,
+                      &question.base, &endorse__v1__dead_page__descriptor, error);
+        if (!page)
+            return -1;
+        for (size_t i = 0; i < page->n_letters; i++) {
+            const Endorse__V1__DeadLetter *letter = page->letters[i];
+            if (strstr(letter->aggregate, listing->record) && strstr(letter->cause, listing->cause))
+                (void)json_array_append_new(listing->rows, letter_json(place, letter));
+        }
+        question.cursor = (char *)ctl_format("%s", page->cursor);
+    } while (question.cursor[0]);
+    return 0;
+}
+
+/* The answer's JSON, or NULL with an error. */
+static json_t *ask(struct ctl *ctl, enum wf_message message, const char *program, unsigned instance,
+                   const ProtobufCMessage *payload, struct wf_error *error)
+{
     struct ctl_answer answer;
-    question.limit = 500;
+    if (ctl_ask(ctl, message, program, instance, ctl_random_key(), payload, &answer, error) < 0)
+        return NULL;
+    json_t *value =
+        answer.ok ? json_loadb((const char *)answer.payload.data, answer.payload.length, 0, NULL)
+                  : NULL;
+    if (!value)
+        (void)wf_fail(error, WF_INVALID, "%s", answer.text);
+    return value;
+}
+
+static int add_discarded(struct ctl *ctl, struct ctl_place place, struct listing *listing,
+                         struct wf_error *error)
+{
+    Endorse__V1__DeadCards question = ENDORSE__V1__DEAD_CARDS__INIT;
+    const char *program = wf_service_name(place.service);
+    size_t i = 0;
+    json_t *row = NULL;
+    question.find = (char *)listing->record;
+    json_auto_t *cards =
+        ask(ctl, WF_MESSAGE_DEAD_CARDS, program, place.instance, &question.base, error);
+    json_array_foreach(json_object_get(cards, "discarded"), i, row)
+    {
+        ctl_set_text(row, "program", program);
+        ctl_set_text(row, "until", ctl_moment(ctl_number(row, "keptUntil")));
+        (void)json_object_set_new(row, "instance", json_integer(place.instance));
+        if (strstr(ctl_text(row, "detail"), listing->cause))
+            (void)json_array_append(listing->rows, row);
+    }
+    if (ctl_number(cards, "more"))
+        ctl_prose(stderr, 0, TEXT_LIST_CUT);
+    return cards ? 0 : -1;
+}
+
+static int collect(struct ctl *ctl, struct listing *listing, struct wf_error *error)
+{
+    if (ctl_installation_read(ctl, error) < 0)
+        return -1;
     for (size_t i = 0; i < sizeof owners / sizeof *owners; i++) {
         for (unsigned instance = 0; instance < ctl_instances(ctl, owners[i]); instance++) {
-            if (ctl_ask_instance(ctl, WF_MESSAGE_DEAD_LIST, owners[i], instance, instance, NULL,
-                                 &question.base, &answer, error) < 0)
+            struct ctl_place place = {owners[i], instance};
+            if (listing->is_discarded ? add_discarded(ctl, place, listing, error)
+                                      : add_letters(ctl, place, listing, error))
                 return -1;
-            add_letters(rows, owners[i], instance, answer.payload);
         }
     }
     return 0;
 }
 
-static const json_t *find_letter(const json_t *rows, const char *id)
+static int print_list(const struct ctl *ctl, const struct listing *listing)
 {
-    size_t index = 0;
-    const json_t *row = NULL;
-    json_array_foreach(rows, index, row)
-    {
-        if (strcmp(ctl_text(row, "id"), id) == 0)
-            return row;
+    static const char *const dead[] = {"id",    "id",        "program",   "program", "time",
+                                       "since", "aggregate", "aggregate", "type",    "type",
+                                       "cause", "cause",     "behind",    "behind",  NULL};
+    static const char *const discarded[] = {"id",     "id",         "program", "program",
+                                            "record", "record",     "type",    "type",
+                                            "until",  "kept until", NULL};
+    if (listing->is_discarded)
+        ctl_table(ctl, listing->rows, TEXT_NO_DISCARDED, discarded);
+    else
+        ctl_table(ctl, listing->rows, TEXT_NO_LETTERS, dead);
+    return CTL_OK;
+}
+
+/* The rows of these IDs; NULL if one is not there. */
+static json_t *choose(const json_t *rows, int count, char **ids)
+{
+    json_auto_t *chosen = json_array();
+    size_t i = 0;
+    json_t *row = NULL;
+    for (int k = 0; k < count; k++) {
+        json_array_foreach(rows, i, row)
+        {
+            if (strcmp(ctl_text(row, "id"), ids[k]) == 0)
+                (void)json_array_append(chosen, row);
+        }
+    }
+    return count && json_array_size(chosen) == (size_t)count ? json_incref(chosen) : NULL;
+}
+
+/* ---- acts ---- */
+
+static void print_result(const struct verb *verb, const json_t *result)
+{
+    const char *id = ctl_text(result, "id");
+    bool is_repaired = ctl_is(result, "repaired");
+    if (!ctl_is(result, "done"))
+        (void)ctl_refuse(CTL_NO, ctl_format("%s: %s %s %s", id, ctl_text(result, "text"),
+                                            ctl_text(result, "help"), ctl_text(result, "detail")));
+    else if (verb->deed)
+        ctl_say(is_repaired ? TEXT_REPAIRED : TEXT_DONE, {"id", id});
+    else
+        ctl_say(is_repaired ? TEXT_WOULD_PASS_REPAIRED : TEXT_WOULD_PASS, {"id", id});
+    if (ctl_is(result, "done") && ctl_is(result, "stuck"))
+        (void)ctl_refuse(CTL_NO, TEXT_NEXT_STUCK);
+}
+
+struct tally {
+    json_t *results;
+    size_t done;
+    size_t open, open_done; /* without the confidential ones, which the Record does not count */
+    bool is_stuck;
+};
+
+static int mend_one(struct ctl *ctl, const struct verb *verb, const json_t *letter,
+                    const char *reason, struct tally *tally, struct wf_error *error)
+{
+    Endorse__V1__DeadMend mend = ENDORSE__V1__DEAD_MEND__INIT;
+    mend.id = (char *)ctl_text(letter, "id");
+    mend.step = verb->step;
+    mend.reason = (char *)reason;
+    json_t *result = ask(ctl, WF_MESSAGE_DEAD_MEND, ctl_text(letter, "program"),
+                         (unsigned)ctl_number(letter, "instance"), &mend.base, error);
+    if (!result)
+        return -1;
+    ctl_set_text(result, "id", mend.id);
+    tally->done += ctl_is(result, "done");
+    tally->open += !ctl_is(result, "confidential");
+    tally->open_done += !ctl_is(result, "confidential") && ctl_is(result, "done");
+    tally->is_stuck |= ctl_is(result, "stuck");
+    if (!ctl->json)
+        print_result(verb, result);
+    return json_array_append_new(tally->results, result);
+}
+
+/* A run that is cut short still says how far it came. */
+static int mend_all(struct ctl *ctl, const struct verb *verb, const json_t *letters,
+                    const char *reason)
+{
+    struct wf_error error = {0};
+    json_auto_t *results = json_array();
+    struct tally tally = {.results = results};
+    size_t total = json_array_size(letters);
+    int result = 0;
+    for (size_t i = 0; i < total && !result; i++)
+        result = mend_one(ctl, verb, json_array_get(letters, i), reason, &tally, &error);
+    if (ctl->json)
+        ctl_json_new(json_pack("{s:I,s:I,s:O}", "total", (json_int_t)total, "done",
+                               (json_int_t)tally.done, "letters", results));
+    else if (total != 1)
+        ctl_say(verb->deed ? TEXT_WENT : TEXT_TRIED, {"done", wf_number(tally.done)},
+                {"total", wf_number(total)});
+    if (verb->deed && json_array_size(results)) {
+        const char *counted =
+            ctl_fill(TEXT_DEED_COUNT, {"deed", verb->deed}, {"done", wf_number(tally.open_done)},
+                     {"total", wf_number(tally.open)});
+        ctl_record(ctl, "ops", tally.open ? counted : verb->deed, "", reason);
+    }
+    return result ? ctl_complain(&error) : tally.is_stuck ? CTL_NO : CTL_OK;
+}
+
+static const struct verb *find_verb(const char *word)
+{
+    for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++) {
+        if (strcmp(verbs[i].word, word) == 0)
+            return &verbs[i];
     }
     return NULL;
 }
 
-static int act_on_letter(struct ctl *ctl, enum wf_message message, const json_t *letter,
-                         const char *reason, struct wf_error *error)
+static const char *text_option(int *argc, char **argv, const char *name)
 {
-    Endorse__V1__DeadAct act = ENDORSE__V1__DEAD_ACT__INIT;
-    struct ctl_answer answer;
-    enum wf_service service = WF_ANY;
-    char key[128];
-    const char *id = json_string_value(json_object_get(letter, "id"));
-    WF_ASSERT(wf_service_find(ctl_text(letter, "program"), &service));
-    act.id = (char *)(uintptr_t)id;
-    act.reason = (char *)(uintptr_t)reason;
-    (void)snprintf(key, sizeof key, "%s-%lld", id, (long long)time(NULL));
-    unsigned instance = (unsigned)ctl_number(letter, "instance");
-    if (ctl_ask_instance(ctl, message, service, instance, instance, key, &act.base, &answer,
-                         error) < 0)
-        return -1;
-    if (!answer.ok)
-        return wf_fail(error, WF_INVALID, "%s: %s", id, answer.text);
-    (void)printf("%s: done\n", id);
-    return 0;
+    const char *value = ctl_option(argc, argv, name, true);
+    return value ? value : "";
 }
 
 int ctl_dead(struct ctl *ctl, int argc, char **argv)
 {
-    static const char *const columns[] = {"id",    "id",        "program",   "program", "time",
-                                          "since", "aggregate", "aggregate", "type",    "type",
-                                          "cause", "cause",     "behind",    "behind",  NULL};
     struct wf_error error = {0};
-    const char *reason = ctl_option(&argc, argv, "--reason", true);
-    const char *what = argc > 0 ? argv[0] : "list";
-    json_t *rows = json_array();
-    int code = CTL_OK;
-    const json_t *letter = NULL;
-    if (ctl_installation_read(ctl, &error) < 0 || collect_letters(ctl, rows, &error) < 0) {
-        code = ctl_complain(&error);
-    } else if (strcmp(what, "list") == 0) {
-        ctl_table(ctl, rows, "There are no dead letters.", columns);
-    } else if (argc != 2 || !(letter = find_letter(rows, argv[1]))) {
-        code =
-            ctl_refuse(CTL_NO, "Please give the ID of a dead letter. See `endorsectl dead list`.");
-    } else if (strcmp(what, "show") == 0) {
-        ctl_json(letter);
-    } else if (strcmp(what, "retry") == 0 || strcmp(what, "discard") == 0) {
-        bool retry = what[0] == 'r';
-        if (!retry && !reason)
-            code = ctl_usage(ctl);
-        else if (act_on_letter(ctl, retry ? WF_MESSAGE_DEAD_RETRY : WF_MESSAGE_DEAD_DISCARD, letter,
-                               reason ? reason : "", &error) < 0)
-            code = ctl_complain(&error);
-    } else {
-        code = ctl_usage(ctl);
+    json_auto_t *rows = json_array();
+    struct listing listing = {.rows = rows};
+    listing.record = text_option(&argc, argv, "--record");
+    listing.cause = text_option(&argc, argv, "--cause");
+    listing.is_discarded = ctl_option(&argc, argv, "--discarded", false) != NULL;
+    const char *reason = text_option(&argc, argv, "--reason");
+    bool is_bulk = ctl_option(&argc, argv, "--all", false) || *listing.record || *listing.cause;
+    const char *word = argc > 0 ? argv[0] : "list";
+    const struct verb *verb = find_verb(word);
+    if (verb)
+        listing.is_discarded = verb->step == STEP(RESTORE);
+    if (collect(ctl, &listing, &error))
+        return ctl_complain(&error);
+    if (strcmp(word, "list") == 0)
+        return print_list(ctl, &listing);
+    json_auto_t *chosen =
+        verb && is_bulk && argc == 1 ? json_incref(rows) : choose(rows, argc - 1, argv + 1);
+    if (!chosen)
+        return ctl_refuse(CTL_NO, TEXT_NO_SUCH_LETTER);
+    if (strcmp(word, "show") == 0) {
+        ctl_json(json_array_get(chosen, 0));
+        return CTL_OK;
     }
-    json_decref(rows);
-    return code;
+    if (!verb || (verb->step == STEP(DISCARD) && (!*reason || argc == 1)))
+        return ctl_usage(ctl);
+    return mend_all(ctl, verb, chosen, reason);
 }

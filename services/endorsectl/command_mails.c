@@ -1,5 +1,5 @@
 /* endorsectl mails list and retry: emails that were not delivered.  They are known by ID, never by name or address. */
-#include "ctl.h"
+#include "ctl_record.h"
 
 #include "wf_arena.h"
 #include "wf_time.h"
@@ -10,6 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
+
+#include "mend_texts.def"
 
 /* A filter; an empty one selects every undelivered email. */
 struct mails_wanted {
@@ -356,6 +358,10 @@ static int send_again(struct ctl *ctl, const json_t *rows, int argc, char **argv
         result = follow(ctl, &retry, &outcome, error);
     if (!result) {
         say(ctl, &outcome);
+        ctl_record(ctl, "ops",
+                   ctl_fill(TEXT_DEED_MAILS, {"done", wf_number(outcome.left)},
+                            {"total", wf_number(outcome.again)}),
+                   NULL, NULL);
         if (json_array_size(weeks) && !ctl->json)
             (void)puts("The emails to exam readers were also sent again.");
     }

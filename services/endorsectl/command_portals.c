@@ -2,6 +2,7 @@
  * that it can rotate them.  They are shown once; intake stores only the public key and the hash of the token. */
 #include "ctl.h"
 #include "ctl_installation.h"
+#include "ctl_record.h"
 
 #include "wf_webhook.h"
 #include "zmq_portal.h"
@@ -9,11 +10,14 @@
 #include "endorse/v1/internal.pb-c.h"
 
 #include <fcntl.h>
+#include <glib.h>
 #include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
+
+#include "mend_texts.def"
 
 /* The first outcome that a webhook did not get, as a number; null where it got everything, or there is none. */
 static json_t *undelivered_from(const Endorse__V1__PortalRow *row)
@@ -28,14 +32,15 @@ static json_t *row_json(const Endorse__V1__PortalRow *row)
     for (size_t i = 0; i < row->n_associations; i++)
         (void)json_array_append_new(associations, json_string(row->associations[i]));
     return json_pack(
-        "{s:s,s:o,s:i,s:i,s:s,s:b,s:b,s:I,s:I,s:b,s:o,s:s,s:i,s:I,s:b}", "id", row->id,
+        "{s:s,s:o,s:i,s:i,s:s,s:b,s:b,s:I,s:I,s:b,s:o,s:s,s:i,s:I,s:b,s:b,s:I}", "id", row->id,
         "associations", associations, "keys", (int)row->keys, "tokens", (int)row->tokens, "webhook",
         row->webhook_url, "webhook_off", (int)row->webhook_off, "revoked", (int)row->revoked,
         "outcomes", (json_int_t)row->outcomes, "delivered", (json_int_t)row->delivered,
         "reads_ratings", (int)row->reads_ratings, "undelivered_from", undelivered_from(row),
         "webhook_answer", row->webhook_answer, "webhook_secret", (int)row->webhook_secret,
         "former_secret_until_ms", (json_int_t)row->former_secret_until_ms, "webhook_secret_chosen",
-        (int)row->webhook_secret_chosen);
+        (int)row->webhook_secret_chosen, "webhook_failing", (int)row->webhook_failing,
+        "last_heard_ms", (json_int_t)row->last_heard_ms);
 }
 
 static void add_rows(json_t *rows, const void *answer)
@@ -166,6 +171,7 @@ static void print_portal(const json_t *row, const json_t *endpoint)
     (void)printf("\n  keys          %lld for ZeroMQ, %lld for HTTP\n  outcomes      %lld\n",
                  (long long)ctl_number(row, "keys"), (long long)ctl_number(row, "tokens"),
                  (long long)ctl_number(row, "outcomes"));
+    (void)printf("  last heard    %s\n", ctl_moment(ctl_number(row, "last_heard_ms")));
     print_webhook(row, endpoint);
 }
 
@@ -410,17 +416,75 @@ static int set(struct ctl *ctl, const char *portal, int argc, char **argv, struc
     return change(ctl, portal, &changes, error);
 }
 
-static int push(struct ctl *ctl, const char *portal, int argc, char **argv, struct wf_error *error)
+static int push_from(struct ctl *ctl, const char *portal, int64_t number, struct wf_error *error)
 {
     Endorse__V1__PortalSet set = ENDORSE__V1__PORTAL_SET__INIT;
+    set.part = ENDORSE__V1__PORTAL_PART__PORTAL_WEBHOOK_NEXT;
+    set.webhook_next = (uint64_t)number;
+    return act(ctl, WF_MESSAGE_PORTAL_SET, portal, &set.base, error);
+}
+
+/* `wanted` has the last outcome that each portal should get.  Returns how many are not there yet, or -1. */
+static json_int_t count_missing(struct ctl *ctl, const json_t *wanted, struct wf_error *error)
+{
+    json_auto_t *rows = json_array();
+    json_int_t missing = 0;
+    if (portals_collect(ctl, rows, error))
+        return -1;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        missing += MAX(0, ctl_number(wanted, ctl_text(row, "id")) - ctl_number(row, "delivered"));
+    }
+    return missing;
+}
+
+static int follow_pushes(struct ctl *ctl, const json_t *wanted, json_int_t total,
+                         struct wf_error *error)
+{
+    enum { LOOKS = 50, PAUSE_US = 300 * 1000 };
+    json_int_t missing = total;
+    for (int look = 0; missing > 0 && look < LOOKS; look++) {
+        g_usleep(PAUSE_US);
+        missing = count_missing(ctl, wanted, error);
+    }
+    if (missing < 0)
+        return -1;
+    if (ctl->json)
+        ctl_json_new(json_pack("{s:I,s:I}", "sentAgain", total, "arrived", total - missing));
+    else
+        ctl_say(TEXT_PUSHED, {"done", wf_number(total - missing)}, {"total", wf_number(total)});
+    return missing ? CTL_NO : CTL_OK;
+}
+
+static int push_all(struct ctl *ctl, struct wf_error *error)
+{
+    json_auto_t *rows = json_array(), *wanted = json_object();
+    json_int_t total = 0;
+    if (portals_collect(ctl, rows, error))
+        return -1;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        const char *portal = ctl_text(row, "id");
+        json_int_t from = ctl_number(row, "undelivered_from");
+        if (!from || !(ctl_is(row, "webhook_off") || ctl_is(row, "webhook_failing")))
+            continue;
+        if (push_from(ctl, portal, from, error))
+            return -1;
+        ctl_record(ctl, "ops", ctl_fill(TEXT_DEED_PORTAL_PUSH, {"portal", portal}), NULL, NULL);
+        (void)json_object_set(wanted, portal, json_object_get(row, "outcomes"));
+        total += ctl_number(row, "outcomes") - from + 1;
+    }
+    return follow_pushes(ctl, wanted, total, error);
+}
+
+static int push(struct ctl *ctl, const char *portal, int argc, char **argv, struct wf_error *error)
+{
     const char *from = ctl_option(&argc, argv, "--from", true);
     char *end = NULL;
     long long number = from ? strtoll(from, &end, 10) : 0;
     if (argc || number < 1 || *end)
         return ctl_usage(ctl);
-    set.part = ENDORSE__V1__PORTAL_PART__PORTAL_WEBHOOK_NEXT;
-    set.webhook_next = (uint64_t)number;
-    if (act(ctl, WF_MESSAGE_PORTAL_SET, portal, &set.base, error) < 0)
+    if (push_from(ctl, portal, number, error) < 0)
         return -1;
     return ctl_done(
         ctl,
@@ -509,17 +573,21 @@ static int revoke_portal(struct ctl *ctl, const char *portal, int argc, char **a
     change.reason = (char *)(uintptr_t)reason;
     if (act(ctl, WF_MESSAGE_PORTAL_REVOKE, portal, &change.base, error) < 0)
         return -1;
-    if (!ctl->json)
-        (void)printf("Portal %s can no longer publish events or receive webhooks.\n", portal);
-    return CTL_OK;
+    ctl_record(ctl, "ops", ctl_fill(TEXT_DEED_PORTAL_REVOKE, {"portal", portal}), NULL, reason);
+    return ctl_done(
+        ctl, ctl_format("Portal %s can no longer publish events or receive webhooks.", portal));
 }
 
 /* Acts on one portal. */
 static const struct {
     const char *name;
     int (*run)(struct ctl *ctl, const char *portal, int argc, char **argv, struct wf_error *error);
-} acts[] = {
-    {"add", add}, {"set", set}, {"push", push}, {"rotate", rotate}, {"revoke", revoke_portal}};
+    const char *deed; /* for the Record; NULL: it enters itself */
+} acts[] = {{"add", add, TEXT_DEED_PORTAL_ADD},
+            {"set", set, TEXT_DEED_PORTAL_SET},
+            {"push", push, TEXT_DEED_PORTAL_PUSH},
+            {"rotate", rotate, TEXT_DEED_PORTAL_ROTATE},
+            {"revoke", revoke_portal, NULL}};
 
 static int run(struct ctl *ctl, const char *what, const char *portal, int argc, char **argv,
                struct wf_error *error)
@@ -528,9 +596,15 @@ static int run(struct ctl *ctl, const char *what, const char *portal, int argc, 
         return portals_list(ctl, error);
     if (strcmp(what, "show") == 0 && wf_id_is_valid(portal))
         return portals_show(ctl, portal, error);
+    if (strcmp(what, "push") == 0 && strcmp(portal, "--all") == 0 && argc == 2)
+        return push_all(ctl, error);
     for (size_t i = 0; i < sizeof acts / sizeof acts[0]; i++) {
-        if (strcmp(what, acts[i].name) == 0 && wf_id_is_valid(portal))
-            return acts[i].run(ctl, portal, argc - 2, argv + 2, error);
+        if (strcmp(what, acts[i].name) != 0 || !wf_id_is_valid(portal))
+            continue;
+        int code = acts[i].run(ctl, portal, argc - 2, argv + 2, error);
+        if (code == CTL_OK && acts[i].deed)
+            ctl_record(ctl, "ops", ctl_fill(acts[i].deed, {"portal", portal}), NULL, NULL);
+        return code;
     }
     return ctl_usage(ctl);
 }

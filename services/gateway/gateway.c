@@ -27,6 +27,7 @@ const struct wf_setting gateway_settings[] = {
     {"public_url", WF_SETTING_TEXT, "http://127.0.0.1:8080", 0, 0,
      "Public address of these pages. Unless it is a sandbox on this machine, the operations pages "
      "need their token."},
+    {"staff_url", WF_SETTING_TEXT, "", 0, 0, "Address of the staff workspace, where /ops leads."},
     {"portal_rate", WF_SETTING_NUMBER, "500", 1, 1000000,
      "Events a second that one portal may send over HTTP; it may send twice as many at once."},
     {"policy_dir", WF_SETTING_TEXT, "deploy/policy", 0, 0,

@@ -73,39 +73,21 @@ void gateway_read_beats(struct gateway *gateway)
     ops_view_close(&gateway->ops, gateway->monotonic);
 }
 
-static bool has_row(const json_t *rows, const char *name)
+static json_t *expected_rows(const struct gateway *gateway)
 {
-    size_t i = 0;
-    const json_t *row = NULL;
-    json_array_foreach(rows, i, row)
-    {
-        if (strcmp(json_string_value(json_object_get(row, "name")), name) == 0)
-            return true;
-    }
-    return false;
-}
-
-/* A configured instance that has never reported counts as silent. */
-static void add_missing(const struct gateway *gateway, json_t *rows)
-{
-    static const enum wf_service services[] = {WF_INTAKE,  WF_REFERENCE, WF_EXAM,    WF_RENEWAL,
-                                               WF_COURIER, WF_DESK,      WF_GATEWAY, WF_AUDIT};
-    for (size_t i = 0; i < sizeof services / sizeof *services; i++) {
-        for (unsigned k = 0; k < wf_config_instances(gateway->config, services[i]); k++) {
-            char name[32];
-            (void)snprintf(name, sizeof name, "%s.%u", wf_service_name(services[i]), k);
-            if (!has_row(rows, name))
-                (void)json_array_append_new(
-                    rows, json_pack("{s:s,s:s}", "name", name, "state", "silent"));
-        }
-    }
+    unsigned instances[WF_SERVICE_COUNT];
+    json_auto_t *reported = ops_view_rows(&gateway->ops), *beats = json_object();
+    for (unsigned i = 0; i < gateway->ops.row_count; i++)
+        (void)json_object_set(beats, gateway->ops.rows[i].worker, json_array_get(reported, i));
+    for (unsigned i = 0; i < WF_SERVICE_COUNT; i++)
+        instances[i] = wf_config_instances(gateway->config, (enum wf_service)i);
+    return wf_sight_rows(beats, instances);
 }
 
 static void judge(const struct gateway *gateway, struct wf_health *health)
 {
     wf_time silence = gateway->monotonic - gateway->store_heard_at;
-    json_t *rows = ops_view_rows(&gateway->ops);
-    add_missing(gateway, rows);
+    json_t *rows = expected_rows(gateway);
     json_t *supervisor = wf_sight_supervisor(wf_config_text(gateway->config, "run_dir"));
     struct wf_sight sight = {.now = wall(gateway),
                              .rows = rows,
@@ -142,12 +124,30 @@ void serve_readyz(void *context, const struct wf_http_request *request,
     wf_http_answer(gateway->http, request->ticket, &response);
 }
 
+/* Scripts, and whoever brings the token or its cookie, get the plain page.  It works while the workspace does not. */
+static bool wants_workspace(const struct wf_http_request *request)
+{
+    const char *accept = wf_http_header(request, "Accept"),
+               *cookies = wf_http_header(request, "Cookie");
+    return accept && strstr(accept, "text/html") && !strstr(request->query, "plain") &&
+           !wf_http_header(request, "Authorization") &&
+           !(cookies && strstr(cookies, "endorse-ops="));
+}
+
 void serve_ops(void *context, const struct wf_http_request *request,
                const struct http_params *params)
 {
     struct gateway *gateway = context;
     struct gateway_frame frame = gateway_public_frame(gateway, request, TEXT_OPERATIONS, "/ops");
+    const char *staff_url = wf_config_text(gateway->config, "staff_url");
+    json_auto_t *workspace = *staff_url ? json_sprintf("%s/staff/ops", staff_url) : NULL;
     (void)params;
+    if (workspace && wants_workspace(request)) {
+        struct wf_http_response response = {.status = 303};
+        http_field(&response, "Location", json_string_value(workspace));
+        wf_http_answer(gateway->http, request->ticket, &response);
+        return;
+    }
     if (!gateway_admits_operator(gateway, request))
         return;
     struct wf_health health;
@@ -157,8 +157,9 @@ void serve_ops(void *context, const struct wf_http_request *request,
                               .tier = tier_sentence(gateway),
                               .tier_known = gateway->tier[0] >= 'A' && gateway->tier[0] <= 'C',
                               .health = &health};
-    gateway_send_html(gateway, request->ticket, 200, "ops.html",
-                      ops_page_model(&gateway->ops, &facts), &frame);
+    json_t *model = ops_page_model(&gateway->ops, &facts);
+    model_optional(model, "workspace", json_string_value(workspace));
+    gateway_send_html(gateway, request->ticket, 200, "ops.html", model, &frame);
 }
 
 void serve_metrics(void *context, const struct wf_http_request *request,

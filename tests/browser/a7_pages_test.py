@@ -37,7 +37,7 @@ def wait_reported(exams):
 
 def ops_page(exams, browser):
     """As operations see it in a browser; ages and instants are left out."""
-    browser.open(exams.http + "/ops")
+    browser.open(exams.http + "/ops?plain=yes")
     tables = [browser.driver.execute_script("return [...document.querySelectorAll(arguments[0])].map(cell => cell.innerText)",
                                             f"section[aria-labelledby={name}] {cells}")
               for name, cells in (("queues", "tbody tr > *:not(.plot)"), ("workers", "tbody tr > *"))]

@@ -155,7 +155,7 @@ def main():
         save_and_come_back(walk, address, items)
         send(walk, items)
         dead_links_are_alike(walk, address)
-        for path in ("/", "/registry/MassAIMH", "/registry/MassAIMH?name=nobody&category=FS", "/ops",
+        for path in ("/", "/registry/MassAIMH", "/registry/MassAIMH?name=nobody&category=FS", "/ops?plain=yes",
                      "/ops/dead/intake", "/sandbox/mail"):
             walk.open(path)
         complaints = [text for text in browser.complaints() if "status of 422" not in text]  # mistakes, on purpose

@@ -40,7 +40,7 @@ def check_closed(system):
         status, headers, body = ask(system, path)
         assert status == 401 and "secrets/gateway.secrets" in body and token not in body, (path, status, body)
         assert headers["WWW-Authenticate"] == 'Basic realm="operations"', headers
-        assert "<h1>" in ask(system, path, Accept="text/html")[2], path
+        assert "<h1>" in ask(system, path + "?plain=yes", Accept="text/html")[2], path
         for wrong in ("Bearer " + token[:-1], "Bearer ", "Basic " + basic[:8], "Bearer " + "a" * len(token)):
             assert ask(system, path, Authorization=wrong)[0] == 401, (path, wrong)
         for right in ("Bearer " + token, "Basic " + basic):

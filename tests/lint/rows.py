@@ -131,7 +131,8 @@ def messages():
     table = rows(r"proto/.*/messages\w*.def", "WF_MESSAGE")
     for symbol, _, _, _, senders, receiver, kind, _, served in table:
         programs = re.findall(r"WF_FROM_(\w+)", senders)
-        if programs != ["PORTAL"] and not any(f"WF_MESSAGE_{symbol}" in traffic(program)[0] for program in programs):
+        is_sent_elsewhere = programs == ["PORTAL"] or symbol in ("DEAD_RETRY", "DEAD_DISCARD")  # by an older endorsectl
+        if not is_sent_elsewhere and not any(f"WF_MESSAGE_{symbol}" in traffic(program)[0] for program in programs):
             yield f"messages.def: nothing sends {symbol}"
         is_alone = [row[5:7] for row in table].count([receiver, kind]) == 1
         if receiver == "WF_INTAKE" and is_alone and f'.kind = "{kind}"' in code(r"services/intake/.*\.c"):

@@ -41,12 +41,12 @@ static const char *cause_of(struct wf_worker *worker, const struct wf_letter *le
 {
     struct wf_work work = wf_work_blank;
     wf_arena_clear(&worker->frames);
-    if (strcmp(letter->cause, WF_CAUSE_RESTORED) == 0)
-        return "restored";
     if (!wf_parking_restore(worker, letter->frame, &work) || work.stray)
         return "stray";
     if (is_damaged)
         return "damaged";
+    if (strcmp(letter->cause, WF_CAUSE_RESTORED) == 0)
+        return "restored";
     return g_str_has_prefix(letter->cause, "invariant") ? "invariant" : "other";
 }
 

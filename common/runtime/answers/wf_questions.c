@@ -49,8 +49,12 @@ static int answer(struct wf_worker *worker, const struct wf_ask_in *ask, struct 
     const struct wf_question *question = ask->question;
     struct wf_entity *entity = NULL;
     char path[WF_PATH_MAX];
-    if (question->machine && wf_batch_state(worker, question->machine, ask->to.id, &entity, error))
+    if (question->machine &&
+        wf_batch_state(worker, question->machine, ask->to.id, &entity, error)) {
+        if (entity->is_loaded && wf_owns(worker, entity->partition))
+            wf_step_expose_damage(worker, entity);
         return -1;
+    }
     wf_arena_clear(&worker->payload);
     const ProtobufCMessage *payload =
         wf_unpack(wf_message_row(ask->message)->descriptor, ask->payload, &worker->payload);

@@ -66,6 +66,8 @@ void wf_step_one(struct wf_worker *worker, struct wf_work *work);
 /* Ends a work that failed, so that its sender retries or corrects it.  False: it must be parked instead. */
 bool wf_step_turn_away(struct wf_worker *worker, struct wf_work *work, const char *path,
                        const struct wf_error *error);
+/* Gives an unreadable record a deadline, which becomes a dead letter: so operators see it and can repair it. */
+void wf_step_expose_damage(struct wf_worker *worker, const struct wf_entity *entity);
 /* Reads the entity's fields into worker->before. */
 int wf_step_read(struct wf_worker *worker, const struct wf_machine *machine,
                  const struct wf_entity *entity, struct wf_error *error) WF_MUST_CHECK;

@@ -19,6 +19,12 @@ int wf_step_read(struct wf_worker *worker, const struct wf_machine *machine,
     return machine->read(&entity->fields, worker->before, error);
 }
 
+void wf_step_expose_damage(struct wf_worker *worker, const struct wf_entity *entity)
+{
+    if (!entity->is_parked)
+        wf_timers_set(&worker->timers, entity->kind, entity->id, worker->business);
+}
+
 /* ---- verdicts ---- */
 
 static void set_timer(struct wf_work *work, struct wf_commit *commit, wf_time due)
@@ -38,23 +44,28 @@ static void set_timer(struct wf_work *work, struct wf_commit *commit, wf_time du
     entity->due = due;
 }
 
+static void add_index(struct wf_worker *worker, struct wf_commit *commit, struct wf_index index)
+{
+    struct wf_index *indexes =
+        wf_pool_take(&worker->pool, (commit->index_count + 1) * sizeof *indexes);
+    for (size_t i = 0; i < commit->index_count; i++)
+        indexes[i] = commit->indexes[i];
+    indexes[commit->index_count++] = index;
+    commit->indexes = indexes;
+}
+
 /* Ends a parked act that no plan speaks for. */
 static void end_parked(struct wf_worker *worker, struct wf_commit *commit, const char *act_key,
                        bool is_discarded)
 {
     Endorse__V1__EventResult result = ENDORSE__V1__EVENT_RESULT__INIT;
-    struct wf_index *indexes =
-        wf_pool_take(&worker->pool, (commit->index_count + 1) * sizeof *indexes);
     result.kind = ENDORSE__V1__RESULT_KIND__RESULT_KIND_UNCHANGED;
     if (is_discarded) {
         result.kind = ENDORSE__V1__RESULT_KIND__RESULT_KIND_REFUSED;
         result.reason = (char *)"discarded";
         result.text = (char *)TEXT_RESULT_DISCARDED;
     }
-    for (size_t i = 0; i < commit->index_count; i++)
-        indexes[i] = commit->indexes[i];
-    indexes[commit->index_count++] = wf_plan_later_result(&worker->pool, act_key, &result.base);
-    commit->indexes = indexes;
+    add_index(worker, commit, wf_plan_later_result(&worker->pool, act_key, &result.base));
 }
 
 static void ignored(struct wf_worker *worker, struct wf_work *work)
@@ -87,18 +98,17 @@ static void note_heard(struct wf_worker *worker, const struct wf_work *work)
     if (!portal || g_hash_table_lookup(worker->heard, portal) == minute)
         return;
     (void)g_hash_table_insert(worker->heard, g_strdup(portal), minute);
-    wf_plan_index(work->plan, &(struct wf_index){
-                                  .op = WF_INDEX_ZSET_PUT,
-                                  .name = {(const uint8_t *)WF_HEARD_INDEX, strlen(WF_HEARD_INDEX)},
-                                  .member = {(const uint8_t *)portal, strlen(portal)},
-                                  .score = worker->business});
+    add_index(worker, work->commit,
+              (struct wf_index){.op = WF_INDEX_ZSET_PUT,
+                                .name = {(const uint8_t *)WF_HEARD_INDEX, strlen(WF_HEARD_INDEX)},
+                                .member = {(const uint8_t *)portal, strlen(portal)},
+                                .score = worker->business});
 }
 
 static void write_plan(struct wf_worker *worker, struct wf_work *work, struct wf_commit *commit)
 {
     struct wf_plan *plan = work->plan;
     work->result = plan->result;
-    note_heard(worker, work);
     for (size_t i = 0; i < plan->end_count; i++)
         wf_plan_index(plan, &plan->ends[i]);
     struct wf_outgoing *outgoing =
@@ -129,7 +139,8 @@ static int make_plan(struct wf_worker *worker, struct wf_work *work, struct wf_v
     struct wf_entity *entity = work->entity;
     need_incarnation(worker, entity);
     work->plan = wf_plan_begin(&worker->pool, work, entity, worker->business);
-    work->plan->restored_ms = (uint64_t)wf_config_number(worker->config, "restored_ms");
+    if (worker->config)
+        work->plan->restored_ms = (uint64_t)wf_config_number(worker->config, "restored_ms");
     bool is_applied = verdict.step == WF_APPLIED;
     return work->machine->plan(worker->service, worker->before, worker->event, verdict,
                                is_applied ? worker->after : NULL,
@@ -313,6 +324,20 @@ static void note_operator(struct wf_worker *worker, struct wf_work *work)
         work->entity->is_parked = false;
 }
 
+/* Sealing may need the record.  Parked without its payload the message would be lost, so its sender keeps it until
+ * the record is repaired. */
+static bool waits_for_repair(struct wf_worker *worker, struct wf_work *work,
+                             const struct wf_error *error)
+{
+    struct wf_error damage = {0};
+    if (error->code != WF_BROKEN || work->is_from_parked || !work->handler ||
+        !work->handler->seal || wf_step_read(worker, work->machine, work->entity, &damage) == 0)
+        return false;
+    wf_step_expose_damage(worker, work->entity);
+    wf_work_busy(worker, work, WF_FULL_MS);
+    return true;
+}
+
 static void step(struct wf_worker *worker, struct wf_work *work)
 {
     struct wf_error error = {0};
@@ -333,7 +358,8 @@ static void step(struct wf_worker *worker, struct wf_work *work)
     }
     worker->clock->entropy(worker->clock, entropy, 32);
     if (wf_event_keep(worker, work, entropy, &kept, path, &error)) {
-        failed(worker, work, NULL, path, &error);
+        if (!waits_for_repair(worker, work, &error))
+            failed(worker, work, NULL, path, &error);
         return;
     }
     if (work->handler && work->handler->seal)
@@ -364,6 +390,8 @@ void wf_step_one(struct wf_worker *worker, struct wf_work *work)
     work->commit = NULL;
     work->kept = work->result = (struct wf_bytes){0};
     step(worker, work);
+    if (work->commit)
+        note_heard(worker, work);
     /* Discards before the commit, so a crash cannot leave the key of a refused event behind.  A parked
      * message needs its key until it leaves the list. */
     if (!work->is_kept && !wf_settle_uses_kept(work))

@@ -363,7 +363,7 @@ void wf_dispatch_collect(struct wf_worker *worker)
         take_acts(worker, ACTS_FIRST);
         take_locals(worker, LOCALS_FIRST);
     }
-    if (takes_work(worker) && !worker->halt)
+    if (takes_work(worker) && worker->monotonic >= worker->deadlines_from)
         take_ticks(worker, TICKS_FIRST);
     for (size_t i = 0; i < FRAMES_MAX && worker->work_count < WF_BATCH_MAX &&
                        worker->ask_count < WF_QUESTIONS_MAX && arena_has_room(worker);

@@ -183,8 +183,9 @@ static wf_time wait_time(const struct wf_worker *worker, wf_time patience)
         wake = sooner(wake, worker->reconnect_at);
     } else {
         wf_time due = wf_timers_next(&worker->timers);
-        if (due != WF_NEVER && !worker->is_draining && !worker->is_held && !worker->halt)
-            wake = sooner(wake, worker->monotonic + (due - worker->business));
+        if (due != WF_NEVER && !worker->is_draining && !worker->is_held)
+            wake = sooner(
+                wake, MAX(worker->monotonic + (due - worker->business), worker->deadlines_from));
         wake = sooner(wake, acts_wake(worker));
         wake = sooner(wake, wf_flight_wake(worker));
         wake = sooner(wake, wf_outbox_wake(&worker->outbox, worker->monotonic));

@@ -165,6 +165,7 @@ struct wf_worker {
     /* operators: SPEC 11 */
     Endorse__V1__Flow *halt; /* owned; NULL: the queue runs */
     wf_time next_flow;
+    wf_time deadlines_from;         /* monotonic: none fires before */
     wf_time next_mend;              /* 0: no retry can have been cut short */
     bool was_mended[WF_PARTITIONS]; /* has rows in WF_MENDED_INDEX */
     GHashTable *heard;              /* portal -> the minute in which it was last noted */

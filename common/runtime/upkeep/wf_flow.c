@@ -2,6 +2,8 @@
 #include "wf_upkeep.h"
 
 static const wf_time look_every = 2 * WF_SECOND;
+/* Messages that waited came in time, so their senders get to repeat them before any deadline fires. */
+static const wf_time head_start = 2 * WF_BUSY_MS;
 
 static void follow(struct wf_worker *worker, Endorse__V1__Flow *flow)
 {
@@ -9,6 +11,8 @@ static void follow(struct wf_worker *worker, Endorse__V1__Flow *flow)
         endorse__v1__flow__free_unpacked(flow, NULL);
         flow = NULL;
     }
+    if (flow || worker->halt)
+        worker->deadlines_from = flow ? WF_NEVER : worker->monotonic + head_start;
     endorse__v1__flow__free_unpacked(worker->halt, NULL);
     worker->halt = flow;
     wf_worker_condition(worker, WF_CONDITION_PAUSED,

@@ -1,0 +1,98 @@
+/* endorsectl queues pause, drain, and resume.  proto/SPEC.md 11.3. */
+#include "ctl_installation.h"
+#include "ctl_record.h"
+
+#include "endorse/v1/ops.pb-c.h"
+
+#include <string.h>
+
+#include "mend_texts.def"
+
+#define MODE(name) ENDORSE__V1__FLOW_MODE__FLOW_##name
+
+static const enum wf_service owners[] = {WF_INTAKE, WF_REFERENCE, WF_EXAM,
+                                         WF_DESK,   WF_RENEWAL,   WF_COURIER};
+
+/* The programs with a queue that are among the names, or all if there are no names. */
+static json_t *queues_named(int count, char **names)
+{
+    json_t *programs = json_array();
+    for (size_t i = 0; i < sizeof owners / sizeof *owners; i++) {
+        bool is_named = count == 0;
+        for (int k = 0; k < count; k++)
+            is_named |= strcmp(names[k], wf_service_name(owners[i])) == 0;
+        if (is_named)
+            (void)json_array_append_new(programs, json_string(wf_service_name(owners[i])));
+    }
+    return programs;
+}
+
+static const char *first_unknown(int count, char **names)
+{
+    for (int i = 0; i < count; i++) {
+        json_auto_t *found = queues_named(1, names + i);
+        if (!json_array_size(found))
+            return names[i];
+    }
+    return NULL;
+}
+
+/* One program that does not answer keeps no other from changing. */
+static int send_each(struct ctl *ctl, const json_t *programs, const Endorse__V1__FlowSet *set,
+                     json_t *changed)
+{
+    int code = CTL_OK;
+    size_t i = 0;
+    json_t *program = NULL;
+    json_array_foreach(programs, i, program)
+    {
+        struct wf_error error = {0};
+        if (ctl_send(ctl, WF_MESSAGE_FLOW_SET,
+                     ctl_format("%s/queue/all", json_string_value(program)), &set->base, &error))
+            code = ctl_complain(&error);
+        else
+            (void)json_array_append(changed, program);
+    }
+    return code;
+}
+
+static int set_flow(struct ctl *ctl, int argc, char **argv, Endorse__V1__FlowMode mode,
+                    const char *deed)
+{
+    Endorse__V1__FlowSet set = ENDORSE__V1__FLOW_SET__INIT;
+    const char *reason = ctl_option(&argc, argv, "--reason", true);
+    bool is_all = ctl_option(&argc, argv, "--all", false) != NULL;
+    if (is_all == (argc > 0) || (!reason && mode != MODE(RUNNING)))
+        return ctl_usage(ctl);
+    const char *unknown = first_unknown(argc, argv);
+    json_auto_t *programs = queues_named(unknown ? 0 : argc, argv), *changed = json_array();
+    if (unknown)
+        return ctl_refuse(CTL_USAGE, ctl_fill(TEXT_NO_QUEUE, {"name", unknown},
+                                              {"programs", ctl_list(programs)}));
+    set.mode = mode;
+    set.reason = (char *)(reason ? reason : "");
+    int code = send_each(ctl, programs, &set, changed);
+    const char *done = ctl_fill(deed, {"programs", ctl_list(changed)});
+    if (json_array_size(changed))
+        ctl_record(ctl, "ops", done, "", set.reason);
+    if (ctl->json)
+        ctl_json_new(json_pack("{s:b,s:O}", "done", code == CTL_OK, "programs", changed));
+    else
+        ctl_line(0, done);
+    return code;
+}
+
+int ctl_queues_pause(struct ctl *ctl, int argc, char **argv)
+{
+    return set_flow(ctl, argc, argv, MODE(PAUSED), TEXT_DEED_PAUSE);
+}
+
+int ctl_queues_drain(struct ctl *ctl, int argc, char **argv)
+{
+    return set_flow(ctl, argc, argv, MODE(DRAINING), TEXT_DEED_DRAIN);
+}
+
+int ctl_queues_resume(struct ctl *ctl, int argc, char **argv)
+{
+    return set_flow(ctl, argc, argv, MODE(RUNNING), TEXT_DEED_RESUME);
+}

@@ -1,0 +1,88 @@
+/* ops.h - the pages of operations.  SPEC.md in this folder. */
+#ifndef OPS_H
+#define OPS_H
+
+#include "staff_page.h"
+#include "wf_health.h"
+
+#include "endorse/v1/internal.pb-c.h"
+#include "endorse/v1/ops.pb-c.h"
+
+#include <glib.h>
+#include <string.h>
+
+#include "ops_texts.def"
+
+/* After an act, a page looks this often and this long for what became of it. */
+enum { OPS_LOOKS = 12, OPS_LOOK_MS = 400 };
+
+/* A page says "Unknown" rather than wait longer for a program. */
+enum { OPS_PATIENCE_MS = 4000 };
+
+/* ---- ops_sight.c: what the heartbeats show ---- */
+
+struct ops_sight {
+    json_t *rows; /* as in struct wf_sight; they live as long as the page's run */
+    wf_time wall;
+    struct wf_health health;
+};
+void ops_look(struct staff_page *page, struct ops_sight *sight);
+bool ops_holds(const struct ops_sight *sight, enum wf_condition condition);
+/* The row of an instance that can be asked; NULL if it is silent or the store is away. */
+const json_t *ops_live_row(const struct ops_sight *sight, enum wf_service service,
+                           unsigned instance);
+bool ops_is_running(struct staff_page *page, const struct ops_sight *sight,
+                    enum wf_service service);
+
+/* What waits for a program.  Messages from or for the exam are never counted. */
+struct ops_backlog {
+    int64_t count;
+    wf_time oldest; /* an age */
+};
+struct ops_backlog ops_backlog(const json_t *rows, enum wf_service service);
+wf_time ops_sample(struct wf_worker *worker, wf_time monotonic);
+/* {"points", "most"} of the last 24 hours, or NULL while there is too little to draw. */
+json_t *ops_plot(enum wf_service service);
+
+/* ---- ops_words.c ---- */
+
+const char *ops_duration(struct staff_page *page, wf_time length); /* "9 minutes" */
+const char *ops_moment(struct staff_page *page, wf_time time);     /* date and time; "" for 0 */
+/* [{"words"} or {"code"}]: the sentence, split at its backticks. */
+json_t *ops_with_code(const char *sentence);
+/* Adds an empty object to the model's list, and lends it. */
+json_t *ops_add_row(json_t *model, const char *list);
+void ops_add_number(json_t *object, const char *name, int64_t more);
+bool ops_is(const json_t *object, const char *name);
+/* For a sentence that is left out when there are none. */
+const char *ops_unless_zero(struct staff_page *page, int64_t count);
+/* The search as owners take it; what cannot be part of an id finds nothing. */
+const char *ops_sought(struct staff_page *page);
+/* Sets "weeks" from the exam's counts by Monday, where 0 means a few. */
+void ops_add_weeks(struct staff_page *page, json_t *counts, json_t *model);
+
+/* ---- pages, and their parts as HTML ---- */
+
+staff_page_f ops_health;
+
+staff_page_f ops_dead, ops_dead_trial, ops_dead_retry, ops_dead_discard, ops_dead_restore;
+/* All programs' dead letters: {"letters", "discarded", "confidential", "more", "lastMended", "incomplete"}. */
+json_t *ops_dead_letters(struct staff_page *page, const struct ops_sight *sight, const char *find);
+/* What the letters on one card share. */
+const char *ops_dead_cause(struct staff_page *page, const json_t *letter);
+const char *ops_dead_heading(const json_t *letter);
+const char *ops_dead_summary(struct staff_page *page, const json_t *all);
+
+staff_page_f ops_mail, ops_mail_resend, ops_mail_today, ops_undelivered;
+const char *ops_mail_part(struct staff_page *page, const struct ops_sight *sight);
+/* The finding that says no email leaves, or NULL. */
+const struct wf_finding *ops_mail_trouble(const struct ops_sight *sight);
+
+staff_page_f ops_portals, ops_portals_resend, ops_portal, ops_portal_change;
+const char *ops_portals_part(struct staff_page *page, const struct ops_sight *sight, size_t most);
+
+staff_page_f ops_queues, ops_queue_change;
+const char *ops_queues_part(struct staff_page *page, const struct ops_sight *sight);
+void ops_queues_alarm(struct staff_page *page, const struct ops_sight *sight);
+
+#endif

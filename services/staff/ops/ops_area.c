@@ -1,0 +1,46 @@
+/* Addresses, menu, and the lines above every page. */
+#include "ops.h"
+
+enum { WATCHERS = STAFF_OPERATIONS | STAFF_AUDITOR };
+
+static const struct staff_route routes[] = {
+    {STAFF_GET, "/ops", WATCHERS, ops_health},
+    {STAFF_GET, "/ops/dead", WATCHERS, ops_dead},
+    {STAFF_GET, "/ops/dead/trial", WATCHERS, ops_dead_trial},
+    {STAFF_POST, "/ops/dead/trial", STAFF_OPERATIONS, ops_dead_retry},
+    {STAFF_GET, "/ops/dead/{}/discard", STAFF_OPERATIONS, ops_dead_discard},
+    {STAFF_POST, "/ops/dead/{}/discard", STAFF_OPERATIONS, ops_dead_discard},
+    {STAFF_POST, "/ops/dead/{}/restore", STAFF_OPERATIONS, ops_dead_restore},
+    {STAFF_GET, "/ops/mail", WATCHERS, ops_mail},
+    {STAFF_POST, "/ops/mail", STAFF_OPERATIONS, ops_mail_resend},
+    {STAFF_GET, "/ops/portals", WATCHERS, ops_portals},
+    {STAFF_POST, "/ops/portals", STAFF_OPERATIONS, ops_portals_resend},
+    {STAFF_GET, "/ops/portals/{}", WATCHERS, ops_portal},
+    {STAFF_GET, "/ops/portals/{}/{}", STAFF_OPERATIONS, ops_portal_change},
+    {STAFF_POST, "/ops/portals/{}/{}", STAFF_OPERATIONS, ops_portal_change},
+    {STAFF_GET, "/ops/queues", WATCHERS, ops_queues},
+    {STAFF_GET, "/ops/queues/{}/{}", STAFF_OPERATIONS, ops_queue_change},
+    {STAFF_POST, "/ops/queues/{}/{}", STAFF_OPERATIONS, ops_queue_change},
+    {STAFF_GET, "/A/undelivered", STAFF_COORDINATOR | STAFF_AUDITOR, ops_undelivered},
+    {STAFF_POST, "/A/undelivered", STAFF_COORDINATOR, ops_mail_resend},
+    {0}};
+
+static const struct staff_link links[] = {
+    {STAFF_MENU, 10, "/ops", TEXT_HEALTH, NULL},
+    {STAFF_MENU, 20, "/ops/dead", TEXT_DEAD_LETTERS, NULL},
+    {STAFF_MENU, 30, "/ops/mail", TEXT_EMAIL, NULL},
+    {STAFF_MENU, 40, "/ops/portals", TEXT_PORTALS, NULL},
+    {STAFF_MORE_LISTS, 80, "/A/undelivered", TEXT_UNDELIVERED, TEXT_UNDELIVERED_HINT},
+    {0}};
+
+static void frame(struct staff_page *page)
+{
+    struct ops_sight sight;
+    ops_look(page, &sight);
+    ops_queues_alarm(page, &sight);
+    if (!page->policy && ops_mail_trouble(&sight))
+        staff_alarm(page, TEXT_NO_MAIL_LEAVES, NULL, staff_url(page, "/mail"));
+}
+
+const struct staff_area ops_area = {
+    .routes = routes, .links = links, .today = ops_mail_today, .frame = frame, .turn = ops_sample};

@@ -1,0 +1,201 @@
+/* Dead letters, one card for each cause. */
+#include "ops.h"
+
+static const struct cause {
+    const char *code, *heading, *meaning;
+} causes[] = {{"damaged", TEXT_DAMAGED, TEXT_DAMAGED_MEANS},
+              {"invariant", TEXT_INVARIANT, TEXT_INVARIANT_MEANS},
+              {"stray", TEXT_STRAY, TEXT_STRAY_MEANS},
+              {"restored", TEXT_RESTORED, TEXT_RESTORED_MEANS},
+              {"other", TEXT_OTHER_CAUSE, TEXT_OTHER_CAUSE_MEANS}};
+
+/* ---- one letter in words ---- */
+
+static const struct cause *cause_of(const json_t *letter)
+{
+    size_t i = 0;
+    while (i + 1 < G_N_ELEMENTS(causes) &&
+           strcmp(causes[i].code, staff_text_in(letter, "cause")) != 0)
+        i++;
+    return &causes[i];
+}
+
+const char *ops_dead_heading(const json_t *letter)
+{
+    return cause_of(letter)->heading;
+}
+
+/* Damage has one cure, wherever a record breaks off.  Other letters differ by their detail. */
+const char *ops_dead_cause(struct staff_page *page, const json_t *letter)
+{
+    const struct cause *cause = cause_of(letter);
+    return cause == causes ? cause->code
+                           : staff_format(page, "%s-%x", cause->code,
+                                          g_str_hash(staff_text_in(letter, "detail")));
+}
+
+static const char *kind_in_words(const char *kind)
+{
+    static const char *const kinds[][2] = {{"application", TEXT_APPLICATION},
+                                           {"person", TEXT_PERSON},
+                                           {"ratings", TEXT_RATINGS},
+                                           {"standing", TEXT_ENDORSEMENT},
+                                           {"portal", TEXT_PORTAL},
+                                           {"endpoint", TEXT_PORTAL},
+                                           {"effect", TEXT_EMAIL},
+                                           {"recall", TEXT_EMAIL}};
+    for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
+        if (strcmp(kinds[i][0], kind) == 0)
+            return kinds[i][1];
+    }
+    return TEXT_RECORD;
+}
+
+/* "org.endorse.application.training.added.v1" reads "Application training added". */
+static const char *type_in_words(struct staff_page *page, const char *type)
+{
+    const char *own = strstr(type, "endorse.");
+    if (strcmp(type, wf_message_row(WF_MESSAGE_TICK)->type) == 0)
+        return TEXT_A_DEADLINE;
+    g_autofree char *words = g_strdup(own ? own + strlen("endorse.") : type);
+    if (g_str_has_suffix(words, ".v1"))
+        words[strlen(words) - strlen(".v1")] = '\0';
+    words[0] = g_ascii_toupper(words[0]);
+    return staff_format(page, "%s", g_strdelimit(words, ".", ' '));
+}
+
+/* ---- asking ---- */
+
+static void take_letters(struct staff_page *page, enum wf_service service, const json_t *answer,
+                         const char *list, json_t *all)
+{
+    size_t i = 0;
+    json_t *told = NULL;
+    json_array_foreach(json_object_get(answer, list), i, told)
+    {
+        json_t *letter = ops_add_row(all, list);
+        const char *from = staff_text_in(told, "from");
+        (void)json_object_update(letter, told);
+        model_text(
+            letter, "key",
+            staff_format(page, "%s.%s", wf_service_name(service), staff_text_in(told, "id")));
+        model_text(letter, "noun", kind_in_words(staff_text_in(told, "kind")));
+        model_text(letter, "message", type_in_words(page, staff_text_in(told, "type")));
+        model_text(letter, "portal",
+                   g_str_has_prefix(from, "portal/") ? from + strlen("portal/") : "");
+        model_text(letter, "began", ops_moment(page, staff_number_in(told, "since")));
+        model_text(letter, "until",
+                   staff_day(page, staff_date_of(page, staff_number_in(told, "keptUntil"))));
+    }
+}
+
+static void take_cards(struct staff_page *page, enum wf_service service, const json_t *answer,
+                       json_t *all)
+{
+    const char *monday = NULL;
+    json_t *count = NULL;
+    take_letters(page, service, answer, "letters", all);
+    take_letters(page, service, answer, "discarded", all);
+    json_object_foreach(json_object_get(answer, "confidential"), monday, count)
+    {
+        ops_add_number(json_object_get(all, "confidential"), monday, json_integer_value(count));
+    }
+    ops_add_number(all, "more", staff_number_in(answer, "more"));
+    if (staff_number_in(answer, "lastMended") > staff_number_in(all, "lastMended"))
+        (void)json_object_set(all, "lastMended", json_object_get(answer, "lastMended"));
+}
+
+json_t *ops_dead_letters(struct staff_page *page, const struct ops_sight *sight, const char *find)
+{
+    json_t *all = staff_keep(page, json_pack("{s:{}}", "confidential"));
+    Endorse__V1__DeadCards question = ENDORSE__V1__DEAD_CARDS__INIT;
+    struct staff_call call = {.message = WF_MESSAGE_DEAD_CARDS,
+                              .payload = &question.base,
+                              .patience = OPS_PATIENCE_MS,
+                              .is_optional = true};
+    question.find = (char *)find;
+    for (enum wf_service service = WF_INTAKE; service < WF_GATEWAY; service++) {
+        call.to = wf_service_name(service);
+        for (call.instance = 0; call.instance < staff_instances(page, service); call.instance++) {
+            const json_t *answer =
+                ops_live_row(sight, service, call.instance) ? staff_query(page, &call)->json : NULL;
+            if (answer)
+                take_cards(page, service, answer, all);
+            else
+                model_flag(all, "incomplete", true);
+        }
+    }
+    return all;
+}
+
+/* ---- the cards ---- */
+
+static void add_to_card(struct staff_page *page, json_t *card, json_t *letter)
+{
+    wf_time since = staff_number_in(letter, "since");
+    (void)json_object_update(ops_add_row(card, "rows"), letter);
+    ops_add_number(card, "count", 1);
+    ops_add_number(card, "waiting", staff_number_in(letter, "behind"));
+    model_flag(card, "one", staff_number_in(card, "count") == 1);
+    if (since && (!json_object_get(card, "first") || since < staff_number_in(card, "first"))) {
+        (void)json_object_set_new(card, "first", json_integer(since));
+        model_text(card, "first_began", ops_moment(page, since));
+    }
+}
+
+static json_t *cards_of(struct staff_page *page, const json_t *all)
+{
+    json_t *cards = staff_keep(page, json_array()), *by_cause = staff_keep(page, json_object());
+    size_t i = 0;
+    json_t *letter = NULL;
+    json_array_foreach(json_object_get(all, "letters"), i, letter)
+    {
+        const char *key = ops_dead_cause(page, letter);
+        json_t *card = json_object_get(by_cause, key);
+        if (!card) {
+            card = json_pack("{s:s,s:s,s:s,s:s}", "card", key, "heading", cause_of(letter)->heading,
+                             "meaning", cause_of(letter)->meaning, "detail",
+                             staff_text_in(letter, "detail"));
+            (void)json_array_append_new(cards, card);
+            (void)json_object_set(by_cause, key, card);
+        }
+        add_to_card(page, card, letter);
+    }
+    return cards;
+}
+
+const char *ops_dead_summary(struct staff_page *page, const json_t *all)
+{
+    size_t count = json_array_size(json_object_get(all, "letters"));
+    if (count)
+        return staff_say(
+            page, staff_number_in(all, "more") ? TEXT_DEAD_AT_LEAST : TEXT_DEAD_SUMMARY,
+            {"messages", wf_counted(count, TEXT_MESSAGE, TEXT_MESSAGES)},
+            {"causes", wf_counted(json_array_size(cards_of(page, all)), TEXT_CAUSE, TEXT_CAUSES)});
+    if (json_object_size(json_object_get(all, "confidential")))
+        return TEXT_DEAD_CONFIDENTIAL;
+    return ops_is(all, "incomplete") ? TEXT_NOT_CHECKED : TEXT_NO_DEAD;
+}
+
+void ops_dead(struct staff_page *page)
+{
+    struct ops_sight sight;
+    const char *find = staff_field(page, "find");
+    ops_look(page, &sight);
+    json_t *all = ops_dead_letters(page, &sight, ops_sought(page)), *model = json_copy(all);
+    json_t *cards = cards_of(page, all);
+    wf_time last = staff_number_in(all, "lastMended");
+    (void)json_object_set(model, "cards", cards);
+    model_text(model, "find", find);
+    model_text(model, "sought", ops_sought(page));
+    model_text(model, "summary",
+               *find && !json_array_size(cards) ? TEXT_NO_DEAD_MATCHES
+                                                : ops_dead_summary(page, all));
+    model_text(model, "last",
+               last && !json_array_size(cards) ? staff_day(page, staff_date_of(page, last)) : "");
+    model_flag(model, "has_more", staff_number_in(all, "more") > 0);
+    model_flag(model, "any_discarded", json_object_get(all, "discarded"));
+    if (!*find)
+        ops_add_weeks(page, json_object_get(all, "confidential"), model);
+    staff_show(page, "ops_dead.html", TEXT_DEAD_LETTERS, model);
+}

@@ -1,0 +1,267 @@
+/* Health: the table of conditions as eight questions. */
+#include "ops.h"
+
+enum { PORTALS_SHOWN = 4 };
+enum verdict { FINE, UNKNOWN, WATCH, TROUBLE, VERDICTS };
+static const wf_time late_after = 5 * WF_MINUTE;
+
+/* What can be said when no condition holds; a NULL sentence means that nothing is known. */
+struct fact {
+    const char *sentence;
+    bool is_worrying;
+};
+typedef struct fact fact_f(struct staff_page *page, const struct ops_sight *sight);
+
+/* ---- facts ---- */
+
+static bool are_all_running(struct staff_page *page, const struct ops_sight *sight)
+{
+    for (unsigned service = 0; service < WF_GATEWAY; service++) {
+        if (!ops_is_running(page, sight, (enum wf_service)service))
+            return false;
+    }
+    return true;
+}
+
+static struct fact mail_fact(struct staff_page *page, const struct ops_sight *sight)
+{
+    if (json_object_get(ops_live_row(sight, WF_COURIER, 0), "halt"))
+        return (struct fact){TEXT_ITS_QUEUE_STANDS, true};
+    return (struct fact){ops_is_running(page, sight, WF_COURIER) ? TEXT_MAIL_FINE : NULL, false};
+}
+
+static struct fact dead_fact(struct staff_page *page, const struct ops_sight *sight)
+{
+    return (struct fact){are_all_running(page, sight) ? TEXT_DEAD_FINE : NULL, false};
+}
+
+static struct fact portals_fact(struct staff_page *page, const struct ops_sight *sight)
+{
+    struct fact courier = mail_fact(page, sight);
+    if (!courier.sentence || courier.is_worrying)
+        return courier;
+    return (struct fact){ops_is_running(page, sight, WF_INTAKE) ? TEXT_PORTALS_FINE : NULL, false};
+}
+
+static struct fact storage_fact(struct staff_page *page, const struct ops_sight *sight)
+{
+    const json_t *store = json_object_get(ops_live_row(sight, WF_AUDIT, 0), "store");
+    int64_t used = staff_number_in(store, "used"), most = staff_number_in(store, "most");
+    if (!most)
+        return (struct fact){0};
+    return (struct fact){
+        staff_say(page, TEXT_STORAGE_FINE, {"percent", wf_number(100 * used / most + 1)}), false};
+}
+
+static struct fact work_fact(struct staff_page *page, const struct ops_sight *sight)
+{
+    wf_time oldest = 0;
+    for (unsigned service = 0; service < WF_SERVICE_COUNT; service++)
+        oldest = MAX(oldest, ops_backlog(sight->rows, (enum wf_service)service).oldest);
+    if (oldest >= late_after)
+        return (struct fact){staff_say(page, TEXT_WORK_LATE, {"age", ops_duration(page, oldest)}),
+                             true};
+    return (struct fact){are_all_running(page, sight) ? TEXT_WORK_FINE : NULL, false};
+}
+
+static struct fact programs_fact(struct staff_page *page, const struct ops_sight *sight)
+{
+    size_t count = json_array_size(sight->rows);
+    wf_time started = 0;
+    if (sight->health.starting[0])
+        return (struct fact){staff_say(page, TEXT_STARTING, {"programs", sight->health.starting}),
+                             true};
+    for (size_t i = 0; i < count; i++)
+        started = MAX(started, staff_number_in(json_array_get(sight->rows, i), "started"));
+    return (struct fact){staff_say(page, TEXT_PROGRAMS_FINE, {"count", wf_number(count)},
+                                   {"age", ops_duration(page, sight->wall - started)}),
+                         false};
+}
+
+static struct fact backup_fact(struct staff_page *page, const struct ops_sight *sight)
+{
+    const json_t *backup = json_object_get(ops_live_row(sight, WF_AUDIT, 0), "backup");
+    wf_time saved = staff_number_in(backup, "saved_ms"),
+            checked = staff_number_in(backup, "checked_ms");
+    if (!saved)
+        return (struct fact){0};
+    return (struct fact){staff_say(page, checked ? TEXT_BACKUP_CHECKED : TEXT_BACKUP_UNCHECKED,
+                                   {"saved", ops_duration(page, sight->wall - saved)},
+                                   {"checked", ops_duration(page, sight->wall - checked)}),
+                         false};
+}
+
+static struct fact audit_fact(struct staff_page *page, const struct ops_sight *sight)
+{
+    const json_t *audit = json_object_get(ops_live_row(sight, WF_AUDIT, 0), "audit");
+    (void)page;
+    return (struct fact){
+        strcmp(staff_text_in(audit, "state"), "following") == 0 ? TEXT_AUDIT_FINE : NULL, false};
+}
+
+/* ---- questions ---- */
+
+/* A condition belongs to the first question that has the beginning of its id. */
+static const struct question {
+    const char *text;
+    const char *conditions[5];
+    fact_f *fact;
+    const char *if_unknown, *path, *button;
+} questions[] = {
+    {TEXT_ASK_PROGRAMS,
+     {"program-", "stopped", "store-away"},
+     programs_fact,
+     TEXT_NOT_CHECKED,
+     NULL,
+     NULL},
+    {TEXT_ASK_MAIL,
+     {"mail", "desk-mails", "bounces-"},
+     mail_fact,
+     TEXT_NOT_CHECKED,
+     "/mail",
+     TEXT_FIX_MAIL},
+    {TEXT_ASK_DEAD, {"parked"}, dead_fact, TEXT_NOT_CHECKED, "/dead", TEXT_FIX_DEAD},
+    {TEXT_ASK_PORTALS,
+     {"webhook-", "portal-silent"},
+     portals_fact,
+     TEXT_NOT_CHECKED,
+     "/portals",
+     TEXT_SHOW_PORTALS},
+    {TEXT_ASK_STORAGE,
+     {"disk-", "store-", "portal-share"},
+     storage_fact,
+     TEXT_NOT_CHECKED,
+     NULL,
+     NULL},
+    {TEXT_ASK_BACKUP, {"backup", "secrets-"}, backup_fact, TEXT_NO_BACKUP_KNOWN, NULL, NULL},
+    {TEXT_ASK_AUDIT, {"audit-"}, audit_fact, TEXT_NOT_CHECKED, NULL, NULL},
+    {TEXT_ASK_WORK, {""}, work_fact, TEXT_NOT_CHECKED, "/queues", TEXT_SHOW_QUEUES},
+};
+
+static const struct question *question_of(const char *id)
+{
+    for (const struct question *question = questions;; question++) {
+        for (const char *const *beginning = question->conditions; *beginning; beginning++) {
+            if (g_str_has_prefix(id, *beginning))
+                return question;
+        }
+    }
+}
+
+static void add_line(json_t *item, const char *sentence, const char *detail, const char *help)
+{
+    json_t *line = ops_add_row(item, "lines");
+    model_text(line, "sentence", sentence);
+    model_text(line, "detail", detail);
+    (void)json_object_set_new(line, "help", ops_with_code(help));
+}
+
+static void add_finding(struct staff_page *page, const struct ops_sight *sight,
+                        enum wf_condition condition, json_t *item)
+{
+    /* These have a button here, so the table's advice for the terminal gives way. */
+    static const char *const helps[WF_CONDITION_COUNT] = {
+        [WF_CONDITION_MAILS_FAILED] = TEXT_HELP_MAILS,
+        [WF_CONDITION_DESK_MAILS_FAILED] = TEXT_HELP_MAILS,
+        [WF_CONDITION_WEBHOOK_DEAD] = TEXT_HELP_WEBHOOK,
+        [WF_CONDITION_PAUSED] = TEXT_HELP_PAUSED};
+    const struct wf_condition_row *row = wf_condition_row(condition);
+    const struct wf_finding *finding = &sight->health.findings[condition];
+    /* Its own count and time include the exam's letters. */
+    if (condition == WF_CONDITION_PARKED) {
+        add_line(item, ops_dead_summary(page, ops_dead_letters(page, sight, "")), "",
+                 TEXT_HELP_DEAD);
+        return;
+    }
+    if (condition == WF_CONDITION_MAILS_FAILED) {
+        add_line(item,
+                 staff_say(page, TEXT_MAILS_FAILED,
+                           {"emails", wf_counted(finding->count, TEXT_ONE_EMAIL, TEXT_EMAILS)}),
+                 "", helps[condition]);
+        return;
+    }
+    /* Only trouble tells its time: that of a paper or a reader's email could reveal whose it is. */
+    const char *age =
+        row->is_trouble && finding->since ? ops_duration(page, sight->wall - finding->since) : "";
+    const char *sentence =
+        staff_format(page, "%s %s", row->sentence, staff_say(page, TEXT_BEGAN, {"age", age}));
+    add_line(item, sentence, condition == WF_CONDITION_PAUSED ? "" : finding->detail,
+             helps[condition] ? helps[condition] : row->remedy);
+}
+
+static enum verdict answer(struct staff_page *page, const struct ops_sight *sight,
+                           const struct question *question, json_t *item)
+{
+    enum verdict verdict = FINE;
+    for (unsigned i = 0; i < WF_CONDITION_COUNT; i++) {
+        enum wf_condition condition = (enum wf_condition)i;
+        const struct wf_condition_row *row = wf_condition_row(condition);
+        if (!ops_holds(sight, condition) || question_of(row->id) != question)
+            continue;
+        add_finding(page, sight, condition, item);
+        verdict = row->is_trouble || verdict == TROUBLE ? TROUBLE : WATCH;
+    }
+    if (verdict != FINE)
+        return verdict;
+    struct fact fact = question->fact(page, sight);
+    add_line(item, fact.sentence, "", fact.sentence ? "" : question->if_unknown);
+    if (!fact.sentence)
+        return UNKNOWN;
+    return fact.is_worrying ? WATCH : FINE;
+}
+
+static const char *summary(struct staff_page *page, json_t *const items[static VERDICTS])
+{
+    static const char *const nouns[VERDICTS][2] = {[TROUBLE] = {TEXT_ONE_TROUBLE, TEXT_TROUBLES},
+                                                   [WATCH] = {TEXT_ONE_WATCH, TEXT_WATCHES},
+                                                   [UNKNOWN] = {TEXT_ONE_UNKNOWN, TEXT_UNKNOWNS}};
+    const char *parts[VERDICTS] = {0};
+    struct wf_buffer list = {0};
+    size_t count = 0;
+    for (int verdict = TROUBLE; verdict > FINE; verdict--) {
+        size_t found = json_array_size(items[verdict]);
+        if (found)
+            parts[count++] =
+                staff_format(page, "%s", wf_counted(found, nouns[verdict][0], nouns[verdict][1]));
+    }
+    wf_say_list(&list, parts, count);
+    const char *sentence =
+        count ? staff_say(page, TEXT_FOUND, {"list", wf_buffer_string(&list)}) : TEXT_ALL_FINE;
+    wf_buffer_fini(&list);
+    return sentence;
+}
+
+static json_t *questions_model(struct staff_page *page, const struct ops_sight *sight)
+{
+    static const char *const tags[VERDICTS] = {"ok", "none", "watch", "bad"};
+    static const char *const words[VERDICTS] = {"", TEXT_UNKNOWN, TEXT_WATCH, TEXT_TROUBLE};
+    json_t *items[VERDICTS], *open = json_array();
+    for (int verdict = 0; verdict < VERDICTS; verdict++)
+        items[verdict] = staff_keep(page, json_array());
+    for (size_t i = 0; i < G_N_ELEMENTS(questions); i++) {
+        json_t *item = json_pack("{s:s}", "question", questions[i].text);
+        enum verdict verdict = answer(page, sight, &questions[i], item);
+        model_text(item, "tag", tags[verdict]);
+        model_text(item, "verdict", words[verdict]);
+        model_text(item, "path", verdict == UNKNOWN ? "" : questions[i].path);
+        model_text(item, "button", questions[i].button);
+        (void)json_array_append_new(items[verdict], item);
+    }
+    for (int verdict = TROUBLE; verdict > FINE; verdict--)
+        (void)json_array_extend(open, items[verdict]);
+    return json_pack("{s:s,s:b,s:o,s:b,s:O}", "summary", summary(page, items), "any_open",
+                     json_array_size(open) > 0, "open", open, "any_fine",
+                     json_array_size(items[FINE]) > 0, "fine", items[FINE]);
+}
+
+void ops_health(struct staff_page *page)
+{
+    struct ops_sight sight;
+    ops_look(page, &sight);
+    json_t *model = questions_model(page, &sight);
+    model_text(model, "checked", ops_moment(page, sight.wall));
+    model_text(model, "mail", ops_mail_part(page, &sight));
+    model_text(model, "portals", ops_portals_part(page, &sight, PORTALS_SHOWN));
+    model_text(model, "queues", ops_queues_part(page, &sight));
+    staff_show(page, "ops_health.html", TEXT_HEALTH, model);
+}

@@ -1,0 +1,310 @@
+/* Emails that did not leave: by cause for operations, by file for a coordinator. */
+#include "ops.h"
+
+static const struct cause {
+    const char *state, *text, *help;
+    const char *for_coordinator;
+    bool tries_again, is_ours; /* is_ours: operations can mend it */
+} causes[] = {
+    {"refused-us", TEXT_REFUSED_US, TEXT_REFUSED_US_HELP, TEXT_WAITS_FOR_SERVER, true, true},
+    {"given-up", TEXT_GIVEN_UP, TEXT_GIVEN_UP_HELP, TEXT_GIVEN_UP, false, true},
+    {"waiting", TEXT_DELAYED, TEXT_DELAYED_HELP, TEXT_WAITS_FOR_SERVER, true, true},
+    {"uncertain", TEXT_UNCERTAIN, TEXT_UNCERTAIN_HELP, TEXT_UNCERTAIN, false, false},
+    {"bounced", TEXT_BOUNCED, TEXT_ADDRESS_HELP, TEXT_BOUNCED, false, false},
+    {"no-address", TEXT_NO_ADDRESS, TEXT_ADDRESS_HELP, TEXT_NO_ADDRESS, false, false},
+};
+
+static const struct cause *cause_of(const json_t *row)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(causes); i++) {
+        if (strcmp(causes[i].state, staff_text_in(row, "state")) == 0)
+            return &causes[i];
+    }
+    return causes;
+}
+
+const struct wf_finding *ops_mail_trouble(const struct ops_sight *sight)
+{
+    enum wf_condition condition = ops_holds(sight, WF_CONDITION_MAIL_REFUSED)
+                                      ? WF_CONDITION_MAIL_REFUSED
+                                      : WF_CONDITION_MAIL_UNREACHABLE;
+    return ops_holds(sight, condition) ? &sight->health.findings[condition] : NULL;
+}
+
+/* ---- asking the couriers ---- */
+
+static void merge(json_t *all, const json_t *answer)
+{
+    json_t *known = json_object_get(all, "causes"), *value = NULL;
+    const char *key = NULL;
+    json_object_foreach(json_object_get(answer, "causes"), key, value)
+    {
+        json_t *cause = json_object_get(known, key);
+        ops_add_number(all, "count", staff_number_in(value, "count"));
+        if (!cause) {
+            (void)json_object_set_new(known, key, json_copy(value));
+            continue;
+        }
+        ops_add_number(cause, "count", staff_number_in(value, "count"));
+        ops_add_number(cause, "raters", staff_number_in(value, "raters"));
+    }
+    json_object_foreach(json_object_get(answer, "run"), key, value)
+    {
+        ops_add_number(json_object_get(all, "run"), key, json_integer_value(value));
+    }
+    (void)json_array_extend(json_object_get(all, "letters"), json_object_get(answer, "letters"));
+    (void)json_object_set(all, "now", json_object_get(answer, "now"));
+}
+
+/* The answers of all instances as one; NULL while one is missing.  Each further `look` asks anew, a little later. */
+static json_t *ask_causes(struct staff_page *page, const char *run, unsigned look)
+{
+    json_t *all = staff_keep(page, json_pack("{s:{},s:{},s:[]}", "causes", "run", "letters"));
+    Endorse__V1__MailCauses question = ENDORSE__V1__MAIL_CAUSES__INIT;
+    struct staff_call call = {.message = WF_MESSAGE_MAIL_CAUSES,
+                              .to = "courier",
+                              .payload = &question.base,
+                              .number = look,
+                              .delay = look ? OPS_LOOK_MS : 0,
+                              .patience = OPS_PATIENCE_MS,
+                              .is_optional = true};
+    bool is_whole = true;
+    question.association = (char *)(page->policy ? page->association : "");
+    question.run = (char *)(wf_id_is_valid(run) ? run : "");
+    for (; call.instance < staff_instances(page, WF_COURIER); call.instance++) {
+        const json_t *answer = staff_query(page, &call)->json;
+        is_whole = is_whole && answer;
+        merge(all, answer);
+    }
+    return is_whole ? all : NULL;
+}
+
+static json_t *ask_exam_weeks(struct staff_page *page)
+{
+    static const Endorse__V1__DeskMails question = ENDORSE__V1__DESK_MAILS__INIT;
+    struct staff_call call = {.message = WF_MESSAGE_MAIL_DESK,
+                              .to = "courier",
+                              .payload = &question.base,
+                              .patience = OPS_PATIENCE_MS,
+                              .is_optional = true};
+    json_t *counts = staff_keep(page, json_object());
+    for (; call.instance < staff_instances(page, WF_COURIER); call.instance++) {
+        const Endorse__V1__DeskMailsTold *told =
+            staff_unpack(page, staff_query(page, &call), &endorse__v1__desk_mails_told__descriptor);
+        for (size_t i = 0; told && i < told->n_weeks; i++)
+            ops_add_number(counts, told->weeks[i]->monday, told->weeks[i]->count);
+    }
+    return counts;
+}
+
+static const char *say_run(struct staff_page *page, const json_t *run)
+{
+    if (!staff_number_in(run, "asked"))
+        return TEXT_NOTHING_TO_SEND;
+    return staff_say(page, TEXT_MAILS_WENT, {"done", wf_number(staff_number_in(run, "accepted"))},
+                     {"total", wf_number(staff_number_in(run, "asked"))},
+                     {"failed", ops_unless_zero(page, staff_number_in(run, "failed"))},
+                     {"withdrawn", ops_unless_zero(page, staff_number_in(run, "withdrawn"))},
+                     {"underway", ops_unless_zero(page, staff_number_in(run, "underway"))},
+                     {"left-out", ops_unless_zero(page, staff_number_in(run, "leftOut"))});
+}
+
+/* What both lists begin with.  With ?run=, it tells how far that run is by now. */
+static json_t *begin_model(struct staff_page *page, const json_t *all)
+{
+    const json_t *run = json_object_get(all, "run");
+    return json_pack("{s:b,s:b,s:b,s:s,s:s,s:s}", "all_accepted",
+                     staff_number_in(run, "accepted") == staff_number_in(run, "asked"), "known",
+                     all != NULL, "any", staff_number_in(all, "count") > 0, "until",
+                     staff_format(page, "%lld", (long long)staff_number_in(all, "now")), "progress",
+                     json_object_size(run) ? say_run(page, run) : "", "running",
+                     staff_number_in(run, "underway") ? staff_field(page, "run") : "");
+}
+
+/* ---- for operations ---- */
+
+static void add_cause(struct staff_page *page, json_t *found, json_t *model)
+{
+    const struct cause *cause = cause_of(found);
+    json_t *row = ops_add_row(model, "rows");
+    (void)json_object_update(row, found);
+    model_text(row, "raters", ops_unless_zero(page, staff_number_in(found, "raters")));
+    model_text(row, "text", cause->text);
+    model_text(row, "help", cause->help);
+    model_flag(row, "tries_again", cause->tries_again);
+    model_flag(row, "is_ours", cause->is_ours);
+    model_flag(row, "only_one", cause == causes);
+    if (cause->is_ours) {
+        model_flag(model, "several", json_object_get(model, "ours"));
+        ops_add_number(model, "ours", staff_number_in(found, "count"));
+    }
+}
+
+const char *ops_mail_part(struct staff_page *page, const struct ops_sight *sight)
+{
+    json_t *all = ops_is_running(page, sight, WF_COURIER)
+                      ? ask_causes(page, staff_field(page, "run"), 0)
+                      : NULL;
+    json_auto_t *model = begin_model(page, all);
+    const char *key = NULL;
+    json_t *found = NULL;
+    for (size_t i = 0; i < G_N_ELEMENTS(causes); i++) {
+        json_object_foreach(json_object_get(all, "causes"), key, found)
+        {
+            if (cause_of(found) == &causes[i])
+                add_cause(page, found, model);
+        }
+    }
+    if (ops_holds(sight, WF_CONDITION_DESK_MAILS_FAILED))
+        ops_add_weeks(page, ask_exam_weeks(page), model);
+    return staff_render(page, "ops_mail.html", model);
+}
+
+void ops_mail(struct staff_page *page)
+{
+    struct ops_sight sight;
+    ops_look(page, &sight);
+    staff_show(
+        page, "ops_part.html", TEXT_MAILS_STUCK,
+        json_pack("{s:s,s:s}", "heading", TEXT_MAILS_STUCK, "part", ops_mail_part(page, &sight)));
+}
+
+/* ---- for a coordinator ---- */
+
+static void add_letter(struct staff_page *page, const json_t *letter, json_t *model)
+{
+    struct wf_address asker = {0};
+    json_t *row = ops_add_row(model, "rows");
+    (void)wf_address_parse(staff_text_in(letter, "asker"), &asker);
+    const char *person = strcmp(asker.kind, "standing") == 0 ? strchr(asker.id, '~') : NULL;
+    model_flag(row, "to_rater", asker.service == WF_REFERENCE);
+    model_text(row, "file",
+               asker.service == WF_REFERENCE || strcmp(asker.kind, "application") == 0 ? asker.id
+                                                                                       : "");
+    model_text(row, "whose", person ? person + 1 : "");
+    model_text(row, "whose_name", person ? staff_name(page, person + 1) : "");
+    model_text(row, "why", cause_of(letter)->for_coordinator);
+    model_text(row, "day", staff_day(page, staff_date_of(page, staff_number_in(letter, "since"))));
+}
+
+void ops_undelivered(struct staff_page *page)
+{
+    json_t *all = ask_causes(page, staff_field(page, "run"), 0), *model = begin_model(page, all);
+    const json_t *letters = json_object_get(all, "letters");
+    for (size_t i = 0; i < json_array_size(letters); i++)
+        add_letter(page, json_array_get(letters, i), model);
+    model_text(
+        model, "more",
+        ops_unless_zero(page, staff_number_in(all, "count") - (int64_t)json_array_size(letters)));
+    staff_show(page, "ops_undelivered.html", TEXT_UNDELIVERED, model);
+}
+
+static void add_failed_line(struct staff_page *page, struct staff_todo todo)
+{
+    json_t *found = json_object_get(ask_causes(page, "", 0), "causes"), *cause = NULL;
+    const char *key = NULL;
+    int64_t count = 0;
+    todo.since = page->now;
+    json_object_foreach(found, key, cause)
+    {
+        if (cause_of(cause)->tries_again)
+            continue;
+        count += staff_number_in(cause, "count");
+        todo.since = MIN(todo.since, staff_number_in(cause, "since"));
+    }
+    todo.key = staff_format(page, "undelivered/%lld", (long long)count);
+    todo.title = staff_say(page, TEXT_TODAY_FAILED,
+                           {"emails", wf_counted(count, TEXT_ONE_EMAIL, TEXT_EMAILS)});
+    todo.detail = TEXT_TODAY_FAILED_MEANS;
+    if (count)
+        staff_todo(page, &todo);
+}
+
+void ops_mail_today(struct staff_page *page)
+{
+    struct ops_sight sight;
+    const char *url = staff_url(page, "/undelivered");
+    struct staff_todo todo = {.key = "mail-server",
+                              .title = TEXT_TODAY_NO_MAIL,
+                              .detail = TEXT_TODAY_NO_MAIL_MEANS,
+                              .url = url,
+                              .button = TEXT_SEE_EMAILS,
+                              .button_url = url};
+    ops_look(page, &sight);
+    const struct wf_finding *trouble = ops_mail_trouble(&sight);
+    if (trouble) {
+        todo.since = trouble->since +
+                     staff_number_in(ops_live_row(&sight, WF_COURIER, 0), "clock_offset_ms");
+        staff_todo(page, &todo);
+    }
+    if (ops_holds(&sight, WF_CONDITION_MAILS_FAILED))
+        add_failed_line(page, todo);
+}
+
+/* ---- sending again ---- */
+
+static bool tell_couriers(struct staff_page *page, enum wf_message message,
+                          const ProtobufCMessage *payload)
+{
+    bool is_ok = true;
+    for (unsigned i = 0; i < staff_instances(page, WF_COURIER); i++)
+        is_ok &= staff_act(page, &(struct staff_call){.message = message,
+                                                      .to = "courier",
+                                                      .instance = i,
+                                                      .number = i,
+                                                      .payload = payload})
+                     ->is_ok;
+    return is_ok;
+}
+
+static bool send_chosen(struct staff_page *page)
+{
+    Endorse__V1__MailResend resend = ENDORSE__V1__MAIL_RESEND__INIT;
+    resend.run = (char *)page->form_id;
+    resend.state = (char *)staff_field(page, "state");
+    resend.code = (char *)staff_field(page, "code");
+    resend.until_ms = g_ascii_strtoll(staff_field(page, "until"), NULL, 10);
+    resend.only_one = *staff_field(page, "only_one") != '\0';
+    resend.actor =
+        (char *)staff_format(page, STAFF_ACTOR "%s/%s", page->association, page->account);
+    resend.association = (char *)(page->policy ? page->association : "");
+    return tell_couriers(page, WF_MESSAGE_MAIL_RESEND, &resend.base);
+}
+
+static bool send_exam(struct staff_page *page)
+{
+    Endorse__V1__DeskMails again = ENDORSE__V1__DESK_MAILS__INIT;
+    again.retry = true;
+    return tell_couriers(page, WF_MESSAGE_MAIL_DESK, &again.base);
+}
+
+static void follow(struct staff_page *page)
+{
+    const json_t *run = NULL;
+    unsigned look = 0;
+    do {
+        run = json_object_get(ask_causes(page, page->form_id, ++look), "run");
+    } while (staff_number_in(run, "underway") && look < OPS_LOOKS);
+    if (run)
+        staff_deed_result(page, say_run(page, run));
+    staff_done(page,
+               staff_url(page, "%s?run=%s", page->policy ? "/undelivered" : "/mail", page->form_id),
+               NULL);
+}
+
+void ops_mail_resend(struct staff_page *page)
+{
+    bool is_exam = !page->policy && *staff_field(page, "exam");
+    staff_deed(page, &(struct staff_deed){.what = TEXT_DID_RESEND});
+    bool is_sent = is_exam ? send_exam(page) : send_chosen(page);
+    if (staff_is_waiting(page))
+        return;
+    if (is_sent && is_exam)
+        staff_done(page, staff_url(page, "/mail"), TEXT_EXAM_MAILS_SENT);
+    else if (is_sent)
+        follow(page);
+    else if (page->policy)
+        ops_undelivered(page);
+    else
+        ops_mail(page);
+}

@@ -1,0 +1,315 @@
+/* Portals: when each was last heard, whether it gets its updates, and what mends that. */
+#include "ops.h"
+
+#define PART(name) ENDORSE__V1__PORTAL_PART__PORTAL_##name
+
+typedef Endorse__V1__PortalRow portal_row;
+enum { URL_MOST = 500 };
+
+/* ---- asking ---- */
+
+static bool is_troubled(const portal_row *portal)
+{
+    return portal->webhook_url[0] && (portal->webhook_off || portal->webhook_failing);
+}
+
+static gint troubled_first(gconstpointer one, gconstpointer other)
+{
+    const portal_row *a = *(portal_row *const *)one, *b = *(portal_row *const *)other;
+    if (is_troubled(a) != is_troubled(b))
+        return is_troubled(b) - is_troubled(a);
+    return a->revoked != b->revoked ? a->revoked - b->revoked : g_ascii_strcasecmp(a->id, b->id);
+}
+
+/* The caller frees the array; its rows belong to the page.  NULL while an answer is missing.  Each further `look`
+ * asks anew, a little later. */
+static GPtrArray *ask_portals(struct staff_page *page, unsigned look)
+{
+    static const Endorse__V1__PortalList question = ENDORSE__V1__PORTAL_LIST__INIT;
+    struct staff_call call = {.message = WF_MESSAGE_PORTAL_LIST,
+                              .to = "intake",
+                              .payload = &question.base,
+                              .number = look,
+                              .delay = look ? OPS_LOOK_MS : 0,
+                              .patience = OPS_PATIENCE_MS,
+                              .is_optional = true};
+    g_autoptr(GPtrArray) portals = g_ptr_array_new();
+    bool is_whole = true;
+    for (; call.instance < staff_instances(page, WF_INTAKE); call.instance++) {
+        const Endorse__V1__PortalPage *answer =
+            staff_unpack(page, staff_query(page, &call), &endorse__v1__portal_page__descriptor);
+        is_whole = is_whole && answer;
+        for (size_t i = 0; answer && i < answer->n_portals; i++)
+            g_ptr_array_add(portals, answer->portals[i]);
+    }
+    g_ptr_array_sort(portals, troubled_first);
+    return is_whole ? g_steal_pointer(&portals) : NULL;
+}
+
+static const portal_row *find(const GPtrArray *portals, const char *id)
+{
+    for (guint i = 0; portals && i < portals->len; i++) {
+        const portal_row *portal = g_ptr_array_index(portals, i);
+        if (strcmp(portal->id, id) == 0)
+            return portal;
+    }
+    return NULL;
+}
+
+/* ---- showing ---- */
+
+static const char *webhook_in_words(const portal_row *portal)
+{
+    if (portal->revoked)
+        return TEXT_ACCESS_ENDED;
+    if (!portal->webhook_url[0])
+        return TEXT_NO_WEBHOOK;
+    if (is_troubled(portal))
+        return portal->webhook_off ? TEXT_WEBHOOK_OFF : TEXT_WEBHOOK_FAILING;
+    return portal->delivered < portal->outcomes ? TEXT_WEBHOOK_BEHIND : TEXT_WEBHOOK_FINE;
+}
+
+static const char *answer_in_words(struct staff_page *page, const char *answer)
+{
+    static const char *const meanings[][2] = {{"404", TEXT_ANSWER_NOT_FOUND},
+                                              {"410", TEXT_ANSWER_GONE},
+                                              {"401", TEXT_ANSWER_DENIED},
+                                              {"403", TEXT_ANSWER_DENIED},
+                                              {"5", TEXT_ANSWER_ERROR}};
+    for (size_t i = 0; i < G_N_ELEMENTS(meanings); i++) {
+        if (g_str_has_prefix(answer, meanings[i][0]))
+            return staff_format(page, "%s (%s)", meanings[i][1], answer);
+    }
+    return answer;
+}
+
+static void describe(struct staff_page *page, const portal_row *portal, json_t *row)
+{
+    bool is_behind = portal->webhook_url[0] && portal->delivered < portal->outcomes;
+    model_text(row, "id", portal->id);
+    model_text(row, "heard",
+               portal->last_heard_ms ? ops_duration(page, page->now - portal->last_heard_ms) : "");
+    model_text(row, "webhook", webhook_in_words(portal));
+    model_text(row, "answer",
+               is_troubled(portal) ? answer_in_words(page, portal->webhook_answer) : "");
+    model_text(row, "url", portal->webhook_url);
+    model_flag(row, "troubled", is_troubled(portal));
+    model_flag(row, "revoked", portal->revoked);
+    model_number(row, "waiting", is_behind ? (int64_t)(portal->outcomes - portal->delivered) : 0);
+    if (is_behind)
+        model_text(row, "missed",
+                   staff_format(page, "%s %llu %llu", portal->id,
+                                (unsigned long long)portal->delivered,
+                                (unsigned long long)portal->outcomes));
+}
+
+const char *ops_portals_part(struct staff_page *page, const struct ops_sight *sight, size_t most)
+{
+    g_autoptr(GPtrArray) portals =
+        ops_is_running(page, sight, WF_INTAKE) ? ask_portals(page, 0) : NULL;
+    json_auto_t *model =
+        json_pack("{s:b,s:b}", "known", portals != NULL, "any", portals && portals->len);
+    for (guint i = 0; portals && i < portals->len; i++) {
+        const portal_row *portal = g_ptr_array_index(portals, i);
+        if (i < most || is_troubled(portal))
+            describe(page, portal, ops_add_row(model, "rows"));
+        else
+            model_number(model, "total", portals->len);
+        if (is_troubled(portal))
+            model_flag(model, "any_troubled", true);
+    }
+    return staff_render(page, "ops_portals.html", model);
+}
+
+void ops_portals(struct staff_page *page)
+{
+    struct ops_sight sight;
+    ops_look(page, &sight);
+    staff_show(page, "ops_part.html", TEXT_PORTALS,
+               json_pack("{s:s,s:s}", "heading", TEXT_PORTALS, "part",
+                         ops_portals_part(page, &sight, SIZE_MAX)));
+}
+
+/* Takes the model. */
+static void show_portal(struct staff_page *page, const char *template, const char *title,
+                        json_t *model)
+{
+    g_autoptr(GPtrArray) portals = ask_portals(page, 0);
+    const portal_row *portal = find(portals, page->id);
+    if (!portal) {
+        json_decref(model);
+        if (portals)
+            staff_not_found(page);
+        else
+            ops_portals(page);
+        return;
+    }
+    describe(page, portal, model);
+    for (size_t i = 0; i < portal->n_associations; i++) {
+        const struct wf_association *association =
+            wf_policy_association(page->book, portal->associations[i]);
+        model_text(ops_add_row(model, "serves"), "name",
+                   association ? association->name : portal->associations[i]);
+    }
+    model_text(model, "typed_url", portal->webhook_url);
+    model_flag(model, "narrow", true);
+    staff_show(page, template, title, model);
+}
+
+void ops_portal(struct staff_page *page)
+{
+    show_portal(page, "ops_portal.html", page->id, json_object());
+}
+
+/* ---- changing one ---- */
+
+static bool tell_portal(struct staff_page *page, const char *id, enum wf_message message,
+                        const ProtobufCMessage *payload, const char *field)
+{
+    return staff_act(page, &(struct staff_call){.message = message,
+                                                .to = staff_format(page, "intake/portal/%s", id),
+                                                .payload = payload,
+                                                .field = field})
+        ->is_ok;
+}
+
+static bool set_webhook(struct staff_page *page, const char *url)
+{
+    Endorse__V1__PortalSet set = ENDORSE__V1__PORTAL_SET__INIT;
+    set.part = PART(WEBHOOK);
+    set.webhook_url = (char *)url;
+    return tell_portal(page, page->id, WF_MESSAGE_PORTAL_SET, &set.base, *url ? "url" : NULL);
+}
+
+static bool correct_webhook(struct staff_page *page)
+{
+    const char *url = staff_required(page, "url", URL_MOST, TEXT_URL_NEEDED);
+    if (*url && !g_str_has_prefix(url, "https://") && !g_str_has_prefix(url, "http://"))
+        staff_problem(page, "url", TEXT_URL_NEEDED);
+    return set_webhook(page, url);
+}
+
+static bool end_webhook(struct staff_page *page)
+{
+    return set_webhook(page, "");
+}
+
+static bool revoke_access(struct staff_page *page)
+{
+    Endorse__V1__PortalRevoke revoke = ENDORSE__V1__PORTAL_REVOKE__INIT;
+    revoke.reason = (char *)TEXT_REASON_ON_RECORD;
+    return tell_portal(page, page->id, WF_MESSAGE_PORTAL_REVOKE, &revoke.base, NULL);
+}
+
+static const struct change {
+    const char *word;
+    bool (*act)(struct staff_page *page);
+    const char *title, *deed, *done;
+} changes[] = {
+    {"correct", correct_webhook, TEXT_CORRECT_WEBHOOK, TEXT_DID_CORRECT, TEXT_WEBHOOK_CORRECTED},
+    {"end", end_webhook, TEXT_END_WEBHOOK, TEXT_DID_END, TEXT_WEBHOOK_ENDED},
+    {"revoke", revoke_access, TEXT_REVOKE, TEXT_DID_REVOKE, TEXT_REVOKED}};
+
+static void serve_change(struct staff_page *page, const struct change *change)
+{
+    if (page->is_post) {
+        staff_deed(page, &(struct staff_deed){.what = change->deed,
+                                              .about = staff_format(page, "portal/%s", page->id),
+                                              .reason = staff_reason(page)});
+        if (change->act(page))
+            staff_done(page, staff_url(page, "/portals/%s", page->id), change->done);
+        if (!staff_has_problems(page))
+            return;
+    }
+    show_portal(page, "ops_portal_change.html", change->title,
+                json_pack("{s:s,s:b}", "heading", change->title, change->word, true));
+}
+
+void ops_portal_change(struct staff_page *page)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(changes); i++) {
+        if (strcmp(changes[i].word, page->second_id) == 0) {
+            serve_change(page, &changes[i]);
+            return;
+        }
+    }
+    staff_not_found(page);
+}
+
+/* ---- sending again ---- */
+
+/* The updates that a portal lacked when the form was drawn. */
+struct missed {
+    const char *portal;
+    guint64 after, last;
+};
+
+static GArray *read_missed(struct staff_page *page)
+{
+    const json_t *values = staff_fields(page, "missed");
+    GArray *list = g_array_new(FALSE, FALSE, sizeof(struct missed));
+    for (size_t i = 0; i < json_array_size(values); i++) {
+        g_auto(GStrv) words = g_strsplit(json_string_value(json_array_get(values, i)), " ", 3);
+        struct missed missed;
+        if (g_strv_length(words) != 3 || !wf_id_is_valid(words[0]) ||
+            !g_ascii_string_to_unsigned(words[1], 10, 0, G_MAXUINT32, &missed.after, NULL) ||
+            !g_ascii_string_to_unsigned(words[2], 10, missed.after, G_MAXUINT32, &missed.last,
+                                        NULL))
+            continue;
+        missed.portal = staff_format(page, "%s", words[0]);
+        g_array_append_val(list, missed);
+    }
+    return list;
+}
+
+static const char *count_arrivals(struct staff_page *page, const GArray *list)
+{
+    guint64 arrived = 0, total = 0;
+    unsigned look = 0;
+    do {
+        g_autoptr(GPtrArray) portals = ask_portals(page, ++look);
+        if (!portals)
+            return TEXT_NO_ANSWER;
+        arrived = total = 0;
+        for (guint i = 0; i < list->len; i++) {
+            const struct missed *missed = &g_array_index(list, struct missed, i);
+            const portal_row *portal = find(portals, missed->portal);
+            total += missed->last - missed->after;
+            arrived +=
+                portal ? CLAMP(portal->delivered, missed->after, missed->last) - missed->after : 0;
+        }
+    } while (arrived < total && look < OPS_LOOKS);
+    return staff_say(page, TEXT_UPDATES_WENT, {"done", wf_number(arrived)},
+                     {"total", wf_number(total)},
+                     {"left", ops_unless_zero(page, (int64_t)(total - arrived))});
+}
+
+/* From an old tab, a portal that has caught up meanwhile is left alone. */
+static bool push_missed(struct staff_page *page, const GArray *list)
+{
+    g_autoptr(GPtrArray) portals = ask_portals(page, 0);
+    bool is_ok = portals != NULL;
+    for (guint i = 0; portals && i < list->len; i++) {
+        const struct missed *missed = &g_array_index(list, struct missed, i);
+        const portal_row *portal = find(portals, missed->portal);
+        Endorse__V1__PortalSet set = ENDORSE__V1__PORTAL_SET__INIT;
+        set.part = PART(WEBHOOK_NEXT);
+        set.webhook_next = missed->after + 1;
+        if (portal && portal->delivered == missed->after)
+            is_ok &= tell_portal(page, missed->portal, WF_MESSAGE_PORTAL_SET, &set.base, NULL);
+    }
+    return is_ok;
+}
+
+void ops_portals_resend(struct staff_page *page)
+{
+    g_autoptr(GArray) list = read_missed(page);
+    staff_deed(page, &(struct staff_deed){.what = TEXT_DID_PUSH});
+    if (!push_missed(page, list)) {
+        ops_portals(page);
+        return;
+    }
+    const char *result = list->len ? count_arrivals(page, list) : TEXT_NOTHING_TO_SEND;
+    staff_deed_result(page, result);
+    staff_done(page, staff_url(page, "/portals"), result);
+}

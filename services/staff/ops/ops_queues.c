@@ -1,0 +1,161 @@
+/* Queues: what waits, and stopping and starting them.  proto/SPEC.md 11.3. */
+#include "ops.h"
+
+#define MODE(name) ENDORSE__V1__FLOW_MODE__FLOW_##name
+
+static const struct queue {
+    const char *word, *name;
+    enum wf_service first, last;
+} queues[] = {{"applications", TEXT_APPLICATIONS, WF_INTAKE, WF_INTAKE},
+              {"ratings", TEXT_RATINGS, WF_REFERENCE, WF_REFERENCE},
+              {"renewals", TEXT_RENEWALS, WF_RENEWAL, WF_RENEWAL},
+              {"exams", TEXT_EXAMS, WF_EXAM, WF_DESK},
+              {"email", TEXT_OUTGOING, WF_COURIER, WF_COURIER}},
+  everything = {"all", TEXT_ALL_QUEUES, WF_INTAKE, WF_COURIER};
+
+static const struct change {
+    const char *word;
+    Endorse__V1__FlowMode mode;
+    const char *title, *deed;
+} changes[] = {{"pause", MODE(PAUSED), TEXT_PAUSE, TEXT_DID_PAUSE},
+               {"drain", MODE(DRAINING), TEXT_DRAIN, TEXT_DID_DRAIN},
+               {"resume", MODE(RUNNING), TEXT_RESUME, TEXT_DID_RESUME}};
+
+/* ---- showing ---- */
+
+/* The instance that keeps a program's pause is the first to tell of it. */
+static const json_t *halt_of(struct staff_page *page, const struct ops_sight *sight,
+                             const struct queue *queue)
+{
+    const json_t *halt = NULL;
+    for (enum wf_service service = queue->first; service <= queue->last && !halt; service++) {
+        unsigned keeper = wf_partition("all") % MAX(staff_instances(page, service), 1);
+        halt = json_object_get(ops_live_row(sight, service, keeper), "halt");
+    }
+    return halt;
+}
+
+static const char *state_in_words(const json_t *halt, bool is_anything_moving)
+{
+    if (strcmp(staff_text_in(halt, "mode"), "paused") == 0)
+        return TEXT_PAUSED;
+    return is_anything_moving ? TEXT_FINISHING : TEXT_STOPPED;
+}
+
+static void add_queue(struct staff_page *page, const struct ops_sight *sight,
+                      const struct queue *queue, json_t *model)
+{
+    const json_t *halt = halt_of(page, sight, queue);
+    struct ops_backlog backlog = ops_backlog(sight->rows, queue->first);
+    json_t *row = ops_add_row(model, "rows");
+    model_text(row, "word", queue->word);
+    model_text(row, "name", queue->name);
+    model_flag(row, "blind", queue->first == WF_EXAM);
+    model_flag(row, "silent",
+               !ops_is_running(page, sight, queue->first) ||
+                   !ops_is_running(page, sight, queue->last));
+    model_number(row, "waiting", backlog.count);
+    model_text(row, "oldest", backlog.count ? ops_duration(page, backlog.oldest) : "");
+    (void)json_object_set_new(row, "plot", ops_plot(queue->first));
+    model_flag(model, halt ? "any_halted" : "any_running", true);
+    if (!halt)
+        return;
+    model_text(row, "halted", state_in_words(halt, backlog.count > 0));
+    model_text(row, "age", ops_duration(page, sight->wall - staff_number_in(halt, "since")));
+}
+
+const char *ops_queues_part(struct staff_page *page, const struct ops_sight *sight)
+{
+    json_auto_t *model = json_pack("{s:b}", "known", json_array_size(sight->rows) > 0);
+    for (size_t i = 0; i < G_N_ELEMENTS(queues); i++)
+        add_queue(page, sight, &queues[i], model);
+    return staff_render(page, "ops_queues.html", model);
+}
+
+void ops_queues(struct staff_page *page)
+{
+    struct ops_sight sight;
+    ops_look(page, &sight);
+    staff_show(
+        page, "ops_part.html", TEXT_QUEUES,
+        json_pack("{s:s,s:s}", "heading", TEXT_QUEUES, "part", ops_queues_part(page, &sight)));
+}
+
+void ops_queues_alarm(struct staff_page *page, const struct ops_sight *sight)
+{
+    const char *names[G_N_ELEMENTS(queues)];
+    struct wf_buffer list = {0};
+    size_t count = 0;
+    for (size_t i = 0; i < G_N_ELEMENTS(queues); i++) {
+        if (halt_of(page, sight, &queues[i]))
+            names[count++] = queues[i].name;
+    }
+    if (!count)
+        return;
+    wf_say_list(&list, names, count);
+    const char *headline = count == G_N_ELEMENTS(queues)
+                               ? TEXT_ALL_HALTED
+                               : staff_say(page, TEXT_HALTED, {"queues", wf_buffer_string(&list)});
+    wf_buffer_fini(&list);
+    if (page->policy)
+        staff_alarm(page, headline, TEXT_HALTED_MEANS, NULL);
+    else
+        staff_alarm(page, headline, NULL, staff_url(page, "/queues"));
+}
+
+/* ---- changing ---- */
+
+/* What people type may hold a name, so it goes to the Record, which is sealed, and into no journal. */
+static bool set_flow(struct staff_page *page, const struct queue *queue, Endorse__V1__FlowMode mode)
+{
+    Endorse__V1__FlowSet set = ENDORSE__V1__FLOW_SET__INIT;
+    struct staff_call call = {.message = WF_MESSAGE_FLOW_SET, .payload = &set.base};
+    bool is_ok = true;
+    set.mode = mode;
+    set.reason = (char *)TEXT_REASON_ON_RECORD;
+    for (enum wf_service service = queue->first; service <= queue->last; service++) {
+        call.to = staff_format(page, "%s/queue/all", wf_service_name(service));
+        is_ok &= staff_act(page, &call)->is_ok;
+    }
+    return is_ok;
+}
+
+static void serve_change(struct staff_page *page, const struct queue *queue,
+                         const struct change *change)
+{
+    if (page->is_post) {
+        const char *deed = staff_say(page, change->deed, {"queue", queue->name});
+        staff_deed(page, &(struct staff_deed){
+                             .what = deed,
+                             .reason = change->mode == MODE(RUNNING) ? NULL : staff_reason(page)});
+        if (set_flow(page, queue, change->mode)) {
+            staff_done(page, staff_url(page, "/queues"), staff_format(page, "%s.", deed));
+            return;
+        }
+    }
+    staff_show(page, "ops_queue_change.html", change->title,
+               json_pack("{s:b,s:s,s:s,s:b,s:b,s:b}", "narrow", true, "heading", change->title,
+                         "queue", queue->name, change->word, true, "has_door",
+                         queue->first == WF_INTAKE, "has_mail", queue->last == WF_COURIER));
+}
+
+static const struct queue *find_queue(const char *word)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(queues); i++) {
+        if (strcmp(queues[i].word, word) == 0)
+            return &queues[i];
+    }
+    return strcmp(everything.word, word) == 0 ? &everything : NULL;
+}
+
+void ops_queue_change(struct staff_page *page)
+{
+    const struct queue *queue = find_queue(page->id);
+    for (size_t i = 0; queue && i < G_N_ELEMENTS(changes); i++) {
+        if (strcmp(changes[i].word, page->second_id) == 0) {
+            serve_change(page, queue, &changes[i]);
+            return;
+        }
+    }
+    staff_not_found(page);
+}

@@ -1,0 +1,80 @@
+/* Small pieces of the models. */
+#include "ops.h"
+
+const char *ops_duration(struct staff_page *page, wf_time length)
+{
+    static const struct {
+        wf_time length;
+        const char *one, *many;
+    } units[] = {{WF_DAY, TEXT_DAY, TEXT_DAYS},
+                 {WF_HOUR, TEXT_HOUR, TEXT_HOURS},
+                 {WF_MINUTE, TEXT_MINUTE, TEXT_MINUTES}};
+    for (size_t i = 0; i < G_N_ELEMENTS(units); i++) {
+        if (length >= units[i].length)
+            return staff_format(page, "%s",
+                                wf_counted(length / units[i].length, units[i].one, units[i].many));
+    }
+    return TEXT_UNDER_A_MINUTE;
+}
+
+const char *ops_moment(struct staff_page *page, wf_time time)
+{
+    if (!time)
+        return "";
+    return staff_say(page, TEXT_MOMENT, {"date", staff_day(page, staff_date_of(page, time))},
+                     {"time", staff_clock(page, time)});
+}
+
+json_t *ops_with_code(const char *sentence)
+{
+    g_auto(GStrv) pieces = g_strsplit(sentence, "`", -1);
+    json_t *parts = json_array();
+    for (size_t i = 0; pieces[i]; i++)
+        (void)json_array_append_new(parts, json_pack("{s:s}", i % 2 ? "code" : "words", pieces[i]));
+    return parts;
+}
+
+json_t *ops_add_row(json_t *model, const char *list)
+{
+    json_t *row = json_object();
+    if (!json_object_get(model, list))
+        (void)json_object_set_new(model, list, json_array());
+    (void)json_array_append_new(json_object_get(model, list), row);
+    return row;
+}
+
+void ops_add_number(json_t *object, const char *name, int64_t more)
+{
+    (void)json_object_set_new(object, name, json_integer(staff_number_in(object, name) + more));
+}
+
+bool ops_is(const json_t *object, const char *name)
+{
+    return json_is_true(json_object_get(object, name));
+}
+
+const char *ops_sought(struct staff_page *page)
+{
+    const char *find = staff_field(page, "find");
+    return !*find || wf_id_is_valid(find) ? find : "?";
+}
+
+void ops_add_weeks(struct staff_page *page, json_t *counts, json_t *model)
+{
+    const char *monday = NULL;
+    json_t *count = NULL;
+    json_object_foreach(counts, monday, count)
+    {
+        wf_date date = 0;
+        json_t *week = ops_add_row(model, "weeks");
+        model_text(week, "monday", wf_date_parse(monday, &date) ? staff_day(page, date) : "");
+        model_say(week, "about", json_integer_value(count) ? TEXT_AT_LEAST : TEXT_A_FEW,
+                  {"count", wf_number(json_integer_value(count))});
+        model_flag(model, "any_weeks", true);
+    }
+}
+
+const char *ops_unless_zero(struct staff_page *page, int64_t count)
+{
+    return count ? staff_format(page, "%s", wf_number(count)) : "";
+}
