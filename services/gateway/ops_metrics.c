@@ -102,6 +102,21 @@ static void audit(const struct ops_view *view, struct wf_buffer *text)
                              view->rows[i].worker, (long long)view->rows[i].audit_alarms);
 }
 
+/* Whole percents: exact bytes would show when a reader hands in scores. */
+static void store(const struct ops_view *view, struct wf_buffer *text)
+{
+    for (unsigned i = 0; i < view->row_count; i++) {
+        const json_t *memory = json_object_get(view->rows[i].beat, "store");
+        double most = json_number_value(json_object_get(memory, "most"));
+        if (most <= 0)
+            continue;
+        head(text, "store_used_ratio", "gauge", "How much of its memory Redis uses, from 0 to 1.");
+        wf_buffer_format(text, "endorse_store_used_ratio %.2f\n",
+                         json_number_value(json_object_get(memory, "used")) / most);
+        return;
+    }
+}
+
 /* The counters that every worker reports, by the runtime's own table. */
 static void worker_counters(const struct ops_view *view, struct wf_buffer *text)
 {
@@ -162,6 +177,7 @@ void ops_metrics(const struct ops_view *view, const struct wf_health *health,
     queue_times(view, now, text);
     workers(view, now, text);
     audit(view, text);
+    store(view, text);
     worker_counters(view, text);
     own_counters(own, text);
 }

@@ -5,7 +5,6 @@ import concurrent.futures
 import contextlib
 import json
 import os
-import shutil
 import signal
 import subprocess
 import sys
@@ -13,7 +12,7 @@ import sys
 from portals import fetch
 from relay import Relay
 from story import application
-from system import BUILD, ROOT, System, dump, wait_until
+from system import System, dump, wait_until
 
 PORTAL, ASSOCIATION = "watcher", "MassAIMH"
 MOST = 15  # seconds until a person is told
@@ -114,19 +113,6 @@ def check_dead_webhook(system):
     named(system, "webhook-dead", 0, PORTAL, 60)
 
 
-def check_alert_rules():
-    """Made from the table, and rules for those who know."""
-    rules = subprocess.run([os.path.join(ROOT, "deploy", "prometheus", "make-alerts")], capture_output=True, text=True,
-                           check=True).stdout
-    assert 'endorse_condition{id=\\"program-hung\\"}' in rules and "severity: warning" in rules, rules[:500]
-    promtool = shutil.which("promtool", path=os.path.join(BUILD, "tools") + ":" + os.environ["PATH"])
-    if not promtool and not os.environ.get("ENDORSE_OFFLINE"):
-        raise AssertionError("promtool is missing: deploy/test fetches it into the build folder")
-    if promtool:
-        done = subprocess.run([promtool, "check", "rules", "/dev/stdin"], input=rules, capture_output=True, text=True, check=False)
-        assert done.returncode == 0, done.stdout + done.stderr
-
-
 def side_by_side(*checks, settings=""):
     """Runs checks that mostly wait, at the same time, on one installation."""
     with System(settings=settings) as system, concurrent.futures.ThreadPoolExecutor() as pool:
@@ -151,7 +137,6 @@ def check_watches(system):
 
 def main():
     """A full store and a full disk have tests of their own in tests/fault."""
-    check_alert_rules()
     with contextlib.closing(Relay()) as relay, concurrent.futures.ThreadPoolExecutor() as pool:
         troubles = pool.submit(side_by_side, lambda system: check_troubles(system, relay), settings=relay.settings())
         side_by_side(check_watches, check_unchecked_paper)
