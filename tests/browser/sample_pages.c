@@ -44,7 +44,7 @@ static void write_page(const char *name, const char *template, json_t *model,
 
 static void rate_pages(const struct wf_form *form)
 {
-    struct gateway_frame frame = {.title = "Reference rating", .quiet = true};
+    struct gateway_frame frame = {.title = "Reference rating", .quiet = true, .style = "rate.css"};
     struct rate_view view = {.token = "0aSampleTokenThatOpensNothing",
                              .association = "Massachusetts Association for Infant Mental Health",
                              .applicant = "Avery Example",
@@ -288,6 +288,8 @@ int main(int argc, char **argv)
     (void)mkdir(assets, 0700);
     write_file("assets/style.css", wf_asset_bytes(gateway_assets, "style.css"));
     write_file("assets/icon.svg", wf_asset_bytes(gateway_assets, "icon.svg"));
+    write_file("assets/rate.css", wf_asset_bytes(gateway_assets, "rate.css"));
+    write_file("assets/autosave.js", wf_asset_bytes(gateway_assets, "autosave.js"));
     rate_pages(&book->forms[0]);
     registry_page("registry.html", 64, "", false);
     registry_page("registry-inactive.html", 64, "", true);
