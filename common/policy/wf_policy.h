@@ -82,6 +82,7 @@ struct wf_category_policy {
 };
 
 enum wf_renewal_model { WF_RENEWAL_ANNUAL, WF_RENEWAL_FIXED };
+enum wf_decided_by { WF_DECIDED_BY_REVIEWERS, WF_DECIDED_BY_COORDINATOR };
 enum wf_review_mode { WF_REVIEW_PARALLEL, WF_REVIEW_SEQUENTIAL, WF_REVIEW_TIERED };
 enum wf_review_windows {
     WF_WINDOWS_ROLLING,
@@ -165,7 +166,9 @@ struct wf_edition {
     /* application review */
     int32_t reviewers; /* approvals needed */
     enum wf_review_mode review_mode;
-    bool consensus; /* all must agree; a split goes to the coordinator */
+    enum wf_decided_by decided_by; /* with the coordinator, reviews are advice */
+    int32_t review_days;           /* for a review assigned in the workspace; 0: no due date */
+    bool consensus;                /* all must agree; a split goes to the coordinator */
     enum wf_review_windows review_windows;
     int32_t review_date_count;
     struct wf_month_day review_dates[WF_REVIEW_DATES_MAX];

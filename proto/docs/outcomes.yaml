@@ -108,6 +108,7 @@ groups:
 
 members: |
   ageLine         AgeLine       The age range.
+  answerBy        date          The day by which the coordinator asked for an answer. Nothing expires then.
   applicationId   string        The application that led to the endorsement.
   association     string        The association's ID.
   attempt         integer       The attempt, counted from 1.
@@ -119,7 +120,7 @@ members: |
   correct         integer       The number of correct answers.
   countable       boolean       The rating is complete and counts.
   criteria        Criterion[]   The score for each criterion.
-  decidedBy       string        The person ID of whoever decided.
+  decidedBy       string        The person ID of whoever decided. For the result of a review, `coordinator` unless the reviewers decided.
   decidedOn       date          The day of the decision.
   decisions       ReviewDecision[] The decisions of this round.
   draftUntil      date          The last day to submit.
@@ -130,7 +131,7 @@ members: |
   endedOn         date          The day it ended.
   endorsedOn      date          The day of the endorsement.
   enrolled        boolean       If false, send `reviewer.enrolled` so that their decision counts.
-  event           string        The ID of your event.
+  event           string        The ID of your event. It is empty if staff made a correction.
   examId          string        Your ID for the attempt.
   expiredOn       date          The day it expired.
   extendedUntil   date          The extended deadline.
@@ -187,7 +188,7 @@ shapes:
     subject? string The subject of your event.
   Rule: |
     requirement string  The [requirement's code](/docs/reasons#requirements-of-applications).
-    text        string  The requirement as a sentence.
+    text        string  The requirement as a sentence, or what is missing for it.
     unit        string  What the figures count, such as `hour-hundredths`, `minor-units` (cents), `months`, or `yes` (0 or 1).
     needed      integer How much is needed.
     rule        string  The key in the association's rules.

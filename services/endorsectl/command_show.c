@@ -4,6 +4,7 @@
 #include "ctl_locale.h"
 
 #include "endorse/v1/internal.pb-c.h"
+#include "endorse/v1/journal.pb-c.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -19,6 +20,25 @@ static const struct {
              {WF_RENEWAL, "standing"},   {WF_COURIER, "effect"},    {WF_INTAKE, "portal"},
              {WF_COURIER, "endpoint"},   {WF_INTAKE, "links"}};
 
+/* A submission is applied even if it falls short, so its line also says how it was judged.  NULL for other lines. */
+static const char *submission_result(const Endorse__V1__StoryLine *line)
+{
+    bool submits =
+        strcmp(line->type, wf_message_row(WF_MESSAGE_APPLICATION_SUBMITTED)->type) == 0 ||
+        strcmp(line->type, wf_message_row(WF_MESSAGE_APPLICATION_AMENDED)->type) == 0;
+    if (!submits || strcmp(line->result, "applied") != 0)
+        return NULL;
+    Endorse__V1__Judgement *judgement =
+        endorse__v1__judgement__unpack(NULL, line->judgement.len, line->judgement.data);
+    if (!judgement)
+        return NULL;
+    const char *result = !judgement->result[0]                       ? "received"
+                         : strcmp(judgement->result, "refused") == 0 ? "short"
+                                                                     : "accepted";
+    endorse__v1__judgement__free_unpacked(judgement, NULL);
+    return result;
+}
+
 static void add_story(json_t *stories, json_t *lines, const char *address,
                       const Endorse__V1__Story *story)
 {
@@ -32,12 +52,12 @@ static void add_story(json_t *stories, json_t *lines, const char *address,
     (void)json_array_append_new(stories, whole);
     for (size_t i = 0; i < story->n_lines; i++) {
         const Endorse__V1__StoryLine *line = story->lines[i];
-        (void)json_array_append_new(lines, json_pack("{s:I,s:s,s:s,s:I,s:s,s:s,s:s,s:s}", "time_ms",
-                                                     (json_int_t)line->time_ms, "time",
-                                                     ctl_moment(line->time_ms), "aggregate",
-                                                     address, "version", (json_int_t)line->version,
-                                                     "type", line->type, "result", line->result,
-                                                     "text", line->text, "actor", line->actor));
+        (void)json_array_append_new(
+            lines, json_pack("{s:I,s:s,s:s,s:I,s:s,s:s,s:s,s:s,s:s*}", "time_ms",
+                             (json_int_t)line->time_ms, "time", ctl_moment(line->time_ms),
+                             "aggregate", address, "version", (json_int_t)line->version, "type",
+                             line->type, "result", line->result, "text", line->text, "actor",
+                             line->actor, "submission", submission_result(line)));
     }
 }
 
@@ -73,7 +93,9 @@ static void name_rows(json_t *rows)
         struct wf_address address;
         WF_ASSERT(wf_address_parse(ctl_text(row, "aggregate"), &address));
         ctl_set_text(row, "record", ctl_name("record", address.kind));
-        ctl_set_text(row, "result", ctl_name("result", ctl_text(row, "result")));
+        const char *result =
+            ctl_text(row, json_object_get(row, "submission") ? "submission" : "result");
+        ctl_set_text(row, "result", ctl_name("result", result));
     }
 }
 

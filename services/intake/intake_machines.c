@@ -2,6 +2,7 @@
 
 #include "application_codec.h"
 #include "application_essay.h"
+#include "application_staff.h"
 #include "deeds.h"
 #include "face_codec.h"
 #include "listing_codec.h"
@@ -63,6 +64,10 @@ static bool fill(struct wf_handler *handler, enum wf_message message)
     }
     if (message == WF_MESSAGE_CHECK_DONE)
         handler->seal = operator_seal_check;
+    if (message == WF_MESSAGE_FILE_ACT) {
+        handler->decode = application_decode_act;
+        handler->seal = application_seal_act;
+    }
     if (message == WF_MESSAGE_ESSAY_SUBMITTED) {
         handler->decode = application_decode_essay;
         handler->seal = application_seal_essay;

@@ -15,8 +15,8 @@
 #include "person_find.h"
 #include "person_views.h"
 #include "portal_plan.h"
-#include "read.h"
 #include "reader_codec.h"
+#include "read_staff.h"
 #include "watcher_codec.h"
 #include "wf_arena.h"
 #include "wf_config.h"
@@ -141,6 +141,7 @@ static void close_intake(void **service)
         return;
     door_close(&intake->door);
     person_directory_close(intake);
+    read_files_close(intake);
     free(intake->forms);
     free(intake->ethics);
     account_team_close(intake);
@@ -255,6 +256,8 @@ static const struct wf_question questions[] = {
     {WF_MESSAGE_PEOPLE_READ, NULL, NULL, person_views_answer},
     {WF_MESSAGE_APPLICATION_LIST, NULL, NULL, application_list_answer},
     {WF_MESSAGE_READ_APPLICATION, &application_machine, NULL, read_application},
+    {WF_MESSAGE_FILE_ASKED, &application_machine, NULL, read_one_file},
+    {WF_MESSAGE_FILES_ASKED, NULL, NULL, read_files},
     {WF_MESSAGE_READ_APPLICATIONS, NULL, NULL, read_applications},
     {WF_MESSAGE_READ_PERSON, &person_machine, NULL, read_person},
     {WF_MESSAGE_READ_PEOPLE, NULL, NULL, read_people},

@@ -22,6 +22,7 @@ struct intake {
     uint8_t conflict_key[32];      /* of conflict tokens */
     uint8_t desk_key[32];          /* wraps the text keys that go to the desk */
     struct wf_worker *worker;      /* borrowed */
+    struct read_shelves *files;    /* owned; NULL until staff ask for a list */
     struct door *door;             /* owned; NULL where another instance holds it */
     wf_time rewrite_at;            /* monotonic: next rewrite of the store's log (SPEC 3.7), or 0 */
     bool paper_forgotten;          /* a paper's key was destroyed since the last turn */

@@ -5,6 +5,7 @@
 #include "wf_form_message.h"
 #include "wf_payload.h"
 #include "wf_seal.h"
+#include "wf_staff.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -80,7 +81,7 @@ static int decode_read(const Endorse__V1__RatingsRead *from, struct ratings_even
     bool by_portal = strncmp(event->meta.actor, "portal/", 7) == 0;
     event->kind = RATINGS_EVENT_READ;
     event->request = from->request;
-    if (by_portal != (from->reviewer_id[0] != '\0'))
+    if (!wf_is_staff(event->meta.actor) && by_portal != (from->reviewer_id[0] != '\0'))
         return wf_fail(error, WF_INVALID,
                        "reviewerId must be set by a portal, and only by a portal");
     struct wf_payload_reader reader = {.error = error};

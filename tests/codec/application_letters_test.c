@@ -38,6 +38,7 @@ static const struct {
     {"register; member; ethics; fee; training t1 2450; @2026-05-02", "tick"},
     {"register; @2026-07-01", "tick"},
     {"register", "extend 2026-09-30"},
+    {"register; member; ethics; S: nudge; +30", "tick"},
     {"register", "withdraw"},
     {"in withdrawn", "reopen"},
 };

@@ -37,6 +37,8 @@ static size_t take_handlers(void)
     const struct wf_handler *all = intake_handlers(&count);
     for (size_t i = 0; i < count; i++) {
         handlers[i] = all[i];
+        if (all[i].message == WF_MESSAGE_STAFF_REVIEW_NOTED)
+            handlers[i].seal = NULL; /* it looks for an account in the store, and there is none */
         if (all[i].machine != &application_machine)
             handlers[i].machine = quietly(all[i].machine);
     }

@@ -28,7 +28,10 @@ static const char *const words[] = {
     "member", "member none", "enrolled v1", "enrolled v2", "enrolled v1 no", "mail bounced",
     "mail sent", "tick", "tick", "B: ethics", "return FA", "import FA", "received r5 teacher",
     "unpay", "refund", "undecide", "undecide v2", "reopen", "unpart", "extend", "extend 2028-06-30",
-    "except", "except x2 - t1", "unexcept",
+    "except", "except x2 - t1", "unexcept", "S: register", "S: rule approve", "S: rule more",
+    "S: review approve", "S: review defer v2", "S: undo", "S: undo none v1", "S: recall",
+    "S: nudge", "S: resend", "S: discount", "S: restore", "S: drop t1", "S: unextend",
+    "S: assign v2", "S: submit", "X: rule defer",
     /* the likely way on, so that walks get far */
     "register", "register", "ethics", "agreement", "fee", "training t1", "member",
     "rater r1 supervisor endorsed", "report 1", "submit", "assign v1", "enrolled v1",
@@ -42,6 +45,8 @@ static const char *const scenes[] = {
     "in submitted",
     "in under-review",
     "in exam-eligible",
+    "advised",
+    "split",
     "scoring",
     "failed two",
     "in emerging",
@@ -115,6 +120,14 @@ static int32_t unreached(const struct application_state *state)
     return count;
 }
 
+/* The same review again may have other words, which the plan keeps. */
+static bool is_review(const char *trace)
+{
+    const char *last = strrchr(trace, ':');
+    return last && strncmp(last, ": review", strlen(": review")) == 0 &&
+           strchr(last, ';')[2] == '\0';
+}
+
 static void assert_step(const struct application_script *script,
                         const struct application_state *before, const char *trace)
 {
@@ -122,7 +135,10 @@ static void assert_step(const struct application_script *script,
     const char *broken = "";
     bool told = false;
     int32_t mails = count_mails(&script->effects, &told);
-    wf_time due = application_next_deadline(&script->policy, after);
+    wf_time due = application_public_deadline(after);
+    ck_assert_msg(!after->pending.kind ||
+                      application_next_deadline(&script->policy, after) == after->pending.until,
+                  "a deadline during a hold\n%s", trace);
     ck_assert_msg(application_holds(after, &broken), "%s\n%s", broken, trace);
     ck_assert_msg(!script->effects.overflow, "too many effects\n%s", trace);
     ck_assert_msg(script->verdict.step == WF_APPLIED || script->effects.count == 0,
@@ -134,13 +150,14 @@ static void assert_step(const struct application_script *script,
                       corrected,
                   "an end that did not last\n%s", trace);
     ck_assert_msg(script->verdict.step != WF_APPLIED || script->effects.count > 0 ||
-                      memcmp(before, after, sizeof *before) != 0,
+                      memcmp(before, after, sizeof *before) != 0 || is_review(trace),
                   "an event without effect or answer\n%s", trace);
     bool is_about_someone = strcmp(before->advisor, after->advisor) != 0 ||
                             has_outcome(&script->effects, INTAKE_OUTCOME_RATING_CHANGED);
     ck_assert_msg(
         mails == 0 || corrected ||
-            mails <= is_about_someone + (before->remind_at > after->remind_at) + unreached(before) -
+            mails <= is_about_someone + (before->nudged_at != after->nudged_at) +
+                         (before->remind_at > after->remind_at) + unreached(before) -
                          unreached(after) ||
             (told &&
              (before->state != after->state || before->emerging != after->emerging ||

@@ -66,7 +66,7 @@ END_TEST
 
 START_TEST(signatures_count_from_their_day)
 {
-    again("register; ethics 2026-03-03; agreement 2026-03-02");
+    again("register; ethics 2026-03-03; agreement 2026-03-02; @2026-03-01");
     assert_result(REQUIREMENT_ETHICS, 1, 0, false);
     assert_result(REQUIREMENT_AGREEMENT, 1, 1, true);
 }
@@ -421,6 +421,26 @@ START_TEST(scenario_9_with_and_without_an_exam)
 }
 END_TEST
 
+/* On an American evening, a portal on UTC already writes tomorrow's date. */
+static const struct {
+    const char *fact;
+    enum requirement_id id;
+} tomorrows[] = {{"fee pay1 registration 1500 USD 2026-03-03", REQUIREMENT_REGISTRATION_FEE},
+                 {"ethics 2026-03-03", REQUIREMENT_ETHICS},
+                 {"agreement 2026-03-03", REQUIREMENT_AGREEMENT},
+                 {"training t1 3000 imh 2026-03-03", REQUIREMENT_TRAINING},
+                 {"received r1 teacher 2026-03-03", REQUIREMENT_RATINGS}};
+
+START_TEST(a_fact_accepted_for_tomorrow_counts_at_once)
+{
+    again("register");
+    wf_date today = judge().on;
+    application_script_play(&script, tomorrows[_i].fact);
+    ck_assert(result(tomorrows[_i].id, 0).met);
+    ck_assert_int_eq(judge().on, today + 1);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("application: requirements");
@@ -448,6 +468,8 @@ int main(void)
     tcase_add_test(tests, scenario_2_a_rating_with_too_little_information);
     tcase_add_test(tests, scenario_8_reviewers_disagree);
     tcase_add_test(tests, scenario_9_with_and_without_an_exam);
+    tcase_add_loop_test(tests, a_fact_accepted_for_tomorrow_counts_at_once, 0,
+                        sizeof tomorrows / sizeof tomorrows[0]);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -64,6 +64,15 @@ static const struct record_member head[] = {
     RECORD(49, INT, application_state, registration.sector),
     RECORD(50, TEXT, application_state, registration.discipline),
     RECORD(51, LONG, application_state, remind_at),
+    RECORD(52, INT, application_state, extension.was),
+    RECORD(53, LONG, application_state, overtaken_at),
+    RECORD(54, LONG, application_state, nudge_at),
+    RECORD(55, LONG, application_state, nudged_at),
+    RECORD(56, INT, application_state, first_submitted_on),
+    RECORD(57, INT, application_state, deferred_on),
+    RECORD(58, INT, application_state, pending.kind),
+    RECORD(59, LONG, application_state, pending.until),
+    RECORD(60, TEXT, application_state, pending.reviewer),
 };
 static const struct record_member exam[] = {
     RECORD(1, INT, application_state, exam.step),
@@ -85,6 +94,7 @@ static const struct record_member exam[] = {
     RECORD(17, INT, application_state, exam.score_hundredths),
     RECORD(18, INT, application_state, exam.most),
     RECORD(19, DATE, application_state, exam.resolved_on),
+    RECORD(20, INT, application_state, exam.essays_on),
 };
 static const struct record_member criterion[] = {
     RECORD(1, TEXT, application_criterion, id),
@@ -129,6 +139,8 @@ static const struct record_member rater[] = {
     RECORD(17, TEXT, application_rater, kept_by),
     RECORD(18, BOOL, application_rater, marked),
     RECORD(19, LONG, application_rater, tell_at),
+    RECORD(20, BOOL, application_rater, discounted),
+    RECORD(21, LONG, application_rater, named_at),
 };
 #define REASONS(ROW, first, object, path)                                                          \
     ROW(first, TEXT, object, path[0]), ROW(first + 1, TEXT, object, path[1]),                      \
@@ -143,6 +155,15 @@ static const struct record_member reviewer[] = {
     RECORD(4, INT, application_reviewer, decision),
     RECORD(5, DATE, application_reviewer, decided_on),
     REASONS(RECORD, 6, application_reviewer, reasons),
+    RECORD(14, BOOL, application_reviewer, by_staff),
+    RECORD(15, INT, application_reviewer, due),
+    RECORD(16, LONG, application_reviewer, remind_at),
+    RECORD(17, LONG, application_reviewer, drafted_at),
+};
+static const struct record_member ruling[] = {
+    RECORD(1, INT, application_ruling, decision),  RECORD(2, INT, application_ruling, on),
+    RECORD(3, INT, application_ruling, answer_by), RECORD(4, TEXT, application_ruling, actor),
+    RECORD(5, TEXT, application_ruling, words),    REASONS(RECORD, 6, application_ruling, reasons),
 };
 
 /* The fields of every held event.  Its content follows, from number 16 up. */
@@ -216,11 +237,23 @@ enum { COLLECTIONS = sizeof collections / sizeof collections[0] };
 void application_write(const void *state, struct wf_fields *fields)
 {
     record_write_field(RECORD_TABLE(head), "head", state, fields);
-    const struct application_exam *sitting = &((const struct application_state *)state)->exam;
+    const struct application_state *application = state;
+    const struct application_exam *sitting = &application->exam;
+    if (application->ruling.decision != DECIDES_NOTHING)
+        record_write_field(RECORD_TABLE(ruling), "ruling", &application->ruling, fields);
+    if (application->pending.kind)
+        record_write_field(RECORD_TABLE(ruling), "pending", &application->pending.ruling, fields);
     if (sitting->attempt > 0 || sitting->sitting_on != WF_NO_DATE)
         record_write_field(RECORD_TABLE(exam), "exam", state, fields);
     record_write_collections(collections, COLLECTIONS, state, fields);
     wf_fields_sort(fields);
+}
+
+static int read_ruling(const struct wf_fields *fields, const char *name,
+                       struct application_ruling *into, struct wf_error *error)
+{
+    const struct wf_field *field = wf_fields_find(fields, name);
+    return field ? record_read(RECORD_TABLE(ruling), field->value, into, error) : 0;
 }
 
 int application_read(const struct wf_fields *fields, void *state, struct wf_error *error)
@@ -234,6 +267,10 @@ int application_read(const struct wf_fields *fields, void *state, struct wf_erro
     if (record_read(RECORD_TABLE(head), head_field->value, state, error) < 0 ||
         record_read(RECORD_TABLE(exam), exam_field ? exam_field->value : (struct wf_bytes){0},
                     state, error) < 0)
+        return -1;
+    struct application_state *application = state;
+    if (read_ruling(fields, "ruling", &application->ruling, error) < 0 ||
+        read_ruling(fields, "pending", &application->pending.ruling, error) < 0)
         return -1;
     return record_read_collections(collections, COLLECTIONS, fields, state, error);
 }

@@ -66,7 +66,7 @@ struct application_effect *application_push(struct application_work *work,
     }
     struct application_effect *effect = &effects->list[effects->count++];
     *effect = (struct application_effect){.kind = kind, .day = WF_NO_DATE};
-    if (work->event->meta.actor[0])
+    if (work->event->meta.actor[0] && !application_by_staff(work))
         memcpy(effect->event, work->event->meta.message_id, sizeof effect->event);
     return effect;
 }
@@ -82,12 +82,16 @@ static void say_about(struct application_effect *effect, enum application_event_
 struct wf_verdict application_unchanged(struct application_work *work,
                                         enum application_reason_id reason)
 {
-    if (strncmp(work->event->meta.actor, "portal/", 7) != 0)
+    if (strncmp(work->event->meta.actor, "portal/", 7) != 0 && !application_by_staff(work))
         return wf_applied();
     struct application_effect *effect = application_push(work, APPLICATION_TELL);
     effect->outcome = INTAKE_OUTCOME_EVENT_UNCHANGED;
     effect->reason = reason;
     say_about(effect, work->event->kind, &work->event->is);
+    if (application_by_staff(work)) { /* the answer is theirs, not the owner's */
+        memcpy(effect->event, work->event->meta.message_id, sizeof effect->event);
+        memcpy(effect->portal, work->event->meta.actor, sizeof effect->portal);
+    }
     return wf_applied();
 }
 
@@ -204,6 +208,20 @@ REFUSING(not_withdrawn, NOT_WITHDRAWN)
 REFUSING(not_under_review, NOT_UNDER_REVIEW)
 REFUSING(decided, DECIDED)
 REFUSING(ended, ENDED)
+REFUSING(unregistered, NEVER_REGISTERED)
+REFUSING(moved_on, MOVED_ON)
+REFUSING(no_decision, NO_DECISION)
+REFUSING(early, WINDOW_CLOSED)
+
+/* Staff can change a submitted application as if it were a draft.  Its approval then judges it again. */
+struct wf_verdict application_rule_staff_amends(struct application_work *work)
+{
+    if (!application_by_staff(work))
+        return application_refuse(APPLICATION_REASON_SUBMITTED);
+    struct wf_verdict verdict = cells[work->event->kind][APPLICATION_REGISTERED](work);
+    work->after->recheck |= verdict.step == WF_APPLIED;
+    return verdict;
+}
 
 /* ---- held events, SPEC 2.2 ---- */
 
@@ -317,6 +335,15 @@ static bool same_registration(const struct application_registration *a,
            strcmp(a->transfer_from, b->transfer_from) == 0;
 }
 
+/* A portal takes over an application that was entered by hand by registering it too. */
+static struct wf_verdict adopt(struct application_work *work)
+{
+    memcpy(work->after->portal, work->event->meta.actor, sizeof work->after->portal);
+    application_tell(work, INTAKE_OUTCOME_ACCEPTED, 0);
+    application_link(work, ROLE_APPLICANT, 0, false);
+    return wf_applied();
+}
+
 /* Sector and discipline decide nothing, so a repeated registration may add or correct them. */
 struct wf_verdict application_rule_registered_again(struct application_work *work)
 {
@@ -324,6 +351,8 @@ struct wf_verdict application_rule_registered_again(struct application_work *wor
     const struct application_registration *wish = &work->event->is.registration;
     if (!same_registration(known, wish))
         return application_refuse(APPLICATION_REASON_REGISTERED_DIFFERENTLY);
+    if (!work->after->portal[0] && !application_by_staff(work))
+        return adopt(work);
     bool new_sector = wish->sector && wish->sector != known->sector;
     bool new_discipline = wish->discipline[0] && strcmp(wish->discipline, known->discipline) != 0;
     if (new_sector)
@@ -378,7 +407,8 @@ struct wf_verdict application_rule_registration(struct application_work *work)
     forget_dates(after);
     after->registration = *wish;
     after->registration.on = on;
-    memcpy(after->portal, work->event->meta.actor, sizeof after->portal);
+    if (!application_by_staff(work))
+        memcpy(after->portal, work->event->meta.actor, sizeof after->portal);
     memcpy(after->edition, edition->name, sizeof after->edition);
     application_enter(work, APPLICATION_REGISTERED);
     wf_date draft_until = WF_NO_DATE;
@@ -492,8 +522,15 @@ static bool is_of_other_portal(const struct application_work *work)
 {
     const char *actor = work->event->meta.actor;
     bool is_operator = strncmp(actor, "operator/", 9) == 0; /* limited by messages.def */
-    return actor[0] && !is_operator && work->after->portal[0] &&
-           strcmp(actor, work->after->portal) != 0;
+    const char *association = work->after->registration.association;
+    bool registers = work->event->kind == APPLICATION_EVENT_REGISTERED;
+    if (application_by_staff(work))
+        return !wf_is_staff_of(actor, registers && !association[0]
+                                          ? work->event->is.registration.association
+                                          : association);
+    if (!actor[0] || is_operator || !association[0])
+        return false;
+    return work->after->portal[0] ? strcmp(actor, work->after->portal) != 0 : !registers;
 }
 
 struct wf_verdict application_apply(struct application_work *work)
@@ -501,6 +538,27 @@ struct wf_verdict application_apply(struct application_work *work)
     if (is_of_other_portal(work))
         return application_refuse(APPLICATION_REASON_OTHER_PORTAL);
     return application_judge_form(work, cells[work->event->kind][work->after->state](work));
+}
+
+/* While a decision is pending, no other deadline fires.  SPEC 2.18 */
+static struct wf_verdict take_event(struct application_work *work)
+{
+    bool is_tick = work->event->kind == APPLICATION_EVENT_TICK;
+    bool releases = is_tick && work->after->pending.kind;
+    if (releases && work->now < work->after->pending.until)
+        return wf_ignored();
+    if (releases)
+        application_release(work);
+    struct wf_verdict verdict = application_apply(work);
+    if (releases)
+        verdict = wf_applied();
+    if (verdict.step == WF_APPLIED)
+        application_check_pending(work);
+    verdict = application_follow_up(work, verdict);
+    if (!is_tick || application_next_staff_timer(work->after) > work->now)
+        return verdict;
+    application_fire_staff_timers(work);
+    return wf_applied();
 }
 
 struct wf_verdict application_step(const void *policy, const void *before, const void *event,
@@ -513,7 +571,7 @@ struct wf_verdict application_step(const void *policy, const void *before, const
                                     .after = after,
                                     .effects = effects};
     *work.after = *work.before;
-    struct wf_verdict verdict = application_follow_up(&work, application_apply(&work));
+    struct wf_verdict verdict = take_event(&work);
     if (verdict.step != WF_APPLIED) {
         memset(after, 0, sizeof *work.after);
         memset(effects, 0, sizeof *work.effects);
@@ -525,6 +583,15 @@ wf_time application_next_deadline(const void *policy, const void *state)
 {
     const struct application_state *application = state;
     (void)policy; /* deadlines are fixed when a state is entered, by the edition of that day */
+    if (application->pending.kind)
+        return application->pending.until;
+    wf_time staffs = application_next_staff_timer(application);
+    wf_time others = application_public_deadline(application);
+    return staffs < others ? staffs : others;
+}
+
+wf_time application_public_deadline(const struct application_state *application)
+{
     bool is_running =
         application->due != 0 && !application_waits_for_letter(application, application->due);
     wf_time due = is_running ? application->due : WF_NEVER;
@@ -553,7 +620,10 @@ bool application_holds(const void *state, const char **broken)
         return false;                                                                              \
     }
     HOLDS(a->state < APPLICATION_STATE_COUNT, "the state is one of the table")
-    HOLDS(registered == (a->portal[0] != '\0'), "a registered application has an owner")
+    HOLDS(registered || !a->portal[0], "only a registered application has an owner")
+    HOLDS(a->pending.kind != PENDING_REVIEW ||
+              application_find_reviewer(a, a->pending.reviewer) >= 0,
+          "a pending review has its reviewer")
     HOLDS(registered == (a->registration.association[0] != '\0'),
           "a registered application has an association")
     HOLDS((a->state == APPLICATION_HELD) == (a->held_count > 0), "events wait only in state held")

@@ -22,8 +22,11 @@ enum {
     APPLICATION_CODE = 64,       /* bytes of such a code, and of a version */
     APPLICATION_EXCEPTIONS = 24,
     APPLICATION_SENTENCE = 200, /* bytes in the reason for a correction */
+    APPLICATION_WORDS = 2880,   /* hexadecimal digits of a coordinator's sealed words */
     APPLICATION_EFFECTS = 256   /* worst case: a registration with 64 held events */
 };
+
+#define APPLICATION_HOLD (30 * WF_MINUTE) /* of a decision or a reminder from the workspace */
 
 enum application_state_id {
 #define APPLICATION_STATE(symbol, name, final) APPLICATION_##symbol,
@@ -68,6 +71,7 @@ enum {
     RATING_IS_EXPIRED
 };
 enum { DECIDES_NOTHING, DECIDES_APPROVE, DECIDES_MORE_INFORMATION, DECIDES_DEFER };
+enum { OF_TWO_MINDS = DECIDES_DEFER + 1, REVIEWER_IS_ENROLLED = 2 };
 enum { ROLE_APPLICANT = 1, ROLE_RATER, ROLE_REVIEWER, ROLE_PROVIDER = 5 };
 enum {
     WORK_IS_PRACTICE,
@@ -112,6 +116,7 @@ struct application_exam {
     int32_t sat_one;            /* the attempt in which part one was taken */
     int32_t correct, items;
     char paper[EXAM_HANDLE + 1]; /* handle of the attempt's essays; empty: none */
+    wf_date essays_on;           /* when they came; 0: not known */
     char form[EXAM_FORM + 1];
     wf_date retake_from, retake_on;
     int32_t retake_parts; /* one bit for each */
@@ -156,7 +161,9 @@ struct application_rater {
     int32_t state; /* RATING_IS_... */
     int32_t not_enough_information;
     bool recommended;
-    bool marked; /* reviewers should read it before they decide */
+    bool discounted;  /* by a coordinator: it stays readable and does not count */
+    bool marked;      /* reviewers should read it before they decide */
+    wf_time named_at; /* 0: not known */
     wf_time at;
     wf_time valid_until; /* 0: no end */
     wf_time tell_at; /* when to tell the applicant that no email reached them; 0: never, or done */
@@ -175,6 +182,26 @@ struct application_reviewer {
     int32_t decision; /* DECIDES_..., of this round */
     wf_date decided_on;
     char reasons[APPLICATION_REASONS][APPLICATION_CODE + 1];
+    bool by_staff;                 /* assigned in the workspace */
+    wf_date due;                   /* while it is their turn; 0: none */
+    wf_time remind_at, drafted_at; /* 0: never */
+};
+
+/* A decision recorded in the workspace.  SPEC 2.18 */
+struct application_ruling {
+    int32_t decision;      /* DECIDES_... */
+    wf_date on, answer_by; /* 0: none */
+    char actor[WF_ID_MAX + 1];
+    char reasons[APPLICATION_REASONS][APPLICATION_CODE + 1];
+    char words[APPLICATION_WORDS + 1]; /* for the applicant's letter */
+};
+/* Stored: never change a number. */
+enum application_pending_kind { PENDING_NOTHING, PENDING_RULING, PENDING_REVIEW, PENDING_RECALL };
+struct application_pending {
+    int32_t kind; /* enum application_pending_kind */
+    wf_time until;
+    char reviewer[WF_ID_MAX + 1]; /* empty: a coordinator's */
+    struct application_ruling ruling;
 };
 
 struct application_provider {
@@ -235,6 +262,13 @@ union application_content {
     } report;
     struct application_person_named person;
     struct application_decision decision;
+    struct application_act { /* of staff */
+        struct application_decision decision;
+        wf_date answer_by; /* 0: none */
+        wf_time seen;      /* `since` or `pending.until` as their form had it; 0: any */
+        uint32_t request;
+        bool is_undone;
+    } act;
     struct application_submission submission;
     struct application_correction correction;
     struct application_exception exception;
@@ -291,6 +325,8 @@ struct application_event {
     struct wf_event_meta meta;
     enum application_event_id kind;
     union application_content is;
+    /* What staff wrote for the record and for the applicant, sealed; or NULL.  They live as long as the event. */
+    const char *why, *words;
 };
 
 struct application_held {
@@ -305,6 +341,7 @@ struct application_held {
 /* The latest extension of a deadline. */
 struct application_extension {
     wf_date until;
+    wf_date was; /* the last day before it; 0: not known */
     char reason[APPLICATION_SENTENCE + 1];
     char by[WF_ID_MAX + 1];
 };
@@ -325,7 +362,7 @@ struct application_form {
 
 struct application_state {
     enum application_state_id state;
-    char portal[WF_ID_MAX + 1]; /* owner, as actor: "portal/<id>" */
+    char portal[WF_ID_MAX + 1]; /* owner, as actor: "portal/<id>"; empty: entered by hand */
     struct application_registration registration;
     char edition[16];  /* of the latest judgement */
     wf_time since;     /* of the state */
@@ -355,8 +392,13 @@ struct application_state {
     bool recheck; /* evidence was taken back after the submission: judge again at approval */
     struct application_left left;
     struct application_extension extension;
-    char late_letter[WF_ID_MAX + 1]; /* it announces a deadline and has not left; "": none */
-    wf_time late_ends;               /* that deadline, which is on hold */
+    char late_letter[WF_ID_MAX + 1];    /* it announces a deadline and has not left; "": none */
+    wf_time late_ends;                  /* that deadline, which is on hold */
+    struct application_ruling ruling;   /* the coordinator's, of this round */
+    struct application_pending pending; /* not in effect yet; only staff may learn of it */
+    wf_time overtaken_at;               /* when events made a pending decision void; 0: never */
+    wf_time nudge_at, nudged_at;        /* a coordinator's reminder leaves, or left; 0: none */
+    wf_date first_submitted_on, deferred_on; /* for a year's figures; 0: not known */
     struct application_exam exam;
     int32_t entry_count, transcript_count, fee_count, rater_count, reviewer_count, held_count;
     int32_t provider_count, span_count, exception_count, foretold_count;
@@ -376,16 +418,18 @@ struct application_state {
 
 enum application_effect_id {
     APPLICATION_EFFECT_NONE,
-    APPLICATION_TELL,          /* outcome, reason, event, index: of a rater or reviewer */
-    APPLICATION_ASK_RATER,     /* index of the rater */
-    APPLICATION_CHANGE_WAIVER, /* index */
-    APPLICATION_CANCEL_RATER,  /* index, reason text by `cause` */
-    APPLICATION_LINK,          /* role, index, ended */
-    APPLICATION_GRANT,         /* emerging or full, as the state says */
-    APPLICATION_ARCHIVE,       /* ends emerging status */
-    APPLICATION_UNGRANT,       /* day: of the endorsement that was a mistake */
-    APPLICATION_PAPER,         /* the event's essays become a paper */
-    APPLICATION_PAPER_APPEAL,  /* index: kind */
+    APPLICATION_TELL,            /* outcome, reason, event, index: of a rater or reviewer */
+    APPLICATION_ASK_RATER,       /* index of the rater */
+    APPLICATION_CHANGE_WAIVER,   /* index */
+    APPLICATION_CANCEL_RATER,    /* index, reason text by `cause` */
+    APPLICATION_RESEND,          /* index of the rater */
+    APPLICATION_REMIND_REVIEWER, /* index */
+    APPLICATION_LINK,            /* role, index, ended */
+    APPLICATION_GRANT,           /* emerging or full, as the state says */
+    APPLICATION_ARCHIVE,         /* ends emerging status */
+    APPLICATION_UNGRANT,         /* day: of the endorsement that was a mistake */
+    APPLICATION_PAPER,           /* the event's essays become a paper */
+    APPLICATION_PAPER_APPEAL,    /* index: kind */
     APPLICATION_PAPER_END,
     APPLICATION_MAIL /* mail */
 };
@@ -403,6 +447,7 @@ enum application_mail_id {
     X(EMERGING, "application-emerging")                                                            \
     X(EMERGING_ENDED, "application-emerging-ended")                                                \
     X(EXPIRING, "application-expiring")                                                            \
+    X(REMINDER, "application-reminder")                                                            \
     X(EXPIRED, "application-expired")                                                              \
     X(WITHDRAWN, "application-withdrawn")                                                          \
     X(REOPENED, "application-reopened")                                                            \
@@ -446,6 +491,8 @@ struct application_effects {
 struct wf_verdict application_step(const void *policy, const void *before, const void *event,
                                    wf_time now, void *after, void *effects);
 wf_time application_next_deadline(const void *policy, const void *state);
+/* The same without the workspace's timers, which no one outside may notice. */
+wf_time application_public_deadline(const struct application_state *application);
 bool application_holds(const void *state, const char **broken);
 
 const char *application_state_name(enum application_state_id state);

@@ -6,11 +6,16 @@
 
 #include <string.h>
 
-void application_corrected(struct application_work *work)
+void application_corrected_as(struct application_work *work, enum application_event_id about)
 {
     struct application_effect *effect = application_push(work, APPLICATION_TELL);
     effect->outcome = INTAKE_OUTCOME_CORRECTED;
-    effect->about = work->event->kind;
+    effect->about = about;
+}
+
+void application_corrected(struct application_work *work)
+{
+    application_corrected_as(work, work->event->kind);
 }
 
 /* ---- payments ---- */
@@ -24,11 +29,6 @@ static int32_t find_fee(const struct application_state *state, const char *payme
     return -1;
 }
 
-static bool is_reviewed(const struct application_state *state)
-{
-    return state->state == APPLICATION_SUBMITTED || state->state == APPLICATION_UNDER_REVIEW;
-}
-
 /* Afterward the same payment ID can be reported again with other details. */
 struct wf_verdict application_rule_fee_withdrawn(struct application_work *work)
 {
@@ -40,7 +40,7 @@ struct wf_verdict application_rule_fee_withdrawn(struct application_work *work)
     memmove(&after->fees[place], &after->fees[place + 1],
             (size_t)(after->fee_count - place) * sizeof after->fees[0]);
     memset(&after->fees[after->fee_count], 0, sizeof after->fees[0]);
-    after->recheck |= is_reviewed(after);
+    after->recheck |= application_is_with_reviewers(after->state);
     application_corrected(work);
     return wf_applied();
 }
@@ -122,6 +122,7 @@ static void forget_paper(struct application_work *work)
     if (!exam->paper[0] || exam->part_two != EXAM_OPEN)
         return;
     memset(exam->paper, 0, sizeof exam->paper);
+    exam->essays_on = 0;
     work->after->due = application_end_of(work, application_today(work) + work->policy->held_days);
 }
 
@@ -202,41 +203,48 @@ struct wf_verdict application_rule_exception_withdrawn(struct application_work *
     memmove(&after->exceptions[place], &after->exceptions[place + 1],
             (size_t)(after->exception_count - place) * sizeof after->exceptions[0]);
     memset(&after->exceptions[after->exception_count], 0, sizeof after->exceptions[0]);
-    after->recheck |= is_reviewed(after);
+    after->recheck |= application_is_with_reviewers(after->state);
     application_corrected(work);
     return wf_applied();
 }
 
 /* ---- more time, SPEC 2.13 ---- */
 
-/* The last day of the next deadline; WF_NO_DATE: there is none. */
-static wf_date last_day(const struct application_work *work)
+wf_date application_last_day(const struct intake_policy *policy,
+                             const struct application_state *state)
 {
-    const struct application_state *after = work->after;
-    bool ends = after->emerging && after->emerging_ends != 0;
-    bool has_due = after->due != 0 && (after->state == APPLICATION_REGISTERED ||
-                                       after->state == APPLICATION_EXAM_ELIGIBLE);
-    if (ends && (!has_due || after->emerging_ends < after->due))
-        return after->emerging_until;
-    return has_due ? application_day(work->policy, work->after, after->due - 1) : WF_NO_DATE;
+    bool ends = state->emerging && state->emerging_ends != 0;
+    bool has_due = state->due != 0 && (state->state == APPLICATION_REGISTERED ||
+                                       state->state == APPLICATION_EXAM_ELIGIBLE);
+    if (ends && (!has_due || state->emerging_ends < state->due))
+        return state->emerging_until;
+    return has_due ? application_day(policy, state, state->due - 1) : WF_NO_DATE;
+}
+
+static void move_last_day(struct application_work *work, wf_date from, wf_date to)
+{
+    struct application_state *after = work->after;
+    wf_time ends = application_end_of(work, to);
+    if (after->emerging && after->emerging_until == from) {
+        after->emerging_until = to;
+        after->emerging_ends = ends;
+        application_push(work, APPLICATION_GRANT)->day = after->decided_on;
+    } else {
+        after->due = ends;
+        if (after->eligible_until == from)
+            after->eligible_until = to;
+    }
 }
 
 static void extend(struct application_work *work, wf_date last)
 {
     struct application_state *after = work->after;
     const struct application_correction *wish = &work->event->is.correction;
-    wf_time ends = application_end_of(work, wish->on);
-    if (after->emerging && after->emerging_until == last) {
-        after->emerging_until = wish->on;
-        after->emerging_ends = ends;
-        application_push(work, APPLICATION_GRANT)->day = after->decided_on;
-    } else {
-        after->due = ends;
-        if (after->eligible_until == last)
-            after->eligible_until = wish->on;
-    }
+    move_last_day(work, last, wish->on);
     memset(&after->extension, 0, sizeof after->extension);
     after->extension.until = wish->on;
+    after->extension.was =
+        last != WF_NO_DATE && work->before->state != APPLICATION_EXPIRED ? last : 0;
     memcpy(after->extension.reason, wish->reason, sizeof wish->reason);
     memcpy(after->extension.by, wish->by, sizeof wish->by);
     application_corrected(work);
@@ -245,7 +253,7 @@ static void extend(struct application_work *work, wf_date last)
 
 struct wf_verdict application_rule_extension(struct application_work *work)
 {
-    wf_date last = last_day(work);
+    wf_date last = application_last_day(work->policy, work->after);
     if (last == WF_NO_DATE)
         return application_refuse(APPLICATION_REASON_NOTHING_ENDS);
     if (work->event->is.correction.on == work->after->extension.until)
@@ -262,7 +270,23 @@ struct wf_verdict application_rule_extension_late(struct application_work *work)
     if (work->event->is.correction.on < application_today(work))
         return application_refuse(APPLICATION_REASON_NOT_LONGER);
     reopen(work);
-    extend(work, last_day(work));
+    extend(work, application_last_day(work->policy, work->after));
+    return wf_applied();
+}
+
+/* The applicant has heard of the later day, so they are told the earlier one. */
+struct wf_verdict application_rule_extension_undone(struct application_work *work)
+{
+    struct application_extension *extension = &work->after->extension;
+    wf_date was = extension->was;
+    if (was < application_today(work) ||
+        extension->until != application_last_day(work->policy, work->after))
+        return application_refuse(APPLICATION_REASON_EXTENSION_STAYS);
+    move_last_day(work, extension->until, was);
+    memset(extension, 0, sizeof *extension);
+    extension->until = WF_NO_DATE;
+    application_corrected_as(work, APPLICATION_EVENT_EXTENDED);
+    application_mail(work, APPLICATION_MAIL_REMINDER, was);
     return wf_applied();
 }
 
@@ -275,6 +299,8 @@ void application_undecide(struct application_work *work)
     bool is_over = application_state_is_final(after->state);
     if (is_over || after->state == APPLICATION_EMERGING)
         application_push(work, APPLICATION_UNGRANT)->day = after->decided_on;
+    if (after->state == APPLICATION_DEFERRED)
+        after->deferred_on = 0;
     after->emerging = false;
     after->emerging_ends = 0;
     after->emerging_until = after->decided_on = after->eligible_until = WF_NO_DATE;

@@ -63,7 +63,7 @@ struct wf_verdict application_rule_entry_late(struct application_work *work)
     wf_date day = entry->from != WF_NO_DATE ? entry->from : entry->until;
     if (entry->until != WF_NO_DATE && entry->until > day)
         day = entry->until;
-    return day > work->after->submitted_on ? application_refuse(APPLICATION_REASON_SUBMITTED)
+    return day > work->after->submitted_on ? application_rule_staff_amends(work)
                                            : application_rule_entry(work);
 }
 
@@ -96,6 +96,21 @@ struct wf_verdict application_rule_entry_withdrawn(struct application_work *work
     if (work->after->entries[place].withdrawn)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
     work->after->entries[place].withdrawn = true;
+    return wf_applied();
+}
+
+struct wf_verdict application_rule_entry_restored(struct application_work *work)
+{
+    int32_t place = find_entry(work->after, work->event->is.entry.id);
+    if (place < 0)
+        return application_refuse(APPLICATION_REASON_ENTRY_UNKNOWN);
+    struct application_entry *entry = &work->after->entries[place];
+    if (!entry->withdrawn)
+        return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    enum application_reason_id doubt = doubt_entry(work, entry);
+    if (doubt != APPLICATION_REASON_NONE)
+        return application_refuse(doubt);
+    entry->withdrawn = false;
     return wf_applied();
 }
 

@@ -48,6 +48,7 @@ static void begin_attempt(struct application_exam *exam)
         if (parts >> part & 1 && *part_of(exam, part) != EXAM_PASSED)
             *part_of(exam, part) = EXAM_OPEN;
     }
+    exam->essays_on = 0;
     if (exam->part_two == EXAM_OPEN) {
         memset(exam->paper, 0, sizeof exam->paper);
         exam->appeals = 0;
@@ -263,6 +264,7 @@ struct wf_verdict application_rule_exam_essay(struct application_work *work)
         return application_refuse(reason);
     memcpy(exam->paper, work->event->is.essay.handle, sizeof exam->paper);
     memcpy(exam->form, work->event->is.essay.form, sizeof exam->form);
+    exam->essays_on = application_today(work);
     begin_scoring(work);
     application_push(work, APPLICATION_PAPER);
     application_tell(work, INTAKE_OUTCOME_EXAM_IN_REVIEW, 0);

@@ -5,15 +5,30 @@
 
 #include "requirements_core.h"
 
-/* Judges it as if it were submitted today.  False: no rules are known for it. */
+/* Judges it as if it were submitted today, or tomorrow if a portal on UTC dated a fact so.
+ * False: no rules are known for it. */
 bool application_judge(const struct intake_policy *policy, const struct application_state *state,
                        wf_time now, struct requirement_list *list);
 /* The same for another day; WF_NO_DATE: today. */
 bool application_judge_on(const struct intake_policy *policy, const struct application_state *state,
                           wf_date on, wf_time now, struct requirement_list *list);
+/* As an approval today would judge a submitted application. */
+bool application_judge_approval(const struct intake_policy *policy,
+                                const struct application_state *state, wf_time now,
+                                struct requirement_list *list);
 
 /* It is the applicant's turn to complete it and submit it. */
 bool application_is_draft(enum application_state_id state);
+bool application_is_with_reviewers(enum application_state_id state);
+/* The last day of the applicant's next deadline; WF_NO_DATE: there is none. */
+wf_date application_last_day(const struct intake_policy *policy,
+                             const struct application_state *state);
+/* From the day the essays came until the result: all that anyone outside the exam learns of them. */
+static inline bool application_is_being_scored(const struct application_state *state)
+{
+    return state->state == APPLICATION_EXAM_ELIGIBLE && state->exam.step == EXAM_SCORING &&
+           state->exam.essays_on != 0;
+}
 /* A submission cannot be dated before the registration or the previous submission. */
 wf_date application_earliest_submission(const struct application_state *state);
 
@@ -21,10 +36,30 @@ wf_date application_earliest_submission(const struct application_state *state);
 struct application_tally {
     int32_t decided;
     int32_t of[DECIDES_DEFER + 1];
-    wf_date last; /* the day of the latest; WF_NO_DATE: none */
+    wf_date last; /* the day of the latest, or of the coordinator's; WF_NO_DATE: none */
 };
 struct application_tally application_count_decisions(const struct application_state *state);
 /* The reviewer is assigned and enrolled, and has decided in this round. */
 bool application_decision_counts(const struct application_reviewer *reviewer);
+/* The edition that rules a round: that of its latest decision, or else of its submission.  NULL without an association. */
+const struct wf_edition *application_review_edition(const struct wf_association *association,
+                                                    const struct application_tally *tally,
+                                                    wf_date submitted);
+/* What the reviewers say together: DECIDES_..., or OF_TWO_MINDS. */
+int32_t application_advice(const struct wf_edition *edition, const struct application_tally *tally);
+/* The coordinator may decide now. */
+bool application_is_coordinators(const struct intake_policy *policy,
+                                 const struct application_state *state);
+bool application_is_reviewers_turn(const struct intake_policy *policy,
+                                   const struct application_state *state, int32_t place);
+
+/* Who gets a coordinator's reminder. */
+struct application_reminded {
+    bool applicant;
+    uint32_t raters, reviewers; /* bits by position */
+};
+struct application_reminded application_whom_to_remind(const struct intake_policy *policy,
+                                                       const struct application_state *state);
+bool application_can_resend(const struct application_rater *rater);
 
 #endif

@@ -89,7 +89,7 @@ static void put_missing(struct draft *draft)
                                id == REQUIREMENT_TRANSFER || id == REQUIREMENT_HOLDS ||
                                id == REQUIREMENT_LAPSED;
     }
-    requirements_say_missing(draft->association, draft->state, &list, &draft->text);
+    requirements_say_missing(draft->state, &list, &draft->text);
     put_text(draft, "missing");
 }
 
@@ -142,6 +142,8 @@ static void put_sent_back(struct draft *draft)
     put_missing(draft);
     put_day(draft, "ratings-until", ratings_valid_through(draft));
     put(draft, "advisor", draft->state->advisor[0] ? TEXT_ASK_ADVISOR : "");
+    if (draft->state->ruling.words[0])
+        put(draft, "sealed-words", draft->state->ruling.words);
 }
 
 /* The first due date that takes a renewal form: many associations ask only for membership at the very first one. */
@@ -310,6 +312,8 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         break;
     case APPLICATION_MAIL_MORE_INFORMATION:
         put_sent_back(draft);
+        if (state->ruling.answer_by != 0)
+            put_day(draft, "answer-by", state->ruling.answer_by);
         break;
     case APPLICATION_MAIL_DEFERRED:
         put_sent_back(draft);
@@ -340,10 +344,10 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         put_state(draft);
         break;
     case APPLICATION_MAIL_EXPIRING:
+    case APPLICATION_MAIL_REMINDER:
         put_day(draft, "until", effect->day);
-        put(draft, "task",
-            state->state == APPLICATION_REGISTERED ? TEXT_TASK_SUBMIT : TEXT_TASK_EXAM);
-        if (state->state == APPLICATION_REGISTERED)
+        put(draft, "task", application_is_draft(state->state) ? TEXT_TASK_SUBMIT : TEXT_TASK_EXAM);
+        if (application_is_draft(state->state))
             put_missing(draft);
         break;
     case APPLICATION_MAIL_EXPIRED:
@@ -373,15 +377,20 @@ static void put_arguments(struct draft *draft, const struct application_effect *
     }
 }
 
-struct application_letter application_letter(const struct intake_policy *policy, const char *id,
-                                             const struct application_state *state,
-                                             const struct application_effect *effect, wf_time now)
+const char *application_mail_name(enum application_mail_id mail)
 {
     static const char *const templates[APPLICATION_MAIL_COUNT] = {
 #define X(symbol, name) name,
         APPLICATION_MAILS(X)
 #undef X
     };
+    return templates[mail];
+}
+
+struct application_letter application_letter(const struct intake_policy *policy, const char *id,
+                                             const struct application_state *state,
+                                             const struct application_effect *effect, wf_time now)
+{
     const struct application_registration *registration = &state->registration;
     struct draft draft = {.policy = policy,
                           .association =
@@ -399,7 +408,7 @@ struct application_letter application_letter(const struct intake_policy *policy,
     wf_buffer_fini(&draft.text);
     bool to_advisor = effect->mail == APPLICATION_MAIL_ADVISOR_ASSIGNED ||
                       effect->mail == APPLICATION_MAIL_ADVISOR_UPDATE;
-    return (struct application_letter){.template_name = templates[effect->mail],
+    return (struct application_letter){.template_name = application_mail_name(effect->mail),
                                        .to = to_advisor ? state->advisor : registration->person,
                                        .about = effect->mail == APPLICATION_MAIL_RATER
                                                     ? state->raters[effect->index].id

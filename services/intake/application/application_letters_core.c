@@ -23,7 +23,7 @@ void application_mail(struct application_work *work, enum application_mail_id ma
     push_mail(work, mail, day, 0);
 }
 
-static bool is_with_reviewers(enum application_state_id state)
+bool application_is_with_reviewers(enum application_state_id state)
 {
     return state == APPLICATION_SUBMITTED || state == APPLICATION_UNDER_REVIEW;
 }
@@ -75,8 +75,8 @@ static void mail_advisor(struct application_work *work)
         return;
     if (strcmp(before->advisor, after->advisor) != 0)
         application_mail(work, APPLICATION_MAIL_ADVISOR_ASSIGNED, WF_NO_DATE);
-    else if (before->state != after->state &&
-             !(is_with_reviewers(before->state) && is_with_reviewers(after->state)))
+    else if (before->state != after->state && !(application_is_with_reviewers(before->state) &&
+                                                application_is_with_reviewers(after->state)))
         application_mail(work, APPLICATION_MAIL_ADVISOR_UPDATE, WF_NO_DATE);
 }
 
@@ -120,6 +120,7 @@ struct wf_verdict application_follow_up(struct application_work *work, struct wf
         return verdict;
     mail_advisor(work);
     set_reminder(work);
+    application_set_staff_timers(work);
     return wf_applied();
 }
 

@@ -189,7 +189,8 @@ static json_t *rating_changed(const struct application_rater *rater)
 {
     json_t *data = application_rater_json(rater);
     json_member(data, "state", named(&endorse__v1__rating_state__descriptor, rater->state));
-    json_member(data, "countable", json_boolean(rater->state == RATING_IS_COMPLETED));
+    json_member(data, "countable",
+                json_boolean(rater->state == RATING_IS_COMPLETED && !rater->discounted));
     if (rater->state == RATING_IS_COMPLETED || rater->state == RATING_IS_NOT_COUNTABLE)
         json_member(data, "notEnoughInformation", json_integer(rater->not_enough_information));
     json_member(data, "validUntil", json_time(rater->valid_until));
@@ -255,18 +256,26 @@ static bool has_string(const json_t *array, const char *text)
     return false;
 }
 
+static void add_reasons(json_t *reasons,
+                        const char codes[APPLICATION_REASONS][APPLICATION_CODE + 1])
+{
+    for (int i = 0; i < APPLICATION_REASONS; i++) {
+        if (codes[i][0] && !has_string(reasons, codes[i]))
+            (void)json_array_append_new(reasons, json_string(codes[i]));
+    }
+}
+
 json_t *application_decision_reasons(const struct application_state *state)
 {
     json_t *reasons = json_array();
+    if (state->ruling.decision != DECIDES_NOTHING) {
+        add_reasons(reasons, state->ruling.reasons);
+        return reasons;
+    }
     for (int32_t i = 0; i < state->reviewer_count; i++) {
         const struct application_reviewer *reviewer = &state->reviewers[i];
-        if (reviewer->withdrawn || reviewer->enrolled != 2)
-            continue;
-        for (int r = 0; r < APPLICATION_REASONS; r++) {
-            const char *code = reviewer->reasons[r];
-            if (code[0] && !has_string(reasons, code))
-                (void)json_array_append_new(reasons, json_string(code));
-        }
+        if (!reviewer->withdrawn && reviewer->enrolled == REVIEWER_IS_ENROLLED)
+            add_reasons(reasons, reviewer->reasons);
     }
     return reasons;
 }
@@ -313,6 +322,8 @@ static void say_reasons(json_t *data, const struct intake_policy *policy,
     json_member(data, "reasons", application_told_reasons(policy, state, &withheld));
     if (withheld)
         json_member(data, "reasonsWithheld", json_true());
+    if (state->ruling.decision != DECIDES_NOTHING)
+        json_member(data, "decidedBy", json_string("coordinator"));
     json_member(data, "decisions", decisions_json(state));
 }
 
@@ -338,6 +349,8 @@ static json_t *sent_back(const struct intake_policy *policy, const struct applic
     json_member(data, "round", json_integer(state->round));
     json_member(data, "edition", json_string(state->edition));
     say_reasons(data, policy, state);
+    if (state->ruling.answer_by != 0)
+        json_member(data, "answerBy", json_date(state->ruling.answer_by));
     say_what_is_short(data, policy, state, now);
     return data;
 }
@@ -459,7 +472,10 @@ static json_t *corrected(const struct intake_policy *policy, const struct applic
         say_why(data, event);
     json_member(data, "state", json_string(application_state_name(state->state)));
     if (effect->about == APPLICATION_EVENT_EXTENDED)
-        json_member(data, "until", json_date(state->extension.until));
+        json_member(data, "until",
+                    json_date(state->extension.until != WF_NO_DATE
+                                  ? state->extension.until
+                                  : application_last_day(policy, state)));
     if (application_judge(policy, state, now, &list))
         requirements_tell(data, state, &list, REQUIREMENTS_TOLD_BYTES);
     return data;

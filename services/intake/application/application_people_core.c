@@ -190,7 +190,8 @@ static struct wf_verdict reviewer_facts(struct application_work *work)
     bool enrolled = facts->enrolled && (facts->enrolled_until == WF_NO_DATE ||
                                         facts->enrolled_until >= application_today(work));
     uint8_t known = enrolled ? 2 : 1;
-    if (place < 0 || work->after->reviewers[place].enrolled == known)
+    if (place < 0 || work->after->reviewers[place].by_staff ||
+        work->after->reviewers[place].enrolled == known)
         return wf_ignored();
     work->after->reviewers[place].enrolled = known;
     application_tell(work, INTAKE_OUTCOME_REVIEWER_CHECKED, place);

@@ -5,10 +5,12 @@
 #include "application_exam_plan.h"
 #include "application_list.h"
 #include "application_outcomes.h"
+#include "application_staff.h"
 #include "application_words.h"
 #include "intake_machines.h"
 #include "intake_service.h"
 #include "intake_watch.h"
+#include "read_staff.h"
 #include "telling.h"
 #include "wf_arena.h"
 
@@ -77,6 +79,13 @@ static void change_waiver(struct planning *planning, const struct application_ra
     message.waived = rater->waived;
     wf_plan_send(planning->telling.plan, WF_MESSAGE_RATING_WAIVER_CHANGED, planning->id,
                  &message.base);
+}
+
+static void resend(struct planning *planning, const struct application_rater *rater)
+{
+    Endorse__V1__RatingLinkWanted message = ENDORSE__V1__RATING_LINK_WANTED__INIT;
+    message.request = rater->request;
+    wf_plan_send(planning->telling.plan, WF_MESSAGE_RATING_RESENT, planning->id, &message.base);
 }
 
 static void cancel_rater(struct planning *planning, const struct application_rater *rater,
@@ -189,7 +198,9 @@ static void ungrant(struct planning *planning, const struct application_effect *
     grant.category = (Endorse__V1__Category)registration->category;
     grant.age_line = (Endorse__V1__AgeLine)registration->age_line;
     grant.from_on = on;
-    grant.reason = (char *)planning->event->is.correction.reason;
+    grant.reason = (char *)(planning->event->kind == APPLICATION_EVENT_TICK
+                                ? APPLICATION_STAFF_REASON
+                                : planning->event->is.correction.reason);
     wf_pack(&grant.base, &packed);
     tell_standing(planning, "org.endorse.person.endorsement.withdrawn.v1",
                   wf_buffer_bytes(&packed));
@@ -245,6 +256,12 @@ static void carry_out(struct planning *planning, const struct application_effect
         break;
     case APPLICATION_CANCEL_RATER:
         cancel_rater(planning, rater, effect->cause);
+        break;
+    case APPLICATION_RESEND:
+        resend(planning, rater);
+        break;
+    case APPLICATION_REMIND_REVIEWER:
+        application_note_review(planning->telling.plan, planning->after, effect->index, true);
         break;
     case APPLICATION_LINK:
         link_person(planning, effect);
@@ -313,8 +330,12 @@ static int application_plan(void *service, const void *before, const void *event
     for (int32_t i = 0; i < list->count; i++)
         carry_out(&planning, &list->list[i]);
     close_ratings(&planning, before);
-    application_tell_news(&(struct application_news){&planning.telling, &planning.intake->policy,
-                                                     before, after, list});
+    const struct application_news news = {&planning.telling, &planning.intake->policy, before,
+                                          after, list};
+    application_tell_news(&news);
+    application_tell_of_staff(&news, told);
+    application_log_plan(&news, told);
+    read_files_plan(plan, planning.id, before, planning.after);
     if (planning.after->edition[0])
         wf_plan_edition(plan, planning.after->edition);
     application_record(plan, &planning.intake->policy, planning.after, list);

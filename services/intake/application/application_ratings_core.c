@@ -90,6 +90,7 @@ static void name(struct application_work *work, const char person[static WF_ID_M
                                         .endorsed_category = wish->endorsed_category,
                                         .vetted_until = WF_NO_DATE,
                                         .state = RATING_IS_REQUESTED,
+                                        .named_at = work->now,
                                         .at = work->now};
     memcpy(rater->id, person, sizeof rater->id);
     take_foretold(after, rater);
@@ -263,7 +264,7 @@ void application_ask_again(struct application_work *work)
         rater->request = (uint32_t)place + 1;
         rater->closed = rater->replaced = rater->asked = false;
         rater->state = RATING_IS_REQUESTED;
-        rater->at = work->now;
+        rater->named_at = rater->at = work->now;
         application_link(work, ROLE_RATER, place, false);
     }
 }

@@ -5,6 +5,7 @@
 #include "application_outcomes.h"
 #include "requirements_words.h"
 #include "wf_category_names.h"
+#include "wf_staff.h"
 
 #include <stdio.h>
 
@@ -58,9 +59,15 @@ static void record_review(struct wf_plan *plan, const struct wf_association *ass
                                                     .age_line = registration->age_line,
                                                     .on = tally.last,
                                                     .at = wf_plan_now(plan)});
-    add_reviewers(judgement, "reviewers", edition->reviewers, agreeing, after, mind);
-    if (edition->consensus)
-        add_reviewers(judgement, "consensus", tally.decided, agreeing, after, DECIDES_NOTHING);
+    if (after->ruling.decision != DECIDES_NOTHING) {
+        wf_judgement_by(
+            wf_judgement_rule(judgement, "coordinator", "decided_by", "yes", 1, 1, true),
+            wf_staff_account(after->ruling.actor));
+    } else {
+        add_reviewers(judgement, "reviewers", edition->reviewers, agreeing, after, mind);
+        if (edition->consensus)
+            add_reviewers(judgement, "consensus", tally.decided, agreeing, after, DECIDES_NOTHING);
+    }
     if (mind == DECIDES_APPROVE)
         add_exam(judgement, registration->category,
                  wf_policy_edition_named(association, after->edition));
@@ -88,7 +95,10 @@ static bool record_overtaken(struct wf_plan *plan, const struct intake_policy *p
     struct requirement_list list;
     struct application_tally tally = application_count_decisions(after);
     int32_t needed = wf_policy_edition(association, tally.last)->reviewers;
-    if (association->judged_by != WF_JUDGED_BY_DECISION || tally.of[DECIDES_APPROVE] < needed ||
+    bool is_approved = after->ruling.decision != DECIDES_NOTHING
+                           ? after->ruling.decision == DECIDES_APPROVE
+                           : tally.of[DECIDES_APPROVE] >= needed;
+    if (association->judged_by != WF_JUDGED_BY_DECISION || !is_approved ||
         !application_judge_on(policy, after, tally.last, wf_plan_now(plan), &list))
         return false;
     record(plan, requirements_judgement(after, &list, "submission", "refused"));
@@ -100,7 +110,8 @@ static void record_correction(struct wf_plan *plan, const struct intake_policy *
                               const struct application_state *after)
 {
     struct requirement_list list;
-    if (application_judge(policy, after, wf_plan_now(plan), &list))
+    wf_time now = wf_plan_now(plan);
+    if (application_judge_on(policy, after, application_day(policy, after, now), now, &list))
         record(plan, requirements_judgement(after, &list, "correction",
                                             requirements_met(&list) ? "complete" : "short"));
 }

@@ -53,6 +53,10 @@ struct wf_verdict application_rule_reviewer_assigned(struct application_work *wo
     if (place == after->reviewer_count)
         after->reviewer_count++;
     after->reviewers[place] = (struct application_reviewer){.decided_on = WF_NO_DATE};
+    if (application_by_staff(work)) { /* their invitation is their enrollment */
+        after->reviewers[place].by_staff = true;
+        after->reviewers[place].enrolled = REVIEWER_IS_ENROLLED;
+    }
     memcpy(after->reviewers[place].id, person, sizeof after->reviewers[place].id);
     application_link(work, ROLE_REVIEWER, place, false);
     if (after->state == APPLICATION_SUBMITTED && after->due == 0) {
@@ -111,7 +115,7 @@ struct wf_verdict application_rule_decision_early(struct application_work *work)
 
 /* ---- decisions ---- */
 
-static bool earlier_waits(const struct application_state *state, int32_t place)
+bool application_earlier_waits(const struct application_state *state, int32_t place)
 {
     for (int32_t i = 0; i < place; i++) {
         if (!state->reviewers[i].withdrawn && state->reviewers[i].decision == DECIDES_NOTHING)
@@ -136,7 +140,7 @@ struct wf_verdict application_rule_decision(struct application_work *work)
         return application_refuse(APPLICATION_REASON_DECIDED_EARLY);
     if (!edition)
         return application_refuse(APPLICATION_REASON_ASSOCIATION_UNKNOWN);
-    if (edition->review_mode != WF_REVIEW_PARALLEL && earlier_waits(after, place))
+    if (edition->review_mode != WF_REVIEW_PARALLEL && application_earlier_waits(after, place))
         return application_refuse(APPLICATION_REASON_EARLIER_FIRST);
     struct application_reviewer *reviewer = &after->reviewers[place];
     if (reviewer->decision == decision->decision && reviewer->decided_on == on &&
@@ -167,6 +171,8 @@ struct application_tally application_count_decisions(const struct application_st
         if (reviewer->decided_on > tally.last)
             tally.last = reviewer->decided_on;
     }
+    if (state->ruling.decision != DECIDES_NOTHING)
+        tally.last = state->ruling.on;
     return tally;
 }
 
@@ -214,30 +220,47 @@ void application_approve(struct application_work *work, wf_date on)
     application_endorse(work, on);
 }
 
-enum { OF_TWO_MINDS = DECIDES_DEFER + 1 };
+const struct wf_edition *application_review_edition(const struct wf_association *association,
+                                                    const struct application_tally *tally,
+                                                    wf_date submitted)
+{
+    return association
+               ? wf_policy_edition(association, tally->last != WF_NO_DATE ? tally->last : submitted)
+               : NULL;
+}
+
+int32_t application_advice(const struct wf_edition *edition, const struct application_tally *tally)
+{
+    int32_t needed = edition->reviewers > 0 ? edition->reviewers : 1;
+    bool agreed = !edition->consensus || tally->of[DECIDES_APPROVE] == tally->decided;
+    if (tally->of[DECIDES_APPROVE] >= needed && agreed)
+        return DECIDES_APPROVE;
+    if (tally->of[DECIDES_MORE_INFORMATION] >= needed)
+        return DECIDES_MORE_INFORMATION;
+    if (tally->of[DECIDES_DEFER] >= needed)
+        return DECIDES_DEFER;
+    return tally->decided >= needed ? OF_TWO_MINDS : DECIDES_NOTHING;
+}
 
 int32_t application_mind(const struct application_work *work)
 {
     struct application_tally tally = application_count_decisions(work->after);
     const struct wf_edition *edition =
         tally.decided > 0 ? application_edition(work, tally.last) : NULL;
-    if (!edition)
-        return DECIDES_NOTHING;
-    int32_t needed = edition->reviewers > 0 ? edition->reviewers : 1;
-    bool agreed = !edition->consensus || tally.of[DECIDES_APPROVE] == tally.decided;
-    if (tally.of[DECIDES_APPROVE] >= needed && agreed)
-        return DECIDES_APPROVE;
-    if (tally.of[DECIDES_MORE_INFORMATION] >= needed)
-        return DECIDES_MORE_INFORMATION;
-    if (tally.of[DECIDES_DEFER] >= needed)
-        return DECIDES_DEFER;
-    return tally.decided >= needed ? OF_TWO_MINDS : DECIDES_NOTHING;
+    if (work->after->ruling.decision != DECIDES_NOTHING || !edition)
+        return work->after->ruling.decision;
+    int32_t advice = application_advice(edition, &tally);
+    return edition->decided_by == WF_DECIDED_BY_REVIEWERS || advice == OF_TWO_MINDS
+               ? advice
+               : DECIDES_NOTHING;
 }
 
 void application_resolve(struct application_work *work)
 {
     struct application_state *after = work->after;
     wf_date last = application_count_decisions(after).last;
+    if (after->pending.kind)
+        return; /* its release or its undoing comes back here */
     switch (application_mind(work)) {
     case DECIDES_APPROVE:
         application_approve(work, last);
@@ -246,6 +269,7 @@ void application_resolve(struct application_work *work)
         ask_for_more(work, last);
         break;
     case DECIDES_DEFER:
+        after->deferred_on = last;
         application_enter(work, APPLICATION_DEFERRED);
         application_tell(work, INTAKE_OUTCOME_DEFERRED, 0);
         application_mail(work, APPLICATION_MAIL_DEFERRED, last);

@@ -5,6 +5,7 @@
 #define APPLICATION_RULES_H
 
 #include "requirements_core.h"
+#include "wf_staff.h"
 
 struct application_work {
     const struct intake_policy *policy;
@@ -24,18 +25,28 @@ application_rule_f application_rule_nothing_new, application_rule_hold, applicat
     application_rule_expiry, application_rule_refuse_submitted,
     application_rule_refuse_not_submitted, application_rule_refuse_not_eligible,
     application_rule_refuse_not_withdrawn, application_rule_refuse_not_under_review,
-    application_rule_refuse_decided, application_rule_refuse_ended;
+    application_rule_refuse_decided, application_rule_refuse_ended,
+    application_rule_refuse_unregistered, application_rule_refuse_moved_on,
+    application_rule_refuse_no_decision, application_rule_refuse_early,
+    application_rule_staff_amends;
+/* application_decision_core.c */
+application_rule_f application_rule_ruling, application_rule_recall, application_rule_review,
+    application_rule_draft, application_rule_undo;
+/* application_staff_core.c */
+application_rule_f application_rule_note, application_rule_discount, application_rule_resend,
+    application_rule_nudge;
 /* application_corrections_core.c */
 application_rule_f application_rule_fee_withdrawn, application_rule_fee_refunded,
     application_rule_reopening, application_rule_exception, application_rule_exception_withdrawn,
-    application_rule_extension, application_rule_extension_late,
+    application_rule_extension, application_rule_extension_late, application_rule_extension_undone,
     application_rule_decision_withdrawn;
 /* application_endorse_core.c */
 application_rule_f application_rule_tick_emerging;
 /* application_evidence_core.c */
 application_rule_f application_rule_entry_late, application_rule_entry,
-    application_rule_entry_withdrawn, application_rule_transcript, application_rule_fee,
-    application_rule_ethics, application_rule_agreement, application_rule_advisor;
+    application_rule_entry_withdrawn, application_rule_entry_restored, application_rule_transcript,
+    application_rule_fee, application_rule_ethics, application_rule_agreement,
+    application_rule_advisor;
 /* application_exam_core.c */
 application_rule_f application_rule_exam_scheduled, application_rule_tick_exam,
     application_rule_exam_part, application_rule_part_withdrawn, application_rule_exam_essay,
@@ -64,6 +75,11 @@ static inline void application_put_off(wf_date *day, int32_t days)
 static inline struct wf_verdict application_refuse(enum application_reason_id reason)
 {
     return wf_refused((uint16_t)reason);
+}
+
+static inline bool application_by_staff(const struct application_work *work)
+{
+    return wf_is_staff(work->event->meta.actor);
 }
 
 /* Applies one event, new or held, to work->after. */
@@ -99,6 +115,7 @@ void application_ask_again(struct application_work *work);
 void application_undecide(struct application_work *work);
 /* Tells the owner what a correction or an exception has changed. */
 void application_corrected(struct application_work *work);
+void application_corrected_as(struct application_work *work, enum application_event_id about);
 /* Cancels the open rating requests. */
 void application_close_ratings(struct application_work *work, enum application_cancel cause);
 /* Ends all rating requests and links, then enters the state. */
@@ -124,7 +141,7 @@ int32_t application_find_reviewer(const struct application_state *state, const c
 bool application_is_rater(const struct application_state *state, const char *person);
 /* The rater's record has confirmed the link, so the rating can be requested. */
 struct wf_verdict application_rater_linked(struct application_work *work, const char *person);
-/* The round's result: DECIDES_..., or another number if the reviewers disagree. */
+/* The round's result: DECIDES_..., or OF_TWO_MINDS. */
 int32_t application_mind(const struct application_work *work);
 /* Acts on that result, if there is one. */
 void application_resolve(struct application_work *work);
@@ -142,5 +159,17 @@ enum application_reason_id application_add_provider(struct application_work *wor
                                                     const char *person, bool look_only);
 /* Replaces the person's known endorsements with those in the event; true if they differ. */
 bool application_take_spans(struct application_work *work);
+/* A reviewer who was assigned earlier has not decided. */
+bool application_earlier_waits(const struct application_state *state, int32_t place);
+void application_forget_reviews(struct application_state *state);
+
+/* Puts the pending decision into effect. */
+void application_release(struct application_work *work);
+/* Drops a pending decision that this step has overtaken. */
+void application_check_pending(struct application_work *work);
+/* A coordinator's reminder, and the due dates of reviews. */
+void application_set_staff_timers(struct application_work *work);
+wf_time application_next_staff_timer(const struct application_state *state);
+void application_fire_staff_timers(struct application_work *work);
 
 #endif

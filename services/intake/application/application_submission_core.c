@@ -48,13 +48,32 @@ static bool judge(const struct application_work *work, wf_date on, struct requir
     return judge_by(work, on, on, list);
 }
 
+/* Today, unless a fact has tomorrow's date (application_is_ahead): it was accepted, so it must show. */
+static wf_date day_of_all_facts(const struct application_work *work)
+{
+    const struct application_state *state = work->after;
+    wf_date next = application_today(work) + 1;
+    bool is_used = state->registration.on == next || state->submitted_on == next ||
+                   state->ethics_on == next || state->agreement_on == next;
+    for (int32_t i = 0; i < state->fee_count; i++)
+        is_used |= state->fees[i].paid_on == next;
+    for (int32_t i = 0; i < state->entry_count; i++) {
+        const struct application_entry *entry = &state->entries[i];
+        is_used |= !entry->withdrawn && (entry->from == next || entry->until == next);
+    }
+    for (int32_t i = 0; i < state->rater_count; i++)
+        is_used |= state->raters[i].kept_by[0] &&
+                   application_day(work->policy, state, state->raters[i].at) == next;
+    return is_used ? next : next - 1;
+}
+
 bool application_judge_on(const struct intake_policy *policy, const struct application_state *state,
                           wf_date on, wf_time now, struct requirement_list *list)
 {
     /* Judging only reads `after`, so the cast is safe. */
     struct application_work work = {
         .policy = policy, .before = state, .now = now, .after = (struct application_state *)state};
-    return judge(&work, on == WF_NO_DATE ? application_today(&work) : on, list);
+    return judge(&work, on == WF_NO_DATE ? day_of_all_facts(&work) : on, list);
 }
 
 bool application_judge(const struct intake_policy *policy, const struct application_state *state,
@@ -91,6 +110,20 @@ bool application_is_still_enough(struct application_work *work, wf_date on)
     return is_enough(work, &list);
 }
 
+bool application_judge_approval(const struct intake_policy *policy,
+                                const struct application_state *state, wf_time now,
+                                struct requirement_list *list)
+{
+    struct application_work work = {
+        .policy = policy, .before = state, .now = now, .after = (struct application_state *)state};
+    const struct wf_association *association = application_association(&work);
+    bool judges_again =
+        state->recheck || (association && association->judged_by == WF_JUDGED_BY_DECISION);
+    wf_date submitted = state->submitted_on;
+    return judge_by(&work, submitted,
+                    judges_again ? application_day_after(&work, submitted) : submitted, list);
+}
+
 /* ---- accepted ---- */
 
 static int32_t active_reviewers(const struct application_state *state)
@@ -101,16 +134,22 @@ static int32_t active_reviewers(const struct application_state *state)
     return count;
 }
 
+void application_forget_reviews(struct application_state *state)
+{
+    state->split = false;
+    for (int32_t i = 0; i < state->reviewer_count; i++) {
+        state->reviewers[i].decision = DECIDES_NOTHING;
+        state->reviewers[i].decided_on = WF_NO_DATE;
+        state->reviewers[i].drafted_at = 0;
+        memset(state->reviewers[i].reasons, 0, sizeof state->reviewers[i].reasons);
+    }
+}
+
 static void begin_round(struct application_work *work)
 {
-    struct application_state *after = work->after;
-    after->round++;
-    after->split = false;
-    for (int32_t i = 0; i < after->reviewer_count; i++) {
-        after->reviewers[i].decision = DECIDES_NOTHING;
-        after->reviewers[i].decided_on = WF_NO_DATE;
-        memset(after->reviewers[i].reasons, 0, sizeof after->reviewers[i].reasons);
-    }
+    work->after->round++;
+    memset(&work->after->ruling, 0, sizeof work->after->ruling);
+    application_forget_reviews(work->after);
 }
 
 /* Requested information goes straight back to the reviewers; other submissions wait for a window.  SPEC 2.6 */
@@ -143,6 +182,8 @@ static void accept(struct application_work *work, const struct requirement_list 
     struct application_state *after = work->after;
     struct application_form form = after->form;
     memcpy(after->edition, list->edition, sizeof after->edition);
+    if (after->round == 1)
+        after->first_submitted_on = after->submitted_on;
     after->submitted_on = form.on;
     after->recheck = false;
     after->amendments += form.amends;
@@ -215,6 +256,18 @@ wf_date application_earliest_submission(const struct application_state *state)
                                                         : state->registration.on;
 }
 
+/* Staff have the file in front of them, so their submission is accepted or refused at once.  It also answers a
+ * portal's submission that is still waiting. */
+static struct wf_verdict submit_by_hand(struct application_work *work, wf_date on)
+{
+    struct requirement_list list;
+    if (!judge(work, on, &list) || !is_enough(work, &list))
+        return application_refuse(APPLICATION_REASON_STILL_MISSING);
+    work->after->form.on = on;
+    accept(work, &list);
+    return wf_applied();
+}
+
 struct wf_verdict application_rule_submission(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -228,6 +281,8 @@ struct wf_verdict application_rule_submission(struct application_work *work)
         return application_refuse(APPLICATION_REASON_SUBMITTED_EARLY);
     if (!application_association(work))
         return application_refuse(APPLICATION_REASON_ASSOCIATION_UNKNOWN);
+    if (application_by_staff(work))
+        return submit_by_hand(work, on);
     if (after->form.tell_by != 0) /* never answered yet */
         tell_of_form(work, INTAKE_OUTCOME_EVENT_UNCHANGED, APPLICATION_REASON_REPLACED);
     memset(&after->form, 0, sizeof after->form);

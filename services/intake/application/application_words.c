@@ -1,6 +1,7 @@
 /* An application's story and what it waits for.  People appear by ID only. */
 #include "application_words.h"
 
+#include "application_judge.h"
 #include "application_outcomes.h"
 #include "requirements_words.h"
 #include "wf_category_names.h"
@@ -76,6 +77,13 @@ static void list_reason(const char *code, struct wf_buffer *list)
     application_say_reason(code, list);
 }
 
+void application_say_reasons(const char codes[APPLICATION_REASONS][APPLICATION_CODE + 1],
+                             struct wf_buffer *list)
+{
+    for (int i = 0; i < APPLICATION_REASONS && codes[i][0]; i++)
+        list_reason(codes[i], list);
+}
+
 /* ---- what happened ---- */
 
 static void say_registration(const struct application_registration *registration,
@@ -101,39 +109,61 @@ static void say_category_change(const struct application_category_change *change
     wf_buffer_fini(&category);
 }
 
-static void say_entry(const struct application_entry *entry, const char *locale,
+static void say_entry(const struct application_entry *entry, bool is_event, const char *locale,
                       struct wf_buffer *out)
 {
     static const char *const degrees[] = {TEXT_DEGREE_CDA,       TEXT_DEGREE_ASSOCIATE,
                                           TEXT_DEGREE_BACHELOR,  TEXT_DEGREE_MASTER,
                                           TEXT_DEGREE_DOCTORATE, TEXT_DEGREE_LICENSE};
     static const char *const topics[] = {TEXT_TOPIC_IMH, TEXT_TOPIC_DEI, TEXT_TOPIC_RSC};
+    static const char *const kinds[] = {TEXT_TOPIC_RSC, TEXT_WORK_LEADERSHIP, TEXT_WORK_INTERNSHIP,
+                                        TEXT_WORK_VOLUNTEER};
+    const char *rsc_added = entry->peer ? TEXT_RSC_PEER : TEXT_RSC;
+    const char *rsc_filed = entry->peer ? TEXT_FILED_PEER : TEXT_FILED_RSC;
     const char *from = wf_day(locale, entry->from);
     const char *until = wf_day(locale, entry->until);
     const char *hours = wf_hundredths(entry->hours_hundredths, TEXT_HOUR, TEXT_HOURS);
     char *slug = words_of(entry->slug);
     if (entry->kind == ENTRY_EDUCATION)
-        wf_say(out, TEXT_EDUCATION, {"entry", entry->id}, {"degree", NTH(degrees, entry->level)},
-               {"field", slug}, {"date", until});
+        wf_say(out, is_event ? TEXT_EDUCATION : TEXT_FILED_EDUCATION, {"entry", entry->id},
+               {"degree", NTH(degrees, entry->level)}, {"field", slug}, {"date", until});
     else if (entry->kind == ENTRY_WORK)
-        wf_say(out, TEXT_WORK, {"entry", entry->id}, {"pay", entry->paid ? TEXT_PAID : TEXT_UNPAID},
-               {"from", from}, {"until", until}, {"role", slug},
+        wf_say(out, is_event ? TEXT_WORK : TEXT_FILED_WORK, {"entry", entry->id},
+               {"pay", entry->paid ? TEXT_PAID : TEXT_UNPAID}, {"from", from}, {"until", until},
+               {"role", slug}, {"kind", NTH(kinds, entry->level)},
+               {"families", entry->families ? wf_number(entry->families) : ""},
                {"hours", entry->hours_per_week ? wf_number(entry->hours_per_week) : ""});
     else if (entry->kind == ENTRY_TRAINING)
-        wf_say(out, TEXT_TRAINING, {"entry", entry->id}, {"hours", hours},
-               {"topic", NTH(topics, entry->level)}, {"date", until});
+        wf_say(out, is_event ? TEXT_TRAINING : TEXT_FILED_TRAINING, {"entry", entry->id},
+               {"hours", hours}, {"topic", NTH(topics, entry->level)}, {"date", until});
     else
-        wf_say(out, entry->peer ? TEXT_RSC_PEER : TEXT_RSC, {"entry", entry->id}, {"hours", hours},
+        wf_say(out, is_event ? rsc_added : rsc_filed, {"entry", entry->id}, {"hours", hours},
                {"from", from}, {"until", until}, {"person", entry->provider});
     g_free(slug);
 }
 
-static void say_fee(const struct application_fee *fee, const char *locale, struct wf_buffer *out)
+void application_describe_entry(const struct application_entry *entry, const char *locale,
+                                struct wf_buffer *out)
+{
+    say_entry(entry, false, locale, out);
+}
+
+static void say_fee(const char *text, const struct application_fee *fee, const char *locale,
+                    struct wf_buffer *out)
 {
     static const char *const fees[] = {TEXT_FEE_REGISTRATION, TEXT_FEE_PROCESSING, TEXT_FEE_RENEWAL,
                                        TEXT_FEE_LATE, TEXT_FEE_REINSTATEMENT};
-    wf_say(out, TEXT_FEE_PAID, {"fee", NTH(fees, fee->kind)}, {"payment", fee->payment},
-           {"amount", wf_money(locale, fee->currency, fee->amount_minor)});
+    wf_say(
+        out, text, {"date", wf_day(locale, fee->paid_on)},
+        {"refund", fee->refunded_minor ? wf_money(locale, fee->currency, fee->refunded_minor) : ""},
+        {"fee", NTH(fees, fee->kind)}, {"payment", fee->payment},
+        {"amount", wf_money(locale, fee->currency, fee->amount_minor)});
+}
+
+void application_describe_fee(const struct application_fee *fee, const char *locale,
+                              struct wf_buffer *out)
+{
+    say_fee(TEXT_FILED_FEE, fee, locale, out);
 }
 
 static void say_rater(const char *text, const struct application_rating_change *change,
@@ -158,8 +188,7 @@ static void say_decision(const struct application_decision *decision, struct wf_
     static const char *const texts[] = {TEXT_DECIDED_APPROVE, TEXT_DECIDED_MORE,
                                         TEXT_DECIDED_DEFER};
     struct wf_buffer reasons = {0};
-    for (int i = 0; i < APPLICATION_REASONS && decision->reasons[i][0]; i++)
-        list_reason(decision->reasons[i], &reasons);
+    application_say_reasons(decision->reasons, &reasons);
     wf_say(out, NTH(texts, decision->decision), {"reviewer", decision->reviewer},
            {"reasons", wf_buffer_string(&reasons)});
     wf_buffer_fini(&reasons);
@@ -267,7 +296,7 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
         say_category_change(&is->category, out);
         break;
     case APPLICATION_EVENT_ENTRY:
-        say_entry(&is->entry, locale, out);
+        say_entry(&is->entry, true, locale, out);
         break;
     case APPLICATION_EVENT_ENTRY_WITHDRAWN:
         wf_say(out, TEXT_ENTRY_WITHDRAWN, {"id", is->entry.id});
@@ -277,7 +306,7 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
                {"id", is->transcript.entry});
         break;
     case APPLICATION_EVENT_FEE:
-        say_fee(&is->fee, locale, out);
+        say_fee(TEXT_FEE_PAID, &is->fee, locale, out);
         break;
     case APPLICATION_EVENT_RATER_NAMED:
         say_rater(is->rater.endorsed ? TEXT_RATER_NAMED_ENDORSED : TEXT_RATER_NAMED, &is->rater,
@@ -338,6 +367,40 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
     case APPLICATION_EVENT_EXTENDED:
         say_correction(TEXT_EXTENDED, &is->correction, locale, out);
         break;
+    case APPLICATION_EVENT_REVIEW:
+        say_decision(&is->act.decision, out);
+        break;
+    case APPLICATION_EVENT_RULING:
+        wf_buffer_text(out, TEXT_RULING);
+        break;
+    case APPLICATION_EVENT_RECALL:
+        wf_buffer_text(out, TEXT_RECALL);
+        break;
+    case APPLICATION_EVENT_DRAFT:
+        wf_say(out, TEXT_DRAFT, {"id", is->act.decision.reviewer});
+        break;
+    case APPLICATION_EVENT_UNDO:
+        wf_buffer_text(out, TEXT_UNDO);
+        break;
+    case APPLICATION_EVENT_NOTE:
+        wf_buffer_text(out, TEXT_NOTE);
+        break;
+    case APPLICATION_EVENT_NUDGE:
+        wf_buffer_text(out, is->act.is_undone ? TEXT_NUDGE_UNDONE : TEXT_NUDGE);
+        break;
+    case APPLICATION_EVENT_RESEND:
+        wf_say(out, TEXT_RESEND, {"number", wf_number(is->act.request)});
+        break;
+    case APPLICATION_EVENT_DISCOUNT:
+        wf_say(out, is->act.is_undone ? TEXT_DISCOUNT_UNDONE : TEXT_DISCOUNT,
+               {"number", wf_number(is->act.request)});
+        break;
+    case APPLICATION_EVENT_ENTRY_RESTORED:
+        wf_say(out, TEXT_ENTRY_RESTORED, {"id", is->entry.id});
+        break;
+    case APPLICATION_EVENT_EXTENSION_UNDONE:
+        wf_buffer_text(out, TEXT_EXTENSION_UNDONE);
+        break;
     case APPLICATION_EVENT_COUNT:
         break;
     }
@@ -355,6 +418,8 @@ static const char *waiting_text(const struct application_state *state)
     static const char *const exam_steps[] = {TEXT_WAIT_SITTING, TEXT_WAIT_SCORING,
                                              TEXT_WAIT_RETAKE};
     const char *step = NTH(exam_steps, state->exam.step);
+    if (application_is_being_scored(state))
+        return TEXT_WAIT_BEING_SCORED;
     if (state->state == APPLICATION_EXAM_ELIGIBLE && step[0])
         return step;
     return state->state == APPLICATION_SUBMITTED && state->due != 0 ? TEXT_WAIT_WINDOW
@@ -371,7 +436,7 @@ static void say_open_work(const struct intake_policy *policy, const struct appli
         wf_say(spaced(out), TEXT_EMERGING_ENDS, {"date", wf_day(locale, state->emerging_until)});
     if (state->late_letter[0])
         wf_buffer_text(spaced(out), TEXT_LETTER_LATE);
-    else if (application_next_deadline(policy, state) == WF_NEVER)
+    else if (application_public_deadline(state) == WF_NEVER)
         wf_buffer_text(spaced(out), TEXT_NO_DEADLINE);
     if (state->form.event[0])
         wf_say(spaced(out), state->form.tell_by ? TEXT_FORM_CHECKING : TEXT_FORM_SHORT,
@@ -384,6 +449,8 @@ static void say_open_work(const struct intake_policy *policy, const struct appli
     }
     if (state->split && state->state == APPLICATION_UNDER_REVIEW)
         wf_buffer_text(spaced(out), TEXT_SPLIT);
+    else if (application_is_coordinators(policy, state))
+        wf_buffer_text(spaced(out), TEXT_COORDINATOR_DECIDES);
 }
 
 /* What else a coordinator should know: an extension, exceptions, and refunds. */
@@ -413,8 +480,8 @@ void application_say_waiting_with(const struct intake_policy *policy,
         list_reason(json_string_value(json_array_get(codes, i)), &reasons);
     wf_say(out, waiting_text(state),
            {"since", wf_day(locale, application_day(policy, state, state->since))},
-           {"last", wf_day(locale, last)}, {"decided", wf_day(locale, state->decided_on)},
-           {"reasons", wf_buffer_string(&reasons)});
+           {"essays", wf_day(locale, state->exam.essays_on)}, {"last", wf_day(locale, last)},
+           {"decided", wf_day(locale, state->decided_on)}, {"reasons", wf_buffer_string(&reasons)});
     wf_buffer_fini(&reasons);
     if (state->state == APPLICATION_NONE)
         return;
@@ -427,5 +494,7 @@ void application_say_waiting(const void *policy, const void *state, struct wf_bu
 {
     json_t *codes = application_decision_reasons(state);
     application_say_waiting_with(policy, state, codes, out);
+    if (((const struct application_state *)state)->pending.kind)
+        wf_buffer_text(spaced(out), TEXT_PENDING);
     json_decref(codes);
 }

@@ -21,7 +21,15 @@ void application_say_category(const struct wf_edition *edition, int32_t category
                               struct wf_buffer *out);
 /* Appends a reviewer's reason in words. */
 void application_say_reason(const char *code, struct wf_buffer *out);
+void application_say_reasons(const char codes[APPLICATION_REASONS][APPLICATION_CODE + 1],
+                             struct wf_buffer *list);
+/* Append a piece of evidence as it stands in a file, without IDs. */
+void application_describe_entry(const struct application_entry *entry, const char *locale,
+                                struct wf_buffer *out);
+void application_describe_fee(const struct application_fee *fee, const char *locale,
+                              struct wf_buffer *out);
 
+const char *application_mail_name(enum application_mail_id mail);
 struct application_letter {
     const char *template_name;
     const char *to, *about; /* persons */

@@ -71,8 +71,10 @@ static json_t *waiting_json(const struct intake_policy *policy,
     }
     if (!code)
         return NULL;
-    return json_pack("{s:s s:o s:o*}", "for", code, "since",
-                     json_date(application_day(policy, state, state->since)), "until",
+    wf_date since = application_is_being_scored(state)
+                        ? state->exam.essays_on
+                        : application_day(policy, state, state->since);
+    return json_pack("{s:s s:o s:o*}", "for", code, "since", json_date(since), "until",
                      json_date(until));
 }
 
@@ -127,7 +129,8 @@ static json_t *raters_json(const struct application_state *state)
         json_t *object = application_rater_json(rater);
         json_member(object, "state",
                     read_name(&endorse__v1__rating_state__descriptor, rater->state));
-        json_member(object, "countable", json_boolean(rater->state == RATING_IS_COMPLETED));
+        json_member(object, "countable",
+                    json_boolean(rater->state == RATING_IS_COMPLETED && !rater->discounted));
         json_member(object, "waived", json_boolean(rater->waived));
         json_member(object, "validUntil", json_time(rater->valid_until));
         (void)json_array_append_new(list, object);

@@ -287,6 +287,8 @@ void requirements_judge(const struct requirement_case *rules, const struct appli
     *list =
         (struct requirement_list){.category = rules->category, .on = rules->on, .at = rules->at};
     memcpy(list->edition, rules->edition->name, sizeof list->edition);
+    memcpy(list->currency, rules->edition->currency, sizeof list->currency);
+    memcpy(list->locale, rules->association->locale, sizeof list->locale);
     doubt_what_is_ahead(&judging);
     judge_applicant(&judging);
     judge_signatures(&judging);

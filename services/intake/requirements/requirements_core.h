@@ -72,7 +72,8 @@ enum {
     REQUIREMENT_DOUBTS = APPLICATION_ENTRIES + APPLICATION_FEES + APPLICATION_RATERS
 };
 struct requirement_list {
-    char edition[16]; /* that judged */
+    char edition[16];            /* that judged */
+    char currency[4], locale[8]; /* for its amounts in words */
     int32_t category;
     wf_date on;
     wf_time at;

@@ -7,6 +7,8 @@ static enum requirement_doubt_id doubt_rating(const struct judging *judging,
                                               const struct application_rater *rater)
 {
     const struct requirement_case *rules = judging->rules;
+    if (rater->discounted)
+        return REQUIREMENT_DOUBT_RATING_REPLACED;
     if (rater->state == RATING_IS_NOT_COUNTABLE)
         return REQUIREMENT_DOUBT_RATING_NOT_COUNTABLE;
     if (rater->state == RATING_IS_EXPIRED ||

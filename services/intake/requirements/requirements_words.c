@@ -103,6 +103,103 @@ Endorse__V1__Judgement *requirements_judgement(const struct application_state *s
     return judgement;
 }
 
+/* ---- in words ---- */
+
+const char *requirements_role_name(int32_t role)
+{
+    static const char *const names[RATER_ROLES] = {"",
+                                                   TEXT_ROLE_SUPERVISOR,
+                                                   TEXT_ROLE_PROVIDER,
+                                                   TEXT_ROLE_TEACHER,
+                                                   TEXT_ROLE_COLLEAGUE,
+                                                   TEXT_ROLE_SUPERVISEE,
+                                                   TEXT_ROLE_PARENT,
+                                                   TEXT_ROLE_OTHER};
+    return role > 0 && role < RATER_ROLES ? names[role] : "";
+}
+
+void requirements_say_roles(uint16_t roles, struct wf_buffer *out)
+{
+    for (int32_t role = 1; role < RATER_ROLES; role++) {
+        if (!(roles >> role & 1))
+            continue;
+        if (out->length)
+            wf_buffer_format(out, " %s ", TEXT_ROLE_OR);
+        wf_buffer_text(out, requirements_role_name(role));
+    }
+}
+
+struct unit {
+    const char *code;
+    int64_t hundredths; /* in one unit */
+    const char *one, *many;
+};
+
+static const struct unit *unit_of(const Endorse__V1__JudgedRule *rule)
+{
+    static const struct unit units[] = {{"hour-hundredths", 1, TEXT_MORE_HOUR, TEXT_MORE_HOURS},
+                                        {"days", 100, TEXT_MORE_DAY, TEXT_MORE_DAYS},
+                                        {"months", 100, TEXT_MORE_MONTH, TEXT_MORE_MONTHS},
+                                        {"families", 100, TEXT_MORE_FAMILY, TEXT_MORE_FAMILIES},
+                                        {"ratings", 100, TEXT_MORE_RATING, TEXT_MORE_RATINGS},
+                                        {NULL, 100, "", ""}};
+    const struct unit *unit = units;
+    while (unit->code && strcmp(unit->code, rule->unit) != 0)
+        unit++;
+    return unit;
+}
+
+/* "6 more hours of training (you have 24 of 30)" */
+static void say_lack(const Endorse__V1__JudgedRule *rule, const struct requirement_list *list,
+                     size_t place, struct wf_buffer *out)
+{
+    static const char *const items[REQUIREMENT_COUNT] = {
+#define REQUIREMENT(symbol, ...) TEXT_MISSING_##symbol,
+#include "requirements.def"
+#undef REQUIREMENT
+    };
+    const struct unit *unit = unit_of(rule);
+    struct wf_buffer roles = {0};
+    const char *lacking =
+        strcmp(rule->unit, "minor-units") == 0
+            ? wf_money(list->locale, list->currency, wf_judged_short(rule))
+            : wf_hundredths(wf_judged_short(rule) * unit->hundredths, unit->one, unit->many);
+    requirements_say_roles(list->results[place].roles, &roles);
+    wf_say(out, items[list->results[place].id], {"short", lacking},
+           {"have", wf_hundredths(rule->have * unit->hundredths, "", "")},
+           {"needed", wf_hundredths(rule->needed * unit->hundredths, "", "")},
+           {"roles", wf_buffer_string(&roles)});
+    wf_buffer_fini(&roles);
+}
+
+void requirements_say_missing(const struct application_state *state,
+                              const struct requirement_list *list, struct wf_buffer *out)
+{
+    Endorse__V1__Judgement *judgement = requirements_judgement(state, list, "", "");
+    for (size_t i = 0; i < judgement->n_rules; i++) {
+        if (judgement->rules[i]->met)
+            continue;
+        wf_buffer_text(out, out->length ? "\n- " : "- ");
+        say_lack(judgement->rules[i], list, i, out);
+    }
+    wf_judgement_free(judgement);
+}
+
+/* A sentence that is true of the application: the rule if it is met, or else what is missing. */
+static void say_result(const Endorse__V1__JudgedRule *rule, const struct requirement_list *list,
+                       size_t place, struct wf_buffer *out)
+{
+    const struct requirement_result *result = &list->results[place];
+    struct wf_buffer lack = {0};
+    if (rule->met) {
+        wf_buffer_text(out, result->exception ? TEXT_IS_WAIVED : requirement_row(result->id)->text);
+        return;
+    }
+    say_lack(rule, list, place, &lack);
+    wf_say(out, TEXT_IS_MISSING, {"item", wf_buffer_string(&lack)});
+    wf_buffer_fini(&lack);
+}
+
 /* ---- as JSON ---- */
 
 static json_t *role_names(uint16_t roles)
@@ -163,8 +260,10 @@ static json_t *rules_json(const Endorse__V1__Judgement *judgement,
     for (size_t i = 0; i < judgement->n_rules; i++) {
         const Endorse__V1__JudgedRule *rule = judgement->rules[i];
         const struct requirement_result *hints = &list->results[i];
-        json_t *object =
-            wf_judged_rule_json(rule, requirement_row(hints->id)->text, judgement->edition);
+        struct wf_buffer text = {0};
+        say_result(rule, list, i, &text);
+        json_t *object = wf_judged_rule_json(rule, wf_buffer_string(&text), judgement->edition);
+        wf_buffer_fini(&text);
         if (hints->exception)
             json_member(object, "exception",
                         waiver_json(&state->exceptions[hints->exception - 1], &budget));
@@ -193,83 +292,5 @@ void requirements_tell(json_t *data, const struct application_state *state,
                                          requirement_doubt_row(list->doubts[i].why)->text));
     json_member(data, "requirements", rules_json(judgement, state, list, budget));
     json_member(data, "notCounted", doubts);
-    wf_judgement_free(judgement);
-}
-
-/* ---- in words ---- */
-
-const char *requirements_role_name(int32_t role)
-{
-    static const char *const names[RATER_ROLES] = {"",
-                                                   TEXT_ROLE_SUPERVISOR,
-                                                   TEXT_ROLE_PROVIDER,
-                                                   TEXT_ROLE_TEACHER,
-                                                   TEXT_ROLE_COLLEAGUE,
-                                                   TEXT_ROLE_SUPERVISEE,
-                                                   TEXT_ROLE_PARENT,
-                                                   TEXT_ROLE_OTHER};
-    return role > 0 && role < RATER_ROLES ? names[role] : "";
-}
-
-static void say_roles(uint16_t roles, struct wf_buffer *out)
-{
-    for (int32_t role = 1; role < RATER_ROLES; role++) {
-        if (!(roles >> role & 1))
-            continue;
-        if (out->length)
-            wf_buffer_format(out, " %s ", TEXT_ROLE_OR);
-        wf_buffer_text(out, requirements_role_name(role));
-    }
-}
-
-struct unit {
-    const char *code;
-    int64_t hundredths; /* in one unit */
-    const char *one, *many;
-};
-
-static const struct unit *unit_of(const Endorse__V1__JudgedRule *rule)
-{
-    static const struct unit units[] = {{"hour-hundredths", 1, TEXT_MORE_HOUR, TEXT_MORE_HOURS},
-                                        {"days", 100, TEXT_MORE_DAY, TEXT_MORE_DAYS},
-                                        {"months", 100, TEXT_MORE_MONTH, TEXT_MORE_MONTHS},
-                                        {"families", 100, TEXT_MORE_FAMILY, TEXT_MORE_FAMILIES},
-                                        {"ratings", 100, TEXT_MORE_RATING, TEXT_MORE_RATINGS},
-                                        {NULL, 100, "", ""}};
-    const struct unit *unit = units;
-    while (unit->code && strcmp(unit->code, rule->unit) != 0)
-        unit++;
-    return unit;
-}
-
-void requirements_say_missing(const struct wf_association *association,
-                              const struct application_state *state,
-                              const struct requirement_list *list, struct wf_buffer *out)
-{
-    static const char *const items[REQUIREMENT_COUNT] = {
-#define REQUIREMENT(symbol, ...) TEXT_MISSING_##symbol,
-#include "requirements.def"
-#undef REQUIREMENT
-    };
-    Endorse__V1__Judgement *judgement = requirements_judgement(state, list, "", "");
-    const char *currency = wf_policy_edition_named(association, judgement->edition)->currency;
-    for (size_t i = 0; i < judgement->n_rules; i++) {
-        const Endorse__V1__JudgedRule *rule = judgement->rules[i];
-        const struct unit *unit = unit_of(rule);
-        struct wf_buffer roles = {0};
-        if (rule->met)
-            continue;
-        const char *lacking =
-            strcmp(rule->unit, "minor-units") == 0
-                ? wf_money(association->locale, currency, wf_judged_short(rule))
-                : wf_hundredths(wf_judged_short(rule) * unit->hundredths, unit->one, unit->many);
-        say_roles(list->results[i].roles, &roles);
-        wf_buffer_text(out, out->length ? "\n- " : "- ");
-        wf_say(out, items[list->results[i].id], {"short", lacking},
-               {"have", wf_hundredths(rule->have * unit->hundredths, "", "")},
-               {"needed", wf_hundredths(rule->needed * unit->hundredths, "", "")},
-               {"roles", wf_buffer_string(&roles)});
-        wf_buffer_fini(&roles);
-    }
     wf_judgement_free(judgement);
 }

@@ -20,10 +20,11 @@ void requirements_tell(json_t *data, const struct application_state *state,
 json_t *exception_json(const struct application_exception *exception);
 
 /* Appends a line for each requirement that is not met: "- 6 more hours of training (you have 24 of 30)". */
-void requirements_say_missing(const struct wf_association *association,
-                              const struct application_state *state,
+void requirements_say_missing(const struct application_state *state,
                               const struct requirement_list *list, struct wf_buffer *out);
 /* "a colleague"; "" for an unknown RaterRole. */
 const char *requirements_role_name(int32_t role);
+/* Fills an empty buffer from bits by RaterRole: "a colleague or a supervisee". */
+void requirements_say_roles(uint16_t roles, struct wf_buffer *out);
 
 #endif

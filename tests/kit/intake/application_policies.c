@@ -103,5 +103,8 @@ struct wf_policy_book *application_policies_create(void)
     quarter->editions[0].residents_only = true;
     quarter->editions[0].transfers_honoured = false;
     (void)snprintf(quarter->regions, sizeof quarter->regions, "US-QA US-QB");
+    struct wf_association *chair = add_association(book, "Chair");
+    chair->editions[0].decided_by = WF_DECIDED_BY_COORDINATOR;
+    chair->editions[0].review_days = 21;
     return book;
 }

@@ -57,6 +57,11 @@ static const struct {
     {"in emerging", "register ERS; ready; submit; assign; enrolled; decide v1 approve"},
     {"in endorsed", "in under-review; decide v1 approve"},
     {"in withdrawn", "register; withdraw"},
+    {"advised", "register FA Chair; ready; submit; assign; enrolled; decide v1 approve"},
+    {"two reviewers",
+     "register FA Two; ready; submit; assign v1; assign v2; enrolled v1; enrolled v2"},
+    {"split", "two reviewers; decide v1 approve; decide v2 defer"},
+    {"released", "+30; tick"},
     {"scoring", "in exam-eligible; sit; part; essay"},
     {"failed two", "scoring; result ex1 fail"},
     {"in expired", "register; @2026-07-01; tick; @2026-07-01"},
@@ -82,6 +87,10 @@ static bool set_scene(struct application_script *script, const char *text)
     wf_date date = 0;
     if (!text[0])
         return true;
+    if (text[0] == '+') { /* minutes */
+        script->now += atoi(text + 1) * WF_MINUTE;
+        return true;
+    }
     if (text[0] == '@') {
         WF_ASSERT(wf_date_parse(text + 1, &date));
         script->now = wf_time_from_utc_date(date) + 12 * WF_HOUR;
@@ -105,6 +114,17 @@ bool application_script_event(struct application_script *script, const char *tex
         return false;
     if (strncmp(text, "B: ", 3) == 0) { /* another portal says it */
         portal = "portal/B";
+        text += 3;
+    }
+    char staff[WF_ID_MAX + 1];
+    if (strncmp(text, "S: ", 3) == 0 ||
+        strncmp(text, "X: ", 3) == 0) { /* its staff, or another's */
+        const char *own = script->state.registration.association;
+        (void)snprintf(staff, sizeof staff, "staff/%.16s/staff.00000000000000000001",
+                       text[0] == 'X' ? "Other"
+                       : own[0]       ? own
+                                      : "One");
+        portal = staff;
         text += 3;
     }
     bool portals = application_verb(text, event);
@@ -184,6 +204,12 @@ static void tell_effect(const struct application_effect *effect, char *text, siz
         break;
     case APPLICATION_CANCEL_RATER:
         (void)snprintf(text, size, "cancel %d %s", place, causes[effect->cause]);
+        break;
+    case APPLICATION_RESEND:
+        (void)snprintf(text, size, "resend %d", place);
+        break;
+    case APPLICATION_REMIND_REVIEWER:
+        (void)snprintf(text, size, "remind reviewer %d", place);
         break;
     case APPLICATION_LINK:
         (void)snprintf(text, size, "%s %s %d", effect->ended ? "unlink" : "link",

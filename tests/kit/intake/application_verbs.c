@@ -520,6 +520,43 @@ static void verb_except(const struct words *words, struct application_event *eve
     (void)snprintf(event->is.exception.reason, sizeof event->is.exception.reason, "a flood");
     (void)snprintf(event->is.exception.by, sizeof event->is.exception.by, "coordinator");
 }
+/* Staff's acts: rule|review|draft <decision> <reviewer> stale;  undo none <reviewer> */
+static void decide_here(const struct words *words, struct application_event *event,
+                        const char *reviewer)
+{
+    event->is.act.decision.decision = NUMBER_OF(word_or(words, 1, "approve"), decisions);
+    copy_word(event->is.act.decision.reviewer, words, 2, reviewer);
+    event->is.act.seen = words->count > 3;
+}
+#define DECIDING(verb, its_kind, reviewer)                                                         \
+    static void verb_##verb(const struct words *words, struct application_event *event)            \
+    {                                                                                              \
+        event->kind = APPLICATION_EVENT_##its_kind;                                                \
+        decide_here(words, event, reviewer);                                                       \
+    }
+DECIDING(rule, RULING, "")
+DECIDING(review, REVIEW, "v1")
+DECIDING(draft, DRAFT, "v1")
+DECIDING(undo, UNDO, "")
+/* <verb> <request> undone */
+#define ACTING(verb, its_kind)                                                                     \
+    static void verb_##verb(const struct words *words, struct application_event *event)            \
+    {                                                                                              \
+        event->kind = APPLICATION_EVENT_##its_kind;                                                \
+        event->is.act.request = (uint32_t)atoi(word_or(words, 1, "1"));                            \
+        event->is.act.is_undone = words->count > 2;                                                \
+    }
+ACTING(recall, RECALL)
+ACTING(note, NOTE)
+ACTING(nudge, NUDGE)
+ACTING(resend, RESEND)
+ACTING(discount, DISCOUNT)
+ACTING(unextend, EXTENSION_UNDONE)
+static void verb_restore(const struct words *words, struct application_event *event)
+{
+    event->kind = APPLICATION_EVENT_ENTRY_RESTORED;
+    copy_word(event->is.entry.id, words, 1, "t1");
+}
 static void verb_tick(const struct words *words, struct application_event *event)
 {
     (void)words;
@@ -566,6 +603,17 @@ static const struct {
     {"amend", verb_amend, false},
     {"withdraw", verb_withdraw, false},
     {"decide", verb_decide, false},
+    {"rule", verb_rule, false},
+    {"review", verb_review, false},
+    {"draft", verb_draft, false},
+    {"undo", verb_undo, false},
+    {"recall", verb_recall, false},
+    {"note", verb_note, false},
+    {"nudge", verb_nudge, false},
+    {"resend", verb_resend, false},
+    {"discount", verb_discount, false},
+    {"unextend", verb_unextend, false},
+    {"restore", verb_restore, false},
     {"sit", verb_sit, false},
     {"part", verb_part, false},
     {"essay", verb_essay, false},

@@ -1,0 +1,264 @@
+/* Decisions made in the workspace.  Each waits in `pending`, which nothing outside reads, so that undoing it leaves
+ * no trace.  SPEC 2.18. */
+#include "application_rules.h"
+
+#include "application_judge.h"
+
+#include <string.h>
+
+/* ---- who decides ---- */
+
+bool application_is_coordinators(const struct intake_policy *policy,
+                                 const struct application_state *state)
+{
+    struct application_tally tally = application_count_decisions(state);
+    const struct wf_edition *edition = application_review_edition(
+        wf_policy_association(policy->book, state->registration.association), &tally,
+        state->submitted_on);
+    bool is_open = state->state == APPLICATION_UNDER_REVIEW ||
+                   (state->state == APPLICATION_SUBMITTED && state->due == 0);
+    return is_open && edition &&
+           (edition->decided_by == WF_DECIDED_BY_COORDINATOR ||
+            application_advice(edition, &tally) != DECIDES_NOTHING);
+}
+
+bool application_is_reviewers_turn(const struct intake_policy *policy,
+                                   const struct application_state *state, int32_t place)
+{
+    const struct application_reviewer *reviewer = &state->reviewers[place];
+    if (state->state != APPLICATION_UNDER_REVIEW || place >= state->reviewer_count ||
+        reviewer->withdrawn || reviewer->decision != DECIDES_NOTHING)
+        return false;
+    struct application_tally tally = application_count_decisions(state);
+    const struct wf_edition *edition = application_review_edition(
+        wf_policy_association(policy->book, state->registration.association), &tally,
+        state->submitted_on);
+    return edition &&
+           (edition->review_mode == WF_REVIEW_PARALLEL || !application_earlier_waits(state, place));
+}
+
+/* ---- holding ---- */
+
+static void forget_pending(struct application_state *state)
+{
+    memset(&state->pending, 0, sizeof state->pending);
+}
+
+static struct wf_verdict hold(struct application_work *work, enum application_pending_kind kind)
+{
+    const struct application_event *event = work->event;
+    const struct application_decision *wish = &event->is.act.decision;
+    struct application_pending *pending = &work->after->pending;
+    forget_pending(work->after);
+    work->after->overtaken_at = 0;
+    pending->kind = (int32_t)kind;
+    pending->until = work->now + APPLICATION_HOLD;
+    memcpy(pending->reviewer, wish->reviewer, sizeof pending->reviewer);
+    pending->ruling.decision = wish->decision;
+    pending->ruling.on = application_day_after(work, work->after->submitted_on);
+    pending->ruling.answer_by = event->is.act.answer_by;
+    memcpy(pending->ruling.actor, event->meta.actor, sizeof pending->ruling.actor);
+    memcpy(pending->ruling.reasons, wish->reasons, sizeof wish->reasons);
+    if (event->words)
+        memcpy(pending->ruling.words, event->words, strlen(event->words));
+    return wf_applied();
+}
+
+/* The form was drawn in another state, or in an earlier round. */
+static bool is_stale(const struct application_work *work)
+{
+    return work->event->is.act.seen != 0 && work->event->is.act.seen != work->after->since;
+}
+
+static bool approves_too_little(struct application_work *work)
+{
+    if (work->event->is.act.decision.decision != DECIDES_APPROVE)
+        return false;
+    bool partial = work->after->partial; /* judging sets it, and a held decision may not */
+    bool is_enough =
+        application_is_still_enough(work, application_day_after(work, work->after->submitted_on));
+    work->after->partial = partial;
+    return !is_enough;
+}
+
+struct wf_verdict application_rule_ruling(struct application_work *work)
+{
+    const struct application_state *after = work->after;
+    wf_date answer_by = work->event->is.act.answer_by;
+    if (after->pending.kind)
+        return application_refuse(APPLICATION_REASON_DECISION_HELD);
+    if (is_stale(work))
+        return application_refuse(APPLICATION_REASON_MOVED_ON);
+    if (after->due != 0)
+        return application_refuse(APPLICATION_REASON_WINDOW_CLOSED);
+    if (!application_is_coordinators(work->policy, after))
+        return application_refuse(APPLICATION_REASON_REVIEWERS_DECIDE);
+    if (answer_by != 0 && answer_by <= application_today(work))
+        return application_refuse(APPLICATION_REASON_DATE_PAST);
+    if (approves_too_little(work))
+        return application_refuse(APPLICATION_REASON_STILL_MISSING);
+    return hold(work, PENDING_RULING);
+}
+
+static enum application_reason_id may_recall(const struct application_state *state)
+{
+    if (state->state == APPLICATION_EXAM_ELIGIBLE && state->exam.step == EXAM_SCORING)
+        return APPLICATION_REASON_EXAM_UNDER_WAY;
+    return application_count_decisions(state).last == WF_NO_DATE ? APPLICATION_REASON_NO_DECISION
+                                                                 : APPLICATION_REASON_NONE;
+}
+
+struct wf_verdict application_rule_recall(struct application_work *work)
+{
+    enum application_reason_id reason = may_recall(work->after);
+    if (work->after->pending.kind)
+        return application_refuse(APPLICATION_REASON_DECISION_HELD);
+    if (is_stale(work))
+        return application_refuse(APPLICATION_REASON_MOVED_ON);
+    return reason == APPLICATION_REASON_NONE ? hold(work, PENDING_RECALL)
+                                             : application_refuse(reason);
+}
+
+/* ---- reviews ---- */
+
+static bool would_settle(struct application_work *work, struct application_reviewer *reviewer,
+                         const struct application_decision *wish)
+{
+    int32_t decision = reviewer->decision;
+    wf_date on = reviewer->decided_on;
+    reviewer->decision = wish->decision;
+    reviewer->decided_on = application_day_after(work, work->after->submitted_on);
+    int32_t mind = application_mind(work);
+    reviewer->decision = decision;
+    reviewer->decided_on = on;
+    return mind != DECIDES_NOTHING && mind != OF_TWO_MINDS;
+}
+
+static enum application_reason_id may_review(struct application_work *work, int32_t place)
+{
+    const struct application_state *after = work->after;
+    if (place < 0)
+        return APPLICATION_REASON_NOT_ASSIGNED;
+    if (after->reviewers[place].enrolled != REVIEWER_IS_ENROLLED)
+        return APPLICATION_REASON_NOT_ENROLLED;
+    if (after->pending.kind == PENDING_RULING)
+        return APPLICATION_REASON_DECISION_HELD;
+    if (is_stale(work))
+        return APPLICATION_REASON_MOVED_ON;
+    if (after->reviewers[place].decision == DECIDES_NOTHING &&
+        !application_is_reviewers_turn(work->policy, after, place))
+        return APPLICATION_REASON_EARLIER_FIRST;
+    return APPLICATION_REASON_NONE;
+}
+
+/* Only the review that ends the round is held.  The others can be changed until then. */
+struct wf_verdict application_rule_review(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    const struct application_decision *wish = &work->event->is.act.decision;
+    int32_t place = application_find_reviewer(after, wish->reviewer);
+    enum application_reason_id reason = may_review(work, place);
+    if (reason != APPLICATION_REASON_NONE)
+        return application_refuse(reason);
+    struct application_reviewer *reviewer = &after->reviewers[place];
+    if (strcmp(after->pending.reviewer, wish->reviewer) == 0)
+        forget_pending(after);
+    if (!after->pending.kind && would_settle(work, reviewer, wish))
+        return hold(work, PENDING_REVIEW);
+    reviewer->decision = wish->decision;
+    reviewer->decided_on = application_day_after(work, after->submitted_on);
+    memcpy(reviewer->reasons, wish->reasons, sizeof wish->reasons);
+    application_resolve(work);
+    return wf_applied();
+}
+
+/* The plan keeps the words. */
+struct wf_verdict application_rule_draft(struct application_work *work)
+{
+    int32_t place = application_find_reviewer(work->after, work->event->is.act.decision.reviewer);
+    if (place < 0)
+        return application_refuse(APPLICATION_REASON_NOT_ASSIGNED);
+    work->after->reviewers[place].drafted_at = work->now;
+    return wf_applied();
+}
+
+/* A reviewer undoes only their own review, and a coordinator only a coordinator's decision. */
+struct wf_verdict application_rule_undo(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    if (!after->pending.kind ||
+        strcmp(after->pending.reviewer, work->event->is.act.decision.reviewer) != 0)
+        return application_refuse(APPLICATION_REASON_NOTHING_HELD);
+    if (work->event->is.act.seen != 0 && work->event->is.act.seen != after->pending.until)
+        return application_refuse(
+            APPLICATION_REASON_MOVED_ON); /* the button was for an earlier one */
+    forget_pending(after);
+    if (after->state == APPLICATION_UNDER_REVIEW)
+        application_resolve(work); /* a portal may have reported decisions meanwhile */
+    return wf_applied();
+}
+
+/* ---- releasing ---- */
+
+/* The file goes back to whoever had decided. */
+static void recall(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    if (after->ruling.decision == DECIDES_NOTHING)
+        application_forget_reviews(after);
+    memset(&after->ruling, 0, sizeof after->ruling);
+    application_corrected_as(work, APPLICATION_EVENT_DECISION_WITHDRAWN);
+    if (after->state == APPLICATION_DEFERRED)
+        after->deferred_on = 0;
+    if (after->state == APPLICATION_MORE_INFORMATION || after->state == APPLICATION_DEFERRED) {
+        application_enter(
+            work, APPLICATION_UNDER_REVIEW); /* emerging status from an earlier round stays */
+        after->recheck = true;               /* the applicant could change the evidence */
+    } else {
+        application_undecide(work);
+    }
+    application_mail(work, APPLICATION_MAIL_CORRECTED, application_today(work));
+}
+
+void application_release(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    const struct application_pending *pending = &work->before->pending;
+    forget_pending(after);
+    if (!application_association(work)) {
+        after->overtaken_at = work->now;
+    } else if (pending->kind == PENDING_RECALL) {
+        recall(work);
+    } else if (pending->kind == PENDING_RULING) {
+        memcpy(&after->ruling, &pending->ruling, sizeof after->ruling);
+        application_resolve(work);
+    } else {
+        struct application_reviewer *reviewer =
+            &after->reviewers[application_find_reviewer(after, pending->reviewer)];
+        reviewer->decision = pending->ruling.decision;
+        reviewer->decided_on = pending->ruling.on;
+        memcpy(reviewer->reasons, pending->ruling.reasons, sizeof reviewer->reasons);
+        application_resolve(work);
+    }
+}
+
+static bool still_fits(const struct application_work *work)
+{
+    const struct application_state *after = work->after;
+    if (after->pending.kind == PENDING_RECALL)
+        return after->state == work->before->state && may_recall(after) == APPLICATION_REASON_NONE;
+    return application_is_with_reviewers(after->state) &&
+           (after->pending.kind == PENDING_RULING ||
+            application_find_reviewer(after, after->pending.reviewer) >= 0);
+}
+
+void application_check_pending(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    if (!after->pending.kind || still_fits(work))
+        return;
+    forget_pending(after);
+    after->overtaken_at = work->now;
+    if (after->state == APPLICATION_UNDER_REVIEW)
+        application_resolve(work);
+}

@@ -1,0 +1,150 @@
+/* The log of a file: a hash index with a JSON object for each step that staff's pages tell of.  Its members are stored
+ * data: never rename one.  SPEC 2.19. */
+#include "application_staff.h"
+
+#include "application_judge.h"
+#include "application_words.h"
+#include "wf_json.h"
+#include "wf_staff.h"
+
+#include <glib.h>
+#include <string.h>
+
+enum { LOG_STEPS = 1000 }; /* an entry is overwritten this many steps later at the earliest */
+
+static struct wf_bytes bytes_of(const char *text)
+{
+    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
+}
+
+static void put_text(json_t *entry, const char *name, const char *text)
+{
+    if (text && text[0])
+        json_member(entry, name, json_string(text));
+}
+
+static void put_decision(json_t *entry, const struct application_decision *decision, int32_t round)
+{
+    json_t *reasons = json_array();
+    for (int i = 0; i < APPLICATION_REASONS && decision->reasons[i][0]; i++)
+        (void)json_array_append_new(reasons, json_string(decision->reasons[i]));
+    put_text(entry, "person", decision->reviewer);
+    json_member(entry, "decision", json_integer(decision->decision));
+    json_member(entry, "reasons", reasons);
+    json_member(entry, "round", json_integer(round));
+}
+
+/* Whom or what the act was about. */
+static void put_object(json_t *entry, const struct application_event *event,
+                       const struct application_state *after)
+{
+    const union application_content *is = &event->is;
+    enum application_event_id kind = event->kind;
+    if (kind == APPLICATION_EVENT_RULING || kind == APPLICATION_EVENT_REVIEW ||
+        kind == APPLICATION_EVENT_DRAFT)
+        put_decision(entry, &is->act.decision, after->round);
+    else if (kind == APPLICATION_EVENT_REVIEWER_ASSIGNED ||
+             kind == APPLICATION_EVENT_REVIEWER_WITHDRAWN || kind == APPLICATION_EVENT_ADVISOR)
+        put_text(entry, "person", is->person.id);
+    else if (kind == APPLICATION_EVENT_RATER_NAMED || kind == APPLICATION_EVENT_RATER_REPLACED ||
+             kind == APPLICATION_EVENT_RATING_RECEIVED || kind == APPLICATION_EVENT_RATER_VETTED ||
+             kind == APPLICATION_EVENT_WAIVER)
+        put_text(entry, "person", is->rater.rater);
+    else if (kind == APPLICATION_EVENT_RESEND || kind == APPLICATION_EVENT_DISCOUNT)
+        put_text(entry, "person", after->raters[is->act.request - 1].id);
+    else if (kind == APPLICATION_EVENT_EXCEPTION)
+        put_text(entry, "item", is->exception.id);
+    else if (kind == APPLICATION_EVENT_ENTRY_WITHDRAWN)
+        put_text(entry, "item", is->entry.id);
+    if ((kind == APPLICATION_EVENT_NUDGE || kind == APPLICATION_EVENT_DISCOUNT) &&
+        is->act.is_undone)
+        json_member(entry, "undone", json_true());
+}
+
+static void put_letters(json_t *entry, const struct application_effects *effects,
+                        const struct application_event *event)
+{
+    json_t *letters = json_array();
+    for (int32_t i = 0; i < effects->count; i++) {
+        const struct application_effect *effect = &effects->list[i];
+        if (effect->kind == APPLICATION_MAIL)
+            (void)json_array_append_new(letters, json_string(application_mail_name(effect->mail)));
+        else if (effect->outcome == INTAKE_OUTCOME_MAIL_FAILED)
+            put_text(entry, "failed", event->is.mail.template_name);
+    }
+    if (json_array_size(letters) > 0)
+        json_member(entry, "letters", json_incref(letters));
+    json_decref(letters);
+}
+
+static void keep(const struct application_news *news, const struct application_event *event,
+                 json_t *entry)
+{
+    struct wf_plan *plan = news->telling->plan;
+    struct wf_buffer value = {0};
+    char *name = g_strconcat("file:", event->meta.self.id, NULL);
+    /* A draft replaces the reviewer's last one. */
+    char *member = event->kind == APPLICATION_EVENT_DRAFT
+                       ? g_strconcat("draft:", event->is.act.decision.reviewer, NULL)
+                       : g_strdup_printf("%u", (unsigned)(wf_plan_version(plan) % LOG_STEPS));
+    json_member(entry, "at", json_integer(wf_plan_now(plan)));
+    json_member(entry, "version", json_integer((json_int_t)wf_plan_version(plan)));
+    wf_json_dump(entry, &value);
+    wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
+                                           .name = bytes_of(name),
+                                           .member = bytes_of(member),
+                                           .value = wf_buffer_bytes(&value)});
+    wf_buffer_fini(&value);
+    g_free(member);
+    g_free(name);
+}
+
+void application_log_plan(const struct application_news *news,
+                          const struct application_event *event)
+{
+    const struct application_state *before = news->before;
+    json_t *entry = json_object();
+    if (wf_is_staff(event->meta.actor) && !application_is_unchanged(news)) {
+        put_text(entry, "did", application_event_name(event->kind));
+        put_text(entry, "by", wf_staff_account(event->meta.actor));
+        put_text(entry, "why", event->why);
+        put_text(entry, "words", event->words);
+        put_object(entry, event, news->after);
+    }
+    if (before->state != news->after->state && before->state > APPLICATION_UNDER_REVIEW) {
+        put_text(entry, "left", application_state_name(before->state));
+        json_member(entry, "since", json_integer(before->since));
+    }
+    put_letters(entry, news->effects, event);
+    if (json_object_size(entry) > 0)
+        keep(news, event, entry);
+    json_decref(entry);
+}
+
+/* ---- reading ---- */
+
+static json_int_t version_of(const json_t *entry)
+{
+    return json_integer_value(json_object_get(entry, "version"));
+}
+
+static void take_entry(void *entries, struct wf_bytes member, struct wf_bytes value)
+{
+    json_t *entry = json_loadb((const char *)value.data, value.length, 0, NULL);
+    size_t place = 0;
+    (void)member;
+    while (version_of(json_array_get(entries, place)) > version_of(entry))
+        place++;
+    if (version_of(json_array_get(entries, place)) != version_of(entry))
+        (void)json_array_insert(entries, place, entry);
+    json_decref(entry);
+}
+
+int application_log_read(struct wf_store *store, const char *id, json_t *entries,
+                         struct wf_error *error)
+{
+    char *name = g_strconcat("file:", id, NULL);
+    int result = wf_store_hash(store, wf_partition(id), name, take_entry, entries, error);
+    g_free(name);
+    return result;
+}

@@ -1,0 +1,266 @@
+/* A FileAct becomes an event, and staff's acts become news for portals and reviewers.  SPEC 2.19. */
+#include "application_staff.h"
+
+#include "application_codec.h"
+#include "application_judge.h"
+#include "intake_service.h"
+#include "person_codec.h"
+#include "wf_arena.h"
+#include "wf_payload.h"
+#include "wf_people.h"
+#include "wf_seal.h"
+#include "wf_staff.h"
+
+#include "endorse/v1/internal.pb-c.h"
+#include "endorse/v1/staff.pb-c.h"
+
+#include <glib.h>
+#include <string.h>
+
+enum { ACT_ARENA = 32 * 1024 };
+_Static_assert(2 * (WF_MOST_file_act_words + WF_SEAL_EXTRA) <= APPLICATION_WORDS,
+               "sealed words fit the state");
+
+/* ---- sealing ---- */
+
+typedef int read_f(const struct wf_fields *fields, void *state, struct wf_error *error);
+
+static int load(struct wf_store *store, struct wf_load wanted, read_f *read, void *state,
+                struct wf_error *error)
+{
+    int result = wf_store_load(store, &wanted, 1, error);
+    if (result == 0)
+        result = read(&wanted.fields, state, error);
+    wf_fields_fini(&wanted.fields);
+    return result;
+}
+
+/* Stays empty if there is none, or they were erased: no new key may be made for them. */
+static int find_applicant(struct wf_store *store, const char *id,
+                          char applicant[static WF_ID_MAX + 1], struct wf_error *error)
+{
+    struct application_state *application = g_new0(struct application_state, 1);
+    struct person_state *person = g_new0(struct person_state, 1);
+    const char *found = application->registration.person;
+    int result = load(store, (struct wf_load){.kind = "application", .id = id}, application_read,
+                      application, error);
+    if (result == 0 && found[0])
+        result = load(store, (struct wf_load){.kind = "person", .id = found}, person_read, person,
+                      error);
+    if (result == 0 && person->state != PERSON_ERASED)
+        memcpy(applicant, found, WF_ID_MAX + 1);
+    g_free(person);
+    g_free(application);
+    return result;
+}
+
+static int seal_text(const struct intake *intake, const char *applicant, const char *what,
+                     const char *text, struct wf_buffer *hex, struct wf_error *error)
+{
+    struct wf_clock *clock = wf_worker_clock(intake->worker);
+    struct wf_bytes plain = {.data = (const uint8_t *)text, .length = strlen(text)};
+    struct wf_buffer sealed = {0};
+    uint8_t fresh[32];
+    if (!text[0] || !applicant[0])
+        return 0;
+    clock->entropy(clock, fresh, sizeof fresh);
+    int result = wf_people_seal(wf_worker_store(intake->worker), intake->person_key, applicant,
+                                what, plain, fresh, &sealed, error);
+    explicit_bzero(fresh, sizeof fresh);
+    for (size_t i = 0; i < sealed.length; i++)
+        wf_buffer_format(hex, "%02x", sealed.data[i]);
+    wf_buffer_fini(&sealed);
+    return result;
+}
+
+static int pack_sealed(const struct intake *intake, const char *id, Endorse__V1__FileAct act,
+                       struct wf_buffer *kept, struct wf_error *error)
+{
+    struct wf_buffer why = {0}, words = {0};
+    char applicant[WF_ID_MAX + 1] = "";
+    int result = 0;
+    if (act.why[0] || act.words[0])
+        result = find_applicant(wf_worker_store(intake->worker), id, applicant, error);
+    if (result == 0)
+        result = seal_text(intake, applicant, APPLICATION_SEALED_WHY, act.why, &why, error);
+    if (result == 0)
+        result = seal_text(intake, applicant, APPLICATION_SEALED_WORDS, act.words, &words, error);
+    act.why = act.words = (char *)"";
+    Endorse__V1__FileWordsKept sealed = ENDORSE__V1__FILE_WORDS_KEPT__INIT;
+    act.kept = &sealed;
+    sealed.why = (char *)wf_buffer_string(&why);
+    sealed.words = (char *)wf_buffer_string(&words);
+    if (result == 0)
+        wf_pack(&act.base, kept);
+    wf_buffer_fini(&why);
+    wf_buffer_fini(&words);
+    return result;
+}
+
+int application_seal_act(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                         struct wf_buffer *kept, struct wf_error *error)
+{
+    struct wf_arena arena;
+    wf_arena_init(&arena, ACT_ARENA);
+    const Endorse__V1__FileAct *act =
+        (const void *)wf_unpack(&endorse__v1__file_act__descriptor, payload, &arena);
+    int result = act ? pack_sealed(service, meta->self.id, *act, kept, error)
+                     : wf_fail(error, WF_INVALID, "payload is no FileAct");
+    wf_arena_clear(&arena);
+    wf_arena_fini(&arena);
+    return result;
+}
+
+/* ---- decoding ---- */
+
+typedef void fill_f(struct wf_payload_reader *reader, const Endorse__V1__FileAct *from,
+                    struct application_event *event);
+
+static void fill_act(struct wf_payload_reader *reader, const Endorse__V1__FileAct *from,
+                     struct application_event *event)
+{
+    struct application_act *act = &event->is.act;
+    PAYLOAD_FIELD(reader, act->decision.reviewer, file_act, from, reviewer_id);
+    act->decision.decision = (int32_t)from->decision;
+    for (size_t i = 0; i < from->n_reasons && i < APPLICATION_REASONS; i++)
+        PAYLOAD_ITEM(reader, act->decision.reasons[i], file_act, from, reasons, i);
+    if (from->until_on[0])
+        PAYLOAD_DATE(reader, act->answer_by, from, until_on);
+    act->seen = from->seen_ms;
+    act->request = from->request;
+    act->is_undone = from->undone;
+}
+
+static void fill_exception(struct wf_payload_reader *reader, const Endorse__V1__FileAct *from,
+                           struct application_event *event)
+{
+    struct application_exception *exception = &event->is.exception;
+    PAYLOAD_FIELD(reader, exception->id, file_act, from, item_id);
+    PAYLOAD_FIELD(reader, exception->requirement, file_act, from, requirement);
+    PAYLOAD_FIELD(reader, exception->entry, file_act, from, entry_id);
+    (void)g_strlcpy(exception->reason, APPLICATION_STAFF_REASON, sizeof exception->reason);
+    (void)g_strlcpy(exception->by, wf_staff_account(event->meta.actor), sizeof exception->by);
+}
+
+static void fill_correction(struct wf_payload_reader *reader, const Endorse__V1__FileAct *from,
+                            struct application_event *event)
+{
+    struct application_correction *correction = &event->is.correction;
+    PAYLOAD_FIELD(reader, correction->id, file_act, from, item_id);
+    PAYLOAD_DATE(reader, correction->on, from, until_on);
+    (void)g_strlcpy(correction->reason, APPLICATION_STAFF_REASON, sizeof correction->reason);
+    (void)g_strlcpy(correction->by, wf_staff_account(event->meta.actor), sizeof correction->by);
+}
+
+static void fill_entry(struct wf_payload_reader *reader, const Endorse__V1__FileAct *from,
+                       struct application_event *event)
+{
+    PAYLOAD_FIELD(reader, event->is.entry.id, file_act, from, entry_id);
+}
+
+#define KIND(name) ENDORSE__V1__FILE_ACT_KIND__FILE_##name
+static const struct act_row {
+    Endorse__V1__FileActKind kind;
+    bool undone;
+    enum application_event_id event;
+    fill_f *fill;
+} acts[] = {
+    {KIND(DECIDE), false, APPLICATION_EVENT_RULING, fill_act},
+    {KIND(RECALL), false, APPLICATION_EVENT_RECALL, fill_act},
+    {KIND(REVIEW), false, APPLICATION_EVENT_REVIEW, fill_act},
+    {KIND(DRAFT), false, APPLICATION_EVENT_DRAFT, fill_act},
+    {KIND(UNDO), false, APPLICATION_EVENT_UNDO, fill_act},
+    {KIND(NOTE), false, APPLICATION_EVENT_NOTE, fill_act},
+    {KIND(REMIND), false, APPLICATION_EVENT_NUDGE, fill_act},
+    {KIND(REMIND), true, APPLICATION_EVENT_NUDGE, fill_act},
+    {KIND(RESEND), false, APPLICATION_EVENT_RESEND, fill_act},
+    {KIND(DISCOUNT), false, APPLICATION_EVENT_DISCOUNT, fill_act},
+    {KIND(DISCOUNT), true, APPLICATION_EVENT_DISCOUNT, fill_act},
+    {KIND(EXCEPT), false, APPLICATION_EVENT_EXCEPTION, fill_exception},
+    {KIND(EXCEPT), true, APPLICATION_EVENT_EXCEPTION_WITHDRAWN, fill_correction},
+    {KIND(EXTEND), false, APPLICATION_EVENT_EXTENDED, fill_correction},
+    {KIND(EXTEND), true, APPLICATION_EVENT_EXTENSION_UNDONE, fill_correction},
+    {KIND(DROP_ENTRY), false, APPLICATION_EVENT_ENTRY_WITHDRAWN, fill_entry},
+    {KIND(DROP_ENTRY), true, APPLICATION_EVENT_ENTRY_RESTORED, fill_entry},
+    {KIND(DROP_FEE), false, APPLICATION_EVENT_FEE_WITHDRAWN, fill_correction},
+    {KIND(REOPEN), false, APPLICATION_EVENT_REOPENED, fill_correction},
+};
+
+int application_decode_act(void *service, const ProtobufCMessage *payload, void *event,
+                           struct wf_error *error)
+{
+    const Endorse__V1__FileAct *from = (const Endorse__V1__FileAct *)payload;
+    struct application_event *decoded = event;
+    struct wf_payload_reader reader = {.error = error};
+    (void)service;
+    if ((from->kind == KIND(DECIDE) || from->kind == KIND(REVIEW)) && !from->decision)
+        return wf_fail(error, WF_INVALID, "decision is missing");
+    if (!from->kept || strlen(from->kept->words) > APPLICATION_WORDS)
+        return wf_fail(error, WF_INVALID, "words is unsealed or too long");
+    decoded->why = from->kept->why[0] ? from->kept->why : NULL;
+    decoded->words = from->kept->words[0] ? from->kept->words : NULL;
+    for (size_t i = 0; i < G_N_ELEMENTS(acts); i++) {
+        if (acts[i].kind != from->kind || acts[i].undone != (bool)from->undone)
+            continue;
+        decoded->kind = acts[i].event;
+        acts[i].fill(&reader, from, decoded);
+        return reader.bad ? -1 : 0;
+    }
+    return wf_fail(error, WF_INVALID, "kind is no act, or cannot be undone");
+}
+
+/* ---- news ---- */
+
+void application_note_review(struct wf_plan *plan, const struct application_state *state,
+                             int32_t place, bool is_reminder)
+{
+    const struct application_reviewer *reviewer = &state->reviewers[place];
+    Endorse__V1__StaffReviewNoted message = ENDORSE__V1__STAFF_REVIEW_NOTED__INIT;
+    char due[WF_DATE_TEXT];
+    wf_date_format(reviewer->due ? reviewer->due : WF_NO_DATE, due);
+    message.person = (char *)reviewer->id;
+    message.due_date = due;
+    message.is_reminder = is_reminder;
+    wf_plan_send(plan, WF_MESSAGE_STAFF_REVIEW_NOTED, state->registration.association,
+                 &message.base);
+}
+
+/* Held acts, their undoing, and staff's own words stay inside. */
+static bool is_private(const struct application_news *news, const struct application_event *event)
+{
+    enum application_event_id kind = event->kind;
+    if (kind == APPLICATION_EVENT_REVIEW)
+        return strcmp(news->after->pending.reviewer, event->is.act.decision.reviewer) == 0;
+    return kind == APPLICATION_EVENT_RULING || kind == APPLICATION_EVENT_RECALL ||
+           kind == APPLICATION_EVENT_UNDO || kind == APPLICATION_EVENT_DRAFT ||
+           kind == APPLICATION_EVENT_NOTE || kind == APPLICATION_EVENT_NUDGE;
+}
+
+static void tell_act(const struct application_news *news, const struct application_event *event)
+{
+    const struct application_pending *released = &news->before->pending;
+    enum application_event_id kind = event->kind;
+    const char *actor = event->meta.actor;
+    if (kind == APPLICATION_EVENT_TICK && released->kind) {
+        kind = released->kind == PENDING_RECALL ? APPLICATION_EVENT_DECISION_WITHDRAWN
+                                                : APPLICATION_EVENT_DECISION;
+        actor = released->ruling.actor;
+    } else if (kind == APPLICATION_EVENT_REVIEW) {
+        kind = APPLICATION_EVENT_DECISION;
+    }
+    if (wf_is_staff(actor) && !is_private(news, event) && !application_is_unchanged(news))
+        telling_staff_act(news->telling, news->after->portal, actor,
+                          application_event_type(
+                              kind, kind == APPLICATION_EVENT_ENTRY ? event->is.entry.kind : 0));
+}
+
+void application_tell_of_staff(const struct application_news *news,
+                               const struct application_event *event)
+{
+    tell_act(news, event);
+    for (int32_t i = 0; i < news->after->reviewer_count; i++) {
+        if (application_is_reviewers_turn(news->policy, news->after, i) &&
+            !application_is_reviewers_turn(news->policy, news->before, i))
+            application_note_review(news->telling->plan, news->after, i, false);
+    }
+}

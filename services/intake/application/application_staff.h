@@ -1,0 +1,32 @@
+/* application_staff.h - the shell around staff's acts on an application, and the log that their pages read.  SPEC 2.19. */
+#ifndef APPLICATION_STAFF_H
+#define APPLICATION_STAFF_H
+
+#include "application_plan.h"
+
+/* In place of a coordinator's reason wherever a portal can read it.  Judgements contain it: never reword it. */
+#define APPLICATION_STAFF_REASON "Decided by the association's staff."
+/* What texts are sealed for, under the applicant's key (wf_people.h).  The courier opens the second. */
+#define APPLICATION_SEALED_WHY "file"
+#define APPLICATION_SEALED_WORDS "words"
+
+/* wf_handler.seal and decode of FILE_ACT */
+int application_seal_act(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                         struct wf_buffer *kept, struct wf_error *error);
+int application_decode_act(void *service, const ProtobufCMessage *payload, void *event,
+                           struct wf_error *error);
+
+/* Tells the owning portal of staff's acts, and reviewers that it is their turn. */
+void application_tell_of_staff(const struct application_news *news,
+                               const struct application_event *event);
+void application_note_review(struct wf_plan *plan, const struct application_state *state,
+                             int32_t place, bool is_reminder);
+
+/* Logs what the state does not remember: staff's acts and words, letters, and decisions that were left behind. */
+void application_log_plan(const struct application_news *news,
+                          const struct application_event *event);
+/* Appends the entries to the array, newest first.  `why` and `words` are still sealed. */
+int application_log_read(struct wf_store *store, const char *id, json_t *entries,
+                         struct wf_error *error) WF_MUST_CHECK;
+
+#endif

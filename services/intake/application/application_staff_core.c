@@ -1,0 +1,177 @@
+/* What only staff do to an application, apart from deciding it: reminders, and changes to its evidence.  SPEC 2.19. */
+#include "application_rules.h"
+
+#include "application_judge.h"
+
+#include <string.h>
+
+enum { REVIEW_REMINDER_DAYS = 3, REVIEW_REMINDER_HOUR = 9 };
+
+/* ---- evidence ---- */
+
+/* The plan keeps the words. */
+struct wf_verdict application_rule_note(struct application_work *work)
+{
+    (void)work;
+    return wf_applied();
+}
+
+/* The request that an act names; NULL: there is none. */
+static struct application_rater *rater_of(struct application_work *work)
+{
+    uint32_t request = work->event->is.act.request;
+    bool is_known = request > 0 && request <= (uint32_t)work->after->rater_count;
+    return is_known ? &work->after->raters[request - 1] : NULL;
+}
+
+struct wf_verdict application_rule_discount(struct application_work *work)
+{
+    struct application_rater *rater = rater_of(work);
+    bool discounted = !work->event->is.act.is_undone;
+    if (!rater || rater->state != RATING_IS_COMPLETED)
+        return application_refuse(APPLICATION_REASON_RATER_UNKNOWN);
+    if (rater->discounted == discounted)
+        return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    rater->discounted = discounted;
+    work->after->recheck |= application_is_with_reviewers(work->after->state);
+    application_tell(work, INTAKE_OUTCOME_RATING_CHANGED, (int32_t)rater->request - 1);
+    return wf_applied();
+}
+
+bool application_can_resend(const struct application_rater *rater)
+{
+    return rater->asked && !rater->replaced &&
+           (application_rating_is_open(rater) || rater->state == RATING_IS_SILENT);
+}
+
+struct wf_verdict application_rule_resend(struct application_work *work)
+{
+    const struct application_rater *rater = rater_of(work);
+    if (!rater || !application_can_resend(rater) ||
+        application_find_rater(work->after, rater->id) != (int32_t)rater->request - 1)
+        return application_refuse(APPLICATION_REASON_NOT_AWAITED);
+    application_push(work, APPLICATION_RESEND)->index = (int32_t)rater->request - 1;
+    return wf_applied();
+}
+
+/* ---- a coordinator's reminder, to whomever the file waits for ---- */
+
+struct application_reminded application_whom_to_remind(const struct intake_policy *policy,
+                                                       const struct application_state *state)
+{
+    struct application_reminded whom = {0};
+    for (int32_t i = 0; i < state->rater_count; i++) {
+        const struct application_rater *rater = &state->raters[i];
+        if (rater->asked && application_rating_is_open(rater) && rater->state != RATING_IS_BOUNCED)
+            whom.raters |= 1u << i;
+    }
+    for (int32_t i = 0; i < state->reviewer_count; i++) {
+        if (state->reviewers[i].by_staff && application_is_reviewers_turn(policy, state, i))
+            whom.reviewers |= 1u << i;
+    }
+    bool is_quiet = state->registration.imported && state->round == 0;
+    bool owes_exam = state->state == APPLICATION_EXAM_ELIGIBLE &&
+                     (state->exam.step == EXAM_ELIGIBLE || state->exam.step == EXAM_FAILED);
+    whom.applicant = !whom.raters && !is_quiet && (application_is_draft(state->state) || owes_exam);
+    return whom;
+}
+
+static void send_reminder(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    struct application_reminded whom = application_whom_to_remind(work->policy, after);
+    after->nudge_at = 0;
+    after->nudged_at = work->now;
+    for (int32_t i = 0; i < after->rater_count; i++) {
+        if (whom.raters >> i & 1)
+            application_push(work, APPLICATION_RESEND)->index = i;
+    }
+    for (int32_t i = 0; i < after->reviewer_count; i++) {
+        if (whom.reviewers >> i & 1)
+            application_push(work, APPLICATION_REMIND_REVIEWER)->index = i;
+    }
+    if (whom.applicant)
+        application_mail(work, APPLICATION_MAIL_REMINDER,
+                         application_last_day(work->policy, after));
+}
+
+static struct wf_verdict undo_reminder(struct application_work *work)
+{
+    if (work->after->nudge_at == 0)
+        return application_refuse(APPLICATION_REASON_NOTHING_HELD);
+    work->after->nudge_at = 0;
+    return wf_applied();
+}
+
+struct wf_verdict application_rule_nudge(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    struct application_reminded whom = application_whom_to_remind(work->policy, after);
+    wf_date last = application_last_day(work->policy, after);
+    if (work->event->is.act.is_undone)
+        return undo_reminder(work);
+    if (after->pending.kind)
+        return application_refuse(APPLICATION_REASON_DECISION_HELD);
+    if (after->nudge_at != 0 ||
+        (after->nudged_at != 0 && work->now < after->nudged_at + 7 * WF_DAY))
+        return application_refuse(APPLICATION_REASON_REMINDED);
+    if (!whom.applicant && !whom.raters && !whom.reviewers)
+        return application_refuse(APPLICATION_REASON_NO_ONE_TO_REMIND);
+    after->nudge_at = work->now + APPLICATION_HOLD;
+    if (last != WF_NO_DATE && application_end_of(work, last) <= after->nudge_at)
+        send_reminder(work); /* it would come too late */
+    return wf_applied();
+}
+
+/* ---- timers ---- */
+
+/* A portal keeps the time of the reviewers that it assigns. */
+static void time_review(struct application_work *work, int32_t place)
+{
+    struct application_reviewer *reviewer = &work->after->reviewers[place];
+    if (!reviewer->by_staff || !application_is_reviewers_turn(work->policy, work->after, place)) {
+        reviewer->due = 0;
+        reviewer->remind_at = 0;
+    } else if (reviewer->due == 0) {
+        wf_date today = application_today(work);
+        int32_t days = application_edition(work, today)->review_days;
+        reviewer->due = days > 0 ? today + days : 0;
+        if (days > REVIEW_REMINDER_DAYS)
+            reviewer->remind_at =
+                application_end_of(work, reviewer->due - REVIEW_REMINDER_DAYS - 1) +
+                REVIEW_REMINDER_HOUR * WF_HOUR;
+    }
+}
+
+void application_set_staff_timers(struct application_work *work)
+{
+    if (work->after->state != work->before->state)
+        work->after->nudge_at = 0; /* it was meant for the stage that has ended */
+    for (int32_t i = 0; i < work->after->reviewer_count; i++)
+        time_review(work, i);
+}
+
+wf_time application_next_staff_timer(const struct application_state *state)
+{
+    wf_time next = state->nudge_at != 0 ? state->nudge_at : WF_NEVER;
+    for (int32_t i = 0; i < state->reviewer_count; i++) {
+        wf_time at = state->reviewers[i].remind_at;
+        if (at != 0 && at < next)
+            next = at;
+    }
+    return next;
+}
+
+void application_fire_staff_timers(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    if (after->nudge_at != 0 && after->nudge_at <= work->now)
+        send_reminder(work);
+    for (int32_t i = 0; i < after->reviewer_count; i++) {
+        struct application_reviewer *reviewer = &after->reviewers[i];
+        if (reviewer->remind_at == 0 || reviewer->remind_at > work->now)
+            continue;
+        reviewer->remind_at = 0;
+        application_push(work, APPLICATION_REMIND_REVIEWER)->index = i;
+    }
+}

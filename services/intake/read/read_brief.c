@@ -1,0 +1,240 @@
+/* An application in brief: its stage, whom it waits for, and since when.  SPEC 15.5. */
+#include "read_staff.h"
+
+#include "wf_category_names.h"
+
+#include <glib.h>
+#include <string.h>
+
+/* ---- from the state ---- */
+
+static void add_rater(struct read_brief *brief, const struct application_rater *rater)
+{
+    wf_time named = rater->named_at ? rater->named_at : rater->at;
+    if (rater->replaced || rater->discounted)
+        return;
+    if (rater->state == RATING_IS_COMPLETED) {
+        brief->rated_at[brief->ratings++] = rater->at;
+        brief->against += !rater->recommended;
+    } else if (rater->state == RATING_IS_BOUNCED || rater->state == RATING_IS_SILENT) {
+        memcpy(brief->troubled, rater->id, sizeof brief->troubled);
+        brief->trouble = rater->state;
+        brief->troubled_since = named;
+    } else if (application_rating_is_open(rater) && brief->awaited++ == 0) {
+        memcpy(brief->rater, rater->id, sizeof brief->rater);
+        brief->awaited_since = named;
+    }
+}
+
+static void add_reviewer(struct read_brief *brief, const struct application_state *state,
+                         const struct application_reviewer *from)
+{
+    struct read_reviewer *reviewer = &brief->reviewers[brief->reviewer_count++];
+    memcpy(reviewer->id, from->id, sizeof reviewer->id);
+    reviewer->by_staff = from->by_staff;
+    reviewer->is_refused = from->enrolled != 0 && from->enrolled != REVIEWER_IS_ENROLLED;
+    reviewer->is_held = strcmp(state->pending.reviewer, from->id) == 0;
+    reviewer->decision = reviewer->is_held ? state->pending.ruling.decision : from->decision;
+    reviewer->decided_on = reviewer->is_held ? state->pending.ruling.on : from->decided_on;
+    reviewer->due = from->due;
+    reviewer->drafted_at = from->drafted_at;
+}
+
+static void add_dates(struct read_brief *brief, const struct application_state *state)
+{
+    brief->since = state->since;
+    brief->due = state->state == APPLICATION_EMERGING ? state->emerging_ends : state->due;
+    brief->overtaken_at = state->overtaken_at;
+    brief->registered_on = state->registration.on;
+    brief->submitted_on = state->submitted_on;
+    brief->applied_on = state->first_submitted_on ? state->first_submitted_on : state->submitted_on;
+    brief->endorsed_on =
+        state->state == APPLICATION_ENDORSED || state->emerging ? state->decided_on : 0;
+    brief->deferred_on =
+        state->state == APPLICATION_DEFERRED ? brief->tally.last : state->deferred_on;
+    brief->answer_by = state->ruling.answer_by;
+    brief->essays_on = state->exam.essays_on;
+}
+
+static size_t size_with(int32_t reviewers)
+{
+    return sizeof(struct read_brief) + (size_t)reviewers * sizeof(struct read_reviewer);
+}
+
+struct read_brief *read_brief_new(const struct application_state *state)
+{
+    struct read_brief *brief = g_malloc0(size_with(state->reviewer_count));
+    memcpy(brief->association, state->registration.association, sizeof brief->association);
+    memcpy(brief->applicant, state->registration.person, sizeof brief->applicant);
+    brief->state = state->state;
+    brief->category = state->registration.category;
+    brief->age_line = state->registration.age_line;
+    brief->exam_step = state->exam.step;
+    brief->by_hand = !state->portal[0];
+    brief->is_scored = state->exam.step == EXAM_SCORING && state->exam.paper[0];
+    brief->is_held = state->pending.kind != PENDING_NOTHING;
+    brief->tally = application_count_decisions(state);
+    add_dates(brief, state);
+    for (int32_t i = 0; i < state->rater_count; i++)
+        add_rater(brief, &state->raters[i]);
+    for (int32_t i = 0; i < state->reviewer_count; i++) {
+        if (!state->reviewers[i].withdrawn)
+            add_reviewer(brief, state, &state->reviewers[i]);
+    }
+    return brief;
+}
+
+bool read_brief_equal(const struct read_brief *one, const struct read_brief *other)
+{
+    return one->reviewer_count == other->reviewer_count &&
+           memcmp(one, other, size_with(one->reviewer_count)) == 0;
+}
+
+/* ---- where it stands ---- */
+
+static wf_time start_of(const struct read_asked *asked, wf_date day)
+{
+    return wf_policy_midnight(asked->intake->policy.book, asked->association, day);
+}
+
+static wf_date last_day(const struct read_asked *asked, const struct read_brief *brief)
+{
+    return brief->due ? wf_policy_local_date(asked->intake->policy.book, asked->association,
+                                             brief->due - 1)
+                      : 0;
+}
+
+static int32_t ratings_needed(const struct read_asked *asked, const struct read_brief *brief)
+{
+    wf_date on = brief->submitted_on != WF_NO_DATE ? brief->submitted_on : asked->today;
+    if (asked->association->judged_by == WF_JUDGED_BY_REGISTRATION)
+        on = brief->registered_on;
+    return wf_policy_edition(asked->association, on)->categories[brief->category].ratings;
+}
+
+static struct read_place place_of_draft(const struct read_asked *asked,
+                                        const struct read_brief *brief)
+{
+    bool is_first = brief->state == APPLICATION_REGISTERED;
+    const char *stage = is_first ? "ratings" : "information";
+    wf_date due = brief->answer_by ? brief->answer_by : last_day(asked, brief);
+    bool needs_troubled = brief->ratings + brief->awaited < ratings_needed(asked, brief) ||
+                          (!is_first && brief->troubled_since >= brief->since);
+    if (brief->trouble && needs_troubled)
+        return (struct read_place){stage,
+                                   brief->trouble == RATING_IS_SILENT ? "silent" : "unreached",
+                                   "me",
+                                   brief->troubled,
+                                   brief->troubled_since,
+                                   due};
+    if (brief->awaited > 0)
+        return (struct read_place){stage, "rater", "rater", brief->rater, brief->awaited_since,
+                                   due};
+    if (is_first)
+        return (struct read_place){"filling",
+                                   brief->by_hand ? "paper" : "applicant",
+                                   brief->by_hand ? "me" : "applicant",
+                                   NULL,
+                                   MIN(brief->since, start_of(asked, brief->registered_on + 1) - 1),
+                                   due};
+    bool is_late = brief->answer_by && brief->answer_by < asked->today;
+    return (struct read_place){stage,
+                               is_late ? "late-answer" : "applicant",
+                               is_late ? "me" : "applicant",
+                               NULL,
+                               brief->since,
+                               due};
+}
+
+static bool can_review(const struct read_asked *asked, const struct read_reviewer *reviewer)
+{
+    const json_t *invited = json_object_get(asked->arguments, "reviewers");
+    return !reviewer->is_refused &&
+           (!reviewer->by_staff || !invited || json_object_get(invited, reviewer->id));
+}
+
+static struct read_place place_in_review(const struct read_asked *asked,
+                                         const struct read_brief *brief)
+{
+    const struct wf_edition *edition =
+        application_review_edition(asked->association, &brief->tally, brief->submitted_on);
+    const struct read_reviewer *first = NULL;
+    int32_t coming = 0;
+    if (brief->due)
+        return (struct read_place){"review", "window",     "reviewer",
+                                   NULL,     brief->since, last_day(asked, brief) + 1};
+    if (application_advice(edition, &brief->tally) != DECIDES_NOTHING)
+        return (struct read_place){"decision",
+                                   "decision",
+                                   "me",
+                                   NULL,
+                                   MAX(brief->since, start_of(asked, brief->tally.last)),
+                                   0};
+    for (int32_t i = 0; i < brief->reviewer_count; i++) {
+        const struct read_reviewer *reviewer = &brief->reviewers[i];
+        if (reviewer->decision != DECIDES_NOTHING)
+            continue;
+        if (!can_review(asked, reviewer))
+            return (struct read_place){"review", "gone", "me", reviewer->id, brief->since, 0};
+        if (coming++ == 0)
+            first = reviewer;
+    }
+    if (!first || brief->tally.decided + coming < edition->reviewers)
+        return (struct read_place){"review", "assignment", "me", NULL, brief->since, 0};
+    bool is_late = first->due && first->due < asked->today;
+    return (struct read_place){"review",
+                               is_late ? "late-review" : "reviewer",
+                               is_late ? "me" : "reviewer",
+                               first->id,
+                               brief->since,
+                               first->due};
+}
+
+struct read_place read_place_of(const struct read_asked *asked, const struct read_brief *brief)
+{
+    if (brief->is_held)
+        return (struct read_place){"decision", "held", "", NULL, brief->since, 0};
+    if (application_is_draft(brief->state))
+        return place_of_draft(asked, brief);
+    if (application_is_with_reviewers(brief->state))
+        return place_in_review(asked, brief);
+    if (brief->state != APPLICATION_EXAM_ELIGIBLE)
+        return (struct read_place){
+            "closed", application_state_name(brief->state), "", NULL, brief->since, 0};
+    if (brief->is_scored)
+        return (struct read_place){"exam",
+                                   "scoring",
+                                   "exam",
+                                   NULL,
+                                   brief->essays_on ? start_of(asked, brief->essays_on)
+                                                    : brief->since,
+                                   0};
+    return (struct read_place){"exam",       brief->exam_step == EXAM_FAILED ? "retake" : "sitting",
+                               "exam",       NULL,
+                               brief->since, last_day(asked, brief)};
+}
+
+json_t *read_brief_json(const struct read_asked *asked, const char *id,
+                        const struct read_brief *brief)
+{
+    struct read_place place = read_place_of(asked, brief);
+    const struct wf_edition *edition = wf_policy_edition(asked->association, asked->today);
+    const int32_t *of = brief->tally.of;
+    json_t *row = json_pack("{s:s s:s s:s s:s s:s}", "id", id, "applicant_id", brief->applicant,
+                            "stage", place.stage, "wait", place.wait, "side", place.side);
+    read_put_text(row, "state", application_state_name(brief->state));
+    read_put_text(row, "endorsement", wf_category_title(edition, brief->category, brief->age_line));
+    read_put_text(row, "awaited_id", place.person);
+    read_put_when(row, "since_at", place.since);
+    read_put_when(row, "due_on", place.due);
+    read_put_when(row, "registered_on", brief->registered_on);
+    read_put_when(row, "submitted_on", brief->submitted_on);
+    json_member(row, "rated", json_integer(brief->ratings));
+    json_member(row, "needed", json_integer(ratings_needed(asked, brief)));
+    json_member(row, "against", json_integer(brief->against));
+    json_member(
+        row, "split",
+        json_boolean(!!of[DECIDES_APPROVE] + !!of[DECIDES_MORE_INFORMATION] + !!of[DECIDES_DEFER] >
+                     1));
+    return row;
+}

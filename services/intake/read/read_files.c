@@ -1,0 +1,395 @@
+/* An association's applications for the workspace, from briefs in memory.  SPEC 15.5. */
+#include "read_staff.h"
+
+#include "application_codec.h"
+#include "application_list.h"
+#include "person_directory.h"
+#include "wf_category_names.h"
+#include "wf_mirror.h"
+#include "wf_staff.h"
+
+#include <glib.h>
+#include <string.h>
+
+enum { ROWS_MOST = 150 }; /* fit one frame */
+
+/* ---- the briefs ---- */
+
+struct read_shelves {
+    struct wf_mirror *mirror;
+    GHashTable *shelves;            /* association -> ID -> brief */
+    struct application_state state; /* room to read one */
+};
+
+static GHashTable *shelf_of(struct read_shelves *all, const char *association)
+{
+    GHashTable *shelf = g_hash_table_lookup(all->shelves, association);
+    if (!shelf) {
+        shelf = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+        (void)g_hash_table_insert(all->shelves, g_strdup(association), shelf);
+    }
+    return shelf;
+}
+
+/* A damaged application keeps its last brief.  Operations sees it among the dead letters. */
+static int take_files(void *context, const struct wf_load *loads, size_t count,
+                      struct wf_error *error)
+{
+    struct read_shelves *all = context;
+    (void)error;
+    for (size_t i = 0; i < count; i++) {
+        struct wf_error damage = {0};
+        memset(&all->state, 0, sizeof all->state);
+        if (application_read(&loads[i].fields, &all->state, &damage) == 0)
+            (void)g_hash_table_replace(shelf_of(all, all->state.registration.association),
+                                       g_strdup(loads[i].id), read_brief_new(&all->state));
+    }
+    return 0;
+}
+
+static const struct wf_mirror_source source = {.kind = "application",
+                                               .index = "file-stamps",
+                                               .seeds = {APPLICATION_INDEX},
+                                               .take = take_files};
+
+void read_files_plan(struct wf_plan *plan, const char *id, const struct application_state *before,
+                     const struct application_state *after)
+{
+    struct read_brief *was = read_brief_new(before), *is = read_brief_new(after);
+    if (is->association[0] && !read_brief_equal(was, is))
+        wf_mirror_touch(plan, &source, id);
+    g_free(was);
+    g_free(is);
+}
+
+static void free_shelf(void *shelf)
+{
+    g_hash_table_destroy(shelf);
+}
+
+static int refresh(struct intake *intake, struct wf_error *error)
+{
+    if (!intake->files) {
+        intake->files = g_new0(struct read_shelves, 1);
+        intake->files->shelves = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_shelf);
+        intake->files->mirror = wf_mirror_create(&source, intake->files);
+    }
+    return wf_mirror_refresh(intake->files->mirror, wf_worker_store(intake->worker), error);
+}
+
+void read_files_close(struct intake *intake)
+{
+    if (!intake->files)
+        return;
+    wf_mirror_destroy(&intake->files->mirror);
+    g_hash_table_destroy(intake->files->shelves);
+    g_clear_pointer(&intake->files, g_free);
+}
+
+/* ---- a view looks at each file, counts, and picks rows ---- */
+
+struct row {
+    const char *id;
+    const struct read_brief *brief;
+    struct read_place place;
+};
+struct listing {
+    const struct read_asked *asked;
+    GHashTable *found; /* the people whom a search matches */
+    json_t *counts;
+};
+typedef bool view_f(struct listing *listing, const struct row *row);
+
+static void count(json_t *counts, const char *name, int more)
+{
+    json_member(counts, name,
+                json_integer(json_integer_value(json_object_get(counts, name)) + more));
+}
+
+static const char *argument(const struct listing *listing, const char *name)
+{
+    return read_text_in(listing->asked->arguments, name);
+}
+
+static bool allows(const struct listing *listing, const char *name, const char *value)
+{
+    return !argument(listing, name)[0] || strcmp(argument(listing, name), value) == 0;
+}
+
+static bool is_in_year(const struct listing *listing, const struct read_brief *brief,
+                       const char *event)
+{
+    char text[WF_DATE_TEXT] = "";
+    wf_date day = strcmp(event, "endorsed") == 0   ? brief->endorsed_on
+                  : strcmp(event, "deferred") == 0 ? brief->deferred_on
+                                                   : brief->applied_on;
+    if (day > 0)
+        wf_date_format(day, text);
+    text[strlen("YYYY")] = '\0';
+    return text[0] && allows(listing, "year", text);
+}
+
+enum { ENDORSEMENT_CODE = 16 };
+
+/* "FS-IMH" */
+static const char *endorsement_code(const struct read_brief *brief,
+                                    char code[static ENDORSEMENT_CODE])
+{
+    (void)g_snprintf(code, ENDORSEMENT_CODE, "%s-%s", wf_category_code(brief->category),
+                     brief->age_line == ENDORSE__V1__AGE_LINE__IMH ? "IMH" : "ECMH");
+    return code;
+}
+
+static bool passes_filters(const struct listing *listing, const struct row *row)
+{
+    const char *find = argument(listing, "find"), *event = argument(listing, "event");
+    char code[ENDORSEMENT_CODE];
+    if (find[0] && !g_hash_table_contains(listing->found, row->brief->applicant) &&
+        g_ascii_strcasecmp(row->id, find) != 0)
+        return false;
+    return allows(listing, "person", row->brief->applicant) &&
+           allows(listing, "waits", row->place.side) &&
+           allows(listing, "endorsement", endorsement_code(row->brief, code)) &&
+           (!event[0] || is_in_year(listing, row->brief, event));
+}
+
+/* Counts by stage.  Without a stage it picks the open ones. */
+static bool view_list(struct listing *listing, const struct row *row)
+{
+    const char *stage = argument(listing, "stage");
+    bool is_open = strcmp(row->place.stage, "closed") != 0;
+    if (!passes_filters(listing, row))
+        return false;
+    count(listing->counts, row->place.stage, 1);
+    count(listing->counts, "open", is_open);
+    return stage[0] ? strcmp(stage, "any") == 0 || strcmp(stage, row->place.stage) == 0 : is_open;
+}
+
+/* Counts by side, and what is new since the time `since`. */
+static bool view_today(struct listing *listing, const struct row *row)
+{
+    const struct read_brief *brief = row->brief;
+    wf_time since = json_integer_value(json_object_get(listing->asked->arguments, "since"));
+    count(listing->counts, row->place.side, 1);
+    for (int32_t i = 0; i < brief->ratings; i++) {
+        if (brief->rated_at[i] > since)
+            count(listing->counts, "rated", 1);
+    }
+    if (brief->since > since)
+        count(listing->counts, application_state_name(brief->state), 1);
+    if (brief->overtaken_at > since)
+        count(listing->counts, "overtaken", 1);
+    return strcmp(row->place.side, "me") == 0;
+}
+
+static const struct read_reviewer *own_review(const struct read_asked *asked,
+                                              const struct read_brief *brief)
+{
+    for (int32_t i = 0; i < brief->reviewer_count; i++) {
+        if (strcmp(brief->reviewers[i].id, asked->question->person) == 0)
+            return &brief->reviewers[i];
+    }
+    return NULL;
+}
+
+/* A reviewer's files that are in review, or that they reviewed within a year. */
+static bool view_reviews(struct listing *listing, const struct row *row)
+{
+    const struct read_reviewer *own = own_review(listing->asked, row->brief);
+    if (!own)
+        return false;
+    bool is_waiting =
+        application_is_with_reviewers(row->brief->state) && own->decision == DECIDES_NOTHING;
+    if (strcmp(argument(listing, "stage"), "done") != 0)
+        return is_waiting;
+    return own->decision != DECIDES_NOTHING &&
+           own->decided_on > wf_date_add_months(listing->asked->today, -12);
+}
+
+static bool view_figures(struct listing *listing, const struct row *row)
+{
+    static const char *const events[] = {"applied", "endorsed", "deferred"};
+    char code[ENDORSEMENT_CODE];
+    json_t *figures = json_object_get(listing->counts, endorsement_code(row->brief, code));
+    if (!figures) {
+        figures = json_pack("{s:o s:o}", "category", json_category(row->brief->category), "ageLine",
+                            json_age_line(row->brief->age_line));
+        json_member(listing->counts, code, figures);
+    }
+    for (size_t i = 0; i < G_N_ELEMENTS(events); i++)
+        count(figures, events[i], is_in_year(listing, row->brief, events[i]));
+    return false;
+}
+
+static view_f *view_of(const struct listing *listing)
+{
+    const char *view = argument(listing, "view");
+    if (listing->asked->question->role == STAFF_REVIEWER)
+        return view_reviews;
+    return strcmp(view, "today") == 0     ? view_today
+           : strcmp(view, "figures") == 0 ? view_figures
+                                          : view_list;
+}
+
+/* ---- the answer ---- */
+
+/* Open files by their longest wait, then closed ones from the newest. */
+static int by_wait(const void *left, const void *right)
+{
+    const struct row *one = left, *other = right;
+    bool is_closed = application_state_is_final(one->brief->state);
+    if (is_closed != application_state_is_final(other->brief->state))
+        return is_closed ? 1 : -1;
+    if (one->place.since != other->place.since)
+        return (one->place.since < other->place.since) != is_closed ? -1 : 1;
+    return strcmp(one->id, other->id);
+}
+
+static GArray *pick_rows(struct listing *listing)
+{
+    GArray *rows = g_array_new(false, false, sizeof(struct row));
+    view_f *view = view_of(listing);
+    GHashTableIter files;
+    void *id, *brief;
+    g_hash_table_iter_init(
+        &files, shelf_of(listing->asked->intake->files, listing->asked->association->id));
+    while (g_hash_table_iter_next(&files, &id, &brief)) {
+        struct row row = {id, brief, read_place_of(listing->asked, brief)};
+        if (view(listing, &row))
+            g_array_append_val(rows, row);
+    }
+    g_array_sort(rows, by_wait);
+    return rows;
+}
+
+/* A reviewer learns nothing of the other reviews, or of the exam. */
+static json_t *review_json(const struct read_asked *asked, const struct row *row)
+{
+    const struct read_brief *brief = row->brief;
+    const struct read_reviewer *own = own_review(asked, brief);
+    bool is_examined =
+        brief->state == APPLICATION_EXAM_ELIGIBLE || brief->exam_step != EXAM_ELIGIBLE;
+    json_t *json =
+        json_pack("{s:s s:s s:i s:b}", "id", row->id, "applicant_id", brief->applicant, "decision",
+                  own->decision, "is_in_review", application_is_with_reviewers(brief->state));
+    read_put_text(json, "endorsement",
+                  wf_category_title(wf_policy_edition(asked->association, asked->today),
+                                    brief->category, brief->age_line));
+    read_put_text(json, "state",
+                  application_state_name(is_examined ? APPLICATION_EXAM_ELIGIBLE : brief->state));
+    read_put_when(json, "due_on", own->due);
+    read_put_when(json, "drafted_at", own->drafted_at);
+    read_put_when(json, "opens_at", brief->state == APPLICATION_SUBMITTED ? brief->due : 0);
+    return json;
+}
+
+static json_t *page_json(const struct listing *listing, const GArray *rows)
+{
+    const struct read_asked *asked = listing->asked;
+    size_t offset = (size_t)json_integer_value(json_object_get(asked->arguments, "offset"));
+    size_t limit = (size_t)json_integer_value(json_object_get(asked->arguments, "limit"));
+    json_t *list = json_array(), *figures;
+    const char *code;
+    if (limit == 0 || limit > ROWS_MOST)
+        limit = ROWS_MOST;
+    for (size_t i = offset; i < rows->len && i - offset < limit; i++) {
+        const struct row *row = &g_array_index(rows, struct row, i);
+        (void)json_array_append_new(list, view_of(listing) == view_reviews
+                                              ? review_json(asked, row)
+                                              : read_brief_json(asked, row->id, row->brief));
+    }
+    if (view_of(listing) == view_figures) {
+        json_object_foreach(listing->counts, code, figures)
+        {
+            (void)json_array_append(list, figures);
+        }
+    }
+    return json_pack("{s:o s:i s:O}", "rows", list, "total", (int)rows->len, "counts",
+                     listing->counts);
+}
+
+static void take_found(void *found, void *owner, enum wf_name_match match)
+{
+    const struct person_entry *entry = owner;
+    (void)match;
+    (void)g_hash_table_add(found, (char *)entry->id);
+}
+
+static json_t *list_files(const struct read_asked *asked, struct wf_error *error)
+{
+    const char *find = read_text_in(asked->arguments, "find");
+    if (refresh(asked->intake, error) < 0 ||
+        (find[0] && person_directory_refresh(asked->intake, error) < 0))
+        return NULL;
+    struct listing listing = {asked, g_hash_table_new(g_str_hash, g_str_equal), json_object()};
+    if (find[0])
+        person_directory_search(asked->intake, find, take_found, listing.found);
+    GArray *rows = pick_rows(&listing);
+    json_t *answer = page_json(&listing, rows);
+    g_array_unref(rows);
+    g_hash_table_destroy(listing.found);
+    json_decref(listing.counts);
+    return answer;
+}
+
+/* ---- someone whose name a coordinator typed ---- */
+
+struct recognizing {
+    const struct read_asked *asked;
+    const char *person;
+    int count;
+};
+
+static bool is_known_here(const struct read_asked *asked, const struct person_entry *entry)
+{
+    const json_t *involved = json_object_get(asked->arguments, "involved");
+    bool is_known = person_entry_is_at(entry, asked->association->id);
+    for (size_t i = 0; i < json_array_size(involved); i++)
+        is_known |= g_strcmp0(json_string_value(json_array_get(involved, i)), entry->id) == 0;
+    return is_known;
+}
+
+static void take_candidate(void *context, void *owner, enum wf_name_match match)
+{
+    struct recognizing *recognizing = context;
+    const json_t *arguments = recognizing->asked->arguments;
+    const struct person_entry *entry = owner;
+    const char *email = read_text_in(arguments, "email");
+    bool is_same = email[0] && entry->email[0]
+                       ? g_ascii_strcasecmp(email, entry->email) == 0
+                       : json_is_true(json_object_get(arguments, "by_name")) &&
+                             g_ascii_strcasecmp(read_text_in(arguments, "find"), entry->name) == 0;
+    (void)match;
+    if (is_same && is_known_here(recognizing->asked, entry)) {
+        recognizing->person = entry->id;
+        recognizing->count++;
+    }
+}
+
+/* {person} if exactly one of the association's people has that ID, or that name and address. */
+static json_t *recognize(const struct read_asked *asked, struct wf_error *error)
+{
+    struct recognizing recognizing = {asked, read_text_in(asked->arguments, "person"), 0};
+    if (person_directory_refresh(asked->intake, error) < 0)
+        return NULL;
+    if (recognizing.person[0])
+        recognizing.count =
+            is_known_here(asked, person_directory_get(asked->intake, recognizing.person));
+    else
+        person_directory_search(asked->intake, read_text_in(asked->arguments, "find"),
+                                take_candidate, &recognizing);
+    return json_pack("{s:s*}", "person", recognizing.count == 1 ? recognizing.person : NULL);
+}
+
+int read_files(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+               const char *id, const void *state, struct wf_buffer *reply, struct wf_error *error)
+{
+    struct read_asked asked;
+    (void)worker, (void)id, (void)state;
+    if (read_asked_open(&asked, service, payload, error) < 0)
+        return -1;
+    bool is_person = asked.question->role == STAFF_COORDINATOR &&
+                     strcmp(read_text_in(asked.arguments, "view"), "person") == 0;
+    return read_asked_reply(
+        &asked, is_person ? recognize(&asked, error) : list_files(&asked, error), reply);
+}

@@ -1,0 +1,50 @@
+#include "read_staff.h"
+
+#include "wf_json.h"
+#include "wf_staff.h"
+
+int read_asked_open(struct read_asked *asked, void *service, const ProtobufCMessage *payload,
+                    struct wf_error *error)
+{
+    struct intake *intake = service;
+    const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
+    *asked = (struct read_asked){
+        .intake = intake,
+        .question = question,
+        .association = wf_policy_association(intake->policy.book, question->association),
+        .now = wf_worker_now(intake->worker)};
+    if (!asked->association ||
+        !(question->role & (STAFF_COORDINATOR | STAFF_REVIEWER | STAFF_AUDITOR)))
+        return wf_fail(error, WF_NOT_FOUND, "no such association");
+    asked->today = wf_policy_local_date(intake->policy.book, asked->association, asked->now);
+    asked->arguments = json_loads(question->json, 0, NULL);
+    return 0;
+}
+
+int read_asked_reply(struct read_asked *asked, json_t *answer, struct wf_buffer *reply)
+{
+    json_decref(asked->arguments);
+    if (!answer)
+        return -1;
+    wf_json_dump(answer, reply);
+    json_decref(answer);
+    return 0;
+}
+
+const char *read_text_in(const json_t *object, const char *name)
+{
+    const char *text = json_string_value(json_object_get(object, name));
+    return text ? text : "";
+}
+
+void read_put_text(json_t *object, const char *name, const char *text)
+{
+    if (text && text[0])
+        json_member(object, name, json_string(text));
+}
+
+void read_put_when(json_t *object, const char *name, int64_t when)
+{
+    if (when != 0 && when != WF_NO_DATE)
+        json_member(object, name, json_integer(when));
+}

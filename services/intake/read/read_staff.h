@@ -1,0 +1,88 @@
+/* read_staff.h - what the workspace reads of applications.  SPEC 15.5.
+ *
+ * The answers are JSON for services/staff/files.  A member *_on is a wf_date, *_at a wf_time, and *_id a person; each
+ * is left out if there is none. */
+#ifndef READ_STAFF_H
+#define READ_STAFF_H
+
+#include "application_judge.h"
+#include "intake_service.h"
+#include "read.h"
+#include "telling.h"
+
+#include "endorse/v1/staff.pb-c.h"
+
+read_answer_f read_one_file, read_files;
+/* Within a plan: keeps the lists up to date. */
+void read_files_plan(struct wf_plan *plan, const char *id, const struct application_state *before,
+                     const struct application_state *after);
+void read_files_close(struct intake *intake);
+
+/* One question while it is answered. */
+struct read_asked {
+    struct intake *intake;
+    const Endorse__V1__StaffQuestion *question;
+    const struct wf_association *association;
+    json_t *arguments;
+    wf_time now;
+    wf_date today;
+};
+/* WF_NOT_FOUND unless the role may see applications.  After success, end it with read_asked_reply. */
+int read_asked_open(struct read_asked *asked, void *service, const ProtobufCMessage *payload,
+                    struct wf_error *error) WF_MUST_CHECK;
+/* Takes the answer.  NULL stands for a failure that is already in the caller's error. */
+int read_asked_reply(struct read_asked *asked, json_t *answer,
+                     struct wf_buffer *reply) WF_MUST_CHECK;
+const char *read_text_in(const json_t *object, const char *name); /* "" if absent */
+/* These leave out an empty text, and a date or time that is none. */
+void read_put_text(json_t *object, const char *name, const char *text);
+void read_put_when(json_t *object, const char *name, int64_t when);
+
+/* ---- read_brief.c: what lists need of an application.  It depends on neither the rules nor the day. ---- */
+
+struct read_brief {
+    char association[32], applicant[WF_ID_MAX + 1];
+    char rater[WF_ID_MAX + 1];    /* the first who is awaited */
+    char troubled[WF_ID_MAX + 1]; /* the last who was not reached or did not answer */
+    enum application_state_id state;
+    int32_t category, age_line, exam_step, trouble;
+    int32_t ratings, awaited, against, reviewer_count;
+    bool by_hand, is_scored, is_held;
+    wf_time since, due, awaited_since, troubled_since, overtaken_at;
+    wf_time rated_at[APPLICATION_RATERS];
+    wf_date registered_on, applied_on, submitted_on, endorsed_on, deferred_on, answer_by, essays_on;
+    struct application_tally tally;
+    struct read_reviewer {
+        char id[WF_ID_MAX + 1];
+        bool by_staff, is_refused, is_held;
+        int32_t decision;
+        wf_date due, decided_on;
+        wf_time drafted_at;
+    } reviewers[]; /* those who are assigned */
+};
+/* The caller frees it with g_free. */
+struct read_brief *read_brief_new(const struct application_state *state);
+bool read_brief_equal(const struct read_brief *one, const struct read_brief *other);
+
+/* Where a file stands today.  The texts are codes; services/staff/files has their words. */
+struct read_place {
+    const char *stage;
+    const char *wait;   /* what for */
+    const char *side;   /* who can move it: "me", "applicant", "rater", "reviewer", "exam", or "" */
+    const char *person; /* the rater or reviewer, or NULL */
+    wf_time since;
+    wf_date due; /* 0: none */
+};
+/* The argument `reviewers` lists who may still review in the workspace. */
+struct read_place read_place_of(const struct read_asked *asked, const struct read_brief *brief);
+/* A row of a list, and the head of a file. */
+json_t *read_brief_json(const struct read_asked *asked, const char *id,
+                        const struct read_brief *brief);
+
+/* ---- read_evidence.c ---- */
+
+/* {requirements, entries, fees} in words */
+json_t *read_evidence_json(const struct application_state *state,
+                           const struct requirement_list *list);
+
+#endif

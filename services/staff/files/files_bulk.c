@@ -1,0 +1,232 @@
+/* Assigning reviewers and sending reminders, for one file or many: choose, check, do, count. */
+#include "files.h"
+
+#include <glib.h>
+
+#include "files_texts.def"
+
+enum { CHOSEN_MOST = 150 }; /* the longest list on a page */
+
+/* ---- reviewers ---- */
+
+/* Intake refuses those whom it knows by ID; an account has an ID of its own. */
+static bool is_involved(struct staff_page *page, const json_t *file, const json_t *colleague)
+{
+    const json_t *people = json_object_get(file, "involved");
+    bool found = false;
+    for (size_t i = 0; i < json_array_size(people); i++) {
+        const char *person = json_string_value(json_array_get(people, i));
+        found |= files_is(colleague, "person", person) ||
+                 files_is_same_person(page, staff_text_in(colleague, "account"), person);
+    }
+    return found;
+}
+
+static const json_t *colleague_named(struct staff_page *page, const char *person)
+{
+    return files_find(staff_colleagues(page, STAFF_REVIEWER), "person",
+                      staff_keep(page, json_string(person)));
+}
+
+void files_reviewers(struct staff_page *page)
+{
+    json_t *file = files_open(page);
+    if (!file)
+        return;
+    const json_t *colleagues = staff_colleagues(page, STAFF_REVIEWER);
+    json_t *candidates = json_array();
+    for (size_t i = 0; i < json_array_size(colleagues); i++) {
+        json_t *candidate = staff_keep(page, json_copy(json_array_get(colleagues, i)));
+        model_flag(candidate, "is_involved", is_involved(page, file, candidate));
+        if (!files_find(json_object_get(file, "reviews"), "reviewer_id",
+                        json_object_get(candidate, "person")))
+            files_append(candidates, json_incref(candidate));
+    }
+    model_flag(file, "has_candidates", json_array_size(candidates) > 0);
+    files_set(file, "candidates", candidates);
+    model_flag(file, "can_assign",
+               files_flag(file, "is_open") && json_object_get(file, "submitted_on"));
+    model_flag(file, "can_remind", json_array_size(json_object_get(file, "reminded")) > 0);
+    model_flag(file, "narrow", true);
+    files_show(page, "files_reviewers.html", TEXT_REVIEWERS, file);
+}
+
+void files_assign(struct staff_page *page)
+{
+    const json_t *file = files_open(page), *chosen = staff_fields(page, "reviewer");
+    bool is_done = true;
+    if (!file)
+        return;
+    bool is_fit = json_array_size(chosen) > 0 && json_array_size(chosen) <= CHOSEN_MOST;
+    for (size_t i = 0; is_fit && i < json_array_size(chosen); i++) {
+        const json_t *colleague =
+            colleague_named(page, json_string_value(json_array_get(chosen, i)));
+        is_fit = colleague && !is_involved(page, file, colleague);
+    }
+    if (!is_fit)
+        staff_problem(page, "reviewer", TEXT_CHOOSE_REVIEWER);
+    files_deed(page, (struct staff_deed){.what = TEXT_DID_ASSIGN});
+    for (size_t i = 0; is_fit && i < json_array_size(chosen); i++)
+        is_done &=
+            staff_act(page, &(struct staff_call){.message = WF_MESSAGE_REVIEWER_ASSIGNED,
+                                                 .to = files_address(page, page->id),
+                                                 .data = json_pack("{s:O}", "reviewerId",
+                                                                   json_array_get(chosen, i)),
+                                                 .number = (unsigned)i})
+                ->is_ok;
+    if (is_fit && is_done)
+        staff_done(page, files_url(page, "/reviewers"), TEXT_ASSIGNED);
+    else
+        files_reviewers(page);
+}
+
+/* ---- many files ---- */
+
+static const struct bulk {
+    const char *act, *title;
+    enum wf_message message;
+    struct staff_deed deed;
+} bulks[] = {
+    {"assign", TEXT_ASSIGN, WF_MESSAGE_REVIEWER_ASSIGNED, {.what = TEXT_DID_ASSIGN}},
+    {"unassign",
+     TEXT_UNDO,
+     WF_MESSAGE_REVIEWER_WITHDRAWN,
+     {.what = TEXT_DID_UNASSIGN, .undoes = TEXT_DID_ASSIGN}},
+    {"remind", TEXT_REMIND, WF_MESSAGE_FILE_ACT, {.what = TEXT_DID_REMIND}},
+    {"unremind",
+     TEXT_UNDO,
+     WF_MESSAGE_FILE_ACT,
+     {.what = TEXT_DID_UNREMIND, .undoes = TEXT_DID_REMIND}},
+};
+
+static const struct bulk *bulk_named(const char *act)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(bulks); i++) {
+        if (strcmp(bulks[i].act, act) == 0)
+            return &bulks[i];
+    }
+    return NULL;
+}
+
+static json_t *row_of(struct staff_page *page, const json_t *file, const json_t *reviewer)
+{
+    const json_t *people = json_object_get(file, "reminded");
+    wf_date last = (wf_date)staff_number_in(file, "last_on");
+    json_t *reminded = json_array();
+    for (size_t i = 0; i < json_array_size(people); i++)
+        files_append(
+            reminded,
+            json_pack("{s:O s:b}", "person_id", json_array_get(people, i), "has_address",
+                      staff_email(page, json_string_value(json_array_get(people, i)))[0] != '\0'));
+    json_t *row = json_pack("{s:s s:s s:o}", "id", staff_text_in(file, "id"), "applicant_id",
+                            staff_text_in(file, "applicant_id"), "reminded", reminded);
+    model_flag(row, "at_once", last && staff_date_of(page, page->now + FILES_HOLD) > last);
+    if (reviewer && is_involved(page, file, reviewer))
+        model_text(row, "refusal", TEXT_INVOLVED);
+    files_dress(page, row);
+    return row;
+}
+
+static json_t *chosen_rows(struct staff_page *page, const json_t *reviewer)
+{
+    const json_t *ids = staff_fields(page, "file");
+    json_t *rows = json_array();
+    for (size_t i = 0; i < json_array_size(ids); i++) {
+        const char *id = json_string_value(json_array_get(ids, i));
+        if (!wf_id_is_valid(id) || files_find(rows, "id", json_array_get(ids, i)))
+            continue;
+        const json_t *file = staff_ask(page, WF_MESSAGE_FILE_ASKED, files_address(page, id), NULL);
+        if (file)
+            files_append(rows, row_of(page, file, reviewer));
+    }
+    return rows;
+}
+
+/* The row gets a refusal if it did not go through, or would not. */
+static void act_on(struct staff_page *page, const struct bulk *bulk, json_t *row, bool is_dry)
+{
+    if (json_object_get(row, "refusal"))
+        return;
+    json_t *data =
+        bulk->message == WF_MESSAGE_FILE_ACT
+            ? json_pack("{s:s s:b}", "kind", "FILE_REMIND", "undone", bulk->deed.undoes != NULL)
+            : json_pack("{s:s}", "reviewerId", staff_field(page, "reviewer"));
+    const struct staff_answer *answer =
+        staff_act(page, &(struct staff_call){.message = bulk->message,
+                                             .to = files_address(page, staff_text_in(row, "id")),
+                                             .data = data,
+                                             .is_dry = is_dry,
+                                             .is_optional = true});
+    if (!answer->is_ok)
+        model_text(row, "refusal", answer->text[0] ? answer->text : TEXT_NO_ANSWER);
+}
+
+/* A form that is sent again after its Undo is answered as the first time, and does nothing. */
+static void check_effect(struct staff_page *page, const struct bulk *bulk, json_t *row)
+{
+    if (bulk->deed.undoes || json_object_get(row, "refusal") || files_flag(row, "at_once"))
+        return;
+    const json_t *file =
+        staff_ask(page, WF_MESSAGE_FILE_ASKED, files_address(page, staff_text_in(row, "id")),
+                  json_pack("{s:s}", "part", "after"));
+    const json_t *reviewer = json_array_get(staff_fields(page, "reviewer"), 0);
+    const json_t *effect =
+        bulk->message == WF_MESSAGE_FILE_ACT
+            ? json_object_get(file, "nudge_at")
+            : files_find(json_object_get(file, "reviews"), "reviewer_id", reviewer);
+    if (!effect)
+        model_text(row, "refusal", TEXT_FORM_USED);
+}
+
+static void act_on_all(struct staff_page *page, const struct bulk *bulk, json_t *model)
+{
+    json_t *rows = json_object_get(model, "rows");
+    bool is_dry = !staff_field(page, "confirmed")[0];
+    int64_t count = 0;
+    if (!is_dry)
+        staff_deed(page, &bulk->deed);
+    for (size_t i = 0; i < json_array_size(rows); i++)
+        act_on(page, bulk, json_array_get(rows, i), is_dry);
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        if (!is_dry)
+            check_effect(page, bulk, json_array_get(rows, i));
+        bool is_in = !json_object_get(json_array_get(rows, i), "refusal");
+        count += is_in;
+        if (is_in && files_flag(json_array_get(rows, i), "at_once"))
+            model_flag(model, "any_at_once", true);
+    }
+    model_flag(model, is_dry ? "is_check" : "is_result", true);
+    model_flag(model, "has_any", count > 0);
+    model_number(model, "count", count);
+    model_number(model, "total", (int64_t)json_array_size(rows));
+    model_text(model, "clock", staff_clock(page, page->now + FILES_HOLD));
+}
+
+void files_chosen(struct staff_page *page)
+{
+    const struct bulk *bulk = bulk_named(staff_field(page, "act"));
+    size_t count = json_array_size(staff_fields(page, "file"));
+    if (!bulk || count == 0 || count > CHOSEN_MOST) {
+        staff_problem(page, NULL,
+                      staff_say(page, TEXT_CHOOSE_FILES, {"most", wf_number(CHOSEN_MOST)}));
+        files_list(page);
+        return;
+    }
+    bool assigns = bulk->message == WF_MESSAGE_REVIEWER_ASSIGNED;
+    const json_t *reviewer = colleague_named(page, staff_field(page, "reviewer"));
+    json_t *model = staff_keep(
+        page, json_pack("{s:o s:b s:b s:s}", "rows", chosen_rows(page, assigns ? reviewer : NULL),
+                        bulk->act, true, "narrow", true, "heading", bulk->title));
+    if (staff_is_waiting(page))
+        return;
+    if (assigns && !reviewer) {
+        if (staff_field(page, "asked")[0])
+            staff_problem(page, "reviewer", TEXT_CHOOSE_REVIEWER);
+        files_set(model, "candidates", json_incref(staff_colleagues(page, STAFF_REVIEWER)));
+        files_show(page, "files_choose.html", bulk->title, model);
+        return;
+    }
+    model_text(model, "reviewer_name", staff_text_in(reviewer, "name"));
+    act_on_all(page, bulk, model);
+    files_show(page, "files_bulk.html", bulk->title, model);
+}

@@ -1,0 +1,259 @@
+/* A coordinator's decision: the form, the check with the whole email, Undo, and the correction. */
+#include "files.h"
+
+#include "wf_arena.h"
+
+#include "endorse/v1/face.pb-c.h"
+#include "endorse/v1/internal.pb-c.h"
+
+#include <glib.h>
+
+#include "files_texts.def"
+
+enum decision { NO_DECISION, APPROVE, MORE, DEFER, DECISIONS }; /* as the protocol numbers them */
+static const struct {
+    const char *value, *name;
+} decisions[DECISIONS] = {{"none", NULL},
+                          {"approve", "DECISION_APPROVE"},
+                          {"more", "DECISION_MORE_INFORMATION"},
+                          {"defer", "DECISION_DEFER"}};
+
+/* ---- the form ---- */
+
+static enum decision decision_sent(struct staff_page *page)
+{
+    for (enum decision decision = APPROVE; decision < DECISIONS; decision++) {
+        if (strcmp(staff_field(page, "decision"), decisions[decision].value) == 0)
+            return decision;
+    }
+    return NO_DECISION;
+}
+
+static json_t *reasons_among(const json_t *codes)
+{
+    json_t *reasons = files_choices("about", "");
+    for (size_t i = 0; i < json_array_size(codes); i++) {
+        json_t *reason = files_find(reasons, "value", json_array_get(codes, i));
+        if (reason)
+            model_flag(reason, "chosen", true);
+    }
+    return reasons;
+}
+
+void files_fill_verdict(struct staff_page *page, json_t *file)
+{
+    const json_t *last = page->is_post ? NULL : json_object_get(file, "last_form");
+    model_flag(file, decisions[staff_number_in(last, "decision") % DECISIONS].value, true);
+    model_text(file, "typed_why", staff_text_in(last, "why"));
+    model_text(file, "typed_words", staff_text_in(last, "words"));
+    files_set(file, "reasons", reasons_among(json_object_get(last, "reasons")));
+}
+
+json_t *files_read_verdict(struct staff_page *page, const json_t *file, const char *kind)
+{
+    enum decision decision = decision_sent(page);
+    bool is_final = strcmp(kind, "FILE_DRAFT") != 0;
+    const json_t *reasons = staff_keep(page, reasons_among(staff_fields(page, "about")));
+    json_t *codes = json_array();
+    for (size_t i = 0; decision != APPROVE && i < json_array_size(reasons); i++) {
+        if (files_flag(json_array_get(reasons, i), "chosen"))
+            (void)json_array_append(codes, json_object_get(json_array_get(reasons, i), "value"));
+    }
+    if (is_final && decision == NO_DECISION)
+        staff_problem(page, "decision", TEXT_CHOOSE_DECISION);
+    if (is_final && decision == APPROVE && files_flag(file, "has_against") &&
+        !staff_field(page, "read")[0])
+        staff_problem(page, "read", TEXT_CONFIRM_READ);
+    return staff_keep(page,
+                      json_pack("{s:s s:s* s:o s:I}", "kind", kind, "decision",
+                                decisions[decision].name, "reasons", codes, "seenMs",
+                                (json_int_t)g_ascii_strtoll(staff_field(page, "seen"), NULL, 10)));
+}
+
+static json_t *read_decision(struct staff_page *page, const json_t *file, wf_date *answer_by)
+{
+    enum decision decision = decision_sent(page);
+    json_t *act = files_read_verdict(page, file, "FILE_DECIDE");
+    *answer_by = 0;
+    if (decision == MORE || decision == DEFER)
+        model_text(act, "words", files_prose(page, "words", FILES_WORDS_MOST, TEXT_WRITE_WORDS));
+    if (decision == MORE && staff_field(page, "until")[0]) {
+        *answer_by = staff_date_field(page, "until");
+        if (*answer_by != WF_NO_DATE && *answer_by <= page->today)
+            staff_problem(page, "until", TEXT_CHOOSE_LATER);
+        model_text(act, "untilOn", files_iso(page, *answer_by));
+    }
+    model_text(act, "why", staff_reason(page));
+    return act;
+}
+
+void files_decision(struct staff_page *page)
+{
+    json_t *file = files_open(page);
+    if (!file)
+        return;
+    const json_t *approval =
+        files_part(page, json_pack("{s:s s:i}", "part", "trial", "decision", APPROVE));
+    if (!files_add_evidence(page, file) || !approval)
+        return;
+    files_fill_verdict(page, file);
+    model_text(file, "typed_reason", staff_text_in(file, "typed_why"));
+    model_text(file, "approval", files_name("approval", staff_text_in(approval, "state")));
+    model_text(file, "refusal", staff_text_in(approval, "refusal"));
+    model_text(file, "stage_name", files_stage_name(file));
+    model_flag(file, "is_early", files_is(file, "stage", "review"));
+    model_flag(file, "has_form",
+               files_flag(file, "can_decide") || page->is_post); /* nothing typed is lost */
+    model_flag(file, "narrow", true);
+    files_show(page, "files_decision.html", TEXT_DECISION, file);
+}
+
+/* ---- the email ---- */
+
+static void pack_letter(struct staff_page *page, const json_t *file, const json_t *letter,
+                        struct wf_buffer *packed)
+{
+    json_t *values = json_object_get(letter, "arguments"), *value;
+    Endorse__V1__MailArgument *arguments =
+        g_new(Endorse__V1__MailArgument, json_object_size(values));
+    Endorse__V1__MailRequested mail = ENDORSE__V1__MAIL_REQUESTED__INIT;
+    const char *name;
+    mail.arguments = g_new(Endorse__V1__MailArgument *, json_object_size(values));
+    json_object_foreach(values, name, value)
+    {
+        Endorse__V1__MailArgument *argument = &arguments[mail.n_arguments];
+        endorse__v1__mail_argument__init(argument);
+        argument->name = (char *)name;
+        argument->value = (char *)json_string_value(value);
+        mail.arguments[mail.n_arguments++] = argument;
+    }
+    mail.template_name = (char *)staff_text_in(letter, "template");
+    mail.association = (char *)page->association;
+    mail.to_person_id = mail.about_person_id = (char *)staff_text_in(file, "applicant_id");
+    wf_pack(&mail.base, packed);
+    g_free(mail.arguments);
+    g_free(arguments);
+}
+
+/* The courier writes it as it will write the real one.  `letter` is NULL if the decision has none. */
+static void add_letter(struct staff_page *page, json_t *file, const json_t *letter)
+{
+    const char *applicant = staff_text_in(file, "applicant_id");
+    Endorse__V1__LetterPreview preview = ENDORSE__V1__LETTER_PREVIEW__INIT;
+    struct wf_buffer packed = {0};
+    if (letter) {
+        pack_letter(page, file, letter, &packed);
+        preview.mail = (ProtobufCBinaryData){.data = packed.data, .len = packed.length};
+        preview.name = preview.about_name = (char *)staff_name(page, applicant);
+        preview.application_id = (char *)page->id;
+        const struct staff_answer *answer =
+            staff_query(page, &(struct staff_call){.message = WF_MESSAGE_LETTER_PREVIEW,
+                                                   .to = "courier",
+                                                   .payload = &preview.base,
+                                                   .is_optional = true});
+        const Endorse__V1__LetterShown *shown =
+            staff_unpack(page, answer, &endorse__v1__letter_shown__descriptor);
+        files_set(file, "letter",
+                  json_pack("{s:s s:s}", "subject", shown ? shown->subject : "", "body",
+                            shown ? shown->body : ""));
+    }
+    wf_buffer_fini(&packed);
+    model_text(file, "applicant_email", staff_email(page, applicant));
+    model_text(file, "letter_part", staff_render(page, "files_letter.html", file));
+}
+
+/* ---- check, record, undo ---- */
+
+void files_check(struct staff_page *page)
+{
+    json_t *file = files_open(page), *trial = NULL;
+    wf_date answer_by = 0;
+    if (!file)
+        return;
+    json_t *act = read_decision(page, file, &answer_by), *codes = json_object_get(act, "reasons");
+    if (!staff_has_problems(page))
+        trial = files_part(page, json_pack("{s:s s:i s:O s:i s:O}", "part", "trial", "decision",
+                                           decision_sent(page), "reasons", codes, "answer_on",
+                                           answer_by, "seen", json_object_get(act, "seenMs")));
+    if (json_object_get(trial, "refusal"))
+        staff_problem(page, NULL, staff_text_in(trial, "refusal"));
+    if (staff_has_problems(page))
+        files_decision(page);
+    if (staff_has_problems(page) || !trial)
+        return;
+    json_t *letter = json_object_get(trial, "letter");
+    if (letter)
+        model_optional(json_object_get(letter, "arguments"), "words", staff_text_in(act, "words"));
+    add_letter(page, file, letter);
+    files_set(file, "reasons", reasons_among(codes));
+    model_flag(file, "has_reasons", json_array_size(codes) > 0);
+    model_text(file, "verdict", files_name("decision", wf_number(decision_sent(page))));
+    model_text(file, "approval", files_name("approval", staff_text_in(trial, "state")));
+    model_text(file, "answer_day", answer_by ? staff_day(page, answer_by) : "");
+    model_flag(file, "narrow", true);
+    files_show(page, "files_check.html", TEXT_CHECK, file);
+}
+
+/* The file's page then says what is held, with the button that undoes it. */
+void files_record(struct staff_page *page)
+{
+    const json_t *file = files_open(page);
+    wf_date answer_by = 0;
+    if (!file)
+        return;
+    if (staff_field(page, "confirmed")[0]) {
+        json_t *act = read_decision(page, file, &answer_by);
+        files_deed(page, (struct staff_deed){.what = TEXT_DID_DECIDE,
+                                             .reason = staff_text_in(act, "why")});
+        if (files_act(page, json_incref(act))) {
+            staff_done(page, files_url(page, ""), NULL);
+            return;
+        }
+    }
+    if (!staff_is_waiting(page))
+        files_decision(page);
+}
+
+void files_undo(struct staff_page *page)
+{
+    const json_t *file = files_open(page);
+    if (!file)
+        return;
+    bool is_correction = !files_flag(file, "is_in_review");
+    files_deed(page,
+               (struct staff_deed){.what = TEXT_DID_UNDO,
+                                   .undoes = is_correction ? TEXT_DID_CORRECT : TEXT_DID_DECIDE});
+    if (files_act(page,
+                  json_pack("{s:s s:s}", "kind", "FILE_UNDO", "seenMs", staff_field(page, "seen"))))
+        staff_done(page, files_url(page, ""), TEXT_UNDONE);
+    else if (!staff_is_waiting(page))
+        files_file(page);
+}
+
+static bool record_correction(struct staff_page *page)
+{
+    const char *reason = staff_reason(page);
+    files_deed(page, (struct staff_deed){.what = TEXT_DID_CORRECT, .reason = reason});
+    return files_act(page, json_pack("{s:s s:s s:s}", "kind", "FILE_RECALL", "why", reason,
+                                     "seenMs", staff_field(page, "seen")));
+}
+
+void files_correction(struct staff_page *page)
+{
+    json_t *file = files_open(page);
+    if (!file)
+        return;
+    if (page->is_post && record_correction(page)) {
+        staff_done(page, files_url(page, ""), NULL);
+        return;
+    }
+    const json_t *trial =
+        staff_is_waiting(page) ? NULL : files_part(page, json_pack("{s:s}", "part", "trial"));
+    if (!trial)
+        return;
+    add_letter(page, file, json_object_get(trial, "letter"));
+    model_text(file, "refusal", staff_text_in(trial, "refusal"));
+    model_text(file, "state_name", files_name("state", staff_text_in(file, "state")));
+    model_flag(file, "narrow", true);
+    files_show(page, "files_correction.html", TEXT_CORRECTION, file);
+}

@@ -1,0 +1,164 @@
+/* One file, and its pages for raters, exceptions, and what arrives on paper. */
+#include "files.h"
+
+#include <glib.h>
+
+#include "files_texts.def"
+
+enum { MEMBERSHIP_NOTICE_DAYS = 30 };
+enum step {
+    STEP_APPLIED,
+    STEP_SUBMITTED,
+    STEP_REVIEW,
+    STEP_DECISION,
+    STEP_EXAM,
+    STEP_REGISTRY,
+    STEPS
+};
+
+static enum step step_of(const json_t *file)
+{
+    if (files_is(file, "state", "endorsed"))
+        return STEPS;
+    if (files_is(file, "state", "exam-eligible"))
+        return STEP_EXAM;
+    if (files_flag(file, "is_draft"))
+        return STEP_SUBMITTED;
+    return files_is(file, "stage", "decision") ? STEP_DECISION : STEP_REVIEW;
+}
+
+static json_t *steps_of(struct staff_page *page, const json_t *file)
+{
+    json_t *steps = files_choices("step", ""); /* each one's value names its date */
+    size_t now = step_of(file);
+    for (size_t i = 0; i < STEPS; i++) {
+        json_t *step = json_array_get(steps, i);
+        model_flag(step, "is_past", i < now);
+        model_flag(step, "is_now", i == now);
+        if (i < now)
+            model_text(step, "when", staff_text_in(file, staff_text_in(step, "value")));
+        if (i == now) {
+            model_text(step, "label", files_stage_name(file));
+            model_text(step, "when", staff_age(page, staff_number_in(file, "since_at")));
+        }
+    }
+    if (now != STEP_EXAM)
+        (void)json_array_remove(steps, STEP_EXAM);
+    return steps;
+}
+
+static void add_point(json_t *points, const char *anchor, const char *text)
+{
+    files_append(points, json_pack("{s:s s:s}", "anchor", anchor, "text", text));
+}
+
+/* What needs judgment. */
+static json_t *points_of(struct staff_page *page, const json_t *file)
+{
+    const json_t *raters = json_object_get(file, "raters");
+    int64_t member = staff_number_in(file, "member_on");
+    json_t *points = json_array();
+    for (size_t i = 0; i < json_array_size(raters); i++) {
+        const json_t *rater = json_array_get(raters, i);
+        if (files_flag(rater, "is_against") || files_flag(rater, "is_low"))
+            add_point(
+                points, "ratings",
+                staff_say(page,
+                          files_flag(rater, "is_against") ? TEXT_POINT_AGAINST : TEXT_POINT_LOW,
+                          {"person", staff_text_in(rater, "rater_name")}));
+    }
+    if (files_flag(file, "split") && files_flag(file, "is_in_review"))
+        add_point(points, "reviews", TEXT_SPLIT);
+    if (files_flag(file, "has_missing") &&
+        (files_flag(file, "is_in_review") || json_object_get(file, "short_on")))
+        add_point(points, "requirements", TEXT_POINT_SHORT);
+    if (files_flag(file, "is_open") && member && member - page->today <= MEMBERSHIP_NOTICE_DAYS)
+        add_point(
+            points, "requirements",
+            staff_say(page, TEXT_POINT_MEMBERSHIP, {"date", staff_text_in(file, "member_day")}));
+    if (json_object_get(file, "overtaken_at"))
+        add_point(
+            points, "story",
+            staff_say(page, TEXT_POINT_OVERTAKEN, {"date", staff_text_in(file, "overtaken_day")}));
+    return points;
+}
+
+static void add_rater_words(struct staff_page *page, json_t *file)
+{
+    const json_t *raters = json_object_get(file, "raters"),
+                 *states = staff_keep(page, files_choices("rating", ""));
+    for (size_t i = 0; i < json_array_size(raters); i++) {
+        json_t *rater = json_array_get(raters, i);
+        model_text(rater, "email", staff_email(page, staff_text_in(rater, "rater_id")));
+        for (size_t n = 0; n < json_array_size(states); n++) {
+            const json_t *state = json_array_get(states, n);
+            if (files_flag(rater, staff_text_in(state, "value")))
+                model_say(rater, "status", staff_text_in(state, "label"),
+                          {"date", staff_text_in(rater, "changed_day")});
+        }
+    }
+}
+
+void files_file(struct staff_page *page)
+{
+    json_t *file = files_open(page);
+    if (!file)
+        return;
+    files_add_ratings(page, file);
+    files_add_story(page, file);
+    if (!files_add_evidence(page, file) || staff_is_waiting(page))
+        return;
+    add_rater_words(page, file);
+    files_set(file, "points", points_of(page, file));
+    model_flag(file, "has_points", json_array_size(json_object_get(file, "points")) > 0);
+    model_flag(file, "is_withdrawn", files_is(file, "state", "withdrawn"));
+    model_flag(file, "is_expired", files_is(file, "state", "expired"));
+    model_flag(file, "needs_reviewer",
+               files_is(file, "wait", "assignment") || files_is(file, "wait", "gone"));
+    model_flag(file, "can_remind", json_array_size(json_object_get(file, "reminded")) > 0);
+    files_set(file, "steps", steps_of(page, file));
+    model_text(file, "waits_for", files_say_wait(page, file));
+    model_text(file, "applicant_email", staff_email(page, staff_text_in(file, "applicant_id")));
+    if (json_object_get(file, "nudge_at"))
+        model_text(file, "nudge_clock", staff_clock(page, staff_number_in(file, "nudge_at")));
+    model_text(file, "reviews_part", staff_render(page, "files_verdicts.html", file));
+    files_show(page, "files_file.html", staff_text_in(file, "applicant_name"), file);
+}
+
+void files_note(struct staff_page *page)
+{
+    if (!files_open(page))
+        return;
+    const char *note = files_prose(page, "note", FILES_WHY_MOST, TEXT_WRITE_NOTE);
+    files_deed(page, (struct staff_deed){.what = TEXT_DID_NOTE});
+    if (files_act(page, json_pack("{s:s s:s}", "kind", "FILE_NOTE", "why", note)))
+        staff_done(page, files_url(page, ""), TEXT_NOTED);
+    else if (!staff_is_waiting(page))
+        files_file(page);
+}
+
+void files_raters(struct staff_page *page)
+{
+    json_t *file = files_open(page);
+    if (!file)
+        return;
+    add_rater_words(page, file);
+    files_show(page, "files_raters.html", TEXT_RATERS, file);
+}
+
+void files_exceptions(struct staff_page *page)
+{
+    json_t *file = files_open(page);
+    if (!file || !files_add_evidence(page, file))
+        return;
+    model_flag(file, "can_extend",
+               json_object_get(file, "last_on") || files_is(file, "state", "expired"));
+    files_show(page, "files_exceptions.html", TEXT_EXCEPTIONS, file);
+}
+
+void files_enter(struct staff_page *page)
+{
+    json_t *file = files_open(page);
+    if (file && files_add_evidence(page, file))
+        files_show(page, "files_enter.html", TEXT_ENTER, file);
+}

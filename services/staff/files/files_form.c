@@ -1,0 +1,426 @@
+/* Draws and reads the small forms of files_forms.def. */
+#include "files.h"
+
+#include <glib.h>
+
+#include "files_texts.def"
+
+enum {
+    TEXT_MOST = 64,
+    PERSON_NAME_MOST = 120,
+    EMAIL_MOST = 254,
+    NEW_ID_DIGITS = 12,
+    FILE_DIGITS = 8
+};
+
+struct filling {
+    struct staff_page *page;
+    json_t *facts;  /* the file, and the rater or entry that the form is about */
+    json_t *data;   /* of the act being read */
+    json_t *person; /* {id, name, email} of someone to add first, or NULL */
+};
+struct row;
+typedef void read_f(struct filling *filling, const struct row *row);
+
+/* A form, or one of the acts and fields that follow it. */
+struct row {
+    enum { ROW_END, ROW_FORM, ROW_ACT, ROW_FIELD } kind;
+    enum wf_message message;
+    const char *name, *label, *hint, *source;
+    const char *button, *did, *undoes; /* of a form */
+    const char *type;                  /* of a field; files_form.html draws it by that */
+    read_f *read;
+    bool is_optional;
+};
+
+/* ---- reading fields ---- */
+
+static const char *typed(struct filling *filling, const struct row *row, const char *name,
+                         size_t most)
+{
+    const char *if_empty = staff_say(filling->page, TEXT_FILL_IN, {"field", row->label});
+    return files_prose(filling->page, name, most, row->is_optional ? NULL : if_empty);
+}
+
+static void read_fixed(struct filling *filling, const struct row *row)
+{
+    files_set(filling->data, row->name,
+              strcmp(row->source, "true") == 0 ? json_true() : json_string(row->source));
+}
+
+static void read_fact(struct filling *filling, const struct row *row)
+{
+    files_set(filling->data, row->name, json_incref(json_object_get(filling->facts, row->source)));
+}
+
+static void read_reason(struct filling *filling, const struct row *row)
+{
+    model_text(filling->data, row->name, staff_reason(filling->page));
+}
+
+static void read_flag(struct filling *filling, const struct row *row)
+{
+    model_flag(filling->data, row->name, staff_field(filling->page, row->name)[0]);
+}
+
+static void read_text(struct filling *filling, const struct row *row)
+{
+    model_optional(filling->data, row->name, typed(filling, row, row->name, EMAIL_MOST));
+}
+
+static void read_date(struct filling *filling, const struct row *row)
+{
+    if (typed(filling, row, row->name, TEXT_MOST)[0])
+        model_text(filling->data, row->name,
+                   files_iso(filling->page, staff_date_field(filling->page, row->name)));
+}
+
+/* "Early Childhood" as "early-childhood" */
+static void read_words(struct filling *filling, const struct row *row)
+{
+    char *plain = g_str_to_ascii(typed(filling, row, row->name, TEXT_MOST), "C");
+    GString *slug = g_string_new("");
+    for (const char *at = plain; *at; at++) {
+        if (!g_ascii_isalnum(*at))
+            continue;
+        if (slug->len > 0 && !g_ascii_isalnum(at[-1]))
+            g_string_append_c(slug, '-');
+        g_string_append_c(slug, g_ascii_tolower(*at));
+    }
+    if (plain[0] && slug->len == 0)
+        staff_problem(filling->page, row->name,
+                      staff_say(filling->page, TEXT_FILL_IN, {"field", row->label}));
+    model_optional(filling->data, row->name, slug->str);
+    (void)g_string_free(slug, true);
+    g_free(plain);
+}
+
+static void read_figure(struct filling *filling, const struct row *row, const char *pattern,
+                        int scale)
+{
+    const char *text = typed(filling, row, row->name, TEXT_MOST);
+    if (g_regex_match_simple(pattern, text, 0, 0))
+        model_number(filling->data, row->name,
+                     (int64_t)(g_ascii_strtod(text + (text[0] == '$'), NULL) * scale * 2 + 1) / 2);
+    else if (text[0])
+        staff_problem(filling->page, row->name,
+                      staff_say(filling->page, scale > 1 ? TEXT_ENTER_AMOUNT : TEXT_ENTER_NUMBER,
+                                {"field", row->label}));
+}
+
+static void read_number(struct filling *filling, const struct row *row)
+{
+    read_figure(filling, row, "^[0-9]{1,6}$", 1);
+}
+
+/* Hours or money, in hundredths. */
+static void read_amount(struct filling *filling, const struct row *row)
+{
+    read_figure(filling, row, "^\\$?[0-9]{1,6}(\\.[0-9]{1,2})?$", 100);
+}
+
+static void read_choice(struct filling *filling, const struct row *row)
+{
+    const char *value = typed(filling, row, row->name, TEXT_MOST);
+    if (strcmp(value, "yes") == 0 || strcmp(value, "no") == 0)
+        model_flag(filling->data, row->name, strcmp(value, "yes") == 0);
+    else
+        model_optional(filling->data, row->name, value);
+}
+
+/* "FS-IMH" */
+static void read_endorsement(struct filling *filling, const struct row *row)
+{
+    const char *code = typed(filling, row, row->name, TEXT_MOST), *line = strchr(code, '-');
+    if (!line)
+        return;
+    model_text(filling->data, row->name,
+               staff_format(filling->page, "%.*s", (int)(line - code), code));
+    if (row->source[0])
+        model_text(filling->data, row->source, line + 1);
+    else
+        model_flag(filling->data, "endorsed", true);
+}
+
+/* "MI" or "US-MI" */
+static void read_region(struct filling *filling, const struct row *row)
+{
+    char *region = g_ascii_strup(typed(filling, row, row->name, TEXT_MOST), -1);
+    const char *home = filling->page->locale + strlen("en-");
+    const char *code =
+        strchr(region, '-') ? region : staff_format(filling->page, "%s-%s", home, region);
+    if (g_regex_match_simple("^[A-Z]{2}-[A-Z0-9]{1,3}$", code, 0, 0)) {
+        model_text(filling->data, row->name, code);
+        model_text(filling->data, "country", staff_format(filling->page, "%.2s", code));
+    } else if (region[0]) {
+        staff_problem(filling->page, row->name, row->hint);
+    }
+    g_free(region);
+}
+
+/* Someone whom the association knows keeps their record, since their endorsements count. */
+static void read_person(struct filling *filling, const struct row *row)
+{
+    struct staff_page *page = filling->page;
+    const char *name = typed(filling, row, "name", PERSON_NAME_MOST);
+    const char *email = files_prose(page, "email", EMAIL_MOST,
+                                    strcmp(row->source, "emailed") == 0 ? TEXT_ENTER_EMAIL : NULL);
+    if (!name[0] || staff_has_problems(page))
+        return;
+    const json_t *known = files_ask_list(
+        page, json_pack("{s:s s:s s:s s:b s:O*}", "view", "person", "find", name, "email", email,
+                        "by_name", strcmp(row->source, "by name") == 0, "involved",
+                        json_object_get(filling->facts, "involved")));
+    const char *id = staff_text_in(known, "person");
+    if (!id[0]) {
+        id = staff_format(page, "P-%s", staff_text_in(filling->facts, "new_id"));
+        filling->person =
+            staff_keep(page, json_pack("{s:s s:s s:s}", "id", id, "name", name, "email", email));
+    }
+    model_text(filling->data, row->name, id);
+}
+
+static const struct row rows[] = {
+#define FORM(its_name, back, title, lead, its_button, its_did, its_undoes)                         \
+    {.kind = ROW_FORM,                                                                             \
+     .name = its_name,                                                                             \
+     .source = back,                                                                               \
+     .label = title,                                                                               \
+     .hint = lead,                                                                                 \
+     .button = its_button,                                                                         \
+     .did = its_did,                                                                               \
+     .undoes = its_undoes},
+#define ACT(its_message, person)                                                                   \
+    {.kind = ROW_ACT, .message = WF_MESSAGE_##its_message, .source = person},
+#define FIELD(its_type, member, its_source, its_label, its_hint, optional)                         \
+    {.kind = ROW_FIELD,                                                                            \
+     .type = "is_" #its_type,                                                                      \
+     .read = read_##its_type,                                                                      \
+     .name = member,                                                                               \
+     .source = its_source,                                                                         \
+     .label = its_label,                                                                           \
+     .hint = its_hint,                                                                             \
+     .is_optional = optional},
+#define GIVEN(type, member, source) FIELD(type, member, source, "", "", true)
+#define ASK(...) FIELD(__VA_ARGS__, false)
+#define OFFER(...) FIELD(__VA_ARGS__, true)
+#include "files_forms.def"
+    {.kind = ROW_END}};
+
+static bool is_inside(const struct row *row)
+{
+    return row->kind == ROW_ACT || row->kind == ROW_FIELD;
+}
+
+/* ---- drawing ---- */
+
+static json_t *choices_of(const struct filling *filling, const struct row *row)
+{
+    json_t *own = json_object_get(filling->facts, row->source);
+    if (row->read == read_endorsement)
+        return files_endorsements(filling->page, "");
+    return json_is_array(own) ? json_incref(own) : files_choices(row->source, "");
+}
+
+static json_t *field_model(const struct filling *filling, const struct row *row)
+{
+    struct staff_page *page = filling->page;
+    bool is_select = row->read == read_choice || row->read == read_endorsement;
+    bool is_input =
+        row->label[0] && !is_select && row->read != read_flag && row->read != read_person;
+    json_t *field = json_pack("{s:s s:s s:s s:b s:b s:b s:b}", "key", row->name, "label",
+                              row->label, "hint", row->hint, row->type, true, "is_optional",
+                              row->is_optional, "is_select", is_select, "is_input", is_input);
+    model_text(field, "entered",
+               page->is_post ? staff_field(page, row->name)
+                             : staff_text_in(filling->facts, row->source));
+    model_text(field, "problem", staff_error_of(page, row->name));
+    model_text(field, "marks", staff_invalid_of(page, row->name));
+    model_flag(field, "needs_email", strcmp(row->source, "emailed") == 0);
+    if (is_select)
+        files_set(field, "choices", choices_of(filling, row));
+    return field;
+}
+
+static void draw(const struct filling *filling, const struct row *form)
+{
+    json_t *model = filling->facts, *fields = json_array();
+    for (const struct row *row = form + 1; is_inside(row); row++) {
+        if (row->kind == ROW_FIELD)
+            files_append(fields, field_model(filling, row));
+    }
+    files_set(model, "fields", fields);
+    model_text(model, "heading", form->label);
+    model_say(model, "lead", form->hint, {"rater", staff_text_in(model, "rater_name")},
+              {"item", staff_text_in(model, "text")}, {"date", staff_text_in(model, "last_day")});
+    model_text(model, "button", form->button);
+    model_text(model, "back", form->source);
+    model_flag(model, "narrow", true);
+    files_show(filling->page, "files_form.html", form->label, model);
+}
+
+/* ---- acting ---- */
+
+/* The address goes first: it is the likelier to be refused. */
+static bool add_person(struct staff_page *page, const json_t *person)
+{
+    const char *to = staff_format(page, "intake/person/%s", staff_text_in(person, "id"));
+    const char *email = staff_text_in(person, "email");
+    if (email[0] &&
+        !staff_act(page, &(struct staff_call){.message = WF_MESSAGE_PERSON_ADDRESS_CHANGED,
+                                              .to = to,
+                                              .data = json_pack("{s:s}", "email", email),
+                                              .field = "email"})
+             ->is_ok)
+        return false;
+    return staff_act(page, &(struct staff_call){.message = WF_MESSAGE_PERSON_NAME_CHANGED,
+                                                .to = to,
+                                                .data = json_pack("{s:s}", "displayName",
+                                                                  staff_text_in(person, "name")),
+                                                .field = "name"})
+        ->is_ok;
+}
+
+static bool send_act(const struct filling *filling, const struct row *act, json_t *data)
+{
+    struct staff_page *page = filling->page;
+    const char *to = act->source ? staff_format(page, "intake/person/%s",
+                                                staff_text_in(filling->facts, act->source))
+                                 : files_address(page, staff_text_in(filling->facts, "id"));
+    const struct staff_answer *answer = staff_act(
+        page,
+        &(struct staff_call){
+            .message = act->message, .to = to, .data = json_incref(data), .is_optional = true});
+    const struct row *field = act + 1;
+    if (answer->is_ok || !answer->has_come)
+        return answer->is_ok;
+    while (field->kind == ROW_FIELD &&
+           !(field->label[0] && g_str_has_suffix(answer->reason, field->name)))
+        field++;
+    if (answer->reply == WF_REPLY_INVALID && field->kind == ROW_FIELD)
+        staff_problem(page, field->name,
+                      staff_say(page, TEXT_CHECK_FIELD, {"field", field->label}));
+    else
+        staff_problem(page, NULL, answer->text[0] ? answer->text : TEXT_NO_ANSWER);
+    return false;
+}
+
+/* Reads all fields, then sends the acts one after the other. */
+static bool carry_out(struct filling *filling, const struct row *form)
+{
+    struct staff_page *page = filling->page;
+    json_t *acts = staff_keep(page, json_array());
+    size_t sent = 0;
+    for (const struct row *row = form + 1; is_inside(row); row++) {
+        if (row->kind == ROW_FIELD) {
+            row->read(filling, row);
+        } else {
+            filling->data = json_object();
+            files_append(acts, filling->data);
+        }
+    }
+    if (staff_has_problems(page) || staff_is_waiting(page))
+        return false;
+    staff_deed(page, &(struct staff_deed){
+                         .what = form->did,
+                         .about = staff_format(page, "application/%s",
+                                               staff_text_in(filling->facts, "id")),
+                         .reason = json_string_value(json_object_get(filling->data, "why")),
+                         .undoes = form->undoes});
+    if (filling->person && !add_person(page, filling->person))
+        return false;
+    for (const struct row *row = form + 1; is_inside(row); row++) {
+        if (row->kind == ROW_ACT && !send_act(filling, row, json_array_get(acts, sent++)))
+            return false;
+    }
+    return true;
+}
+
+/* ---- the pages ---- */
+
+/* NULL also if it needs a fact that is not there, such as a rater of this file. */
+static const struct row *form_named(const char *name, const json_t *facts)
+{
+    const struct row *form = rows;
+    while (form->kind != ROW_END && (form->kind != ROW_FORM || strcmp(form->name, name) != 0))
+        form++;
+    if (form->kind == ROW_END)
+        return NULL;
+    for (const struct row *row = form + 1; is_inside(row); row++) {
+        if ((row->read == read_fact || (row->kind == ROW_ACT && row->source)) &&
+            !json_object_get(facts, row->source))
+            return NULL;
+    }
+    return form;
+}
+
+static void serve(struct staff_page *page, const char *name, json_t *facts)
+{
+    struct filling filling = {.page = page, .facts = facts};
+    model_text(facts, "code", page->association);
+    model_text(facts, "today", files_iso(page, page->today));
+    model_text(facts, "new_id",
+               staff_format(page, "%.*s", NEW_ID_DIGITS, page->is_post ? page->form_id : ""));
+    const struct row *form = form_named(name, facts);
+    if (!form)
+        staff_not_found(page);
+    else if (page->is_post && carry_out(&filling, form))
+        staff_done(page,
+                   staff_url(page, "/applications/%s%s", staff_text_in(facts, "id"), form->source),
+                   staff_say(page, TEXT_DONE, {"what", form->did}));
+    else
+        draw(&filling, form);
+}
+
+/* The field `item` names a rater by their request, or an entry, payment, exception, or reviewer by ID. */
+static void add_item(struct staff_page *page, json_t *file)
+{
+    const char *id = staff_field(page, "item");
+    if (!wf_id_is_valid(id))
+        return;
+    json_t *item = json_string(id),
+           *request = staff_keep(page, json_integer(g_ascii_strtoll(id, NULL, 10)));
+    files_set(file, "item", item);
+    (void)json_object_update_missing(
+        file, files_find(json_object_get(file, "raters"), "request", request));
+    if (strcmp(page->second_id, "drop-fee") == 0)
+        (void)json_object_update_missing(
+            file, files_find(json_object_get(file, "fees"), "payment", item));
+    else
+        (void)json_object_update_missing(
+            file, files_find(json_object_get(file, "entries"), "entry", item));
+    if (json_object_get(file, "rater_id"))
+        model_text(file, "rater_email", staff_email(page, staff_text_in(file, "rater_id")));
+}
+
+void files_form(struct staff_page *page)
+{
+    json_t *file = files_open(page);
+    if (!file || !files_add_evidence(page, file))
+        return;
+    add_item(page, file);
+    model_text(file, "judged", files_iso(page, (wf_date)staff_number_in(file, "judged_on")));
+    if (g_str_has_prefix(page->second_id, "paper")) /* those make a file */
+        staff_not_found(page);
+    else
+        serve(page, page->second_id, file);
+}
+
+/* The new file's number comes from the form, so sending it twice makes one file. */
+void files_paper(struct staff_page *page)
+{
+    const char *person = staff_field(page, "person");
+    json_t *facts = NULL;
+    if (wf_id_is_valid(person))
+        facts = files_ask_list(page, json_pack("{s:s s:s}", "view", "person", "person", person));
+    else
+        facts = staff_keep(page, json_object());
+    if (!facts)
+        return;
+    model_text(facts, "id",
+               staff_format(page, "%.4s-%.*s", files_iso(page, page->today), FILE_DIGITS,
+                            page->is_post ? page->form_id : ""));
+    if (json_object_get(facts, "person"))
+        model_text(facts, "text", staff_name(page, person));
+    serve(page, person[0] ? "paper-known" : "paper", facts);
+}

@@ -1,0 +1,165 @@
+/* Applications: who is stuck, at what, for how long. */
+#include "files.h"
+
+#include "wf_sheet.h"
+
+#include <glib.h>
+
+#include "files_texts.def"
+
+enum { FILTER_MOST = 254, LONG_WAIT_DAYS = 28 };
+static const char *const filters[] = {"endorsement", "waits", "year", "event", "person"};
+
+/* The list's address with its filters, and without the name that was searched for. */
+static const char *list_url(struct staff_page *page, const char *stage)
+{
+    const char *url = staff_url(page, "/applications?stage=%s", wf_id_is_valid(stage) ? stage : "");
+    for (size_t i = 0; i < G_N_ELEMENTS(filters); i++) {
+        if (wf_id_is_valid(staff_field(page, filters[i])))
+            url = staff_format(page, "%s&%s=%s", url, filters[i], staff_field(page, filters[i]));
+    }
+    return url;
+}
+
+static const char *filter(struct staff_page *page, const char *name)
+{
+    const char *value = staff_field(page, name);
+    return strlen(value) > FILTER_MOST ? "?" : value; /* matches nothing */
+}
+
+/* A search, and the list behind a figure, take in closed files too. */
+static const char *stage_wanted(struct staff_page *page)
+{
+    const char *stage = filter(page, "stage");
+    return filter(page, "name")[0] || (!stage[0] && filter(page, "event")[0]) ? "any" : stage;
+}
+
+/* A limit of 0 is as many as one answer holds. */
+static json_t *ask_rows(struct staff_page *page, size_t offset, int limit)
+{
+    json_t *arguments = json_pack("{s:I s:i}", "offset", (json_int_t)offset, "limit", limit);
+    model_text(arguments, "find", filter(page, "name"));
+    model_text(arguments, "stage", stage_wanted(page));
+    for (size_t i = 0; i < G_N_ELEMENTS(filters); i++)
+        model_optional(arguments, filters[i], filter(page, filters[i]));
+    return files_ask_list(page, arguments);
+}
+
+/* ---- as a spreadsheet ---- */
+
+static void write_row(struct staff_page *page, struct wf_sheet *sheet, const json_t *row)
+{
+    wf_sheet_text(sheet, staff_text_in(row, "id"));
+    wf_sheet_text(sheet, staff_text_in(row, "applicant_name"));
+    wf_sheet_text(sheet, staff_email(page, staff_text_in(row, "applicant_id")));
+    wf_sheet_text(sheet, staff_text_in(row, "endorsement"));
+    wf_sheet_text(sheet, files_stage_name(row));
+    wf_sheet_text(sheet, files_say_wait(page, row));
+    wf_sheet_date(sheet, files_iso(page, staff_date_of(page, staff_number_in(row, "since_at"))));
+    wf_sheet_number(sheet, (double)staff_number_in(row, "rated"));
+    wf_sheet_date(sheet, files_iso(page, (wf_date)staff_number_in(row, "registered_on")));
+    wf_sheet_date(sheet, files_iso(page, (wf_date)staff_number_in(row, "submitted_on")));
+    wf_sheet_end_row(sheet);
+}
+
+static json_t *ask_all_rows(struct staff_page *page)
+{
+    json_t *first = ask_rows(page, 0, 0), *rows = json_object_get(first, "rows");
+    size_t step = json_array_size(rows), total = (size_t)staff_number_in(first, "total");
+    for (size_t offset = step; step > 0 && offset < total; offset += step)
+        (void)json_array_extend(rows, json_object_get(ask_rows(page, offset, 0), "rows"));
+    return rows;
+}
+
+static void download(struct staff_page *page, bool is_csv)
+{
+    enum wf_sheet_format format = is_csv ? WF_SHEET_CSV : WF_SHEET_XLSX;
+    const json_t *rows = ask_all_rows(page),
+                 *headings = staff_keep(page, files_choices("column", ""));
+    struct wf_buffer bytes = {0};
+    struct wf_error error = {0};
+    if (staff_is_waiting(page))
+        return;
+    struct wf_sheet *sheet = wf_sheet_create(TEXT_APPLICATIONS);
+    for (size_t i = 0; i < json_array_size(headings); i++)
+        wf_sheet_text(sheet, staff_text_in(json_array_get(headings, i), "label"));
+    wf_sheet_end_row(sheet);
+    for (size_t i = 0; i < json_array_size(rows); i++)
+        write_row(page, sheet, json_array_get(rows, i));
+    if (wf_sheet_write(sheet, format, &bytes, &error) == 0)
+        staff_download(page,
+                       staff_format(page, "applications-%s.%s", files_iso(page, page->today),
+                                    is_csv ? "csv" : "xlsx"),
+                       wf_sheet_media_type(format), wf_buffer_bytes(&bytes));
+    else
+        staff_done(page, list_url(page, stage_wanted(page)), TEXT_NO_DOWNLOAD);
+    wf_buffer_fini(&bytes);
+    wf_sheet_free(&sheet);
+}
+
+/* ---- as a page ---- */
+
+static void add_words(struct staff_page *page, json_t *row)
+{
+    wf_time since = staff_number_in(row, "since_at");
+    bool is_open = !files_is(row, "stage", "closed");
+    model_text(row, "stage_name", files_stage_name(row));
+    model_text(row, "waits_for", files_say_wait(page, row));
+    model_text(row, "age", staff_age(page, since));
+    model_flag(row, "is_mine", files_is(row, "side", "me"));
+    model_flag(row, "is_late", is_open && page->now - since > LONG_WAIT_DAYS * WF_DAY);
+    if (staff_number_in(row, "against") > 0)
+        model_text(
+            row, "warning",
+            wf_counted(staff_number_in(row, "against"), TEXT_AGAINST_ONE, TEXT_AGAINST_MANY));
+}
+
+static json_t *tabs(struct staff_page *page, const json_t *counts)
+{
+    json_t *list = files_choices("stage", stage_wanted(page));
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        json_t *tab = json_array_get(list, i);
+        const char *stage = staff_text_in(tab, "value");
+        model_text(tab, "url", list_url(page, stage));
+        model_number(tab, "count", staff_number_in(counts, stage[0] ? stage : "open"));
+    }
+    return list;
+}
+
+void files_list(struct staff_page *page)
+{
+    bool is_search = filter(page, "name")[0];
+    if (staff_field(page, "format")[0]) {
+        download(page, strcmp(staff_field(page, "format"), "csv") == 0);
+        return;
+    }
+    json_t *list =
+        is_search ? ask_rows(page, 0, 0) : ask_rows(page, staff_offset(page), STAFF_PAGE_ROWS);
+    json_t *rows = json_object_get(list, "rows");
+    size_t total = (size_t)staff_number_in(list, "total");
+    if (!list || staff_is_waiting(page))
+        return;
+    for (size_t i = 0; i < json_array_size(rows); i++)
+        add_words(page, json_array_get(rows, i));
+    model_flag(list, "has_rows", json_array_size(rows) > 0);
+    model_flag(list, "is_search", is_search);
+    model_flag(list, "is_cut", is_search && total > json_array_size(rows));
+    model_text(list, "found", wf_counted(total, TEXT_APPLICATION_ONE, TEXT_APPLICATION_MANY));
+    model_say(list, "figure", files_name("event", filter(page, "event")),
+              {"year", filter(page, "year")});
+    model_text(list, "list_url", list_url(page, stage_wanted(page)));
+    model_text(list, "pages", is_search ? "" : staff_pages(page, total));
+    files_set(list, "tabs", tabs(page, json_object_get(list, "counts")));
+    files_set(list, "endorsements", files_endorsements(page, filter(page, "endorsement")));
+    files_set(list, "sides", files_choices("side", filter(page, "waits")));
+    files_show(page, "files_list.html", TEXT_APPLICATIONS, list);
+}
+
+/* Filters go into the address, so that a bookmark is a saved view.  A name never does. */
+void files_search(struct staff_page *page)
+{
+    if (filter(page, "name")[0])
+        files_list(page);
+    else
+        staff_done(page, list_url(page, stage_wanted(page)), NULL);
+}

@@ -1,0 +1,260 @@
+/* What all pages of applications share: asking intake, and turning its answers into models. */
+#include "files.h"
+
+#include "wf_category_names.h"
+
+#include <glib.h>
+
+#include "files_texts.def"
+
+/* ---- JSON ---- */
+
+bool files_is(const json_t *object, const char *name, const char *text)
+{
+    return strcmp(staff_text_in(object, name), text) == 0;
+}
+
+bool files_flag(const json_t *object, const char *name)
+{
+    return json_is_true(json_object_get(object, name));
+}
+
+json_t *files_find(const json_t *array, const char *name, const json_t *value)
+{
+    for (size_t i = 0; i < json_array_size(array); i++) {
+        if (json_equal(json_object_get(json_array_get(array, i), name), value))
+            return json_array_get(array, i);
+    }
+    return NULL;
+}
+
+void files_set(json_t *object, const char *name, json_t *value)
+{
+    (void)json_object_set_new(object, name, value);
+}
+
+void files_append(json_t *array, json_t *value)
+{
+    (void)json_array_append_new(array, value);
+}
+
+/* ---- words ---- */
+
+static const struct name {
+    const char *group, *code, *name;
+} names[] = {
+#define FILES_NAME(group, code, name) {group, code, name},
+#include "files_names.def"
+#undef FILES_NAME
+};
+
+const char *files_name(const char *group, const char *code)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
+        if (strcmp(names[i].group, group) == 0 && strcmp(names[i].code, code) == 0)
+            return names[i].name;
+    }
+    return "";
+}
+
+static json_t *choice(const char *value, const char *label, const char *chosen)
+{
+    return json_pack("{s:s s:s s:b}", "value", value, "label", label, "chosen",
+                     strcmp(value, chosen) == 0);
+}
+
+json_t *files_choices(const char *group, const char *chosen)
+{
+    json_t *list = json_array();
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
+        if (strcmp(names[i].group, group) == 0)
+            files_append(list, choice(names[i].code, names[i].name, chosen));
+    }
+    return list;
+}
+
+json_t *files_endorsements(struct staff_page *page, const char *chosen)
+{
+    static const char *const lines[] = {"", "IMH", "ECMH"};
+    const struct wf_edition *edition = wf_policy_edition(page->policy, page->today);
+    json_t *list = json_array();
+    for (int line = 1; line < (int)G_N_ELEMENTS(lines); line++) {
+        for (int category = 1; category < WF_CATEGORIES; category++) {
+            const char *code = staff_format(page, "%s-%s", wf_category_code(category), lines[line]);
+            const char *title = wf_category_title(edition, category, line);
+            if (strcmp(wf_category_title(edition, category, 1),
+                       wf_category_title(edition, category, 2)) == 0)
+                title = staff_format(page, "%s, %s", title, files_name("ages", lines[line]));
+            if (edition->categories[category].offered && (edition->age_lines >> line & 1))
+                files_append(list, choice(code, title, chosen));
+        }
+    }
+    return list;
+}
+
+const char *files_iso(struct staff_page *page, wf_date date)
+{
+    char text[WF_DATE_TEXT];
+    wf_date_format(date ? date : WF_NO_DATE, text);
+    return staff_format(page, "%s", text);
+}
+
+const char *files_stage_name(const json_t *row)
+{
+    bool by_state = files_is(row, "stage", "closed") || files_is(row, "stage", "information");
+    return by_state ? files_name("state", staff_text_in(row, "state"))
+                    : files_name("stage", staff_text_in(row, "stage"));
+}
+
+const char *files_say_wait(struct staff_page *page, const json_t *row)
+{
+    return staff_say(page, files_name("wait", staff_text_in(row, "wait")),
+                     {"person", staff_text_in(row, "awaited_name")},
+                     {"date", staff_text_in(row, "due_day")});
+}
+
+static const char *name_of(struct staff_page *page, const char *person)
+{
+    const char *name = staff_name(page, person);
+    return name[0] ? name : staff_say(page, TEXT_NAMELESS, {"id", person});
+}
+
+static void dress_member(struct staff_page *page, json_t *more, const char *key,
+                         const json_t *value)
+{
+    int stem = (int)strlen(key) - (int)strlen("on");
+    json_int_t number = json_integer_value(value);
+    if (g_str_has_suffix(key, "_on")) {
+        model_text(more, staff_format(page, "%.*sday", stem, key),
+                   staff_day(page, (wf_date)number));
+    } else if (g_str_has_suffix(key, "_at")) {
+        model_text(more, staff_format(page, "%.*sday", stem, key),
+                   staff_day(page, staff_date_of(page, number)));
+    } else if (g_str_has_suffix(key, "_id") && json_is_string(value)) {
+        model_text(more, staff_format(page, "%.*sname", stem, key),
+                   name_of(page, json_string_value(value)));
+    } else if (strcmp(key, "decision") == 0) {
+        model_text(more, "verdict", files_name("decision", wf_number(number)));
+        model_text(more, "tone", files_name("tone", wf_number(number)));
+    }
+}
+
+void files_dress(struct staff_page *page, json_t *value)
+{
+    const char *key;
+    json_t *member;
+    for (size_t i = 0; i < json_array_size(value); i++)
+        files_dress(page, json_array_get(value, i));
+    if (!json_is_object(value))
+        return;
+    json_t *more = json_object();
+    json_object_foreach(value, key, member)
+    {
+        files_dress(page, member);
+        dress_member(page, more, key, member);
+    }
+    (void)json_object_update_new(value, more);
+}
+
+/* ---- asking ---- */
+
+const char *files_address(struct staff_page *page, const char *id)
+{
+    return staff_format(page, "intake/application/%s", id);
+}
+
+const char *files_url(struct staff_page *page, const char *rest)
+{
+    return staff_url(page, "/%s/%s%s", page->role == STAFF_REVIEWER ? "reviews" : "applications",
+                     page->id, rest);
+}
+
+/* Answers are kept from run to run, so a page gets a copy. */
+static json_t *dressed(struct staff_page *page, const json_t *answer)
+{
+    if (!answer)
+        return NULL;
+    json_t *copy = staff_keep(page, json_deep_copy(answer));
+    files_dress(page, copy);
+    return copy;
+}
+
+/* Tells intake who may review here, so that it finds the files of a reviewer whose role has ended.  False: not yet. */
+static bool add_reviewers(struct staff_page *page, json_t *arguments)
+{
+    if (page->role == STAFF_REVIEWER)
+        return true;
+    const json_t *colleagues = staff_colleagues(page, STAFF_REVIEWER);
+    json_t *reviewers = json_object();
+    for (size_t i = 0; i < json_array_size(colleagues); i++)
+        model_flag(reviewers, staff_text_in(json_array_get(colleagues, i), "person"), true);
+    files_set(arguments, "reviewers", reviewers);
+    return colleagues != NULL;
+}
+
+json_t *files_ask_list(struct staff_page *page, json_t *arguments)
+{
+    if (!add_reviewers(page, staff_keep(page, arguments)))
+        return NULL;
+    return dressed(page, staff_ask(page, WF_MESSAGE_FILES_ASKED, "intake", json_incref(arguments)));
+}
+
+json_t *files_part(struct staff_page *page, json_t *arguments)
+{
+    return dressed(
+        page, staff_ask(page, WF_MESSAGE_FILE_ASKED, files_address(page, page->id), arguments));
+}
+
+bool files_is_same_person(struct staff_page *page, const char *one, const char *other)
+{
+    const char *email = staff_email(page, one), *others = staff_email(page, other);
+    return strcmp(one, other) == 0 || (email[0] && g_ascii_strcasecmp(email, others) == 0);
+}
+
+json_t *files_open(struct staff_page *page)
+{
+    json_t *arguments = staff_keep(page, json_object());
+    json_t *file = add_reviewers(page, arguments) ? files_part(page, json_incref(arguments)) : NULL;
+    if (!file)
+        return NULL;
+    bool is_own = files_is_same_person(page, page->account, staff_text_in(file, "applicant_id"));
+    if (is_own)
+        staff_show(page, "files_own.html", TEXT_OWN_FILE, json_pack("{s:b}", "narrow", true));
+    if (is_own || staff_is_waiting(page))
+        return NULL;
+    json_t *pending = json_object_get(file, "pending");
+    if (pending)
+        model_text(pending, "clock", staff_clock(page, staff_number_in(pending, "until")));
+    model_text(file, "file_url", files_url(page, ""));
+    model_flag(file, "is_open", files_flag(file, "is_draft") || files_flag(file, "is_in_review"));
+    model_flag(file, "has_against", staff_number_in(file, "against") > 0);
+    return file;
+}
+
+/* ---- acting and answering ---- */
+
+void files_show(struct staff_page *page, const char *template_name, const char *title,
+                json_t *model)
+{
+    staff_show(page, template_name, title, json_incref(model));
+}
+
+void files_deed(struct staff_page *page, struct staff_deed deed)
+{
+    deed.about = staff_format(page, "application/%s", page->id);
+    staff_deed(page, &deed);
+}
+
+bool files_act(struct staff_page *page, json_t *data)
+{
+    return staff_act(page, &(struct staff_call){.message = WF_MESSAGE_FILE_ACT,
+                                                .to = files_address(page, page->id),
+                                                .data = data})
+        ->is_ok;
+}
+
+const char *files_prose(struct staff_page *page, const char *name, size_t most,
+                        const char *if_empty)
+{
+    return if_empty || staff_field(page, name)[0] ? staff_required(page, name, most, if_empty) : "";
+}

@@ -1,0 +1,147 @@
+/* A file's ratings side by side, question by question. */
+#include "files.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+#include <glib.h>
+
+#include "files_texts.def"
+
+enum { DIFFERENCE = 2, BAR_STEPS = 5, ATTEMPTS = 3 };
+
+/* ---- reading (reference SPEC 5.1) ---- */
+
+static bool has_answers(const json_t *file)
+{
+    static const char *const states[] = {"RATING_COMPLETED", "RATING_NOT_COUNTABLE",
+                                         "RATING_DECLINED", "RATING_EXPIRED"};
+    const json_t *raters = json_object_get(file, "raters");
+    bool found = false;
+    for (size_t i = 0; i < json_array_size(raters); i++) {
+        const json_t *rater = json_array_get(raters, i);
+        for (size_t state = 0; state < G_N_ELEMENTS(states); state++)
+            found |= files_flag(rater, states[state]) && !files_flag(rater, "elsewhere");
+    }
+    return found;
+}
+
+/* Fills the array, and returns the last answer. */
+static const struct staff_answer *try_reading(struct staff_page *page, unsigned attempt,
+                                              json_t *ratings)
+{
+    const char *reader = page->role == STAFF_REVIEWER ? page->person : "";
+    struct staff_call call = {.message = WF_MESSAGE_RATINGS_READ,
+                              .to = staff_format(page, "reference/ratings/%s", page->id),
+                              .data = json_pack("{s:s}", "reviewerId", reader),
+                              .number = attempt,
+                              .is_optional = true};
+    const struct staff_answer *answer = staff_own_act(page, &call);
+    uint32_t after = 0;
+    (void)json_array_clear(ratings);
+    while (answer->is_ok) {
+        call.message = WF_MESSAGE_RATINGS_WANTED;
+        call.data = json_pack("{s:s s:i}", "reviewerId", reader, "after", (int)after);
+        answer = staff_query(page, &call);
+        const Endorse__V1__RatingsText *text =
+            staff_unpack(page, answer, &endorse__v1__ratings_text__descriptor);
+        if (text)
+            (void)json_array_extend(ratings,
+                                    staff_keep(page, json_loads(text->ratings_json, 0, NULL)));
+        if (!text || text->next <= after)
+            break;
+        after = text->next;
+    }
+    return answer;
+}
+
+/* Reference remembers one reader, so another who came in between takes the permission away. */
+static bool read_ratings(struct staff_page *page, json_t *ratings)
+{
+    if (page->role == STAFF_AUDITOR)
+        files_deed(page, (struct staff_deed){.what = TEXT_DID_READ});
+    const struct staff_answer *answer = try_reading(page, 0, ratings);
+    for (unsigned attempt = 1; answer->reply == WF_REPLY_DENIED && attempt < ATTEMPTS; attempt++)
+        answer = try_reading(page, attempt, ratings);
+    return answer->is_ok;
+}
+
+/* ---- the table ---- */
+
+static json_t *domain_of(const json_t *rating, size_t domain)
+{
+    return json_array_get(json_object_get(rating, "domains"), domain);
+}
+
+static json_t *question_row(const json_t *columns, size_t domain, const json_t *question)
+{
+    json_t *cells = json_array();
+    int64_t lowest = INT32_MAX, highest = 0;
+    for (size_t i = 0; i < json_array_size(columns); i++) {
+        const json_t *rating = json_array_get(columns, i);
+        json_t *answer = files_find(json_object_get(domain_of(rating, domain), "answers"), "item",
+                                    json_object_get(question, "item"));
+        int64_t score = staff_number_in(answer, "score");
+        json_t *cell = answer ? json_copy(answer) : json_pack("{s:s}", "answer", TEXT_NOT_ASKED);
+        model_number(cell, "bar", score * BAR_STEPS / MAX(staff_number_in(rating, "most"), 1));
+        files_append(cells, cell);
+        lowest = score > 0 ? MIN(lowest, score) : lowest;
+        highest = MAX(highest, score);
+    }
+    return json_pack("{s:s s:s s:o s:b}", "item", staff_text_in(question, "item"), "question",
+                     staff_text_in(question, "question"), "cells", cells, "differs",
+                     highest - lowest >= DIFFERENCE);
+}
+
+/* Raters may have had different versions of the form, so it has every question that any of them got. */
+static json_t *domain_rows(const json_t *columns, size_t domain)
+{
+    json_t *means = json_array(), *questions = json_array();
+    for (size_t i = 0; i < json_array_size(columns); i++) {
+        const json_t *own = domain_of(json_array_get(columns, i), domain);
+        const json_t *mean = json_object_get(own, "mean"),
+                     *answers = json_object_get(own, "answers");
+        files_append(means,
+                     json_pack("{s:o}", "mean",
+                               json_is_number(mean) ? json_sprintf("%.1f", json_number_value(mean))
+                                                    : json_false()));
+        for (size_t n = 0; n < json_array_size(answers); n++) {
+            const json_t *answer = json_array_get(answers, n);
+            if (!files_find(questions, "item", json_object_get(answer, "item")))
+                files_append(questions, question_row(columns, domain, answer));
+        }
+    }
+    return json_pack("{s:s s:o s:o}", "domain",
+                     staff_text_in(domain_of(json_array_get(columns, 0), domain), "domain"),
+                     "means", means, "questions", questions);
+}
+
+static json_t *table_of(json_t *columns)
+{
+    const json_t *first = json_array_get(columns, 0);
+    json_t *parts = json_array();
+    for (size_t domain = 0; domain_of(first, domain); domain++)
+        files_append(parts, domain_rows(columns, domain));
+    return json_pack("{s:O s:o s:I}", "columns", columns, "parts", parts, "most",
+                     (json_int_t)staff_number_in(first, "most"));
+}
+
+void files_add_ratings(struct staff_page *page, json_t *file)
+{
+    json_t *ratings = staff_keep(page, json_array()), *columns = staff_keep(page, json_array());
+    model_flag(file, "ratings_away", has_answers(file) && !read_ratings(page, ratings));
+    ratings = staff_sorted(page, ratings, "request");
+    for (size_t i = 0; i < json_array_size(ratings); i++) {
+        json_t *rating = json_array_get(ratings, i);
+        (void)json_object_update(rating, files_find(json_object_get(file, "raters"), "request",
+                                                    json_object_get(rating, "request")));
+        model_flag(rating, "recommends", files_is(rating, "recommendation", "recommend"));
+        model_flag(rating, "counts",
+                   files_flag(rating, "RATING_COMPLETED") && !files_flag(rating, "discounted"));
+        if (domain_of(rating, 0))
+            files_append(columns, json_incref(rating));
+    }
+    if (json_array_size(columns) > 0)
+        files_set(file, "table", table_of(columns));
+    files_set(file, "voices", json_incref(ratings));
+    model_text(file, "ratings_part", staff_render(page, "files_ratings.html", file));
+}

@@ -1,0 +1,122 @@
+/* A reviewer's pages: my files, and one review. */
+#include "files.h"
+
+#include "files_texts.def"
+
+void files_reviews(struct staff_page *page)
+{
+    const json_t *open = files_ask_list(page, json_object());
+    const json_t *done =
+        files_ask_list(page, json_pack("{s:s s:I s:i}", "stage", "done", "offset",
+                                       (json_int_t)staff_offset(page), "limit", STAFF_PAGE_ROWS));
+    json_t *rows = json_object_get(done, "rows");
+    if (!open || !done)
+        return;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        json_t *row = json_array_get(rows, i);
+        model_text(row, "result", files_name("state", staff_text_in(row, "state")));
+    }
+    json_t *model =
+        json_pack("{s:O s:O}", "waiting", json_object_get(open, "rows"), "reviewed", rows);
+    if (staff_number_in(open, "total") > 0)
+        model_text(model, "count",
+                   wf_counted(staff_number_in(open, "total"), TEXT_WAITS_ONE, TEXT_WAITS_MANY));
+    model_flag(model, "has_reviewed", json_array_size(rows) > 0);
+    model_text(model, "pages", staff_pages(page, (size_t)staff_number_in(done, "total")));
+    staff_show(page, "files_reviews.html", TEXT_MY_FILES, model);
+}
+
+void files_review(struct staff_page *page)
+{
+    json_t *file = files_open(page);
+    if (!file)
+        return;
+    files_add_ratings(page, file);
+    if (!files_add_evidence(page, file))
+        return;
+    files_fill_verdict(page, file);
+    model_text(file, "reviews_part", staff_render(page, "files_verdicts.html", file));
+    files_show(page, "files_review.html", staff_text_in(file, "applicant_name"), file);
+}
+
+/* The file of a form that was sent.  If it has left the reviewer meanwhile, they get their words back.  That page is
+ * the same for a file that was never theirs. */
+static const json_t *open_for_form(struct staff_page *page)
+{
+    const struct staff_answer *answer =
+        staff_query(page, &(struct staff_call){.message = WF_MESSAGE_FILE_ASKED,
+                                               .to = files_address(page, page->id),
+                                               .number = 1,
+                                               .is_optional = true});
+    if (answer->reply == WF_REPLY_NOT_FOUND)
+        staff_show(page, "files_gone.html", TEXT_GONE, json_pack("{s:b}", "narrow", true));
+    return answer->has_come && answer->reply != WF_REPLY_NOT_FOUND ? files_open(page) : NULL;
+}
+
+static json_t *read_review(struct staff_page *page, const json_t *file, bool is_draft)
+{
+    json_t *act = files_read_verdict(page, file, is_draft ? "FILE_DRAFT" : "FILE_REVIEW");
+    bool objects = !is_draft && json_object_get(act, "decision") &&
+                   !files_is(act, "decision", "DECISION_APPROVE");
+    if (objects && !files_flag(file, "coordinator_decides") &&
+        json_array_size(json_object_get(act, "reasons")) == 0)
+        staff_problem(page, "about", TEXT_CHOOSE_ABOUT); /* the applicant's letter needs one */
+    model_text(act, "why",
+               files_prose(page, "why", FILES_WHY_MOST, objects ? TEXT_WRITE_REASONS : NULL));
+    model_text(act, "reviewerId", page->person);
+    return json_incref(act);
+}
+
+static void thank(struct staff_page *page)
+{
+    const json_t *file = files_part(page, json_pack("{s:s}", "part", "after"));
+    if (json_object_get(file, "pending"))
+        staff_done(page, files_url(page, ""), NULL); /* that page says what is held */
+    else
+        staff_done(page, staff_url(page, "/reviews"), TEXT_REVIEW_SENT);
+}
+
+void files_send_review(struct staff_page *page)
+{
+    const json_t *file = open_for_form(page);
+    bool is_draft = staff_field(page, "save")[0];
+    if (!file)
+        return;
+    json_t *act = read_review(page, file, is_draft);
+    if (!is_draft)
+        files_deed(page, (struct staff_deed){.what = TEXT_DID_REVIEW});
+    bool is_done = files_act(page, act);
+    if (is_done && is_draft)
+        staff_done(page, staff_url(page, "/reviews"), TEXT_DRAFT_SAVED);
+    else if (is_done)
+        thank(page);
+    else if (!staff_is_waiting(page))
+        files_review(page);
+}
+
+void files_undo_review(struct staff_page *page)
+{
+    if (!open_for_form(page))
+        return;
+    files_deed(page, (struct staff_deed){.what = TEXT_DID_UNDO, .undoes = TEXT_DID_REVIEW});
+    if (files_act(page, json_pack("{s:s s:s s:s}", "kind", "FILE_UNDO", "reviewerId", page->person,
+                                  "seenMs", staff_field(page, "seen"))))
+        staff_done(page, files_url(page, ""), TEXT_UNDONE);
+    else if (!staff_is_waiting(page))
+        files_review(page);
+}
+
+void files_hand_back(struct staff_page *page)
+{
+    if (!open_for_form(page))
+        return;
+    files_deed(page, (struct staff_deed){.what = TEXT_DID_HAND_BACK});
+    if (staff_act(page,
+                  &(struct staff_call){.message = WF_MESSAGE_REVIEWER_WITHDRAWN,
+                                       .to = files_address(page, page->id),
+                                       .data = json_pack("{s:s}", "reviewerId", page->person)})
+            ->is_ok)
+        staff_done(page, staff_url(page, "/reviews"), TEXT_HANDED_BACK);
+    else if (!staff_is_waiting(page))
+        files_review(page);
+}

@@ -1,0 +1,117 @@
+/* The applications' lines of Today. */
+#include "files.h"
+
+#include <glib.h>
+
+#include "files_texts.def"
+
+static const struct line {
+    const char *wait, *title, *detail, *button, *path;
+} lines[] = {
+    {"decision", TEXT_TODO_DECISION, TEXT_TODO_DECISION_MORE, TEXT_DO_DECIDE, "/decision"},
+    {"assignment", TEXT_TODO_ASSIGN, TEXT_TODO_ASSIGN_MORE, TEXT_DO_ASSIGN, "/reviewers"},
+    {"gone", TEXT_TODO_ASSIGN, TEXT_TODO_GONE_MORE, TEXT_DO_ASSIGN, "/reviewers"},
+    {"late-review", TEXT_TODO_LATE_REVIEW, TEXT_TODO_LATE_REVIEW_MORE, TEXT_DO_FOLLOW_UP,
+     "/reviewers"},
+    {"late-answer", TEXT_TODO_LATE_ANSWER, TEXT_TODO_LATE_ANSWER_MORE, TEXT_DO_FOLLOW_UP, ""},
+    {"silent", TEXT_TODO_SILENT, TEXT_TODO_SILENT_MORE, TEXT_DO_REPLACE, "/raters"},
+    {"unreached", TEXT_TODO_UNREACHED, TEXT_TODO_UNREACHED_MORE, TEXT_DO_CORRECT, "/raters"},
+    {"paper", TEXT_TODO_PAPER, TEXT_TODO_PAPER_MORE, TEXT_DO_CONTINUE, "/enter"},
+};
+
+static void add_line(struct staff_page *page, const struct line *line, const json_t *row)
+{
+    const char *id = staff_text_in(row, "id");
+    int64_t against = staff_number_in(row, "against");
+    const char *detail = staff_say(
+        page, line->detail, {"endorsement", staff_text_in(row, "endorsement")},
+        {"person", staff_text_in(row, "awaited_name")}, {"since", staff_text_in(row, "since_day")},
+        {"date", staff_text_in(row, "due_day")},
+        {"against", against ? wf_counted(against, TEXT_AGAINST_ONE, TEXT_AGAINST_MANY) : ""},
+        {"split", files_flag(row, "split") ? TEXT_SPLIT : ""});
+    staff_todo(page, &(struct staff_todo){
+                         .key = staff_format(page, "%s/%s", line->wait, id),
+                         .title = staff_say(page, line->title,
+                                            {"name", staff_text_in(row, "applicant_name")}),
+                         .detail = detail,
+                         .url = staff_url(page, "/applications/%s", id),
+                         .button = line->button,
+                         .button_url = staff_url(page, "/applications/%s%s", id, line->path),
+                         .since = staff_number_in(row, "since_at"),
+                         .due = (wf_date)staff_number_in(row, "due_on")});
+}
+
+static void add_others(struct staff_page *page, const json_t *counts)
+{
+    const json_t *sides = staff_keep(page, files_choices("others", ""));
+    for (size_t i = 0; i < json_array_size(sides); i++) {
+        const json_t *side = json_array_get(sides, i);
+        int64_t count = staff_number_in(counts, staff_text_in(side, "value"));
+        if (count > 0)
+            staff_beside(page, &(struct staff_beside){
+                                   .side = STAFF_OTHERS,
+                                   .label = staff_text_in(side, "label"),
+                                   .url = staff_url(page, "/applications?waits=%s",
+                                                    staff_text_in(side, "value")),
+                                   .figure = wf_counted(count, TEXT_FILE_ONE, TEXT_FILE_MANY)});
+    }
+}
+
+static void add_change(struct staff_page *page, int64_t count, const char *one, const char *many,
+                       const char *stage)
+{
+    if (count > 0)
+        staff_beside(
+            page, &(struct staff_beside){.side = STAFF_CHANGED,
+                                         .label = wf_counted(count, one, many),
+                                         .url = staff_url(page, "/applications?stage=%s", stage)});
+}
+
+static void add_changes(struct staff_page *page, const json_t *counts)
+{
+    add_change(page, staff_number_in(counts, "rated"), TEXT_RATED_ONE, TEXT_RATED_MANY, "");
+    add_change(page, staff_number_in(counts, "registered"), TEXT_BEGAN_ONE, TEXT_BEGAN_MANY, "");
+    add_change(page, staff_number_in(counts, "submitted"), TEXT_SUBMITTED_ONE, TEXT_SUBMITTED_MANY,
+               "review");
+    add_change(page, staff_number_in(counts, "endorsed"), TEXT_ENDORSED_ONE, TEXT_ENDORSED_MANY,
+               "closed");
+    add_change(page, staff_number_in(counts, "overtaken"), TEXT_OVERTAKEN_ONE, TEXT_OVERTAKEN_MANY,
+               "any");
+}
+
+static void add_next_review(struct staff_page *page)
+{
+    const struct wf_edition *edition = wf_policy_edition(page->policy, page->today);
+    if (edition->review_windows != WF_WINDOWS_ROLLING)
+        staff_beside(page,
+                     &(struct staff_beside){.side = STAFF_DATES,
+                                            .label = TEXT_NEXT_REVIEW,
+                                            .date = wf_policy_review_opens(edition, page->today)});
+}
+
+void files_today(struct staff_page *page)
+{
+    const json_t *list = files_ask_list(page, json_pack("{s:s s:I s:i}", "view", "today", "since",
+                                                        (json_int_t)staff_last_visit(page), "limit",
+                                                        2 * STAFF_PAGE_ROWS));
+    const json_t *rows = json_object_get(list, "rows");
+    int64_t rest = staff_number_in(list, "total") - (int64_t)json_array_size(rows);
+    const char *mine = staff_url(page, "/applications?waits=me");
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        for (size_t line = 0; line < G_N_ELEMENTS(lines); line++) {
+            if (files_is(json_array_get(rows, i), "wait", lines[line].wait))
+                add_line(page, &lines[line], json_array_get(rows, i));
+        }
+    }
+    if (rest > 0)
+        staff_todo(page,
+                   &(struct staff_todo){.key = "applications",
+                                        .title = wf_counted(rest, TEXT_REST_ONE, TEXT_REST_MANY),
+                                        .detail = "",
+                                        .url = mine,
+                                        .button = TEXT_DO_SEE_ALL,
+                                        .button_url = mine});
+    add_others(page, json_object_get(list, "counts"));
+    add_changes(page, json_object_get(list, "counts"));
+    add_next_review(page);
+}

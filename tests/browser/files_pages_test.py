@@ -1,0 +1,94 @@
+#!/usr/bin/python3
+"""A file from its assignment to a decision that is taken back, and an application on paper, in a real browser."""
+from files_house import MASS, files_house
+from journey import visitors
+
+
+def sign_in(visitor, member):
+    visitor.open(member.link())
+    visitor.press("Sign in")
+
+
+def assign(visitor, case, reviewer):
+    visitor.press("Applications")
+    visitor.picture("files-list")
+    visitor.choose(f"Choose {case.name}")
+    visitor.press("Assign a reviewer")
+    visitor.choose(reviewer.name)
+    visitor.press("Continue")
+    visitor.picture("files-bulk")
+    visitor.press(f"Assign {reviewer.name}")
+    visitor.sees("1 of 1 went through")
+
+
+def review(visitor, case):
+    visitor.picture("files-mine")
+    visitor.press(case.name)
+    visitor.choose("More information")
+    visitor.fill("Your reasons", "I would ask for one more voice on keeping appointments.")
+    visitor.picture("files-review")
+    visitor.press("Send my review")
+    visitor.sees("Your review is in")
+
+
+def ask_for_more_and_take_it_back(visitor, case):
+    visitor.picture("files-today")
+    visitor.press(f"{case.name} waits for your decision")
+    visitor.sees("does not recommend the applicant", "one more voice")
+    visitor.press("Record a decision")
+    visitor.choose("Ask for more information")
+    visitor.fill("What should the applicant do?", "Please name one more colleague.\nAnyone since June will do.")
+    visitor.press("Continue")
+    visitor.sees("Please give a reason")
+    visitor.fill("Reason", "A fourth rating settles it.")
+    visitor.picture("files-decision")
+    visitor.press("Continue")
+    visitor.sees(f"Dear {case.name}", "Anyone since June will do.")
+    visitor.picture("files-check")
+    visitor.press("Record it and send the email")
+    visitor.picture("files-file")
+    visitor.press("Undo")
+    visitor.sees("Undone.")
+
+
+def look_around(visitor, case):
+    for link, picture in (("Add or replace a rater", "raters"), ("Change the reviewers", "reviewers"),
+                          ("Correct an entry", "exceptions")):
+        visitor.press(link)
+        visitor.picture(f"files-{picture}")
+        visitor.press(case.name)
+
+
+def enter_on_paper(visitor):
+    visitor.press("Applications")
+    visitor.press("Enter an application")
+    visitor.fill("Name of the applicant", "José Ejemplo")
+    visitor.fill("Endorsement", "Infant Family Associate")
+    visitor.picture("files-paper")
+    visitor.press("Open the file")
+    visitor.press("Payment")
+    visitor.fill("Fee", "Registration fee")
+    visitor.fill("Amount", "25")
+    visitor.press("Save the payment")
+    visitor.sees("$25 for the registration fee")
+    visitor.picture("files-enter")
+
+
+def main():
+    with files_house() as house:
+        robin = house.workspace.add("coordinator", MASS)
+        kai = house.workspace.add("reviewer", MASS, name="Kai Template")
+        house.draft("Lane Pattern")
+        for visitor, first in zip(visitors("a file is decided"), ("Noor", "Wren", "Sage", "Jules", "Quinn", "Vale")):
+            case = house.submitted(f"{first} Example", against=True)
+            sign_in(visitor, robin)
+            assign(visitor, case, kai)
+            sign_in(visitor, kai)
+            review(visitor, case)
+            sign_in(visitor, robin)
+            ask_for_more_and_take_it_back(visitor, case)
+            look_around(visitor, case)
+            enter_on_paper(visitor)
+
+
+main()

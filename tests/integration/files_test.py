@@ -1,0 +1,272 @@
+#!/usr/bin/python3
+"""Applications and reviews in the workspace, by plain HTTP: the hold, each act, and what bad input gets."""
+import csv
+import io
+import pathlib
+import subprocess
+import zipfile
+
+from files_house import MASS, VIRGINIA, files_house
+from system import wait_until
+
+LIST = f"/staff/{MASS}/applications"
+WORDS = "Please name <b>one</b> more colleague, such as Zephyrine."
+REASON = "Quillfeather raised a doubt."
+
+
+def sees(page, *phrases, status=200):
+    assert page.status == status and all(phrase in page.text for phrase in phrases), (phrases, page.status, page.text)
+    return page
+
+
+def outside(house, case):
+    """All that a portal, the applicant, and the public can know."""
+    house.system.wait_quiet()
+    return (house.read(case), house.office.told(f"application/{case.id}"), house.letters(case.email),
+            case.name in house.system.doors.registry_names(case.association))
+
+
+def decide(member, case, decision, **fields):
+    check = member.get(case.url + "/decision").submit("Continue", decision=decision, reason=REASON, **fields)
+    return sees(check, "Check before it counts")
+
+
+def a_decision_is_held_undone_and_corrected(house, robin):
+    case = house.submitted("Noor Example", against=True)
+    sees(robin.get(f"/staff/{MASS}/today"), "Noor Example needs a reviewer", "1 rater does not recommend")
+    sees(robin.get(case.url), "Does not recommend", "(raters differ)", *(rater.name for rater in case.raters))
+    before = outside(house, case)
+    form = robin.get(case.url + "/decision")
+    sees(form.submit("Continue", decision="more", words=WORDS, until="2020-01-01"), WORDS, "after today", status=422)
+    sees(form.submit("Continue", decision="approve", reason=REASON), "Confirm that you have read", status=422)
+    check = decide(robin, case, "approve", read="yes")
+    colleagues = decide(house.workspace.add("coordinator", MASS, name="Sam Sample"), case, "defer", words=WORDS)
+    sees(check.submit("Record it"), "Robin Example recorded: Approve")
+    held = sees(check.submit("Record it"), "Robin Example recorded: Approve")
+    assert held.text.count("recorded a decision") == 1
+    sees(colleagues.submit("Record it"), "Robin Example", WORDS, status=422)
+    house.pass_time("20m")
+    assert outside(house, case) == before
+    sees(held.submit("Undo"), "Undone.")
+    sees(check.submit("Record it"), "already sent this form")
+    house.pass_time()
+    assert outside(house, case) == before
+
+    check = decide(robin, case, "more", words=WORDS, about="training-short", until=house.office.day(9))
+    sees(check.submit("Change something"), "Record a decision", WORDS)
+    held = check.submit("Record it")
+    house.pass_time()
+    assert house.letter(case.email, WORDS) in check.text, (house.letter(case.email, WORDS), check.text)
+    told, = house.office.told(f"application/{case.id}", "application.information.requested")
+    assert (told["decidedBy"], told["reasons"], told["answerBy"]) == ("coordinator", ["training-short"], house.office.day(9))
+    sees(held.submit("Undo"), "nothing to undo", status=422)
+
+    correction = sees(robin.get(case.url).follow("Correct the decision"), "Please disregard")
+    sees(correction.submit("Take it back", reason="Wrong file."), "Take the decision back")
+    house.pass_time()
+    house.letter(case.email, "Please disregard")
+    decide(robin, case, "approve", read="yes").submit("Record it")
+    house.pass_time()
+    wait_until("the registry", lambda: outside(house, case)[-1])
+    sees(robin.get(case.url), "was asked for more information", "was endorsed", WORDS, REASON)
+    sees(robin.get(f"{LIST}?event=endorsed&year={house.office.today().year}"), "Noor Example")
+    assert house.system.doors.run("decision", "explain", case.id) == 0
+    robin.get(case.url + "/correction").submit("Take it back", reason="Wrong again.")
+    house.pass_time()
+    wait_until("off the registry", lambda: not outside(house, case)[-1])
+    return case
+
+
+def reviewers_decide_unless_they_differ(house):
+    case = house.submitted("Wren Instance", VIRGINIA)
+    vale = house.workspace.add("coordinator", VIRGINIA, name="Vale Sample")
+    kai, umber = (house.workspace.add("reviewer", VIRGINIA, name=name) for name in ("Kai Template", "Umber Specimen"))
+    rater = house.workspace.add("reviewer", VIRGINIA, name="Also Rater", email=case.raters[0].email)
+    page = vale.get(case.url + "/reviewers")
+    sees(page.submit("Assign", reviewer=rater.person), "Has a part in this application", status=422)
+    sees(page.submit("Assign", reviewer=[kai.person, umber.person]), "Assigned.")
+    house.letter(kai.email, "/staff")
+    assert rater.get(case.review_url).status == kai.get(case.url).status == 404
+    sees(vale.get(case.url + "/decision"), "the reviewers decide")
+
+    saved = sees(kai.get(case.review_url).submit("Save for later", why="Half a thought"), "You saved a draft")
+    assert "Half a thought" not in vale.get(case.url).text
+    form = sees(saved.follow("Continue"), "Half a thought")
+    sees(form.submit("Send my review", decision="defer"), "Choose what it is about", "Recommends", status=422)
+    sees(form.submit("Send my review", decision="approve", why="Steady work."), "Your review is in")
+    old_tab = umber.get(case.review_url)
+    assert "Steady work." not in old_tab.text and "Kai Template" not in old_tab.text
+    before = outside(house, case)
+    held = sees(old_tab.submit("Send my review", decision="approve", why="Agreed."), "Your review settles")
+    assert outside(house, case) == before
+    form = sees(held.submit("Undo"), "Undone.", "Agreed.")
+    assert outside(house, case) == before
+    sees(form.submit("Send my review", decision="defer", about="work-short").follow("Change it"), "Steady work.")
+    today = sees(vale.get(f"/staff/{VIRGINIA}/today"), "Wren Instance waits for your decision", "The reviewers differ")
+    sees(today.follow("Decide"), "Umber Specimen advises: Defer", "Continue")
+
+    sees(umber.get(case.review_url).submit("Hand the file back"), "No file waits for you")
+    sees(old_tab.submit("Send my review", decision="approve", why="Late words"), "not with you now", "Late words")
+    sees(vale.get(f"/staff/{VIRGINIA}/today"), "Wren Instance needs a reviewer")
+    vale.get(case.url + "/reviewers").submit("Assign", reviewer=umber.person)
+    now = house.office.now()
+    house.pass_time(f"{23 * 60 + 40 - now.hour * 60 - now.minute}m")  # the hold ends after midnight
+    umber.sign_in()
+    umber.get(case.review_url).submit("Send my review", decision="approve")
+    recorded_on = house.office.day()
+    house.pass_time("12h")
+    assert (house.read(case)["state"], house.read(case)["decidedOn"]) == ("endorsed", recorded_on)
+    return case
+
+
+def lists_and_bulk_acts(house, robin, submitted):
+    case = house.draft("=Siobhán <i>O’Specimen</i>")
+    page = sees(robin.get(LIST), case.name, f"{case.raters[0].name}, rater")
+    assert "Noor Example" not in sees(page.submit("Show", name="noor exampel", waits="rater"), "No application matches").text
+    assert case.name not in sees(page.submit("Show", name="example noor"), "Noor Example").text
+    assert "waits=me" in sees(page.submit("Show", waits="me"), "1 application.").path
+    sees(robin.get(LIST + "?stage=%3Cb%3E&page=99999999999999999999&endorsement=" + "x" * 900), "No application matches")
+    rows = list(csv.reader(io.StringIO(page.follow("As CSV").body.decode("utf-8-sig"))))
+    assert len(rows) == 3 and not any(cell.startswith("=") for row in rows for cell in row), rows
+    assert b"<f>" not in zipfile.ZipFile(io.BytesIO(page.follow("Download").body)).read("xl/worksheets/sheet1.xml")
+
+    both = [case.id, submitted.id]
+    sees(page.submit("Send a reminder"), "Check the box", status=422)
+    check = sees(page.submit("Send a reminder", file=both), "1 of 2 can go ahead", "anyone we can remind")
+    sees(check.submit("Send in 30 minutes").submit("Undo"), "1 of 1 went through")
+    sees(check.submit("Send in 30 minutes"), "0 of 1 went through", "sent this form before")
+    check = robin.get(LIST).submit("Send a reminder", file=both)
+    for _ in range(2):
+        sees(check.submit("Send in 30 minutes"), "1 of 1 went through")
+    link = house.link_of(case.raters[0].email)
+    assert len(house.letters(case.raters[0].email)) == 1
+    house.pass_time()
+    wait_until("the reminder", lambda: len(house.letters(case.raters[0].email, link)) == 2)
+    sees(page.submit("Send a reminder", file=case.id), "last seven days")
+
+    lane = house.workspace.add("reviewer", MASS, name="Lane Pattern")
+    check = page.submit("Assign a reviewer", file=both).submit("Continue", reviewer=lane.person)
+    sees(sees(check, "1 of 2 can go to Lane Pattern").submit("Assign Lane").submit("Undo"), "1 of 1 went through")
+    sees(robin.get(submitted.url + "/reviewers").submit("Assign", reviewer=lane.person).submit("Unassign"), "No one is")
+    robin.get(submitted.url + "/reviewers").submit("Assign", reviewer=lane.person)
+    house.system.doors.ctl("staff", "end", lane.email, "--role", "reviewer", "--association", MASS, "--reason", "Moved")
+    sees(robin.get(f"/staff/{MASS}/today"), "is not one of your reviewers now")
+    return case
+
+
+def raters_and_exceptions(house, robin, draft, submitted):
+    page = sees(robin.get(draft.url + "/raters").submit("Send the link again"), "link again.")
+    form = page.follow("Correct the address")
+    sees(form.submit("Save and send", email="no address"), "Email address", status=422)
+    page = sees(form.submit("Save and send", email="right@office.example"), "right@office.example")
+    house.link_of("right@office.example")
+    new = {"name": "Pat Fixture", "email": "pat@office.example", "role": "RATER_SUPERVISOR"}
+    page = sees(page.follow("Replace").submit("Ask the new rater", **new), "Pat Fixture", "No longer asked")
+    sees(page.follow("Add a rater").submit("Ask this rater", **new), "already been asked", status=422)
+    house.link_of("pat@office.example")
+
+    page = robin.get(submitted.url + "/raters").follow("Replace").submit("Ask the new rater", reason=REASON, **new)
+    sees(robin.get(submitted.url + "/decision"), "Missing: Reference ratings", "Some requirements are not met")
+    sees(robin.get(submitted.url), "Does not count")
+    sees(page.submit("Count it again").follow("Vet").submit("Save", vetted="yes"), "Vetted")
+    sees(robin.get(submitted.url + "/decision"), "All requirements are met")
+
+    page = robin.get(draft.url).follow("Waive a requirement").submit("Waive it", requirement="ratings", reason=REASON)
+    sees(robin.get(draft.url), "Waived", REASON)
+    assert "ratings" not in house.read(draft)["missing"] and REASON not in str(outside(house, draft))
+    page = sees(page.submit("Undo"), "no exceptions")
+    until = house.read(draft)["waiting"]["until"]
+    page = page.follow("Give more time").submit("Give more time", untilOn=house.office.day(400), reason=REASON)
+    assert house.read(draft)["waiting"]["until"] == house.office.day(400)
+    page = sees(page, "More time", REASON).submit("Undo and tell")
+    assert house.read(draft)["waiting"]["until"] == until
+    page = sees(page.follow("Correct: Training").submit("Take it out", reason=REASON), "Taken out", REASON)
+    page = sees(page.follow("Correct an entry").submit("Put it back"), "Put an entry back.")
+    sees(page.follow("Correct: Payment").submit("Take it out", reason=REASON), "Took out a payment.")
+    page = sees(robin.get(draft.url + "/do/withdraw").submit("Withdraw it", reason=REASON), "was withdrawn")
+    page = sees(page.follow("Reopen").submit("Reopen it", reason=REASON), "Reopened")
+    sees(page.submit("Save the note", note=WORDS), "wrote a note", WORDS)
+    house.system.wait_quiet()
+    heard = [told["type"] for told in house.office.told(f"application/{draft.id}", "staff.acted")]
+    assert "org.endorse.application.exception.granted.v1" in heard, heard
+
+
+def what_is_short_reads_as_short(house, draft):
+    house.office.tell(*draft.submission())
+    story = subprocess.check_output([house.system.doors.endorsectl, "--state", house.system.state, "show", draft.id], text=True)
+    line = next(line for line in story.splitlines() if "was submitted" in line)
+    assert "incomplete" in line and "accepted" not in line, line
+    for requirement in house.read(draft)["requirements"]:
+        assert requirement["text"].startswith("Still missing") != requirement["met"], requirement
+
+
+def an_application_on_paper(house, robin):
+    day = house.office.day
+    form = robin.get(LIST).follow("Enter an application")
+    fields = {"name": "José Ejemplo", "email": "jose@home.example", "category": "FA-IMH", "registeredOn": day(-120)}
+    assert "José Ejemplo" in sees(form.submit("Open the file", **fields | {"category": ""}), "Endorsement", status=422).html
+    page = sees(form.submit("Open the file", **fields), "Enter what arrived", "Nothing yet")
+    assert form.submit("Open the file", **fields).path == page.path
+    sees(robin.get(f"/staff/{MASS}/today"), "José Ejemplo is not submitted yet")
+    sees(page.follow("Submit").submit("Submit it"), "not met", status=422)
+    sees(page.follow("Payment").submit("Save", kind="FEE_PROCESSING", amountMinor="1e3"), "enter a number", status=422)
+    rating = {"recommended": "yes", "endorsedCategory": "MHS-IMH"}
+    for what, entered in [
+            ("Payment", {"kind": "FEE_REGISTRATION", "amountMinor": "$199.99"}),
+            ("Payment", {"kind": "FEE_PROCESSING", "amountMinor": "500"}),
+            ("Membership", {"untilOn": day(300)}), ("Residence", {"region": "ma"}), ("Code of Ethics", {}), ("Agreement", {}),
+            ("Degree", {"level": "EDUCATION_MASTER", "field": "Éarly Childhood!", "completedOn": day(-2000)}),
+            ("Transcript", {"official": "yes"}),
+            ("Work", {"role": "Home visitor", "kind": "WORK_KIND_UNSPECIFIED", "paid": "yes", "fromOn": day(-1500),
+                      "hoursPerWeek": "40"}),
+            ("Training", {"topic": "TRAINING_DEI", "hoursHundredths": "40.5", "completedOn": day(-30)}),
+            ("Reflective supervision", {"name": "Tatum Fixture", "providerCategory": "MHM_C-IMH", "hoursHundredths": "28",
+                                        "fromOn": day(-600), "untilOn": day(-100)}),
+            ("Rating on paper", {"name": "Jody Pattern", "role": "RATER_SUPERVISOR", **rating}),
+            ("Rating on paper", {"name": "Tatum Fixture", "role": "RATER_RSC_PROVIDER", **rating}),
+            ("Rating on paper", {"name": "Reese Instance", "role": "RATER_TEACHER", **rating})]:
+        sees(robin.get(page.path).follow(what).submit("Save", **entered), "Entered")
+    house.system.wait_quiet()
+    page = sees(robin.get(page.path), "$199.99", "40.5 hours", "early childhood", "With Tatum Fixture")
+    assert "Missing" not in page.text, page.text
+    sees(page.follow("Submit").submit("Submit it"), "it needs a reviewer")
+    house.letter("jose@home.example", "We received")
+
+
+def each_sees_only_their_own(house, robin, ours, theirs):
+    nothing = robin.get(f"{LIST}/nothing")
+    for path in (theirs.url, f"{LIST}/{theirs.id}", f"{LIST}/{theirs.id}/decision", f"{ours.url}/do/nothing",
+                 f"{ours.url}/do/address?item=12", f"{ours.url}/do/paper", f"/staff/{MASS}/paper?person={theirs.person}"):
+        page = robin.get(path)
+        assert (page.status, page.text) == (404, nothing.text), page
+    assert robin.post(f"/staff/{MASS}/chosen", act="remind", file=theirs.id, confirmed="yes").status == 404
+    auditor = house.workspace.add("auditor", MASS, name="Ira Specimen")
+    for path in (LIST, ours.url, ours.url + "/raters", ours.url + "/exceptions", ours.url + "/reviewers"):
+        main = sees(auditor.get(path), "Noor Example").html.partition("<main")[2].partition("</main")[0]
+        assert main.count("<button") == (path == LIST) and "/do/" not in main, path
+    sees(robin.get(f"/staff/{MASS}/record"), "Read the ratings")
+    applicant = house.workspace.add("coordinator", MASS, name="Noor Example", email=ours.email)
+    assert "recommend" not in sees(applicant.get(ours.url), "your own application").text
+
+
+def words_are_stored_sealed(house):
+    for path in pathlib.Path(house.system.state).rglob("*"):
+        content = path.read_bytes() if path.is_file() else b""
+        assert not any(word in content for word in (b"Zephyrine", b"Quillfeather", b"Half a thought")), path
+
+
+def main():
+    with files_house() as house:
+        theirs = reviewers_decide_unless_they_differ(house)
+        robin = house.workspace.add("coordinator", MASS)
+        submitted = a_decision_is_held_undone_and_corrected(house, robin)
+        draft = lists_and_bulk_acts(house, robin, submitted)
+        raters_and_exceptions(house, robin, draft, submitted)
+        what_is_short_reads_as_short(house, draft)
+        an_application_on_paper(house, robin)
+        each_sees_only_their_own(house, robin, submitted, theirs)
+        words_are_stored_sealed(house)
+        assert not house.system.doors.ctl("dead", "list")
+
+
+main()
