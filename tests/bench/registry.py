@@ -70,10 +70,17 @@ class Visitor:
         return body and len(body) == int(re.search(rb"Content-Length: (\d+)", head)[1])
 
 
-def measure(port, paths, people):
-    waits = []
+def gateway_ms(system):
+    with open(f"/proc/{system.pid('gateway.0')}/stat", encoding="ascii") as file:
+        user, kernel = file.read().split()[13:15]
+    return 1000 * (int(user) + int(kernel)) / os.sysconf("SC_CLK_TCK")
+
+
+def measure(system, paths, people):
+    """cpu_ms, the gateway's work for one request, holds on a busy machine too."""
+    waits, before = [], gateway_ms(system)
     with selectors.DefaultSelector() as selector:
-        for visitor in [Visitor(port) for _ in range(people)]:
+        for visitor in [Visitor(system.port) for _ in range(people)]:
             selector.register(visitor.socket, selectors.EVENT_READ, visitor)
             visitor.ask(paths.pop())
         while selector.get_map():
@@ -84,7 +91,8 @@ def measure(port, paths, people):
                 else:
                     selector.unregister(visitor.socket).fileobj.close()
     waits.sort()
-    return {f"p{rank}_ms": round(waits[len(waits) * rank // 100], 2) for rank in (50, 99)}
+    work = {"cpu_ms": round((gateway_ms(system) - before) / len(waits), 2)}
+    return work | {f"p{rank}_ms": round(waits[len(waits) * rank // 100], 2) for rank in (50, 99)}
 
 
 def main():
@@ -97,7 +105,7 @@ def main():
     routes = {"livez": "/livez", "page": f"/registry/{ASSOCIATION}", "all": "/registry", "json": f"/v1/registry/{ASSOCIATION}"}
     with System() as system:
         fill(system, names)
-        waits = {name: measure(system.port, [route + query for query in queries], options.people) for name, route in routes.items()}
+        waits = {name: measure(system, [route + query for query in queries], options.people) for name, route in routes.items()}
     is_met = all(wait["p99_ms"] <= options.within for wait in waits.values())
     print(json.dumps({"bench": "registry", **vars(options), **waits, "met": is_met}))
     return 0 if is_met else 1
