@@ -598,6 +598,8 @@ void registry_list_gather(struct registry_list *list, const struct registry_quer
     struct search search = {
         .query = query, .result = result, .active = true, .inactive = !*query->status};
     WF_ASSERT(query->limit > 0 && query->limit <= REGISTRY_LIMIT_MAX);
+    if (list->gone.count > GONE_MAX)
+        settle(list);
     (void)wf_names_search(list->names, query->name, gather, &search);
 }
 

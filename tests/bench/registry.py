@@ -26,8 +26,8 @@ def invented_names(count, chance):
     """As among real people, a few names are frequent: the most common one has about 2 in 100."""
     def draw(kinds, syllables):
         words = ["".join(chance.choices(SYLLABLES, k=syllables)).title() for _ in range(kinds)]
-        return chance.choices(words, [1 / (rank + 10) for rank in range(kinds)], k=count)
-    return list(zip(draw(1500, 2), draw(8000, 3)))
+        return chance.choices(words, [1 / (rank + 10) for rank in range(kinds)], k=2 * count)
+    return list(dict.fromkeys(zip(draw(1500, 2), draw(8000, 3))))[:count]  # an import would ask about namesakes
 
 
 def typed(name, chance):

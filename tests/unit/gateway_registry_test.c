@@ -445,6 +445,67 @@ START_TEST(rules_read_anew_take_no_name_away)
 }
 END_TEST
 
+enum { WALKERS = 12, WALKER_NAMES = 5 };
+enum walker_status { ABSENT, ACTIVE, INACTIVE, ENDED, STATUSES };
+
+static void move_walker(int walker, enum walker_status status)
+{
+    static const char *const values[] = {"active||", "active||", "inactive||", "ended||"};
+    char member[32], name[32];
+    struct registry_row row;
+    struct registry_entry *entry;
+    (void)snprintf(member, sizeof member, "SC~w%d~FA~%s", walker, walker % 2 ? "IMH" : "ECMH");
+    (void)snprintf(name, sizeof name, "Pat %cxample", 'A' + walker % WALKER_NAMES);
+    ck_assert(registry_row_read(member, values[status], &row));
+    registry_list_put(list, home_of(&row), &row, status != ABSENT); /* no two share a partition */
+    if (registry_list_wanting(list, &entry, 1)) {
+        memset(entry->handle, 'a' + walker, REGISTRY_HANDLE_TEXT - 1);
+        registry_list_name(list, entry, name);
+    }
+}
+
+static void check_walker(const enum walker_status *statuses, int walker)
+{
+    char number[WF_ENTRY_DIGITS + 1] = "";
+    int alike = 0;
+    const struct registry_entry *entry =
+        registry_list_find(list, memset(number, 'A' + walker, WF_ENTRY_DIGITS));
+    for (int other = walker % WALKER_NAMES; other < WALKERS; other += WALKER_NAMES)
+        alike += statuses[other] != ABSENT;
+    ck_assert_int_eq(entry ? (int)registry_shown(entry) : ABSENT, statuses[walker]);
+    ck_assert(!entry || registry_has_namesake(entry) == (alike > 1));
+}
+
+static void check_search(size_t listed)
+{
+    result = (struct registry_result){0};
+    registry_list_gather(list, &(struct registry_query){.name = "pat", .status = "", .limit = 3},
+                         &result);
+    ck_assert_uint_eq(result.total, listed);
+    ck_assert_uint_eq(result.count, listed < 3 ? listed : 3);
+    for (size_t i = 1; i < result.count; i++)
+        ck_assert_str_le(result.rows[i - 1]->name, result.rows[i]->name);
+}
+
+START_TEST(whoever_has_left_is_found_by_link_alone)
+{
+    enum walker_status statuses[WALKERS] = {ABSENT};
+    unsigned seed = 1;
+    for (int step = 0; step < 600; step++) {
+        int moved = rand_r(&seed) % WALKERS;
+        size_t listed = 0;
+        statuses[moved] = (enum walker_status)(rand_r(&seed) % STATUSES);
+        move_walker(moved, statuses[moved]);
+        for (int walker = 0; walker < WALKERS; walker++) {
+            check_walker(statuses, walker);
+            listed += statuses[walker] == ACTIVE || statuses[walker] == INACTIVE;
+        }
+        check_search(listed);
+        ck_assert(step % 9 || ask("", 0, "") == listed);
+    }
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("gateway_registry");
@@ -457,6 +518,7 @@ int main(void)
     tcase_add_test(test, names_are_found_whatever_their_case_and_accents);
     tcase_add_test(test, people_are_found_as_visitors_type_and_sorted_by_last_name);
     tcase_add_test(test, near_names_stand_apart_and_reveal_nobody_hidden);
+    tcase_add_test(test, whoever_has_left_is_found_by_link_alone);
     tcase_add_test(test, pages_join_without_gap);
     tcase_add_test(test, one_list_of_the_two_can_be_asked_for);
     tcase_add_test(test, a_changed_name_moves_to_its_place);

@@ -7,7 +7,8 @@
 
 static const struct {
     const char *locale, *date, *written;
-} dates[] = {{"en-US", "2026-12-31", "December 31, 2026"},
+} dates[] = {{"es-US", "2026-09-30", "30 de septiembre de 2026"},
+             {"en-US", "2026-12-31", "December 31, 2026"},
              {"en-AU", "2026-12-31", "31 December 2026"},
              {"en-US", "2027-05-01", "May 1, 2027"},
              {"en-AUX", "2027-05-01", "May 1, 2027"},
@@ -41,6 +42,15 @@ START_TEST(an_amount_has_the_sign_that_readers_know)
 }
 END_TEST
 
+START_TEST(midnight_and_noon_are_twelve)
+{
+    char text[WF_LOCALE_DATE];
+    ck_assert_str_eq(wf_locale_time("en-US", 5, text), "12:05 AM");
+    ck_assert_str_eq(wf_locale_time("es-US", 12 * 60, text), "12:00 p. m.");
+    ck_assert_str_eq(wf_locale_time("en-AU", 15 * 60 + 12, text), "3:12 pm");
+}
+END_TEST
+
 int main(void)
 {
     TCase *cases = tcase_create("locale");
@@ -48,6 +58,7 @@ int main(void)
                         (int)(sizeof dates / sizeof dates[0]));
     tcase_add_loop_test(cases, an_amount_has_the_sign_that_readers_know, 0,
                         (int)(sizeof amounts / sizeof amounts[0]));
+    tcase_add_test(cases, midnight_and_noon_are_twelve);
     Suite *suite = suite_create("locale");
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
