@@ -8,6 +8,7 @@ import urllib.parse
 
 from registry_house import BY_NUMBER, BY_PLACE, COPYRIGHT, SPANISH, TRADEMARK, registry_house
 from system import wait_until
+from workspace import Workspace
 
 VALID, ENDED = "This endorsement is valid today.", "No longer on the registry since"
 WORLDLY = "Nguyễn Thị Mẫu <b> & Пример 王小例 예시 مثال उदाहरण"
@@ -64,6 +65,20 @@ def papers_show_any_name(house, person, unprintable):
     for file in (certificate, house.get(person.path + "/badge.png").body):
         upload(house, file).says(VALID, WORLDLY, "make sure that the name")
     house.get(unprintable.path + "/certificate.pdf").says("We do not have a font", status=500)
+
+
+def pages_wear_the_face(house, person):
+    logo = house.get(person.path + "/badge.png").body
+    robin = Workspace(house.system).add("coordinator", person.association)
+    robin.get(f"/staff/{person.association}/more/association").submit(
+        "Save", name="Invented Circle", color="#6a2c70", phone="555-0100", logo=("logo.png", logo))
+    house.waits_for(person.path, "Invented Circle")
+    for path in (f"/registry/{person.association}", f"/ethics/{person.association}", f"/check?credential={person.number}"):
+        page = house.get(path).says("Invented Circle", "555-0100").body.decode()
+        assert b"#6a2c70" in house.get(re.search(r'[^"]*/face.css[^"]*', page)[0]).body
+        assert house.get(re.search(r'<img src="([^"]*)', page)[1]).body == logo
+    certificate = house.get(person.path + "/certificate.pdf").body
+    assert "Invented Circle" in house.read_pdf(certificate)[0] and b"/Subtype /Image" in certificate
 
 
 def credentials_are_checked(house, person):
@@ -177,6 +192,7 @@ def main():
         language_is_chosen_in_order(house)
         one_page_may_be_framed(house, maria)
         papers_show_any_name(house, worldly, unprintable)
+        pages_wear_the_face(house, punctual)
         an_ending_is_told_without_its_reason(house, maria, namesake, credentials_are_checked(house, maria))
         letters_are_limited(house, maria)
         link = both_must_agree(house, namesake, punctual, elsewhere)
