@@ -29,9 +29,6 @@ static struct name_span take_word(const char **list)
 
 static bool is_among(struct name_span word, const char *list)
 {
-    /* A search over all associations reads every nickname once for each, so rule out most rows quickly. */
-    if (!memmem(list, strlen(list), word.text, word.length))
-        return false;
     while (*list) {
         if (equal(take_word(&list), word))
             return true;
