@@ -10,8 +10,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "import_texts.def"
-
 struct known {
     char id[WF_ID_MAX + 1];
     uint8_t email[WF_PEOPLE_DIGEST];
@@ -105,32 +103,15 @@ static void decide(const struct finding *finding, const struct import_key *key,
                    const char *association, const struct import_answers *answers,
                    struct import_list *list, struct import_row *row)
 {
-    char number[24], option[120];
-    bool same_address = false;
-    (void)snprintf(number, sizeof number, "%u", row->number);
-    const char *answer = import_answer(answers->people, number);
-    bool is_new = answer && strcmp(answer, "new") == 0;
-    own_id(key, association, row, row->id);
-    if (*row->given_id)
-        (void)snprintf(row->id, sizeof row->id, "%s", row->given_id);
-    if (answer && !is_new) {
-        (void)snprintf(row->id, sizeof row->id, "%.*s", WF_ID_MAX, answer);
-        row->is_known = row->is_there = g_hash_table_contains(finding->ids, row->id);
-        if (!row->is_known)
-            import_list_ask(list, row, "person-unknown", TEXT_OTHER_ID,
-                            ctl_fill(TEXT_NO_PERSON, {"id", answer}));
-        return;
-    }
-    /* The ID comes from the list or from an earlier import of this row.  Sending it again changes nothing. */
-    row->is_there = g_hash_table_contains(finding->ids, row->id);
-    if (is_new || row->is_there)
-        return;
-    const struct known *known = find_known(finding, row, &same_address);
-    if (!known)
-        return;
-    (void)snprintf(option, sizeof option, "--person %u=%s (or %u=new)", row->number, known->id,
-                   row->number);
-    import_list_ask(list, row, "person-known", option, same_address ? TEXT_KNOWN : TEXT_KNOWN_NAME);
+    char derived[WF_ID_MAX + 1];
+    const char *answer = import_person_answer(answers, row);
+    struct import_match match = {.id = *row->given_id ? row->given_id : derived, .has_name = true};
+    own_id(key, association, row, derived);
+    const struct known *known = find_known(finding, row, &match.has_email);
+    match.similar = known ? known->id : NULL;
+    match.is_there = g_hash_table_contains(finding->ids, match.id);
+    match.is_answer_there = answer && g_hash_table_contains(finding->ids, answer);
+    import_person_decide(list, row, answers, &match);
 }
 
 int import_people_find(struct ctl *ctl, const struct import_key *key, const char *association,

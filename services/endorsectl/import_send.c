@@ -12,12 +12,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "import_texts.def"
+#include "import_row_texts.def"
 
 enum { QUIET_POLL_MS = 50, QUIET_MS_MAX = 60000 };
-
-/* The acts for one person.  They do not depend on each other. */
-enum part { PART_NAME, PART_ADDRESS, PART_STANDING, PARTS };
 
 struct sending {
     struct ctl *ctl;
@@ -25,7 +22,7 @@ struct sending {
     const char *run; /* part of each key, so that a later run can send the same facts again */
     struct {
         struct import_row *row;
-        enum part part;
+        enum import_part part;
     } * acts;
     size_t count, done;
     /* of import_tell */
@@ -54,31 +51,15 @@ static void make_row(void *context, size_t index, struct ctl_act *act)
 {
     struct sending *sending = context;
     const struct import_row *row = sending->acts[index].row;
+    static const enum wf_message orders[IMPORT_PARTS] = {
+        WF_MESSAGE_PERSON_NAMED, WF_MESSAGE_PERSON_ADDRESSED, WF_MESSAGE_IMPORT_ORDERED};
+    struct import_terms terms = {.association = sending->association,
+                                 .import_id = sending->import_id};
+    struct import_act event;
     address(act, row->id, sending->run, index);
-    if (sending->acts[index].part == PART_NAME) {
-        Endorse__V1__PersonNameChanged message = ENDORSE__V1__PERSON_NAME_CHANGED__INIT;
-        message.display_name = (char *)(uintptr_t)row->name;
-        act->message = WF_MESSAGE_PERSON_NAMED;
-        wf_pack(&message.base, &act->payload);
-    } else if (sending->acts[index].part == PART_ADDRESS) {
-        Endorse__V1__PersonAddressChanged message = ENDORSE__V1__PERSON_ADDRESS_CHANGED__INIT;
-        message.email = (char *)(uintptr_t)row->email;
-        act->message = WF_MESSAGE_PERSON_ADDRESSED;
-        wf_pack(&message.base, &act->payload);
-    } else {
-        Endorse__V1__StandingImported message = ENDORSE__V1__STANDING_IMPORTED__INIT;
-        char endorsed[WF_DATE_TEXT], until[WF_DATE_TEXT];
-        wf_date_format(row->endorsed, endorsed);
-        wf_date_format(row->until, until);
-        message.association = (char *)(uintptr_t)sending->association;
-        message.category = (Endorse__V1__Category)row->category;
-        message.age_line = (Endorse__V1__AgeLine)row->age_line;
-        message.endorsed_on = endorsed;
-        message.renewed_until_on = until;
-        message.import_id = (char *)(uintptr_t)sending->import_id;
-        act->message = WF_MESSAGE_IMPORT_ORDERED;
-        wf_pack(&message.base, &act->payload);
-    }
+    import_act_fill(&event, row, sending->acts[index].part, &terms);
+    act->message = orders[sending->acts[index].part];
+    wf_pack(&event.payload.base, &act->payload);
 }
 
 /* If a portal is already the person's keeper, only it may change their name and address. */
@@ -86,8 +67,8 @@ static void take_answer(void *context, size_t index, const struct ctl_answer *an
 {
     struct sending *sending = context;
     struct import_row *row = sending->acts[index].row;
-    bool is_kept =
-        sending->acts[index].part != PART_STANDING && strcmp(answer->reason, "other-portal") == 0;
+    bool is_kept = sending->acts[index].part != IMPORT_PART_FACT &&
+                   strcmp(answer->reason, "other-portal") == 0;
     sending->done++;
     say_progress(sending, sending->count);
     if (answer->ok || is_kept || row->is_left_out)
@@ -100,18 +81,16 @@ int import_send(struct ctl *ctl, const char *association, const char *import_id,
                 struct import_list *list, struct wf_error *error)
 {
     struct sending sending = {.ctl = ctl, .association = association, .import_id = import_id};
-    sending.acts = calloc((size_t)list->rows->len * PARTS + 1, sizeof *sending.acts);
+    sending.acts = calloc((size_t)list->rows->len * IMPORT_PARTS + 1, sizeof *sending.acts);
     WF_ASSERT(sending.acts);
     sending.run = ctl_random_key();
     for (guint i = 0; i < list->rows->len; i++) {
         struct import_row *row = &g_array_index(list->rows, struct import_row, i);
-        for (int part = 0; part < PARTS; part++) {
-            bool is_told =
-                part == PART_STANDING || (!row->is_known && (part == PART_NAME || *row->email));
-            if (row->questions || row->is_left_out || !is_told)
+        for (int part = 0; part < IMPORT_PARTS; part++) {
+            if (!import_has_part(row, (enum import_part)part))
                 continue;
             sending.acts[sending.count].row = row;
-            sending.acts[sending.count++].part = (enum part)part;
+            sending.acts[sending.count++].part = (enum import_part)part;
         }
     }
     int result = ctl_act_all(ctl, sending.count, make_row, take_answer, &sending, error);

@@ -4,7 +4,7 @@
 #define IMPORT_SEND_H
 
 #include "ctl.h"
-#include "import_list.h"
+#include "import_acts.h"
 #include "import_store.h"
 
 /* Gives each row a person ID: the one on the list, one derived from the installation's key, or that of an

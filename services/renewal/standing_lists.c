@@ -55,7 +55,7 @@ struct tally {
     const struct roster *roster;
     wf_date since;
     int counts[LIST_COUNT], completed;
-    wf_date due, reminded_on, waits_since;
+    wf_date due, reminded_on, waits_since, audit_until;
     wf_time held_until;
     json_t *imports;
 };
@@ -99,6 +99,7 @@ static void tally_entry(void *person, void *item, void *context)
         summary->stage == STANDING_STAGE_COMPLETE && summary->form_on >= tally->since;
     tally->held_until = earliest(tally->held_until, summary->reminds_at);
     tally->due = (wf_date)earliest(tally->due, summary->due);
+    tally->audit_until = (wf_date)earliest(tally->audit_until, summary->audit_until);
     if (summary->is_owing)
         tally->reminded_on = MAX(tally->reminded_on, summary->reminded_on);
     if (summary->is_to_confirm)
@@ -132,14 +133,14 @@ static json_t *view_summary(void *context, const json_t *asked, struct wf_error 
     g_hash_table_foreach(roster->entries, tally_entry, &tally);
     for (int list = 0; list < LIST_COUNT; list++)
         (void)json_object_set_new(counts, list_name(list), json_integer(tally.counts[list]));
-    return json_pack("{s:o s:o s:i s:i s:i s:I s:o*}", "counts", counts, "imports", tally.imports,
-                     "completed", tally.completed, "remindedOn", tally.reminded_on,
-                     "toConfirmSince", tally.waits_since, "heldUntil", (json_int_t)tally.held_until,
-                     "dates",
+    return json_pack("{s:o s:o s:i s:i s:i s:i s:I s:o*}", "counts", counts, "imports",
+                     tally.imports, "auditUntil", tally.audit_until, "completed", tally.completed,
+                     "remindedOn", tally.reminded_on, "toConfirmSince", tally.waits_since,
+                     "heldUntil", (json_int_t)tally.held_until, "dates",
                      tally.due != 0 ? dates_json(roster->at.association, tally.due) : NULL);
 }
 
-/* ---- "ids" {list}, {import}, or {year, isLapse, category, ageLine} ---- */
+/* ---- "ids" {list}, {import, onlyUnreleased}, or {year, isLapse, category, ageLine} ---- */
 
 struct choice {
     const json_t *asked;
@@ -153,9 +154,13 @@ static void choose_entry(void *person, void *item, void *context)
     const struct roster_entry *entry = item;
     struct choice *choice = context;
     bool is_chosen = is_on(&entry->summary, choice->list);
-    for (guint i = 0; choice->import[0] && i < entry->imports->len; i++)
-        is_chosen |=
-            strcmp(g_array_index(entry->imports, struct roster_import, i).id, choice->import) == 0;
+    for (guint i = 0; choice->import[0] && i < entry->imports->len; i++) {
+        const struct roster_import *import =
+            &g_array_index(entry->imports, struct roster_import, i);
+        if (import->is_unreleased ||
+            !json_is_true(json_object_get(choice->asked, "onlyUnreleased")))
+            is_chosen |= strcmp(import->id, choice->import) == 0;
+    }
     if (is_chosen)
         g_ptr_array_add(choice->people, g_strdup(person));
 }

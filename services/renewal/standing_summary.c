@@ -273,6 +273,8 @@ json_t *standing_detail_json(const struct standing_case *at, wf_time now)
     (void)json_object_set_new(detail, "state", json_string(standing_phase_name(standing->phase)));
     put_number(detail, "extendedUntil",
                standing->cycle.undo.is_possible ? standing->cycle.extended_until : 0);
+    put_flag(detail, "hasFormEach",
+             standing_edition(at->association, due != 0 ? due : at->today)->renewal_each_category);
     put_flag(detail, "givesRsc", standing->gives_rsc);
     put_flag(detail, "isUnreleased", standing_is_unreleased(standing));
     put_facts(detail, standing);

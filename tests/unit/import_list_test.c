@@ -1,4 +1,4 @@
-/* links: endorsectl_commands */
+/* links: wf_import */
 /* Lists of endorsed people as associations keep them: what is plain is read, what is not becomes a question, and its
  * option settles it. */
 #include "import_list.h"
@@ -300,6 +300,31 @@ START_TEST(every_way_of_saving_gives_the_same_people)
 }
 END_TEST
 
+START_TEST(amounts_and_kinds_of_hours_are_read_or_asked_about)
+{
+    static const struct {
+        const char *text;
+        int32_t hundredths;
+    } amounts[] = {{"12", 1200},
+                   {"1.5", 150},
+                   {"1,5", 150},
+                   {"$1,200.05", 120005},
+                   {".25", 25},
+                   {"", 0},
+                   {"-3", 0},
+                   {"1.234", 0},
+                   {"1e3", 0},
+                   {"1:30", 0},
+                   {"99999999999999", 0}};
+    for (size_t i = 0; i < G_N_ELEMENTS(amounts); i++)
+        ck_assert_msg(import_hundredths(amounts[i].text) == amounts[i].hundredths, "%s",
+                      amounts[i].text);
+    for (enum import_topic topic = IMPORT_NO_TOPIC; topic < IMPORT_TOPIC_COUNT; topic++)
+        ck_assert_int_eq(import_topic_read(import_topic_name(topic)), topic);
+    ck_assert_int_eq(import_topic_read("Providing supervision"), IMPORT_NO_TOPIC);
+}
+END_TEST
+
 int main(void)
 {
     TCase *lists = tcase_create("lists");
@@ -307,6 +332,7 @@ int main(void)
     tcase_add_test(lists, every_way_of_saving_gives_the_same_people);
     tcase_add_test(lists, endorsements_are_known_by_many_names);
     Suite *suite = suite_create("import_list");
+    tcase_add_test(lists, amounts_and_kinds_of_hours_are_read_or_asked_about);
     suite_add_tcase(suite, lists);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

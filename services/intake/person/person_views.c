@@ -263,8 +263,8 @@ static json_t *match_json(const struct viewing *viewing, const json_t *row)
     json_t *matches = json_object();
     add_matches(matches, addressed, name, email);
     add_matches(matches, named, name, email);
-    return json_pack("{s:o s:b s:s s:o}", "id", id, "isThere", there != NULL, "name",
-                     there ? there->name : "", "matches", matches);
+    return json_pack("{s:o s:b s:b s:o}", "id", id, "isThere", there != NULL, "isIncomplete",
+                     there && (!there->name[0] || !there->email[0]), "matches", matches);
 }
 
 /* "match" {rows: [{id, name, email}]}: the ID that each row would get, and who has its name or address */

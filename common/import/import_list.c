@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "import_texts.def"
+#include "import_row_texts.def"
 
 /* What is known of the whole list before its rows are read. */
 struct reading {
@@ -35,6 +35,23 @@ const char *import_answer(const GPtrArray *answers, const char *about)
     return NULL;
 }
 
+const char *import_row_answer(const GPtrArray *answers, unsigned row)
+{
+    char number[24];
+    (void)snprintf(number, sizeof number, "%u", row);
+    return import_answer(answers, number);
+}
+
+const char *import_say_values(struct import_list *list, const char *text,
+                              const struct wf_value *values, size_t count)
+{
+    struct wf_buffer said = {0};
+    wf_say_values(&said, text, values, count);
+    const char *kept = g_string_chunk_insert_const(list->texts, wf_buffer_string(&said));
+    wf_buffer_fini(&said);
+    return kept;
+}
+
 static bool is_listed(const char *rows, unsigned number)
 {
     for (const char *at = rows; at && *at;) {
@@ -49,13 +66,23 @@ static bool is_listed(const char *rows, unsigned number)
 void import_list_ask(struct import_list *list, struct import_row *row, const char *code,
                      const char *option, const char *text)
 {
-    struct import_question question = {row->number, code, g_string_chunk_insert(list->texts, text),
-                                       g_string_chunk_insert(list->texts, option)};
+    struct import_question question = {.row = row->number,
+                                       .code = code,
+                                       .text = g_string_chunk_insert(list->texts, text),
+                                       .option = g_string_chunk_insert(list->texts, option)};
     g_array_append_val(list->questions, question);
     row->questions++;
 }
 
-static void leave_out(struct import_row *row, const char *why)
+void import_list_about(struct import_list *list, enum import_column column, const char *cell)
+{
+    struct import_question *last =
+        &g_array_index(list->questions, struct import_question, list->questions->len - 1);
+    last->column = column;
+    last->cell = cell;
+}
+
+void import_leave_out(struct import_row *row, const char *why)
 {
     if (!row->is_left_out)
         row->why = why;
@@ -67,7 +94,21 @@ static void leave_out(struct import_row *row, const char *why)
 static const char *cell(const struct reading *reading, size_t row, enum import_column column)
 {
     int32_t place = reading->list->columns[column];
+    char about[48];
+    (void)snprintf(about, sizeof about, "%u %s", wf_table_row_number(reading->table, row),
+                   import_column_meaning(column));
+    const char *corrected = import_answer(reading->answers->cells, about);
+    if (corrected)
+        return corrected;
     return place < 0 ? "" : wf_table_cell(reading->table, row, (size_t)place);
+}
+
+static void ask_about(const struct reading *reading, struct import_row *row,
+                      enum import_column column, const char *code, const char *option,
+                      const char *text)
+{
+    import_list_ask(reading->list, row, code, option, text);
+    import_list_about(reading->list, column, cell(reading, row->place, column));
 }
 
 /* A date that can be read only one way settles the order for all, unless another contradicts it. */
@@ -75,8 +116,8 @@ static void look_at_dates(struct reading *reading)
 {
     bool seen[3] = {false};
     for (size_t row = reading->list->header + 1; row < wf_table_rows(reading->table); row++)
-        for (int i = 0; i < 2; i++) {
-            const char *text = cell(reading, row, i ? IMPORT_UNTIL : IMPORT_ENDORSED);
+        for (int column = IMPORT_ENDORSED; column <= IMPORT_UNTIL; column++) {
+            const char *text = cell(reading, row, (enum import_column)column);
             wf_date day = 0, other = 0;
             if (!strchr(text, '/') ||
                 import_day_read(text, IMPORT_DATES_UNKNOWN, &day, &other) != IMPORT_DAY_GOOD ||
@@ -145,7 +186,8 @@ static bool is_no_person(const struct reading *reading, size_t row, const char *
             !*cell(reading, row, IMPORT_EMAIL) && !*cell(reading, row, IMPORT_ENDORSED))
             return true;
     }
-    return !*name && !*cell(reading, row, IMPORT_EMAIL) && !*cell(reading, row, IMPORT_ENDORSED);
+    return !*name && !*cell(reading, row, IMPORT_DATE) && !*cell(reading, row, IMPORT_EMAIL) &&
+           !*cell(reading, row, IMPORT_ENDORSED);
 }
 
 static void read_category(const struct reading *reading, size_t at, struct import_row *row)
@@ -171,48 +213,57 @@ static void read_category(const struct reading *reading, size_t at, struct impor
     (void)snprintf(option, sizeof option, "--read \"%.80s=%s", text,
                    row->category < 0 ? "IMHM-C\" (or -P, -RF)" : "IFA\" (or IFS, IMHS, ...)");
     if (row->category < 0)
-        import_list_ask(reading->list, row, "which-mentor", option,
-                        ctl_fill(TEXT_WHICH_MENTOR, {"text", text}));
+        ask_about(reading, row, IMPORT_CATEGORY, "which-mentor", option,
+                  import_say(reading->list, TEXT_WHICH_MENTOR, {"text", text}));
     else if (!row->category)
-        import_list_ask(reading->list, row, "endorsement-unknown", option,
-                        *text ? ctl_fill(TEXT_WHICH_ENDORSEMENT, {"text", text})
-                              : TEXT_NO_ENDORSEMENT);
+        ask_about(reading, row, IMPORT_CATEGORY, "endorsement-unknown", option,
+                  *text ? import_say(reading->list, TEXT_WHICH_ENDORSEMENT, {"text", text})
+                        : TEXT_NO_ENDORSEMENT);
     else if (!row->age_line)
         import_list_ask(reading->list, row, "which-ages", "--ages infant (or early-childhood)",
-                        ctl_fill(TEXT_WHICH_AGES, {"text", text}));
+                        import_say(reading->list, TEXT_WHICH_AGES, {"text", text}));
 }
 
-static const char *correct_or_skip(const struct import_row *row)
+static const char *correct_or_skip(const struct reading *reading, const struct import_row *row)
 {
-    return ctl_fill(TEXT_CORRECT_OR, {"option", ctl_format("--leave-out %u", row->number)});
+    char option[32];
+    (void)snprintf(option, sizeof option, "--leave-out %u", row->number);
+    return import_say(reading->list, TEXT_CORRECT_OR, {"option", option});
+}
+
+static const char *date_name(const struct reading *reading, enum import_column column)
+{
+    if (reading->answers->kind == IMPORT_ENDORSEMENTS)
+        return column == IMPORT_UNTIL ? TEXT_RENEWAL_DATE : TEXT_ENDORSED_DATE;
+    return column == IMPORT_UNTIL ? TEXT_END_DATE : TEXT_PLAIN_DATE;
 }
 
 static void read_day(const struct reading *reading, size_t at, enum import_column column,
                      struct import_row *row, wf_date *day)
 {
     const char *text = cell(reading, at, column);
-    const char *what = column == IMPORT_UNTIL ? TEXT_RENEWAL_DATE : TEXT_ENDORSED_DATE;
+    const char *what = date_name(reading, column);
     wf_date other = 0;
-    const char *leave = correct_or_skip(row);
+    const char *leave = correct_or_skip(reading, row);
     switch (import_day_read(text, reading->dates, day, &other)) {
     case IMPORT_DAY_GOOD:
         break;
     case IMPORT_DAY_EITHER:
         import_list_ask(
             reading->list, row, "month-or-day-first", "--dates month-first (or day-first)",
-            ctl_fill(TEXT_WHICH_DATE, {"column", what}, {"text", text},
-                     {"first", wf_day("en-US", *day)}, {"second", wf_day("en-US", other)}));
+            import_say(reading->list, TEXT_WHICH_DATE, {"column", what}, {"text", text},
+                       {"first", wf_day("en-US", *day)}, {"second", wf_day("en-US", other)}));
         break;
     case IMPORT_DAY_NONE:
         *day = column == IMPORT_UNTIL ? reading->answers->until : 0;
         if (!*day)
-            import_list_ask(reading->list, row, "day-missing",
-                            column == IMPORT_UNTIL ? "--renewed-until YYYY-MM-DD" : leave,
-                            ctl_fill(TEXT_NO_DATE, {"column", what}));
+            ask_about(reading, row, column, "day-missing",
+                      column == IMPORT_UNTIL ? "--renewed-until YYYY-MM-DD" : leave,
+                      import_say(reading->list, TEXT_NO_DATE, {"column", what}));
         break;
     case IMPORT_DAY_WRONG:
-        import_list_ask(reading->list, row, "no-such-day", leave,
-                        ctl_fill(TEXT_BAD_DATE, {"column", what}, {"text", text}));
+        ask_about(reading, row, column, "no-such-day", leave,
+                  import_say(reading->list, TEXT_BAD_DATE, {"column", what}, {"text", text}));
         break;
     }
 }
@@ -220,22 +271,22 @@ static void read_day(const struct reading *reading, size_t at, enum import_colum
 static void judge_days(const struct reading *reading, struct import_row *row)
 {
     char until[WF_DATE_TEXT];
-    const char *leave = correct_or_skip(row);
+    const char *leave = correct_or_skip(reading, row);
     wf_date_format(row->until, until);
     if (row->questions)
         return; /* the open questions come first */
     if (row->endorsed > reading->answers->today || row->endorsed < 3653 /* 1980 */)
-        import_list_ask(reading->list, row, "day-implausible", leave,
-                        row->endorsed < 3653 ? TEXT_TOO_EARLY : TEXT_IN_FUTURE);
+        ask_about(reading, row, IMPORT_ENDORSED, "day-implausible", leave,
+                  row->endorsed < 3653 ? TEXT_TOO_EARLY : TEXT_IN_FUTURE);
     else if (row->until <= row->endorsed)
-        import_list_ask(reading->list, row, "days-reversed", leave,
-                        ctl_fill(TEXT_REVERSED, {"date", until}));
+        ask_about(reading, row, IMPORT_UNTIL, "days-reversed", leave,
+                  import_say(reading->list, TEXT_REVERSED, {"date", until}));
     else if (row->until < reading->answers->today &&
              reading->answers->passed == IMPORT_PASSED_LEAVE)
-        leave_out(row, TEXT_OUT_PASSED);
+        import_leave_out(row, TEXT_OUT_PASSED);
     else if (row->until < reading->answers->today && !reading->answers->passed)
         import_list_ask(reading->list, row, "day-passed", "--passed import (or leave-out)",
-                        ctl_fill(TEXT_PASSED, {"date", until}));
+                        import_say(reading->list, TEXT_PASSED, {"date", until}));
 }
 
 /* ---- who is who ---- */
@@ -256,11 +307,11 @@ static void judge_person(struct reading *reading, struct import_row *row)
 {
     char leave[80], key[600];
     if (*row->given_id && !wf_id_is_valid(row->given_id))
-        import_list_ask(reading->list, row, "id-invalid", TEXT_CORRECT,
-                        ctl_fill(TEXT_BAD_ID, {"text", row->given_id}));
+        ask_about(reading, row, IMPORT_ID, "id-invalid", TEXT_CORRECT,
+                  import_say(reading->list, TEXT_BAD_ID, {"text", row->given_id}));
     if (*row->email && !wf_email_is_valid(row->email))
-        import_list_ask(reading->list, row, "email-invalid", TEXT_CORRECT,
-                        ctl_fill(TEXT_BAD_EMAIL, {"text", row->email}));
+        ask_about(reading, row, IMPORT_EMAIL, "email-invalid", TEXT_CORRECT,
+                  import_say(reading->list, TEXT_BAD_EMAIL, {"text", row->email}));
     (void)snprintf(key, sizeof key, "%d.%d.%s", row->category, row->age_line,
                    person_key(reading, row));
     size_t before = GPOINTER_TO_SIZE(g_hash_table_lookup(reading->persons, key));
@@ -272,11 +323,12 @@ static void judge_person(struct reading *reading, struct import_row *row)
     const struct import_row *first =
         &g_array_index(reading->list->rows, struct import_row, before - 1);
     (void)snprintf(leave, sizeof leave, "--leave-out %u (or %u)", row->number, first->number);
+    row->same_as = first->number;
     if (first->endorsed == row->endorsed && first->until == row->until)
-        leave_out(row, TEXT_OUT_REPEATED);
+        import_leave_out(row, TEXT_OUT_REPEATED);
     else if (!first->is_left_out)
         import_list_ask(reading->list, row, "twice", leave,
-                        ctl_fill(TEXT_TWICE, {"row", wf_number(first->number)}));
+                        import_say(reading->list, TEXT_TWICE, {"row", wf_number(first->number)}));
 }
 
 /* An address that two names share: two people, or one whose name was written twice? */
@@ -293,13 +345,76 @@ static void judge_address(struct reading *reading, struct import_row *row)
     }
     import_plain(name, one, sizeof one);
     import_plain(row->name, other, sizeof other);
-    if (strcmp(one, other) == 0 || reading->answers->shared == IMPORT_SHARED_TWO)
+    const char *answer = import_row_answer(reading->answers->sharings, row->number);
+    if (strcmp(one, other) == 0 || reading->answers->shared == IMPORT_SHARED_TWO ||
+        g_strcmp0(answer, "two") == 0)
         return;
-    if (reading->answers->shared == IMPORT_SHARED_ONE)
+    if (reading->answers->shared == IMPORT_SHARED_ONE || g_strcmp0(answer, "one") == 0)
         row->name = name;
     else
         import_list_ask(reading->list, row, "address-shared", "--shared-address one (or two)",
-                        ctl_fill(TEXT_SHARED, {"name", name}));
+                        import_say(reading->list, TEXT_SHARED, {"name", name}));
+}
+
+/* ---- memberships, payments, and hours ---- */
+
+static void read_amount(const struct reading *reading, struct import_row *row)
+{
+    const char *text = cell(reading, row->place, IMPORT_AMOUNT);
+    read_day(reading, row->place, IMPORT_DATE, row, &row->on);
+    row->until = row->on;
+    if (*cell(reading, row->place, IMPORT_UNTIL))
+        read_day(reading, row->place, IMPORT_UNTIL, row, &row->until);
+    if (!row->questions && row->until < row->on)
+        ask_about(reading, row, IMPORT_UNTIL, "days-reversed", TEXT_CORRECT, TEXT_FACT_REVERSED);
+    if (!row->questions && row->until > reading->answers->today)
+        ask_about(reading, row, row->on > reading->answers->today ? IMPORT_DATE : IMPORT_UNTIL,
+                  "day-implausible", TEXT_CORRECT, TEXT_FACT_IN_FUTURE);
+    row->hundredths = import_hundredths(text);
+    if (!row->hundredths)
+        ask_about(reading, row, IMPORT_AMOUNT, "number-invalid", TEXT_CORRECT,
+                  import_say(reading->list, TEXT_BAD_NUMBER, {"text", text}));
+}
+
+static void read_topic(const struct reading *reading, struct import_row *row)
+{
+    const char *text = cell(reading, row->place, IMPORT_TOPIC);
+    const char *meant = import_answer(reading->answers->readings, text);
+    row->topic = import_topic_read(meant ? meant : text);
+    if (!row->topic)
+        ask_about(reading, row, IMPORT_TOPIC, "topic-unknown", TEXT_CORRECT,
+                  import_say(reading->list, TEXT_BAD_TOPIC, {"text", text}));
+    if (row->topic >= IMPORT_SUPERVISION)
+        row->provider = cell(reading, row->place, IMPORT_PROVIDER);
+}
+
+/* Takes the key, and returns how often it came before. */
+static unsigned count_seen(struct reading *reading, char *key)
+{
+    unsigned before = GPOINTER_TO_UINT(g_hash_table_lookup(reading->persons, key));
+    (void)g_hash_table_insert(reading->persons, key, GUINT_TO_POINTER(before + 1));
+    return before;
+}
+
+/* Two rows with the same facts both count if any cell differs, such as the title of a training. */
+static void read_fact(struct reading *reading, struct import_row *row)
+{
+    GString *cells = g_string_new(NULL);
+    if (reading->answers->kind == IMPORT_MEMBERSHIPS)
+        read_day(reading, row->place, IMPORT_UNTIL, row, &row->until);
+    else
+        read_amount(reading, row);
+    if (reading->answers->kind == IMPORT_HOURS)
+        read_topic(reading, row);
+    for (size_t i = 0; i < wf_table_cells(reading->table, row->place); i++)
+        g_string_append_printf(cells, "\t%s", wf_table_cell(reading->table, row->place, i));
+    if (count_seen(reading, g_string_free(cells, FALSE)) > 0)
+        import_leave_out(row, TEXT_OUT_REPEATED);
+    else
+        row->ordinal =
+            count_seen(reading, g_strdup_printf("%d %d %d %d %s", (int)row->on, (int)row->until,
+                                                (int)row->topic, (int)row->hundredths,
+                                                person_key(reading, row)));
 }
 
 static void read_row(struct reading *reading, size_t at)
@@ -308,14 +423,18 @@ static void read_row(struct reading *reading, size_t at)
                              .name = read_name(reading, at),
                              .email = cell(reading, at, IMPORT_EMAIL),
                              .given_id = cell(reading, at, IMPORT_ID),
+                             .place = at,
+                             .provider = "",
                              .why = ""};
     if (is_no_person(reading, at, row.name))
         return;
     if (is_listed(reading->answers->left_out, row.number))
-        leave_out(&row, TEXT_OUT_ASKED);
+        import_leave_out(&row, TEXT_OUT_ASKED);
     else if (!*row.name)
-        leave_out(&row, TEXT_OUT_NAMELESS);
-    if (!row.is_left_out) {
+        import_leave_out(&row, TEXT_OUT_NAMELESS);
+    if (!row.is_left_out && reading->answers->kind != IMPORT_ENDORSEMENTS) {
+        read_fact(reading, &row);
+    } else if (!row.is_left_out) {
         judge_address(reading, &row);
         read_category(reading, at, &row);
         read_day(reading, at, IMPORT_ENDORSED, &row, &row.endorsed);
@@ -357,5 +476,6 @@ void import_list_free(struct import_list *list)
     (void)g_array_free(list->rows, TRUE);
     (void)g_array_free(list->questions, TRUE);
     g_string_chunk_free(list->texts);
-    *list = (struct import_list){0};
+    list->rows = list->questions = NULL;
+    list->texts = NULL;
 }

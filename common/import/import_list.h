@@ -1,14 +1,34 @@
-/* import_list.h - turns an association's list of endorsed professionals into rows to import and questions
- * for the operator.  No I/O: today's date and all answers are passed in. */
+/* import_list.h - turns an association's list of endorsed professionals, memberships, payments, or hours into
+ * rows to import and questions for a person.  No I/O: today's date and all answers are passed in. */
 #ifndef IMPORT_LIST_H
 #define IMPORT_LIST_H
 
-#include "ctl.h"
 #include "wf_address.h"
+#include "wf_say.h"
 #include "wf_table.h"
 #include "wf_time.h"
 
 #include <glib.h>
+
+enum import_kind {
+    IMPORT_ENDORSEMENTS,
+    IMPORT_MEMBERSHIPS,
+    IMPORT_PAYMENTS,
+    IMPORT_HOURS,
+    IMPORT_KIND_COUNT
+};
+
+/* Kinds of hours: training first, then reflective supervision. */
+enum import_topic {
+    IMPORT_NO_TOPIC,
+    IMPORT_TRAINING,
+    IMPORT_DIVERSITY,
+    IMPORT_PROVIDING,
+    IMPORT_REVIEWING,
+    IMPORT_SUPERVISION,
+    IMPORT_PEER,
+    IMPORT_TOPIC_COUNT
+};
 
 /* What a column holds.  meaning: as --column names it. */
 #define IMPORT_COLUMNS(X)                                                                          \
@@ -20,7 +40,11 @@
     X(CATEGORY, "endorsement")                                                                     \
     X(AGE_LINE, "age-line")                                                                        \
     X(ENDORSED, "endorsed-on")                                                                     \
-    X(UNTIL, "renewed-until")
+    X(DATE, "date")                                                                                \
+    X(UNTIL, "renewed-until")                                                                      \
+    X(AMOUNT, "amount")                                                                            \
+    X(TOPIC, "kind")                                                                               \
+    X(PROVIDER, "supervisor")
 enum import_column {
 #define IMPORT_X(symbol, meaning) IMPORT_##symbol,
     IMPORT_COLUMNS(IMPORT_X)
@@ -30,6 +54,10 @@ enum import_column {
 
 /* The operator's answers; zero where none was given. */
 struct import_answers {
+    enum import_kind kind;
+    const int32_t *places;     /* of each column, or -1: replaces what the headings say */
+    const GPtrArray *cells;    /* "57 endorsed-on=2/28/2019": corrections */
+    const GPtrArray *sharings; /* "34=one" or "34=two": `shared`, for one row */
     wf_date today;             /* by the installation's clock */
     const GPtrArray *columns;  /* "Lvl=endorsement" */
     const GPtrArray *readings; /* "IMHM=MHM_C": what a word of the list means */
@@ -44,10 +72,18 @@ struct import_answers {
 
 struct import_row { /* texts live as long as the list and its table */
     unsigned number;
+    unsigned same_as;                    /* an earlier row with this person and endorsement, or 0 */
+    size_t place;                        /* in the table */
     const char *name, *email, *given_id; /* "" where there is none */
-    char id[WF_ID_MAX + 1];              /* the person's ID, set by import_people_find */
+    char id[WF_ID_MAX + 1];              /* the person's ID, set by import_person_decide */
     int32_t category, age_line;
     wf_date endorsed, until;
+    wf_date on;         /* of a payment, or the first day of hours */
+    int32_t hundredths; /* of hours, or of the currency */
+    enum import_topic topic;
+    const char *provider; /* as the list names them */
+    char provider_id[WF_ID_MAX + 1];
+    unsigned ordinal; /* among the person's rows with the same facts */
     bool is_there;    /* this ID exists already */
     bool is_known;    /* an existing person, whose name and address are kept */
     bool is_left_out; /* with the reason in `why` */
@@ -58,7 +94,9 @@ struct import_question {
     unsigned row;
     const char *code;   /* stable, for programs */
     const char *text;   /* what was seen */
-    const char *option; /* what settles it */
+    const char *option; /* what settles it in a terminal */
+    enum import_column column;
+    const char *cell; /* what that column says; NULL if the question is about no one cell */
 };
 struct import_list {
     int32_t columns[IMPORT_COLUMN_COUNT]; /* place, or -1 */
@@ -68,25 +106,47 @@ struct import_list {
     GStringChunk *texts;
 };
 
-/* WF_INVALID: no row looks like a header; the text says which columns are needed. */
+/* WF_INVALID: a needed column is missing, and the text says which.  The list then has only its best guess of
+ * header and columns. */
 int import_list_read(const struct wf_table *table, const struct import_answers *answers,
                      struct import_list *list, struct wf_error *error) WF_MUST_CHECK;
 void import_list_ask(struct import_list *list, struct import_row *row, const char *code,
                      const char *option, const char *text);
+/* Adds to the last question which cell it is about. */
+void import_list_about(struct import_list *list, enum import_column column, const char *cell);
+/* The first reason stays. */
+void import_leave_out(struct import_row *row, const char *why);
+/* A text with its values (wf_say.h), which lives as long as the list. */
+const char *import_say_values(struct import_list *list, const char *text,
+                              const struct wf_value *values, size_t count);
+#define import_say(list, text, ...)                                                                \
+    import_say_values(list, text, (const struct wf_value[]){__VA_ARGS__},                          \
+                      sizeof(const struct wf_value[]){__VA_ARGS__} / sizeof(struct wf_value))
 void import_list_free(struct import_list *list);
 /* For `about` "18" and the answer "18=p-0100", returns "p-0100".  NULL if there is no answer. */
 const char *import_answer(const GPtrArray *answers, const char *about);
+const char *import_row_answer(const GPtrArray *answers, unsigned row);
 
 /* import_columns.c: finds the header and what its columns hold. */
 int import_columns_find(const struct wf_table *table, const struct import_answers *answers,
                         struct import_list *list, struct wf_error *error) WF_MUST_CHECK;
 const char *import_column_meaning(enum import_column column);
+bool import_column_is_of(enum import_column column, enum import_kind kind);
+/* The first needed column that the list lacks, or IMPORT_COLUMN_COUNT. */
+enum import_column import_column_missing(const struct import_list *list, enum import_kind kind);
 
 /* import_words.c: what people write in cells. */
 /* Lower-case letters and digits alone: "E-mail Address" -> "emailaddress". */
 void import_plain(const char *text, char *plain, size_t size);
 /* 0 where the text does not say it; -1: a Mentor, but not which. */
 void import_category(const char *text, int32_t *category, int32_t *age_line);
+/* "12", "1.5", "1,5", "$1,200.00" in hundredths; 0 if it is no number above zero and up to 10,000. */
+int32_t import_hundredths(const char *text);
+enum import_topic import_topic_read(const char *text);
+/* In English; import_topic_read() knows it. */
+const char *import_topic_name(enum import_topic topic);
+/* Of a stored entry of hours, by its TrainingTopic and its flags. */
+enum import_topic import_topic_of(int32_t topic, bool is_peer, bool is_reviewing);
 enum import_day { IMPORT_DAY_NONE, IMPORT_DAY_GOOD, IMPORT_DAY_EITHER, IMPORT_DAY_WRONG };
 /* EITHER means that the date is ambiguous: *day reads it month first, *other day first. */
 enum import_day import_day_read(const char *text, int dates, wf_date *day, wf_date *other);

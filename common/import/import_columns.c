@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "import_texts.def"
+#include "import_row_texts.def"
 
 enum { LOOKED_AT = 30 }; /* the header is within this many rows */
 
@@ -16,6 +16,32 @@ const char *import_column_meaning(enum import_column column)
 #undef IMPORT_X
     };
     return meanings[column];
+}
+
+#define BIT(column) (1u << IMPORT_##column)
+static const struct {
+    unsigned needed, optional; /* besides the columns that name the person */
+} kinds[IMPORT_KIND_COUNT] = {
+    [IMPORT_ENDORSEMENTS] = {BIT(CATEGORY) | BIT(ENDORSED), BIT(AGE_LINE) | BIT(UNTIL)},
+    [IMPORT_MEMBERSHIPS] = {BIT(UNTIL), 0},
+    [IMPORT_PAYMENTS] = {BIT(DATE) | BIT(AMOUNT), 0},
+    [IMPORT_HOURS] = {BIT(DATE) | BIT(AMOUNT) | BIT(TOPIC), BIT(UNTIL) | BIT(PROVIDER)},
+};
+
+bool import_column_is_of(enum import_column column, enum import_kind kind)
+{
+    return column <= IMPORT_ID || ((kinds[kind].needed | kinds[kind].optional) >> column & 1);
+}
+
+enum import_column import_column_missing(const struct import_list *list, enum import_kind kind)
+{
+    int column = 0;
+    if (list->columns[IMPORT_NAME] < 0 && list->columns[IMPORT_LAST] < 0)
+        return IMPORT_NAME;
+    while (column < IMPORT_COLUMN_COUNT &&
+           (list->columns[column] >= 0 || !(kinds[kind].needed >> column & 1)))
+        column++;
+    return (enum import_column)column;
 }
 
 /* Headings are compared without spaces, punctuation and capitals.  "=" must match the whole heading, the
@@ -30,6 +56,8 @@ static const struct {
     {"membernumber", IMPORT_ID},
     {"memberno", IMPORT_ID},
     {"portalid", IMPORT_ID},
+    {"supervisor", IMPORT_PROVIDER},
+    {"provider", IMPORT_PROVIDER},
     {"mail", IMPORT_EMAIL},
     {"firstname", IMPORT_FIRST},
     {"givenname", IMPORT_FIRST},
@@ -83,14 +111,26 @@ static const struct {
     {"=endorsee", IMPORT_NAME},
     {"=person", IMPORT_NAME},
     {"=member", IMPORT_NAME},
+    {"date", IMPORT_DATE},
+    {"paidon", IMPORT_DATE},
+    {"=from", IMPORT_DATE},
+    {"kind", IMPORT_TOPIC},
+    {"topic", IMPORT_TOPIC},
+    {"type", IMPORT_TOPIC},
+    {"amount", IMPORT_AMOUNT},
+    {"hours", IMPORT_AMOUNT},
+    {"=fee", IMPORT_AMOUNT},
+    {"=paid", IMPORT_AMOUNT},
 };
 
-static int by_words(const char *header)
+static int by_words(const char *header, enum import_kind kind)
 {
     char plain[120];
     import_plain(header, plain, sizeof plain);
     for (size_t i = 0; *plain && i < sizeof headers / sizeof *headers; i++) {
         const char *words = headers[i].words;
+        if (!import_column_is_of(headers[i].column, kind))
+            continue;
         if (*words == '=' ? strcmp(words + 1, plain) == 0 : strstr(plain, words) != NULL)
             return (int)headers[i].column;
     }
@@ -119,7 +159,7 @@ static unsigned name_columns(const struct wf_table *table, size_t row,
     for (size_t place = 0; place < wf_table_cells(table, row); place++) {
         const char *header = wf_table_cell(table, row, place);
         int answer = by_answer(header, answers);
-        int column = answer >= 0 ? answer : by_words(header);
+        int column = answer >= 0 ? answer : by_words(header, answers->kind);
         if (column < 0 || answered[column] || (columns[column] >= 0 && answer < 0))
             continue;
         found += columns[column] < 0;
@@ -135,7 +175,9 @@ static int check_answers(const struct import_answers *answers, struct wf_error *
         const char *answer = answers->columns->pdata[i], *equals = strrchr(answer, '=');
         bool known = false;
         for (int c = 0; equals && c < IMPORT_COLUMN_COUNT; c++)
-            known = known || strcmp(import_column_meaning((enum import_column)c), equals + 1) == 0;
+            known =
+                known || (import_column_is_of((enum import_column)c, answers->kind) &&
+                          strcmp(import_column_meaning((enum import_column)c), equals + 1) == 0);
         if (!known)
             return wf_fail(error, WF_CONFIG, "%s", TEXT_BAD_MEANING);
     }
@@ -146,6 +188,7 @@ int import_columns_find(const struct wf_table *table, const struct import_answer
                         struct import_list *list, struct wf_error *error)
 {
     unsigned best = 0;
+    memset(list->columns, -1, sizeof list->columns);
     if (check_answers(answers, error))
         return -1;
     for (size_t row = 0; row < wf_table_rows(table) && row < LOOKED_AT; row++) {
@@ -157,16 +200,14 @@ int import_columns_find(const struct wf_table *table, const struct import_answer
         list->header = row;
         memcpy(list->columns, columns, sizeof columns);
     }
-    const int32_t *at = list->columns;
-    bool has_name = best && (at[IMPORT_NAME] >= 0 || at[IMPORT_LAST] >= 0);
-    if (has_name && at[IMPORT_CATEGORY] >= 0 && at[IMPORT_ENDORSED] >= 0)
+    if (answers->places)
+        memcpy(list->columns, answers->places, sizeof list->columns);
+    enum import_column missing = import_column_missing(list, answers->kind);
+    if (missing == IMPORT_COLUMN_COUNT)
         return 0;
-    enum import_column missing = !has_name                 ? IMPORT_NAME
-                                 : at[IMPORT_CATEGORY] < 0 ? IMPORT_CATEGORY
-                                                           : IMPORT_ENDORSED;
     const char *meaning = import_column_meaning(missing);
     return wf_fail(error, WF_INVALID, "%s",
-                   ctl_fill(TEXT_NO_COLUMN,
-                            {"column", missing == IMPORT_ENDORSED ? TEXT_ENDORSED_DATE : meaning},
-                            {"meaning", meaning}));
+                   import_say(list, TEXT_NO_COLUMN,
+                              {"column", missing == IMPORT_ENDORSED ? TEXT_ENDORSED_DATE : meaning},
+                              {"meaning", meaning}));
 }

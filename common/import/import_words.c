@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "topic_texts.def"
+
 void import_plain(const char *text, char *plain, size_t size)
 {
     size_t length = 0;
@@ -100,6 +102,79 @@ void import_category(const char *text, int32_t *category, int32_t *age_line)
     first[length] = '\0';
     import_plain(first, plain, sizeof plain);
     (void)read_short(plain, category, age_line);
+}
+
+/* ---- amounts and hours ---- */
+
+int32_t import_hundredths(const char *text)
+{
+    enum { MOST = 10000 * 100 };
+    const char *at = text + strspn(text, "USA$ ");
+    int32_t number = 0, step = 10;
+    for (; number <= MOST; at++) {
+        bool is_grouping = *at == ',' && number > 0 && strspn(at + 1, "0123456789") == 3;
+        if (g_ascii_isdigit(*at))
+            number = number * 10 + 100 * (*at - '0');
+        else if (!is_grouping)
+            break;
+    }
+    if (*at == '.' || *at == ',') {
+        for (at++; g_ascii_isdigit(*at) && step > 0; at++, step /= 10)
+            number += step * (*at - '0');
+    }
+    return at[strspn(at, " ")] == '\0' && number <= MOST ? number : 0;
+}
+
+/* The first match wins: "Training in providing reflective supervision" is not supervision. */
+enum import_topic import_topic_read(const char *text)
+{
+    static const struct {
+        const char *words;
+        enum import_topic topic;
+    } topics[] = {{"diversity", IMPORT_DIVERSITY},
+                  {"traininginproviding", IMPORT_PROVIDING},
+                  {"providing", IMPORT_NO_TOPIC}, /* the training, or hours given to others? */
+                  {"deitraining", IMPORT_DIVERSITY},
+                  {"training", IMPORT_TRAINING},
+                  {"reviewing", IMPORT_REVIEWING},
+                  {"advising", IMPORT_REVIEWING},
+                  {"peer", IMPORT_PEER},
+                  {"supervision", IMPORT_SUPERVISION}};
+    char plain[200];
+    import_plain(text, plain, sizeof plain);
+    for (size_t i = 0; i < G_N_ELEMENTS(topics); i++) {
+        if (strstr(plain, topics[i].words))
+            return topics[i].topic;
+    }
+    if (strcmp(plain, "dei") == 0)
+        return IMPORT_DIVERSITY;
+    return strcmp(plain, "rsc") == 0 ? IMPORT_SUPERVISION : IMPORT_NO_TOPIC;
+}
+
+enum import_topic import_topic_of(int32_t topic, bool is_peer, bool is_reviewing)
+{
+    switch (topic) {
+    case ENDORSE__V1__TRAINING_TOPIC__TRAINING_IMH:
+        return is_reviewing ? IMPORT_REVIEWING : IMPORT_TRAINING;
+    case ENDORSE__V1__TRAINING_TOPIC__TRAINING_DEI:
+        return IMPORT_DIVERSITY;
+    case ENDORSE__V1__TRAINING_TOPIC__TRAINING_GIVING_RSC:
+        return IMPORT_PROVIDING;
+    default:
+        return is_peer ? IMPORT_PEER : IMPORT_SUPERVISION;
+    }
+}
+
+const char *import_topic_name(enum import_topic topic)
+{
+    static const char *const topics[IMPORT_TOPIC_COUNT] = {"",
+                                                           TEXT_TOPIC_TRAINING,
+                                                           TEXT_TOPIC_DIVERSITY,
+                                                           TEXT_TOPIC_PROVIDING,
+                                                           TEXT_TOPIC_REVIEWING,
+                                                           TEXT_TOPIC_SUPERVISION,
+                                                           TEXT_TOPIC_PEER};
+    return topics[topic];
 }
 
 /* ---- days ---- */

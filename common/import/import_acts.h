@@ -1,0 +1,50 @@
+/* import_acts.h - whose a row is, and the events that bring it in.  No I/O: the caller asks and sends. */
+#ifndef IMPORT_ACTS_H
+#define IMPORT_ACTS_H
+
+#include "import_list.h"
+#include "wf_messages.h"
+
+#include "endorse/v1/events.pb-c.h"
+
+/* What the records say about a row. */
+struct import_match {
+    const char *id;           /* the one on the list, or one derived from the row */
+    bool is_there;            /* that ID exists */
+    const char *similar;      /* the ID of someone who may be the same person, or NULL */
+    bool has_name, has_email; /* what they share with the row */
+    bool is_answer_there;     /* the ID in import_person_answer() exists */
+};
+/* An ID, "new", or NULL. */
+const char *import_person_answer(const struct import_answers *answers,
+                                 const struct import_row *row);
+/* Gives the row its person's ID, or a question. */
+void import_person_decide(struct import_list *list, struct import_row *row,
+                          const struct import_answers *answers, const struct import_match *match);
+
+enum import_part { IMPORT_PART_NAME, IMPORT_PART_ADDRESS, IMPORT_PART_FACT, IMPORT_PARTS };
+/* False for every part of a row that is left out or in question. */
+bool import_has_part(const struct import_row *row, enum import_part part);
+
+struct import_terms {
+    enum import_kind kind;
+    const char *association, *import_id, *currency;
+};
+/* The event as a portal would publish it.  It borrows from itself, the row, and the terms. */
+struct import_act {
+    enum wf_message message;
+    union {
+        ProtobufCMessage base;
+        Endorse__V1__PersonNameChanged name;
+        Endorse__V1__PersonAddressChanged address;
+        Endorse__V1__StandingImported standing;
+        Endorse__V1__MembershipVerified membership;
+        Endorse__V1__FeePaid fee;
+        Endorse__V1__ActivityAdded hours;
+    } payload;
+    char on[WF_DATE_TEXT], until[WF_DATE_TEXT], id[WF_ID_MAX + 1];
+};
+void import_act_fill(struct import_act *act, const struct import_row *row, enum import_part part,
+                     const struct import_terms *terms);
+
+#endif
