@@ -10,6 +10,7 @@
 #include "wf_link.h"
 #include "wf_locale.h"
 #include "wf_people.h"
+#include "wf_renew_link.h"
 #include "wf_validate.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -117,6 +118,15 @@ static void write_contact(const struct mail_look *look, struct wf_buffer *out)
         wf_buffer_text(out, association);
 }
 
+static void write_renewal_link(const struct courier *courier, const struct mail_letter *letter,
+                               struct wf_buffer *out)
+{
+    char token[WF_LINK_TEXT];
+    wf_renew_link_make(courier->person_key, letter->effect->mail.asker.id, letter->address,
+                       letter->effect->requested, token);
+    wf_buffer_format(out, "%s/renew/%s", courier->public_url, token);
+}
+
 static void write_values(const struct courier *courier, const struct mail_letter *letter,
                          struct wf_buffer out[static VALUE_COUNT])
 {
@@ -149,7 +159,12 @@ static void write_values(const struct courier *courier, const struct mail_letter
     wf_buffer_text(&out[VALUE_WEBSITE], contact->website);
     write_portal_link(contact->application_url, mail, &out[VALUE_APPLICATION_LINK]);
     write_portal_link(contact->new_application_url, mail, &out[VALUE_NEW_APPLICATION_LINK]);
-    write_portal_link(contact->renewal_url, mail, &out[VALUE_RENEWAL_LINK]);
+    if (contact->renewal_url[0])
+        write_portal_link(contact->renewal_url, mail, &out[VALUE_RENEWAL_LINK]);
+    else if (letter->is_preview)
+        wf_buffer_text(&out[VALUE_RENEWAL_LINK], wf_in(look->locale, TEXT_PERSONAL_LINK));
+    else if (mail->asker.service == WF_RENEWAL)
+        write_renewal_link(courier, letter, &out[VALUE_RENEWAL_LINK]);
 }
 
 /* In a Spanish letter, an argument "<name>-es" stands in for "<name>". */

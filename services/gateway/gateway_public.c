@@ -77,7 +77,7 @@ void serve_robots(void *context, const struct wf_http_request *request,
     (void)params;
     send_text(context, request->ticket, 200,
               "User-agent: *\nDisallow: /rate/\nDisallow: /rated/\nDisallow: /ops\n"
-              "Disallow: /watcher/\nDisallow: /listing/\n"
+              "Disallow: /watcher/\nDisallow: /listing/\nDisallow: /renew/\n"
               "Disallow: /sandbox/\nDisallow: /v1/\n");
 }
 

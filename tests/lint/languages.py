@@ -57,7 +57,7 @@ def catalogs():
 def coverage(spanish, covered):
     for path in sorted(covered):
         for text in dict.fromkeys(texts_of(path)):
-            if not spanish.get(text):
+            if text and not spanish.get(text):
                 yield f"{path}: no Spanish for msgid {json.dumps(text, ensure_ascii=False)}"
         if path.suffix == ".html" and unmarked_words(path):
             yield f"{path}: outside [[ ]]: {' '.join(unmarked_words(path))}"
