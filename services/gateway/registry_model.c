@@ -374,6 +374,7 @@ json_t *registry_entry_model(const struct registry_entry *entry, const struct re
     add_status(model, page, entry);
     add_moment(model, page);
     add_others(model, page, entry);
+    model_text(model, "code", page->id);
     model_text(model, "association_name", page->name);
     model_text(model, "line", wf_in(page->locale, lists[entry->row.line].title));
     model_text(model, "number", wf_entry_number(entry->handle, number));

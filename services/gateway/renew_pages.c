@@ -74,14 +74,15 @@ static void put_hours_needed(const struct renew_visit *visit, json_t *model)
         const json_t *need = need_of(visit, rules[i].name);
         bool is_hours = strcmp(wf_view_text(need, "unit"), "hour-hundredths") == 0;
         int64_t scale = is_hours ? 1 : 100;
+        int64_t have = MIN(wf_view_number(need, "have"), wf_view_number(need, "needed"));
         is_short |= renew_lacks(visit, rules[i].name);
         if (need)
             (void)json_array_append_new(
                 rows,
                 json_pack("{s:s s:s s:s s:b}", "label", wf_in(visit->frame.locale, rules[i].value),
-                          "have", wf_hundredths(scale * wf_view_number(need, "have"), "", ""),
-                          "needed", wf_hundredths(scale * wf_view_number(need, "needed"), "", ""),
-                          "is_met", !renew_lacks(visit, rules[i].name)));
+                          "have", wf_hundredths(scale * have, "", ""), "needed",
+                          wf_hundredths(scale * wf_view_number(need, "needed"), "", ""), "is_met",
+                          !renew_lacks(visit, rules[i].name)));
     }
     (void)json_object_set_new(model, "hours_needed", rows);
     model_flag(model, "is_short", is_short && !renew_is(visit->standing, "isAttested"));
@@ -235,5 +236,6 @@ void renew_show_request(struct renew_visit *visit)
                               visit->status == 404, "has_ended", visit->status == 410, "is_sent",
                               strcmp(renew_field(visit, "done"), "link") == 0);
     put_typed(visit, model, "email");
+    visit->frame.quiet = visit->path[0] != '\0';
     renew_send(visit, "renew_request.html", model);
 }

@@ -93,12 +93,14 @@ struct standing_summary standing_summarize(const struct standing_case *at)
 
 static void put_number(json_t *object, const char *name, int64_t number)
 {
-    (void)json_object_set_new(object, name, json_integer(number));
+    if (number != 0)
+        (void)json_object_set_new(object, name, json_integer(number));
 }
 
 static void put_flag(json_t *object, const char *name, bool flag)
 {
-    (void)json_object_set_new(object, name, json_boolean(flag));
+    if (flag)
+        (void)json_object_set_new(object, name, json_true());
 }
 
 static void put_words(json_t *object, const char *name, struct wf_buffer *words)

@@ -1,6 +1,7 @@
 /* standing_summary.h - a standing as the staff workspace and the renewal page read it.  SPEC 4.3.
  *
- * The association must have a policy.  In the JSON, which the caller owns, a date is a number of days, or 0. */
+ * The association must have a policy.  In the JSON, which the caller owns, a date is a number of days, and
+ * what is 0 or false is left out. */
 #ifndef STANDING_SUMMARY_H
 #define STANDING_SUMMARY_H
 
@@ -9,8 +10,9 @@
 /* Each standing is at one stage. */
 #define STANDING_STAGES(X)                                                                         \
     X(NONE, "none")                                                                                \
-    X(COMPLETE, "complete") X(NOT_BEGUN, "not-begun") X(MISSING, "missing")                        \
-        X(MORE_TIME, "more-time") X(LATE, "late") X(LAPSED, "lapsed") X(INACTIVE, "inactive")
+    X(COMPLETE, "complete")                                                                        \
+    X(NOT_BEGUN, "not-begun") X(MISSING, "missing") X(MORE_TIME, "more-time") X(LATE, "late")      \
+        X(LAPSED, "lapsed") X(INACTIVE, "inactive")
 enum standing_stage {
 #define STANDING_X(symbol, name) STANDING_STAGE_##symbol,
     STANDING_STAGES(STANDING_X)

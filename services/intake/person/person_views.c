@@ -49,9 +49,10 @@ static int load_state(const struct viewing *viewing, const char *id, struct wf_e
 
 static json_t *row_json(const struct person_entry *entry)
 {
-    return json_pack("{s:s s:s s:s s:s s:s s:I}", "id", entry->id, "name", entry->name, "email",
-                     entry->email, "place", entry->place, "postal", entry->postal, "addressedAt",
-                     (json_int_t)entry->addressed_at);
+    return json_pack("{s:s s:s s:s s:s* s:s* s:o*}", "id", entry->id, "name", entry->name, "email",
+                     entry->email, "place", entry->place[0] ? entry->place : NULL, "postal",
+                     entry->postal[0] ? entry->postal : NULL, "addressedAt",
+                     entry->addressed_at ? json_integer(entry->addressed_at) : NULL);
 }
 
 /* ---- searching ---- */
@@ -100,6 +101,23 @@ static json_t *view_ids(void *context, const json_t *asked, struct wf_error *err
     return wf_view_ids(asked, (const char *const *)ids->pdata, ids->len);
 }
 
+/* People of one name are neighbors in the sorted list. */
+static bool has_namesake(const struct viewing *viewing, const struct person_entry *entry)
+{
+    size_t count = 0;
+    const struct person_entry *const *all = person_directory_sorted(viewing->intake, &count);
+    const struct person_entry *const *at =
+        bsearch(&entry, all, count, sizeof(void *), person_entry_order);
+    WF_ASSERT(at);
+    while (at > all && strcmp(at[-1]->sort_key, entry->sort_key) == 0)
+        at--;
+    for (; at < all + count && strcmp((*at)->sort_key, entry->sort_key) == 0; at++) {
+        if (*at != entry && person_entry_is_at(*at, viewing->association))
+            return true;
+    }
+    return false;
+}
+
 /* "rows" {ids} */
 static json_t *view_rows(void *viewing, const json_t *asked, struct wf_error *error)
 {
@@ -108,8 +126,12 @@ static json_t *view_rows(void *viewing, const json_t *asked, struct wf_error *er
     (void)error;
     for (char **id = ids; *id; id++) {
         const struct person_entry *entry = own_entry(viewing, *id);
-        if (entry)
-            (void)json_object_set_new(rows, *id, row_json(entry));
+        if (!entry)
+            continue;
+        json_t *row = row_json(entry);
+        if (entry->name[0] && has_namesake(viewing, entry))
+            (void)json_object_set_new(row, "hasNamesake", json_true());
+        (void)json_object_set_new(rows, *id, row);
     }
     return rows;
 }

@@ -1,0 +1,299 @@
+/* Import: choose a file, match the columns, try it, import. */
+#include "import_trial.h"
+
+#include "wf_category_names.h"
+
+#include "import_page_texts.def"
+#include "people_texts.def"
+
+static const struct kind {
+    const char *name, *label, *deed;
+    const char *headings, *sample;
+} kinds[IMPORT_KIND_COUNT] = {
+    {"endorsed", TEXT_KIND_ENDORSED, TEXT_DEED_IMPORT, TEXT_HEADINGS_ENDORSED,
+     TEXT_SAMPLE_ENDORSED},
+    {"memberships", TEXT_KIND_MEMBERSHIPS, TEXT_IMPORTED_MEMBERSHIPS, TEXT_HEADINGS_MEMBERSHIPS,
+     TEXT_SAMPLE_MEMBERSHIPS},
+    {"payments", TEXT_KIND_PAYMENTS, TEXT_IMPORTED_PAYMENTS, TEXT_HEADINGS_PAYMENTS,
+     TEXT_SAMPLE_PAYMENTS},
+    {"hours", TEXT_KIND_HOURS, TEXT_IMPORTED_HOURS, TEXT_HEADINGS_HOURS, TEXT_SAMPLE_HOURS},
+};
+
+static enum import_kind kind_of(struct staff_page *page)
+{
+    enum import_kind kind = IMPORT_HOURS;
+    while (kind != IMPORT_ENDORSEMENTS && strcmp(kinds[kind].name, staff_field(page, "kind")) != 0)
+        kind--;
+    return kind;
+}
+
+static const char *rows_counted(struct staff_page *page, size_t count)
+{
+    return count > 0 ? staff_format(page, "%s", wf_counted(count, TEXT_ROW, TEXT_ROWS)) : "";
+}
+
+/* ---- choosing a file ---- */
+
+void import_sample(struct staff_page *page)
+{
+    const struct kind *kind = &kinds[kind_of(page)];
+    struct wf_sheet *sheet = wf_sheet_create(kind->label);
+    people_sheet_row(sheet, kind->headings);
+    people_sheet_row(
+        sheet,
+        staff_say(page, kind->sample, {"today", people_iso(page, page->today)},
+                  {"year", staff_format(page, "%d", (int)wf_date_to_civil(page->today).year)}));
+    people_download(page, staff_format(page, "sample-%s", kind->name), &sheet);
+}
+
+static void show_start(struct staff_page *page)
+{
+    json_t *choices = json_array(), *imports = json_array();
+    const char *id = NULL;
+    const json_t *import = NULL, *summary = people_summary(page);
+    for (enum import_kind kind = 0; kind < IMPORT_KIND_COUNT; kind++) {
+        g_auto(GStrv) headings = g_strsplit(kinds[kind].headings, "|", 0);
+        g_autofree char *hint = g_strjoinv(", ", headings);
+        (void)json_array_append_new(choices,
+                                    json_pack("{s:s s:s s:s s:b}", "kind", kinds[kind].name,
+                                              "label", kinds[kind].label, "hint", hint, "is_chosen",
+                                              kind == kind_of(page)));
+    }
+    json_object_foreach(json_object_get(summary, "imports"), id, import)
+    {
+        (void)json_array_append_new(
+            imports,
+            json_pack("{s:s s:s s:s s:b s:s}", "id", id, "day", people_day(page, import, "on"),
+                      "rows", rows_counted(page, (size_t)people_int(import, "endorsements")),
+                      "is_unreleased", people_int(import, "unreleased") > 0, "undo_until",
+                      people_int(import, "undoUntil") >= page->today
+                          ? people_day(page, import, "undoUntil")
+                          : ""));
+    }
+    staff_show(page, "people_import.html", TEXT_IMPORT,
+               json_pack("{s:o s:o}", "kinds", choices, "imports", imports));
+}
+
+/* ---- the columns ---- */
+
+static const char *column_label(enum import_column column, enum import_kind kind)
+{
+    static const char *const labels[IMPORT_COLUMN_COUNT] = {
+#define IMPORT_X(symbol, meaning) TEXT_COLUMN_##symbol,
+        IMPORT_COLUMNS(IMPORT_X)
+#undef IMPORT_X
+    };
+    if (column == IMPORT_AMOUNT && kind == IMPORT_HOURS)
+        return TEXT_KIND_HOURS;
+    return column == IMPORT_UNTIL && kind != IMPORT_ENDORSEMENTS ? TEXT_COLUMN_END : labels[column];
+}
+
+static json_t *column_model(const struct trial *trial, enum import_column column)
+{
+    json_t *headings = json_array();
+    int32_t chosen = trial->list.columns[column];
+    for (size_t place = 0; place < wf_table_cells(trial->table, trial->list.header); place++)
+        (void)json_array_append_new(
+            headings, json_pack("{s:i s:s s:b}", "place", (int)place, "heading",
+                                wf_table_cell(trial->table, trial->list.header, place), "is_chosen",
+                                (int32_t)place == chosen));
+    return json_pack("{s:s s:s s:i s:o}", "meaning", import_column_meaning(column), "label",
+                     column_label(column, trial->answers.kind), "chosen", chosen, "headings",
+                     headings);
+}
+
+/* What every step's form has. */
+static json_t *form_model(struct staff_page *page, const struct trial *trial)
+{
+    const char *kind = kinds[trial->answers.kind].name;
+    json_t *columns = json_array();
+    for (enum import_column column = 0; column < IMPORT_COLUMN_COUNT; column++) {
+        if (import_column_is_of(column, trial->answers.kind))
+            (void)json_array_append_new(columns, column_model(trial, column));
+    }
+    json_t *model = json_pack("{s:o s:s s:b}", "columns", columns, "kind", kind,
+                              staff_format(page, "is_%s", kind), true);
+    model_text(model, "file_name", staff_upload(page, "file").name);
+    model_text(model, "file", staff_carry_upload(page, "file"));
+    return model;
+}
+
+static void show_columns(struct staff_page *page, const struct trial *trial)
+{
+    enum import_column missing = import_column_missing(&trial->list, trial->answers.kind);
+    json_t *model = form_model(page, trial);
+    if (missing < IMPORT_COLUMN_COUNT)
+        staff_problem(page, staff_format(page, "column-%s", import_column_meaning(missing)),
+                      staff_say(page, TEXT_CHOOSE_COLUMN,
+                                {"column", column_label(missing, trial->answers.kind)}));
+    model_flag(model, "narrow", true);
+    staff_show(page, "people_columns.html", TEXT_COLUMNS_TITLE, model);
+}
+
+/* ---- the trial run ---- */
+
+static const char *row_reading(struct staff_page *page, const struct import_row *row,
+                               enum import_kind kind)
+{
+    static const char *const readings[IMPORT_KIND_COUNT] = {
+        TEXT_READ_ENDORSED, TEXT_READ_MEMBERSHIP, TEXT_READ_PAYMENT, TEXT_READ_HOURS};
+    const char *title = row->category > 0
+                            ? wf_category_title(wf_policy_edition(page->policy, page->today),
+                                                row->category, row->age_line)
+                            : "";
+    return staff_say(
+        page, readings[kind], {"endorsement", title}, {"since", staff_day(page, row->endorsed)},
+        {"until", staff_day(page, row->until)}, {"date", staff_day(page, row->on)},
+        {"amount", people_money(page, row->hundredths)}, {"kind", import_topic_name(row->topic)},
+        {"hours", wf_hundredths(row->hundredths, TEXT_HOUR, TEXT_HOURS)});
+}
+
+static void show_trial(struct staff_page *page, const struct trial *trial, json_t *model)
+{
+    bool is_imported = people_is(model, "is_imported");
+    const char *const labels[] = {is_imported ? TEXT_SHARE_IN : TEXT_SHARE_READY,
+                                  TEXT_SHARE_UNCLEAR, TEXT_SHARE_OUT};
+    json_t *ready = json_array(), *out = json_array();
+    size_t unclear = 0, without_email = 0;
+    for (size_t i = 0; i < trial->list.rows->len; i++) {
+        const struct import_row *row = trial_row(trial, i);
+        if (row->questions && !row->is_left_out) {
+            unclear++;
+            continue;
+        }
+        without_email += !row->is_left_out && !row->is_known && !row->email[0];
+        (void)json_array_append_new(
+            row->is_left_out ? out : ready,
+            json_pack("{s:i s:s s:s s:b}", "row", (int)row->number, "name", row->name, "text",
+                      row->is_left_out ? row->why : row_reading(page, row, trial->answers.kind),
+                      "is_leftover", strcmp(row->why, TEXT_OUT_HERE) != 0));
+    }
+    const int64_t shares[] = {(int64_t)json_array_size(ready), (int64_t)unclear,
+                              (int64_t)json_array_size(out)};
+    model_text(model, "shares", people_shares(page, shares, labels));
+    model_text(model, "ready_rows", rows_counted(page, json_array_size(ready)));
+    model_text(model, "unclear_rows", rows_counted(page, unclear));
+    model_text(model, "out_rows", rows_counted(page, json_array_size(out)));
+    model_text(model, "without_email", rows_counted(page, without_email));
+    model_flag(model, "has_leftovers", unclear + json_array_size(out) > 0);
+    (void)json_object_update_new(model, json_pack("{s:o s:o}", "ready", ready, "out", out));
+    trial_add_questions(page, trial, model);
+    staff_show(page, "people_trial.html", is_imported ? TEXT_IMPORTED : TEXT_TRIAL_TITLE, model);
+}
+
+static void copy_row(struct wf_sheet *sheet, const struct trial *trial, size_t place,
+                     const char *remark)
+{
+    for (size_t i = 0; i < wf_table_cells(trial->table, trial->list.header); i++)
+        wf_sheet_date(sheet, wf_table_cell(trial->table, place, i));
+    wf_sheet_text(sheet, remark);
+    wf_sheet_end_row(sheet);
+}
+
+static const char *first_question(const struct trial *trial, const struct import_row *row)
+{
+    const struct import_question *question =
+        &g_array_index(trial->list.questions, struct import_question, 0);
+    while (question->row != row->number)
+        question++;
+    return question->text;
+}
+
+/* The form names the rows that an owner refused, since a trial would find them ready. */
+static void download_leftovers(struct staff_page *page, const struct trial *trial)
+{
+    const char *refused = staff_format(page, " %s ", staff_field(page, "refused"));
+    struct wf_sheet *sheet = wf_sheet_create(TEXT_LEFTOVERS);
+    copy_row(sheet, trial, trial->list.header, TEXT_LEFTOVER_HEADING);
+    for (size_t i = 0; i < trial->list.rows->len; i++) {
+        const struct import_row *row = trial_row(trial, i);
+        if (strcmp(row->why, TEXT_OUT_HERE) == 0)
+            continue;
+        if (!import_has_part(row, IMPORT_PART_FACT))
+            copy_row(sheet, trial, row->place,
+                     row->is_left_out ? row->why : first_question(trial, row));
+        else if (strstr(refused, staff_format(page, " %u ", row->number)))
+            copy_row(sheet, trial, row->place, TEXT_OUT_REFUSED);
+    }
+    people_download(page, "leftovers", &sheet);
+}
+
+/* ---- importing ---- */
+
+/* A part waits for the one before, so that no one is listed without a name.  Returns the last answer. */
+static const struct staff_answer *send_row(struct staff_page *page, const struct import_row *row,
+                                           const struct import_terms *terms)
+{
+    const struct staff_answer *answer = NULL;
+    for (enum import_part part = 0; part < IMPORT_PARTS && (!answer || answer->is_ok); part++) {
+        struct import_act act;
+        if (!import_has_part(row, part))
+            continue;
+        import_act_fill(&act, row, part, terms);
+        answer = people_act(page, row->id,
+                            (struct staff_call){.message = act.message,
+                                                .payload = &act.payload.base,
+                                                .number = row->number,
+                                                .is_optional = true});
+    }
+    return answer;
+}
+
+static void note_results(struct staff_page *page, struct trial *trial,
+                         const struct import_terms *terms)
+{
+    size_t imported = 0;
+    for (size_t i = 0; i < trial->list.rows->len; i++) {
+        struct import_row *row = trial_row(trial, i);
+        const struct staff_answer *answer = send_row(page, row, terms);
+        if (answer && (!answer->is_ok || strcmp(answer->reason, "paid-already") == 0))
+            import_leave_out(row, g_string_chunk_insert_const(trial->list.texts, answer->text));
+        else if (answer && answer->is_unchanged)
+            import_leave_out(row, TEXT_OUT_HERE);
+        imported += import_has_part(row, IMPORT_PART_FACT);
+    }
+    staff_deed_result(page, staff_say(page, TEXT_ROWS_IN, {"count", wf_number(imported)},
+                                      {"rows", rows_counted(page, trial->list.rows->len)}));
+}
+
+/* The same file is the same import, also when its last rows are answered later. */
+static void import_rows(struct staff_page *page, struct trial *trial)
+{
+    struct wf_bytes file = staff_upload(page, "file").bytes;
+    g_autofree char *digest =
+        g_compute_checksum_for_data(G_CHECKSUM_SHA256, file.data, file.length);
+    struct import_terms terms = {trial->answers.kind, page->association,
+                                 staff_format(page, "%s-%.8s", page->association, digest),
+                                 wf_policy_edition(page->policy, page->today)->currency};
+    staff_deed(page, &(struct staff_deed){.what = kinds[terms.kind].deed});
+    for (size_t i = 0; i < trial->list.rows->len; i++)
+        (void)send_row(page, trial_row(trial, i), &terms);
+    if (staff_is_waiting(page))
+        return;
+    json_t *model = form_model(page, trial);
+    model_flag(model, "is_imported", !staff_has_problems(page));
+    model_text(model, "import", terms.import_id);
+    if (!staff_has_problems(page))
+        note_results(page, trial, &terms);
+    show_trial(page, trial, model);
+}
+
+void import_page(struct staff_page *page)
+{
+    const char *step = staff_field(page, "step");
+    struct trial *trial = page->is_post ? trial_read(page, kind_of(page)) : NULL;
+    if (trial && !trial->table)
+        staff_problem(page, "file", staff_say(page, TEXT_UNREADABLE, {"why", trial->error.text}));
+    if (!trial || !trial->table)
+        show_start(page);
+    else if (!trial->list.rows || strcmp(step, "columns") == 0)
+        show_columns(page, trial);
+    else if (!trial_judge(page, trial))
+        return;
+    else if (strcmp(step, "import") == 0)
+        import_rows(page, trial);
+    else if (strcmp(step, "leftovers") == 0)
+        download_leftovers(page, trial);
+    else
+        show_trial(page, trial, form_model(page, trial));
+}

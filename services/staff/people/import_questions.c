@@ -1,0 +1,156 @@
+/* The questions of a trial run, as fields of a form.  Rows that one answer settles share a question. */
+#include "import_trial.h"
+
+#include "wf_category_names.h"
+
+#include "import_page_texts.def"
+
+enum { QUESTIONS_MAX = 100 }; /* the others follow once these are answered */
+
+struct asking {
+    struct staff_page *page;
+    const struct trial *trial;
+    const struct import_question *question;
+    const struct import_row *row;
+    json_t *options; /* stays empty for a field to type in */
+};
+
+static void offer(const struct asking *asking, const char *value, const char *label)
+{
+    (void)json_array_append_new(asking->options,
+                                json_pack("{s:s s:s}", "value", value, "label", label));
+}
+
+static void offer_endorsements(const struct asking *asking)
+{
+    const struct wf_edition *edition = wf_policy_edition(asking->page->policy, asking->page->today);
+    int32_t first =
+        asking->row->category < 0 ? ENDORSE__V1__CATEGORY__MHM_C : ENDORSE__V1__CATEGORY__FA;
+    for (int32_t line = ENDORSE__V1__AGE_LINE__IMH; line <= ENDORSE__V1__AGE_LINE__ECMH; line++) {
+        if (asking->row->age_line != 0 && asking->row->age_line != line)
+            continue;
+        for (int32_t category = first; category < WF_CATEGORIES; category++)
+            offer(asking, wf_category_name(category, line),
+                  wf_category_title(edition, category, line));
+    }
+}
+
+static void offer_people(const struct asking *asking, const char *number)
+{
+    const char *id = NULL;
+    const json_t *person = NULL;
+    json_object_foreach(json_object_get(asking->trial->matches, number), id, person)
+    {
+        const char *email = staff_text_in(person, "email");
+        offer(asking, id,
+              staff_say(asking->page, TEXT_SAME_PERSON, {"name", people_name(asking->page, person)},
+                        {"email", email[0] ? email : id}));
+    }
+    offer(asking, "new", TEXT_OTHER_PERSON);
+}
+
+/* An unknown word means the same in every row, but each "Mentor" can be of another kind. */
+static const char *ask_cell(const struct asking *asking)
+{
+    const struct import_question *question = asking->question;
+    if (question->column == IMPORT_CATEGORY)
+        offer_endorsements(asking);
+    for (enum import_topic topic = IMPORT_TRAINING;
+         question->column == IMPORT_TOPIC && topic < IMPORT_TOPIC_COUNT; topic++)
+        offer(asking, import_topic_name(topic), import_topic_name(topic));
+    if (json_array_size(asking->options) > 0 && question->cell[0] && asking->row->category >= 0)
+        return staff_format(asking->page, "read %s", question->cell);
+    if (question->column == IMPORT_UNTIL && asking->trial->list.columns[IMPORT_UNTIL] < 0)
+        return "until";
+    return staff_format(asking->page, "cell %u %s", question->row,
+                        import_column_meaning(question->column));
+}
+
+/* Fills the options, and returns what the answer is about. */
+static const char *ask(const struct asking *asking)
+{
+    static const struct {
+        const char *code, *about;
+        struct wf_value options[2];
+    } choices[] = {
+        {"month-or-day-first",
+         "dates",
+         {{"month-first", TEXT_MONTH_FIRST}, {"day-first", TEXT_DAY_FIRST}}},
+        {"which-ages",
+         "ages",
+         {{"infant", TEXT_INFANT}, {"early-childhood", TEXT_EARLY_CHILDHOOD}}},
+        {"day-passed", "passed", {{"import", TEXT_IMPORT_LATE}, {"leave-out", TEXT_LEAVE_OUT}}},
+        {"address-shared", "shared {{row}}", {{"one", TEXT_ONE_PERSON}, {"two", TEXT_TWO_PEOPLE}}},
+    };
+    const char *code = asking->question->code,
+               *number = staff_format(asking->page, "%u", asking->row->number);
+    if (asking->question->cell)
+        return ask_cell(asking);
+    for (size_t i = 0; i < G_N_ELEMENTS(choices); i++) {
+        if (strcmp(choices[i].code, code) != 0)
+            continue;
+        for (size_t k = 0; k < G_N_ELEMENTS(choices[i].options); k++)
+            offer(asking, choices[i].options[k].name, choices[i].options[k].value);
+        return staff_say(asking->page, choices[i].about, {"row", number});
+    }
+    if (g_str_has_prefix(code, "person-")) {
+        offer_people(asking, number);
+        return staff_format(asking->page, "person %s", number);
+    }
+    offer(asking, staff_format(asking->page, "%u", asking->row->same_as), TEXT_USE_THIS_ROW);
+    offer(asking, number, TEXT_USE_OTHER_ROW);
+    return staff_format(asking->page, "out %s", number);
+}
+
+static void add_question(struct asking *asking, json_t *questions)
+{
+    struct staff_page *page = asking->page;
+    asking->options = staff_keep(page, json_array());
+    const char *about = ask(asking), *cell = asking->question->cell ? asking->question->cell : "";
+    json_t *known = json_object_get(questions, about);
+    if (known && people_int(known, "row") != (int32_t)asking->row->number)
+        model_flag(known, "is_shared", true);
+    if (known || json_object_size(questions) == QUESTIONS_MAX)
+        return;
+    (void)json_object_set_new(
+        questions, about,
+        json_pack("{s:s s:s s:i s:s s:s s:s s:O s:b}", "about", about, "field",
+                  trial_field(page, about), "row", (int)asking->row->number, "name",
+                  asking->row->name, "text", asking->question->text, "value",
+                  g_str_has_prefix(about, "cell ") ? cell : "", "options", asking->options,
+                  "is_choice", json_array_size(asking->options) > 0));
+}
+
+static int by_number(const void *number, const void *row)
+{
+    return (int)*(const unsigned *)number - (int)((const struct import_row *)row)->number;
+}
+
+void trial_add_questions(struct staff_page *page, const struct trial *trial, json_t *model)
+{
+    const struct import_list *list = &trial->list;
+    json_t *open = staff_keep(page, json_object()), *questions = json_array(),
+           *given = json_array(), *value = NULL;
+    const char *about = NULL;
+    for (guint i = 0; list->questions && i < list->questions->len; i++) {
+        struct asking asking = {
+            page, trial, .question = &g_array_index(list->questions, struct import_question, i)};
+        asking.row = bsearch(&asking.question->row, list->rows->data, list->rows->len,
+                             sizeof *asking.row, by_number);
+        if (asking.row && !asking.row->is_left_out)
+            add_question(&asking, open);
+    }
+    json_object_foreach(open, about, value)
+    {
+        (void)json_array_append(questions, value);
+    }
+    json_object_foreach(trial->given, about, value)
+    {
+        if (!json_object_get(open, about))
+            (void)json_array_append_new(given, json_pack("{s:s s:s s:O}", "about", about, "field",
+                                                         trial_field(page, about), "value", value));
+    }
+    model_flag(model, "has_more_questions", json_object_size(open) == QUESTIONS_MAX);
+    (void)json_object_update_new(model,
+                                 json_pack("{s:o s:o}", "questions", questions, "given", given));
+}

@@ -1,0 +1,272 @@
+#include "import_trial.h"
+
+#include "wf_validate.h"
+
+#include "import_page_texts.def"
+#include "import_row_texts.def"
+
+enum { MATCHED_AT_ONCE = 40 };
+
+struct import_row *trial_row(const struct trial *trial, size_t index)
+{
+    return &g_array_index(trial->list.rows, struct import_row, index);
+}
+
+const char *trial_field(struct staff_page *page, const char *about)
+{
+    g_autofree char *digest = g_compute_checksum_for_string(G_CHECKSUM_SHA256, about, -1);
+    return staff_format(page, "answer-%.12s", digest);
+}
+
+/* ---- the answers ---- */
+
+static void take_answer(struct trial *trial, const char *about, const char *answer)
+{
+    const struct {
+        const char *prefix;
+        GPtrArray *list;
+    } lists[] = {{"read ", trial->readings},
+                 {"cell ", trial->cells},
+                 {"person ", trial->people},
+                 {"shared ", trial->sharings}};
+    struct import_answers *answers = &trial->answers;
+    wf_date day_first = 0;
+    model_text(trial->given, about, answer);
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        if (g_str_has_prefix(about, lists[i].prefix))
+            g_ptr_array_add(lists[i].list,
+                            g_strdup_printf("%s=%s", about + strlen(lists[i].prefix), answer));
+    }
+    if (g_str_has_prefix(about, "out "))
+        g_string_append_printf(trial->left_out, "%s,", answer);
+    if (strcmp(about, "dates") == 0)
+        answers->dates = strcmp(answer, "day-first") == 0 ? IMPORT_DAY_FIRST : IMPORT_MONTH_FIRST;
+    if (strcmp(about, "ages") == 0)
+        answers->age_line = strcmp(answer, "infant") == 0 ? ENDORSE__V1__AGE_LINE__IMH
+                                                          : ENDORSE__V1__AGE_LINE__ECMH;
+    if (strcmp(about, "passed") == 0)
+        answers->passed = strcmp(answer, "import") == 0 ? IMPORT_PASSED_TAKE : IMPORT_PASSED_LEAVE;
+    if (strcmp(about, "until") == 0 &&
+        import_day_read(answer, IMPORT_DATES_UNKNOWN, &answers->until, &day_first) !=
+            IMPORT_DAY_GOOD)
+        answers->until = 0;
+}
+
+static void read_answers(struct staff_page *page, struct trial *trial)
+{
+    const json_t *asked = staff_fields(page, "asked");
+    for (size_t i = 0; i < json_array_size(asked) && i < PEOPLE_BULK_MAX; i++) {
+        const char *about = json_string_value(json_array_get(asked, i));
+        const char *answer = staff_field(page, trial_field(page, about));
+        if (answer[0] || g_str_has_prefix(about, "cell ")) /* a cell can be emptied */
+            take_answer(trial, about, answer);
+    }
+    trial->answers.left_out = trial->left_out->str;
+    for (enum import_column column = 0; column < IMPORT_COLUMN_COUNT; column++) {
+        const char *typed =
+            staff_field(page, staff_format(page, "column-%s", import_column_meaning(column)));
+        gint64 place = -1;
+        if (import_column_is_of(column, trial->answers.kind) &&
+            g_ascii_string_to_signed(typed, 10, -1, WF_TABLE_COLUMNS_MAX, &place, NULL))
+            trial->answers.places = trial->places;
+        trial->places[column] = (int32_t)place;
+    }
+}
+
+static void free_trial(void *thing)
+{
+    struct trial *trial = thing;
+    import_list_free(&trial->list);
+    wf_table_free(&trial->table);
+    g_ptr_array_unref(trial->readings);
+    g_ptr_array_unref(trial->cells);
+    g_ptr_array_unref(trial->people);
+    g_ptr_array_unref(trial->sharings);
+    (void)g_string_free(trial->left_out, TRUE);
+    json_decref(trial->given);
+    json_decref(trial->matches);
+    g_free(trial);
+}
+
+static int read_file(struct wf_bytes file, struct trial *trial)
+{
+    if (file.length == 0)
+        return wf_fail(&trial->error, WF_INVALID, "%s", TEXT_CHOOSE_FILE);
+    if (wf_table_read(file, &trial->table, &trial->error))
+        return -1;
+    size_t rows = wf_table_rows(trial->table);
+    if (rows > 1 && rows <= PEOPLE_BULK_MAX + 1)
+        return import_list_read(trial->table, &trial->answers, &trial->list, &trial->error);
+    wf_table_free(&trial->table);
+    return wf_fail(&trial->error, WF_INVALID, "%s", rows > 1 ? TEXT_TOO_MANY_ROWS : TEXT_NO_ROWS);
+}
+
+struct trial *trial_read(struct staff_page *page, enum import_kind kind)
+{
+    if (staff_stashed(page))
+        return staff_stashed(page);
+    struct trial *trial = g_new0(struct trial, 1);
+    trial->answers = (struct import_answers){.kind = kind, .today = page->today};
+    trial->answers.readings = trial->readings = g_ptr_array_new_with_free_func(g_free);
+    trial->answers.cells = trial->cells = g_ptr_array_new_with_free_func(g_free);
+    trial->answers.people = trial->people = g_ptr_array_new_with_free_func(g_free);
+    trial->answers.sharings = trial->sharings = g_ptr_array_new_with_free_func(g_free);
+    trial->left_out = g_string_new(NULL);
+    trial->given = json_object();
+    trial->matches = json_object();
+    staff_stash(page, trial, free_trial);
+    read_answers(page, trial);
+    (void)read_file(staff_upload(page, "file").bytes, trial);
+    return trial;
+}
+
+/* ---- whose row it is ---- */
+
+static const char *if_clean(const char *text, size_t most)
+{
+    return wf_text_is_clean(text, strlen(text), most) ? text : "";
+}
+
+/* One answer for each row, once all have come. */
+static json_t *ask_matches(struct staff_page *page, const struct trial *trial)
+{
+    json_t *all = staff_keep(page, json_array());
+    for (size_t from = 0; from < trial->list.rows->len; from += MATCHED_AT_ONCE) {
+        json_t *rows = json_array();
+        for (size_t i = from; i < from + MATCHED_AT_ONCE && i < trial->list.rows->len; i++) {
+            const struct import_row *row = trial_row(trial, i);
+            const char *problem = NULL;
+            (void)json_array_append_new(
+                rows, json_pack("{s:s s:s s:s}", "id", if_clean(row->given_id, WF_ID_MAX), "name",
+                                if_clean(row->name, PEOPLE_NAME_MAX), "email",
+                                if_clean(row->email, PEOPLE_TYPED_MAX)));
+            if (row->provider[0])
+                (void)people_supervisor(page, row->provider, &problem);
+        }
+        const json_t *found =
+            people_view(page, WF_MESSAGE_PEOPLE_READ, "match", json_pack("{s:o}", "rows", rows));
+        (void)json_array_extend(all, json_object_get(found, "rows"));
+    }
+    return staff_is_waiting(page) || json_array_size(all) != trial->list.rows->len ? NULL : all;
+}
+
+/* A payment or an entry of hours is for someone on record, so a name that only one person has is enough. */
+static struct import_match match_of(const struct trial *trial, const struct import_row *row,
+                                    const json_t *found)
+{
+    json_t *matches = json_object_get(found, "matches");
+    const char *answer = import_person_answer(&trial->answers, row), *id = NULL;
+    bool name_is_enough = trial->answers.kind != IMPORT_ENDORSEMENTS && !row->email[0];
+    const json_t *person = NULL;
+    struct import_match match = {.id = staff_text_in(found, "id"),
+                                 .is_there = people_is(found, "isThere"),
+                                 .is_answer_there = answer && json_object_get(matches, answer)};
+    if (name_is_enough && json_object_size(matches) > 1 && strcmp(match.id, row->given_id) != 0)
+        match.is_there = false;
+    json_object_foreach(matches, id, person)
+    {
+        match.similar = id;
+        match.has_name = people_is(person, "hasName");
+        match.has_email = people_is(person, "hasEmail");
+        if (!match.is_there && match.has_name &&
+            (match.has_email || (name_is_enough && json_object_size(matches) == 1))) {
+            match.id = id;
+            match.is_there = true;
+        }
+    }
+    return match;
+}
+
+static void find_supervisor(struct staff_page *page, struct trial *trial, struct import_row *row)
+{
+    const char *problem = NULL;
+    const char *id = people_supervisor(page, row->provider, &problem);
+    (void)g_strlcpy(row->provider_id, id ? id : "", sizeof row->provider_id);
+    if (row->provider_id[0])
+        return;
+    import_list_ask(&trial->list, row, "supervisor-unknown", "", problem);
+    import_list_about(&trial->list, IMPORT_PROVIDER, row->provider);
+}
+
+static void find_person(struct staff_page *page, struct trial *trial, struct import_row *row,
+                        const json_t *found)
+{
+    struct import_match match = match_of(trial, row, found);
+    unsigned questions = row->questions;
+    bool is_no_one = g_strcmp0(import_person_answer(&trial->answers, row), "new") == 0;
+    (void)json_object_set(trial->matches, staff_format(page, "%u", row->number),
+                          json_object_get(found, "matches"));
+    import_person_decide(&trial->list, row, &trial->answers, &match);
+    /* What is on record stays.  A missing address is added, also after an import that was cut short. */
+    row->is_known |= row->is_there && (trial->answers.kind != IMPORT_ENDORSEMENTS ||
+                                       !people_is(found, "isIncomplete"));
+    if (!if_clean(row->name, PEOPLE_NAME_MAX)[0])
+        import_leave_out(row, TEXT_OUT_BAD_NAME);
+    if (trial->answers.kind != IMPORT_ENDORSEMENTS &&
+        (is_no_one || (!row->is_there && row->questions == questions)))
+        import_leave_out(row, TEXT_OUT_STRANGER);
+    if (row->provider[0])
+        find_supervisor(page, trial, row);
+}
+
+/* ---- what renewal would say ---- */
+
+static void judge_endorsement(struct staff_page *page, struct import_row *row, const json_t *held)
+{
+    for (size_t i = 0; i < json_array_size(held); i++) {
+        const json_t *one = json_array_get(held, i);
+        if (people_int(one, "category") != row->category ||
+            people_int(one, "ageLine") != row->age_line)
+            continue;
+        bool is_fixed = !people_is(one, "isReplaceable");
+        wf_date until = people_int(one, "heldUntil");
+        if (people_int(one, "endorsedOn") == row->endorsed &&
+            (until == row->until || (is_fixed && until > row->until)))
+            import_leave_out(row, TEXT_OUT_HERE);
+        else if (is_fixed)
+            import_leave_out(row, TEXT_OUT_KNOWN);
+    }
+    if (row->until < page->today &&
+        wf_policy_grace_end(wf_policy_edition(page->policy, row->until), row->until) < page->today)
+        import_leave_out(row, TEXT_OUT_OVER);
+}
+
+static bool judge_standings(struct staff_page *page, struct trial *trial)
+{
+    g_autoptr(GPtrArray) ids = g_ptr_array_new();
+    json_t *held = staff_keep(page, json_object());
+    for (size_t i = 0; i < trial->list.rows->len; i++) {
+        if (trial_row(trial, i)->is_there)
+            g_ptr_array_add(ids, trial_row(trial, i)->id);
+    }
+    const json_t *people = people_rows(page, ids, 0, ids->len);
+    for (size_t i = 0; i < json_array_size(people); i++) {
+        const json_t *person = json_array_get(people, i);
+        (void)json_object_set(held, staff_text_in(person, "id"),
+                              json_object_get(person, "endorsements"));
+    }
+    for (size_t i = 0; people && i < trial->list.rows->len; i++) {
+        struct import_row *row = trial_row(trial, i);
+        if (!import_has_part(row, IMPORT_PART_FACT))
+            continue;
+        if (trial->answers.kind == IMPORT_ENDORSEMENTS)
+            judge_endorsement(page, row, json_object_get(held, row->id));
+        else if (trial->answers.kind == IMPORT_PAYMENTS &&
+                 json_array_size(json_object_get(held, row->id)) == 0)
+            import_leave_out(row, TEXT_OUT_NOT_ENDORSED);
+    }
+    return people != NULL;
+}
+
+bool trial_judge(struct staff_page *page, struct trial *trial)
+{
+    const json_t *found = trial->is_matched ? NULL : ask_matches(page, trial);
+    for (size_t i = 0; i < json_array_size(found); i++) {
+        if (!trial_row(trial, i)->is_left_out)
+            find_person(page, trial, trial_row(trial, i), json_array_get(found, i));
+    }
+    trial->is_matched |= found != NULL;
+    if (trial->is_matched && !trial->is_judged)
+        trial->is_judged = judge_standings(page, trial);
+    return trial->is_judged;
+}

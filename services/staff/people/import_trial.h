@@ -1,0 +1,35 @@
+/* import_trial.h - an uploaded list, read with the answers given so far.  Nothing is stored: each form brings
+ * the file and all answers along. */
+#ifndef IMPORT_TRIAL_H
+#define IMPORT_TRIAL_H
+
+#include "import_acts.h"
+#include "people.h"
+
+struct trial {
+    struct wf_table *table;  /* NULL: the file cannot be read */
+    struct wf_error error;   /* why not */
+    struct import_list list; /* without rows if a column is missing */
+    struct import_answers answers;
+    int32_t places[IMPORT_COLUMN_COUNT];
+    GPtrArray *readings, *cells, *people, *sharings;
+    GString *left_out;
+    json_t *given; /* the answers, by what they are about: "dates", "cell 57 email", "person 18" */
+    json_t *matches; /* by row number: who has that row's name or address */
+    bool is_matched, is_judged;
+};
+
+/* ---- import_trial.c ---- */
+/* The page owns it. */
+struct trial *trial_read(struct staff_page *page, enum import_kind kind);
+/* Finds each row's person, and leaves out what renewal would refuse.  False until the owners have answered. */
+bool trial_judge(struct staff_page *page, struct trial *trial);
+struct import_row *trial_row(const struct trial *trial, size_t index);
+/* The name of the field that answers a question. */
+const char *trial_field(struct staff_page *page, const char *about);
+
+/* ---- import_questions.c ---- */
+/* Adds "questions", each with its field, and "given", the earlier answers that are not asked again. */
+void trial_add_questions(struct staff_page *page, const struct trial *trial, json_t *model);
+
+#endif

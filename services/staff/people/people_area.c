@@ -1,0 +1,46 @@
+#include "people.h"
+
+#include "people_texts.def"
+
+enum { READERS = STAFF_COORDINATOR | STAFF_AUDITOR };
+
+/* A form and its act have one address and one function. */
+#define FORM(pattern, serve)                                                                       \
+    {STAFF_GET, pattern, STAFF_COORDINATOR, serve},                                                \
+    {                                                                                              \
+        STAFF_POST, pattern, STAFF_COORDINATOR, serve                                              \
+    }
+
+static const struct staff_route routes[] = {
+    {STAFF_GET, "/A/renewals", READERS, renewals_page},
+    FORM("/A/renewals/remind", renewals_remind),
+    FORM("/A/renewals/extend", renewals_extend),
+    FORM("/A/renewals/bring-back", renewals_bring_back),
+    FORM("/A/renewals/waive", renewals_waive),
+    {STAFF_POST, "/A/renewals/unremind", STAFF_COORDINATOR, renewals_unremind},
+    {STAFF_GET, "/A/people", READERS, people_page},
+    {STAFF_SEARCH, "/A/people", READERS, people_page},
+    {STAFF_GET, "/A/people/{}", READERS, person_page},
+    FORM("/A/people/{}/join", person_join_page),
+    FORM("/A/people/{}/{}", person_act_page),
+    {STAFF_GET, "/A/lists", READERS, lists_page},
+    {STAFF_GET, "/A/lists/{}", READERS, lists_download},
+    {STAFF_GET, "/A/figures", READERS, figures_page},
+    {STAFF_GET, "/A/import", READERS, import_page},
+    {STAFF_UPLOAD, "/A/import", STAFF_COORDINATOR, import_page},
+    {STAFF_GET, "/A/import/sample", READERS, import_sample},
+    FORM("/A/import/{}/release", import_release),
+    FORM("/A/import/{}/undo", import_undo),
+    {0},
+};
+
+static const struct staff_link links[] = {
+    {STAFF_MENU, 30, "/A/renewals", TEXT_RENEWALS, NULL},
+    {STAFF_MENU, 40, "/A/people", TEXT_PEOPLE_TITLE, NULL},
+    {STAFF_MORE_LISTS, 10, "/A/import", TEXT_IMPORT, TEXT_IMPORT_HINT},
+    {STAFF_MORE_LISTS, 20, "/A/lists", TEXT_LISTS, TEXT_LISTS_HINT},
+    {STAFF_MORE_LISTS, 30, "/A/figures", TEXT_FIGURES, TEXT_FIGURES_HINT},
+    {0},
+};
+
+const struct staff_area people_area = {.routes = routes, .links = links, .today = people_today};

@@ -1,0 +1,209 @@
+#include "people.h"
+
+#include "people_texts.def"
+
+enum { ROWS_AT_ONCE = 50, TRIES = 5, CATCH_UP_MS = 40 };
+
+json_t *people_view(struct staff_page *page, enum wf_message owner, const char *view,
+                    json_t *arguments)
+{
+    json_t *asked = arguments ? arguments : json_object();
+    model_text(asked, "view", view);
+    return staff_ask(page, owner, owner == WF_MESSAGE_PEOPLE_READ ? "intake" : "renewal", asked);
+}
+
+void people_split(struct staff_page *page, const char *text, GPtrArray *ids)
+{
+    char *rest = (char *)staff_format(page, "%s", text);
+    for (char *id; (id = strsep(&rest, " "));) {
+        if (id[0] && strlen(id) <= WF_ID_MAX)
+            g_ptr_array_add(ids, id);
+    }
+}
+
+/* NULL until all have come.  *is_whole is false if the list changed between two of them. */
+static json_t *read_slices(struct staff_page *page, enum wf_message owner, json_t *arguments,
+                           bool *is_whole)
+{
+    json_t *slices = staff_keep(page, json_array());
+    int64_t offset = 0;
+    *is_whole = true;
+    do {
+        model_number(arguments, "offset", offset);
+        json_t *slice = people_view(page, owner, "ids", json_copy(arguments));
+        if (!slice)
+            return NULL;
+        (void)json_array_append(slices, slice);
+        *is_whole &=
+            staff_number_in(json_array_get(slices, 0), "mark") == staff_number_in(slice, "mark");
+        offset = staff_number_in(slice, "next");
+    } while (offset > 0);
+    return slices;
+}
+
+GPtrArray *people_ids(struct staff_page *page, enum wf_message owner, json_t *arguments)
+{
+    json_t *asked = staff_keep(page, arguments ? arguments : json_object());
+    const json_t *slices = NULL;
+    bool is_whole = false;
+    for (int try = 0; !is_whole && try < TRIES; try++) {
+        model_number(asked, "try", try);
+        slices = read_slices(page, owner, asked, &is_whole);
+        if (!slices)
+            return NULL;
+    }
+    GPtrArray *ids = g_ptr_array_new();
+    for (size_t i = 0; i < json_array_size(slices); i++)
+        people_split(page, staff_text_in(json_array_get(slices, i), "ids"), ids);
+    return ids;
+}
+
+/* In place, since a download has thousands.  The two have no member in common. */
+static json_t *merged(json_t *person, json_t *standing)
+{
+    (void)json_object_update(standing, person);
+    return json_incref(standing ? standing : person);
+}
+
+static bool add_rows(struct staff_page *page, void *const *ids, size_t count, json_t *rows)
+{
+    g_autoptr(GString) text = g_string_new(NULL);
+    for (size_t i = 0; i < count; i++)
+        g_string_append_printf(text, "%s ", (const char *)ids[i]);
+    json_t *people =
+        people_view(page, WF_MESSAGE_PEOPLE_READ, "rows", json_pack("{s:s}", "ids", text->str));
+    json_t *standings =
+        people_view(page, WF_MESSAGE_RENEWALS_READ, "rows", json_pack("{s:s}", "ids", text->str));
+    for (size_t i = 0; standings && i < count; i++) {
+        json_t *person = json_object_get(people, ids[i]);
+        if (person)
+            (void)json_array_append_new(rows, merged(person, json_object_get(standings, ids[i])));
+    }
+    return people && standings;
+}
+
+json_t *people_rows(struct staff_page *page, const GPtrArray *ids, size_t from, size_t most)
+{
+    if (!ids)
+        return NULL;
+    json_t *rows = staff_keep(page, json_array());
+    size_t end = MIN(ids->len, from + most);
+    bool have_come = true;
+    for (size_t at = from; at < end; at += ROWS_AT_ONCE)
+        have_come &= add_rows(page, ids->pdata + at, MIN(end - at, (size_t)ROWS_AT_ONCE), rows);
+    return have_come ? rows : NULL;
+}
+
+/* Hours reach renewal a moment after the person's record has taken them. */
+static bool lags(const json_t *person, const json_t *standing)
+{
+    const char *newest = staff_text_in(json_array_get(json_object_get(person, "hours"), 0), "id");
+    return newest[0] && json_array_size(json_object_get(standing, "endorsements")) > 0 &&
+           !people_is(json_object_get(standing, "hoursKnown"), newest);
+}
+
+json_t *people_one(struct staff_page *page, const char *id)
+{
+    json_t *person =
+        people_view(page, WF_MESSAGE_PEOPLE_READ, "one", json_pack("{s:s}", "person", id));
+    const char *standing_id = staff_format(page, "%s~%s", page->association, id);
+    struct staff_call call = {.message = WF_MESSAGE_RENEWAL_READ,
+                              .to = staff_format(page, "renewal/standing/%s", standing_id)};
+    if (!person || !wf_id_is_valid(standing_id))
+        return person;
+    json_t *standing = staff_query(page, &call)->json;
+    for (call.delay = CATCH_UP_MS; standing && lags(person, standing) && ++call.number < TRIES;)
+        standing = staff_query(page, &call)->json;
+    return standing ? staff_keep(page, merged(person, standing)) : NULL;
+}
+
+json_t *people_summary(struct staff_page *page)
+{
+    return people_view(page, WF_MESSAGE_RENEWALS_READ, "summary",
+                       json_pack("{s:i}", "since", staff_date_of(page, staff_last_visit(page))));
+}
+
+int64_t people_count(const json_t *summary, const char *list)
+{
+    return staff_number_in(json_object_get(summary, "counts"), list);
+}
+
+/* In the order of `all`. */
+static GPtrArray *common_ids(const GPtrArray *all, const GPtrArray *some)
+{
+    if (!all || !some)
+        return NULL;
+    g_autoptr(GHashTable) wanted = g_hash_table_new(g_str_hash, g_str_equal);
+    GPtrArray *ids = g_ptr_array_new();
+    for (guint i = 0; i < some->len; i++)
+        (void)g_hash_table_add(wanted, some->pdata[i]);
+    for (guint i = 0; i < all->len; i++) {
+        if (g_hash_table_remove(wanted, all->pdata[i]))
+            g_ptr_array_add(ids, all->pdata[i]);
+    }
+    return ids;
+}
+
+static GPtrArray *renewal_ids(struct staff_page *page, const char *list)
+{
+    json_t *asked = json_pack("{s:s}", "list", list);
+    if (strcmp(list, "renewed") == 0 || strcmp(list, "lapsed-in") == 0) {
+        model_number(asked, "year", people_year(page));
+        model_flag(asked, "isLapse", strcmp(list, "lapsed-in") == 0);
+        (void)json_object_update(asked, people_kind_read(page, staff_field(page, "endorsement")));
+    }
+    if (strcmp(list, "imported") == 0 && wf_id_is_valid(staff_field(page, "import")))
+        model_text(asked, "import", staff_field(page, "import"));
+    return people_ids(page, WF_MESSAGE_RENEWALS_READ, asked);
+}
+
+/* Those who owe a renewal and have no address, then those whose last letter came back. */
+static GPtrArray *unreachable_ids(struct staff_page *page)
+{
+    g_autoptr(GPtrArray) without =
+        people_ids(page, WF_MESSAGE_PEOPLE_READ, json_pack("{s:b}", "withoutEmail", true));
+    g_autoptr(GPtrArray) owing =
+        without && without->len > 0 ? renewal_ids(page, "owing") : g_ptr_array_new();
+    g_autoptr(GPtrArray) bounced = renewal_ids(page, "bounced");
+    const json_t *rows = people_rows(page, bounced, 0, PEOPLE_BULK_MAX);
+    GPtrArray *ids = rows ? common_ids(without, owing) : NULL;
+    for (size_t i = 0; ids && i < json_array_size(rows); i++) {
+        const json_t *person = json_array_get(rows, i);
+        if (people_unreachable(person)[0])
+            g_ptr_array_add(ids, (char *)staff_text_in(person, "id"));
+    }
+    return ids;
+}
+
+GPtrArray *people_list(struct staff_page *page, const char *list)
+{
+    if (strcmp(list, "unreachable") == 0)
+        return unreachable_ids(page);
+    g_autoptr(GPtrArray) all = people_ids(page, WF_MESSAGE_PEOPLE_READ, NULL);
+    g_autoptr(GPtrArray) chosen = renewal_ids(page, list);
+    return common_ids(all, chosen);
+}
+
+const char *people_supervisor(struct staff_page *page, const char *typed, const char **problem)
+{
+    g_autofree char *search = g_utf8_make_valid(typed, (gssize)strnlen(typed, PEOPLE_TYPED_MAX));
+    const json_t *found =
+        people_view(page, WF_MESSAGE_PEOPLE_READ, "provider", json_pack("{s:s}", "find", search));
+    int64_t count = staff_number_in(found, "count");
+    *problem = count == 0 ? TEXT_NO_SUPERVISOR : TEXT_MANY_SUPERVISORS;
+    if (!found)
+        return NULL;
+    return count == 1 ? staff_text_in(found, "id") : "";
+}
+
+const struct staff_answer *people_act(struct staff_page *page, const char *person,
+                                      struct staff_call call)
+{
+    const ProtobufCMessageDescriptor *event = wf_message_row(call.message)->descriptor;
+    call.to = staff_format(page, "intake/person/%s", person);
+    if (!call.payload && !call.data)
+        call.data = json_object();
+    if (call.data && protobuf_c_message_descriptor_get_field_by_name(event, "association"))
+        model_text(call.data, "association", page->association);
+    return staff_act(page, &call);
+}

@@ -1,0 +1,234 @@
+/* The owners' numbers and codes, in words. */
+#include "people.h"
+
+#include "wf_category_names.h"
+
+#include "people_texts.def"
+
+bool people_is(const json_t *object, const char *flag)
+{
+    return json_is_true(json_object_get(object, flag));
+}
+
+int32_t people_int(const json_t *object, const char *name)
+{
+    return (int32_t)staff_number_in(object, name);
+}
+
+int32_t people_year(struct staff_page *page)
+{
+    gint64 year = wf_date_to_civil(page->today).year;
+    (void)g_ascii_string_to_signed(staff_field(page, "year"), 10, 1980, 2199, &year, NULL);
+    return (int32_t)year;
+}
+
+const char *people_iso(struct staff_page *page, wf_date date)
+{
+    char text[WF_DATE_TEXT];
+    wf_date_format(date != 0 ? date : WF_NO_DATE, text);
+    return staff_format(page, "%s", text);
+}
+
+const char *people_day(struct staff_page *page, const json_t *object, const char *name)
+{
+    return people_int(object, name) != 0 ? staff_day(page, people_int(object, name)) : "";
+}
+
+const char *people_money(struct staff_page *page, int64_t minor)
+{
+    return staff_format(
+        page, "%s",
+        wf_money(page->locale, wf_policy_edition(page->policy, page->today)->currency, minor));
+}
+
+const char *people_counted(struct staff_page *page, int64_t count)
+{
+    return staff_format(page, "%s", wf_counted(count, TEXT_PERSON, TEXT_PEOPLE));
+}
+
+const char *people_name(struct staff_page *page, const json_t *person)
+{
+    const char *name = staff_text_in(person, "name");
+    return name[0] ? name : staff_say(page, TEXT_NAMELESS, {"id", staff_text_in(person, "id")});
+}
+
+const char *people_title(struct staff_page *page, const json_t *endorsement)
+{
+    return wf_category_title(wf_policy_edition(page->policy, page->today),
+                             people_int(endorsement, "category"),
+                             people_int(endorsement, "ageLine"));
+}
+
+const char *people_kind(struct staff_page *page, int32_t category, int32_t age_line)
+{
+    return staff_format(page, "%s-%s", wf_category_code(category),
+                        age_line == ENDORSE__V1__AGE_LINE__ECMH ? "ECMH" : "IMH");
+}
+
+json_t *people_kind_read(struct staff_page *page, const char *code)
+{
+    for (int32_t line = ENDORSE__V1__AGE_LINE__IMH; line <= ENDORSE__V1__AGE_LINE__ECMH; line++) {
+        for (int32_t category = 1; category < WF_CATEGORIES; category++) {
+            if (strcmp(people_kind(page, category, line), code) == 0)
+                return staff_keep(page,
+                                  json_pack("{s:i s:i}", "category", category, "ageLine", line));
+        }
+    }
+    return staff_keep(page, json_object());
+}
+
+const char *people_status(const json_t *endorsement)
+{
+    static const char *const statuses[] = {"",
+                                           [PEOPLE_STATUS(ACTIVE)] = TEXT_ACTIVE,
+                                           [PEOPLE_STATUS(LAPSED)] = TEXT_LAPSED,
+                                           [PEOPLE_STATUS(INACTIVE_VOLUNTARY)] = TEXT_ON_LEAVE,
+                                           [PEOPLE_STATUS(INACTIVE_SANCTION)] = TEXT_SANCTIONED,
+                                           [PEOPLE_STATUS(ARCHIVED)] = TEXT_ARCHIVED,
+                                           [PEOPLE_STATUS(EMERITUS)] = TEXT_EMERITUS};
+    size_t status = (size_t)people_int(endorsement, "status");
+    return status < G_N_ELEMENTS(statuses) ? statuses[status] : "";
+}
+
+static const char *look_up(const struct wf_value *table, const char *name)
+{
+    while (table->name && strcmp(table->name, name) != 0)
+        table++;
+    return table->value;
+}
+
+const char *people_need(const char *code)
+{
+    static const struct wf_value needs[] = {{"submission", TEXT_NEED_FORM},
+                                            {"training", TEXT_NEED_TRAINING},
+                                            {"training-diversity", TEXT_NEED_DIVERSITY},
+                                            {"training-giving-rsc", TEXT_NEED_PROVIDING},
+                                            {"rsc", TEXT_NEED_RSC},
+                                            {"rsc-months", TEXT_NEED_MONTHS},
+                                            {"renewal-fee", TEXT_NEED_FEE},
+                                            {"code-of-ethics", TEXT_NEED_ETHICS},
+                                            {"no-sanction", TEXT_NEED_STATEMENT},
+                                            {"membership", TEXT_NEED_MEMBERSHIP},
+                                            {"audit", TEXT_NEED_AUDIT},
+                                            {NULL, TEXT_NEED_ENTRY}};
+    return look_up(needs, code);
+}
+
+const char *people_list_title(struct staff_page *page, const char *list)
+{
+    static const struct wf_value lists[] = {{"endorsed", TEXT_EVERYONE},
+                                            {"owing", TEXT_NOT_RENEWED},
+                                            {"not-begun", TEXT_NOT_BEGUN},
+                                            {"missing", TEXT_SOMETHING_MISSING},
+                                            {"more-time", TEXT_MORE_TIME},
+                                            {"late", TEXT_LATE},
+                                            {"lapsed", TEXT_LAPSED},
+                                            {"complete", TEXT_COMPLETE},
+                                            {"inactive", TEXT_INACTIVE},
+                                            {"held", TEXT_HELD},
+                                            {"to-confirm", TEXT_TO_CONFIRM},
+                                            {"audited", TEXT_AUDITED},
+                                            {"unreachable", TEXT_UNREACHABLE},
+                                            {"imported", TEXT_IMPORTED},
+                                            {"renewed", TEXT_RENEWED_FOR},
+                                            {"lapsed-in", TEXT_LAPSED_IN},
+                                            {NULL, NULL}};
+    const char *title = look_up(lists, list);
+    return title
+               ? staff_say(page, title, {"year", staff_format(page, "%d", (int)people_year(page))})
+               : NULL;
+}
+
+const char *people_unreachable(const json_t *person)
+{
+    if (!staff_text_in(person, "email")[0])
+        return TEXT_NO_EMAIL;
+    return staff_number_in(person, "bouncedAt") > staff_number_in(person, "addressedAt")
+               ? TEXT_BOUNCED
+               : "";
+}
+
+static json_t *endorsement_model(struct staff_page *page, const json_t *endorsement)
+{
+    return json_pack(
+        "{s:s s:s s:s s:b s:s s:s s:s}", "endorsement", people_title(page, endorsement), "kind",
+        people_kind(page, people_int(endorsement, "category"), people_int(endorsement, "ageLine")),
+        "status", people_status(endorsement), "is_active",
+        people_int(endorsement, "status") == PEOPLE_STATUS(ACTIVE), "since",
+        people_day(page, endorsement, "since"), "until", people_day(page, endorsement, "heldUntil"),
+        "form_on", people_day(page, endorsement, "formOn"));
+}
+
+json_t *people_row_model(struct staff_page *page, const json_t *person)
+{
+    static const struct wf_value tones[] = {
+        {"complete", "ok"},   {"late", "bad"},      {"lapsed", "bad"}, {"not-begun", "watch"},
+        {"missing", "watch"}, {"inactive", "none"}, {NULL, ""}};
+    const json_t *held = json_object_get(person, "endorsements");
+    const char *stage = staff_text_in(person, "stage");
+    json_t *endorsements = json_array();
+    json_t *row = json_pack("{s:o}", "endorsements", endorsements);
+    wf_time reminds_at = staff_number_in(person, "remindsAt");
+    for (size_t i = 0; i < json_array_size(held); i++)
+        (void)json_array_append_new(endorsements, endorsement_model(page, json_array_get(held, i)));
+    model_text(row, "id", staff_text_in(person, "id"));
+    model_text(row, "name", people_name(page, person));
+    model_text(row, "email", staff_text_in(person, "email"));
+    model_text(row, "town", staff_text_in(person, "place"));
+    model_flag(row, "has_namesake", people_is(person, "hasNamesake"));
+    model_text(row, "unreachable", people_unreachable(person));
+    model_text(row, "stage", people_list_title(page, stage));
+    model_text(row, "tone", look_up(tones, stage));
+    model_text(row, "missing",
+               strcmp(stage, "not-begun") == 0 ? "" : staff_text_in(person, "missing"));
+    model_text(
+        row, "extended",
+        strcmp(stage, "more-time") == 0
+            ? people_day(page, person, people_int(person, "due") < page->today ? "lastDay" : "due")
+            : "");
+    model_text(row, "reminded", people_day(page, person, "remindedOn"));
+    model_text(row, "reminds_at", reminds_at ? staff_clock(page, reminds_at) : "");
+    return row;
+}
+
+json_t *people_row_models(struct staff_page *page, const json_t *people)
+{
+    json_t *rows = json_array();
+    for (size_t i = 0; i < json_array_size(people); i++)
+        (void)json_array_append_new(rows, people_row_model(page, json_array_get(people, i)));
+    return rows;
+}
+
+const char *people_shares(struct staff_page *page, const int64_t counts[static 3],
+                          const char *const labels[static 3])
+{
+    json_t *shares = json_array();
+    json_int_t total = 0;
+    for (int i = 0; i < 3; i++) {
+        (void)json_array_append_new(shares,
+                                    json_pack("{s:i s:I s:I s:s}", "place", i, "from", total,
+                                              "count", (json_int_t)counts[i], "label", labels[i]));
+        total += counts[i];
+    }
+    json_t *model = staff_keep(page, json_pack("{s:o s:I}", "shares", shares, "total", total));
+    return total > 0 ? staff_render(page, "people_shares.html", model) : "";
+}
+
+void people_download(struct staff_page *page, const char *name, struct wf_sheet **sheet)
+{
+    bool is_csv = strcmp(staff_field(page, "format"), "csv") == 0;
+    enum wf_sheet_format format = is_csv ? WF_SHEET_CSV : WF_SHEET_XLSX;
+    struct wf_buffer file = {0};
+    struct wf_error error = {0};
+    if (wf_sheet_write(*sheet, format, &file, &error) == 0) {
+        staff_download(page,
+                       staff_format(page, "%s-%s-%s.%s", page->association, name,
+                                    people_iso(page, page->today), is_csv ? "csv" : "xlsx"),
+                       wf_sheet_media_type(format), wf_buffer_bytes(&file));
+    } else {
+        staff_problem(page, NULL, TEXT_NO_SHEET);
+        staff_show(page, "people_lists.html", TEXT_LISTS, json_object());
+    }
+    wf_buffer_fini(&file);
+    wf_sheet_free(sheet);
+}

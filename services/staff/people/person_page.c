@@ -1,0 +1,283 @@
+/* People: the search, one person, and two records of one person. */
+#include "people.h"
+
+#include "files/files.h"
+#include "import_list.h"
+
+#include "people_texts.def"
+
+enum { FILES_FOR_MAX = 10 };
+
+/* `filter` is "person" or "find". */
+static json_t *files_by(struct staff_page *page, const char *filter, const char *value)
+{
+    json_t *asked = json_pack("{s:s s:s s:s}", "view", "list", filter, value, "stage", "any");
+    json_t *rows =
+        json_object_get(staff_ask(page, WF_MESSAGE_FILES_ASKED, "intake", asked), "rows");
+    for (size_t i = 0; i < json_array_size(rows); i++)
+        model_text(json_array_get(rows, i), "stage_name",
+                   files_stage_name(json_array_get(rows, i)));
+    return rows;
+}
+
+/* ---- the search ---- */
+
+static GPtrArray *search(struct staff_page *page, const char *how)
+{
+    const char *typed = staff_field(page, "find");
+    if (strlen(typed) > PEOPLE_TYPED_MAX)
+        return g_ptr_array_new();
+    return people_ids(page, WF_MESSAGE_PEOPLE_READ, json_pack("{s:s}", how, typed));
+}
+
+static const char *table_of(struct staff_page *page, const json_t *people, bool with_files)
+{
+    json_t *rows = people_row_models(page, people);
+    for (size_t i = 0; with_files && i < json_array_size(rows); i++) {
+        json_t *row = json_array_get(rows, i);
+        (void)json_object_set(row, "files", files_by(page, "person", staff_text_in(row, "id")));
+    }
+    json_t *model = staff_keep(page, json_pack("{s:o}", "rows", rows));
+    return json_array_size(rows) > 0 ? staff_render(page, "people_table.html", model) : "";
+}
+
+/* A search has no pages, because their addresses would hold the name. */
+void people_page(struct staff_page *page)
+{
+    const char *typed = staff_field(page, "find");
+    g_autoptr(GPtrArray) found = search(page, "find");
+    g_autoptr(GPtrArray) near = typed[0] ? search(page, "near") : g_ptr_array_new();
+    const json_t *rows =
+        people_rows(page, found, typed[0] ? 0 : staff_offset(page), STAFF_PAGE_ROWS);
+    const json_t *near_rows = people_rows(page, near, 0, STAFF_PAGE_ROWS);
+    if (!rows || !near_rows)
+        return;
+    json_t *model =
+        json_pack("{s:s s:s}", "search", typed, "people", people_counted(page, found->len));
+    model_text(model, "found", table_of(page, rows, typed[0] && found->len <= FILES_FOR_MAX));
+    model_text(model, "near", table_of(page, near_rows, false));
+    model_text(model, "pages", typed[0] ? "" : staff_pages(page, found->len));
+    if (found->len + near->len == 0 && wf_id_is_valid(typed))
+        (void)json_object_set(model, "file", files_by(page, "find", typed));
+    model_flag(model, "is_cut", typed[0] && found->len > STAFF_PAGE_ROWS);
+    staff_show(page, "people_list.html", TEXT_PEOPLE_TITLE, model);
+}
+
+/* ---- one person ---- */
+
+static const char *amount_of(struct staff_page *page, const json_t *need)
+{
+    const char *unit = staff_text_in(need, "unit");
+    int64_t have = staff_number_in(need, "have"), needed = staff_number_in(need, "needed");
+    if (strcmp(unit, "minor-units") == 0)
+        return staff_say(page, have < needed ? TEXT_TO_PAY : TEXT_PAID,
+                         {"amount", people_money(page, have < needed ? needed - have : have)});
+    have = MIN(have, needed);
+    if (strcmp(unit, "months") == 0)
+        return staff_say(page, TEXT_HAVE, {"have", wf_number(have)}, {"needed", wf_number(needed)});
+    if (strcmp(unit, "yes") == 0)
+        return "";
+    return staff_say(page, TEXT_HAVE, {"have", wf_hundredths(have, "", "")},
+                     {"needed", wf_hundredths(needed, TEXT_HOUR, TEXT_HOURS)});
+}
+
+static json_t *needs_model(struct staff_page *page, const json_t *person)
+{
+    json_t *needs = json_array();
+    const char *code = NULL;
+    const json_t *need = NULL;
+    json_object_foreach(json_object_get(person, "needs"), code, need)
+    {
+        bool is_hours = g_str_has_prefix(code, "training") || g_str_has_prefix(code, "rsc");
+        (void)json_array_append_new(
+            needs, json_pack("{s:s s:s s:s s:b s:b}", "code", code, "label", people_need(code),
+                             "amount", amount_of(page, need), "is_met",
+                             staff_number_in(need, "have") >= staff_number_in(need, "needed"),
+                             "is_attested", is_hours && people_is(person, "isAttested")));
+    }
+    return needs;
+}
+
+typedef json_t *item_f(struct staff_page *page, const json_t *person, const json_t *item);
+
+static json_t *hours_model(struct staff_page *page, const json_t *person, const json_t *entry)
+{
+    const char *id = staff_text_in(entry, "id");
+    enum import_topic topic = import_topic_of(people_int(entry, "topic"), people_is(entry, "peer"),
+                                              people_is(entry, "reviewing"));
+    const json_t *doubt = json_object_get(json_object_get(person, "notCounted"), id);
+    return json_pack(
+        "{s:s s:s s:s s:s s:s s:s s:s}", "entry", id, "label", import_topic_name(topic), "amount",
+        wf_hundredths(people_int(entry, "training") + people_int(entry, "rsc"), TEXT_HOUR,
+                      TEXT_HOURS),
+        "from", people_day(page, entry, "from"), "until",
+        people_int(entry, "until") > people_int(entry, "from") ? people_day(page, entry, "until")
+                                                               : "",
+        "supervisor", staff_text_in(entry, "provider"), "doubt", staff_text_in(doubt, "text"));
+}
+
+static json_t *payment_model(struct staff_page *page, const json_t *person, const json_t *payment)
+{
+    int64_t refunded = staff_number_in(payment, "refunded");
+    (void)person;
+    return json_pack("{s:s s:s s:s s:s s:b}", "entry", staff_text_in(payment, "id"), "amount",
+                     people_money(page, staff_number_in(payment, "amount")), "refunded",
+                     refunded ? people_money(page, refunded) : "", "day",
+                     people_day(page, payment, "on"), "is_return",
+                     people_int(payment, "kind") == ENDORSE__V1__FEE_KIND__FEE_REINSTATEMENT);
+}
+
+static json_t *waiver_model(struct staff_page *page, const json_t *person, const json_t *waiver)
+{
+    const char *by = staff_text_in(waiver, "by");
+    (void)person;
+    return json_pack("{s:s s:s s:s s:s s:s}", "entry", staff_text_in(waiver, "id"), "label",
+                     people_need(staff_text_in(waiver, "requirement")), "reason",
+                     staff_text_in(waiver, "reason"), "by",
+                     wf_is_staff_account(by) ? staff_name(page, by) : "", "day",
+                     people_day(page, waiver, "due"));
+}
+
+static void add_items(struct staff_page *page, json_t *model, const json_t *person,
+                      const char *name, item_f *make)
+{
+    const json_t *items = json_object_get(person, name);
+    json_t *models = json_array();
+    for (size_t i = 0; i < json_array_size(items); i++)
+        (void)json_array_append_new(models, make(page, person, json_array_get(items, i)));
+    model_flag(model, staff_format(page, "has_%s", name), json_array_size(items) > 0);
+    (void)json_object_set_new(model, name, models);
+}
+
+/* Of an open renewal only the dates, since a table shows what is missing. */
+static const char *waiting_for(struct staff_page *page, const json_t *person)
+{
+    wf_date due = people_int(person, "due");
+    if (people_is(person, "isUnreleased"))
+        return TEXT_UNRELEASED;
+    if (!people_is(person, "isOwing") || people_is(person, "isAudited"))
+        return staff_text_in(person, "waiting");
+    return staff_say(
+        page, due < page->today ? TEXT_WAS_DUE : TEXT_IS_DUE, {"due", staff_day(page, due)},
+        {"late", people_int(person, "lastDay") > due ? people_day(page, person, "lastDay") : ""});
+}
+
+/* Which acts fit the person now. */
+static void add_offers(struct staff_page *page, json_t *model, const json_t *person)
+{
+    const struct wf_edition *edition = wf_policy_edition(page->policy, page->today);
+    const json_t *endorsements = json_object_get(person, "endorsements");
+    bool is_active = false, is_overdue = false;
+    for (size_t i = 0; i < json_array_size(endorsements); i++) {
+        is_active |= people_int(json_array_get(endorsements, i), "status") == PEOPLE_STATUS(ACTIVE);
+        is_overdue |= people_is(json_array_get(endorsements, i), "isOverdue");
+    }
+    bool is_open = is_active && people_int(person, "opensOn") <= page->today;
+    model_flag(model, staff_format(page, "in_%s", staff_text_in(person, "state")), true);
+    model_flag(model, "has_standing", json_array_size(endorsements) > 0);
+    model_flag(model, "is_owing", people_is(person, "isOwing"));
+    model_flag(model, "is_audited", people_is(person, "isAudited"));
+    model_flag(model, "is_overdue", is_overdue);
+    model_flag(model, "has_needs",
+               json_object_size(json_object_get(person, "needs")) > 0 && (is_open || !is_active));
+    model_flag(model, "can_waive",
+               people_int(person, "due") != 0 || staff_text_in(person, "missing")[0]);
+    model_flag(model, "can_renew", is_open || is_overdue);
+    model_flag(model, "can_return", people_is(person, "isReturn"));
+    model_flag(model, "can_leave", is_active && edition->leave_months_max > 0);
+    model_flag(model, "can_retire", is_active && edition->emeritus);
+}
+
+void person_page(struct staff_page *page)
+{
+    const json_t *person = people_one(page, page->id);
+    json_t *files = files_by(page, "person", page->id);
+    if (!person || !files)
+        return;
+    if (json_object_get(person, "joinedTo")) {
+        staff_done(page, staff_url(page, "/people/%s", staff_text_in(person, "joinedTo")), NULL);
+        return;
+    }
+    json_t *model = people_row_model(page, person);
+    (void)json_object_update_new(
+        model, json_pack("{s:O s:o}", "files", files, "needs", needs_model(page, person)));
+    model_text(model, "waiting", waiting_for(page, person));
+    model_text(model, "postal", staff_text_in(person, "postal"));
+    model_text(model, "member_until", people_day(page, person, "memberUntil"));
+    model_text(model, "extended", people_day(page, person, "extendedUntil"));
+    add_items(page, model, person, "hours", hours_model);
+    add_items(page, model, person, "payments", payment_model);
+    add_items(page, model, person, "exceptions", waiver_model);
+    add_offers(page, model, person);
+    staff_show(page, "people_person.html", people_name(page, person), model);
+}
+
+/* ---- two records of one person ---- */
+
+static void offer_others(struct staff_page *page, const json_t *person)
+{
+    const char *typed = staff_field(page, "find");
+    g_autoptr(GPtrArray) ids =
+        typed[0] ? search(page, "find")
+                 : people_ids(page, WF_MESSAGE_PEOPLE_READ,
+                              json_pack("{s:s}", "find", people_name(page, person)));
+    guint own = 0;
+    if (ids && g_ptr_array_find_with_equal_func(ids, page->id, g_str_equal, &own))
+        (void)g_ptr_array_remove_index(ids, own);
+    json_t *model = people_row_model(page, person);
+    (void)json_object_set_new(model, "others",
+                              people_row_models(page, people_rows(page, ids, 0, STAFF_PAGE_ROWS)));
+    model_flag(model, "narrow", true);
+    staff_show(page, "people_join.html", TEXT_JOIN_TITLE, model);
+}
+
+static bool join(struct staff_page *page, const char *other)
+{
+    const char *stays = staff_field(page, "stays");
+    const char *ends = strcmp(stays, other) == 0 ? page->id : other;
+    bool is_chosen = strcmp(stays, other) == 0 || strcmp(stays, page->id) == 0;
+    if (!is_chosen)
+        staff_problem(page, "stays", TEXT_CHOOSE_RECORD);
+    const char *reason = staff_reason(page);
+    if (!is_chosen)
+        return false;
+    staff_deed(page, &(struct staff_deed){.what = TEXT_DEED_JOIN,
+                                          .about = staff_format(page, "person/%s", stays),
+                                          .reason = reason});
+    json_t *data = json_pack("{s:s s:s}", "otherPersonId", ends, "reason", reason);
+    return people_act(page, stays,
+                      (struct staff_call){.message = WF_MESSAGE_PERSON_JOINED, .data = data})
+        ->is_ok;
+}
+
+static void compare(struct staff_page *page, const json_t *person, const json_t *other)
+{
+    const json_t *both[] = {person, other};
+    json_t *model = people_row_model(page, person), *records = json_array();
+    for (size_t i = 0; i < G_N_ELEMENTS(both); i++) {
+        json_t *record = people_row_model(page, both[i]);
+        model_flag(record, "has_portal", people_is(both[i], "hasPortal"));
+        add_items(page, record, both[i], "payments", payment_model);
+        (void)json_array_append_new(records, record);
+    }
+    (void)json_object_update_new(model, json_pack("{s:o s:s s:b}", "records", records, "other",
+                                                  staff_text_in(other, "id"), "narrow", true));
+    staff_show(page, "people_join.html", TEXT_JOIN_TITLE, model);
+}
+
+void person_join_page(struct staff_page *page)
+{
+    const char *other_id = staff_field(page, "other");
+    const json_t *person = people_one(page, page->id);
+    const json_t *other = wf_id_is_valid(other_id) ? people_one(page, other_id) : NULL;
+    if (!person || staff_is_waiting(page))
+        return;
+    if (json_object_get(person, "joinedTo") || json_object_get(other, "joinedTo"))
+        staff_done(page, staff_url(page, "/people/%s", page->id), TEXT_JOINED_BEFORE);
+    else if (!other)
+        offer_others(page, person);
+    else if (page->is_post && join(page, other_id))
+        staff_done(page, staff_url(page, "/people/%s", staff_field(page, "stays")), TEXT_JOINED);
+    else
+        compare(page, person, other);
+}

@@ -1,0 +1,278 @@
+/* Renewals: who still owes one?  Also their lines on Today. */
+#include "people.h"
+
+#include "people_texts.def"
+
+enum { NAMED_LINES_MAX = 3 };
+
+/* ---- what happens by itself ---- */
+
+static void add_date(struct staff_page *page, json_t *dates, const char *label, wf_date date)
+{
+    if (date >= page->today)
+        (void)json_array_append_new(dates, json_pack("{s:s s:s s:i}", "label", label, "day",
+                                                     staff_day(page, date), "date", date));
+}
+
+static json_t *next_dates(struct staff_page *page, const json_t *summary, bool with_reminders)
+{
+    const json_t *cycle = json_object_get(summary, "dates"),
+                 *reminders = json_object_get(cycle, "reminders");
+    wf_date due = people_int(cycle, "due"), last_day = people_int(cycle, "lastDay"),
+            listed_until = people_int(cycle, "listedUntil");
+    json_t *dates = staff_keep(page, json_array());
+    add_date(page, dates, TEXT_OPENS, people_int(cycle, "opensOn"));
+    for (size_t i = 0; with_reminders && i < json_array_size(reminders); i++)
+        add_date(page, dates, TEXT_REMINDER,
+                 (wf_date)json_integer_value(json_array_get(reminders, i)));
+    add_date(page, dates, TEXT_DUE, due);
+    if (last_day > due && people_int(cycle, "lateFee") > 0)
+        add_date(page, dates,
+                 staff_say(page, TEXT_LATE_FEE,
+                           {"amount", people_money(page, people_int(cycle, "lateFee"))}),
+                 due + 1);
+    add_date(page, dates, TEXT_NAMES_LEAVE, listed_until + 1);
+    if (last_day > listed_until)
+        add_date(page, dates, TEXT_LAST_DAY, last_day);
+    return dates;
+}
+
+/* ---- the page ---- */
+
+static json_t *tabs_model(struct staff_page *page, const json_t *summary, const char *current)
+{
+    static const char *const lists[] = {"endorsed",  "owing", "not-begun", "missing",
+                                        "more-time", "late",  "lapsed",    "inactive"};
+    json_t *tabs = json_array();
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++)
+        (void)json_array_append_new(tabs, json_pack("{s:s s:s s:I s:b}", "list", lists[i], "label",
+                                                    people_list_title(page, lists[i]), "count",
+                                                    (json_int_t)people_count(summary, lists[i]),
+                                                    "is_current", strcmp(lists[i], current) == 0));
+    return tabs;
+}
+
+static void add_summary(struct staff_page *page, json_t *model, const json_t *summary)
+{
+    static const char *const labels[] = {TEXT_SHARE_COMPLETE, TEXT_SHARE_BEGUN,
+                                         TEXT_SHARE_NOT_BEGUN};
+    const json_t *cycle = json_object_get(summary, "dates");
+    int64_t owing = people_count(summary, "owing"), held = people_count(summary, "held");
+    int64_t begun = people_count(summary, "missing") + people_count(summary, "more-time");
+    const int64_t shares[] = {people_count(summary, "complete"), begun, owing - begun};
+    model_say(
+        model, "stamp", people_int(cycle, "due") < page->today ? TEXT_STAMP_PASSED : TEXT_STAMP,
+        {"people", wf_counted(people_count(summary, "endorsed"), TEXT_PERSON_IS, TEXT_PEOPLE_ARE)},
+        {"date", people_day(page, cycle, "due")});
+    model_text(model, "shares", owing > 0 ? people_shares(page, shares, labels) : "");
+    model_flag(model, "is_new",
+               people_count(summary, "endorsed") + people_count(summary, "lapsed") + owing == 0);
+    model_text(model, "held",
+               held > 0 ? wf_counted(held, TEXT_REMINDER_LEAVES, TEXT_REMINDERS_LEAVE) : "");
+    model_text(model, "held_until", staff_clock(page, staff_number_in(summary, "heldUntil")));
+    (void)json_object_set(model, "dates", next_dates(page, summary, true));
+}
+
+/* What narrows a list, for the links that lead on from it. */
+static const char *filter_of(struct staff_page *page)
+{
+    static const char *const names[] = {"year", "endorsement", "import"};
+    const char *filter = "";
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
+        if (wf_id_is_valid(staff_field(page, names[i])))
+            filter = staff_format(page, "%s&%s=%s", filter, names[i], staff_field(page, names[i]));
+    }
+    return filter;
+}
+
+void renewals_page(struct staff_page *page)
+{
+    static const char *const owing[] = {"owing", "not-begun", "missing", "more-time", "late", NULL};
+    const json_t *summary = people_summary(page);
+    const char *list = staff_field(page, "list");
+    if (list[0] && !people_list_title(page, list)) {
+        staff_not_found(page);
+        return;
+    }
+    if (!list[0] && !summary)
+        return;
+    if (!list[0])
+        list = people_count(summary, "owing") > 0 ? "owing" : "endorsed";
+    g_autoptr(GPtrArray) ids = people_list(page, list);
+    const json_t *rows = people_rows(page, ids, staff_offset(page), STAFF_PAGE_ROWS);
+    if (!rows || !summary)
+        return;
+    json_t *model = json_pack("{s:o s:o s:s s:s s:s}", "tabs", tabs_model(page, summary, list),
+                              "rows", people_row_models(page, rows), "list", list, "filter",
+                              filter_of(page), "pages", staff_pages(page, ids->len));
+    add_summary(page, model, summary);
+    model_text(model, "list_title", people_list_title(page, list));
+    model_text(model, "list_kind",
+               staff_field(page, "endorsement")[0]
+                   ? people_title(page, people_kind_read(page, staff_field(page, "endorsement")))
+                   : "");
+    model_text(model, "people", ids->len > 0 ? people_counted(page, ids->len) : "");
+    model_flag(model, "is_owing", g_strv_contains(owing, list));
+    model_flag(model, "can_remind",
+               g_strv_contains(owing, list) && people_count(summary, "remindable") > 0);
+    model_flag(model, "is_lapsed", strcmp(list, "lapsed") == 0);
+    model_flag(model, "all_renewed",
+               g_strv_contains(owing, list) && people_count(summary, "owing") == 0);
+    staff_show(page, "people_renewals.html", TEXT_RENEWALS, model);
+}
+
+/* ---- Today ---- */
+
+static const char *list_url(struct staff_page *page, const char *list)
+{
+    return staff_url(page, "/renewals?list=%s", list);
+}
+
+static wf_time since_day(const struct staff_page *page, wf_date date)
+{
+    return date != 0 ? wf_policy_midnight(page->book, page->policy, date) : 0;
+}
+
+static void todo_list(struct staff_page *page, const char *list, int64_t count,
+                      struct staff_todo todo)
+{
+    if (count == 0)
+        return;
+    todo.key = staff_format(page, "%s/%d", list, todo.due ? (int)todo.due : (int)count);
+    todo.title = staff_say(page, todo.title,
+                           {"people", wf_counted(count, TEXT_PERSON_HAS, TEXT_PEOPLE_HAVE)});
+    todo.url = list_url(page, list);
+    todo.button_url = todo.button_url ? todo.button_url : todo.url;
+    staff_todo(page, &todo);
+}
+
+/* Returns how many of them could be reminded if they had an address. */
+static int64_t todo_unreachable(struct staff_page *page, const json_t *rows, wf_date due)
+{
+    size_t count = json_array_size(rows);
+    int64_t remindable = 0;
+    if (count > NAMED_LINES_MAX)
+        todo_list(page, "unreachable", (int64_t)count,
+                  (struct staff_todo){.title = TEXT_TODO_UNREACHABLE,
+                                      .detail = TEXT_TODO_UNREACHABLE_DETAIL,
+                                      .button = TEXT_CORRECT,
+                                      .due = due});
+    for (size_t i = 0; i < count; i++) {
+        const json_t *person = json_array_get(rows, i);
+        const char *id = staff_text_in(person, "id");
+        remindable += !staff_text_in(person, "whyNoReminder")[0];
+        if (count <= NAMED_LINES_MAX)
+            staff_todo(page, &(struct staff_todo){
+                                 .key = staff_format(page, "address/%s", id),
+                                 .title = staff_say(page, TEXT_TODO_NO_ADDRESS,
+                                                    {"name", people_name(page, person)}),
+                                 .detail = staff_format(page, "%s %s", people_unreachable(person),
+                                                        TEXT_TODO_UNREACHABLE_DETAIL),
+                                 .url = staff_url(page, "/people/%s", id),
+                                 .button = TEXT_CORRECT,
+                                 .button_url = staff_url(page, "/people/%s/contact", id),
+                                 .due = due});
+    }
+    return remindable;
+}
+
+static void todo_renewals(struct staff_page *page, const json_t *summary, const json_t *unreachable)
+{
+    const json_t *cycle = json_object_get(summary, "dates");
+    wf_date due = people_int(cycle, people_int(cycle, "due") < page->today ? "lastDay" : "due");
+    if (due < page->today)
+        due = 0; /* only people with more time are left, each with their own date */
+    if (people_count(summary, "remindable") > todo_unreachable(page, unreachable, due))
+        todo_list(page, "owing", people_count(summary, "owing"),
+                  (struct staff_todo){
+                      .title = TEXT_TODO_OWING,
+                      .detail = staff_say(page, TEXT_TODO_OWING_DETAIL,
+                                          {"date", due ? staff_day(page, due) : ""},
+                                          {"reminded", people_day(page, summary, "remindedOn")}),
+                      .button = TEXT_REMIND_THEM,
+                      .button_url = staff_url(page, "/renewals/remind?list=owing"),
+                      .due = due});
+    todo_list(page, "to-confirm", people_count(summary, "to-confirm"),
+              (struct staff_todo){.title = TEXT_TODO_CONFIRM,
+                                  .detail = TEXT_TODO_CONFIRM_DETAIL,
+                                  .button = TEXT_CONFIRM,
+                                  .since = since_day(page, people_int(summary, "toConfirmSince"))});
+    todo_list(page, "audited", people_count(summary, "audited"),
+              (struct staff_todo){.title = TEXT_TODO_AUDIT,
+                                  .detail = TEXT_TODO_AUDIT_DETAIL,
+                                  .button = TEXT_OPEN,
+                                  .due = people_int(summary, "auditUntil")});
+}
+
+static void todo_imports(struct staff_page *page, json_t *imports)
+{
+    const char *id = NULL;
+    const json_t *import = NULL;
+    json_object_foreach(imports, id, import)
+    {
+        if (people_int(import, "unreleased") > 0)
+            staff_todo(page,
+                       &(struct staff_todo){.key = staff_format(page, "import/%s", id),
+                                            .title = TEXT_TODO_IMPORT,
+                                            .detail = TEXT_TODO_IMPORT_DETAIL,
+                                            .url = staff_url(page, "/import"),
+                                            .button = TEXT_RELEASE,
+                                            .button_url = staff_url(page, "/import/%s/release", id),
+                                            .since = since_day(page, people_int(import, "on"))});
+    }
+}
+
+static void todo_doubles(struct staff_page *page, const json_t *pairs)
+{
+    for (size_t i = 0; i < json_array_size(pairs); i++) {
+        const json_t *pair = json_array_get(pairs, i);
+        const char *url = staff_url(page, "/people/%s/join?other=%s", staff_text_in(pair, "id"),
+                                    staff_text_in(pair, "other"));
+        staff_todo(page,
+                   &(struct staff_todo){
+                       .key = staff_format(page, "twice/%s", staff_text_in(pair, "other")),
+                       .title = staff_say(page, TEXT_TODO_TWICE, {"name", people_name(page, pair)}),
+                       .detail = TEXT_TODO_TWICE_DETAIL,
+                       .url = staff_url(page, "/people/%s", staff_text_in(pair, "id")),
+                       .button = TEXT_COMPARE,
+                       .button_url = url});
+    }
+}
+
+static void add_beside(struct staff_page *page, const json_t *summary)
+{
+    const json_t *dates = next_dates(page, summary, false);
+    int64_t completed = staff_number_in(summary, "completed"),
+            owing = people_count(summary, "owing");
+    if (completed > 0)
+        staff_beside(page,
+                     &(struct staff_beside){.side = STAFF_CHANGED,
+                                            .url = list_url(page, "complete"),
+                                            .label = wf_counted(completed, TEXT_RENEWAL_COMPLETED,
+                                                                TEXT_RENEWALS_COMPLETED)});
+    if (owing > 0)
+        staff_beside(page, &(struct staff_beside){.side = STAFF_OTHERS,
+                                                  .url = list_url(page, "owing"),
+                                                  .label = TEXT_RENEWALS,
+                                                  .figure = people_counted(page, owing)});
+    for (size_t i = 0; i < json_array_size(dates); i++) {
+        const json_t *one = json_array_get(dates, i);
+        staff_beside(page, &(struct staff_beside){.side = STAFF_DATES,
+                                                  .label = staff_text_in(one, "label"),
+                                                  .date = people_int(one, "date")});
+    }
+}
+
+void people_today(struct staff_page *page)
+{
+    const json_t *summary = people_summary(page);
+    const json_t *doubles = people_view(page, WF_MESSAGE_PEOPLE_READ, "doubles", NULL);
+    g_autoptr(GPtrArray) ids = people_list(page, "unreachable");
+    const json_t *unreachable = people_rows(page, ids, 0, PEOPLE_BULK_MAX);
+    if (!summary || !doubles || !unreachable)
+        return;
+    todo_renewals(page, summary, unreachable);
+    todo_imports(page, json_object_get(summary, "imports"));
+    todo_doubles(page, json_object_get(doubles, "pairs"));
+    add_beside(page, summary);
+}

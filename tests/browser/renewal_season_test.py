@@ -1,0 +1,155 @@
+#!/usr/bin/python3
+"""A coordinator imports ten people, reminds them, and prints the year's figures.  One of them renews through the
+link in the reminder, and loses the connection on the way."""
+import base64
+import os
+import pathlib
+import re
+
+from browser import Browser
+from journey import visitors
+from renewal_office import HEADINGS, as_csv, email_of, open_office
+from system import skip
+
+FIRST = ["Avery", "Blake", "Casey", "Devon", "Emery", "Finley", "Harper", "Jules", "Kai", "Lane"]
+LAST = ["Example", "Specimen", "Mockup", "Fixture", "Pattern"]
+SPANISH = {"Add hours": "Agregar horas", "diversity": "diversidad", "Number of hours": "Número de horas",
+           "First day": "Primer día", "Save these hours": "Guardar estas horas", "15 of 15": "15 de 15",
+           "I have read": "Leí el Código", "No licensing board": "Ninguna junta", "I completed": "Completé",
+           "Send my renewal": "Enviar mi renovación", "Check the box": "Marque la casilla",
+           "nothing more to fill in": "nada más que completar", "This link does not work": "Este enlace no funciona"}
+
+
+def import_ten(office, robin, names):
+    path = pathlib.Path(office.system.state, "endorsed.csv")
+    path.write_bytes(as_csv(HEADINGS, *map(office.row, names[:8]), office.row(names[8], "IMHM"),
+                            [names[9], email_of(names[9]), "IFS", "2/30/2019", office.due]))
+    robin.press("More")
+    robin.press("Import a spreadsheet")
+    robin.picture("import")
+    robin.fill("Your file", str(path))
+    robin.kinds_seen.clear()  # the trial run is another page at the same address
+    robin.press("Start the trial run")
+    robin.sees("8 ready", "2 with a question")
+    robin.picture("import-trial")
+    robin.fill("Answer for row 10", "Infant")
+    robin.fill("Answer for row 11", "2/28/2019")
+    robin.press("Import what is ready or answered")
+    robin.sees("10 rows imported")
+    robin.press("Release")
+    robin.press("Release the import")
+
+
+def remind_everyone(robin):
+    robin.press("Today")
+    robin.press("Remind them")
+    robin.picture("remind")
+    robin.press("Send 10 reminders")
+    robin.sees("10 reminders leave at")
+    robin.picture("renewals")
+
+
+def enter_a_payment(robin, name):
+    robin.press("People")
+    robin.fill("Name, email, or number", name.lower())
+    robin.press("Search")
+    robin.picture("people")
+    robin.press(name)
+    robin.press("Enter a payment")
+    robin.picture("payment")
+    robin.press("Save")
+    robin.sees("$25 paid")
+    robin.picture("person")
+
+
+def act_by_hand(office, robin, name, other):
+    """The remaining forms, which take too long for every run."""
+    reason = {"Reason": "As agreed on the phone."}
+    robin.open(office.workspace.url + office.person(name).path)
+    for link, fields, button, result in [
+            ("Enter a membership", {"Member through": office.due}, "Save", "membership is saved"),
+            ("Enter hours", {"Number": "3", "First day": f"{office.year}-03-02"}, "Save", "hours are saved"),
+            ("Enter a renewal", {}, "Save", "renewal is saved"),
+            ("Remove the renewal form", reason, "Remove", "undone"),
+            ("Remove the hours", reason, "Remove", "undone"),
+            ("Give more time", reason, "Give more time", "You gave"),
+            ("Waive: Fee", reason, "Waive it", "It is waived"),
+            ("Correct name or email", reason, "Correct", "are saved"),
+            ("Record a sanction", reason, "Record a sanction", "Sanctioned since"),
+            ("Undo the sanction", reason, "Undo the sanction", "Active since")]:
+        robin.press(link)
+        for label, text in fields.items():
+            robin.fill(label, text)
+        robin.picture(link.lower().replace(" ", "-"))
+        robin.press(button)
+        robin.sees(result)
+    robin.press("Join with another record")
+    robin.fill("other record", other)
+    robin.press("Search")
+    robin.kinds_seen.clear()
+    robin.press("Compare with")
+    robin.choose(name)
+    robin.fill(*reason.popitem())
+    robin.picture("join")
+    robin.press("Join the records")
+    robin.sees("now one")
+    robin.press("More")
+    robin.press("Download a list")
+    robin.picture("lists")
+
+
+def print_the_figures(robin):
+    robin.press("More")
+    robin.press("Figures for the board")
+    robin.picture("figures")
+    printed = base64.b64decode(robin.command("Page.printToPDF")["data"])
+    assert len(re.findall(rb"/Type /Page\b", printed)) == 1
+
+
+def renew(office, visitor, name):
+    def said(english):
+        return SPANISH[english] if visitor.variant.language == "es" else english
+
+    visitor.open(office.link(name))
+    visitor.press(said("Add hours"))
+    visitor.choose(said("diversity"))
+    visitor.fill(said("Number of hours"), "15")
+    visitor.fill(said("First day"), f"{office.year}-03-02")
+    visitor.picture("renew-hours")
+    with visitor.offline():
+        visitor.press(said("Save these hours"))
+    visitor.reload()
+    visitor.sees(said("15 of 15"))
+    visitor.picture("renew")
+    visitor.choose(said("I have read"))
+    visitor.choose(said("I completed"))
+    visitor.press(said("Send my renewal"))
+    visitor.sees(said("Check the box"))
+    visitor.choose(said("No licensing board"))
+    visitor.press(said("Send my renewal"))
+    visitor.sees(said("nothing more to fill in"))
+    visitor.kinds_seen.clear()
+    visitor.open(office.link(name)[:-2])
+    visitor.sees(said("This link does not work"))
+    visitor.picture("renew-request")
+
+
+def main():
+    with open_office() as office, Browser(skip) as browser:
+        for robin, last in zip(visitors("a coordinator runs the renewal season", browser=browser), LAST):
+            names = [f"{first} {last}" for first in FIRST]
+            robin.open(office.robin.link())
+            robin.press("Sign in")
+            import_ten(office, robin, names)
+            remind_everyone(robin)
+            enter_a_payment(robin, names[0])
+            print_the_figures(robin)
+        if os.environ.get("ENDORSE_VARIANTS") == "all":
+            act_by_hand(office, robin, names[6], names[7])
+        office.advance("31m")
+        for visitor, name in zip(visitors("someone renews", browser=browser, spanish=True), names):
+            renew(office, visitor, name)
+
+
+if __name__ == "__main__":
+    main()

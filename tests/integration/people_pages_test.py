@@ -1,0 +1,243 @@
+#!/usr/bin/python3
+"""One renewal season by plain HTTP: imports, reminders, acts by hand, people who renew by themselves, and what bad
+input gets.  Each check builds on those before it."""
+import io
+import types
+import zipfile
+
+from portals import HttpPortal, cloud_event
+from renewal_office import ASSOCIATION, BASE, HEADINGS, as_csv, email_of, open_office, sees
+from system import wait_until
+from workspace import Member
+
+AVERY, BLAKE, CASEY, JOSE = "Avery Instance", "Blake Specimen", "Casey Mockup", "José O'Example López"
+MENTOR, NO_EMAIL, BOUNCES, FORMULA = "Rowan Placeholder", "Devon Fixture", "Gone Template", "=1+1 <b>Pattern"
+REMINDER = "Renew your endorsement by"
+WHY = "As agreed on the phone."
+
+
+def answer(page, button, answers):
+    """`answers`: by row number."""
+    fields = {field.attributes.get("aria-label"): field.attributes.get("name") for field in page.all("input", "select")}
+    return page.submit(button, **{fields[f"Answer for row {row}"]: value for row, value in answers.items()})
+
+
+def id_of(office, name):
+    return office.person(name).path.rpartition("/")[2]
+
+
+def stranger(office):
+    return Member(types.SimpleNamespace(port=office.system.port))
+
+
+def all_boxes(page):
+    return {box.attributes["name"]: box.attributes["value"] for box in page.all("input") if box.attributes["name"] != "supervises"}
+
+
+def check_import(office):
+    sees(office.get("/renewals"), "No one is endorsed yet")
+    rows = [HEADINGS, office.row(MENTOR, "IMHM"), [CASEY, email_of(CASEY), "IFA", "2/30/2019", office.due],
+            office.row(AVERY), office.row(BLAKE, "IFS"), office.row(JOSE), office.row(NO_EMAIL, email=""),
+            office.row(BOUNCES), office.row(FORMULA), office.row("", email="lost@home.example"), office.row("x" * 200, email="")]
+    trial = sees(office.trial(*rows), "6 ready", "2 with a question", "2 left out", "Clinical, Policy, or")
+    sees(office.get("/people"), "No one is on record")
+    assert trial.submit("Download the leftovers", format="csv").body.count(b"\r\n") == 5
+    trial = sees(answer(trial, "Try again", {3: "2/28/2019"}), "7 ready")
+    clinical = trial.named("option", "Clinical").attributes["value"]
+    trial = sees(answer(trial, "Try again", {2: clinical}), "8 ready", "since February 28, 2019")
+    imported = sees(trial.submit("Import 8 rows"), "8 rows imported")
+    sees(trial.submit("Import 8 rows"), "Nothing new was imported", "already on record")
+    sees(office.get("/renewals"), "8 people are endorsed")
+    sees(office.get("/today"), "An import waits for your release")
+    assert not office.letters(AVERY, "")
+    sees(imported.follow("Release").submit("Release the import"), "started for 8 people")
+    office.advance("1d")
+
+
+def check_bad_files(office):
+    start = office.get("/import")
+    for content in b"", b"%PDF-1.7\0\1\2", b"PK\3\4 cut off", b"Name,Email\n" + b"A Sample,a@home.example\n" * 2001:
+        sees(start.submit("Start the trial run", file=("list", content)), "Excel files (.xlsx) and CSV", status=422)
+    columns = sees(office.trial(["Who", "What", "When"], ["Kai Sample", "IFA", "2019-05-20"]), "Choose the column", status=422)
+    trial = columns.submit("Try it", **{"column-name": 0, "column-endorsement": 1, "column-endorsed-on": 2})
+    sees(answer(trial, "Try again", {2: office.due}), "1 ready")
+    for kind, expected in ("endorsed", "1 ready"), ("memberships", "no such"), ("payments", "no such"), ("hours", "no such"):
+        sample = office.get(f"/import/sample?kind={kind}").body
+        sees(start.submit("Start the trial run", kind=kind, file=("sample.xlsx", sample)), expected)
+
+
+def check_search_and_text(office):
+    for typed in "lopez, jose", "oexample", email_of(JOSE).upper(), id_of(office, JOSE):
+        sees(office.search(typed), "1 person found", JOSE)
+    sees(office.search("Blake Speciman"), "No one matches", "Did you mean", BLAKE)
+    sees(office.search("é" * 5000), "No one matches")
+    assert "<b>Pattern" not in sees(office.get("/renewals"), FORMULA).html
+    assert f"\"'{FORMULA}\"" in office.get("/lists/endorsed?format=csv").html
+    with zipfile.ZipFile(io.BytesIO(office.get("/lists").follow("Address labels").body)) as book:
+        assert b"<f>" not in book.read("xl/worksheets/sheet1.xml") and b"=1+1" in book.read("xl/sharedStrings.xml")
+
+
+def check_others_see_nothing(office):
+    avery, other = id_of(office, AVERY), office.workspace.add("coordinator", "MI-AIMH")
+    nothing = other.get("/staff/MI-AIMH/people/no-one")
+    for path in f"/people/{avery}", f"/people/{avery}/contact", f"/people/{avery}/join", "/renewals?list=x", "/lists/x":
+        assert sees(other.get("/staff/MI-AIMH" + path), status=404).text == nothing.text
+    sees(other.post(f"/staff/MI-AIMH/people/{avery}/contact", name="Taken", email="x@home.example", reason=WHY), status=404)
+    assert AVERY not in other.post("/staff/MI-AIMH/renewals/remind", person=avery).text
+    sees(other.send("/staff/MI-AIMH/people", {"find": AVERY}), "No one matches")
+    auditor = office.workspace.add("auditor", ASSOCIATION)
+    for path in "/renewals", f"/people/{avery}", "/import", "/figures":
+        assert {button.text for button in sees(auditor.get(BASE + path)).all("button")} <= {"Find"}
+    sees(auditor.get(f"{BASE}/people/{avery}/sanction"), status=404)
+
+
+def check_reminders(office):
+    wait_until("the bounce", lambda: f"{BOUNCES} has no working" in office.get("/today").text)
+    check = sees(office.get("/today").follow("Remind them"), "Send 6 reminders", REMINDER,
+                 f"{NO_EMAIL}: We have no email", f"{BOUNCES}: The last email came back")
+    sees(check.submit("Send 6"), "6 reminders leave at")
+    sees(sees(check.submit("Send 6"), "6 reminders leave at").submit("Undo"), "no reminder goes to 6 people")
+    office.advance("31m")
+    assert not office.letters(AVERY, REMINDER)
+    sees(office.person(BOUNCES).follow("Correct name").submit("Correct", email="back@home.example", reason=WHY), "saved")
+    held = office.get("/renewals").follow("Remind 8 people").submit("Send 7 reminders")
+    office.advance("31m")
+    assert office.link(AVERY, REMINDER) and len(office.letters(AVERY, REMINDER)) == 1
+    sees(held.submit("Undo"), "have already left")
+    sees(office.get("/renewals/remind?list=owing"), "reminded within the last seven days")
+    assert "Remind them" not in office.get("/today").text
+    office.get("/today").follow("Correct").submit("Correct", email=email_of(NO_EMAIL), reason=WHY)
+    sees(office.get("/renewals/remind?list=owing"), "Send 1 reminder")
+
+
+def check_renewal_by_hand(office):
+    page = office.person(AVERY)
+    payment = page.follow("Enter a payment")
+    assert sees(payment.submit("Save", amount="25 or so"), "Enter a number", status=422).fields("Save")["amount"] == ["25 or so"]
+    sees(page.follow("Enter a payment").submit("Save", on=office.due), "in the future", status=422)
+    payment, old_tab = page.follow("Enter a payment"), page.follow("Enter a payment")
+    for _ in range(2):
+        sees(payment.submit("Save"), "$25 paid")
+    sees(old_tab.submit("Save"), "Entered a payment", status=422)
+    sees(page.follow("Enter a membership").submit("Save", until=office.due), "Through December 31")
+    sees(page.follow("Enter a renewal").submit("Save", ethics="yes", statement="yes"), "Something missing", "0 of 15 hours")
+    page.follow("Enter hours").submit("Save", topic="diversity", amount="15", on=f"{office.year}-03-02")
+    office.system.wait_quiet()
+    renewed = sees(office.person(AVERY), "Up to date", f"through December 31, {office.year + 1}")
+    reopened = sees(renewed.follow("Remove the payment").submit("Remove", reason=WHY), "$25 to pay")
+    waived = sees(reopened.follow("Waive: Fee").submit("Waive it", reason=WHY), "Up to date", f"Robin Example: {WHY}")
+    sees(waived.follow("Undo the waiver").submit("Undo", reason=WHY), "$25 to pay")
+
+
+def check_own_renewal(office):
+    link = office.link(BLAKE)
+    page = sees(stranger(office).get(link), BLAKE, "0 of 15", "0 of 12", "$25 to pay", "What only we can confirm")
+    hours = page.follow("Add hours")
+    days = {"from": f"{office.year}-02-01", "until": f"{office.year}-09-01"}
+    supervision = {"topic": "Reflective supervision", "amount": "12", **days}
+    for wrong, said in [({"amount": "-1"}, "as a number"), ({"from": "2001-01-01"}, "before your renewal period"),
+                        ({"until": office.due}, "in the future"), ({"amount": "30", "until": ""}, "more hours than fit"),
+                        ({"supervisor": "No One"}, "cannot find"), ({"supervisor": BLAKE}, "your own name")]:
+        kept = sees(hours.submit("Save", **supervision | wrong), said, status=422).fields("Save")
+        assert all(kept[name] == [value] for name, value in (supervision | wrong).items()), kept
+    sees(sees(hours.submit("Save", topic="Training", amount="2", **days), "2 of 15").submit("Remove"), "removed")
+    for topic, amount in ("Training", "14"), ("Training", "14"), ("diversity", "1"):
+        sees(hours.submit("Save", topic=topic, amount=amount, **days))
+    hours.submit("Save", **supervision, supervisor="placeholder rowan")
+    office.system.wait_quiet()
+    page = sees(page.member.get(link), "15 of 15", "12 of 12", MENTOR)
+    sees(page.submit("Send my renewal", truth="yes"), "sign the Code of Ethics", "statement on sanctions", status=422)
+    for _ in range(2):
+        sees(page.submit("Send my renewal", **all_boxes(page)), "nothing more to fill in")
+    sees(office.get("/today"), "2 people have sent everything but membership or payment")
+
+
+def check_lists_of_facts(office):
+    day = f"{office.year}-10-02"
+    lists = {"memberships": [["Name", "Member through"], [BLAKE, office.due], [CASEY, office.due]],
+             "payments": [["Name", "Amount", "Date"], [BLAKE, "$25.00", day], [AVERY, "25", day], ["No One", "25", day]],
+             "hours": [["Name", "Title", "Kind", "Hours", "Date"], *([CASEY, title, "Training", "2", day] for title in "ABB")]}
+    for kind, rows in lists.items():
+        sees(office.trial(*rows, kind=kind).submit("Import 2 rows"), "2 rows imported")
+        sees(office.trial(*rows, kind=kind).submit("Import"), "Nothing new was imported")
+    office.system.wait_quiet()
+    page = sees(office.person(CASEY), "4 of 15 hours")
+    sees(stranger(office).get(office.link(BLAKE)), "Your endorsement is up to date")
+    entry = page.named("a", "Remove").attributes["href"].partition("=")[2]
+    sees(stranger(office).send(office.link(CASEY), {"remove": entry}), "We cannot take this here", status=422)
+
+
+def check_links(office):
+    visitor, link = stranger(office), office.link(JOSE)
+    form = sees(visitor.get(link[:-2]), "This link does not work", status=404)
+    answers = {sees(form.submit("Email me", association=ASSOCIATION, email=email), "Look for our email").text
+               for email in (email_of(JOSE), email_of(JOSE), email_of(JOSE), "unknown@home.example")}
+    sees(visitor.get(office.link(JOSE, "Your link")), JOSE)
+    office.system.wait_quiet()
+    assert len(answers) == 1 and len(office.letters(JOSE, "Your link")) == 1
+    office.person(JOSE).follow("Correct name").submit("Correct", email=email_of("Moved"), reason=WHY)
+    ended = sees(visitor.get(link), "has ended", status=410)
+    assert JOSE not in ended.text
+    sees(visitor.send(link + "/hours", {"topic": "Training", "amount": "1", "from": f"{office.year}-02-01"}), status=410)
+    office.advance("1h")
+    ended.submit("Email me")
+    sees(visitor.get(office.link("Moved")), JOSE)
+    sees(office.person(CASEY).follow("Send a renewal link").submit("Send the link"), "emailing the link")
+    assert office.link(CASEY, "Your link")
+
+
+def check_sanction_reaches_the_portal(office):
+    office.system.add_portal("late", ASSOCIATION)
+    portal = HttpPortal(office.system, "late")
+    portal.post(cloud_event("1", "person.name.changed", f"person/{id_of(office, CASEY)}", displayName=CASEY))
+    form = office.person(CASEY).follow("Record a sanction")
+    page = sees(sees(form.submit("Record"), status=422).submit("Record", reason=WHY), "Sanctioned since")
+    sees(stranger(office).get(office.link(CASEY)), "nothing to renew here")
+    sees(page.follow("Undo the sanction").submit("Undo", reason=WHY), "Active since February 28, 2019")
+    wait_until("two outcomes", lambda: sum("staff.acted" in outcome["type"] for outcome in portal.outcomes()) == 2)
+
+
+def check_joining_and_undoing_an_import(office):
+    trial = sees(office.trial(HEADINGS, office.row("R. Married", "ECFA", email_of(MENTOR)), office.row("Kai Sample"),
+                              office.row("Lane Sample")), "this email address, but not this name")
+    imported = sees(answer(trial, "Import what", {2: "new"}), "3 rows imported")
+    ended, compare = id_of(office, "R. Married"), office.get("/today").follow("Compare")
+    sees(compare.submit("Join", stays=id_of(office, MENTOR), reason=WHY), "now one")
+    wait_until("both endorsements", lambda: "Early Childhood Family Associate" in office.get(f"/people/{ended}").text)
+    sees(office.search(email_of(MENTOR)), "1 person found")
+    office.person("Kai Sample").follow("Enter a payment").submit("Save")
+    sees(imported.follow("Undo").submit("Undo the import", reason=WHY), "undone for Lane Sample", "Kai Sample: This entry was changed")
+
+
+def check_more_time(office):
+    form = office.get("/renewals").submit("Give more time", person=[id_of(office, JOSE), id_of(office, MENTOR)])
+    form = sees(form.submit("Give", until=office.due, reason=WHY), "for no one", "Name a later day", status=422)
+    sees(form.submit("Give", until=f"{office.year + 1}-03-15"), "You gave 2 people more time", "More time 2")
+    sees(office.person(MENTOR).follow("Undo the extra time").submit("Undo", reason=WHY), "Not begun")
+
+
+def check_leave_and_return(office):
+    sam, name = office.workspace.add("coordinator", "VAIMH"), "Noor Example"
+    file = as_csv(HEADINGS, office.row(name))
+    sam.get("/staff/VAIMH/import").submit("Start", file=("list.csv", file)).submit("Import").follow("Release").submit("Release")
+    page = sam.get("/staff/VAIMH/people").follow(name)
+    until = f"{office.year + 1}-03-01"
+    sees(page.follow("Record a leave").submit("Save", until=until).follow("Undo the leave").submit("Undo", reason=WHY), "Active")
+    page = sees(page.follow("Record a leave").submit("Save", until=until), "On leave since")
+    own = sees(stranger(office).get(office.link(name, "leave")), "Make your endorsement active again")
+    sees(own.submit("Send my request", **all_boxes(own)), "We have what you sent")
+    sees(page.follow("Enter a reinstatement").submit("Save", ethics="yes"), "Reinstatement was requested")
+    page = page.follow("Record a sanction").submit("Record", reason=WHY)
+    sees(page.follow("Record the end").submit("Record", reason=WHY), "The end of the sanction was recorded")
+
+
+def run_checks(office):
+    for name, check in list(globals().items()):
+        if name.startswith("check_"):
+            print(name, flush=True)
+            check(office)
+
+
+if __name__ == "__main__":
+    with open_office() as opened:
+        run_checks(opened)

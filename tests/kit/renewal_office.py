@@ -1,0 +1,82 @@
+"""An association without a portal, in the middle of its renewal season: a real relay, and a coordinator."""
+import contextlib
+import csv
+import datetime
+import io
+
+from relay import Relay
+from system import System, wait_until
+from workspace import Workspace
+
+ASSOCIATION = "SCIMHA"  # opens October 1, due December 31, late through January 31; $25 and 15 hours
+BASE = f"/staff/{ASSOCIATION}"
+HEADINGS = ["Name", "Email", "Endorsement", "Endorsed on", "Renewed through"]
+
+
+def as_csv(*rows):
+    text = io.StringIO()
+    csv.writer(text).writerows(rows)
+    return text.getvalue().encode()
+
+
+def email_of(name):
+    return "".join(letter for letter in name.lower() if letter.isascii() and letter.isalnum()) + "@home.example"
+
+
+def sees(page, *phrases, status=200):
+    assert page.status == status, page
+    for phrase in phrases:
+        assert phrase in page.text, f"{phrase!r} is not on {page}"
+    return page
+
+
+class Office:
+    def __init__(self, system, relay):
+        self.system, self.relay, self.workspace = system, relay, Workspace(system)
+        self.year = system.doors.today().year + 1
+        self.due = f"{self.year}-12-31"
+        self.go_to(self.year, 10, 10)
+        self.robin = self.workspace.add("coordinator", ASSOCIATION)
+
+    def advance(self, span):
+        self.system.doors.ctl("clock", "advance", span)
+        self.system.wait_quiet()
+
+    def go_to(self, *day, hour=16, minute=0):
+        """In UTC; the usual hour is around noon at the association."""
+        offset = datetime.timedelta(milliseconds=self.system.doors.ctl("clock", "show")["offset_ms"])
+        span = datetime.datetime(*day, hour, minute, tzinfo=datetime.UTC) - datetime.datetime.now(datetime.UTC) - offset
+        self.advance(f"{span.days}d")
+        self.advance(f"{span.seconds // 60 + 1}m")
+
+    def get(self, path):
+        return self.robin.get(BASE + path)
+
+    def row(self, name, endorsement="IFA", email=None):
+        return [name, email_of(name) if email is None else email, endorsement, "2019-05-20", self.due]
+
+    def trial(self, *rows, kind="endorsed"):
+        return self.get("/import").submit("Start the trial run", kind=kind, file=("list.csv", as_csv(*rows)))
+
+    def endorse(self, *rows):
+        released = self.trial(HEADINGS, *rows).submit("Import").follow("Release").submit("Release the import")
+        sees(released, "Emails and deadlines have started")
+
+    def search(self, words):
+        return self.robin.send(BASE + "/people", {"find": words})
+
+    def person(self, name):
+        return self.search(name).follow(name)
+
+    def letters(self, name, subject):
+        return [letter for letter in self.relay.letters() if letter.to == email_of(name) and subject in letter.subject]
+
+    def link(self, name, subject=""):
+        """The renewal link in the first letter to them with this subject."""
+        return wait_until(f"a letter to {name}", lambda: self.letters(name, subject))[0].find("renew")
+
+
+@contextlib.contextmanager
+def open_office():
+    with contextlib.closing(Relay()) as relay, System(settings=relay.settings()) as system:
+        yield Office(system, relay)
