@@ -10,7 +10,8 @@ enum { BATCH = 100, LOADS_MAX = 20000 }; /* other work waits during a refresh */
 struct wf_mirror {
     const struct wf_mirror_source *source;
     void *context;
-    GHashTable *stamps; /* ID -> the stamp that the view has */
+    GHashTable *stamps;  /* ID -> the stamp that the view has */
+    GHashTable *doubted; /* IDs, with an empty stamp */
     uint64_t marks[WF_PARTITIONS];
     bool is_seeded[WF_PARTITIONS];
 };
@@ -23,14 +24,19 @@ static GHashTable *stamps_create(void)
 struct wf_mirror *wf_mirror_create(const struct wf_mirror_source *source, void *context)
 {
     struct wf_mirror *mirror = g_new(struct wf_mirror, 1);
-    *mirror = (struct wf_mirror){.source = source, .context = context, .stamps = stamps_create()};
+    *mirror = (struct wf_mirror){.source = source,
+                                 .context = context,
+                                 .stamps = stamps_create(),
+                                 .doubted = stamps_create()};
     return mirror;
 }
 
 void wf_mirror_destroy(struct wf_mirror **mirror)
 {
-    if (*mirror)
-        g_hash_table_destroy((*mirror)->stamps);
+    if (!*mirror)
+        return;
+    g_hash_table_destroy((*mirror)->stamps);
+    g_hash_table_destroy((*mirror)->doubted);
     g_free(*mirror);
     *mirror = NULL;
 }
@@ -95,27 +101,50 @@ static int load_batch(struct wf_mirror *mirror, struct wf_store *store, GHashTab
     return result;
 }
 
+static int load_all(struct wf_mirror *mirror, struct wf_store *store, GHashTable *changed,
+                    struct wf_error *error)
+{
+    guint count = 0;
+    g_autofree void **ids = g_hash_table_get_keys_as_array(changed, &count);
+    for (size_t at = 0; at < count; at += BATCH) {
+        if (load_batch(mirror, store, changed, ids + at, MIN(count - at, (size_t)BATCH), error))
+            return -1;
+    }
+    return 0;
+}
+
 static int refresh_partition(struct wf_mirror *mirror, struct wf_store *store, unsigned partition,
                              size_t *loaded, struct wf_error *error)
 {
-    GHashTable *changed = stamps_create();
-    guint count = 0;
-    int result = find_changed(mirror, store, partition, changed, error);
-    void **ids = g_hash_table_get_keys_as_array(changed, &count);
-    for (size_t at = 0; result == 0 && at < count; at += BATCH)
-        result =
-            load_batch(mirror, store, changed, ids + at, MIN(count - at, (size_t)BATCH), error);
-    *loaded += count;
-    g_free(ids);
-    g_hash_table_destroy(changed);
-    return result;
+    g_autoptr(GHashTable) changed = stamps_create();
+    if (find_changed(mirror, store, partition, changed, error))
+        return -1;
+    *loaded += g_hash_table_size(changed);
+    return load_all(mirror, store, changed, error);
+}
+
+void wf_mirror_doubt(struct wf_mirror *mirror, const char *id)
+{
+    (void)g_hash_table_insert(mirror->doubted, g_strdup(id), g_strdup(""));
+}
+
+static int refresh_doubted(struct wf_mirror *mirror, struct wf_store *store, struct wf_error *error)
+{
+    g_autoptr(GHashTable) doubted = mirror->doubted;
+    mirror->doubted = stamps_create();
+    if (load_all(mirror, store, doubted, error) == 0)
+        return 0;
+    g_hash_table_destroy(mirror->doubted);
+    mirror->doubted = g_hash_table_ref(doubted);
+    return -1;
 }
 
 int wf_mirror_refresh(struct wf_mirror *mirror, struct wf_store *store, struct wf_error *error)
 {
     uint64_t marks[WF_PARTITIONS];
     size_t loaded = 0;
-    if (wf_store_counts(store, mirror->source->index, marks, error))
+    if (refresh_doubted(mirror, store, error) ||
+        wf_store_counts(store, mirror->source->index, marks, error))
         return -1;
     for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
         if (mirror->is_seeded[partition] && mirror->marks[partition] == marks[partition])

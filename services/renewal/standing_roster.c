@@ -77,8 +77,11 @@ static int take_standings(void *context, const struct wf_load *loads, size_t cou
     struct standing_rosters *rosters = context;
     (void)error;
     for (size_t i = 0; i < count; i++) {
-        if (!read_standing(&loads[i].fields, &rosters->standing))
+        if (!read_standing(&loads[i].fields, &rosters->standing)) {
+            if (wf_fields_find(&loads[i].fields, "head"))
+                wf_mirror_doubt(rosters->mirror, loads[i].id);
             continue;
+        }
         struct roster_entry *entry = make_entry(&rosters->standing);
         (void)g_hash_table_replace(entries_of(rosters, rosters->standing.association),
                                    entry->person, entry);

@@ -144,9 +144,9 @@ def main():
             remind_everyone(robin)
             enter_a_payment(robin, names[0])
             print_the_figures(robin)
+            office.advance("31m")
         if os.environ.get("ENDORSE_VARIANTS") == "all":
             act_by_hand(office, robin, names[6], names[7])
-        office.advance("31m")
         for visitor, name in zip(visitors("someone renews", browser=browser, spanish=True), names):
             renew(office, visitor, name)
 

@@ -5,7 +5,7 @@ import io
 import types
 import zipfile
 
-from portals import HttpPortal, cloud_event
+from portals import HttpPortal, cloud_event, registration
 from renewal_office import ASSOCIATION, BASE, HEADINGS, as_csv, email_of, open_office, sees
 from system import wait_until
 from workspace import Member
@@ -195,6 +195,23 @@ def check_sanction_reaches_the_portal(office):
     sees(stranger(office).get(office.link(CASEY)), "nothing to renew here")
     sees(page.follow("Undo the sanction").submit("Undo", reason=WHY), "Active since February 28, 2019")
     wait_until("two outcomes", lambda: sum("staff.acted" in outcome["type"] for outcome in portal.outcomes()) == 2)
+
+
+def check_applications_are_found(office):
+    HttpPortal(office.system, "late").post(registration("2", "SC-77", id_of(office, CASEY), ASSOCIATION))
+    sees(office.search("SC-77").follow("Open application"), CASEY)
+    sees(office.search(CASEY).follow("Application:"), "SC-77")
+
+
+def check_a_repaired_record_is_back(office):
+    """Intake starts while the record is damaged, and the repair is no commit."""
+    key = office.system.redis("KEYS", f"*:a:person:{id_of(office, BLAKE)}").strip()
+    office.system.redis("COPY", key, "sound")
+    office.system.redis("HSET", key, "head", "damaged")
+    office.system.kill("intake.0")
+    wait_until("intake", lambda: "No one matches" in office.search(BLAKE).text)
+    office.system.redis("RENAME", "sound", key)
+    sees(office.search(BLAKE), "1 person found")
 
 
 def check_joining_and_undoing_an_import(office):

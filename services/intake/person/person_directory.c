@@ -123,8 +123,12 @@ static int take_person(struct intake *intake, const struct wf_load *load,
     struct wf_buffer profile = {0};
     struct wf_error damage = {0};
     memset(state, 0, sizeof *state);
-    if (person_read(&load->fields, state, &damage) < 0)
+    if (person_read(&load->fields, state, &damage) < 0) {
         state->state = PERSON_NONE;
+        wf_mirror_doubt(intake->directory->mirror, load->id);
+        if (strcmp(person_directory_get(intake, load->id)->name, card->name) == 0)
+            return 0;
+    }
     if (sealed && card->name[0] &&
         wf_people_open(wf_worker_store(intake->worker), intake->person_key, load->id, "profile",
                        sealed->value, &profile, error))

@@ -248,7 +248,7 @@ static void give_time(struct staff_page *page, struct bulk *bulk)
         const char *until = people_iso(page, staff_date_field(page, "until"));
         bulk->reason = staff_reason(page);
         bulk->data = staff_keep(page, json_pack("{s:s s:s s:s}", "untilOn", until, "reason",
-                                                bulk->reason, "decidedBy", page->account));
+                                                TEXT_SEE_RECORD, "decidedBy", page->account));
     }
     if (!choose(page, bulk, chosen_ids(page)) || carry_out(page, bulk))
         return;
@@ -303,8 +303,8 @@ static void act_on_import(struct staff_page *page, struct bulk *bulk)
     json_t *asked = json_pack("{s:s s:b}", "import", page->id, "onlyUnreleased",
                               bulk->message == WF_MESSAGE_IMPORT_RELEASED);
     bulk->url = staff_url(page, "/import");
-    bulk->data =
-        staff_keep(page, json_pack("{s:s s:s*}", "importId", page->id, "reason", bulk->reason));
+    bulk->data = staff_keep(page, json_pack("{s:s s:s*}", "importId", page->id, "reason",
+                                            bulk->reason ? TEXT_SEE_RECORD : NULL));
     if (choose(page, bulk, people_ids(page, WF_MESSAGE_RENEWALS_READ, asked)) &&
         !carry_out(page, bulk))
         show(page, bulk, json_object());

@@ -5,6 +5,8 @@
 
 #include "people_texts.def"
 
+enum { SHORT_LIST = 70 }; /* characters that fit a table's row */
+
 bool people_is(const json_t *object, const char *flag)
 {
     return json_is_true(json_object_get(object, flag));
@@ -186,6 +188,7 @@ json_t *people_row_model(struct staff_page *page, const json_t *person)
         strcmp(stage, "more-time") == 0
             ? people_day(page, person, people_int(person, "due") < page->today ? "lastDay" : "due")
             : "");
+    model_flag(row, "lacks_much", strlen(staff_text_in(person, "missing")) > SHORT_LIST);
     model_text(row, "reminded", people_day(page, person, "remindedOn"));
     model_text(row, "reminds_at", reminds_at ? staff_clock(page, reminds_at) : "");
     return row;

@@ -11,7 +11,6 @@ struct acting {
     struct staff_page *page;
     const struct act *act;
     const json_t *person;
-    const char *reason;
     unsigned sent;
 };
 
@@ -227,13 +226,13 @@ static bool send_undo(struct acting *acting)
     const char *what = act->value ? act->value : staff_field(acting->page, "entry");
     return send_event(
         acting, act->message,
-        act->member ? json_pack("{s:s s:s}", act->member, what, "reason", acting->reason) : NULL);
+        act->member ? json_pack("{s:s s:s}", act->member, what, "reason", TEXT_SEE_RECORD) : NULL);
 }
 
 static bool send_undo_form(struct acting *acting)
 {
     json_t *data = kind_json(people_kind_read(acting->page, staff_field(acting->page, "entry")));
-    model_text(data, "reason", acting->reason);
+    model_text(data, "reason", TEXT_SEE_RECORD);
     return send_event(acting, WF_MESSAGE_RENEWAL_WITHDRAWN, data);
 }
 
@@ -324,10 +323,11 @@ static void show_form(struct staff_page *page, const struct act *act, const json
 
 static bool carry_out(struct staff_page *page, const struct act *act, const json_t *person)
 {
-    struct acting acting = {page, act, person, act->needs_reason ? staff_reason(page) : NULL, 0};
+    struct acting acting = {page, act, person, 0};
+    const char *reason = act->needs_reason ? staff_reason(page) : NULL;
     staff_deed(page, &(struct staff_deed){.what = act->deed,
                                           .about = staff_format(page, "person/%s", page->id),
-                                          .reason = acting.reason,
+                                          .reason = reason,
                                           .undoes = act->undoes});
     return act->send(&acting);
 }

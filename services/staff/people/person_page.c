@@ -244,7 +244,7 @@ static bool join(struct staff_page *page, const char *other)
     staff_deed(page, &(struct staff_deed){.what = TEXT_DEED_JOIN,
                                           .about = staff_format(page, "person/%s", stays),
                                           .reason = reason});
-    json_t *data = json_pack("{s:s s:s}", "otherPersonId", ends, "reason", reason);
+    json_t *data = json_pack("{s:s s:s}", "otherPersonId", ends, "reason", TEXT_SEE_RECORD);
     return people_act(page, stays,
                       (struct staff_call){.message = WF_MESSAGE_PERSON_JOINED, .data = data})
         ->is_ok;
