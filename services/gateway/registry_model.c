@@ -243,6 +243,7 @@ static void add_tally(json_t *model, const struct registry_page *page, bool filt
 
 static void add_association(json_t *model, const struct registry_page *page)
 {
+    model_text(model, "code", page->id);
     model_text(model, "disclaimer", wf_in(page->locale, page->disclaimer));
     model_text(model, "language", wf_language_known(locale_of(page)));
     model_text(model, "public_url", page->public_url);
@@ -374,7 +375,6 @@ json_t *registry_entry_model(const struct registry_entry *entry, const struct re
     add_status(model, page, entry);
     add_moment(model, page);
     add_others(model, page, entry);
-    model_text(model, "code", page->id);
     model_text(model, "association_name", page->name);
     model_text(model, "line", wf_in(page->locale, lists[entry->row.line].title));
     model_text(model, "number", wf_entry_number(entry->handle, number));

@@ -169,8 +169,9 @@ def check_lists_of_facts(office):
 
 def check_links(office):
     visitor, link = stranger(office), office.link(JOSE)
-    form = sees(visitor.get(link[:-2]), "This link does not work", status=404)
-    answers = {sees(form.submit("Email me", association=ASSOCIATION, email=email), "Look for our email").text
+    sees(visitor.get(link[:-2]), "This link does not work", status=404)
+    form = visitor.get(f"/registry/{ASSOCIATION}").follow("Renew your endorsement")
+    answers = {sees(form.submit("Email me", email=email), "Look for our email").text
                for email in (email_of(JOSE), email_of(JOSE), email_of(JOSE), "unknown@home.example")}
     sees(visitor.get(office.link(JOSE, "Your link")), JOSE)
     office.system.wait_quiet()
