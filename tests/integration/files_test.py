@@ -229,7 +229,7 @@ def an_application_on_paper(house, robin):
     house.system.wait_quiet()
     page = sees(robin.get(page.path), "$199.99", "40.5 hours", "early childhood", "With Tatum Fixture")
     assert "Missing" not in page.text, page.text
-    sees(page.follow("Submit").submit("Submit it"), "it needs a reviewer")
+    sees(page.follow("Submit").submit("Submit it"), "It needs a reviewer")
     house.letter("jose@home.example", "We received")
 
 
@@ -239,7 +239,7 @@ def each_sees_only_their_own(house, robin, ours, theirs):
                  f"{ours.url}/do/address?item=12", f"{ours.url}/do/paper", f"/staff/{MASS}/paper?person={theirs.person}"):
         page = robin.get(path)
         assert (page.status, page.text) == (404, nothing.text), page
-    assert robin.post(f"/staff/{MASS}/chosen", act="remind", file=theirs.id, confirmed="yes").status == 404
+    assert robin.post(f"/staff/{MASS}/applications-chosen", act="remind", file=theirs.id, confirmed="yes").status == 404
     auditor = house.workspace.add("auditor", MASS, name="Ira Specimen")
     for path in (LIST, ours.url, ours.url + "/raters", ours.url + "/exceptions", ours.url + "/reviewers"):
         main = sees(auditor.get(path), "Noor Example").html.partition("<main")[2].partition("</main")[0]
@@ -247,6 +247,7 @@ def each_sees_only_their_own(house, robin, ours, theirs):
     sees(robin.get(f"/staff/{MASS}/record"), "Read the ratings")
     applicant = house.workspace.add("coordinator", MASS, name="Noor Example", email=ours.email)
     assert "recommend" not in sees(applicant.get(ours.url), "your own application").text
+    assert "recommend" not in sees(applicant.get(LIST), "Noor Example").text
 
 
 def words_are_stored_sealed(house):

@@ -292,6 +292,27 @@ START_TEST(a_pending_submission_is_answered_when_the_application_ends)
 }
 END_TEST
 
+START_TEST(an_exam_is_being_scored_from_the_day_its_essays_came)
+{
+    static struct application_script exam;
+    application_script_open(&exam);
+    application_script_play(&exam, "in exam-eligible; sit; @2026-03-20; essay");
+    json_t *before = read_application_json(&exam.policy, "A", "MA-1", &exam.state, exam.now);
+    ck_assert_str_eq(
+        json_string_value(json_object_get(json_object_get(before, "waiting"), "since")),
+        "2026-03-20");
+    ck_assert_ptr_nonnull(
+        strstr(json_string_value(json_object_get(before, "text")), "being scored"));
+    application_script_play(&exam, "result"); /* of the essays; part one is still out */
+    ck_assert_int_eq(exam.verdict.step, WF_APPLIED);
+    json_t *after = read_application_json(&exam.policy, "A", "MA-1", &exam.state, exam.now);
+    ck_assert(json_equal(before, after));
+    json_decref(before);
+    json_decref(after);
+    application_script_close(&exam);
+}
+END_TEST
+
 int main(void)
 {
     trial_read_policies();
@@ -307,6 +328,7 @@ int main(void)
     tcase_add_test(tests, an_exam_is_being_scored_until_its_result);
     tcase_add_test(tests, a_file_is_complete_once_and_before_its_waiting_time_ends);
     tcase_add_test(tests, a_pending_submission_is_answered_when_the_application_ends);
+    tcase_add_test(tests, an_exam_is_being_scored_from_the_day_its_essays_came);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -58,6 +58,7 @@ void application_say_reason(const char *code, struct wf_buffer *out)
                                             {"work-short", TEXT_WHY_WORK},
                                             {"education-missing", TEXT_WHY_EDUCATION},
                                             {"transcript-missing", TEXT_WHY_TRANSCRIPT},
+                                            {"another-reason", TEXT_WHY_OTHER},
                                             {REASON_RATING, TEXT_WHY_RATING}};
     for (size_t i = 0; i < G_N_ELEMENTS(usual); i++) {
         if (strcmp(code, usual[i].name) == 0) {

@@ -7,7 +7,7 @@ enum { READERS = STAFF_COORDINATOR | STAFF_AUDITOR };
 static const struct staff_route routes[] = {
     {STAFF_GET, "/A/applications", READERS, files_list},
     {STAFF_SEARCH, "/A/applications", READERS, files_search},
-    {STAFF_POST, "/A/chosen", STAFF_COORDINATOR, files_chosen},
+    {STAFF_POST, "/A/applications-chosen", STAFF_COORDINATOR, files_chosen},
     {STAFF_GET, "/A/paper", STAFF_COORDINATOR, files_paper},
     {STAFF_POST, "/A/paper", STAFF_COORDINATOR, files_paper},
     {STAFF_GET, "/A/applications/{}", READERS, files_file},

@@ -192,11 +192,24 @@ static bool add_reviewers(struct staff_page *page, json_t *arguments)
     return colleagues != NULL;
 }
 
+static void hide_own_ratings(struct staff_page *page, json_t *row)
+{
+    if (!files_is_same_person(page, page->account, staff_text_in(row, "applicant_id")))
+        return;
+    (void)json_object_del(row, "against");
+    (void)json_object_del(row, "split");
+}
+
 json_t *files_ask_list(struct staff_page *page, json_t *arguments)
 {
     if (!add_reviewers(page, staff_keep(page, arguments)))
         return NULL;
-    return dressed(page, staff_ask(page, WF_MESSAGE_FILES_ASKED, "intake", json_incref(arguments)));
+    json_t *list =
+        dressed(page, staff_ask(page, WF_MESSAGE_FILES_ASKED, "intake", json_incref(arguments)));
+    json_t *rows = json_object_get(list, "rows");
+    for (size_t i = 0; i < json_array_size(rows); i++)
+        hide_own_ratings(page, json_array_get(rows, i));
+    return list;
 }
 
 json_t *files_part(struct staff_page *page, json_t *arguments)
