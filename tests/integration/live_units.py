@@ -77,10 +77,13 @@ def install(machine):
     assert "endorse@intake.service" in exposures and max(map(float, exposures.values())) <= 1.5
 
 
-def play_demo(machine):
+def change_settings(machine):
     refused(machine, f"echo 'sandbx = yes' >>{CONFIG}; systemctl restart endorse")
     assert "sandbx" in refused(machine, "systemctl status endorse")
     machine.run(f"sed -i s/sandbx/sandbox/ {CONFIG}; systemctl restart endorse")
+
+
+def play_demo(machine):
     machine.run("/usr/share/endorse/demo/play --state /var/lib/endorse --port 8080")
 
 
@@ -145,7 +148,7 @@ def main(package):
         machine.put(package, "present.deb")
         machine.put(make_later_release(package, machine.folder))
         machine.put(TESTS / "released/snapshot.py")
-        for step in (install, play_demo, crash, upgrade_and_go_back, lose_everything, move_in_first_release, cut_power):
+        for step in (install, change_settings, play_demo, crash, upgrade_and_go_back, lose_everything, move_in_first_release, cut_power):
             began = time.monotonic()
             try:
                 step(machine)

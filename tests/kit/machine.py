@@ -63,7 +63,7 @@ def make_root(root):
     (root / "etc/systemd/network/host.network").write_text(NETWORK)
     (root / "etc/hostname").write_text("trial\n")
     call("systemctl", f"--root={root}", "enable", "systemd-networkd")
-    call("systemctl", f"--root={root}", "mask", "apt-daily.timer", "apt-daily-upgrade.timer")
+    call("systemctl", f"--root={root}", "mask", "apt-daily.timer", "apt-daily-upgrade.timer", "e2scrub_reap")
 
 
 @contextlib.contextmanager
@@ -111,6 +111,8 @@ class Machine:
         if not own.exists():
             call("qemu-img", "create", "-f", "qcow2", "-F", "raw", "-b", disk, own)
         call("qemu-system-x86_64", "-accel", "tcg", "-m", "2G", "-nodefaults", "-display", "none", "-daemonize",
+             # Its clock counts instructions, so nothing in it times out because this machine is busy.
+             "-icount", "shift=0",
              "-pidfile", self.folder / "pid", "-monitor", f"unix:{self.folder}/monitor,server,nowait",
              "-kernel", KEPT / "root/vmlinuz", "-initrd", KEPT / "root/initrd.img",
              # With fixed addresses, the emulator translates a library once and not for each process.
