@@ -39,6 +39,7 @@ class Application:
         self.age_line = "ECMH" if number % 5 == 4 else "IMH"
         self.endorsed = story not in ("withdrawal", "deferral", "mentor-fails", "unfinished", "mentor-unread")
         self.repaired = story in ("bounce", "silent", "decline", "little-information")
+        self.registered_ago = 120
         self.clock = 0
         self.raters = self.make_raters()
 
@@ -105,7 +106,7 @@ class Application:
             people += self.person_events(rater.id, rater.name, rater.email)
         registered = self.event("application.registered", {
             "association": self.association, "personId": self.person, "category": self.category,
-            "ageLine": self.age_line, "registeredOn": day(120)})
+            "ageLine": self.age_line, "registeredOn": day(self.registered_ago)})
         papers = [self.event("application.fee.paid", {"paymentId": f"pay-{self.number}-{i}", "kind": kind,
                                                       "amountMinor": "50000", "currency": "USD", "paidOn": day(100)})
                   for i, kind in enumerate(["FEE_REGISTRATION", "FEE_PROCESSING"])]

@@ -176,6 +176,7 @@ static void print_list(FILE *stream)
     for (size_t i = 0; i < sizeof benches / sizeof *benches; i++)
         (void)fprintf(stream, "  %-8s %s\n", benches[i].name, benches[i].sentence);
     (void)fputs(
+        "  staff    how long the pages of the workspace take, with ten people at work\n"
         "  doors    events a second through each door of the shipped programs\n"
         "  registry how long ten people wait for a search among 20,000 names\n"
         "  store    an installation that has had 1,000 applications, or as many as you say\n",

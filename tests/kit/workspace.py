@@ -109,6 +109,11 @@ class Page(html.parser.HTMLParser):
         return self.member.get(re.split("[?#]", path)[0] + "?" + urllib.parse.urlencode(sent, doseq=True))
 
 
+def kind_of(path):
+    """The address without its numbers and the values of its query."""
+    return re.sub(r"[^/?]*\d[^/?]*", "N", re.sub("=[^&]*|#.*", "", path))
+
+
 def as_multipart(fields):
     boundary, body = uuid.uuid4().hex, b""
     for name, values in fields.items():
@@ -134,11 +139,23 @@ class Member:
     def sign_in(self, link=None):
         return self.get(link or self.link()).submit("Sign in")
 
+    def cookie(self):
+        return "; ".join(f"{name}={value}" for name, value in self.cookies.items() if value)
+
+    def tour(self, *starts):
+        """Follows links, and yields one page of each kind."""
+        paths, seen = list(starts), set()
+        for path in paths:
+            if path.startswith("/staff") and kind_of(path) not in seen:
+                seen.add(kind_of(path))
+                page = self.get(path)
+                paths += [urllib.parse.urljoin(page.path, link.attributes["href"]) for link in page.all("a")]
+                yield page
+
     def request(self, method, url, body=None, headers=None, follow=True):
         path = urllib.parse.urlsplit(url)._replace(scheme="", netloc="", fragment="").geturl()
-        cookies = "; ".join(f"{name}={value}" for name, value in self.cookies.items() if value)
         connection = http.client.HTTPConnection("127.0.0.1", self.workspace.port, timeout=PATIENCE)
-        connection.request(method, path, body, {"Cookie": cookies} | (headers or {}))
+        connection.request(method, path, body, {"Cookie": self.cookie()} | (headers or {}))
         response = connection.getresponse()
         page = Page(self, path, response, response.read())
         connection.close()

@@ -1,0 +1,153 @@
+#!/usr/bin/python3
+"""deploy/bench staff: how long the workspace's pages take.  tests/bench/README.md explains the fields."""
+import argparse
+import collections
+import concurrent.futures
+import http.client
+import json
+import math
+import pathlib
+import random
+import re
+import sys
+import tempfile
+import time
+import urllib.parse
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(ROOT / "tests" / "kit"))
+from story import application, play  # noqa: E402
+from system import System  # noqa: E402
+from workspace import Workspace, kind_of  # noqa: E402
+
+import cast  # noqa: E402
+import office  # noqa: E402
+
+ASSOCIATIONS = [f"Bench-{first}{second}" for first in "ABCDE" for second in "ABCDEFGH"]
+PORTAL, COORDINATORS, IN_REVIEW, PAUSE = "bench", 8, 10, 0.5
+SYLLABLES = ["ba", "den", "fi", "gor", "hal", "ki", "lo", "mer", "nu", "pra", "ros", "sta", "tu", "vin", "wex", "zo"]
+
+
+def name_of(number):
+    chance = random.Random(number)
+    return f"{chance.choice(cast.FIRST)} {''.join(chance.choices(SYLLABLES, k=4)).title()}"
+
+
+def association_of(number):
+    """The first has a quarter of everything."""
+    return ASSOCIATIONS[1 + number % (len(ASSOCIATIONS) - 1) if number % 4 else 0]
+
+
+def write_policies(folder, due):
+    folder.chmod(0o755)
+    (folder / "network.conf").write_text((ROOT / "deploy" / "policy" / "network.conf").read_text())
+    for association in ASSOCIATIONS:
+        text = office.policy(due).replace("Example", association).replace("US-ZZ", f"US-{association[-2:]}")
+        (folder / f"{association}.conf").write_text(text)
+
+
+def add_people(system, count, due):
+    rows = collections.defaultdict(list)
+    for number in range(count):
+        rows[association_of(number)].append([name_of(number), f"person{number}@home.example", "IFS", "2020-05-14", due])
+    for association, people in rows.items():
+        path = pathlib.Path(system.state, "people.csv")
+        office.write_list(path, people)
+        imported = system.doors.ctl("import", "endorsed", str(path), "--association", association)
+        system.doors.ctl("import", "release", imported["import"])
+
+
+def add_applications(system, count):
+    """Returns those that are in review, with their ratings."""
+    files = []
+    for number in range(count):
+        association = association_of(number)
+        files.append(application(number, f"{PORTAL}-{association}", association=association, region=f"US-{association[-2:]}"))
+        files[-1].name = name_of(number)
+    for association in ASSOCIATIONS:
+        system.add_portal(f"{PORTAL}-{association}", association)
+    rated = files[:4 * IN_REVIEW:4]
+    play.publish_opening(system.doors, rated)
+    play.answer_mails(system.doors, rated, set())
+    system.wait_quiet()
+    system.doors.publish(rated[0].portal, [event for file in rated for event in file.submission() + file.review()[:-2]])
+    play.publish_opening(system.doors, [file for file in files if file not in rated])
+    return rated
+
+
+def pages_of(member, *more):
+    return [page.path for page in member.tour("/staff", *more) if "html" in page.headers["Content-Type"]]
+
+
+def work(member, paths, search, seconds):
+    """Returns (kind, milliseconds) of each request."""
+    connection = http.client.HTTPConnection("127.0.0.1", member.workspace.port)
+    headers = {"Cookie": member.cookie(), "Content-Type": "application/x-www-form-urlencoded"}
+    chance, times, end = random.Random(member.account), [], time.monotonic() + seconds
+
+    def measure(kind, path, body=None):
+        start = time.monotonic()
+        connection.request("POST" if body else "GET", path, body, headers)
+        answer = connection.getresponse()
+        answer.read()
+        times.append((kind, 1000 * (time.monotonic() - start)))
+        assert answer.status in (200, 303), (path, answer.status)
+
+    while time.monotonic() < end:
+        time.sleep(chance.expovariate(1 / PAUSE))
+        path = chance.choice(paths)
+        measure("livez", "/livez")
+        measure(re.sub(r"Bench-\w+", "A", kind_of(path)), path)
+        if search:
+            name = name_of(chance.randrange(1000))
+            measure("search", search, urllib.parse.urlencode({"find": chance.choice([name, *name.split(), name[:-1] + "q"])}))
+    return times
+
+
+def percentile(times, share):
+    return round(sorted(times)[math.ceil(share * len(times)) - 1], 1)
+
+
+def peak_mib(system, service):
+    return round(int(re.search(r"VmHWM:\s*(\d+)", pathlib.Path(f"/proc/{system.pid(service)}/status").read_text())[1]) / 1024)
+
+
+def measure_all(system, rated, seconds):
+    workspace, jobs, times = Workspace(system), [], collections.defaultdict(list)
+    for association in [ASSOCIATIONS[0], *ASSOCIATIONS[:COORDINATORS - 1]]:
+        member = workspace.add("coordinator", association)
+        files = [f"/staff/{association}/applications/{file.id}" for file in rated if file.association == association]
+        jobs.append((member, pages_of(member, *files), f"/staff/{association}/people"))
+    for member in workspace.add("reviewer", ASSOCIATIONS[0], person=rated[0].reviewers()[0]), workspace.add("operations"):
+        jobs.append((member, pages_of(member), None))
+    with concurrent.futures.ThreadPoolExecutor(len(jobs)) as pool:
+        for measured in pool.map(lambda job: work(*job, seconds), jobs):
+            for kind, milliseconds in measured:
+                times[kind].append(milliseconds)
+    livez, search = times.pop("livez"), times.pop("search")
+    pages = [each for kind in times.values() for each in kind]
+    slowest = sorted(times, key=lambda kind: -percentile(times[kind], 0.99))[:5]
+    return {"pages": len(pages), "kinds": len(times), "page_p50_ms": percentile(pages, 0.5), "page_p99_ms": percentile(pages, 0.99),
+            "search_p99_ms": percentile(search, 0.99), "livez_p99_ms": percentile(livez, 0.99),
+            "slowest_p99_ms": {kind: percentile(times[kind], 0.99) for kind in slowest},
+            "rss_mib": peak_mib(system, "staff.0"), "intake_rss_mib": peak_mib(system, "intake.0")}
+
+
+def main():
+    parser = argparse.ArgumentParser(prog="deploy/bench staff", description=__doc__)
+    parser.add_argument("people", nargs="?", type=int, default=10000)
+    parser.add_argument("--seconds", type=int, default=120)
+    options = parser.parse_args()
+    due, applications = office.renewal_due(cast.TODAY), max(options.people // 10, 1)
+    with tempfile.TemporaryDirectory() as folder:
+        write_policies(pathlib.Path(folder), due)
+        with System(settings=f'sandbox = "yes"\npolicy_dir = "{folder}"\n') as system:
+            rated = add_applications(system, applications)
+            add_people(system, options.people, due)
+            system.wait_quiet(600)
+            print(json.dumps({"bench": "staff", "people": options.people, "applications": applications,
+                              **measure_all(system, rated, options.seconds)}))
+
+
+if __name__ == "__main__":
+    main()
