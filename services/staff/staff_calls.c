@@ -267,8 +267,9 @@ static struct call *begin_call(struct staff_page *page, const struct staff_call 
     struct call *call = g_new(struct call, 1);
     struct wf_error error = {0};
     struct wf_address address;
+    wf_time patience = visit->run.patience ? visit->run.patience : usual_patience;
     char path[WF_PATH_MAX] = "";
-    *call = (struct call){.answer = not_yet, .visit = visit, .kind = kind, .message = wanted->message, .to = g_strdup(wanted->to), .instance = wanted->instance, .patience = wanted->patience ? wanted->patience : usual_patience, .send_at = monotonic(visit) + wanted->delay};
+    *call = (struct call){.answer = not_yet, .visit = visit, .kind = kind, .message = wanted->message, .to = g_strdup(wanted->to), .instance = wanted->instance, .patience = wanted->patience ? wanted->patience : patience, .send_at = monotonic(visit) + wanted->delay};
     strcpy(call->key, key);
     g_hash_table_insert(visit->calls, call->key, call);
     if (!wf_address_parse(call->to, &address) && !wf_service_find(call->to, &address.service))

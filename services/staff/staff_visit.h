@@ -44,6 +44,7 @@ struct staff_run {
     json_t *kept, *problems, *alarms, *wanted_names, *todos, *besides;
     json_t *account; /* as intake tells it */
     const char *place_name;
+    wf_time patience; /* of calls that name none; 0: the usual */
     bool awaits_answer, awaits_act;
     enum staff_failure { STAFF_NO_FAILURE, STAFF_UNAVAILABLE, STAFF_NOTHING, STAFF_BROKEN } failure;
     struct staff_deed deed;

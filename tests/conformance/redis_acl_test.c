@@ -15,7 +15,7 @@ static struct wf_error error;
 static struct wf_buffer reply;
 
 static const char *const programs[] = {"intake",  "reference", "exam",  "desk",       "renewal",
-                                       "courier", "gateway",   "audit", "endorsectl", "admin"};
+                                       "courier", "gateway",   "staff", "audit", "endorsectl", "admin"};
 enum { PROGRAMS = sizeof programs / sizeof *programs, ADMIN = PROGRAMS - 1 };
 
 static void start(void)
@@ -80,7 +80,7 @@ static bool should_read(const char *program, const char *owner, const char *rest
 
 static bool should_write(const char *program, const char *owner)
 {
-    return is(program, "admin") || (is(program, owner) && !is(program, "gateway") &&
+    return is(program, "admin") || (is(program, owner) && !is(program, "gateway") && !is(program, "staff") &&
                                     !is(program, "endorsectl") && !is(program, "audit"));
 }
 

@@ -64,7 +64,9 @@ static bool read_area(struct staff_page *page, size_t area)
     struct staff_visit *visit = visit_of(page);
     const char *key = staff_format(page, "%s %zu", page->association, area);
     wf_time last = staff_number_in(visit->server->today_read, key);
+    visit->run.patience = 3 * WF_SECOND;
     staff_areas[area]->today(page);
+    visit->run.patience = 0;
     if (!visit->run.failure) {
         if (!staff_is_waiting(page))
             staff_remember(visit->server->today_read, key, json_integer(page->now));

@@ -1,0 +1,180 @@
+"""A new coordinator's first day in the demo's association, and what the other roles find there."""
+import base64
+import datetime
+import pathlib
+import re
+import subprocess
+import zoneinfo
+
+from journey import visitors
+from story import letters_to, play
+from system import System, wait_until
+from workspace import Member, Workspace
+
+import office
+
+ROBIN = "robin@staff.example"
+
+
+def letters_about(system, address, subject):
+    return [letter for letter in letters_to(system, address) if subject in letter.subject]
+
+
+def sign_in(system, robin):
+    robin.open(Workspace(system).url)
+    robin.fill("Your email address", ROBIN)
+    robin.press("Send me a link")
+    robin.picture("staff-sign-in")
+    robin.open(wait_until("the link", lambda: letters_about(system, ROBIN, "Your link"))[0].entry)
+    robin.press("Sign in")
+    robin.picture("staff-today")
+
+
+def find_who_waits_longest(_, robin):
+    robin.press("Applications")
+    robin.picture("staff-applications")
+    assert "Wren Fixture" in robin.part("tbody tr", "").text
+
+
+def read_the_ratings(_, robin):
+    robin.press("Today")
+    robin.press("Noor Example", robin.part("li", "not recommend"))
+    robin.sees("does not recommend the applicant")
+    robin.picture("staff-file")
+
+
+def ask_for_more(_, robin):
+    robin.press("Record a decision")
+    robin.choose("Ask for more information")
+    robin.fill("What should the applicant do?", "Please name one more colleague.")
+    robin.fill("Reason", "A fourth rating settles it.")
+    robin.press("Continue")
+    robin.press("Record it")
+
+
+def take_it_back(_, robin):
+    robin.press("Undo")
+    robin.sees("Undone")
+
+
+def remind_everyone(_, robin):
+    robin.press("Today")
+    robin.press("Remind them")
+    robin.press("Send 12 reminders")
+    robin.sees("12 reminders leave at")
+
+
+def import_ten(system, robin):
+    robin.press("More")
+    robin.picture("staff-more")
+    robin.press("Import a spreadsheet")
+    robin.fill("Your file", str(pathlib.Path(system.state, office.SPREADSHEET)))
+    robin.press("Start the trial run")
+    robin.sees("8 ready", "2 with a question")
+    robin.fill("Answer for row 5", "Infant")
+    robin.fill("Answer for row 9", "Infant")
+    robin.press("Import what is ready")
+    robin.sees("10 rows imported")
+
+
+def print_the_figures(_, robin):
+    robin.press("More")
+    robin.press("Figures for the board")
+    assert len(re.findall(rb"/Type /Page\b", base64.b64decode(robin.command("Page.printToPDF")["data"]))) == 1
+
+
+def set_aside(_, robin):
+    robin.press("Today")
+    robin.press("Set aside", robin.part("li", "Jules Specimen"))
+    robin.picture("staff-aside")
+    robin.press("Set aside until that day")
+    assert "Jules Specimen" not in robin.text()
+    robin.toggle("Set aside (1)")
+    robin.press("Bring back")
+    robin.sees("Jules Specimen")
+
+
+def invite_and_end(_, robin):
+    robin.press("More")
+    robin.press("Staff and reviewers")
+    robin.press("Invite someone")
+    robin.fill("Their name", "Pat Fixture")
+    robin.fill("Their email address", "pat@staff.example")
+    robin.choose("Reviewer")
+    robin.press("Send the invitation")
+    wait_until("the focus", lambda: "Please give a reason" in robin.driver.switch_to.active_element.text[:60])
+    robin.picture("staff-invite")
+    robin.fill("Reason", "Trained in May.")
+    robin.press("Send the invitation")
+    robin.picture("staff-team")
+    robin.press("the role of Pat Fixture")
+    robin.choose("None")
+    robin.fill("Reason", "Has no time after all.")
+    robin.press("Save the change")
+
+
+def read_the_record(_, robin):
+    robin.press("More")
+    robin.press("Who did what")
+    robin.sees("Has no time after all.", "A fourth rating settles it.", "Undone")
+    robin.picture("staff-record")
+    robin.press("Account")
+    robin.picture("staff-account")
+    robin.press("Sign out")
+
+
+# ---- by plain HTTP ----
+
+def enter_by_the_printed_links(system):
+    members = {}
+    for role, link in re.findall(r"(\w+) +(http\S+)", office.ways_in(system.doors)):
+        members[role] = Member(Workspace(system))
+        assert members[role].sign_in(link).status == 200, role
+    return members
+
+
+def check_every_page(members):
+    """No link leads nowhere, an auditor has no button that acts, and operations reads no applicant's name."""
+    for role, member in members.items():
+        for page in member.tour("/staff"):
+            assert page.status == 200, (role, page)
+            if role == "Auditor" and page.path != "/staff/account":
+                assert not [button.text for button in page.all("button") if "form-token" in page.fields(button.text)], page
+            if role == "Operations":
+                assert not any(name in page.text for name, *_ in office.FILES), page
+
+
+def check_emails(system):
+    assert letters_about(system, "kai@staff.example", "your review")
+    now = datetime.datetime.now(zoneinfo.ZoneInfo("America/New_York"))
+    days = 1 if now.weekday() < 4 else 7 - now.weekday()
+    system.doors.ctl("clock", "advance", f"{24 * days + 11 - now.hour}h")
+    letter = wait_until("the daily email", lambda: letters_about(system, ROBIN, "Something new"))[0]
+    assert "new items" in letter.text and "Noor" not in letter.text, letter.text
+
+
+def check_without_renewal(system, coordinator):
+    subprocess.run(["s6-svc", "-wd", "-d", f"{system.state}/run/service/renewal.0"], check=True)
+    today = coordinator.get("/staff")
+    assert "not complete" in today.text and "We last could on" in today.text and "Noor Example" in today.text, today
+
+
+def main():
+    for robin in visitors("a coordinator's first day"):
+        system = System()
+        pathlib.Path(system.state, "own", "policy").mkdir(parents=True)
+        with system:
+            play.open_office(system.doors)
+            for task in (sign_in, find_who_waits_longest, read_the_ratings, ask_for_more, take_it_back, remind_everyone,
+                         import_ten, print_the_figures, set_aside, invite_and_end, read_the_record):
+                before = robin.clicks
+                task(system, robin)
+                print(f"{task.__name__}: {robin.clicks - before} clicks")
+            members = enter_by_the_printed_links(system)
+            check_every_page(members)
+            check_emails(system)
+            check_without_renewal(system, members["Coordinator"])
+
+
+if __name__ == "__main__":
+    main()
