@@ -146,7 +146,7 @@ void staff_deed_end(struct staff_page *page)
         (!acts && (run->failure || !run->leads_to)))
         return;
     const char *result = run->deed_result ? run->deed_result : "";
-    if (!result[0] && visit->acts_failed && acts > 1)
+    if (!result[0] && acts > 1 && (visit->acts_failed || !run->deed.about[0]))
         result = staff_say(page, TEXT_WENT_THROUGH, {"done", wf_number(visit->acts_ok)},
                            {"all", wf_number(acts)});
     if (!visit->deed_ended)

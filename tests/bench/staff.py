@@ -29,8 +29,9 @@ SYLLABLES = ["ba", "den", "fi", "gor", "hal", "ki", "lo", "mer", "nu", "pra", "r
 
 
 def name_of(number):
-    chance = random.Random(number)
-    return f"{chance.choice(cast.FIRST)} {''.join(chance.choices(SYLLABLES, k=4)).title()}"
+    """No two alike: an odd factor shuffles the numbers."""
+    last = "".join(SYLLABLES[int(digit, 16)] for digit in f"{number * 648055 % 16 ** 5:05x}")
+    return f"{cast.FIRST[number % len(cast.FIRST)]} {last.title()}"
 
 
 def association_of(number):
@@ -63,7 +64,7 @@ def add_applications(system, count):
     for number in range(count):
         association = association_of(number)
         files.append(application(number, f"{PORTAL}-{association}", association=association, region=f"US-{association[-2:]}"))
-        files[-1].name = name_of(number)
+        files[-1].name = name_of(-1 - number)
     for association in ASSOCIATIONS:
         system.add_portal(f"{PORTAL}-{association}", association)
     rated = files[:4 * IN_REVIEW:4]

@@ -11,8 +11,19 @@
 #include <glib.h>
 
 #define KIND(name) ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_##name
-_Static_assert((int)KIND(TELL_REVIEW) == (int)ACCOUNT_EVENT_TELL_REVIEW,
-               "the grid follows the protocol");
+
+static const enum account_event_id events[] = {
+    [KIND(GRANT)] = ACCOUNT_EVENT_GRANT,
+    [KIND(END)] = ACCOUNT_EVENT_END,
+    [KIND(MAIL_LINK)] = ACCOUNT_EVENT_MAIL_LINK,
+    [KIND(SIGN_IN)] = ACCOUNT_EVENT_SIGN_IN,
+    [KIND(SIGN_OUT)] = ACCOUNT_EVENT_SIGN_OUT,
+    [KIND(VISIT)] = ACCOUNT_EVENT_VISIT,
+    [KIND(SET_ASIDE)] = ACCOUNT_EVENT_SET_ASIDE,
+    [KIND(CHOOSE)] = ACCOUNT_EVENT_CHOOSE,
+    [KIND(TELL_WAITING)] = ACCOUNT_EVENT_TELL_WAITING,
+    [KIND(TELL_REVIEW)] = ACCOUNT_EVENT_TELL_REVIEW,
+};
 
 static const struct record_member head[] = {
     RECORD(1, INT, account_state, mails_off),
@@ -159,12 +170,12 @@ int account_decode(void *service, const ProtobufCMessage *payload, void *event,
     struct account_event *to = event;
     struct wf_payload_reader reader = {.error = error};
     (void)service;
-    if ((unsigned)act->kind >= ACCOUNT_EVENT_COUNT || act->n_lines > ACCOUNT_MARKS ||
+    if ((unsigned)act->kind >= G_N_ELEMENTS(events) || act->n_lines > ACCOUNT_MARKS ||
         act->n_coordinators > ACCOUNT_COORDINATORS ||
         !take_sealed(&to->name, act->sealed_name.data, act->sealed_name.len) ||
         !take_sealed(&to->email, act->sealed_email.data, act->sealed_email.len))
         return wf_fail(error, WF_INVALID, "the act does not fit an account");
-    to->kind = (enum account_event_id)act->kind;
+    to->kind = events[act->kind];
     to->wall = act->wall_ms;
     PAYLOAD_FIELD(&reader, to->grant.association, account_act, act, association);
     PAYLOAD_FIELD(&reader, to->grant.person, account_act, act, person);
