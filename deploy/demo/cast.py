@@ -28,7 +28,7 @@ class Rater:
 
 
 class Application:
-    def __init__(self, number, place, story):
+    def __init__(self, number: int, place: tuple[str, str, str], story: str) -> None:
         self.number, self.story = number, story
         self.association, self.portal, self.region = place
         self.id = f"{self.association}-{number:04d}"
