@@ -247,10 +247,6 @@ static bool check_inner(const struct value *value, struct fault *fault)
     const struct wf_field_row *row = value->row;
     if (!inner)
         return !row || row->presence != WF_PRESENCE_REQUIRED || miss(row, fault);
-    if (row && row->presence == WF_PRESENCE_ABSENT) {
-        (void)snprintf(fault->what, sizeof fault->what, "must be left out");
-        return false;
-    }
     return check_message(inner, fault);
 }
 
@@ -305,6 +301,19 @@ static bool check_items(const ProtobufCMessage *message, const struct value *lis
     return true;
 }
 
+static bool is_present(const ProtobufCMessage *message, const struct value *value)
+{
+    if (value->field->label == PROTOBUF_C_LABEL_REPEATED)
+        return *(const size_t *)((const char *)message + value->field->quantifier_offset) > 0;
+    if (value->field->type == PROTOBUF_C_TYPE_BYTES)
+        return ((const ProtobufCBinaryData *)value->at)->len > 0;
+    if (value->field->type == PROTOBUF_C_TYPE_STRING) {
+        const char *text = *(char *const *)value->at;
+        return text && text[0];
+    }
+    return memcmp(value->at, &(uint64_t){0}, wf_field_size(value->field->type)) != 0;
+}
+
 static bool check_field(const ProtobufCMessage *message, const ProtobufCFieldDescriptor *field,
                         const struct wf_field_row *row, struct fault *fault)
 {
@@ -314,6 +323,12 @@ static bool check_field(const ProtobufCMessage *message, const ProtobufCFieldDes
         *(const uint32_t *)((const char *)message + field->quantifier_offset) != field->id;
     if (another_of_its_oneof)
         return true;
+    if (row && row->presence == WF_PRESENCE_ABSENT) {
+        if (!is_present(message, &value))
+            return true;
+        (void)snprintf(fault->what, sizeof fault->what, "must be left out");
+        return false;
+    }
     if (field->label == PROTOBUF_C_LABEL_REPEATED)
         return check_items(message, &value, fault);
     return check_value(&value, fault);

@@ -88,8 +88,6 @@ START_TEST(every_rule_suits_the_type_of_its_field)
         ck_assert_msg(row->items >= 1 && (repeated || row->items == 1), "%s.%s",
                       row->descriptor->name, row->field);
         ck_assert_msg(!bounded || row->most > 0, "%s.%s", row->descriptor->name, row->field);
-        ck_assert_msg(row->presence != WF_PRESENCE_ABSENT || row->rule == WF_RULE_MESSAGE, "%s.%s",
-                      row->descriptor->name, row->field);
         /* A number that must not be 0 is required, and says so. */
         ck_assert_msg(row->rule != WF_RULE_NUMBER ||
                           (row->least > 0) == (row->presence == WF_PRESENCE_REQUIRED),

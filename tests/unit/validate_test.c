@@ -5,6 +5,7 @@
 
 #include "endorse/v1/door.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
+#include "endorse/v1/staff.pb-c.h"
 
 #include <check.h>
 #include <stdio.h>
@@ -347,10 +348,26 @@ START_TEST(a_subject_has_a_kind_and_an_id_with_room)
 }
 END_TEST
 
+START_TEST(bytes_and_lists_that_only_the_owner_fills_are_refused)
+{
+    Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
+    char *someone = text("someone");
+    act.kind = 1;
+    ck_assert_int_eq(wf_validate(&act.base, path, &error), 0);
+    act.coordinators = &someone;
+    act.n_coordinators = 1;
+    assert_refused(&act.base, "coordinators", "must be left out");
+    act.n_coordinators = 0;
+    act.sealed_name = (ProtobufCBinaryData){1, (uint8_t *)someone};
+    assert_refused(&act.base, "sealedName", "must be left out");
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("validate: fields.def");
     TCase *tests = tcase_create("messages");
+    tcase_add_test(tests, bytes_and_lists_that_only_the_owner_fills_are_refused);
     tcase_add_test(tests, a_good_message_passes);
     tcase_add_test(tests, a_required_field_left_out_is_named);
     tcase_add_test(tests, hours_have_their_range);
