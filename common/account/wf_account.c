@@ -5,7 +5,8 @@
 #include <glib.h>
 #include <sodium.h>
 
-void wf_account_id(const uint8_t link_key[static 32], const char *email, char id[static STAFF_ACCOUNT_LENGTH + 1])
+void wf_account_id(const uint8_t link_key[static 32], const char *email,
+                   char id[static STAFF_ACCOUNT_LENGTH + 1])
 {
     enum { PREFIX = sizeof STAFF_ACCOUNT - 1, DIGITS = STAFF_ACCOUNT_LENGTH - PREFIX };
     g_autofree char *lower = g_ascii_strdown(email, -1);
@@ -28,7 +29,10 @@ uint32_t wf_account_link_number(const uint8_t random[static 4], bool is_printed)
     return number << 1 | (is_printed ? STAFF_LINK_PRINTED : 0);
 }
 
-static const char *const codes[] = {[STAFF_COORDINATOR] = "coordinator", [STAFF_REVIEWER] = "reviewer", [STAFF_OPERATIONS] = "operations", [STAFF_AUDITOR] = "auditor"};
+static const char *const codes[] = {[STAFF_COORDINATOR] = "coordinator",
+                                    [STAFF_REVIEWER] = "reviewer",
+                                    [STAFF_OPERATIONS] = "operations",
+                                    [STAFF_AUDITOR] = "auditor"};
 
 const char *wf_role_code(uint32_t role)
 {

@@ -12,12 +12,17 @@
 #define STAFF_SESSION_LIFE (12 * WF_HOUR)
 #define STAFF_VISIT_PAUSE (4 * WF_HOUR) /* after which a look at Today is a new visit */
 
-enum { STAFF_ANY_ROLE = 15, STAFF_NAMES_MOST = 160 /* in one answer */, STAFF_LINK_PRINTED = 1 /* bit of its number */ };
+enum {
+    STAFF_ANY_ROLE = 15,
+    STAFF_NAMES_MOST = 160 /* in one answer */,
+    STAFF_LINK_PRINTED = 1 /* bit of its number */
+};
 /* Emails that can be turned off.  Stored: never change a number. */
 enum staff_mail { STAFF_MAIL_WAITING = 1, STAFF_MAIL_FILE = 2, STAFF_MAIL_DUE = 4 };
 
 /* A keyed hash of the address, whatever its case. */
-void wf_account_id(const uint8_t link_key[static 32], const char *email, char id[static STAFF_ACCOUNT_LENGTH + 1]);
+void wf_account_id(const uint8_t link_key[static 32], const char *email,
+                   char id[static STAFF_ACCOUNT_LENGTH + 1]);
 uint32_t wf_account_link_end(wf_time wall);
 uint32_t wf_account_link_number(const uint8_t random[static 4], bool is_printed);
 

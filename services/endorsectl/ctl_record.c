@@ -28,7 +28,8 @@ static const struct recorded {
     {0},
 };
 
-void ctl_record(struct ctl *ctl, const char *association, const char *what, const char *about, const char *reason)
+void ctl_record(struct ctl *ctl, const char *association, const char *what, const char *about,
+                const char *reason)
 {
     Endorse__V1__Deed deed = ENDORSE__V1__DEED__INIT;
     struct wf_error error = {0};
@@ -38,11 +39,13 @@ void ctl_record(struct ctl *ctl, const char *association, const char *what, cons
     deed.about = (char *)(about ? about : "");
     deed.reason = (char *)(reason ? reason : "");
     deed.wall_ms = ctl_wall_clock();
-    if (ctl_send(ctl, WF_MESSAGE_DEED_ENTERED, ctl_address(WF_INTAKE, "deeds", association), &deed.base, &error))
+    if (ctl_send(ctl, WF_MESSAGE_DEED_ENTERED, ctl_address(WF_INTAKE, "deeds", association),
+                 &deed.base, &error))
         ctl_prose(stderr, 0, ctl_fill(TEXT_NOT_RECORDED, {"cause", error.text}));
 }
 
-int ctl_run_recorded(struct ctl *ctl, int (*run)(struct ctl *ctl, int argc, char **argv), int argc, char **argv)
+int ctl_run_recorded(struct ctl *ctl, int (*run)(struct ctl *ctl, int argc, char **argv), int argc,
+                     char **argv)
 {
     const struct recorded *row = recorded;
     while (row->command && strcmp(row->command, ctl->command) != 0)
@@ -54,7 +57,9 @@ int ctl_run_recorded(struct ctl *ctl, int (*run)(struct ctl *ctl, int argc, char
     const char *association = ctl_option(&argc, words, "--association", true);
     const char *reason = ctl_option(&argc, words, "--reason", true);
     int first = strchr(row->command, ' ') ? 1 : 0;
-    const char *about = row->names_application && first < argc ? ctl_format("application/%s", words[first]) : NULL;
-    ctl_record(ctl, association && wf_id_is_valid(association) ? association : STAFF_OPS, row->what, about, reason);
+    const char *about =
+        row->names_application && first < argc ? ctl_format("application/%s", words[first]) : NULL;
+    ctl_record(ctl, association && wf_id_is_valid(association) ? association : STAFF_OPS, row->what,
+               about, reason);
     return code;
 }

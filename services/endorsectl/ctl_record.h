@@ -6,8 +6,10 @@
 
 /* Call it after the act.  `association` may be "ops"; `what` has no names; `about` ("application/N") and `reason`
  * may be NULL.  A failure is said on standard error and does not fail the command. */
-void ctl_record(struct ctl *ctl, const char *association, const char *what, const char *about, const char *reason);
+void ctl_record(struct ctl *ctl, const char *association, const char *what, const char *about,
+                const char *reason);
 /* Runs a command, and enters it if it succeeds and is one of those in ctl_record.c. */
-int ctl_run_recorded(struct ctl *ctl, int (*run)(struct ctl *ctl, int argc, char **argv), int argc, char **argv);
+int ctl_run_recorded(struct ctl *ctl, int (*run)(struct ctl *ctl, int argc, char **argv), int argc,
+                     char **argv);
 
 #endif

@@ -45,7 +45,8 @@ static const struct {
 static bool is_question(enum wf_message message)
 {
     return message == WF_MESSAGE_BADGE_ASKED || message == WF_MESSAGE_REDACTION_VIEW ||
-           message == WF_MESSAGE_CHECK_VIEW || message == WF_MESSAGE_UNBLIND_VIEW || message == WF_MESSAGE_WORDING_ASKED;
+           message == WF_MESSAGE_CHECK_VIEW || message == WF_MESSAGE_UNBLIND_VIEW ||
+           message == WF_MESSAGE_WORDING_ASKED;
 }
 
 static bool fill(struct wf_handler *handler, enum wf_message message)

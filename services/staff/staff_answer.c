@@ -16,7 +16,8 @@ static bool may_answer(const struct staff_page *page)
 
 /* ---- the sentence after an act.  It may have names, so the browser keeps it, sealed. ---- */
 
-void staff_done_undo(struct staff_page *page, const char *url, const char *sentence, const char *undo_url)
+void staff_done_undo(struct staff_page *page, const char *url, const char *sentence,
+                     const char *undo_url)
 {
     struct staff_visit *visit = visit_of(page);
     struct wf_buffer text = {0}, sealed = {0};
@@ -28,13 +29,15 @@ void staff_done_undo(struct staff_page *page, const char *url, const char *sente
     if (!sentence || !sentence[0])
         return;
     if (g_utf8_strlen(sentence, -1) > SENTENCE_MOST)
-        sentence = staff_format(page, "%s…", staff_own(page, g_utf8_substring(sentence, 0, SENTENCE_MOST)));
+        sentence = staff_format(page, "%s…",
+                                staff_own(page, g_utf8_substring(sentence, 0, SENTENCE_MOST)));
     json_t *done = staff_keep(page, json_object());
     model_text(done, "sentence", sentence);
     model_text(done, "undo", undo_url);
     wf_json_dump(done, &text);
     wf_seal(visit->server->key, page->account, wf_buffer_bytes(&text), &sealed);
-    staff_set_cookie(page, "done", staff_own(page, g_base64_encode(sealed.data, sealed.length)), WF_MINUTE);
+    staff_set_cookie(page, "done", staff_own(page, g_base64_encode(sealed.data, sealed.length)),
+                     WF_MINUTE);
     wf_buffer_fini(&text);
     wf_buffer_fini(&sealed);
 }
@@ -49,7 +52,8 @@ static void add_done(struct staff_page *page, json_t *frame)
     struct wf_buffer text = {0};
     gsize length = 0;
     g_autofree guchar *sealed = g_base64_decode(staff_cookie(page, "done"), &length);
-    if (page->is_post || !wf_unseal(visit_of(page)->server->key, page->account, (struct wf_bytes){sealed, length}, &text)) {
+    if (page->is_post || !wf_unseal(visit_of(page)->server->key, page->account,
+                                    (struct wf_bytes){sealed, length}, &text)) {
         wf_buffer_fini(&text);
         return;
     }
@@ -79,7 +83,8 @@ static json_t *menu_of(struct staff_page *page)
     json_t *menu = staff_links(page, STAFF_MENU), *current = NULL;
     for (size_t i = 0; i < json_array_size(menu); i++) {
         const char *url = staff_text_in(json_array_get(menu, i), "url");
-        if (g_str_has_prefix(visit_of(page)->path, url) || (!current && g_str_has_suffix(url, "/more")))
+        if (g_str_has_prefix(visit_of(page)->path, url) ||
+            (!current && g_str_has_suffix(url, "/more")))
             current = json_array_get(menu, i);
     }
     if (current)
@@ -94,7 +99,8 @@ static void add_place(struct staff_page *page, json_t *frame)
         if ((*area)->frame)
             (*area)->frame(page);
     }
-    model_text(frame, "place", run->place_name ? run->place_name : staff_association_name(page, page->association));
+    model_text(frame, "place",
+               run->place_name ? run->place_name : staff_association_name(page, page->association));
     model_text(frame, "role", staff_role_name(page->role));
     model_text(frame, "home", staff_home(page, page->association, page->role));
     model_flag(frame, "finds_people", page->policy && page->role != STAFF_REVIEWER);
@@ -103,18 +109,22 @@ static void add_place(struct staff_page *page, json_t *frame)
     json_object_set(frame, "alarms", run->alarms);
 }
 
-void staff_show_status(struct staff_page *page, unsigned status, const char *name, const char *title, json_t *model)
+void staff_show_status(struct staff_page *page, unsigned status, const char *name,
+                       const char *title, json_t *model)
 {
     struct staff_run *run = &visit_of(page)->run;
     (void)staff_keep(page, model);
     if (!may_answer(page))
         return;
-    json_t *frame = staff_keep(page, json_pack("{s:s, s:O}", "home", "/staff", "problems", run->problems));
+    json_t *frame =
+        staff_keep(page, json_pack("{s:s, s:O}", "home", "/staff", "problems", run->problems));
     if (page->role)
         add_place(page, frame);
     add_done(page, frame);
     model_text(frame, "title", title);
-    model_flag(frame, "narrow", json_object_get(model, "narrow") && !json_is_false(json_object_get(model, "narrow")));
+    model_flag(frame, "narrow",
+               json_object_get(model, "narrow") &&
+                   !json_is_false(json_object_get(model, "narrow")));
     model_flag(frame, "has_problems", staff_has_problems(page));
     model_flag(frame, "is_signed_in", run->account != NULL);
     model_text(frame, "me", staff_text_in(run->account, "name"));
@@ -130,18 +140,22 @@ void staff_show(struct staff_page *page, const char *name, const char *title, js
     staff_show_status(page, staff_has_problems(page) ? trouble : 200, name, title, model);
 }
 
-void staff_download(struct staff_page *page, const char *file_name, const char *type, struct wf_bytes bytes)
+void staff_download(struct staff_page *page, const char *file_name, const char *type,
+                    struct wf_bytes bytes)
 {
     struct wf_http_response *response = &visit_of(page)->run.response;
     if (!may_answer(page))
         return;
     response->status = 200;
     response->type = staff_format(page, "%s", type);
-    response->body = (struct wf_bytes){(const uint8_t *)staff_own(page, g_memdup2(bytes.data, bytes.length)), bytes.length};
+    response->body = (struct wf_bytes){
+        (const uint8_t *)staff_own(page, g_memdup2(bytes.data, bytes.length)), bytes.length};
     if (!file_name)
         return;
-    g_autofree char *plain = g_strcanon(g_strdup(file_name), G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS ". -", '_');
-    http_field(response, "Content-Disposition", staff_format(page, "attachment; filename=\"%s\"", plain));
+    g_autofree char *plain =
+        g_strcanon(g_strdup(file_name), G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS ". -", '_');
+    http_field(response, "Content-Disposition",
+               staff_format(page, "attachment; filename=\"%s\"", plain));
 }
 
 /* ---- failures ---- */
@@ -156,7 +170,8 @@ void staff_not_found(struct staff_page *page)
 static json_t *typed_words(const struct staff_visit *visit)
 {
     json_t *words = json_array();
-    for (void *at = json_object_iter(visit->fields); at; at = json_object_iter_next(visit->fields, at)) {
+    for (void *at = json_object_iter(visit->fields); at;
+         at = json_object_iter_next(visit->fields, at)) {
         json_t *value = json_array_get(json_object_iter_value(at), 0);
         if (json_is_string(value) && strchr(json_string_value(value), ' '))
             json_array_append(words, value);
@@ -164,10 +179,12 @@ static json_t *typed_words(const struct staff_visit *visit)
     return words;
 }
 
-void staff_show_again(struct staff_page *page, unsigned status, const char *title, const char *sentence)
+void staff_show_again(struct staff_page *page, unsigned status, const char *title,
+                      const char *sentence)
 {
     const struct staff_visit *visit = visit_of(page);
-    json_t *model = json_pack("{s:b, s:s, s:s, s:b}", "narrow", true, "title", title, "sentence", sentence, "signs_in", status == 401);
+    json_t *model = json_pack("{s:b, s:s, s:s, s:b}", "narrow", true, "title", title, "sentence",
+                              sentence, "signs_in", status == 401);
     if (page->is_post && !visit->is_from_elsewhere && g_str_has_prefix(visit->path, "/staff")) {
         json_object_set_new(model, "words", typed_words(visit));
         model_flag(model, "has_words", json_array_size(json_object_get(model, "words")) > 0);
@@ -187,7 +204,8 @@ void staff_show_failure(struct staff_page *page)
     json_array_clear(run->problems);
     page->role = 0;
     if (failure == STAFF_NOTHING)
-        staff_show_status(page, 404, "nothing.html", TEXT_TITLE_NOTHING, json_pack("{s:b}", "narrow", true));
+        staff_show_status(page, 404, "nothing.html", TEXT_TITLE_NOTHING,
+                          json_pack("{s:b}", "narrow", true));
     else if (failure == STAFF_UNAVAILABLE)
         staff_show_again(page, 503, TEXT_TITLE_UNAVAILABLE, TEXT_TRY_AGAIN);
     else

@@ -12,7 +12,13 @@
 #include "staff_texts.def"
 
 #define RESULT(kind) ENDORSE__V1__RESULT_KIND__RESULT_KIND_##kind
-enum { FLYING_MOST = 64, PAUSE_LEAST_MS = 5, PAUSE_MOST_MS = 250, ARENA_LEAST = 64 * 1024, ARENA_FACTOR = 32 };
+enum {
+    FLYING_MOST = 64,
+    PAUSE_LEAST_MS = 5,
+    PAUSE_MOST_MS = 250,
+    ARENA_LEAST = 64 * 1024,
+    ARENA_FACTOR = 32
+};
 static const wf_time usual_patience = 10 * WF_SECOND;
 
 enum call_kind { QUESTION, NAMES, TRIAL, ACT, OWN_ACT };
@@ -60,7 +66,8 @@ static wf_time monotonic(const struct staff_visit *visit)
 
 /* ---- payloads ---- */
 
-static void pack_question(const struct staff_page *page, const char *person, const json_t *arguments, struct wf_buffer *packed)
+static void pack_question(const struct staff_page *page, const char *person,
+                          const json_t *arguments, struct wf_buffer *packed)
 {
     Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;
     char *json = json_dumps(arguments, JSON_COMPACT | JSON_ENSURE_ASCII);
@@ -73,7 +80,8 @@ static void pack_question(const struct staff_page *page, const char *person, con
     free(json);
 }
 
-static int pack(struct staff_page *page, const struct staff_call *wanted, struct wf_buffer *packed, char path[static WF_PATH_MAX], struct wf_error *error)
+static int pack(struct staff_page *page, const struct staff_call *wanted, struct wf_buffer *packed,
+                char path[static WF_PATH_MAX], struct wf_error *error)
 {
     const struct wf_message_row *row = wf_message_row(wanted->message);
     const ProtobufCMessage *message = wanted->payload;
@@ -84,8 +92,10 @@ static int pack(struct staff_page *page, const struct staff_call *wanted, struct
     }
     wf_arena_init(&arena, message ? WF_KIB : ARENA_LEAST + 4 * row->bytes_max);
     if (!message)
-        message = wf_json_read(wanted->data ? wanted->data : staff_keep(page, json_object()), row->descriptor, &arena, path, error);
-    bool is_good = message && (!(row->from & WF_FROM_PORTAL) || wf_validate_subject(message, row->kind, path, error) == 0);
+        message = wf_json_read(wanted->data ? wanted->data : staff_keep(page, json_object()),
+                               row->descriptor, &arena, path, error);
+    bool is_good = message && (!(row->from & WF_FROM_PORTAL) ||
+                               wf_validate_subject(message, row->kind, path, error) == 0);
     if (is_good)
         wf_pack(message, packed);
     wf_arena_fini(&arena);
@@ -120,7 +130,8 @@ static void settle(struct call *call, enum wf_reply reply, const char *reason, c
 static void give_up(struct call *call)
 {
     const char *text = call->kind == ACT ? TEXT_UNSURE : TEXT_TRY_AGAIN;
-    settle(call, WF_REPLY_BUSY, call->is_pending ? "pending" : "no-answer", call->is_pending ? TEXT_PENDING : text);
+    settle(call, WF_REPLY_BUSY, call->is_pending ? "pending" : "no-answer",
+           call->is_pending ? TEXT_PENDING : text);
 }
 
 /* When an owner is silent, the rest of a bulk act does not wait its turn to find that out. */
@@ -162,12 +173,14 @@ static void keep_payload(struct call *call, struct wf_bytes payload)
 
 static bool is_event(const struct call *call)
 {
-    return g_str_has_prefix(call->to, "intake/application/") || g_str_has_prefix(call->to, "intake/person/");
+    return g_str_has_prefix(call->to, "intake/application/") ||
+           g_str_has_prefix(call->to, "intake/person/");
 }
 
 static void await_result(struct call *call)
 {
-    json_auto_t *arguments = json_pack("{s:s, s:s}", "subject", call->to + strlen("intake/"), "key", call->key);
+    json_auto_t *arguments =
+        json_pack("{s:s, s:s}", "subject", call->to + strlen("intake/"), "key", call->key);
     call->is_pending = true;
     if (!is_event(call)) {
         give_up(call);
@@ -192,7 +205,8 @@ static void take_result(struct call *call, const struct wf_outcome *outcome)
     } else {
         keep_payload(call, outcome->payload);
         call->answer.is_unchanged = kind == RESULT(UNCHANGED);
-        settle(call, kind == RESULT(REFUSED) ? WF_REPLY_REFUSED : WF_REPLY_OK, result ? result->reason : "", result ? result->text : "");
+        settle(call, kind == RESULT(REFUSED) ? WF_REPLY_REFUSED : WF_REPLY_OK,
+               result ? result->reason : "", result ? result->text : "");
     }
     wf_arena_fini(&arena);
 }
@@ -206,10 +220,13 @@ static void on_reply(void *context, const struct wf_outcome *outcome)
     visit->flying--;
     if (reply == WF_REPLY_BUSY) {
         try_later(call);
-    } else if (!is_question && (reply == WF_REPLY_OK || reply == WF_REPLY_REFUSED || reply == WF_REPLY_DUPLICATE)) {
+    } else if (!is_question &&
+               (reply == WF_REPLY_OK || reply == WF_REPLY_REFUSED || reply == WF_REPLY_DUPLICATE)) {
         take_result(call, outcome);
-    } else if (!is_question && reply == WF_REPLY_CONFLICT) { /* the same form, with another time in its act */
-        settle(call, call->kind == OWN_ACT ? WF_REPLY_OK : reply, outcome->reason, TEXT_SENT_BEFORE);
+    } else if (!is_question &&
+               reply == WF_REPLY_CONFLICT) { /* the same form, with another time in its act */
+        settle(call, call->kind == OWN_ACT ? WF_REPLY_OK : reply, outcome->reason,
+               TEXT_SENT_BEFORE);
     } else {
         keep_payload(call, outcome->payload);
         settle(call, reply, outcome->reason, outcome->text);
@@ -230,7 +247,19 @@ static void send_call(struct call *call, wf_time now)
     if (!call->deadline)
         call->deadline = now + call->patience;
     call->visit->flying++;
-    wf_worker_ask(page->worker, &(struct wf_ask){.message = call->is_pending ? WF_MESSAGE_RESULT_ASKED : call->message, .to = call->to, .partition = call->instance, .actor = actor, .key = is_act ? call->key : "", .traceparent = "", .payload = wf_buffer_bytes(&call->bytes), .is_dry = call->kind == TRIAL, .timeout = MAX(call->deadline - now, WF_SECOND), .done = on_reply, .context = call});
+    wf_worker_ask(
+        page->worker,
+        &(struct wf_ask){.message = call->is_pending ? WF_MESSAGE_RESULT_ASKED : call->message,
+                         .to = call->to,
+                         .partition = call->instance,
+                         .actor = actor,
+                         .key = is_act ? call->key : "",
+                         .traceparent = "",
+                         .payload = wf_buffer_bytes(&call->bytes),
+                         .is_dry = call->kind == TRIAL,
+                         .timeout = MAX(call->deadline - now, WF_SECOND),
+                         .done = on_reply,
+                         .context = call});
 }
 
 /* A call that must wait holds back those behind it, so acts keep their order. */
@@ -247,11 +276,14 @@ wf_time staff_calls_send(struct staff_visit *visit)
 }
 
 /* An act is known by its form and place; a question by its payload too. */
-static void make_key(struct staff_page *page, const struct staff_call *wanted, enum call_kind kind, char key[static STAFF_HEX + 1])
+static void make_key(struct staff_page *page, const struct staff_call *wanted, enum call_kind kind,
+                     char key[static STAFF_HEX + 1])
 {
     struct wf_buffer text = {0};
     uint8_t digest[32];
-    wf_buffer_format(&text, "%s %d %s %s %u %u ", page->form_id, (int)kind, wf_message_row(wanted->message)->type, wanted->to, wanted->instance, wanted->number);
+    wf_buffer_format(&text, "%s %d %s %s %u %u ", page->form_id, (int)kind,
+                     wf_message_row(wanted->message)->type, wanted->to, wanted->instance,
+                     wanted->number);
     if (kind != ACT && kind != OWN_ACT && wanted->payload)
         wf_pack(wanted->payload, &text);
     else if (kind != ACT && kind != OWN_ACT && wanted->data)
@@ -261,7 +293,8 @@ static void make_key(struct staff_page *page, const struct staff_call *wanted, e
     wf_buffer_fini(&text);
 }
 
-static struct call *begin_call(struct staff_page *page, const struct staff_call *wanted, enum call_kind kind, const char *key)
+static struct call *begin_call(struct staff_page *page, const struct staff_call *wanted,
+                               enum call_kind kind, const char *key)
 {
     struct staff_visit *visit = visit_of(page);
     struct call *call = g_new(struct call, 1);
@@ -269,7 +302,14 @@ static struct call *begin_call(struct staff_page *page, const struct staff_call 
     struct wf_address address;
     wf_time patience = visit->run.patience ? visit->run.patience : usual_patience;
     char path[WF_PATH_MAX] = "";
-    *call = (struct call){.answer = not_yet, .visit = visit, .kind = kind, .message = wanted->message, .to = g_strdup(wanted->to), .instance = wanted->instance, .patience = wanted->patience ? wanted->patience : patience, .send_at = monotonic(visit) + wanted->delay};
+    *call = (struct call){.answer = not_yet,
+                          .visit = visit,
+                          .kind = kind,
+                          .message = wanted->message,
+                          .to = g_strdup(wanted->to),
+                          .instance = wanted->instance,
+                          .patience = wanted->patience ? wanted->patience : patience,
+                          .send_at = monotonic(visit) + wanted->delay};
     strcpy(call->key, key);
     g_hash_table_insert(visit->calls, call->key, call);
     if (!wf_address_parse(call->to, &address) && !wf_service_find(call->to, &address.service))
@@ -286,11 +326,13 @@ static bool may_leave(struct staff_page *page, enum call_kind kind)
 {
     const struct staff_run *run = &visit_of(page)->run;
     if (kind == ACT)
-        return !run->awaits_answer && !run->failure && !staff_has_problems(page) && staff_deed_begin(page);
+        return !run->awaits_answer && !run->failure && !staff_has_problems(page) &&
+               staff_deed_begin(page);
     return kind == NAMES || kind == OWN_ACT || !run->awaits_act;
 }
 
-static const struct staff_answer *make_call(struct staff_page *page, const struct staff_call *wanted, enum call_kind kind)
+static const struct staff_answer *make_call(struct staff_page *page,
+                                            const struct staff_call *wanted, enum call_kind kind)
 {
     struct staff_visit *visit = visit_of(page);
     char key[STAFF_HEX + 1];
@@ -312,9 +354,12 @@ const struct staff_answer *staff_query(struct staff_page *page, const struct sta
     const struct staff_answer *answer = make_call(page, call, call->is_dry ? TRIAL : QUESTION);
     if (!answer->has_come || answer->is_ok || call->is_optional || call->is_dry || run->failure)
         return answer;
-    run->failure = answer->reply == WF_REPLY_NOT_FOUND || answer->reply == WF_REPLY_DENIED ? STAFF_NOTHING : STAFF_UNAVAILABLE;
+    run->failure = answer->reply == WF_REPLY_NOT_FOUND || answer->reply == WF_REPLY_DENIED
+                       ? STAFF_NOTHING
+                       : STAFF_UNAVAILABLE;
     if (run->failure == STAFF_UNAVAILABLE && answer->reply != WF_REPLY_BUSY)
-        wf_log(WF_LOG_PAGE_BROKEN, "type=%s why=%s", wf_message_row(call->message)->type, answer->text);
+        wf_log(WF_LOG_PAGE_BROKEN, "type=%s why=%s", wf_message_row(call->message)->type,
+               answer->text);
     return answer;
 }
 
@@ -331,7 +376,8 @@ const struct staff_answer *staff_own_act(struct staff_page *page, const struct s
     return make_call(page, call, OWN_ACT);
 }
 
-const void *staff_unpack(struct staff_page *page, const struct staff_answer *answer, const ProtobufCMessageDescriptor *descriptor)
+const void *staff_unpack(struct staff_page *page, const struct staff_answer *answer,
+                         const ProtobufCMessageDescriptor *descriptor)
 {
     struct call *call = (struct call *)answer;
     (void)page;
@@ -346,9 +392,11 @@ const void *staff_unpack(struct staff_page *page, const struct staff_answer *ans
 
 /* ---- usual questions ---- */
 
-json_t *staff_ask(struct staff_page *page, enum wf_message message, const char *to, json_t *arguments)
+json_t *staff_ask(struct staff_page *page, enum wf_message message, const char *to,
+                  json_t *arguments)
 {
-    const struct staff_answer *answer = staff_query(page, &(struct staff_call){.message = message, .to = to, .data = arguments});
+    const struct staff_answer *answer =
+        staff_query(page, &(struct staff_call){.message = message, .to = to, .data = arguments});
     return answer->is_ok ? answer->json : NULL;
 }
 
@@ -363,7 +411,11 @@ json_t *staff_ask_all(struct staff_page *page, enum wf_message message, json_t *
     unsigned count = staff_instances(page, service);
     json_t *answers = staff_keep(page, json_array());
     for (unsigned i = 0; i < count; i++) {
-        const struct staff_answer *answer = staff_query(page, &(struct staff_call){.message = message, .to = wf_service_name(service), .instance = i, .data = json_incref(arguments)});
+        const struct staff_answer *answer =
+            staff_query(page, &(struct staff_call){.message = message,
+                                                   .to = wf_service_name(service),
+                                                   .instance = i,
+                                                   .data = json_incref(arguments)});
         if (answer->is_ok)
             json_array_append(answers, answer->json);
     }
@@ -375,7 +427,9 @@ json_t *staff_team(struct staff_page *page, unsigned roles, bool everywhere)
 {
     json_t *team = staff_keep(page, json_array()), *rows;
     do {
-        rows = staff_ask(page, WF_MESSAGE_TEAM_ASKED, "intake", json_pack("{s:i, s:b, s:i}", "roles", (int)roles, "everywhere", everywhere, "from", (int)json_array_size(team)));
+        rows = staff_ask(page, WF_MESSAGE_TEAM_ASKED, "intake",
+                         json_pack("{s:i, s:b, s:i}", "roles", (int)roles, "everywhere", everywhere,
+                                   "from", (int)json_array_size(team)));
         json_array_extend(team, rows);
     } while (json_array_size(rows) == STAFF_NAMES_MOST);
     return rows ? staff_sorted(page, team, "name") : NULL;
@@ -417,8 +471,13 @@ void staff_ask_names(struct staff_page *page)
     json_object_update(visit_of(page)->names, wanted);
     for (void *at = json_object_iter(wanted); at;) {
         json_t *ids = json_array();
-        for (; at && json_array_size(ids) < STAFF_NAMES_MOST; at = json_object_iter_next(wanted, at))
+        for (; at && json_array_size(ids) < STAFF_NAMES_MOST;
+             at = json_object_iter_next(wanted, at))
             json_array_append_new(ids, json_string(json_object_iter_key(at)));
-        (void)make_call(page, &(struct staff_call){.message = WF_MESSAGE_NAMES_ASKED, .to = "intake", .data = json_pack("{s:o}", "ids", ids)}, NAMES);
+        (void)make_call(page,
+                        &(struct staff_call){.message = WF_MESSAGE_NAMES_ASKED,
+                                             .to = "intake",
+                                             .data = json_pack("{s:o}", "ids", ids)},
+                        NAMES);
     }
 }

@@ -15,7 +15,8 @@ static bool matches(const struct staff_route *route, const char *path, struct ht
 {
     unsigned status = 0;
     *params = (struct http_params){0};
-    if (!http_route_find(&(struct http_route){.pattern = route->pattern}, 1, WF_HTTP_GET, path, params, &status))
+    if (!http_route_find(&(struct http_route){.pattern = route->pattern}, 1, WF_HTTP_GET, path,
+                         params, &status))
         return false;
     for (size_t i = 0; i < HTTP_PARAMS_MAX && route->roles; i++) {
         if (params->values[i][0] && !wf_id_is_valid(params->values[i]))
@@ -35,7 +36,9 @@ static const struct staff_route *find(bool is_post, const char *path, struct htt
     return NULL;
 }
 
-const struct staff_route *staff_route_find(bool is_post, const char *path, char association[static STAFF_PLACE_MAX + 1], struct http_params *params)
+const struct staff_route *staff_route_find(bool is_post, const char *path,
+                                           char association[static STAFF_PLACE_MAX + 1],
+                                           struct http_params *params)
 {
     association[0] = '\0';
     if (!g_str_has_prefix(path, "/staff"))
@@ -48,7 +51,8 @@ const struct staff_route *staff_route_find(bool is_post, const char *path, char 
     if (!length || length > STAFF_PLACE_MAX)
         return NULL;
     (void)g_strlcpy(association, place, length + 1);
-    g_autofree char *general = g_strconcat(strcmp(association, STAFF_OPS) == 0 ? "/ops" : "/A", place + length, NULL);
+    g_autofree char *general =
+        g_strconcat(strcmp(association, STAFF_OPS) == 0 ? "/ops" : "/A", place + length, NULL);
     return find(is_post, general, params);
 }
 
@@ -64,7 +68,10 @@ json_t *staff_links(struct staff_page *page, unsigned where)
     struct http_params params;
     for (const struct staff_area *const *area = staff_areas; *area; area++) {
         for (const struct staff_link *link = (*area)->links; link && link->path; link++) {
-            const struct staff_route *route = link->where == where && g_str_has_prefix(link->path, place) ? find(false, link->path, &params) : NULL;
+            const struct staff_route *route =
+                link->where == where && g_str_has_prefix(link->path, place)
+                    ? find(false, link->path, &params)
+                    : NULL;
             if (route && route->roles & page->role)
                 found = g_slist_insert_sorted(found, (gpointer)link, by_order);
         }
@@ -72,7 +79,10 @@ json_t *staff_links(struct staff_page *page, unsigned where)
     json_t *rows = staff_keep(page, json_array());
     for (const GSList *each = found; each; each = each->next) {
         const struct staff_link *link = each->data;
-        json_array_append_new(rows, json_pack("{s:s, s:s, s:s}", "url", staff_url(page, "%s", link->path + strlen(place)), "label", link->label, "hint", link->hint ? link->hint : ""));
+        json_array_append_new(rows,
+                              json_pack("{s:s, s:s, s:s}", "url",
+                                        staff_url(page, "%s", link->path + strlen(place)), "label",
+                                        link->label, "hint", link->hint ? link->hint : ""));
     }
     return rows;
 }
@@ -81,5 +91,6 @@ const char *staff_home(struct staff_page *page, const char *association, unsigne
 {
     if (strcmp(association, STAFF_OPS) == 0)
         return "/staff/ops";
-    return staff_format(page, "/staff/%s/%s", association, role == STAFF_REVIEWER ? "reviews" : "today");
+    return staff_format(page, "/staff/%s/%s", association,
+                        role == STAFF_REVIEWER ? "reviews" : "today");
 }

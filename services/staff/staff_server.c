@@ -8,7 +8,13 @@
 #include "staff_texts.def"
 
 enum { SHARE_PAGES, SHARE_UPLOADS };
-enum { PLACES = 128, UPLOAD_PLACES = 4, VISITS_MOST = 256, FORM_MOST = 512 * 1024, UPLOAD_MOST = 8 * 1024 * 1024 };
+enum {
+    PLACES = 128,
+    UPLOAD_PLACES = 4,
+    VISITS_MOST = 256,
+    FORM_MOST = 512 * 1024,
+    UPLOAD_MOST = 8 * 1024 * 1024
+};
 
 int staff_open(struct wf_worker *worker, void **service, struct wf_error *error)
 {
@@ -60,9 +66,13 @@ void staff_remember(json_t *memory, const char *key, json_t *value)
         json_object_del(memory, json_object_iter_key(json_object_iter(memory)));
 }
 
-static void send_plain(struct staff_server *server, uint64_t ticket, unsigned status, const char *text)
+static void send_plain(struct staff_server *server, uint64_t ticket, unsigned status,
+                       const char *text)
 {
-    wf_http_answer(server->http, ticket, &(struct wf_http_response){.status = status, .type = "text/plain; charset=utf-8", .body = staff_bytes(text)});
+    wf_http_answer(server->http, ticket,
+                   &(struct wf_http_response){.status = status,
+                                              .type = "text/plain; charset=utf-8",
+                                              .body = staff_bytes(text)});
 }
 
 static bool serve_file(struct staff_server *server, const struct wf_http_request *request)
@@ -89,8 +99,9 @@ static bool joins_its_twin(struct staff_visit *visit)
 {
     for (GList *link = visit->server->visits.head; link; link = link->next) {
         struct staff_visit *twin = link->data;
-        if (twin == visit || strcmp(twin->form_id, visit->form_id) != 0 || g_strcmp0(twin->cookies, visit->cookies) != 0 ||
-            twin->ticket_count == STAFF_TICKETS || !twin->route || !twin->route->roles)
+        if (twin == visit || strcmp(twin->form_id, visit->form_id) != 0 ||
+            g_strcmp0(twin->cookies, visit->cookies) != 0 || twin->ticket_count == STAFF_TICKETS ||
+            !twin->route || !twin->route->roles)
             continue;
         twin->tickets[twin->ticket_count++] = visit->tickets[0];
         return true;
@@ -112,10 +123,13 @@ static void on_request(void *context, const struct wf_http_request *request)
     visit->tickets[visit->ticket_count++] = request->ticket;
     visit->page.is_post = request->method == WF_HTTP_POST;
     visit->is_from_elsewhere = site && strcmp(site, "same-origin") != 0;
-    visit->path = g_strdup(strcmp(request->path, "/") == 0 || strcmp(request->path, "/staff/") == 0 ? "/staff" : request->path);
+    visit->path = g_strdup(strcmp(request->path, "/") == 0 || strcmp(request->path, "/staff/") == 0
+                               ? "/staff"
+                               : request->path);
     visit->query = g_strdup(request->query);
     visit->cookies = g_strdup(wf_http_header(request, "Cookie"));
-    visit->route = staff_route_find(visit->page.is_post, visit->path, visit->association, &visit->params);
+    visit->route =
+        staff_route_find(visit->page.is_post, visit->path, visit->association, &visit->params);
     bool is_read = staff_input_read(visit, request);
     if (!is_read)
         send_plain(server, request->ticket, 400, TEXT_UNREADABLE);
@@ -130,7 +144,10 @@ static void admit(void *context, const struct wf_http_request *request, struct w
     char association[STAFF_PLACE_MAX + 1];
     struct http_params params;
     (void)context;
-    const struct staff_route *route = request->method == WF_HTTP_POST ? staff_route_find(true, request->path, association, &params) : NULL;
+    const struct staff_route *route =
+        request->method == WF_HTTP_POST
+            ? staff_route_find(true, request->path, association, &params)
+            : NULL;
     if (route && route->method == STAFF_UPLOAD)
         place->share = SHARE_UPLOADS;
     else
@@ -148,17 +165,19 @@ static void on_ready(void *context, int fd, int ready)
 int staff_listen(struct staff_server *server, struct wf_error *error)
 {
     const struct wf_config *config = wf_worker_config(server->worker);
-    const struct wf_http_front front = {.address = wf_config_text(config, "http_address"),
-                                        .port = (uint16_t)wf_config_number(config, "staff_port"),
-                                        .trusted_proxies = wf_config_text(config, "trusted_proxies"),
-                                        .handler = on_request,
-                                        .admit = admit,
-                                        .context = server,
-                                        .longest_body = UPLOAD_MOST,
-                                        .places = {[SHARE_PAGES] = PLACES, [SHARE_UPLOADS] = UPLOAD_PLACES}};
+    const struct wf_http_front front = {
+        .address = wf_config_text(config, "http_address"),
+        .port = (uint16_t)wf_config_number(config, "staff_port"),
+        .trusted_proxies = wf_config_text(config, "trusted_proxies"),
+        .handler = on_request,
+        .admit = admit,
+        .context = server,
+        .longest_body = UPLOAD_MOST,
+        .places = {[SHARE_PAGES] = PLACES, [SHARE_UPLOADS] = UPLOAD_PLACES}};
     if (wf_http_open(&server->http, &front, error))
         return -1;
-    wf_bus_watch(wf_worker_bus(server->worker), wf_http_fd(server->http), WF_WATCH_READ, on_ready, server);
+    wf_bus_watch(wf_worker_bus(server->worker), wf_http_fd(server->http), WF_WATCH_READ, on_ready,
+                 server);
     return 0;
 }
 

@@ -18,7 +18,14 @@ struct staff_visit *staff_visit_create(struct staff_server *server, staff_page_f
     visit->began = visit->drawn = staff_wall(server);
     visit->fields = json_object();
     visit->names = json_object();
-    visit->page = (struct staff_page){.worker = server->worker, .intake = server->intake, .association = visit->association, .id = visit->params.values[0], .second_id = visit->params.values[1], .account = visit->account, .form_id = visit->form_id, .now = wf_worker_now(server->worker)};
+    visit->page = (struct staff_page){.worker = server->worker,
+                                      .intake = server->intake,
+                                      .association = visit->association,
+                                      .id = visit->params.values[0],
+                                      .second_id = visit->params.values[1],
+                                      .account = visit->account,
+                                      .form_id = visit->form_id,
+                                      .now = wf_worker_now(server->worker)};
     staff_calls_open(visit);
     g_queue_push_tail(&server->visits, visit);
     return visit;
@@ -44,7 +51,8 @@ static void begin_run(struct staff_visit *visit)
 {
     struct staff_page *page = &visit->page;
     struct staff_run *run = &visit->run;
-    *run = (struct staff_run){.texts = g_ptr_array_new_with_free_func(g_free), .kept = json_array()};
+    *run =
+        (struct staff_run){.texts = g_ptr_array_new_with_free_func(g_free), .kept = json_array()};
     run->problems = staff_keep(page, json_array());
     run->alarms = staff_keep(page, json_array());
     run->todos = staff_keep(page, json_array());

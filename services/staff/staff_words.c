@@ -21,7 +21,8 @@ const char *staff_url(struct staff_page *page, const char *format, ...)
     return staff_format(page, "/staff/%s%s", page->association, rest);
 }
 
-const char *staff_say_values(struct staff_page *page, const char *text, const struct wf_value *values, size_t count)
+const char *staff_say_values(struct staff_page *page, const char *text,
+                             const struct wf_value *values, size_t count)
 {
     struct wf_buffer said = {0};
     wf_say_values(&said, text, values, count);
@@ -33,7 +34,8 @@ const char *staff_say_values(struct staff_page *page, const char *text, const st
 
 wf_date staff_date_of(const struct staff_page *page, wf_time time)
 {
-    return page->policy ? wf_policy_local_date(page->book, page->policy, time) : wf_time_to_utc_date(time);
+    return page->policy ? wf_policy_local_date(page->book, page->policy, time)
+                        : wf_time_to_utc_date(time);
 }
 
 const char *staff_day(struct staff_page *page, wf_date date)
@@ -43,9 +45,11 @@ const char *staff_day(struct staff_page *page, wf_date date)
 
 const char *staff_clock(struct staff_page *page, wf_time time)
 {
-    wf_time offset = page->policy ? wf_policy_offset(page->book, page->policy, time) * WF_SECOND : 0;
+    wf_time offset =
+        page->policy ? wf_policy_offset(page->book, page->policy, time) * WF_SECOND : 0;
     int minutes = (int)((time + offset) % WF_DAY / WF_MINUTE), hour = minutes / 60;
-    return staff_format(page, "%d:%02d %s%s", (hour + 11) % 12 + 1, minutes % 60, hour < 12 ? TEXT_AM : TEXT_PM, page->policy ? "" : " UTC");
+    return staff_format(page, "%d:%02d %s%s", (hour + 11) % 12 + 1, minutes % 60,
+                        hour < 12 ? TEXT_AM : TEXT_PM, page->policy ? "" : " UTC");
 }
 
 const char *staff_age(struct staff_page *page, wf_time since)
@@ -56,7 +60,10 @@ const char *staff_age(struct staff_page *page, wf_time since)
 
 const char *staff_role_name(unsigned role)
 {
-    static const char *const names[] = {[STAFF_COORDINATOR] = TEXT_COORDINATOR, [STAFF_REVIEWER] = TEXT_REVIEWER, [STAFF_OPERATIONS] = TEXT_OPERATIONS, [STAFF_AUDITOR] = TEXT_AUDITOR};
+    static const char *const names[] = {[STAFF_COORDINATOR] = TEXT_COORDINATOR,
+                                        [STAFF_REVIEWER] = TEXT_REVIEWER,
+                                        [STAFF_OPERATIONS] = TEXT_OPERATIONS,
+                                        [STAFF_AUDITOR] = TEXT_AUDITOR};
     return role < G_N_ELEMENTS(names) && names[role] ? names[role] : TEXT_TERMINAL;
 }
 

@@ -14,8 +14,9 @@ static struct redis_fixture fixture;
 static struct wf_error error;
 static struct wf_buffer reply;
 
-static const char *const programs[] = {"intake",  "reference", "exam",  "desk",       "renewal",
-                                       "courier", "gateway",   "staff", "audit", "endorsectl", "admin"};
+static const char *const programs[] = {"intake",  "reference",  "exam",    "desk",
+                                       "renewal", "courier",    "gateway", "staff",
+                                       "audit",   "endorsectl", "admin"};
 enum { PROGRAMS = sizeof programs / sizeof *programs, ADMIN = PROGRAMS - 1 };
 
 static void start(void)
@@ -80,8 +81,9 @@ static bool should_read(const char *program, const char *owner, const char *rest
 
 static bool should_write(const char *program, const char *owner)
 {
-    return is(program, "admin") || (is(program, owner) && !is(program, "gateway") && !is(program, "staff") &&
-                                    !is(program, "endorsectl") && !is(program, "audit"));
+    return is(program, "admin") ||
+           (is(program, owner) && !is(program, "gateway") && !is(program, "staff") &&
+            !is(program, "endorsectl") && !is(program, "audit"));
 }
 
 static void check_key(const char *program, const char *owner, const char *partition,

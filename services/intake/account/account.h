@@ -10,18 +10,23 @@
 extern const struct wf_machine account_machine;
 int account_read(const struct wf_fields *fields, void *state, struct wf_error *error);
 void account_write(const void *state, struct wf_fields *fields);
-int account_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes payload, struct wf_buffer *kept, struct wf_error *error);
-int account_decode(void *service, const ProtobufCMessage *payload, void *event, struct wf_error *error);
+int account_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                 struct wf_buffer *kept, struct wf_error *error);
+int account_decode(void *service, const ProtobufCMessage *payload, void *event,
+                   struct wf_error *error);
 
 /* A new array of the account's roles: {account, association, role, person, since}. */
 json_t *account_grants(const char *id, const struct account_state *account);
 /* The same of all accounts that have one of these roles there ("": anywhere).  NULL on failure. */
-json_t *account_team(struct intake *intake, const char *association, uint32_t roles, struct wf_error *error);
+json_t *account_team(struct intake *intake, const char *association, uint32_t roles,
+                     struct wf_error *error);
 void account_team_touch(struct wf_plan *plan, const char *id);
 void account_team_close(struct intake *intake);
 
 /* The workspace's questions (wf_question.answer); account_answers.c gives their arguments. */
-typedef int account_answer_f(void *service, struct wf_worker *worker, const ProtobufCMessage *payload, const char *id, const void *state, struct wf_buffer *reply, struct wf_error *error);
+typedef int account_answer_f(void *service, struct wf_worker *worker,
+                             const ProtobufCMessage *payload, const char *id, const void *state,
+                             struct wf_buffer *reply, struct wf_error *error);
 account_answer_f account_answer, account_team_answer, account_names_answer, account_result_answer;
 
 #endif

@@ -12,13 +12,14 @@ enum { ARGUMENTS = 2 };
 
 struct letter {
     const char *name;
-    const char *to; /* NULL: the account itself */
+    const char *to;          /* NULL: the account itself */
     const char *association; /* NULL: that of the event */
     bool signs_in;
     struct wf_value values[ARGUMENTS];
 };
 
-static void send_letter(struct telling *telling, const struct account_event *event, struct letter letter)
+static void send_letter(struct telling *telling, const struct account_event *event,
+                        struct letter letter)
 {
     Endorse__V1__MailRequested mail = ENDORSE__V1__MAIL_REQUESTED__INIT;
     Endorse__V1__MailArgument rows[ARGUMENTS], *list[ARGUMENTS];
@@ -44,30 +45,49 @@ static void send_letter(struct telling *telling, const struct account_event *eve
     wf_plan_send(telling->plan, WF_MESSAGE_MAIL_REQUESTED, id, &mail.base);
 }
 
-static void write_to_account(struct telling *telling, const struct account_event *event, const struct account_state *after, const struct account_effects *effects)
+static void write_to_account(struct telling *telling, const struct account_event *event,
+                             const struct account_state *after,
+                             const struct account_effects *effects)
 {
     char day[WF_DATE_TEXT] = "";
     switch (effects->mail) {
     case ACCOUNT_MAIL_NONE:
         break;
     case ACCOUNT_MAIL_INVITATION:
-        send_letter(telling, event, (struct letter){.name = "staff-invited", .signs_in = true, .values = {{"role", wf_role_code(event->grant.role)}}});
+        send_letter(telling, event,
+                    (struct letter){.name = "staff-invited",
+                                    .signs_in = true,
+                                    .values = {{"role", wf_role_code(event->grant.role)}}});
         break;
     case ACCOUNT_MAIL_LINK:
-        send_letter(telling, event, (struct letter){.name = "staff-link", .signs_in = true, .association = after->grants[0].association});
+        send_letter(telling, event,
+                    (struct letter){.name = "staff-link",
+                                    .signs_in = true,
+                                    .association = after->grants[0].association});
         break;
     case ACCOUNT_MAIL_WAITING:
-        send_letter(telling, event, (struct letter){.name = "staff-waiting", .values = {{"new", wf_counted(effects->new_lines, TEXT_NEW_ITEM, TEXT_NEW_ITEMS)}, {"all", wf_counted(event->line, TEXT_ITEM, TEXT_ITEMS)}}});
+        send_letter(
+            telling, event,
+            (struct letter){
+                .name = "staff-waiting",
+                .values = {{"new", wf_counted(effects->new_lines, TEXT_NEW_ITEM, TEXT_NEW_ITEMS)},
+                           {"all", wf_counted(event->line, TEXT_ITEM, TEXT_ITEMS)}}});
         break;
     case ACCOUNT_MAIL_REVIEW:
         if (event->day != WF_NO_DATE)
             wf_date_format(event->day, day);
-        send_letter(telling, event, (struct letter){.name = "staff-review", .values = {{"news", event->is_reminder ? TEXT_REVIEW_DUE : TEXT_REVIEW_CAME}, {"due-date", day}}});
+        send_letter(telling, event,
+                    (struct letter){.name = "staff-review",
+                                    .values = {{"news", event->is_reminder ? TEXT_REVIEW_DUE
+                                                                           : TEXT_REVIEW_CAME},
+                                               {"due-date", day}}});
         break;
     }
 }
 
-static int account_plan(void *service, const void *before, const void *event, struct wf_verdict verdict, const void *after, const void *effects, struct wf_plan *plan, struct wf_error *error)
+static int account_plan(void *service, const void *before, const void *event,
+                        struct wf_verdict verdict, const void *after, const void *effects,
+                        struct wf_plan *plan, struct wf_error *error)
 {
     const struct account_event *act = event;
     struct telling telling = {.plan = plan, .meta = &act->meta};
@@ -78,7 +98,10 @@ static int account_plan(void *service, const void *before, const void *event, st
         account_team_touch(plan, act->meta.self.id);
     write_to_account(&telling, act, after, effects);
     for (int32_t i = 0; i < act->coordinator_count; i++)
-        send_letter(&telling, act, (struct letter){.name = "staff-role-given", .to = act->coordinators[i], .values = {{"role", wf_role_code(act->grant.role)}}});
+        send_letter(&telling, act,
+                    (struct letter){.name = "staff-role-given",
+                                    .to = act->coordinators[i],
+                                    .values = {{"role", wf_role_code(act->grant.role)}}});
     return 0;
 }
 

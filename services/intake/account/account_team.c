@@ -15,8 +15,11 @@ json_t *account_grants(const char *id, const struct account_state *account)
     json_t *rows = json_array();
     for (int32_t i = 0; i < account->grant_count; i++) {
         const struct account_grant *grant = &account->grants[i];
-        json_array_append_new(rows, json_pack("{s:s, s:s, s:i, s:s, s:I}", "account", id, "association", grant->association, "role", (int)grant->role,
-                                              "person", grant->person[0] ? grant->person : id, "since", (json_int_t)grant->since));
+        json_array_append_new(rows,
+                              json_pack("{s:s, s:s, s:i, s:s, s:I}", "account", id, "association",
+                                        grant->association, "role", (int)grant->role, "person",
+                                        grant->person[0] ? grant->person : id, "since",
+                                        (json_int_t)grant->since));
     }
     return rows;
 }
@@ -34,24 +37,28 @@ static int take(void *context, const struct wf_load *loads, size_t count, struct
     return 0;
 }
 
-static const struct wf_mirror_source source = {.kind = "account", .index = "accounts", .take = take};
+static const struct wf_mirror_source source = {
+    .kind = "account", .index = "accounts", .take = take};
 
 void account_team_touch(struct wf_plan *plan, const char *id)
 {
     wf_mirror_touch(plan, &source, id);
 }
 
-static void add_matching(json_t *team, const json_t *grants, const char *association, uint32_t roles)
+static void add_matching(json_t *team, const json_t *grants, const char *association,
+                         uint32_t roles)
 {
     for (size_t i = 0; i < json_array_size(grants); i++) {
         json_t *grant = json_array_get(grants, i);
         const char *place = json_string_value(json_object_get(grant, "association"));
-        if ((json_integer_value(json_object_get(grant, "role")) & roles) && (!association[0] || strcmp(place, association) == 0))
+        if ((json_integer_value(json_object_get(grant, "role")) & roles) &&
+            (!association[0] || strcmp(place, association) == 0))
             json_array_append_new(team, json_copy(grant));
     }
 }
 
-json_t *account_team(struct intake *intake, const char *association, uint32_t roles, struct wf_error *error)
+json_t *account_team(struct intake *intake, const char *association, uint32_t roles,
+                     struct wf_error *error)
 {
     if (!intake->accounts) {
         intake->accounts = g_new0(struct account_view, 1);

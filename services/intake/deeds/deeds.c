@@ -24,10 +24,12 @@ static struct wf_bytes bytes_of(const char *text)
     return (struct wf_bytes){(const uint8_t *)text, strlen(text)};
 }
 
-static int seal_deed(struct intake *intake, const struct wf_event_meta *meta, Endorse__V1__Deed deed, struct wf_buffer *kept, struct wf_error *error)
+static int seal_deed(struct intake *intake, const struct wf_event_meta *meta,
+                     Endorse__V1__Deed deed, struct wf_buffer *kept, struct wf_error *error)
 {
     struct wf_buffer reason = {0};
-    if (wf_is_staff(meta->actor) && !wf_is_staff_of(meta->actor, meta->self.id) && !wf_is_staff_of(meta->actor, STAFF_OPS))
+    if (wf_is_staff(meta->actor) && !wf_is_staff_of(meta->actor, meta->self.id) &&
+        !wf_is_staff_of(meta->actor, STAFF_OPS))
         return wf_fail(error, WF_DENIED, "this is the record of another association");
     if (deed.reason[0])
         wf_seal(intake->person_key, DEEDS_REASON_PLACE, bytes_of(deed.reason), &reason);
@@ -41,7 +43,9 @@ static int seal_deed(struct intake *intake, const struct wf_event_meta *meta, En
     return 0;
 }
 
-static int find_reviewer(struct intake *intake, const char *association, Endorse__V1__StaffReviewNoted note, struct wf_buffer *kept, struct wf_error *error)
+static int find_reviewer(struct intake *intake, const char *association,
+                         Endorse__V1__StaffReviewNoted note, struct wf_buffer *kept,
+                         struct wf_error *error)
 {
     json_auto_t *team = account_team(intake, association, STAFF_REVIEWER, error);
     for (size_t i = 0; i < json_array_size(team); i++) {
@@ -53,7 +57,8 @@ static int find_reviewer(struct intake *intake, const char *association, Endorse
     return team ? 0 : -1;
 }
 
-int deeds_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes payload, struct wf_buffer *kept, struct wf_error *error)
+int deeds_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+               struct wf_buffer *kept, struct wf_error *error)
 {
     struct wf_arena arena;
     wf_arena_init(&arena, 32 * WF_KIB);
@@ -61,12 +66,14 @@ int deeds_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes 
     WF_ASSERT(message); /* the runtime has validated it */
     int result = meta->message == WF_MESSAGE_DEED_ENTERED
                      ? seal_deed(service, meta, *(Endorse__V1__Deed *)message, kept, error)
-                     : find_reviewer(service, meta->self.id, *(Endorse__V1__StaffReviewNoted *)message, kept, error);
+                     : find_reviewer(service, meta->self.id,
+                                     *(Endorse__V1__StaffReviewNoted *)message, kept, error);
     wf_arena_fini(&arena);
     return result;
 }
 
-int deeds_decode(void *service, const ProtobufCMessage *payload, void *event, struct wf_error *error)
+int deeds_decode(void *service, const ProtobufCMessage *payload, void *event,
+                 struct wf_error *error)
 {
     struct deeds_event *to = event;
     struct wf_payload_reader reader = {.error = error};
@@ -89,17 +96,20 @@ int deeds_decode(void *service, const ProtobufCMessage *payload, void *event, st
     return reader.bad ? -1 : 0;
 }
 
-static struct wf_verdict step(const void *policy, const void *before, const void *event, wf_time now, void *after, void *effects)
+static struct wf_verdict step(const void *policy, const void *before, const void *event,
+                              wf_time now, void *after, void *effects)
 {
     const struct deeds_event *told = event;
     (void)policy, (void)now, (void)effects;
     if (!told->length && !told->account[0])
         return wf_ignored();
-    ((struct deeds_state *)after)->count = ((const struct deeds_state *)before)->count + (told->length > 0);
+    ((struct deeds_state *)after)->count =
+        ((const struct deeds_state *)before)->count + (told->length > 0);
     return wf_applied();
 }
 
-void deeds_tag(const struct intake *intake, const char *place, int64_t number, struct wf_bytes deed, uint8_t tag[static DEEDS_TAG])
+void deeds_tag(const struct intake *intake, const char *place, int64_t number, struct wf_bytes deed,
+               uint8_t tag[static DEEDS_TAG])
 {
     struct wf_buffer text = {0};
     wf_buffer_format(&text, DEEDS_LOG "%s %lld ", place, (long long)number);
@@ -108,7 +118,8 @@ void deeds_tag(const struct intake *intake, const char *place, int64_t number, s
     wf_buffer_fini(&text);
 }
 
-static void append(const struct intake *intake, const struct deeds_event *event, int64_t number, struct wf_plan *plan)
+static void append(const struct intake *intake, const struct deeds_event *event, int64_t number,
+                   struct wf_plan *plan)
 {
     Endorse__V1__DeedCopied copy = ENDORSE__V1__DEED_COPIED__INIT;
     const char *place = event->meta.self.id;
@@ -117,7 +128,11 @@ static void append(const struct intake *intake, const struct deeds_event *event,
     uint8_t entry[DEEDS_TAG + sizeof event->deed];
     deeds_tag(intake, place, number, (struct wf_bytes){event->deed, event->length}, entry);
     memcpy(entry + DEEDS_TAG, event->deed, event->length);
-    wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_LOG_APPEND, .name = bytes_of(name), .member = bytes_of(oldest), .value = {entry, DEEDS_TAG + event->length}, .score = number});
+    wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_LOG_APPEND,
+                                           .name = bytes_of(name),
+                                           .member = bytes_of(oldest),
+                                           .value = {entry, DEEDS_TAG + event->length},
+                                           .score = number});
     copy.deed = (ProtobufCBinaryData){event->length, entry + DEEDS_TAG};
     if (strcmp(place, STAFF_OPS) != 0)
         wf_plan_send(plan, WF_MESSAGE_DEED_COPIED, STAFF_OPS, &copy.base);
@@ -133,7 +148,9 @@ static void tell_reviewer(const struct deeds_event *event, struct wf_plan *plan)
     wf_plan_send(plan, WF_MESSAGE_ACCOUNT_ACT, event->account, &act.base);
 }
 
-static int deeds_plan(void *service, const void *before, const void *event, struct wf_verdict verdict, const void *after, const void *effects, struct wf_plan *plan, struct wf_error *error)
+static int deeds_plan(void *service, const void *before, const void *event,
+                      struct wf_verdict verdict, const void *after, const void *effects,
+                      struct wf_plan *plan, struct wf_error *error)
 {
     const struct deeds_event *told = event;
     (void)before, (void)verdict, (void)effects, (void)error;
@@ -154,7 +171,8 @@ static void write_state(const void *state, struct wf_fields *fields)
 static int read_state(const struct wf_fields *fields, void *state, struct wf_error *error)
 {
     const struct wf_field *field = wf_fields_find(fields, "head");
-    return field ? record_read(RECORD_TABLE(head), field->value, state, error) : wf_fail(error, WF_BROKEN, "deeds has fields but no head");
+    return field ? record_read(RECORD_TABLE(head), field->value, state, error)
+                 : wf_fail(error, WF_BROKEN, "deeds has fields but no head");
 }
 
 static wf_time no_deadline(const void *policy, const void *state)

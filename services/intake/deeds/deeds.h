@@ -16,9 +16,12 @@ struct deeds_state {
 };
 
 extern const struct wf_machine deeds_machine;
-int deeds_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes payload, struct wf_buffer *kept, struct wf_error *error);
-int deeds_decode(void *service, const ProtobufCMessage *payload, void *event, struct wf_error *error);
-void deeds_tag(const struct intake *intake, const char *place, int64_t number, struct wf_bytes deed, uint8_t tag[static DEEDS_TAG]);
+int deeds_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+               struct wf_buffer *kept, struct wf_error *error);
+int deeds_decode(void *service, const ProtobufCMessage *payload, void *event,
+                 struct wf_error *error);
+void deeds_tag(const struct intake *intake, const char *place, int64_t number, struct wf_bytes deed,
+               uint8_t tag[static DEEDS_TAG]);
 account_answer_f deeds_answer;
 
 #endif

@@ -23,8 +23,9 @@ struct reading {
     json_int_t number; /* of the next entry; 0: the reading is over */
     json_t *rows, *ended, *undone;
     size_t bytes;
-    wf_time broken_at; /* when the last good entry before a bad one was written; -1: none has come yet */
-    int64_t first;     /* number of chunk[0] */
+    wf_time
+        broken_at; /* when the last good entry before a bad one was written; -1: none has come yet */
+    int64_t first; /* number of chunk[0] */
     const Endorse__V1__Deed *chunk[CHUNK];
     struct wf_arena arena;
 };
@@ -39,19 +40,23 @@ static void take_entry(void *context, uint64_t number, struct wf_bytes entry)
     struct wf_bytes packed = {entry.data + DEEDS_TAG, entry.length - DEEDS_TAG};
     deeds_tag(reading->intake, reading->question->association, (int64_t)number, packed, tag);
     if (memcmp(tag, entry.data, DEEDS_TAG) == 0)
-        reading->chunk[place] = (const void *)wf_unpack(&endorse__v1__deed__descriptor, packed, &reading->arena);
+        reading->chunk[place] =
+            (const void *)wf_unpack(&endorse__v1__deed__descriptor, packed, &reading->arena);
 }
 
 /* Operations reads only the reasons of operations. */
 static bool may_read_reason(const struct reading *reading, const Endorse__V1__Deed *deed)
 {
-    return reading->question->role != STAFF_OPERATIONS || deed->role == STAFF_OPERATIONS || strcmp(deed->association, STAFF_OPS) == 0;
+    return reading->question->role != STAFF_OPERATIONS || deed->role == STAFF_OPERATIONS ||
+           strcmp(deed->association, STAFF_OPS) == 0;
 }
 
-static bool matches(const struct reading *reading, const Endorse__V1__Deed *deed, const char *reason)
+static bool matches(const struct reading *reading, const Endorse__V1__Deed *deed,
+                    const char *reason)
 {
     uint32_t role = deed->role ? deed->role : STAFF_OPERATIONS;
-    if ((reading->roles && !(reading->roles & role)) || (reading->about[0] && strcmp(reading->about, deed->about) != 0))
+    if ((reading->roles && !(reading->roles & role)) ||
+        (reading->about[0] && strcmp(reading->about, deed->about) != 0))
         return false;
     if (!reading->word[0])
         return true;
@@ -66,7 +71,9 @@ static void add_row(struct reading *reading, const Endorse__V1__Deed *deed, json
     if (sealed.length && may_read_reason(reading, deed))
         (void)wf_unseal(reading->intake->person_key, DEEDS_REASON_PLACE, sealed, &reason);
     if (matches(reading, deed, wf_buffer_string(&reason))) {
-        json_t *row = json_pack("{s:s, s:s, s:s, s:s, s:s, s:s}", "id", deed->id, "actor", deed->actor, "association", deed->association, "what", deed->what, "about", deed->about, "result", deed->result);
+        json_t *row = json_pack("{s:s, s:s, s:s, s:s, s:s, s:s}", "id", deed->id, "actor",
+                                deed->actor, "association", deed->association, "what", deed->what,
+                                "about", deed->about, "result", deed->result);
         json_member(row, "state", json_integer(deed->state));
         json_member(row, "role", json_integer(deed->role));
         json_member(row, "time", json_integer(deed->time_ms));
@@ -121,7 +128,8 @@ static void read_deed(struct reading *reading, const Endorse__V1__Deed *deed)
 
 static bool has_room(const struct reading *reading)
 {
-    return reading->bytes < ANSWER_BYTES && (json_int_t)json_array_size(reading->rows) < reading->most;
+    return reading->bytes < ANSWER_BYTES &&
+           (json_int_t)json_array_size(reading->rows) < reading->most;
 }
 
 static int read_chunk(struct reading *reading, int64_t oldest, struct wf_error *error)
@@ -132,35 +140,52 @@ static int read_chunk(struct reading *reading, int64_t oldest, struct wf_error *
     reading->first = MAX(reading->number - CHUNK + 1, oldest);
     memset(reading->chunk, 0, sizeof reading->chunk);
     wf_arena_clear(&reading->arena);
-    if (wf_store_log(wf_worker_store(reading->intake->worker), wf_partition(place), name, (uint64_t)reading->first - 1, CHUNK, take_entry, reading, &last, error))
+    if (wf_store_log(wf_worker_store(reading->intake->worker), wf_partition(place), name,
+                     (uint64_t)reading->first - 1, CHUNK, take_entry, reading, &last, error))
         return -1;
     while (reading->number >= reading->first && has_room(reading))
         read_deed(reading, reading->chunk[reading->number-- - reading->first]);
     return 0;
 }
 
-int deeds_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload, const char *id, const void *state, struct wf_buffer *reply, struct wf_error *error)
+int deeds_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                 const char *id, const void *state, struct wf_buffer *reply, struct wf_error *error)
 {
     const Endorse__V1__StaffQuestion *question = (const void *)payload;
-    int64_t count = ((const struct deeds_state *)state)->count, oldest = MAX(count - DEEDS_KEPT + 1, 1);
+    int64_t count = ((const struct deeds_state *)state)->count,
+            oldest = MAX(count - DEEDS_KEPT + 1, 1);
     json_auto_t *asked = json_loads(question->json, 0, NULL);
     json_auto_t *rows = json_array();
     json_auto_t *ended = json_object();
     json_auto_t *undone = json_object();
-    struct reading reading = {.intake = service, .question = question, .word = "", .about = "", .most = ANSWER_BYTES, .number = count, .rows = rows, .ended = ended, .undone = undone};
+    struct reading reading = {.intake = service,
+                              .question = question,
+                              .word = "",
+                              .about = "",
+                              .most = ANSWER_BYTES,
+                              .number = count,
+                              .rows = rows,
+                              .ended = ended,
+                              .undone = undone};
     int result = 0;
     (void)worker;
     if (strcmp(id, question->association) != 0 || question->role == STAFF_REVIEWER)
         return wf_fail(error, WF_DENIED, "this record is not yours");
-    if (json_unpack(asked, "{s?s, s?s, s?I, s?I, s?I, s?I, s?[I, o, o]}", "word", &reading.word, "about", &reading.about, "roles", &reading.roles, "since", &reading.since, "afterWall", &reading.after_wall, "most", &reading.most, "next", &reading.number, &reading.ended, &reading.undone))
+    if (json_unpack(asked, "{s?s, s?s, s?I, s?I, s?I, s?I, s?[I, o, o]}", "word", &reading.word,
+                    "about", &reading.about, "roles", &reading.roles, "since", &reading.since,
+                    "afterWall", &reading.after_wall, "most", &reading.most, "next",
+                    &reading.number, &reading.ended, &reading.undone))
         return wf_fail(error, WF_INVALID, "the arguments cannot be read");
     wf_arena_init(&reading.arena, CHUNK * 5 * WF_KIB);
-    for (int i = 0; !result && i < CHUNKS_MOST && reading.number >= oldest && has_room(&reading); i++)
+    for (int i = 0; !result && i < CHUNKS_MOST && reading.number >= oldest && has_room(&reading);
+         i++)
         result = read_chunk(&reading, oldest, error);
     wf_arena_fini(&reading.arena);
-    json_auto_t *answer = json_pack("{s:O, s:I}", "rows", rows, "brokenAt", (json_int_t)reading.broken_at);
+    json_auto_t *answer =
+        json_pack("{s:O, s:I}", "rows", rows, "brokenAt", (json_int_t)reading.broken_at);
     if (reading.number >= oldest)
-        json_member(answer, "next", json_pack("[I, O, O]", reading.number, reading.ended, reading.undone));
+        json_member(answer, "next",
+                    json_pack("[I, O, O]", reading.number, reading.ended, reading.undone));
     wf_json_dump(answer, reply);
     return result;
 }

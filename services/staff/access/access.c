@@ -15,7 +15,8 @@ static json_t *narrow(void)
 static const char *home_of(struct staff_page *page, const json_t *account)
 {
     const json_t *first = json_array_get(json_object_get(account, "grants"), 0);
-    return staff_home(page, staff_text_in(first, "association"), (unsigned)staff_number_in(first, "role"));
+    return staff_home(page, staff_text_in(first, "association"),
+                      (unsigned)staff_number_in(first, "role"));
 }
 
 /* ---- asking for a link ---- */
@@ -74,10 +75,15 @@ static bool open_link(struct staff_page *page, struct wf_link *link)
 static const json_t *check_link(struct staff_page *page, struct wf_link *link)
 {
     bool is_ours = open_link(page, link);
-    const json_t *account = is_ours ? staff_ask_account(page, json_pack("{s:I, s:I}", "link", (json_int_t)link->generation, "until", (json_int_t)link->request * WF_SECOND)) : NULL;
+    const json_t *account =
+        is_ours
+            ? staff_ask_account(page, json_pack("{s:I, s:I}", "link", (json_int_t)link->generation,
+                                                "until", (json_int_t)link->request * WF_SECOND))
+            : NULL;
     if (json_is_true(json_object_get(account, "takesLink")))
         return account;
-    staff_show_status(page, 410, "dead_link.html", TEXT_TITLE_DEAD_LINK, json_pack("{s:b, s:b}", "narrow", true, "is_ours", is_ours));
+    staff_show_status(page, 410, "dead_link.html", TEXT_TITLE_DEAD_LINK,
+                      json_pack("{s:b, s:b}", "narrow", true, "is_ours", is_ours));
     return NULL;
 }
 
@@ -101,7 +107,8 @@ static void enter_printed_link(struct staff_page *page, const json_t *account)
 {
     struct staff_visit *visit = visit_of(page);
     const json_t *first = json_array_get(json_object_get(account, "grants"), 0);
-    (void)g_strlcpy(visit->association, staff_text_in(first, "association"), sizeof visit->association);
+    (void)g_strlcpy(visit->association, staff_text_in(first, "association"),
+                    sizeof visit->association);
     page->role = (enum staff_role)staff_number_in(first, "role");
     staff_deed(page, &(struct staff_deed){.what = TEXT_DEED_PRINTED_LINK});
 }
@@ -112,7 +119,9 @@ static const char *next_url(struct staff_page *page, const json_t *account)
     const json_t *grants = json_object_get(account, "grants");
     const char *next = staff_cookie(page, "next");
     for (size_t i = 0; i < json_array_size(grants); i++) {
-        if (g_str_has_prefix(next, staff_format(page, "/staff/%s", staff_text_in(json_array_get(grants, i), "association"))))
+        if (g_str_has_prefix(next,
+                             staff_format(page, "/staff/%s",
+                                          staff_text_in(json_array_get(grants, i), "association"))))
             return next;
     }
     return home_of(page, account);
@@ -150,7 +159,10 @@ static void sign_in(struct staff_page *page)
 static const struct mail_choice {
     const char *field;
     unsigned mail, role;
-} mail_choices[] = {{"waiting", STAFF_MAIL_WAITING, STAFF_COORDINATOR}, {"file", STAFF_MAIL_FILE, STAFF_REVIEWER}, {"due", STAFF_MAIL_DUE, STAFF_REVIEWER}, {0}};
+} mail_choices[] = {{"waiting", STAFF_MAIL_WAITING, STAFF_COORDINATOR},
+                    {"file", STAFF_MAIL_FILE, STAFF_REVIEWER},
+                    {"due", STAFF_MAIL_DUE, STAFF_REVIEWER},
+                    {0}};
 
 static unsigned roles_held(const json_t *account)
 {
@@ -161,9 +173,14 @@ static unsigned roles_held(const json_t *account)
     return roles;
 }
 
-static void add_place(struct staff_page *page, json_t *places, const char *association, unsigned role)
+static void add_place(struct staff_page *page, json_t *places, const char *association,
+                      unsigned role)
 {
-    json_array_append_new(places, json_pack("{s:s, s:s, s:s}", "url", staff_format(page, "/staff/account/%s/%s", association, wf_role_code(role)), "role", staff_role_name(role), "place", staff_association_name(page, association)));
+    json_array_append_new(places, json_pack("{s:s, s:s, s:s}", "url",
+                                            staff_format(page, "/staff/account/%s/%s", association,
+                                                         wf_role_code(role)),
+                                            "role", staff_role_name(role), "place",
+                                            staff_association_name(page, association)));
 }
 
 static json_t *places_of(struct staff_page *page, const json_t *grants)
@@ -191,7 +208,9 @@ static void show_account(struct staff_page *page)
         if (!(roles_held(account) & choice->role))
             continue;
         model_flag(model, "gets_mails", true);
-        json_object_set_new(model, choice->field, json_pack("{s:b}", "is_on", !(staff_number_in(account, "mailsOff") & choice->mail)));
+        json_object_set_new(
+            model, choice->field,
+            json_pack("{s:b}", "is_on", !(staff_number_in(account, "mailsOff") & choice->mail)));
     }
     staff_show(page, "account.html", TEXT_TITLE_ACCOUNT, model);
 }
@@ -202,7 +221,8 @@ static void save_account(struct staff_page *page)
     act.kind = ACCOUNT_ACT(CHOOSE);
     act.name = (char *)staff_required(page, "name", STAFF_NAME_MOST, TEXT_NO_NAME);
     for (const struct mail_choice *choice = mail_choices; choice->field; choice++) {
-        if (roles_held(visit_of(page)->run.account) & choice->role && !staff_field(page, choice->field)[0])
+        if (roles_held(visit_of(page)->run.account) & choice->role &&
+            !staff_field(page, choice->field)[0])
             act.mails_off |= choice->mail;
     }
     if (staff_account_act(page, page->account, &act)->is_ok)

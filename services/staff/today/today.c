@@ -8,7 +8,8 @@ static const wf_time visit_noted_every = 10 * WF_MINUTE;
 
 static void add_sides(struct staff_page *page, json_t *model)
 {
-    static const char *const names[] = {[STAFF_CHANGED] = "changed", [STAFF_OTHERS] = "others", [STAFF_DATES] = "dates"};
+    static const char *const names[] = {
+        [STAFF_CHANGED] = "changed", [STAFF_OTHERS] = "others", [STAFF_DATES] = "dates"};
     const json_t *rows = staff_sorted(page, visit_of(page)->run.besides, "date");
     for (size_t i = 0; i < json_array_size(rows); i++) {
         json_t *row = json_array_get(rows, i);
@@ -24,8 +25,13 @@ static void note_visit(struct staff_page *page)
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = ACCOUNT_ACT(VISIT);
     act.association = (char *)page->association;
-    if (page->role == STAFF_COORDINATOR && page->now - staff_number_in(visit_of(page)->run.account, "visit") >= visit_noted_every)
-        (void)staff_own_act(page, &(struct staff_call){.message = WF_MESSAGE_ACCOUNT_ACT, .to = staff_format(page, "intake/account/%s", page->account), .payload = &act.base, .patience = WF_SECOND});
+    if (page->role == STAFF_COORDINATOR &&
+        page->now - staff_number_in(visit_of(page)->run.account, "visit") >= visit_noted_every)
+        (void)staff_own_act(
+            page, &(struct staff_call){.message = WF_MESSAGE_ACCOUNT_ACT,
+                                       .to = staff_format(page, "intake/account/%s", page->account),
+                                       .payload = &act.base,
+                                       .patience = WF_SECOND});
 }
 
 static void show_today(struct staff_page *page)
@@ -36,11 +42,14 @@ static void show_today(struct staff_page *page)
     json_t *shown = json_array();
     for (size_t i = offset; i < MIN(count, offset + STAFF_PAGE_ROWS); i++)
         json_array_append(shown, json_array_get(lines.open, i));
-    json_t *model = json_pack("{s:o, s:O, s:b}", "lines", shown, "aside", lines.aside, "is_whole", lines.is_whole);
+    json_t *model = json_pack("{s:o, s:O, s:b}", "lines", shown, "aside", lines.aside, "is_whole",
+                              lines.is_whole);
     model_text(model, "today", staff_day(page, page->today));
     model_text(model, "pages", staff_pages(page, count));
-    model_optional(model, "count", count ? wf_counted(count, TEXT_THING_WAITS, TEXT_THINGS_WAIT) : NULL);
-    model_optional(model, "aside_count", json_array_size(lines.aside) ? wf_number(json_array_size(lines.aside)) : NULL);
+    model_optional(model, "count",
+                   count ? wf_counted(count, TEXT_THING_WAITS, TEXT_THINGS_WAIT) : NULL);
+    model_optional(model, "aside_count",
+                   json_array_size(lines.aside) ? wf_number(json_array_size(lines.aside)) : NULL);
     model_optional(model, "visit", visit ? staff_day(page, staff_date_of(page, visit)) : NULL);
     add_sides(page, model);
     note_visit(page);
@@ -60,7 +69,9 @@ static void show_aside(struct staff_page *page)
     for (size_t i = 0; i < json_array_size(open); i++) {
         json_t *line = json_array_get(open, i);
         if (staff_number_in(line, "line") == line_of(page))
-            staff_show(page, "aside.html", TEXT_TITLE_ASIDE, json_pack("{s:b, s:O, s:s}", "narrow", true, "line", line, "typed_until", usual));
+            staff_show(
+                page, "aside.html", TEXT_TITLE_ASIDE,
+                json_pack("{s:b, s:O, s:s}", "narrow", true, "line", line, "typed_until", usual));
     }
     staff_done(page, staff_url(page, "/today"), TEXT_GONE);
 }
@@ -85,7 +96,9 @@ static void set_aside(struct staff_page *page)
     if (until != WF_NO_DATE && (until <= page->today || until > latest))
         staff_problem(page, "until", TEXT_BAD_DAY);
     if (mark(page, until))
-        staff_done_undo(page, staff_url(page, "/today"), staff_say(page, TEXT_SET_ASIDE, {"date", staff_day(page, until)}), staff_url(page, "/today/%s/back", page->id));
+        staff_done_undo(page, staff_url(page, "/today"),
+                        staff_say(page, TEXT_SET_ASIDE, {"date", staff_day(page, until)}),
+                        staff_url(page, "/today/%s/back", page->id));
     else
         show_aside(page);
 }

@@ -10,7 +10,9 @@ static const char *time_left(struct staff_page *page, wf_date due)
     wf_date days = due - page->today;
     if (!days)
         return TEXT_DUE_TODAY;
-    return staff_format(page, "%s", days > 0 ? wf_counted(days, TEXT_DAY_LEFT, TEXT_DAYS_LEFT) : wf_counted(-days, TEXT_DAY_LATE, TEXT_DAYS_LATE));
+    return staff_format(page, "%s",
+                        days > 0 ? wf_counted(days, TEXT_DAY_LEFT, TEXT_DAYS_LEFT)
+                                 : wf_counted(-days, TEXT_DAY_LATE, TEXT_DAYS_LATE));
 }
 
 void staff_todo(struct staff_page *page, const struct staff_todo *todo)
@@ -19,7 +21,8 @@ void staff_todo(struct staff_page *page, const struct staff_todo *todo)
     wf_time since = todo->since ? todo->since : page->now;
     json_t *line = json_object();
     char mac[STAFF_HEX + 1];
-    staff_mac(visit_of(page)->server, staff_format(page, "line %s %lld", todo->key, (long long)todo->since), mac);
+    staff_mac(visit_of(page)->server,
+              staff_format(page, "line %s %lld", todo->key, (long long)todo->since), mac);
     model_number(line, "line", g_ascii_strtoll(mac + STAFF_HEX - 8, NULL, 16) & INT32_MAX);
     model_text(line, "title", todo->title);
     model_text(line, "detail", todo->detail);
@@ -41,7 +44,9 @@ void staff_beside(struct staff_page *page, const struct staff_beside *line)
     json_t *row = json_pack("{s:i, s:i}", "side", (int)line->side, "date", line->date);
     model_text(row, "label", line->label);
     model_text(row, "url", line->url);
-    model_text(row, "figure", line->side == STAFF_DATES && !line->figure ? staff_day(page, line->date) : line->figure);
+    model_text(row, "figure",
+               line->side == STAFF_DATES && !line->figure ? staff_day(page, line->date)
+                                                          : line->figure);
     json_array_append_new(visit_of(page)->run.besides, row);
 }
 
@@ -49,7 +54,8 @@ wf_time today_visit_before(const struct staff_page *page)
 {
     const json_t *account = visit_of(page)->run.account;
     wf_time latest = staff_number_in(account, "visit");
-    return page->now - latest >= STAFF_VISIT_PAUSE ? latest : staff_number_in(account, "visitBefore");
+    return page->now - latest >= STAFF_VISIT_PAUSE ? latest
+                                                   : staff_number_in(account, "visitBefore");
 }
 
 wf_time staff_last_visit(const struct staff_page *page)
@@ -74,7 +80,11 @@ static bool read_area(struct staff_page *page, size_t area)
     }
     visit->run.failure = STAFF_NO_FAILURE;
     if (!json_array_size(visit->run.alarms))
-        staff_alarm(page, TEXT_INCOMPLETE, staff_say(page, TEXT_PART_UNREAD, {"date", last ? staff_day(page, staff_date_of(page, last)) : ""}, {"time", staff_clock(page, last)}), NULL);
+        staff_alarm(page, TEXT_INCOMPLETE,
+                    staff_say(page, TEXT_PART_UNREAD,
+                              {"date", last ? staff_day(page, staff_date_of(page, last)) : ""},
+                              {"time", staff_clock(page, last)}),
+                    NULL);
     return false;
 }
 
@@ -90,7 +100,8 @@ static wf_date aside_until(const struct staff_page *page, const json_t *line)
 
 struct today_lines today_gather(struct staff_page *page)
 {
-    struct today_lines lines = {staff_keep(page, json_array()), staff_keep(page, json_array()), true};
+    struct today_lines lines = {staff_keep(page, json_array()), staff_keep(page, json_array()),
+                                true};
     for (size_t area = 0; staff_areas[area]; area++) {
         if (staff_areas[area]->today && !read_area(page, area))
             lines.is_whole = false;

@@ -2,12 +2,20 @@
  * decides whether anything is new and whether it has written today. */
 #include "today.h"
 
-enum { LINES_MOST = 200, FIRST_HOUR = 8, LAST_HOUR = 17, EPOCH_WEEKDAY = 3 /* from Monday */, WORKING_DAYS = 5 };
+enum {
+    LINES_MOST = 200,
+    FIRST_HOUR = 8,
+    LAST_HOUR = 17,
+    EPOCH_WEEKDAY = 3 /* from Monday */,
+    WORKING_DAYS = 5
+};
 
 static bool is_working_time(const struct staff_page *page)
 {
-    wf_time hour = (page->now - wf_policy_midnight(page->book, page->policy, page->today)) / WF_HOUR;
-    return (page->today + EPOCH_WEEKDAY) % 7 < WORKING_DAYS && hour >= FIRST_HOUR && hour <= LAST_HOUR;
+    wf_time hour =
+        (page->now - wf_policy_midnight(page->book, page->policy, page->today)) / WF_HOUR;
+    return (page->today + EPOCH_WEEKDAY) % 7 < WORKING_DAYS && hour >= FIRST_HOUR &&
+           hour <= LAST_HOUR;
 }
 
 static void tell_coordinator(struct staff_page *page)
@@ -19,7 +27,8 @@ static void tell_coordinator(struct staff_page *page)
         return;
     page->role = STAFF_COORDINATOR;
     const json_t *account = visit_of(page)->run.account = staff_ask_account(page, json_object());
-    if (!account || staff_number_in(account, "toldOn") >= page->today || staff_number_in(account, "mailsOff") & STAFF_MAIL_WAITING)
+    if (!account || staff_number_in(account, "toldOn") >= page->today ||
+        staff_number_in(account, "mailsOff") & STAFF_MAIL_WAITING)
         return;
     struct today_lines lines = today_gather(page);
     /* The newest lines are last. */
@@ -40,7 +49,9 @@ static void list_coordinators(struct staff_page *page)
     const json_t *team = staff_team(page, STAFF_COORDINATOR, true);
     for (size_t i = 0; i < json_array_size(team); i++) {
         const json_t *member = json_array_get(team, i);
-        json_array_append_new(visit_of(page)->server->to_tell, json_pack("{s:s, s:s}", "account", staff_text_in(member, "account"), "association", staff_text_in(member, "association")));
+        json_array_append_new(visit_of(page)->server->to_tell,
+                              json_pack("{s:s, s:s}", "account", staff_text_in(member, "account"),
+                                        "association", staff_text_in(member, "association")));
     }
 }
 
@@ -54,7 +65,8 @@ static bool is_at_it(const struct staff_server *server)
     return false;
 }
 
-static void begin(struct staff_server *server, staff_page_f *work, const char *association, const char *account)
+static void begin(struct staff_server *server, staff_page_f *work, const char *association,
+                  const char *account)
 {
     struct staff_visit *visit = staff_visit_create(server, work);
     (void)g_strlcpy(visit->association, association, sizeof visit->association);
@@ -68,7 +80,8 @@ void staff_daily_turn(struct staff_server *server)
     wf_time hour = wf_worker_now(server->worker) / WF_HOUR;
     while (json_array_size(server->to_tell) && !is_at_it(server)) {
         const json_t *next = json_array_get(server->to_tell, 0);
-        begin(server, tell_coordinator, staff_text_in(next, "association"), staff_text_in(next, "account"));
+        begin(server, tell_coordinator, staff_text_in(next, "association"),
+              staff_text_in(next, "account"));
         json_array_remove(server->to_tell, 0);
     }
     if (hour == server->told_hour || is_at_it(server))
