@@ -142,6 +142,8 @@ class Journey:
             self.all("#remarks")[0].send_keys(WORDS)
             if self.has_script:
                 self.waits_until("offline")
+                self.all("button[value=submit]")[0].send_keys("\n")
+                self.visitor.waits_for(self.said("Your rating was not sent. Please send it again when you have a connection."))
                 # The tab is closed.  Chromium would put the departing page back online for its last try.
                 self.visitor.driver.execute_script("fetch = () => Promise.reject()")
                 self.visitor.driver.get("about:blank")

@@ -57,6 +57,15 @@
     setTimeout(() => form.removeEventListener("submit", stop));
   }
 
+  /* Saving is tried again by itself, but sending is not. */
+  function warnIfUnsent(event) {
+    if (event.submitter?.value === "submit") {
+      form.addEventListener("autosave", ({ detail }) => {
+        document.getElementById("unsent").hidden = detail.state !== "offline";
+      }, { once: true });
+    }
+  }
+
   function hear({ fields = {}, disputes = {}, unmerged }) {
     const shown = new FormData(form);
     const isShown = ([name, value]) => (shown.get(name) || "").replace(/\r/g, "").trim() === value.trim();
@@ -84,6 +93,7 @@
     count();
   });
   form.addEventListener("autosave", (event) => hear(event.detail.answer));
+  form.addEventListener("submit", warnIfUnsent);
   for (const link of document.querySelectorAll("#errors a")) {
     link.addEventListener("click", () => showPartOf(document.getElementById(link.hash.slice(1))));
   }
