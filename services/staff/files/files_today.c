@@ -72,7 +72,7 @@ static void add_changes(struct staff_page *page, const json_t *counts)
     add_change(page, staff_number_in(counts, "rated"), TEXT_RATED_ONE, TEXT_RATED_MANY, "");
     add_change(page, staff_number_in(counts, "registered"), TEXT_BEGAN_ONE, TEXT_BEGAN_MANY, "");
     add_change(page, staff_number_in(counts, "submitted"), TEXT_SUBMITTED_ONE, TEXT_SUBMITTED_MANY,
-               "review");
+               "any");
     add_change(page, staff_number_in(counts, "endorsed"), TEXT_ENDORSED_ONE, TEXT_ENDORSED_MANY,
                "closed");
     add_change(page, staff_number_in(counts, "overtaken"), TEXT_OVERTAKEN_ONE, TEXT_OVERTAKEN_MANY,

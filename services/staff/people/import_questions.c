@@ -21,6 +21,15 @@ static void offer(const struct asking *asking, const char *value, const char *la
                                 json_pack("{s:s s:s}", "value", value, "label", label));
 }
 
+static bool is_offered(const struct asking *asking, const char *value)
+{
+    for (size_t i = 0; i < json_array_size(asking->options); i++) {
+        if (strcmp(staff_text_in(json_array_get(asking->options, i), "value"), value) == 0)
+            return true;
+    }
+    return false;
+}
+
 static void offer_endorsements(const struct asking *asking)
 {
     const struct wf_edition *edition = wf_policy_edition(asking->page->policy, asking->page->today);
@@ -29,9 +38,11 @@ static void offer_endorsements(const struct asking *asking)
     for (int32_t line = ENDORSE__V1__AGE_LINE__IMH; line <= ENDORSE__V1__AGE_LINE__ECMH; line++) {
         if (asking->row->age_line != 0 && asking->row->age_line != line)
             continue;
-        for (int32_t category = first; category < WF_CATEGORIES; category++)
-            offer(asking, wf_category_name(category, line),
-                  wf_category_title(edition, category, line));
+        for (int32_t category = first; category < WF_CATEGORIES; category++) {
+            if (!is_offered(asking, wf_category_name(category, line)))
+                offer(asking, wf_category_name(category, line),
+                      wf_category_title(edition, category, line));
+        }
     }
 }
 

@@ -85,6 +85,20 @@ static const char *filter_of(struct staff_page *page)
     return filter;
 }
 
+/* An import gives more time without anyone granting it, and reminders name that day. */
+static void add_own_dates(struct staff_page *page, json_t *models, const json_t *rows,
+                          const json_t *summary)
+{
+    wf_date due = people_int(json_object_get(summary, "dates"), "due");
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *person = json_array_get(rows, i);
+        bool is_later =
+            json_is_true(json_object_get(person, "isOwing")) && people_int(person, "due") > due;
+        model_text(json_array_get(models, i), "own_due",
+                   is_later ? people_day(page, person, "due") : "");
+    }
+}
+
 void renewals_page(struct staff_page *page)
 {
     static const char *const owing[] = {"owing", "not-begun", "missing", "more-time", "late", NULL};
@@ -106,6 +120,7 @@ void renewals_page(struct staff_page *page)
                               "rows", people_row_models(page, rows), "list", list, "filter",
                               filter_of(page), "pages", staff_pages(page, ids->len));
     add_summary(page, model, summary);
+    add_own_dates(page, json_object_get(model, "rows"), rows, summary);
     model_text(model, "list_title", people_list_title(page, list));
     model_text(model, "list_kind",
                staff_field(page, "endorsement")[0]

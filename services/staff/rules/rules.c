@@ -1,0 +1,124 @@
+/* Rules and dates: the main figures of the association's policy, and whose they are. */
+#include "staff_page.h"
+
+#include "wf_config.h"
+#include "wf_policy_figures.h"
+
+#include <glib.h>
+#include <string.h>
+
+#include "rules_texts.def"
+
+enum part { APPLYING, RENEWING, CATEGORY };
+
+/* "USD 12.50" as the association writes it; "" if there is nothing to pay. */
+static const char *say_money(struct staff_page *page, const char *value)
+{
+    const char *amount = strchr(value, ' ');
+    const char *currency = wf_policy_edition(page->policy, page->today)->currency;
+    int64_t minor = (int64_t)(g_ascii_strtod(amount ? amount : value, NULL) * 100 + 0.5);
+    return minor > 0 ? staff_format(page, "%s", wf_money(page->locale, currency, minor)) : "";
+}
+
+/* "12-31" as "December 31": a date of a leap year, without the year. */
+static const char *say_day(struct staff_page *page, const char *value)
+{
+    wf_date date = WF_NO_DATE;
+    if (!wf_date_parse(staff_format(page, "2000-%s", value), &date))
+        return value;
+    g_autoptr(GString) day = g_string_new(staff_day(page, date));
+    (void)g_string_replace(day, ", 2000", "", 1);
+    (void)g_string_replace(day, " 2000", "", 1);
+    return staff_format(page, "%s", day->str);
+}
+
+static const struct rule {
+    enum part part;
+    const char *key;
+    const char *(*say)(struct staff_page *page, const char *value); /* NULL: as it is */
+} rules[] = {
+#define RULE(part, key, say) {part, #key, say},
+#include "rules_shown.def"
+#undef RULE
+};
+
+static void keep_figure(void *figures, const struct wf_policy_figure *figure)
+{
+    g_autofree char *name = g_strdup_printf("%d/%s", figure->category, figure->key);
+    bool is_own = figure->line > 0 && strcmp(figure->file, "network.conf") != 0;
+    (void)json_object_set_new(figures, name,
+                              json_pack("{s:s s:s s:b s:b}", "rule", figure->whole, "value",
+                                        figure->value, "is_own", is_own, "is_assumed",
+                                        strstr(figure->source, "assumed") != NULL));
+}
+
+/* Only the files know the sources.  NULL if they do not hold the rules in force, as before a reload. */
+static json_t *read_figures(struct staff_page *page)
+{
+    const char *folder = wf_config_text(wf_worker_config(page->worker), "policy_dir");
+    struct wf_error error = {0};
+    struct wf_policy_files *files = NULL;
+    if (wf_policy_files_open(folder, &files, &error))
+        return NULL;
+    json_t *figures = staff_keep(page, json_object());
+    const struct wf_association *written =
+        wf_policy_association(wf_policy_files_book(files), page->association);
+    bool is_read =
+        written && strcmp(written->digest, page->policy->digest) == 0 &&
+        !wf_policy_figures(files, page->association, page->today, keep_figure, figures, &error);
+    wf_policy_files_close(&files);
+    return is_read ? figures : NULL;
+}
+
+/* "Expires after 0 days" would say the opposite of what it means. */
+static bool is_unused(const char *value)
+{
+    static const char *const nothing[] = {"", "none", "0", "0%", NULL};
+    return g_strv_contains(nothing, value) || g_str_has_prefix(value, "0 ");
+}
+
+static json_t *part_model(struct staff_page *page, const json_t *figures, const char *heading,
+                          enum part part, int category)
+{
+    json_t *rows = json_array();
+    for (size_t i = 0; i < G_N_ELEMENTS(rules); i++) {
+        json_t *row = json_object_get(figures, staff_format(page, "%d/%s", category, rules[i].key));
+        if (!row || rules[i].part != part)
+            continue;
+        if (rules[i].say)
+            model_text(row, "value", rules[i].say(page, staff_text_in(row, "value")));
+        if (!is_unused(staff_text_in(row, "value")))
+            (void)json_array_append(rows, row);
+    }
+    return json_pack("{s:s s:o s:b}", "heading", heading, "rows", rows, "is_open",
+                     part == RENEWING);
+}
+
+static json_t *parts_model(struct staff_page *page, const json_t *figures)
+{
+    const struct wf_edition *edition = wf_policy_edition(page->policy, page->today);
+    json_t *parts = json_pack("[o o]", part_model(page, figures, TEXT_RENEWING, RENEWING, 0),
+                              part_model(page, figures, TEXT_APPLYING, APPLYING, 0));
+    for (int category = 1; category < WF_CATEGORIES; category++) {
+        const char *label = edition->categories[category].label;
+        if (edition->categories[category].offered)
+            (void)json_array_append_new(parts,
+                                        part_model(page, figures, label, CATEGORY, category));
+    }
+    return parts;
+}
+
+static void show_rules(struct staff_page *page)
+{
+    const json_t *figures = read_figures(page);
+    staff_show(page, "rules.html", TEXT_TITLE,
+               json_pack("{s:s s:o}", "day", staff_day(page, page->today), "parts",
+                         figures ? parts_model(page, figures) : json_array()));
+}
+
+static const struct staff_route routes[] = {
+    {STAFF_GET, "/A/more/rules", STAFF_COORDINATOR | STAFF_AUDITOR, show_rules}, {0}};
+static const struct staff_link links[] = {
+    {STAFF_MORE_ASSOCIATION, 30, "/A/more/rules", TEXT_TITLE, TEXT_HINT}, {0}};
+
+const struct staff_area rules_area = {.routes = routes, .links = links};
