@@ -27,6 +27,7 @@ def sign_in(system, robin):
     robin.picture("staff-sign-in")
     robin.open(wait_until("the link", lambda: letters_about(system, ROBIN, "Your link"))[0].entry)
     robin.press("Sign in")
+    robin.sees("4 applications were submitted")
     robin.picture("staff-today")
 
 
@@ -61,7 +62,7 @@ def remind_everyone(_, robin):
     robin.press("Today")
     robin.press("Remind them")
     robin.press("Send 12 reminders")
-    robin.sees("12 reminders leave at")
+    robin.sees("12 reminders leave at", "Due by")
 
 
 def import_ten(system, robin):
@@ -81,6 +82,15 @@ def print_the_figures(_, robin):
     robin.press("More")
     robin.press("Figures for the board")
     assert len(re.findall(rb"/Type /Page\b", base64.b64decode(robin.command("Page.printToPDF")["data"]))) == 1
+
+
+def read_the_rules(_, robin):
+    robin.press("More")
+    robin.press("Rules and dates")
+    assert "Your association, assumed" in robin.part("tr", "Renewal is due by").text
+    robin.toggle("Family Specialist")
+    robin.sees("$100", "24 months")
+    robin.picture("staff-rules")
 
 
 def set_aside(_, robin):
@@ -166,7 +176,7 @@ def main():
         with system:
             play.open_office(system.doors)
             for task in (sign_in, find_who_waits_longest, read_the_ratings, ask_for_more, take_it_back, remind_everyone,
-                         import_ten, print_the_figures, set_aside, invite_and_end, read_the_record):
+                         import_ten, print_the_figures, read_the_rules, set_aside, invite_and_end, read_the_record):
                 before = robin.clicks
                 task(system, robin)
                 print(f"{task.__name__}: {robin.clicks - before} clicks")

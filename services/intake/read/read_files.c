@@ -165,6 +165,19 @@ static bool view_list(struct listing *listing, const struct row *row)
     return stage[0] ? strcmp(stage, "any") == 0 || strcmp(stage, row->place.stage) == 0 : is_open;
 }
 
+/* A step counts even if the file has moved on.  Only its day is known. */
+static void count_steps(struct listing *listing, const struct read_brief *brief, wf_time since)
+{
+    const struct read_asked *asked = listing->asked;
+    wf_date first = wf_policy_local_date(asked->intake->policy.book, asked->association, since);
+    if (brief->registered_on != WF_NO_DATE && brief->registered_on >= first)
+        count(listing->counts, "registered", 1);
+    if (brief->submitted_on != WF_NO_DATE && brief->submitted_on >= first)
+        count(listing->counts, "submitted", 1);
+    if (brief->state == APPLICATION_ENDORSED)
+        count(listing->counts, "endorsed", 1);
+}
+
 /* Counts by side, and what is new since the time `since`. */
 static bool view_today(struct listing *listing, const struct row *row)
 {
@@ -176,7 +189,7 @@ static bool view_today(struct listing *listing, const struct row *row)
             count(listing->counts, "rated", 1);
     }
     if (brief->since > since)
-        count(listing->counts, application_state_name(brief->state), 1);
+        count_steps(listing, brief, since);
     if (brief->overtaken_at > since)
         count(listing->counts, "overtaken", 1);
     return strcmp(row->place.side, "me") == 0;
