@@ -161,12 +161,24 @@ static int tell(const struct telling *telling, const struct ratings_request *req
 
 /* ---- a page ---- */
 
-static bool is_wanted(const struct telling *telling, const struct ratings_request *request)
+/* Requests are stored as they arrived, but pages go by number.  NULL: there is no further answer. */
+static const struct ratings_request *next_wanted(const struct telling *telling, uint32_t after)
 {
-    const Endorse__V1__RatingsWanted *wanted = telling->wanted;
-    return request->number > wanted->after &&
-           (!wanted->request || wanted->request == request->number) &&
-           ratings_may_read(request, wanted->reviewer_id, telling->now);
+    const struct ratings_request *next = NULL;
+    uint32_t only = telling->wanted->request;
+    for (int32_t i = 0; telling->state && i < telling->state->request_count; i++) {
+        const struct ratings_request *request = &telling->state->requests[i];
+        bool is_open_to_someone = ratings_may_read(request, request->reader, telling->now);
+        if (is_open_to_someone && request->number > after && (!only || only == request->number) &&
+            (!next || request->number < next->number))
+            next = request;
+    }
+    return next;
+}
+
+static int deny(struct wf_error *error)
+{
+    return wf_fail(error, WF_DENIED, "Record who is reading before you ask for the answers.");
 }
 
 static void pack(json_t *list, uint32_t next, struct wf_buffer *reply)
@@ -186,25 +198,20 @@ int ratings_tell(struct ratings_service *service, const struct ratings_state *st
 {
     struct telling telling = {service, state, application, wanted, now};
     json_t *list = json_array();
-    uint32_t last = 0, next = 0;
-    size_t bytes = 0;
-    int result = 0;
-    for (int32_t i = 0; state && !result && !next && i < state->request_count; i++) {
-        const struct ratings_request *request = &state->requests[i];
-        if (!is_wanted(&telling, request))
-            continue;
-        if (bytes > PAGE_BYTES) {
-            next = last;
-            continue;
-        }
-        result = tell(&telling, request, list, error);
+    const struct ratings_request *request = next_wanted(&telling, wanted->after);
+    uint32_t last = 0;
+    int result = next_wanted(&telling, 0) ? 0 : deny(error);
+    for (size_t bytes = 0; !result && request && bytes <= PAGE_BYTES;
+         request = next_wanted(&telling, last)) {
+        /* If another reader came in between, a page without this answer would look complete. */
+        result = ratings_may_read(request, wanted->reviewer_id, now)
+                     ? tell(&telling, request, list, error)
+                     : deny(error);
         bytes += request->paper.length;
         last = request->number;
     }
-    if (!result && !last && !wanted->after)
-        result = wf_fail(error, WF_DENIED, "Record who is reading before you ask for the answers.");
     if (!result)
-        pack(list, next, reply);
+        pack(list, request ? last : 0, reply);
     json_decref(list);
     return result;
 }

@@ -279,6 +279,65 @@ START_TEST(answers_are_told_to_whom_the_story_names_and_to_nobody_else)
 }
 END_TEST
 
+/* Four answers that need two pages.  The requests did not arrive in the order of their numbers. */
+static void answer_at_length(void)
+{
+    static const char *const raters[] = {"", "R-1", "R-2", "R-3", "R-4"};
+    static const uint32_t arrivals[] = {2, 3, 4, 1};
+    for (int i = 0; i < 4; i++) {
+        (void)ratings_world_ask(world, arrivals[i], raters[arrivals[i]], ratings_day(0));
+        (void)form(WF_MESSAGE_RATING_SUBMITTED, arrivals[i], "x", ratings_day(0));
+    }
+    (void)read_as("portal/MA", "V-1", ratings_day(2));
+    for (int i = 0; i < 4; i++)
+        world->state.requests[i].paper.length = WF_FORM_REMARKS_TOTAL_MAX;
+}
+
+/* Appends the page, and returns where the next begins; -1 if it is refused. */
+static int turn_page(int after, struct wf_buffer *pages)
+{
+    struct wf_buffer reply = {0};
+    Endorse__V1__RatingsWanted wanted = ENDORSE__V1__RATINGS_WANTED__INIT;
+    wanted.reviewer_id = (char *)"V-1";
+    wanted.after = (uint32_t)after;
+    if (ratings_tell(&world->service, &world->state, RATINGS_WORLD_APPLICATION, &wanted,
+                     ratings_day(2), &reply, &world->error))
+        return -1;
+    Endorse__V1__RatingsText *text =
+        endorse__v1__ratings_text__unpack(NULL, reply.length, reply.data);
+    int next = (int)text->next;
+    wf_buffer_text(pages, text->ratings_json);
+    endorse__v1__ratings_text__free_unpacked(text, NULL);
+    wf_buffer_fini(&reply);
+    return next;
+}
+
+START_TEST(pages_hold_every_answer)
+{
+    struct wf_buffer pages = {0};
+    answer_at_length();
+    int next = turn_page(0, &pages);
+    ck_assert_int_gt(next, 0);
+    ck_assert_int_eq(turn_page(next, &pages), 0);
+    ck_assert(holds(&pages, "R-1") && holds(&pages, "R-2") && holds(&pages, "R-3") &&
+              holds(&pages, "R-4"));
+    wf_buffer_fini(&pages);
+}
+END_TEST
+
+START_TEST(a_page_is_refused_when_another_reader_came_in_between)
+{
+    struct wf_buffer pages = {0};
+    answer_at_length();
+    int next = turn_page(0, &pages);
+    ck_assert_int_gt(next, 0);
+    (void)read_as("operator/ann", "", ratings_day(2));
+    ck_assert_int_eq(turn_page(next, &pages), -1);
+    ck_assert_int_eq(world->error.code, WF_DENIED);
+    wf_buffer_fini(&pages);
+}
+END_TEST
+
 START_TEST(answers_whose_key_is_gone_are_said_to_be_unreadable)
 {
     (void)ratings_world_ask(world, 1, "R-1", ratings_day(0));
@@ -412,6 +471,8 @@ int main(void)
     tcase_add_test(secrecy, the_page_holds_the_draft);
     tcase_add_test(secrecy, a_link_is_given_to_an_operator_who_says_why);
     tcase_add_test(secrecy, answers_are_told_to_whom_the_story_names_and_to_nobody_else);
+    tcase_add_test(secrecy, pages_hold_every_answer);
+    tcase_add_test(secrecy, a_page_is_refused_when_another_reader_came_in_between);
     tcase_add_test(secrecy, answers_whose_key_is_gone_are_said_to_be_unreadable);
     tcase_add_test(secrecy, every_link_that_is_not_good_has_the_same_answer);
     tcase_add_test(secrecy, a_sender_cannot_say_what_is_kept);
