@@ -38,11 +38,23 @@ static void append(struct wf_buffer *out, json_t *json)
 
 /* ---- a judgement ---- */
 
-static json_t *rule_json(const Endorse__V1__JudgedRule *rule, const char *edition,
-                         const struct standing_exception *waiver)
+static json_t *worded_json(const Endorse__V1__JudgedRule *rule, struct standing_wording how)
 {
+    struct wf_buffer text = {0};
+    standing_say_rule(rule, how, &text);
+    json_t *object = wf_judged_rule_json(rule, wf_buffer_string(&text), how.edition->name);
+    wf_buffer_fini(&text);
+    return object;
+}
+
+static json_t *rule_json(const struct standing_case *at, const Endorse__V1__JudgedRule *rule,
+                         wf_date due)
+{
+    const struct standing_exception *waiver = standing_waiver(at->standing, due, rule->requirement);
+    struct standing_wording how = {
+        .at = at, .edition = standing_edition(at->association, due), .is_waived = waiver != NULL};
     enum standing_need need = standing_need_of(rule);
-    json_t *object = wf_judged_rule_json(rule, standing_need_rows[need].text, edition);
+    json_t *object = worded_json(rule, how);
     /* Here the rule has no category in front. */
     (void)json_object_set_new(object, "rule", json_string(standing_need_rows[need].rule));
     if (waiver != NULL) {
@@ -65,13 +77,8 @@ static struct lists lists_with_form(const struct standing_case *at, int32_t plac
     Endorse__V1__Judgement *judgement = standing_judge_one(at, place, gives_rsc);
     wf_date due = at->standing->designations[place].term.due;
     struct lists lists = {json_array(), json_array()};
-    for (size_t i = 0; i < judgement->n_rules; i++) {
-        const Endorse__V1__JudgedRule *rule = judgement->rules[i];
-        const struct standing_exception *waiver =
-            standing_waiver(at->standing, due, rule->requirement);
-        (void)json_array_append_new(lists.requirements,
-                                    rule_json(rule, judgement->edition, waiver));
-    }
+    for (size_t i = 0; i < judgement->n_rules; i++)
+        (void)json_array_append_new(lists.requirements, rule_json(at, judgement->rules[i], due));
     for (size_t i = 0; i < judgement->n_doubts && i < ENTRIES_MAX; i++) {
         const Endorse__V1__JudgedDoubt *doubt = judgement->doubts[i];
         (void)json_array_append_new(lists.not_counted,
@@ -200,11 +207,9 @@ static json_t *return_json(const struct standing_case *at)
     struct standing_return needs = standing_return_needs(at->policy, at->standing, at->today);
     Endorse__V1__Judgement *judgement = standing_judge_return(at, &needs);
     json_t *rules = json_array();
-    for (size_t i = 0; i < judgement->n_rules; i++) {
-        const Endorse__V1__JudgedRule *rule = judgement->rules[i];
-        const char *text = standing_return_text(standing_need_of(rule));
-        (void)json_array_append_new(rules, wf_judged_rule_json(rule, text, judgement->edition));
-    }
+    struct standing_wording how = {.at = at, .edition = needs.edition, .is_return = true};
+    for (size_t i = 0; i < judgement->n_rules; i++)
+        (void)json_array_append_new(rules, worded_json(judgement->rules[i], how));
     wf_judgement_free(judgement);
     return json_pack("{s:b s:o s:o}", "byApplication", needs.is_by_application, "missing",
                      missing_json(rules, false), "requirements", rules);

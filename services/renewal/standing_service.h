@@ -67,8 +67,14 @@ const char *standing_locale(const void *policy, const void *state);
 void standing_say_event(const void *event, const char *locale, struct wf_buffer *out);
 void standing_say_waiting(const void *policy, const void *state, struct wf_buffer *out);
 void standing_say_waiting_on(const struct standing_case *at, struct wf_buffer *out);
-/* The sentence of a requirement as it applies to a reinstatement. */
-const char *standing_return_text(enum standing_need need);
+/* The sentence of a judged requirement.  If it is not met, it says what is missing. */
+struct standing_wording {
+    const struct standing_case *at;
+    const struct wf_edition *edition;
+    bool is_return, is_waived;
+};
+void standing_say_rule(const Endorse__V1__JudgedRule *rule, struct standing_wording how,
+                       struct wf_buffer *out);
 
 /* ---- standing_json.c: the caller frees each returned text ---- */
 struct standing_refusal {

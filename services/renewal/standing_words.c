@@ -297,15 +297,51 @@ void standing_say_waiting(const void *policy, const void *state, struct wf_buffe
     standing_say_waiting_on(&at, out);
 }
 
-const char *standing_return_text(enum standing_need need)
+/* ---- one requirement ---- */
+
+static void list_lack(struct standing_items *items, const Endorse__V1__JudgedRule *rule,
+                      struct standing_wording how)
 {
-    static const char *const texts[STANDING_NEED_COUNT] = {
-        [STANDING_NEED_TRAINING] = TEXT_TO_RETURN_TRAINING,
-        [STANDING_NEED_RSC] = TEXT_TO_RETURN_RSC,
-        [STANDING_NEED_FEE] = TEXT_TO_RETURN_FEE,
-        [STANDING_NEED_ETHICS] = TEXT_TO_RETURN_ETHICS,
-        [STANDING_NEED_NO_SANCTION] = TEXT_TO_RETURN_NO_SANCTION,
-        [STANDING_NEED_MEMBERSHIP] = TEXT_TO_RETURN_MEMBERSHIP,
+    const char *const texts[STANDING_NEED_COUNT] = {
+        [STANDING_NEED_FORM] = TEXT_FORM,
+        [STANDING_NEED_TRAINING] = how.is_return ? TEXT_RETURN_TRAINING : TEXT_TRAINING,
+        [STANDING_NEED_DEI] = TEXT_DEI,
+        [STANDING_NEED_RSC_TRAINING] = TEXT_RSC_TRAINING,
+        [STANDING_NEED_RSC] = TEXT_RSC,
+        [STANDING_NEED_ETHICS] = TEXT_ETHICS,
+        [STANDING_NEED_NO_SANCTION] = TEXT_NO_SANCTION,
+        [STANDING_NEED_MEMBERSHIP] = how.is_return ? TEXT_MEMBERSHIP_NOW : TEXT_MEMBERSHIP_DUE,
+        [STANDING_NEED_AUDIT] = TEXT_AUDIT,
     };
-    return texts[need];
+    enum standing_need need = standing_need_of(rule);
+    if (need == STANDING_NEED_FEE)
+        list_fee(items, how.at, how.edition, rule, TEXT_RETURN_FEE); /* it may include a late fee */
+    else if (need == STANDING_NEED_RSC_MONTHS)
+        wf_say(item(items), TEXT_RSC_MONTHS,
+               {"months", wf_counted(rule->needed, TEXT_MONTH, TEXT_MONTHS)});
+    else if (need == STANDING_NEED_RSC && how.is_return)
+        wf_buffer_text(item(items), TEXT_RETURN_PROVIDER);
+    else if (strcmp(rule->unit, "yes") == 0)
+        wf_buffer_text(item(items), texts[need]);
+    else
+        list_hours(items, rule, texts[need]);
+}
+
+void standing_say_rule(const Endorse__V1__JudgedRule *rule, struct standing_wording how,
+                       struct wf_buffer *out)
+{
+    struct standing_items items = {0};
+    struct wf_buffer lack = {0};
+    if (rule->met) {
+        wf_buffer_text(out, how.is_waived ? TEXT_IS_WAIVED
+                                          : standing_need_rows[standing_need_of(rule)].text);
+        return;
+    }
+    bool is_hours = strcmp(rule->unit, "hour-hundredths") == 0 || strcmp(rule->unit, "months") == 0;
+    bool is_attested = is_hours && !how.is_return && how.edition->renewal_attested;
+    list_lack(&items, rule, how);
+    standing_items_say(&items, &lack, NULL);
+    wf_say(out, is_attested ? TEXT_IS_ATTESTED : TEXT_IS_MISSING,
+           {"item", wf_buffer_string(&lack)});
+    wf_buffer_fini(&lack);
 }

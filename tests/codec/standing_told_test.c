@@ -135,6 +135,8 @@ START_TEST(spec_4_a_refusal_lists_what_was_judged_and_fits)
     ck_assert_int_eq(json_integer_value(json_object_get(training, "have")), 128);
     ck_assert_int_eq(json_integer_value(json_object_get(training, "short")), 1372);
     ck_assert_int_eq(json_integer_value(json_object_get(training, "byLeftOut")), 116);
+    ck_assert_str_eq(json_string_value(json_object_get(training, "text")),
+                     "Still missing: 13.72 more hours of training (1.28 of 15 so far).");
     ck_assert_str_eq(json_string_value(json_object_get(training, "rule")),
                      "renewal_training_hours");
     json_decref(rows);
@@ -161,6 +163,31 @@ START_TEST(spec_4_operations_see_each_requirement)
     ck_assert_str_eq(json_string_value(json_object_get(doubt, "why")), "before-cycle");
     json_decref(judged);
     wf_buffer_fini(&json);
+}
+END_TEST
+
+static void assert_texts_agree(const json_t *rows)
+{
+    ck_assert_uint_gt(json_array_size(rows), 0);
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        const char *text = json_string_value(json_object_get(row, "text"));
+        ck_assert_msg(json_is_false(json_object_get(row, "met")) ==
+                          (strstr(text, "Still missing: ") != NULL),
+                      "%s", text);
+    }
+}
+
+START_TEST(spec_4_an_unmet_requirement_says_what_is_missing)
+{
+    script_play("at MI-AIMH; 2024-11-01 grant FS endorsed 2022-11-01; 2025-11-02 hours h1 training "
+                "1 imh 2025-02-01..2025-03-01");
+    struct standing_case at = standing_case_at(&policy, &state, noon("2025-11-02"));
+    json_t *told = standing_portal_json(&at);
+    assert_texts_agree(json_object_get(json_object_get(told, "reinstatement"), "requirements"));
+    assert_texts_agree(
+        json_object_get(json_array_get(json_object_get(told, "categories"), 0), "requirements"));
+    json_decref(told);
 }
 END_TEST
 
@@ -238,6 +265,7 @@ int main(void)
     tcase_add_loop_test(cases, spec_1_everything_is_stored, 0, waits.count);
     tcase_add_test(cases, spec_4_a_refusal_lists_what_was_judged_and_fits);
     tcase_add_test(cases, spec_4_operations_see_each_requirement);
+    tcase_add_test(cases, spec_4_an_unmet_requirement_says_what_is_missing);
     tcase_add_test(cases, spec_4_every_reason_fits);
     tcase_add_test(cases, spec_2_14_a_transfer_is_granted_as_it_was_earned);
     tcase_add_test(cases, spec_2_12_the_draw_is_told_with_its_seed);
