@@ -150,8 +150,27 @@ def check_longest_paper(exams, redactor):
     exams.sealed(before)
 
 
+def check_borrowed_form(exams, redactor):
+    """The canary's form does not make a real applicant's paper the canary's."""
+    known = set(waiting(exams))
+    exams.sit(exams.cases[5], TELLING, form="canary-1", language="qaa")
+    handle, = wait_until("a paper on the canary's form", lambda: set(waiting(exams)) - known)
+    assert exams.doors.run("exam", "redact", "show", handle, "--as", "canary-redactor") != 0
+    assert handle in redactor.get(redactor.base)
+
+
+def check_new_address(exams):
+    """Whoever can change a redactor's address must not become one."""
+    person = exams.redactor(Examiner(91))
+    desk, path = reader.sign_in(exams.links(person)[0]), f"/check/{waiting(exams)[0]}"
+    assert fetch(desk, path)[0] == 200
+    exams.publish(*exams.cases[1].person_events(person.key, person.name, "someone-else@home.example"))
+    exams.wait_quiet()
+    assert fetch(desk, path)[0] == 403
+
+
 def main():
-    exams = ExamInstallation(mentors=5, readers=2, profiles=False)
+    exams = ExamInstallation(mentors=6, readers=2, profiles=False)
     exams.settings += 'policy_dir = "%s"\n' % shutil.copytree(os.path.join(ROOT, "deploy", "policy"), os.path.join(exams.state, "rules"))
     with exams:
         person = exams.redactor(Examiner(90))
@@ -161,6 +180,8 @@ def main():
         check_doubts(exams, redactor, desk)
         check_plain_papers_wait(exams)
         check_longest_paper(exams, redactor)
+        check_new_address(exams)
+        check_borrowed_form(exams, redactor)
         assert [letter.subject for letter in exams.mails(person)] == ["You can now check exam papers", "Please check an exam paper"]
         exams.doors.ctl("operators", "revoke", person.key, "--reason", "Left", "--as", "ann")
         assert fetch(redactor, f"/check/{waiting(exams)[0]}")[0] == 403

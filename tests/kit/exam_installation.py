@@ -108,11 +108,11 @@ class ExamInstallation(System):
         return [row for row in self.outcomes(PORTAL) if row["type"] == f"org.endorse.{kind}.v1" and
                 (case is None or row["subject"].endswith("/" + case.id))]
 
-    def sit(self, case, answers=PLAIN, exam="EX-1"):
+    def sit(self, case, answers=PLAIN, exam="EX-1", form=FORM, language="en"):
         """A sitting, Part One passed, and the essay."""
         self.publish(case.event("exam.scheduled", {"examId": exam, "sittingOn": datetime.date.today().isoformat()}),
                      case.event("exam.part.resulted", {"examId": exam, "part": 1, "correct": 55, "items": 60}),
-                     case.event("exam.essay.submitted", {"examId": exam, "form": FORM, "language": "en", "answers": list(answers)}))
+                     case.event("exam.essay.submitted", {"examId": exam, "form": form, "language": language, "answers": list(answers)}))
 
     def papers(self):
         return {row["handle"] for row in self.doors.ctl("exam", "list")}

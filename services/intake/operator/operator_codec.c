@@ -19,6 +19,7 @@ static const struct record_member head[] = {
     RECORD(2, INT, operator_state, roles),
     RECORD(3, BYTES, operator_state, key),
     RECORD(4, TEXT, operator_state, person),
+    RECORD(5, LONG, operator_state, vouched_at),
 };
 
 void operator_write(const void *state, struct wf_fields *fields)

@@ -32,6 +32,7 @@ bool operator_checks_at_desk(const struct operator_state *state)
 
 struct work {
     const struct operator_event *event;
+    wf_time now;
     struct operator_state *after;
     struct operator_effects *effects;
 };
@@ -82,6 +83,8 @@ static struct wf_verdict rule_put(struct work *work)
     work->after->roles = work->event->roles;
     memcpy(work->after->key, work->event->key, sizeof work->after->key);
     memcpy(work->after->person, work->event->person, sizeof work->after->person);
+    if (work->after->person[0])
+        work->after->vouched_at = work->now;
     work->effects->tell = true;
     return wf_applied();
 }
@@ -108,9 +111,8 @@ struct wf_verdict operator_step(const void *policy, const void *before, const vo
                                 wf_time now, void *after, void *effects)
 {
     const struct operator_state *known = before;
-    struct work work = {.event = event, .after = after, .effects = effects};
+    struct work work = {.event = event, .now = now, .after = after, .effects = effects};
     (void)policy;
-    (void)now;
     *work.after = *known;
     struct wf_verdict verdict = cells[work.event->kind][known->state](&work);
     if (verdict.step != WF_APPLIED)

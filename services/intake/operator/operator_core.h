@@ -30,6 +30,7 @@ struct operator_state {
     int32_t roles; /* one bit for each of the protocol's OperatorRole */
     uint8_t key[OPERATOR_KEY];
     char person[WF_ID_MAX + 1]; /* "": no person of the portals */
+    wf_time vouched_at;         /* when they were added as that person */
 };
 struct operator_event {
     struct wf_event_meta meta;

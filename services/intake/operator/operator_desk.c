@@ -1,6 +1,7 @@
 #include "operator_desk.h"
 
 #include "operator_seal.h"
+#include "person_codec.h"
 #include "wf_arena.h"
 #include "wf_seal.h"
 
@@ -52,6 +53,23 @@ static bool is_pass_of(const struct intake *intake, const char *pass, const char
            wf_time_to_utc_date(wf_worker_now(intake->worker)) - PASS_SPARE_DAYS <= until;
 }
 
+/* A portal or a coordinator can change a person's address, or merge the record into another.  The links then
+ * go to someone for whom no operator has vouched. */
+static int check_address(const struct intake *intake, const struct operator_state *redactor,
+                         struct wf_error *error)
+{
+    struct wf_load load = {.kind = "person", .id = redactor->person};
+    g_autofree struct person_state *person = g_new0(struct person_state, 1);
+    bool failed = wf_store_load(wf_worker_store(intake->worker), &load, 1, error) ||
+                  person_read(&load.fields, person, error);
+    wf_fields_fini(&load.fields);
+    if (failed)
+        return -1;
+    if (person->joined[0] || person->addressed_at > redactor->vouched_at)
+        return wf_fail(error, WF_DENIED, "%s", paper_reasons[PAPER_REASON_ROLE].text);
+    return 0;
+}
+
 int operator_check_pass(const struct intake *intake, const char *pass, struct paper_signer *signer,
                         struct wf_error *error)
 {
@@ -65,7 +83,7 @@ int operator_check_pass(const struct intake *intake, const char *pass, struct pa
     }
     if (!operator_checks_at_desk(&state) || signer->reads)
         return wf_fail(error, WF_DENIED, "%s", paper_reasons[PAPER_REASON_ROLE].text);
-    return 0;
+    return check_address(intake, &state, error);
 }
 
 static int keep_check(const struct intake *intake, Endorse__V1__CheckDone done,

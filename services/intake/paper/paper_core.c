@@ -298,9 +298,13 @@ static bool is_excluded(const struct paper_state *state, const char *operator_id
     return false;
 }
 
+/* A portal can send the canary's form for anyone, so the IDs count too. */
 bool paper_is_canary(const struct paper_state *state)
 {
-    return strcmp(state->form, "canary-1") == 0 && strcmp(state->language, "qaa") == 0;
+    static const char prefix[] = "canary-";
+    return memcmp(state->application, prefix, sizeof prefix - 1) == 0 &&
+           memcmp(state->person, prefix, sizeof prefix - 1) == 0 &&
+           strcmp(state->form, "canary-1") == 0 && strcmp(state->language, "qaa") == 0;
 }
 
 enum paper_reason_id paper_may_redact(const struct paper_state *state,
