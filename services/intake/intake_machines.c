@@ -15,6 +15,7 @@
 #include "person_plan.h"
 #include "portal_codec.h"
 #include "reader_codec.h"
+#include "reader_staff.h"
 #include "watcher_codec.h"
 
 #include <string.h>
@@ -101,6 +102,10 @@ bool intake_exam_perform(struct intake *intake, const struct wf_address *aggrega
     if (strcmp(aggregate->kind, paper_machine.kind) == 0) {
         WF_ASSERT(size == sizeof(struct paper_job));
         paper_perform(intake, aggregate, job);
+        return true;
+    }
+    if (strcmp(aggregate->kind, account_machine.kind) == 0) {
+        reader_recheck(intake, NULL);
         return true;
     }
     if (strcmp(aggregate->kind, reader_machine.kind) == 0) {

@@ -17,7 +17,10 @@ static void job(struct told *told, const struct wf_address *aggregate, const voi
     if (strcmp(aggregate->kind, "reader") == 0) {
         const struct reader_job *given = job;
         ck_assert_uint_eq(size, sizeof *given);
-        told_say(told, "job gather %u of %s", given->gathering, given->person);
+        if (given->rechecks)
+            told_say(told, "job recheck");
+        else
+            told_say(told, "job gather %u of %s", given->gathering, given->person);
         return;
     }
     const struct paper_job *given = job;

@@ -94,8 +94,10 @@ static int account_plan(void *service, const void *before, const void *event,
     (void)service, (void)before, (void)error;
     if (verdict.step != WF_APPLIED)
         return 0;
-    if (act->kind == ACCOUNT_EVENT_GRANT || act->kind == ACCOUNT_EVENT_END)
+    if (act->kind == ACCOUNT_EVENT_GRANT || act->kind == ACCOUNT_EVENT_END) {
         account_team_touch(plan, act->meta.self.id);
+        wf_plan_perform(plan, &act->kind, sizeof act->kind); /* reader_recheck() */
+    }
     write_to_account(&telling, act, after, effects);
     for (int32_t i = 0; i < act->coordinator_count; i++)
         send_letter(&telling, act,

@@ -8,6 +8,7 @@
 #include "wf_arena.h"
 #include "wf_log.h"
 #include "wf_seal.h"
+#include "wf_staff.h"
 
 #include "endorse/v1/events.pb-c.h"
 #include "endorse/v1/exam.pb-c.h"
@@ -111,6 +112,8 @@ static int gather_people(struct gathering *gathering, struct wf_error *error)
 {
     const struct paper_state *state = gathering->state;
     gathering->tokens.key = gathering->intake->conflict_key;
+    conflict_of_staff(&gathering->tokens, STAFF_OPS);
+    conflict_of_staff(&gathering->tokens, state->association);
     if (gather_person(gathering, state->person, true, error) < 0)
         return -1;
     for (int32_t i = 0; i < state->person_count; i++) {

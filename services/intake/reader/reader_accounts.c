@@ -13,8 +13,30 @@ enum { LINKS_BY_ADDRESS = READER_LINKS_A_DAY / 2, OF_ONE_PARTITION = 500 };
 
 static void take_account(void *context, struct wf_bytes account, int64_t score)
 {
+    g_autofree char *id = g_strndup((const char *)account.data, account.length);
     (void)score;
-    g_ptr_array_add(context, g_strndup((const char *)account.data, account.length));
+    g_strv_builder_add(context, id);
+}
+
+char **reader_accounts(const struct intake *intake, struct wf_error *error)
+{
+    g_autoptr(GStrvBuilder) accounts = g_strv_builder_new();
+    for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
+        if (wf_store_zset(wf_worker_store(intake->worker), partition, READER_INDEX, 0,
+                          OF_ONE_PARTITION, take_account, accounts, error) < 0)
+            return NULL;
+    }
+    return g_strv_builder_end(accounts);
+}
+
+int reader_load(const struct intake *intake, const char *account, struct reader_state *state,
+                struct wf_error *error)
+{
+    struct wf_load load = {.kind = "reader", .id = account};
+    bool failed = wf_store_load(wf_worker_store(intake->worker), &load, 1, error) ||
+                  reader_read(&load.fields, state, error);
+    wf_fields_fini(&load.fields);
+    return failed ? -1 : 0;
 }
 
 static int add_if_theirs(const struct intake *intake, char *account, const char *email,
@@ -22,11 +44,9 @@ static int add_if_theirs(const struct intake *intake, char *account, const char 
 {
     Endorse__V1__AccountsFound found = ENDORSE__V1__ACCOUNTS_FOUND__INIT;
     struct wf_store *store = wf_worker_store(intake->worker);
-    struct wf_load load = {.kind = "reader", .id = account};
     struct reader_state state = {0};
     struct wf_person_card card = {.id = ""};
-    bool failed = wf_store_load(store, &load, 1, error) || reader_read(&load.fields, &state, error);
-    wf_fields_fini(&load.fields);
+    bool failed = reader_load(intake, account, &state, error);
     memcpy(card.id, state.person, sizeof card.id);
     if (failed || wf_people_read(store, intake->person_key, &card, 1, error))
         return -1;
@@ -45,16 +65,14 @@ int reader_find_accounts(void *service, struct wf_worker *worker, const Protobuf
                          struct wf_error *error)
 {
     const char *email = ((const Endorse__V1__AccountsAsked *)payload)->email;
-    g_autoptr(GPtrArray) accounts = g_ptr_array_new_with_free_func(g_free);
+    g_auto(GStrv) accounts = reader_accounts(service, error);
+    (void)worker;
     (void)id;
     (void)state;
-    for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
-        if (wf_store_zset(wf_worker_store(worker), partition, READER_INDEX, 0, OF_ONE_PARTITION,
-                          take_account, accounts, error) < 0)
-            return -1;
-    }
-    for (guint i = 0; i < accounts->len; i++) {
-        if (add_if_theirs(service, accounts->pdata[i], email, reply, error) < 0)
+    if (!accounts)
+        return -1;
+    for (char **account = accounts; *account; account++) {
+        if (add_if_theirs(service, *account, email, reply, error) < 0)
             return -1;
     }
     return 0;

@@ -4,6 +4,7 @@
 #include "operator_desk.h"
 #include "paper_codec.h"
 #include "reader_codec.h"
+#include "reader_staff.h"
 #include "telling.h"
 #include "wf_log.h"
 #include "wf_messages.h"
@@ -165,9 +166,9 @@ static int reader_plan(void *service, const void *before, const void *event,
         list_account(plan, told->meta.self.id);
     for (int32_t i = 0; verdict.step == WF_APPLIED && i < list->count; i++) {
         struct reader_job job;
+        memset(&job, 0, sizeof job);
         switch (list->list[i]) {
         case READER_GATHER:
-            memset(&job, 0, sizeof job);
             job.gathering = reader->gathering;
             memcpy(job.person, reader->person, sizeof job.person);
             wf_plan_perform(plan, &job, sizeof job);
@@ -177,6 +178,9 @@ static int reader_plan(void *service, const void *before, const void *event,
             break;
         case READER_MAIL:
             send_mail(plan, service, told->meta.self.id, reader, list);
+            job.rechecks = true; /* the news of a role can be lost in a crash */
+            if (!reader->redacts)
+                wf_plan_perform(plan, &job, sizeof job);
             break;
         case READER_SEND_DELAY:
             send_delay(plan, told);
@@ -195,15 +199,16 @@ void reader_perform(struct intake *intake, const struct wf_address *reader,
     Endorse__V1__ConflictToken tokens[PAPER_TOKENS];
     Endorse__V1__ConflictToken *list[PAPER_TOKENS];
     struct conflict_set set = {.key = intake->conflict_key};
-    struct paper_record record;
     struct wf_buffer packed = {0};
     struct wf_error error = {0};
-    if (paper_record_open(intake, job->person, &record, &error) < 0) {
+    if (job->rechecks) {
+        reader_recheck(intake, reader->id);
+        return;
+    }
+    if (reader_tokens(intake, job->person, &set, &error) < 0) {
         wf_log(WF_LOG_PAPER_JOB, "cause=%s", error.text);
         return; /* the reader's deadline retries the job */
     }
-    conflict_of_reader(&set, &record);
-    paper_record_close(&record);
     paper_pack_tokens(set.tokens, set.count, tokens, list);
     message.gathering = job->gathering;
     message.n_tokens = (size_t)set.count;

@@ -202,3 +202,11 @@ void conflict_of_reader(struct conflict_set *set, const struct paper_record *rea
         as_supervisor(set, reader->profile->supervisors[i]);
     add_surroundings(set, reader);
 }
+
+void conflict_of_staff(struct conflict_set *set, const char *place)
+{
+    struct wf_buffer text = {0};
+    wf_buffer_format(&text, "staff-of\n%s", place);
+    add_exact(set, PERSON, wf_buffer_string(&text));
+    wf_buffer_fini(&text);
+}

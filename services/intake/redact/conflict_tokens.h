@@ -15,5 +15,7 @@ void conflict_of_writer(struct conflict_set *set, const struct paper_record *wri
 /* Adds the ID and names of someone connected with the writer. */
 void conflict_of_companion(struct conflict_set *set, const struct paper_record *person);
 void conflict_of_reader(struct conflict_set *set, const struct paper_record *reader);
+/* What the staff of an association, or of STAFF_OPS, share with the papers they must not read. */
+void conflict_of_staff(struct conflict_set *set, const char *place);
 
 #endif
