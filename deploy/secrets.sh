@@ -5,6 +5,7 @@
 random_hex() { od -An -tx1 -N"$1" /dev/urandom | tr -d ' \n'; }
 
 # Which programs hold each secret.  The values are created at the first start and never change.
+# A rotation adds lines beside them (common/wire/wf_keyring.h).
 secret_holders() {
     cat <<'TABLE'
 person-key       intake gateway courier
@@ -38,20 +39,44 @@ has_secret() { # has_secret NAME FILE...
     return 1
 }
 
+# `endorsectl keys` leaves lines "PROGRAM NAME VALUE" in one file, so that all programs change keys at the same start.
+# That file goes last: a start that is cut short here is completed by the next.
+take_pending_keys() {
+    local pending=$state_dir/secrets/pending-keys file public
+    flock 7 # not during a backup or another change of keys
+    for file in "$state_dir"/secrets/*.secrets; do
+        awk -v program="$(basename "$file" .secrets)" '
+            FILENAME == ARGV[1] { if ($1 == program) { changed[$2]; lines = lines $2 " " $3 "\n" } next }
+            !($1 in changed)
+            END { printf "%s", lines }' "$pending" "$file" >"$file.new"
+        sync "$file.new"
+        mv "$file.new" "$file"
+    done
+    public=$(awk '$2 == "door-public" { print $3 }' "$pending")
+    if [ -n "$public" ]; then
+        printf '%s\n' "$public" >"$state_dir/door.public"
+        sync "$state_dir/door.public"
+    fi
+    sync "$state_dir/secrets"
+    rm "$pending"
+}
+
 make_secrets() {
     local folder=$state_dir/secrets name program holders
     umask 077
+    [ ! -f "$folder/pending-keys" ] || take_pending_keys 7<"$state_dir"
     for name in $spokes endorsectl admin; do
         [ -f "$folder/$name.secrets" ] || printf 'redis-password %s\n' "$(random_hex 32)" >"$folder/$name.secrets"
     done
     while read -r name holders; do
-        local value=""
+        local value="" rings
         for program in $holders; do
             [ -f "$folder/$program.secrets" ] || continue # not part of this installation
             has_secret "$name" "$folder/$program.secrets" || {
                 # shellcheck disable=SC2086 # a list of programs
                 value=${value:-$(known_value "$name" $holders)}
-                printf '%s %s\n' "$name" "$value" >>"$folder/$program.secrets"
+                rings=$(awk -v ring="$name." 'index($1, ring) == 1 && !seen[$1]++' "$folder"/*.secrets)
+                printf '%s\n' ${rings:+"$rings"} "$name $value" >>"$folder/$program.secrets"
             }
         done
     done < <(secret_holders)

@@ -3,6 +3,7 @@
 
 #include "wf_address.h"
 #include "wf_entry.h"
+#include "wf_keyring.h"
 #include "wf_seal.h"
 #include "wf_staff.h"
 
@@ -39,6 +40,7 @@ static void key_name(char name[static PLACE_MAX], const char *person_id)
     (void)snprintf(name, PLACE_MAX, "%s:%s", kind_of(person_id), person_id);
 }
 
+/* deploy/keys/rewrap.py knows this form too, and the kinds above. */
 static int unwrap(const uint8_t *master_key, const char *person_id, struct wf_bytes wrapped,
                   uint8_t key[static KEY_SIZE], struct wf_error *error)
 {
@@ -46,7 +48,8 @@ static int unwrap(const uint8_t *master_key, const char *person_id, struct wf_by
     struct wf_buffer opened = {0};
     int result = 0;
     place_of(place, person_id, "key");
-    if (wf_unseal(master_key, place, wrapped, &opened) && opened.length == KEY_SIZE)
+    if (wf_keyring_unseal(master_key, WF_KEY_WRAPS, place, wrapped, &opened) &&
+        opened.length == KEY_SIZE)
         memcpy(key, opened.data, KEY_SIZE);
     else
         result = wf_fail(error, WF_BROKEN, "the key of person %s does not open with person-key",
@@ -64,7 +67,8 @@ int wf_people_key(struct wf_store *intake, const uint8_t master_key[static 32],
     struct wf_buffer wrapped = {0};
     struct wf_buffer stored = {0};
     place_of(place, person_id, "key");
-    wf_seal(master_key, place, (struct wf_bytes){.data = fresh, .length = KEY_SIZE}, &wrapped);
+    wf_seal(wf_keyring_newest(master_key, WF_KEY_WRAPS), place,
+            (struct wf_bytes){.data = fresh, .length = KEY_SIZE}, &wrapped);
     key_name(name, person_id);
     int result = wf_store_secret(intake, wf_partition(person_id), name, wf_buffer_bytes(&wrapped),
                                  &stored, error);

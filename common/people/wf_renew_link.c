@@ -1,6 +1,7 @@
 #include "wf_renew_link.h"
 
 #include "wf_error.h"
+#include "wf_keyring.h"
 #include "wf_validate.h"
 
 #include <glib.h>
@@ -30,7 +31,7 @@ void wf_renew_link_make(const uint8_t person_key[static 32], const char *standin
                            .generation = mark_of(email)};
     uint8_t key[32];
     (void)g_strlcpy(link.id, standing, sizeof link.id);
-    derive(person_key, key);
+    derive(wf_keyring_newest(person_key, WF_KEY_SIGNS), key);
     wf_link_make(key, &link, token);
     sodium_memzero(key, sizeof key);
 }
@@ -39,8 +40,12 @@ bool wf_renew_link_open(const uint8_t person_key[static 32], const char *token,
                         struct wf_link *link)
 {
     uint8_t key[32];
-    derive(person_key, key);
-    bool is_ours = wf_link_open(key, token, link);
+    struct wf_keyring ring = wf_keyring_of(person_key, WF_KEY_SIGNS);
+    bool is_ours = false;
+    for (unsigned i = 0; i < ring.count && !is_ours; i++) {
+        derive(ring.keys[i], key);
+        is_ours = wf_link_open(key, token, link);
+    }
     sodium_memzero(key, sizeof key);
     return is_ours && strchr(link->id, '~');
 }

@@ -3,24 +3,26 @@
 #include "wf_config.h"
 
 #include "wf_conf_file.h"
+#include "wf_keyring.h"
 #include "wf_log.h"
 #include "wf_store.h"
 
 #include <ctype.h>
 #include <errno.h>
+#include <glib.h>
 #include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { WF_SECRETS_MAX = 16 };
+enum { WF_SECRETS_MAX = 32 };
 
 struct wf_config {
     const struct wf_domain *domain;
     char **values; /* by row of the table: common settings, then the service's */
     struct {
         char name[32];
-        char value[200];
+        char value[WF_KEYRING_TEXT];
     } secrets[WF_SECRETS_MAX];
     unsigned secret_count;
 };
@@ -92,7 +94,7 @@ static FILE *open_bundle(const struct wf_config *config, char path[static 400],
 static int read_secrets(struct wf_config *config, struct wf_error *error)
 {
     char path[400];
-    char line[256];
+    char line[WF_KEYRING_TEXT + 64];
     FILE *in = open_bundle(config, path, error);
     if (!in)
         return -1;
@@ -136,6 +138,19 @@ const char *wf_config_secret(const struct wf_config *config, const char *name)
     return NULL;
 }
 
+static int learn_rings(const struct wf_config *config, const char *name, const uint8_t *first,
+                       struct wf_error *error)
+{
+    for (enum wf_key_use use = 0; use < WF_KEY_USES; use++) {
+        g_autofree char *ring = g_strconcat(name, ".", wf_key_uses[use], NULL);
+        const char *text = wf_config_secret(config, ring);
+        if (text && !wf_keyring_learn(first, use, text))
+            return wf_fail(error, WF_CONFIG, "the credential of %s has a wrong '%s'",
+                           config->domain->program, ring);
+    }
+    return 0;
+}
+
 int wf_config_key(const struct wf_config *config, const char *name, uint8_t key[static 32],
                   struct wf_error *error)
 {
@@ -143,7 +158,7 @@ int wf_config_key(const struct wf_config *config, const char *name, uint8_t key[
     size_t length = 0;
     if (text && strlen(text) == 64 && sodium_hex2bin(key, 32, text, 64, NULL, &length, NULL) == 0 &&
         length == 32)
-        return 0;
+        return learn_rings(config, name, key, error);
     return wf_fail(error, WF_CONFIG, "the credential of %s %s '%s', 64 hexadecimal digits",
                    config->domain->program, text ? "has a wrong" : "lacks", name);
 }

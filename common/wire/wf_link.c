@@ -3,6 +3,7 @@
 #include "wf_link.h"
 
 #include "wf_error.h"
+#include "wf_keyring.h"
 #include "wf_text.h"
 
 #include <sodium.h>
@@ -62,7 +63,7 @@ void wf_link_make(const uint8_t key[static 32], const struct wf_link *link,
     put_number(plain, link->request);
     put_number(plain + 4, link->generation);
     memcpy(plain + NUMBERS, link->id, id_length);
-    derive(key, &keys);
+    derive(wf_keyring_newest(key, WF_KEY_SIGNS), &keys);
     make_tag(&keys, plain, NUMBERS + id_length, packed);
     WF_ASSERT(crypto_stream_xchacha20_xor(packed + TAG, plain, NUMBERS + id_length, packed,
                                           keys.cipher) == 0);
@@ -106,7 +107,7 @@ static bool read_plain(const uint8_t *plain, size_t length, unsigned partition,
     return true;
 }
 
-bool wf_link_open(const uint8_t key[static 32], const char *token, struct wf_link *link)
+static bool open_with(const uint8_t key[static 32], const char *token, struct wf_link *link)
 {
     uint8_t packed[TAG + PLAIN_MAX];
     uint8_t plain[PLAIN_MAX];
@@ -127,4 +128,14 @@ bool wf_link_open(const uint8_t key[static 32], const char *token, struct wf_lin
     bool ours = sodium_memcmp(tag, packed, TAG) == 0;
     sodium_memzero(&keys, sizeof keys);
     return ours && read_plain(plain, length - TAG, partition, link);
+}
+
+bool wf_link_open(const uint8_t key[static 32], const char *token, struct wf_link *link)
+{
+    struct wf_keyring ring = wf_keyring_of(key, WF_KEY_SIGNS);
+    for (unsigned i = 0; i < ring.count; i++) {
+        if (open_with(ring.keys[i], token, link))
+            return true;
+    }
+    return false;
 }

@@ -1,5 +1,6 @@
 #include "wf_webhook.h"
 
+#include "wf_keyring.h"
 #include "wf_seal.h"
 
 #include <inttypes.h>
@@ -53,7 +54,7 @@ void wf_webhook_seal(const uint8_t webhook_key[static 32], const char *portal, c
 {
     uint8_t key[DIGEST];
     struct wf_buffer bytes = {0};
-    derive(webhook_key, "webhook-seal/1", portal, key);
+    derive(wf_keyring_newest(webhook_key, WF_KEY_SEALS), "webhook-seal/1", portal, key);
     wf_seal(key, portal, (struct wf_bytes){(const uint8_t *)secret, strlen(secret)}, &bytes);
     sodium_bin2hex(sealed, WF_WEBHOOK_SEALED_TEXT, bytes.data, bytes.length);
     wf_buffer_fini(&bytes);
@@ -81,18 +82,27 @@ static bool unseal(const uint8_t webhook_key[static 32], const char *portal, con
 }
 
 /* Number 0 is what portals have had since the first release. */
-void wf_webhook_secret(const uint8_t webhook_key[static 32], const char *portal, uint32_t number,
-                       const char *sealed, char text[static WF_WEBHOOK_SECRET_TEXT])
+void wf_webhook_derived_secret(const uint8_t ring_key[static 32], const char *portal,
+                               uint32_t number, char text[static WF_WEBHOOK_SECRET_TEXT])
 {
     uint8_t secret[DIGEST];
     char purpose[32] = "webhook-secret/1";
-    if (sealed[0] && unseal(webhook_key, portal, sealed, text))
-        return;
     if (number)
         (void)snprintf(purpose, sizeof purpose, "webhook-secret/2/%" PRIu32, number);
-    derive(webhook_key, purpose, portal, secret);
+    derive(ring_key, purpose, portal, secret);
     encode(SECRET_PREFIX, secret, sizeof secret, text, WF_WEBHOOK_SECRET_TEXT);
     sodium_memzero(secret, sizeof secret);
+}
+
+void wf_webhook_secret(const uint8_t webhook_key[static 32], const char *portal, uint32_t number,
+                       const char *sealed, char text[static WF_WEBHOOK_SECRET_TEXT])
+{
+    struct wf_keyring ring = wf_keyring_of(webhook_key, WF_KEY_SEALS);
+    for (unsigned i = 0; sealed[0] && i < ring.count; i++) {
+        if (unseal(ring.keys[i], portal, sealed, text))
+            return;
+    }
+    wf_webhook_derived_secret(wf_keyring_newest(webhook_key, WF_KEY_SIGNS), portal, number, text);
 }
 
 static struct wf_buffer signed_content(const char *id, int64_t seconds, struct wf_bytes body)
@@ -134,19 +144,19 @@ void wf_webhook_public_key(const uint8_t webhook_key[static 32], const char *por
                            char text[static WF_WEBHOOK_PUBLIC_KEY_TEXT])
 {
     struct key_pair pair;
-    derive_pair(webhook_key, portal, &pair);
+    derive_pair(wf_keyring_newest(webhook_key, WF_KEY_SIGNS), portal, &pair);
     encode("whpk_", pair.public_key, sizeof pair.public_key, text, WF_WEBHOOK_PUBLIC_KEY_TEXT);
     sodium_memzero(&pair, sizeof pair);
 }
 
-void wf_webhook_sign_ed25519(const uint8_t webhook_key[static 32], const char *portal,
-                             const char *id, int64_t seconds, struct wf_bytes body,
+void wf_webhook_sign_ed25519(const uint8_t ring_key[static 32], const char *portal, const char *id,
+                             int64_t seconds, struct wf_bytes body,
                              char signature[static WF_WEBHOOK_SIGNATURE_TEXT])
 {
     struct key_pair pair;
     uint8_t bytes[crypto_sign_BYTES];
     struct wf_buffer content = signed_content(id, seconds, body);
-    derive_pair(webhook_key, portal, &pair);
+    derive_pair(ring_key, portal, &pair);
     crypto_sign_detached(bytes, NULL, content.data, content.length, pair.secret_key);
     encode("v1a,", bytes, sizeof bytes, signature, WF_WEBHOOK_SIGNATURE_TEXT);
     wf_buffer_fini(&content);

@@ -1,7 +1,8 @@
 /* wf_webhook.h - secrets and signatures of Standard Webhooks.  A portal's secret is derived from the
  * installation's "webhook-key", the portal's ID, and the secret's number, so only the number is stored.
  * The first has number 0, and each change adds one.  A secret that the portal chose is stored sealed.
- * A new webhook-key gives every portal a new secret and a new Ed25519 key. */
+ * A rotation gives every portal a new derived secret and a new Ed25519 key.  `webhook_key` stands for its whole ring
+ * (wf_keyring.h); `ring_key` is one key of it. */
 #ifndef WF_WEBHOOK_H
 #define WF_WEBHOOK_H
 
@@ -21,6 +22,8 @@ enum {
 /* What the portal's own library is given: "whsec_<base64>".  `sealed` is "" unless the portal chose it. */
 void wf_webhook_secret(const uint8_t webhook_key[static 32], const char *portal, uint32_t number,
                        const char *sealed, char text[static WF_WEBHOOK_SECRET_TEXT]);
+void wf_webhook_derived_secret(const uint8_t ring_key[static 32], const char *portal,
+                               uint32_t number, char text[static WF_WEBHOOK_SECRET_TEXT]);
 /* True for "whsec_" and 24 to 64 bytes in base64.  The functions below take only valid secrets. */
 bool wf_webhook_secret_is_valid(const char *secret);
 void wf_webhook_seal(const uint8_t webhook_key[static 32], const char *portal, const char *secret,
@@ -33,8 +36,8 @@ void wf_webhook_sign(const char *secret, const char *id, int64_t seconds, struct
 /* Each portal has its own key pair, so that one cannot have its outcomes accepted by another's receiver. */
 void wf_webhook_public_key(const uint8_t webhook_key[static 32], const char *portal,
                            char text[static WF_WEBHOOK_PUBLIC_KEY_TEXT]);
-void wf_webhook_sign_ed25519(const uint8_t webhook_key[static 32], const char *portal,
-                             const char *id, int64_t seconds, struct wf_bytes body,
+void wf_webhook_sign_ed25519(const uint8_t ring_key[static 32], const char *portal, const char *id,
+                             int64_t seconds, struct wf_bytes body,
                              char signature[static WF_WEBHOOK_SIGNATURE_TEXT]);
 
 #endif

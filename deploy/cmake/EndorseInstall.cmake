@@ -11,10 +11,11 @@ install(
   DIRECTORY ${deploy}/
   DESTINATION share/endorse
   USE_SOURCE_PERMISSIONS
-  REGEX "/deploy/(README.md|bench|cmake|debian|install|package|packages|systemd|test)$" EXCLUDE
+  REGEX "/deploy/(README.md|keys/README.md|bench|cmake|debian|install|package|packages|systemd|test)$" EXCLUDE
   REGEX "/(__pycache__|SPEC.md|make-alerts|make-dashboard)$" EXCLUDE)
 install(FILES ${deploy}/install/endorse.conf DESTINATION share/endorse)
 install(FILES ${deploy}/README.md DESTINATION share/doc/endorse)
+install(FILES ${deploy}/keys/README.md DESTINATION share/doc/endorse/keys)
 
 # Units name the prefix, which `cmake --install --prefix` gives only at that time.
 install(CODE "set(deploy [[${deploy}]])\nset(build [[${CMAKE_BINARY_DIR}]])")

@@ -3,6 +3,7 @@
 #include "courier_acts.h"
 #include "webhook_source.h"
 #include "wf_clock.h"
+#include "wf_keyring.h"
 #include "wf_log.h"
 #include "wf_webhook.h"
 
@@ -118,23 +119,38 @@ static void answered(void *context, const struct wf_http_answer *answer)
     free(call);
 }
 
-static void sign(const struct courier *courier, const char *portal, const struct webhook_push *push,
-                 int64_t seconds, struct wf_buffer *line)
+/* A derived secret signs once for each key that is not retired. */
+static void sign_with_secret(const struct courier *courier, const char *portal,
+                             const struct webhook_push *push, bool is_former, int64_t seconds,
+                             struct wf_buffer *line)
 {
     char secret[WF_WEBHOOK_SECRET_TEXT], signature[WF_WEBHOOK_SIGNATURE_TEXT];
-    struct wf_bytes body = wf_buffer_bytes(&push->body);
-    wf_webhook_secret(courier->webhook_key, portal, push->secret, push->sealed, secret);
-    wf_webhook_sign(secret, push->id, seconds, body, signature);
-    wf_buffer_format(line, "webhook-signature: %s", signature);
-    if (push->secret && wf_worker_now(courier->worker) < push->former_until) {
-        wf_webhook_secret(courier->webhook_key, portal, push->secret - 1, push->former_sealed,
-                          secret);
-        wf_webhook_sign(secret, push->id, seconds, body, signature);
+    struct wf_keyring ring = wf_keyring_of(courier->webhook_key, WF_KEY_SIGNS);
+    uint32_t number = is_former ? push->secret - 1 : push->secret;
+    const char *sealed = is_former ? push->former_sealed : push->sealed;
+    for (unsigned i = 0; i < (sealed[0] ? 1 : ring.count); i++) {
+        if (sealed[0])
+            wf_webhook_secret(courier->webhook_key, portal, number, sealed, secret);
+        else
+            wf_webhook_derived_secret(ring.keys[i], portal, number, secret);
+        wf_webhook_sign(secret, push->id, seconds, wf_buffer_bytes(&push->body), signature);
         wf_buffer_format(line, " %s", signature);
     }
     explicit_bzero(secret, sizeof secret);
-    if (push->ed25519) {
-        wf_webhook_sign_ed25519(courier->webhook_key, portal, push->id, seconds, body, signature);
+}
+
+static void sign(const struct courier *courier, const char *portal, const struct webhook_push *push,
+                 int64_t seconds, struct wf_buffer *line)
+{
+    char signature[WF_WEBHOOK_SIGNATURE_TEXT];
+    struct wf_keyring ring = wf_keyring_of(courier->webhook_key, WF_KEY_SIGNS);
+    wf_buffer_text(line, "webhook-signature:");
+    sign_with_secret(courier, portal, push, false, seconds, line);
+    if (push->secret && wf_worker_now(courier->worker) < push->former_until)
+        sign_with_secret(courier, portal, push, true, seconds, line);
+    for (unsigned i = 0; push->ed25519 && i < ring.count; i++) {
+        wf_webhook_sign_ed25519(ring.keys[i], portal, push->id, seconds,
+                                wf_buffer_bytes(&push->body), signature);
         wf_buffer_format(line, " %s", signature);
     }
     wf_buffer_append(line, "", 1);

@@ -3,28 +3,14 @@
 
 #include "endorse/v1/internal.pb-c.h"
 
-#include <errno.h>
 #include <glib.h>
 #include <string.h>
-#include <unistd.h>
 
 int ctl_backup(struct ctl *ctl, int argc, char **argv)
 {
-    struct wf_error error = {0};
     if (strcmp(ctl->command, "backup") == 0)
         return ctl_usage(ctl);
-    g_autofree char *self = g_file_read_link("/proc/self/exe", NULL);
-    g_autoptr(GStrvBuilder) words = g_strv_builder_new();
-    g_strv_builder_add_many(words, ctl_shipped("backup/main.py"), "--state", ctl->state_dir,
-                            "--endorsectl", self, NULL);
-    if (ctl->json)
-        g_strv_builder_add(words, "--json");
-    for (int i = 0; i < argc; i++)
-        g_strv_builder_add(words, argv[i]);
-    g_auto(GStrv) command = g_strv_builder_end(words);
-    (void)execv(command[0], command);
-    (void)wf_fail(&error, WF_CONFIG, "Cannot run %s: %s", command[0], strerror(errno));
-    return ctl_complain(&error);
+    return ctl_run_shipped(ctl, "backup/main.py", argc, argv);
 }
 
 static int tell_portals(struct ctl *ctl, const json_t *order, struct wf_error *error)

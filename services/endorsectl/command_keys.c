@@ -1,5 +1,5 @@
-/* endorsectl keys: a CURVE key pair, for a portal or for the door itself. */
-#include "ctl.h"
+/* endorsectl keys: a key pair for ZeroMQ.  deploy/keys handles the keys of the installation. */
+#include "ctl_installation.h"
 
 #include "zmq_portal.h"
 
@@ -10,6 +10,8 @@ int ctl_keys(struct ctl *ctl, int argc, char **argv)
 {
     char public_key[ZMQ_PORTAL_KEY];
     char secret_key[ZMQ_PORTAL_KEY];
+    if (argc && strcmp(ctl->command, "keys") != 0 && strcmp(argv[0], "new") != 0)
+        return ctl_run_shipped(ctl, "keys/rotation.py", argc, argv);
     if (argc != 1 || strcmp(argv[0], "new") != 0)
         return ctl_usage(ctl);
     zmq_portal_new_keys(public_key, secret_key);

@@ -228,17 +228,11 @@ static int find_webhook_secret(struct ctl *ctl, const char *portal,
                                char secret[static WF_WEBHOOK_SECRET_TEXT], json_t **row,
                                struct wf_error *error)
 {
-    char text[80];
     uint8_t key[32];
-    size_t length = 0;
     if (portals_find(ctl, portal, row, error) < 0)
         return -1;
-    if (ctl_secret_line(ctl, "endorsectl.secrets", "webhook-key", text, sizeof text, error) < 0)
+    if (ctl_signing_key(ctl, "webhook-key", key, error) < 0)
         return -1;
-    if (sodium_hex2bin(key, sizeof key, text, strlen(text), NULL, &length, NULL) != 0 ||
-        length != sizeof key)
-        return wf_fail(error, WF_CONFIG,
-                       "The webhook-key in endorsectl.secrets is not a valid key.");
     secret[0] = '\0';
     if (!ctl_is(*row, "webhook_secret_chosen"))
         wf_webhook_secret(key, portal, (uint32_t)ctl_number(*row, "webhook_secret"), "", secret);

@@ -23,13 +23,9 @@ struct member {
 static int find_member(struct ctl *ctl, const char *email, struct member *member,
                        struct wf_error *error)
 {
-    char hex[2 * sizeof member->link_key + 1];
     if (ctl_installation_read(ctl, error) ||
-        ctl_secret_line(ctl, "endorsectl.secrets", "staff-link-key", hex, sizeof hex, error))
+        ctl_signing_key(ctl, "staff-link-key", member->link_key, error))
         return -1;
-    if (sodium_hex2bin(member->link_key, sizeof member->link_key, hex, strlen(hex), NULL, NULL,
-                       NULL))
-        return wf_fail(error, WF_CONFIG, "staff-link-key is not hexadecimal");
     wf_account_id(member->link_key, email, member->id);
     member->address = ctl_address(WF_INTAKE, "account", member->id);
     member->about = ctl_format("account/%s", member->id);

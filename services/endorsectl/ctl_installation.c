@@ -1,9 +1,13 @@
 /* What deploy/run left in <state>/installation.json: where the doors are, how many of each program run. */
 #include "ctl_installation.h"
+#include "wf_keyring.h"
 
+#include <errno.h>
 #include <glib.h>
+#include <sodium.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 /* deploy/cmake/EndorseInstall.cmake lays out both. */
 #define INSTALLED_SHARE "../../share/endorse"
@@ -79,4 +83,40 @@ int ctl_secret_line(const struct ctl *ctl, const char *file, const char *name, c
     }
     (void)fclose(in);
     return found ? 0 : wf_fail(error, WF_CONFIG, "The file %s has no line \"%s\".", path, name);
+}
+
+int ctl_run_shipped(const struct ctl *ctl, const char *name, int argc, char **argv)
+{
+    struct wf_error error = {0};
+    g_autofree char *self = g_file_read_link("/proc/self/exe", NULL);
+    g_autoptr(GStrvBuilder) words = g_strv_builder_new();
+    g_strv_builder_add_many(words, ctl_shipped(name), "--state", ctl->state_dir, "--endorsectl",
+                            self, NULL);
+    if (ctl->json)
+        g_strv_builder_add(words, "--json");
+    for (int i = 0; i < argc; i++)
+        g_strv_builder_add(words, argv[i]);
+    g_auto(GStrv) command = g_strv_builder_end(words);
+    (void)execv(command[0], command);
+    (void)wf_fail(&error, WF_CONFIG, "Cannot run %s: %s", command[0], strerror(errno));
+    return ctl_complain(&error);
+}
+
+int ctl_signing_key(const struct ctl *ctl, const char *name, uint8_t key[static 32],
+                    struct wf_error *error)
+{
+    char text[WF_KEYRING_TEXT];
+    size_t length = 0;
+    struct wf_error never_rotated = {0};
+    g_autofree char *ring = g_strconcat(name, ".", wf_key_uses[WF_KEY_SIGNS], NULL);
+    if (ctl_secret_line(ctl, "endorsectl.secrets", name, text, sizeof text, error))
+        return -1;
+    bool is_valid =
+        sodium_hex2bin(key, 32, text, strlen(text), NULL, &length, NULL) == 0 && length == 32;
+    if (is_valid &&
+        !ctl_secret_line(ctl, "endorsectl.secrets", ring, text, sizeof text, &never_rotated))
+        is_valid = wf_keyring_learn(key, WF_KEY_SIGNS, text);
+    return is_valid ? 0
+                    : wf_fail(error, WF_CONFIG, "The %s in endorsectl.secrets is not a valid key.",
+                              name);
 }

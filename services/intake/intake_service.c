@@ -67,8 +67,11 @@ static int open_badges(struct badge_signer *badge, const struct wf_config *confi
     strcpy(badge->public_url, url);
     if (wf_config_key(config, "badge-key", seed, error) != 0)
         return -1;
-    wf_jws_key_make(seed, WF_JWS_ES256, &badge->key);
-    wf_jws_key_make(seed, WF_JWS_EDDSA, &badge->past);
+    struct wf_keyring ring = wf_keyring_of(seed, WF_KEY_SIGNS);
+    wf_jws_key_make(ring.keys[0], WF_JWS_ES256, &badge->key);
+    for (unsigned i = 1; i < ring.count; i++)
+        wf_jws_key_make(ring.keys[i], WF_JWS_ES256, &badge->former[badge->former_count++]);
+    wf_jws_key_make(ring.keys[ring.count - 1], WF_JWS_EDDSA, &badge->past);
     explicit_bzero(seed, sizeof seed);
     badge->is_able = true;
     return 0;

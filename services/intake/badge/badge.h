@@ -5,6 +5,7 @@
 #include "person_core.h"
 #include "wf_domain.h"
 #include "wf_jws.h"
+#include "wf_keyring.h"
 #include "wf_policy.h"
 #include "wf_store.h"
 
@@ -17,6 +18,8 @@ struct badge_signer {
     bool is_able;           /* there are keys */
     struct wf_jws_key key;  /* ES256 */
     struct wf_jws_key past; /* EdDSA, for credentials issued by earlier releases */
+    struct wf_jws_key former[WF_KEYRING_MAX - 1]; /* ES256: rotated, but not retired */
+    unsigned former_count;
     char public_url[BADGE_URL_MAX + 1];
 };
 

@@ -125,6 +125,8 @@ static int answer_check(const struct intake *intake, const char *credential, con
     unsigned number = 0;
     bool is_ours = signer->is_able && (wf_jws_verify(&signer->key, credential) ||
                                        wf_jws_verify(&signer->past, credential));
+    for (unsigned i = 0; i < signer->former_count && !is_ours; i++)
+        is_ours = wf_jws_verify(&signer->former[i], credential);
     if (!is_ours || !standing) {
         reply_text(is_ours ? "outdated" : "altered", reply);
         return 0;
@@ -184,7 +186,7 @@ int badge_answer(void *service, struct wf_worker *worker, const ProtobufCMessage
 
 /* ---- what belongs to no one ---- */
 
-/* Each list is signed with the same key as the credentials that point to it. */
+/* Each list is signed with the same algorithm as the credentials that point to it. */
 static int answer_list(const struct intake *intake, struct wf_worker *worker,
                        const struct wf_association *association, unsigned partition,
                        enum badge_purpose purpose, struct wf_buffer *reply, struct wf_error *error)

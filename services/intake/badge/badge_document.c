@@ -138,8 +138,11 @@ static json_t *public_key(const struct badge_signer *signer, const struct wf_jws
 
 json_t *badge_keys(const struct badge_signer *signer)
 {
-    return json_pack("{s:[o, o]}", "keys", public_key(signer, &signer->key),
-                     public_key(signer, &signer->past));
+    json_t *keys =
+        json_pack("[o, o]", public_key(signer, &signer->key), public_key(signer, &signer->past));
+    for (unsigned i = 0; i < signer->former_count; i++)
+        (void)json_array_append_new(keys, public_key(signer, &signer->former[i]));
+    return json_pack("{s:o}", "keys", keys);
 }
 
 json_t *badge_list(const struct badge_signer *signer, const struct wf_association *association,

@@ -4,6 +4,7 @@
 
 #include "record_collection.h"
 #include "wf_arena.h"
+#include "wf_keyring.h"
 #include "wf_payload.h"
 #include "wf_seal.h"
 
@@ -32,7 +33,8 @@ static int seal_deed(struct intake *intake, const struct wf_event_meta *meta,
         !wf_is_staff_of(meta->actor, STAFF_OPS))
         return wf_fail(error, WF_DENIED, "this is the record of another association");
     if (deed.reason[0])
-        wf_seal(intake->person_key, DEEDS_REASON_PLACE, bytes_of(deed.reason), &reason);
+        wf_seal(wf_keyring_newest(intake->person_key, WF_KEY_SEALS), DEEDS_REASON_PLACE,
+                bytes_of(deed.reason), &reason);
     deed.reason = (char *)"";
     deed.sealed_reason = (ProtobufCBinaryData){reason.length, reason.data};
     deed.actor = (char *)meta->actor;

@@ -6,6 +6,7 @@
 
 #include "telling.h"
 #include "wf_json.h"
+#include "wf_keyring.h"
 #include "wf_seal.h"
 
 #include "endorse/v1/staff.pb-c.h"
@@ -69,7 +70,8 @@ static void add_row(struct reading *reading, const Endorse__V1__Deed *deed, json
     struct wf_buffer reason = {0};
     struct wf_bytes sealed = {deed->sealed_reason.data, deed->sealed_reason.len};
     if (sealed.length && may_read_reason(reading, deed))
-        (void)wf_unseal(reading->intake->person_key, DEEDS_REASON_PLACE, sealed, &reason);
+        (void)wf_keyring_unseal(reading->intake->person_key, WF_KEY_SEALS, DEEDS_REASON_PLACE,
+                                sealed, &reason);
     if (matches(reading, deed, wf_buffer_string(&reason))) {
         json_t *row = json_pack("{s:s, s:s, s:s, s:s, s:s, s:s}", "id", deed->id, "actor",
                                 deed->actor, "association", deed->association, "what", deed->what,
