@@ -32,7 +32,7 @@ def other_ways(files):
 
 
 def lonely_headers(files):
-    users = collections.Counter(name for code in files.values() for name in set(re.findall(r'#include "(\w+\.h)"', code)))
+    users = collections.Counter(name for code in files.values() for name in set(re.findall(r'#include "(?:\w+/)?(\w+\.h)"', code)))
     for path in files:
         # The other user of a table of assets is generated.
         if re.fullmatch(r"(common|services)/.*(?<!_assets)\.h", path) and users[pathlib.Path(path).name] < 2:
