@@ -1,6 +1,7 @@
 """Reads the sandbox mailbox, or any other maildir."""
 import email
 import email.policy
+import functools
 import os
 import re
 
@@ -25,11 +26,17 @@ def files(maildir):
                    for name in os.listdir(os.path.join(maildir, folder))), key=os.path.getmtime)
 
 
+@functools.lru_cache(maxsize=10000)
+def letter_of(data: bytes) -> Letter:
+    """Parsing is slow, and those who wait for a letter read the whole mailbox again and again."""
+    return Letter(email.message_from_bytes(data.replace(b"\r\n", b"\n"), policy=email.policy.default))
+
+
 def letters_in(maildir):
     result = []
     for path in files(maildir):
         with open(path, "rb") as file:
-            result.append(Letter(email.message_from_binary_file(file, policy=email.policy.default)))
+            result.append(letter_of(file.read()))
     return result
 
 

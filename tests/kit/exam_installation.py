@@ -1,9 +1,6 @@
 """A whole installation in which exams can be read: all programs, mentors who may sit their exam, readers, operators.  Papers come
 through the doors, readers' links from the mails; nothing is played."""
 import datetime
-import email
-import email.policy
-import functools
 import re
 
 from story import application, play, wait_until
@@ -19,12 +16,6 @@ PLAIN = ("Before the board votes I would ask each of us to spend a morning with 
 TELLING = ("As the only Portuguese-speaking mentor in Fall River, I know the list that Maud means. At Late Heron Family Center, my "
            "supervisor Odile Quill kept one in our rooms by the old lighthouse.\r\n\r\nFrom Fraiberg we learned to listen first, and "
            "the board could do the same before it votes.", PLAIN[1])
-
-
-@functools.cache
-def letter_at(path):
-    with open(path, "rb") as file:
-        return mailbox_reader.Letter(email.message_from_binary_file(file, policy=email.policy.default))
 
 
 class Examiner:
@@ -127,7 +118,7 @@ class ExamInstallation(System):
     # ---- mails ----
 
     def mails(self, reader):
-        letters = map(letter_at, mailbox_reader.files(mailbox_reader.sandbox(self.state)))
+        letters = mailbox_reader.letters(self.state)
         return [letter for letter in letters if letter.to == reader.address]
 
     def links(self, reader):

@@ -2,6 +2,7 @@
 import collections
 import email
 import email.policy
+import functools
 import json
 import mailbox
 import os
@@ -15,6 +16,16 @@ import system
 
 sys.path.insert(0, os.path.join(system.ROOT, "deploy", "demo"))
 import mailbox_reader  # noqa: E402
+
+
+@functools.cache
+def message_of(data):
+    return email.message_from_string(data, policy=email.policy.default)
+
+
+@functools.cache
+def letter_of(data):
+    return mailbox_reader.Letter(message_of(data))
 
 
 class Relay:
@@ -70,11 +81,10 @@ class Relay:
         return [mail for mail in self.lines("accepted.jsonl") if mail["to"] == [address]]
 
     def messages(self):
-        return [email.message_from_string(mail["data"], policy=email.policy.default)
-                for mail in self.lines("accepted.jsonl")]
+        return [message_of(mail["data"]) for mail in self.lines("accepted.jsonl")]
 
     def letters(self):
-        return [mailbox_reader.Letter(message) for message in self.messages()]
+        return [letter_of(mail["data"]) for mail in self.lines("accepted.jsonl")]
 
     def received(self):
         """How often each mail came: effect id -> times."""
