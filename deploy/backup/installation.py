@@ -6,6 +6,7 @@ import os
 import re
 import shutil
 import subprocess
+import time
 from pathlib import Path
 from typing import Any, Iterator
 
@@ -67,7 +68,15 @@ class Installation:
     def is_same_as(self, copy: "Installation") -> bool:
         return os.access(self.audit() / "key.public", os.R_OK) and self.name() == copy.name()
 
+    def is_stopping(self) -> bool:
+        """`systemctl stop endorse` returns while the programs and Redis still finish."""
+        return (self.is_service and Path("/run/systemd/system").exists()
+                and "stop" in call("systemctl", "list-jobs", "--no-legend", "endorse-redis.service").split())
+
     def is_running(self) -> bool:
+        """Waits for the end of a stop that is under way."""
+        while self.is_stopping():
+            time.sleep(0.2)
         return subprocess.run(["redis-cli", "-s", self.run / "redis.sock", "PING"], capture_output=True, check=False).returncode == 0
 
     def redis(self, *words: str | Path) -> str:

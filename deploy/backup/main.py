@@ -114,7 +114,8 @@ def check(here: Installation, file: Path | None, key: Path | None) -> Result:
             lines = copy.prove()
             if here.is_same_as(copy):
                 (here.state / "backup-checked").write_text(f"{file}\n")
-    return (f"The backup of {moment(saved_ms)} is good: Redis starts on it and agrees with its audit copy (journal lines: {lines}).",
+    counted = f" (journal lines: {lines})" if lines else ""  # the audit lags a moment, so 0 does not mean an empty backup
+    return (f"The backup of {moment(saved_ms)} is good: Redis starts on it and agrees with its audit copy{counted}.",
             {"file": str(file), "good": True, "saved_ms": saved_ms, "lines": lines})
 
 

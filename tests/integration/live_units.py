@@ -65,16 +65,32 @@ def newest_backup(machine):
     return machine.run("ls -t /var/backups/endorse/*.age").split()[0]
 
 
+def follow_manual(machine, heading):
+    return machine.run(re.search(rf"## {heading}\n.*?```sh\n(.*?)```", (TESTS.parent / "deploy/README.md").read_text(), re.S)[1])
+
+
 def install(machine):
     assert "backup.key" in machine.run("dpkg -i present.deb")
     wait_well(machine)
     machine.run("systemctl is-active endorse-backup.timer; endorsectl policy new Trial; test -f /etc/endorse/policy/Trial.conf\n"
                 "systemctl reload endorse; endorsectl portals add trial --associations Trial")
-    for heading in ("A first event", "Back up"):
-        machine.run(re.search(rf"## {heading}\n.*?```sh\n(.*?)```", (TESTS.parent / "deploy/README.md").read_text(), re.S)[1])
+    follow_manual(machine, "A first event")
+    follow_manual(machine, "Back up")
+
+
+def judge_sandboxes(machine):
     exposures = dict(re.findall(r"^(endorse\S+) +([\d.]+)", machine.run("systemd-analyze security"), re.M))
+    # That list leaves out units that run once.
+    once = machine.run("systemd-analyze security endorse{,-prepare,-backup,-erasures}.service")
+    exposures.update(re.findall(r"level for (\S+): ([\d.]+)", once))
     print(exposures)
-    assert "endorse@intake.service" in exposures and max(map(float, exposures.values())) <= 1.5
+    assert {"endorse@intake.service", "endorse-backup.service"} <= exposures.keys() and max(map(float, exposures.values())) <= 1.5
+
+
+def sign_in(machine):
+    link = re.findall(r"http://\S+", follow_manual(machine, "Staff"))[-1]
+    assert "Pat Example" in machine.run(f"curl -fsSL --cookie-jar cookies --data '' '{link}'")
+    assert "Health" in machine.run("curl -fsS --cookie cookies http://127.0.0.1:8083/staff/ops")
 
 
 def change_settings(machine):
@@ -85,6 +101,13 @@ def change_settings(machine):
 
 def play_demo(machine):
     machine.run("/usr/share/endorse/demo/play --state /var/lib/endorse --port 8080")
+
+
+def draw(machine):
+    """The gateway starts endorse-draw inside its own sandbox."""
+    entry = re.search(r"/registry/MassAIMH/entry/[\w-]+", machine.run("curl -fsS 'http://127.0.0.1:8080/registry/MassAIMH?status=active'"))[0]
+    for file, mark in (("certificate.pdf", "%PDF"), ("badge.png", "PNG")):
+        machine.run(f"curl -fsSO http://127.0.0.1:8080{entry}/{file}; head -c 4 {file} | grep -q {mark}")
 
 
 def crash(machine):
@@ -107,6 +130,18 @@ def upgrade_and_go_back(machine):
     # That backup holds the mistake in the settings.
     assert "--keep-settings" in refused(machine, f"endorsectl backup restore {backup}")
     machine.run(f"endorsectl backup restore {backup} --keep-settings; systemctl start endorse")
+    check_holds(machine, before)
+
+
+def restore_while_stopping(machine):
+    """Also, the nightly backup makes its folder anew."""
+    machine.run("rm -rf /var/backups/endorse; systemctl start endorse-backup")
+    before = snapshot(machine)
+    # The audit is held up for a moment, as a program with work to finish would be.
+    hold = "/run/systemd/system/endorse@audit.service.d"
+    machine.run(f"mkdir -p {hold}; printf '[Service]\\nExecStop=sleep 3\\n' >{hold}/hold.conf; systemctl daemon-reload")
+    machine.run(f"systemctl stop endorse; endorsectl backup restore {newest_backup(machine)}")
+    machine.run(f"rm -r {hold}; systemctl daemon-reload; systemctl start endorse")
     check_holds(machine, before)
 
 
@@ -148,7 +183,8 @@ def main(package):
         machine.put(package, "present.deb")
         machine.put(make_later_release(package, machine.folder))
         machine.put(TESTS / "released/snapshot.py")
-        for step in (install, change_settings, play_demo, crash, upgrade_and_go_back, lose_everything, move_in_first_release, cut_power):
+        for step in (install, judge_sandboxes, sign_in, change_settings, play_demo, draw, crash, upgrade_and_go_back,
+                     restore_while_stopping, lose_everything, move_in_first_release, cut_power):
             began = time.monotonic()
             try:
                 step(machine)
