@@ -12,8 +12,8 @@
     X(NONE, "none")                                                                                \
     X(COMPLETE, "complete")                                                                        \
     X(NOT_BEGUN, "not-begun")                                                                      \
-    X(MISSING, "missing") X(MORE_TIME, "more-time") X(LATE, "late") X(LAPSED, "lapsed")            \
-        X(INACTIVE, "inactive")
+    X(MISSING, "missing")                                                                          \
+    X(MORE_TIME, "more-time") X(LATE, "late") X(LAPSED, "lapsed") X(INACTIVE, "inactive")
 enum standing_stage {
 #define STANDING_X(symbol, name) STANDING_STAGE_##symbol,
     STANDING_STAGES(STANDING_X)

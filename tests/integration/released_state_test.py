@@ -186,7 +186,7 @@ def check_exam(system):
 
 def check_newer_is_refused(system):
     """By the file before anything starts, and by Redis where the file was put back."""
-    assert re.search(r'^data_format = "2 0\.2\.0"$', settings(system.state), re.M), settings(system.state)[-300:]
+    assert re.search(r'^data_format = "3 0\.3\.0"$', settings(system.state), re.M), settings(system.state)[-300:]
     assert system.redis("GET", "wf:format") == "3 0.3.0"
     system.redis("SET", "wf:format", "9 7.8.9")
     system.stop()
