@@ -67,7 +67,7 @@ def jump_told(system):
 
 def is_held_everywhere(system):
     """By every program that has deadlines."""
-    rows = [row for row in command(system, "status")[1]["workers"] if row["program"] not in ("gateway", "audit")]
+    rows = [row for row in command(system, "status")[1]["workers"] if row["program"] not in ("gateway", "audit", "staff")]
     return all(any(told["id"] == "clock-moved" for told in row.get("conditions", [])) for row in rows)
 
 

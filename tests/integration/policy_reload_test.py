@@ -13,7 +13,7 @@ from system import ROOT, System, wait_until
 
 PORTAL = "ruled"
 DECIDERS = ("intake.0", "reference.0", "renewal.0", "gateway.0")
-READERS = {*DECIDERS, "courier.0"}
+READERS = {*DECIDERS, "courier.0", "staff.0"}
 GOOD, REFUSED = 0, 1
 
 

@@ -312,10 +312,12 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
                                            {"match", view_match},
                                            {0}};
     const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
-    g_autofree struct person_state *room = g_new(struct person_state, 1);
-    struct viewing viewing = {service, question->association, room};
     (void)worker, (void)id, (void)state;
     if (person_directory_refresh(service, error))
         return -1;
-    return wf_view_answer(views, &viewing, question, reply, error);
+    struct person_state *room = g_new(struct person_state, 1);
+    struct viewing viewing = {service, question->association, room};
+    int result = wf_view_answer(views, &viewing, question, reply, error);
+    g_free(room);
+    return result;
 }
