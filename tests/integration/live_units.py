@@ -128,7 +128,8 @@ def upgrade_and_go_back(machine):
     assert pid(machine, "intake") != intake
     assert "newer than this release" in machine.run("systemctl stop endorse; dpkg -i present.deb")
     # That backup holds the mistake in the settings.
-    assert "--keep-settings" in refused(machine, f"endorsectl backup restore {backup}")
+    said = refused(machine, f"endorsectl backup restore {backup}")
+    assert "--keep-settings" in said, said
     machine.run(f"endorsectl backup restore {backup} --keep-settings; systemctl start endorse")
     check_holds(machine, before)
 
