@@ -72,8 +72,9 @@ def a_kill_in_mid_mail_is_repaired(system, relay):
                and system.pid("courier.0") > 0)
     system.doors.ctl("clock", "advance", "10m")
     wait_until("the second attempt", lambda: relay.accepted(address))
-    # Her two letters, and each that was under way when the courier was killed, once more.
-    wait_until("its count", lambda: system.row("courier.0")["metrics"]["mails_repeated_total"] ==
+    # Her two letters, and each that was under way when the courier was killed, once more.  One that was under
+    # way counts even if it had not reached the relay yet.
+    wait_until("its count", lambda: 2 >= system.row("courier.0")["metrics"]["mails_repeated_total"] >=
                relay.lines("recipients.jsonl").count(address) - 2 > 0)
     print("a kill in mid-mail is repaired, and counted")
 
