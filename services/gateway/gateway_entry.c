@@ -30,8 +30,8 @@ static void add_code(json_t *model, const char *url)
             wf_buffer_format(&path, "M%d %dh1v1h-1z", i % code->width + QUIET_ZONE,
                              i / code->width + QUIET_ZONE);
     }
-    model_text(model, "code", wf_buffer_string(&path));
-    model_number(model, "code_side", code->width + 2 * QUIET_ZONE);
+    model_text(model, "qr", wf_buffer_string(&path));
+    model_number(model, "qr_side", code->width + 2 * QUIET_ZONE);
     wf_buffer_fini(&path);
     QRcode_free(code);
 }
