@@ -59,13 +59,15 @@ static int check_address(const struct intake *intake, const struct operator_stat
                          struct wf_error *error)
 {
     struct wf_load load = {.kind = "person", .id = redactor->person};
-    g_autofree struct person_state *person = g_new0(struct person_state, 1);
+    struct person_state *person = g_new0(struct person_state, 1);
     bool failed = wf_store_load(wf_worker_store(intake->worker), &load, 1, error) ||
                   person_read(&load.fields, person, error);
+    bool has_moved = person->joined[0] || person->addressed_at > redactor->vouched_at;
+    g_free(person);
     wf_fields_fini(&load.fields);
     if (failed)
         return -1;
-    if (person->joined[0] || person->addressed_at > redactor->vouched_at)
+    if (has_moved)
         return wf_fail(error, WF_DENIED, "%s", paper_reasons[PAPER_REASON_ROLE].text);
     return 0;
 }
