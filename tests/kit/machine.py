@@ -56,7 +56,7 @@ def inside(root, script):
 
 
 def make_root(root):
-    call("mmdebstrap", "--mode=root", "--variant=minbase", f"--include={SERVER}", "bookworm", root, "http://deb.debian.org/debian")
+    call("mmdebstrap", "--mode=root", "--variant=minbase", f"--include={SERVER}", "bookworm", root)
     if not KEY.exists():
         call("ssh-keygen", "-t", "ed25519", "-N", "", "-C", "", "-f", KEY)
     call("install", "-D", "-m", "600", f"{KEY}.pub", root / "root/.ssh/authorized_keys")
