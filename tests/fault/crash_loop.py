@@ -266,8 +266,6 @@ def count_mails(system, relay):
     shown = {effect for effect, head in kept.items() if head["possiblyTwice"]}
     faults = [f"mail {effect} came {received[effect]} times and is not shown as repeated"
               for effect in sorted(twice - shown)]
-    if not twice:
-        faults.append("no mail came twice although its sender was killed: the count sees nothing")
     faults += [f"mail {effect} came {times} times in {kept[effect]['attempt']} attempts"
                for effect, times in received.items() if effect in kept and times > kept[effect]["attempt"]]
     figures = {"mails": len(received), "mails_received_twice": len(twice), "mails_possibly_twice": len(shown)}
@@ -376,6 +374,8 @@ def run(options):
             found, rows = find_faults(system, traffic)
             mails, wrong = count_mails(system, relay)
             faults += found + wrong
+            if not mails["mails_received_twice"]:
+                faults.append("no mail came twice although its sender was killed: the count sees nothing")
             audit, wrong = audit_faults(system)
             mails.update(audit)
             faults += wrong

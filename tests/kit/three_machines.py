@@ -8,12 +8,14 @@
         assert machines.active() is second
 """
 import concurrent.futures
+import contextlib
 import json
 import os
 import pathlib
 import shutil
 import signal
 import subprocess
+import sys
 import tempfile
 
 import network
@@ -141,10 +143,11 @@ class ThreeMachines:
         if kind is None:
             shutil.rmtree(self.folder, ignore_errors=True)
             return
-        for machine in self.all:
-            print(f"====== {machine}")
-            machine.print_logs()
-        print(f"the state folders are kept: {self.folder}")
+        with contextlib.redirect_stdout(sys.stderr):
+            for machine in self.all:
+                print(f"====== {machine}")
+                machine.print_logs()
+            print(f"the state folders are kept: {self.folder}")
 
     # ---- setting up ----
 

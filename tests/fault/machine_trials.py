@@ -1,0 +1,198 @@
+#!/usr/bin/python3
+"""Makes one of three pretended machines fail under traffic, and prints the table of deploy/README.md.
+
+Each trial sets up a new installation, does its harm, brings the machines back, puts the chain in order, and compares
+what was confirmed with what is there.  It takes about two minutes and needs root, for network namespaces.
+The exit code is 1 if a promise was broken.  A long wait is only marked, because it depends on this computer."""
+import argparse
+import contextlib
+import functools
+import itertools
+import os
+import shutil
+import sys
+import time
+import traceback
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "kit"))
+import network  # noqa: E402
+from crash_loop import MAIL_PAUSE, PORTAL  # noqa: E402
+from machine_traffic import Traffic  # noqa: E402
+from machine_verdict import judge, store_of  # noqa: E402
+from three_machines import Machine, ThreeMachines, at_once  # noqa: E402
+
+PROMISED_GAP = 20  # seconds
+AFTERMATH = 10  # seconds of receipts before anything is mended: Sentinel may act late
+HEAD = ("| Trial | Receipts | Ratings, scores | Lost | Doubled | Lanes broken | Mails twice | Switched | No receipt for | While mending |\n"
+        "|---|---:|---:|---:|---:|---:|---:|---|---:|---:|")
+
+
+# ---- harms: each lasts while its block runs ----
+
+@contextlib.contextmanager
+def killed(place, machines):
+    victim = machines.chain()[place]
+    victim.power_off()
+    yield
+    victim.power_on()
+
+
+@contextlib.contextmanager
+def line_cut(machines):
+    victim = machines.active()
+    victim.cut_line()
+    yield
+    victim.mend_line()
+
+
+@contextlib.contextmanager
+def parted_from(places, machines):
+    chain = machines.chain()
+    for place in places:
+        machines.cut_between(chain[0], chain[place])
+    yield
+    machines.mend_between()
+
+
+@contextlib.contextmanager
+def hung(seconds, machines):
+    victim = machines.active()
+    victim.hang()
+    time.sleep(seconds)
+    victim.resume()
+    yield
+
+
+@contextlib.contextmanager
+def all_off_and_on(machines):
+    at_once(Machine.power_off, machines.all)
+    at_once(Machine.power_on, machines.all)
+    yield
+
+
+def trials(hangs, megabytes):
+    """Rows of name, title, harm, and the megabytes that Redis holds before."""
+    harm = functools.partial
+    return [("active", "the active machine killed", harm(killed, 0), 0),
+            ("second", "the second killed", harm(killed, 1), 0),
+            ("third", "the third killed", harm(killed, 2), 0),
+            ("line", "the active machine's line cut", line_cut, 0),
+            ("between", "the line between first and second cut", harm(parted_from, [1]), 0),
+            ("alone", "the active machine reaches only its visitors", harm(parted_from, [1, 2]), 0),
+            *(("hang", f"the active machine hangs for {each:g} s", harm(hung, each), 0) for each in hangs),
+            ("power", "all switched off and on", all_off_and_on, 0),
+            ("large", f"the active machine killed, with {megabytes:,} MB in Redis", harm(killed, 0), megabytes)]
+
+
+# ---- one trial ----
+
+def fill(machine, megabytes):
+    """Ballast that Redis has to copy and load, but no program reads.  It is random, so it cannot be compressed."""
+    numbers = itertools.count()
+    with store_of(machine) as store:
+        while store.info("memory")["used_memory"] < megabytes * 1e6:
+            store.mset({f"ballast:{next(numbers)}": os.urandom(1500) for _ in range(2000)})
+
+
+def marked(gap):
+    return f"{gap:.1f} s" if gap <= PROMISED_GAP else f"**{gap:.1f} s (over {PROMISED_GAP})**"
+
+
+def print_row(title, traffic, verdict, *more):
+    cells = [title, f"{len(traffic.receipts):,}", f"{len(traffic.ratings)}, {len(traffic.scores)}", len(verdict.lost),
+             len(verdict.doubled), f"{len(verdict.broken_lanes)} of {verdict.lanes:,}",
+             f"{verdict.mails_twice} of {verdict.mails}", *more]
+    print("| " + " | ".join(map(str, cells)) + " |", flush=True)
+
+
+def run_trial(title, harm, megabytes, options):
+    with ThreeMachines(mail_pause=MAIL_PAUSE) as machines:
+        fill(machines.all[0], megabytes)
+        machines.set_up()
+        first = machines.active()
+        with Traffic(machines, first, options.rate, options.interval) as traffic:
+            machines.wait_protected()
+            harmed = time.monotonic()
+            with harm(machines):
+                traffic.wait_served(AFTERMATH)
+                mended = time.monotonic()
+            machines.put_in_order()
+            traffic.wait_served()
+            gaps = traffic.longest_gap(harmed, mended), traffic.longest_gap(mended, time.monotonic())
+            active = machines.active()
+            traffic.finish(active)
+        verdict = judge(active, traffic)
+        print_row(title, traffic, verdict, "no" if active is first else "yes", *map(marked, gaps))
+        assert not verdict.faults(), "\n".join(verdict.faults())
+
+
+# ---- the negative control ----
+
+def miscount_one_lane(machine):
+    with store_of(machine) as store:
+        gate = store.keys(f"{{courier:*}}:l:endpoint:{PORTAL}")[0]
+        store.hincrby(gate, store.hkeys(gate)[0], 1)
+
+
+def run_control(options):
+    """One machine goes on with an older copy of its data, as after a switch to a replica that had confirmed nothing."""
+    with ThreeMachines() as machines:
+        machine = machines.all[0]
+        data, older = os.path.join(machine.state, "redis"), machines.folder / "older"
+        with Traffic(machines, machine, options.rate, options.interval) as traffic:
+            machine.hang()
+            shutil.copytree(data, older)
+            machine.resume()
+            traffic.new_applicant()
+            traffic.finish(machine)
+        assert not (faults := judge(machine, traffic).faults()), faults
+        machine.power_off()
+        shutil.copytree(older, data, dirs_exist_ok=True)
+        machine.power_on()
+        miscount_one_lane(machine)
+        verdict = judge(machine, traffic)
+        print_row("control: older data put back, and a lane miscounted", traffic, verdict, "", "", "")
+        noticed = {sentence.split()[0] for sentence in verdict.lost + verdict.broken_lanes + verdict.other}
+        assert noticed >= {"receipt", "rating", "scores", "outcome", "lane", "audit"}, f"the verdict saw only {noticed}"
+
+
+def read_options():
+    titles = {name: title for name, title, *_ in trials([], 2000)}
+    titles |= {"hang": "the active machine hangs, and goes on", "control": "loses data on purpose, which has to be noticed"}
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter,
+                                     epilog="trials:\n" + "\n".join(f"  {name:9}{title}" for name, title in titles.items()))
+    parser.add_argument("names", nargs="*", metavar="TRIAL", default=list(titles), help="default: all")
+    parser.add_argument("--hangs", type=float, nargs="+", metavar="SECONDS", default=[3, 5, 5.5, 6, 6.5, 8, 10],
+                        help="Sentinel suspects a machine after 5 (default: %(default)s)")
+    parser.add_argument("--megabytes", type=int, default=2000, help="in each Redis, for 'large' (default: %(default)s)")
+    parser.add_argument("--rate", type=float, default=20, help="most events a second of each of five portals (default: %(default)s)")
+    parser.add_argument("--interval", type=float, default=2, help="least seconds between applicants (default: %(default)s)")
+    options = parser.parse_args()
+    if unknown := set(options.names) - set(titles):
+        parser.error(f"there is no trial '{unknown.pop()}'; choose from {', '.join(titles)}")
+    return options
+
+
+def passes(title, run, *arguments):
+    try:
+        run(*arguments)
+    except (AssertionError, SystemExit):  # the second is how a failed endorsectl is reported
+        traceback.print_exc()
+        print(f"| {title} | **failed** |", flush=True)
+        return False
+    return True
+
+
+def main():
+    options = read_options()
+    network.enter()
+    print(HEAD, flush=True)
+    results = [passes(title, run_trial, title, harm, megabytes, options)
+               for name, title, harm, megabytes in trials(options.hangs, options.megabytes) if name in options.names]
+    if "control" in options.names:
+        results.append(passes("control", run_control, options))
+    return 0 if all(results) else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,102 @@
+"""Compares what machine_traffic.py was promised with what the active machine holds afterwards."""
+import collections
+import dataclasses
+import pathlib
+
+import redis
+
+import crash_loop
+
+
+@dataclasses.dataclass
+class Verdict:
+    """Each list holds one sentence for each broken promise."""
+
+    lost: list
+    doubled: list
+    broken_lanes: list
+    other: list
+    lanes: int
+    mails: int
+    mails_twice: int  # allowed, if they are shown as possibly repeated
+
+    def faults(self):
+        return self.lost[:5] + self.doubled[:5] + self.broken_lanes[:5] + self.other[:10]
+
+
+def store_of(machine):
+    state = pathlib.Path(machine.state)
+    secrets = dict(line.split() for line in (state / "secrets/admin.secrets").read_text().splitlines())
+    return redis.Redis(unix_socket_path=str(state / "run/redis.sock"), username="admin", password=secrets["redis-password"],
+                       decode_responses=True, encoding_errors="replace")
+
+
+def hashes(store, letter):
+    """The hashes "{service:partition}:letter:kind:id", by the address "service/kind/id"."""
+    found = {}
+    for key in store.scan_iter(f"{{*}}:{letter}:*", count=10000, _type="hash"):
+        service, _, _, kind, name = key[1:].split(":", 4)
+        found[f"{service}/{kind}/{name}"] = store.hgetall(key)
+    return found
+
+
+def lane_counts(machine):
+    """(sender, receiver) -> (sent, taken).  A record that has ended keeps no counters, so its lanes are left out."""
+    with store_of(machine) as store:
+        records, gates = hashes(store, "a"), hashes(store, "l")
+    sent = {(sender, field[2:]): int(count) for sender, record in records.items() for field, count in record.items()
+            if field.startswith("_>") and (field[2:] in records or field[2:] in gates)}
+    taken = {}
+    for receiver, gate in gates.items():
+        for lane, count in gate.items():
+            sender, incarnation = lane.split()
+            # Nobody counts what they send to a mail (proto/SPEC.md 3.5).
+            if records.get(sender, {}).get("_i") == incarnation and not receiver.startswith("courier/effect/"):
+                taken[sender, receiver] = int(count)
+    return {lane: (sent.get(lane, 0), taken.get(lane, 0)) for lane in sent | taken}
+
+
+def broken_lanes(machine):
+    """With nothing under way, both ends of a lane have counted the same."""
+    return [f"lane {sender} to {receiver}: {sent} sent, {taken} taken"
+            for (sender, receiver), (sent, taken) in lane_counts(machine).items() if sent != taken]
+
+
+def completed_ratings(outcomes):
+    return collections.Counter(row["data"]["raterId"] for row in outcomes if crash_loop.is_countable(row))
+
+
+def find_lost(machine, traffic, outcomes):
+    held = crash_loop.patiently("the held events", lambda: crash_loop.held(machine, traffic.token))
+    locked = crash_loop.patiently("the readers' lists", lambda: {
+        code for desk in traffic.desks for code in set(desk.codes()) - set(desk.codes(waiting=True))})
+    kept = {(row["sequence"], row["id"]) for row in outcomes}
+    return ([f"receipt {key} has no event" for key in traffic.receipts if key not in held] +
+            [f"rating of {name} was confirmed and is gone" for name in traffic.ratings - set(completed_ratings(outcomes))] +
+            [f"scores of {code} were locked and are gone" for code in traffic.scores - locked] +
+            [f"outcome {row['sequence']} was read and is gone" for row in traffic.outcomes
+             if (row["sequence"], row["id"]) not in kept])
+
+
+def find_doubled(traffic, outcomes):
+    """A receipt is "partition-version-hash" (proto/SPEC.md 5.3)."""
+    results = collections.Counter(row["subject"] for row in outcomes if row["type"] == "org.endorse.exam.result.released.v1")
+    return ([f"event {key} is number {version} of its record, but has the receipt {traffic.receipts[key]}"
+             for key, version in traffic.versions.items() if int(traffic.receipts[key].split("-")[1]) > version] +
+            [f"rating of {name} counted {times} times" for name, times in completed_ratings(outcomes).items() if times > 1] +
+            [f"result of {subject} released {times} times" for subject, times in results.items() if times > 1] +
+            ["a paper had a third reading"] * (len(traffic.scores) - 2 * len(traffic.applications)))
+
+
+def judge(machine, traffic):
+    """Call it with the active machine, once the traffic has ended."""
+    try:
+        machine.wait_quiet()
+        mails, mail_faults = crash_loop.count_mails(machine, traffic.machines.relay)
+    except AssertionError as error:  # a broken lane never gets quiet, and the rest is still worth knowing
+        mails, mail_faults = collections.Counter(), [str(error)]
+    work_faults, outcomes = crash_loop.find_faults(machine, traffic)
+    _, audit_faults = crash_loop.audit_faults(machine)
+    return Verdict(lost=find_lost(machine, traffic, outcomes), doubled=find_doubled(traffic, outcomes),
+                   broken_lanes=broken_lanes(machine), other=traffic.problems + audit_faults + mail_faults + work_faults,
+                   lanes=len(lane_counts(machine)), mails=mails["mails"], mails_twice=mails["mails_received_twice"])
