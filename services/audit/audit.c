@@ -181,6 +181,7 @@ static int read_files(struct audit *audit, struct wf_error *error)
     if (!resumed.is_done)
         return 0;
     audit->is_reading = false;
+    audit->is_index_behind = true; /* after a switch of machines, there is no index yet */
     if (resumed.cut)
         wf_log(WF_LOG_AUDIT_TORN, "bytes=%" PRIu64 " place=%s", resumed.cut, resumed.place);
     audit_tell_alarms(audit);
@@ -289,10 +290,38 @@ static void follow_index(struct audit *audit)
     audit->is_index_behind = false;
 }
 
+/* SPEC 3.5.  The copy stands still meanwhile: streams cannot be compared between a cut and its trim. */
+static bool waits_for_second_machine(struct audit *audit, wf_time now)
+{
+    const struct wf_config *config = wf_worker_config(audit->worker);
+    struct wf_error error = {0};
+    if (audit->is_cut_done || !setting(audit, "replicas_confirm"))
+        return false;
+    if (flush(audit, &error)) {
+        fail_disk(audit, &error, now);
+        return true;
+    }
+    if (audit_trim_is_held(audit_writer_state(audit->writer), wf_config_text(config, "run_dir"))) {
+        audit->unheld_since = 0;
+        return false;
+    }
+    audit->unheld_since = audit->unheld_since ? audit->unheld_since : now;
+    if (now - audit->unheld_since > WF_MINUTE) {
+        (void)wf_fail(&error, WF_AGAIN,
+                      "no second machine holds the audit copy: see endorsectl machines status");
+        fail(audit, &error);
+    }
+    return true;
+}
+
 static wf_time run_cycle(struct audit *audit, wf_time now)
 {
     struct wf_error error = {0};
     bool is_disk = false;
+    if (waits_for_second_machine(audit, now)) {
+        audit->next_cycle = now + redis_after;
+        return audit->next_cycle;
+    }
     if (!audit->is_in_cycle) {
         audit->is_in_cycle = true;
         audit->is_last = wf_worker_is_draining(audit->worker);

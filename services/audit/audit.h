@@ -25,6 +25,7 @@ struct audit {
     struct audit_follow follow;
     struct audit_reread reread;
     bool is_cut_done;          /* every cut in the copy has been carried out in Redis */
+    wf_time unheld_since;      /* monotonic; the cuts wait for a second machine; 0: they do not */
     struct audit_index *index; /* NULL: reopened in the next cycle */
     bool is_index_behind;
     wf_time next_memory; /* monotonic */

@@ -1,5 +1,8 @@
 #include "audit_trim.h"
 
+#include <stdio.h>
+#include <string.h>
+
 int audit_trim_decide(struct audit_writer *writer, wf_time now, wf_date day, size_t *count,
                       struct wf_error *error)
 {
@@ -13,6 +16,29 @@ int audit_trim_decide(struct audit_writer *writer, wf_time now, wf_date day, siz
         ++*count;
     }
     return 0;
+}
+
+static bool has_cuts(const struct audit_state *state)
+{
+    for (unsigned stream = 0; stream < AUDIT_STREAMS; stream++)
+        if (state->streams[stream].cut.ms)
+            return true;
+    return false;
+}
+
+bool audit_trim_is_held(const struct audit_state *state, const char *run_dir)
+{
+    char path[512], ours[AUDIT_HEX], theirs[AUDIT_HEX];
+    if (!has_cuts(state))
+        return true;
+    (void)snprintf(path, sizeof path, "%s/audit-held", run_dir);
+    FILE *file = fopen(path, "re");
+    if (!file)
+        return false;
+    audit_hex(state->last.chain, ours);
+    bool is_held = fgets(theirs, sizeof theirs, file) && strcmp(ours, theirs) == 0;
+    (void)fclose(file);
+    return is_held;
 }
 
 int audit_trim_carry_out(const struct audit_state *state, struct wf_journals *journals,

@@ -11,6 +11,9 @@
  * them. */
 int audit_trim_decide(struct audit_writer *writer, wf_time now, wf_date day, size_t *count,
                       struct wf_error *error) WF_MUST_CHECK;
+/* Whether the cuts may be carried out where a second machine must be able to go on with the copy: there
+ * are none, or the file `audit-held` in `run_dir` names the last checkpoint.  Call it after a flush. */
+bool audit_trim_is_held(const struct audit_state *state, const char *run_dir);
 /* Carries out all recorded cuts, including any that a crash interrupted.  Call it after a flush and
  * before comparing streams. */
 int audit_trim_carry_out(const struct audit_state *state, struct wf_journals *journals,
