@@ -59,7 +59,7 @@ install_packages() { # install_packages GROUP...
     fi
     rm -f "$log"
     # Endorse and its tests start their own servers.  The stock services of these packages would only occupy ports.
-    for package in redis-server nginx caddy; do
+    for package in redis-server nginx caddy haproxy; do
         if [[ " ${missing[*]} " == *" $package "* ]] && [ -d /run/systemd/system ]; then
             "${as_root[@]}" systemctl disable --quiet --now "$package" || true
         fi

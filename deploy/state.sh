@@ -24,6 +24,9 @@ own() { # own USER FILE...: does nothing without separate users
     [ -z "$separate_users" ] || chown -R "$user:${group}" "$@"
 }
 
+# Whether this is one machine of several (machines/SPEC.md).  A private copy of its folder is not.
+is_member() { [ -f "$state_dir/machines/members.json" ] && [ -z "${ENDORSE_COPY:-}" ]; }
+
 make_folders() {
     mkdir -p "$state_dir"/{secrets,redis,audit,mail/tmp,mail/new,mail/cur} "$run_dir"
     chmod 0700 "$state_dir/secrets" "$state_dir/redis" "$state_dir/audit"
@@ -46,13 +49,15 @@ json_text() {
 write_installation() {
     local name counts=""
     for name in $spokes; do counts+="\"$name\":${instances[$name]:-1},"; done
-    cat >"$state_dir/installation.json" <<JSON
+    cat >"$state_dir/installation.new" <<JSON
 {"run_dir":$(json_text "$run_dir"),"http":"http://127.0.0.1:$http_port","url":$(json_text "$(setting public_url)"),
  "door":$(json_text "${derived[door_endpoint]/\*/127.0.0.1}"),"door_public":"$(cat "$state_dir/door.public")",
  "staff":$(json_text "${derived[staff_url]}"),"policy_dir":$(json_text "${derived[policy_dir]}"),
+ "machines":$(is_member && echo true || echo false),
  "supervisor":"$supervisor","config":$(json_text "$config_file"),"instances":{${counts%,}}}
 JSON
-    chmod 0644 "$state_dir/installation.json"
+    chmod 0644 "$state_dir/installation.new"
+    mv "$state_dir"/installation.{new,json}
 }
 
 # Every program may create files in run_dir, so this replaces what is there and follows no link.
@@ -91,6 +96,11 @@ configure_store() {
     printf '%s\nmaxmemory %smb\n' "${text//@DATA_DIR@/"$state_dir/redis"}" "$(redis_memory)" |
         write_run_file redis.conf endorse-redis
     "$share/redis/make-acl" "$state_dir/secrets" | write_run_file redis.acl endorse-redis
+    rm -f "$run_dir"/{active,audit-held,machines.json}
+    is_member || return 0
+    echo '{}' | write_run_file machines.json # reads as an agent that does not run
+    "$share/machines/commands.py" --state "$state_dir" configure "$(redis_memory)"
+    own endorse-redis "$run_dir"/{redis,sentinel}.conf "$state_dir/machines/store.pem"
 }
 
 admin_redis() {

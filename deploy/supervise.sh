@@ -12,6 +12,7 @@
 
 prepare_state() { # prepare_state DIR PORT WORKERS CONFIG
     claim_state "$1"
+    ! is_member || [ -z "$3$4" ] || fail 78 "one machine of several takes neither --workers nor --config"
     read_instances "$3"
     [ -f "$state_dir/endorse.conf" ] || write_settings >"$state_dir/endorse.conf"
     config_file=$(realpath -ms -- "${4:-$state_dir/endorse.conf}")
@@ -145,14 +146,14 @@ choose_users() {
 
 quoted() { printf "'%s' " "${@//\'/\'\\\'\'}"; } # for sh
 
-write_service() { # write_service NAME USER NOTIFY-FD-OR-EMPTY COMMAND
+write_service() { # write_service NAME USER NOTIFY-FD COMMAND: only the programs have a NOTIFY-FD
     local folder=$services_dir/$1 as=""
     mkdir -p "$folder/log"
     [ -z "$separate_users" ] || [ -z "$2" ] || as="s6-setuidgid $2"
     [ -z "$3" ] || echo "$3" >"$folder/notification-fd"
     echo 40000 >"$folder/timeout-finish"
     : >"$folder/down" # brought up in order, by us
-    [ "$1" = redis ] || [ -p "$folder/pulse" ] || mkfifo "$folder/pulse"
+    [ -z "$3" ] || [ -p "$folder/pulse" ] || mkfifo "$folder/pulse"
     # The files started, pid and backoff are overwritten in place, which also works on a full disk.
     echo 1 >"$folder/backoff"
     cat >"$folder/run" <<RUN
@@ -160,11 +161,8 @@ write_service() { # write_service NAME USER NOTIFY-FD-OR-EMPTY COMMAND
 exec 2>&1
 date +%s 1<>started
 printf '%-10s\n' \$\$ 1<>pid
-$([ "$1" = redis ] || echo "exec 5<>pulse")
-$(if [ -f "$state_dir/secrets/${1%.*}.secrets" ]; then echo "exec 3<$(quoted "$state_dir/secrets/${1%.*}.secrets")"; fi)
+$([ -z "$3" ] || echo "exec 5<>pulse 3<$(quoted "$state_dir/secrets/${1%.*}.secrets"); set -a; . ../../environment")
 $(if [ "$1" = redis ]; then echo "exec 9>>$(quoted "$state_dir/redis/lock"); flock -w 20 9 || exit 75"; fi)
-set -a
-. ../../environment
 exec $as $4
 RUN
     # Waits 1, 2, 4, ... 30 s while a program keeps dying within ten seconds of its start.  Exit code 78 needs a person.
@@ -202,11 +200,25 @@ program_command() { # program_command NAME INSTANCE
         "${separate_users:+ --group-sockets yes}"
 }
 
+write_member_services() {
+    local resume=$share/machines/resume folder=$state_dir/machines
+    write_service redis endorse-redis "" "$(quoted "$resume" {"$run_dir","$state_dir/redis"}/redis.conf)"
+    write_service sentinel endorse-redis "" "$(quoted "$resume" {"$run_dir","$state_dir/redis"}/sentinel.conf --sentinel)"
+    write_service proxy "" "" "$(quoted env "CREDENTIALS_DIRECTORY=$folder" ${separate_users:+ENDORSE_PROXY_USER=nobody} \
+        /usr/sbin/haproxy -db -f "$folder/proxy.cfg")"
+    write_service machine "" "" "$(quoted env "ENDORSE_HTTP_PORT=$http_port" "$share/machines/commands.py" \
+        --state "$state_dir" --endorsectl "$bin/endorsectl" agent)"
+}
+
 write_services() {
     local name i
     rm -rf "$services_dir"
     mkdir -p "$services_dir"
-    write_service redis endorse-redis "" "$(quoted "$share/redis/server" "$run_dir/redis.conf")"
+    if is_member; then
+        write_member_services
+    else
+        write_service redis endorse-redis "" "$(quoted "$share/redis/server" "$run_dir/redis.conf")"
+    fi
     for name in $spokes; do
         for ((i = 0; i < instances[$name]; i++)); do
             write_service "$name.$i" "endorse-$name" 4 "$(program_command "$name" "$i")"
@@ -217,7 +229,7 @@ write_services() {
 # ---- life ----
 
 start_all() {
-    local name folder log_before
+    local name log_before
     write_services
     setsid s6-svscan -t 0 "$services_dir" >>"$state_dir/log/svscan" 2>&1 8>&- &
     svscan_pid=$!
@@ -227,8 +239,19 @@ start_all() {
     wait_for "its services" all_supervised
     log_before=$(wc -c 2>/dev/null <"$state_dir/log/redis/current" || echo 0)
     wait_for "the supervisor of Redis" bring_up "$services_dir/redis"
-    wait_for_data
-    open_store
+    if is_member; then # the agent starts the rest, when it is this machine's turn
+        for name in sentinel machine; do wait_for "the supervisor of $name" bring_up "$services_dir/$name"; done
+        wait_for_data
+    else
+        wait_for_data
+        open_store
+        start_programs
+    fi
+    tell_started
+}
+
+start_programs() {
+    local name folder
     for name in $spokes; do
         for folder in "$services_dir/$name".*; do
             wait_for "the supervisor of $(basename "$folder")" bring_up "$folder"
@@ -244,7 +267,6 @@ start_all() {
             }
         done
     done
-    tell_started
 }
 
 # On a busy machine a supervisor may not be listening yet, so callers retry.
@@ -319,7 +341,7 @@ stop_all() {
 
 end_services() {
     local name folder
-    for name in $(awk '/^[a-z]/ { print $4, $1 }' "$share/programs" | sort -sn | cut -d ' ' -f 2) redis; do
+    for name in machine $(awk '/^[a-z]/ { print $4, $1 }' "$share/programs" | sort -sn | cut -d ' ' -f 2) proxy sentinel redis; do
         for folder in "$services_dir/$name" "$services_dir/$name".*; do
             [ -d "$folder" ] && s6-svc -wD -T 10000 -d "$folder" 2>/dev/null || true
         done

@@ -17,11 +17,13 @@ watch_until_stopped() {
     for name in $(program_names); do
         exec {pipe}<>"$services_dir/$name/pulse"
         pulse[$name]=$pipe turned[$name]=yes # it reported ready
-        read -r life["$name"] <"$services_dir/$name/pid"
+        is_member || read -r life["$name"] <"$services_dir/$name/pid"
     done
     while kill -0 "$svscan_pid" 2>/dev/null; do
         starting="" conditions=""
-        for name in "${!pulse[@]}"; do watch_program "$name"; done
+        if ! is_member || [ -e "$run_dir/active" ]; then
+            for name in "${!pulse[@]}"; do watch_program "$name"; done
+        fi
         tell_watched
         # Without our lock: a sleep that outlives us would keep the next start waiting.
         sleep 1 8>&- &

@@ -233,9 +233,8 @@ static int hold(struct redis_link *link, redisReply *reply, struct wf_error *err
     if (reply->type != REDIS_REPLY_INTEGER)
         status = redis_reply_fails(reply, "wait for a second machine", error);
     else if (reply->integer < link->replicas)
-        status = wf_fail(
-            error, WF_AGAIN,
-            "no second machine confirms the data: check the Redis replica, or replicas_confirm");
+        status = wf_fail(error, WF_AGAIN,
+                         "no second machine confirms the data: see endorsectl machines status");
     freeReplyObject(reply);
     link->confirmed = GPOINTER_TO_SIZE(g_queue_pop_head(&link->batches));
     if (status)

@@ -52,7 +52,8 @@ json_t *wf_health_list(const struct wf_health *health);
 /* The rows for struct wf_sight, owned by the caller: one for each instance that should run, taken from `beats`
  * ({"intake.0": row}), or silent if it has never reported. */
 json_t *wf_sight_rows(const json_t *beats, const unsigned instances[static WF_SERVICE_COUNT]);
-/* What the supervisor left in `run_dir`, owned by the caller; NULL: there is none, or it has ended. */
+/* What the supervisor, and the agent of one machine of several, left in `run_dir`.  The caller owns it.
+ * NULL: there is no agent, and no supervisor that runs. */
 json_t *wf_sight_supervisor(const char *run_dir);
 /* Bytes that are free for `folder`; -1: unknown. */
 int64_t wf_sight_disk_free(const char *folder);

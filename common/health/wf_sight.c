@@ -22,17 +22,34 @@ json_t *wf_sight_rows(const json_t *beats, const unsigned instances[static WF_SE
     return rows;
 }
 
-json_t *wf_sight_supervisor(const char *run_dir)
+static json_t *read_report(const char *run_dir, const char *name)
 {
     char path[512];
-    (void)snprintf(path, sizeof path, "%s/supervisor.json", run_dir);
-    json_t *said = json_load_file(path, JSON_REJECT_DUPLICATES, NULL);
-    json_int_t pid = json_integer_value(json_object_get(said, "pid"));
-    /* The report is stale once the supervisor is gone.  EPERM means it runs as another user. */
-    if (pid > 0 && (kill((pid_t)pid, 0) == 0 || errno == EPERM))
-        return said;
-    json_decref(said);
-    return NULL;
+    (void)snprintf(path, sizeof path, "%s/%s", run_dir, name);
+    return json_load_file(path, JSON_REJECT_DUPLICATES, NULL);
+}
+
+/* A report is stale once its writer is gone.  EPERM means it runs as another user. */
+static bool is_current(const json_t *report)
+{
+    json_int_t pid = json_integer_value(json_object_get(report, "pid"));
+    return pid > 0 && (kill((pid_t)pid, 0) == 0 || errno == EPERM);
+}
+
+json_t *wf_sight_supervisor(const char *run_dir)
+{
+    json_auto_t *said = read_report(run_dir, "supervisor.json");
+    json_auto_t *agent = read_report(run_dir, "machines.json");
+    if (!agent)
+        return is_current(said) ? json_incref(said) : NULL;
+    json_t *both = is_current(said) ? json_incref(said) : json_pack("{s:[]}", "conditions");
+    json_t *conditions = json_object_get(both, "conditions");
+    if (is_current(agent))
+        (void)json_array_extend(conditions, json_object_get(agent, "conditions"));
+    else
+        (void)json_array_append_new(
+            conditions, json_pack("{s:s}", "id", wf_condition_row(WF_CONDITION_AGENT_STOPPED)->id));
+    return both;
 }
 
 int64_t wf_sight_disk_free(const char *folder)

@@ -187,7 +187,7 @@ static const struct wf_setting common_settings[] = {
     {"log_level", WF_SETTING_TEXT, "info", 0, 0,
      "Lowest level that is logged: debug, info, warn, error."},
     {"replicas_confirm", WF_SETTING_NUMBER, "0", 0, 1,
-     "1: nothing counts until a Redis replica has it on disk. Leave it at 0 without one."},
+     "1: nothing counts until a second machine has it on disk; `endorsectl machines` sets it."},
     {"drain_ms", WF_SETTING_NUMBER, "5000", 0, 600000,
      "Milliseconds to finish current work when stopping."},
     {"ready_fd", WF_SETTING_NUMBER, "-1", -1, 1023,

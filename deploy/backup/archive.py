@@ -15,7 +15,7 @@ LAYOUT = 1
 KEY, RECIPIENTS = "backup.key", "backup.recipients"
 # Of the state folder: these are neither copied nor replaced.
 STAYING = ("backups", "backup-work", "replaced", "log", "lock", "lost+found", "own")
-NOT_COPIED_PLAINLY = (*STAYING, "run", "installation.json", "audit", "redis")
+NOT_COPIED_PLAINLY = (*STAYING, "run", "installation.json", "audit", "redis", "machines")
 
 
 class Trimmed(Refused):

@@ -79,10 +79,20 @@ class Installation:
             time.sleep(0.2)
         return subprocess.run(["redis-cli", "-s", self.run / "redis.sock", "PING"], capture_output=True, check=False).returncode == 0
 
-    def redis(self, *words: str | Path) -> str:
-        password = re.findall(r"^redis-password (\S+)", (self.state / "secrets/admin.secrets").read_text(), re.M)[0]
-        return call("redis-cli", "-e", "-s", self.run / "redis.sock", "--user", "admin", *words,
-                    env=os.environ | {"REDISCLI_AUTH": password})
+    def is_member(self) -> bool:
+        """Of a group of machines (machines/SPEC.md)."""
+        return (self.state / "machines/members.json").exists()
+
+    def refuse_standby(self) -> None:
+        if self.is_member() and not (self.run / "active").exists():
+            raise Refused("This machine stands by. Run this on the active one, which `endorsectl machines status` names.")
+
+    def redis_password(self, user: str) -> str:
+        return str(re.findall(r"^redis-password (\S+)", (self.state / f"secrets/{user}.secrets").read_text(), re.M)[0])
+
+    def redis(self, *words: str | Path, script: str = "") -> str:
+        return call("redis-cli", "-e", "-s", self.run / "redis.sock", "--user", "admin", *words, input=script,
+                    env=os.environ | {"REDISCLI_AUTH": self.redis_password("admin")})
 
     def ctl(self, *words: str, text: str = "") -> Any:
         """What endorsectl prints with --json, even if that is bad news."""

@@ -1,36 +1,23 @@
 #!/usr/bin/python3 -B
 """The commands of `endorsectl backup`, and three steps for the package and the units: make-key, rehearse, keep-erasures."""
-import argparse
-import json
 import os
 import shutil
-import signal
-import sys
 import tempfile
 import time
 from pathlib import Path
-from typing import NoReturn
 
 import archive
 import erasures
 import restore
 import trial
-from installation import SERVICE_STATE, SHARE, Installation, Refused, call
+from command_line import Parser, Result, moment, note
+from installation import SHARE, Installation, Refused, call
 
-Result = tuple[str, dict[str, object]]  # for people, and for --json
 FOLDER_SETTINGS = ("policy_dir", "forms_dir", "ethics_dir", "mail_dir", "rules_dir", "exam_forms_dir")
-
-
-def note(text: str) -> None:
-    print(text, file=sys.stderr)
 
 
 def stamp() -> str:
     return time.strftime("%Y%m%dT%H%M%SZ", time.gmtime())
-
-
-def moment(milliseconds: int) -> str:
-    return time.strftime("%B %-d, %Y, %H:%M UTC", time.gmtime(milliseconds / 1000))
 
 
 def make_key(here: Installation) -> None:
@@ -87,7 +74,7 @@ def save(here: Installation, file: Path | None, to: list[str]) -> Result:
         delete_old(here)
     note_left_out(here)
     size = target.stat().st_size
-    return f"Saved {target} ({max(size / 1e6, 0.1):.1f} MB).", {"file": str(target), "bytes": size}
+    return Result(f"Saved {target} ({max(size / 1e6, 0.1):.1f} MB).", {"file": str(target), "bytes": size})
 
 
 def unpack(here: Installation, file: Path, key: Path | None, folder: Path) -> int:
@@ -115,8 +102,8 @@ def check(here: Installation, file: Path | None, key: Path | None) -> Result:
             if here.is_same_as(copy):
                 (here.state / "backup-checked").write_text(f"{file}\n")
     counted = f" (journal lines: {lines})" if lines else ""  # the audit lags a moment, so 0 does not mean an empty backup
-    return (f"The backup of {moment(saved_ms)} is good: Redis starts on it and agrees with its audit copy{counted}.",
-            {"file": str(file), "good": True, "saved_ms": saved_ms, "lines": lines})
+    return Result(f"The backup of {moment(saved_ms)} is good: Redis starts on it and agrees with its audit copy{counted}.",
+                  {"file": str(file), "good": True, "saved_ms": saved_ms, "lines": lines})
 
 
 def rehearse(here: Installation) -> None:
@@ -127,16 +114,11 @@ def rehearse(here: Installation) -> None:
     note("The data is good.")
 
 
-def refuse_other_folder(state: Path) -> None:
-    names = {path.name for path in state.iterdir()} - set(archive.STAYING)
-    if names and not names & {"endorse.conf", "installation.json", "door.public"}:
-        raise Refused(f"{state} is neither empty nor an installation. Choose another folder with --state.")
-
-
 def go_back(here: Installation, file: Path, key: Path | None, force: bool, keep_settings: bool) -> Result:
     here.state.mkdir(mode=0o711, parents=True, exist_ok=True)
-    if not here.is_service:
-        refuse_other_folder(here.state)
+    restore.refuse_other_folder(here)
+    if here.is_member():
+        raise Refused("This machine is one of several, and the others would undo the restore. First run: endorsectl machines leave")
     aside = here.state / "replaced" / stamp()
     with here.kept_stopped(), here.work_folder() as work:
         saved_ms = unpack(here, file, key, work)
@@ -148,6 +130,8 @@ def go_back(here: Installation, file: Path, key: Path | None, force: bool, keep_
                 restore.copy_settings(here, work)
             with restore.restored_settings(here, work, aside):
                 erased = restore.announce(here, copy, saved_ms, lists)
+        (work / "state/backup-saved").touch()
+        os.utime(work / "state/backup-saved", (saved_ms / 1000,) * 2)
         restore.exchange(here, work / "state", aside)
         call("sync", "--file-system", here.state)
     lines = [f"Restored the backup of {moment(saved_ms)}. Portals will be told to send their later events again.",
@@ -158,25 +142,13 @@ def go_back(here: Installation, file: Path, key: Path | None, force: bool, keep_
     else:
         shutil.rmtree(aside)
     lines.append("Now run: systemctl start endorse" if here.is_service else "You can start Endorse now.")
-    return "\n".join(lines), {"saved_ms": saved_ms, "erased": erased, "erasures_known": bool(lists)}
+    return Result("\n".join(lines), {"saved_ms": saved_ms, "erased": erased, "erasures_known": bool(lists)})
 
 
-class Parser(argparse.ArgumentParser):
-    def error(self, message: str) -> NoReturn:
-        self.exit(os.EX_CONFIG, f"endorsectl: {message}; see `endorsectl backup --help`\n")
-
-
-def read_arguments() -> argparse.Namespace:
-    parser = Parser(description=__doc__)
-    parser.add_argument("--state", type=Path, default=SERVICE_STATE)
-    parser.add_argument("--endorsectl", type=Path, default=SHARE.parent.parent / "libexec/endorse/endorsectl")
-    parser.add_argument("--json", action="store_true")
-    choices = parser.add_subparsers(required=True)
-    commands = {}
-    for name, action in {"save": save, "check": check, "restore": go_back, "make-key": make_key, "rehearse": rehearse,
-                         "keep-erasures": keep_erasures}.items():
-        commands[name] = choices.add_parser(name)
-        commands[name].set_defaults(action=action)
+def main() -> None:
+    parser = Parser("backup")
+    commands = parser.add_commands({"save": save, "check": check, "restore": go_back, "make-key": make_key, "rehearse": rehearse,
+                                    "keep-erasures": keep_erasures})
     commands["save"].add_argument("file", type=Path, nargs="?")
     commands["save"].add_argument("--to", action="append", default=[])
     commands["check"].add_argument("file", type=Path, nargs="?")
@@ -185,24 +157,7 @@ def read_arguments() -> argparse.Namespace:
     commands["restore"].add_argument("--key", type=Path)
     commands["restore"].add_argument("--force", action="store_true")
     commands["restore"].add_argument("--keep-settings", action="store_true")
-    return parser.parse_args()
-
-
-def main() -> None:
-    arguments = vars(read_arguments())
-    action, as_json = arguments.pop("action"), arguments.pop("json")
-    os.umask(0o022)  # programs read the settings as users of their own; what is secret gets its mode by name
-    for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):  # so that nothing unencrypted is left behind
-        signal.signal(number, lambda *_: sys.exit("endorsectl: Interrupted."))
-    try:
-        result = action(Installation(arguments.pop("state"), arguments.pop("endorsectl")), **arguments)
-    except PermissionError as error:
-        sys.exit(f"endorsectl: Cannot use {error.filename}. Run this with sudo, or as the user who started Endorse.")
-    except (Refused, OSError, ValueError) as error:
-        sys.exit(f"endorsectl: {error}")
-    if result:
-        text, values = result
-        print(json.dumps(values) if as_json else text)
+    parser.run()
 
 
 if __name__ == "__main__":

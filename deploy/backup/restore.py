@@ -1,7 +1,6 @@
 """Turns an unpacked backup into the installation.  SPEC 3."""
 import contextlib
 import json
-import os
 import re
 import shutil
 import time
@@ -82,8 +81,6 @@ def announce(target: Installation, copy: Trial, saved_ms: int, lists: list[Path]
     """Has intake tell each portal and repeat the erasures.  Returns how many people it erased."""
     now = int(time.time() * 1000)
     (copy.state / "restored-ms").write_text(f"{now}\n")
-    (copy.state / "backup-saved").touch()
-    os.utime(copy.state / "backup-saved", (saved_ms / 1000,) * 2)
     last = json.loads(copy.redis("EVAL", LAST_OUTCOMES, "0"))  # before intake logs more
     copy.config, copy.own = target.usual_config, target.own
     try:
@@ -97,13 +94,23 @@ def announce(target: Installation, copy: Trial, saved_ms: int, lists: list[Path]
     return int(copy.ctl("backup", "announce", text=json.dumps(order))["erased"])
 
 
+def refuse_other_folder(target: Installation) -> None:
+    names = {path.name for path in target.state.iterdir()} - set(archive.STAYING)
+    if not target.is_service and names and not names & {"endorse.conf", "installation.json", "door.public", "machines"}:
+        raise Refused(f"{target.state} is neither empty nor an installation. Choose another folder with --state.")
+
+
+def move_state(source: Installation, folder: Path) -> None:
+    backups = source.backups().resolve()
+    for path in sorted(source.state.iterdir(), key=lambda path: path.name != "secrets"):
+        if path.name not in archive.STAYING and path != backups:
+            path.rename(folder / path.name)
+
+
 def exchange(target: Installation, restored: Path, aside: Path) -> None:
     """Secrets leave first and arrive last, so a start refuses a folder that is half exchanged."""
     (aside / "state").mkdir()
     (restored / "installation.json").unlink()
-    backups = target.backups().resolve()
-    for path in sorted(target.state.iterdir(), key=lambda path: path.name != "secrets"):
-        if path.name not in archive.STAYING and path != backups:
-            path.rename(aside / "state" / path.name)
+    move_state(target, aside / "state")
     for path in sorted(restored.iterdir(), key=lambda path: (path.name == "secrets", path.name != "redis")):
         path.rename(target.state / path.name)

@@ -10,7 +10,7 @@ from typing import Iterator, NamedTuple
 
 DEPLOY = pathlib.Path(__file__).resolve().parent.parent
 # Whoever starts the programs sets these.
-NOT_FOR_OPERATORS = re.compile(r"state_dir|run_dir|redis_socket|instances?|secrets_file|\w+_fd|\w+_config|data_format|group_sockets|restored_ms")
+NOT_FOR_OPERATORS = re.compile(r"state_dir|run_dir|redis_socket|instances?|secrets_file|\w+_fd|\w+_config|data_format|group_sockets|restored_ms|replicas_confirm")
 # The default of these is worked out at each start, as the manual page's introduction says.
 DERIVED = re.compile(r"(policy|forms|ethics|mail|rules|exam_forms)_dir|door_endpoint")
 
@@ -52,9 +52,11 @@ def drop_in(program: Program, programs: list[Program]) -> str:
 
 
 def systemd_files(programs: list[Program], prefix: str) -> Files:
+    values = {"prefix": prefix, "program_units": units_of(programs), "sandbox": read("systemd/sandbox.inc"),
+              "network": read("systemd/network.inc")}
     for unit in DEPLOY.glob("systemd/endorse*"):
-        yield f"lib/systemd/system/{unit.name}", read(f"systemd/{unit.name}", prefix=prefix, program_units=units_of(programs),
-                                                      sandbox=read("systemd/sandbox.inc"))
+        yield f"lib/systemd/system/{unit.name}", read(f"systemd/{unit.name}", **values)
+    yield "share/endorse/machines/redis-unit.conf", read("systemd/redis-unit.conf", **values)
     for program in programs:
         yield f"lib/systemd/system/{units_of([program])}.d/10-program.conf", drop_in(program, programs)
     users = [program.name for program in programs] + ["redis"]

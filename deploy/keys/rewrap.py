@@ -89,5 +89,7 @@ def rewrap(here: Installation, keys: list[str]) -> list[str]:
                 damaged.add(person)
         if changes:
             here.redis("EVAL", REPLACE, "0", *changes)
+    if here.is_member() and here.redis(script="PING\nWAIT 1 10000\n").split()[-1] not in ("1", "2"):
+        raise Refused("No second machine confirms the change, so the old key stays. See `endorsectl machines status`.")
     ask_for_rewrite(here)
     return sorted(damaged)

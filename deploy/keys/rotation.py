@@ -1,16 +1,14 @@
 #!/usr/bin/python3 -B
 """The commands `endorsectl keys list`, `rotate`, and `retire`.  README.md."""
-import argparse
 import datetime
-import json
-import os
 import secrets
 import sys
 from pathlib import Path
-from typing import NoReturn
+from typing import Callable
 
 sys.path.append(str(Path(__file__).resolve().parent.parent / "backup"))
 from bundles import Bundles  # noqa: E402
+from command_line import Parser, Result  # noqa: E402
 from installation import Installation, Refused, locked  # noqa: E402
 from kinds import KINDS  # noqa: E402
 from rewrap import rewrap  # noqa: E402
@@ -46,7 +44,8 @@ class Keys:
         if public := self.next_public_key(kind):
             steps.append(f"Next public key: {public}")
         if self.needs_restart(kind):
-            steps.append("Now run: systemctl restart endorse" if self.here.is_service else "Now stop Endorse and start it again.")
+            unit = "endorse-machine" if self.here.is_member() else "endorse"
+            steps.append(f"Now run: systemctl restart {unit}" if self.here.is_service else "Now stop Endorse and start it again.")
         if self.old_keys(kind):
             steps.append(f"{KINDS[kind].when}, run: endorsectl keys retire {kind}")
         return steps
@@ -105,49 +104,35 @@ class Keys:
         return [effect, *notes, "An earlier backup would bring the old keys back, so save one: endorsectl backup save", *self.next_steps(kind)]
 
 
-class Parser(argparse.ArgumentParser):
-    def error(self, message: str) -> NoReturn:
-        self.exit(os.EX_CONFIG, f"endorsectl: {message}; see `endorsectl keys --help`\n")
-
-
-def read_arguments() -> argparse.Namespace:
-    parser = Parser(description=__doc__)
-    parser.add_argument("--state", type=Path, required=True)
-    parser.add_argument("--endorsectl", type=Path, required=True)
-    parser.add_argument("--json", action="store_true")
-    commands = parser.add_subparsers(dest="command", required=True)
-    commands.add_parser("list")
-    commands.add_parser("rotate").add_argument("kind", choices=KINDS)
-    retire = commands.add_parser("retire")
-    retire.add_argument("kind", choices=KINDS)
-    retire.add_argument("--yes", action="store_true")
-    return parser.parse_args()
-
-
-def run(here: Installation, asked: argparse.Namespace) -> tuple[list[str], object]:
-    """Returns what to print for people, and for --json."""
+def refuse_if_absent(here: Installation) -> None:
     if not (here.state / "secrets/admin.secrets").exists():
         raise Refused(f"There is no installation in {here.state}. Name its folder with --state.")
-    if asked.command == "list":
-        keys = Keys(here)
-        return keys.describe(), [keys.row(kind) for kind in KINDS]
+
+
+def list_keys(here: Installation) -> Result:
+    refuse_if_absent(here)
+    keys = Keys(here)
+    return Result("\n".join(keys.describe()), [keys.row(kind) for kind in KINDS])
+
+
+def change(here: Installation, kind: str, act: Callable[[Keys], list[str]]) -> Result:
+    refuse_if_absent(here)
+    here.refuse_standby()
     with locked(here.state, "A backup, a restore, or another change of keys is running. Try again when it has ended."):
         keys = Keys(here)
-        lines = keys.rotate(asked.kind) if asked.command == "rotate" else keys.retire(asked.kind, asked.yes)
-        return lines, keys.row(asked.kind) | {"text": "\n".join(lines)}
+        text = "\n".join(act(keys))
+        return Result(text, keys.row(kind) | {"text": text})
 
 
 def main() -> None:
-    asked = read_arguments()
-    try:
-        lines, values = run(Installation(asked.state, asked.endorsectl), asked)
-    except KeyboardInterrupt:
-        sys.exit("endorsectl: Interrupted. Nothing is lost; `endorsectl keys list` says what is left to do.")
-    except PermissionError as error:
-        sys.exit(f"endorsectl: Cannot use {error.filename}. Run this with sudo, or as the user who started Endorse.")
-    except (Refused, OSError, ValueError) as error:
-        sys.exit(f"endorsectl: {error}")
-    print(json.dumps(values) if asked.json else "\n".join(lines))
+    parser = Parser("keys")
+    commands = parser.add_commands({"list": list_keys,
+                                    "rotate": lambda here, kind: change(here, kind, lambda keys: keys.rotate(kind)),
+                                    "retire": lambda here, kind, yes: change(here, kind, lambda keys: keys.retire(kind, yes))})
+    for name in ("rotate", "retire"):
+        commands[name].add_argument("kind", choices=KINDS)
+    commands["retire"].add_argument("--yes", action="store_true")
+    parser.run(interrupted="Interrupted. Nothing is lost; `endorsectl keys list` says what is left to do.")
 
 
 if __name__ == "__main__":

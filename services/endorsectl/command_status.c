@@ -149,7 +149,7 @@ static void print_part(const char *label, const char *text)
         (void)printf("  %-10s %s\n", label, text);
 }
 
-static void print_status(const struct wf_health *health, const json_t *value)
+static void print_status(const struct ctl *ctl, const struct wf_health *health, const json_t *value)
 {
     size_t i = 0;
     const json_t *finding = NULL;
@@ -162,6 +162,10 @@ static void print_status(const struct wf_health *health, const json_t *value)
     json_array_foreach(conditions, i, finding) print_finding(finding, ctl_wall_clock());
     if (json_array_size(conditions))
         (void)puts("");
+    if (ctl_stands_by(ctl)) {
+        (void)puts(TEXT_STANDS_BY);
+        return;
+    }
     print_part("starting", health->starting);
     print_part("programs",
                ctl_fill(TEXT_PROGRAMS, {"count", wf_number(programs - ctl_number(value, "silent"))},
@@ -171,7 +175,7 @@ static void print_status(const struct wf_health *health, const json_t *value)
     print_part("dead", wf_number(ctl_number(value, "dead")));
     print_part("rules", ctl_text(value, "rules"));
     print_part("audit", ctl_text(value, "audit"));
-    print_part("durability", TEXT_DURABILITY);
+    print_part("durability", ctl_has_machines(ctl) ? TEXT_DURABILITY_MACHINES : TEXT_DURABILITY);
 }
 
 int ctl_status(struct ctl *ctl, int argc, char **argv)
@@ -181,7 +185,8 @@ int ctl_status(struct ctl *ctl, int argc, char **argv)
     json_t *rows = json_array();
     (void)argc;
     (void)argv;
-    if (ctl_rows_collect(ctl, rows, &error) < 0) {
+    if (ctl_installation_read(ctl, &error) ||
+        (!ctl_stands_by(ctl) && ctl_rows_collect(ctl, rows, &error) < 0)) {
         json_decref(rows);
         return ctl_complain(&error);
     }
@@ -215,7 +220,7 @@ int ctl_status(struct ctl *ctl, int argc, char **argv)
     if (ctl->json)
         ctl_json(value);
     else
-        print_status(&health, value);
+        print_status(ctl, &health, value);
     json_decref(value);
     return health.troubles ? CTL_NO : CTL_OK;
 }

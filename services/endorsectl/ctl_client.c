@@ -29,6 +29,10 @@ static int open_client(struct ctl *ctl, struct wf_error *error)
         return 0;
     if (ctl_installation_read(ctl, error) < 0)
         return -1;
+    if (ctl_stands_by(ctl))
+        return wf_fail(error, WF_CONFIG,
+                       "This machine stands by. Run this on the active one, which `endorsectl "
+                       "machines status` names.");
     struct ctl_client *client = calloc(1, sizeof *client);
     WF_ASSERT(client);
     wf_arena_init(&client->arena, ARENA_BYTES);

@@ -56,6 +56,17 @@ const char *ctl_installation_text(const struct ctl *ctl, const char *name)
     return text ? text : "";
 }
 
+bool ctl_has_machines(const struct ctl *ctl)
+{
+    return json_is_true(json_object_get(ctl->installation, "machines"));
+}
+
+bool ctl_stands_by(const struct ctl *ctl)
+{
+    const char *mark = ctl_format("%s/active", ctl_installation_text(ctl, "run_dir"));
+    return ctl_has_machines(ctl) && access(mark, F_OK) != 0 && errno == ENOENT;
+}
+
 unsigned ctl_instances(struct ctl *ctl, enum wf_service service)
 {
     const json_t *instances = json_object_get(ctl->installation, "instances");

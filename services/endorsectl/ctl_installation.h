@@ -21,6 +21,9 @@ int ctl_signing_key(const struct ctl *ctl, const char *name, uint8_t key[static 
 int ctl_installation_read(struct ctl *ctl, struct wf_error *error) WF_MUST_CHECK;
 /* "door", "door_public", "http", "run_dir"; "" if absent. */
 const char *ctl_installation_text(const struct ctl *ctl, const char *name);
+/* Whether this is one machine of several, and whether its programs are therefore stopped. */
+bool ctl_has_machines(const struct ctl *ctl);
+bool ctl_stands_by(const struct ctl *ctl);
 /* One line "name value" of <state>/secrets/<file>. */
 int ctl_secret_line(const struct ctl *ctl, const char *file, const char *name, char *value,
                     size_t size, struct wf_error *error) WF_MUST_CHECK;

@@ -103,7 +103,7 @@ static void judge(const struct gateway *gateway, struct wf_health *health)
 
 /* ---- the pages ---- */
 
-/* Ready means that the store answered recently and the registry is loaded.  Trouble in other programs
+/* Ready means that the store can commit and the registry is loaded.  Trouble in other programs
  * is no reason to turn visitors away. */
 void serve_readyz(void *context, const struct wf_http_request *request,
                   const struct http_params *params)
@@ -114,7 +114,9 @@ void serve_readyz(void *context, const struct wf_http_request *request,
     const char *text = "the registry is being read\n";
     (void)params;
     judge(gateway, &health);
-    if (health.findings[WF_CONDITION_STORE_AWAY].holds) {
+    if (health.findings[WF_CONDITION_COPIES_UNCONFIRMED].holds) {
+        text = "no second machine confirms\n";
+    } else if (health.findings[WF_CONDITION_STORE_AWAY].holds) {
         text = "the store does not answer\n";
     } else if (gateway->registry.ready) {
         response.status = 200;

@@ -55,7 +55,9 @@ class Installed:
 def check_units(installed):
     units = [path.name.removesuffix(".d") for path in installed.units.iterdir() if path.name != "endorse@.service"]
     assert "endorse" not in (said := installed.run(f"systemd-analyze verify --man=no {' '.join(units)}")), said
-    installed.run("systemd-analyze security --offline=true --threshold=15 " + " ".join(u for u in units if u.endswith(".service")))
+    agent = "endorse-machine.service"  # the one that needs both root and a network
+    for most, names in ((15, [unit for unit in units if unit.endswith(".service") and unit != agent]), (22, [agent])):
+        installed.run(f"systemd-analyze security --offline=true --threshold={most} {' '.join(names)}")
 
 
 def check_documents(installed):
