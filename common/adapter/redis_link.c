@@ -216,6 +216,9 @@ static bool hand_over(struct redis_link *link)
 void redis_link_send(struct redis_link *link)
 {
     int written = 0;
+    /* Redis runs nothing behind an unanswered WAIT, so what comes meanwhile shares the next one. */
+    if (link->batches.length)
+        return;
     if (!link->out.length || !hand_over(link))
         return;
     while (!written && redisBufferWrite(link->context, &written) == REDIS_OK) {
@@ -239,6 +242,8 @@ static int hold(struct redis_link *link, redisReply *reply, struct wf_error *err
     link->confirmed = GPOINTER_TO_SIZE(g_queue_pop_head(&link->batches));
     if (status)
         redis_link_close(link);
+    else
+        redis_link_send(link);
     return status;
 }
 
@@ -270,10 +275,8 @@ static int next_reply(struct redis_link *link, int (*get)(redisContext *, void *
 redisReply *redis_link_reply(struct redis_link *link, struct wf_error *error)
 {
     redisReply *reply = NULL;
-    if (hand_over(link))
-        (void)next_reply(link, redisGetReply, &reply, error);
-    else
-        (void)lost(link, error);
+    redis_link_send(link);
+    (void)next_reply(link, redisGetReply, &reply, error);
     return reply;
 }
 
