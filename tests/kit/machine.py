@@ -2,19 +2,24 @@
 """A bare Debian 12, as a folder to chroot into or as an emulated machine with its own systemd.  Needs root.
 
   machine.py start FOLDER PACKAGE.deb   boots a machine, with the package in /root and its dependencies in apt's cache
+      --prepared                        ... with the dependencies installed
+      --number N                        ... as trialN at 192.0.2.N, for N from 1 to 4; FOLDER remembers it
   machine.py run FOLDER [COMMAND]       runs a command in it as root, or a shell
   machine.py put FOLDER FILE [PATH]     copies a file in
   machine.py get FOLDER PATH FILE       copies a file out
   machine.py stop FOLDER                cuts the power; the disk stays in FOLDER, for another start
 
-A machine reaches no network.  Only its SSH port is forwarded, to this machine's loopback address.
+Numbered machines whose folders have the same parent reach each other; `networkctl down lan` in one pulls its cable.
+A machine reaches nothing else.  Only its SSH port is forwarded, to this machine's loopback address.
 What is slow to make is kept in $ENDORSE_MACHINES, or else in build/machines.
 """
+import argparse
 import contextlib
 import fcntl
 import hashlib
 import os
 import pathlib
+import re
 import shlex
 import shutil
 import socket
@@ -29,6 +34,20 @@ KEY = KEPT / "key"
 # What a rented server has beyond Debian's smallest system.
 SERVER = "systemd-sysv,udev,dbus,linux-image-cloud-amd64,openssh-server,sudo,curl"
 NETWORK = "[Match]\nName=eth0\n[Network]\nAddress=10.0.2.15/24\n"
+NUMBERS = range(1, 5)  # three machines and a replacement
+# A bridge makes one network of the cables.  Its ports are isolated, or a broadcast would circle forever.
+JOIN_NETWORK = r"""
+cd /etc/systemd/network
+printf '[NetDev]\nName=lan\nKind=bridge\nMACAddress=52:54:00:00:0{number}:00\n' >lan.netdev
+printf '[Match]\nName=lan\n[Network]\nAddress=192.0.2.{number}/24\nLinkLocalAddressing=no\n' >lan.network
+printf '[Match]\nName=eth[1-9]\n[Network]\nBridge=lan\n[Bridge]\nIsolated=yes\n' >cables.network
+echo trial{number} >/etc/hostname
+echo 127.0.1.1 trial{number} >>/etc/hosts
+hostname --file /etc/hostname
+systemctl restart systemd-networkd systemd-journald
+/lib/systemd/systemd-networkd-wait-online --interface=lan:routable
+sync
+"""
 
 
 def call(*command, **options):
@@ -78,6 +97,12 @@ def bare_root():
         yield root
 
 
+def digest_of(dependencies):
+    """The same for the same packages, whatever their order and version bounds."""
+    names = set(re.sub(r"\(.*?\)|\s", "", dependencies).split(","))
+    return hashlib.sha256(",".join(sorted(names)).encode()).hexdigest()[:12]
+
+
 def disk_for(package, is_prepared=False):
     """A disk with what the package depends on: in apt's cache, or installed, which saves an emulated machine minutes."""
     wanted = ", ".join(filter(None, (call("dpkg-deb", "--field", package, name).strip() for name in ("Depends", "Recommends"))))
@@ -89,7 +114,16 @@ def disk_for(package, is_prepared=False):
             (root / "etc/hosts").write_text("127.0.0.1 localhost trial\n")
             (root / "etc/resolv.conf").write_text("")
             call("mkfs.ext4", "-q", "-d", root, disk, "16G")
-    return kept(f"disk-{hashlib.sha256(script.encode()).hexdigest()[:12]}", make)
+    return kept(f"{'prepared' if is_prepared else 'disk'}-{digest_of(wanted)}", make)
+
+
+def cables(folder, number):
+    """QEMU's options for a cable to each other machine.  Datagrams need no connection, so either end may come and go."""
+    for other in NUMBERS:
+        if other != number:
+            yield from ("-netdev", f"dgram,id=to{other},local.type=unix,local.path={folder}/cable-{number}-{other},"
+                                   f"remote.type=unix,remote.path={folder}/cable-{other}-{number}",
+                        "-device", f"virtio-net-pci,netdev=to{other},mac=52:54:00:00:0{number}:0{other}")
 
 
 class Machine:
@@ -104,15 +138,31 @@ class Machine:
     def __exit__(self, *_):
         self.stop()
 
-    def start(self, disk, *qemu_options):
-        """More options may add a network card that joins several machines."""
+    def start(self, disk, number=None):
+        """A machine that has run before keeps its disk and its number."""
+        note = self.folder / "number"
+        known = int(note.read_text()) if note.exists() else None
+        assert not known or number in (None, known), f"{self.folder} is machine {known}"
+        number = number or known
+        # A lone machine's clock counts instructions, so nothing in it times out because this machine is busy.
+        # Such clocks drift apart, so machines that watch each other keep real time.
+        self.power_on(disk, cables(self.folder.parent, number) if number else ("-icount", "shift=0"))
+        try:
+            wait_until("the machine's start", lambda: self.attempt("true").returncode == 0, 300, pause=2)
+            if number and not known:
+                self.run(JOIN_NETWORK.format(number=number))
+                note.write_text(str(number))
+        except BaseException:
+            self.stop()
+            raise
+        return self
+
+    def power_on(self, disk, qemu_options):
         self.folder.mkdir(parents=True, exist_ok=True)
         own, port = self.folder / "disk", free_ports()
         if not own.exists():
             call("qemu-img", "create", "-f", "qcow2", "-F", "raw", "-b", disk, own)
         call("qemu-system-x86_64", "-accel", "tcg", "-m", "2G", "-nodefaults", "-display", "none", "-daemonize",
-             # Its clock counts instructions, so nothing in it times out because this machine is busy.
-             "-icount", "shift=0",
              "-pidfile", self.folder / "pid", "-monitor", f"unix:{self.folder}/monitor,server,nowait",
              "-kernel", KEPT / "root/vmlinuz", "-initrd", KEPT / "root/initrd.img",
              # With fixed addresses, the emulator translates a library once and not for each process.
@@ -123,12 +173,6 @@ class Machine:
             f'HostName 127.0.0.1\nPort {port}\nUser root\nIdentityFile "{KEY}"\nIdentitiesOnly yes\nBatchMode yes\nLogLevel error\n'
             f'StrictHostKeyChecking accept-new\nUserKnownHostsFile "{self.folder}/host"\nConnectTimeout 20\n'
             f'KexAlgorithms curve25519-sha256\nControlMaster auto\nControlPersist 600\nControlPath "{self.folder}/control"\n')
-        try:
-            wait_until("the machine's start", lambda: self.attempt("true").returncode == 0, 300, pause=2)
-        except BaseException:
-            self.stop()
-            raise
-        return self
 
     def stop(self):
         with contextlib.suppress(FileNotFoundError, ConnectionError), socket.socket(socket.AF_UNIX) as monitor:
@@ -154,12 +198,24 @@ class Machine:
         call("scp", "-F", self.folder / "ssh", f"machine:{path}", file)
 
 
+def start(arguments):
+    parser = argparse.ArgumentParser(prog="machine.py start")
+    parser.add_argument("folder")
+    parser.add_argument("package")
+    parser.add_argument("--prepared", action="store_true")
+    parser.add_argument("--number", type=int, choices=NUMBERS)
+    given = parser.parse_args(arguments)
+    if os.geteuid() != 0 or not shutil.which("qemu-system-x86_64"):
+        sys.exit('This needs root, and the group "machine" of deploy/packages.')
+    machine = Machine(given.folder)
+    disk = None if (machine.folder / "disk").exists() else disk_for(given.package, given.prepared)
+    machine.start(disk, given.number).put(given.package)
+
+
 def main():
     match sys.argv[1:]:
-        case ["start", folder, package]:
-            if os.geteuid() != 0 or not shutil.which("qemu-system-x86_64"):
-                sys.exit('This needs root, and the group "machine" of deploy/packages.')
-            Machine(folder).start(disk_for(package)).put(package)
+        case ["start", *arguments]:
+            start(arguments)
         case ["run", folder, *command]:
             os.execvp("ssh", Machine(folder).ssh() + command)
         case ["put" | "get" | "stop" as action, folder, *arguments]:
