@@ -3,6 +3,7 @@
 #define BENCH_H
 
 #include "bench_measure.h"
+#include "bench_replicas.h"
 #include "redis_fixture.h"
 
 enum {
@@ -19,7 +20,8 @@ struct bench_result bench_limit(struct redis_fixture *redis, size_t chains, doub
 struct bench_result bench_store(struct redis_fixture *redis, size_t chains);
 
 /* The whole path: a portal publishes through the CURVE door, three programs of the shipped loop carry
- * each chain on.  Runs the chains once before as warming up. */
-struct bench_result bench_path(struct redis_fixture *redis, size_t chains, double rate);
+ * each chain on.  Runs the chains once before as warming up.  With `replicas` (else NULL), the programs wait for the first of them. */
+struct bench_result bench_path(struct redis_fixture *redis, const struct bench_replicas *replicas,
+                               size_t chains, double rate);
 
 #endif

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { CHAINS = 20000, WARM_UP = 2000 };
+enum { CHAINS = 20000, WARM_UP = 2000, LIGHT_PER_S = 600 };
 
 /* A fresh server for each part, so that none pays for the data of another.  The limit is without
  * users, ours with those that programs have. */
@@ -34,9 +34,9 @@ static struct bench_result measure_limit(size_t chains, double rate)
     return result;
 }
 
-static void add_ratio(json_t *line, double ours, double limit)
+static void add_ratio(json_t *line, const char *name, double ours, double limit)
 {
-    (void)json_object_set_new(line, "ratio", json_real((double)(int)(1000 * ours / limit) / 1000));
+    (void)json_object_set_new(line, name, json_real((double)(int)(1000 * ours / limit) / 1000));
 }
 
 static json_t *begin_line(const char *name)
@@ -67,7 +67,7 @@ static void run_store(size_t chains)
     bench_report(line, "", &ours);
     (void)json_object_set_new(line, "limit_chains_per_s",
                               json_integer((json_int_t)limit.chains_per_s));
-    add_ratio(line, ours.chains_per_s, limit.chains_per_s);
+    add_ratio(line, "ratio", ours.chains_per_s, limit.chains_per_s);
     bench_print(line);
 }
 
@@ -76,35 +76,66 @@ static json_t *milliseconds(double value)
     return json_real((double)(long long)(value * 100 + 0.5) / 100);
 }
 
+static struct bench_result measure_path(size_t chains, double rate)
+{
+    struct redis_fixture redis;
+    start_shipped(&redis);
+    struct bench_result result = bench_path(&redis, NULL, chains, rate);
+    redis_fixture_stop(&redis);
+    return result;
+}
+
+static struct bench_result measure_replicated_path(size_t chains, double rate)
+{
+    struct redis_fixture redis;
+    struct bench_replicas replicas;
+    start_shipped(&redis);
+    bench_replicas_start(&replicas, &redis);
+    struct bench_result result = bench_path(&redis, &replicas, chains, rate);
+    bench_replicas_stop(&replicas);
+    redis_fixture_stop(&redis);
+    return result;
+}
+
+/* Latency is compared at a light load, at which the three servers seldom compete for a processor. */
+static void add_cost_of_wait(json_t *line, size_t chains, double alone_per_s)
+{
+    struct bench_result full = measure_replicated_path(chains, 0);
+    bench_report(line, "wait_", &full);
+    add_ratio(line, "wait_ratio", full.chains_per_s, alone_per_s);
+    struct bench_result alone = measure_path(chains / 4, LIGHT_PER_S);
+    bench_report(line, "light_", &alone);
+    struct bench_result replicated = measure_replicated_path(chains / 4, LIGHT_PER_S);
+    bench_report(line, "wait_light_", &replicated);
+}
+
 /* Saturation first; then half of what was reached, the limit's latency at that same load, and the
  * limit's latency at half of what the limit reaches itself. */
 static void run_path(size_t chains)
 {
-    struct redis_fixture redis;
     json_t *line = begin_line("path");
     /* Before and after, and their mean: what else the machine does changes in between. */
     double limit = measure_limit(chains, 0).chains_per_s;
-    start_shipped(&redis);
-    struct bench_result full = bench_path(&redis, chains, 0);
-    redis_fixture_stop(&redis);
+    struct bench_result full = measure_path(chains, 0);
     limit = (limit + measure_limit(chains, 0).chains_per_s) / 2;
-    start_shipped(&redis);
-    struct bench_result half = bench_path(&redis, chains, full.chains_per_s / 2);
-    redis_fixture_stop(&redis);
+    struct bench_result half = measure_path(chains, full.chains_per_s / 2);
     struct bench_result limit_half = measure_limit(chains, full.chains_per_s / 2);
     struct bench_result limit_own_half = measure_limit(chains, limit / 2);
     struct bench_result shown = full;
     shown.p50_ms = half.p50_ms;
     shown.p99_ms = half.p99_ms;
+    shown.receipt_p50_ms = half.receipt_p50_ms;
+    shown.receipt_p99_ms = half.receipt_p99_ms;
     bench_report(line, "", &shown);
     (void)json_object_set_new(line, "limit_chains_per_s", json_integer((json_int_t)limit));
-    add_ratio(line, full.chains_per_s, limit);
+    add_ratio(line, "ratio", full.chains_per_s, limit);
     bench_report(line, "half_", &half);
     bench_report(line, "limit_half_", &limit_half);
     (void)json_object_set_new(line, "limit_own_half_chains_per_s",
                               json_integer((json_int_t)limit_own_half.chains_per_s));
     (void)json_object_set_new(line, "limit_own_half_p50_ms", milliseconds(limit_own_half.p50_ms));
     (void)json_object_set_new(line, "limit_own_half_p99_ms", milliseconds(limit_own_half.p99_ms));
+    add_cost_of_wait(line, chains, full.chains_per_s);
     bench_print(line);
 }
 

@@ -134,7 +134,7 @@ void bench_meter_begin(struct bench_meter *meter)
 
 struct bench_result bench_meter_end(struct bench_meter *meter, const struct bench_chains *chains)
 {
-    struct bench_result result;
+    struct bench_result result = {0};
     double seconds = (double)(bench_now() - meter->began_ns) / 1e9;
     double count = (double)chains->count;
     int64_t flushes = flushes_of(meter->folder);
@@ -168,6 +168,10 @@ void bench_report(json_t *object, const char *prefix, const struct bench_result 
     add(object, prefix, "chains_per_s", result->chains_per_s, 1);
     add(object, prefix, "p50_ms", result->p50_ms, 0.01);
     add(object, prefix, "p99_ms", result->p99_ms, 0.01);
+    if (result->receipt_p50_ms > 0) {
+        add(object, prefix, "receipt_p50_ms", result->receipt_p50_ms, 0.01);
+        add(object, prefix, "receipt_p99_ms", result->receipt_p99_ms, 0.01);
+    }
     add(object, prefix, "cpu_s_per_10k", result->cpu_s_per_10k, 0.01);
     add(object, prefix, "redis_cpu_s_per_10k", result->redis_cpu_s_per_10k, 0.01);
     add(object, prefix, "rss_mib", result->rss_mib, 0.1);

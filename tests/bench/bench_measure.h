@@ -45,6 +45,7 @@ struct bench_result {
     double rss_mib;             /* sum over processes, at the end */
     double flushes_per_1k;      /* of the device, others' too; -1: not known */
     double p50_ms, p99_ms;
+    double receipt_p50_ms, receipt_p99_ms; /* 0: the benchmark has no portal */
 };
 struct bench_result bench_meter_end(struct bench_meter *meter, const struct bench_chains *chains);
 

@@ -21,6 +21,7 @@ enum { PROGRAMS = 3, ARGUMENTS = 20, ARENA = 64 * 1024, PATIENCE_MS = 20000 };
 
 struct run {
     struct redis_fixture *redis;
+    const struct bench_replicas *replicas; /* NULL: one machine */
     struct bench_shared *shared;
     size_t shared_size;
     pid_t programs[PROGRAMS];
@@ -30,7 +31,8 @@ struct run {
     struct zmq_portal *portal;
     struct wf_arena arena;
     struct bench_chains chains;
-    size_t first; /* number of the first chain of this phase */
+    struct bench_chains to_receipt; /* the same, done when the portal has its receipt */
+    size_t first;                   /* number of the first chain of this phase */
     size_t sent, receipts;
     double rate;
     uint64_t began;
@@ -79,6 +81,8 @@ static _Noreturn void become(const struct run *run, size_t number, int ready)
                                         secrets,
                                         "--ready-fd",
                                         fd,
+                                        "--replicas-confirm",
+                                        run->replicas ? "1" : "0",
                                         "--log-level",
                                         "warn"};
     const struct bench_program program = {.service = rows[number].service,
@@ -86,7 +90,7 @@ static _Noreturn void become(const struct run *run, size_t number, int ready)
                                           .door_secret_key = run->door_secret,
                                           .portal_key = run->portal_public,
                                           .shared = run->shared};
-    exit(bench_program_main(&program, 15, (char **)arguments));
+    exit(bench_program_main(&program, 17, (char **)arguments));
 }
 
 static void start_program(struct run *run, size_t number)
@@ -131,6 +135,11 @@ static bool receive(struct run *run)
         return true;
     if (reply->receipt->status != ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_ACCEPTED)
         give_up("an event was not accepted");
+    size_t chain = reply->request - 1 - run->first;
+    if (chain >= run->sent)
+        give_up("a receipt answers no event");
+    run->to_receipt.due[chain] = run->chains.due[chain];
+    run->to_receipt.done[chain] = bench_now();
     run->receipts++;
     return true;
 }
@@ -204,6 +213,8 @@ static void run_chains(struct run *run, size_t first, size_t count, double rate)
 {
     bench_chains_fini(&run->chains);
     bench_chains_init(&run->chains, count);
+    bench_chains_fini(&run->to_receipt);
+    bench_chains_init(&run->to_receipt, count);
     run->first = first;
     run->sent = run->receipts = 0;
     run->rate = rate;
@@ -247,9 +258,10 @@ static void open_all(struct run *run, size_t chains)
         give_up(error.text);
 }
 
-struct bench_result bench_path(struct redis_fixture *redis, size_t chains, double rate)
+struct bench_result bench_path(struct redis_fixture *redis, const struct bench_replicas *replicas,
+                               size_t chains, double rate)
 {
-    struct run run = {.redis = redis};
+    struct run run = {.redis = redis, .replicas = replicas};
     size_t warm_up = chains / 4;
     open_all(&run, chains + warm_up);
     run_chains(&run, 0, warm_up, 0);
@@ -257,15 +269,22 @@ struct bench_result bench_path(struct redis_fixture *redis, size_t chains, doubl
         .processes = {redis->pid, run.programs[0], run.programs[1], run.programs[2]},
         .process_count = 1 + PROGRAMS,
         .folder = redis->folder};
+    if (replicas) {
+        meter.processes[meter.process_count++] = replicas->first.pid;
+        meter.processes[meter.process_count++] = replicas->second.pid;
+    }
     bench_meter_begin(&meter);
     run_chains(&run, warm_up, chains, rate);
     struct bench_result result = bench_meter_end(&meter, &run.chains);
+    result.receipt_p50_ms = bench_percentile(&run.to_receipt, 0.50);
+    result.receipt_p99_ms = bench_percentile(&run.to_receipt, 0.99);
     if (run.shared->repeated)
         give_up("chains were done twice");
     zmq_portal_close(&run.portal);
     stop_programs(&run);
     wf_arena_fini(&run.arena);
     bench_chains_fini(&run.chains);
+    bench_chains_fini(&run.to_receipt);
     (void)close(run.shared->finished);
     (void)munmap(run.shared, run.shared_size);
     return result;
