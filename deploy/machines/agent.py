@@ -168,7 +168,7 @@ class Agent:
         if caller.has_certificate:  # so a machine that was replaced learns it
             answers["report"] = lambda: dataclasses.asdict(self.me)
         if caller.has_certificate and caller.address in self.members.addresses:
-            answers |= {"files": self.duty.offered, "file": self.duty.files.read, "follow": self.follow,
+            answers |= {"files": self.duty.offered, "file": self.duty.files.read, "follow": self.follow, "drop-replica": self.store.drop_replica,
                         "forget-order": self.sentinel.forget_order, "closed-ports": self.closed_ports}
         if question not in answers:
             raise Refused(f"{self.me.address} does not answer this question for {caller.address}.")

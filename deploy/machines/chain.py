@@ -80,7 +80,9 @@ def arrange(here: Machine, order: list[str]) -> None:
         return [] if rules.chain_of(gather(here)) == order else [f"{order[2]} does not follow {order[1]} yet"]
 
     Peer.of(here, order[2], 20).ask("follow", address=order[1])
-    # A Sentinel that remembers the third as a replica would put it back behind the primary.
+    # A Sentinel that knows the third as a replica would put it back behind the primary.  It learns that from the primary,
+    # which lists the connection of a machine that lost power for another minute.
+    Peer.of(here, order[0], 20).ask("drop-replica", address=order[2])
     for address in order:
         Peer.of(here, address, 20).ask("forget-order")
     terminal.wait(out_of_place)

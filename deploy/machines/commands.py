@@ -1,5 +1,5 @@
 #!/usr/bin/python3 -B
-"""The commands of `endorsectl machines`, and two for the supervisors: agent and configure.  README.md."""
+"""The commands of `endorsectl machines`, and two for the supervisors: agent and configure.  SPEC.md."""
 import argparse
 import ipaddress
 import sys

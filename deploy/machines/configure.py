@@ -49,6 +49,12 @@ def first_roles(here: Machine, port: int, primary: str, follows: str) -> None:
     put(folder / "sentinel.conf", f"sentinel monitor endorse {primary} {store_port} 2\n")
 
 
+def was_primary(here: Machine) -> bool:
+    """By the file, since Redis may be unable to start."""
+    kept = here.state / "redis/redis.conf"
+    return kept.exists() and not re.search(r"^replicaof ", kept.read_text(), re.M)
+
+
 def inner_ports(members: Members) -> dict[str, int]:
     return {door: members.port + BEHIND_PROXY + place for place, door in enumerate(DOORS)}
 

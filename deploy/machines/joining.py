@@ -15,7 +15,7 @@ import rules
 import supervisor
 import terminal
 from channel import Peer, closed_ports, gather
-from command_line import Result, moment, note
+from command_line import Result, note
 from duty import Copier
 from files import Files
 from installation import Refused
@@ -43,6 +43,15 @@ def ports_of(port: int) -> str:
     return f"ports {port + min(Port)} to {port + max(Port)}"
 
 
+def refuse_taken_ports(address: str, port: int) -> None:
+    inner = configure.inner_ports(Members(port, [])).values()
+    for place in [(address, port + each) for each in Port] + [("127.0.0.1", each) for each in inner]:
+        try:
+            socket.create_server(place).close()
+        except OSError:
+            raise Refused(f"Another program uses port {place[1]}. Endorse needs {ports_of(port)} and {min(inner)} to {max(inner)}.") from None
+
+
 def keep_identity(here: Machine, address: str, certificates: dict[str, str]) -> None:
     here.folder.mkdir(mode=0o711, exist_ok=True)
     put(here.folder / "address", f"{address}\n", 0o644)
@@ -53,18 +62,18 @@ def keep_identity(here: Machine, address: str, certificates: dict[str, str]) -> 
 # ---- invite ----
 
 def first_port(here: Machine) -> int:
-    if not (here.state / "installation.json").exists():
-        raise Refused(f"There is no installation in {here.state}. Start Endorse first, or name its folder with --state.")
+    if not (here.state / "secrets/admin.secrets").exists() or not here.is_running():
+        raise Refused(f"Endorse is not running in {here.state}. Start it first, or name its folder with --state.")
     return urllib.parse.urlsplit(json.loads((here.state / "installation.json").read_bytes())["http"]).port or USUAL_PORT
 
 
 def found_group(here: Machine, address: str, port: int) -> None:
     """The list of members comes last, since it is what makes a machine one of a group."""
+    Store(here).forget_group()
     keep_identity(here, address, {name: configure.make_certificate(name) for name in configure.CERTIFICATES})
     for user in ("replica", "sentinel"):
         put(here.state / f"secrets/{user}.secrets", f"redis-password {secrets.token_hex(32)}\n")
     configure.first_roles(here, port, address, "")
-    Store(here).forget_group()
     supervisor.stop_all(here)
     here.keep_members(Members(port, [address]))
     if supervisor.start_all(here):
@@ -84,6 +93,7 @@ def invite(here: Machine, address: str, replace: str | None, yes: bool) -> Resul
         members, reports = Members(first_port(here), [own]), {}
         if here.config != here.usual_config:
             raise Refused(f"Other machines get only {here.usual_config}. Put your settings there, and start without --config.")
+        refuse_taken_ports(own, members.port)
         plan.append(f"Restart Endorse here, and listen for other machines on {own}, {ports_of(members.port)}.")
     invitation.with_newcomer(members, reports, address, replace)
     supervisor.step(here, "check-shared")
@@ -137,6 +147,10 @@ def join(here: Machine, address: str, port: int, yes: bool) -> Result:
     restore.refuse_other_folder(here)
     if here.is_member() and here.is_running():
         raise Refused("This machine is one of a group already. To set it up anew, stop Endorse here first.")
+    if here.is_running() and any(here.state.glob("secrets/portal-*.key")):
+        raise Refused("This machine has portals of its own. If it is the one with your data, run `endorsectl machines invite` here instead. "
+                      "To give up its data, stop Endorse here first.")
+    refuse_taken_ports(own, port)
     terminal.wait(lambda: [f"cannot reach {place}" for place in closed_ports([address], port)], 8,
                   f"Run `endorsectl machines invite {own}` there first, and open TCP {ports_of(port)} between the machines.")
     aside = here.aside()
@@ -184,13 +198,14 @@ def alone_plan(here: Machine) -> list[str]:
 
 
 def leave(here: Machine, yes: bool) -> Result:
-    reports, own = gather(here), Store(here).state()
-    if own.follows:
+    chain.refuse_outsider(here)
+    reports = gather(here)
+    if not configure.was_primary(here):
         raise Refused("Only the active machine can go on alone without a loss. If it is gone, run: endorsectl machines loss")
     if running := sorted(set(reports) - {here.address()}):
         raise Refused(f"First stop Endorse for good on {' and '.join(running)}: systemctl disable --now endorse")
     if here.members().must_confirm:
-        note(f"Another machine last confirmed on {moment(own.beat_ms)}. If the others worked on after that, use `endorsectl machines loss`.")
+        note("If the others worked on while this machine was away, use `endorsectl machines loss` instead.")
     terminal.agree(alone_plan(here), yes)
     supervisor.stop_all(here)
     return Result(go_on_alone(here), {"alone": True})

@@ -80,6 +80,11 @@ class Store(Server):
     def follow(self, address: str, port: int) -> None:
         self.ask_all([("REPLICAOF", address, port), ("CONFIG REWRITE",)])
 
+    def drop_replica(self, address: str) -> None:
+        for client in self.ask("CLIENT LIST", "TYPE", "replica"):
+            if client["addr"].startswith(f"{address}:"):
+                self.ask("CLIENT KILL", "ID", client["id"])
+
     def set_electable(self, is_electable: bool) -> None:
         self.ask("CONFIG SET", "replica-priority", 100 if is_electable else 0)
 

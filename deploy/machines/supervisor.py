@@ -61,5 +61,5 @@ def start_all(here: Machine) -> bool:
         DROP_IN.parent.mkdir(exist_ok=True)
         DROP_IN.symlink_to(SHARE / "machines/redis-unit.conf")
     call("systemctl", "daemon-reload")
-    call("systemctl", "start", "endorse")
+    call("systemctl", "enable", "--now", "endorse")
     return True
