@@ -1,0 +1,140 @@
+#!/usr/bin/python3
+"""Two faults at once, and what an operator does over the years.  No receipt is lost in any of them.
+Arguments choose among the steps."""
+import os
+import shutil
+import sys
+
+import network
+from machine_office import check_audit, file_of, held, refusal, register, service, wait_told
+from portals import fetch
+from system import wait_until
+from three_machines import Machine, ThreeMachines, at_once
+
+receipts = set()
+
+
+def work(machine):
+    """One more receipt, and all earlier ones are still there."""
+    register(machine, len(receipts))
+    receipts.add(f"e-{len(receipts)}")
+    assert held(machine) == receipts
+
+
+def stale_second_returns(machines, first, second, third):
+    """Its Sentinel knows no candidate but itself."""
+    second.power_off()
+    wait_told(first, "copies-unconfirmed")
+    assert fetch(f"{first.http}/readyz").status == 503
+    work(first)
+    wait_until("Sentinel to know the third", lambda: f"known-replica endorse {third}" in file_of(third, "redis/sentinel.conf").read_text())
+    first.power_off()
+    # Only the second's Sentinel may lead a switch, until it has tried.
+    sentinel = ("redis-cli", "-s", file_of(third, "run/sentinel.sock"), "SENTINEL", "SET", "endorse", "quorum")
+    third.run(*sentinel, "3")
+    before = len(second.log("sentinel"))
+    second.power_on()
+    wait_until("its try", lambda: any(word in second.log("sentinel")[before:] for word in ("no-good-slave", "+switch-master")), 90)
+    third.run(*sentinel, "2")
+    work(third)
+    first.power_on()
+
+
+def first_starts_on_an_old_disk(machines, first, second, third):
+    data, snapshot = file_of(first, "redis/appendonlydir"), machines.folder / "snapshot"
+    shutil.copytree(data, snapshot)
+    beat = int(first.redis("HGET", "wf:machines", "beat"))
+    wait_until("later beats", lambda: int(third.redis("HGET", "wf:machines", "beat")) > beat + 1)
+    work(first)
+    at_once(Machine.power_off, [first, second, third])
+    shutil.rmtree(data)
+    snapshot.rename(data)
+    at_once(Machine.power_on, [first, second, third])
+    wait_told(second, "copies-unconfirmed", "older data")
+    first.stop()  # as it says; from here on, it is a power cut that the first did not survive
+    work(third)
+    first.start()
+
+
+def switch_with_a_full_store(machines, first, second, third):
+    second.redis("CONFIG", "SET", "maxmemory", "1")
+    first.power_off()
+    work(third)
+    first.power_on()
+
+
+def rotate_a_key(machines, first, second, third):
+    for words in (("rotate", "persons"), ("retire", "persons", "--yes")):
+        first.doors.ctl("keys", *words)
+        service(first, "-r", "machine")
+        wait_until("the restart", lambda: not file_of(first, "secrets/pending-keys").exists())
+        work(first)
+    assert machines.chain() == [first, second, third]
+    assert file_of(second, "secrets/intake.secrets").read_text() == file_of(first, "secrets/intake.secrets").read_text()
+
+
+def look_after_a_standby(machines, first, second, third):
+    """An edit there is set aside, its log is rewritten daily, its backups are good, and a stopped agent is told."""
+    file_of(third, "endorse.conf").write_text("# on the wrong machine\n")
+    wait_until("the edit set aside", lambda: any("wrong machine" in file.read_text() for file in file_of(third, "replaced").glob("*/endorse.conf")))
+    base, = file_of(third, "redis/appendonlydir").glob("*.base.*")
+    os.utime(base, (0, 0))
+    wait_until("the rewrite", lambda: not base.exists() and not file_of(third, "redis/dump.rdb").exists())
+    first.doors.ctl("backup", "save")
+    wait_until("the backups' public key", file_of(third, "own/backup.recipients").exists)
+    assert first.doors.ctl("backup", "check", third.doors.ctl("backup", "save")["file"])["good"]
+    service(first, "-d", "machine")
+    wait_told(first, "agent-stopped")
+    service(first, "-u", "machine")
+
+
+def replace_a_machine(machines, first, second, third):
+    first.power_off()
+    work(third)
+    machines.admit(machines.new_machine(), replace=first)
+    first.power_on()
+    wait_until("the old one to give up", lambda: first.pid("redis") == first.pid("sentinel") == -1)
+    assert "has replaced this one" in refusal(first, "machines", "status")
+    first.power_off()
+
+
+def set_a_machine_up_again(machines, first, second, third):
+    second.power_off()
+    shutil.rmtree(second.state)
+    work(first)
+    second.mend_line()
+    machines.admit(second)
+
+
+def leave_and_begin_again(machines, first, second, third):
+    assert "First stop" in refusal(first, "machines", "leave", "--yes")
+    assert "Only the active" in refusal(second, "machines", "leave", "--yes")
+    at_once(Machine.stop, [second, third])
+    first.machines("leave", "--yes")
+    first.stop()
+    first.start()
+    work(first)
+    machines.all.sort(key=lambda machine: (machine is not first, machine not in (second, third)))
+    machines.set_up()
+
+
+STEPS = (stale_second_returns, first_starts_on_an_old_disk, switch_with_a_full_store, rotate_a_key, look_after_a_standby,
+         replace_a_machine, set_a_machine_up_again, leave_and_begin_again)
+
+
+def main():
+    with ThreeMachines("audit_cycle_seconds = 1\n") as machines:
+        machines.all[0].add_portal("MA", "MassAIMH")
+        machines.set_up()
+        for step in STEPS:
+            if step.__name__ in sys.argv or not sys.argv[1:]:
+                step(machines, *machines.chain())
+                machines.put_in_order()
+                work(machines.chain()[-1])
+                check_audit(machines.active())
+                print(step.__name__, "good", flush=True)
+
+
+if __name__ == "__main__":
+    network.enter()
+    main()
