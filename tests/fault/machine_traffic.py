@@ -21,6 +21,7 @@ import reader
 
 TRY_AGAIN = (429, 502, 503, 504)
 RETRY_PAUSE = 0.2
+MAIL_PAUSE = 0.5  # seconds in which the relay has a mail and its sender does not know
 QUICK, PATIENT = 2, 15  # seconds a portal waits for an answer; the patient one hears what a machine says after a hang
 NAMES_PER_PERSON = 20
 POINTS = {f"trait{number}": 4 for number in range(1, 5)}
@@ -81,6 +82,7 @@ class Traffic:
         self.ratings = set()  # ids of raters who were thanked
         self.scores = set()  # codes of seats that were shown as locked
         self.served = {"http": [], "zeromq": []}  # when the portals that may use any machine got receipts
+        self.readers_linger, self.lingering = False, set()
         self.problems, self.numbers = [], itertools.count(9000)
         self.applicants, self.others = [], []  # threads
         self.enough, self.over = threading.Event(), threading.Event()
@@ -109,7 +111,7 @@ class Traffic:
         self.enough.set()
         self.over.set()
         for thread in self.applicants + self.others:
-            thread.join()
+            thread.join(1)  # a portal may still wait for a machine that is off
 
     # ---- for the trial ----
 
@@ -121,6 +123,15 @@ class Traffic:
         """Until both doors have given as many new receipts as they do in so many seconds."""
         wanted = {name: len(times) + 1 + seconds * self.rate for name, times in self.served.items()}
         self.wait("new receipts", lambda: all(len(self.served[name]) >= count for name, count in wanted.items()))
+
+    def reach_worst_moment(self):
+        """Returns as readers begin to score, and a rater follows the link of a mail whose sender still waits for the relay."""
+        self.readers_linger, self.lingering = True, set()
+        self.new_applicant()
+        self.wait("a paper for a reader", lambda: self.lingering)
+        address = self.new_applicant().raters[0].email
+        self.wait("a rater's mail", lambda: self.machines.relay.accepted(address))
+        self.readers_linger = False
 
     def longest_gap(self, since, until):
         """The longest time without a receipt, at either door, that ended between two instants."""
@@ -159,7 +170,7 @@ class Traffic:
         """Repeats a step until it returns something.  An outage is no fault, but a refusal is."""
         while True:
             try:
-                if result := step(*arguments):
+                if (result := step(*arguments)) and not self.over.is_set():
                     return result
             except urllib.error.HTTPError as error:
                 assert error.code in TRY_AGAIN, f"{error.url}: {error.code} {error.read()[-1500:]!r}"
@@ -218,6 +229,7 @@ class Traffic:
         application = cast.Application(next(self.numbers), (ASSOCIATION, PORTAL, REGION), "mentor")
         self.applications.append(application)
         self.spawn(self.applicants, self.apply, application)
+        return application
 
     def apply(self, application):
         # With a profile, the paper does not wait for a redactor.
@@ -246,6 +258,9 @@ class Traffic:
         self.desks.append(desk)
         while True:
             for code in self.insist(self.new_seats, desk):
+                while self.readers_linger:
+                    self.lingering.add(code)
+                    self.pause(0.02)
                 self.insist(self.score_once, desk, code)
                 self.scores.add(code)
 

@@ -16,8 +16,8 @@ import traceback
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "kit"))
 import network  # noqa: E402
-from crash_loop import MAIL_PAUSE, PORTAL  # noqa: E402
-from machine_traffic import Traffic  # noqa: E402
+from crash_loop import PORTAL  # noqa: E402
+from machine_traffic import MAIL_PAUSE, Traffic  # noqa: E402
 from machine_verdict import judge, store_of  # noqa: E402
 from three_machines import Machine, ThreeMachines, at_once  # noqa: E402
 
@@ -30,43 +30,40 @@ HEAD = ("| Trial | Receipts | Ratings, scores | Lost | Doubled | Lanes broken | 
 # ---- harms: each lasts while its block runs ----
 
 @contextlib.contextmanager
-def killed(place, machines):
-    victim = machines.chain()[place]
-    victim.power_off()
+def killed(place, chain):
+    chain[place].power_off()
     yield
-    victim.power_on()
+    chain[place].power_on()
 
 
 @contextlib.contextmanager
-def line_cut(machines):
-    victim = machines.active()
-    victim.cut_line()
+def line_cut(chain):
+    chain[0].cut_line()
     yield
-    victim.mend_line()
+    chain[0].mend_line()
 
 
 @contextlib.contextmanager
-def parted_from(places, machines):
-    chain = machines.chain()
+def parted_from(places, chain):
     for place in places:
-        machines.cut_between(chain[0], chain[place])
+        ThreeMachines.cut_between(chain[0], chain[place])
     yield
-    machines.mend_between()
+    for machine in chain:
+        machine.host.lose_no_packets()
 
 
 @contextlib.contextmanager
-def hung(seconds, machines):
-    victim = machines.active()
-    victim.hang()
+def hung(seconds, chain):
+    chain[0].hang()
     time.sleep(seconds)
-    victim.resume()
+    chain[0].resume()
     yield
 
 
 @contextlib.contextmanager
-def all_off_and_on(machines):
-    at_once(Machine.power_off, machines.all)
-    at_once(Machine.power_on, machines.all)
+def all_off_and_on(chain):
+    at_once(Machine.power_off, chain)
+    at_once(Machine.power_on, chain)
     yield
 
 
@@ -109,11 +106,12 @@ def run_trial(title, harm, megabytes, options):
     with ThreeMachines(mail_pause=MAIL_PAUSE) as machines:
         fill(machines.all[0], megabytes)
         machines.set_up()
-        first = machines.active()
-        with Traffic(machines, first, options.rate, options.interval) as traffic:
+        chain = machines.chain()
+        with Traffic(machines, chain[0], options.rate, options.interval) as traffic:
             machines.wait_protected()
+            traffic.reach_worst_moment()
             harmed = time.monotonic()
-            with harm(machines):
+            with harm(chain):
                 traffic.wait_served(AFTERMATH)
                 mended = time.monotonic()
             machines.put_in_order()
@@ -122,7 +120,7 @@ def run_trial(title, harm, megabytes, options):
             active = machines.active()
             traffic.finish(active)
         verdict = judge(active, traffic)
-        print_row(title, traffic, verdict, "no" if active is first else "yes", *map(marked, gaps))
+        print_row(title, traffic, verdict, "no" if active is chain[0] else "yes", *map(marked, gaps))
         assert not verdict.faults(), "\n".join(verdict.faults())
 
 

@@ -2,7 +2,7 @@
 """Three machines under light traffic lose the active one, get it back, and lose the second.  The operator is told each
 time, and nothing that was confirmed is lost or doubled.  machine_trials.py is the long form, which also takes the time."""
 import network
-from machine_traffic import Traffic
+from machine_traffic import MAIL_PAUSE, Traffic
 from machine_verdict import judge
 from system import wait_until
 from three_machines import REDIS, ThreeMachines
@@ -12,40 +12,46 @@ def wait_told(machine, condition):
     wait_until(f"{condition} on {machine}", lambda: condition in machine.conditions(), pause=0.5)
 
 
+def is_primary(machine):
+    """Quicker than `machines status`, which waits for the machine that is off."""
+    return machine.redis("ROLE").startswith("master")
+
+
 def lose_the_active(machines, traffic):
-    first, second, _ = machines.chain()
+    first, second, _ = map(machines.at, machines.wait_protected()["chain"])
+    traffic.reach_worst_moment()
     first.power_off()
     traffic.wait_served()
-    assert machines.active() is second, "only the second has all that was confirmed"
+    assert is_primary(second), "only the second has all that was confirmed"
     wait_told(second, "two-machines")
-    assert not machines.status()["protected"]
     first.power_on()
     wait_told(second, "chain-disordered")
-    machines.put_in_order()
+    second.machines("chain", "--yes")
 
 
 def lose_the_second(machines, traffic):
-    first, second, third = machines.chain()
-    machines.cut_between(first, third, REDIS)  # or the third might step in before a slow test has seen the condition
+    """Returns the machine that stays active."""
+    first, second, third = map(machines.at, machines.wait_protected()["chain"])
+    wait_until("the end of the alarm", lambda: not {"two-machines", "copies-unconfirmed"} & set(first.conditions()), pause=0.5)
     second.power_off()
+    machines.cut_between(first, third, REDIS)  # or the third might step in before a slow test has seen the condition
     wait_told(first, "copies-unconfirmed")
     machines.mend_between()
     traffic.wait_served()
-    assert machines.active() is first
+    assert is_primary(first)
     wait_told(first, "two-machines")
+    return first
 
 
 def main():
     network.enter()
-    with ThreeMachines() as machines:
+    with ThreeMachines(mail_pause=MAIL_PAUSE) as machines:
         machines.set_up()
-        with Traffic(machines, machines.active(), rate=3, interval=20) as traffic:
-            machines.wait_protected()
+        with Traffic(machines, machines.active(), rate=2, interval=600) as traffic:
             lose_the_active(machines, traffic)
-            traffic.new_applicant()  # so the readers need their sessions on the new machine
-            lose_the_second(machines, traffic)
-            traffic.finish(machines.active())
-        faults = judge(machines.active(), traffic).faults()
+            active = lose_the_second(machines, traffic)
+            traffic.finish(active)
+        faults = judge(active, traffic).faults()
         assert not faults, "\n".join(faults)
     print(f"machines_test: ok, with {len(traffic.receipts)} receipts")
 
