@@ -14,6 +14,7 @@ import conditions
 import invitation
 import rules
 from channel import PATIENCE, Caller, Listener, Peer, closed_ports, is_open
+from configure import inner_ports
 from duty import Duty
 from installation import Refused
 from log import log
@@ -129,6 +130,7 @@ class Agent:
         self.me = dataclasses.replace(
             self.me, members=self.members, store=store, sentinel=sentinel, files=self.duty.held, hears=list(self.reports()),
             is_active=self.duty.is_active, is_proxy_up=is_open(self.me.address, self.members.port + Port.PROXY),
+            is_serving=self.duty.is_active and all(is_open("127.0.0.1", port) for port in inner_ports(self.members).values()),
             problem=next(filter(None, [self.duty.mistake, *self.problems.values()]), ""))
         self.has_looked.set()
 

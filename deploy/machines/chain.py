@@ -16,7 +16,13 @@ def role_of(report: Report | None) -> str:
         return "no answer"
     if report.store.follows:
         return f"follows {report.store.follows}"
-    return "active" if report.leads() and report.is_active else "waits"
+    if not report.leads():
+        return "waits for a second"
+    return "active" if report.is_serving else "starts its programs"
+
+
+def starting(reports: Reports) -> list[str]:
+    return [f"the programs on {address} do not all answer yet" for address, report in reports.items() if report.is_active and not report.is_serving]
 
 
 def blocked_ports(here: Machine, reports: Reports) -> list[str]:
@@ -31,6 +37,8 @@ def blocked_ports(here: Machine, reports: Reports) -> list[str]:
 
 def advice(members: Members, reports: Reports, found: dict[str, list[str]]) -> str:
     silent = [address for address in members.addresses if address not in reports]
+    if waiting := starting(reports):
+        return f"{waiting[0].capitalize()}. If this lasts, run `endorsectl status` there."
     if not found:
         return "All is well: any one machine can be lost."
     if len(members.addresses) < WHOLE:
@@ -65,13 +73,17 @@ def status(here: Machine) -> Result:
     lines += ["", *(f"{detail[0].upper()}{detail[1:].rstrip('.')}." for details in found.values() for detail in details),
               advice(members, reports, found)]
     return Result("\n".join(lines), {
-        "active": active, "chain": chain, "protected": not found, "machines": [{"address": each, "role": roles[each]} for each in roles],
+        "active": active, "chain": chain, "protected": bool(active) and not found,
+        "machines": [{"address": each, "role": roles[each]} for each in roles],
         "conditions": [{"id": name, "detail": "; ".join(details)} for name, details in found.items()]}, is_good=bool(active))
 
 
 def wait_until_over(here: Machine, *names: str) -> None:
-    terminal.wait(lambda: [detail for name, details in conditions.find(here.members(), gather(here)).items() if name in names
-                           for detail in details])
+    def missing() -> list[str]:
+        reports = gather(here)
+        found = conditions.find(here.members(), reports)
+        return [detail for name in names for detail in found.get(name, [])] + starting(reports)
+    terminal.wait(missing)
 
 
 def arrange(here: Machine, order: list[str]) -> None:
@@ -109,7 +121,7 @@ def put_in_order(here: Machine, yes: bool) -> Result:
     order = wanted_order(here)
     if "chain-disordered" in conditions.find(members, gather(here)):
         terminal.agree([f"Keep {order[0]} active and {order[1]} behind it. Work goes on.", f"Put {order[2]} behind {order[1]}.",
-                        "Have each Sentinel learn this order. For a few seconds, no machine can take over."], yes)
+                        "Have each machine learn this order. For a few seconds, no machine can take over."], yes)
         terminal.wait(lambda: [f"Sentinel on {address} does not know the active machine yet" for address, report in gather(here).items()
                                if not report.sentinel or report.sentinel.primary != order[0]])
         arrange(here, order)

@@ -61,7 +61,7 @@ def disorder(members: Members, reports: Reports) -> Iterator[str]:
 def lag_of(report: Report, primary: Report) -> str:
     store, address = report.store, report.address
     if report.problem:
-        return f"{address}: {report.problem}"
+        return f"{address}: {report.problem.rstrip('.')}"
     if not store or not primary.store or address == primary.address:
         return ""
     if store.is_syncing or store.is_loading:

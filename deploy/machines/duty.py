@@ -100,12 +100,15 @@ class Duty:
             self.mistake = ""
         except Refused as error:
             self.mistake = f"its settings have a mistake and are not passed on: {error}"
+        if digest != digest_of(self.files.listing(), CHECKED):
+            self.checked = ""
+            raise Refused("its settings changed while they were checked")
         self.checked = digest
 
     def offered(self, known: str) -> dict[str, Any]:
         """The listing is left out if the caller knows it."""
         if not (offer := self.offer):
-            raise Refused("The active machine has not listed its files yet.")
+            raise Refused("it waits for the active machine to start")
         return offer | {"listing": None} if digest_of(offer["listing"]) == known else offer
 
     # ---- elsewhere ----

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import archive
 import chain
+import conditions
 import configure
 import invitation
 import restore
@@ -171,7 +172,7 @@ def join(here: Machine, address: str, port: int, yes: bool) -> Result:
     if not supervisor.start_all(here):
         return Result(START_BY_HAND, {"address": own})
     note("Copying the data.")
-    terminal.wait(lambda: [] if own in rules.chain_of(gather(here)) else [f"{own} is starting"])
+    terminal.wait(lambda: list(filter(None, [conditions.why_not_ready(own, gather(here))])))
     chain.wait_until_over(here, "copies-unconfirmed", "copy-lags")
     if len(gather(here)) == WHOLE:
         chain.arrange(here, chain.wanted_order(here))  # the Sentinels may remember a machine that was replaced

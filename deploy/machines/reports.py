@@ -48,7 +48,8 @@ class Report:
     sentinel: SentinelState | None = None
     files: FilesState = FilesState()
     hears: list[str] = field(default_factory=list)
-    is_active: bool = False
+    is_active: bool = False  # it has started its programs
+    is_serving: bool = False  # ... and their doors are open
     is_proxy_up: bool = True
     data_format: int = 0
     problem: str = ""  # with its files or programs

@@ -83,6 +83,8 @@ def look_after_a_standby(machines, first, second, third):
     first.doors.ctl("backup", "save")
     wait_until("the backups' public key", file_of(third, "own/backup.recipients").exists)
     assert first.doors.ctl("backup", "check", third.doors.ctl("backup", "save")["file"])["good"]
+    service(first, "-d", "gateway.0")
+    machines.wait_status("that no machine serves", lambda status: not status["active"] and not status["protected"])
     service(first, "-d", "machine")
     wait_told(first, "agent-stopped")
     service(first, "-u", "machine")
