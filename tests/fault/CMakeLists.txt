@@ -37,6 +37,9 @@ if(NOT WF_SANITIZE)
       ${name} PROPERTIES LABELS fault TIMEOUT 1500 SKIP_RETURN_CODE 77 ENVIRONMENT
                          "ENDORSE_BUILD=${CMAKE_BINARY_DIR};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/kit")
   endforeach()
+  if(NOT cannot_make_network) # the three longest mostly wait, so they go first and together
+    set_tests_properties(crash_loop_loses_and_doubles_nothing machines_test machines_history_test PROPERTIES RUN_SERIAL FALSE COST 100)
+  endif()
   add_test(NAME planted_faults_are_noticed COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/planted_faults.py)
   set_tests_properties(planted_faults_are_noticed PROPERTIES LABELS fault TIMEOUT 1000)
 endif()

@@ -2,14 +2,11 @@
 """Three machines under light traffic lose the active one, get it back, and lose the second.  The operator is told each
 time, and nothing that was confirmed is lost or doubled.  machine_trials.py is the long form, which also takes the time."""
 import network
+from machine_office import wait_told
 from machine_traffic import MAIL_PAUSE, Traffic
 from machine_verdict import judge
 from system import wait_until
 from three_machines import REDIS, ThreeMachines
-
-
-def wait_told(machine, condition):
-    wait_until(f"{condition} on {machine}", lambda: condition in machine.conditions(), pause=0.5)
 
 
 def is_primary(machine):

@@ -84,6 +84,7 @@ def judge_sandboxes(machine):
     once = machine.run("systemd-analyze security endorse{,-prepare,-backup,-erasures}.service")
     exposures.update(re.findall(r"level for (\S+): ([\d.]+)", once))
     print(exposures)
+    assert float(exposures.pop("endorse-machine.service", 0)) <= 2.2  # the one that needs both root and a network
     assert {"endorse@intake.service", "endorse-backup.service"} <= exposures.keys() and max(map(float, exposures.values())) <= 1.5
 
 
