@@ -181,7 +181,6 @@ static int read_files(struct audit *audit, struct wf_error *error)
     if (!resumed.is_done)
         return 0;
     audit->is_reading = false;
-    audit->is_index_behind = true; /* after a switch of machines, there is no index yet */
     if (resumed.cut)
         wf_log(WF_LOG_AUDIT_TORN, "bytes=%" PRIu64 " place=%s", resumed.cut, resumed.place);
     audit_tell_alarms(audit);
@@ -305,7 +304,10 @@ static bool waits_for_second_machine(struct audit *audit, wf_time now)
         audit->unheld_since = 0;
         return false;
     }
-    audit->unheld_since = audit->unheld_since ? audit->unheld_since : now;
+    if (!audit->unheld_since) {
+        audit->unheld_since = now;
+        audit->is_index_behind = true; /* after a switch there is none, and it need not wait */
+    }
     if (now - audit->unheld_since > WF_MINUTE) {
         (void)wf_fail(&error, WF_AGAIN,
                       "no second machine holds the audit copy: see endorsectl machines status");
