@@ -71,7 +71,8 @@ def check_settings_text(system, rules):
         file.write(accented)
     code, said = ctl(system, "policy", "reload")
     assert code == 0, said
-    assert "Colorado, Montaña y Niñez" in fetch(system.http + "/registry/CoAIMH").body.decode()
+    wait_until("the new name, which pages read once a second",
+               lambda: "Colorado, Montaña y Niñez" in fetch(system.http + "/registry/CoAIMH").body.decode(), 3)
     assert system.pids() == pids, "a program was ended"
 
 

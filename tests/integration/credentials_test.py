@@ -7,7 +7,6 @@ import os
 import shutil
 import subprocess
 import tempfile
-import time
 import urllib.error
 import urllib.request
 
@@ -47,8 +46,8 @@ def verify(system, folder, token, at_issue=False):
     path = os.path.join(folder, "credential.jwt")
     with open(path, "w", encoding="ascii") as file:
         file.write(token)
-    now = str(int(time.time() * 1000) + system.doors.ctl("clock", "show")["offset_ms"])
-    environment = dict(os.environ, NODE_FOLDER=NODE_FOLDER, HTTP=system.http, CREDENTIAL=path, NOW=now)
+    offset = str(system.doors.ctl("clock", "show")["offset_ms"])
+    environment = dict(os.environ, NODE_FOLDER=NODE_FOLDER, HTTP=system.http, CREDENTIAL=path, OFFSET=offset)
     if at_issue:
         environment["AT_ISSUE"] = "yes"
     done = subprocess.run(["node", CLIENT], env=environment, text=True, timeout=60,

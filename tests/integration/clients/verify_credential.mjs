@@ -1,8 +1,8 @@
 // Verifies a credential as a stranger would: the signature with npm's jose and the published key, the status with
 // Digital Bazaar's status list library.  Nothing here is ours but the addresses.
 //
-// Environment: NODE_FOLDER (where node_modules is), HTTP (base address), CREDENTIAL (file with the JWT), NOW (instant to
-//              judge at, in milliseconds), AT_ISSUE (not empty: the credential itself is judged as of its first day).  Prints one JSON line: what was found, and which alterations were refused.
+// Environment: NODE_FOLDER (where node_modules is), HTTP (base address), CREDENTIAL (file with the JWT), OFFSET (of the
+//              sandbox's clock, in milliseconds), AT_ISSUE (not empty: the credential itself is judged as of its first day).  Prints one JSON line: what was found, and which alterations were refused.
 import { createRequire } from "node:module";
 import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
@@ -13,9 +13,10 @@ const statusLists = await import(pathToFileURL(require.resolve("@digitalbazaar/v
 const base = process.env.HTTP;
 const token = readFileSync(process.env.CREDENTIAL, "utf8").trim();
 const keys = jose.createRemoteJWKSet(new URL(`${base}/.well-known/jwks.json`));
-const currentDate = new Date(Number(process.env.NOW));
+// Read anew each time: a list is valid from the minute in which it is fetched.
+const now = () => new Date(Date.now() + Number(process.env.OFFSET));
 
-async function verify(text, at = currentDate) {
+async function verify(text, at = now()) {
   return jose.jwtVerify(text, keys, { algorithms: ["ES256"], typ: "JWT", currentDate: at });
 }
 
@@ -45,7 +46,7 @@ async function isRefused(text) {
 async function main() {
   const issued = new Date(JSON.parse(Buffer.from(token.split(".")[1], "base64url").toString()).validFrom);
   // A lapsed credential has expired too: its signature is judged at a time at which it was valid.
-  const at = process.env.AT_ISSUE ? new Date(issued.getTime() + 1000) : currentDate;
+  const at = process.env.AT_ISSUE ? new Date(issued.getTime() + 1000) : now();
   const { payload, protectedHeader } = await verify(token, at);
   // The key by its own address, and not only from the set.
   const key = await jose.importJWK(JSON.parse(await text(protectedHeader.kid)), "ES256");
