@@ -58,13 +58,13 @@ def disorder(members: Members, reports: Reports) -> Iterator[str]:
             yield f"Sentinel on {address} does not know the present order"
 
 
-def lag_of(report: Report, primary: Report) -> str:
-    store, address = report.store, report.address
+def lag_of(report: Report, reports: Reports) -> str:
+    store, address, primary = report.store, report.address, rules.primary_of(reports)
     if report.problem:
         return f"{address}: {report.problem.rstrip('.')}"
-    if not store or not primary.store or address == primary.address:
+    if not store or not primary or not primary.store or address == primary.address:
         return ""
-    if store.is_syncing or store.is_loading:
+    if rules.takes_in_data(address, reports):
         return f"{address} {UNDER_WAY}"
     for part, beat in (("data", store.beat), ("files", report.files.beat)):
         if primary.store.beat - beat > LAG_TOLD:
@@ -77,8 +77,8 @@ def lag_of(report: Report, primary: Report) -> str:
 
 
 def lags(members: Members, reports: Reports) -> Iterator[str]:
-    if primary := rules.primary_of(reports):
-        yield from filter(None, (lag_of(reports[address], primary) for address in sorted(reports)))
+    if rules.primary_of(reports):
+        yield from filter(None, (lag_of(reports[address], reports) for address in sorted(reports)))
 
 
 FINDERS = {"copies-unconfirmed": unconfirmed, "two-machines": too_few, "chain-disordered": disorder, "copy-lags": lags}

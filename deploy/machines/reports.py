@@ -16,6 +16,7 @@ class StoreState:
     is_receiving: bool = False
     was_in_step: bool = False  # since its start
     is_syncing: bool = False  # it gets a whole new copy
+    owes_copy: list[str] = field(default_factory=list)  # to these followers, which cannot tell until it begins
     is_loading: bool = False  # its beats are unknown
     is_electable: bool = False
     uptime: int = 0

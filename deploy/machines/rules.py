@@ -30,6 +30,13 @@ def chain_of(reports: Reports) -> list[str]:
     return chain
 
 
+def takes_in_data(address: str, reports: Reports) -> bool:
+    """A whole copy does not begin while its source rewrites its log, which can take minutes."""
+    stores = stores_of(reports)
+    store = stores[address]
+    return store.is_syncing or store.is_loading or address in stores.get(store.follows, StoreState()).owes_copy
+
+
 def holds_all_of(address: str, own: StoreState, other: StoreState) -> bool:
     if other.is_loading:
         return other.follows == address and own.was_in_step and other.is_syncing
@@ -75,8 +82,7 @@ def primary_in_need(me: Report, reports: Reports) -> str:
     primary, stores = me.sentinel.primary, stores_of(reports)
     if [address for address in stores if not stores[address].follows] != [primary]:
         return ""
-    busy = [stores[address] for address in (primary, *followers_of(primary, reports))]
-    if stores[primary].is_confirmed or any(store.is_syncing or store.is_loading for store in busy):
+    if stores[primary].is_confirmed or any(takes_in_data(address, reports) for address in (primary, *followers_of(primary, reports))):
         return ""  # a second whole copy would not be done sooner
     return primary
 

@@ -57,12 +57,14 @@ class Store(Server):
         info = self.ask("INFO", "server", "persistence", "replication")
         marks = {} if info["loading"] else self.ask("HGETALL", "wf:machines")
         follows, is_up = info.get("master_host", ""), info.get("master_link_status") == "up"
+        followers = [row for name, row in info.items() if name.removeprefix("slave").isdigit()]
         return StoreState(
             follows=follows, beat=int(marks.get("beat", 0)), beat_ms=int(marks.get("ms", 0)), files_beat=int(marks.get("files", 0)),
             offset=info["master_repl_offset"], is_confirmed=is_confirmed and not follows,
             is_receiving=is_up and info["master_last_io_seconds_ago"] <= SILENCE,
             was_in_step=is_up or info.get("master_link_down_since_seconds", -1) >= 0,
             is_syncing=bool(info.get("master_sync_in_progress")), is_loading=bool(info["loading"]),
+            owes_copy=[row["ip"] for row in followers if row["state"] == "wait_bgsave"],
             is_electable=bool(info.get("slave_priority")), uptime=info["uptime_in_seconds"])
 
     def is_confirmed(self) -> bool:

@@ -105,7 +105,7 @@ def print_row(title, traffic, verdict, *more):
 def run_trial(title, harm, megabytes, options):
     with ThreeMachines(mail_pause=MAIL_PAUSE) as machines:
         fill(machines.all[0], megabytes)
-        machines.set_up()
+        machines.set_up(seconds=120 + megabytes / 5)  # two whole copies, one after the other
         chain = machines.chain()
         with Traffic(machines, chain[0], options.rate, options.interval) as traffic:
             machines.wait_protected()

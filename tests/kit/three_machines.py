@@ -157,14 +157,14 @@ class ThreeMachines:
         self.all.append(Machine(number, str(self.folder / str(number))))
         return self.all[-1]
 
-    def set_up(self):
+    def set_up(self, seconds=120):
         first, second, third = self.all[:3]
         invitation = first.machines("invite", second.address, "--yes")
         first.stop()
         first.start()
         self.join(second, invitation)
         self.admit(third)
-        self.wait_protected()
+        self.wait_protected(seconds)
 
     def admit(self, machine, replace=None):
         options = ["--replace", replace.address] if replace else []

@@ -68,6 +68,8 @@ class Rules(unittest.TestCase):
             ("the second is lost", group(A=UNCONFIRMED, B=GONE), "A"),
             ("the second is cut off", group(A=UNCONFIRMED, B=CUT), "A"),
             ("the second gets a whole copy", group(A=UNCONFIRMED, B={"is_syncing": True}), ""),
+            ("... or waits for one", group(A=UNCONFIRMED | {"owes_copy": ["B"]}, B=CUT), ""),
+            ("... and is lost meanwhile", group(A=UNCONFIRMED | {"owes_copy": ["B"]}, B=GONE), "A"),
             ("the second was promoted", group(A=UNCONFIRMED, B={"follows": ""}), ""),
             ("Sentinel suspects the first", group(A=UNCONFIRMED, B=GONE, C={"has_doubts": True}), ""),
             ("the first is lost", group(A=GONE), "")])
@@ -91,6 +93,13 @@ class Rules(unittest.TestCase):
                 {"follows": "A"}, {"follows": ""}, {"candidates": ["B", "C"]}, {"others": ["A", "B", "D"]})),
             *((str(fault), group(B=fault), "copy-lags") for fault in (
                 {"beat": 84}, {"files": FilesState("A", 84)}, CUT, {"is_syncing": True}, {"problem": "no space"}, {"is_electable": False}))])
+
+    def test_commands_wait_through_each_stage_of_a_copy(self):
+        self.check(lambda me, reports: conditions.lag_of(me, reports).endswith(conditions.UNDER_WAY), "C", [
+            ("its source is busy", group(B={"owes_copy": ["C"]}, C=CUT), True),
+            ("receiving", group(C=CUT | {"is_syncing": True}), True),
+            ("loading", group(C=CUT | {"is_loading": True}), True),
+            ("owed by one it no longer follows", group(A={"owes_copy": ["C"]}, C=CUT), False)])
 
     def test_a_later_release_may_tell_more(self):
         told = dataclasses.asdict(group()["B"]) | {"new": 1}
