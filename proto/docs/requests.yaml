@@ -254,14 +254,15 @@ groups:
         page?     integer  The page, counted from 1.
         limit?    integer  The size of a page.
       <<: *cached
-      answers: {200: RegistryPage One page., 304: *same, 400: Problem A filter is not valid., 404: &none Problem There is nothing at this address.}
+      answers: {200: RegistryPage One page., 304: *same, 400: Problem A filter is not valid., 404: &none Problem There is nothing at this address.,
+                503: &busy Problem The service is starting or busy. Ask again after `Retry-After` seconds.}
     GET /v1/registry/{association}/credentials/{handle}:
       id: getCredential
       title: Download a credential
       <<: &signed
         public: true
         media: application/vc+jwt
-        answers: {200: string A signed JWT., 404: *none}
+        answers: {200: string A signed JWT., 404: *none, 503: *busy}
       does: Gives the verifiable credential of an active endorsement.
       path: |
         association string The association's ID.

@@ -234,6 +234,10 @@ void serve_badge(void *context, const struct wf_http_request *request,
                  const struct http_params *params)
 {
     struct gateway *gateway = context;
+    if (!gateway->registry.ready) {
+        gateway_send_busy(gateway, request->ticket, 503, WF_SECOND, TEXT_REGISTRY_UNREAD);
+        return;
+    }
     const struct registry_entry *entry = find_entry(gateway, params);
     struct badge_request *made = make_request(gateway, request, "application/vc+jwt");
     if (!entry || strcmp(entry->row.status, "active") != 0) {

@@ -172,6 +172,8 @@ void serve_registry_json(void *context, const struct wf_http_request *request,
     if (!look_begin(gateway, request, params->values[0], &look, &field)) {
         gateway_send_problem(gateway, request->ticket, field ? 400 : 404,
                              field ? TEXT_BAD_QUERY : TEXT_REGISTRY_UNKNOWN, field, NULL);
+    } else if (!gateway->registry.ready) {
+        gateway_send_busy(gateway, request->ticket, 503, WF_SECOND, TEXT_REGISTRY_UNREAD);
     } else {
         look.query.limit =
             number_of(http_form_value(&look.query_form, "limit"), REGISTRY_LIMIT_MAX);

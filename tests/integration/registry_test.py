@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """The public pages by plain HTTP: what they find, prove, hide, and refuse.  The journeys are in tests/browser."""
 import base64
+import contextlib
 import datetime
 import pathlib
 import re
@@ -181,6 +182,23 @@ def an_erasure_leaves_no_page(house, person):
     house.waits_for(person.path, "the link may be wrong")
 
 
+def half_a_registry_denies_nobody(house, person):
+    def status(path):
+        with contextlib.suppress(OSError):
+            return house.get(path).status
+
+    for_programs = [f"/v1/registry/{BY_PLACE}", f"/v1/registry/{BY_PLACE}/credentials/{person.handle}"]
+    paths = [*for_programs, f"/registry/{BY_PLACE}", f"/registry/{BY_PLACE}/embed", "/registry?name=Maria",
+             f"/check?credential={person.number}", person.path, f"{person.path}/certificate.pdf", f"{person.path}/badge.png", "/readyz"]
+    house.system.block_registry()
+    house.system.kill("gateway.0")
+    wait_until("the new gateway", lambda: status("/readyz") == 503)
+    assert not (answered := {path: status(path) for path in paths if status(path) != 503}), answered
+    assert all(house.get(path).headers["Retry-After"] for path in for_programs)
+    house.system.unblock_registry()
+    wait_until("the whole registry", lambda: all(status(path) == 200 for path in paths))
+
+
 def main():
     with registry_house() as house:
         maria, namesake, worldly, unprintable, marta = house.endorse(
@@ -188,6 +206,7 @@ def main():
         punctual, = house.endorse(BY_NUMBER, "Maria Zample")
         late, = house.endorse(BY_NUMBER, "Lee Example", years=0)
         elsewhere, = house.endorse(SPANISH, "Maria Dummy")
+        half_a_registry_denies_nobody(house, marta)
         one_search_covers_all(house)
         language_is_chosen_in_order(house)
         one_page_may_be_framed(house, maria)

@@ -16,6 +16,7 @@ sys.path.insert(0, os.path.join(ROOT, "deploy", "demo"))
 from doors import Doors  # noqa: E402
 
 PATIENCE = 300  # seconds for a command that only a fault would keep from ending
+REGISTRY_SLICE = "{renewal:0}:x:h:registry-ended"
 
 
 def skip(reason):
@@ -186,6 +187,13 @@ class System:
         """How many lines of a program's journals are in Redis."""
         commands = "".join(f"XLEN {{{service}:{partition}}}:j\n" for partition in range(128))
         return sum(map(int, self.redis(stdin=commands.encode()).split()))
+
+    def block_registry(self):
+        """A gateway that starts from now on never gets to the end of the registry, as if it were very long."""
+        assert self.redis("SET", REGISTRY_SLICE, "no hash", "NX") == "OK"
+
+    def unblock_registry(self):
+        assert self.redis("DEL", REGISTRY_SLICE) == "1"
 
     # ---- portals ----
 
