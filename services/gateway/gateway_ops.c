@@ -104,7 +104,8 @@ static void judge(const struct gateway *gateway, struct wf_health *health)
 /* ---- the pages ---- */
 
 /* Ready means that the store can commit and the registry is loaded.  Trouble in other programs
- * is no reason to turn visitors away. */
+ * is no reason to turn visitors away.  On three machines, this answer opens every door after a
+ * switch, so it does not wait for the registry, which takes as long as it is large. */
 void serve_readyz(void *context, const struct wf_http_request *request,
                   const struct http_params *params)
 {
@@ -118,7 +119,7 @@ void serve_readyz(void *context, const struct wf_http_request *request,
         text = "no second machine confirms\n";
     } else if (health.findings[WF_CONDITION_STORE_AWAY].holds) {
         text = "the store does not answer\n";
-    } else if (gateway->registry.ready) {
+    } else if (gateway->registry.ready || wf_config_number(gateway->config, "replicas_confirm")) {
         response.status = 200;
         text = "ready\n";
     }

@@ -1,6 +1,8 @@
 #!/usr/bin/python3
 """Three machines, from the first invitation to the last one left: only the invited get in, history and keys come along,
 and a loss is named."""
+import contextlib
+
 import audit_folder
 import network
 from machine_office import check_audit, file_of, held, refusal, register, send, wait_told
@@ -73,9 +75,19 @@ def change_keys_and_spoil_settings(first, second):
     wait_told(first, "copy-lags", "portal_rate")
 
 
+def is_ready(machine):
+    with contextlib.suppress(OSError):
+        return fetch(f"{machine.http}/readyz").status == 200
+
+
 def check_switch(first, second, third):
     story = first.story("A-1")
+    first.block_registry()
+    first.redis(stdin=b"PING\nWAIT 1 0\n")
     first.power_off()
+    wait_until("open doors before the registry is read", lambda: is_ready(third), 90, 0.5)
+    assert fetch(f"{third.http}/v1/registry/MassAIMH").status == 503
+    second.unblock_registry()
     register(third, 2)
     assert "person-key.wraps" in file_of(third, "secrets/intake.secrets").read_text(), "a key was used before another machine had it"
     check_audit(second)
