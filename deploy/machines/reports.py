@@ -11,6 +11,7 @@ class StoreState:
     beat: int = 0  # SPEC 3.1
     beat_ms: int = 0  # by the clock of the machine that made the beat
     files_beat: int = 0  # its successor needs files at least this new; 0: there may be no successor yet
+    history: str = ""  # the replication ID, which a restart makes anew
     offset: int = 0  # comparable only between stores that have been in step since their start
     is_confirmed: bool = False  # a primary whose WAIT succeeds
     is_receiving: bool = False

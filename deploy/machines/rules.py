@@ -75,6 +75,11 @@ def may_be_copied(me: Report, reports: Reports) -> bool:
     return bool(others) and not any(store.is_loading for store in others) and not newer_than(me, reports)
 
 
+def needs_no_copy(own: StoreState, source: StoreState) -> bool:
+    """It can go on where it stopped, which takes a moment however large the data is."""
+    return bool(own.history) and own.history == source.history and not own.is_syncing and not own.is_loading
+
+
 def primary_in_need(me: Report, reports: Reports) -> str:
     """The primary that no one confirms and that this machine could follow, or "".  Never one that is being replaced."""
     if not me.store or not me.sentinel or me.sentinel.has_doubts or me.store.follows in ("", me.sentinel.primary):
@@ -82,7 +87,9 @@ def primary_in_need(me: Report, reports: Reports) -> str:
     primary, stores = me.sentinel.primary, stores_of(reports)
     if [address for address in stores if not stores[address].follows] != [primary]:
         return ""
-    if stores[primary].is_confirmed or any(takes_in_data(address, reports) for address in (primary, *followers_of(primary, reports))):
+    if stores[primary].is_confirmed or takes_in_data(primary, reports):
+        return ""
+    if not needs_no_copy(me.store, stores[primary]) and any(takes_in_data(address, reports) for address in followers_of(primary, reports)):
         return ""  # a second whole copy would not be done sooner
     return primary
 

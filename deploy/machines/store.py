@@ -60,7 +60,7 @@ class Store(Server):
         followers = [row for name, row in info.items() if name.removeprefix("slave").isdigit()]
         return StoreState(
             follows=follows, beat=int(marks.get("beat", 0)), beat_ms=int(marks.get("ms", 0)), files_beat=int(marks.get("files", 0)),
-            offset=info["master_repl_offset"], is_confirmed=is_confirmed and not follows,
+            history=str(info["master_replid"]), offset=info["master_repl_offset"], is_confirmed=is_confirmed and not follows,
             is_receiving=is_up and info["master_last_io_seconds_ago"] <= SILENCE,
             was_in_step=is_up or info.get("master_link_down_since_seconds", -1) >= 0,
             is_syncing=bool(info.get("master_sync_in_progress")), is_loading=bool(info["loading"]),

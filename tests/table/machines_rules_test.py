@@ -11,14 +11,14 @@ from reports import FilesState, Report, SentinelState, StoreState
 MEMBERS = Members(8080, ["A", "B", "C"], must_confirm=True)
 GONE = None
 CUT = {"is_receiving": False}
-RESTARTED = CUT | {"was_in_step": False, "offset": 0}
+RESTARTED = CUT | {"was_in_step": False, "offset": 0, "history": "its own"}
 UNCONFIRMED = {"is_confirmed": False}
 
 
 def machine(address, follows, changes):
     def changed(part):
         return dataclasses.replace(part, **{name: value for name, value in changes.items() if hasattr(part, name)})
-    store = StoreState(follows, beat=100, files_beat=97, offset=5000, is_confirmed=not follows, is_receiving=bool(follows),
+    store = StoreState(follows, beat=100, files_beat=97, history="shared", offset=5000, is_confirmed=not follows, is_receiving=bool(follows),
                        was_in_step=bool(follows), is_electable=bool(follows), uptime=900)
     sentinel = SentinelState("A", ["B"], sorted(set("ABC") - {address}), others_heard=2)
     return changed(Report(address, MEMBERS, changed(store), changed(sentinel), FilesState("A", 98), list("ABC"), is_active=not follows))
@@ -67,9 +67,13 @@ class Rules(unittest.TestCase):
             ("all is well", group(), ""),
             ("the second is lost", group(A=UNCONFIRMED, B=GONE), "A"),
             ("the second is cut off", group(A=UNCONFIRMED, B=CUT), "A"),
-            ("the second gets a whole copy", group(A=UNCONFIRMED, B={"is_syncing": True}), ""),
-            ("... or waits for one", group(A=UNCONFIRMED | {"owes_copy": ["B"]}, B=CUT), ""),
-            ("... and is lost meanwhile", group(A=UNCONFIRMED | {"owes_copy": ["B"]}, B=GONE), "A"),
+            ("the second has restarted and loads", group(A=UNCONFIRMED, B=RESTARTED | {"is_loading": True}, C=CUT), "A"),
+            ("... or gets a whole copy", group(A=UNCONFIRMED, B=RESTARTED | {"is_syncing": True}, C=CUT), "A"),
+            ("... and the third would need one too", group(A=UNCONFIRMED, B={"is_syncing": True}, C=RESTARTED), ""),
+            ("... or is getting one", group(A=UNCONFIRMED, B={"is_syncing": True}, C={"is_syncing": True}), ""),
+            ("... or cannot tell, before an upgrade", group(A=UNCONFIRMED | {"history": ""}, B={"is_syncing": True}, C={"history": ""}), ""),
+            ("the first has restarted, and owes the second a copy", group(A=UNCONFIRMED | RESTARTED | {"owes_copy": ["B"]}, B=CUT), ""),
+            ("... and the second is lost meanwhile", group(A=UNCONFIRMED | RESTARTED | {"owes_copy": ["B"]}, B=GONE), "A"),
             ("the second was promoted", group(A=UNCONFIRMED, B={"follows": ""}), ""),
             ("Sentinel suspects the first", group(A=UNCONFIRMED, B=GONE, C={"has_doubts": True}), ""),
             ("the first is lost", group(A=GONE), "")])

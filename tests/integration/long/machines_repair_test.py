@@ -2,7 +2,9 @@
 """Two faults at once, and what an operator does over the years.  No receipt is lost in any of them.
 Arguments choose among the steps."""
 import os
+import re
 import shutil
+import signal
 import sys
 
 import network
@@ -54,6 +56,30 @@ def first_starts_on_an_old_disk(machines, first, second, third):
     first.stop()  # as it says; from here on, it is a power cut that the first did not survive
     work(third)
     first.start()
+
+
+def second_restarts_and_its_copy_takes_long(machines, first, second, third):
+    """The third needs no copy, so work does not wait for one."""
+    first.redis("CONFIG", "SET", "rdb-key-save-delay", "100000000")  # microseconds for each key
+    second.kill("redis")
+    work(first)
+    assert "master_link_status:down" in second.redis("INFO", "replication")
+    first.redis("CONFIG", "SET", "rdb-key-save-delay", "0")
+    os.kill(int(re.findall(r"transfer started by pid (\d+)", first.log("redis"))[-1]), signal.SIGKILL)
+
+
+def first_restarts_and_its_loading_takes_long(machines, first, second, third):
+    """It answers Sentinel all the time, and still has to be replaced."""
+    first.redis(stdin="".join(f"SET slow:{number} {os.urandom(600).hex()} EX 900\n" for number in range(3000)).encode())
+    first.redis("BGREWRITEAOF")
+    wait_until("the rewrite", lambda: any(base.stat().st_size > 3e6 for base in file_of(first, "redis/appendonlydir").glob("*.base.*"))
+               and "aof_rewrite_in_progress:0" in first.redis("INFO", "persistence"))
+    with file_of(first, "run/redis.conf").open("a") as settings:
+        settings.write("key-load-delay 200000\nloading-process-events-interval-bytes 1024\n")
+    first.kill("redis")
+    work(third)
+    assert "LOADING" in first.redis("PING")
+    first.redis("CONFIG", "SET", "key-load-delay", "0")
 
 
 def switch_with_a_full_store(machines, first, second, third):
@@ -120,7 +146,8 @@ def leave_and_begin_again(machines, first, second, third):
     machines.set_up()
 
 
-STEPS = (stale_second_returns, first_starts_on_an_old_disk, switch_with_a_full_store, rotate_a_key, look_after_a_standby,
+STEPS = (stale_second_returns, first_starts_on_an_old_disk, second_restarts_and_its_copy_takes_long,
+         first_restarts_and_its_loading_takes_long, switch_with_a_full_store, rotate_a_key, look_after_a_standby,
          replace_a_machine, set_a_machine_up_again, leave_and_begin_again)
 
 
