@@ -28,7 +28,7 @@ TOLD_AFTER = 3  # failures in a row; a switch causes fewer
 
 class Agent:
     def __init__(self, here: Machine) -> None:
-        self.here, self.store, self.sentinel, self.duty = here, Store(here), Sentinel(here), Duty(here)
+        self.here, self.store, self.sentinel, self.duty = here, Store(here, here.address()), Sentinel(here, here.address()), Duty(here)
         self.members, self.members_lock = here.members(), threading.RLock()
         self.me = Report(here.address(), self.members, data_format=here.data_format())
         self.peers: dict[str, Peer] = {}

@@ -117,12 +117,13 @@ def put_in_order(here: Machine, yes: bool) -> Result:
     refuse_outsider(here)
     if len(members.addresses) < WHOLE:
         raise Refused("A chain takes three machines. On the active one, run: endorsectl machines invite ADDRESS")
-    terminal.wait(lambda: [f"{address} does not answer" for address in sorted(set(members.addresses) - set(rules.stores_of(gather(here))))], 30)
+    terminal.wait(lambda: conditions.unmovable(members, gather(here)), 30)
     order = wanted_order(here)
     if "chain-disordered" in conditions.find(members, gather(here)):
         terminal.agree([f"Keep {order[0]} active and {order[1]} behind it. Work goes on.", f"Put {order[2]} behind {order[1]}.",
                         "Have each machine learn this order. For a few seconds, no machine can take over."], yes)
         terminal.wait(lambda: [f"Sentinel on {address} does not know the active machine yet" for address, report in gather(here).items()
                                if not report.sentinel or report.sentinel.primary != order[0]])
+        terminal.wait(lambda: conditions.unmovable(members, gather(here)), 30)  # the question may have taken long
         arrange(here, order)
     return status(here)

@@ -81,6 +81,13 @@ def lags(members: Members, reports: Reports) -> Iterator[str]:
         yield from filter(None, (lag_of(reports[address], reports) for address in sorted(reports)))
 
 
+def unmovable(members: Members, reports: Reports) -> list[str]:
+    """Why machines cannot take new places yet.  Redis refuses while it loads, and a whole copy would begin again."""
+    stores = rules.stores_of(reports)
+    return [f"{address} {UNDER_WAY if address in stores else 'does not answer'}" for address in sorted(members.addresses)
+            if address not in stores or rules.takes_in_data(address, reports)]
+
+
 FINDERS = {"copies-unconfirmed": unconfirmed, "two-machines": too_few, "chain-disordered": disorder, "copy-lags": lags}
 
 

@@ -29,8 +29,9 @@ Entry = tuple[int, int]
 
 
 class Server:
-    def __init__(self, here: Installation, name: str, **login: Any) -> None:
-        self.name = name
+    def __init__(self, here: Installation, name: str, place: str, **login: Any) -> None:
+        """`place` names the machine in errors, which may be read on another one."""
+        self.name = f"{name} on {place}"
         self.client = redis.Redis(unix_socket_path=str(here.run / f"{name.lower()}.sock"), socket_timeout=PATIENCE,
                                   decode_responses=True, **login)
 
@@ -42,15 +43,15 @@ class Server:
         try:
             return list(batch.execute())
         except (redis.RedisError, OSError) as error:
-            raise Refused(f"{self.name} on this machine does not answer as it should: {error}") from None
+            raise Refused(f"{self.name} does not answer as it should: {error}") from None
 
     def ask(self, *words: str | int) -> Any:
         return self.ask_all([words])[0]
 
 
 class Store(Server):
-    def __init__(self, here: Installation) -> None:
-        super().__init__(here, "Redis", username="admin", password=here.redis_password("admin"))
+    def __init__(self, here: Installation, place: str = "this machine") -> None:
+        super().__init__(here, "Redis", place, username="admin", password=here.redis_password("admin"))
         self.folder = here.state / "redis"
 
     def state(self, is_confirmed: bool = False) -> StoreState:
@@ -112,8 +113,8 @@ class Store(Server):
 
 
 class Sentinel(Server):
-    def __init__(self, here: Installation) -> None:
-        super().__init__(here, "Sentinel")
+    def __init__(self, here: Installation, place: str) -> None:
+        super().__init__(here, "Sentinel", place)
 
     def state(self) -> SentinelState:
         named, primary, candidates, others, info = self.ask_all(

@@ -105,6 +105,12 @@ class Rules(unittest.TestCase):
             ("loading", group(C=CUT | {"is_loading": True}), True),
             ("owed by one it no longer follows", group(A={"owes_copy": ["C"]}, C=CUT), False)])
 
+    def test_the_chain_is_ordered_only_when_no_copy_is_under_way(self):
+        self.check(lambda me, reports: conditions.unmovable(MEMBERS, reports), "A", [
+            ("a star", group(C={"follows": "A"}), []),
+            ("one is away", group(C=GONE), ["C does not answer"]),
+            *((str(stage), group(B=RESTARTED | stage), [f"B {conditions.UNDER_WAY}"]) for stage in ({"is_loading": True}, {"is_syncing": True}))])
+
     def test_a_later_release_may_tell_more(self):
         told = dataclasses.asdict(group()["B"]) | {"new": 1}
         told["store"]["new"] = 1

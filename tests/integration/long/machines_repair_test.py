@@ -5,6 +5,7 @@ import os
 import re
 import shutil
 import signal
+import subprocess
 import sys
 
 import network
@@ -69,7 +70,7 @@ def second_restarts_and_its_copy_takes_long(machines, first, second, third):
 
 
 def first_restarts_and_its_loading_takes_long(machines, first, second, third):
-    """It answers Sentinel all the time, and still has to be replaced."""
+    """It answers Sentinel all the time, and still has to be replaced.  An operator may be quicker than it is."""
     first.redis(stdin="".join(f"SET slow:{number} {os.urandom(600).hex()} EX 900\n" for number in range(3000)).encode())
     first.redis("BGREWRITEAOF")
     wait_until("the rewrite", lambda: any(base.stat().st_size > 3e6 for base in file_of(first, "redis/appendonlydir").glob("*.base.*"))
@@ -79,7 +80,12 @@ def first_restarts_and_its_loading_takes_long(machines, first, second, third):
     first.kill("redis")
     work(third)
     assert "LOADING" in first.redis("PING")
-    first.redis("CONFIG", "SET", "key-load-delay", "0")
+    with subprocess.Popen([*third.host.prefix, third.doors.endorsectl, "--state", third.state, "machines", "chain", "--yes"],
+                          stderr=subprocess.PIPE, text=True) as chain:
+        assert any(f"Waiting: {first} is still taking in its data" in line for line in chain.stderr)
+        first.redis("CONFIG", "SET", "key-load-delay", "0")
+        said = chain.communicate()[1]
+    assert not chain.returncode, said
 
 
 def switch_with_a_full_store(machines, first, second, third):
