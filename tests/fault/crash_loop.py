@@ -272,7 +272,7 @@ def count_mails(system, relay):
     return figures, faults
 
 
-def audit_faults(system):
+def audit_faults(system, trimmed=0):
     """The copier was killed like everybody else: its copy is whole, has every line that Redis has once, and nothing to
     complain of, since Redis has lost nothing."""
     def followed_since(instant):
@@ -287,8 +287,8 @@ def audit_faults(system):
     faults = [f"audit alarm {alarm['kind']} of {alarm['stream']}" for alarm in alarms[:3]]
     if not report["whole"]:
         faults.append(f"the audit copy breaks at {report['break']}")
-    if report["generations"] == 1 and report["lines"] != sum(map(int, lengths)):
-        faults.append(f"the audit copy has {report['lines']} lines, Redis {sum(map(int, lengths))}")
+    if report["generations"] == 1 and report["lines"] != trimmed + sum(map(int, lengths)):
+        faults.append(f"the audit copy has {report['lines']} lines, Redis {sum(map(int, lengths))}, and {trimmed} have left it")
     return {"audit_lines": report["lines"], "audit_checkpoints": report["checkpoints"]}, faults
 
 

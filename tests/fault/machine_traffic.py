@@ -73,6 +73,7 @@ class Traffic:
 
     def __init__(self, machines, active, rate, interval):
         self.machines, self.first_active, self.rate, self.interval = machines, active, rate, interval
+        cast.TODAY = active.doors.today()
         active.add_portal(PORTAL, ASSOCIATION)
         self.token = active.token(PORTAL)
         self.door = HttpDoor(machines, self.token, PATIENT)

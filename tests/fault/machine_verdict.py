@@ -1,11 +1,15 @@
 """Compares what machine_traffic.py was promised with what the active machine holds afterwards."""
 import collections
 import dataclasses
+import itertools
 import pathlib
 
 import redis
 
 import crash_loop
+from ended_applications import is_of_copy
+
+LIST_MOST = 64  # lines of a reader's list (services/desk/SPEC.md)
 
 
 @dataclasses.dataclass
@@ -32,9 +36,9 @@ def store_of(machine):
 
 
 def hashes(store, letter):
-    """The hashes "{service:partition}:letter:kind:id", by the address "service/kind/id"."""
+    """The hashes "{service:partition}:letter:kind:id", by the address "service/kind/id".  Those that only fill the store are left out."""
     found = {}
-    for key in store.scan_iter(f"{{*}}:{letter}:*", count=10000, _type="hash"):
+    for key in itertools.filterfalse(is_of_copy, store.scan_iter(f"{{*}}:{letter}:*", count=10000, _type="hash")):
         service, _, _, kind, name = key[1:].split(":", 4)
         found[f"{service}/{kind}/{name}"] = store.hgetall(key)
     return found
@@ -66,14 +70,21 @@ def completed_ratings(outcomes):
     return collections.Counter(row["data"]["raterId"] for row in outcomes if crash_loop.is_countable(row))
 
 
+def lost_scores(traffic):
+    """A full list drops locked seats, but never one that waits.  A seat that vanished would leave its writer unendorsed."""
+    def lists(**which):
+        return crash_loop.patiently("the readers' lists", lambda: [set(desk.codes(**which)) for desk in traffic.desks])
+    listed = lists()
+    unlisted = traffic.scores.difference(*listed) if max(map(len, listed)) < LIST_MOST else set()
+    return unlisted | traffic.scores & set().union(*lists(waiting=True))
+
+
 def find_lost(machine, traffic, outcomes):
     held = crash_loop.patiently("the held events", lambda: crash_loop.held(machine, traffic.token))
-    locked = crash_loop.patiently("the readers' lists", lambda: {
-        code for desk in traffic.desks for code in set(desk.codes()) - set(desk.codes(waiting=True))})
     kept = {(row["sequence"], row["id"]) for row in outcomes}
     return ([f"receipt {key} has no event" for key in traffic.receipts if key not in held] +
             [f"rating of {name} was confirmed and is gone" for name in traffic.ratings - set(completed_ratings(outcomes))] +
-            [f"scores of {code} were locked and are gone" for code in traffic.scores - locked] +
+            [f"scores of {code} were locked and are gone" for code in lost_scores(traffic)] +
             [f"outcome {row['sequence']} was read and is gone" for row in traffic.outcomes
              if (row["sequence"], row["id"]) not in kept])
 
@@ -88,15 +99,15 @@ def find_doubled(traffic, outcomes):
             ["a paper had a third reading"] * (len(traffic.scores) - 2 * len(traffic.applications)))
 
 
-def judge(machine, traffic):
-    """Call it with the active machine, once the traffic has ended."""
+def judge(machine, traffic, trimmed=0):
+    """Call it with the active machine, once the traffic has ended.  `trimmed` journal lines had left Redis before."""
     try:
         machine.wait_quiet()
         mails, mail_faults = crash_loop.count_mails(machine, traffic.machines.relay)
     except AssertionError as error:  # a broken lane never gets quiet, and the rest is still worth knowing
         mails, mail_faults = collections.Counter(), [str(error)]
     work_faults, outcomes = crash_loop.find_faults(machine, traffic)
-    _, audit_faults = crash_loop.audit_faults(machine)
+    _, audit_faults = crash_loop.audit_faults(machine, trimmed)
     return Verdict(lost=find_lost(machine, traffic, outcomes), doubled=find_doubled(traffic, outcomes),
                    broken_lanes=broken_lanes(machine), other=traffic.problems + audit_faults + mail_faults + work_faults,
                    lanes=len(lane_counts(machine)), mails=mails["mails"], mails_twice=mails["mails_received_twice"])
