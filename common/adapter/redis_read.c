@@ -21,6 +21,21 @@ static bool text_of(const redisReply *reply, char *text, size_t most)
     return strlen(text) == reply->len;
 }
 
+/* The reply to the one command that has been put.  In a walk, no WAIT follows it. */
+static redisReply *expect_rows(struct redis_store *redis, unsigned partition, const char *doing,
+                               struct wf_error *error)
+{
+    struct redis_link *link = redis_link_of(redis, partition);
+    unsigned replicas = link->replicas;
+    if (replicas && redis->base.walks && link->pending == 1) {
+        link->replicas = 0;
+        redis->base.has_unconfirmed = true;
+    }
+    redisReply *reply = redis_expect(redis, partition, REDIS_REPLY_ARRAY, false, doing, error);
+    link->replicas = replicas;
+    return reply;
+}
+
 /* ---- aggregates ---- */
 
 static int take_fields(struct redis_store *redis, struct wf_load *load, struct wf_error *error)
@@ -65,7 +80,7 @@ static int scan_page(struct redis_store *redis, unsigned partition, const char *
                      wf_store_hash_f *each, void *context, char cursor[static 24],
                      struct wf_error *error)
 {
-    redisReply *reply = redis_expect(redis, partition, REDIS_REPLY_ARRAY, false, doing, error);
+    redisReply *reply = expect_rows(redis, partition, doing, error);
     if (!reply)
         return -1;
     int status = -1;
@@ -201,7 +216,7 @@ static redisReply *read_scores(struct redis_store *redis, unsigned partition, co
     redis_put_text(link, "0");
     redis_put_number(link, limit < INT32_MAX ? (int64_t)limit : INT32_MAX);
     redis_put_text(link, "WITHSCORES");
-    return redis_expect(redis, partition, REDIS_REPLY_ARRAY, false, doing, error);
+    return expect_rows(redis, partition, doing, error);
 }
 
 /* Scores are integers below 2^53, so their text is exact. */

@@ -117,6 +117,16 @@ redisReply *redis_expect(struct redis_store *redis, unsigned partition, int type
     return reply;
 }
 
+/* The WAIT behind any command covers all that was written before it, and so all that was read. */
+static int redis_confirm(struct wf_store *store, struct wf_error *error)
+{
+    struct redis_store *redis = redis_of(store);
+    if (!check_format(&redis->links[0], error))
+        return 0;
+    redis_settle(redis);
+    return -1;
+}
+
 /* Closing a link takes it out of the set. */
 static int connect_link(struct redis_store *redis, struct redis_link *link, struct wf_error *error)
 {
@@ -188,6 +198,7 @@ static const struct wf_store_ops redis_ops = {
     .set_clock_offset = redis_set_clock_offset,
     .clock_anchor = redis_clock_anchor,
     .set_clock_anchor = redis_set_clock_anchor,
+    .confirm = redis_confirm,
     .reconnect = redis_reconnect,
     .fd = redis_fd,
     .destroy = redis_destroy,

@@ -331,6 +331,21 @@ int wf_store_set_clock_anchor(struct wf_store *store, const char *text, struct w
     return store->ops->set_clock_anchor(store, text, error);
 }
 
+void wf_store_begin_walk(struct wf_store *store)
+{
+    store->walks++;
+}
+
+int wf_store_end_walk(struct wf_store *store, int result, struct wf_error *error)
+{
+    if (--store->walks || !store->has_unconfirmed)
+        return result;
+    store->has_unconfirmed = false;
+    if (result < 0 && error->code == WF_AGAIN)
+        return result; /* any other failure, such as "not found", tells of the data too */
+    return store->ops->confirm(store, error) ? -1 : result;
+}
+
 int wf_store_reconnect(struct wf_store *store, struct wf_error *error)
 {
     return store->ops->reconnect(store, error);

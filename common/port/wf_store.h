@@ -174,6 +174,13 @@ size_t wf_store_under_way(const struct wf_store *store);
 int wf_store_trim(struct wf_store *store, unsigned partition, const struct wf_entry *entries,
                   size_t count, struct wf_error *error) WF_MUST_CHECK;
 
+/* ---- walking through the partitions ----
+ * On three machines, each read waits for a second one, and a walk would wait 128 times.  Between these calls, reads of
+ * outboxes, timers, dead letters, hashes and sorted sets do not wait; the end waits once for all of them.  Tell nobody
+ * what was read before that.  It returns `result`, which is the walk's own, or -1 with WF_AGAIN.  Walks may nest. */
+void wf_store_begin_walk(struct wf_store *store);
+int wf_store_end_walk(struct wf_store *store, int result, struct wf_error *error) WF_MUST_CHECK;
+
 /* ---- resuming and sweeping: one call per partition, called once at start and slowly afterwards
  * ---- */
 typedef void wf_store_outbox_f(void *context, unsigned partition, struct wf_entry entry,
@@ -322,6 +329,8 @@ struct wf_store_ops {
     int (*set_clock_offset)(struct wf_store *, wf_time, struct wf_error *);
     int (*clock_anchor)(struct wf_store *, char *, struct wf_error *);
     int (*set_clock_anchor)(struct wf_store *, const char *, struct wf_error *);
+    /* Needed only by a store that sets `has_unconfirmed`. */
+    int (*confirm)(struct wf_store *, struct wf_error *);
     int (*reconnect)(struct wf_store *, struct wf_error *);
     int (*fd)(const struct wf_store *);
     void (*destroy)(struct wf_store **);
@@ -330,7 +339,9 @@ struct wf_store_ops {
 struct wf_store {
     const struct wf_store_ops *ops;
     enum wf_service service;
-    bool is_dry; /* during a dry run: a fresh key is given back without being stored */
+    bool is_dry;          /* during a dry run: a fresh key is given back without being stored */
+    unsigned walks;       /* begun and not ended */
+    bool has_unconfirmed; /* a read of the walk has not waited */
 };
 
 #endif

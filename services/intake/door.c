@@ -398,16 +398,19 @@ static int door_held(struct wf_store *store, const char *portal,
     if (!read_cursor(request->cursor, place))
         return wf_fail(error, WF_INVALID, "%s", TEXT_CURSOR_UNKNOWN);
     (void)snprintf(name, sizeof name, "held:%s", portal);
-    while (place->partition < WF_PARTITIONS && items.room > 0) {
+    int result = 0;
+    wf_store_begin_walk(store);
+    while (!result && place->partition < WF_PARTITIONS && items.room > 0) {
         items.skip = place->given;
         items.first = place->score;
-        if (wf_store_zset(store, place->partition, name, place->score, items.room + items.skip,
-                          take_held, &items, error) < 0)
-            return -1;
+        result = wf_store_zset(store, place->partition, name, place->score, items.room + items.skip,
+                               take_held, &items, error);
         if (items.room > 0)
             *place =
                 (struct held_place){.partition = place->partition + 1, .score = request->since_ms};
     }
+    if (wf_store_end_walk(store, result, error))
+        return -1;
     if (place->partition < WF_PARTITIONS)
         (void)snprintf(cursor, sizeof cursor, "%u-%" PRId64 "-%zu", place->partition, place->score,
                        place->given);

@@ -85,10 +85,11 @@ wf_time intake_habit_turn(struct intake_habit *habit, struct wf_worker *worker, 
     if (now < habit->next || wf_worker_is_busy(worker))
         return habit->next > now ? habit->next : now + portal_every;
     habit->next = now + portal_every;
+    wf_store_begin_walk(store);
     int result = habit->at == habit->count ? begin(habit, store, &error) : 0;
     if (!result && habit->at < habit->count)
         result = look(habit, store, wf_worker_now(worker), &error);
-    if (!result && habit->at == habit->count) {
+    if (!wf_store_end_walk(store, result, &error) && habit->at == habit->count) {
         habit->next = now + round_every;
         wf_worker_condition(worker, WF_CONDITION_PORTAL_SILENT,
                             habit->silent[0] ? habit->silent : NULL);

@@ -132,6 +132,58 @@ static int read_what_another_wrote(struct wf_commit *commit)
     return wf_store_secret(store, 0, "other", (struct wf_bytes){0}, &value, &error);
 }
 
+static void take_nothing(void *context, struct wf_bytes member, struct wf_bytes row)
+{
+    (void)context, (void)member, (void)row;
+}
+
+static void take_no_score(void *context, struct wf_bytes member, int64_t score)
+{
+    (void)context, (void)member, (void)score;
+}
+
+static int read_a_partition(unsigned partition)
+{
+    return wf_store_hash(store, partition, "any", take_nothing, NULL, &error) ||
+           wf_store_zset(store, partition, "any", 0, 1, take_no_score, NULL, &error);
+}
+
+/* Its reads get through without the replica, so only its end has waited. */
+static int walk_to(int result, struct wf_commit *commit)
+{
+    write_unconfirmed(*commit);
+    wf_store_begin_walk(store);
+    for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
+        wf_store_begin_walk(store);
+        ck_assert(!wf_store_end_walk(store, read_a_partition(partition), &error));
+    }
+    error.code = WF_NOT_FOUND;
+    return wf_store_end_walk(store, result, &error);
+}
+
+static int walk(struct wf_commit *commit)
+{
+    return walk_to(0, commit);
+}
+
+static int walk_in_vain(struct wf_commit *commit)
+{
+    return walk_to(-1, commit);
+}
+
+static int read_after_a_walk(struct wf_commit *commit)
+{
+    write_unconfirmed(*commit);
+    return read_a_partition(0);
+}
+
+static int commit_in_a_walk(struct wf_commit *commit)
+{
+    wf_store_begin_walk(store);
+    ck_assert(!read_a_partition(0) && commit_and_wait(commit));
+    return wf_store_end_walk(store, -1, &error);
+}
+
 static int make_a_key(struct wf_commit *commit)
 {
     return wf_store_secret(store, 0, commit->id, word, &value, &error);
@@ -144,9 +196,16 @@ static int destroy_a_key(struct wf_commit *commit)
 
 START_TEST(nothing_is_answered_while_the_replica_hangs)
 {
-    static int (*const acts[])(struct wf_commit *) = {commit_and_wait, commit_in_flight,
-                                                      repeat_a_commit, read_what_another_wrote,
-                                                      make_a_key,      destroy_a_key};
+    static int (*const acts[])(struct wf_commit *) = {commit_and_wait,
+                                                      commit_in_flight,
+                                                      repeat_a_commit,
+                                                      read_what_another_wrote,
+                                                      make_a_key,
+                                                      destroy_a_key,
+                                                      walk,
+                                                      walk_in_vain,
+                                                      read_after_a_walk,
+                                                      commit_in_a_walk};
     for (size_t i = 0; i < sizeof acts / sizeof *acts; i++) {
         const char id[] = {(char)('A' + i), '\0'};
         struct wf_commit commit = first_commit(id);
@@ -176,6 +235,7 @@ int main(void)
 {
     Suite *suite = suite_create("a store with a replica");
     TCase *tests = tcase_create("confirmation");
+    tcase_set_timeout(tests, 60); /* each act waits in vain for a while */
     tcase_add_checked_fixture(tests, start, stop);
     tcase_add_test(tests, what_was_answered_is_on_the_replica);
     tcase_add_test(tests, nothing_is_answered_while_the_replica_hangs);

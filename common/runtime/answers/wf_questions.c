@@ -62,8 +62,10 @@ static int answer(struct wf_worker *worker, const struct wf_ask_in *ask, struct 
         return wf_fail(error, WF_INVALID, "the payload cannot be read");
     if (wf_validate(payload, path, error))
         return -1;
-    return question->answer(worker->service, worker, payload, entity ? ask->to.id : "",
-                            entity ? worker->before : NULL, reply, error);
+    wf_store_begin_walk(worker->store);
+    int result = question->answer(worker->service, worker, payload, entity ? ask->to.id : "",
+                                  entity ? worker->before : NULL, reply, error);
+    return wf_store_end_walk(worker->store, result, error);
 }
 
 /* ---- what every program answers alike ---- */
@@ -137,6 +139,7 @@ void wf_operator_run(struct wf_worker *worker, const struct wf_ask_in *ask)
     struct wf_error error = {0};
     struct wf_buffer reply = {0};
     int result = -1;
+    wf_store_begin_walk(worker->store);
     if (ask->message == WF_MESSAGE_SHOW)
         result = show(worker, ask, &reply, &error);
     else if (ask->message == WF_MESSAGE_STATUS)
@@ -157,6 +160,9 @@ void wf_operator_run(struct wf_worker *worker, const struct wf_ask_in *ask)
         result = wf_operator_set_flow(worker, ask, &error);
     else
         result = wf_mend_plainly(worker, ask, &error);
+    /* One that was kept has no answer yet. */
+    if (wf_store_end_walk(worker->store, result, &error) < 0 && result <= 0)
+        result = -1;
     if (result == 0)
         error = (struct wf_error){0};
     if (result <= 0) /* else it was kept, and runs again */

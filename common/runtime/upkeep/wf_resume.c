@@ -165,13 +165,15 @@ int wf_resume_all(struct wf_worker *worker, struct wf_error *error)
     if (wf_store_clock_offset(worker->store, &worker->offset, error) ||
         wf_hold_load(worker, error) || wf_flow_load(worker, error))
         return -1;
-    for (unsigned p = 0; p < WF_PARTITIONS && owns_aggregates(worker); p++) {
+    int result = 0;
+    wf_store_begin_walk(worker->store);
+    for (unsigned p = 0; !result && p < WF_PARTITIONS && owns_aggregates(worker); p++) {
         if (wf_owns(worker, p) && (load_outbox(worker, p, error) || load_timers(worker, p, error) ||
                                    count_parked(worker, p, error) || find_mended(worker, p, error)))
-            return -1;
+            result = -1;
     }
     worker->next_sweep = worker->monotonic + sweep_every;
-    return 0;
+    return wf_store_end_walk(worker->store, result, error);
 }
 
 static void store_is_readable(void *context, int fd, int ready)
