@@ -142,6 +142,13 @@ def copy_files(here: Machine, peer: Peer) -> None:
     terminal.wait(attempt, 600)
 
 
+def settle_in(here: Machine, own: str) -> None:
+    terminal.wait(lambda: list(filter(None, [conditions.why_not_ready(own, gather(here))])))
+    chain.wait_until_over(here, "copies-unconfirmed", "copy-lags")
+    if len(gather(here)) == WHOLE:
+        chain.arrange(here, chain.wanted_order(here))  # the Sentinels may remember a machine that was replaced
+
+
 def join(here: Machine, address: str, port: int, yes: bool) -> Result:
     own = address_towards(address)
     here.state.mkdir(mode=0o711, parents=True, exist_ok=True)
@@ -171,11 +178,11 @@ def join(here: Machine, address: str, port: int, yes: bool) -> Result:
         configure.first_roles(here, port, address, welcome["follows"])
     if not supervisor.start_all(here):
         return Result(START_BY_HAND, {"address": own})
-    note("Copying the data.")
-    terminal.wait(lambda: list(filter(None, [conditions.why_not_ready(own, gather(here))])))
-    chain.wait_until_over(here, "copies-unconfirmed", "copy-lags")
-    if len(gather(here)) == WHOLE:
-        chain.arrange(here, chain.wanted_order(here))  # the Sentinels may remember a machine that was replaced
+    note("Starting Endorse here, and copying the data.")
+    try:
+        settle_in(here, own)
+    except Refused as error:
+        raise Refused(f"{error}\nThis machine has joined and goes on by itself, so do not join again.") from None
     return chain.status(here)
 
 
