@@ -121,7 +121,7 @@ def check_keys(system):
     """A key that nobody added is never let in; a revoked one no more, and its token is one of nobody."""
     door, _, _, zmq = ZmqPortal.load()
     stranger = ZmqPortal(system, None, keys=zmq.curve_keypair())
-    stranger.send(ping=door.DoorPing())
+    stranger.knock()
     system.add_portal("leaving", "MassAIMH")
     leaving, http = ZmqPortal(system, "leaving"), HttpPortal(system, "leaving")
     assert leaving.ask(ping=door.DoorPing()).WhichOneof("body") == "pong", "positive control"
@@ -132,7 +132,7 @@ def check_keys(system):
     wait_until("the revoked token is refused", lambda: http.post(registration("leave-3", "leaving")).status == 401,
                seconds=10)
     again = ZmqPortal(system, "leaving")
-    again.send(ping=door.DoorPing())
+    again.knock()
     assert again.receive(1000) is None, "a revoked key is let in anew"
     assert stranger.receive(0) is None, "a key that nobody added was answered"
     for each in (stranger, leaving, again):

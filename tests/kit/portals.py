@@ -1,5 +1,6 @@
 """Portals as their authors would write them: HTTP with the standard library, ZeroMQ with Debian's python3-zmq
 and python3-protobuf and nothing of ours but the .proto files."""
+import contextlib
 import datetime
 import json
 import os
@@ -159,6 +160,7 @@ class ZmqPortal:
             keys = zmq.curve_public(secret), secret
         self.socket = zmq.Context.instance().socket(zmq.DEALER)
         self.socket.setsockopt(zmq.LINGER, 0)
+        self.socket.setsockopt(zmq.SNDTIMEO, REPLY_MS)  # a socket whose key was refused would wait forever
         self.socket.curve_serverkey = installation["door_public"].encode()
         self.socket.curve_publickey, self.socket.curve_secretkey = keys
         self.socket.connect(installation["door"])
@@ -171,6 +173,12 @@ class ZmqPortal:
         self.count += 1
         self.socket.send(self.door.DoorRequest(request=self.count, **body).SerializeToString())
         return self.count
+
+    def knock(self):
+        """A ping with a key that may be refused.  If that has happened already, the socket takes no message."""
+        zmq = self.load()[-1]
+        with contextlib.suppress(zmq.Again):
+            self.socket.send(self.door.DoorRequest(request=1, ping=self.door.DoorPing()).SerializeToString(), zmq.NOBLOCK)
 
     def receive(self, timeout=REPLY_MS):
         return self.door.DoorReply.FromString(self.socket.recv()) if self.socket.poll(timeout) else None

@@ -5,6 +5,7 @@ Environment: DOOR (tcp://host:port), DOOR_KEY, PUBLIC_KEY, SECRET_KEY (Z85), GEN
 Argument:    NAME, of which the ids are made, so that two runs do not meet.
 Prints one JSON line for each check; ends with 1 if one was not as it must be.
 """
+import contextlib
 import json
 import os
 import sys
@@ -132,7 +133,9 @@ def main():
 
     stranger_public, stranger_secret = zmq.curve_keypair()
     stranger = Portal(secret=stranger_secret, public=stranger_public)
-    stranger.send(ping=door_pb2.DoorPing())
+    stranger.socket.setsockopt(zmq.SNDTIMEO, 0)  # once refused, it takes no message, and would wait forever
+    with contextlib.suppress(zmq.Again):
+        stranger.send(ping=door_pb2.DoorPing())
     check("a key that nobody added is not answered", True, stranger.receive(1500) is None)
     return 1 if wrong else 0
 
