@@ -184,7 +184,7 @@ def read_options():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter,
                                      epilog="trials:\n" + "\n".join(f"  {name:9}{title}" for name, title in titles.items()))
     parser.add_argument("names", nargs="*", metavar="TRIAL", default=list(titles), help="default: all")
-    parser.add_argument("--hangs", type=float, nargs="+", metavar="SECONDS", default=[3, 5, 5.5, 6, 6.5, 8, 10],
+    parser.add_argument("--hangs", type=float, nargs="+", metavar="SECONDS", default=[3, 5.5, 6.5, 10],
                         help="Sentinel suspects a machine after 5 (default: %(default)s)")
     parser.add_argument("--applications", type=int, default=230000, help="ended ones, for 'large' (default: %(default)s, which are 2 GB)")
     parser.add_argument("--rate", type=float, default=20, help="most events a second of each of five portals (default: %(default)s)")
