@@ -241,10 +241,17 @@ def check_recalibrating(house, name, done):
     assert not house.workload(name)["recalibrating"]
     for handle in handles:
         house.release(handle)
-    for _ in range(20):
+    check_work_again(house, name)
+
+
+def check_work_again(house, name):
+    """Calibrations count as load, so the others may catch up first; whoever alone has the least load gets the next paper."""
+    while True:
+        house.at_rest()
+        seats = {row["reader"]: row["seats"] for row in house.ctl("exam", "workload")}
         if any(house.offers()[code].reader == name for code in house.wait_pair(house.write())):
             return
-    raise AssertionError(house.ctl("exam", "workload"))
+        assert seats.pop(name) >= min(seats.values()), f"no work for the least loaded reader; the others have {seats}"
 
 
 def check_appeal(house, done):
