@@ -24,6 +24,8 @@ static wf_time wall(const struct gateway *gateway)
 
 static const char *tier_sentence(const struct gateway *gateway)
 {
+    if (wf_config_number(gateway->config, "replicas_confirm"))
+        return TEXT_TIER_MACHINES;
     switch (gateway->tier[0]) {
     case 'A':
         return TEXT_TIER_A;
