@@ -46,7 +46,7 @@ def advice(members: Members, reports: Reports, found: dict[str, list[str]]) -> s
     if len(silent) > 1:
         return "Start another machine, and work resumes by itself. If both are gone for good, run: endorsectl machines loss"
     if silent:
-        return (f"Start {silent[0]} again, then run: endorsectl machines chain\n"
+        return (f"Start {silent[0]} if it is off. Once it is up, run: endorsectl machines chain\n"
                 f"If it is gone for good, run on the active machine: endorsectl machines invite NEW-ADDRESS --replace {silent[0]}")
     if "chain-disordered" in found:
         return "To put the chain in order, run: endorsectl machines chain"

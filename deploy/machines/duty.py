@@ -108,7 +108,7 @@ class Duty:
     def offered(self, known: str) -> dict[str, Any]:
         """The listing is left out if the caller knows it."""
         if not (offer := self.offer):
-            raise Refused("it waits for the active machine to start")
+            raise Refused("the active machine offers no files until its programs have started")
         return offer | {"listing": None} if digest_of(offer["listing"]) == known else offer
 
     # ---- elsewhere ----

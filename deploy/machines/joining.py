@@ -60,6 +60,10 @@ def keep_identity(here: Machine, address: str, certificates: dict[str, str]) -> 
         put(here.folder / f"{name}.pem", certificates[name])
 
 
+def begins_confirming(members: Members) -> bool:
+    return len(members.addresses) == WHOLE and not members.must_confirm
+
+
 # ---- invite ----
 
 def first_port(here: Machine) -> int:
@@ -96,7 +100,8 @@ def invite(here: Machine, address: str, replace: str | None, yes: bool) -> Resul
             raise Refused(f"Other machines get only {here.usual_config}. Put your settings there, and start without --config.")
         refuse_taken_ports(own, members.port)
         plan.append(f"Restart Endorse here, and listen for other machines on {own}, {ports_of(members.port)}.")
-    invitation.with_newcomer(members, reports, address, replace)
+    if begins_confirming(invitation.with_newcomer(members, reports, address, replace)):
+        plan.append(f"Restart the programs here once, when {address} has the data. From then on, each receipt waits for a second machine.")
     supervisor.step(here, "check-shared")
     terminal.agree(plan + ([f"Give up {replace} when {address} joins."] if replace else []), yes)
     if not here.is_member():
@@ -179,6 +184,8 @@ def join(here: Machine, address: str, port: int, yes: bool) -> Result:
     if not supervisor.start_all(here):
         return Result(START_BY_HAND, {"address": own})
     note("Starting Endorse here, and copying the data.")
+    if begins_confirming(Members(**welcome["members"])):
+        note(f"After that, the programs on {address} restart once.")
     try:
         settle_in(here, own)
     except Refused as error:

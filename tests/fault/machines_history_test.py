@@ -17,6 +17,16 @@ def mistyped(code, place):
     return code[:place] + ("1" if code[place] == "0" else "0") + code[place + 1:]
 
 
+def wait_on_ops_page(machine, words):
+    """HAProxy restarts when a machine joins, and the programs do when it is the third."""
+    token = dict(line.split() for line in file_of(machine, "secrets/gateway.secrets").read_text().splitlines())["ops-token"]
+
+    def is_shown():
+        with contextlib.suppress(OSError):
+            return words in fetch(f"{machine.http}/ops", headers={"Authorization": f"Bearer {token}"}).body.decode()
+    wait_until(f"'{words}' on /ops", is_shown)
+
+
 def set_up_with_mistakes(machines, first, second, third):
     assert "add --yes" in refusal(first, "machines", "invite", second.address)
     assert "portals of its own" in refusal(first, "machines", "join", second.address, "--yes")
@@ -35,8 +45,11 @@ def set_up_with_mistakes(machines, first, second, third):
     second.machines(*join[1:], text=code)
     assert "mistyped, used" in refusal(second, *join, text=code)
     second.start()
+    assert "Restart the programs here once" in refusal(first, "machines", "invite", third.address)
+    wait_on_ops_page(first, "Tier A, one Redis node")  # two machines promise no more than one
     machines.admit(third)
     machines.wait_protected()
+    wait_on_ops_page(first, "Every commit is on two of them")
 
 
 def check_guards(first, second):
