@@ -79,9 +79,9 @@ def main():
             assert told[0]["data"]["passed"] is True
             shown = exams.doors.ctl("exam", "show", handles[number])["result"]
             assert (shown["score_hundredths"], shown["most"]) == (SCORES[number], 20), shown
+            assert outside(exams) != in_review, "the control: the comparison sees nothing"
             # The registry follows up to a second later, which must not be during the next paper's comparison.
             wait_until("the writer in the registry", lambda names=in_review[1]: outside(exams)[1] > names)
-            assert outside(exams) != in_review, "the control: the comparison sees nothing"
         assert len(set(codes)) == 4 and not set(codes) & set(handles)
         assert pages.looked >= set(USUAL), pages.looked
         pages.check_console()
