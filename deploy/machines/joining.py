@@ -173,19 +173,20 @@ def join(here: Machine, address: str, port: int, yes: bool) -> Result:
     pin, secret = invitation.split(terminal.read_line(f"The code that {address} printed: "))
     welcome = Peer.pinned(address, port, own, pin).ask("join", secret=secret, data_format=here.data_format())
     note("Both machines have proved the code. Copying secrets, settings, and the audit copy.")
+    members = Members(**welcome["members"])
+    if begins_confirming(members):
+        note(f"When this machine has the data, the programs on {address} restart once.")
     supervisor.stop_all(here)
     with here.kept_stopped():
         set_aside(here, aside)
         keep_identity(here, own, welcome["certificates"])
         # Before the secrets: a machine that has them must never start alone.  Without its roles, it does not start at all.
-        here.keep_members(Members(**welcome["members"]))
+        here.keep_members(members)
         copy_files(here, Peer.of(here, address, 60))
         configure.first_roles(here, port, address, welcome["follows"])
     if not supervisor.start_all(here):
         return Result(START_BY_HAND, {"address": own})
     note("Starting Endorse here, and copying the data.")
-    if begins_confirming(Members(**welcome["members"])):
-        note(f"After that, the programs on {address} restart once.")
     try:
         settle_in(here, own)
     except Refused as error:

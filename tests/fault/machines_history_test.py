@@ -28,7 +28,8 @@ def wait_on_ops_page(machine, words):
 
 
 def set_up_with_mistakes(machines, first, second, third):
-    assert "add --yes" in refusal(first, "machines", "invite", second.address)
+    plan = refusal(first, "machines", "invite", second.address)
+    assert "add --yes" in plan and "Restart the programs here once" not in plan, plan
     assert "portals of its own" in refusal(first, "machines", "join", second.address, "--yes")
     assert not file_of(first, "machines").exists()
     invitation = first.machines("invite", second.address, "--yes")
@@ -47,7 +48,9 @@ def set_up_with_mistakes(machines, first, second, third):
     second.start()
     assert "Restart the programs here once" in refusal(first, "machines", "invite", third.address)
     wait_on_ops_page(first, "Tier A, one Redis node")  # two machines promise no more than one
-    machines.admit(third)
+    joined = third.run(third.doors.endorsectl, "--state", third.state, *join, text=first.machines("invite", third.address, "--yes")["code"])
+    assert not joined.returncode and f"the programs on {first.address} restart once" in joined.stderr, joined
+    third.start()
     machines.wait_protected()
     wait_on_ops_page(first, "Every commit is on two of them")
 
