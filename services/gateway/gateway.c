@@ -37,7 +37,8 @@ const struct wf_setting gateway_settings[] = {
     {"smtp_url", WF_SETTING_TEXT, "", 0, 0,
      "The courier's relay; while it is empty, /sandbox/mail shows the kept mail."},
     {"durability_tier", WF_SETTING_TEXT, "A", 0, 0,
-     "How Redis is run, shown to operations: A one node, B with replicas, C a cluster."},
+     "How Redis is run, shown to operations: A one node, B with replicas, C a cluster. "
+     "Not used on three machines, which are B."},
 };
 const size_t gateway_setting_count = sizeof gateway_settings / sizeof gateway_settings[0];
 
