@@ -1,0 +1,277 @@
+/* Hours for renewals, and what their providers were endorsed as.  SPEC 3.5, 3.6. */
+#include "person_rules.h"
+#include "person_staff_core.h"
+
+#include <string.h>
+
+enum { HUNDREDTHS_OF_A_DAY = 2400, KEPT_MONTHS = 48 };
+
+/* ---- hours for renewals (SPEC 3.5) ---- */
+
+static void pass_to_all(struct person_work *work, int32_t activity)
+{
+    if (work->after->standing_count > 0)
+        person_push(work, PERSON_PASS_ACTIVITY, activity);
+}
+
+void person_pass_activities(struct person_work *work, const char *association)
+{
+    for (int32_t i = 0; i < work->after->activity_count; i++) {
+        if (!work->after->activities[i].is_asked)
+            memcpy(person_push(work, PERSON_PASS_ACTIVITY, i)->association, association,
+                   strlen(association));
+    }
+}
+
+static int32_t find_activity(const struct person_state *state, const char *id)
+{
+    for (int32_t i = 0; i < state->activity_count; i++) {
+        if (strcmp(state->activities[i].id, id) == 0)
+            return i;
+    }
+    return -1;
+}
+
+static bool is_same(const struct person_activity *a, const struct person_activity *b)
+{
+    return a->topic == b->topic && a->training == b->training && a->rsc == b->rsc &&
+           a->peer == b->peer && a->reviewing == b->reviewing && a->from == b->from &&
+           a->until == b->until && strcmp(a->provider, b->provider) == 0;
+}
+
+static bool may_add(const struct person_work *work)
+{
+    const struct person_state *after = work->after;
+    const char *actor = work->event->meta.actor;
+    if (!person_is_kept_elsewhere(work) || strcmp(actor, PERSON_SELF) == 0)
+        return true;
+    for (int32_t i = 0; i < after->portal_count; i++) {
+        if (strcmp(after->portals[i].portal, actor) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* The same provider's hours of the same days would count twice. */
+static bool overlaps(const struct person_state *state, const struct person_activity *activity)
+{
+    for (int32_t i = 0; i < state->activity_count && activity->provider[0]; i++) {
+        const struct person_activity *other = &state->activities[i];
+        if (other->rsc > 0 && strcmp(other->provider, activity->provider) == 0 &&
+            other->from <= activity->until && activity->from <= other->until)
+            return true;
+    }
+    return false;
+}
+
+static enum person_reason_id implausible(const struct person_work *work,
+                                         const struct person_activity *activity)
+{
+    wf_date tomorrow = wf_time_to_utc_date(work->now) + 1; /* a portal may be east of us */
+    int64_t hours = (int64_t)activity->training + activity->rsc;
+    if (activity->until < activity->from)
+        return PERSON_REASON_DATES_REVERSED;
+    if (activity->until > tomorrow)
+        return PERSON_REASON_DATE_IMPLAUSIBLE;
+    if (activity->training < 0 || activity->rsc < 0 || hours == 0)
+        return PERSON_REASON_HOURS_MISSING;
+    if (hours > (int64_t)HUNDREDTHS_OF_A_DAY * (activity->until - activity->from + 1))
+        return PERSON_REASON_HOURS_IMPLAUSIBLE;
+    if (activity->training > 0 && activity->topic == 0)
+        return PERSON_REASON_TOPIC_MISSING;
+    if (strcmp(activity->provider, work->event->meta.self.id) == 0)
+        return PERSON_REASON_PROVIDER_IS_SELF;
+    if (activity->rsc > 0 && overlaps(work->after, activity))
+        return PERSON_REASON_ACTIVITY_OVERLAPS;
+    return PERSON_REASON_NONE;
+}
+
+/* Stops following a provider once no entry names them. */
+static void leave_provider(struct person_work *work, const char *provider)
+{
+    for (int32_t i = 0; i < work->after->activity_count; i++) {
+        if (strcmp(work->after->activities[i].provider, provider) == 0)
+            return;
+    }
+    if (provider[0])
+        memcpy(person_push(work, PERSON_LEAVE_PROVIDER, 0)->portal, provider, strlen(provider));
+}
+
+static void cut_activity(struct person_work *work, int32_t place)
+{
+    struct person_state *after = work->after;
+    char provider[WF_ID_MAX + 1];
+    memcpy(provider, after->activities[place].provider, sizeof provider);
+    after->activity_count--;
+    memmove(&after->activities[place], &after->activities[place + 1],
+            (size_t)(after->activity_count - place) * sizeof after->activities[0]);
+    memset(&after->activities[after->activity_count], 0, sizeof after->activities[0]);
+    leave_provider(work, provider);
+}
+
+void person_forget_activities(struct person_work *work)
+{
+    while (work->after->activity_count > 0)
+        cut_activity(work, work->after->activity_count - 1);
+}
+
+/* No cycle is longer than three years and its grace. */
+static void drop_old_activities(struct person_work *work)
+{
+    wf_date from = wf_date_add_months(wf_time_to_utc_date(work->now), -KEPT_MONTHS);
+    for (int32_t i = work->after->activity_count; i-- > 0;) {
+        if (work->after->activities[i].until < from)
+            cut_activity(work, i);
+    }
+}
+
+/* Hours with a provider go to renewal only after the provider's record has answered. */
+static void ask_or_pass(struct person_work *work, int32_t place)
+{
+    struct person_activity *activity = &work->after->activities[place];
+    activity->is_asked = activity->is_followed = activity->rsc > 0 && activity->provider[0];
+    if (activity->is_asked)
+        person_push(work, PERSON_ASK_PROVIDER, place);
+    else
+        pass_to_all(work, place);
+}
+
+void person_follow_providers(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    for (int32_t i = 0; i < after->activity_count; i++) {
+        struct person_activity *activity = &after->activities[i];
+        if (activity->is_followed || activity->rsc == 0 || !activity->provider[0])
+            continue;
+        person_push(work, PERSON_ASK_PROVIDER, i);
+        for (int32_t j = i; j < after->activity_count; j++) { /* one answer covers all entries */
+            if (after->activities[j].rsc > 0 &&
+                strcmp(after->activities[j].provider, activity->provider) == 0)
+                after->activities[j].is_followed = true;
+        }
+    }
+}
+
+struct wf_verdict person_rule_activity(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    const struct person_activity *activity = &work->event->is.activity;
+    if (!may_add(work))
+        return person_refuse(PERSON_REASON_OTHER_PORTAL);
+    int32_t place = find_activity(after, activity->id);
+    if (place >= 0)
+        return is_same(&after->activities[place], activity)
+                   ? wf_applied()
+                   : person_refuse(PERSON_REASON_ACTIVITY_DIFFERS);
+    enum person_reason_id reason = implausible(work, activity);
+    if (reason != PERSON_REASON_NONE)
+        return person_refuse(reason);
+    if (after->activity_count == PERSON_ACTIVITIES)
+        drop_old_activities(work);
+    if (after->activity_count == PERSON_ACTIVITIES)
+        return person_refuse(PERSON_REASON_ACTIVITIES_FULL);
+    person_meet(work);
+    place = after->activity_count++;
+    after->activities[place] = *activity;
+    ask_or_pass(work, place);
+    return wf_applied();
+}
+
+/* True if the entry is on record, under this ID or another. */
+static bool is_there(const struct person_state *state, const struct person_activity *activity)
+{
+    if (find_activity(state, activity->id) >= 0 || (activity->rsc > 0 && overlaps(state, activity)))
+        return true;
+    for (int32_t i = 0; i < state->activity_count; i++) {
+        if (is_same(&state->activities[i], activity))
+            return true;
+    }
+    return false;
+}
+
+void person_take_activity(struct person_work *work, const struct person_activity *activity)
+{
+    struct person_state *after = work->after;
+    if (is_there(after, activity) || strcmp(activity->provider, work->event->meta.self.id) == 0)
+        return;
+    if (after->activity_count == PERSON_ACTIVITIES)
+        drop_old_activities(work);
+    if (after->activity_count == PERSON_ACTIVITIES)
+        return; /* as many hours as any renewal needs */
+    int32_t place = after->activity_count++;
+    after->activities[place] = *activity;
+    ask_or_pass(work, place);
+}
+
+struct wf_verdict person_rule_activity_withdrawn(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    int32_t place = find_activity(after, work->event->is.withdrawn.activity);
+    if (place < 0)
+        return person_refuse(PERSON_REASON_ACTIVITY_UNKNOWN);
+    if (!may_add(work))
+        return person_refuse(PERSON_REASON_OTHER_PORTAL);
+    cut_activity(work, place);
+    if (after->standing_count > 0)
+        person_push(work, PERSON_PASS_WITHDRAWN, 0);
+    return wf_applied();
+}
+
+/* ---- what a provider was endorsed as (SPEC 3.6) ---- */
+
+static uint32_t endorsed_as(const struct person_span *spans, int32_t count, wf_date on)
+{
+    uint32_t categories = 0;
+    for (int32_t i = 0; i < count; i++) {
+        if (spans[i].from <= on && (spans[i].until == WF_NO_DATE || on <= spans[i].until))
+            categories |= 1u << spans[i].category;
+    }
+    return categories;
+}
+
+/* The asker becomes a link, so they also get later changes. */
+struct wf_verdict person_rule_provider_asked(struct person_work *work)
+{
+    const struct person_link *link = &work->event->is.asked.link;
+    if (work->event->is.asked.ended)
+        return person_drop_link(work, link);
+    if (person_keep_link(work, link) == PERSON_LINKS)
+        return person_refuse(PERSON_REASON_LINKS_FULL);
+    person_push(work, PERSON_FACTS, -1);
+    return wf_applied();
+}
+
+/* Handles an earlier release's answer, which covers one entry and is never updated. */
+static struct wf_verdict hear_once(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    int32_t place = find_activity(after, work->event->is.told.activity);
+    if (place < 0 || !after->activities[place].is_asked)
+        return wf_ignored();
+    after->activities[place].is_asked = false;
+    after->activities[place].categories = work->event->is.told.categories;
+    pass_to_all(work, place);
+    return wf_applied();
+}
+
+struct wf_verdict person_rule_provider_told(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    const char *provider = work->event->is.told.provider;
+    bool news = false;
+    if (!provider[0])
+        return hear_once(work);
+    for (int32_t i = 0; i < after->activity_count; i++) {
+        struct person_activity *activity = &after->activities[i];
+        uint32_t categories = endorsed_as(work->event->is.told.spans,
+                                          work->event->is.told.span_count, activity->from);
+        if (activity->rsc == 0 || strcmp(activity->provider, provider) != 0 ||
+            (!activity->is_asked && activity->categories == categories))
+            continue;
+        activity->is_asked = false;
+        activity->categories = categories;
+        pass_to_all(work, i);
+        news = true;
+    }
+    return news ? wf_applied() : wf_ignored();
+}

@@ -1,0 +1,129 @@
+/* Who a person is, and whose record it is.  SPEC 3.2. */
+#include "person_rules.h"
+#include "person_staff_core.h"
+#include "wf_staff.h"
+
+#include <string.h>
+
+bool person_is_portal(const char *actor)
+{
+    return strncmp(actor, "portal/", strlen("portal/")) == 0;
+}
+
+bool person_is_imported(const struct person_state *state, const char *association)
+{
+    for (int32_t i = 0; i < state->portal_count; i++) {
+        if (!person_is_portal(state->portals[i].portal) &&
+            (!association || strcmp(state->portals[i].association, association) == 0))
+            return true;
+    }
+    return false;
+}
+
+/* True if the event shows that its portal serves an association that imported the person.  The door
+ * has checked any association in the event; for sealed events, the sealing step checked the portal. */
+static bool speaks_for_her(const struct person_event *event, const struct person_state *state)
+{
+    switch ((int)event->kind) {
+    case PERSON_EVENT_NAME:
+    case PERSON_EVENT_ADDRESS:
+    case PERSON_EVENT_PROFILE:
+        return true;
+    case PERSON_EVENT_MEMBERSHIP_VERIFIED:
+    case PERSON_EVENT_MEMBERSHIP_EXPIRED:
+    case PERSON_EVENT_STANDING_FACT:
+        return person_is_imported(state, event->is.fact.association);
+    case PERSON_EVENT_VERIFIED:
+        return person_is_imported(state, event->is.verified.association);
+    default:
+        return false;
+    }
+}
+
+void person_meet(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    after->state = PERSON_KNOWN;
+    if (!after->keeper[0] && person_is_portal(work->event->meta.actor) &&
+        (!person_is_imported(after, NULL) || speaks_for_her(work->event, after)))
+        memcpy(after->keeper, work->event->meta.actor, sizeof after->keeper);
+}
+
+bool person_is_kept_elsewhere(const struct person_work *work)
+{
+    const char *actor = person_actor_of(work->event);
+    return work->after->keeper[0] && strcmp(work->after->keeper, actor) != 0 && !wf_is_staff(actor);
+}
+
+void person_remember_portal(struct person_state *state, const char *association, const char *portal)
+{
+    for (int32_t i = 0; i < state->portal_count; i++) {
+        if (strcmp(state->portals[i].association, association) == 0 &&
+            strcmp(state->portals[i].portal, portal) == 0)
+            return;
+    }
+    if (state->portal_count == PERSON_PORTALS) {
+        memmove(&state->portals[0], &state->portals[1],
+                (PERSON_PORTALS - 1) * sizeof state->portals[0]);
+        state->portal_count--;
+    }
+    struct person_portal *known = &state->portals[state->portal_count++];
+    memset(known, 0, sizeof *known);
+    memcpy(known->association, association, strlen(association));
+    memcpy(known->portal, portal, strlen(portal));
+}
+
+struct wf_verdict person_rule_name(struct person_work *work)
+{
+    if (person_is_kept_elsewhere(work))
+        return person_refuse(PERSON_REASON_OTHER_PORTAL);
+    person_meet(work);
+    work->after->name = work->event->is.sealed;
+    person_touch_papers(work);
+    return wf_applied();
+}
+
+struct wf_verdict person_rule_address(struct person_work *work)
+{
+    if (person_is_kept_elsewhere(work))
+        return person_refuse(PERSON_REASON_OTHER_PORTAL);
+    person_meet(work);
+    if (work->after->email.length > 0 &&
+        memcmp(&work->after->email, &work->event->is.sealed, sizeof work->after->email) != 0)
+        work->after->addressed_at = work->now;
+    work->after->email = work->event->is.sealed;
+    person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
+    person_touch_papers(work);
+    return wf_applied();
+}
+
+struct wf_verdict person_rule_residence(struct person_work *work)
+{
+    if (person_is_kept_elsewhere(work))
+        return person_refuse(PERSON_REASON_OTHER_PORTAL);
+    person_meet(work);
+    memcpy(work->after->region, work->event->is.residence.region, sizeof work->after->region);
+    memcpy(work->after->country, work->event->is.residence.country, sizeof work->after->country);
+    person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);
+    return wf_applied();
+}
+
+struct wf_verdict person_rule_profile(struct person_work *work)
+{
+    if (person_is_kept_elsewhere(work))
+        return person_refuse(PERSON_REASON_OTHER_PORTAL);
+    person_meet(work);
+    work->after->profile = work->event->is.profile;
+    person_touch_papers(work);
+    return wf_applied();
+}
+
+/* The first enrollment gives an exam reader their random name, which never changes.  SPEC 12. */
+struct wf_verdict person_rule_reader(struct person_work *work)
+{
+    person_meet(work);
+    if (!work->after->reader[0])
+        memcpy(work->after->reader, work->event->is.reader.name, sizeof work->after->reader);
+    person_push(work, PERSON_PUT_READER, 0);
+    return wf_applied();
+}

@@ -1,0 +1,217 @@
+/* Joining two records of one person.  SPEC 3.8. */
+#include "person_rules.h"
+
+#include <string.h>
+
+/* ---- joining two records: the one that continues (SPEC 3.8) ---- */
+
+struct wf_verdict person_rule_join(struct person_work *work)
+{
+    const struct person_state *after = work->after;
+    const char *other = work->event->is.join.person;
+    if (strcmp(other, work->event->meta.self.id) == 0)
+        return person_refuse(PERSON_REASON_JOINED_WITH_SELF);
+    if (person_is_kept_elsewhere(work))
+        return person_refuse(PERSON_REASON_OTHER_PORTAL);
+    for (int32_t i = 0; i < after->other_count; i++) {
+        if (strcmp(after->others[i].id, other) == 0) {
+            person_push(work, PERSON_TELL_UNCHANGED, 0);
+            return wf_applied();
+        }
+    }
+    if (after->other_count == PERSON_OTHERS)
+        return person_refuse(PERSON_REASON_OTHERS_FULL);
+    person_meet(work);
+    person_push(work, PERSON_JOIN_OTHER, 0);
+    return wf_applied();
+}
+
+static void take_memberships(struct person_work *work, const struct person_state *said)
+{
+    struct person_state *after = work->after;
+    for (int32_t i = 0; i < said->membership_count; i++) {
+        const struct person_membership *theirs = &said->memberships[i];
+        int32_t place = 0;
+        while (place < after->membership_count &&
+               strcmp(after->memberships[place].association, theirs->association) != 0)
+            place++;
+        if (place == PERSON_MEMBERSHIPS ||
+            (place < after->membership_count && after->memberships[place].until >= theirs->until))
+            continue;
+        if (place == after->membership_count)
+            after->membership_count++;
+        after->memberships[place] = *theirs;
+        struct person_effect *effect = person_push(work, PERSON_PASS_MEMBERSHIP, 0);
+        memcpy(effect->association, theirs->association, sizeof effect->association);
+        effect->until = theirs->until;
+    }
+}
+
+static void take_enrolments(struct person_state *after, const struct person_state *said)
+{
+    for (int32_t i = 0; i < said->enrolment_count; i++) {
+        const struct person_enrolment *theirs = &said->enrolments[i];
+        int32_t place = 0;
+        while (place < after->enrolment_count &&
+               (after->enrolments[place].category != theirs->category ||
+                after->enrolments[place].age_line != theirs->age_line ||
+                strcmp(after->enrolments[place].association, theirs->association) != 0))
+            place++;
+        if (place == PERSON_ENROLMENTS)
+            return;
+        if (place == after->enrolment_count)
+            after->enrolments[after->enrolment_count++] = *theirs;
+        else if (after->enrolments[place].until != WF_NO_DATE &&
+                 (theirs->until == WF_NO_DATE || theirs->until > after->enrolments[place].until))
+            after->enrolments[place].until = theirs->until;
+    }
+}
+
+static void take_spans(struct person_state *after, const struct person_state *said)
+{
+    for (int32_t i = 0; i < said->span_count && after->span_count < PERSON_SPANS; i++) {
+        const struct person_span *theirs = &said->spans[i];
+        bool is_known = false;
+        for (int32_t j = 0; j < after->span_count && !is_known; j++) {
+            const struct person_span *own = &after->spans[j];
+            is_known = own->category == theirs->category && own->age_line == theirs->age_line &&
+                       own->from == theirs->from && own->is_verified == theirs->is_verified &&
+                       strcmp(own->association, theirs->association) == 0;
+        }
+        if (!is_known)
+            after->spans[after->span_count++] = *theirs;
+    }
+}
+
+static void take_sealed(struct person_state *after, const struct person_state *said)
+{
+    if (after->name.length == 0)
+        after->name = said->name;
+    if (after->email.length == 0)
+        after->email = said->email;
+    if (after->profile.length == 0)
+        after->profile = said->profile;
+    if (!after->region[0] && !after->country[0]) {
+        memcpy(after->region, said->region, sizeof after->region);
+        memcpy(after->country, said->country, sizeof after->country);
+    }
+    if (!after->reader[0])
+        memcpy(after->reader, said->reader, sizeof after->reader);
+}
+
+static void tell_everybody(struct person_work *work)
+{
+    const struct person_state *after = work->after;
+    person_tell_spans(work);
+    for (int32_t i = 0; i < after->enrolment_count; i++) {
+        const char *association = after->enrolments[i].association;
+        if (person_enrolment_at(after, association) == &after->enrolments[i])
+            person_tell_links(work, PERSON_FACTS, LINKED_REVIEWER, association);
+    }
+    person_touch_papers(work);
+}
+
+struct wf_verdict person_rule_take_over(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    const struct person_state *said = &work->event->is.said;
+    if (strcmp(said->joined, work->event->meta.self.id) != 0 || after->other_count == PERSON_OTHERS)
+        return wf_ignored();
+    memcpy(after->others[after->other_count++].id, work->event->meta.from.id,
+           sizeof after->others[0].id);
+    if (after->reader[0] && said->reader[0] && strcmp(after->reader, said->reader) != 0)
+        person_push(work, PERSON_END_READER, 0); /* or they could read one paper twice */
+    take_sealed(after, said);
+    take_memberships(work, said);
+    take_enrolments(after, said);
+    take_spans(after, said);
+    for (int32_t i = 0; i < said->portal_count; i++)
+        person_remember_portal(after, said->portals[i].association, said->portals[i].portal);
+    for (int32_t i = 0; i < said->activity_count; i++)
+        person_take_activity(work, &said->activities[i]);
+    tell_everybody(work);
+    return wf_applied();
+}
+
+/* ---- joining two records: the one that ends, and forwards from then on ---- */
+
+/* A record with a sanction or a leave must continue, because the event that ends either goes to the
+ * continuing record. */
+static bool is_inactive(const struct person_state *state)
+{
+    for (int32_t i = 0; i < state->standing_count; i++) {
+        if (state->standings[i].status == PERSON_ON_LEAVE ||
+            state->standings[i].status == PERSON_SANCTIONED)
+            return true;
+    }
+    return false;
+}
+
+struct wf_verdict person_rule_end_in(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    if (person_is_kept_elsewhere(work))
+        return person_refuse(PERSON_REASON_OTHER_PORTAL);
+    if (is_inactive(after))
+        return person_refuse(PERSON_REASON_JOINED_INACTIVE);
+    after->state = PERSON_JOINED;
+    memcpy(after->joined, work->event->is.join.person, sizeof after->joined);
+    person_push(work, PERSON_SAY_ALL, 0);
+    person_tell_standings(work, PERSON_HAND_STANDING);
+    person_forget_activities(work);
+    return wf_applied();
+}
+
+struct wf_verdict person_rule_forward(struct person_work *work)
+{
+    person_push(work, PERSON_FORWARD, 0);
+    return wf_applied();
+}
+
+static void copy(struct person_state *after, const struct person_state *said)
+{
+    after->name = said->name;
+    after->email = said->email;
+    after->profile = said->profile;
+    memcpy(after->region, said->region, sizeof after->region);
+    memcpy(after->country, said->country, sizeof after->country);
+    after->membership_count = said->membership_count;
+    memcpy(after->memberships, said->memberships, sizeof after->memberships);
+    after->enrolment_count = said->enrolment_count;
+    memcpy(after->enrolments, said->enrolments, sizeof after->enrolments);
+    after->span_count = said->span_count;
+    memcpy(after->spans, said->spans, sizeof after->spans);
+}
+
+/* If two records were joined into each other at the same time, the one with the lower ID continues. */
+static struct wf_verdict undo(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    if (strcmp(work->event->meta.self.id, work->event->meta.from.id) > 0)
+        return wf_ignored();
+    after->state = PERSON_KNOWN;
+    memset(after->joined, 0, sizeof after->joined);
+    return person_rule_take_over(work);
+}
+
+struct wf_verdict person_rule_mirror(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    const struct person_state *said = &work->event->is.said;
+    if (strcmp(work->event->meta.from.id, after->joined) != 0)
+        return wf_ignored();
+    if (strcmp(said->joined, work->event->meta.self.id) == 0)
+        return undo(work);
+    if (said->state == PERSON_ERASED) {
+        memset(after->joined, 0, sizeof after->joined);
+        return person_erase_all(work);
+    }
+    bool moved = after->email.length != said->email.length ||
+                 memcmp(after->email.bytes, said->email.bytes, said->email.length) != 0;
+    copy(after, said);
+    if (moved)
+        person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
+    person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);
+    tell_everybody(work);
+    return wf_applied();
+}

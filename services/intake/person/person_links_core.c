@@ -1,0 +1,139 @@
+/* The applications, papers, and people that follow a person.  SPEC 3.3. */
+#include "person_rules.h"
+
+#include <string.h>
+
+/* One effect notifies all pages, and covers several roles. */
+static void tell_pages(struct person_work *work, uint32_t roles, const char *association)
+{
+    struct person_effects *effects = work->effects;
+    struct person_effect *effect = NULL;
+    if (!work->after->pages)
+        return;
+    for (int32_t i = 0; i < effects->count && !effect; i++) {
+        if (effects->list[i].kind == PERSON_TELL_PAGES &&
+            strcmp(effects->list[i].association, association) == 0)
+            effect = &effects->list[i];
+    }
+    if (!effect) {
+        effect = person_push(work, PERSON_TELL_PAGES, 0);
+        memcpy(effect->association, association, strlen(association));
+    }
+    effect->categories |= roles;
+}
+
+void person_tell_links(struct person_work *work, enum person_effect_id kind, int32_t role,
+                       const char *association)
+{
+    if (role != LINKED_APPLICANT)
+        tell_pages(work, kind == PERSON_ADDRESS_MOVED ? 1 : 1u << role,
+                   association ? association : "");
+    for (int32_t i = 0; i < work->after->link_count; i++) {
+        const struct person_link *link = &work->after->links[i];
+        if (link->role == role && (!association || strcmp(link->association, association) == 0))
+            person_push(work, kind, i);
+    }
+}
+
+void person_touch_papers(struct person_work *work)
+{
+    person_tell_links(work, PERSON_TOUCHED, LINKED_PAPER, NULL);
+    if (work->after->reader[0])
+        person_push(work, PERSON_TOUCH_READER, 0);
+}
+
+void person_tell_spans(struct person_work *work)
+{
+    person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);
+    person_tell_links(work, PERSON_FACTS, LINKED_RATER, NULL);
+    person_tell_links(work, PERSON_FACTS, LINKED_PROVIDER, NULL);
+    person_tell_links(work, PERSON_FACTS, LINKED_SUPERVISED, NULL);
+}
+
+int32_t person_find_link(const struct person_link *links, int32_t count,
+                         const struct person_link *link)
+{
+    for (int32_t i = 0; i < count; i++) {
+        if (links[i].role == link->role && strcmp(links[i].application, link->application) == 0)
+            return i;
+    }
+    return -1;
+}
+
+void person_cut_link(struct person_link *links, int32_t *count, int32_t place)
+{
+    --*count; /* the order stays: it says which application came first */
+    memmove(&links[place], &links[place + 1], (size_t)(*count - place) * sizeof links[0]);
+    memset(&links[*count], 0, sizeof links[0]);
+}
+
+/* Folded FNV-1a.  It locates stored links, so it must never change. */
+static int32_t page_of(const struct person_link *link)
+{
+    uint32_t hash = 2166136261u;
+    for (const char *at = link->application; *at; at++)
+        hash = (hash ^ (uint8_t)*at) * 16777619u;
+    return (int32_t)((hash ^ hash >> 16) % PERSON_PAGES);
+}
+
+int32_t person_keep_link(struct person_work *work, const struct person_link *link)
+{
+    struct person_state *after = work->after;
+    int32_t place = person_find_link(after->links, after->link_count, link);
+    int32_t page = page_of(link);
+    bool is_own = link->role == LINKED_APPLICANT;
+    if (place < 0 && !is_own &&
+        (after->pages >> page & 1 || after->link_count >= PERSON_OWN_LINKS)) {
+        after->pages |= 1u << page;
+        person_push(work, PERSON_KEEP_ON_PAGE, page);
+        return -1;
+    }
+    if (place < 0 && after->link_count == PERSON_LINKS)
+        return PERSON_LINKS;
+    if (after->state == PERSON_NONE)
+        after->state = PERSON_KNOWN;
+    if (place < 0)
+        place = after->link_count++;
+    after->links[place] = *link;
+    return place;
+}
+
+struct wf_verdict person_drop_link(struct person_work *work, const struct person_link *link)
+{
+    struct person_state *after = work->after;
+    int32_t place = person_find_link(after->links, after->link_count, link);
+    if (place >= 0)
+        person_cut_link(after->links, &after->link_count, place);
+    else if (after->pages >> page_of(link) & 1)
+        person_push(work, PERSON_KEEP_ON_PAGE, page_of(link));
+    else
+        return wf_ignored();
+    return wf_applied();
+}
+
+struct wf_verdict person_rule_linked(struct person_work *work)
+{
+    const struct person_link *link = &work->event->is.linked.link;
+    if (work->event->is.linked.ended)
+        return person_drop_link(work, link);
+    int32_t place = person_keep_link(work, link);
+    if (place == PERSON_LINKS)
+        return person_refuse(PERSON_REASON_LINKS_FULL);
+    if (link->role == LINKED_APPLICANT)
+        person_remember_portal(work->after, link->association, work->event->is.linked.portal);
+    if (link->role == LINKED_PAPER)
+        person_push(work, PERSON_TOUCHED, place)->categories = 1;
+    else
+        person_push(work, PERSON_FACTS, place);
+    return wf_applied();
+}
+
+const char *person_earlier_application(const struct person_state *state,
+                                       const struct person_link *link)
+{
+    for (const struct person_link *other = state->links; other < link; other++) {
+        if (other->role == LINKED_APPLICANT && strcmp(other->association, link->association) == 0)
+            return other->application;
+    }
+    return "";
+}

@@ -1,0 +1,207 @@
+/* Memberships, and enrollments as reviewer.  SPEC 3.4. */
+#include "person_rules.h"
+
+#include <string.h>
+
+/* ---- memberships (SPEC 3.4) ---- */
+
+static int32_t find_membership(const struct person_state *state, const char *association)
+{
+    for (int32_t i = 0; i < state->membership_count; i++) {
+        if (strcmp(state->memberships[i].association, association) == 0)
+            return i;
+    }
+    return -1;
+}
+
+const struct person_membership *person_membership_at(const struct person_state *state,
+                                                     const char *association)
+{
+    int32_t place = find_membership(state, association);
+    return place < 0 ? NULL : &state->memberships[place];
+}
+
+static bool takes_others(const struct wf_policy_book *book, const char *id, wf_date on)
+{
+    const struct wf_association *association = wf_policy_association(book, id);
+    return association && wf_policy_edition(association, on)->membership == WF_MEMBER_OWN_OR_OTHER;
+}
+
+wf_date person_member_until(const struct wf_policy_book *book, const struct person_state *state,
+                            const char *association, wf_date on)
+{
+    bool any = takes_others(book, association, on);
+    wf_date until = WF_NO_DATE; /* before every day */
+    for (int32_t i = 0; i < state->membership_count; i++) {
+        const struct person_membership *one = &state->memberships[i];
+        if ((any || strcmp(one->association, association) == 0) && one->until > until)
+            until = one->until;
+    }
+    return until;
+}
+
+static void pass(struct person_work *work, const char *association)
+{
+    struct person_effect *effect = person_push(work, PERSON_PASS_MEMBERSHIP, 0);
+    memcpy(effect->association, association, sizeof effect->association);
+    effect->until = person_member_until(work->policy->book, work->after, association,
+                                        wf_time_to_utc_date(work->now));
+}
+
+void person_pass_membership(struct person_work *work, const char *association)
+{
+    wf_date on = wf_time_to_utc_date(work->now);
+    if (takes_others(work->policy->book, association, on) &&
+        person_member_until(work->policy->book, work->after, association, on) != WF_NO_DATE)
+        pass(work, association);
+}
+
+/* Notifies standings at other associations that accept any membership. */
+static void pass_to_others(struct person_work *work, const char *association)
+{
+    const struct person_state *after = work->after;
+    wf_date on = wf_time_to_utc_date(work->now);
+    for (int32_t i = 0; i < after->standing_count; i++) {
+        const char *other = after->standings[i].association;
+        bool told = strcmp(other, association) == 0 || !takes_others(work->policy->book, other, on);
+        for (int32_t j = 0; j < i && !told; j++)
+            told = strcmp(after->standings[j].association, other) == 0;
+        if (!told)
+            pass(work, other);
+    }
+}
+
+static void tell_applications(struct person_work *work, const char *association)
+{
+    wf_date on = wf_time_to_utc_date(work->now);
+    for (int32_t i = 0; i < work->after->link_count; i++) {
+        const struct person_link *link = &work->after->links[i];
+        if (link->role == LINKED_APPLICANT &&
+            (strcmp(link->association, association) == 0 ||
+             takes_others(work->policy->book, link->association, on)))
+            person_push(work, PERSON_FACTS, i);
+    }
+}
+
+/* Makes room by dropping the membership that expired first, if any has. */
+static void drop_ended(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    int32_t first = 0;
+    for (int32_t i = 1; i < after->membership_count; i++) {
+        if (after->memberships[i].until < after->memberships[first].until)
+            first = i;
+    }
+    if (after->memberships[first].until >= wf_time_to_utc_date(work->now))
+        return;
+    after->memberships[first] = after->memberships[--after->membership_count];
+    memset(&after->memberships[after->membership_count], 0, sizeof after->memberships[0]);
+}
+
+static struct wf_verdict set_membership(struct person_work *work, wf_date until)
+{
+    struct person_state *after = work->after;
+    const char *association = work->event->is.fact.association;
+    int32_t place = find_membership(after, association);
+    enum person_reason_id reason = person_may_pass_on(work, association);
+    if (reason != PERSON_REASON_NONE)
+        return person_refuse(reason);
+    if (place < 0 && after->membership_count == PERSON_MEMBERSHIPS)
+        drop_ended(work);
+    if (place < 0 && after->membership_count == PERSON_MEMBERSHIPS)
+        return person_refuse(PERSON_REASON_MEMBERSHIPS_FULL);
+    person_meet(work);
+    if (place < 0)
+        place = after->membership_count++;
+    memcpy(after->memberships[place].association, association,
+           sizeof after->memberships[place].association);
+    after->memberships[place].until = until;
+    tell_applications(work, association);
+    if (takes_others(work->policy->book, association, wf_time_to_utc_date(work->now)))
+        pass(work, association);
+    else
+        person_push(work, PERSON_PASS_ON, 0);
+    pass_to_others(work, association);
+    return wf_applied();
+}
+
+/* Without an end date, the association's rule computes one from the purchase date. */
+struct wf_verdict person_rule_membership_verified(struct person_work *work)
+{
+    wf_date until = work->event->is.fact.until;
+    wf_date bought = work->event->is.fact.bought;
+    const struct wf_association *association =
+        wf_policy_association(work->policy->book, work->event->is.fact.association);
+    if (until == WF_NO_DATE && bought == WF_NO_DATE)
+        return person_refuse(PERSON_REASON_MEMBERSHIP_UNDATED);
+    if (until == WF_NO_DATE && association)
+        until = wf_policy_membership_end(wf_policy_edition(association, bought), bought);
+    return set_membership(work, until);
+}
+
+/* A membership that expired on a day was valid through the day before. */
+struct wf_verdict person_rule_membership_expired(struct person_work *work)
+{
+    wf_date on = work->event->is.fact.until;
+    return set_membership(work, on == WF_NO_DATE ? WF_NO_DATE : on - 1);
+}
+
+/* ---- enrollments as reviewer ---- */
+
+const struct person_enrolment *person_enrolment_at(const struct person_state *state,
+                                                   const char *association)
+{
+    const struct person_enrolment *best = NULL;
+    for (int32_t i = 0; i < state->enrolment_count; i++) {
+        const struct person_enrolment *enrolment = &state->enrolments[i];
+        if (strcmp(enrolment->association, association) != 0)
+            continue;
+        if (!best || (best->until != WF_NO_DATE &&
+                      (enrolment->until == WF_NO_DATE || enrolment->until > best->until)))
+            best = enrolment;
+    }
+    return best;
+}
+
+/* Drops expired enrollments and returns the first free index. */
+static int32_t drop_enrolments(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    wf_date today = wf_time_to_utc_date(work->now);
+    int32_t kept = 0;
+    for (int32_t i = 0; i < after->enrolment_count; i++) {
+        wf_date until = after->enrolments[i].until;
+        if (until == WF_NO_DATE || until >= today)
+            after->enrolments[kept++] = after->enrolments[i];
+    }
+    memset(&after->enrolments[kept], 0,
+           (size_t)(after->enrolment_count - kept) * sizeof after->enrolments[0]);
+    after->enrolment_count = kept;
+    return kept;
+}
+
+struct wf_verdict person_rule_enrolled(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    const struct person_enrolment *enrolment = &work->event->is.enrolment;
+    int32_t place = 0;
+    if (!wf_policy_association(work->policy->book, enrolment->association))
+        return person_refuse(PERSON_REASON_ASSOCIATION_UNKNOWN);
+    while (place < after->enrolment_count &&
+           (strcmp(after->enrolments[place].association, enrolment->association) != 0 ||
+            after->enrolments[place].category != enrolment->category ||
+            after->enrolments[place].age_line != enrolment->age_line))
+        place++;
+    if (place == PERSON_ENROLMENTS)
+        place = drop_enrolments(work);
+    if (place == PERSON_ENROLMENTS)
+        return person_refuse(PERSON_REASON_ENROLMENTS_FULL);
+    person_meet(work);
+    if (place == after->enrolment_count)
+        after->enrolment_count++;
+    after->enrolments[place] = *enrolment;
+    person_tell_links(work, PERSON_FACTS, LINKED_REVIEWER, enrolment->association);
+    return wf_applied();
+}
+
+enum { HUNDREDTHS_OF_A_DAY = 2400, KEPT_MONTHS = 48 };

@@ -1,0 +1,111 @@
+/* person_rules.h - what the files of the person's core share.  Pure. */
+#ifndef PERSON_RULES_H
+#define PERSON_RULES_H
+
+#include "person_core.h"
+
+struct person_work {
+    const struct intake_policy *policy;
+    const struct person_event *event;
+    wf_time now;
+    struct person_state *after;
+    struct person_effects *effects;
+};
+
+typedef struct wf_verdict person_rule(struct person_work *work);
+
+/* ---- person_core.c ---- */
+/* The list holds an effect for every link, portal and activity, so it cannot overflow. */
+struct person_effect *person_push(struct person_work *work, enum person_effect_id kind,
+                                  int32_t index);
+struct wf_verdict person_refuse(enum person_reason_id reason);
+person_rule person_rule_nothing_new;
+person_rule person_rule_refuse_erased;
+person_rule person_rule_refuse_joined;
+person_rule person_rule_refuse_unknown;
+
+/* ---- person_identity_core.c ---- */
+/* The first portal to send an event about a person becomes their keeper.  An operator never does.
+ * SPEC 3.2. */
+void person_meet(struct person_work *work);
+/* Staff pass, because person_staff_may() has judged them. */
+bool person_is_kept_elsewhere(const struct person_work *work);
+/* A full list drops its oldest portal; in practice no one has sixteen. */
+void person_remember_portal(struct person_state *state, const char *association,
+                            const char *portal);
+person_rule person_rule_name;
+person_rule person_rule_address;
+person_rule person_rule_residence;
+person_rule person_rule_profile;
+person_rule person_rule_reader;
+
+/* ---- person_links_core.c ---- */
+/* Notifies the links that have this role.  A NULL association means all associations. */
+void person_tell_links(struct person_work *work, enum person_effect_id kind, int32_t role,
+                       const char *association);
+/* Papers connected with the person reread their record. */
+void person_touch_papers(struct person_work *work);
+/* Sends changed endorsements to every link that depends on them: all except reviewers and papers. */
+void person_tell_spans(struct person_work *work);
+/* Returns the link's index, -1 if a page stores it, or PERSON_LINKS if there is no room. */
+int32_t person_keep_link(struct person_work *work, const struct person_link *link);
+struct wf_verdict person_drop_link(struct person_work *work, const struct person_link *link);
+person_rule person_rule_linked;
+
+/* ---- person_membership_core.c ---- */
+/* Sends the membership to a new standing, if its association accepts memberships in others. */
+void person_pass_membership(struct person_work *work, const char *association);
+person_rule person_rule_membership_verified;
+person_rule person_rule_membership_expired;
+person_rule person_rule_enrolled;
+
+/* ---- person_hours_core.c ---- */
+/* A new standing gets all hours on record. */
+void person_pass_activities(struct person_work *work, const char *association);
+/* Drops all hours and stops following their providers. */
+void person_forget_activities(struct person_work *work);
+/* Starts following the providers of hours stored by an earlier release, which asked only once. */
+void person_follow_providers(struct person_work *work);
+person_rule person_rule_activity;
+/* Adds hours from a joined record, skipping duplicates. */
+void person_take_activity(struct person_work *work, const struct person_activity *activity);
+person_rule person_rule_activity_withdrawn;
+person_rule person_rule_provider_asked;
+person_rule person_rule_provider_told;
+
+/* ---- person_standing_core.c ---- */
+/* Returns why an event cannot go to the standing at this association, or NONE. */
+enum person_reason_id person_may_pass_on(const struct person_work *work, const char *association);
+/* Looks at the first `before` standings only. */
+bool person_has_standing_at(const struct person_state *state, const char *association,
+                            int32_t before);
+person_rule person_rule_standing_fact;
+person_rule person_rule_transferred;
+person_rule person_rule_verified;
+person_rule person_rule_verified_withdrawn;
+/* Tells the portals of the person's applications at the association, or their keeper if there are
+ * none. */
+void person_tell_portals(struct person_work *work, enum person_effect_id kind, int32_t index,
+                         const char *association);
+person_rule person_rule_standing_changed;
+person_rule person_rule_standing_handed;
+person_rule person_rule_fact_refused;
+person_rule person_rule_noted;
+
+/* ---- person_erasure_core.c ---- */
+/* Adds one effect for each association where renewal may have data about the person. */
+void person_tell_standings(struct person_work *work, enum person_effect_id kind);
+/* Erases without checking who asked. */
+struct wf_verdict person_erase_all(struct person_work *work);
+person_rule person_rule_erase;
+person_rule person_rule_destroy_again;
+person_rule person_rule_key_destroyed;
+
+/* ---- person_join_core.c ---- */
+person_rule person_rule_join;
+person_rule person_rule_take_over;
+person_rule person_rule_end_in;
+person_rule person_rule_forward;
+person_rule person_rule_mirror;
+
+#endif

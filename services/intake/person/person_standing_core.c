@@ -1,0 +1,314 @@
+/* Standings, periods of endorsement, and facts for renewal.  SPEC 3.4, 3.6. */
+#include "person_rules.h"
+#include "wf_staff.h"
+
+#include <string.h>
+
+enum person_reason_id person_may_pass_on(const struct person_work *work, const char *association)
+{
+    if (!association[0])
+        return PERSON_REASON_ASSOCIATION_MISSING;
+    if (!wf_policy_association(work->policy->book, association))
+        return PERSON_REASON_ASSOCIATION_UNKNOWN;
+    if (strlen(association) + 1 + strlen(work->event->meta.self.id) > WF_ID_MAX)
+        return PERSON_REASON_PERSON_ID_LONG;
+    return PERSON_REASON_NONE;
+}
+
+bool person_has_standing_at(const struct person_state *state, const char *association,
+                            int32_t before)
+{
+    for (int32_t i = 0; i < before; i++) {
+        if (strcmp(state->standings[i].association, association) == 0)
+            return true;
+    }
+    return false;
+}
+
+struct wf_verdict person_rule_standing_fact(struct person_work *work)
+{
+    enum person_reason_id reason = person_may_pass_on(work, work->event->is.fact.association);
+    if (reason != PERSON_REASON_NONE)
+        return person_refuse(reason);
+    if (!person_is_portal(work->event->meta.actor) && !wf_is_staff(work->event->meta.actor))
+        person_remember_portal(work->after, work->event->is.fact.association,
+                               work->event->meta.actor);
+    person_meet(work);
+    person_push(work, PERSON_PASS_ON, 0);
+    return wf_applied();
+}
+
+/* The portal serves both associations, and from now on gets outcomes from the new one too. */
+struct wf_verdict person_rule_transferred(struct person_work *work)
+{
+    enum person_reason_id reason = person_may_pass_on(work, work->event->is.fact.association);
+    if (reason == PERSON_REASON_NONE)
+        reason = person_may_pass_on(work, work->event->is.fact.target);
+    if (reason != PERSON_REASON_NONE)
+        return person_refuse(reason);
+    person_meet(work);
+    person_remember_portal(work->after, work->event->is.fact.target, work->event->meta.actor);
+    person_push(work, PERSON_PASS_ON, 0);
+    return wf_applied();
+}
+
+/* ---- periods of endorsement (SPEC 3.6) ---- */
+
+static bool is_of(const struct person_span *span, const struct person_standing *standing)
+{
+    return !span->is_verified && span->category == standing->category &&
+           span->age_line == standing->age_line &&
+           strcmp(span->association, standing->association) == 0;
+}
+
+static struct person_span *open_span(struct person_state *state,
+                                     const struct person_standing *standing)
+{
+    for (int32_t i = 0; i < state->span_count; i++) {
+        struct person_span *span = &state->spans[i];
+        if (span->until == WF_NO_DATE && is_of(span, standing))
+            return span;
+    }
+    return NULL;
+}
+
+static void drop_span(struct person_state *state, int32_t place)
+{
+    state->span_count--;
+    memmove(&state->spans[place], &state->spans[place + 1],
+            (size_t)(state->span_count - place) * sizeof state->spans[0]);
+    memset(&state->spans[state->span_count], 0, sizeof state->spans[0]);
+}
+
+/* Makes room by dropping the period that ended first, which is the least likely to be needed. */
+static void drop_oldest(struct person_state *state)
+{
+    int32_t oldest = 0;
+    for (int32_t i = 1; i < state->span_count; i++) {
+        wf_date until = state->spans[i].until;
+        if (until != WF_NO_DATE &&
+            (state->spans[oldest].until == WF_NO_DATE || until < state->spans[oldest].until))
+            oldest = i;
+    }
+    drop_span(state, oldest);
+}
+
+/* A withdrawn grant or import counts as never held. */
+static bool forget_span(struct person_state *state, const struct person_standing *standing)
+{
+    for (int32_t i = state->span_count; i-- > 0;) {
+        if (is_of(&state->spans[i], standing)) {
+            drop_span(state, i);
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Reopens a period if the endorsement is active again without a gap. */
+static bool go_on(struct person_state *state, const struct person_standing *standing)
+{
+    for (int32_t i = state->span_count; i-- > 0;) {
+        struct person_span *span = &state->spans[i];
+        if (is_of(span, standing) && span->until >= standing->since - 1) {
+            span->until = WF_NO_DATE;
+            span->from = span->from < standing->since ? span->from : standing->since;
+            return true;
+        }
+    }
+    return false;
+}
+
+static void begin_span(struct person_state *state, const struct person_standing *standing)
+{
+    if (state->span_count == PERSON_SPANS)
+        drop_oldest(state);
+    struct person_span *span = &state->spans[state->span_count++];
+    memcpy(span->association, standing->association, sizeof span->association);
+    span->category = standing->category;
+    span->age_line = standing->age_line;
+    span->from = standing->since;
+    span->until = WF_NO_DATE;
+}
+
+/* Starts or ends a period when an endorsement becomes active or inactive. */
+static void person_note_span(struct person_work *work, const struct person_standing *standing)
+{
+    struct person_state *after = work->after;
+    struct person_span *span = open_span(after, standing);
+    bool active = standing->status == STANDING_ACTIVE;
+    if (standing->status == STANDING_WITHDRAWN) {
+        if (!forget_span(after, standing))
+            return;
+    } else if (active == (span != NULL) || standing->since == WF_NO_DATE) {
+        return;
+    } else if (!active) {
+        span->until = standing->since - 1;
+    } else if (!go_on(after, standing)) {
+        begin_span(after, standing);
+    }
+    person_tell_spans(work);
+}
+
+/* Finds a period that an association verified.  Returns span_count if there is none. */
+static int32_t find_verified(const struct person_state *state, const struct person_span *verified)
+{
+    int32_t place = 0;
+    while (place < state->span_count &&
+           (!state->spans[place].is_verified ||
+            state->spans[place].category != verified->category ||
+            state->spans[place].age_line != verified->age_line ||
+            state->spans[place].from != verified->from ||
+            strcmp(state->spans[place].association, verified->association) != 0))
+        place++;
+    return place;
+}
+
+/* An association verifies an endorsement held elsewhere, or vets a provider. */
+struct wf_verdict person_rule_verified(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    const struct person_span *verified = &work->event->is.verified;
+    if (!wf_policy_association(work->policy->book, verified->association))
+        return person_refuse(PERSON_REASON_ASSOCIATION_UNKNOWN);
+    if (verified->until != WF_NO_DATE && verified->until < verified->from)
+        return person_refuse(PERSON_REASON_DATES_REVERSED);
+    int32_t place = find_verified(after, verified);
+    if (place == PERSON_SPANS)
+        return person_refuse(PERSON_REASON_SPANS_FULL);
+    person_meet(work);
+    if (place == after->span_count)
+        after->span_count++;
+    after->spans[place] = *verified;
+    person_tell_spans(work);
+    return wf_applied();
+}
+
+struct wf_verdict person_rule_verified_withdrawn(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    int32_t place = find_verified(after, &work->event->is.verified);
+    if (place == after->span_count)
+        return person_refuse(PERSON_REASON_SPAN_UNKNOWN);
+    drop_span(after, place);
+    person_tell_spans(work);
+    return wf_applied();
+}
+
+/* ---- standings, SPEC 3.4 ---- */
+
+void person_tell_portals(struct person_work *work, enum person_effect_id kind, int32_t index,
+                         const char *association)
+{
+    struct person_state *after = work->after;
+    bool told = false;
+    for (int32_t i = 0; i < after->portal_count; i++) {
+        if (strcmp(after->portals[i].association, association) != 0 ||
+            !person_is_portal(after->portals[i].portal))
+            continue;
+        struct person_effect *effect = person_push(work, kind, index);
+        memcpy(effect->portal, after->portals[i].portal, sizeof effect->portal);
+        told = true;
+    }
+    if (!told && after->keeper[0])
+        memcpy(person_push(work, kind, index)->portal, after->keeper, sizeof after->keeper);
+}
+
+static int32_t find_standing(const struct person_state *state,
+                             const struct person_standing *standing)
+{
+    int32_t place = 0;
+    while (place < state->standing_count &&
+           (strcmp(state->standings[place].association, standing->association) != 0 ||
+            state->standings[place].category != standing->category ||
+            state->standings[place].age_line != standing->age_line))
+        place++;
+    return place;
+}
+
+static void cut_standing(struct person_state *state, int32_t place)
+{
+    state->standing_count--;
+    memmove(&state->standings[place], &state->standings[place + 1],
+            (size_t)(state->standing_count - place) * sizeof state->standings[0]);
+    memset(&state->standings[state->standing_count], 0, sizeof state->standings[0]);
+}
+
+/* Drops one standing that is no longer active. */
+static void make_room(struct person_state *state)
+{
+    for (int32_t i = 0; i < state->standing_count; i++) {
+        if (state->standings[i].status != STANDING_ACTIVE) {
+            cut_standing(state, i);
+            return;
+        }
+    }
+}
+
+/* Stores the standing, or removes it if it was withdrawn.  Returns NONE on success. */
+static enum person_reason_id keep_standing(struct person_state *after,
+                                           const struct person_standing *standing)
+{
+    int32_t place = find_standing(after, standing);
+    if (standing->status == STANDING_WITHDRAWN) {
+        if (place < after->standing_count)
+            cut_standing(after, place);
+        return PERSON_REASON_NONE;
+    }
+    if (place == PERSON_STANDINGS) {
+        make_room(after);
+        place = after->standing_count;
+    }
+    if (place == PERSON_STANDINGS)
+        return PERSON_REASON_STANDINGS_FULL;
+    if (place == after->standing_count)
+        after->standing_count++;
+    struct person_standing was = after->standings[place];
+    after->standings[place] = *standing;
+    after->standings[place].ended =
+        was.ended + (was.status == STANDING_ACTIVE && standing->status != STANDING_ACTIVE);
+    return PERSON_REASON_NONE;
+}
+
+struct wf_verdict person_rule_standing_changed(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    const struct person_standing *standing = &work->event->is.standing;
+    bool is_new = !person_has_standing_at(after, standing->association, after->standing_count);
+    enum person_reason_id reason = keep_standing(after, standing);
+    if (reason != PERSON_REASON_NONE)
+        return person_refuse(reason);
+    if (after->state == PERSON_NONE)
+        after->state = PERSON_KNOWN;
+    person_note_span(work, standing);
+    person_tell_portals(work, PERSON_TELL_STANDING, 0, standing->association);
+    if (is_new && person_has_standing_at(after, standing->association, after->standing_count)) {
+        person_pass_activities(work, standing->association);
+        person_pass_membership(work, standing->association);
+    }
+    return wf_applied();
+}
+
+/* This record was joined into another, which takes over any active standing. */
+struct wf_verdict person_rule_standing_handed(struct person_work *work)
+{
+    const struct person_standing *standing = &work->event->is.standing;
+    (void)keep_standing(work->after, standing);
+    if (standing->status == STANDING_ACTIVE)
+        memcpy(person_push(work, PERSON_HAND_STANDING, 0)->association, standing->association,
+               sizeof standing->association);
+    return wf_applied();
+}
+
+/* Nothing changes here: the portal hears what renewal decided about its event. */
+struct wf_verdict person_rule_fact_refused(struct person_work *work)
+{
+    person_push(work, PERSON_TELL_REFUSAL, 0);
+    return wf_applied();
+}
+
+struct wf_verdict person_rule_noted(struct person_work *work)
+{
+    person_tell_portals(work, PERSON_TELL_NOTE, 0, work->event->is.note.association);
+    return wf_applied();
+}
