@@ -1,0 +1,142 @@
+#!/usr/bin/python3
+"""What release 0.3 stored (tests/released) opens whole with these programs: its facts stand, what people typed is
+found, all that it issued still works, and its backup can be restored."""
+import json
+import lzma
+import pathlib
+import shutil
+import subprocess
+import sys
+import tempfile
+import types
+
+from portals import HttpPortal, cloud_event, fetch
+from system import ROOT, System, dump, wait_until
+from workspace import Member, Workspace
+
+import reader
+
+KEPT = pathlib.Path(ROOT, "tests", "released")
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(KEPT))
+from facts import facts  # noqa: E402
+from unpack import unpack  # noqa: E402
+
+EXPECTED = json.loads(lzma.decompress((KEPT / "expected-8aa86a1.json.xz").read_bytes()))
+ISSUED = EXPECTED["issued"]
+ERASED = ISSUED["erased"]
+
+# That release left the ratings of an erased person readable.
+MAY_BE_GONE = {("ratings", ERASED["application"])}
+
+
+def differences(was, now, path=()):
+    """Where something is missing or other.  Members may have been added, and rows at the end of a list."""
+    if path in MAY_BE_GONE:
+        return
+    if isinstance(was, dict) and isinstance(now, dict):
+        for key, inner in was.items():
+            yield from differences(inner, now.get(key, "(missing)"), (*path, key))
+    elif isinstance(was, list) and isinstance(now, list) and (len(now) == len(was) or path[0] == "outcomes" and len(now) > len(was)):
+        for place, inner in enumerate(was):
+            yield from differences(inner, now[place], (*path, place))
+    elif was != now:
+        yield f"{'/'.join(map(str, path))}: was {dump(was)[:300]}, is {dump(now)[:300]}"
+
+
+def check_facts(system):
+    wrong = list(differences(EXPECTED["facts"], facts(pathlib.Path(system.state), system.port)))
+    assert not wrong, f"{len(wrong)} differ:\n" + "\n".join(wrong[:20])
+
+
+def shows(page, words):
+    assert page.status == 200, page
+    missing = [each for each in words if each not in page.html]
+    assert not missing, (page.path, missing)
+
+
+def visitor(system):
+    return Member(types.SimpleNamespace(port=system.port))
+
+
+def check_typed(system):
+    robin = Member(Workspace(system), "robin@staff.example")
+    robin.sign_in()
+    for path, words in EXPECTED["typed"].items():
+        shows(robin.get(path), words)
+
+
+def check_explanations(system):
+    """Decisions of that release stand under today's rules, and can be explained."""
+    for case in ("MassAIMH-0100", "MassAIMH-0150", "MassAIMH~p-0102", "SCIMHA~p-0300"):
+        told = system.doors.ctl("decision", "explain", case)
+        assert told["agrees"] and told["decisions"], dump(told)
+
+
+def check_tokens(system):
+    for portal, token in ISSUED["tokens"].items():
+        status = HttpPortal(system, portal, token).get("/v1/outcomes?after=0").status
+        assert status == (401 if portal == "kept-gone" else 200), (portal, status)
+    hook = ISSUED["webhook"]
+    assert HttpPortal(system, hook["portal"]).get("/v1/webhook/secret").json["secret"] == hook["secret"]
+    event = cloud_event("go-on-1", "application.training.added", "application/WEST-8", entryId="t-1", topic="TRAINING_IMH",
+                        hoursHundredths=300, completedOn="2027-01-20")
+    assert HttpPortal(system, "kept-west").post(event).json["result"] == "applied"
+
+
+def check_links(system):
+    for kind in ("supervisor's link", "draft's link", "renewal link"):
+        shows(visitor(system).get(ISSUED[kind]["path"]), ISSUED[kind]["shows"])
+    assert fetch(system.http + ISSUED["logo"]["path"]).body.hex() == ISSUED["logo"]["hex"]
+
+
+def check_credential(system):
+    credential = ISSUED["credential"]
+    keys = fetch(system.http + "/.well-known/jwks.json").json["keys"]
+    assert all(key in keys for key in ISSUED["public keys"]), keys
+    shows(visitor(system).send("/check", {"file": ("credential.jwt", credential["text"].encode())}),
+          [credential["name"], "The association signed this file"])
+    shows(visitor(system).get(credential["entry"]), [credential["name"]])
+    assert fetch(system.http + credential["certificate"]).body.startswith(b"%PDF")
+    assert fetch(system.http + credential["badge"]).body.startswith(b"\x89PNG")
+
+
+def check_exam(system):
+    """The second reader finishes the paper whose first reading that release locked."""
+    desk_url = f"http://127.0.0.1:{system.port + 1}"
+    link = ISSUED["redactor's link"]
+    page = reader.sign_in(desk_url + link["path"]).get(f"{desk_url}/check/{link['handle']}")
+    assert all(words in page for words in link["shows"]), page
+    link = ISSUED["reader's link"]
+    desk = reader.sign_in(desk_url + link["path"])
+    assert all(words in desk.get(desk_url + link["seat"]) for words in link["shows"]), desk.page
+    desk.score(link["seat"].rpartition("/")[2], {"trait1": 5, "trait2": 4, "trait3": 4, "trait4": 4})
+    portal = HttpPortal(system, "demo-massaimh")
+    wait_until("the result", lambda: "result" in portal.get("/v1/applications/" + link["application"]).json["exam"])
+
+
+def check_backup(system, folder):
+    """It holds the same installation, so a restore into an empty folder brings back its applications."""
+    state = folder / "restored"
+    done = subprocess.run([system.doors.endorsectl, "--state", state, "backup", "restore", KEPT / "backup-8aa86a1.age", "--key",
+                           f"{system.state}/own/backup.key"], capture_output=True, text=True, check=False, env=system.environment)
+    assert done.returncode == 0, done
+    with System(state=str(state)) as restored:
+        assert {row["id"] for row in restored.doors.ctl("applications", "list")} == set(EXPECTED["facts"]["all applications"])
+        assert ISSUED["credential"]["name"] in fetch(restored.http + ISSUED["credential"]["entry"]).body.decode()
+
+
+def main():
+    folder = pathlib.Path(tempfile.mkdtemp(prefix="endorse-released-"))
+    folder.chmod(0o711)
+    state = unpack(folder, EXPECTED["stored_ms"])
+    with System(state=str(state), environment={"ENDORSE_PUBLIC_URL": EXPECTED["public_url"]}) as system:
+        system.wait_quiet()
+        for check in (check_facts, check_typed, check_explanations, check_tokens, check_links, check_credential, check_exam):
+            check(system)
+    check_backup(system, folder)
+    shutil.rmtree(folder, ignore_errors=True)
+
+
+if __name__ == "__main__":
+    main()
