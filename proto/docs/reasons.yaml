@@ -6,6 +6,7 @@ Requests:
     association-not-allowed: Your portal does not act for this association. Check `GET /v1/associations`.
     bad-gzip: The body is not valid gzip. Compress it, or leave out `Content-Encoding`.
     busy: Send the same request again after the time given.
+    clock-locked: This sandbox sends real email. Ask an operator to move the clock, or to set `portals_move_clock`.
     clock-moving: The clock is already moving. Wait until `movingTo` is null.
     clock-refused: The clock cannot move that far. Choose an earlier time.
     conflict: This ID or key was used for other content. Use a new one.

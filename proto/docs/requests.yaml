@@ -228,7 +228,7 @@ groups:
     POST /v1/sandbox/clock:
       id: moveClock
       title: Move the clock
-      does: Moves time forward, so that reminders and deadlines happen. All portals of the sandbox share one clock, and it never goes back.
+      does: Moves time forward, so that reminders and deadlines happen. All portals of the sandbox share one clock, and it never goes back. A public sandbox that sends real email answers 403 unless its operator allows this.
       body: |
         by? string How far, such as `30d`, `12h`, or `45m`.
         to? time   Or to when. This form is safe to send twice.

@@ -34,13 +34,14 @@ static int render(const char *name, const json_t *model, struct wf_buffer *html,
     return wf_template_render(wf_asset_bytes(desk_assets, name), model, html, error);
 }
 
-static int make_page(const char *name, const json_t *model, const struct desk_page *page,
-                     struct wf_buffer *html, struct wf_error *error)
+static int make_page(const struct desk *desk, const char *name, const json_t *model,
+                     const struct desk_page *page, struct wf_buffer *html, struct wf_error *error)
 {
     struct wf_buffer content = {0};
     int result = render(name, model, &content, error);
     if (!result) {
         json_t *outer = frame_model(page, &content);
+        model_flag(outer, "is_sandbox", wf_config_flag(desk->config, "sandbox"));
         result = render("layout.html", outer, html, error);
         json_decref(outer);
     }
@@ -65,7 +66,7 @@ void desk_send(struct desk *desk, uint64_t ticket, unsigned status, const char *
 {
     struct wf_buffer html = {0};
     struct wf_error error = {0};
-    int made = make_page(template_name, model, page, &html, &error);
+    int made = make_page(desk, template_name, model, page, &html, &error);
     json_decref(model);
     struct wf_http_response response = {.status = made ? 500 : status,
                                         .type = "text/html; charset=utf-8"};

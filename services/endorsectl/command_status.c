@@ -166,6 +166,7 @@ static void print_status(const struct ctl *ctl, const struct wf_health *health, 
         (void)puts(TEXT_STANDS_BY);
         return;
     }
+    print_part("sandbox", json_is_true(json_object_get(value, "sandbox")) ? TEXT_SANDBOX : "");
     print_part("starting", health->starting);
     print_part("programs",
                ctl_fill(TEXT_PROGRAMS, {"count", wf_number(programs - ctl_number(value, "silent"))},
@@ -194,6 +195,7 @@ int ctl_status(struct ctl *ctl, int argc, char **argv)
     int64_t parked = 0;
     int64_t dead = 0;
     int silent = 0;
+    bool is_sandbox = false;
     size_t index = 0;
     json_t *row = NULL;
     json_array_foreach(rows, index, row)
@@ -202,6 +204,7 @@ int ctl_status(struct ctl *ctl, int argc, char **argv)
         ready += ctl_number(row, "ready") + ctl_number(row, "in_flight");
         parked += ctl_number(row, "parked");
         dead += ctl_number(row, "dead");
+        is_sandbox |= json_is_true(json_object_get(row, "sandbox"));
         silent += !state || strcmp(state, "silent") == 0;
     }
     judge(ctl, rows, &health);
@@ -217,6 +220,7 @@ int ctl_status(struct ctl *ctl, int argc, char **argv)
                   (json_int_t)ready, "parked", (json_int_t)parked, "dead", (json_int_t)dead,
                   "silent", silent, "rules", rules, "audit", audit, "conditions",
                   wf_health_list(&health), "starting", health.starting, "workers", rows);
+    (void)json_object_set_new(value, "sandbox", json_boolean(is_sandbox));
     if (ctl->json)
         ctl_json(value);
     else

@@ -36,6 +36,8 @@ const struct wf_setting gateway_settings[] = {
     {"ethics_dir", WF_SETTING_TEXT, "deploy/ethics", 0, 0, "Folder of the codes of ethics."},
     {"smtp_url", WF_SETTING_TEXT, "", 0, 0,
      "The courier's relay; while it is empty, /sandbox/mail shows the kept mail."},
+    {"portals_move_clock", WF_SETTING_FLAG, "no", 0, 0,
+     "Portals may move the clock of a sandbox that has a public address and a mail relay."},
     {"durability_tier", WF_SETTING_TEXT, "A", 0, 0,
      "How Redis is run, shown to operations: A one node, B with replicas, C a cluster. "
      "Not used on three machines, which are B."},
@@ -77,7 +79,8 @@ static int read_settings(struct gateway *gateway, struct wf_error *error)
     if (http_networks_read(wf_config_text(config, "trusted_proxies"), &trusted, error))
         return -1; /* fail before anything starts */
     struct wf_clock *clock = wf_worker_clock(gateway->worker);
-    gateway->is_open = wf_config_flag(config, "sandbox") && is_own(url);
+    gateway->is_sandbox = wf_config_flag(config, "sandbox");
+    gateway->is_open = gateway->is_sandbox && is_own(url);
     gateway->portals.rate = wf_config_number(config, "portal_rate");
     gateway->is_https = strncmp(url, "https://", 8) == 0;
     gateway->ops_links_after = clock->wall(clock);

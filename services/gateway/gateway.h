@@ -47,7 +47,8 @@ struct gateway {
     struct wf_http *http;
     struct gateway_reader intake, renewal;
     uint8_t person_key[32];
-    char ops_token[129];     /* "": the operations pages are for this machine only */
+    char ops_token[129]; /* "": the operations pages are for this machine only */
+    bool is_sandbox;
     bool is_open;            /* a local sandbox: local requests need no token */
     bool is_https;           /* public_url uses HTTPS */
     wf_time ops_links_after; /* wall time; older links are invalid */

@@ -136,7 +136,7 @@ bool gateway_has_no_query(struct gateway *gateway, const struct wf_http_request 
 
 bool gateway_is_sandbox(struct gateway *gateway, const struct wf_http_request *request)
 {
-    if (wf_config_flag(gateway->config, "sandbox"))
+    if (gateway->is_sandbox)
         return true;
     gateway_send_problem(gateway, request->ticket, 403, TEXT_SANDBOX_ONLY, NULL, "not-a-sandbox");
     return false;

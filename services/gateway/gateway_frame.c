@@ -12,6 +12,7 @@ struct gateway_frame gateway_public_frame(const struct gateway *gateway,
     return (struct gateway_frame){.title = title,
                                   .here = here,
                                   .local = gateway_is_operator(gateway, request),
+                                  .is_sandbox = gateway->is_sandbox,
                                   .sandbox = gateway->sandbox_mail};
 }
 

@@ -81,6 +81,7 @@ static json_t *frame_model(const struct gateway_frame *frame, const struct wf_bu
     json_t *links = json_array();
     model_text(model, "title", wf_in(frame->locale, frame->title));
     model_text(model, "picture", frame->picture);
+    model_flag(model, "is_sandbox", frame->is_sandbox);
     model_flag(model, "is_unlisted", frame->is_unlisted);
     model_flag(model, "is_embedded", frame->is_embedded);
     model_flag(model, "is_product", !frame->face && !frame->locale && !frame->quiet);

@@ -13,6 +13,7 @@ struct gateway_frame {
     const char *title;          /* of the window, without the product's name */
     bool quiet;                 /* a rater's page: no links away from it */
     bool wide;                  /* tables */
+    bool is_sandbox;            /* the page says so */
     bool local;                 /* links for operations are shown */
     bool sandbox;               /* ... and the one to the kept mail */
     const char *here;           /* path of the page in the main links, or NULL */

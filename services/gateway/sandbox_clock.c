@@ -178,14 +178,25 @@ static void begin_move(struct gateway *gateway, const struct wf_http_request *re
     look(&move->call);
 }
 
+/* Where real people may be reached, a moved clock would send them reminders and lapse letters. */
+static bool may_move(struct gateway *gateway, const struct wf_http_request *request)
+{
+    if (!gateway_is_sandbox(gateway, request))
+        return false;
+    if (gateway->is_open || gateway->sandbox_mail ||
+        wf_config_flag(gateway->config, "portals_move_clock"))
+        return true;
+    gateway_send_problem(gateway, request->ticket, 403, TEXT_CLOCK_LOCKED, NULL, "clock-locked");
+    return false;
+}
+
 void serve_clock_move(void *context, const struct wf_http_request *request,
                       const struct http_params *params)
 {
     static const struct gateway_field fields[] = {
         {"by", is_duration, TEXT_CLOCK_BY}, {"to", is_time, TEXT_CLOCK_TO}, {0}};
     (void)params;
-    json_t *body =
-        gateway_is_sandbox(context, request) ? gateway_body(context, request, fields) : NULL;
+    json_t *body = may_move(context, request) ? gateway_body(context, request, fields) : NULL;
     if (body)
         begin_move(context, request, json_string_value(json_object_get(body, "by")),
                    json_string_value(json_object_get(body, "to")));

@@ -1,6 +1,7 @@
 /* The answers: a page in its layout, a redirection with its sentence, a download, a failure. */
 #include "staff_visit.h"
 
+#include "wf_config.h"
 #include "wf_json.h"
 #include "wf_seal.h"
 
@@ -125,6 +126,7 @@ void staff_show_status(struct staff_page *page, unsigned status, const char *nam
     model_flag(frame, "narrow",
                json_object_get(model, "narrow") &&
                    !json_is_false(json_object_get(model, "narrow")));
+    model_flag(frame, "is_sandbox", wf_config_flag(wf_worker_config(page->worker), "sandbox"));
     model_flag(frame, "has_problems", staff_has_problems(page));
     model_flag(frame, "is_signed_in", run->account != NULL);
     model_text(frame, "me", staff_text_in(run->account, "name"));

@@ -101,6 +101,8 @@ void wf_beat_write(const struct wf_worker *worker, struct wf_buffer *json)
                      worker->clock->wall(worker->clock) - (worker->monotonic - worker->progress_at),
                      WF_VERSION);
     wf_buffer_append(json, queues.data, queues.length);
+    if (worker->is_sandbox)
+        wf_buffer_text(json, ",\"sandbox\":true");
     write_rules(worker, json);
     write_halt(worker, json);
     write_conditions(worker, json);
