@@ -80,8 +80,8 @@ int wf_people_key(struct wf_store *intake, const uint8_t master_key[static 32],
 }
 
 /* The nonce is derived from the text under the person's key, so different texts never share one. */
-static void seal_alike(const uint8_t *key, const char *place, struct wf_bytes text,
-                       struct wf_buffer *sealed)
+void wf_people_seal_alike(const uint8_t key[static 32], const char *place, struct wf_bytes text,
+                          struct wf_buffer *sealed)
 {
     enum { NONCE = crypto_aead_xchacha20poly1305_ietf_NPUBBYTES };
     struct wf_buffer named = {0};
@@ -122,7 +122,7 @@ int wf_people_seal(struct wf_store *intake, const uint8_t master_key[static 32],
     if (stored && says(key, place, stored->value, text))
         wf_buffer_append(sealed, stored->value.data, stored->value.length);
     else if (!result)
-        seal_alike(key, place, text, sealed);
+        wf_people_seal_alike(key, place, text, sealed);
     explicit_bzero(key, sizeof key);
     wf_fields_fini(&load.fields);
     return result;
@@ -215,9 +215,8 @@ int wf_people_read(struct wf_store *intake, const uint8_t master_key[static 32],
     return result;
 }
 
-/* WF_NOT_FOUND: erased. */
-static int read_key(struct wf_store *intake, const uint8_t *master_key, const char *person_id,
-                    uint8_t key[static KEY_SIZE], struct wf_error *error)
+int wf_people_read_key(struct wf_store *intake, const uint8_t master_key[static 32],
+                       const char *person_id, uint8_t key[static KEY_SIZE], struct wf_error *error)
 {
     char name[PLACE_MAX];
     struct wf_buffer stored = {0};
@@ -238,7 +237,7 @@ int wf_people_open(struct wf_store *intake, const uint8_t master_key[static 32],
     char place[PLACE_MAX];
     uint8_t key[KEY_SIZE];
     place_of(place, person_id, what);
-    if (read_key(intake, master_key, person_id, key, &absent)) {
+    if (wf_people_read_key(intake, master_key, person_id, key, &absent)) {
         if (absent.code != WF_NOT_FOUND && error)
             *error = absent;
         return absent.code == WF_NOT_FOUND ? 0 : -1;
@@ -264,7 +263,7 @@ int wf_people_profile(struct wf_store *intake, const uint8_t master_key[static 3
 int wf_people_forget(struct wf_store *intake, const char *person_id, struct wf_error *error)
 {
     char name[PLACE_MAX];
-    (void)snprintf(name, sizeof name, "person:%s", person_id);
+    key_name(name, person_id);
     if (wf_store_forget(intake, wf_partition(person_id), name, error) < 0)
         return -1;
     return wf_store_rewrite(intake, wf_partition(person_id), error);

@@ -38,6 +38,15 @@ int wf_people_key(struct wf_store *intake, const uint8_t master_key[static 32],
                   const char *person_id, const uint8_t fresh[static 32], uint8_t key[static 32],
                   struct wf_error *error) WF_MUST_CHECK;
 
+/* Gives the person's key, and makes none.  WF_NOT_FOUND: they have none, or were erased. */
+int wf_people_read_key(struct wf_store *intake, const uint8_t master_key[static 32],
+                       const char *person_id, uint8_t key[static 32],
+                       struct wf_error *error) WF_MUST_CHECK;
+
+/* As wf_seal(), but the same text gives the same bytes. */
+void wf_people_seal_alike(const uint8_t key[static 32], const char *place, struct wf_bytes text,
+                          struct wf_buffer *sealed);
+
 /* Appends a text sealed under the person's key for "<person id>/<what>" (intake only).  The same text
  * gives the same bytes, reusing the stored ones if it is unchanged, so a repeat is recognized without
  * keeping a guessable hash.  `fresh` is as in wf_people_key(). */

@@ -62,7 +62,8 @@ static bool is(const char *text, const char *other)
 /* What design and brief say, in other words than acl.def. */
 static bool should_read(const char *program, const char *owner, const char *rest)
 {
-    bool person = strncmp(rest, "a:person:", 9) == 0 || strncmp(rest, "s:person:", 9) == 0;
+    bool person = strncmp(rest, "a:person:", 9) == 0 || strncmp(rest, "s:person:", 9) == 0 ||
+                  strncmp(rest, "s:texts:", 8) == 0;
     if (is(program, "admin"))
         return true;
     if (is(program, "endorsectl") || is(program, "audit"))
@@ -104,7 +105,7 @@ START_TEST(every_program_sees_only_the_keys_it_must)
     static const char *const rests[] = {
         "a:person:P-1", "a:application:A-1", "l:person:P-1", "j", "o", "t", "d", "k:person:P-1",
         "y:portal/MA:", "s:person:P-1", "x:h:all", "s:paper:H", "x:h:portals",
-        "x:h:portals:", "x:l:log:MA", "x:l:logs",
+        "x:h:portals:", "x:l:log:MA", "x:l:logs", "s:texts:person/P-1/MA",
         /* the blind exam: papers and readers of intake and exam, seats of exam and desk */
         "a:paper:H", "a:reader:R", "a:seat:C", "a:pool:readers", "a:operator:ann", "l:seat:C",
         "s:text:C:1", "s:sheet:C", "x:h:seat:C", "y:reader:seat/C:1"};

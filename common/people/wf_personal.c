@@ -1,0 +1,164 @@
+#include "wf_personal.h"
+
+#include "wf_keyring.h"
+#include "wf_people.h"
+#include "wf_seal.h"
+
+#include <glib.h>
+#include <sodium.h>
+#include <stdio.h>
+#include <string.h>
+
+enum { KEY_SIZE = 32, NAME_SIZE = 2 * WF_ID_MAX + 24, HEAD_SIZE = WF_SEALED_MAX(0) };
+enum { BASE64 = sodium_base64_VARIANT_URLSAFE_NO_PADDING };
+enum secret { AT_ASSOCIATION, OF_APPLICATION, SECRETS };
+
+/* False if the text needs no such secret. */
+static bool find_secret(const struct wf_about *about, enum secret secret,
+                        char name[static NAME_SIZE], unsigned *partition)
+{
+    if (secret == OF_APPLICATION) {
+        (void)snprintf(name, NAME_SIZE, "texts:application/%s", about->application);
+        *partition = wf_partition(about->application);
+        return about->application[0];
+    }
+    (void)snprintf(name, NAME_SIZE, "texts:person/%s/%s", about->person, about->association);
+    *partition = wf_partition(about->person);
+    return about->person[0] && about->association[0];
+}
+
+/* Mixes the secrets into `key`.  Without `fresh` none is made, and a missing one is WF_NOT_FOUND. */
+static int mix_secrets(struct wf_store *intake, const struct wf_about *about, const uint8_t *fresh,
+                       uint8_t key[static KEY_SIZE], struct wf_error *error)
+{
+    int result = 0;
+    for (enum secret secret = 0; !result && secret < SECRETS; secret++) {
+        char name[NAME_SIZE];
+        unsigned partition = 0;
+        uint8_t made[KEY_SIZE];
+        struct wf_buffer stored = {0};
+        if (!find_secret(about, secret, name, &partition))
+            continue;
+        if (fresh) /* no secret may tell another */
+            wf_hmac(fresh, (struct wf_bytes){(const uint8_t *)name, strlen(name)}, made);
+        result =
+            fresh ? wf_store_accepted_secret(intake, partition, name,
+                                             (struct wf_bytes){made, KEY_SIZE}, &stored, error)
+                  : wf_store_secret(intake, partition, name, (struct wf_bytes){0}, &stored, error);
+        if (!result) {
+            wf_hmac(key, wf_buffer_bytes(&stored), made);
+            memcpy(key, made, KEY_SIZE);
+            explicit_bzero(stored.data, stored.length);
+        }
+        explicit_bzero(made, sizeof made);
+        wf_buffer_fini(&stored);
+    }
+    return result;
+}
+
+static void write_head(const struct wf_about *about, char head[static HEAD_SIZE])
+{
+    (void)snprintf(head, HEAD_SIZE, WF_SEALED_PREFIX "%s/%s/%s/", about->person, about->association,
+                   about->application);
+}
+
+int wf_personal_seal(struct wf_store *intake, const uint8_t master_key[static 32],
+                     const struct wf_about *about, const char *text, const uint8_t fresh[static 32],
+                     struct wf_buffer *sealed, struct wf_error *error)
+{
+    char head[HEAD_SIZE];
+    uint8_t key[KEY_SIZE], own[KEY_SIZE];
+    struct wf_buffer bytes = {0};
+    memcpy(key, wf_keyring_newest(master_key, WF_KEY_SEALS), KEY_SIZE);
+    wf_hmac(fresh, (struct wf_bytes){0}, own);
+    int result =
+        about->person[0] ? wf_people_key(intake, master_key, about->person, own, key, error) : 0;
+    if (!result)
+        result = mix_secrets(intake, about, fresh, key, error);
+    if (!result) {
+        write_head(about, head);
+        wf_people_seal_alike(key, head, (struct wf_bytes){(const uint8_t *)text, strlen(text)},
+                             &bytes);
+        size_t size = sodium_base64_ENCODED_LEN(bytes.length, BASE64);
+        g_autofree char *digits = g_malloc(size);
+        wf_buffer_text(sealed, head);
+        wf_buffer_text(sealed, sodium_bin2base64(digits, size, bytes.data, bytes.length, BASE64));
+    }
+    explicit_bzero(key, sizeof key);
+    explicit_bzero(own, sizeof own);
+    wf_buffer_fini(&bytes);
+    return result;
+}
+
+static bool read_id(const char **at, char id[static WF_ID_MAX + 1])
+{
+    size_t length = strcspn(*at, "/");
+    if (length > WF_ID_MAX || (*at)[length] != '/')
+        return false;
+    memcpy(id, *at, length);
+    id[length] = '\0';
+    *at += length + 1;
+    return !length || wf_id_is_valid(id);
+}
+
+/* False for a text that is not sealed. */
+static bool take_apart(const char *sealed, struct wf_about *about, struct wf_buffer *bytes)
+{
+    if (!g_str_has_prefix(sealed, WF_SEALED_PREFIX))
+        return false;
+    const char *at = sealed + strlen(WF_SEALED_PREFIX);
+    if (!read_id(&at, about->person) || !read_id(&at, about->association) ||
+        !read_id(&at, about->application))
+        return false;
+    wf_buffer_reserve(bytes, strlen(at) + 1);
+    return sodium_base642bin(bytes->data, strlen(at), at, strlen(at), NULL, &bytes->length, NULL,
+                             BASE64) == 0 &&
+           bytes->length >= WF_SEAL_EXTRA;
+}
+
+/* A text without a person rests on a key of the installation, which may have been rotated since. */
+static int unseal(struct wf_store *intake, const uint8_t *master_key, const struct wf_about *about,
+                  struct wf_bytes bytes, struct wf_buffer *text, struct wf_error *error)
+{
+    struct wf_keyring ring = wf_keyring_of(master_key, WF_KEY_SEALS);
+    char head[HEAD_SIZE];
+    uint8_t key[KEY_SIZE];
+    int result = 0;
+    write_head(about, head);
+    for (unsigned i = 0; !result && i < (about->person[0] ? 1 : ring.count); i++) {
+        memcpy(key, ring.keys[i], KEY_SIZE);
+        if (about->person[0])
+            result = wf_people_read_key(intake, master_key, about->person, key, error);
+        if (!result)
+            result = mix_secrets(intake, about, NULL, key, error);
+        if (!result && wf_unseal(key, head, bytes, text))
+            break;
+    }
+    explicit_bzero(key, sizeof key);
+    return result;
+}
+
+int wf_personal_open(struct wf_store *intake, const uint8_t master_key[static 32],
+                     const char *sealed, struct wf_buffer *text, struct wf_error *error)
+{
+    struct wf_about about;
+    struct wf_buffer bytes = {0};
+    struct wf_error cause = {0};
+    int result = 0;
+    if (take_apart(sealed, &about, &bytes))
+        result = unseal(intake, master_key, &about, wf_buffer_bytes(&bytes), text, &cause);
+    else
+        wf_buffer_text(text, sealed);
+    wf_buffer_fini(&bytes);
+    return result && cause.code != WF_NOT_FOUND ? wf_fail(error, cause.code, "%s", cause.text) : 0;
+}
+
+int wf_personal_forget(struct wf_store *intake, const struct wf_about *about,
+                       struct wf_error *error)
+{
+    char name[NAME_SIZE];
+    unsigned partition = 0;
+    WF_ASSERT(find_secret(about, OF_APPLICATION, name, &partition) ||
+              find_secret(about, AT_ASSOCIATION, name, &partition));
+    return wf_store_forget(intake, partition, name, error) < 0 ? -1 : 0;
+}
