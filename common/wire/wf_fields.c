@@ -14,16 +14,31 @@
 #include <pthread.h>
 #include <string.h>
 
+#define HOLDS_WORDS(rule)                                                                          \
+    ((rule) == WF_RULE_TEXT || (rule) == WF_RULE_PROSE || (rule) == WF_RULE_ANSWER ||              \
+     (rule) == WF_RULE_EMAIL || (rule) == WF_RULE_URL)
+#define WF_FIELD(message, field, rule, ...)                                                        \
+    _Static_assert(!HOLDS_WORDS(WF_RULE_##rule),                                                   \
+                   #message "." #field " must say whether it can be personal: use WF_TEXT_FIELD");
+#define WF_TEXT_FIELD(...)
+#include "endorse/v1/fields.def"
+#undef WF_TEXT_FIELD
+#undef WF_FIELD
+
 static const struct wf_field_row rows[] = {
-#define WF_FIELD(message, its_field, its_rule, its_least, its_most, its_items, its_presence)       \
+#define WF_FIELD(...) WF_TEXT_FIELD(__VA_ARGS__, IMPERSONAL)
+#define WF_TEXT_FIELD(message, its_field, its_rule, its_least, its_most, its_items, its_presence,  \
+                      its_privacy)                                                                 \
     {.descriptor = &endorse__v1__##message##__descriptor,                                          \
      .field = #its_field,                                                                          \
      .rule = WF_RULE_##its_rule,                                                                   \
      .least = its_least,                                                                           \
      .most = its_most,                                                                             \
      .items = its_items,                                                                           \
-     .presence = WF_PRESENCE_##its_presence},
+     .presence = WF_PRESENCE_##its_presence,                                                       \
+     .privacy = WF_PRIVACY_##its_privacy},
 #include "endorse/v1/fields.def"
+#undef WF_TEXT_FIELD
 #undef WF_FIELD
 };
 

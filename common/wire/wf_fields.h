@@ -54,6 +54,12 @@ enum wf_presence {
     WF_PRESENCE_ABSENT,
     WF_PRESENCE_ON_PERSON
 };
+enum wf_privacy {
+    WF_PRIVACY_IMPERSONAL,
+    WF_PRIVACY_SEALED,
+    WF_PRIVACY_OWN_SEAL,
+    WF_PRIVACY_UNSTORED
+};
 
 struct wf_field_row {
     const ProtobufCMessageDescriptor *descriptor;
@@ -63,6 +69,7 @@ struct wf_field_row {
     int64_t most;
     uint32_t items;
     enum wf_presence presence;
+    enum wf_privacy privacy;
 };
 
 /* Row n of fields.def; NULL past the last. */

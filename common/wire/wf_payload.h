@@ -13,7 +13,10 @@
 enum {
 #define WF_FIELD(message, field, rule, least, most, items, presence)                               \
     WF_MOST_##message##_##field = (int)((most) > INT32_MAX ? INT32_MAX : (most)),
+#define WF_TEXT_FIELD(message, field, rule, least, most, items, presence, privacy)                 \
+    WF_MOST_##message##_##field = (most),
 #include "endorse/v1/fields.def"
+#undef WF_TEXT_FIELD
 #undef WF_FIELD
 };
 

@@ -54,7 +54,7 @@ class Tables:
         self.enums: dict[str, dict[str, str]] = {}
         for name in ("events", "door", "internal"):
             self.read_proto(self.text(f"proto/endorse/v1/{name}.proto"))
-        self.rules = {(pascal(row[0]), row[1]): Rule(*row[2:]) for row in self.rows("proto/endorse/v1/fields.def")}
+        self.rules = {(pascal(row[0]), row[1]): Rule(*row[2:7]) for row in self.rows("proto/endorse/v1/fields.def")}
         self.events = {short(row[1]): Event(row[2], row[6])
                        for row in self.rows("proto/endorse/v1/messages.def") if "WF_FROM_PORTAL" in row[4]}
         self.outcomes = {short(row[1]): outermost(row[2]) for row in self.rows("services/intake/outcomes.def")}

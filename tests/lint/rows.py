@@ -76,7 +76,7 @@ def event_fields():
     events = {row[3]: row[2] for row in rows(r"proto/.*/messages\w*.def", "WF_MESSAGE") if "PORTAL" in row[4]}
     readers = {event: blocks(code(r"services/(intake|renewal)/.*\.c"), rf"{message}\b") for event, message in events.items()}
     described = yaml.safe_load(pathlib.Path("proto/docs/events.yaml").read_text())["fields"]
-    for event, field, *_, presence in rows("proto/.*/fields.def", "WF_FIELD"):
+    for event, field, _, _, _, _, presence, *_ in rows("proto/.*/fields.def", "WF_(?:TEXT_)?FIELD"):
         if event not in events or presence == "ABSENT":
             continue
         name = re.sub(r"_(\w)", lambda letter: letter[1].upper(), field)
