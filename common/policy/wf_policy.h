@@ -36,6 +36,7 @@ struct wf_category_policy {
     bool offered;
     char label[64];                  /* what the association calls it: "Family Specialist" */
     bool exam;                       /* approval leads to exam-eligible */
+    bool exam_new_only;              /* but not for applications registered without this rule */
     uint16_t holds_one_of;           /* bits by Category; an add-on needs one of these held */
     bool emerging;                   /* may be held while part is still missing */
     int32_t emerging_months;         /* the longest time; 0: no limit */
@@ -154,6 +155,7 @@ struct wf_edition {
     bool rsc_peer_counts;
     bool
         endorsement_claims_count; /* trust a portal's claim where we have no record of the person */
+    bool rsc_claims_confirmed;    /* but a provider's only once the coordinator confirms it */
     /* ratings */
     int32_t rating_not_enough_max;                  /* more than this many cannot count */
     int32_t rating_valid_days;                      /* 0: no end */
