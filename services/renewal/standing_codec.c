@@ -380,6 +380,8 @@ static void read_granted(struct wf_payload_reader *reader,
     PAYLOAD_TEXT(reader, event->edition, from, edition);
     READ_DAY(reader, event->until, from, renewed_until_on);
     event->is_return = from->is_return;
+    event->asked = from->asked;
+    event->needs_statement = from->needs_statement;
     if (event->on == 0)
         refuse(reader, "endorsed_on is empty");
 }
@@ -419,6 +421,8 @@ int standing_decode(void *service, const ProtobufCMessage *payload, void *event,
         read_mail(&reader, (const Endorse__V1__MailReported *)payload, standing);
     } else if (standing->meta.message == WF_MESSAGE_RENEWAL_LINK_WANTED) {
         standing->kind = STANDING_ON_LINK_WANTED;
+    } else if (standing->meta.message == WF_MESSAGE_SANCTION_ASKED) {
+        standing->kind = STANDING_ON_SANCTION_ASKED;
     } else {
         standing->kind = STANDING_ON_ERASED;
         check_self(&reader, standing, standing->association,

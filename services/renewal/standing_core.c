@@ -66,6 +66,8 @@ static void come_back(struct standing_work *work, struct standing_designation *o
     if (wf_policy_edition(work->association, work->today)->reinstate_audit &&
         work->after->audit == STANDING_AUDIT_NONE)
         work->after->audit = STANDING_AUDIT_NEXT;
+    if (work->after->phase == STANDING_SANCTIONED)
+        return;
     struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_REINSTATED);
     mail->designations = (uint16_t)(1u << (one - work->after->designations));
     mail->due = due;
@@ -106,9 +108,13 @@ static struct wf_verdict standing_grant(struct standing_work *work)
     const struct standing_event *event = work->event;
     struct standing *after = work->after;
     struct standing_designation *one = standing_find(after, event->category, event->age_line);
+    if (event->asked != 0 && after->phase == STANDING_SANCTIONED)
+        return standing_refuse(STANDING_BECAUSE_SANCTIONED);
+    if (event->needs_statement && standing_owes_statement(work->policy, after, work->today))
+        return standing_refuse(STANDING_BECAUSE_STATEMENT_OWED);
     if (one != NULL && one->status == STANDING_IS_ACTIVE) {
         if (strcmp(one->application, event->reference) == 0)
-            return wf_ignored();
+            return event->asked != 0 ? wf_applied() : wf_ignored();
         if (event->until != 0) /* a duplicate from the person's other record */
             return standing_keep_older(work, one);
         application_note(one, event);
@@ -183,6 +189,7 @@ static struct wf_verdict standing_pass_time(struct standing_work *work)
 /* Cells whose verdict is always the same. */
 #define FIXED_CELLS(X)                                                                             \
     X(nothing, wf_ignored())                                                                       \
+    X(tell_sanction, wf_applied())                                                                 \
     X(refuse_not_endorsed, wf_refused(STANDING_BECAUSE_NOT_ENDORSED))                              \
     X(refuse_lapsed, wf_refused(STANDING_BECAUSE_LAPSED))                                          \
     X(refuse_inactive, wf_refused(STANDING_BECAUSE_INACTIVE))                                      \

@@ -228,15 +228,17 @@ struct standing_event {
     int32_t fee_kind;
     int64_t amount_minor;
     char currency[4];
-    bool gives_rsc;                                      /* SUBMITTED */
-    bool satisfied;                                      /* AUDIT */
-    bool is_return;                                      /* GRANTED: a reinstatement */
-    int32_t letter;                                      /* MAIL: enum standing_template */
-    int32_t days;                                        /* MAIL: days of delay */
-    bool is_late;                                        /* MAIL: still unsent */
-    bool is_bounced;                                     /* MAIL */
-    bool spares_changed;                                 /* IMPORT_WITHDRAWN */
-    enum standing_change change;                         /* CHANGE_WITHDRAWN */
+    bool gives_rsc;              /* SUBMITTED */
+    bool satisfied;              /* AUDIT */
+    bool is_return;              /* GRANTED: a reinstatement */
+    bool needs_statement;        /* GRANTED: if one is owed, it stops an asked grant */
+    uint32_t asked;              /* GRANTED: not 0 if the application waits for an answer */
+    int32_t letter;              /* MAIL: enum standing_template */
+    int32_t days;                /* MAIL: days of delay */
+    bool is_late;                /* MAIL: still unsent */
+    bool is_bounced;             /* MAIL */
+    bool spares_changed;         /* IMPORT_WITHDRAWN */
+    enum standing_change change; /* CHANGE_WITHDRAWN */
     char target[sizeof((struct wf_association *)0)->id]; /* TRANSFERRED: where to */
     struct standing_activity activity;
     struct standing_exception exception;
@@ -336,6 +338,9 @@ struct standing_return {
 /* The association must have a policy. */
 struct standing_return standing_return_needs(const struct standing_policy *policy,
                                              const struct standing *standing, wf_date today);
+/* A sanction was lifted, and a return still needs the statement on sanctions.  The association must have a policy. */
+bool standing_owes_statement(const struct standing_policy *policy, const struct standing *standing,
+                             wf_date today);
 
 /* The edition in force on a due date.  If the renewal model changed and that edition has no such
  * deadline, the latest earlier one that does.  SPEC 2.9. */

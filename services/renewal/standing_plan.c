@@ -1,6 +1,7 @@
 /* Decisions -> messages to intake and courier, and the registry's entries.  SPEC 4 to 6. */
 #include "standing_registry.h"
 #include "standing_roster.h"
+#include "standing_sanction.h"
 
 #include "wf_staff.h"
 
@@ -144,6 +145,10 @@ static void move_away(const struct standing *after, const struct standing_event 
         message.endorsed_on = endorsed;
         message.edition = (char *)one->edition;
         message.renewed_until_on = until;
+        if (one->category == event->category && one->age_line == event->age_line) {
+            message.asked = event->asked;
+            message.needs_statement = event->needs_statement;
+        }
         wf_plan_send(plan, WF_MESSAGE_ENDORSEMENT_GRANTED, target, &message.base);
     }
 }
@@ -234,6 +239,7 @@ int standing_plan(void *service, const void *before, const void *event, struct w
                                           wf_plan_now(plan)));
     if (!is_applied) {
         tell_reason(&at, event, verdict.reason, false, plan);
+        standing_tell_applications(&at, before, event, verdict, plan);
         return 0;
     }
     for (int32_t i = 0; i < standing->designation_count; i++) {
@@ -248,6 +254,7 @@ int standing_plan(void *service, const void *before, const void *event, struct w
         note(standing, "audit", standing_audit_note(standing, done), plan);
     for (int32_t i = 0; i < done->mail_count; i++)
         standing_letter(&at, event, done, i, plan);
+    standing_tell_applications(&at, before, event, verdict, plan);
     for (int i = 0; i < STANDING_END_COUNT; i++) {
         if (done->recall[i][0] != '\0')
             wf_plan_send(plan, WF_MESSAGE_MAIL_WITHDRAWN, done->recall[i], &withdrawn.base);

@@ -150,6 +150,15 @@ struct standing_return standing_return_needs(const struct standing_policy *polic
     return needs;
 }
 
+bool standing_owes_statement(const struct standing_policy *policy, const struct standing *standing,
+                             wf_date today)
+{
+    bool is_out = standing->phase == STANDING_LIFTED || standing->phase == STANDING_LAPSED ||
+                  standing->phase == STANDING_RETURNING;
+    return is_out && standing_is_after_sanction(standing) && standing_out_since(standing) != 0 &&
+           (standing_return_needs(policy, standing, today).missing & WF_NEED_NO_SANCTION) != 0;
+}
+
 /* ---- coming back ---- */
 
 /* A return during an open renewal counts as that renewal.  This is our choice; no source covers

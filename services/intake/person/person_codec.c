@@ -54,6 +54,13 @@ static const struct record_member standing_rows[] = {
     RECORD(7, TEXT, person_standing, application), RECORD(8, INT, person_standing, ended),
 };
 
+static const struct record_member sanction_rows[] = {
+    RECORD(1, TEXT, person_sanction, association),
+    RECORD(2, INT, person_sanction, state),
+    RECORD(3, DATE, person_sanction, ended_on),
+    RECORD(4, LONG, person_sanction, as_of),
+};
+
 static const struct record_member activity_rows[] = {
     RECORD(1, TEXT, person_activity, id),         RECORD(2, INT, person_activity, topic),
     RECORD(3, INT, person_activity, training),    RECORD(4, INT, person_activity, rsc),
@@ -82,6 +89,8 @@ static const struct record_collection collections[] = {
                       NULL),
     RECORD_COLLECTION("standing", person_state, standing_count, standings, PERSON_STANDINGS,
                       standing_rows, NULL),
+    RECORD_COLLECTION("sanction", person_state, sanction_count, sanctions, PERSON_STANDINGS,
+                      sanction_rows, NULL),
     RECORD_COLLECTION("activity", person_state, activity_count, activities, PERSON_ACTIVITIES,
                       activity_rows, NULL),
     RECORD_COLLECTION("span", person_state, span_count, spans, PERSON_SPANS, span_rows, NULL),
@@ -224,6 +233,16 @@ static void decode_standing(struct wf_payload_reader *reader, const ProtobufCMes
     PAYLOAD_DATE(reader, event->is.standing.since, from, since_on);
     PAYLOAD_DATE(reader, event->is.standing.renewal_due, from, renewal_due_on);
     PAYLOAD_TEXT(reader, event->is.standing.application, from, application_id);
+}
+
+static void decode_sanction_told(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                                 struct person_event *event)
+{
+    const Endorse__V1__SanctionTold *from = (const Endorse__V1__SanctionTold *)payload;
+    PAYLOAD_TEXT(reader, event->is.sanction.association, from, association);
+    PAYLOAD_DATE(reader, event->is.sanction.ended_on, from, ended_on);
+    event->is.sanction.state = (int32_t)from->state;
+    event->is.sanction.as_of = from->as_of_ms;
 }
 
 static void decode_fact_refused(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
@@ -558,6 +577,7 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_RENEWAL_NOTED] = {decode_noted, PERSON_EVENT_NOTED},
     [WF_MESSAGE_APPLICATION_LINKED] = {decode_linked, PERSON_EVENT_LINKED},
     [WF_MESSAGE_STANDING_CHANGED] = {decode_standing, PERSON_EVENT_STANDING_CHANGED},
+    [WF_MESSAGE_SANCTION_TOLD] = {decode_sanction_told, PERSON_EVENT_SANCTION_TOLD},
     [WF_MESSAGE_STANDING_FACT_REFUSED] = {decode_fact_refused, PERSON_EVENT_FACT_REFUSED},
 };
 

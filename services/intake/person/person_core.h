@@ -5,6 +5,7 @@
 #define PERSON_CORE_H
 
 #include "intake_policy.h"
+#include "sanction.h"
 #include "wf_step.h"
 
 enum {
@@ -87,6 +88,13 @@ struct person_standing {
     int32_t ended; /* how often it stopped being active; each time revokes a credential */
 };
 
+struct person_sanction { /* as the standing last told it */
+    char association[32];
+    int32_t state; /* SANCTION_... */
+    wf_date ended_on;
+    wf_time as_of;
+};
+
 struct person_activity {
     char id[WF_ID_MAX + 1];
     int32_t topic;         /* the protocol's TrainingTopic; 0: RSC alone */
@@ -122,6 +130,7 @@ struct person_state {
     char erasure[WF_ID_MAX + 1]; /* the event that asked for it, until the key is destroyed */
     int32_t membership_count, enrolment_count, link_count, portal_count, standing_count;
     int32_t activity_count, span_count;
+    int32_t sanction_count;
     char joined[WF_ID_MAX + 1]; /* JOINED: the record that continues */
     int32_t other_count;
     struct person_other others[PERSON_OTHERS];
@@ -132,6 +141,7 @@ struct person_state {
     struct person_link links[PERSON_LINKS];
     struct person_portal portals[PERSON_PORTALS];
     struct person_standing standings[PERSON_STANDINGS];
+    struct person_sanction sanctions[PERSON_STANDINGS];
     struct person_activity activities[PERSON_ACTIVITIES];
     struct person_span spans[PERSON_SPANS];
 };
@@ -172,6 +182,7 @@ struct person_event {
             uint32_t asked; /* the answer names it */
         } linked;
         struct person_standing standing;
+        struct person_sanction sanction;
         struct { /* STANDING_FACT, and both membership events */
             char association[32];
             char target[32];       /* TRANSFERRED */
@@ -293,6 +304,9 @@ const char *person_earlier_application(const struct person_state *state,
 /* Returns the enrollment that lasts longest, or NULL. */
 const struct person_enrolment *person_enrolment_at(const struct person_state *state,
                                                    const char *association);
+/* SANCTION_BEING_ASKED: only the standing knows, because earlier releases did not report it. */
+struct person_sanction person_sanction_at(const struct person_state *state,
+                                          const char *association);
 /* Returns the link's index, or -1. */
 int32_t person_find_link(const struct person_link *links, int32_t count,
                          const struct person_link *link);

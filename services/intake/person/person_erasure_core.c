@@ -36,6 +36,13 @@ void person_tell_standings(struct person_work *work, enum person_effect_id kind)
             memcpy(person_push(work, kind, 0)->association, association,
                    sizeof after->memberships[i].association);
     }
+    for (int32_t i = 0; i < after->sanction_count; i++) {
+        const char *association = after->sanctions[i].association;
+        if (!person_has_standing_at(after, association, after->standing_count) &&
+            !person_membership_at(after, association))
+            memcpy(person_push(work, kind, 0)->association, association,
+                   sizeof after->sanctions[i].association);
+    }
 }
 
 static void destroy_key(struct person_work *work)
@@ -60,6 +67,8 @@ struct wf_verdict person_erase_all(struct person_work *work)
     memset(after->spans, 0, sizeof after->spans);
     after->membership_count = after->enrolment_count = 0;
     after->span_count = 0;
+    memset(after->sanctions, 0, sizeof after->sanctions);
+    after->sanction_count = 0;
     /* Their rating links stop working, their own applications end, and other applications get empty
      * facts. */
     person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);

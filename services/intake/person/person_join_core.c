@@ -144,6 +144,10 @@ static bool is_inactive(const struct person_state *state)
             state->standings[i].status == PERSON_SANCTIONED)
             return true;
     }
+    for (int32_t i = 0; i < state->sanction_count; i++) {
+        if (state->sanctions[i].state == SANCTION_IN_FORCE)
+            return true;
+    }
     return false;
 }
 
@@ -181,6 +185,8 @@ static void copy(struct person_state *after, const struct person_state *said)
     memcpy(after->enrolments, said->enrolments, sizeof after->enrolments);
     after->span_count = said->span_count;
     memcpy(after->spans, said->spans, sizeof after->spans);
+    after->sanction_count = said->sanction_count;
+    memcpy(after->sanctions, said->sanctions, sizeof after->sanctions);
 }
 
 /* If two records were joined into each other at the same time, the one with the lower ID continues. */

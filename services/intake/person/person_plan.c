@@ -39,6 +39,8 @@ struct facts {
     Endorse__V1__EndorsedSpan *list[PERSON_SPANS];
     char from[PERSON_SPANS][WF_DATE_TEXT], until[PERSON_SPANS][WF_DATE_TEXT];
     char member_until[WF_DATE_TEXT], enrolled_until[WF_DATE_TEXT];
+    Endorse__V1__SanctionTold sanction;
+    char sanction_ended[WF_DATE_TEXT];
 };
 
 /* Lists their periods of endorsement. */
@@ -131,6 +133,30 @@ static const struct person_link *link_of(const struct person_telling *person, in
                                                               : &person->event->is.linked.link;
 }
 
+static void ask_about_sanction(struct person_telling *person, const char *association)
+{
+    Endorse__V1__SanctionAsked message = ENDORSE__V1__SANCTION_ASKED__INIT;
+    char standing[32 + WF_ID_MAX + 2];
+    (void)snprintf(standing, sizeof standing, "%s~%s", association, person->id);
+    wf_plan_send(person->telling.plan, WF_MESSAGE_SANCTION_ASKED, standing, &message.base);
+}
+
+/* Only their own applications hear of a sanction, and only of the one with their association. */
+static void fill_applicant(struct facts *facts, struct person_telling *person,
+                           const struct person_link *link)
+{
+    struct person_sanction sanction = person_sanction_at(person->after, link->association);
+    endorse__v1__sanction_told__init(&facts->sanction);
+    wf_date_format(sanction.ended_on, facts->sanction_ended);
+    facts->sanction.state = (Endorse__V1__SanctionState)sanction.state;
+    facts->sanction.ended_on = facts->sanction_ended;
+    facts->sanction.as_of_ms = sanction.as_of;
+    facts->message.sanction = &facts->sanction;
+    facts->message.earlier_application = (char *)person_earlier_application(person->after, link);
+    if (sanction.state == SANCTION_BEING_ASKED)
+        ask_about_sanction(person, link->association);
+}
+
 static void person_tell_facts(struct person_telling *person, const struct person_effect *effect)
 {
     const struct person_link *link = link_of(person, effect->index);
@@ -139,7 +165,7 @@ static void person_tell_facts(struct person_telling *person, const struct person
     if (person->event->kind == PERSON_EVENT_LINKED)
         facts.message.asked = person->event->is.linked.asked;
     if (link->role == LINKED_APPLICANT)
-        facts.message.earlier_application = (char *)person_earlier_application(person->after, link);
+        fill_applicant(&facts, person, link);
     person_send_facts(person->telling.plan, &facts.message, link);
 }
 

@@ -92,6 +92,9 @@ person_rule person_rule_standing_handed;
 person_rule person_rule_fact_refused;
 person_rule person_rule_noted;
 
+/* ---- person_sanction_core.c ---- */
+person_rule person_rule_sanction_told;
+
 /* ---- person_erasure_core.c ---- */
 /* Adds one effect for each association where renewal may have data about the person. */
 void person_tell_standings(struct person_work *work, enum person_effect_id kind);

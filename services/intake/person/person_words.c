@@ -157,6 +157,9 @@ void person_say_event(const void *event, const char *locale, struct wf_buffer *o
     case PERSON_EVENT_STANDING_CHANGED:
         wf_say(out, TEXT_STANDING_CHANGED, {"association", told->is.standing.association});
         break;
+    case PERSON_EVENT_SANCTION_TOLD:
+        wf_say(out, TEXT_STANDING_CHANGED, {"association", told->is.sanction.association});
+        break;
     case PERSON_EVENT_JOINED:
         wf_say(out, TEXT_JOINED, {"record", told->is.join.person});
         break;

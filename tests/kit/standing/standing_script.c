@@ -217,6 +217,11 @@ static void read_own(struct reading *reading, char *word)
         event->gives_rsc = true;
         break;
     case STANDING_ON_GRANTED:
+        if (strcmp(word, "asked") == 0) {
+            event->asked = 1;
+            event->needs_statement = event->is_return;
+            break;
+        }
         event->is_return |= strcmp(word, "back") == 0;
         if (!event->is_return || strcmp(word, "app") == 0)
             strcpy(event->reference, follow(reading));
@@ -263,6 +268,7 @@ static void read_own(struct reading *reading, char *word)
     case STANDING_ON_REMINDER_WITHDRAWN:
     case STANDING_ON_EXTENSION_WITHDRAWN:
     case STANDING_ON_LINK_WANTED:
+    case STANDING_ON_SANCTION_ASKED:
     case STANDING_EVENT_COUNT:
         ck_abort_msg("unknown word '%s'", word);
     }
@@ -307,6 +313,7 @@ static const struct {
              {"no-remind", STANDING_ON_REMINDER_WITHDRAWN},
              {"no-extend", STANDING_ON_EXTENSION_WITHDRAWN},
              {"link", STANDING_ON_LINK_WANTED},
+             {"ask", STANDING_ON_SANCTION_ASKED},
              {"letter", STANDING_ON_MAIL}};
 
 static enum standing_kind kind_of(const char *verb)

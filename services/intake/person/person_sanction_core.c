@@ -1,0 +1,49 @@
+/* What the person's applications must know of a sanction.  SPEC 3.4. */
+#include "person_rules.h"
+
+#include <string.h>
+
+static int32_t find_sanction(const struct person_state *state, const char *association)
+{
+    int32_t place = 0;
+    while (place < state->sanction_count &&
+           strcmp(state->sanctions[place].association, association) != 0)
+        place++;
+    return place;
+}
+
+/* A sanction leaves no endorsement active. */
+static bool may_be_sanctioned(const struct person_state *state, const char *association)
+{
+    for (int32_t i = 0; i < state->standing_count; i++) {
+        if (state->standings[i].status == STANDING_ACTIVE &&
+            strcmp(state->standings[i].association, association) == 0)
+            return false;
+    }
+    return person_has_standing_at(state, association, state->standing_count);
+}
+
+struct person_sanction person_sanction_at(const struct person_state *state, const char *association)
+{
+    int32_t place = find_sanction(state, association);
+    if (place < state->sanction_count)
+        return state->sanctions[place];
+    bool must_ask = state->state == PERSON_KNOWN && may_be_sanctioned(state, association);
+    return (struct person_sanction){.state = must_ask ? SANCTION_BEING_ASKED : SANCTION_NONE,
+                                    .ended_on = WF_NO_DATE};
+}
+
+struct wf_verdict person_rule_sanction_told(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    const struct person_sanction *told = &work->event->is.sanction;
+    int32_t place = find_sanction(after, told->association);
+    if (place == PERSON_STANDINGS)
+        return person_refuse(PERSON_REASON_STANDINGS_FULL);
+    if (place == after->sanction_count)
+        after->sanction_count++;
+    after->sanctions[place] = *told;
+    after->state = PERSON_KNOWN;
+    person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, told->association);
+    return wf_applied();
+}

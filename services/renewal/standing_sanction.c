@@ -1,0 +1,50 @@
+#include "standing_sanction.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+#include <string.h>
+
+struct sanction {
+    Endorse__V1__SanctionTold message;
+    char ended[WF_DATE_TEXT];
+};
+
+static void describe(const struct standing_case *at, const struct standing *standing, wf_time now,
+                     struct sanction *sanction)
+{
+    wf_date ended = standing->lifted_on;
+    endorse__v1__sanction_told__init(&sanction->message);
+    if (ended != 0 && standing->cycle.no_sanction_on > ended)
+        ended = standing->cycle.no_sanction_on;
+    wf_date_format(ended != 0 ? ended : WF_NO_DATE, sanction->ended);
+    if (standing->phase == STANDING_SANCTIONED)
+        sanction->message.state = ENDORSE__V1__SANCTION_STATE__SANCTION_IN_FORCE;
+    else if (at->association != NULL && standing_owes_statement(at->policy, standing, at->today))
+        sanction->message.state = ENDORSE__V1__SANCTION_STATE__SANCTION_STATEMENT_OWED;
+    sanction->message.association = (char *)standing->association;
+    sanction->message.ended_on = sanction->ended;
+    sanction->message.as_of_ms = now;
+}
+
+void standing_tell_applications(const struct standing_case *at, const struct standing *before,
+                                const struct standing_event *event, struct wf_verdict verdict,
+                                struct wf_plan *plan)
+{
+    Endorse__V1__GrantAnswered answer = ENDORSE__V1__GRANT_ANSWERED__INIT;
+    struct sanction was, is;
+    bool is_applied = verdict.step == WF_APPLIED;
+    bool is_stopped = event->asked != 0 && !is_applied &&
+                      (verdict.reason == STANDING_BECAUSE_SANCTIONED ||
+                       verdict.reason == STANDING_BECAUSE_STATEMENT_OWED);
+    /* After two records were joined, the standing that takes over the grant answers it. */
+    bool is_listed = event->asked != 0 && is_applied && at->standing->joined_to[0] == '\0';
+    describe(at, before, wf_plan_now(plan), &was);
+    describe(at, at->standing, wf_plan_now(plan), &is);
+    answer.asked = event->asked;
+    answer.stopped_by = is_stopped ? &is.message : NULL;
+    if (is_stopped || is_listed)
+        wf_plan_send(plan, WF_MESSAGE_GRANT_ANSWERED, event->reference, &answer.base);
+    bool has_changed = was.message.state != is.message.state || strcmp(was.ended, is.ended) != 0;
+    if (is_stopped || has_changed || (is_applied && event->kind == STANDING_ON_SANCTION_ASKED))
+        wf_plan_send(plan, WF_MESSAGE_SANCTION_TOLD, at->standing->person, &is.message.base);
+}
