@@ -2,6 +2,8 @@
 #include "person_codec.h"
 
 #include "paper_key.h"
+#include "person_belonging_core.h"
+#include "person_check.h"
 #include "person_link_rows.h"
 #include "person_seal.h"
 #include "record_collection.h"
@@ -13,6 +15,7 @@
 #include "endorse/v1/events.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
 
+#include <stdio.h>
 #include <string.h>
 
 static const char *state_name(int value)
@@ -32,6 +35,7 @@ static const struct record_member head[] = {
     RECORD(9, TEXT, person_state, joined),
     RECORD(10, TEXT, person_state, erasure),
     RECORD(11, LONG, person_state, addressed_at),
+    RECORD(12, LONG, person_state, known.replaced_at),
 };
 static const struct record_member membership_rows[] = {
     RECORD(1, TEXT, person_membership, association),
@@ -77,7 +81,18 @@ static const struct record_member span_rows[] = {
 
 static const struct record_member other_rows[] = {RECORD(1, TEXT, person_other, id)};
 
+static const struct record_member claim_rows[] = {
+    RECORD(1, TEXT, person_claim, association),   RECORD(2, TEXT, person_claim, portal),
+    RECORD(3, INT, person_claim, finding),        RECORD(4, BOOL, person_claim, name_differs),
+    RECORD(5, BOOL, person_claim, email_differs), RECORD(6, BOOL, person_claim, is_ruled),
+};
+static const struct record_member named_rows[] = {RECORD(1, TEXT, person_named, association)};
+
 static const struct record_collection collections[] = {
+    RECORD_COLLECTION("claim", person_state, known.claim_count, known.claims, PERSON_CLAIMS,
+                      claim_rows, NULL),
+    RECORD_COLLECTION("named", person_state, known.named_count, known.named, PERSON_PORTALS,
+                      named_rows, NULL),
     RECORD_COLLECTION("other", person_state, other_count, others, PERSON_OTHERS, other_rows, NULL),
     RECORD_COLLECTION("membership", person_state, membership_count, memberships, PERSON_MEMBERSHIPS,
                       membership_rows, NULL),
@@ -112,6 +127,7 @@ void person_write(const void *state, struct wf_fields *fields)
     record_write_field(RECORD_TABLE(head), "head", state, fields);
     write_sealed("name", &person->name, fields);
     write_sealed("email", &person->email, fields);
+    write_sealed("replaced", &person->known.replaced, fields);
     if (person->profile.length > 0)
         wf_fields_add(
             fields, (struct wf_bytes){.data = (const uint8_t *)"profile", .length = 7},
@@ -157,6 +173,7 @@ int person_read(const struct wf_fields *fields, void *state, struct wf_error *er
     if (record_read(RECORD_TABLE(head), head_field->value, state, error) < 0 ||
         read_sealed(fields, "name", &person->name, error) < 0 ||
         read_sealed(fields, "email", &person->email, error) < 0 ||
+        read_sealed(fields, "replaced", &person->known.replaced, error) < 0 ||
         read_profile(fields, &person->profile, error) < 0)
         return -1;
     return record_read_collections(collections, COLLECTIONS, fields, state, error);
@@ -323,7 +340,15 @@ DECODING_FACT(exception, ExceptionGranted)
 DECODING_FACT(exception_withdrawn, ExceptionWithdrawn)
 DECODING_FACT(imported, StandingImported)
 DECODING_FACT(import_released, ImportReleased)
-DECODING_FACT(import_withdrawn, ImportWithdrawn)
+
+static void decode_import_withdrawn(struct wf_payload_reader *reader,
+                                    const ProtobufCMessage *payload, struct person_event *event)
+{
+    const Endorse__V1__ImportWithdrawn *from = (const Endorse__V1__ImportWithdrawn *)payload;
+    PAYLOAD_FIELD(reader, event->is.fact.association, import_withdrawn, from, association);
+    event->is.fact.undoes_import = true;
+    keep_data(reader, payload, event);
+}
 
 /* An act of staff without data is about the standing at their own association. */
 static void decode_staff_act(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
@@ -492,6 +517,17 @@ static void decode_said(struct wf_payload_reader *reader, const ProtobufCMessage
     wf_fields_fini(&fields);
 }
 
+static void decode_ruled(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                         struct person_event *event)
+{
+    const Endorse__V1__PersonRuled *from = (const Endorse__V1__PersonRuled *)payload;
+    struct person_claim *ruled = &event->is.ruled;
+    PAYLOAD_FIELD(reader, ruled->association, person_ruled, from, association);
+    if (from->portal[0])
+        (void)snprintf(ruled->portal, sizeof ruled->portal, "portal/%s", from->portal);
+    ruled->finding = from->is_same ? PERSON_SAME : PERSON_DIFFERENT;
+}
+
 static void decode_nothing(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                            struct person_event *event)
 {
@@ -567,6 +603,7 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_TRANSFERRED] = {decode_transferred, PERSON_EVENT_TRANSFERRED},
     [WF_MESSAGE_ERASURE_REQUESTED] = {decode_nothing, PERSON_EVENT_ERASURE},
     [WF_MESSAGE_ERASURE_REPEATED] = {decode_nothing, PERSON_EVENT_ERASURE},
+    [WF_MESSAGE_PERSON_RULED] = {decode_ruled, PERSON_EVENT_RULED},
     [WF_MESSAGE_PERSON_JOINED] = {decode_joined, PERSON_EVENT_JOINED},
     [WF_MESSAGE_PERSON_JOINING] = {decode_joining, PERSON_EVENT_JOINING},
     [WF_MESSAGE_PERSON_SAID] = {decode_said, PERSON_EVENT_SAID, .seal = person_seal_said},
@@ -637,11 +674,26 @@ static int decode_forwarded(const Endorse__V1__PersonForwarded *from, struct per
     return result;
 }
 
+static void decode_sender(const ProtobufCMessage *payload, struct person_sender *sender)
+{
+    Endorse__V1__SenderChecked *found = person_check_take(payload);
+    if (!found)
+        return;
+    sender->is_checked = true;
+    sender->is_alike = found->is_alike;
+    for (size_t i = 0; i < found->n_serves; i++)
+        person_associations_add(&sender->serves, found->serves[i]);
+    for (size_t i = 0; i < found->n_keeper_serves; i++)
+        person_associations_add(&sender->keeper_serves, found->keeper_serves[i]);
+    endorse__v1__sender_checked__free_unpacked(found, NULL);
+}
+
 int person_decode(void *service, const ProtobufCMessage *payload, void *event,
                   struct wf_error *error)
 {
     struct person_event *decoded = event;
     (void)service;
+    decode_sender(payload, &decoded->sender);
     if (decoded->meta.message == WF_MESSAGE_PERSON_FORWARDED)
         return decode_forwarded((const Endorse__V1__PersonForwarded *)payload, decoded, error);
     return decode_as((enum wf_message)decoded->meta.message, payload, decoded, error);

@@ -2,6 +2,7 @@
 
 #include "person_core.h"
 
+#include "person_belonging_core.h"
 #include "person_rules.h"
 #include "person_staff_core.h"
 #include "wf_grid.h"
@@ -90,11 +91,13 @@ static const int meaning[PERSON_EVENT_COUNT] = {
     [PERSON_EVENT_SAID] = SHARED,
 };
 
-/* Compares the states, ignoring the keeper and whether the person was known. */
+/* Compares the states, ignoring the keeper, who means the person, and whether they were known. */
 static bool says_nothing_new(const struct person_state *before, struct person_state *after)
 {
     struct person_portal keeper;
     enum person_state_id state = after->state;
+    struct person_known known = after->known;
+    after->known = before->known;
     memcpy(keeper.portal, after->keeper, sizeof keeper.portal);
     memcpy(after->keeper, before->keeper, sizeof after->keeper);
     after->state = before->state;
@@ -102,6 +105,7 @@ static bool says_nothing_new(const struct person_state *before, struct person_st
     bool is_same = memcmp(before, after, sizeof *before) == 0; // NOLINT
     memcpy(after->keeper, keeper.portal, sizeof after->keeper);
     after->state = state;
+    after->known = known;
     return is_same;
 }
 
@@ -125,7 +129,9 @@ static void finish(struct person_work *work, const struct person_state *before)
     struct person_state *after = work->after;
     int what = meaning[work->event->kind];
     bool is_same = says_nothing_new(before, after);
-    if (is_same && what & SAID && before->state != PERSON_JOINED) {
+    person_note_admitted(work, before);
+    if (is_same && what & SAID && before->state != PERSON_JOINED &&
+        person_portal_finding(after, work->event->meta.actor) != PERSON_DIFFERENT) {
         memset(work->effects, 0, sizeof *work->effects);
         person_push(work, PERSON_TELL_UNCHANGED, 0);
     }
@@ -133,6 +139,8 @@ static void finish(struct person_work *work, const struct person_state *before)
         person_push(work, PERSON_SAY_OTHERS, 0);
     finish_staff_act(work, before, is_same);
     person_follow_providers(work);
+    if (after->state == PERSON_ERASED)
+        person_forget_replaced(after);
     after->is_listed = after->name.length > 0 || after->email.length > 0;
 }
 
@@ -142,13 +150,18 @@ struct wf_verdict person_step(const void *policy, const void *before, const void
     const struct person_state *person = before;
     struct person_work work = {
         .policy = policy, .event = event, .now = now, .after = after, .effects = effects};
-    if (!person_staff_may(person, work.event))
-        return person_refuse(PERSON_REASON_OTHER_ASSOCIATION);
+    enum person_reason_id reason = person_admit(person, work.event);
+    bool is_compared =
+        reason == PERSON_REASON_OTHER_PORTAL &&
+        (work.event->kind == PERSON_EVENT_NAME || work.event->kind == PERSON_EVENT_ADDRESS);
+    if (reason != PERSON_REASON_NONE && !is_compared)
+        return person_refuse(reason);
     *work.after = *person;
-    struct wf_verdict verdict = cells[work.event->kind][person->state](&work);
+    struct wf_verdict verdict =
+        is_compared ? person_compare_only(&work) : cells[work.event->kind][person->state](&work);
     if (verdict.step != WF_APPLIED)
         memset(after, 0, sizeof *work.after);
-    else
+    else if (!is_compared)
         finish(&work, before);
     return verdict;
 }
@@ -166,7 +179,7 @@ bool person_holds(const void *state, const char **broken)
     bool bounded = p->membership_count <= PERSON_MEMBERSHIPS &&
                    p->enrolment_count <= PERSON_ENROLMENTS && p->link_count <= PERSON_LINKS &&
                    p->other_count <= PERSON_OTHERS && p->portal_count <= PERSON_PORTALS &&
-                   p->standing_count <= PERSON_STANDINGS &&
+                   p->standing_count <= PERSON_STANDINGS && p->known.claim_count <= PERSON_CLAIMS &&
                    p->activity_count <= PERSON_ACTIVITIES && p->span_count <= PERSON_SPANS;
     bool blank = p->link_count == 0 && p->name.length == 0 && p->email.length == 0;
     if (!bounded)

@@ -19,6 +19,8 @@ enum {
     PERSON_OWN_LINKS = 64, /* further links go to pages; older records may hold 256 */
     PERSON_PAGES = 16,
     PERSON_PORTALS = 16,
+    PERSON_ASSOCIATIONS = 48, /* more than a portal can serve */
+    PERSON_CLAIMS = 24,
     PERSON_OTHERS = 8, /* records that ended in this one */
     PERSON_STANDINGS = 64,
     PERSON_ACTIVITIES = 256,
@@ -117,6 +119,28 @@ struct person_other {
     char id[WF_ID_MAX + 1];
 };
 
+/* Whether a portal or an association means this person by the ID.  Stored: never change a number. */
+enum person_finding { PERSON_OPEN, PERSON_SAME, PERSON_DIFFERENT };
+struct person_claim {
+    char association[32];       /* empty: it is about the portal */
+    char portal[WF_ID_MAX + 1]; /* as actor; of an association, the one whose word led to it */
+    int32_t finding;
+    bool name_differs, email_differs;
+    bool is_ruled; /* by an operator */
+};
+struct person_named {
+    char association[32];
+};
+struct person_known { /* who means this person.  SPEC 3.13 */
+    int32_t claim_count, named_count;
+    struct person_claim claims[PERSON_CLAIMS];
+    struct person_named
+        named[PERSON_PORTALS]; /* where the keeper named them as rater or provider */
+    /* The name or address that a new keeper replaced, until it is clear that it means this person. */
+    struct person_sealed replaced;
+    wf_time replaced_at; /* 0: there is none */
+};
+
 struct person_state {
     enum person_state_id state;
     char keeper[WF_ID_MAX + 1]; /* portal of the first event, as actor */
@@ -144,6 +168,7 @@ struct person_state {
     struct person_sanction sanctions[PERSON_STANDINGS];
     struct person_activity activities[PERSON_ACTIVITIES];
     struct person_span spans[PERSON_SPANS];
+    struct person_known known;
 };
 
 enum { /* the protocol's LinkRole */
@@ -157,8 +182,21 @@ enum { /* the protocol's LinkRole */
 /* The protocol's StandingStatus. */
 enum { STANDING_WITHDRAWN = 0, STANDING_ACTIVE = 1, PERSON_ON_LEAVE = 3, PERSON_SANCTIONED = 4 };
 
+struct person_associations {
+    int32_t count;
+    char ids[PERSON_ASSOCIATIONS][32];
+};
+/* What intake looked up about the sender of an event (person_check.h).  The keeper's everyday events come without
+ * the lists. */
+struct person_sender {
+    bool is_checked; /* false: the event is from within, or an earlier release journaled it */
+    bool is_alike;   /* the name or the address resembles the one on record */
+    struct person_associations serves, keeper_serves;
+};
+
 struct person_event {
     struct wf_event_meta meta;
+    struct person_sender sender;
     enum person_event_id kind;
     uint32_t raw_size;
     uint8_t raw[PERSON_PROFILE + 256]; /* an external event, packed for forwarding */
@@ -187,6 +225,7 @@ struct person_event {
             char association[32];
             char target[32];       /* TRANSFERRED */
             wf_date until, bought; /* membership */
+            bool undoes_import;
             uint32_t size;
             uint8_t data[PERSON_DATA]; /* the event as it came, for renewal */
         } fact;
@@ -212,6 +251,7 @@ struct person_event {
             char portal[WF_ID_MAX + 1], event[WF_ID_MAX + 1]; /* JOINING: who said so */
         } join;
         struct person_state said; /* SAID: a joined record, without links and standings */
+        struct person_claim ruled;
         struct person_activity activity;
         struct person_span verified; /* VERIFIED; VERIFIED_WITHDRAWN omits `until` */
         struct {
@@ -249,6 +289,7 @@ enum person_effect_id {
     PERSON_TELL_STANDING,   /* the current standing, portal */
     PERSON_TELL_REFUSAL,    /* the current refusal, to the portal it names */
     PERSON_TELL_UNCHANGED,  /* tells the sending portal that nothing changed */
+    PERSON_TELL_REFUSED,    /* index: the reason; the record keeps only who sent the event */
     PERSON_TELL_STAFF_ACT,  /* portal */
     PERSON_TELL_NOTE,       /* the current note, portal */
     PERSON_PASS_MEMBERSHIP, /* association, until */

@@ -20,8 +20,8 @@ bool person_is_imported(const struct person_state *state, const char *associatio
     return false;
 }
 
-/* True if the event shows that its portal serves an association that imported the person.  The door
- * has checked any association in the event; for sealed events, the sealing step checked the portal. */
+/* For a journal line of an earlier release, which does not say whom its portal serves: true if the event shows
+ * that it serves an association that imported the person. */
 static bool speaks_for_her(const struct person_event *event, const struct person_state *state)
 {
     switch ((int)event->kind) {
@@ -43,10 +43,16 @@ static bool speaks_for_her(const struct person_event *event, const struct person
 void person_meet(struct person_work *work)
 {
     struct person_state *after = work->after;
+    const struct person_event *event = work->event;
     after->state = PERSON_KNOWN;
-    if (!after->keeper[0] && person_is_portal(work->event->meta.actor) &&
-        (!person_is_imported(after, NULL) || speaks_for_her(work->event, after)))
-        memcpy(after->keeper, work->event->meta.actor, sizeof after->keeper);
+    if (after->keeper[0] || !person_is_portal(event->meta.actor) ||
+        !(event->sender.is_checked
+              ? person_may_keep(after, event)
+              : !person_is_imported(after, NULL) || speaks_for_her(event, after)))
+        return;
+    memcpy(after->keeper, event->meta.actor, sizeof after->keeper);
+    if (event->sender.is_checked)
+        person_note_keeper(work);
 }
 
 bool person_is_kept_elsewhere(const struct person_work *work)
@@ -73,13 +79,28 @@ void person_remember_portal(struct person_state *state, const char *association,
     memcpy(known->portal, portal, strlen(portal));
 }
 
+void person_set_name(struct person_work *work, const struct person_sealed *name)
+{
+    work->after->name = *name;
+    person_touch_papers(work);
+}
+
+void person_set_address(struct person_work *work, const struct person_sealed *email)
+{
+    if (work->after->email.length > 0 && memcmp(&work->after->email, email, sizeof *email) != 0)
+        work->after->addressed_at = work->now;
+    work->after->email = *email;
+    person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
+    person_touch_papers(work);
+}
+
 struct wf_verdict person_rule_name(struct person_work *work)
 {
     if (person_is_kept_elsewhere(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
     person_meet(work);
-    work->after->name = work->event->is.sealed;
-    person_touch_papers(work);
+    if (person_compare_first(work))
+        person_set_name(work, &work->event->is.sealed);
     return wf_applied();
 }
 
@@ -88,12 +109,8 @@ struct wf_verdict person_rule_address(struct person_work *work)
     if (person_is_kept_elsewhere(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
     person_meet(work);
-    if (work->after->email.length > 0 &&
-        memcmp(&work->after->email, &work->event->is.sealed, sizeof work->after->email) != 0)
-        work->after->addressed_at = work->now;
-    work->after->email = work->event->is.sealed;
-    person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
-    person_touch_papers(work);
+    if (person_compare_first(work))
+        person_set_address(work, &work->event->is.sealed);
     return wf_applied();
 }
 

@@ -125,6 +125,7 @@ struct wf_verdict person_rule_take_over(struct person_work *work)
     take_memberships(work, said);
     take_enrolments(after, said);
     take_spans(after, said);
+    person_take_claims(after, said);
     for (int32_t i = 0; i < said->portal_count; i++)
         person_remember_portal(after, said->portals[i].association, said->portals[i].portal);
     for (int32_t i = 0; i < said->activity_count; i++)
@@ -183,6 +184,8 @@ static void copy(struct person_state *after, const struct person_state *said)
     memcpy(after->memberships, said->memberships, sizeof after->memberships);
     after->enrolment_count = said->enrolment_count;
     memcpy(after->enrolments, said->enrolments, sizeof after->enrolments);
+    after->known.claim_count = said->known.claim_count;
+    memcpy(after->known.claims, said->known.claims, sizeof after->known.claims);
     after->span_count = said->span_count;
     memcpy(after->spans, said->spans, sizeof after->spans);
     after->sanction_count = said->sanction_count;

@@ -119,8 +119,12 @@ struct wf_verdict person_rule_linked(struct person_work *work)
     int32_t place = person_keep_link(work, link);
     if (place == PERSON_LINKS)
         return person_refuse(PERSON_REASON_LINKS_FULL);
-    if (link->role == LINKED_APPLICANT)
+    if (link->role == LINKED_APPLICANT) {
         person_remember_portal(work->after, link->association, work->event->is.linked.portal);
+        person_note_case(work, work->event->is.linked.portal, link->association);
+    }
+    if (link->role == LINKED_RATER || link->role == LINKED_PROVIDER)
+        person_note_helper(work, work->event->is.linked.portal, link->association);
     if (link->role == LINKED_PAPER)
         person_push(work, PERSON_TOUCHED, place)->categories = 1;
     else

@@ -4,6 +4,7 @@
 #include "badge.h"
 #include "intake_machines.h"
 #include "intake_service.h"
+#include "person_belonging_core.h"
 #include "person_codec.h"
 #include "person_directory.h"
 #include "person_staff_core.h"
@@ -38,6 +39,7 @@ struct facts {
     Endorse__V1__EndorsedSpan rows[PERSON_SPANS];
     Endorse__V1__EndorsedSpan *list[PERSON_SPANS];
     char from[PERSON_SPANS][WF_DATE_TEXT], until[PERSON_SPANS][WF_DATE_TEXT];
+    char *mistaken[PERSON_CLAIMS];
     char member_until[WF_DATE_TEXT], enrolled_until[WF_DATE_TEXT];
     Endorse__V1__SanctionTold sanction;
     char sanction_ended[WF_DATE_TEXT];
@@ -81,6 +83,12 @@ static void fill(struct facts *facts, const struct person_telling *person, const
     message->enrolled = enrolment != NULL;
     message->enrolled_until_on = facts->enrolled_until;
     fill_spans(facts, state);
+    message->mistaken = facts->mistaken;
+    for (int32_t i = 0; i < state->known.claim_count; i++) {
+        if (state->known.claims[i].finding == PERSON_DIFFERENT)
+            facts->mistaken[message->n_mistaken++] =
+                (char *)person_claim_party(&state->known.claims[i]);
+    }
 }
 
 static void send_touched(struct wf_plan *plan, const Endorse__V1__PersonFacts *facts,
@@ -627,7 +635,8 @@ static void tell_progress(struct person_telling *person, const struct person_eff
     else if (event->kind == PERSON_EVENT_JOINING)
         tell_applied(person, event->is.join.portal, event->is.join.event,
                      wf_message_row(WF_MESSAGE_PERSON_JOINED)->type);
-    else if (is_forwarded && !has_effect(effects, PERSON_TELL_UNCHANGED))
+    else if (is_forwarded && !has_effect(effects, PERSON_TELL_UNCHANGED) &&
+             !has_effect(effects, PERSON_TELL_REFUSED))
         tell_applied(person, meta->actor, meta->message_id,
                      wf_message_row((enum wf_message)meta->message)->type);
 }
@@ -687,6 +696,23 @@ static void say_all(struct person_telling *person)
     free(all);
 }
 
+/* If this record refuses to be joined, the portal gets that as the refusal of its person.joined event. */
+static void tell_refusal(struct person_telling *person, enum person_reason_id reason)
+{
+    const struct person_event *event = person->event;
+    bool is_joining = event->kind == PERSON_EVENT_JOINING;
+    const char *id = is_joining ? event->is.join.event : event->meta.message_id;
+    enum wf_message message =
+        is_joining ? WF_MESSAGE_PERSON_JOINED : (enum wf_message)event->meta.message;
+    telling_tell(&person->telling,
+                 (struct told){.outcome = INTAKE_OUTCOME_EVENT_REFUSED,
+                               .portal = is_joining ? event->is.join.portal : event->meta.actor,
+                               .cause = id,
+                               .data = telling_refusal(id, wf_message_row(message)->type,
+                                                       person_reasons[reason].code,
+                                                       person_reasons[reason].text)});
+}
+
 static void carry_out(struct person_telling *person, const struct person_effect *effect)
 {
     switch (effect->kind) {
@@ -728,6 +754,9 @@ static void carry_out(struct person_telling *person, const struct person_effect 
         break;
     case PERSON_TELL_UNCHANGED:
         tell_unchanged(person);
+        break;
+    case PERSON_TELL_REFUSED:
+        tell_refusal(person, (enum person_reason_id)effect->index);
         break;
     case PERSON_TELL_STAFF_ACT:
         tell_staff_act(person, effect->portal);
@@ -781,23 +810,6 @@ static void carry_out(struct person_telling *person, const struct person_effect 
     case PERSON_EFFECT_NONE:
         break;
     }
-}
-
-/* If this record refuses to be joined, the portal gets that as the refusal of its person.joined event. */
-static void tell_refusal(struct person_telling *person, enum person_reason_id reason)
-{
-    const struct person_event *event = person->event;
-    bool is_joining = event->kind == PERSON_EVENT_JOINING;
-    const char *id = is_joining ? event->is.join.event : event->meta.message_id;
-    enum wf_message message =
-        is_joining ? WF_MESSAGE_PERSON_JOINED : (enum wf_message)event->meta.message;
-    telling_tell(&person->telling,
-                 (struct told){.outcome = INTAKE_OUTCOME_EVENT_REFUSED,
-                               .portal = is_joining ? event->is.join.portal : event->meta.actor,
-                               .cause = id,
-                               .data = telling_refusal(id, wf_message_row(message)->type,
-                                                       person_reasons[reason].code,
-                                                       person_reasons[reason].text)});
 }
 
 int person_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,

@@ -28,16 +28,44 @@ person_rule person_rule_refuse_unknown;
 /* The first portal to send an event about a person becomes their keeper.  An operator never does.
  * SPEC 3.2. */
 void person_meet(struct person_work *work);
-/* Staff pass, because person_staff_may() has judged them. */
+/* Staff pass, because person_admit() has judged them. */
 bool person_is_kept_elsewhere(const struct person_work *work);
 /* A full list drops its oldest portal; in practice no one has sixteen. */
 void person_remember_portal(struct person_state *state, const char *association,
                             const char *portal);
+void person_set_name(struct person_work *work, const struct person_sealed *name);
+void person_set_address(struct person_work *work, const struct person_sealed *email);
 person_rule person_rule_name;
 person_rule person_rule_address;
 person_rule person_rule_residence;
 person_rule person_rule_profile;
 person_rule person_rule_reader;
+
+/* ---- person_admit_core.c ---- */
+/* Returns why the sender may not send this event about this person, or NONE. */
+enum person_reason_id person_admit(const struct person_state *state,
+                                   const struct person_event *event);
+/* True if the portal that sent the event is the keeper, or may become it. */
+bool person_may_keep(const struct person_state *state, const struct person_event *event);
+/* Remembers the grounds on which an applied event brought in an association. */
+void person_note_admitted(struct person_work *work, const struct person_state *before);
+
+/* ---- person_claims_core.c ---- */
+/* A portal that has shown that it means this person opens a case at the association. */
+void person_note_case(struct person_work *work, const char *actor, const char *association);
+/* An import or a transfer says that the association means this person. */
+void person_vouch(struct person_work *work, const char *association);
+/* An application of this portal names the person as a rater or a provider. */
+void person_note_helper(struct person_work *work, const char *portal, const char *association);
+/* A new keeper of someone whom others entered has yet to show that it means them. */
+void person_note_keeper(struct person_work *work);
+void person_forget_replaced(struct person_state *state);
+void person_take_claims(struct person_state *after, const struct person_state *said);
+/* For a name or an address from a portal that may not change it. */
+person_rule person_compare_only;
+/* For one from a portal that may.  False: it means someone else, and has been told. */
+bool person_compare_first(struct person_work *work);
+person_rule person_rule_ruled;
 
 /* ---- person_links_core.c ---- */
 /* Notifies the links that have this role.  A NULL association means all associations. */

@@ -8,7 +8,8 @@
 
 /* Whose act the event is, also where renewal or another record passes it on. */
 const char *person_actor_of(const struct person_event *event);
-/* True for every event that is not of staff. */
+/* How releases up to 0.3 judged staff.  Their journal lines must still decide as they did; all other events are
+ * judged by person_admit().  True for every event that is not of staff. */
 bool person_staff_may(const struct person_state *state, const struct person_event *event);
 
 #endif

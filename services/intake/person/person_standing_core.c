@@ -1,4 +1,5 @@
 /* Standings, periods of endorsement, and facts for renewal.  SPEC 3.4, 3.6. */
+#include "person_belonging_core.h"
 #include "person_rules.h"
 #include "wf_staff.h"
 
@@ -202,9 +203,12 @@ void person_tell_portals(struct person_work *work, enum person_effect_id kind, i
 {
     struct person_state *after = work->after;
     bool told = false;
+    if (person_association_finding(after, association) == PERSON_DIFFERENT)
+        return;
     for (int32_t i = 0; i < after->portal_count; i++) {
         if (strcmp(after->portals[i].association, association) != 0 ||
-            !person_is_portal(after->portals[i].portal))
+            !person_is_portal(after->portals[i].portal) ||
+            person_portal_finding(after, after->portals[i].portal) == PERSON_DIFFERENT)
             continue;
         struct person_effect *effect = person_push(work, kind, index);
         memcpy(effect->portal, after->portals[i].portal, sizeof effect->portal);

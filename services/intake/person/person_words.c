@@ -1,5 +1,6 @@
 /* A person's story and state, for `endorsectl show`.  SPEC 3. */
 
+#include "person_belonging_core.h"
 #include "person_plan.h"
 #include "telling.h"
 #include "wf_json.h"
@@ -102,16 +103,18 @@ static const char *note_text(const char *about)
 void person_say_event(const void *event, const char *locale, struct wf_buffer *out)
 {
     const struct person_event *told = event;
+    /* What a portal sends is not always recorded if it had to be looked up. */
+    bool is_compared = person_is_portal(told->meta.actor) && told->sender.serves.count > 0;
     (void)locale;
     switch (told->kind) {
     case PERSON_EVENT_TICK:
         wf_buffer_text(out, TEXT_TICK);
         break;
     case PERSON_EVENT_NAME:
-        wf_buffer_text(out, TEXT_NAME);
+        wf_buffer_text(out, is_compared ? TEXT_NAME_COMPARED : TEXT_NAME);
         break;
     case PERSON_EVENT_ADDRESS:
-        wf_buffer_text(out, TEXT_ADDRESS);
+        wf_buffer_text(out, is_compared ? TEXT_ADDRESS_COMPARED : TEXT_ADDRESS);
         break;
     case PERSON_EVENT_RESIDENCE:
         wf_buffer_text(out, TEXT_RESIDENCE);
@@ -200,6 +203,10 @@ void person_say_event(const void *event, const char *locale, struct wf_buffer *o
                    told->is.told.categories ? TEXT_PROVIDER_ENDORSED : TEXT_PROVIDER_NOT_ENDORSED,
                    {"entry", told->is.told.activity});
         break;
+    case PERSON_EVENT_RULED:
+        wf_say(out, told->is.ruled.finding == PERSON_SAME ? TEXT_RULED_SAME : TEXT_RULED_DIFFERENT,
+               {"party", person_claim_party(&told->is.ruled)});
+        break;
     case PERSON_EVENT_COUNT:
         break;
     }
@@ -241,6 +248,18 @@ static json_t *pages_json(uint32_t pages)
     return list;
 }
 
+/* The portals and associations with this finding, or NULL if there are none. */
+static json_t *claims_json(const struct person_state *person, enum person_finding finding)
+{
+    json_auto_t *list = json_array();
+    for (int32_t i = 0; i < person->known.claim_count; i++) {
+        const struct person_claim *claim = &person->known.claims[i];
+        if (claim->finding == (int32_t)finding)
+            (void)json_array_append_new(list, json_string(person_claim_party(claim)));
+    }
+    return json_array_size(list) ? json_incref(list) : NULL;
+}
+
 void person_show(const void *state, struct wf_buffer *json)
 {
     const struct person_state *person = state;
@@ -263,6 +282,8 @@ void person_show(const void *state, struct wf_buffer *json)
         (void)json_array_append_new(others, json_string(person->others[i].id));
     json_member(object, "otherRecords", others);
     json_member(object, "keeper", json_string(person->keeper));
+    json_member(object, "sharedWith", claims_json(person, PERSON_SAME));
+    json_member(object, "someoneElseFor", claims_json(person, PERSON_DIFFERENT));
     json_member(object, "hasName", json_boolean(person->name.length > 0));
     json_member(object, "hasAddress", json_boolean(person->email.length > 0));
     json_member(object, "memberships", memberships);

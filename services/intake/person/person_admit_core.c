@@ -1,0 +1,155 @@
+/* Which events of portals and staff reach the rules of a person's record.  SPEC 3.2 and 3.12. */
+#include "person_belonging_core.h"
+#include "person_rules.h"
+#include "person_staff_core.h"
+#include "wf_staff.h"
+
+#include <string.h>
+
+/* What an event needs of its sender.  One without a row needs the most. */
+enum need {
+    NEEDS_RECORD,  /* it changes who the person is, for everyone who has them */
+    NEEDS_SAY,     /* it takes something away */
+    NEEDS_CASE,    /* it adds to a case at an association, and may open one */
+    NEEDS_NOTHING, /* it is an association's own word about anyone, or a report */
+};
+static const enum need needs[PERSON_EVENT_COUNT] = {
+    [PERSON_EVENT_ERASURE] = NEEDS_SAY,
+    [PERSON_EVENT_ACTIVITY_WITHDRAWN] = NEEDS_SAY,
+    [PERSON_EVENT_MEMBERSHIP_VERIFIED] = NEEDS_CASE,
+    [PERSON_EVENT_MEMBERSHIP_EXPIRED] = NEEDS_CASE,
+    [PERSON_EVENT_STANDING_FACT] = NEEDS_CASE,
+    [PERSON_EVENT_TRANSFERRED] = NEEDS_CASE,
+    [PERSON_EVENT_ACTIVITY] = NEEDS_CASE,
+    [PERSON_EVENT_ENROLLED] = NEEDS_NOTHING,
+    [PERSON_EVENT_VERIFIED] = NEEDS_NOTHING,
+    [PERSON_EVENT_VERIFIED_WITHDRAWN] = NEEDS_NOTHING,
+    [PERSON_EVENT_READER] = NEEDS_NOTHING,
+};
+
+/* Returns "" if the event names none. */
+static const char *association_of(const struct person_event *event)
+{
+    switch ((int)event->kind) {
+    case PERSON_EVENT_MEMBERSHIP_VERIFIED:
+    case PERSON_EVENT_MEMBERSHIP_EXPIRED:
+    case PERSON_EVENT_STANDING_FACT:
+    case PERSON_EVENT_TRANSFERRED:
+        return event->is.fact.association;
+    case PERSON_EVENT_ENROLLED:
+        return event->is.enrolment.association;
+    case PERSON_EVENT_VERIFIED:
+    case PERSON_EVENT_VERIFIED_WITHDRAWN:
+        return event->is.verified.association;
+    default:
+        return "";
+    }
+}
+
+/* An association that means someone else can still take back what it put on the record. */
+static bool takes_back(const struct person_state *state, const struct person_event *event)
+{
+    return (event->kind == PERSON_EVENT_VERIFIED_WITHDRAWN ||
+            event->kind == PERSON_EVENT_MEMBERSHIP_EXPIRED ||
+            (event->kind == PERSON_EVENT_STANDING_FACT && event->is.fact.undoes_import)) &&
+           person_association_finding(state, association_of(event)) == PERSON_DIFFERENT;
+}
+
+bool person_may_keep(const struct person_state *state, const struct person_event *event)
+{
+    const char *actor = person_actor_of(event);
+    int32_t place = person_find_claim(state, actor, "");
+    bool is_same = person_portal_finding(state, actor) == PERSON_SAME;
+    struct person_associations own;
+    if (state->keeper[0])
+        return strcmp(state->keeper, actor) == 0;
+    if (person_is_unclaimed(state) || (is_same && state->known.claims[place].is_ruled))
+        return true;
+    person_associations(state, &own);
+    return own.count == 0 ? is_same : person_associations_have(&event->sender.serves, own.ids[0]);
+}
+
+static bool speaks_for_any(const struct person_state *state, const struct person_event *event)
+{
+    const struct person_associations *serves = &event->sender.serves;
+    bool does = person_is_unclaimed(state) || strcmp(state->keeper, person_actor_of(event)) == 0;
+    for (int32_t i = 0; i < serves->count && !does; i++)
+        does = person_speaks_for(state, event, serves->ids[i]);
+    return does;
+}
+
+/* A record that is joined into another ends for every association that has it. */
+static bool may_end(const struct person_state *state, const struct person_event *event)
+{
+    struct person_associations own;
+    person_associations(state, &own);
+    for (int32_t i = 0; i < own.count; i++) {
+        if (!person_associations_have(&event->sender.serves, own.ids[i]))
+            return false;
+    }
+    return true;
+}
+
+/* Hours name no association, so any of the sender's will do. */
+static enum person_reason_id may_add(const struct person_state *state,
+                                     const struct person_event *event)
+{
+    const struct person_sender *sender = &event->sender;
+    const char *actor = person_actor_of(event), *association = association_of(event);
+    enum person_reason_id reason = person_may_enter(state, actor, sender, association, "");
+    for (int32_t i = 0; i < sender->serves.count && reason && !association[0]; i++)
+        reason = person_may_enter(state, actor, sender, sender->serves.ids[i], "");
+    return reason;
+}
+
+enum person_reason_id person_admit(const struct person_state *state,
+                                   const struct person_event *event)
+{
+    const char *actor = person_actor_of(event), *association = association_of(event);
+    bool is_staff = wf_is_staff(actor);
+    enum person_reason_id foreign =
+        is_staff ? PERSON_REASON_OTHER_ASSOCIATION : PERSON_REASON_OTHER_PORTAL;
+    if (!event->sender.is_checked)
+        return person_staff_may(state, event) ? PERSON_REASON_NONE : foreign;
+    if (is_staff && association[0] && !wf_is_staff_of(actor, association))
+        return foreign;
+    if ((!is_staff && !person_is_portal(actor)) || state->state != PERSON_KNOWN ||
+        takes_back(state, event))
+        return PERSON_REASON_NONE;
+    if (person_is_mistaken(state, actor, association))
+        return PERSON_REASON_DIFFERENT_PERSON;
+    bool may = true;
+    switch (needs[event->kind]) {
+    case NEEDS_RECORD:
+        may = is_staff ? speaks_for_any(state, event) : person_may_keep(state, event);
+        if (event->kind == PERSON_EVENT_JOINING && strcmp(state->keeper, actor) != 0)
+            may = may && may_end(state, event);
+        break;
+    case NEEDS_SAY:
+        may = speaks_for_any(state, event) ||
+              (!is_staff && event->kind != PERSON_EVENT_ERASURE && person_may_keep(state, event));
+        break;
+    case NEEDS_CASE:
+        return may_add(state, event);
+    case NEEDS_NOTHING:
+        break;
+    }
+    return may ? PERSON_REASON_NONE : foreign;
+}
+
+void person_note_admitted(struct person_work *work, const struct person_state *before)
+{
+    const struct person_event *event = work->event;
+    const char *actor = person_actor_of(event), *association = association_of(event);
+    if (!event->sender.is_checked || before->state != PERSON_KNOWN ||
+        needs[event->kind] != NEEDS_CASE || !association[0] || strcmp(before->keeper, actor) == 0)
+        return;
+    /* An operator's import has compared the name and the address. */
+    if (!wf_is_staff(actor) && !person_is_portal(actor))
+        person_vouch(work, association);
+    else
+        person_note_case(work, actor, association);
+    if (event->kind == PERSON_EVENT_TRANSFERRED &&
+        person_tie_to(before, association, &event->sender.keeper_serves) == PERSON_OWN)
+        person_vouch(work, event->is.fact.target);
+}

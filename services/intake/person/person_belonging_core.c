@@ -1,0 +1,254 @@
+#include "person_belonging_core.h"
+
+#include "person_staff_core.h"
+#include "wf_staff.h"
+
+#include <string.h>
+
+bool person_associations_have(const struct person_associations *list, const char *association)
+{
+    for (int32_t i = 0; i < list->count; i++) {
+        if (strcmp(list->ids[i], association) == 0)
+            return true;
+    }
+    return false;
+}
+
+void person_associations_add(struct person_associations *list, const char *association)
+{
+    size_t size = strlen(association) + 1;
+    if (list->count < PERSON_ASSOCIATIONS && size <= sizeof list->ids[0] &&
+        !person_associations_have(list, association))
+        memcpy(list->ids[list->count++], association, size);
+}
+
+/* ---- who means this person by the ID ---- */
+
+int32_t person_find_claim(const struct person_state *state, const char *portal,
+                          const char *association)
+{
+    for (int32_t i = 0; i < state->known.claim_count; i++) {
+        const struct person_claim *claim = &state->known.claims[i];
+        if (strcmp(claim->association, association) == 0 &&
+            (association[0] || strcmp(claim->portal, portal) == 0))
+            return i;
+    }
+    return -1;
+}
+
+const char *person_claim_party(const struct person_claim *claim)
+{
+    return claim->association[0] ? claim->association : claim->portal;
+}
+
+static enum person_finding finding_at(const struct person_state *state, int32_t place)
+{
+    return place < 0 ? PERSON_OPEN : (enum person_finding)state->known.claims[place].finding;
+}
+
+enum person_finding person_portal_finding(const struct person_state *state, const char *portal)
+{
+    return finding_at(state, person_find_claim(state, portal, ""));
+}
+
+enum person_finding person_association_finding(const struct person_state *state,
+                                               const char *association)
+{
+    return finding_at(state, association[0] ? person_find_claim(state, "", association) : -1);
+}
+
+bool person_is_mistaken(const struct person_state *state, const char *actor,
+                        const char *association)
+{
+    return person_portal_finding(state, actor) == PERSON_DIFFERENT ||
+           person_association_finding(state, association) == PERSON_DIFFERENT;
+}
+
+bool person_has_portal(const struct person_state *state, const char *portal,
+                       const char *association)
+{
+    for (int32_t i = 0; i < state->portal_count; i++) {
+        const struct person_portal *known = &state->portals[i];
+        if (strcmp(known->portal, portal) == 0 &&
+            (!association || strcmp(known->association, association) == 0))
+            return true;
+    }
+    return false;
+}
+
+/* ---- associations ---- */
+
+void person_associations_on_record(const struct person_state *state,
+                                   struct person_associations *list)
+{
+    list->count = 0;
+    for (int32_t i = 0; i < state->portal_count; i++)
+        person_associations_add(list, state->portals[i].association);
+    for (int32_t i = 0; i < state->standing_count; i++)
+        person_associations_add(list, state->standings[i].association);
+    for (int32_t i = 0; i < state->membership_count; i++)
+        person_associations_add(list, state->memberships[i].association);
+}
+
+void person_associations(const struct person_state *state, struct person_associations *list)
+{
+    struct person_associations all;
+    person_associations_on_record(state, &all);
+    list->count = 0;
+    for (int32_t i = 0; i < all.count; i++) {
+        if (person_association_finding(state, all.ids[i]) != PERSON_DIFFERENT)
+            person_associations_add(list, all.ids[i]);
+    }
+}
+
+bool person_belongs_to(const struct person_state *state, const char *association)
+{
+    struct person_associations own;
+    person_associations(state, &own);
+    return person_associations_have(&own, association);
+}
+
+static bool belongs_to_any(const struct person_state *state, const struct person_associations *list)
+{
+    struct person_associations own;
+    person_associations(state, &own);
+    for (int32_t i = 0; i < own.count; i++) {
+        if (person_associations_have(list, own.ids[i]))
+            return true;
+    }
+    return false;
+}
+
+bool person_is_unclaimed(const struct person_state *state)
+{
+    return !state->keeper[0] && state->name.length == 0 && state->email.length == 0 &&
+           state->portal_count == 0 && state->standing_count == 0 && state->membership_count == 0;
+}
+
+bool person_is_home(const struct person_state *state, const char *association,
+                    const struct person_associations *keeper_serves)
+{
+    struct person_associations own;
+    if (state->keeper[0])
+        return person_associations_have(keeper_serves, association);
+    person_associations(state, &own);
+    return own.count > 0 && strcmp(own.ids[0], association) == 0;
+}
+
+/* A reviewer's link does not count, because staff can assign any ID that they typed into an invitation. */
+static bool helps(const struct person_state *state, const char *association)
+{
+    bool does = person_enrolment_at(state, association) != NULL;
+    for (int32_t i = 0; i < state->known.named_count; i++)
+        does |= strcmp(state->known.named[i].association, association) == 0;
+    for (int32_t i = 0; i < state->link_count; i++) {
+        const struct person_link *link = &state->links[i];
+        does |= (link->role == LINKED_RATER || link->role == LINKED_PROVIDER) &&
+                strcmp(link->association, association) == 0;
+    }
+    return does;
+}
+
+/* The keeper has this person for the association's sake, and for no case of their own. */
+static bool is_entered_for(const struct person_state *state, const char *association,
+                           const struct person_associations *keeper_serves)
+{
+    return state->keeper[0] && person_associations_have(keeper_serves, association) &&
+           !belongs_to_any(state, keeper_serves) &&
+           (keeper_serves->count == 1 || helps(state, association));
+}
+
+enum person_tie person_tie_to(const struct person_state *state, const char *association,
+                              const struct person_associations *keeper_serves)
+{
+    enum person_finding finding = person_association_finding(state, association);
+    if (finding == PERSON_DIFFERENT)
+        return PERSON_MISTAKEN;
+    if (!person_belongs_to(state, association))
+        return is_entered_for(state, association, keeper_serves) ? PERSON_ENTERED : PERSON_STRANGER;
+    return finding == PERSON_SAME || person_is_home(state, association, keeper_serves)
+               ? PERSON_OWN
+               : PERSON_UNPROVEN;
+}
+
+/* A registry has made the name of an endorsed person public. */
+bool person_shows_name(const struct person_state *state, const char *association,
+                       const struct person_associations *keeper_serves)
+{
+    enum person_tie tie = person_tie_to(state, association, keeper_serves);
+    if (tie != PERSON_STRANGER)
+        return tie != PERSON_MISTAKEN;
+    return state->standing_count > 0 || helps(state, association) ||
+           (state->keeper[0] && person_associations_have(keeper_serves, association));
+}
+
+/* ---- who may act ---- */
+
+bool person_speaks_for(const struct person_state *state, const struct person_event *event,
+                       const char *association)
+{
+    const char *actor = person_actor_of(event);
+    enum person_tie tie = person_tie_to(state, association, &event->sender.keeper_serves);
+    if (wf_is_staff(actor))
+        return wf_is_staff_of(actor, association) && tie >= PERSON_ENTERED;
+    if (!person_is_portal(actor))
+        return strncmp(actor, "operator/", strlen("operator/")) == 0;
+    enum person_finding finding = person_portal_finding(state, actor);
+    if (finding == PERSON_DIFFERENT ||
+        !person_associations_have(&event->sender.serves, association))
+        return false;
+    if (strcmp(state->keeper, actor) == 0)
+        return tie >= PERSON_ENTERED;
+    return tie == PERSON_OWN &&
+           (finding == PERSON_SAME || person_has_portal(state, actor, association));
+}
+
+static bool is_endorsed_at(const struct person_state *state, const char *association)
+{
+    for (int32_t i = 0; i < state->standing_count; i++) {
+        if (state->standings[i].status == STANDING_ACTIVE &&
+            strcmp(state->standings[i].association, association) == 0)
+            return true;
+    }
+    return false;
+}
+
+enum person_reason_id person_may_enter(const struct person_state *state, const char *actor,
+                                       const struct person_sender *sender, const char *association,
+                                       const char *transfer_from)
+{
+    if (person_is_mistaken(state, actor, association))
+        return PERSON_REASON_DIFFERENT_PERSON;
+    if (person_is_unclaimed(state) || strcmp(state->keeper, actor) == 0 ||
+        person_portal_finding(state, actor) == PERSON_SAME ||
+        person_association_finding(state, association) == PERSON_SAME ||
+        belongs_to_any(state, &sender->serves) || is_endorsed_at(state, transfer_from))
+        return PERSON_REASON_NONE;
+    /* One portal of an association may enter the people, and another their cases. */
+    if (state->keeper[0] && person_associations_have(&sender->keeper_serves, association) &&
+        !belongs_to_any(state, &sender->keeper_serves))
+        return PERSON_REASON_NONE;
+    return wf_is_staff(actor) ? PERSON_REASON_OTHER_ASSOCIATION : PERSON_REASON_UNRECOGNIZED;
+}
+
+/* ---- records that may mix two people ---- */
+
+static bool has_open_case(const struct person_state *state, const char *association)
+{
+    bool has = is_endorsed_at(state, association);
+    for (int32_t i = 0; i < state->link_count; i++)
+        has |= state->links[i].role == LINKED_APPLICANT &&
+               strcmp(state->links[i].association, association) == 0;
+    return has;
+}
+
+enum person_doubt person_doubt_at(const struct person_state *state, const char *association,
+                                  const struct person_associations *keeper_serves)
+{
+    enum person_tie tie = person_tie_to(state, association, keeper_serves);
+    if (state->state != PERSON_KNOWN)
+        return PERSON_NO_DOUBT;
+    if (tie == PERSON_MISTAKEN && has_open_case(state, association))
+        return PERSON_DOUBT_LEFT;
+    return tie == PERSON_UNPROVEN ? PERSON_DOUBT_UNPROVEN : PERSON_NO_DOUBT;
+}

@@ -1,0 +1,76 @@
+/* person_belonging_core.h - whose person it is: the one answer for the acts and reads of portals and staff.  Pure.
+ * SPEC 3.2. */
+#ifndef PERSON_BELONGING_CORE_H
+#define PERSON_BELONGING_CORE_H
+
+#include "person_core.h"
+
+/* What a person is to one association, from least to most. */
+enum person_tie {
+    PERSON_MISTAKEN, /* it means someone else by this ID */
+    PERSON_STRANGER, /* at most it has named them as a rater, reviewer, or supervisor */
+    PERSON_UNPROVEN, /* it has a case on the record, but nothing shows that it means this person */
+    PERSON_ENTERED,  /* its portal entered them, and they have no case there */
+    PERSON_OWN
+};
+
+bool person_associations_have(const struct person_associations *list, const char *association);
+void person_associations_add(struct person_associations *list, const char *association);
+
+/* Lists the associations where the person applied, is endorsed or a member, or was entered by staff or an import.
+ * One that means someone else by the ID is left out. */
+void person_associations(const struct person_state *state, struct person_associations *list);
+bool person_belongs_to(const struct person_state *state, const char *association);
+/* True for the associations of the keeper's portal or, without a keeper, for the first one on the record. */
+bool person_is_home(const struct person_state *state, const char *association,
+                    const struct person_associations *keeper_serves);
+enum person_tie person_tie_to(const struct person_state *state, const char *association,
+                              const struct person_associations *keeper_serves);
+/* Whether the association's staff see the name.  The email and home address need PERSON_ENTERED or more. */
+bool person_shows_name(const struct person_state *state, const char *association,
+                       const struct person_associations *keeper_serves);
+/* True if the record says nothing about who the person is or whose they are. */
+bool person_is_unclaimed(const struct person_state *state);
+
+/* Returns the index of what is known of a portal, with `association` "", or of an association.  -1: nothing is. */
+int32_t person_find_claim(const struct person_state *state, const char *portal,
+                          const char *association);
+/* The association that a claim is about, or else its portal. */
+const char *person_claim_party(const struct person_claim *claim);
+/* Whether a portal ("portal/<id>"), or an association, means this person by the ID. */
+enum person_finding person_portal_finding(const struct person_state *state, const char *portal);
+enum person_finding person_association_finding(const struct person_state *state,
+                                               const char *association);
+/* True if the portal has had an application or a transfer of theirs at the association, or at any if it is NULL. */
+bool person_has_portal(const struct person_state *state, const char *portal,
+                       const char *association);
+
+/* Whether the sender of the event may change or erase what the association holds of the person. */
+bool person_speaks_for(const struct person_state *state, const struct person_event *event,
+                       const char *association);
+/* Returns why the actor cannot open a case for the person at the association, or NONE.  `transfer_from` is the
+ * association from which the case brings an endorsement, or "". */
+enum person_reason_id person_may_enter(const struct person_state *state, const char *actor,
+                                       const struct person_sender *sender, const char *association,
+                                       const char *transfer_from);
+/* True if the actor, or the association for which they act, means someone else by this ID. */
+bool person_is_mistaken(const struct person_state *state, const char *actor,
+                        const char *association);
+
+/* Returns the name or the address with which the actor's is compared, or NULL if nothing is left to find out. */
+const struct person_sealed *person_compared_with(const struct person_state *state,
+                                                 const char *actor, bool is_name);
+
+/* Why an operator should look at a record.  SPEC 3.13. */
+enum person_doubt {
+    PERSON_NO_DOUBT,
+    PERSON_DOUBT_UNPROVEN, /* the association may mean someone else */
+    PERSON_DOUBT_LEFT      /* it does, and still has an open application or an endorsement here */
+};
+enum person_doubt person_doubt_at(const struct person_state *state, const char *association,
+                                  const struct person_associations *keeper_serves);
+/* Like person_associations(), but also with those that mean someone else. */
+void person_associations_on_record(const struct person_state *state,
+                                   struct person_associations *list);
+
+#endif

@@ -1,0 +1,321 @@
+#include "person_check.h"
+
+#include "application_core.h"
+#include "intake_machines.h"
+#include "intake_service.h"
+#include "person_belonging_core.h"
+#include "person_seal.h"
+#include "wf_arena.h"
+#include "wf_current.h"
+#include "wf_names.h"
+#include "wf_people.h"
+#include "wf_staff.h"
+
+#include "endorse/v1/events.pb-c.h"
+
+#include <glib.h>
+#include <string.h>
+
+/* No event has a field of this number, and the doors refuse unknown fields, so no sender can supply it. */
+enum { CHECKED_FIELD = 1000, LENGTH_DELIMITED = 2, CHECK_ARENA = 128 * 1024 };
+
+_Static_assert((int)PORTAL_ASSOCIATIONS <= (int)PERSON_ASSOCIATIONS, "a portal's associations fit");
+
+/* The member in which an application's event names a person.  "" stands for the applicant on record: these events
+ * could reopen a closed application or send a letter about it, and a closed one hears nothing from the person. */
+static const char *const naming[WF_MESSAGE_COUNT] = {
+    [WF_MESSAGE_APPLICATION_REGISTERED] = "person_id",
+    [WF_MESSAGE_ADVISOR_ASSIGNED] = "advisor_id",
+    [WF_MESSAGE_WORK_ADDED] = "supervisor_id",
+    [WF_MESSAGE_RSC_ADDED] = "provider_id",
+    [WF_MESSAGE_RATER_NAMED] = "rater_id",
+    [WF_MESSAGE_RATER_REPLACED] = "new_rater_id",
+    [WF_MESSAGE_RATING_RECEIVED] = "rater_id",
+    [WF_MESSAGE_REVIEWER_ASSIGNED] = "reviewer_id",
+    [WF_MESSAGE_APPLICATION_REOPENED] = "",
+    [WF_MESSAGE_APPLICATION_EXTENDED] = "",
+    [WF_MESSAGE_DECISION_WITHDRAWN] = "",
+    [WF_MESSAGE_EXAM_PART_WITHDRAWN] = "",
+    [WF_MESSAGE_APPEAL_REQUESTED] = "",
+    [WF_MESSAGE_CONFIRMATION_REQUESTED] = "",
+    [WF_MESSAGE_CONFIRMATION_ORDERED] = "",
+    [WF_MESSAGE_FILE_ACT] = "",
+};
+
+struct checking {
+    struct intake *intake;
+    const struct wf_event_meta *meta;
+    const ProtobufCMessage *message;
+    struct person_state *person;
+    struct person_sender sender;
+    Endorse__V1__SenderChecked found;
+    char *serves[PERSON_ASSOCIATIONS], *keeper_serves[PERSON_ASSOCIATIONS];
+};
+
+bool person_check_wanted(enum wf_message message)
+{
+    const struct wf_message_row *row = wf_message_row(message);
+    return naming[message] || message == WF_MESSAGE_PERSON_JOINING ||
+           message == WF_MESSAGE_PERSON_FORWARDED ||
+           (strcmp(row->kind, person_machine.kind) == 0 &&
+            row->from & (WF_FROM_PORTAL | WF_FROM_STAFF | WF_FROM_ENDORSECTL));
+}
+
+/* ---- portals and records ---- */
+
+int person_check_refresh(struct intake *intake, struct wf_error *error)
+{
+    return portal_cards_refresh(&intake->served, wf_worker_store(intake->worker), error);
+}
+
+void person_served_by(const struct intake *intake, const char *actor,
+                      struct person_associations *list)
+{
+    char code[STAFF_PLACE_MAX + 1];
+    list->count = 0;
+    if (wf_staff_association(actor, code)[0])
+        person_associations_add(list, code);
+    for (size_t i = 0; i < intake->served.count && person_is_portal(actor); i++) {
+        const struct portal_card *card = &intake->served.list[i];
+        if (strcmp(card->id, strchr(actor, '/') + 1) != 0)
+            continue;
+        for (int32_t k = 0; k < card->association_count; k++)
+            person_associations_add(list, card->associations[k].id);
+    }
+}
+
+/* The record's own machine reports the damage. */
+static int read_record(struct intake *intake, const struct wf_machine *machine, const char *id,
+                       void *state, struct wf_error *error)
+{
+    if (wf_current_read(intake->worker, machine, id, state, error) == 0)
+        return 0;
+    memset(state, 0, machine->state_size);
+    return error->code == WF_BROKEN ? 0 : -1;
+}
+
+int person_check_read(struct intake *intake, const char *id, struct person_state *state,
+                      struct wf_error *error)
+{
+    char next[WF_ID_MAX + 1];
+    int result = read_record(intake, &person_machine, id, state, error);
+    for (int i = 0; result == 0 && state->state == PERSON_JOINED && i < PERSON_OTHERS; i++) {
+        memcpy(next, state->joined, sizeof next);
+        result = read_record(intake, &person_machine, next, state, error);
+    }
+    return result;
+}
+
+static int look_up(struct checking *checking, const char *actor, struct wf_error *error)
+{
+    if (person_check_refresh(checking->intake, error))
+        return -1;
+    person_served_by(checking->intake, actor, &checking->sender.serves);
+    person_served_by(checking->intake, checking->person->keeper, &checking->sender.keeper_serves);
+    return 0;
+}
+
+static const char *text_of(const ProtobufCMessage *message, const char *name)
+{
+    const ProtobufCFieldDescriptor *field =
+        protobuf_c_message_descriptor_get_field_by_name(message->descriptor, name);
+    return field ? *(char *const *)(const void *)((const char *)message + field->offset) : "";
+}
+
+/* ---- events of applications ---- */
+
+static int check_registration(struct checking *checking, struct wf_error *error)
+{
+    const Endorse__V1__ApplicationRegistered *wish = (const void *)checking->message;
+    const char *actor = checking->meta->actor;
+    enum person_reason_id reason = person_may_enter(checking->person, actor, &checking->sender,
+                                                    wish->association, wish->transfer_from);
+    /* Most registrations are the keeper's, and need no portal's card. */
+    if (reason != PERSON_REASON_NONE) {
+        if (look_up(checking, actor, error))
+            return -1;
+        reason = person_may_enter(checking->person, actor, &checking->sender, wish->association,
+                                  wish->transfer_from);
+    }
+    checking->found.is_different = reason == PERSON_REASON_DIFFERENT_PERSON;
+    checking->found.is_unrecognized = reason && !checking->found.is_different;
+    return 0;
+}
+
+static int check_application(struct checking *checking, struct wf_error *error)
+{
+    const struct wf_event_meta *meta = checking->meta;
+    const char *member = naming[meta->message];
+    const char *id = text_of(checking->message, member);
+    if (member[0] && !id[0])
+        return 0;
+    g_autofree struct application_state *file = g_malloc(sizeof *file);
+    if (read_record(checking->intake, &application_machine, meta->self.id, file, error))
+        return -1;
+    id = member[0] ? id : file->registration.person;
+    if (!id[0])
+        return 0;
+    if (person_check_read(checking->intake, id, checking->person, error))
+        return -1;
+    if (checking->person->state != PERSON_KNOWN)
+        return 0;
+    if (meta->message == WF_MESSAGE_APPLICATION_REGISTERED)
+        return check_registration(checking, error);
+    checking->found.is_different =
+        person_is_mistaken(checking->person, file->portal[0] ? file->portal : meta->actor,
+                           file->registration.association);
+    return 0;
+}
+
+/* ---- events of people ---- */
+
+static bool is_alike(const char *told, const char *stored, bool is_name)
+{
+    if (!is_name || !stored[0])
+        return stored[0] && g_ascii_strcasecmp(told, stored) == 0;
+    return wf_name_compare(told, stored) != WF_NAME_OTHER &&
+           wf_name_compare(stored, told) != WF_NAME_OTHER;
+}
+
+static int open_text(const struct checking *checking, const char *id, bool is_name,
+                     const struct person_sealed *sealed, struct wf_buffer *text,
+                     struct wf_error *error)
+{
+    const struct intake *intake = checking->intake;
+    return sealed->length == 0
+               ? 0
+               : wf_people_open(wf_worker_store(intake->worker), intake->person_key, id,
+                                is_name ? "name" : "email",
+                                (struct wf_bytes){sealed->bytes, sealed->length}, text, error);
+}
+
+static void wipe(struct wf_buffer *text)
+{
+    if (text->data)
+        explicit_bzero(text->data, text->length);
+    wf_buffer_fini(text);
+}
+
+/* `sealed_for` is the joined record that passed the event on, or NULL if its text is still plain. */
+static int compare(struct checking *checking, const char *actor, const ProtobufCMessage *event,
+                   const char *sealed_for, struct wf_error *error)
+{
+    bool is_name = event->descriptor == &endorse__v1__person_name_changed__descriptor;
+    if (!is_name && event->descriptor != &endorse__v1__person_address_changed__descriptor)
+        return 0;
+    const struct person_sealed *stored = person_compared_with(checking->person, actor, is_name);
+    if (!stored)
+        return 0;
+    const char *told = text_of(event, is_name ? "display_name" : "email");
+    struct wf_buffer theirs = {0}, ours = {0};
+    struct person_sealed passed = {0};
+    int result = open_text(checking, checking->meta->self.id, is_name, stored, &ours, error);
+    if (result == 0 && sealed_for && person_from_hex(told, &passed)) {
+        result = open_text(checking, sealed_for, is_name, &passed, &theirs, error);
+        told = wf_buffer_string(&theirs);
+    }
+    checking->found.is_alike = result == 0 && is_alike(told, wf_buffer_string(&ours), is_name);
+    wipe(&theirs);
+    wipe(&ours);
+    return result;
+}
+
+/* The keeper's everyday events pass without a look at any portal, and so does a person's first. */
+static bool is_plain(const struct checking *checking, const char *actor, enum wf_message message)
+{
+    const struct person_state *person = checking->person;
+    if (!person_is_portal(actor) || message == WF_MESSAGE_ERASURE_REQUESTED)
+        return false;
+    return (strcmp(person->keeper, actor) == 0 && person->known.claim_count == 0) ||
+           (person->state == PERSON_KNOWN && person_is_unclaimed(person));
+}
+
+static size_t list_of(struct person_associations *list, char **texts)
+{
+    for (int32_t i = 0; i < list->count; i++)
+        texts[i] = list->ids[i];
+    return (size_t)list->count;
+}
+
+static int check_person(struct checking *checking, struct wf_arena *arena, struct wf_error *error)
+{
+    enum wf_message message = (enum wf_message)checking->meta->message;
+    const ProtobufCMessage *event = checking->message;
+    const char *actor = checking->meta->actor, *sealed_for = NULL;
+    char ruled[WF_ID_MAX + 1];
+    if (message == WF_MESSAGE_PERSON_JOINING || message == WF_MESSAGE_PERSON_FORWARDED)
+        actor = text_of(event, "portal");
+    if (message == WF_MESSAGE_PERSON_FORWARDED) {
+        const Endorse__V1__PersonForwarded *from = (const void *)event;
+        message = wf_message_find(from->type);
+        sealed_for = from->person_id;
+        event = wf_unpack(wf_message_row(message)->descriptor,
+                          (struct wf_bytes){from->data.data, from->data.len}, arena);
+        WF_ASSERT(event); /* its seal step has read it */
+    }
+    if (read_record(checking->intake, &person_machine, checking->meta->self.id, checking->person,
+                    error))
+        return -1;
+    if (is_plain(checking, actor, message))
+        return 0;
+    (void)g_snprintf(ruled, sizeof ruled, "portal/%s", text_of(event, "portal"));
+    if (look_up(checking, message == WF_MESSAGE_PERSON_RULED ? ruled : actor, error))
+        return -1;
+    checking->found.serves = checking->serves;
+    checking->found.n_serves = list_of(&checking->sender.serves, checking->serves);
+    checking->found.keeper_serves = checking->keeper_serves;
+    checking->found.n_keeper_serves =
+        list_of(&checking->sender.keeper_serves, checking->keeper_serves);
+    return compare(checking, actor, event, sealed_for, error);
+}
+
+/* ---- in the journal ---- */
+
+static void append_varint(struct wf_buffer *bytes, size_t number)
+{
+    do {
+        uint8_t byte = (uint8_t)((number & 0x7f) | (number > 0x7f ? 0x80 : 0));
+        wf_buffer_append(bytes, &byte, 1);
+        number >>= 7;
+    } while (number);
+}
+
+int person_check(struct intake *intake, const struct wf_event_meta *meta, struct wf_bytes payload,
+                 struct wf_buffer *kept, struct wf_error *error)
+{
+    struct wf_arena arena;
+    wf_arena_init(&arena, CHECK_ARENA);
+    struct checking checking = {
+        .intake = intake,
+        .meta = meta,
+        .message = wf_unpack(wf_message_row(meta->message)->descriptor, payload, &arena),
+        .person = g_malloc(sizeof *checking.person),
+        .found = ENDORSE__V1__SENDER_CHECKED__INIT};
+    WF_ASSERT(checking.message); /* the runtime has validated it */
+    bool is_person = !naming[meta->message];
+    int result =
+        is_person ? check_person(&checking, &arena, error) : check_application(&checking, error);
+    size_t size = protobuf_c_message_get_packed_size(&checking.found.base);
+    /* A person's event is marked even without findings: an unmarked one is of an earlier release. */
+    if (result == 0 && (is_person || size > 0)) {
+        append_varint(kept, CHECKED_FIELD << 3 | LENGTH_DELIMITED);
+        append_varint(kept, size);
+        wf_pack(&checking.found.base, kept);
+    }
+    g_free(checking.person);
+    wf_arena_clear(&arena);
+    wf_arena_fini(&arena);
+    return result;
+}
+
+Endorse__V1__SenderChecked *person_check_take(const ProtobufCMessage *payload)
+{
+    if (payload->n_unknown_fields != 1 || payload->unknown_fields[0].tag != CHECKED_FIELD)
+        return NULL;
+    const ProtobufCMessageUnknownField *field = &payload->unknown_fields[0];
+    size_t length = 1; /* of the varint that the field begins with */
+    while (length < field->len && field->data[length - 1] & 0x80)
+        length++;
+    ((ProtobufCMessage *)payload)->n_unknown_fields = 0; /* they live in the payload's arena */
+    return endorse__v1__sender_checked__unpack(NULL, field->len - length, field->data + length);
+}

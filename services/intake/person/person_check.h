@@ -1,0 +1,32 @@
+/* person_check.h - looks up whom the sender of an event serves, and whose person the event names.  SPEC 3.2.
+ *
+ * The cores cannot read portals or other records, and a journal line must always decide the same way.  So the findings
+ * go into the journal behind the event's own fields, as a SenderChecked. */
+#ifndef PERSON_CHECK_H
+#define PERSON_CHECK_H
+
+#include "person_core.h"
+#include "wf_domain.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+struct intake;
+
+bool person_check_wanted(enum wf_message message);
+/* Runs after the event's seal step, and appends to what that kept.  `payload` is the event as it came. */
+int person_check(struct intake *intake, const struct wf_event_meta *meta, struct wf_bytes payload,
+                 struct wf_buffer *kept, struct wf_error *error) WF_MUST_CHECK;
+/* Takes the findings off a kept payload, which can then be passed on.  NULL: it has none.  Release them with
+ * endorse__v1__sender_checked__free_unpacked(). */
+Endorse__V1__SenderChecked *person_check_take(const ProtobufCMessage *payload);
+
+/* Call it before person_served_by(). */
+int person_check_refresh(struct intake *intake, struct wf_error *error) WF_MUST_CHECK;
+/* The associations of a portal ("portal/<id>") or of staff.  Anyone else has none. */
+void person_served_by(const struct intake *intake, const char *actor,
+                      struct person_associations *list);
+/* Reads the record, or the one in which it continues.  A damaged one reads as unknown. */
+int person_check_read(struct intake *intake, const char *id, struct person_state *state,
+                      struct wf_error *error) WF_MUST_CHECK;
+
+#endif

@@ -1,0 +1,264 @@
+/* Finds out who means this person by their ID: from names, addresses, transfers, and operators.  SPEC 3.13. */
+#include "person_belonging_core.h"
+#include "person_rules.h"
+#include "person_staff_core.h"
+
+#include <string.h>
+
+/* A portal that changes a name now and the address months later reports two changes, not another person. */
+#define COMPARED_WITHIN (7 * WF_DAY)
+
+/* A full list gives up what refuses no one first. */
+static void make_room(struct person_known *known)
+{
+    int32_t place = 0;
+    while (place < PERSON_CLAIMS - 1 && known->claims[place].finding == PERSON_DIFFERENT)
+        place++;
+    known->claim_count--;
+    memmove(&known->claims[place], &known->claims[place + 1],
+            (size_t)(known->claim_count - place) * sizeof known->claims[0]);
+}
+
+static struct person_claim *claim_of(struct person_state *state, const char *portal,
+                                     const char *association)
+{
+    struct person_known *known = &state->known;
+    int32_t place = person_find_claim(state, portal, association);
+    if (place >= 0)
+        return &known->claims[place];
+    if (known->claim_count == PERSON_CLAIMS)
+        make_room(known);
+    struct person_claim *claim = &known->claims[known->claim_count++];
+    memset(claim, 0, sizeof *claim);
+    memcpy(claim->portal, portal, strlen(portal));
+    memcpy(claim->association, association, strlen(association));
+    return claim;
+}
+
+static void tell_applications(struct person_work *work)
+{
+    person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);
+    person_tell_links(work, PERSON_FACTS, LINKED_RATER, NULL);
+    person_tell_links(work, PERSON_FACTS, LINKED_PROVIDER, NULL);
+    if (work->after->other_count > 0)
+        person_push(work, PERSON_SAY_OTHERS, 0);
+}
+
+void person_forget_replaced(struct person_state *state)
+{
+    memset(&state->known.replaced, 0, sizeof state->known.replaced);
+    state->known.replaced_at = 0;
+}
+
+/* ---- the same person ---- */
+
+static void admit_association(struct person_state *state, const char *portal,
+                              const char *association)
+{
+    if (person_association_finding(state, association) == PERSON_OPEN)
+        claim_of(state, portal, association)->finding = PERSON_SAME;
+}
+
+/* The portal's word also holds for the cases that its associations already have on the record. */
+static void recognize(struct person_work *work, const char *portal)
+{
+    struct person_state *after = work->after;
+    const struct person_sender *sender = &work->event->sender;
+    struct person_claim *claim = claim_of(after, portal, "");
+    claim->finding = PERSON_SAME;
+    claim->name_differs = claim->email_differs = false;
+    if (strcmp(after->keeper, portal) == 0)
+        person_forget_replaced(after);
+    for (int32_t i = 0; i < sender->serves.count; i++) {
+        if (person_tie_to(after, sender->serves.ids[i], &sender->keeper_serves) == PERSON_UNPROVEN)
+            admit_association(after, portal, sender->serves.ids[i]);
+    }
+}
+
+void person_note_case(struct person_work *work, const char *actor, const char *association)
+{
+    if (person_portal_finding(work->after, actor) == PERSON_SAME)
+        admit_association(work->after, actor, association);
+}
+
+void person_vouch(struct person_work *work, const char *association)
+{
+    if (person_tie_to(work->after, association, &work->event->sender.keeper_serves) != PERSON_OWN)
+        admit_association(work->after, "", association);
+}
+
+void person_note_helper(struct person_work *work, const char *portal, const char *association)
+{
+    struct person_known *known = &work->after->known;
+    const char *keeper = work->after->keeper;
+    bool is_new = known->named_count < PERSON_PORTALS && person_is_portal(portal) &&
+                  (!keeper[0] || strcmp(keeper, portal) == 0);
+    for (int32_t i = 0; i < known->named_count && is_new; i++)
+        is_new = strcmp(known->named[i].association, association) != 0;
+    if (is_new)
+        memcpy(known->named[known->named_count++].association, association, strlen(association));
+}
+
+void person_take_claims(struct person_state *after, const struct person_state *said)
+{
+    for (int32_t i = 0; i < said->known.claim_count; i++) {
+        const struct person_claim *theirs = &said->known.claims[i];
+        if (theirs->finding != PERSON_OPEN &&
+            person_find_claim(after, theirs->portal, theirs->association) < 0)
+            *claim_of(after, theirs->portal, theirs->association) = *theirs;
+    }
+}
+
+/* ---- another person ---- */
+
+/* The portal's associations lose the person too, unless they have them on other grounds. */
+static void set_apart(struct person_work *work, const char *portal)
+{
+    struct person_state *after = work->after;
+    const struct person_sender *sender = &work->event->sender;
+    claim_of(after, portal, "")->finding = PERSON_DIFFERENT;
+    for (int32_t i = 0; i < sender->serves.count; i++) {
+        const char *association = sender->serves.ids[i];
+        int32_t place = person_find_claim(after, "", association);
+        if (person_belongs_to(after, association) &&
+            !person_is_home(after, association, &sender->keeper_serves) &&
+            (place < 0 || strcmp(after->known.claims[place].portal, portal) == 0))
+            claim_of(after, portal, association)->finding = PERSON_DIFFERENT;
+    }
+    tell_applications(work);
+}
+
+/* ---- names and addresses ---- */
+
+void person_note_keeper(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    if (after->name.length > 0 || after->email.length > 0)
+        (void)claim_of(after, after->keeper, "");
+}
+
+const struct person_sealed *person_compared_with(const struct person_state *state,
+                                                 const char *actor, bool is_name)
+{
+    int32_t place = person_find_claim(state, actor, "");
+    bool is_keeper = strcmp(state->keeper, actor) == 0;
+    const struct person_sealed *stored = is_name ? &state->name : &state->email;
+    if (!person_is_portal(actor) || person_portal_finding(state, actor) != PERSON_OPEN ||
+        (is_keeper && place < 0) || (state->name.length == 0 && state->email.length == 0))
+        return NULL;
+    if (!is_keeper)
+        return stored;
+    const struct person_claim *claim = &state->known.claims[place];
+    return (is_name ? claim->name_differs : claim->email_differs) ? &state->known.replaced : stored;
+}
+
+static struct wf_verdict refuse_and_keep(struct person_work *work, enum person_reason_id reason)
+{
+    person_push(work, PERSON_TELL_REFUSED, (int32_t)reason);
+    return wf_applied();
+}
+
+/* Returns true if both the name and the address have now differed. */
+static bool note_difference(struct person_work *work)
+{
+    struct person_claim *claim = claim_of(work->after, work->event->meta.actor, "");
+    *(work->event->kind == PERSON_EVENT_NAME ? &claim->name_differs : &claim->email_differs) = true;
+    return claim->name_differs && claim->email_differs;
+}
+
+struct wf_verdict person_compare_only(struct person_work *work)
+{
+    const struct person_event *event = work->event;
+    bool is_name = event->kind == PERSON_EVENT_NAME;
+    const struct person_sealed *stored = is_name ? &work->after->name : &work->after->email;
+    bool is_open = person_compared_with(work->after, event->meta.actor, is_name) != NULL;
+    if (is_open && event->sender.is_alike) {
+        recognize(work, event->meta.actor);
+    } else if (is_open && note_difference(work)) {
+        set_apart(work, event->meta.actor);
+        return refuse_and_keep(work, PERSON_REASON_DIFFERENT_PERSON);
+    }
+    if (memcmp(stored, &event->is.sealed, sizeof *stored) != 0)
+        return is_open ? refuse_and_keep(work, PERSON_REASON_OTHER_PORTAL)
+                       : person_refuse(PERSON_REASON_OTHER_PORTAL);
+    person_push(work, PERSON_TELL_UNCHANGED, 0);
+    return wf_applied();
+}
+
+/* The first difference was applied, because it may have been the only one. */
+static void take_back(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    if (work->event->kind == PERSON_EVENT_NAME)
+        person_set_address(work, &after->known.replaced);
+    else
+        person_set_name(work, &after->known.replaced);
+    person_forget_replaced(after);
+    memset(after->keeper, 0, sizeof after->keeper);
+}
+
+bool person_compare_first(struct person_work *work)
+{
+    const struct person_event *event = work->event;
+    struct person_known *known = &work->after->known;
+    const struct person_sealed *was =
+        person_compared_with(work->after, event->meta.actor, event->kind == PERSON_EVENT_NAME);
+    if (!event->sender.is_checked || !was)
+        return true;
+    if (event->sender.is_alike ||
+        (known->replaced_at && work->now - known->replaced_at > COMPARED_WITHIN)) {
+        recognize(work, event->meta.actor);
+    } else if (note_difference(work)) {
+        take_back(work);
+        set_apart(work, event->meta.actor);
+        (void)refuse_and_keep(work, PERSON_REASON_DIFFERENT_PERSON);
+        return false;
+    } else if (!known->replaced_at) {
+        known->replaced = *was;
+        known->replaced_at = work->now;
+    }
+    return true;
+}
+
+/* ---- an operator's word ---- */
+
+static struct wf_verdict rule_on_portal(struct person_work *work, const char *portal, bool is_same)
+{
+    struct person_known *known = &work->after->known;
+    if (!is_same && strcmp(work->after->keeper, portal) == 0)
+        return person_refuse(PERSON_REASON_OWN_RECORD);
+    claim_of(work->after, portal, "")->is_ruled = true;
+    if (!is_same) {
+        set_apart(work, portal);
+        return wf_applied();
+    }
+    for (int32_t i = 0; i < known->claim_count; i++) {
+        if (strcmp(known->claims[i].portal, portal) == 0)
+            known->claims[i].finding = PERSON_SAME;
+    }
+    recognize(work, portal);
+    tell_applications(work);
+    return wf_applied();
+}
+
+struct wf_verdict person_rule_ruled(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    const struct person_claim *ruled = &work->event->is.ruled;
+    bool is_same = ruled->finding == PERSON_SAME;
+    struct person_associations own;
+    if (ruled->portal[0])
+        return work->event->sender.serves.count > 0 ? rule_on_portal(work, ruled->portal, is_same)
+                                                    : person_refuse(PERSON_REASON_PORTAL_UNKNOWN);
+    if (!wf_policy_association(work->policy->book, ruled->association))
+        return person_refuse(PERSON_REASON_ASSOCIATION_UNKNOWN);
+    person_associations(after, &own);
+    if (!is_same && (after->keeper[0] || own.count == 1) &&
+        person_is_home(after, ruled->association, &work->event->sender.keeper_serves))
+        return person_refuse(PERSON_REASON_OWN_RECORD);
+    struct person_claim *claim = claim_of(after, "", ruled->association);
+    claim->finding = ruled->finding;
+    claim->is_ruled = true;
+    tell_applications(work);
+    return wf_applied();
+}
