@@ -141,7 +141,7 @@ groups:
       brings: [application.corrected]
       example: {paymentId: payment-1, reason: The check bounced}
     application.exception.granted:
-      does: Waives one requirement, or lets one entry count. Send either `requirement` or `entryId`.
+      does: Waives one requirement, or lets one entry count. Send either `requirement` or `entryId`. To confirm the category that an entry gives for its provider, send that `entryId` with the `requirement` `provider-claimed`.
       brings: [application.corrected]
       example: {exceptionId: exception-1, requirement: processing-fee, reason: Scholarship, decidedBy: coordinator-1}
     application.exception.withdrawn:

@@ -65,7 +65,12 @@ groups:
     application.emerging: {does: The applicant has emerging status. They add what is missing and submit again.}
     application.emerging.ended: {does: Emerging status ran out.}
     application.exam.eligible: {does: The applicant is approved to take the exam. Send `exam.scheduled`.}
-    application.endorsed: {does: The applicant is endorsed. `standing.changed` follows when they are on the registry.}
+    application.endorsed: {does: The applicant is endorsed and on the registry. `standing.changed` has the dates.}
+    application.sanction.changed:
+      does: A sanction holds up the application, or no longer does. Ask for no fee while it waits for the lift.
+      members: |
+        waitsFor string `lift` (send `standing.sanction.lifted`), `statement` (send `renewal.no-sanction.attested`), or `nothing`.
+        text     string The same in words.
   Exams:
     exam.sitting.recorded: {does: The exam is scheduled.}
     exam.part.recorded: {does: The result of part one is on record.}

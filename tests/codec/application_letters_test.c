@@ -18,7 +18,7 @@
 static const struct {
     const char *given, *when;
 } scenes[] = {
-    {"", "register FS Quarter"},
+    {"register FS Quarter", "member none"},
     {"register", "advisor a1"},
     {"in under-review", "confirmation"},
     {"register; rater r1 colleague; known r1", "report 1 declined"},
@@ -27,9 +27,9 @@ static const struct {
     {QUARTERLY "; advisor a1; waive r1; submit; assign; enrolled; @2026-04-02; tick",
      "decide v1 defer 2026-04-02 training-short reference-reflection-low"},
     {"register FA Late; ready; submit; assign; enrolled; @2026-06-02", "decide v1 approve"},
-    {"in under-review", "decide v1 approve"},
+    {"slowly; in endorsed", "answer"},
     {"in endorsed", "undecide v1"},
-    {"register ERS; ready; submit; assign; enrolled", "decide v1 approve"},
+    {"slowly; in emerging", "answer"},
     {"in emerging; @2028-04-01", "tick"},
     {"register MHM_P; ready; submit; assign; enrolled", "decide v1 approve"},
     {"scoring", "result ex1 fail"},
@@ -41,6 +41,11 @@ static const struct {
     {"register; member; ethics; S: nudge; +30", "tick"},
     {"register", "withdraw"},
     {"in withdrawn", "reopen"},
+    {"register", "sanction force"},
+    {"to return; former force", "former statement 2"},
+    {"register; member; sanction force", "sanction none 2"},
+    {"scoring; sanction force", "result"},
+    {"waiting", "assign"},
 };
 
 static struct application_script script;

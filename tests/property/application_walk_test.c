@@ -3,6 +3,7 @@
  * state, numbers only grow, and nobody gets mail without a cause.  intake SPEC 2. */
 #include "application_codec.h"
 #include "application_script.h"
+#include "requirements_core.h"
 
 #include <check.h>
 #include <stdio.h>
@@ -31,7 +32,8 @@ static const char *const words[] = {
     "except", "except x2 - t1", "unexcept", "S: register", "S: rule approve", "S: rule more",
     "S: review approve", "S: review defer v2", "S: undo", "S: undo none v1", "S: recall",
     "S: nudge", "S: resend", "S: discount", "S: restore", "S: drop t1", "S: unextend",
-    "S: assign v2", "S: submit", "X: rule defer",
+    "S: assign v2", "S: submit", "X: rule defer", "sanction force", "former statement", "answer",
+    "answer", "answer force", "against 1",
     /* the likely way on, so that walks get far */
     "register", "register", "ethics", "agreement", "fee", "training t1", "member",
     "rater r1 supervisor endorsed", "report 1", "submit", "assign v1", "enrolled v1",
@@ -49,6 +51,9 @@ static const char *const scenes[] = {
     "split",
     "scoring",
     "failed two",
+    "waiting",
+    "contested",
+    "slowly; in endorsed",
     "in emerging",
     "register FA Quarter; lives US-QA; ready; lives US-QA; submit"};
 enum { SCENES = sizeof scenes / sizeof scenes[0] };
@@ -128,6 +133,21 @@ static bool is_review(const char *trace)
            strchr(last, ';')[2] == '\0';
 }
 
+/* SPEC 2.20, 2.21 */
+static void assert_grants(const struct application_script *script,
+                          const struct application_state *before, const char *trace)
+{
+    const struct application_state *after = &script->state;
+    bool grants = after->grant.asked != before->grant.asked ||
+                  has_outcome(&script->effects, INTAKE_OUTCOME_EXAM_ELIGIBLE);
+    bool announces = has_outcome(&script->effects, INTAKE_OUTCOME_ENDORSED) ||
+                     has_outcome(&script->effects, INTAKE_OUTCOME_EMERGING);
+    ck_assert_msg(!grants || requirements_bar(after) == SANCTION_NONE,
+                  "a grant under a sanction\n%s", trace);
+    ck_assert_msg(!announces || (before->grant.is_awaited && !after->grant.is_awaited),
+                  "an endorsement that the standing has not confirmed\n%s", trace);
+}
+
 static void assert_step(const struct application_script *script,
                         const struct application_state *before, const char *trace)
 {
@@ -145,9 +165,10 @@ static void assert_step(const struct application_script *script,
                   "effects without a change\n%s", trace);
     ck_assert_msg(script->verdict.step == WF_APPLIED || memcmp(before, after, sizeof *before) == 0,
                   "a change without being applied\n%s", trace);
+    assert_grants(script, before, trace);
     bool corrected = has_outcome(&script->effects, INTAKE_OUTCOME_CORRECTED);
     ck_assert_msg(!application_state_is_final(before->state) || before->state == after->state ||
-                      corrected,
+                      corrected || before->grant.is_awaited,
                   "an end that did not last\n%s", trace);
     ck_assert_msg(script->verdict.step != WF_APPLIED || script->effects.count > 0 ||
                       memcmp(before, after, sizeof *before) != 0 || is_review(trace),
@@ -155,7 +176,9 @@ static void assert_step(const struct application_script *script,
     bool is_about_someone = strcmp(before->advisor, after->advisor) != 0 ||
                             has_outcome(&script->effects, INTAKE_OUTCOME_RATING_CHANGED);
     ck_assert_msg(
-        mails == 0 || corrected ||
+        mails == 0 || corrected || before->owes_welcome != after->owes_welcome ||
+            before->told_bar != after->told_bar ||
+            before->grant.is_awaited != after->grant.is_awaited ||
             mails <= is_about_someone + (before->nudged_at != after->nudged_at) +
                          (before->remind_at > after->remind_at) + unreached(before) -
                          unreached(after) ||
@@ -163,16 +186,18 @@ static void assert_step(const struct application_script *script,
              (before->state != after->state || before->emerging != after->emerging ||
               before->state == APPLICATION_SUBMITTED || before->exam.step >= EXAM_SCHEDULED)),
         "mail without a cause\n%s", trace);
-    ck_assert_msg(due == WF_NEVER || after->form.tell_by != 0 || unreached(after) > 0 ||
-                      after->state == APPLICATION_HELD || after->state == APPLICATION_REGISTERED ||
-                      after->emerging || after->state == APPLICATION_SUBMITTED ||
+    ck_assert_msg(due == WF_NEVER || after->form.tell_by != 0 || after->early_count > 0 ||
+                      unreached(after) > 0 || after->state == APPLICATION_HELD ||
+                      after->state == APPLICATION_REGISTERED || after->emerging ||
+                      after->state == APPLICATION_SUBMITTED ||
                       after->state == APPLICATION_EXAM_ELIGIBLE,
                   "a deadline where none is promised\n%s", trace);
     ck_assert_msg(due != WF_NEVER ||
                       (after->state != APPLICATION_HELD && after->state != APPLICATION_REGISTERED &&
                        after->state != APPLICATION_EMERGING &&
                        after->state != APPLICATION_EXAM_ELIGIBLE) ||
-                      (after->exam.step == EXAM_SCORING && after->exam.paper[0]),
+                      (after->exam.step == EXAM_SCORING && after->exam.paper[0]) ||
+                      (after->exam.step == EXAM_OVER && requirements_bar(after) != SANCTION_NONE),
                   "no deadline where one is promised\n%s", trace);
     if (before->state == APPLICATION_NONE || before->state == APPLICATION_HELD)
         return;

@@ -73,6 +73,19 @@ static const struct record_member head[] = {
     RECORD(58, INT, application_state, pending.kind),
     RECORD(59, LONG, application_state, pending.until),
     RECORD(60, TEXT, application_state, pending.reviewer),
+    RECORD(70, INT, application_state, registered_under),
+    RECORD(71, INT, application_state, sanction.state),
+    RECORD(72, INT, application_state, sanction.ended_on),
+    RECORD(73, LONG, application_state, sanction.as_of),
+    RECORD(74, INT, application_state, told_bar),
+    RECORD(75, BOOL, application_state, owes_welcome),
+    RECORD(76, BOOL, application_state, contested),
+    RECORD(77, INT, application_state, grant.asked),
+    RECORD(78, BOOL, application_state, grant.is_awaited),
+    RECORD(79, TEXT, application_state, grant.event),
+    RECORD(80, BOOL, application_state, grant.was_emerging),
+    RECORD(81, LONG, application_state, grant.emerging_ends),
+    RECORD(82, INT, application_state, grant.decided_on),
 };
 static const struct record_member exam[] = {
     RECORD(1, INT, application_state, exam.step),
@@ -166,6 +179,16 @@ static const struct record_member ruling[] = {
     RECORD(5, TEXT, application_ruling, words),    REASONS(RECORD, 6, application_ruling, reasons),
 };
 
+static const struct record_member early[] = {
+    RECORD(1, LONG, application_early, until),
+    RECORD(2, TEXT, application_early, event),
+    RECORD_ENUM(3, application_early, kind, event_name, APPLICATION_EVENT_COUNT),
+    RECORD(4, TEXT, application_early, is.reviewer),
+    RECORD(5, INT, application_early, is.decision),
+    RECORD(6, DATE, application_early, is.on),
+    REASONS(RECORD, 7, application_early, is.reasons),
+};
+
 /* The fields of every held event.  Its content follows, from number 16 up. */
 static const struct record_member held[] = {
     RECORD(1, LONG, application_held, at),
@@ -229,6 +252,8 @@ static const struct record_collection collections[] = {
                       EXAM_CRITERIA, criterion, NULL),
     RECORD_COLLECTION("exam-comment", application_state, exam.comment_count, exam.comments,
                       EXAM_COMMENTS, comment, NULL),
+    RECORD_COLLECTION("early", application_state, early_count, early, APPLICATION_EARLY_STEPS,
+                      early, NULL),
     RECORD_COLLECTION("held", application_state, held_count, held, APPLICATION_HELD_EVENTS, held,
                       held_content),
 };

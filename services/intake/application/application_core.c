@@ -162,6 +162,12 @@ const struct wf_edition *application_edition(const struct application_work *work
     return association ? wf_policy_edition(association, on) : NULL;
 }
 
+const struct wf_edition *application_first_edition(const struct wf_association *association,
+                                                   wf_date registered_under)
+{
+    return registered_under != 0 ? wf_policy_edition(association, registered_under) : NULL;
+}
+
 const struct wf_category_policy *application_category(const struct application_work *work,
                                                       const struct wf_edition *edition)
 {
@@ -205,7 +211,6 @@ REFUSING(submitted, SUBMITTED)
 REFUSING(not_submitted, NOT_SUBMITTED)
 REFUSING(not_eligible, NOT_ELIGIBLE)
 REFUSING(not_withdrawn, NOT_WITHDRAWN)
-REFUSING(not_under_review, NOT_UNDER_REVIEW)
 REFUSING(decided, DECIDED)
 REFUSING(ended, ENDED)
 REFUSING(unregistered, NEVER_REGISTERED)
@@ -269,7 +274,7 @@ struct wf_verdict application_rule_hold(struct application_work *work)
     after->due = held_until(work, &after->held[0]);
     application_tell(work, INTAKE_OUTCOME_EVENT_HELD, 0);
     struct application_effect *effect = &work->effects->list[work->effects->count - 1];
-    effect->about = held->kind;
+    say_about(effect, held->kind, &held->is);
     effect->until = held_until(work, held);
     memcpy(effect->portal, held->portal, sizeof effect->portal);
     return wf_applied();
@@ -407,6 +412,7 @@ struct wf_verdict application_rule_registration(struct application_work *work)
     forget_dates(after);
     after->registration = *wish;
     after->registration.on = on;
+    after->registered_under = edition->from;
     if (!application_by_staff(work))
         memcpy(after->portal, work->event->meta.actor, sizeof after->portal);
     memcpy(after->edition, edition->name, sizeof after->edition);
@@ -419,9 +425,7 @@ struct wf_verdict application_rule_registration(struct application_work *work)
     application_tell(work, INTAKE_OUTCOME_ACCEPTED, 0);
     work->effects->list[work->effects->count - 1].day = draft_until;
     application_link(work, ROLE_APPLICANT, 0, false);
-    application_mail(work, APPLICATION_MAIL_REGISTERED, draft_until);
-    if (edition->code_of_ethics)
-        application_mail(work, APPLICATION_MAIL_ETHICS, WF_NO_DATE);
+    after->owes_welcome = true;
     apply_held(work);
     return wf_applied();
 }
@@ -537,7 +541,8 @@ struct wf_verdict application_apply(struct application_work *work)
 {
     if (is_of_other_portal(work))
         return application_refuse(APPLICATION_REASON_OTHER_PORTAL);
-    return application_judge_form(work, cells[work->event->kind][work->after->state](work));
+    struct wf_verdict verdict = cells[work->event->kind][work->after->state](work);
+    return application_settle_early(work, application_judge_form(work, verdict));
 }
 
 /* While a decision is pending, no other deadline fires.  SPEC 2.18 */
@@ -552,8 +557,10 @@ static struct wf_verdict take_event(struct application_work *work)
     struct wf_verdict verdict = application_apply(work);
     if (releases)
         verdict = wf_applied();
-    if (verdict.step == WF_APPLIED)
+    if (verdict.step == WF_APPLIED) {
         application_check_pending(work);
+        application_mind_sanction(work);
+    }
     verdict = application_follow_up(work, verdict);
     if (!is_tick || application_next_staff_timer(work->after) > work->now)
         return verdict;
@@ -606,6 +613,8 @@ wf_time application_public_deadline(const struct application_state *application)
         if (tell_at != 0 && tell_at < due)
             due = tell_at;
     }
+    if (application->early_count > 0 && application->early[0].until < due)
+        due = application->early[0].until;
     wf_time tell_by = application->form.tell_by;
     return tell_by != 0 && tell_by < due ? tell_by : due;
 }
@@ -632,6 +641,8 @@ bool application_holds(const void *state, const char **broken)
     HOLDS(a->entry_count <= APPLICATION_ENTRIES && a->fee_count <= APPLICATION_FEES &&
               a->transcript_count <= APPLICATION_TRANSCRIPTS,
           "evidence is bounded")
+    HOLDS(a->early_count == 0 || a->form.event[0],
+          "steps of the review wait only with a submission")
     HOLDS(a->rater_count <= APPLICATION_RATERS, "raters are bounded")
     HOLDS(a->reviewer_count <= APPLICATION_REVIEWERS, "reviewers are bounded")
     HOLDS(a->state != APPLICATION_HELD || a->due != 0, "held events have a deadline")

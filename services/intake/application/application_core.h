@@ -6,11 +6,13 @@
 #define APPLICATION_CORE_H
 
 #include "intake_policy.h"
+#include "sanction.h"
 #include "wf_step.h"
 
 enum {
     APPLICATION_ENTRIES = 200,
     APPLICATION_HELD_EVENTS = 64,
+    APPLICATION_EARLY_STEPS = 24, /* of the review, while the submission waits */
     APPLICATION_TRANSCRIPTS = 32,
     APPLICATION_FEES = 24,
     APPLICATION_RATERS = 12,
@@ -228,6 +230,11 @@ struct application_registration {
     int32_t sector;         /* 0: not given */
     char discipline[APPLICATION_CODE + 1];
 };
+struct application_sanction { /* of the applicant, with this association.  SPEC 2.20 */
+    int32_t state;            /* SANCTION_... */
+    wf_date ended_on;         /* no grant is dated earlier; 0: none has ended */
+    wf_time as_of;            /* when the standing said so; 0: it never did */
+};
 struct application_facts { /* from a person; the role says which members matter */
     int32_t role;
     bool erased;
@@ -238,6 +245,7 @@ struct application_facts { /* from a person; the role says which members matter 
     bool enrolled;
     wf_date enrolled_until;      /* WF_NO_DATE: no end */
     char earlier[WF_ID_MAX + 1]; /* their earlier open application there, or empty */
+    struct application_sanction sanction;
     int32_t span_count;
     struct application_span spans[APPLICATION_FACT_SPANS];
 };
@@ -274,6 +282,10 @@ union application_content {
     struct application_exception exception;
     struct application_category_change category;
     struct application_facts facts;
+    struct application_grant_answer {
+        uint32_t asked;
+        struct application_sanction stopped_by; /* SANCTION_NONE: it is on the registry */
+    } answer;
     struct application_mail {
         int32_t state;
         char person[WF_ID_MAX + 1];
@@ -360,6 +372,24 @@ struct application_form {
     bool amends;
 };
 
+/* A step of the review that waits with the submission. */
+struct application_early {
+    wf_time until;
+    char event[WF_ID_MAX + 1];
+    enum application_event_id kind;
+    struct application_decision is; /* of an assignment or its withdrawal, only the reviewer */
+};
+
+/* The latest grant.  It is announced when the standing has answered, or else taken back.  SPEC 2.21 */
+struct application_grant {
+    uint32_t asked; /* its number */
+    bool is_awaited;
+    char event[WF_ID_MAX + 1]; /* the portal's event that led to it; empty: none */
+    bool was_emerging;         /* these three: as they were before it */
+    wf_time emerging_ends;
+    wf_date decided_on;
+};
+
 struct application_state {
     enum application_state_id state;
     char portal[WF_ID_MAX + 1]; /* owner, as actor: "portal/<id>"; empty: entered by hand */
@@ -400,6 +430,14 @@ struct application_state {
     wf_time nudge_at, nudged_at;        /* a coordinator's reminder leaves, or left; 0: none */
     wf_date first_submitted_on, deferred_on; /* for a year's figures; 0: not known */
     struct application_exam exam;
+    wf_date registered_under; /* first day of the edition at registration; 0: before format 4 */
+    struct application_sanction sanction;
+    int32_t told_bar;  /* SANCTION_...: what applicant and portal were last told is in the way */
+    bool owes_welcome; /* the letters that follow the registration have not left */
+    bool contested;    /* it needs a decision only because a rater is against it.  SPEC 2.14 */
+    struct application_grant grant;
+    int32_t early_count;
+    struct application_early early[APPLICATION_EARLY_STEPS];
     int32_t entry_count, transcript_count, fee_count, rater_count, reviewer_count, held_count;
     int32_t provider_count, span_count, exception_count, foretold_count;
     struct application_exception exceptions[APPLICATION_EXCEPTIONS];
@@ -425,11 +463,11 @@ enum application_effect_id {
     APPLICATION_RESEND,          /* index of the rater */
     APPLICATION_REMIND_REVIEWER, /* index */
     APPLICATION_LINK,            /* role, index, ended */
-    APPLICATION_GRANT,           /* emerging or full, as the state says */
-    APPLICATION_ARCHIVE,         /* ends emerging status */
-    APPLICATION_UNGRANT,         /* day: of the endorsement that was a mistake */
-    APPLICATION_PAPER,           /* the event's essays become a paper */
-    APPLICATION_PAPER_APPEAL,    /* index: kind */
+    APPLICATION_GRANT, /* emerging or full, as the state says; outcome: its answer announces that */
+    APPLICATION_ARCHIVE,      /* ends emerging status */
+    APPLICATION_UNGRANT,      /* day: of the endorsement that was a mistake */
+    APPLICATION_PAPER,        /* the event's essays become a paper */
+    APPLICATION_PAPER_APPEAL, /* index: kind */
     APPLICATION_PAPER_END,
     APPLICATION_MAIL /* mail */
 };
@@ -453,6 +491,8 @@ enum application_mail_id {
     X(REOPENED, "application-reopened")                                                            \
     X(CORRECTED, "application-corrected")                                                          \
     X(EXTENDED, "application-extended")                                                            \
+    X(PAUSED, "application-paused")                                                                \
+    X(RESUMED, "application-resumed")                                                              \
     X(RATER, "application-rater")                                                                  \
     X(ADVISOR_ASSIGNED, "advisor-assigned")                                                        \
     X(ADVISOR_UPDATE, "advisor-update")
@@ -476,7 +516,6 @@ struct application_effect {
     int32_t index;
     uint8_t entry; /* TELL about an entry: its kind */
     bool ended;
-    bool was_emerging;          /* MAIL: before this step */
     wf_time until;              /* TELL of a held event */
     wf_date day;                /* MAIL and TELL: the day they name; WF_NO_DATE: none */
     char event[WF_ID_MAX + 1];  /* the portal's event that led to it; empty: none */
@@ -516,6 +555,12 @@ wf_date application_day(const struct intake_policy *policy, const struct applica
                         wf_time at);
 /* The rater has been named and can still answer. */
 bool application_rating_is_open(const struct application_rater *rater);
+/* They answered, did not recommend the applicant, and the coordinator has not set the rating aside. */
+bool application_rating_is_against(const struct application_rater *rater);
+/* The edition under which it was registered; NULL if that was before data format 4.  A rule that is only for new
+ * applications looks here, so an edition that reaches an installation late surprises no one. */
+const struct wf_edition *application_first_edition(const struct wf_association *association,
+                                                   wf_date registered_under);
 const char *application_event_name(enum application_event_id event);
 extern const struct wf_reason application_reasons[APPLICATION_REASON_COUNT];
 

@@ -158,21 +158,26 @@ static int32_t find_exception(const struct application_state *state, const char 
     return -1;
 }
 
-static bool is_entry(const struct application_state *state, const char *id)
+static const struct application_entry *find_entry(const struct application_state *state,
+                                                  const char *id)
 {
-    bool found = false;
-    for (int32_t i = 0; i < state->entry_count; i++)
-        found |= strcmp(state->entries[i].id, id) == 0 && !state->entries[i].withdrawn;
-    return found;
+    for (int32_t i = 0; i < state->entry_count; i++) {
+        if (strcmp(state->entries[i].id, id) == 0 && !state->entries[i].withdrawn)
+            return &state->entries[i];
+    }
+    return NULL;
 }
 
 static bool is_clear(const struct application_state *state,
                      const struct application_exception *wish)
 {
-    if (wish->requirement[0] && wish->entry[0])
-        return false;
-    return wish->entry[0] ? is_entry(state, wish->entry)
-                          : requirement_find(wish->requirement) != NULL;
+    const struct application_entry *entry = find_entry(state, wish->entry);
+    const struct requirement_row *row = requirement_find(wish->requirement);
+    if (requirements_is_confirmation(wish))
+        return entry && entry->kind == ENTRY_RSC && entry->provider_category > 0;
+    if (wish->entry[0])
+        return entry && !wish->requirement[0];
+    return row && row != requirement_row(REQUIREMENT_SANCTION);
 }
 
 struct wf_verdict application_rule_exception(struct application_work *work)
@@ -193,16 +198,30 @@ struct wf_verdict application_rule_exception(struct application_work *work)
     return wf_applied();
 }
 
+static void cut_exception(struct application_state *state, int32_t place)
+{
+    state->exception_count--;
+    memmove(&state->exceptions[place], &state->exceptions[place + 1],
+            (size_t)(state->exception_count - place) * sizeof state->exceptions[0]);
+    memset(&state->exceptions[state->exception_count], 0, sizeof state->exceptions[0]);
+}
+
+void application_unconfirm(struct application_state *state, const struct application_entry *entry)
+{
+    for (int32_t i = state->exception_count; i-- > 0;) {
+        if (requirements_is_confirmation(&state->exceptions[i]) &&
+            strcmp(state->exceptions[i].entry, entry->id) == 0)
+            cut_exception(state, i);
+    }
+}
+
 struct wf_verdict application_rule_exception_withdrawn(struct application_work *work)
 {
     struct application_state *after = work->after;
     int32_t place = find_exception(after, work->event->is.correction.id);
     if (place < 0)
         return application_refuse(APPLICATION_REASON_EXCEPTION_UNKNOWN);
-    after->exception_count--;
-    memmove(&after->exceptions[place], &after->exceptions[place + 1],
-            (size_t)(after->exception_count - place) * sizeof after->exceptions[0]);
-    memset(&after->exceptions[after->exception_count], 0, sizeof after->exceptions[0]);
+    cut_exception(after, place);
     after->recheck |= application_is_with_reviewers(after->state);
     application_corrected(work);
     return wf_applied();
@@ -228,7 +247,7 @@ static void move_last_day(struct application_work *work, wf_date from, wf_date t
     if (after->emerging && after->emerging_until == from) {
         after->emerging_until = to;
         after->emerging_ends = ends;
-        application_push(work, APPLICATION_GRANT)->day = after->decided_on;
+        application_grant_again(work);
     } else {
         after->due = ends;
         if (after->eligible_until == from)
@@ -315,6 +334,8 @@ struct wf_verdict application_rule_decision_withdrawn(struct application_work *w
 {
     struct application_state *after = work->after;
     int32_t place = application_find_reviewer(after, work->event->is.correction.id);
+    if (application_withdraw_early_decision(work))
+        return wf_applied();
     if (place < 0)
         return application_refuse(APPLICATION_REASON_NOT_ASSIGNED);
     struct application_reviewer *reviewer = &after->reviewers[place];

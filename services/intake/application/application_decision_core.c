@@ -18,7 +18,7 @@ bool application_is_coordinators(const struct intake_policy *policy,
     bool is_open = state->state == APPLICATION_UNDER_REVIEW ||
                    (state->state == APPLICATION_SUBMITTED && state->due == 0);
     return is_open && edition &&
-           (edition->decided_by == WF_DECIDED_BY_COORDINATOR ||
+           (edition->decided_by == WF_DECIDED_BY_COORDINATOR || state->contested ||
             application_advice(edition, &tally) != DECIDES_NOTHING);
 }
 
@@ -95,6 +95,9 @@ struct wf_verdict application_rule_ruling(struct application_work *work)
         return application_refuse(APPLICATION_REASON_REVIEWERS_DECIDE);
     if (answer_by != 0 && answer_by <= application_today(work))
         return application_refuse(APPLICATION_REASON_DATE_PAST);
+    if (work->event->is.act.decision.decision == DECIDES_APPROVE &&
+        application_why_barred(after) != APPLICATION_REASON_NONE)
+        return application_refuse(application_why_barred(after));
     if (approves_too_little(work))
         return application_refuse(APPLICATION_REASON_STILL_MISSING);
     return hold(work, PENDING_RULING);

@@ -1,15 +1,32 @@
 /* An approved application becomes an endorsement, in full or with emerging status.  SPEC 2.8. */
 #include "application_rules.h"
 
+#include "application_judge.h"
+
+#include <string.h>
+
+/* The standing has the last word: a sanction may have reached it that this application has not heard of. */
+static void ask_standing(struct application_work *work, enum intake_outcome outcome)
+{
+    struct application_grant *grant = &work->after->grant;
+    struct application_effect *effect = application_push(work, APPLICATION_GRANT);
+    effect->day = work->after->decided_on;
+    effect->outcome = outcome;
+    grant->asked++;
+    grant->is_awaited = true;
+    grant->was_emerging = work->after->emerging;
+    grant->emerging_ends = work->after->emerging_ends;
+    grant->decided_on = work->before->decided_on;
+    memcpy(grant->event, effect->event, sizeof grant->event);
+}
+
 static void endorse_emerging(struct application_work *work, wf_date on, int32_t months)
 {
     struct application_state *after = work->after;
+    ask_standing(work, INTAKE_OUTCOME_EMERGING);
     after->emerging = true;
     after->emerging_until = months > 0 ? wf_date_add_months(on, months) : WF_NO_DATE;
     after->emerging_ends = months > 0 ? application_end_of(work, after->emerging_until) : 0;
-    application_push(work, APPLICATION_GRANT)->day = on;
-    application_tell(work, INTAKE_OUTCOME_EMERGING, 0);
-    application_mail(work, APPLICATION_MAIL_EMERGING, after->emerging_until);
     application_enter(work, APPLICATION_EMERGING);
 }
 
@@ -19,19 +36,79 @@ void application_endorse(struct application_work *work, wf_date on)
     const struct wf_edition *edition = application_edition(work, after->submitted_on);
     const struct wf_category_policy *category =
         edition ? application_category(work, edition) : NULL;
+    if (requirements_bar(after) != SANCTION_NONE)
+        return; /* application_resume comes back here */
     after->decided_on = on;
     if (after->partial && category) {
         endorse_emerging(work, on, category->emerging_months);
         return;
     }
+    ask_standing(work, INTAKE_OUTCOME_ENDORSED);
     after->emerging = false;
     after->emerging_ends = 0;
-    application_push(work, APPLICATION_GRANT)->day = on;
-    application_tell(work, INTAKE_OUTCOME_ENDORSED, 0);
-    if (!after->registration.returning) /* renewal welcomes them back */
-        application_mail(work, APPLICATION_MAIL_ENDORSED, on);
     application_end(work, APPLICATION_ENDORSED, CANCEL_CLOSED);
 }
+
+/* After a sanction, a grant would put them back on the registry without a return. */
+void application_grant_again(struct application_work *work)
+{
+    if (work->after->sanction.state == SANCTION_NONE)
+        application_push(work, APPLICATION_GRANT)->day = work->after->decided_on;
+}
+
+/* ---- the standing's answer, SPEC 2.21 ---- */
+
+static void announce(struct application_work *work)
+{
+    const struct application_state *after = work->after;
+    struct application_effect *effect = application_push(work, APPLICATION_TELL);
+    effect->outcome = after->emerging ? INTAKE_OUTCOME_EMERGING : INTAKE_OUTCOME_ENDORSED;
+    memcpy(effect->event, after->grant.event, sizeof effect->event);
+    if (after->emerging)
+        application_mail(work, APPLICATION_MAIL_EMERGING, after->emerging_until);
+    else if (!after->registration.returning) /* renewal welcomes them back */
+        application_mail(work, APPLICATION_MAIL_ENDORSED, after->decided_on);
+}
+
+/* The approval stays, and waits where it would have waited had the sanction been known. */
+static void take_back(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    bool is_over = after->state == APPLICATION_ENDORSED;
+    after->emerging = after->grant.was_emerging;
+    after->emerging_ends = after->grant.emerging_ends;
+    after->decided_on = after->grant.decided_on;
+    if (!after->emerging)
+        after->emerging_until = WF_NO_DATE;
+    if (!is_over && after->state != APPLICATION_EMERGING)
+        return; /* they have submitted again meanwhile */
+    application_enter(work, after->exam.step == EXAM_OVER ? APPLICATION_EXAM_ELIGIBLE
+                            : application_count_decisions(after).decided > 0
+                                ? APPLICATION_UNDER_REVIEW
+                                : APPLICATION_SUBMITTED);
+    if (is_over)
+        application_come_back(work);
+    application_resume(work);
+}
+
+struct wf_verdict application_rule_grant_answered(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    const struct application_grant_answer *answer = &work->event->is.answer;
+    if (!after->grant.is_awaited || answer->asked != after->grant.asked ||
+        (after->state != APPLICATION_ENDORSED && !after->emerging))
+        return wf_ignored();
+    after->grant.is_awaited = false;
+    if (answer->stopped_by.state == SANCTION_NONE) {
+        announce(work);
+        return wf_applied();
+    }
+    (void)application_take_sanction(work, &answer->stopped_by);
+    take_back(work);
+    return wf_applied();
+}
+
+/* ---- the end of emerging status ---- */
 
 bool application_emerging_over(struct application_work *work)
 {

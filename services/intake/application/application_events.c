@@ -243,6 +243,21 @@ static void fill_span(struct wf_payload_reader *reader, const Endorse__V1__Endor
     PAYLOAD_DATE(reader, span->until, from, until_on);
 }
 
+static void fill_sanction(struct wf_payload_reader *reader, const Endorse__V1__SanctionTold *from,
+                          struct application_sanction *sanction)
+{
+    if (!from)
+        return;
+    sanction->state = (int32_t)from->state;
+    sanction->as_of = from->as_of_ms;
+    if (from->ended_on[0])
+        PAYLOAD_DATE(reader, sanction->ended_on, from, ended_on);
+}
+DECODING(grant_answered, GrantAnswered)
+{
+    is->answer.asked = from->asked;
+    fill_sanction(reader, from->stopped_by, &is->answer.stopped_by);
+}
 DECODING(person_facts, PersonFacts)
 {
     is->facts.role = (int32_t)from->role;
@@ -254,6 +269,7 @@ DECODING(person_facts, PersonFacts)
     is->facts.enrolled = from->enrolled;
     PAYLOAD_DATE(reader, is->facts.enrolled_until, from, enrolled_until_on);
     PAYLOAD_TEXT(reader, is->facts.earlier, from, earlier_application);
+    fill_sanction(reader, from->sanction, &is->facts.sanction);
     for (size_t i = 0; i < from->n_endorsed && i < APPLICATION_FACT_SPANS; i++)
         fill_span(reader, from->endorsed[i], &is->facts.spans[is->facts.span_count++]);
 }
@@ -422,6 +438,7 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
                                                     decode_exception_withdrawn},
     [WF_MESSAGE_EXAM_PART_WITHDRAWN] = {APPLICATION_EVENT_PART_WITHDRAWN, decode_part_withdrawn},
     [WF_MESSAGE_RATING_REPORTED] = {APPLICATION_EVENT_RATING_REPORTED, decode_rating_reported},
+    [WF_MESSAGE_GRANT_ANSWERED] = {APPLICATION_EVENT_GRANT_ANSWERED, decode_grant_answered},
     [WF_MESSAGE_PERSON_FACTS] = {APPLICATION_EVENT_PERSON_FACTS, decode_person_facts},
     [WF_MESSAGE_MAIL_REPORTED_APPLICATION] = {APPLICATION_EVENT_MAIL_REPORTED,
                                               decode_mail_reported},

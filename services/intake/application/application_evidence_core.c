@@ -83,6 +83,9 @@ struct wf_verdict application_rule_entry(struct application_work *work)
         return application_refuse(doubt);
     if (place < 0)
         place = after->entry_count++;
+    else if (strcmp(after->entries[place].provider, entry->provider) != 0 ||
+             after->entries[place].provider_category != entry->provider_category)
+        application_unconfirm(after, entry);
     after->entries[place] = *entry;
     (void)application_add_provider(work, entry->provider, false);
     return wf_applied();

@@ -27,7 +27,7 @@ static enum application_reason_id may_sit(const struct application_work *work,
                                           const struct application_sitting *wish)
 {
     const struct application_exam *exam = &work->after->exam;
-    if (has_results(exam))
+    if (has_results(exam) || exam->step == EXAM_OVER)
         return APPLICATION_REASON_EXAM_UNDER_WAY;
     if (exam->step == EXAM_FAILED && exam->retake_on != wish->on)
         return APPLICATION_REASON_RETAKE_NOT_REQUESTED;
@@ -113,6 +113,7 @@ static void endorse(struct application_work *work)
     struct application_exam *exam = &work->after->exam;
     wf_date today = application_today(work);
     exam->step = EXAM_OVER;
+    work->after->due = 0; /* a passed exam does not run out while a sanction holds up the grant */
     tell_result(work);
     application_endorse(work, today);
 }

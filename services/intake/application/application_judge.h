@@ -32,6 +32,18 @@ static inline bool application_is_being_scored(const struct application_state *s
 /* A submission cannot be dated before the registration or the previous submission. */
 wf_date application_earliest_submission(const struct application_state *state);
 
+/* Where a complete submission of that day goes. */
+enum application_route { ROUTE_REVIEW, ROUTE_DECISION, ROUTE_EXAM, ROUTE_REGISTRY };
+enum application_route application_route(const struct intake_policy *policy,
+                                         const struct application_state *state, wf_date on);
+/* The edition has an exam for this category, and for an application as old as this one. */
+bool application_has_exam(const struct wf_association *association,
+                          const struct application_state *state, const struct wf_edition *edition);
+/* And this applicant still has to pass it. */
+bool application_needs_exam(const struct wf_association *association,
+                            const struct application_state *state,
+                            const struct wf_edition *edition);
+
 /* The decisions of the round that count. */
 struct application_tally {
     int32_t decided;

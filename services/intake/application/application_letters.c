@@ -82,7 +82,7 @@ static void put_missing(struct draft *draft)
     struct requirement_list list;
     if (!application_judge(draft->policy, draft->state, draft->now, &list))
         return;
-    /* Right after the registration, the applicant's own record has not arrived.  Do not ask for what it may show. */
+    /* The applicant's own record may not have arrived.  Do not ask for what it may show. */
     for (int32_t i = 0; !draft->state->member_known && i < list.count; i++) {
         enum requirement_id id = list.results[i].id;
         list.results[i].met |= id == REQUIREMENT_MEMBERSHIP || id == REQUIREMENT_RESIDENCE ||
@@ -278,7 +278,8 @@ static void put_exam(struct draft *draft)
     put_feedback(draft);
     if (passed) {
         put(draft, "congratulations", TEXT_CONGRATULATIONS);
-        put(draft, "next", TEXT_EXAM_DONE);
+        put(draft, "next",
+            requirements_bar(draft->state) == SANCTION_NONE ? TEXT_EXAM_DONE : TEXT_EXAM_PAUSED);
     } else {
         put_retake(draft);
         put_appeal(draft);
@@ -329,7 +330,7 @@ static void put_arguments(struct draft *draft, const struct application_effect *
     case APPLICATION_MAIL_ENDORSED:
         put_day(draft, "endorsed-on", effect->day);
         (void)put_reasons(draft);
-        if (!effect->was_emerging) /* else renewals have been running since then */
+        if (!state->grant.was_emerging) /* else renewals have been running since then */
             put_day(draft, "renew-by", first_renewal(draft));
         break;
     case APPLICATION_MAIL_EMERGING:
@@ -366,6 +367,15 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         break;
     case APPLICATION_MAIL_EXTENDED:
         put_day(draft, "until", effect->day);
+        break;
+    case APPLICATION_MAIL_PAUSED:
+        put(draft, "why",
+            state->told_bar == SANCTION_IN_FORCE ? TEXT_PAUSED_SANCTION : TEXT_PAUSED_STATEMENT);
+        break;
+    case APPLICATION_MAIL_RESUMED:
+        put_state(draft);
+        if (application_is_draft(state->state))
+            put_missing(draft);
         break;
     case APPLICATION_MAIL_ADVISOR_ASSIGNED:
     case APPLICATION_MAIL_ADVISOR_UPDATE:

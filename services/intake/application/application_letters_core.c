@@ -11,11 +11,13 @@ static void push_mail(struct application_work *work, enum application_mail_id ma
     const struct application_state *after = work->after;
     if (after->registration.imported && after->round == 0 && mail != APPLICATION_MAIL_CONFIRMATION)
         return; /* an imported application is quiet until it is submitted here */
+    if (mail == APPLICATION_MAIL_CORRECTED && work->before->grant.is_awaited &&
+        !after->registration.returning)
+        return; /* the letter that it would correct has not left */
     struct application_effect *effect = application_push(work, APPLICATION_MAIL);
     effect->mail = mail;
     effect->day = day;
     effect->index = rater;
-    effect->was_emerging = work->before->emerging;
 }
 
 void application_mail(struct application_work *work, enum application_mail_id mail, wf_date day)
@@ -165,7 +167,7 @@ static void give_days(struct application_work *work, wf_time ends, int32_t days)
     if (after->emerging && ends == after->emerging_ends) {
         application_put_off(&after->emerging_until, days);
         after->emerging_ends = application_end_of(work, after->emerging_until);
-        application_push(work, APPLICATION_GRANT)->day = after->decided_on;
+        application_grant_again(work);
         return;
     }
     after->due = application_end_of(work, application_day(work->policy, after, ends - 1) + days);

@@ -111,7 +111,8 @@ void application_log_plan(const struct application_news *news,
         put_text(entry, "words", event->words);
         put_object(entry, event, news->after);
     }
-    if (before->state != news->after->state && before->state > APPLICATION_UNDER_REVIEW) {
+    if (before->state != news->after->state && before->state > APPLICATION_UNDER_REVIEW &&
+        event->kind != APPLICATION_EVENT_GRANT_ANSWERED) {
         put_text(entry, "left", application_state_name(before->state));
         json_member(entry, "since", json_integer(before->since));
     }

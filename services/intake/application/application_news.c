@@ -22,7 +22,7 @@ static void tell(const struct application_news *news, enum intake_outcome outcom
 
 /* ---- events that end later than their receipt ---- */
 
-/* The owner has been told how the event ended, or will be when its submission is judged. */
+/* The owner has been told how the event ended, or will be when the submission is judged. */
 static bool has_its_answer(const struct application_news *news, const char *event)
 {
     for (int32_t i = 0; i < news->effects->count; i++) {
@@ -34,7 +34,19 @@ static bool has_its_answer(const struct application_news *news, const char *even
         if (is_answer && is_to_owner && strcmp(effect->event, event) == 0)
             return true;
     }
+    for (int32_t i = 0; i < news->after->early_count; i++) {
+        if (strcmp(news->after->early[i].event, event) == 0)
+            return true;
+    }
     return strcmp(news->after->form.event, event) == 0;
+}
+
+static void tell_applied(const struct application_news *news, const char *event,
+                         enum application_event_id kind, uint8_t entry)
+{
+    if (!has_its_answer(news, event))
+        tell(news, INTAKE_OUTCOME_EVENT_APPLIED, event,
+             json_pack("{s:s s:s}", "event", event, "type", application_event_type(kind, entry)));
 }
 
 static void tell_held_events(const struct application_news *news)
@@ -42,11 +54,11 @@ static void tell_held_events(const struct application_news *news)
     for (int32_t i = 0; i < news->before->held_count; i++) {
         const struct application_held *held = &news->before->held[i];
         uint8_t entry = held->kind == APPLICATION_EVENT_ENTRY ? held->is.entry.kind : 0;
-        if (strcmp(held->portal, news->after->portal) == 0 && !has_its_answer(news, held->event))
-            tell(news, INTAKE_OUTCOME_EVENT_APPLIED, held->event,
-                 json_pack("{s:s s:s}", "event", held->event, "type",
-                           application_event_type(held->kind, entry)));
+        if (strcmp(held->portal, news->after->portal) == 0)
+            tell_applied(news, held->event, held->kind, entry);
     }
+    for (int32_t i = 0; i < news->before->early_count; i++)
+        tell_applied(news, news->before->early[i].event, news->before->early[i].kind, 0);
 }
 
 /* A submission is pending until people's records have answered.  The application can end before they do. */

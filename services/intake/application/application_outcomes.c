@@ -365,14 +365,22 @@ static json_t *mail_failed(const struct application_mail *mail)
     return data;
 }
 
-static json_t *held(const struct application_effect *effect, const struct application_event *event)
+static json_t *held(const struct application_effect *effect)
 {
     json_t *data = json_object();
     json_member(data, "event", json_string(effect->event));
-    json_member(data, "type",
-                json_string(wf_message_row((enum wf_message)event->meta.message)->type));
+    json_member(data, "type", json_string(application_event_type(effect->about, effect->entry)));
     json_member(data, "until", json_time(effect->until));
     return data;
+}
+
+static json_t *sanction_changed(int32_t bar)
+{
+    static const struct wf_value waits[] = {
+        [SANCTION_NONE] = {"nothing", TEXT_BAR_GONE},
+        [SANCTION_IN_FORCE] = {"lift", TEXT_BAR_SANCTION},
+        [SANCTION_STATEMENT_OWED] = {"statement", TEXT_BAR_STATEMENT}};
+    return json_pack("{s:s s:s}", "waitsFor", waits[bar].name, "text", waits[bar].value);
 }
 
 /* The basis of an approval, and the rule that sets the next step. */
@@ -510,7 +518,9 @@ json_t *application_outcome(const struct intake_policy *policy,
         return application_answer(policy, state, effect,
                                   application_event_type(effect->about, effect->entry), now);
     case INTAKE_OUTCOME_EVENT_HELD:
-        return held(effect, event);
+        return held(effect);
+    case INTAKE_OUTCOME_SANCTION_CHANGED:
+        return sanction_changed(effect->index);
     case INTAKE_OUTCOME_ACCEPTED:
         return accepted(state, effect);
     case INTAKE_OUTCOME_RATING_CHANGED:

@@ -161,6 +161,7 @@ static struct wf_verdict applicant_facts(struct application_work *work)
                 strcmp(after->country, facts->country) == 0 &&
                 strcmp(after->earlier, facts->earlier) == 0;
     bool news = application_take_spans(work);
+    news |= application_take_sanction(work, &facts->sanction);
     if (same && !news)
         return wf_ignored();
     if (after->earlier[0] && !facts->earlier[0])
@@ -170,6 +171,7 @@ static struct wf_verdict applicant_facts(struct application_work *work)
     memcpy(after->region, facts->region, sizeof after->region);
     memcpy(after->country, facts->country, sizeof after->country);
     memcpy(after->earlier, facts->earlier, sizeof after->earlier);
+    application_welcome(work);
     return wf_applied();
 }
 

@@ -11,6 +11,7 @@
 #include "intake_service.h"
 #include "intake_watch.h"
 #include "read_staff.h"
+#include "requirements_core.h"
 #include "telling.h"
 #include "wf_arena.h"
 
@@ -158,6 +159,10 @@ static void grant(struct planning *planning, const struct application_effect *ef
     message.endorsed_on = endorsed;
     message.edition = (char *)planning->after->edition;
     message.is_return = registration->returning;
+    if (effect->outcome != INTAKE_OUTCOME_NONE) {
+        message.asked = planning->after->grant.asked;
+        message.needs_statement = requirements_would_need_statement(planning->after);
+    }
     wf_plan_send(planning->telling.plan, WF_MESSAGE_ENDORSEMENT_GRANTED, standing, &message.base);
 }
 

@@ -3,6 +3,14 @@
 
 #include <string.h>
 
+/* A rating that is too old or too thin to count is still its rater's word. */
+bool application_rating_is_against(const struct application_rater *rater)
+{
+    bool is_answered = rater->state == RATING_IS_COMPLETED ||
+                       rater->state == RATING_IS_NOT_COUNTABLE || rater->state == RATING_IS_EXPIRED;
+    return is_answered && !rater->recommended && !rater->discounted;
+}
+
 bool application_rating_is_open(const struct application_rater *rater)
 {
     return !rater->replaced &&

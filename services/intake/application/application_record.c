@@ -29,13 +29,15 @@ static void add_reviewers(Endorse__V1__Judgement *judgement, const char *key, in
     }
 }
 
-static void add_exam(Endorse__V1__Judgement *judgement, int32_t category,
-                     const struct wf_edition *edition)
+static void add_exam(Endorse__V1__Judgement *judgement, const struct wf_association *association,
+                     const struct application_state *state)
 {
+    int32_t category = state->registration.category;
     char key[32];
     if (category < 0 || category >= WF_CATEGORIES)
         return;
-    bool has_exam = edition->categories[category].exam;
+    bool has_exam = application_has_exam(association, state,
+                                         wf_policy_edition_named(association, state->edition));
     (void)snprintf(key, sizeof key, "%s.exam", wf_category_code(category));
     (void)wf_judgement_rule(judgement, "exam", key, "yes", has_exam, 0, !has_exam);
 }
@@ -69,8 +71,7 @@ static void record_review(struct wf_plan *plan, const struct wf_association *ass
             add_reviewers(judgement, "consensus", tally.decided, agreeing, after, DECIDES_NOTHING);
     }
     if (mind == DECIDES_APPROVE)
-        add_exam(judgement, registration->category,
-                 wf_policy_edition_named(association, after->edition));
+        add_exam(judgement, association, after);
     for (size_t i = 0; i < json_array_size(codes); i++)
         wf_judgement_reason(judgement, json_string_value(json_array_get(codes, i)));
     json_decref(codes);
@@ -152,7 +153,10 @@ void application_record(struct wf_plan *plan, const struct intake_policy *policy
 {
     for (int32_t i = 0; i < effects->count; i++) {
         const struct application_effect *effect = &effects->list[i];
-        if (effect->kind != APPLICATION_TELL)
+        /* A grant is decided when it is made, though it is announced a step later. */
+        bool grants = effect->outcome == INTAKE_OUTCOME_ENDORSED ||
+                      effect->outcome == INTAKE_OUTCOME_EMERGING;
+        if (effect->kind != (grants ? APPLICATION_GRANT : APPLICATION_TELL))
             continue;
         if (effect->reason == APPLICATION_REASON_INCOMPLETE)
             record_submission(plan, policy, after, effect->day, "refused");

@@ -183,12 +183,24 @@ static void ask_for_more(struct application_work *work, wf_date on)
     application_mail(work, APPLICATION_MAIL_MORE_INFORMATION, on);
 }
 
-/* A transfer needs no exam.  A reinstatement needs one only if the policy says so. */
-static bool needs_exam(const struct application_work *work, const struct wf_edition *edition)
+bool application_has_exam(const struct wf_association *association,
+                          const struct application_state *state, const struct wf_edition *edition)
 {
-    const struct application_registration *registration = &work->after->registration;
-    const struct wf_category_policy *category = application_category(work, edition);
-    return category && category->exam && work->after->exam.step != EXAM_OVER &&
+    const struct wf_edition *first =
+        application_first_edition(association, state->registered_under);
+    int32_t category = state->registration.category;
+    if (category <= 0 || category >= WF_CATEGORIES || !edition->categories[category].exam)
+        return false;
+    return !edition->categories[category].exam_new_only ||
+           (first && first->categories[category].exam_new_only);
+}
+
+/* A transfer needs no exam.  A reinstatement needs one only if the policy says so. */
+bool application_needs_exam(const struct wf_association *association,
+                            const struct application_state *state, const struct wf_edition *edition)
+{
+    const struct application_registration *registration = &state->registration;
+    return application_has_exam(association, state, edition) && state->exam.step != EXAM_OVER &&
            !registration->transfer_from[0] && (!registration->returning || edition->reinstate_exam);
 }
 
@@ -196,6 +208,10 @@ void application_approve(struct application_work *work, wf_date on)
 {
     struct application_state *after = work->after;
     const struct wf_association *association = application_association(work);
+    if (requirements_bar(after) != SANCTION_NONE)
+        return; /* application_resume comes back here */
+    if (on < after->sanction.ended_on)
+        on = after->sanction.ended_on;
     if (!application_is_still_enough(work, on)) {
         ask_for_more(work, on);
         return;
@@ -206,7 +222,7 @@ void application_approve(struct application_work *work, wf_date on)
     if (!after->registration.transfer_from[0])
         memcpy(after->edition, edition->name, sizeof after->edition);
     after->decided_on = on;
-    if (needs_exam(work, edition)) {
+    if (application_needs_exam(association, after, edition)) {
         application_close_ratings(work, CANCEL_CLOSED);
         application_enter(work, APPLICATION_EXAM_ELIGIBLE);
         if (edition->exam_eligibility_days > 0) {

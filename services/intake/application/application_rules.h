@@ -24,11 +24,10 @@ application_rule_f application_rule_nothing_new, application_rule_hold, applicat
     application_rule_confirmation, application_rule_confirmation_early, application_rule_withdrawal,
     application_rule_expiry, application_rule_refuse_submitted,
     application_rule_refuse_not_submitted, application_rule_refuse_not_eligible,
-    application_rule_refuse_not_withdrawn, application_rule_refuse_not_under_review,
-    application_rule_refuse_decided, application_rule_refuse_ended,
-    application_rule_refuse_unregistered, application_rule_refuse_moved_on,
-    application_rule_refuse_no_decision, application_rule_refuse_early,
-    application_rule_staff_amends;
+    application_rule_refuse_not_withdrawn, application_rule_refuse_decided,
+    application_rule_refuse_ended, application_rule_refuse_unregistered,
+    application_rule_refuse_moved_on, application_rule_refuse_no_decision,
+    application_rule_refuse_early, application_rule_staff_amends;
 /* application_decision_core.c */
 application_rule_f application_rule_ruling, application_rule_recall, application_rule_review,
     application_rule_draft, application_rule_undo;
@@ -40,8 +39,10 @@ application_rule_f application_rule_fee_withdrawn, application_rule_fee_refunded
     application_rule_reopening, application_rule_exception, application_rule_exception_withdrawn,
     application_rule_extension, application_rule_extension_late, application_rule_extension_undone,
     application_rule_decision_withdrawn;
+/* application_early_core.c */
+application_rule_f application_rule_review_early, application_rule_early_withdrawn;
 /* application_endorse_core.c */
-application_rule_f application_rule_tick_emerging;
+application_rule_f application_rule_tick_emerging, application_rule_grant_answered;
 /* application_evidence_core.c */
 application_rule_f application_rule_entry_late, application_rule_entry,
     application_rule_entry_withdrawn, application_rule_entry_restored, application_rule_transcript,
@@ -147,8 +148,12 @@ int32_t application_mind(const struct application_work *work);
 void application_resolve(struct application_work *work);
 /* Approved: the exam follows, or the endorsement. */
 void application_approve(struct application_work *work, wf_date on);
-/* Grants the endorsement as of a day and announces it. */
+/* Approves a submitted application that needs no review, or else acts on the round's result. */
+void application_conclude(struct application_work *work);
+/* Grants the endorsement as of a day, unless a sanction is in the way. */
 void application_endorse(struct application_work *work, wf_date on);
+/* Tells the standing that emerging status has another last day. */
+void application_grant_again(struct application_work *work);
 /* Whether a deadline has passed.  It is on hold while its letter has not left.  SPEC 2.16 */
 bool application_is_over(const struct application_state *state, wf_time ends, wf_time now);
 bool application_waits_for_letter(const struct application_state *state, wf_time ends);
@@ -162,6 +167,25 @@ bool application_take_spans(struct application_work *work);
 /* A reviewer who was assigned earlier has not decided. */
 bool application_earlier_waits(const struct application_state *state, int32_t place);
 void application_forget_reviews(struct application_state *state);
+
+/* Applies the review's waiting steps once no submission waits, and refuses those whose time is up. */
+struct wf_verdict application_settle_early(struct application_work *work,
+                                           struct wf_verdict verdict);
+/* True if the decision that the event takes back was still waiting. */
+bool application_withdraw_early_decision(struct application_work *work);
+/* A confirmation is about one provider and category.  Call it before another entry takes this one's ID. */
+void application_unconfirm(struct application_state *state, const struct application_entry *entry);
+
+/* Keeps the later of what is known and what is told; true if that is news. */
+bool application_take_sanction(struct application_work *work,
+                               const struct application_sanction *told);
+enum application_reason_id application_why_barred(const struct application_state *state);
+/* Sends the letters that follow the registration, if they are due. */
+void application_welcome(struct application_work *work);
+/* Grants what only a sanction has held up, if that is gone. */
+void application_resume(struct application_work *work);
+/* Tells applicant and portal that a sanction has come or gone, and resumes. */
+void application_mind_sanction(struct application_work *work);
 
 /* Puts the pending decision into effect. */
 void application_release(struct application_work *work);

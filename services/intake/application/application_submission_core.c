@@ -152,13 +152,15 @@ static void begin_round(struct application_work *work)
     application_forget_reviews(work->after);
 }
 
-/* Requested information goes straight back to the reviewers; other submissions wait for a window.  SPEC 2.6 */
+/* Requested information goes straight back to the reviewers, and a contested return straight to the coordinator.
+ * Other submissions wait for a window.  SPEC 2.6 */
 static void await_review(struct application_work *work, wf_date on)
 {
     struct application_state *after = work->after;
     const struct wf_edition *edition = application_edition(work, on);
     bool answers = after->state == APPLICATION_MORE_INFORMATION;
-    after->review_opens = answers || !edition ? on : wf_policy_review_opens(edition, on);
+    after->review_opens =
+        answers || after->contested || !edition ? on : wf_policy_review_opens(edition, on);
     bool open = after->review_opens <= application_day_after(work, on);
     application_enter(work, open && active_reviewers(after) > 0 ? APPLICATION_UNDER_REVIEW
                                                                 : APPLICATION_SUBMITTED);
@@ -166,14 +168,43 @@ static void await_review(struct application_work *work, wf_date on)
         after->due = application_end_of(work, after->review_opens - 1);
 }
 
-/* Transfers and most reinstatements have been reviewed before. */
-static bool needs_review(const struct application_work *work, wf_date on)
+/* Transfers and most reinstatements have been reviewed before, but no rating against someone passes unseen. */
+enum application_route application_route(const struct intake_policy *policy,
+                                         const struct application_state *state, wf_date on)
 {
-    const struct application_registration *registration = &work->after->registration;
-    const struct wf_edition *edition = application_edition(work, on);
-    if (registration->transfer_from[0])
-        return false;
-    return !registration->returning || !edition || edition->reinstate_review;
+    const struct application_registration *registration = &state->registration;
+    const struct wf_association *association =
+        wf_policy_association(policy->book, registration->association);
+    bool is_contested = state->contested;
+    if (!association ||
+        (!registration->transfer_from[0] &&
+         (!registration->returning || wf_policy_edition(association, on)->reinstate_review)))
+        return ROUTE_REVIEW;
+    for (int32_t i = 0; i < state->rater_count; i++)
+        is_contested |= application_rating_is_against(&state->raters[i]);
+    if (is_contested)
+        return ROUTE_DECISION;
+    wf_date day = application_day_that_judges(state, association->exam_judged_by, on, on);
+    return application_needs_exam(association, state, wf_policy_edition(association, day))
+               ? ROUTE_EXAM
+               : ROUTE_REGISTRY;
+}
+
+/* Notes whether only a rating makes someone decide; true if anyone must. */
+static bool needs_decision(struct application_work *work)
+{
+    enum application_route route =
+        application_route(work->policy, work->after, work->after->submitted_on);
+    work->after->contested = route == ROUTE_DECISION;
+    return route == ROUTE_REVIEW || route == ROUTE_DECISION;
+}
+
+void application_conclude(struct application_work *work)
+{
+    if (needs_decision(work))
+        application_resolve(work);
+    else
+        application_approve(work, work->after->submitted_on);
 }
 
 /* The outcome names the submitting event, whichever fact completed the application. */
@@ -188,7 +219,7 @@ static void accept(struct application_work *work, const struct requirement_list 
     after->recheck = false;
     after->amendments += form.amends;
     begin_round(work);
-    bool is_reviewed = needs_review(work, form.on);
+    bool is_reviewed = needs_decision(work);
     if (is_reviewed)
         await_review(work, form.on);
     application_tell(work, INTAKE_OUTCOME_SUBMISSION_ACCEPTED, 0);
@@ -261,6 +292,8 @@ wf_date application_earliest_submission(const struct application_state *state)
 static struct wf_verdict submit_by_hand(struct application_work *work, wf_date on)
 {
     struct requirement_list list;
+    if (application_why_barred(work->after) != APPLICATION_REASON_NONE)
+        return application_refuse(application_why_barred(work->after));
     if (!judge(work, on, &list) || !is_enough(work, &list))
         return application_refuse(APPLICATION_REASON_STILL_MISSING);
     work->after->form.on = on;

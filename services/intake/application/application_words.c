@@ -237,8 +237,9 @@ static void say_correction(const char *text, const struct application_correction
 static void say_exception(const struct application_exception *exception, struct wf_buffer *out)
 {
     const struct requirement_row *waived = requirement_find(exception->requirement);
-    wf_say(out, TEXT_EXCEPTION, {"id", exception->id}, {"by", exception->by},
-           {"entry", exception->entry}, {"requirement", waived ? waived->text : ""});
+    wf_say(out, requirements_is_confirmation(exception) ? TEXT_CONFIRMED : TEXT_EXCEPTION,
+           {"id", exception->id}, {"by", exception->by}, {"entry", exception->entry},
+           {"requirement", waived ? waived->text : ""});
 }
 
 void application_say_event(const void *event, const char *locale, struct wf_buffer *out)
@@ -334,6 +335,10 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
     case APPLICATION_EVENT_PERSON_FACTS:
         say_facts(&is->facts, locale, out);
         break;
+    case APPLICATION_EVENT_GRANT_ANSWERED:
+        wf_buffer_text(out, is->answer.stopped_by.state == SANCTION_NONE ? TEXT_GRANT_LISTED
+                                                                         : TEXT_GRANT_STOPPED);
+        break;
     case APPLICATION_EVENT_MAIL_REPORTED:
         say_mail(&is->mail, out);
         break;
@@ -421,6 +426,10 @@ static const char *waiting_text(const struct application_state *state)
     const char *step = NTH(exam_steps, state->exam.step);
     if (application_is_being_scored(state))
         return TEXT_WAIT_BEING_SCORED;
+    if (state->state == APPLICATION_EXAM_ELIGIBLE && state->exam.step == EXAM_OVER)
+        return TEXT_WAIT_PASSED;
+    if (state->contested && application_is_with_reviewers(state->state))
+        return TEXT_WAIT_CONTESTED;
     if (state->state == APPLICATION_EXAM_ELIGIBLE && step[0])
         return step;
     return state->state == APPLICATION_SUBMITTED && state->due != 0 ? TEXT_WAIT_WINDOW
@@ -433,6 +442,10 @@ static void say_open_work(const struct intake_policy *policy, const struct appli
     int32_t ratings = 0;
     for (int32_t i = 0; i < state->rater_count; i++)
         ratings += application_rating_is_open(&state->raters[i]);
+    if (requirements_bar(state) != SANCTION_NONE)
+        wf_buffer_text(spaced(out), requirements_bar(state) == SANCTION_IN_FORCE
+                                        ? TEXT_BAR_SANCTION
+                                        : TEXT_BAR_STATEMENT);
     if (state->emerging && state->emerging_ends != 0)
         wf_say(spaced(out), TEXT_EMERGING_ENDS, {"date", wf_day(locale, state->emerging_until)});
     if (state->late_letter[0])
@@ -442,6 +455,9 @@ static void say_open_work(const struct intake_policy *policy, const struct appli
     if (state->form.event[0])
         wf_say(spaced(out), state->form.tell_by ? TEXT_FORM_CHECKING : TEXT_FORM_SHORT,
                {"date", wf_day(locale, state->form.on)});
+    if (state->early_count > 0)
+        wf_say(spaced(out), TEXT_EARLY_STEPS, {"count", wf_number(state->early_count)},
+               {"date", wf_day(locale, application_day(policy, state, state->early[0].until))});
     if (ratings > 0)
         wf_say(spaced(out), TEXT_RATINGS_OUT, {"count", wf_number(ratings)});
     for (int32_t i = 0; i < state->rater_count; i++) {
@@ -450,7 +466,8 @@ static void say_open_work(const struct intake_policy *policy, const struct appli
     }
     if (state->split && state->state == APPLICATION_UNDER_REVIEW)
         wf_buffer_text(spaced(out), TEXT_SPLIT);
-    else if (application_is_coordinators(policy, state))
+    else if (application_is_coordinators(policy, state) && !state->contested &&
+             requirements_bar(state) == SANCTION_NONE)
         wf_buffer_text(spaced(out), TEXT_COORDINATOR_DECIDES);
 }
 

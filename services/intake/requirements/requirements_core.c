@@ -96,7 +96,8 @@ bool judging_excepts(const struct judging *judging, const struct application_ent
     const struct application_state *state = judging->state;
     bool excepted = false;
     for (int32_t i = 0; i < state->exception_count; i++)
-        excepted |= strcmp(state->exceptions[i].entry, entry->id) == 0;
+        excepted |= strcmp(state->exceptions[i].entry, entry->id) == 0 &&
+                    !requirements_is_confirmation(&state->exceptions[i]);
     return excepted;
 }
 
@@ -199,6 +200,8 @@ void judge_fee(struct judging *judging, enum requirement_id id, int32_t kind, in
         judging_count(result, i);
     }
     result->met = result->have >= needed;
+    if (!result->met && requirements_bar(judging->state) == SANCTION_IN_FORCE)
+        judging->list->count--; /* no one is asked to pay for what cannot be granted */
 }
 
 /* ---- transcripts ---- */
@@ -211,6 +214,22 @@ static bool has_transcript(const struct judging *judging, const char *entry_id)
             return state->transcripts[i].official || !judging->rules->edition->transcripts_official;
     }
     return false;
+}
+
+/* Where no degree is required, withdrawing the only one would otherwise take the place of its transcript. */
+static void judge_withdrawn_degree(struct judging *judging)
+{
+    const struct wf_category_policy *category = judging_category(judging);
+    bool is_missed = false;
+    if (category->education_levels && !category->education_or_work)
+        return;
+    for (int32_t i = 0; i < judging->state->entry_count; i++) {
+        const struct application_entry *entry = &judging->state->entries[i];
+        is_missed |= entry->kind == ENTRY_EDUCATION && entry->withdrawn &&
+                     !has_transcript(judging, entry->id);
+    }
+    if (is_missed)
+        judging_add(judging, REQUIREMENT_DEGREE_WITHDRAWN, 1, 0);
 }
 
 static void judge_transcripts(struct judging *judging)
@@ -228,6 +247,8 @@ static void judge_transcripts(struct judging *judging)
     }
     result->have = result->items;
     result->met = result->have >= result->needed;
+    if (result->needed == 0)
+        judge_withdrawn_degree(judging);
 }
 
 /* ---- training ---- */
@@ -290,6 +311,7 @@ void requirements_judge(const struct requirement_case *rules, const struct appli
     memcpy(list->currency, rules->edition->currency, sizeof list->currency);
     memcpy(list->locale, rules->association->locale, sizeof list->locale);
     doubt_what_is_ahead(&judging);
+    judge_sanction(&judging);
     judge_applicant(&judging);
     judge_signatures(&judging);
     if (state->registration.returning)

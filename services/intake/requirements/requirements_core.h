@@ -78,6 +78,7 @@ struct requirement_list {
     wf_date on;
     wf_time at;
     int32_t count, doubt_count;
+    bool confirms_claims; /* a provider without a record needs the coordinator's confirmation */
     struct requirement_result results[REQUIREMENT_RESULTS];
     struct requirement_doubt doubts[REQUIREMENT_DOUBTS]; /* at most one per item */
 };
@@ -100,5 +101,19 @@ bool requirements_met(const struct requirement_list *list);
 /* Whether all are met except those that emerging status may lack (WF_EMERGING_...). */
 bool requirements_met_but(const struct requirement_list *list, uint16_t may_lack);
 bool requirement_set_has(const struct requirement_set *set, int32_t place);
+
+/* What stands in the way of any grant: SANCTION_NONE, _IN_FORCE, or _STATEMENT_OWED.  SPEC 4.8 */
+int32_t requirements_bar(const struct application_state *state);
+/* It is a return, whatever it calls itself, and no exception waives the statement on sanctions. */
+bool requirements_would_need_statement(const struct application_state *state);
+
+/* The exception confirms the category that its entry gives for the provider.  SPEC 4.1 */
+bool requirements_is_confirmation(const struct application_exception *exception);
+/* The entry gives its provider a category that neither their record nor an exception settles. */
+bool requirements_is_open_claim(const struct application_state *state,
+                                const struct application_entry *entry);
+/* Whether the association asks its coordinator to confirm those, for an application registered then. */
+bool requirements_confirm_claims(const struct wf_association *association,
+                                 wf_date registered_under);
 
 #endif

@@ -1,22 +1,27 @@
-/* Requirements for reinstatement after a lapse.  SPEC 4.7. */
+/* Requirements for reinstatement after a lapse, and what a sanction means for any application.  SPEC 4.7, 4.8. */
 #include "requirements_rules.h"
 
 #include <string.h>
+
+static bool is_applied_for(const struct application_state *state,
+                           const struct application_span *span)
+{
+    const struct application_registration *registration = &state->registration;
+    return strcmp(span->person, registration->person) == 0 &&
+           strcmp(span->association, registration->association) == 0 &&
+           span->category == registration->category && span->age_line == registration->age_line;
+}
 
 /* The applicant held this endorsement before the judged day and no longer does. */
 static bool has_lapsed(const struct judging *judging)
 {
     const struct application_state *state = judging->state;
-    const struct application_registration *registration = &state->registration;
     wf_date on = judging->rules->on;
     bool held = false;
     bool holds = false;
     for (int32_t i = 0; i < state->span_count; i++) {
         const struct application_span *span = &state->spans[i];
-        if (strcmp(span->person, registration->person) != 0 ||
-            strcmp(span->association, registration->association) != 0 ||
-            span->category != registration->category || span->age_line != registration->age_line ||
-            span->from >= on)
+        if (!is_applied_for(state, span) || span->from >= on)
             continue;
         held = true;
         holds |= span->until == WF_NO_DATE || span->until >= on;
@@ -75,4 +80,41 @@ void judge_return(struct judging *judging)
     judge_training_since(judging, edition->reinstate_training_hundredths);
     judge_provider(judging);
     judge_new_ratings(judging, edition->reinstate_ratings);
+}
+
+/* ---- sanctions: they count as they stand now, whichever day is judged ---- */
+
+static bool is_return(const struct application_state *state)
+{
+    bool held = state->registration.returning;
+    for (int32_t i = 0; i < state->span_count; i++)
+        held |= is_applied_for(state, &state->spans[i]);
+    return held;
+}
+
+bool requirements_would_need_statement(const struct application_state *state)
+{
+    const char *code = requirement_row(REQUIREMENT_STATEMENT)->code;
+    for (int32_t i = 0; i < state->exception_count; i++) {
+        if (strcmp(state->exceptions[i].requirement, code) == 0)
+            return false;
+    }
+    return is_return(state);
+}
+
+int32_t requirements_bar(const struct application_state *state)
+{
+    int32_t sanction = state->sanction.state;
+    bool bars = sanction == SANCTION_IN_FORCE ||
+                (sanction == SANCTION_STATEMENT_OWED && requirements_would_need_statement(state));
+    return bars ? sanction : SANCTION_NONE;
+}
+
+void judge_sanction(struct judging *judging)
+{
+    int32_t sanction = judging->state->sanction.state;
+    if (sanction == SANCTION_IN_FORCE)
+        judging_add(judging, REQUIREMENT_SANCTION, 1, 0);
+    else if (sanction == SANCTION_STATEMENT_OWED && is_return(judging->state))
+        judging_add(judging, REQUIREMENT_STATEMENT, 1, 0);
 }

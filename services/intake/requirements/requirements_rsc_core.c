@@ -36,7 +36,74 @@ struct rsc_providers { /* of a window, in the order of their first entries in it
     int32_t count;
 };
 
-/* The provider's record must show them endorsed or vetted for the whole period.  Without any history there,
+/* ---- a provider whose category only the application gives ---- */
+
+bool requirements_is_confirmation(const struct application_exception *exception)
+{
+    return strcmp(exception->requirement,
+                  requirement_doubt_row(REQUIREMENT_DOUBT_PROVIDER_CLAIMED)->code) == 0;
+}
+
+/* A confirmation covers every entry with the same provider and category. */
+static bool is_settled(const struct application_state *state, const struct application_entry *entry)
+{
+    for (int32_t i = 0; i < state->exception_count; i++) {
+        const struct application_exception *exception = &state->exceptions[i];
+        if (strcmp(exception->entry, entry->id) == 0)
+            return true;
+        for (int32_t n = 0; requirements_is_confirmation(exception) && n < state->entry_count;
+             n++) {
+            const struct application_entry *other = &state->entries[n];
+            if (strcmp(other->id, exception->entry) == 0 &&
+                strcmp(other->provider, entry->provider) == 0 &&
+                other->provider_category == entry->provider_category)
+                return true;
+        }
+    }
+    return false;
+}
+
+static bool has_claim(const struct application_entry *entry)
+{
+    return entry->provider[0] && entry->provider_category > 0 &&
+           entry->provider_category < WF_CATEGORIES;
+}
+
+bool requirements_is_open_claim(const struct application_state *state,
+                                const struct application_entry *entry)
+{
+    return entry->kind == ENTRY_RSC && !entry->withdrawn && !entry->peer && has_claim(entry) &&
+           !application_has_history(state, entry->provider) && !is_settled(state, entry);
+}
+
+bool requirements_confirm_claims(const struct wf_association *association, wf_date registered_under)
+{
+    const struct wf_edition *first = application_first_edition(association, registered_under);
+    return first && first->rsc_claims_confirmed;
+}
+
+/* ---- who may provide ---- */
+
+static bool was_ever_vetted(const struct application_state *state, const char *person)
+{
+    for (int32_t i = 0; i < state->span_count; i++) {
+        if (state->spans[i].category == 0 && strcmp(state->spans[i].person, person) == 0)
+            return true;
+    }
+    return false;
+}
+
+static enum requirement_doubt_id
+doubt_claim(const struct judging *judging, const struct application_entry *entry, uint16_t allowed)
+{
+    if (allowed != 0 && !(allowed >> entry->provider_category & 1))
+        return REQUIREMENT_DOUBT_PROVIDER_CATEGORY;
+    return judging->list->confirms_claims && !is_settled(judging->state, entry)
+               ? REQUIREMENT_DOUBT_PROVIDER_CLAIMED
+               : REQUIREMENT_DOUBT_NONE;
+}
+
+/* The provider's record must show them endorsed or vetted for the whole period.  Without any endorsement there,
  * the portal's claim counts if the edition allows it. */
 static enum requirement_doubt_id doubt_record(const struct judging *judging,
                                               const struct application_entry *entry,
@@ -46,21 +113,23 @@ static enum requirement_doubt_id doubt_record(const struct judging *judging,
     uint16_t allowed = then->categories[judging->rules->category].rsc_provider_categories;
     struct application_asked asked = {
         .person = entry->provider, .from = entry->from, .until = entry->until};
-    int32_t claimed = entry->provider_category;
-    if (vetting_counts && application_was_vetted(state, entry->provider, entry->from, entry->until))
+    bool is_vetted = application_was_vetted(state, entry->provider, entry->from, entry->until);
+    bool has_history = application_has_history(state, entry->provider);
+    if (vetting_counts && is_vetted)
         return REQUIREMENT_DOUBT_NONE;
-    if (application_has_history(state, entry->provider)) {
-        if (!application_was_endorsed(state, &asked))
-            return REQUIREMENT_DOUBT_PROVIDER_NOT_ENDORSED;
+    if (application_was_endorsed(state, &asked)) {
         asked.categories = allowed;
         return application_was_endorsed(state, &asked) ? REQUIREMENT_DOUBT_NONE
                                                        : REQUIREMENT_DOUBT_PROVIDER_CATEGORY;
     }
-    if (!then->endorsement_claims_count || !entry->provider[0] || claimed <= 0 ||
-        claimed >= WF_CATEGORIES)
-        return REQUIREMENT_DOUBT_PROVIDER_UNKNOWN;
-    return allowed == 0 || (allowed >> claimed & 1) ? REQUIREMENT_DOUBT_NONE
-                                                    : REQUIREMENT_DOUBT_PROVIDER_CATEGORY;
+    if (!has_history && has_claim(entry) &&
+        (then->endorsement_claims_count || judging->list->confirms_claims))
+        return doubt_claim(judging, entry, allowed);
+    if (is_vetted)
+        return REQUIREMENT_DOUBT_PROVIDER_VETTED;
+    return has_history || was_ever_vetted(state, entry->provider)
+               ? REQUIREMENT_DOUBT_PROVIDER_NOT_ENDORSED
+               : REQUIREMENT_DOUBT_PROVIDER_UNKNOWN;
 }
 
 static enum requirement_doubt_id doubt_provider(const struct judging *judging,
@@ -322,6 +391,8 @@ void judge_rsc(struct judging *judging)
     struct requirement_set good = {{0}};
     if (category->rsc_hundredths <= 0)
         return;
+    judging->list->confirms_claims =
+        requirements_confirm_claims(judging->rules->association, judging->state->registered_under);
     sift(judging, &good);
     struct rsc_window best = best_window(judging, &good);
     (void)add_by(judging, REQUIREMENT_RSC, category->rsc_hundredths, best.hours, &best.by);

@@ -43,6 +43,7 @@ wf_date judging_degree(const struct judging *judging);
 void judge_fee(struct judging *judging, enum requirement_id id, int32_t kind, int64_t needed);
 void judge_new_ratings(struct judging *judging, int32_t needed);
 void judge_return(struct judging *judging);
+void judge_sanction(struct judging *judging);
 void judge_background(struct judging *judging);
 void judge_rsc(struct judging *judging);
 void judge_ratings(struct judging *judging);

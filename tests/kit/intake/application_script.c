@@ -37,6 +37,7 @@ void application_script_reset(struct application_script *script)
     memset(&script->effects, 0, sizeof script->effects);
     script->verdict = (struct wf_verdict){0};
     script->events = 0;
+    script->is_standing_slow = false;
     WF_ASSERT(wf_time_parse("2026-03-02T12:00:00Z", &script->now));
 }
 
@@ -62,6 +63,9 @@ static const struct {
      "register FA Two; ready; submit; assign v1; assign v2; enrolled v1; enrolled v2"},
     {"split", "two reviewers; decide v1 approve; decide v2 defer"},
     {"released", "+30; tick"},
+    {"to return", "return; former; ethics; agreement; rater r1; known r1"},
+    {"contested", "to return; against 1; submit"},
+    {"waiting", "register; ready; member none; submit"},
     {"scoring", "in exam-eligible; sit; part; essay"},
     {"failed two", "scoring; result ex1 fail"},
     {"in expired", "register; @2026-07-01; tick; @2026-07-01"},
@@ -87,6 +91,10 @@ static bool set_scene(struct application_script *script, const char *text)
     wf_date date = 0;
     if (!text[0])
         return true;
+    if (strcmp(text, "slowly") == 0) {
+        script->is_standing_slow = true;
+        return true;
+    }
     if (text[0] == '+') { /* minutes */
         script->now += atoi(text + 1) * WF_MINUTE;
         return true;
@@ -128,6 +136,8 @@ bool application_script_event(struct application_script *script, const char *tex
         text += 3;
     }
     bool portals = application_verb(text, event);
+    if (event->kind == APPLICATION_EVENT_GRANT_ANSWERED)
+        event->is.answer.asked = script->state.grant.asked;
     event->meta.self = wf_address_make(WF_INTAKE, "application", "MA-1");
     (void)snprintf(event->meta.message_id, sizeof event->meta.message_id, "e%u", ++script->events);
     if (portals)
@@ -148,6 +158,27 @@ void application_script_step(struct application_script *script,
     free(after);
 }
 
+/* The standing lists the endorsement at once.  The effects are those of both steps. */
+static void answer_grant(struct application_script *script)
+{
+    if (!script->state.grant.is_awaited || script->is_standing_slow ||
+        script->verdict.step != WF_APPLIED)
+        return;
+    struct application_event event = {.kind = APPLICATION_EVENT_GRANT_ANSWERED,
+                                      .is.answer.asked = script->state.grant.asked};
+    struct application_state *after = calloc(1, sizeof *after);
+    struct application_effects *effects = malloc(sizeof *effects);
+    WF_ASSERT(after && effects);
+    *effects = script->effects;
+    if (application_step(&script->policy, &script->state, &event, script->now, after, effects)
+            .step == WF_APPLIED) {
+        script->state = *after;
+        script->effects = *effects;
+    }
+    free(effects);
+    free(after);
+}
+
 void application_script_play(struct application_script *script, const char *text)
 {
     char one[200];
@@ -155,8 +186,10 @@ void application_script_play(struct application_script *script, const char *text
     while (*text) {
         size_t length = strcspn(text, ";");
         trim_copy(one, sizeof one, text, length);
-        if (application_script_event(script, one, &event))
+        if (application_script_event(script, one, &event)) {
             application_script_step(script, &event);
+            answer_grant(script);
+        }
         text += length;
         text += *text == ';';
     }

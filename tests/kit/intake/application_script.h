@@ -14,6 +14,8 @@
 struct application_script {
     struct wf_policy_book *book; /* owned, unless it is borrowed */
     bool is_borrowed;
+    bool is_standing_slow; /* after the scene "slowly", only the verb `answer` answers a grant */
+
     struct intake_policy policy;
     struct application_state state;     /* now */
     struct application_effects effects; /* of the last event */

@@ -377,6 +377,41 @@ static void verb_member(const struct words *words, struct application_event *eve
     event->is.facts.member_until = date_or_none(strcmp(until, "none") == 0 ? "" : until);
     event->is.facts.enrolled_until = WF_NO_DATE;
 }
+static const char *const sanctions[] = {"none", "force", "statement", "asking"};
+
+/* <state> <as of> <ended on> */
+static void fill_sanction(const struct words *words, struct application_sanction *sanction)
+{
+    sanction->state = NUMBER_OF(word_or(words, 1, "none"), sanctions);
+    sanction->as_of = atoi(word_or(words, 2, "1"));
+    if (words->count > 3)
+        sanction->ended_on = date_or_none(words->word[3]);
+}
+/* sanction <state> <as of> <ended on>: the record of a member, who once held FA with "One" if the verb is `former` */
+static void verb_sanction(const struct words *words, struct application_event *event)
+{
+    verb_member(&(struct words){0}, event);
+    fill_sanction(words, &event->is.facts.sanction);
+    if (strcmp(words->word[0], "former") == 0)
+        event->is.facts.spans[event->is.facts.span_count++] =
+            (struct application_span){.association = "One",
+                                      .category = 1,
+                                      .age_line = 1,
+                                      .from = date_or_none("2020-01-01"),
+                                      .until = date_or_none("2025-12-31")};
+}
+/* answer <state> <as of>: the standing answers the latest grant; application_script.c fills in its number */
+static void verb_answer(const struct words *words, struct application_event *event)
+{
+    event->kind = APPLICATION_EVENT_GRANT_ANSWERED;
+    fill_sanction(words, &event->is.answer.stopped_by);
+}
+/* against <request> <state>: a report of a rater who does not recommend */
+static void verb_against(const struct words *words, struct application_event *event)
+{
+    verb_report(words, event);
+    event->is.report.recommended = false;
+}
 /* erased <person>: as an applicant */
 static void verb_erased(const struct words *words, struct application_event *event)
 {
@@ -622,6 +657,10 @@ static const struct {
     {"result", verb_result, true},
     {"report", verb_report, true},
     {"member", verb_member, true},
+    {"sanction", verb_sanction, true},
+    {"former", verb_sanction, true},
+    {"answer", verb_answer, true},
+    {"against", verb_against, true},
     {"erased", verb_erased, true},
     {"enrolled", verb_enrolled, true},
     {"mail", verb_mail, true},
