@@ -104,6 +104,9 @@ class Application:
                                                       "untilOn": f"{TODAY.year + 1}-12-31"}, f"person/{self.person}")]
         for rater in self.raters:
             people += self.person_events(rater.id, rater.name, rater.email)
+        if self.association == "CoAIMH":  # Colorado takes no one's word for a provider's endorsement.
+            people.append(self.event("person.endorsement.verified", {"association": self.association, "category": "MHM_C",
+                                     "ageLine": "IMH", "fromOn": day(3000)}, f"person/{self.person}-r1"))
         registered = self.event("application.registered", {
             "association": self.association, "personId": self.person, "category": self.category,
             "ageLine": self.age_line, "registeredOn": day(self.registered_ago)})

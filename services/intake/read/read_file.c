@@ -368,7 +368,7 @@ static json_t *evidence_json(struct file *file)
 
 struct trial {
     struct application_event event;
-    struct application_state held, after;
+    struct application_state held, after, listed;
     struct application_effects effects;
 };
 
@@ -401,6 +401,18 @@ static json_t *letter_json(const struct file *file, const struct trial *trial)
     return NULL;
 }
 
+/* The letter of an endorsement follows the standing's answer. */
+static void answer_grant(const struct file *file, struct trial *trial)
+{
+    wf_time until = trial->held.pending.until;
+    if (!trial->after.grant.is_awaited)
+        return;
+    trial->event = (struct application_event){.kind = APPLICATION_EVENT_GRANT_ANSWERED,
+                                              .is.answer.asked = trial->after.grant.asked};
+    (void)application_step(file->policy, &trial->after, &trial->event, until, &trial->listed,
+                           &trial->effects);
+}
+
 /* Takes the real steps on a copy: {state, letter} or {refusal}. */
 static json_t *trial_json(const struct file *file)
 {
@@ -413,6 +425,7 @@ static json_t *trial_json(const struct file *file)
         trial->event.kind = APPLICATION_EVENT_TICK;
         (void)application_step(file->policy, &trial->held, &trial->event, trial->held.pending.until,
                                &trial->after, &trial->effects);
+        answer_grant(file, trial);
         read_put_text(answer, "state", application_state_name(trial->after.state));
         json_member(answer, "letter", letter_json(file, trial));
     } else {
