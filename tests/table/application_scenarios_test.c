@@ -291,6 +291,76 @@ START_TEST(contradiction_who_supervises_a_family_specialist)
 }
 END_TEST
 
+#define CLAIM "rsc x1 s1 2400 2025-01-01 2025-12-31 own MHS; "
+#define NO_CLAIM "rsc x1 s1 2400 2025-01-01 2025-12-31 own none; "
+#define CONFIRM "except c provider-claimed x1; "
+static const struct {
+    const char *association, *events, *doubt;
+    bool is_old; /* registered before the rule reached the installation */
+} providers[] = {
+    {"CoAIMH", CLAIM, "provider-claimed", false},
+    {"CoAIMH", CLAIM, "", true},
+    {"MassAIMH", CLAIM, "", false},
+    {"CoAIMH", CLAIM "was provider s1 MHS", "", false},
+    {"CoAIMH", CLAIM "was provider s1 FA", "provider-category", false},
+    {"CoAIMH", CLAIM "was provider s1 vetted", "provider-claimed", false},
+    {"CoAIMH", CLAIM CONFIRM, "", false},
+    {"CoAIMH", CLAIM CONFIRM "unexcept c", "provider-claimed", false},
+    {"CoAIMH", CLAIM CONFIRM "was provider s1 FA", "provider-category", false},
+    {"CoAIMH", CLAIM "rsc x2 s1 100 2025-03-01 2025-03-01 own MHS; except c provider-claimed x2",
+     "", false},
+    {"CoAIMH", CLAIM "rsc x2 s2 100 2025-03-01 2025-03-01 own MHS; except c provider-claimed x2",
+     "provider-claimed", false},
+    {"CoAIMH", CLAIM CONFIRM "drop x1; rsc x1 s1 2500 2025-01-01 2025-12-31 own MHS", "", false},
+    {"CoAIMH", CLAIM CONFIRM "drop x1; rsc x1 s2 2400 2025-01-01 2025-12-31 own MHS",
+     "provider-claimed", false},
+    {"CoAIMH", "rsc x1 s1 2400 2025-01-01 2025-12-31 peer MHS; " CONFIRM, "peer", false},
+    {"CoAIMH", NO_CLAIM CONFIRM, "provider-unknown", false},
+    {"CoAIMH", NO_CLAIM "was provider s1 vetted", "provider-vetted", false},
+    {"WA-AIMH", NO_CLAIM "was provider s1 vetted", "provider-vetted", false},
+    {"MassAIMH", NO_CLAIM "was provider s1 vetted", "", false},
+    {"MassAIMH", NO_CLAIM "was provider s1 vetted 2025-06-01", "provider-not-endorsed", false},
+};
+
+START_TEST(a_provider_counts_or_gets_the_true_reason)
+{
+    trial_make(providers[_i].association, FS, IMH, "2026-03-10");
+    application_script_on(&trial.script, "2026-03-10");
+    say(trial.file.events[0]);
+    if (providers[_i].is_old)
+        trial.script.state.registered_under = 0;
+    say(providers[_i].events);
+    ck_assert_str_eq(doubt_of("x1"), providers[_i].doubt);
+}
+END_TEST
+
+static const struct {
+    const char *association, *registered;
+    const char *known; /* the last edition that the installation had then; NULL: all */
+    enum application_state_id state;
+} specialists[] = {
+    {"MassAIMH", "2027-03-01", NULL, APPLICATION_EXAM_ELIGIBLE},
+    {"MassAIMH", "2027-02-28", NULL, APPLICATION_ENDORSED},
+    {"MassAIMH", "2024-06-01", NULL, APPLICATION_ENDORSED},
+    {"MassAIMH", "2027-04-01", "2025-01-01", APPLICATION_ENDORSED},
+    {"VAIMH", "2027-03-01", NULL, APPLICATION_ENDORSED},
+};
+
+START_TEST(massachusetts_examines_only_specialists_who_registered_under_that_rule)
+{
+    char registration[80];
+    trial_make(specialists[_i].association, MHS, IMH, "2027-06-10");
+    (void)snprintf(registration, sizeof registration, "register MHS %s p1 %s",
+                   specialists[_i].association, specialists[_i].registered);
+    change("register", registration);
+    play();
+    if (specialists[_i].known)
+        trial.script.state.registered_under = trial_day(specialists[_i].known);
+    application_file_approve(&trial.file, &trial.script);
+    ck_assert_int_eq(trial.script.state.state, specialists[_i].state);
+}
+END_TEST
+
 START_TEST(contradiction_transcripts_official_or_none)
 {
     trial_make("MassAIMH", MHS, IMH, "2026-03-10");
@@ -526,6 +596,11 @@ static void add_scenarios(TCase *tests)
     tcase_add_test(tests, arizona_takes_one_application_at_a_time);
     tcase_add_test(tests, an_endorsement_moves_with_its_holder);
     tcase_add_test(tests, a_draft_expires_after_ninety_days);
+    tcase_add_loop_test(tests, a_provider_counts_or_gets_the_true_reason, 0,
+                        sizeof providers / sizeof providers[0]);
+    tcase_add_loop_test(tests,
+                        massachusetts_examines_only_specialists_who_registered_under_that_rule, 0,
+                        sizeof specialists / sizeof specialists[0]);
 }
 
 int main(void)

@@ -348,6 +348,66 @@ START_TEST(registration_must_come_long_enough_before)
 }
 END_TEST
 
+static bool is_asked(enum requirement_id id)
+{
+    struct requirement_list list = judge();
+    bool found = false;
+    for (int32_t i = 0; i < list.count; i++)
+        found |= list.results[i].id == id;
+    return found;
+}
+
+START_TEST(a_sanction_comes_first_and_no_fee_is_asked)
+{
+    again("register; member");
+    ck_assert(is_asked(REQUIREMENT_REGISTRATION_FEE) && !is_asked(REQUIREMENT_SANCTION));
+    again("register; sanction force");
+    ck_assert_int_eq(judge().results[0].id, REQUIREMENT_SANCTION);
+    assert_result(REQUIREMENT_SANCTION, 1, 0, false);
+    ck_assert(!is_asked(REQUIREMENT_REGISTRATION_FEE));
+    again("register; sanction force; fee");
+    assert_result(REQUIREMENT_REGISTRATION_FEE, 1500, 1500, true);
+}
+END_TEST
+
+START_TEST(only_a_return_needs_the_statement_on_sanctions)
+{
+    again("return; former statement");
+    assert_result(REQUIREMENT_STATEMENT, 1, 0, false);
+    again("register; former statement");
+    assert_result(REQUIREMENT_STATEMENT, 1, 0, false);
+    again("register FS; former statement");
+    ck_assert(!is_asked(REQUIREMENT_STATEMENT));
+}
+END_TEST
+
+START_TEST(no_grant_is_dated_within_a_sanction)
+{
+    static const char *const approved =
+        "in under-review; sanction force; decide v1 approve; @2026-05-20";
+    wf_date lifted = 0;
+    ck_assert(wf_date_parse("2026-05-11", &lifted));
+    again(approved);
+    application_script_play(&script, "sanction none 2 2026-05-11");
+    ck_assert_int_eq(script.state.decided_on, lifted);
+    again(approved); /* the report was a mistake, so nothing was lifted */
+    application_script_play(&script, "sanction none 2");
+    ck_assert_int_eq(script.state.decided_on, script.state.submitted_on);
+}
+END_TEST
+
+START_TEST(withdrawing_the_only_degree_leaves_a_gap)
+{
+    again("register; ready");
+    ck_assert(!is_asked(REQUIREMENT_DEGREE_WITHDRAWN));
+    again("register; ready; education edu1; drop edu1");
+    assert_result(REQUIREMENT_DEGREE_WITHDRAWN, 1, 0, false);
+    again("register; ready; education edu1; education edu2; drop edu1");
+    ck_assert(!is_asked(REQUIREMENT_DEGREE_WITHDRAWN));
+    assert_result(REQUIREMENT_TRANSCRIPTS, 1, 0, false);
+}
+END_TEST
+
 /* ---- acceptance scenarios ---- */
 
 static const char *specialist =
@@ -464,6 +524,10 @@ int main(void)
     tcase_add_test(tests, a_rating_is_valid_to_its_instant);
     tcase_add_test(tests, reinstatement_needs_a_lapse_a_fee_recent_hours_and_new_ratings);
     tcase_add_test(tests, registration_must_come_long_enough_before);
+    tcase_add_test(tests, a_sanction_comes_first_and_no_fee_is_asked);
+    tcase_add_test(tests, only_a_return_needs_the_statement_on_sanctions);
+    tcase_add_test(tests, no_grant_is_dated_within_a_sanction);
+    tcase_add_test(tests, withdrawing_the_only_degree_leaves_a_gap);
     tcase_add_test(tests, scenario_1_two_of_three_ratings);
     tcase_add_test(tests, scenario_2_a_rating_with_too_little_information);
     tcase_add_test(tests, scenario_8_reviewers_disagree);
