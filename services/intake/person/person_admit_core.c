@@ -58,12 +58,11 @@ static bool takes_back(const struct person_state *state, const struct person_eve
 bool person_may_keep(const struct person_state *state, const struct person_event *event)
 {
     const char *actor = person_actor_of(event);
-    int32_t place = person_find_claim(state, actor, "");
     bool is_same = person_portal_finding(state, actor) == PERSON_SAME;
     struct person_associations own;
     if (state->keeper[0])
         return strcmp(state->keeper, actor) == 0;
-    if (person_is_unclaimed(state) || (is_same && state->known.claims[place].is_ruled))
+    if (person_is_unclaimed(state))
         return true;
     person_associations(state, &own);
     return own.count == 0 ? is_same : person_associations_have(&event->sender.serves, own.ids[0]);

@@ -225,8 +225,12 @@ bool person_compare_first(struct person_work *work)
 static struct wf_verdict rule_on_portal(struct person_work *work, const char *portal, bool is_same)
 {
     struct person_known *known = &work->after->known;
-    if (!is_same && strcmp(work->after->keeper, portal) == 0)
-        return person_refuse(PERSON_REASON_OWN_RECORD);
+    if (!is_same && strcmp(work->after->keeper, portal) == 0) {
+        if (!person_is_imported(work->after, NULL))
+            return person_refuse(PERSON_REASON_OWN_RECORD);
+        memset(work->after->keeper, 0, sizeof work->after->keeper);
+        person_forget_replaced(work->after);
+    }
     claim_of(work->after, portal, "")->is_ruled = true;
     if (!is_same) {
         set_apart(work, portal);

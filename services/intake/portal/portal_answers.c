@@ -1,7 +1,7 @@
 /* Queries about portals: their list, their failing webhooks, and what they may read.  SPEC 5. */
 
 #include "application_core.h"
-#include "person_core.h"
+#include "person_belonging_core.h"
 #include "portal_codec.h"
 #include "portal_plan.h"
 #include "wf_arena.h"
@@ -211,7 +211,7 @@ static bool hears_of(const struct person_state *person, const Endorse__V1__Owner
         if (strcmp(known->association, asked->association) != 0)
             continue;
         if (portal_is_actor(asked->portal, known->portal))
-            return true;
+            return !person_is_mistaken(person, known->portal, known->association);
         has_any = has_any || person_is_portal(known->portal);
     }
     return !has_any && portal_is_actor(asked->portal, person->keeper);

@@ -3,6 +3,7 @@
 
 #include "intake_machines.h"
 #include "intake_service.h"
+#include "person_belonging_core.h"
 #include "person_plan.h"
 #include "telling.h"
 
@@ -13,8 +14,11 @@
 static bool is_own(const struct person_state *state, const char *portal)
 {
     bool own = read_is_portal(state->keeper, portal);
-    for (int32_t i = 0; i < state->portal_count; i++)
-        own |= read_is_portal(state->portals[i].portal, portal);
+    for (int32_t i = 0; i < state->portal_count; i++) {
+        const struct person_portal *known = &state->portals[i];
+        own |= read_is_portal(known->portal, portal) &&
+               !person_is_mistaken(state, known->portal, known->association);
+    }
     return own;
 }
 

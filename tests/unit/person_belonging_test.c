@@ -1,0 +1,373 @@
+/* links: intake_kit wf_intake wf_intake_core wf_policy wf_port wf_base */
+/* Whose person it is, and who means them by their ID.  intake SPEC 3.2, 3.12, and 3.13. */
+#include "application_script.h"
+#include "person_belonging_core.h"
+#include "person_codec.h"
+
+#include <check.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define EAST "portal/east" /* serves One */
+#define WEST "portal/west" /* serves Two */
+#define BOTH "portal/both"
+#define OPERATOR "operator/o1"
+#define STAFF_ONE "staff/One/robin"
+#define STAFF_TWO "staff/Two/sam"
+enum { ALICE = 1, BOB = 2, CAROL = 3 };
+
+static struct application_script rules;
+static struct person_state *state, *after;
+static struct person_event *event;
+static struct person_effects effects;
+
+static void open_person(void)
+{
+    application_script_open(&rules);
+    state = calloc(1, sizeof *state);
+    after = calloc(1, sizeof *after);
+    event = calloc(1, sizeof *event);
+    ck_assert(state && after && event);
+}
+
+static void close_person(void)
+{
+    application_script_close(&rules);
+    free(state);
+    free(after);
+    free(event);
+}
+
+static struct person_associations served_by(const char *actor)
+{
+    struct person_associations list = {0};
+    if (!strcmp(actor, EAST) || !strcmp(actor, BOTH) || !strcmp(actor, STAFF_ONE))
+        person_associations_add(&list, "One");
+    if (!strcmp(actor, WEST) || !strcmp(actor, BOTH) || !strcmp(actor, STAFF_TWO))
+        person_associations_add(&list, "Two");
+    return list;
+}
+
+static void begin(enum person_event_id kind, const char *actor)
+{
+    memset(event, 0, sizeof *event);
+    event->kind = kind;
+    event->meta.self = wf_address_make(WF_INTAKE, "person", "1001");
+    strcpy(event->meta.actor, actor);
+    event->sender = (struct person_sender){.is_checked = actor[0] != '\0',
+                                           .serves = served_by(actor),
+                                           .keeper_serves = served_by(state->keeper)};
+}
+
+/* Returns the code of the refusal that the sender gets, or "none". */
+static const char *step(void)
+{
+    struct wf_fields fields = {0};
+    struct wf_error error = {0};
+    memset(after, 0, sizeof *after);
+    memset(&effects, 0, sizeof effects);
+    struct wf_verdict verdict =
+        person_step(&rules.policy, state, event, rules.now, after, &effects);
+    if (verdict.step != WF_APPLIED)
+        return person_reasons[verdict.reason].code;
+    person_write(after, &fields);
+    memset(state, 0, sizeof *state);
+    ck_assert_msg(person_read(&fields, state, &error) == 0, "%s", error.text);
+    wf_fields_fini(&fields);
+    for (int32_t i = 0; i < effects.count; i++) {
+        if (effects.list[i].kind == PERSON_TELL_REFUSED)
+            return person_reasons[effects.list[i].index].code;
+    }
+    return "none";
+}
+
+static const char *tell(enum person_event_id kind, const char *actor, uint8_t whose)
+{
+    const struct person_sealed *stored =
+        person_compared_with(state, actor, kind == PERSON_EVENT_NAME);
+    begin(kind, actor);
+    event->is.sealed = (struct person_sealed){1, {whose}};
+    event->sender.is_alike = stored && stored->bytes[0] == whose;
+    return step();
+}
+
+static const char *tell_both(const char *actor, uint8_t whose)
+{
+    (void)tell(PERSON_EVENT_NAME, actor, whose);
+    return tell(PERSON_EVENT_ADDRESS, actor, whose);
+}
+
+/* An event of that kind which the rules would take, about the association that the actor serves last. */
+static const char *send(enum person_event_id kind, const char *actor)
+{
+    struct person_associations serves = served_by(actor);
+    const char *association = serves.count ? serves.ids[serves.count - 1] : "One";
+    if (kind == PERSON_EVENT_NAME || kind == PERSON_EVENT_ADDRESS)
+        return tell(kind, actor, CAROL);
+    begin(kind, actor);
+    if (kind == PERSON_EVENT_ACTIVITY) {
+        event->is.activity = (struct person_activity){.id = "h1", .topic = 1, .training = 100};
+    } else if (kind == PERSON_EVENT_ACTIVITY_WITHDRAWN) {
+        state->activities[0] = (struct person_activity){.id = "h0", .topic = 1, .training = 100};
+        state->activity_count = 1;
+        strcpy(event->is.withdrawn.activity, "h0");
+    } else if (kind == PERSON_EVENT_JOINED || kind == PERSON_EVENT_JOINING) {
+        strcpy(event->is.join.person, "other");
+        strcpy(event->is.join.portal, actor);
+    } else if (kind == PERSON_EVENT_ENROLLED) {
+        strcpy(event->is.enrolment.association, association);
+    } else if (kind == PERSON_EVENT_VERIFIED) {
+        strcpy(event->is.verified.association, association);
+    } else if (kind == PERSON_EVENT_MEMBERSHIP_VERIFIED || kind == PERSON_EVENT_STANDING_FACT) {
+        strcpy(event->is.fact.association, association);
+        event->is.fact.until = 30000;
+    }
+    return step();
+}
+
+static void link_as(int32_t role, const char *portal, const char *association, bool ended)
+{
+    begin(PERSON_EVENT_LINKED, "");
+    event->is.linked.link.role = role;
+    (void)snprintf(event->is.linked.link.application, WF_ID_MAX, "%s-1", association);
+    strcpy(event->is.linked.link.association, association);
+    strcpy(event->is.linked.portal, portal);
+    event->is.linked.ended = ended;
+    ck_assert_str_eq(step(), "none");
+}
+
+static const char *rule(const char *portal, const char *association, enum person_finding finding)
+{
+    begin(PERSON_EVENT_RULED, OPERATOR);
+    event->sender.serves = served_by(portal);
+    strcpy(event->is.ruled.portal, portal);
+    strcpy(event->is.ruled.association, association);
+    event->is.ruled.finding = finding;
+    return step();
+}
+
+static enum person_tie tie_to(const char *association)
+{
+    struct person_associations keeper_serves = served_by(state->keeper);
+    return person_tie_to(state, association, &keeper_serves);
+}
+
+static enum person_doubt doubt_at(const char *association)
+{
+    struct person_associations keeper_serves = served_by(state->keeper);
+    return person_doubt_at(state, association, &keeper_serves);
+}
+
+/* The ways in which Alice can be association One's. */
+enum { KEPT, RATER, BY_STAFF, IMPORTED, APPLICANT, WAYS };
+static void enter_alice(int way)
+{
+    memset(state, 0, sizeof *state);
+    if (way == IMPORTED)
+        ck_assert_str_eq(send(PERSON_EVENT_STANDING_FACT, OPERATOR), "none");
+    if (way == KEPT || way == APPLICANT)
+        link_as(LINKED_APPLICANT, EAST, "One", false);
+    if (way != APPLICANT)
+        ck_assert_str_eq(tell_both(way == BY_STAFF   ? STAFF_ONE
+                                   : way == IMPORTED ? OPERATOR
+                                                     : EAST,
+                                   ALICE),
+                         "none");
+}
+
+static const enum person_event_id guarded[] = {PERSON_EVENT_NAME,
+                                               PERSON_EVENT_ADDRESS,
+                                               PERSON_EVENT_RESIDENCE,
+                                               PERSON_EVENT_PROFILE,
+                                               PERSON_EVENT_MEMBERSHIP_VERIFIED,
+                                               PERSON_EVENT_STANDING_FACT,
+                                               PERSON_EVENT_ACTIVITY,
+                                               PERSON_EVENT_ACTIVITY_WITHDRAWN,
+                                               PERSON_EVENT_JOINED,
+                                               PERSON_EVENT_JOINING,
+                                               PERSON_EVENT_ERASURE};
+enum { GUARDED = sizeof guarded / sizeof guarded[0] };
+
+START_TEST(naming_someone_gives_no_right_over_them)
+{
+    static const char *const strangers[] = {WEST, STAFF_TWO}, *const owners[] = {EAST, STAFF_ONE};
+    for (int i = 0; i < 2 * GUARDED; i++) {
+        enum person_event_id kind = guarded[i / 2];
+        enter_alice(_i);
+        link_as(LINKED_RATER, WEST, "Two", false);
+        link_as(LINKED_REVIEWER, WEST, "Two", false);
+        link_as(LINKED_PROVIDER, WEST, "Two", false);
+        ck_assert_str_eq(send(PERSON_EVENT_ENROLLED, WEST), "none");
+        ck_assert_str_eq(send(PERSON_EVENT_VERIFIED, WEST), "none");
+        ck_assert_str_ne(state->keeper, WEST);
+        ck_assert_msg(strcmp(send(kind, strangers[i % 2]), "none") != 0, "%s sent %d",
+                      strangers[i % 2], kind);
+        ck_assert_int_eq(tie_to("Two"), PERSON_STRANGER);
+        ck_assert_int_eq(state->name.bytes[0], _i == APPLICANT ? 0 : ALICE);
+        if (kind != PERSON_EVENT_ERASURE)
+            ck_assert_msg(strcmp(send(kind, owners[i % 2]), "none") == 0, "%s sent %d",
+                          owners[i % 2], kind);
+    }
+}
+END_TEST
+
+/* The name and the address, in either order, with a membership before, between, and after them. */
+START_TEST(another_name_and_address_are_another_person)
+{
+    enum person_event_id first = _i % 2 ? PERSON_EVENT_NAME : PERSON_EVENT_ADDRESS;
+    enum person_event_id second = _i % 2 ? PERSON_EVENT_ADDRESS : PERSON_EVENT_NAME;
+    enter_alice(_i / 2);
+    ck_assert_str_eq(send(PERSON_EVENT_MEMBERSHIP_VERIFIED, WEST), "person-of-others");
+    ck_assert_str_eq(tell(first, WEST, BOB), "other-portal");
+    ck_assert_str_eq(send(PERSON_EVENT_MEMBERSHIP_VERIFIED, WEST), "person-of-others");
+    ck_assert_str_eq(tell(second, WEST, BOB), "different-person");
+    ck_assert_str_eq(tell_both(WEST, ALICE), "different-person");
+    ck_assert_str_eq(send(PERSON_EVENT_ENROLLED, WEST), "different-person");
+    for (int i = 0; i < GUARDED; i++)
+        ck_assert_str_eq(send(guarded[i], WEST), "different-person");
+    ck_assert(state->name.bytes[0] == ALICE && state->email.bytes[0] == ALICE);
+
+    ck_assert_str_eq(rule(WEST, "", PERSON_SAME), "none");
+    ck_assert_str_eq(send(PERSON_EVENT_MEMBERSHIP_VERIFIED, WEST), "none");
+    ck_assert_int_eq(tie_to("Two"), PERSON_OWN);
+    ck_assert_str_eq(rule(WEST, "", PERSON_DIFFERENT), "none");
+    ck_assert_int_eq(tie_to("Two"), PERSON_MISTAKEN);
+    ck_assert_str_eq(send(PERSON_EVENT_NAME, STAFF_TWO), "other-association");
+    ck_assert_int_ge(tie_to("One"), PERSON_ENTERED);
+}
+END_TEST
+
+START_TEST(the_same_name_or_address_is_the_same_person)
+{
+    enter_alice(_i / 2);
+    (void)tell(PERSON_EVENT_NAME, WEST, _i % 2 ? ALICE : BOB);
+    (void)tell(PERSON_EVENT_ADDRESS, WEST, _i % 2 ? BOB : ALICE);
+    ck_assert(state->name.bytes[0] == ALICE && state->email.bytes[0] == ALICE);
+    ck_assert_str_ne(state->keeper, WEST);
+    link_as(LINKED_APPLICANT, WEST, "Two", false);
+    ck_assert_int_eq(tie_to("Two"), PERSON_OWN);
+    ck_assert_int_eq(doubt_at("Two"), PERSON_NO_DOUBT);
+}
+END_TEST
+
+START_TEST(the_keeper_reports_a_marriage_and_a_new_address)
+{
+    enter_alice(KEPT);
+    ck_assert_str_eq(tell_both(EAST, CAROL), "none");
+    ck_assert(state->name.bytes[0] == CAROL && state->email.bytes[0] == CAROL);
+}
+END_TEST
+
+/* The association's own portal may number its people otherwise than the imported list did. */
+START_TEST(a_first_portal_that_means_someone_else_changes_nothing)
+{
+    enter_alice(IMPORTED);
+    if (_i & 2)
+        ck_assert_str_eq(send(PERSON_EVENT_MEMBERSHIP_VERIFIED, EAST), "none");
+    for (int again = 0; again < 2; again++)
+        ck_assert_str_eq(tell(_i & 1 ? PERSON_EVENT_NAME : PERSON_EVENT_ADDRESS, EAST, BOB),
+                         "none");
+    ck_assert_str_eq(tell(_i & 1 ? PERSON_EVENT_ADDRESS : PERSON_EVENT_NAME, EAST, BOB),
+                     "different-person");
+    ck_assert(state->name.bytes[0] == ALICE && state->email.bytes[0] == ALICE);
+    ck_assert(!state->keeper[0] && state->known.replaced.length == 0);
+    ck_assert_int_eq(tie_to("One"), PERSON_OWN);
+    ck_assert_str_eq(rule(EAST, "", PERSON_SAME), "none");
+    ck_assert_str_eq(tell_both(EAST, BOB), "none");
+    ck_assert(state->name.bytes[0] == BOB && state->email.bytes[0] == BOB);
+    ck_assert_str_eq(rule(EAST, "", PERSON_DIFFERENT), "none");
+    ck_assert(!state->keeper[0] && tie_to("One") == PERSON_OWN);
+}
+END_TEST
+
+START_TEST(a_first_portal_changes_one_thing_at_a_time)
+{
+    enter_alice(IMPORTED);
+    ck_assert_str_eq(tell(PERSON_EVENT_NAME, EAST, CAROL), "none");
+    if (_i)
+        rules.now += 8 * WF_DAY;
+    else
+        ck_assert_str_eq(tell(PERSON_EVENT_ADDRESS, EAST, ALICE), "none");
+    ck_assert_str_eq(tell(PERSON_EVENT_ADDRESS, EAST, CAROL), "none");
+    ck_assert(state->name.bytes[0] == CAROL && state->known.replaced.length == 0);
+}
+END_TEST
+
+/* As an earlier release left it, or a registration that overtook the first name. */
+START_TEST(a_case_that_came_without_proof_is_a_doubt)
+{
+    enter_alice(_i);
+    link_as(LINKED_APPLICANT, WEST, "Two", false);
+    ck_assert_int_eq(doubt_at("Two"), PERSON_DOUBT_UNPROVEN);
+    ck_assert_int_eq(doubt_at("One"), PERSON_NO_DOUBT);
+    ck_assert_str_eq(send(PERSON_EVENT_NAME, STAFF_TWO), "other-association");
+    ck_assert_str_eq(send(PERSON_EVENT_ERASURE, WEST), "other-portal");
+    ck_assert_str_eq(send(PERSON_EVENT_ACTIVITY_WITHDRAWN, WEST), "other-portal");
+    ck_assert_str_eq(rule("", "Two", PERSON_DIFFERENT), "none");
+    ck_assert_str_eq(rule("", "One", PERSON_DIFFERENT), "own-record");
+    ck_assert_int_eq(doubt_at("Two"), PERSON_DOUBT_LEFT);
+    link_as(LINKED_APPLICANT, WEST, "Two", true);
+    ck_assert_int_eq(doubt_at("Two"), PERSON_NO_DOUBT);
+    ck_assert_str_eq(rule("", "Two", PERSON_SAME), "none");
+    ck_assert_str_eq(send(PERSON_EVENT_NAME, STAFF_TWO), "none");
+}
+END_TEST
+
+START_TEST(a_transfer_brings_the_person_along)
+{
+    enter_alice(BY_STAFF);
+    begin(PERSON_EVENT_TRANSFERRED, STAFF_ONE);
+    strcpy(event->is.fact.association, "One");
+    strcpy(event->is.fact.target, "Two");
+    ck_assert_str_eq(step(), "none");
+    ck_assert_int_eq(tie_to("Two"), PERSON_OWN);
+}
+END_TEST
+
+START_TEST(a_portal_of_two_associations_enters_a_rater_for_one)
+{
+    ck_assert_str_eq(tell_both(BOTH, ALICE), "none");
+    link_as(LINKED_RATER, BOTH, "One", false);
+    link_as(LINKED_RATER, BOTH, "One", true);
+    link_as(LINKED_REVIEWER, BOTH, "Two", false);
+    ck_assert_str_eq(send(PERSON_EVENT_ADDRESS, STAFF_TWO), "other-association");
+    ck_assert_str_eq(send(PERSON_EVENT_ADDRESS, STAFF_ONE), "none");
+}
+END_TEST
+
+START_TEST(many_mistaken_portals_do_not_overflow_the_record)
+{
+    char portal[32];
+    enter_alice(KEPT);
+    for (int i = 0; i < 2 * PERSON_CLAIMS; i++) {
+        (void)snprintf(portal, sizeof portal, "portal/p%d", i);
+        ck_assert_str_eq(tell_both(portal, BOB), "different-person");
+    }
+    ck_assert_str_eq(send(PERSON_EVENT_ACTIVITY, "portal/p0"), "different-person");
+    ck_assert_str_eq(send(PERSON_EVENT_ACTIVITY, "portal/p30"), "person-of-others");
+}
+END_TEST
+
+int main(void)
+{
+    Suite *suite = suite_create("belonging");
+    TCase *tests = tcase_create("belonging");
+    tcase_add_checked_fixture(tests, open_person, close_person);
+    tcase_add_loop_test(tests, naming_someone_gives_no_right_over_them, 0, WAYS);
+    tcase_add_loop_test(tests, another_name_and_address_are_another_person, 0, 2 * APPLICANT);
+    tcase_add_loop_test(tests, the_same_name_or_address_is_the_same_person, 0, 2 * APPLICANT);
+    tcase_add_test(tests, the_keeper_reports_a_marriage_and_a_new_address);
+    tcase_add_loop_test(tests, a_first_portal_that_means_someone_else_changes_nothing, 0, 4);
+    tcase_add_loop_test(tests, a_first_portal_changes_one_thing_at_a_time, 0, 2);
+    tcase_add_loop_test(tests, a_case_that_came_without_proof_is_a_doubt, 0, WAYS);
+    tcase_add_test(tests, a_transfer_brings_the_person_along);
+    tcase_add_test(tests, a_portal_of_two_associations_enters_a_rater_for_one);
+    tcase_add_test(tests, many_mistaken_portals_do_not_overflow_the_record);
+    suite_add_tcase(suite, tests);
+    SRunner *runner = srunner_create(suite);
+    srunner_run_all(runner, CK_NORMAL);
+    int failed = srunner_ntests_failed(runner);
+    srunner_free(runner);
+    return failed ? EXIT_FAILURE : EXIT_SUCCESS;
+}
