@@ -32,7 +32,8 @@ uint32_t wf_account_link_number(const uint8_t random[static 4], bool is_printed)
 static const char *const codes[] = {[STAFF_COORDINATOR] = "coordinator",
                                     [STAFF_REVIEWER] = "reviewer",
                                     [STAFF_OPERATIONS] = "operations",
-                                    [STAFF_AUDITOR] = "auditor"};
+                                    [STAFF_AUDITOR] = "auditor",
+                                    [STAFF_STAND_IN] = "stand-in"};
 
 const char *wf_role_code(uint32_t role)
 {

@@ -10,10 +10,12 @@
 
 #define STAFF_LINK_LIFE (15 * WF_MINUTE)
 #define STAFF_SESSION_LIFE (12 * WF_HOUR)
-#define STAFF_VISIT_PAUSE (4 * WF_HOUR) /* after which a look at Today is a new visit */
+#define STAFF_VISIT_PAUSE (4 * WF_HOUR)     /* after which a look at Today is a new visit */
+#define STAFF_ERASURE_WAIT (30 * WF_MINUTE) /* in which it can be undone */
 
 enum {
-    STAFF_ANY_ROLE = 15,
+    STAFF_ANY_ROLE = 31,
+    STAFF_FORMER = 32 /* in a question about the team: those whose last role has ended */,
     STAFF_NAMES_MOST = 160 /* in one answer */,
     STAFF_LINK_PRINTED = 1 /* bit of its number */
 };

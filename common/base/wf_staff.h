@@ -11,6 +11,9 @@
 #define STAFF_ACTOR "staff/"
 #define STAFF_OPS "ops" /* in place of an association: the whole installation */
 #define STAFF_ACCOUNT "staff."
+/* Why intake turns a request away: it is about the asker's own record, or about one with their name. */
+#define STAFF_OWN_CASE "own-case"
+#define STAFF_OWN_NAME "own-name"
 
 enum { STAFF_PLACE_MAX = 16, STAFF_ACCOUNT_LENGTH = 26 };
 
@@ -19,7 +22,8 @@ enum staff_role {
     STAFF_COORDINATOR = 1,
     STAFF_REVIEWER = 2,
     STAFF_OPERATIONS = 4,
-    STAFF_AUDITOR = 8
+    STAFF_AUDITOR = 8,
+    STAFF_STAND_IN = 16 /* works as a coordinator, on the coordinators' own cases only */
 };
 
 static inline bool wf_is_staff(const char *actor)

@@ -129,6 +129,15 @@ struct wf_watched {
     wf_time patience;      /* how long one may wait before it counts */
 };
 
+/* ---- a request of the workspace, before it is served or passed on (SPEC 4.6) ---- */
+struct wf_staff_request {
+    enum wf_message message;
+    const char *actor;
+    struct wf_address to;            /* kind and id are "" in a question to the program */
+    const ProtobufCMessage *payload; /* not validated yet */
+    const char *reason;              /* set with a refusal: its stable code */
+};
+
 /* ---- the whole of a service ---- */
 struct wf_domain {
     enum wf_service service;
@@ -181,6 +190,9 @@ struct wf_domain {
      * on its way to its aggregate or from there within this program, has arrived.  SPEC 4.8.  NULL: none
      * does. */
     bool (*judges)(enum wf_message message);
+    /* Judges each act, dry run, and question of the workspace, also those about a case that another
+     * program answers (intake only).  WF_DENIED refuses it; after any other failure it is asked again. */
+    int (*admit)(void *service, struct wf_staff_request *request, struct wf_error *error);
     /* A frame of the portals' door (intake only). */
     void (*door)(void *service, struct wf_worker *worker, const void *frame);
     /* Appends further members of the heartbeat row, each with a comma before it.  NULL: none. */

@@ -99,6 +99,7 @@ struct wf_ask {
     wf_time timeout;         /* ms */
     wf_act_done_f *done;     /* called once: WF_REPLY_BUSY if no answer came in time */
     void *context;
+    bool frees_context; /* it is from malloc, and goes with the request */
 };
 void wf_worker_ask(struct wf_worker *worker, const struct wf_ask *ask);
 

@@ -15,7 +15,6 @@
 #include "person_plan.h"
 #include "portal_codec.h"
 #include "reader_codec.h"
-#include "reader_staff.h"
 #include "watcher_codec.h"
 
 #include <string.h>
@@ -105,7 +104,7 @@ bool intake_exam_perform(struct intake *intake, const struct wf_address *aggrega
         return true;
     }
     if (strcmp(aggregate->kind, account_machine.kind) == 0) {
-        reader_recheck(intake, NULL);
+        account_perform(intake, aggregate, job);
         return true;
     }
     if (strcmp(aggregate->kind, reader_machine.kind) == 0) {

@@ -9,6 +9,7 @@
 #include "intake_machines.h"
 #include "intake_watch.h"
 #include "operator_codec.h"
+#include "own_case.h"
 #include "paper_gather.h"
 #include "paper_view.h"
 #include "person_directory.h"
@@ -305,6 +306,7 @@ const struct wf_domain *intake_domain(void)
         .aside = paper_lay_aside,
         .discard = application_discard_essay,
         .judges = judges,
+        .admit = own_admit,
         .door = at_door,
         .turn = turn,
     };

@@ -73,6 +73,12 @@ void staff_alarm(struct staff_page *page, const char *headline, const char *more
     json_array_append_new(visit_of(page)->run.alarms, alarm);
 }
 
+void staff_question(struct staff_page *page, const char *question, const char *url)
+{
+    visit_of(page)->run.question =
+        staff_keep(page, json_pack("{s:s, s:s}", "sentence", question, "url", url));
+}
+
 void staff_place_name(struct staff_page *page, const char *name)
 {
     visit_of(page)->run.place_name = staff_format(page, "%s", name);
@@ -102,12 +108,14 @@ static void add_place(struct staff_page *page, json_t *frame)
     }
     model_text(frame, "place",
                run->place_name ? run->place_name : staff_association_name(page, page->association));
-    model_text(frame, "role", staff_role_name(page->role));
+    model_text(frame, "role", staff_role_name(page->is_stand_in ? STAFF_STAND_IN : page->role));
     model_text(frame, "home", staff_home(page, page->association, page->role));
-    model_flag(frame, "finds_people", page->policy && page->role != STAFF_REVIEWER);
+    model_flag(frame, "finds_people",
+               page->policy && page->role != STAFF_REVIEWER && !page->is_stand_in);
     model_flag(frame, "finds_numbers", !page->policy);
     json_object_set(frame, "menu", menu_of(page));
     json_object_set(frame, "alarms", run->alarms);
+    json_object_set(frame, "question", run->question ? run->question : json_false());
 }
 
 void staff_show_status(struct staff_page *page, unsigned status, const char *name,
@@ -156,6 +164,10 @@ void staff_download(struct staff_page *page, const char *file_name, const char *
         return;
     g_autofree char *plain =
         g_strcanon(g_strdup(file_name), G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS ". -", '_');
+    visit_of(page)->run.is_download = true;
+    if (!visit_of(page)->run.deed.what)
+        staff_deed(page,
+                   &(struct staff_deed){.what = staff_say(page, TEXT_DOWNLOADED, {"file", plain})});
     http_field(response, "Content-Disposition",
                staff_format(page, "attachment; filename=\"%s\"", plain));
 }
@@ -196,11 +208,22 @@ void staff_show_again(struct staff_page *page, unsigned status, const char *titl
     staff_show_status(page, status, "again.html", title, model);
 }
 
+static void show_own_case(struct staff_page *page, enum staff_failure failure, unsigned role)
+{
+    json_t *model =
+        json_pack("{s:b, s:b, s:b, s:s}", "narrow", true, "is_own", failure == STAFF_OWN,
+                  "can_invite", role == STAFF_COORDINATOR && !page->is_stand_in, "back",
+                  staff_home(page, page->association, role));
+    staff_show_status(page, 403, "own_case.html",
+                      failure == STAFF_OWN ? TEXT_TITLE_OWN : TEXT_TITLE_NAMESAKE, model);
+}
+
 /* Without a place or a menu, so the page of nothing is the same wherever it is. */
 void staff_show_failure(struct staff_page *page)
 {
     struct staff_run *run = &visit_of(page)->run;
     enum staff_failure failure = run->failure;
+    unsigned role = page->role;
     run->failure = STAFF_NO_FAILURE;
     run->response = (struct wf_http_response){0};
     json_array_clear(run->problems);
@@ -208,6 +231,8 @@ void staff_show_failure(struct staff_page *page)
     if (failure == STAFF_NOTHING)
         staff_show_status(page, 404, "nothing.html", TEXT_TITLE_NOTHING,
                           json_pack("{s:b}", "narrow", true));
+    else if (failure == STAFF_OWN || failure == STAFF_NAMESAKE)
+        show_own_case(page, failure, role);
     else if (failure == STAFF_UNAVAILABLE)
         staff_show_again(page, 503, TEXT_TITLE_UNAVAILABLE, TEXT_TRY_AGAIN);
     else

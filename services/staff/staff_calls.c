@@ -348,6 +348,12 @@ static const struct staff_answer *make_call(struct staff_page *page,
     return call ? &call->answer : &not_yet;
 }
 
+bool staff_is_own_case(const struct staff_answer *answer)
+{
+    return strcmp(answer->reason, STAFF_OWN_CASE) == 0 ||
+           strcmp(answer->reason, STAFF_OWN_NAME) == 0;
+}
+
 const struct staff_answer *staff_query(struct staff_page *page, const struct staff_call *call)
 {
     struct staff_run *run = &visit_of(page)->run;
@@ -357,6 +363,8 @@ const struct staff_answer *staff_query(struct staff_page *page, const struct sta
     run->failure = answer->reply == WF_REPLY_NOT_FOUND || answer->reply == WF_REPLY_DENIED
                        ? STAFF_NOTHING
                        : STAFF_UNAVAILABLE;
+    if (staff_is_own_case(answer))
+        run->failure = strcmp(answer->reason, STAFF_OWN_CASE) == 0 ? STAFF_OWN : STAFF_NAMESAKE;
     if (run->failure == STAFF_UNAVAILABLE && answer->reply != WF_REPLY_BUSY)
         wf_log(WF_LOG_PAGE_BROKEN, "type=%s why=%s", wf_message_row(call->message)->type,
                answer->text);
@@ -438,6 +446,15 @@ json_t *staff_team(struct staff_page *page, unsigned roles, bool everywhere)
 json_t *staff_colleagues(struct staff_page *page, unsigned roles)
 {
     return staff_team(page, roles, false);
+}
+
+json_t *staff_own_view(struct staff_page *page, const char *account, const char *view,
+                       json_t *arguments)
+{
+    json_t *asked = arguments ? arguments : json_object();
+    model_text(asked, "view", view);
+    return staff_ask(page, WF_MESSAGE_ACCOUNT_ASKED,
+                     staff_format(page, "intake/account/%s", account), asked);
 }
 
 static const json_t *card_of(struct staff_page *page, const char *person)

@@ -67,8 +67,9 @@ void staff_deed_result(struct staff_page *page, const char *sentence)
     visit_of(page)->run.deed_result = cut(page, sentence, WORDS_MOST);
 }
 
-static const struct staff_answer *enter(struct staff_page *page, Endorse__V1__DeedState state,
-                                        const char *result, wf_time wall)
+static const struct staff_answer *enter_at(struct staff_page *page, const char *association,
+                                           Endorse__V1__DeedState state, const char *result,
+                                           wf_time wall)
 {
     const struct staff_deed *deed = &visit_of(page)->run.deed;
     Endorse__V1__Deed entry = ENDORSE__V1__DEED__INIT;
@@ -82,12 +83,22 @@ static const struct staff_answer *enter(struct staff_page *page, Endorse__V1__De
     entry.result = (char *)result;
     entry.wall_ms = wall;
     return staff_own_act(
-        page, &(struct staff_call){
-                  .message = WF_MESSAGE_DEED_ENTERED,
-                  .to = staff_format(page, "intake/deeds/%s",
-                                     deed->association ? deed->association : page->association),
-                  .payload = &entry.base,
-                  .number = (unsigned)state});
+        page, &(struct staff_call){.message = WF_MESSAGE_DEED_ENTERED,
+                                   .to = staff_format(page, "intake/deeds/%s", association),
+                                   .payload = &entry.base,
+                                   .number = (unsigned)state});
+}
+
+static const struct staff_answer *enter(struct staff_page *page, Endorse__V1__DeedState state,
+                                        const char *result, wf_time wall)
+{
+    const char *association = visit_of(page)->run.deed.association;
+    return enter_at(page, association ? association : page->association, state, result, wall);
+}
+
+void staff_deed_also(struct staff_page *page, const char *association)
+{
+    (void)enter_at(page, association, DEED_STATE(DONE), "", staff_wall(visit_of(page)->server));
 }
 
 bool staff_deed_begin(struct staff_page *page)
@@ -135,7 +146,8 @@ void staff_deed_end(struct staff_page *page)
     struct staff_visit *visit = visit_of(page);
     const struct staff_run *run = &visit->run;
     unsigned acts = visit->acts_ok + visit->acts_failed;
-    if (!page->is_post || (visit->route && visit->route->method == STAFF_SEARCH)) {
+    if (!page->is_post || (run->is_download && !acts) ||
+        (visit->route && visit->route->method == STAFF_SEARCH)) {
         if (!run->failure && run->response.status == 200 &&
             (run->deed.what || page->role == STAFF_AUDITOR))
             enter_look(page);

@@ -121,7 +121,7 @@ static void ask_to_sign_in(struct staff_page *page)
 
 static bool changes_something(const struct staff_route *route)
 {
-    return route->method == STAFF_POST || route->method == STAFF_UPLOAD;
+    return route->method != STAFF_GET && route->method != STAFF_SEARCH;
 }
 
 /* Of several roles that fit, the one that the person chose, else the first of enum staff_role. */
@@ -130,8 +130,10 @@ static bool choose_role(struct staff_page *page)
     struct staff_visit *visit = visit_of(page);
     const json_t *grants = json_object_get(visit->run.account, "grants");
     unsigned allowed = visit->route->roles, chosen = wf_role_of(staff_cookie(page, "role"));
-    if (changes_something(visit->route))
+    if (changes_something(visit->route) && visit->route->method != STAFF_PERSONAL)
         allowed &= ~(unsigned)STAFF_AUDITOR;
+    if (staff_route_is_for_stand_ins(visit->route))
+        allowed |= STAFF_STAND_IN;
     for (size_t i = 0; i < json_array_size(grants); i++) {
         const json_t *grant = json_array_get(grants, i);
         const char *place = staff_text_in(grant, "association");
@@ -145,6 +147,9 @@ static bool choose_role(struct staff_page *page)
             page->person = staff_text_in(grant, "person");
         }
     }
+    page->is_stand_in = page->role == STAFF_STAND_IN;
+    if (page->is_stand_in)
+        page->role = STAFF_COORDINATOR;
     return page->role != 0;
 }
 

@@ -40,8 +40,9 @@ struct staff_page {
     const char *person;         /* their id in applications, as a reviewer */
     const char *form_id;        /* of a POST: 32 hexadecimal digits, the same if it is sent twice */
     bool is_post;
-    wf_time now;   /* business time, the same in each run */
-    wf_date today; /* in the association's time zone */
+    bool is_stand_in; /* the role is coordinator, but only for the coordinators' own cases */
+    wf_time now;      /* business time, the same in each run */
+    wf_date today;    /* in the association's time zone */
 };
 typedef void staff_page_f(struct staff_page *page);
 
@@ -49,8 +50,9 @@ typedef void staff_page_f(struct staff_page *page);
 
 enum staff_method {
     STAFF_GET,
-    STAFF_POST,   /* up to 512 KiB */
-    STAFF_UPLOAD, /* a POST of up to 8 MiB */
+    STAFF_POST,     /* up to 512 KiB */
+    STAFF_UPLOAD,   /* a POST of up to 8 MiB */
+    STAFF_PERSONAL, /* a POST about one's own account, which auditors may send too */
     STAFF_SEARCH /* a POST that changes nothing and needs no token: it keeps names out of addresses */
 };
 struct staff_route {
@@ -69,6 +71,7 @@ struct staff_area {
     const struct staff_route *routes; /* end with {0}; the first that matches serves */
     const struct staff_link *links;   /* end with {0}; may be NULL, as may the rest */
     staff_page_f *today;              /* calls staff_todo and staff_beside */
+    bool is_for_stand_ins;            /* its lines of Today are theirs too */
     staff_page_f *frame; /* before each page that is shown: staff_alarm, staff_place_name */
     wf_time (*turn)(struct wf_worker *worker, wf_time monotonic); /* as wf_domain.turn */
 };
@@ -103,6 +106,7 @@ struct staff_answer {
 
 /* Asks a question whose payload is a StaffQuestion (staff.proto), filled in here; `arguments` is taken and may be
  * NULL.  The owner answers with JSON text.  NULL: it has not come, so return, or ask for more first.  If the owner
+ * says that it is the asker's own case, a page says so.  If it
  * says NOT_FOUND or DENIED the answer is the page of nothing; on other failures, a page that says to try again. */
 json_t *staff_ask(struct staff_page *page, enum wf_message message, const char *to,
                   json_t *arguments);
@@ -123,6 +127,12 @@ const char *staff_email(struct staff_page *page, const char *person);
 /* [{"account", "person", "name", "email", "role"}]: who has one of these roles here.  NULL: not yet. */
 json_t *staff_colleagues(struct staff_page *page, unsigned roles);
 
+/* A view of intake/account/own_answers.c about this account; takes `arguments`, which may be NULL. */
+json_t *staff_own_view(struct staff_page *page, const char *account, const char *view,
+                       json_t *arguments);
+/* True if the answer refuses the asker's own case, or a record with their name. */
+bool staff_is_own_case(const struct staff_answer *answer);
+
 /* The form's entry in the Record: say it before the acts.  It is stored before the first act leaves, and completed
  * with how many went through.  If another form changed `about` since this one was drawn, no act leaves, and the
  * form's problems say who did what. */
@@ -135,6 +145,8 @@ struct staff_deed {
     const char *association; /* under /staff/ops: whose Record also gets it; or NULL */
 };
 void staff_deed(struct staff_page *page, const struct staff_deed *deed);
+/* After the acts: the Record of this association gets the entry too. */
+void staff_deed_also(struct staff_page *page, const char *association);
 /* Replaces the count of acts in the entry: "All 7 went through." */
 void staff_deed_result(struct staff_page *page, const char *sentence);
 
@@ -191,7 +203,8 @@ void staff_done(struct staff_page *page, const char *url, const char *sentence);
 /* The same with an Undo button, which posts to `undo_url`. */
 void staff_done_undo(struct staff_page *page, const char *url, const char *sentence,
                      const char *undo_url);
-/* With a NULL file name the browser shows it in place. */
+/* With a NULL file name the browser shows it in place.  Any other is an entry in the Record, and leaves only once that
+ * is stored: the page's own deed, or one with the file's name, which must not be a person's. */
 void staff_download(struct staff_page *page, const char *file_name, const char *type,
                     struct wf_bytes bytes);
 void staff_not_found(struct staff_page *page);
@@ -222,6 +235,8 @@ void staff_beside(struct staff_page *page, const struct staff_beside *line);
 wf_time staff_last_visit(const struct staff_page *page); /* STAFF_CHANGED counts from here */
 /* A line above the page; `more` and `url` may be NULL. */
 void staff_alarm(struct staff_page *page, const char *headline, const char *more, const char *url);
+/* A question above the page, with a button that leads to its answer. */
+void staff_question(struct staff_page *page, const char *question, const char *url);
 void staff_place_name(struct staff_page *page, const char *name); /* in place of the policy's */
 
 /* ---- texts and memory ---- */

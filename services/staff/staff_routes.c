@@ -56,6 +56,16 @@ const struct staff_route *staff_route_find(bool is_post, const char *path,
     return find(is_post, general, params);
 }
 
+bool staff_route_is_for_stand_ins(const struct staff_route *route)
+{
+    static const char *const beginnings[] = {"/A/today", "/A/my-records", "/A/applications",
+                                             "/A/people/{}", "/A/renewals/"};
+    bool is_theirs = strcmp(route->pattern, "/A") == 0;
+    for (size_t i = 0; i < G_N_ELEMENTS(beginnings); i++)
+        is_theirs |= g_str_has_prefix(route->pattern, beginnings[i]);
+    return is_theirs && route->roles & STAFF_COORDINATOR;
+}
+
 static gint by_order(gconstpointer one, gconstpointer other)
 {
     return ((const struct staff_link *)one)->order - ((const struct staff_link *)other)->order;
@@ -72,7 +82,8 @@ json_t *staff_links(struct staff_page *page, unsigned where)
                 link->where == where && g_str_has_prefix(link->path, place)
                     ? find(false, link->path, &params)
                     : NULL;
-            if (route && route->roles & page->role)
+            if (route && route->roles & page->role &&
+                (!page->is_stand_in || staff_route_is_for_stand_ins(route)))
                 found = g_slist_insert_sorted(found, (gpointer)link, by_order);
         }
     }

@@ -63,6 +63,7 @@ static void begin_run(struct staff_visit *visit)
     page->locale = page->policy ? page->policy->locale : "en-US";
     page->today = staff_date_of(page, page->now);
     page->role = 0;
+    page->is_stand_in = false;
     page->person = "";
 }
 

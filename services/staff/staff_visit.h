@@ -46,7 +46,16 @@ struct staff_run {
     const char *place_name;
     wf_time patience; /* of calls that name none; 0: the usual */
     bool awaits_answer, awaits_act;
-    enum staff_failure { STAFF_NO_FAILURE, STAFF_UNAVAILABLE, STAFF_NOTHING, STAFF_BROKEN } failure;
+    bool is_download;
+    json_t *question;
+    enum staff_failure {
+        STAFF_NO_FAILURE,
+        STAFF_UNAVAILABLE,
+        STAFF_NOTHING,
+        STAFF_BROKEN,
+        STAFF_OWN,
+        STAFF_NAMESAKE
+    } failure;
     struct staff_deed deed;
     const char *deed_result, *leads_to;
     struct wf_http_response response; /* status 0: none yet */
@@ -115,6 +124,8 @@ extern const struct staff_area *const staff_areas[]; /* ends with NULL */
 const struct staff_route *staff_route_find(bool is_post, const char *path,
                                            char association[static STAFF_PLACE_MAX + 1],
                                            struct http_params *params);
+/* True for the pages of one case, and for those that lead there. */
+bool staff_route_is_for_stand_ins(const struct staff_route *route);
 /* [{url, label, hint}] in their order, for this role and place. */
 json_t *staff_links(struct staff_page *page, unsigned where);
 const char *staff_home(struct staff_page *page, const char *association, unsigned role);

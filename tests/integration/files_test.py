@@ -246,7 +246,7 @@ def each_sees_only_their_own(house, robin, ours, theirs):
         assert main.count("<button") == (path == LIST) and "/do/" not in main, path
     sees(robin.get(f"/staff/{MASS}/record"), "Read the ratings")
     applicant = house.workspace.add("coordinator", MASS, name="Noor Example", email=ours.email)
-    assert "recommend" not in sees(applicant.get(ours.url), "your own application").text
+    assert "recommend" not in sees(applicant.get(ours.url), "your own application", status=403).text
     assert "recommend" not in sees(applicant.get(LIST), "Noor Example").text
 
 

@@ -2,7 +2,7 @@
 /* Plays account.cases, storing the state between two lines.
  *
  * An event is "grant|end ROLE PLACE [the actor's place, or self]", or a verb with a number: that of a link, a line,
- * the emails turned off, or 1 for a reminder.  All links were made in minute 0. */
+ * a record, the emails turned off, or 1 for a reminder.  All links were made in minute 0. */
 #include "account.h"
 #include "case_table.h"
 #include "shipped_policies.h"
@@ -19,8 +19,9 @@ static struct account_state state;
 static void read_event(const char *words, wf_time now, struct account_event *event)
 {
     static const char *const verbs[ACCOUNT_EVENT_COUNT] = {
-        "tick",  "grant",     "end",    "mail-link",    "sign-in",    "sign-out",
-        "visit", "set-aside", "choose", "tell-waiting", "tell-review"};
+        "tick",  "grant",     "end",    "mail-link",    "sign-in",     "sign-out",
+        "visit", "set-aside", "choose", "tell-waiting", "tell-review", "tie",
+        "untie", "answer",    "erase",  "keep",         "key-gone",    "tell-webhook"};
     char verb[20] = "", first[20] = "1", by[17] = "";
     *event = (struct account_event){.meta.self.id = SELF,
                                     .wall = now,
@@ -42,6 +43,9 @@ static void read_event(const char *words, wf_time now, struct account_event *eve
     event->session[0] = (uint8_t)number;
     event->line = event->lines[0] = event->mails_off = number;
     event->is_reminder = number;
+    event->coordinator_count = event->kind == ACCOUNT_EVENT_TELL_WEBHOOK && number;
+    if (event->kind == ACCOUNT_EVENT_TIE || event->kind == ACCOUNT_EVENT_UNTIE)
+        strcpy(event->grant.person, first);
 }
 
 static void store(const struct account_state *after)
@@ -57,7 +61,8 @@ static void store(const struct account_state *after)
 
 static const char *play(const char *words, long minutes)
 {
-    static const char *const mails[] = {"", ": invitation", ": link", ": waiting", ": review"};
+    static const char *const mails[] = {"",          ": invitation", ": link",
+                                        ": waiting", ": review",     ": printed"};
     static struct account_state after;
     static char said[80];
     struct intake_policy policy = {.book = shipped_policies()};
@@ -73,7 +78,8 @@ static const char *play(const char *words, long minutes)
         return said;
     }
     store(&after);
-    (void)snprintf(said, sizeof said, "applied%s%s", mails[effects.mail],
+    (void)snprintf(said, sizeof said, "applied%s%s%s", mails[effects.mail],
+                   effects.destroys_key ? ": key" : "",
                    account_has_session(&state, first_session, now) ? "; signed in" : "");
     return said;
 }

@@ -5,6 +5,7 @@
 #include "wf_staff.h"
 #include "wf_validate.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 static void reply(struct wf_worker *worker, const struct wf_frame *frame, uint64_t request,
@@ -53,6 +54,12 @@ static bool is_of_staff(const Endorse__V1__Request *request, const struct wf_mes
            row != wf_message_row(WF_MESSAGE_EXAM_READER_ENROLLED);
 }
 
+static bool passes_intake(const Endorse__V1__Request *request, const struct wf_message_row *row)
+{
+    struct wf_address to;
+    return wf_address_parse(request->to, &to) && wf_requests_pass_intake(row, &to);
+}
+
 /* Why a request is not for us; NULL: it is. */
 static const char *refusal(struct wf_worker *worker, const Endorse__V1__Request *request,
                            const struct wf_message_row *row, enum wf_reply *status)
@@ -61,10 +68,18 @@ static const char *refusal(struct wf_worker *worker, const Endorse__V1__Request 
     *status = WF_REPLY_INVALID;
     if (!wf_service_find(request->from, &from) || !is_shaped(request))
         return "the request is malformed";
-    if (row->to != WF_ANY && row->to != worker->domain->service)
+    bool is_ours = row->to == WF_ANY || row->to == worker->domain->service;
+    bool is_relayed = wf_is_staff(request->actor) && passes_intake(request, row);
+    if (!is_ours && !(is_relayed && from == WF_STAFF && worker->domain->admit))
         return "another program answers this";
     if (request->payload.len > row->bytes_max)
         return "the payload is too large";
+    if (is_ours && from == WF_STAFF && passes_intake(request, row)) {
+        *status = WF_REPLY_DENIED;
+        return "staff ask for that through intake";
+    }
+    if (is_relayed && from == WF_INTAKE)
+        from = WF_STAFF;
     bool is_event = is_of_portal(request, row, from) || is_of_staff(request, row, from);
     if (request->dry_key[0] && !is_event)
         return "only a portal's event can have a dry run";
@@ -205,6 +220,67 @@ static void take_question(struct wf_worker *worker, const struct wf_frame *frame
     worker->asks[worker->ask_count++] = ask;
 }
 
+/* ---- requests of the workspace ---- */
+
+/* Answers the request unless the service lets it in. */
+static bool is_admitted(struct wf_worker *worker, const struct wf_frame *frame,
+                        const Endorse__V1__Request *request, enum wf_message message)
+{
+    struct wf_bytes payload = {.data = request->payload.data, .length = request->payload.len};
+    struct wf_staff_request asked = {
+        .message = message, .actor = request->actor, .reason = "denied"};
+    struct wf_error error = {0};
+    if (!worker->domain->admit || strcmp(request->from, wf_service_name(WF_STAFF)) != 0 ||
+        wf_operator_answers(message))
+        return true;
+    if (!wf_address_parse(request->to, &asked.to))
+        asked.to = (struct wf_address){.service = worker->domain->service};
+    wf_arena_clear(&worker->payload);
+    asked.payload = wf_unpack(wf_message_row(message)->descriptor, payload, &worker->payload);
+    if (!asked.payload)
+        reply(worker, frame, request->request, WF_REPLY_INVALID, "", "the payload cannot be read");
+    else if (!worker->is_store_lost && worker->domain->admit(worker->service, &asked, &error) == 0)
+        return true;
+    else if (error.code == WF_DENIED)
+        reply(worker, frame, request->request, WF_REPLY_DENIED, asked.reason, error.text);
+    else
+        reply(worker, frame, request->request, WF_REPLY_BUSY, "busy", "try again");
+    return false;
+}
+
+struct relay {
+    struct wf_worker *worker;
+    struct wf_peer peer;
+    uint64_t request;
+};
+
+static void pass_back(void *context, const struct wf_outcome *outcome)
+{
+    const struct relay *relay = context;
+    wf_settle_reply(relay->worker, &relay->peer, relay->request, outcome);
+}
+
+/* The workspace asks again by itself, so one try is short. */
+static void pass_on(struct wf_worker *worker, const struct wf_frame *frame,
+                    const Endorse__V1__Request *request, enum wf_message message)
+{
+    struct relay *relay = malloc(sizeof *relay);
+    WF_ASSERT(relay);
+    *relay = (struct relay){worker, frame->peer, request->request};
+    wf_worker_ask(worker, &(struct wf_ask){.message = message,
+                                           .to = request->to,
+                                           .actor = request->actor,
+                                           .key = request->key,
+                                           .traceparent = request->traceparent,
+                                           .happened = request->time_ms,
+                                           .payload = {request->payload.data, request->payload.len},
+                                           .is_dry = request->dry_key[0] != '\0',
+                                           .timeout = 2 * WF_SECOND,
+                                           .done = pass_back,
+                                           .context = relay,
+                                           .frees_context = true});
+}
+
 void wf_dispatch_request(struct wf_worker *worker, const struct wf_frame *frame,
                          struct wf_bytes body)
 {
@@ -226,6 +302,12 @@ void wf_dispatch_request(struct wf_worker *worker, const struct wf_frame *frame,
     const char *why = refusal(worker, request, row, &status);
     if (why) {
         reply(worker, frame, request->request, status, "refused", why);
+        return;
+    }
+    if (!is_admitted(worker, frame, request, message))
+        return;
+    if (row->to != WF_ANY && row->to != worker->domain->service) {
+        pass_on(worker, frame, request, message);
         return;
     }
     const struct wf_handler *handler = g_hash_table_lookup(worker->handlers, row->type);

@@ -15,6 +15,7 @@ struct wf_asked {
     wf_time deadline, send_at;
     wf_act_done_f *done;
     void *context;
+    bool frees_context;
     struct wf_buffer frame;
 };
 
@@ -30,6 +31,8 @@ static void free_asked(gpointer pointer)
 {
     struct wf_asked *asked = pointer;
     wf_buffer_fini(&asked->frame);
+    if (asked->frees_context)
+        free(asked->context);
     free(asked);
 }
 
@@ -93,11 +96,19 @@ static void frame_request(struct wf_worker *worker, const struct wf_ask *ask,
     wf_pack(&request.base, &asked->frame);
 }
 
+bool wf_requests_pass_intake(const struct wf_message_row *row, const struct wf_address *to)
+{
+    return (to->service == WF_REFERENCE || to->service == WF_RENEWAL) && row->to == to->service;
+}
+
 void wf_worker_ask(struct wf_worker *worker, const struct wf_ask *ask)
 {
     struct wf_address address = {.service = WF_ANY};
     bool is_address = wf_address_parse(ask->to, &address);
     WF_ASSERT(is_address || wf_service_find(ask->to, &address.service));
+    if (is_address && worker->domain->service == WF_STAFF &&
+        wf_requests_pass_intake(wf_message_row(ask->message), &address))
+        address.service = WF_INTAKE;
     unsigned count = worker->outbox.instances[address.service];
     struct wf_asked *asked = calloc(1, sizeof *asked);
     WF_ASSERT(asked);
@@ -108,10 +119,19 @@ void wf_worker_ask(struct wf_worker *worker, const struct wf_ask *ask)
     asked->deadline = worker->monotonic + ask->timeout;
     asked->done = ask->done;
     asked->context = ask->context;
+    asked->frees_context = ask->frees_context;
     frame_request(worker, ask, asked);
     g_hash_table_insert(worker->requests->table, &asked->request, asked);
     wf_count(&worker->metrics, WF_METRIC_ASKED);
     try_send(worker, asked);
+}
+
+static void finish(struct wf_worker *worker, struct wf_asked *asked,
+                   const struct wf_outcome *outcome)
+{
+    (void)g_hash_table_steal(worker->requests->table, &asked->request);
+    asked->done(asked->context, outcome);
+    free_asked(asked);
 }
 
 void wf_requests_reply(struct wf_worker *worker, const Endorse__V1__Reply *reply)
@@ -129,10 +149,7 @@ void wf_requests_reply(struct wf_worker *worker, const Endorse__V1__Reply *reply
         .retry_after_ms = reply->retry_after_ms,
         .payload = {.data = reply->payload.data, .length = reply->payload.len},
         .receipt = reply->receipt};
-    wf_act_done_f *done = asked->done;
-    void *context = asked->context;
-    (void)g_hash_table_remove(worker->requests->table, &request);
-    done(context, &outcome);
+    finish(worker, asked, &outcome);
 }
 
 static void give_up(struct wf_worker *worker, gint64 request)
@@ -143,11 +160,8 @@ static void give_up(struct wf_worker *worker, gint64 request)
                                  .text = "the program that owns this did not answer in time",
                                  .retry_after_ms = WF_BUSY_MS,
                                  .receipt = ""};
-    wf_act_done_f *done = asked->done;
-    void *context = asked->context;
-    (void)g_hash_table_remove(worker->requests->table, &request);
     wf_count(&worker->metrics, WF_METRIC_ASK_TIMEOUTS);
-    done(context, &outcome);
+    finish(worker, asked, &outcome);
 }
 
 static gint by_number(gconstpointer one, gconstpointer other)

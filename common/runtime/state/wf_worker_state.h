@@ -219,6 +219,8 @@ wf_time wf_await_wake(const struct wf_worker *worker, const struct wf_act_slot *
 /* ---- wf_requests.c ---- */
 struct wf_requests *wf_requests_create(void);
 void wf_requests_destroy(struct wf_requests **requests);
+/* True for what the workspace asks of one case at reference or renewal: intake judges it first.  SPEC 4.6. */
+bool wf_requests_pass_intake(const struct wf_message_row *row, const struct wf_address *to);
 void wf_requests_reply(struct wf_worker *worker, const Endorse__V1__Reply *reply);
 void wf_requests_turn(struct wf_worker *worker);
 wf_time wf_requests_wake(const struct wf_worker *worker);

@@ -4,7 +4,9 @@
 
 #include "account_core.h"
 #include "intake_service.h"
+#include "wf_people.h"
 
+#include <glib.h>
 #include <jansson.h>
 
 extern const struct wf_machine account_machine;
@@ -14,6 +16,16 @@ int account_seal(void *service, const struct wf_event_meta *meta, struct wf_byte
                  struct wf_buffer *kept, struct wf_error *error);
 int account_decode(void *service, const ProtobufCMessage *payload, void *event,
                    struct wf_error *error);
+void account_perform(struct intake *intake, const struct wf_address *account, const void *job);
+
+/* An account in memory, with its texts opened.  Its sessions and Today are out of date. */
+struct account_member {
+    struct wf_person_card card;
+    char invited_name[WF_NAME_MAX + 1];
+    struct account_state state;
+};
+/* All members by ID, until the next call of this or account_team.  NULL on failure. */
+GHashTable *account_members(struct intake *intake, struct wf_error *error);
 
 /* A new array of the account's roles: {account, association, role, person, since}. */
 json_t *account_grants(const char *id, const struct account_state *account);

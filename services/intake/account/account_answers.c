@@ -1,6 +1,7 @@
 /* What every page of the workspace may ask: who is signed in, who works here, names, and an act's result. */
 #include "account.h"
 
+#include "own_case.h"
 #include "telling.h"
 #include "wf_json.h"
 #include "wf_people.h"
@@ -50,7 +51,8 @@ static void add_today(json_t *answer, const struct account_state *account, const
     json_member(answer, "aside", aside);
     for (int32_t i = 0; i < account->grant_count; i++) {
         const struct account_grant *grant = &account->grants[i];
-        if (grant->role != STAFF_COORDINATOR || strcmp(grant->association, association) != 0)
+        if (!(grant->role & (STAFF_COORDINATOR | STAFF_STAND_IN)) ||
+            strcmp(grant->association, association) != 0)
             continue;
         json_member(answer, "visit", json_integer(grant->visit));
         json_member(answer, "visitBefore", json_integer(grant->visit_before));
@@ -72,7 +74,7 @@ static void add_checks(json_t *answer, const struct account_state *account, cons
     json_member(answer, "takesLink", json_boolean(account_takes_link(account, link, wall)));
 }
 
-/* {wall, session?, link?, until?} */
+/* {wall, session?, link?, until?}, or a {view} of own_answers.c */
 int account_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                    const char *id, const void *state, struct wf_buffer *reply,
                    struct wf_error *error)
@@ -81,18 +83,22 @@ int account_answer(void *service, struct wf_worker *worker, const ProtobufCMessa
     const struct account_state *account = state;
     (void)worker;
     json_auto_t *asked = json_loads(question->json, 0, NULL);
+    if (json_object_get(asked, "view"))
+        return own_answer(service, payload, id, reply, error);
     json_auto_t *rows = json_pack("[{s:s, s:o, s:i}]", "account", id, "grants",
                                   account_grants(id, account), "mailsOff", (int)account->mails_off);
     json_t *answer = json_array_get(rows, 0);
     if (add_names(service, rows, "account", error))
         return -1;
+    json_member(answer, "isUnanswered", json_boolean(!account->answered_at));
     add_checks(answer, account, asked);
     add_today(answer, account, question->association);
     wf_json_dump(answer, reply);
     return 0;
 }
 
-/* {roles, everywhere?, from?}: at most STAFF_NAMES_MOST rows; after so many, ask for the next. */
+/* {roles, everywhere?, from?}: at most STAFF_NAMES_MOST rows; after so many, ask for the next.  Of
+ * everywhere, an association gets only the auditors of all. */
 int account_team_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                         const char *id, const void *state, struct wf_buffer *reply,
                         struct wf_error *error)
@@ -100,15 +106,21 @@ int account_team_answer(void *service, struct wf_worker *worker, const ProtobufC
     const Endorse__V1__StaffQuestion *question = (const void *)payload;
     (void)worker, (void)id, (void)state;
     json_auto_t *asked = json_loads(question->json, 0, NULL);
-    bool is_all = json_is_true(json_object_get(asked, "everywhere")) &&
-                  strcmp(question->association, STAFF_OPS) == 0;
+    bool is_wide = json_is_true(json_object_get(asked, "everywhere"));
+    bool is_all = is_wide && strcmp(question->association, STAFF_OPS) == 0;
     json_auto_t *team = account_team(service, is_all ? "" : question->association,
                                      (uint32_t)number_in(asked, "roles"), error);
+    json_auto_t *auditors =
+        team && is_wide && !is_all
+            ? account_team(service, STAFF_OPS, (uint32_t)number_in(asked, "roles") & STAFF_AUDITOR,
+                           error)
+            : json_array();
     json_auto_t *rows = json_array();
+    json_array_extend(team, auditors);
     for (size_t i = (size_t)number_in(asked, "from");
          i < json_array_size(team) && json_array_size(rows) < STAFF_NAMES_MOST; i++)
         json_array_append(rows, json_array_get(team, i));
-    if (!team || add_names(service, rows, "account", error))
+    if (!team || !auditors || add_names(service, rows, "account", error))
         return -1;
     wf_json_dump(rows, reply);
     return 0;

@@ -23,13 +23,20 @@ static const enum account_event_id events[] = {
     [KIND(CHOOSE)] = ACCOUNT_EVENT_CHOOSE,
     [KIND(TELL_WAITING)] = ACCOUNT_EVENT_TELL_WAITING,
     [KIND(TELL_REVIEW)] = ACCOUNT_EVENT_TELL_REVIEW,
+    [KIND(TIE)] = ACCOUNT_EVENT_TIE,
+    [KIND(UNTIE)] = ACCOUNT_EVENT_UNTIE,
+    [KIND(ANSWER)] = ACCOUNT_EVENT_ANSWER,
+    [KIND(ERASE)] = ACCOUNT_EVENT_ERASE,
+    [KIND(KEEP)] = ACCOUNT_EVENT_KEEP,
+    [KIND(KEY_DESTROYED)] = ACCOUNT_EVENT_KEY_GONE,
+    [KIND(TELL_WEBHOOK)] = ACCOUNT_EVENT_TELL_WEBHOOK,
 };
 
 static const struct record_member head[] = {
-    RECORD(1, INT, account_state, mails_off),
-    RECORD(2, LONG, account_state, links_after),
-    RECORD(3, LONG, account_state, mailed_since),
-    RECORD(4, INT, account_state, mailed),
+    RECORD(1, INT, account_state, mails_off),     RECORD(2, LONG, account_state, links_after),
+    RECORD(3, LONG, account_state, mailed_since), RECORD(4, INT, account_state, mailed),
+    RECORD(5, LONG, account_state, answered_at),  RECORD(6, LONG, account_state, erase_at),
+    RECORD(7, LONG, account_state, key_due),      RECORD(8, LONG, account_state, erased_at),
 };
 static const struct record_member grant[] = {
     RECORD(1, TEXT, account_grant, association), RECORD(2, INT, account_grant, role),
@@ -50,7 +57,14 @@ static const struct record_member mark[] = {
     RECORD(2, INT, account_mark, line),
     RECORD(3, DATE, account_mark, until),
 };
+static const struct record_member tie[] = {
+    RECORD(1, TEXT, account_tie, person),
+    RECORD(2, INT, account_tie, kind),
+};
+static const struct record_member place[] = {RECORD(1, TEXT, account_place, association)};
 static const struct record_collection collections[] = {
+    RECORD_COLLECTION("tie", account_state, tie_count, ties, ACCOUNT_TIES, tie, NULL),
+    RECORD_COLLECTION("former", account_state, former_count, former, ACCOUNT_GRANTS, place, NULL),
     RECORD_COLLECTION("grant", account_state, grant_count, grants, ACCOUNT_GRANTS, grant, NULL),
     RECORD_COLLECTION("session", account_state, session_count, sessions, ACCOUNT_SESSIONS, session,
                       NULL),
@@ -83,6 +97,9 @@ void account_write(const void *state, struct wf_fields *fields)
                   (struct wf_bytes){account->name.bytes, account->name.length});
     wf_fields_add(fields, bytes_of("email"),
                   (struct wf_bytes){account->email.bytes, account->email.length});
+    if (account->invited_name.length)
+        wf_fields_add(fields, bytes_of("invited"),
+                      (struct wf_bytes){account->invited_name.bytes, account->invited_name.length});
     record_write_collections(collections, G_N_ELEMENTS(collections), state, fields);
     wf_fields_sort(fields);
 }
@@ -93,7 +110,10 @@ int account_read(const struct wf_fields *fields, void *state, struct wf_error *e
     const struct wf_field *first = wf_fields_find(fields, "head");
     const struct wf_field *name = wf_fields_find(fields, "name");
     const struct wf_field *email = wf_fields_find(fields, "email");
+    const struct wf_field *invited = wf_fields_find(fields, "invited");
     if (!first || !name || !email ||
+        (invited &&
+         !take_sealed(&account->invited_name, invited->value.data, invited->value.length)) ||
         !take_sealed(&account->name, name->value.data, name->value.length) ||
         !take_sealed(&account->email, email->value.data, email->value.length))
         return wf_fail(error, WF_BROKEN, "account lacks its head, name, or email");
@@ -118,20 +138,45 @@ static int seal_text(struct intake *intake, const char *id, const char *what, co
     return result;
 }
 
-static int pack_with_coordinators(struct intake *intake, Endorse__V1__AccountAct act,
-                                  struct wf_buffer *kept, struct wf_error *error)
+/* An association's first coordinator has no colleague yet, so everyone who watches over it hears of them. */
+static bool hears_of(const struct wf_event_meta *meta, const Endorse__V1__AccountAct *act,
+                     const json_t *member)
 {
-    char *ids[ACCOUNT_COORDINATORS];
-    json_auto_t *team =
-        act.kind == KIND(GRANT)
-            ? account_team(intake, act.association, STAFF_COORDINATOR | STAFF_OPERATIONS, error)
-            : json_array();
+    const char *at = json_string_value(json_object_get(member, "association"));
+    json_int_t role = json_integer_value(json_object_get(member, "role"));
+    bool is_here = strcmp(at, act->association) == 0;
+    if (act->kind == KIND(GRANT) && strcmp(act->association, STAFF_OPS) == 0)
+        return role == STAFF_OPERATIONS ||
+               (role == STAFF_COORDINATOR && act->role == STAFF_AUDITOR);
+    if (act->kind == KIND(GRANT) && wf_is_staff_of(meta->actor, STAFF_OPS))
+        return is_here || strcmp(at, STAFF_OPS) == 0;
+    return is_here && role == STAFF_COORDINATOR;
+}
+
+static int pack_with_coordinators(struct intake *intake, const struct wf_event_meta *meta,
+                                  Endorse__V1__AccountAct act, struct wf_buffer *kept,
+                                  struct wf_error *error)
+{
+    json_auto_t *team = act.kind == KIND(GRANT) || act.kind == KIND(TELL_WEBHOOK)
+                            ? account_team(intake, "", STAFF_ANY_ROLE, error)
+                            : json_array();
+    g_autoptr(GPtrArray) ids = g_ptr_array_new();
     if (!team)
         return -1;
-    act.coordinators = ids;
-    act.n_coordinators = MIN(json_array_size(team), ACCOUNT_COORDINATORS);
-    for (size_t i = 0; i < act.n_coordinators; i++)
-        ids[i] = (char *)json_string_value(json_object_get(json_array_get(team, i), "account"));
+    for (size_t i = 0; i < json_array_size(team); i++) {
+        const json_t *member = json_array_get(team, i);
+        const char *id = json_string_value(json_object_get(member, "account"));
+        if (hears_of(meta, &act, member) &&
+            !g_ptr_array_find_with_equal_func(ids, id, g_str_equal, NULL))
+            g_ptr_array_add(ids, (char *)id);
+    }
+    if (ids->len > ACCOUNT_COORDINATORS)
+        return wf_fail(error, WF_INVALID,
+                       "We cannot tell more than %d people of a new role. Please give it in one "
+                       "association at a time.",
+                       ACCOUNT_COORDINATORS);
+    act.coordinators = (char **)ids->pdata;
+    act.n_coordinators = ids->len;
     wf_pack(&act.base, kept);
     return 0;
 }
@@ -155,7 +200,7 @@ int account_seal(void *service, const struct wf_event_meta *meta, struct wf_byte
         act->name = act->email = (char *)"";
         act->sealed_name = (ProtobufCBinaryData){name.length, name.data};
         act->sealed_email = (ProtobufCBinaryData){email.length, email.data};
-        result = pack_with_coordinators(service, *act, kept, error);
+        result = pack_with_coordinators(service, meta, *act, kept, error);
     }
     wf_buffer_fini(&name);
     wf_buffer_fini(&email);
@@ -179,6 +224,7 @@ int account_decode(void *service, const ProtobufCMessage *payload, void *event,
     to->wall = act->wall_ms;
     PAYLOAD_FIELD(&reader, to->grant.association, account_act, act, association);
     PAYLOAD_FIELD(&reader, to->grant.person, account_act, act, person);
+    PAYLOAD_FIELD(&reader, to->portal, account_act, act, portal);
     PAYLOAD_DATE(&reader, to->day, act, day);
     to->grant.role = act->role;
     to->is_quiet = act->is_quiet;

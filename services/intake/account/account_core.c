@@ -49,6 +49,48 @@ static struct wf_verdict rule_refuse_link(struct work *work)
     return wf_refused(ACCOUNT_REASON_LINK);
 }
 
+static struct wf_verdict rule_refuse_active(struct work *work)
+{
+    (void)work;
+    return wf_refused(ACCOUNT_REASON_ACTIVE);
+}
+
+/* ---- what was said of records ---- */
+
+static int32_t find_tie(const struct account_state *account, const char *person)
+{
+    int32_t place = 0;
+    while (place < account->tie_count && strcmp(account->ties[place].person, person) != 0)
+        place++;
+    return place;
+}
+
+/* Earlier releases kept a record's ID only with the role. */
+enum account_tie_kind account_tie_of(const struct account_state *account, const char *person)
+{
+    int32_t place = find_tie(account, person);
+    if (place < account->tie_count)
+        return (enum account_tie_kind)account->ties[place].kind;
+    for (int32_t i = 0; person[0] && i < account->grant_count; i++) {
+        if (strcmp(account->grants[i].person, person) == 0)
+            return ACCOUNT_TIED;
+    }
+    return ACCOUNT_UNSAID;
+}
+
+/* False: there is no room. */
+static bool set_tie(struct account_state *after, const char person[static WF_ID_MAX + 1],
+                    enum account_tie_kind kind)
+{
+    int32_t place = find_tie(after, person);
+    if (!person[0] || place == ACCOUNT_TIES)
+        return !person[0];
+    after->tie_count += place == after->tie_count;
+    memcpy(after->ties[place].person, person, sizeof after->ties[place].person);
+    after->ties[place].kind = kind;
+    return true;
+}
+
 /* ---- roles ---- */
 
 static bool is_here(const struct work *work, const char *association)
@@ -66,14 +108,33 @@ static struct account_grant *grant_here(struct work *work, uint32_t role)
     return NULL;
 }
 
+uint32_t account_roles_at(const struct account_state *account, const char *association)
+{
+    uint32_t roles = 0;
+    for (int32_t i = 0; i < account->grant_count; i++) {
+        if (strcmp(account->grants[i].association, association) == 0)
+            roles |= account->grants[i].role;
+    }
+    return roles;
+}
+
+static bool is_by_owner(const struct account_event *event)
+{
+    return strcmp(wf_staff_account(event->meta.actor), event->meta.self.id) == 0;
+}
+
+/* In an association, operations names the first coordinator and does nothing else. */
 static uint16_t check_actor(const struct account_event *event)
 {
+    bool names_coordinator =
+        event->kind == ACCOUNT_EVENT_GRANT && event->grant.role == STAFF_COORDINATOR;
     const char *actor = event->meta.actor;
     if (!wf_is_staff(actor))
         return ACCOUNT_REASON_NONE; /* the terminal */
-    if (strcmp(wf_staff_account(actor), event->meta.self.id) == 0)
+    if (is_by_owner(event))
         return ACCOUNT_REASON_OWN;
-    if (!wf_is_staff_of(actor, event->grant.association) && !wf_is_staff_of(actor, STAFF_OPS))
+    if (!wf_is_staff_of(actor, event->grant.association) &&
+        !(names_coordinator && wf_is_staff_of(actor, STAFF_OPS)))
         return ACCOUNT_REASON_ELSEWHERE;
     return ACCOUNT_REASON_NONE;
 }
@@ -85,7 +146,7 @@ static bool fits_its_place(const struct work *work)
         return grant->role == STAFF_OPERATIONS || grant->role == STAFF_AUDITOR;
     return wf_policy_association(work->policy->book, grant->association) &&
            (grant->role == STAFF_COORDINATOR || grant->role == STAFF_REVIEWER ||
-            grant->role == STAFF_AUDITOR);
+            grant->role == STAFF_AUDITOR || grant->role == STAFF_STAND_IN);
 }
 
 static struct wf_verdict rule_grant(struct work *work)
@@ -98,8 +159,13 @@ static struct wf_verdict rule_grant(struct work *work)
         return wf_refused(ACCOUNT_REASON_PLACE);
     if (grant_here(work, event->grant.role))
         return wf_ignored();
+    uint32_t held = account_roles_at(work->after, event->grant.association);
+    if (held && (held | event->grant.role) & STAFF_STAND_IN)
+        return wf_refused(ACCOUNT_REASON_STAND_IN);
     if (work->after->grant_count == ACCOUNT_GRANTS)
         return wf_refused(ACCOUNT_REASON_ROLES_FULL);
+    if (!set_tie(work->after, event->grant.person, ACCOUNT_TIED))
+        return wf_refused(ACCOUNT_REASON_TIES_FULL);
     struct account_grant *grant = &work->after->grants[work->after->grant_count++];
     *grant = event->grant;
     grant->since = work->now;
@@ -112,6 +178,8 @@ static struct wf_verdict rule_grant(struct work *work)
 static struct wf_verdict rule_open(struct work *work)
 {
     struct account_state *after = work->after;
+    if (after->erase_at || after->key_due)
+        return wf_refused(ACCOUNT_REASON_ERASING);
     if (!after->name.length) {
         after->name = work->event->name;
         after->email = work->event->email;
@@ -129,6 +197,18 @@ static void forget_marks_here(const struct work *work, struct account_mark *mark
     }
 }
 
+static void remember_place(const struct work *work)
+{
+    struct account_state *after = work->after;
+    for (int32_t i = 0; i < after->former_count; i++) {
+        if (is_here(work, after->former[i].association))
+            return;
+    }
+    if (after->former_count < ACCOUNT_GRANTS)
+        memcpy(after->former[after->former_count++].association, work->event->grant.association,
+               sizeof after->former[0].association);
+}
+
 static struct wf_verdict rule_end(struct work *work)
 {
     struct account_state *after = work->after;
@@ -136,13 +216,124 @@ static struct wf_verdict rule_end(struct work *work)
     uint16_t refusal = check_actor(work->event);
     if (refusal || !grant)
         return wf_refused(refusal ? refusal : ACCOUNT_REASON_UNKNOWN);
-    if (grant->role == STAFF_COORDINATOR) {
+    if (!set_tie(after, grant->person, account_tie_of(after, grant->person)))
+        return wf_refused(ACCOUNT_REASON_TIES_FULL);
+    remember_place(work);
+    if (grant->role & (STAFF_COORDINATOR | STAFF_STAND_IN)) {
         forget_marks_here(work, after->aside, &after->aside_count);
         forget_marks_here(work, after->told, &after->told_count);
     }
     DROP(after->grants, after->grant_count, (int32_t)(grant - after->grants));
     memset(after->sessions, 0, sizeof after->sessions);
     after->session_count = 0;
+    return wf_applied();
+}
+
+/* ---- the owner's own records ---- */
+
+static struct wf_verdict say_tie(struct work *work, enum account_tie_kind kind)
+{
+    const struct account_event *event = work->event;
+    char place[STAFF_PLACE_MAX + 1];
+    if (wf_is_staff(event->meta.actor) && !is_by_owner(event) &&
+        !account_roles_at(work->after, wf_staff_association(event->meta.actor, place)) &&
+        !(account_roles_at(work->after, STAFF_OPS) & STAFF_AUDITOR))
+        return wf_refused(ACCOUNT_REASON_ELSEWHERE);
+    if (!event->grant.person[0] || account_tie_of(work->after, event->grant.person) == kind)
+        return wf_ignored();
+    return set_tie(work->after, event->grant.person, kind) ? wf_applied()
+                                                           : wf_refused(ACCOUNT_REASON_TIES_FULL);
+}
+
+static struct wf_verdict rule_tie(struct work *work)
+{
+    return say_tie(work, ACCOUNT_TIED);
+}
+
+static struct wf_verdict rule_untie(struct work *work)
+{
+    enum account_tie_kind said = account_tie_of(work->after, work->event->grant.person);
+    if (!is_by_owner(work->event))
+        return say_tie(work, ACCOUNT_UNTIED);
+    if (said == ACCOUNT_TIED)
+        return wf_refused(ACCOUNT_REASON_OWN_TIE);
+    return said == ACCOUNT_UNSAID ? say_tie(work, ACCOUNT_DENIED) : wf_ignored();
+}
+
+static struct wf_verdict rule_answer(struct work *work)
+{
+    if (!is_by_owner(work->event) || work->after->answered_at)
+        return wf_ignored();
+    work->after->answered_at = work->now;
+    return wf_applied();
+}
+
+/* ---- erasure ---- */
+
+/* The name goes from every Record, so staff erase only someone who worked nowhere but with them. */
+static uint16_t check_eraser(const struct work *work)
+{
+    const struct account_state *after = work->after;
+    const char *actor = work->event->meta.actor;
+    int32_t here = 0;
+    for (int32_t i = 0; i < after->former_count; i++)
+        here += wf_is_staff_of(actor, after->former[i].association);
+    if (!after->name.length || (wf_is_staff(actor) && !here))
+        return ACCOUNT_REASON_NO_ACCOUNT;
+    return wf_is_staff(actor) && here < after->former_count ? ACCOUNT_REASON_WORKED_ELSEWHERE
+                                                            : ACCOUNT_REASON_NONE;
+}
+
+static struct wf_verdict rule_erase(struct work *work)
+{
+    uint16_t refusal = check_eraser(work);
+    if (refusal)
+        return wf_refused(refusal);
+    if (work->after->erase_at)
+        return wf_ignored();
+    work->after->erase_at = work->now + STAFF_ERASURE_WAIT;
+    return wf_applied();
+}
+
+static struct wf_verdict rule_keep(struct work *work)
+{
+    uint16_t refusal = check_eraser(work);
+    if (refusal)
+        return wf_refused(refusal);
+    if (!work->after->erase_at)
+        return wf_ignored();
+    work->after->erase_at = 0;
+    return wf_applied();
+}
+
+wf_time account_next_deadline(const void *policy, const void *state)
+{
+    const struct account_state *account = state;
+    (void)policy;
+    if (account->erase_at)
+        return account->erase_at;
+    return account->key_due ? account->key_due : WF_NEVER;
+}
+
+/* It comes back until the key is known to be gone. */
+static struct wf_verdict rule_forget(struct work *work)
+{
+    struct account_state *after = work->after;
+    wf_time erased_at = after->erase_at ? work->now : after->erased_at;
+    if (account_next_deadline(work->policy, after) > work->now)
+        return wf_ignored();
+    memset(after, 0, sizeof *after);
+    after->erased_at = erased_at;
+    after->key_due = work->now + WF_MINUTE;
+    work->effects->destroys_key = true;
+    return wf_applied();
+}
+
+static struct wf_verdict rule_key_gone(struct work *work)
+{
+    if (!work->after->key_due)
+        return wf_ignored();
+    work->after->key_due = 0;
     return wf_applied();
 }
 
@@ -197,6 +388,9 @@ static struct wf_verdict rule_sign_in(struct work *work)
     struct account_state *after = work->after;
     if (!account_takes_link(after, work->event->link, work->event->wall))
         return wf_refused(ACCOUNT_REASON_LINK);
+    /* Whoever can print a link can be anyone here, so the owner hears of all but their first. */
+    if (work->event->link.number & STAFF_LINK_PRINTED && after->used_count)
+        work->effects->mail = ACCOUNT_MAIL_PRINTED;
     use_link(after, work->event->link);
     if (after->session_count == ACCOUNT_SESSIONS)
         DROP(after->sessions, after->session_count, 0);
@@ -233,9 +427,15 @@ static struct wf_verdict rule_sign_out(struct work *work)
 
 /* ---- Today, and emails about work ---- */
 
-static struct wf_verdict rule_visit(struct work *work)
+static struct account_grant *grant_with_today(struct work *work)
 {
     struct account_grant *grant = grant_here(work, STAFF_COORDINATOR);
+    return grant ? grant : grant_here(work, STAFF_STAND_IN);
+}
+
+static struct wf_verdict rule_visit(struct work *work)
+{
+    struct account_grant *grant = grant_with_today(work);
     if (!grant)
         return wf_ignored();
     if (work->now - grant->visit >= STAFF_VISIT_PAUSE)
@@ -254,7 +454,7 @@ static struct account_mark mark_here(const struct work *work, uint32_t line)
 static struct wf_verdict rule_set_aside(struct work *work)
 {
     struct account_state *after = work->after;
-    if (!grant_here(work, STAFF_COORDINATOR))
+    if (!grant_with_today(work))
         return wf_refused(ACCOUNT_REASON_UNKNOWN);
     for (int32_t i = after->aside_count - 1; i >= 0; i--) {
         const struct account_mark *mark = &after->aside[i];
@@ -273,8 +473,12 @@ static struct wf_verdict rule_set_aside(struct work *work)
 static struct wf_verdict rule_choose(struct work *work)
 {
     work->after->mails_off = work->event->mails_off;
-    if (work->event->name.length)
-        work->after->name = work->event->name;
+    if (!work->event->name.length)
+        return wf_applied();
+    if (!work->after->invited_name
+             .length) /* a new name must not end the question about a namesake */
+        work->after->invited_name = work->after->name;
+    work->after->name = work->event->name;
     return wf_applied();
 }
 
@@ -291,7 +495,7 @@ static struct wf_verdict rule_tell_waiting(struct work *work)
 {
     const struct account_event *event = work->event;
     struct account_state *after = work->after;
-    struct account_grant *grant = grant_here(work, STAFF_COORDINATOR);
+    struct account_grant *grant = grant_with_today(work);
     int32_t news = 0;
     for (int32_t i = 0; i < event->line_count; i++)
         news += !was_told(work, event->lines[i]);
@@ -312,6 +516,12 @@ static struct wf_verdict rule_tell_review(struct work *work)
         return wf_ignored();
     work->effects->mail = ACCOUNT_MAIL_REVIEW;
     return wf_applied();
+}
+
+/* The event names who is told. */
+static struct wf_verdict rule_tell_others(struct work *work)
+{
+    return work->event->coordinator_count ? wf_applied() : wf_ignored();
 }
 
 typedef struct wf_verdict rule_f(struct work *work);

@@ -1,4 +1,5 @@
-/* account_core.h - one member of staff: roles, sign-in links, sessions, and what Today remembers.  Pure. */
+/* account_core.h - one member of staff: roles, sign-in links, sessions, their own records, and what Today
+ * remembers.  Pure. */
 #ifndef ACCOUNT_CORE_H
 #define ACCOUNT_CORE_H
 
@@ -10,7 +11,8 @@ enum {
     ACCOUNT_SESSIONS = 16,
     ACCOUNT_LINKS = 32,
     ACCOUNT_MARKS = 200,
-    ACCOUNT_COORDINATORS = 32,
+    ACCOUNT_TIES = 64,
+    ACCOUNT_COORDINATORS = 512,
     ACCOUNT_SEALED = 320
 };
 
@@ -60,11 +62,33 @@ struct account_mark {
     uint32_t line;
     wf_date until;
 };
+/* What was said of a person's record.  Stored: never change a number. */
+enum account_tie_kind {
+    ACCOUNT_UNSAID = 0,
+    ACCOUNT_TIED = 1,
+    ACCOUNT_DENIED = 2, /* by the owner: this answers a matching name, but not a matching address */
+    ACCOUNT_UNTIED = 3  /* by a colleague: this answers both */
+};
+struct account_tie {
+    char person[WF_ID_MAX + 1];
+    uint32_t kind;
+};
+struct account_place {
+    char association[STAFF_PLACE_MAX + 1];
+};
 
 struct account_state {
     struct account_sealed name, email;
-    uint32_t mails_off;  /* enum staff_mail bits */
-    wf_time links_after; /* links that expire by then count as used */
+    struct account_sealed invited_name; /* once the owner has changed their name */
+    wf_time answered_at;                /* when the owner said which records are theirs; 0: never */
+    wf_time erase_at;                   /* 0: no erasure waits */
+    wf_time key_due;                    /* when to destroy the key again; 0: done */
+    wf_time erased_at;                  /* what was done by then has no name */
+    int32_t tie_count, former_count;
+    struct account_tie ties[ACCOUNT_TIES];
+    struct account_place former[ACCOUNT_GRANTS]; /* where a role has ended */
+    uint32_t mails_off;                          /* enum staff_mail bits */
+    wf_time links_after;                         /* links that expire by then count as used */
     wf_time mailed_since;
     int32_t mailed; /* links, since then */
     int32_t grant_count, session_count, used_count, aside_count, told_count;
@@ -80,6 +104,7 @@ struct account_event {
     wf_time wall;
     struct account_grant grant; /* association, role, and person */
     struct account_sealed name, email;
+    char portal[WF_ID_MAX + 1];
     bool is_quiet, is_reminder;
     struct account_link link;
     uint8_t session[32];
@@ -96,14 +121,20 @@ struct account_effects {
         ACCOUNT_MAIL_INVITATION,
         ACCOUNT_MAIL_LINK,
         ACCOUNT_MAIL_WAITING,
-        ACCOUNT_MAIL_REVIEW
+        ACCOUNT_MAIL_REVIEW,
+        ACCOUNT_MAIL_PRINTED
     } mail;
+    bool destroys_key;
     int32_t new_lines;
 };
 
 /* The policy is a struct intake_policy. */
 struct wf_verdict account_step(const void *policy, const void *before, const void *event,
                                wf_time now, void *after, void *effects);
+wf_time account_next_deadline(const void *policy, const void *state);
+enum account_tie_kind account_tie_of(const struct account_state *account, const char *person);
+/* The roles that the account has there, as bits. */
+uint32_t account_roles_at(const struct account_state *account, const char *association);
 bool account_holds(const void *state, const char **broken);
 bool account_has_session(const struct account_state *account, const uint8_t sha256[static 32],
                          wf_time wall);

@@ -1,10 +1,14 @@
-/* The emails that a decision about an account sends. */
+/* The emails and jobs that follow from a decision about an account. */
 #include "account.h"
 
+#include "reader_staff.h"
 #include "telling.h"
+#include "wf_log.h"
+#include "wf_people.h"
 #include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
+#include "endorse/v1/staff.pb-c.h"
 
 #include "account_texts.def"
 
@@ -82,7 +86,35 @@ static void write_to_account(struct telling *telling, const struct account_event
                                                                            : TEXT_REVIEW_CAME},
                                                {"due-date", day}}});
         break;
+    case ACCOUNT_MAIL_PRINTED:
+        send_letter(telling, event,
+                    (struct letter){.name = "staff-printed-link",
+                                    .association = after->grants[0].association});
+        break;
     }
+}
+
+static struct letter letter_to_others(const struct account_event *event)
+{
+    bool is_at_ops = strcmp(event->grant.association, STAFF_OPS) == 0;
+    if (event->kind == ACCOUNT_EVENT_TELL_WEBHOOK)
+        return (struct letter){.name = "staff-webhook-changed",
+                               .values = {{"portal", event->portal}}};
+    if (is_at_ops && event->grant.role == STAFF_AUDITOR)
+        return (struct letter){.name = "staff-auditor-added"};
+    if (!is_at_ops && wf_is_staff_of(event->meta.actor, STAFF_OPS))
+        return (struct letter){.name = "staff-first-coordinator"};
+    return (struct letter){.name = "staff-role-given",
+                           .values = {{"role", wf_role_code(event->grant.role)}}};
+}
+
+/* Sessions and Today change often, and no one else needs them. */
+static bool changes_team(enum account_event_id kind)
+{
+    return kind != ACCOUNT_EVENT_MAIL_LINK && kind != ACCOUNT_EVENT_SIGN_IN &&
+           kind != ACCOUNT_EVENT_SIGN_OUT && kind != ACCOUNT_EVENT_VISIT &&
+           kind != ACCOUNT_EVENT_SET_ASIDE && kind != ACCOUNT_EVENT_TELL_WAITING &&
+           kind != ACCOUNT_EVENT_TELL_REVIEW;
 }
 
 static int account_plan(void *service, const void *before, const void *event,
@@ -94,23 +126,49 @@ static int account_plan(void *service, const void *before, const void *event,
     (void)service, (void)before, (void)error;
     if (verdict.step != WF_APPLIED)
         return 0;
-    if (act->kind == ACCOUNT_EVENT_GRANT || act->kind == ACCOUNT_EVENT_END) {
+    if (changes_team(act->kind))
         account_team_touch(plan, act->meta.self.id);
-        wf_plan_perform(plan, &act->kind, sizeof act->kind); /* reader_recheck() */
-    }
+    if (act->kind == ACCOUNT_EVENT_GRANT || act->kind == ACCOUNT_EVENT_END ||
+        ((const struct account_effects *)effects)->destroys_key)
+        wf_plan_perform(plan, &act->kind, sizeof act->kind);
     write_to_account(&telling, act, after, effects);
-    for (int32_t i = 0; i < act->coordinator_count; i++)
-        send_letter(&telling, act,
-                    (struct letter){.name = "staff-role-given",
-                                    .to = act->coordinators[i],
-                                    .values = {{"role", wf_role_code(act->grant.role)}}});
+    for (int32_t i = 0; i < act->coordinator_count; i++) {
+        struct letter letter = letter_to_others(act);
+        letter.to = act->coordinators[i];
+        send_letter(&telling, act, letter);
+    }
     return 0;
 }
 
-static wf_time no_deadline(const void *policy, const void *state)
+/* Where it fails, the account's deadline comes back to it. */
+static void destroy_key(struct intake *intake, const struct wf_address *account)
 {
-    (void)policy, (void)state;
-    return WF_NEVER;
+    Endorse__V1__AccountAct done = ENDORSE__V1__ACCOUNT_ACT__INIT;
+    struct wf_error error = {0};
+    struct wf_buffer packed = {0};
+    if (wf_people_forget(wf_worker_store(intake->worker), account->id, &error) < 0) {
+        wf_log(WF_LOG_ERASURE, "person=%s cause=%s", account->id, error.text);
+        return;
+    }
+    done.kind = ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_KEY_DESTROYED;
+    wf_pack(&done.base, &packed);
+    (void)wf_worker_submit(intake->worker,
+                           &(struct wf_act){.message = WF_MESSAGE_ACCOUNT_ACT,
+                                            .to = *account,
+                                            .actor = "",
+                                            .key = "",
+                                            .message_id = "key-destroyed",
+                                            .happened = wf_worker_now(intake->worker),
+                                            .payload = wf_buffer_bytes(&packed)});
+    wf_buffer_fini(&packed);
+}
+
+void account_perform(struct intake *intake, const struct wf_address *account, const void *job)
+{
+    if (*(const enum account_event_id *)job == ACCOUNT_EVENT_TICK)
+        destroy_key(intake, account);
+    else
+        reader_recheck(intake, NULL);
 }
 
 const struct wf_machine account_machine = {
@@ -120,7 +178,7 @@ const struct wf_machine account_machine = {
     .event_size = sizeof(struct account_event),
     .effects_size = sizeof(struct account_effects),
     .step = account_step,
-    .next_deadline = no_deadline,
+    .next_deadline = account_next_deadline,
     .holds = account_holds,
     .reasons = account_reasons,
     .reason_count = ACCOUNT_REASON_COUNT,

@@ -3,11 +3,9 @@
 
 #include "wf_mirror.h"
 
-#include <glib.h>
-
 struct account_view {
     struct wf_mirror *mirror;
-    json_t *grants; /* by account */
+    GHashTable *members;
 };
 
 json_t *account_grants(const char *id, const struct account_state *account)
@@ -24,17 +22,47 @@ json_t *account_grants(const char *id, const struct account_state *account)
     return rows;
 }
 
+static void free_member(void *member)
+{
+    explicit_bzero(member, sizeof(struct account_member));
+    g_free(member);
+}
+
+/* A key that does not open must not hide everyone else. */
+static int open_texts(const struct intake *intake, struct account_member *member,
+                      struct wf_error *error)
+{
+    struct wf_store *store = wf_worker_store(intake->worker);
+    const struct account_sealed *invited = &member->state.invited_name;
+    struct wf_buffer name = {0};
+    struct wf_error failure = {0};
+    if (wf_people_read(store, intake->person_key, &member->card, 1, &failure) == 0 &&
+        invited->length &&
+        wf_people_open(store, intake->person_key, member->card.id, "name",
+                       (struct wf_bytes){invited->bytes, invited->length}, &name, &failure) == 0)
+        (void)g_strlcpy(member->invited_name, wf_buffer_string(&name), sizeof member->invited_name);
+    wf_buffer_fini(&name);
+    if (failure.code == WF_OK || failure.code == WF_BROKEN)
+        return 0;
+    return wf_fail(error, failure.code, "%s", failure.text);
+}
+
 /* A damaged account is left out: its next act parks it, and that is how operations hears of it. */
 static int take(void *context, const struct wf_load *loads, size_t count, struct wf_error *error)
 {
-    struct account_view *view = context;
-    (void)error;
-    for (size_t i = 0; i < count; i++) {
-        g_autofree struct account_state *account = g_new0(struct account_state, 1);
-        if (account_read(&loads[i].fields, account, NULL) == 0)
-            json_object_set_new(view->grants, loads[i].id, account_grants(loads[i].id, account));
+    const struct intake *intake = context;
+    int result = 0;
+    for (size_t i = 0; i < count && result == 0; i++) {
+        struct account_member *member = g_new0(struct account_member, 1);
+        (void)g_strlcpy(member->card.id, loads[i].id, sizeof member->card.id);
+        bool is_whole = account_read(&loads[i].fields, &member->state, NULL) == 0;
+        result = is_whole ? open_texts(intake, member, error) : 0;
+        if (is_whole && result == 0)
+            (void)g_hash_table_replace(intake->accounts->members, member->card.id, member);
+        else
+            free_member(member);
     }
-    return 0;
+    return result;
 }
 
 static const struct wf_mirror_source source = {
@@ -57,19 +85,43 @@ static void add_matching(json_t *team, const json_t *grants, const char *associa
     }
 }
 
-json_t *account_team(struct intake *intake, const char *association, uint32_t roles,
-                     struct wf_error *error)
+static void add_former_places(json_t *grants, const char *id, const struct account_state *account)
+{
+    for (int32_t i = 0; !account->grant_count && i < account->former_count; i++)
+        json_array_append_new(grants,
+                              json_pack("{s:s, s:s, s:i, s:I}", "account", id, "association",
+                                        account->former[i].association, "role", STAFF_FORMER,
+                                        "eraseAt", (json_int_t)account->erase_at));
+}
+
+GHashTable *account_members(struct intake *intake, struct wf_error *error)
 {
     if (!intake->accounts) {
         intake->accounts = g_new0(struct account_view, 1);
-        intake->accounts->grants = json_object();
-        intake->accounts->mirror = wf_mirror_create(&source, intake->accounts);
+        intake->accounts->members =
+            g_hash_table_new_full(g_str_hash, g_str_equal, NULL, free_member);
+        intake->accounts->mirror = wf_mirror_create(&source, intake);
     }
     if (wf_mirror_refresh(intake->accounts->mirror, wf_worker_store(intake->worker), error))
         return NULL;
-    json_t *team = json_array(), *all = intake->accounts->grants;
-    for (void *at = json_object_iter(all); at; at = json_object_iter_next(all, at))
-        add_matching(team, json_object_iter_value(at), association, roles);
+    return intake->accounts->members;
+}
+
+/* In the order of their IDs, so that a list can be read in parts. */
+json_t *account_team(struct intake *intake, const char *association, uint32_t roles,
+                     struct wf_error *error)
+{
+    GHashTable *members = account_members(intake, error);
+    if (!members)
+        return NULL;
+    json_t *team = json_array();
+    g_autoptr(GList) ids = g_list_sort(g_hash_table_get_keys(members), (GCompareFunc)strcmp);
+    for (const GList *id = ids; id; id = id->next) {
+        const struct account_member *member = g_hash_table_lookup(members, id->data);
+        json_auto_t *grants = account_grants(id->data, &member->state);
+        add_former_places(grants, id->data, &member->state);
+        add_matching(team, grants, association, roles);
+    }
     return team;
 }
 
@@ -78,6 +130,6 @@ void account_team_close(struct intake *intake)
     if (!intake->accounts)
         return;
     wf_mirror_destroy(&intake->accounts->mirror);
-    json_decref(intake->accounts->grants);
+    g_hash_table_destroy(intake->accounts->members);
     g_clear_pointer(&intake->accounts, g_free);
 }

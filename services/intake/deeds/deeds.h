@@ -23,5 +23,8 @@ int deeds_decode(void *service, const ProtobufCMessage *payload, void *event,
 void deeds_tag(const struct intake *intake, const char *place, int64_t number, struct wf_bytes deed,
                uint8_t tag[static DEEDS_TAG]);
 account_answer_f deeds_answer;
+/* Takes out of the rows of an answer what is about the asker's own case, and the accounts that were erased since. */
+int deeds_screen(struct intake *intake, const char *account, const char *place, bool is_search,
+                 json_t *rows, struct wf_error *error) WF_MUST_CHECK;
 
 #endif

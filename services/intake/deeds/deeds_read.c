@@ -183,6 +183,9 @@ int deeds_answer(void *service, struct wf_worker *worker, const ProtobufCMessage
          i++)
         result = read_chunk(&reading, oldest, error);
     wf_arena_fini(&reading.arena);
+    if (result ||
+        deeds_screen(service, question->account, id, reading.word[0] || reading.roles, rows, error))
+        return -1;
     json_auto_t *answer =
         json_pack("{s:O, s:I}", "rows", rows, "brokenAt", (json_int_t)reading.broken_at);
     if (reading.number >= oldest)

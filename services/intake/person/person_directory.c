@@ -13,11 +13,14 @@
 #include <string.h>
 
 enum { PROFILE_ARENA = 128 * 1024 };
+/* An index for each person whose address was replaced.  Its members are the earlier addresses, sealed. */
+#define EARLIER_ADDRESSES "addresses:"
 
 struct person_directory {
     struct wf_mirror *mirror;
-    GHashTable *entries; /* by ID; owns them */
-    GPtrArray *sorted;   /* empty when it is out of date */
+    GHashTable *entries;   /* by ID; owns them */
+    GPtrArray *sorted;     /* empty when it is out of date */
+    GHashTable *addresses; /* lower case -> list of entries */
     struct wf_names *names;
     wf_time refresh_at;
     struct person_state state; /* room to read one record */
@@ -61,17 +64,98 @@ bool person_entry_is_at(const struct person_entry *entry, const char *associatio
     return has_word(entry->associations, association);
 }
 
+/* ---- who has or had an address ---- */
+
+static void free_address(void *address)
+{
+    explicit_bzero(address, strlen(address));
+    g_free(address);
+}
+
+static void add_address(GPtrArray *addresses, const char *email)
+{
+    char *lower = g_ascii_strdown(email, -1);
+    if (lower[0] && !g_ptr_array_find_with_equal_func(addresses, lower, g_str_equal, NULL))
+        g_ptr_array_add(addresses, lower);
+    else
+        free_address(lower);
+}
+
+static void file_addresses(struct person_directory *directory, const struct person_entry *entry,
+                           GSList *(*change)(GSList *list, void *entry))
+{
+    for (guint i = 0; i < entry->addresses->len; i++) {
+        const char *address = entry->addresses->pdata[i];
+        GSList *list = change(g_hash_table_lookup(directory->addresses, address), (void *)entry);
+        if (list)
+            (void)g_hash_table_insert(directory->addresses, g_strdup(address), list);
+        else
+            (void)g_hash_table_remove(directory->addresses, address);
+    }
+}
+
+static GSList *without(GSList *list, void *entry)
+{
+    return g_slist_remove(list, entry);
+}
+
+static void take_sealed(void *list, struct wf_bytes member, struct wf_bytes value)
+{
+    (void)value;
+    g_ptr_array_add(list, g_bytes_new(member.data, member.length));
+}
+
+static int read_earlier_addresses(const struct intake *intake, const char *id, GPtrArray *addresses,
+                                  struct wf_error *error)
+{
+    struct wf_store *store = wf_worker_store(intake->worker);
+    g_autofree char *index = g_strconcat(EARLIER_ADDRESSES, id, NULL);
+    g_autoptr(GPtrArray) list = g_ptr_array_new_with_free_func((GDestroyNotify)g_bytes_unref);
+    int result = wf_store_hash(store, wf_partition(id), index, take_sealed, list, error);
+    for (guint i = 0; i < list->len && result == 0; i++) {
+        struct wf_bytes sealed = {g_bytes_get_data(list->pdata[i], NULL),
+                                  g_bytes_get_size(list->pdata[i])};
+        struct wf_buffer email = {0};
+        result = wf_people_open(store, intake->person_key, id, "email", sealed, &email, error);
+        add_address(addresses, wf_buffer_string(&email));
+        wf_buffer_fini(&email);
+    }
+    return result;
+}
+
+/* In the commit of the change itself, so that no moment comes in which the record is not its owner's. */
+static void keep_earlier_address(struct wf_plan *plan, const char *id,
+                                 const struct person_state *before,
+                                 const struct person_state *after)
+{
+    if (!before->email.length || !after->email.length ||
+        memcmp(&before->email, &after->email, sizeof after->email) == 0)
+        return;
+    g_autofree char *index = g_strconcat(EARLIER_ADDRESSES, id, NULL);
+    wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
+                                           .name = {(const uint8_t *)index, strlen(index)},
+                                           .member = {before->email.bytes, before->email.length},
+                                           .value = {(const uint8_t *)"1", 1}});
+}
+
+const GSList *person_directory_ever_at(const struct intake *intake, const char *email)
+{
+    g_autofree char *lower = g_ascii_strdown(email, -1);
+    return g_hash_table_lookup(intake->directory->addresses, lower);
+}
+
 /* ---- reading records ---- */
 
 static void free_entry(void *item)
 {
     struct person_entry *entry = item;
-    const char *const texts[] = {entry->id,    entry->name,   entry->email,       entry->sort_key,
-                                 entry->place, entry->postal, entry->associations};
+    const char *const texts[] = {entry->id,    entry->name,   entry->email,        entry->sort_key,
+                                 entry->place, entry->postal, entry->associations, entry->joined};
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
         explicit_bzero((char *)texts[i], strlen(texts[i]));
         g_free((char *)texts[i]);
     }
+    g_ptr_array_unref(entry->addresses);
     g_free(entry);
 }
 
@@ -93,7 +177,7 @@ static void read_profile(struct person_entry *entry, struct wf_bytes packed)
 }
 
 static void put_entry(struct person_directory *directory, const struct wf_person_card *card,
-                      struct wf_bytes profile)
+                      struct wf_bytes profile, GPtrArray *addresses)
 {
     const struct person_entry *old = g_hash_table_lookup(directory->entries, card->id);
     struct person_entry *entry = g_new(struct person_entry, 1);
@@ -105,9 +189,14 @@ static void put_entry(struct person_directory *directory, const struct wf_person
                                    .associations =
                                        g_strdup(list_associations(&directory->state, &words))};
     entry->addressed_at = directory->state.addressed_at;
+    entry->joined = g_strdup(directory->state.joined);
+    entry->addresses = g_ptr_array_ref(addresses);
     read_profile(entry, profile);
-    if (old)
+    if (old) {
         wf_names_remove(directory->names, old->name_id);
+        file_addresses(directory, old, without);
+    }
+    file_addresses(directory, entry, g_slist_prepend);
     entry->name_id = wf_names_add(directory->names, entry->name, entry);
     (void)g_hash_table_replace(directory->entries, (char *)entry->id, entry);
     g_ptr_array_set_size(directory->sorted, 0);
@@ -129,11 +218,16 @@ static int take_person(struct intake *intake, const struct wf_load *load,
         if (strcmp(person_directory_get(intake, load->id)->name, card->name) == 0)
             return 0;
     }
+    g_autoptr(GPtrArray) addresses = g_ptr_array_new_with_free_func(free_address);
+    add_address(addresses, card->email);
+    if (card->email[0] && (state->addressed_at || state->joined[0]) &&
+        read_earlier_addresses(intake, load->id, addresses, error))
+        return -1;
     if (sealed && card->name[0] &&
         wf_people_open(wf_worker_store(intake->worker), intake->person_key, load->id, "profile",
                        sealed->value, &profile, error))
         return -1;
-    put_entry(intake->directory, card, wf_buffer_bytes(&profile));
+    put_entry(intake->directory, card, wf_buffer_bytes(&profile), addresses);
     if (profile.data)
         explicit_bzero(profile.data, profile.length);
     wf_buffer_fini(&profile);
@@ -179,6 +273,7 @@ int person_directory_refresh(struct intake *intake, struct wf_error *error)
         directory->mirror = wf_mirror_create(&source, intake);
         directory->entries = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, free_entry);
         directory->sorted = g_ptr_array_new();
+        directory->addresses = g_hash_table_new_full(g_str_hash, g_str_equal, free_address, NULL);
         directory->names = wf_names_create();
         intake->directory = directory;
     }
@@ -198,6 +293,12 @@ wf_time person_directory_turn(struct intake *intake, wf_time now)
     return intake->directory->refresh_at;
 }
 
+static void free_list(void *address, void *list, void *context)
+{
+    (void)address, (void)context;
+    g_slist_free(list);
+}
+
 void person_directory_close(struct intake *intake)
 {
     struct person_directory *directory = intake->directory;
@@ -206,6 +307,8 @@ void person_directory_close(struct intake *intake)
     wf_mirror_destroy(&directory->mirror);
     wf_names_destroy(&directory->names);
     g_ptr_array_unref(directory->sorted);
+    g_hash_table_foreach(directory->addresses, free_list, NULL);
+    g_hash_table_destroy(directory->addresses);
     g_hash_table_destroy(directory->entries);
     g_free(directory);
     intake->directory = NULL;
@@ -218,8 +321,10 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
     if (memcmp(&before->name, &after->name, sizeof after->name) != 0 ||
         memcmp(&before->email, &after->email, sizeof after->email) != 0 ||
         memcmp(&before->profile, &after->profile, sizeof after->profile) != 0 ||
+        strcmp(before->joined, after->joined) != 0 ||
         strcmp(list_associations(before, &were), list_associations(after, &are)) != 0)
         wf_mirror_touch(plan, &source, id);
+    keep_earlier_address(plan, id, before, after);
     wf_buffer_fini(&were);
     wf_buffer_fini(&are);
 }
@@ -228,7 +333,7 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
 
 const struct person_entry *person_directory_get(const struct intake *intake, const char *id)
 {
-    static const struct person_entry unknown = {"", "", "", "", "", "", "", 0, 0};
+    static const struct person_entry unknown = {"", "", "", "", "", "", "", "", NULL, 0, 0};
     const struct person_entry *entry = g_hash_table_lookup(intake->directory->entries, id);
     return entry ? entry : &unknown;
 }

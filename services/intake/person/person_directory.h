@@ -7,6 +7,8 @@
 #include "wf_domain.h"
 #include "wf_names.h"
 
+#include <glib.h>
+
 struct intake;
 struct person_state;
 
@@ -16,6 +18,8 @@ struct person_entry {
     const char *sort_key;       /* for strcmp: last name first */
     const char *place, *postal; /* the first place and mailing address of the profile */
     const char *associations;   /* use person_entry_is_at */
+    const char *joined;         /* the record in which this one continues */
+    GPtrArray *addresses;       /* use person_directory_ever_at */
     wf_time addressed_at;       /* as in struct person_state */
     uint32_t name_id;
 };
@@ -27,6 +31,8 @@ const struct person_entry *person_directory_get(const struct intake *intake, con
 /* By name, whole email address, or ID, over all associations.  Each owner is a struct person_entry. */
 void person_directory_search(const struct intake *intake, const char *search, wf_names_found *found,
                              void *context);
+/* The entries that have this email address, or had it before a change or a join. */
+const GSList *person_directory_ever_at(const struct intake *intake, const char *email);
 /* Compares two pointers to entries by last name, for sorting. */
 int person_entry_order(const void *left, const void *right);
 /* All entries, by last name. */

@@ -3,6 +3,7 @@
 
 #include "application_codec.h"
 #include "application_list.h"
+#include "own_case.h"
 #include "person_directory.h"
 #include "wf_category_names.h"
 #include "wf_mirror.h"
@@ -92,11 +93,13 @@ struct row {
     const char *id;
     const struct read_brief *brief;
     struct read_place place;
+    enum own_kind own;
 };
 struct listing {
     const struct read_asked *asked;
     GHashTable *found; /* the people whom a search matches */
     json_t *counts;
+    const struct own *own;
 };
 typedef bool view_f(struct listing *listing, const struct row *row);
 
@@ -258,6 +261,36 @@ static int by_wait(const void *left, const void *right)
     return strcmp(one->id, other->id);
 }
 
+/* One's own file does not say what it waits for, or who has it.  It waits for its owner only while no one else can
+ * take it. */
+static void place_own(const struct listing *listing, struct row *row)
+{
+    bool is_alone = row->own == OWN_NAMESAKE || !own_has_colleague(listing->own);
+    bool waits_here = strcmp(row->place.side, "me") == 0;
+    if (!waits_here && strcmp(row->place.stage, "review") != 0 &&
+        strcmp(row->place.stage, "decision") != 0)
+        return;
+    row->place.wait = row->own == OWN_NAMESAKE ? "own-name"
+                      : waits_here && is_alone ? "own-alone"
+                                               : "own";
+    row->place.side = waits_here && is_alone ? "me" : "";
+    row->place.person = NULL;
+}
+
+static json_t *row_json(const struct read_asked *asked, const struct row *row)
+{
+    json_t *json = read_brief_json(asked, row->id, row->brief);
+    if (row->own == OWN_OTHER)
+        return json;
+    (void)json_object_del(json, "against");
+    (void)json_object_del(json, "split");
+    if (!row->place.person)
+        (void)json_object_del(json, "awaited_id");
+    json_member(json, "wait", json_string(row->place.wait));
+    json_member(json, "side", json_string(row->place.side));
+    return json;
+}
+
 static GArray *pick_rows(struct listing *listing)
 {
     GArray *rows = g_array_new(false, false, sizeof(struct row));
@@ -267,8 +300,11 @@ static GArray *pick_rows(struct listing *listing)
     g_hash_table_iter_init(
         &files, shelf_of(listing->asked->intake->files, listing->asked->association->id));
     while (g_hash_table_iter_next(&files, &id, &brief)) {
-        struct row row = {id, brief, read_place_of(listing->asked, brief)};
-        if (view(listing, &row))
+        struct row row = {id, brief, read_place_of(listing->asked, brief),
+                          own_person(listing->own, ((const struct read_brief *)brief)->applicant)};
+        if (row.own == OWN_TIED || row.own == OWN_NAMESAKE)
+            place_own(listing, &row);
+        if (row.own != OWN_OUTSIDE && view(listing, &row))
             g_array_append_val(rows, row);
     }
     g_array_sort(rows, by_wait);
@@ -307,9 +343,8 @@ static json_t *page_json(const struct listing *listing, const GArray *rows)
         limit = ROWS_MOST;
     for (size_t i = offset; i < rows->len && i - offset < limit; i++) {
         const struct row *row = &g_array_index(rows, struct row, i);
-        (void)json_array_append_new(list, view_of(listing) == view_reviews
-                                              ? review_json(asked, row)
-                                              : read_brief_json(asked, row->id, row->brief));
+        (void)json_array_append_new(list, view_of(listing) == view_reviews ? review_json(asked, row)
+                                                                           : row_json(asked, row));
     }
     if (view_of(listing) == view_figures) {
         json_object_foreach(listing->counts, code, figures)
@@ -331,10 +366,13 @@ static void take_found(void *found, void *owner, enum wf_name_match match)
 static json_t *list_files(const struct read_asked *asked, struct wf_error *error)
 {
     const char *find = read_text_in(asked->arguments, "find");
+    struct own own;
     if (refresh(asked->intake, error) < 0 ||
-        (find[0] && person_directory_refresh(asked->intake, error) < 0))
+        own_open(&own, asked->intake, asked->question->account, asked->association->id, error) < 0)
         return NULL;
-    struct listing listing = {asked, g_hash_table_new(g_str_hash, g_str_equal), json_object()};
+    struct listing listing = {asked, g_hash_table_new(g_str_hash, g_str_equal), json_object(),
+                              &own};
+    own_find_namesakes(&own);
     if (find[0])
         person_directory_search(asked->intake, find, take_found, listing.found);
     GArray *rows = pick_rows(&listing);
@@ -342,6 +380,7 @@ static json_t *list_files(const struct read_asked *asked, struct wf_error *error
     g_array_unref(rows);
     g_hash_table_destroy(listing.found);
     json_decref(listing.counts);
+    own_close(&own);
     return answer;
 }
 

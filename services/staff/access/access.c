@@ -151,6 +151,7 @@ static void sign_in(struct staff_page *page)
         enter_printed_link(page, account);
     staff_set_cookie(page, "session", cookie, STAFF_SESSION_LIFE);
     staff_set_cookie(page, "next", "", 0);
+    staff_set_cookie(page, "new", "yes", WF_MINUTE); /* own/ asks its question on the first page */
     staff_done(page, next_url(page, account), NULL);
 }
 
@@ -176,11 +177,13 @@ static unsigned roles_held(const json_t *account)
 static void add_place(struct staff_page *page, json_t *places, const char *association,
                       unsigned role)
 {
-    json_array_append_new(places, json_pack("{s:s, s:s, s:s}", "url",
-                                            staff_format(page, "/staff/account/%s/%s", association,
-                                                         wf_role_code(role)),
-                                            "role", staff_role_name(role), "place",
-                                            staff_association_name(page, association)));
+    json_array_append_new(
+        places,
+        json_pack(
+            "{s:s, s:s, s:s, s:s}", "records",
+            role == STAFF_OPERATIONS ? "" : staff_format(page, "/staff/%s/my-records", association),
+            "url", staff_format(page, "/staff/account/%s/%s", association, wf_role_code(role)),
+            "role", staff_role_name(role), "place", staff_association_name(page, association)));
 }
 
 static json_t *places_of(struct staff_page *page, const json_t *grants)

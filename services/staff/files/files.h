@@ -40,8 +40,6 @@ bool files_act(struct staff_page *page, json_t *data);
 /* A text of several lines; `if_empty` is NULL if it is optional. */
 const char *files_prose(struct staff_page *page, const char *name, size_t most,
                         const char *if_empty);
-/* By ID or by email address, since staff and applicants have separate records. */
-bool files_is_same_person(struct staff_page *page, const char *one, const char *other);
 
 bool files_is(const json_t *object, const char *name, const char *text);
 bool files_flag(const json_t *object, const char *name);

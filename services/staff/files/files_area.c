@@ -40,4 +40,5 @@ static const struct staff_link links[] = {
     {0},
 };
 
-const struct staff_area files_area = {.routes = routes, .links = links, .today = files_today};
+const struct staff_area files_area = {
+    .routes = routes, .links = links, .today = files_today, .is_for_stand_ins = true};

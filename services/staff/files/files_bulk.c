@@ -9,17 +9,27 @@ enum { CHOSEN_MOST = 150 }; /* the longest list on a page */
 
 /* ---- reviewers ---- */
 
-/* Intake refuses those whom it knows by ID; an account has an ID of its own. */
+/* An application knows its people by ID; intake also knows which records are a reviewer's own, and their names. */
+static const json_t *conflict_of(struct staff_page *page, const json_t *file,
+                                 const json_t *colleague)
+{
+    return staff_own_view(page, staff_text_in(colleague, "account"), "conflict",
+                          json_pack("{s:O*}", "people", json_object_get(file, "involved")));
+}
+
 static bool is_involved(struct staff_page *page, const json_t *file, const json_t *colleague)
 {
     const json_t *people = json_object_get(file, "involved");
-    bool found = false;
-    for (size_t i = 0; i < json_array_size(people); i++) {
-        const char *person = json_string_value(json_array_get(people, i));
-        found |= files_is(colleague, "person", person) ||
-                 files_is_same_person(page, staff_text_in(colleague, "account"), person);
-    }
+    bool found = files_flag(conflict_of(page, file, colleague), "isInvolved");
+    for (size_t i = 0; i < json_array_size(people); i++)
+        found |= files_is(colleague, "person", json_string_value(json_array_get(people, i)));
     return found;
+}
+
+/* The name of someone in the file who may be this reviewer; "" if there is none. */
+static const char *namesake_of(struct staff_page *page, const json_t *file, const json_t *colleague)
+{
+    return staff_name(page, staff_text_in(conflict_of(page, file, colleague), "namesake"));
 }
 
 static const json_t *colleague_named(struct staff_page *page, const char *person)
@@ -38,6 +48,8 @@ void files_reviewers(struct staff_page *page)
     for (size_t i = 0; i < json_array_size(colleagues); i++) {
         json_t *candidate = staff_keep(page, json_copy(json_array_get(colleagues, i)));
         model_flag(candidate, "is_involved", is_involved(page, file, candidate));
+        model_text(candidate, "namesake",
+                   files_flag(candidate, "is_involved") ? "" : namesake_of(page, file, candidate));
         if (!files_find(json_object_get(file, "reviews"), "reviewer_id",
                         json_object_get(candidate, "person")))
             files_append(candidates, json_incref(candidate));
@@ -51,6 +63,22 @@ void files_reviewers(struct staff_page *page)
     files_show(page, "files_reviewers.html", TEXT_REVIEWERS, file);
 }
 
+/* The answer names the reviewer, so one answer does not pass another. */
+static void ask_about_namesake(struct staff_page *page, const json_t *file, const json_t *colleague)
+{
+    const char *namesake = namesake_of(page, file, colleague),
+               *field = staff_format(page, "other-%s", staff_text_in(colleague, "person"));
+    if (namesake[0] && staff_field(page, field)[0])
+        staff_deed_result(page, TEXT_DID_ASSIGN_NAMESAKE);
+    else if (namesake[0])
+        staff_problem(page, field,
+                      staff_format(page, "%s %s",
+                                   staff_say(page, TEXT_NAMESAKE,
+                                             {"reviewer", staff_text_in(colleague, "name")},
+                                             {"name", namesake}),
+                                   TEXT_NAMESAKE_NEXT));
+}
+
 void files_assign(struct staff_page *page)
 {
     const json_t *file = files_open(page), *chosen = staff_fields(page, "reviewer");
@@ -62,6 +90,8 @@ void files_assign(struct staff_page *page)
         const json_t *colleague =
             colleague_named(page, json_string_value(json_array_get(chosen, i)));
         is_fit = colleague && !is_involved(page, file, colleague);
+        if (is_fit)
+            ask_about_namesake(page, file, colleague);
     }
     if (!is_fit)
         staff_problem(page, "reviewer", TEXT_CHOOSE_REVIEWER);
@@ -123,6 +153,10 @@ static json_t *row_of(struct staff_page *page, const json_t *file, const json_t 
     model_flag(row, "at_once", last && staff_date_of(page, page->now + FILES_HOLD) > last);
     if (reviewer && is_involved(page, file, reviewer))
         model_text(row, "refusal", TEXT_INVOLVED);
+    else if (reviewer && namesake_of(page, file, reviewer)[0])
+        model_text(
+            row, "refusal",
+            staff_say(page, TEXT_NAMESAKE_ALONE, {"name", namesake_of(page, file, reviewer)}));
     files_dress(page, row);
     return row;
 }
@@ -135,7 +169,16 @@ static json_t *chosen_rows(struct staff_page *page, const json_t *reviewer)
         const char *id = json_string_value(json_array_get(ids, i));
         if (!wf_id_is_valid(id) || files_find(rows, "id", json_array_get(ids, i)))
             continue;
-        const json_t *file = staff_ask(page, WF_MESSAGE_FILE_ASKED, files_address(page, id), NULL);
+        struct staff_call call = {
+            .message = WF_MESSAGE_FILE_ASKED, .to = files_address(page, id), .is_optional = true};
+        const struct staff_answer *answer = staff_query(page, &call);
+        if (staff_is_own_case(answer)) {
+            files_append(rows, json_pack("{s:s s:s s:s}", "id", id, "refusal", answer->text,
+                                         "applicant_name",
+                                         staff_say(page, TEXT_FILE_NUMBER, {"number", id})));
+            continue;
+        }
+        const json_t *file = staff_ask(page, call.message, call.to, NULL);
         if (file)
             files_append(rows, row_of(page, file, reviewer));
     }

@@ -192,24 +192,11 @@ static bool add_reviewers(struct staff_page *page, json_t *arguments)
     return colleagues != NULL;
 }
 
-static void hide_own_ratings(struct staff_page *page, json_t *row)
-{
-    if (!files_is_same_person(page, page->account, staff_text_in(row, "applicant_id")))
-        return;
-    (void)json_object_del(row, "against");
-    (void)json_object_del(row, "split");
-}
-
 json_t *files_ask_list(struct staff_page *page, json_t *arguments)
 {
     if (!add_reviewers(page, staff_keep(page, arguments)))
         return NULL;
-    json_t *list =
-        dressed(page, staff_ask(page, WF_MESSAGE_FILES_ASKED, "intake", json_incref(arguments)));
-    json_t *rows = json_object_get(list, "rows");
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        hide_own_ratings(page, json_array_get(rows, i));
-    return list;
+    return dressed(page, staff_ask(page, WF_MESSAGE_FILES_ASKED, "intake", json_incref(arguments)));
 }
 
 json_t *files_part(struct staff_page *page, json_t *arguments)
@@ -218,22 +205,11 @@ json_t *files_part(struct staff_page *page, json_t *arguments)
         page, staff_ask(page, WF_MESSAGE_FILE_ASKED, files_address(page, page->id), arguments));
 }
 
-bool files_is_same_person(struct staff_page *page, const char *one, const char *other)
-{
-    const char *email = staff_email(page, one), *others = staff_email(page, other);
-    return strcmp(one, other) == 0 || (email[0] && g_ascii_strcasecmp(email, others) == 0);
-}
-
 json_t *files_open(struct staff_page *page)
 {
     json_t *arguments = staff_keep(page, json_object());
     json_t *file = add_reviewers(page, arguments) ? files_part(page, json_incref(arguments)) : NULL;
-    if (!file)
-        return NULL;
-    bool is_own = files_is_same_person(page, page->account, staff_text_in(file, "applicant_id"));
-    if (is_own)
-        staff_show(page, "files_own.html", TEXT_OWN_FILE, json_pack("{s:b}", "narrow", true));
-    if (is_own || staff_is_waiting(page))
+    if (!file || staff_is_waiting(page))
         return NULL;
     json_t *pending = json_object_get(file, "pending");
     if (pending)

@@ -17,7 +17,18 @@ static const struct line {
     {"silent", TEXT_TODO_SILENT, TEXT_TODO_SILENT_MORE, TEXT_DO_REPLACE, "/raters"},
     {"unreached", TEXT_TODO_UNREACHED, TEXT_TODO_UNREACHED_MORE, TEXT_DO_CORRECT, "/raters"},
     {"paper", TEXT_TODO_PAPER, TEXT_TODO_PAPER_MORE, TEXT_DO_CONTINUE, "/enter"},
+    {"own-alone", TEXT_TODO_OWN, TEXT_TODO_OWN_MORE, TEXT_DO_INVITE, NULL},
+    {"own-name", TEXT_TODO_NAMESAKE, TEXT_TODO_NAMESAKE_MORE, TEXT_DO_ANSWER, NULL},
 };
+
+static const char *button_url(struct staff_page *page, const struct line *line, const char *id)
+{
+    if (line->path)
+        return staff_url(page, "/applications/%s%s", id, line->path);
+    return staff_url(page, "%s",
+                     strcmp(line->wait, "own-alone") == 0 ? "/staff/invite?role=stand-in"
+                                                          : "/my-records");
+}
 
 static void add_line(struct staff_page *page, const struct line *line, const json_t *row)
 {
@@ -36,7 +47,7 @@ static void add_line(struct staff_page *page, const struct line *line, const jso
                          .detail = detail,
                          .url = staff_url(page, "/applications/%s", id),
                          .button = line->button,
-                         .button_url = staff_url(page, "/applications/%s%s", id, line->path),
+                         .button_url = button_url(page, line, id),
                          .since = staff_number_in(row, "since_at"),
                          .due = (wf_date)staff_number_in(row, "due_on")});
 }

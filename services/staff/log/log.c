@@ -56,6 +56,8 @@ static void add_subject(struct staff_page *page, json_t *row, const json_t *entr
     } else if (g_str_has_prefix(about, "person/")) {
         about = staff_say(page, TEXT_PERSON, {"number", id});
         url = staff_url(page, "/people/%s", id);
+    } else if (json_object_get(entry, "isAboutErased")) {
+        about = TEXT_ERASED;
     } else {
         about = g_str_has_prefix(about, "account/") ? staff_name(page, id) : id;
     }
@@ -74,13 +76,24 @@ static const char *mark_of(struct staff_page *page, const json_t *entry)
     return staff_number_in(entry, "state") == DEED_STATE(REFUSED) ? TEXT_REFUSED : "";
 }
 
+static void say_hidden(json_t *row, bool is_own)
+{
+    (void)json_object_update_new(
+        row, json_pack("{s:s, s:s, s:s, s:s, s:s, s:b}", "who", TEXT_SOMEONE, "role", "", "what",
+                       is_own ? TEXT_OWN_CASE : TEXT_OWN_NAME, "result", "", "reason",
+                       TEXT_CONFIDENTIAL, "isWithheld", true));
+}
+
 static json_t *row_of(struct staff_page *page, json_t *entry)
 {
     const char *association = staff_text_in(entry, "association");
     const char *role = staff_role_name((unsigned)staff_number_in(entry, "role"));
     json_t *row = json_copy(entry);
     model_text(row, "clock", staff_clock(page, staff_number_in(entry, "time")));
-    model_text(row, "who", staff_actor_name(page, staff_text_in(entry, "actor")));
+    model_text(row, "who",
+               json_object_get(entry, "isByErased")
+                   ? TEXT_ERASED
+                   : staff_actor_name(page, staff_text_in(entry, "actor")));
     model_text(row, "role",
                strcmp(association, page->association) == 0
                    ? role
@@ -88,6 +101,8 @@ static json_t *row_of(struct staff_page *page, json_t *entry)
     model_text(row, "mark", mark_of(page, entry));
     if (json_is_true(json_object_get(entry, "isWithheld")))
         model_text(row, "reason", TEXT_WITHHELD);
+    if (json_object_get(entry, "hidden"))
+        say_hidden(row, strcmp(staff_text_in(entry, "hidden"), STAFF_OWN_CASE) == 0);
     add_subject(page, row, entry);
     return row;
 }

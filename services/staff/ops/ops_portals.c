@@ -1,6 +1,8 @@
 /* Portals: when each was last heard, whether it gets its updates, and what mends that. */
 #include "ops.h"
 
+#include "endorse/v1/staff.pb-c.h"
+
 #define PART(name) ENDORSE__V1__PORTAL_PART__PORTAL_##name
 
 typedef Endorse__V1__PortalRow portal_row;
@@ -181,12 +183,37 @@ static bool set_webhook(struct staff_page *page, const char *url)
     return tell_portal(page, page->id, WF_MESSAGE_PORTAL_SET, &set.base, *url ? "url" : NULL);
 }
 
+/* The new address gets their decisions, so each association of the portal hears of it. */
+static void tell_associations(struct staff_page *page, const portal_row *portal)
+{
+    for (size_t i = 0; i < portal->n_associations; i++) {
+        Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
+        act.kind = ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_TELL_WEBHOOK;
+        act.association = portal->associations[i];
+        act.portal = portal->id;
+        staff_deed_also(page, act.association);
+        (void)staff_own_act(
+            page, &(struct staff_call){.message = WF_MESSAGE_ACCOUNT_ACT,
+                                       .to = staff_format(page, "intake/account/%s", page->account),
+                                       .payload = &act.base,
+                                       .number = (unsigned)i});
+    }
+}
+
 static bool correct_webhook(struct staff_page *page)
 {
     const char *url = staff_required(page, "url", URL_MOST, TEXT_URL_NEEDED);
     if (*url && !g_str_has_prefix(url, "https://") && !g_str_has_prefix(url, "http://"))
         staff_problem(page, "url", TEXT_URL_NEEDED);
-    return set_webhook(page, url);
+    g_autoptr(GPtrArray) portals = ask_portals(page, 0);
+    const portal_row *portal = find(portals, page->id);
+    if (!portal && !staff_is_waiting(page))
+        staff_problem(page, NULL, TEXT_NO_ANSWER);
+    if (!portal || !set_webhook(page, url))
+        return false;
+    if (strcmp(portal->webhook_url, url) != 0)
+        tell_associations(page, portal);
+    return true;
 }
 
 static bool end_webhook(struct staff_page *page)

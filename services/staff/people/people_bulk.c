@@ -46,6 +46,20 @@ static void leave_out(struct staff_page *page, struct bulk *bulk, const json_t *
                                           "name", people_name(page, person), "why", why));
 }
 
+/* The check page says beforehand whom intake would refuse. */
+static const char *why_not_theirs(struct staff_page *page, const json_t *person)
+{
+    const json_t *own = staff_own_view(page, page->account, "records", NULL);
+    const json_t *records = json_object_get(own, "records");
+    for (size_t i = 0; i < json_array_size(records); i++) {
+        const json_t *record = json_array_get(records, i);
+        if (strcmp(staff_text_in(record, "continues"), staff_text_in(person, "id")) == 0 &&
+            staff_text_in(record, "refusal")[0])
+            return staff_text_in(record, "refusal");
+    }
+    return "";
+}
+
 /* Takes the IDs.  A sent form means those whom its check page showed; from then on, renewal judges them. */
 static bool choose(struct staff_page *page, struct bulk *bulk, GPtrArray *chosen)
 {
@@ -57,6 +71,8 @@ static bool choose(struct staff_page *page, struct bulk *bulk, GPtrArray *chosen
     for (size_t i = 0; i < json_array_size(rows); i++) {
         json_t *person = json_array_get(rows, i);
         const char *why = bulk->why_not && !page->is_post ? bulk->why_not(person) : "";
+        if (!page->is_post && why_not_theirs(page, person)[0])
+            why = why_not_theirs(page, person);
         if (!g_hash_table_add(seen, (char *)staff_text_in(person, "id")))
             continue;
         if (why[0] || json_array_size(bulk->in) == PEOPLE_BULK_MAX)

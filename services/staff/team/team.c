@@ -1,4 +1,4 @@
-/* Who works here: invite someone, change a role, end it.  Operations also names an association's first coordinator. */
+/* Who works here: invite someone, change a role, end it, erase the account.  Operations also names an association's first coordinator. */
 #include "staff_visit.h"
 
 #include "wf_validate.h"
@@ -7,7 +7,8 @@
 
 static unsigned roles_here(const struct staff_page *page)
 {
-    return STAFF_AUDITOR | (page->policy ? STAFF_COORDINATOR | STAFF_REVIEWER : STAFF_OPERATIONS);
+    return STAFF_AUDITOR |
+           (page->policy ? STAFF_COORDINATOR | STAFF_REVIEWER | STAFF_STAND_IN : STAFF_OPERATIONS);
 }
 
 static json_t *member_model(struct staff_page *page, json_t *member)
@@ -21,7 +22,11 @@ static json_t *member_model(struct staff_page *page, json_t *member)
     model_text(row, "role", staff_role_name(role));
     model_text(row, "since",
                staff_day(page, staff_date_of(page, staff_number_in(member, "since"))));
-    model_text(row, "place", is_here ? "" : staff_association_name(page, association));
+    model_text(row, "place",
+               is_here        ? ""
+               : page->policy ? TEXT_ALL_ASSOCIATIONS
+                              : staff_association_name(page, association));
+    model_text(row, "records", page->policy ? staff_url(page, "/records-of/%s", account) : "");
     model_text(row, "change",
                is_here && !is_me ? staff_url(page, "/staff/%s/%s", account, wf_role_code(role))
                                  : "");
@@ -29,14 +34,27 @@ static json_t *member_model(struct staff_page *page, json_t *member)
     return row;
 }
 
+static json_t *former_model(struct staff_page *page, json_t *member)
+{
+    wf_time erase_at = staff_number_in(member, "eraseAt");
+    json_t *row = json_copy(member);
+    model_text(row, "url", staff_url(page, "/former-staff/%s", staff_text_in(member, "account")));
+    model_text(row, "erased_at", erase_at ? staff_clock(page, erase_at) : "");
+    return row;
+}
+
 static void show_team(struct staff_page *page)
 {
-    const json_t *team = staff_team(page, roles_here(page) | STAFF_COORDINATOR, !page->policy);
-    json_t *rows = json_array();
+    const json_t *team = staff_team(page, roles_here(page) | STAFF_COORDINATOR, true);
+    const json_t *left = staff_colleagues(page, STAFF_FORMER);
+    json_t *rows = json_array(), *former = json_array();
+    for (size_t i = 0; i < json_array_size(left); i++)
+        json_array_append_new(former, former_model(page, json_array_get(left, i)));
     for (size_t i = 0; i < json_array_size(team); i++)
         json_array_append_new(rows, member_model(page, json_array_get(team, i)));
     staff_show(page, "team.html", page->policy ? TEXT_TITLE : TEXT_MENU,
-               json_pack("{s:o, s:b}", "rows", rows, "is_ops", !page->policy));
+               json_pack("{s:o, s:o, s:b, s:b}", "rows", rows, "former", former, "has_former",
+                         json_array_size(left) > 0, "is_ops", !page->policy));
 }
 
 static const char *role_choices(struct staff_page *page, unsigned roles)
@@ -44,6 +62,7 @@ static const char *role_choices(struct staff_page *page, unsigned roles)
     json_t *model = staff_keep(page, json_pack("{s:b}", "is_ops", !page->policy));
     for (unsigned role = 1; role <= STAFF_AUDITOR; role <<= 1)
         model_flag(model, wf_role_code(role), roles & role);
+    model_flag(model, "stand_in", roles & STAFF_STAND_IN);
     return staff_render(page, "team_roles.html", model);
 }
 
@@ -93,16 +112,24 @@ static const char *association_without_coordinator(struct staff_page *page, cons
     return association;
 }
 
-static const char *person_field(struct staff_page *page, const char *account)
+static const char *person_field(struct staff_page *page, const char *account, unsigned role)
 {
     const char *person = staff_field(page, "person");
     const json_t *other = other_with(page, account, STAFF_REVIEWER, "person", person);
     if (person[0] && !wf_id_is_valid(person))
         staff_problem(page, "person", TEXT_BAD_PERSON);
-    else if (other)
+    else if (other && role == STAFF_REVIEWER)
         staff_problem(page, "person",
                       staff_say(page, TEXT_PERSON_TAKEN, {"name", staff_text_in(other, "name")}));
     return person;
+}
+
+static bool tie(struct staff_page *page, const char *account, char *person)
+{
+    Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
+    act.kind = ACCOUNT_ACT(TIE);
+    act.person = person;
+    return staff_account_act(page, account, &act)->is_ok;
 }
 
 static void invite(struct staff_page *page)
@@ -119,19 +146,20 @@ static void invite(struct staff_page *page)
     act.association = (char *)page->association;
     if (act.role == STAFF_COORDINATOR && !page->policy)
         act.association = (char *)association_without_coordinator(page, account);
-    if (act.role == STAFF_REVIEWER)
-        act.person = (char *)person_field(page, account);
+    act.person = (char *)person_field(page, account, act.role);
     staff_deed(page, &(struct staff_deed){.what = staff_say(page, TEXT_DEED_GRANTED,
                                                             {"role", wf_role_code(act.role)}),
                                           .about = staff_format(page, "account/%s", account),
                                           .reason = staff_reason(page),
                                           .association = act.association});
     const struct staff_answer *answer = staff_account_act(page, account, &act);
+    const char *has_role = act.person[0] ? TEXT_HAS_ROLE_TIED : TEXT_HAS_ROLE;
     if (answer->is_unchanged)
-        staff_deed_result(page, TEXT_HAS_ROLE);
-    if (answer->is_ok)
+        staff_deed_result(page, has_role);
+    if (answer->is_ok &&
+        (!answer->is_unchanged || !act.person[0] || tie(page, account, act.person)))
         staff_done(page, staff_url(page, "/staff"),
-                   answer->is_unchanged ? TEXT_HAS_ROLE
+                   answer->is_unchanged ? has_role
                                         : staff_say(page, TEXT_INVITED, {"name", act.name}));
     else
         show_invitation(page);
@@ -173,6 +201,16 @@ static bool act_on_role(struct staff_page *page, Endorse__V1__AccountActKind kin
     return staff_account_act(page, page->id, &act)->is_ok;
 }
 
+/* The new role comes first, so that a refusal leaves the old one.  A stand-in cannot have both at once. */
+static bool replace_role(struct staff_page *page, unsigned old, unsigned role)
+{
+    if (role && (old | role) & STAFF_STAND_IN)
+        return act_on_role(page, ACCOUNT_ACT(END), old) &&
+               act_on_role(page, ACCOUNT_ACT(GRANT), role);
+    return (!role || act_on_role(page, ACCOUNT_ACT(GRANT), role)) &&
+           act_on_role(page, ACCOUNT_ACT(END), old);
+}
+
 static void change(struct staff_page *page)
 {
     const json_t *member = find_member(page);
@@ -186,8 +224,7 @@ static void change(struct staff_page *page)
                                            {"old", page->second_id}, {"role", wf_role_code(role)}),
                          .about = staff_format(page, "account/%s", page->id),
                          .reason = staff_reason(page)});
-    if ((ends || act_on_role(page, ACCOUNT_ACT(GRANT), role)) &&
-        act_on_role(page, ACCOUNT_ACT(END), old))
+    if (replace_role(page, old, ends ? 0 : role))
         staff_done(page, staff_url(page, "/staff"),
                    staff_say(page, ends ? TEXT_ENDED : TEXT_CHANGED,
                              {"name", staff_text_in(member, "name")},
@@ -196,7 +233,57 @@ static void change(struct staff_page *page)
         show_change(page);
 }
 
+/* ---- erasing ---- */
+
+static json_t *find_former(struct staff_page *page)
+{
+    const json_t *left = staff_colleagues(page, STAFF_FORMER);
+    for (size_t i = 0; i < json_array_size(left); i++) {
+        if (strcmp(staff_text_in(json_array_get(left, i), "account"), page->id) == 0)
+            return json_array_get(left, i);
+    }
+    return NULL;
+}
+
+static void erase(struct staff_page *page)
+{
+    json_t *member = find_former(page);
+    const char *back = staff_url(page, "/staff");
+    if (!member) {
+        staff_not_found(page);
+        return;
+    }
+    if (page->is_post) {
+        staff_deed(page, &(struct staff_deed){.what = TEXT_DEED_ERASED,
+                                              .about = staff_format(page, "account/%s", page->id),
+                                              .reason = staff_reason(page)});
+        if (act_on_role(page, ACCOUNT_ACT(ERASE), 0))
+            staff_done_undo(page, back, TEXT_ERASING,
+                            staff_url(page, "/former-staff/%s/keep", page->id));
+    }
+    json_t *model = former_model(page, member);
+    model_flag(model, "narrow", true);
+    staff_show(page, "team_erase.html", TEXT_TITLE_ERASE, model);
+}
+
+static void keep(struct staff_page *page)
+{
+    staff_deed(page, &(struct staff_deed){.what = TEXT_DEED_KEPT,
+                                          .about = staff_format(page, "account/%s", page->id),
+                                          .undoes = TEXT_DEED_ERASED});
+    if (act_on_role(page, ACCOUNT_ACT(KEEP), 0))
+        staff_done(page, staff_url(page, "/staff"), TEXT_KEPT);
+    else
+        show_team(page);
+}
+
 static const struct staff_route routes[] = {
+    {STAFF_GET, "/A/former-staff/{}", STAFF_COORDINATOR, erase},
+    {STAFF_POST, "/A/former-staff/{}", STAFF_COORDINATOR, erase},
+    {STAFF_POST, "/A/former-staff/{}/keep", STAFF_COORDINATOR, keep},
+    {STAFF_GET, "/ops/former-staff/{}", STAFF_OPERATIONS, erase},
+    {STAFF_POST, "/ops/former-staff/{}", STAFF_OPERATIONS, erase},
+    {STAFF_POST, "/ops/former-staff/{}/keep", STAFF_OPERATIONS, keep},
     {STAFF_GET, "/A/staff", STAFF_COORDINATOR | STAFF_AUDITOR, show_team},
     {STAFF_GET, "/A/staff/invite", STAFF_COORDINATOR, show_invitation},
     {STAFF_POST, "/A/staff/invite", STAFF_COORDINATOR, invite},

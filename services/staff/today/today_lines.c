@@ -103,7 +103,8 @@ struct today_lines today_gather(struct staff_page *page)
     struct today_lines lines = {staff_keep(page, json_array()), staff_keep(page, json_array()),
                                 true};
     for (size_t area = 0; staff_areas[area]; area++) {
-        if (staff_areas[area]->today && !read_area(page, area))
+        if (staff_areas[area]->today &&
+            (!page->is_stand_in || staff_areas[area]->is_for_stand_ins) && !read_area(page, area))
             lines.is_whole = false;
     }
     const json_t *all = staff_sorted(page, visit_of(page)->run.todos, "rank");

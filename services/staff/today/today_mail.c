@@ -18,6 +18,17 @@ static bool is_working_time(const struct staff_page *page)
            hour <= LAST_HOUR;
 }
 
+static bool stands_in(const struct staff_page *page, const json_t *grants)
+{
+    for (size_t i = 0; i < json_array_size(grants); i++) {
+        const json_t *grant = json_array_get(grants, i);
+        if (staff_number_in(grant, "role") == STAFF_STAND_IN &&
+            strcmp(staff_text_in(grant, "association"), page->association) == 0)
+            return true;
+    }
+    return false;
+}
+
 static void tell_coordinator(struct staff_page *page)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
@@ -30,6 +41,7 @@ static void tell_coordinator(struct staff_page *page)
     if (!account || staff_number_in(account, "toldOn") >= page->today ||
         staff_number_in(account, "mailsOff") & STAFF_MAIL_WAITING)
         return;
+    page->is_stand_in = stands_in(page, json_object_get(account, "grants"));
     struct today_lines lines = today_gather(page);
     /* The newest lines are last. */
     for (size_t i = json_array_size(lines.open); i-- > 0 && act.n_lines < LINES_MOST;)
@@ -46,7 +58,7 @@ static void tell_coordinator(struct staff_page *page)
 
 static void list_coordinators(struct staff_page *page)
 {
-    const json_t *team = staff_team(page, STAFF_COORDINATOR, true);
+    const json_t *team = staff_team(page, STAFF_COORDINATOR | STAFF_STAND_IN, true);
     for (size_t i = 0; i < json_array_size(team); i++) {
         const json_t *member = json_array_get(team, i);
         json_array_append_new(visit_of(page)->server->to_tell,

@@ -1,0 +1,157 @@
+/* What the workspace and the terminal ask about a staff member's own records. */
+#include "own_case.h"
+
+#include "person_directory.h"
+#include "telling.h"
+#include "wf_say.h"
+#include "wf_views.h"
+
+#include "endorse/v1/staff.pb-c.h"
+
+#include "own_texts.def"
+
+enum { ROWS_MOST = 100 };
+
+struct asking {
+    struct own own;
+    const Endorse__V1__StaffQuestion *question;
+    bool is_owner, is_terminal;
+};
+
+/* Enough for people to know their own address, and too little to write to a namesake. */
+static json_t *address_hint(const char *email)
+{
+    const char *at = strchr(email, '@');
+    return at ? json_sprintf("%.*s…@%.*s…", (int)(g_utf8_next_char(email) - email), email,
+                             (int)(g_utf8_next_char(at + 1) - at - 1), at + 1)
+              : NULL;
+}
+
+/* A tie can name any ID, so a name comes only with a record that the asker may see anyway, or that is the owner's. */
+static void add_row(const struct asking *asking, json_t *rows, const char *id, const char *how)
+{
+    const struct own *own = &asking->own;
+    const struct person_entry *entry =
+        person_directory_get(own->intake, own_continued(own->intake, id));
+    bool is_here = own_sees(own, entry);
+    if (json_array_size(rows) == ROWS_MOST ||
+        (!is_here && entry->associations[0] && !asking->is_owner && !asking->is_terminal))
+        return;
+    json_t *row = json_pack("{s:s s:s s:b}", "id", id, "how", how, "isHere", is_here);
+    enum own_kind kind = own_person(own, id);
+    json_member(row, "continues", json_string(entry->id));
+    if (kind == OWN_TIED || kind == OWN_NAMESAKE)
+        json_member(row, "refusal", json_string(kind == OWN_TIED ? TEXT_OWN_CASE : TEXT_OWN_NAME));
+    bool sees_people = asking->question->role & (STAFF_COORDINATOR | STAFF_AUDITOR) && !own->served;
+    if (is_here && (sees_people || own_has_name(own->member, entry->name))) {
+        json_member(row, "name", json_string(entry->name));
+        json_member(row, "address", address_hint(entry->email));
+    }
+    (void)json_array_append_new(rows, row);
+}
+
+static void add_namesakes(const struct asking *asking, json_t *rows)
+{
+    const struct own *own = &asking->own;
+    g_autoptr(GPtrArray) entries = g_ptr_array_new();
+    GHashTableIter all;
+    void *item = NULL;
+    g_hash_table_iter_init(&all, own->alike);
+    while (g_hash_table_iter_next(&all, &item, NULL)) {
+        const struct person_entry *entry = item;
+        if (!entry->joined[0] && own_person(own, entry->id) == OWN_NAMESAKE)
+            g_ptr_array_add(entries, item);
+    }
+    g_ptr_array_sort(entries, person_entry_order);
+    for (guint i = 0; i < entries->len; i++)
+        add_row(asking, rows, ((const struct person_entry *)entries->pdata[i])->id, "namesake");
+}
+
+static json_t *ids_here(const struct own *own, GHashTable *set)
+{
+    json_t *ids = json_array();
+    g_autoptr(GList) sorted = g_list_sort(g_hash_table_get_keys(set), (GCompareFunc)strcmp);
+    for (const GList *id = sorted; id; id = id->next) {
+        if (own_sees(own, person_directory_get(own->intake, id->data)) &&
+            (set == own->tied || !g_hash_table_contains(own->tied, id->data)))
+            (void)json_array_append_new(ids, json_string(id->data));
+    }
+    return ids;
+}
+
+/* "records": {records: [{id, how, isHere, continues, refusal?, name?, address?}], cases, hasColleague}.  `cases` are the IDs of the
+ * member's own records here, or of those for which they stand in. */
+static json_t *view_records(void *context, const json_t *asked, struct wf_error *error)
+{
+    struct asking *asking = context;
+    struct own *own = &asking->own;
+    const struct account_state *account = &own->member->state;
+    g_autoptr(GPtrArray) tied = own_ties(own->intake, own->member);
+    json_t *rows = json_array();
+    (void)asked, (void)error;
+    for (guint i = 0; i < tied->len; i++)
+        add_row(asking, rows, tied->pdata[i],
+                account_tie_of(account, tied->pdata[i]) == ACCOUNT_TIED ? "tied" : "address");
+    own_find_namesakes(own);
+    add_namesakes(asking, rows);
+    for (int32_t i = 0; i < account->tie_count; i++) {
+        const struct account_tie *tie = &account->ties[i];
+        if (own_person(own, tie->person) != OWN_TIED)
+            add_row(asking, rows, tie->person, tie->kind == ACCOUNT_DENIED ? "denied" : "untied");
+    }
+    return json_pack("{s:o s:o s:b}", "records", rows, "cases",
+                     ids_here(own, own->served ? own->served : own->tied), "hasColleague",
+                     own_has_colleague(own));
+}
+
+/* "addressed" {email}: {ids} of the records here that have or had it */
+static json_t *view_addressed(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct own *own = &((const struct asking *)context)->own;
+    g_autoptr(GHashTable) found = g_hash_table_new(g_str_hash, g_str_equal);
+    json_t *ids = json_array();
+    (void)error;
+    for (const GSList *at = person_directory_ever_at(own->intake, wf_view_text(asked, "email")); at;
+         at = at->next) {
+        const char *id = own_continued(own->intake, ((const struct person_entry *)at->data)->id);
+        if (own_sees(own, person_directory_get(own->intake, id)) &&
+            g_hash_table_add(found, (char *)id))
+            (void)json_array_append_new(ids, json_string(id));
+    }
+    return json_pack("{s:o}", "ids", ids);
+}
+
+/* "conflict" {people}: {isInvolved} if the member is one of them, and a {namesake} if one has their name */
+static json_t *view_conflict(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct own *own = &((const struct asking *)context)->own;
+    const json_t *people = json_object_get(asked, "people");
+    const char *namesake = NULL;
+    bool is_involved = false;
+    (void)error;
+    for (size_t i = 0; i < json_array_size(people); i++) {
+        const char *person = json_string_value(json_array_get(people, i));
+        const char *id = own_continued(own->intake, person ? person : "");
+        is_involved |= g_hash_table_contains(own->tied, id);
+        if (account_tie_of(&own->member->state, id) != ACCOUNT_UNTIED &&
+            own_has_name(own->member, person_directory_get(own->intake, id)->name))
+            namesake = person;
+    }
+    return json_pack("{s:b s:s*}", "isInvolved", is_involved, "namesake", namesake);
+}
+
+int own_answer(struct intake *intake, const ProtobufCMessage *payload, const char *account,
+               struct wf_buffer *reply, struct wf_error *error)
+{
+    static const struct wf_view views[] = {
+        {"records", view_records}, {"addressed", view_addressed}, {"conflict", view_conflict}, {0}};
+    const Endorse__V1__StaffQuestion *question = (const void *)payload;
+    struct asking asking = {.question = question,
+                            .is_owner = strcmp(question->account, account) == 0,
+                            .is_terminal = !question->account[0]};
+    int result = own_open(&asking.own, intake, account, question->association, error);
+    if (result == 0)
+        result = wf_view_answer(views, &asking, question, reply, error);
+    own_close(&asking.own);
+    return result;
+}

@@ -1,0 +1,185 @@
+/* Which records are a staff member's own. */
+#include "own_case.h"
+
+#include "application_codec.h"
+#include "person_directory.h"
+
+enum {
+    JOINS_MOST = 32 /* two records that are joined into each other make a circle for a moment */
+};
+
+const char *own_continued(const struct intake *intake, const char *person)
+{
+    for (int i = 0; i < JOINS_MOST && person_directory_get(intake, person)->joined[0]; i++)
+        person = person_directory_get(intake, person)->joined;
+    return person;
+}
+
+static void add_tie(GPtrArray *ids, const struct account_state *account, const char *person)
+{
+    if (person[0] && account_tie_of(account, person) != ACCOUNT_UNTIED &&
+        !g_ptr_array_find_with_equal_func(ids, person, g_str_equal, NULL))
+        g_ptr_array_add(ids, (char *)person);
+}
+
+GPtrArray *own_ties(const struct intake *intake, const struct account_member *member)
+{
+    const struct account_state *account = &member->state;
+    GPtrArray *ids = g_ptr_array_new();
+    for (int32_t i = 0; i < account->tie_count; i++) {
+        if (account->ties[i].kind == ACCOUNT_TIED)
+            add_tie(ids, account, account->ties[i].person);
+    }
+    for (int32_t i = 0; i < account->grant_count; i++)
+        add_tie(ids, account, account->grants[i].person);
+    for (const GSList *at = person_directory_ever_at(intake, member->card.email); at; at = at->next)
+        add_tie(ids, account, ((const struct person_entry *)at->data)->id);
+    return ids;
+}
+
+static void add_continued(GHashTable *set, const struct intake *intake,
+                          const struct account_member *member)
+{
+    g_autoptr(GPtrArray) ids = own_ties(intake, member);
+    for (guint i = 0; i < ids->len; i++)
+        (void)g_hash_table_add(set, (char *)own_continued(intake, ids->pdata[i]));
+}
+
+static GHashTable *coordinators_records(const struct own *own)
+{
+    GHashTable *set = g_hash_table_new(g_str_hash, g_str_equal);
+    GHashTableIter all;
+    void *member = NULL;
+    g_hash_table_iter_init(&all, own->members);
+    while (g_hash_table_iter_next(&all, NULL, &member)) {
+        if (account_roles_at(&((struct account_member *)member)->state, own->place) &
+            STAFF_COORDINATOR)
+            add_continued(set, own->intake, member);
+    }
+    return set;
+}
+
+int own_open(struct own *own, struct intake *intake, const char *account, const char *place,
+             struct wf_error *error)
+{
+    static const struct account_member no_one;
+    *own = (struct own){.intake = intake, .place = place};
+    own->members = account_members(intake, error);
+    if (!own->members || person_directory_refresh(intake, error))
+        return -1;
+    own->member = g_hash_table_lookup(own->members, account);
+    if (!own->member)
+        own->member = &no_one;
+    own->tied = g_hash_table_new(g_str_hash, g_str_equal);
+    add_continued(own->tied, intake, own->member);
+    if (account_roles_at(&own->member->state, place) & STAFF_STAND_IN)
+        own->served = coordinators_records(own);
+    return 0;
+}
+
+void own_close(struct own *own)
+{
+    g_clear_pointer(&own->tied, g_hash_table_destroy);
+    g_clear_pointer(&own->served, g_hash_table_destroy);
+    g_clear_pointer(&own->alike, g_hash_table_destroy);
+}
+
+/* A middle name, a nickname, or a typing error does not make it another's.  A single word is too little to go by. */
+static bool are_alike(const char *one, const char *other)
+{
+    if (!one[0] || !other[0])
+        return false;
+    enum wf_name_match there = wf_name_compare(one, other), back = wf_name_compare(other, one);
+    return (there != WF_NAME_OTHER && back != WF_NAME_OTHER) ||
+           (there == WF_NAME_MATCHES && strchr(one, ' ')) ||
+           (back == WF_NAME_MATCHES && strchr(other, ' '));
+}
+
+bool own_has_name(const struct account_member *member, const char *name)
+{
+    return are_alike(member->card.name, name) || are_alike(member->invited_name, name);
+}
+
+static void take_found(void *context, void *found, enum wf_name_match match)
+{
+    struct own *own = context;
+    const struct person_entry *entry = found;
+    (void)match;
+    if (own_sees(own, entry) && own_has_name(own->member, entry->name))
+        (void)g_hash_table_add(own->alike, found);
+}
+
+/* A search finds only names that have all its words, so each word is searched alone. */
+void own_find_namesakes(struct own *own)
+{
+    g_autofree char *names =
+        g_strjoin(" ", own->member->card.name, own->member->invited_name, NULL);
+    g_auto(GStrv) words = g_strsplit(names, " ", 0);
+    own->alike = g_hash_table_new(NULL, NULL);
+    for (char **word = words; *word; word++) {
+        if (strlen(*word) > 1)
+            person_directory_search(own->intake, *word, take_found, own);
+    }
+}
+
+bool own_sees(const struct own *own, const struct person_entry *entry)
+{
+    if (strcmp(own->place, STAFF_OPS) != 0)
+        return person_entry_is_at(entry, own->place);
+    return entry->associations[0] &&
+           account_roles_at(&own->member->state, STAFF_OPS) & STAFF_AUDITOR;
+}
+
+enum own_kind own_person(const struct own *own, const char *person)
+{
+    const char *id = own_continued(own->intake, person);
+    const struct person_entry *entry = person_directory_get(own->intake, id);
+    if (g_hash_table_contains(own->tied, id))
+        return OWN_TIED;
+    if (own->served && !g_hash_table_contains(own->served, id))
+        return OWN_OUTSIDE;
+    bool is_alike = own->alike ? g_hash_table_contains(own->alike, entry)
+                               : own_sees(own, entry) && own_has_name(own->member, entry->name);
+    return is_alike && account_tie_of(&own->member->state, id) == ACCOUNT_UNSAID ? OWN_NAMESAKE
+                                                                                 : OWN_OTHER;
+}
+
+static int judge_application(const struct own *own, const char *id, enum own_kind *kind,
+                             struct wf_error *error)
+{
+    struct wf_load load = {.kind = "application", .id = id};
+    g_autofree struct application_state *state = g_new0(struct application_state, 1);
+    int result = wf_store_load(wf_worker_store(own->intake->worker), &load, 1, error);
+    if (result == 0 && load.fields.count)
+        result = application_read(&load.fields, state, error);
+    if (result == 0)
+        *kind = own_person(own, state->registration.person);
+    wf_fields_fini(&load.fields);
+    return result;
+}
+
+int own_subject(const struct own *own, const char *subject, enum own_kind *kind,
+                struct wf_error *error)
+{
+    const char *id = strchr(subject, '/') ? strchr(subject, '/') + 1 : "";
+    *kind = OWN_OTHER;
+    if (g_str_has_prefix(subject, "person/"))
+        *kind = own_person(own, id);
+    return g_str_has_prefix(subject, "application/") && wf_id_is_valid(id)
+               ? judge_application(own, id, kind, error)
+               : 0;
+}
+
+bool own_has_colleague(const struct own *own)
+{
+    GHashTableIter all;
+    void *member = NULL;
+    g_hash_table_iter_init(&all, own->members);
+    while (g_hash_table_iter_next(&all, NULL, &member)) {
+        if (member != own->member &&
+            account_roles_at(&((struct account_member *)member)->state, own->place) &
+                (STAFF_COORDINATOR | STAFF_STAND_IN))
+            return true;
+    }
+    return false;
+}

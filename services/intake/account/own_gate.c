@@ -1,0 +1,193 @@
+/* The one gate for every request of the workspace.  It goes by whom a request is about, so a new act or question is
+ * covered without a line here. */
+#include "own_case.h"
+
+#include "person_directory.h"
+#include "wf_say.h"
+#include "wf_views.h"
+
+#include "endorse/v1/internal.pb-c.h"
+#include "endorse/v1/staff.pb-c.h"
+
+#include "own_texts.def"
+
+#define KIND(name) ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_##name
+
+static int refuse(struct wf_error *error, const char *text)
+{
+    return wf_fail(error, WF_DENIED, "%s", text);
+}
+
+/* ---- whom a request is about ---- */
+
+/* "" unless the message has such a text. */
+static const char *text_field(const ProtobufCMessage *message, const char *name)
+{
+    const ProtobufCFieldDescriptor *field =
+        protobuf_c_message_descriptor_get_field_by_name(message->descriptor, name);
+    if (!field || field->type != PROTOBUF_C_TYPE_STRING ||
+        field->label == PROTOBUF_C_LABEL_REPEATED)
+        return "";
+    const char *text = *(char *const *)(const void *)((const char *)message + field->offset);
+    return text ? text : "";
+}
+
+static void add(GPtrArray *subjects, const char *kind, const char *id)
+{
+    if (id[0])
+        g_ptr_array_add(subjects, g_strconcat(kind, "/", id, NULL));
+}
+
+static void add_address(GPtrArray *subjects, const struct wf_address *to)
+{
+    if (strcmp(to->kind, "application") == 0 || to->service == WF_REFERENCE)
+        add(subjects, "application", to->id);
+    else if (strcmp(to->kind, "person") == 0)
+        add(subjects, "person", to->id);
+    else if (to->service == WF_RENEWAL && strchr(to->id, '~'))
+        add(subjects, "person", strchr(to->id, '~') + 1);
+}
+
+/* The list of files shows one's own too, without what is confidential. */
+static GPtrArray *subjects_of(const struct wf_staff_request *request, const json_t *arguments)
+{
+    GPtrArray *subjects = g_ptr_array_new_with_free_func(g_free);
+    add_address(subjects, &request->to);
+    add(subjects, "person", text_field(request->payload, "person_id"));
+    add(subjects, "person", text_field(request->payload, "other_person_id"));
+    if (request->message == WF_MESSAGE_ACCOUNT_ACT)
+        add(subjects, "person", text_field(request->payload, "person"));
+    if (request->message != WF_MESSAGE_FILES_ASKED) {
+        add(subjects, "person", wf_view_text(arguments, "person"));
+        add(subjects, "application", wf_view_text(arguments, "application"));
+    }
+    return subjects;
+}
+
+/* ---- stand-ins ---- */
+
+static bool are_all_served(const struct own *own, const char *ids)
+{
+    g_auto(GStrv) list = g_strsplit(ids, " ", 0);
+    for (char **id = list; *id; id++) {
+        if (**id && own_person(own, *id) == OWN_OUTSIDE)
+            return false;
+    }
+    return true;
+}
+
+/* What the pages of one case need beside that case.  The lists of files and of the Record leave out the rest. */
+static bool helps_stand_in(const struct own *own, const struct wf_staff_request *request,
+                           const json_t *arguments)
+{
+    const char *view = wf_view_text(arguments, "view");
+    switch ((int)request->message) {
+    case WF_MESSAGE_FILES_ASKED:
+    case WF_MESSAGE_ACCOUNT_ASKED:
+        return true;
+    case WF_MESSAGE_DEEDS_ASKED:
+        return wf_view_text(arguments, "about")[0];
+    case WF_MESSAGE_PEOPLE_READ:
+        return strcmp(view, "provider") == 0 ||
+               (strcmp(view, "rows") == 0 && are_all_served(own, wf_view_text(arguments, "ids")));
+    case WF_MESSAGE_PERSON_NAME_CHANGED: /* of a rater or a supervisor */
+    case WF_MESSAGE_PERSON_ADDRESS_CHANGED:
+        return !person_directory_get(own->intake, own_continued(own->intake, request->to.id))
+                    ->associations[0];
+    default:
+        return false;
+    }
+}
+
+/* ---- the judgement ---- */
+
+/* A damaged application takes no act and gives no answer, and trying it is how operations hears of the damage. */
+static int judge(const struct own *own, struct wf_staff_request *request, const json_t *arguments,
+                 struct wf_error *error)
+{
+    g_autoptr(GPtrArray) subjects = subjects_of(request, arguments);
+    bool is_outside = own->served && (!subjects->len || request->message == WF_MESSAGE_ACCOUNT_ACT);
+    for (guint i = 0; i < subjects->len; i++) {
+        enum own_kind kind = OWN_OTHER;
+        if (own_subject(own, subjects->pdata[i], &kind, error) &&
+            (error->code != WF_BROKEN || request->to.service != WF_INTAKE))
+            return -1;
+        if (kind == OWN_TIED || kind == OWN_NAMESAKE) {
+            request->reason = kind == OWN_TIED ? STAFF_OWN_CASE : STAFF_OWN_NAME;
+            return refuse(error, kind == OWN_TIED ? TEXT_OWN_CASE : TEXT_OWN_NAME);
+        }
+        is_outside |= kind == OWN_OUTSIDE;
+    }
+    return is_outside && !helps_stand_in(own, request, arguments) ? refuse(error, TEXT_OWN_OUTSIDE)
+                                                                  : 0;
+}
+
+static bool has_other_coordinator(const struct own *own, const char *association,
+                                  const char *account)
+{
+    GHashTableIter all;
+    void *id = NULL, *member = NULL;
+    g_hash_table_iter_init(&all, own->members);
+    while (g_hash_table_iter_next(&all, &id, &member)) {
+        if (strcmp(id, account) != 0 &&
+            account_roles_at(&((struct account_member *)member)->state, association) &
+                STAFF_COORDINATOR)
+            return true;
+    }
+    return false;
+}
+
+/* What an account's core cannot know, since it depends on other accounts and on people's records. */
+static int judge_account_act(const struct own *own, const struct wf_staff_request *request,
+                             struct wf_error *error)
+{
+    const Endorse__V1__AccountAct *act = (const void *)request->payload;
+    const struct person_entry *entry =
+        person_directory_get(own->intake, own_continued(own->intake, act->person));
+    if (act->kind == KIND(UNTIE) && entry->associations[0] &&
+        !person_entry_is_at(entry, own->place))
+        return refuse(error, TEXT_OWN_UNTIE_ELSEWHERE);
+    if (act->kind == KIND(GRANT) && strcmp(act->association, own->place) != 0 &&
+        has_other_coordinator(own, act->association, request->to.id))
+        return refuse(error, TEXT_OWN_HAS_COORDINATOR);
+    return 0;
+}
+
+/* These are about staff, or tell nothing of a case.  Signing in must not wait for the list of people. */
+static bool needs_no_judgement(const struct wf_staff_request *request)
+{
+    enum wf_message message = request->message;
+    if (message == WF_MESSAGE_ACCOUNT_ACT || message == WF_MESSAGE_ACCOUNT_ASKED)
+        return strcmp(request->to.id, wf_staff_account(request->actor)) == 0;
+    return message == WF_MESSAGE_TEAM_ASKED || message == WF_MESSAGE_NAMES_ASKED ||
+           message == WF_MESSAGE_RESULT_ASKED || message == WF_MESSAGE_DEED_ENTERED ||
+           message == WF_MESSAGE_PORTAL_LIST || message == WF_MESSAGE_PORTAL_REVOKE;
+}
+
+/* Which associations a portal serves, and what it may read, is set in the terminal only. */
+static int judge_portal_set(const Endorse__V1__PortalSet *set, struct wf_error *error)
+{
+    return set->part == ENDORSE__V1__PORTAL_PART__PORTAL_WEBHOOK ||
+                   set->part == ENDORSE__V1__PORTAL_PART__PORTAL_WEBHOOK_NEXT
+               ? 0
+               : refuse(error, TEXT_OWN_TERMINAL_ONLY);
+}
+
+int own_admit(void *service, struct wf_staff_request *request, struct wf_error *error)
+{
+    char place[STAFF_PLACE_MAX + 1];
+    struct own own;
+    if (needs_no_judgement(request))
+        return 0;
+    if (request->message == WF_MESSAGE_PORTAL_SET)
+        return judge_portal_set((const void *)request->payload, error);
+    json_auto_t *arguments = json_loads(text_field(request->payload, "json"), 0, NULL);
+    int result = own_open(&own, service, wf_staff_account(request->actor),
+                          wf_staff_association(request->actor, place), error);
+    if (result == 0)
+        result = judge(&own, request, arguments, error);
+    if (result == 0 && request->message == WF_MESSAGE_ACCOUNT_ACT)
+        result = judge_account_act(&own, request, error);
+    own_close(&own);
+    return result;
+}

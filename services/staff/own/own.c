@@ -1,0 +1,271 @@
+/* Which records are a staff member's own: their answer, a colleague's correction, and the cases that wait. */
+#include "staff_visit.h"
+
+#include "people/people.h"
+#include "wf_validate.h"
+
+#include "own_texts.def"
+
+static bool is_how(const json_t *record, const char *how)
+{
+    return strcmp(staff_text_in(record, "how"), how) == 0;
+}
+
+/* Puts each record into the model's list "tied", "namesakes", or "others".  False: not yet. */
+static bool add_records(struct staff_page *page, const char *account, json_t *model)
+{
+    const json_t *records =
+        json_object_get(staff_own_view(page, account, "records", NULL), "records");
+    (void)json_object_update_new(
+        model, json_pack("{s:[] s:[] s:[] s:b}", "tied", "namesakes", "others", "narrow", true));
+    for (size_t i = 0; i < json_array_size(records); i++) {
+        json_t *record = json_array_get(records, i);
+        const char *list = is_how(record, "tied") || is_how(record, "address") ? "tied"
+                           : is_how(record, "namesake")                        ? "namesakes"
+                                                                               : "others";
+        json_t *row =
+            json_pack("{s:s s:s s:s s:b}", "id", staff_text_in(record, "id"), "title",
+                      staff_text_in(record, "name"), "address", staff_text_in(record, "address"),
+                      "is_here", people_is(record, "isHere"));
+        model_flag(row, staff_format(page, "is_%s", staff_text_in(record, "how")), true);
+        model_text(row, "about", staff_render(page, "own_record.html", row));
+        model_flag(model, staff_format(page, "has_%s", list), true);
+        (void)json_array_append_new(json_object_get(model, list), row);
+    }
+    return records != NULL;
+}
+
+static bool is_listed(const json_t *model, const char *list, const char *id)
+{
+    const json_t *rows = json_object_get(model, list);
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        if (strcmp(staff_text_in(json_array_get(rows, i), "id"), id) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* The IDs that the field "record" means, as a number or as an email address. */
+static const json_t *typed_records(struct staff_page *page, const char *account)
+{
+    const char *typed = staff_field(page, "record");
+    if (wf_id_is_valid(typed))
+        return staff_keep(page, json_pack("[s]", typed));
+    if (!wf_email_is_valid(typed)) {
+        staff_problem(page, "record", TEXT_BAD_RECORD);
+        return NULL;
+    }
+    const json_t *ids = json_object_get(
+        staff_own_view(page, account, "addressed", json_pack("{s:s}", "email", typed)), "ids");
+    if (ids && json_array_size(ids) == 0)
+        staff_problem(page, "record", TEXT_NO_SUCH_ADDRESS);
+    return ids;
+}
+
+static void enter_deed(struct staff_page *page, const char *account, const char *what,
+                       const char *person)
+{
+    staff_deed(page, &(struct staff_deed){.what = staff_say(page, what, {"number", person}),
+                                          .about = staff_format(page, "account/%s", account),
+                                          .reason = strcmp(account, page->account) == 0
+                                                        ? NULL
+                                                        : staff_reason(page)});
+}
+
+static bool say(struct staff_page *page, const char *account, Endorse__V1__AccountActKind kind,
+                const char *person, size_t number)
+{
+    Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
+    act.kind = kind;
+    act.person = (char *)person;
+    return staff_act(page,
+                     &(struct staff_call){.message = WF_MESSAGE_ACCOUNT_ACT,
+                                          .to = staff_format(page, "intake/account/%s", account),
+                                          .payload = &act.base,
+                                          .number = (unsigned)number})
+        ->is_ok;
+}
+
+static bool tie_typed(struct staff_page *page, const char *account)
+{
+    const json_t *ids = typed_records(page, account);
+    const char *first = json_string_value(json_array_get(ids, 0));
+    bool is_done = first != NULL;
+    enter_deed(page, account, TEXT_DEED_TIED, first ? first : "");
+    for (size_t i = 0; i < json_array_size(ids); i++)
+        is_done &=
+            say(page, account, ACCOUNT_ACT(TIE), json_string_value(json_array_get(ids, i)), i);
+    return is_done;
+}
+
+/* ---- the owner ---- */
+
+/* Only an open question can be answered with no. */
+static bool deny(struct staff_page *page, const json_t *model)
+{
+    const char *id = staff_field(page, "record");
+    if (!is_listed(model, "namesakes", id) && !is_listed(model, "others", id))
+        staff_problem(page, NULL, TEXT_NO_QUESTION);
+    enter_deed(page, page->account, TEXT_DEED_DENIED, id);
+    return say(page, page->account, ACCOUNT_ACT(UNTIE), id, 0);
+}
+
+static bool finish(struct staff_page *page, const json_t *model)
+{
+    if (people_is(model, "has_namesakes"))
+        staff_problem(page, NULL, TEXT_QUESTION_OPEN);
+    enter_deed(page, page->account, TEXT_DEED_ANSWERED, "");
+    return say(page, page->account, ACCOUNT_ACT(ANSWER), "", 0);
+}
+
+static void my_records(struct staff_page *page)
+{
+    json_t *model = staff_keep(page, json_object());
+    const char *answer = page->is_post ? staff_field(page, "answer") : "";
+    const char *here = staff_url(page, "/my-records");
+    if (!add_records(page, page->account, model))
+        return;
+    if (strcmp(answer, "mine") == 0 && tie_typed(page, page->account))
+        staff_done(page, here, TEXT_TIED_MINE);
+    else if (strcmp(answer, "other") == 0 && deny(page, model))
+        staff_done(page, here, TEXT_DENIED);
+    else if (strcmp(answer, "all") == 0 && finish(page, model))
+        staff_done(page, staff_home(page, page->association, page->role), TEXT_ANSWERED);
+    model_flag(model, "is_unanswered", people_is(visit_of(page)->run.account, "isUnanswered"));
+    staff_show(page, "own_mine.html", TEXT_TITLE_MINE, json_incref(model));
+}
+
+/* ---- a colleague ---- */
+
+static const json_t *find_colleague(struct staff_page *page)
+{
+    const json_t *team = staff_team(page, STAFF_ANY_ROLE, true);
+    for (size_t i = 0; i < json_array_size(team); i++) {
+        if (strcmp(staff_text_in(json_array_get(team, i), "account"), page->id) == 0)
+            return json_array_get(team, i);
+    }
+    staff_not_found(page);
+    return NULL;
+}
+
+static bool correct(struct staff_page *page, const json_t *model)
+{
+    const char *id = staff_field(page, "untie");
+    if (!id[0])
+        return tie_typed(page, page->id);
+    if (!is_listed(model, "tied", id) && !is_listed(model, "namesakes", id))
+        staff_problem(page, "untie", TEXT_NOT_TIED);
+    enter_deed(page, page->id, TEXT_DEED_UNTIED, id);
+    return say(page, page->id, ACCOUNT_ACT(UNTIE), id, 0);
+}
+
+static void records_of(struct staff_page *page)
+{
+    json_t *model = staff_keep(page, json_object());
+    if (strcmp(page->id, page->account) == 0) {
+        staff_done(page, staff_url(page, "/my-records"), page->is_post ? TEXT_NOT_YOURSELF : NULL);
+        return;
+    }
+    const json_t *colleague = find_colleague(page);
+    if (!colleague || !add_records(page, page->id, model))
+        return;
+    if (page->is_post && correct(page, model))
+        staff_done(page, staff_url(page, "/records-of/%s", page->id), TEXT_SAVED);
+    model_text(model, "name", staff_text_in(colleague, "name"));
+    staff_show(page, "own_theirs.html", TEXT_TITLE_THEIRS, json_incref(model));
+}
+
+/* ---- the question, and Today ---- */
+
+/* It stands on the first page after a sign-in and on the home page, and holds nothing up. */
+static void ask(struct staff_page *page)
+{
+    const struct staff_visit *visit = visit_of(page);
+    bool is_first = staff_cookie(page, "new")[0];
+    const char *url = staff_url(page, "/my-records");
+    if (is_first)
+        staff_set_cookie(page, "new", "", 0);
+    if (page->is_post || page->role == STAFF_OPERATIONS || !page->association[0] ||
+        g_str_has_suffix(visit->path, "/my-records") ||
+        (!is_first && strcmp(visit->path, staff_home(page, page->association, page->role)) != 0))
+        return;
+    if (people_is(visit->run.account, "isUnanswered")) {
+        staff_question(page, TEXT_QUESTION, url);
+        return;
+    }
+    const struct staff_answer *answer = staff_query(
+        page, &(struct staff_call){.message = WF_MESSAGE_ACCOUNT_ASKED,
+                                   .to = staff_format(page, "intake/account/%s", page->account),
+                                   .data = json_pack("{s:s}", "view", "records"),
+                                   .patience = 2 * WF_SECOND,
+                                   .is_optional = true});
+    const json_t *records = json_object_get(answer->json, "records");
+    for (size_t i = 0; i < json_array_size(records); i++) {
+        if (is_how(json_array_get(records, i), "namesake"))
+            staff_question(page, TEXT_QUESTION_NAME, url);
+    }
+}
+
+static bool waits_for_coordinator(struct staff_page *page, const char *person)
+{
+    static const char *const lists[] = {"to-confirm", "audited"};
+    bool waits = false;
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        g_autoptr(GPtrArray) ids =
+            people_ids(page, WF_MESSAGE_RENEWALS_READ, json_pack("{s:s}", "list", lists[i]));
+        waits |= ids && g_ptr_array_find_with_equal_func(ids, person, g_str_equal, NULL);
+    }
+    return waits;
+}
+
+static void add_served(struct staff_page *page, const char *person)
+{
+    const char *url = staff_url(page, "/people/%s", person), *name = staff_name(page, person);
+    staff_beside(page,
+                 &(struct staff_beside){.side = STAFF_OTHERS,
+                                        .url = url,
+                                        .label = staff_say(page, TEXT_RECORD_OF, {"name", name})});
+    if (waits_for_coordinator(page, person))
+        staff_todo(page,
+                   &(struct staff_todo){.key = staff_format(page, "stand-in/%s", person),
+                                        .title = staff_say(page, TEXT_TODO_SERVED, {"name", name}),
+                                        .detail = TEXT_TODO_SERVED_MORE,
+                                        .url = url,
+                                        .button = TEXT_DO_OPEN});
+}
+
+/* Endorsements only: the list of files has the lines of applications. */
+static void add_lines(struct staff_page *page)
+{
+    if (page->role != STAFF_COORDINATOR)
+        return;
+    const json_t *own = staff_own_view(page, page->account, "records", NULL);
+    const json_t *cases = json_object_get(own, "cases");
+    for (size_t i = 0; i < json_array_size(cases); i++) {
+        const char *person = json_string_value(json_array_get(cases, i));
+        if (page->is_stand_in)
+            add_served(page, person);
+        else if (!people_is(own, "hasColleague") && waits_for_coordinator(page, person))
+            staff_todo(page,
+                       &(struct staff_todo){.key = staff_format(page, "own/%s", person),
+                                            .title = TEXT_TODO_ALONE,
+                                            .detail = TEXT_TODO_ALONE_MORE,
+                                            .url = staff_url(page, "/staff/invite?role=stand-in"),
+                                            .button = TEXT_DO_INVITE});
+    }
+}
+
+enum { OWNERS = STAFF_COORDINATOR | STAFF_REVIEWER | STAFF_AUDITOR };
+
+static const struct staff_route routes[] = {
+    {STAFF_GET, "/A/my-records", OWNERS, my_records},
+    {STAFF_PERSONAL, "/A/my-records", OWNERS, my_records},
+    {STAFF_GET, "/ops/my-records", STAFF_AUDITOR, my_records},
+    {STAFF_PERSONAL, "/ops/my-records", STAFF_AUDITOR, my_records},
+    {STAFF_GET, "/A/records-of/{}", STAFF_COORDINATOR, records_of},
+    {STAFF_POST, "/A/records-of/{}", STAFF_COORDINATOR, records_of},
+    {0},
+};
+
+const struct staff_area own_area = {
+    .routes = routes, .today = add_lines, .is_for_stand_ins = true, .frame = ask};
