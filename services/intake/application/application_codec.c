@@ -73,6 +73,7 @@ static const struct record_member head[] = {
     RECORD(58, INT, application_state, pending.kind),
     RECORD(59, LONG, application_state, pending.until),
     RECORD(60, TEXT, application_state, pending.reviewer),
+    RECORD(61, BOOL, application_state, is_mistaken),
     RECORD(70, INT, application_state, registered_under),
     RECORD(71, INT, application_state, sanction.state),
     RECORD(72, INT, application_state, sanction.ended_on),

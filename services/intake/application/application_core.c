@@ -541,6 +541,9 @@ struct wf_verdict application_apply(struct application_work *work)
 {
     if (is_of_other_portal(work))
         return application_refuse(APPLICATION_REASON_OTHER_PORTAL);
+    enum application_reason_id reason = application_admit(work);
+    if (reason != APPLICATION_REASON_NONE)
+        return application_refuse(reason);
     struct wf_verdict verdict = cells[work->event->kind][work->after->state](work);
     return application_settle_early(work, application_judge_form(work, verdict));
 }

@@ -22,6 +22,7 @@ enum {
     APPLICATION_FACT_SPANS = 24, /* of one person */
     APPLICATION_REASONS = 8,     /* codes of one decision */
     APPLICATION_CODE = 64,       /* bytes of such a code, and of a version */
+    APPLICATION_MISTAKEN = 24,   /* portals and associations that one person's record refuses */
     APPLICATION_EXCEPTIONS = 24,
     APPLICATION_SENTENCE = 200, /* bytes in the reason for a correction */
     APPLICATION_WORDS = 2880,   /* hexadecimal digits of a coordinator's sealed words */
@@ -339,6 +340,10 @@ struct application_event {
     union application_content is;
     /* What staff wrote for the record and for the applicant, sealed; or NULL.  They live as long as the event. */
     const char *why, *words;
+    /* What intake found of the person whom the event names (person_check.h).  SPEC 2.20 */
+    bool names_different, names_unrecognized;
+    int32_t mistaken_count; /* PERSON_FACTS: who means someone else by the person's ID */
+    char mistaken[APPLICATION_MISTAKEN][WF_ID_MAX + 1];
 };
 
 struct application_held {
@@ -411,6 +416,7 @@ struct application_state {
     wf_date ethics_on;
     char agreement[APPLICATION_CODE + 1];
     wf_date agreement_on;
+    bool is_mistaken; /* the applicant's ID is someone else's.  SPEC 2.20 */
     bool member_known;
     wf_date member_until;
     char region[12];

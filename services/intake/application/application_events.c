@@ -2,12 +2,14 @@
  * says which message makes which. */
 #include "application_codec.h"
 
+#include "person_check.h"
 #include "wf_messages.h"
 #include "wf_payload.h"
 
 #include "endorse/v1/events.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
 
+#include <stdio.h>
 #include <string.h>
 
 /* The core has its own constants so that it needs no generated code.  They must match the protocol. */
@@ -380,6 +382,20 @@ DECODING(exception_withdrawn, ExceptionWithdrawn)
     is->correction.on = WF_NO_DATE;
 }
 
+_Static_assert((int)APPLICATION_MISTAKEN == (int)PERSON_CLAIMS, "a record's refusals fit");
+
+/* The list is no part of the content, since every held event has room for the largest content. */
+static void decode_facts_and_mistaken(struct wf_payload_reader *reader,
+                                      const ProtobufCMessage *payload,
+                                      struct application_event *event)
+{
+    const Endorse__V1__PersonFacts *from = (const Endorse__V1__PersonFacts *)payload;
+    decode_person_facts(reader, payload, event);
+    for (size_t i = 0; i < from->n_mistaken && i < APPLICATION_MISTAKEN; i++)
+        (void)snprintf(event->mistaken[event->mistaken_count++], sizeof event->mistaken[0], "%s",
+                       from->mistaken[i]);
+}
+
 /* For events without content. */
 static void decode_nothing(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                            struct application_event *event)
@@ -439,7 +455,7 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_EXAM_PART_WITHDRAWN] = {APPLICATION_EVENT_PART_WITHDRAWN, decode_part_withdrawn},
     [WF_MESSAGE_RATING_REPORTED] = {APPLICATION_EVENT_RATING_REPORTED, decode_rating_reported},
     [WF_MESSAGE_GRANT_ANSWERED] = {APPLICATION_EVENT_GRANT_ANSWERED, decode_grant_answered},
-    [WF_MESSAGE_PERSON_FACTS] = {APPLICATION_EVENT_PERSON_FACTS, decode_person_facts},
+    [WF_MESSAGE_PERSON_FACTS] = {APPLICATION_EVENT_PERSON_FACTS, decode_facts_and_mistaken},
     [WF_MESSAGE_MAIL_REPORTED_APPLICATION] = {APPLICATION_EVENT_MAIL_REPORTED,
                                               decode_mail_reported},
 };
@@ -459,6 +475,16 @@ const char *application_event_type(enum application_event_id kind, uint8_t entry
     return application_event_name(kind);
 }
 
+void application_decode_check(const ProtobufCMessage *payload, struct application_event *event)
+{
+    Endorse__V1__SenderChecked *found = person_check_take(payload);
+    if (!found)
+        return;
+    event->names_different = found->is_different;
+    event->names_unrecognized = found->is_unrecognized;
+    endorse__v1__sender_checked__free_unpacked(found, NULL);
+}
+
 int application_decode(void *service, const ProtobufCMessage *payload, void *event,
                        struct wf_error *error)
 {
@@ -469,6 +495,7 @@ int application_decode(void *service, const ProtobufCMessage *payload, void *eve
     if (!decoding->decode)
         return wf_fail(error, WF_INVALID, "no application takes this message");
     decoded->kind = decoding->kind;
+    application_decode_check(payload, decoded);
     decoding->decode(&reader, payload, decoded);
     return reader.bad ? -1 : 0;
 }

@@ -9,6 +9,8 @@ static void push_mail(struct application_work *work, enum application_mail_id ma
                       int32_t rater)
 {
     const struct application_state *after = work->after;
+    if (after->is_mistaken)
+        return; /* it would reach or name a stranger */
     if (after->registration.imported && after->round == 0 && mail != APPLICATION_MAIL_CONFIRMATION)
         return; /* an imported application is quiet until it is submitted here */
     if (mail == APPLICATION_MAIL_CORRECTED && work->before->grant.is_awaited &&

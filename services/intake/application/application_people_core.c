@@ -160,7 +160,8 @@ static struct wf_verdict applicant_facts(struct application_work *work)
                 strcmp(after->region, facts->region) == 0 &&
                 strcmp(after->country, facts->country) == 0 &&
                 strcmp(after->earlier, facts->earlier) == 0;
-    bool news = application_take_spans(work);
+    bool news = application_end_stop(work);
+    news |= application_take_spans(work);
     news |= application_take_sanction(work, &facts->sanction);
     if (same && !news)
         return wf_ignored();
@@ -204,6 +205,8 @@ static struct wf_verdict reviewer_facts(struct application_work *work)
 
 struct wf_verdict application_rule_person_facts(struct application_work *work)
 {
+    if (application_means_another(work))
+        return application_drop_person(work);
     switch (work->event->is.facts.role) {
     case ROLE_APPLICANT:
         return applicant_facts(work);

@@ -108,7 +108,7 @@ static void name(struct application_work *work, const char person[static WF_ID_M
 struct wf_verdict application_rater_linked(struct application_work *work, const char *person)
 {
     bool asks = false;
-    for (int32_t i = 0; i < work->after->rater_count; i++) {
+    for (int32_t i = 0; i < work->after->rater_count && !work->after->is_mistaken; i++) {
         struct application_rater *rater = &work->after->raters[i];
         if (rater->asked || rater->state != RATING_IS_REQUESTED || strcmp(rater->id, person) != 0)
             continue;
@@ -140,6 +140,17 @@ static void cancel(struct application_work *work, int32_t place, enum applicatio
     struct application_effect *effect = application_push(work, APPLICATION_CANCEL_RATER);
     effect->index = place;
     effect->cause = cause;
+}
+
+bool application_drop_rater(struct application_work *work, const char *person)
+{
+    int32_t place = application_find_rater(work->after, person);
+    if (place < 0 || !application_rating_is_open(&work->after->raters[place]))
+        return false;
+    cancel(work, place, CANCEL_REPLACED);
+    application_link(work, ROLE_RATER, place, true);
+    application_tell(work, INTAKE_OUTCOME_RATING_CHANGED, place);
+    return true;
 }
 
 /* A completed rating stays and counts beside the new request. */

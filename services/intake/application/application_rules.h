@@ -118,6 +118,8 @@ void application_undecide(struct application_work *work);
 void application_corrected(struct application_work *work);
 void application_corrected_as(struct application_work *work, enum application_event_id about);
 /* Cancels the open rating requests. */
+/* Cancels the open request to this person, and tells the portal.  False: there is none. */
+bool application_drop_rater(struct application_work *work, const char *person);
 void application_close_ratings(struct application_work *work, enum application_cancel cause);
 /* Ends all rating requests and links, then enters the state. */
 void application_end(struct application_work *work, enum application_state_id state,
@@ -195,5 +197,15 @@ void application_check_pending(struct application_work *work);
 void application_set_staff_timers(struct application_work *work);
 wf_time application_next_staff_timer(const struct application_state *state);
 void application_fire_staff_timers(struct application_work *work);
+
+/* ---- application_mistaken_core.c ---- */
+/* Returns why the event cannot be applied for the person whom it or the application names, or NONE. */
+enum application_reason_id application_admit(struct application_work *work);
+/* For a person's facts: true if this application means someone else by their ID. */
+bool application_means_another(const struct application_work *work);
+/* Forgets what came from that record, and sends its owner nothing more. */
+struct wf_verdict application_drop_person(struct application_work *work);
+/* For the applicant's facts otherwise: true if they end a stop. */
+bool application_end_stop(struct application_work *work);
 
 #endif

@@ -512,6 +512,8 @@ void application_say_waiting(const void *policy, const void *state, struct wf_bu
 {
     json_t *codes = application_decision_reasons(state);
     application_say_waiting_with(policy, state, codes, out);
+    if (((const struct application_state *)state)->is_mistaken)
+        wf_buffer_text(spaced(out), TEXT_MISTAKEN);
     if (((const struct application_state *)state)->pending.kind)
         wf_buffer_text(spaced(out), TEXT_PENDING);
     json_decref(codes);
