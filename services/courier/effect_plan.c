@@ -3,6 +3,8 @@
 #include "effect_codec.h"
 #include "wf_arena.h"
 #include "wf_days.h"
+#include "wf_entry.h"
+#include "wf_staff.h"
 
 #include "endorse/v1/exam.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
@@ -63,6 +65,26 @@ static void report(const struct effect_event *event, const struct effect *before
     reported.link_generation = sent->link_generation;
     reported.days_late = (uint32_t)days;
     wf_plan_send(plan, message, sent->asker.id, &reported.base);
+}
+
+bool effect_is_to_former(const struct effect_mail *mail)
+{
+    return strcmp(mail->template_name, "address-changed") == 0;
+}
+
+/* The person's record notes it, whoever asked for the letter.  That of the desk would show who reads. */
+static void report_bounce(const struct effect *before, const struct effect *after,
+                          struct wf_plan *plan)
+{
+    const struct effect_mail *mail = &after->mail;
+    Endorse__V1__MailReported reported = ENDORSE__V1__MAIL_REPORTED__INIT;
+    if (after->state != EFFECT_BOUNCED || before->state == EFFECT_BOUNCED ||
+        effect_is_of_desk(mail) || wf_is_staff_account(mail->to_person) ||
+        wf_is_watcher(mail->to_person))
+        return;
+    reported.state = ENDORSE__V1__MAIL_STATE__MAIL_BOUNCED;
+    reported.at_ms = after->begun;
+    wf_plan_send(plan, WF_MESSAGE_MAIL_REPORTED_PERSON, mail->to_person, &reported.base);
 }
 
 /* This report goes on to exam, so it names no person, letter, or answer of the relay.  Exam SPEC 6.10. */
@@ -230,14 +252,17 @@ int effect_plan(void *service, const void *before, const void *event_at, struct 
         name_later_days(&job);
         wf_plan_perform(plan, &job, sizeof job);
     }
+    note_refused(event->meta.self.id, before, after, plan);
+    if (effects->end)
+        wf_plan_end(plan);
+    if (effect_is_to_former(&after->mail))
+        return 0; /* its failure says nothing about the address in use, and no one could mend it */
+    report_bounce(before, after, plan);
     if (strcmp(after->mail.asker.kind, "reader") == 0)
         report_delay(before, after, effects, plan);
     else if (effects->report || effects->say_late || effects->ask_anew)
         report(event, before, after, effects, plan);
     tell_replaced(after, effects, plan);
-    note_refused(event->meta.self.id, before, after, plan);
     list(event->meta.self.id, before, after, effects->end, plan);
-    if (effects->end)
-        wf_plan_end(plan);
     return 0;
 }

@@ -1,6 +1,7 @@
 #include "mail_desk.h"
 
 #include "courier_acts.h"
+#include "effect_codec.h"
 #include "effect_release.h"
 #include "mail_history.h"
 #include "mail_letter.h"
@@ -163,21 +164,21 @@ static int write_return_path(const struct courier *courier, const char *id, char
     return snprintf(path, size, "%s", courier->mail_address);
 }
 
-/* What a coordinator wrote to the recipient travels sealed under the recipient's key. */
-static int open_words(struct courier *courier, const struct effect_mail *mail,
-                      struct wf_buffer *words, struct wf_error *error)
+/* What a coordinator wrote to the recipient, and a former address, travel sealed under the recipient's key. */
+static int open_argument(struct courier *courier, const struct effect_mail *mail, const char *name,
+                         const char *place, struct wf_buffer *words, struct wf_error *error)
 {
     uint8_t sealed[EFFECT_VALUE_MAX / 2];
     size_t length = 0;
     for (int32_t i = 0; i < mail->argument_count; i++) {
         const char *digits = mail->arguments[i].value;
-        if (strcmp(mail->arguments[i].name, "sealed-words") == 0 &&
+        if (strcmp(mail->arguments[i].name, name) == 0 &&
             sodium_hex2bin(sealed, sizeof sealed, digits, strlen(digits), NULL, &length, NULL) != 0)
-            return wf_fail(error, WF_BROKEN, "sealed-words is not hexadecimal");
+            return wf_fail(error, WF_BROKEN, "%s is not hexadecimal", name);
     }
     if (!length)
         return 0;
-    return wf_people_open(courier->people, courier->person_key, mail->to_person, "words",
+    return wf_people_open(courier->people, courier->person_key, mail->to_person, place,
                           (struct wf_bytes){sealed, length}, words, error);
 }
 
@@ -189,7 +190,8 @@ static bool write_letter(struct mail_desk *desk, struct mail_letter letter,
     struct wf_error error = {0};
     struct wf_buffer words = {0};
     letter.look = mail_look_of(desk->courier, &effect->mail, &error);
-    bool is_read = letter.look && !open_words(desk->courier, &effect->mail, &words, &error);
+    bool is_read = letter.look && !open_argument(desk->courier, &effect->mail, "sealed-words",
+                                                 "words", &words, &error);
     letter.words = wf_buffer_string(&words);
     bool is_written = is_read && mail_letter_write(desk->courier, &letter, message);
     wf_buffer_fini(&words);
@@ -200,6 +202,23 @@ static bool write_letter(struct mail_desk *desk, struct mail_letter letter,
         report(desk, letter.id, effect->attempt, ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_REJECTED,
                "no template");
     return is_written;
+}
+
+/* Leaves the address to which the letter goes in the card's `email`.  A former address that differs only in letter
+ * case is still in use, and gets no letter.  SPEC 2.15. */
+static int choose_address(struct courier *courier, const struct effect_mail *mail,
+                          struct wf_person_card *to)
+{
+    struct wf_buffer former = {0};
+    if (!effect_is_to_former(mail))
+        return 0;
+    int result =
+        open_argument(courier, mail, "sealed-address", "email", &former, &(struct wf_error){0});
+    const char *address = wf_buffer_string(&former);
+    (void)g_strlcpy(to->email, g_ascii_strcasecmp(address, to->email) == 0 ? "" : address,
+                    sizeof to->email);
+    wf_buffer_fini(&former);
+    return result;
 }
 
 /* False if it failed before sending; that is then already reported. */
@@ -283,6 +302,7 @@ static void send_batch(struct mail_desk *desk, struct job *const *jobs, size_t c
         /* One unreadable record must not hold up the rest of the batch. */
         bool opened = all || (error.code == WF_BROKEN &&
                               !read_cards(desk->courier, &cards[2 * i], 2, &(struct wf_error){0}));
+        opened = opened && !choose_address(desk->courier, &jobs[i]->effect.mail, &cards[2 * i]);
         if (!opened)
             report(desk, jobs[i]->id, jobs[i]->effect.attempt,
                    ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_FAILED, "records not readable");

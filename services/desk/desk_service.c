@@ -95,5 +95,6 @@ const struct wf_handler desk_handlers[] = {
     {WF_MESSAGE_READER_SIGNED_IN, &reader_machine, NULL, reader_decode, NULL},
     {WF_MESSAGE_READER_SIGNED_OUT, &reader_machine, NULL, reader_decode, NULL},
     {WF_MESSAGE_READER_LINK_ASKED, &reader_machine, NULL, reader_decode, NULL},
+    {WF_MESSAGE_READER_LINKS_ENDED, &reader_machine, NULL, reader_decode, NULL},
 };
 const size_t desk_handler_count = sizeof desk_handlers / sizeof desk_handlers[0];

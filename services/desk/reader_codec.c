@@ -44,6 +44,10 @@ int reader_decode(void *service, const ProtobufCMessage *payload, void *event,
                ((const Endorse__V1__ReaderSignedOut *)payload)->session_sha256.data,
                sizeof reader->session_sha256);
         return 0;
+    case WF_MESSAGE_READER_LINKS_ENDED:
+        reader->kind = READER_EVENT_LINKS_ENDED;
+        reader->link = ((const Endorse__V1__ReaderLinksEnded *)payload)->through;
+        return 0;
     default:
         reader->kind = READER_EVENT_LINK_ASKED;
         return 0;

@@ -154,6 +154,20 @@ static struct wf_verdict rule_sign_out(const struct turn *turn)
     return wf_ignored();
 }
 
+/* The reader's address has changed: links up to the event's count as used, and all sessions end.  DESK 4.3. */
+static struct wf_verdict rule_end_links(const struct turn *turn)
+{
+    struct reader_state *state = turn->after;
+    mark_used(state,
+              turn->event->link > state->link_highest ? turn->event->link : state->link_highest);
+    uint32_t newer = state->link_highest - turn->event->link;
+    if (newer < READER_LINKS_REMEMBERED)
+        state->links_used |= UINT64_MAX << newer;
+    memset(state->sessions, 0, sizeof state->sessions);
+    state->link_asked_at = 0;
+    return wf_applied();
+}
+
 static struct wf_verdict rule_expire(const struct turn *turn)
 {
     struct reader_state *state = turn->after;

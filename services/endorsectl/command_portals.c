@@ -2,6 +2,7 @@
  * that it can rotate them.  They are shown once; intake stores only the public key and the hash of the token. */
 #include "ctl.h"
 #include "ctl_installation.h"
+#include "ctl_portals.h"
 #include "ctl_record.h"
 
 #include "wf_webhook.h"
@@ -71,6 +72,15 @@ static int portals_find(struct ctl *ctl, const char *portal, json_t **row, struc
     }
     json_decref(rows);
     return result;
+}
+
+json_t *ctl_portal_row(struct ctl *ctl, const char *portal, struct wf_error *error)
+{
+    json_t *row = NULL;
+    if (portals_find(ctl, portal, &row, error) == 0 && !row)
+        (void)wf_fail(error, WF_NOT_FOUND, "There is no portal %s. See `endorsectl portals list`.",
+                      portal);
+    return row;
 }
 
 static int portals_list(struct ctl *ctl, struct wf_error *error)

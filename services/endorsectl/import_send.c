@@ -77,12 +77,40 @@ static void take_answer(void *context, size_t index, const struct ctl_answer *an
     row->why = answer->text[0] ? g_intern_string(answer->text) : g_intern_string(answer->reason);
 }
 
+static void make_claim(void *context, size_t index, struct ctl_act *act)
+{
+    struct sending *sending = context;
+    Endorse__V1__ImportClaimed claim = ENDORSE__V1__IMPORT_CLAIMED__INIT;
+    address(act, sending->acts[index].row->id, sending->run, index);
+    claim.association = (char *)(uintptr_t)sending->association;
+    act->message = WF_MESSAGE_IMPORT_CLAIMED;
+    wf_pack(&claim.base, &act->payload);
+}
+
+/* A record is the association's before it has a name, and a row whose record is another's sends nothing more. */
+static int claim_records(struct sending sending, struct import_list *list, struct wf_error *error)
+{
+    for (guint i = 0; i < list->rows->len; i++) {
+        struct import_row *row = &g_array_index(list->rows, struct import_row, i);
+        if (!import_has_part(row, IMPORT_PART_NAME))
+            continue;
+        sending.acts[sending.count].row = row;
+        sending.acts[sending.count++].part = IMPORT_PART_FACT;
+    }
+    return ctl_act_all(sending.ctl, sending.count, make_claim, take_answer, &sending, error);
+}
+
 int import_send(struct ctl *ctl, const char *association, const char *import_id,
                 struct import_list *list, struct wf_error *error)
 {
     struct sending sending = {.ctl = ctl, .association = association, .import_id = import_id};
     sending.acts = calloc((size_t)list->rows->len * IMPORT_PARTS + 1, sizeof *sending.acts);
     WF_ASSERT(sending.acts);
+    sending.run = ctl_random_key();
+    if (claim_records(sending, list, error)) {
+        free(sending.acts);
+        return -1;
+    }
     sending.run = ctl_random_key();
     for (guint i = 0; i < list->rows->len; i++) {
         struct import_row *row = &g_array_index(list->rows, struct import_row, i);

@@ -217,7 +217,10 @@ void serve_listing(void *context, const struct wf_http_request *request,
     visit_about(&visit, entry);
     if (!may_choose(&visit))
         return;
-    if (wf_worker_now(gateway->worker) >= link.request * WF_MINUTE) {
+    bool is_ended = false;
+    if (!registry_wishes_link_ended(gateway, &link, &is_ended)) {
+        visit_message(&visit, 503, TEXT_NOT_NOW, TEXT_NOT_DONE);
+    } else if (is_ended || wf_worker_now(gateway->worker) >= link.request * WF_MINUTE) {
         visit.template_name = "listing_link.html";
         visit_show(&visit, 410, TEXT_LINK_EXPIRED);
     } else if (request->method == WF_HTTP_POST) {

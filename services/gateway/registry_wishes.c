@@ -135,6 +135,24 @@ bool registry_wishes_read(struct gateway *gateway, unsigned partition)
                              &error);
 }
 
+bool registry_wishes_link_ended(struct gateway *gateway, const struct wf_link *link, bool *is_ended)
+{
+    g_autoptr(GPtrArray) rows = g_ptr_array_new_with_free_func(g_free);
+    g_autofree char *handle = g_strconcat(link->id, " ", NULL);
+    struct wf_error error = {0};
+    if (gateway->intake.lost)
+        return false;
+    int result = wf_store_hash(gateway->intake.store, wf_partition(link->id), "ended-listing-links",
+                               take_row, rows, &error);
+    *is_ended = false;
+    for (unsigned i = 0; i < rows->len; i++) {
+        const char *row = rows->pdata[i];
+        *is_ended |= g_str_has_prefix(row, handle) &&
+                     link->request <= strtoul(row + strlen(handle), NULL, 10);
+    }
+    return gateway_read_went(gateway, &gateway->intake, result, &error);
+}
+
 /* ---- comparing ---- */
 
 /* If a report is lost, the difference is still there at the next try. */

@@ -27,6 +27,9 @@ void registry_wishes_destroy(struct registry_wishes **wishes);
 bool registry_wishes_turn(struct gateway *gateway);
 /* Reads a partition now, for a page that must not be a second late.  False: the store does not answer. */
 bool registry_wishes_read(struct gateway *gateway, unsigned partition);
+/* Sets whether a listing's link went to an address that has changed since.  False: the store does not answer. */
+bool registry_wishes_link_ended(struct gateway *gateway, const struct wf_link *link,
+                                bool *is_ended);
 
 /* Both are borrowed until the next turn or read.  A listing is never NULL, though `wishes` may be. */
 const struct registry_listing *registry_wishes_listing(const struct registry_wishes *wishes,

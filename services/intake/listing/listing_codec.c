@@ -17,6 +17,7 @@ static const struct record_member head[] = {
     RECORD(1, INT, listing, link_until),
     RECORD(2, BOOL, listing, choice.shows_number),
     RECORD(3, TEXT, listing, choice.place),
+    RECORD(4, BOOL, listing, is_ended),
 };
 
 void listing_write(const void *state, struct wf_fields *fields)
@@ -75,6 +76,10 @@ int listing_decode(void *service, const ProtobufCMessage *payload, void *event,
     struct listing_event *decoded = event;
     struct wf_payload_reader reader = {.error = error};
     (void)service;
+    if (decoded->meta.message == WF_MESSAGE_LISTING_LINK_ENDED) {
+        decoded->kind = LISTING_EVENT_ENDED;
+        return 0;
+    }
     decoded->kind = decoded->meta.message == WF_MESSAGE_LISTING_WANTED ? LISTING_EVENT_WANTED
                                                                        : LISTING_EVENT_CHOSEN;
     decoded->link_until = from->link_until;

@@ -19,7 +19,7 @@ typedef struct wf_verdict rule_f(struct work *work);
 
 static bool has_live_link(const struct work *work)
 {
-    return work->now < work->before->link_until * WF_MINUTE;
+    return !work->before->is_ended && work->now < work->before->link_until * WF_MINUTE;
 }
 
 static struct wf_verdict rule_nothing(struct work *work)
@@ -40,7 +40,20 @@ static struct wf_verdict rule_invite(struct work *work)
     if (has_live_link(work))
         return wf_refused(LISTING_REASON_SENT);
     *work->after = *work->before;
-    work->after->link_until = (uint32_t)((work->now + LISTING_LINK_LASTS) / WF_MINUTE);
+    uint32_t until = (uint32_t)((work->now + LISTING_LINK_LASTS) / WF_MINUTE);
+    /* The minute is all that tells two links apart. */
+    work->after->link_until =
+        until > work->before->link_until ? until : work->before->link_until + 1;
+    work->after->is_ended = false;
+    return wf_applied();
+}
+
+static struct wf_verdict rule_end_link(struct work *work)
+{
+    if (!has_live_link(work))
+        return wf_ignored();
+    *work->after = *work->before;
+    work->after->is_ended = true;
     return wf_applied();
 }
 

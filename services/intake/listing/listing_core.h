@@ -29,6 +29,7 @@ struct listing_choice {
 struct listing {
     uint32_t
         link_until; /* in minutes since 1970, as the link says it too; 0: there never was one */
+    bool is_ended;  /* that link went to an address that has changed since */
     struct listing_choice choice;
 };
 struct listing_event {

@@ -39,6 +39,15 @@ static void index_choice(struct wf_plan *plan, const struct listing_event *event
                   &(struct wf_index){.op = WF_INDEX_COUNT_UP, .name = bytes_of("wishes-mark")});
 }
 
+static void index_ended_link(struct wf_plan *plan, const char *handle, const struct listing *after)
+{
+    g_autofree char *until = g_strdup_printf("%u", after->link_until);
+    wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
+                                           .name = bytes_of("ended-listing-links"),
+                                           .member = bytes_of(handle),
+                                           .value = bytes_of(until)});
+}
+
 static int listing_plan(void *service, const void *before, const void *event,
                         struct wf_verdict verdict, const void *after, const void *effects,
                         struct wf_plan *plan, struct wf_error *error)
@@ -49,6 +58,8 @@ static int listing_plan(void *service, const void *before, const void *event,
         return 0;
     if (told->kind == LISTING_EVENT_WANTED)
         send_link(plan, told, after);
+    else if (told->kind == LISTING_EVENT_ENDED)
+        index_ended_link(plan, told->meta.self.id, after);
     else
         index_choice(plan, told);
     return 0;

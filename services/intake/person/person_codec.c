@@ -1,6 +1,7 @@
 /* A person's stored fields and events.  Stored numbers and names must never change. */
 #include "person_codec.h"
 
+#include "operator_seal.h"
 #include "paper_key.h"
 #include "person_belonging_core.h"
 #include "person_check.h"
@@ -35,6 +36,9 @@ static const struct record_member head[] = {
     RECORD(9, TEXT, person_state, joined),
     RECORD(10, TEXT, person_state, erasure),
     RECORD(11, LONG, person_state, addressed_at),
+    RECORD(30, TEXT, person_state, enroller),
+    RECORD(31, BOOL, person_state, has_bounced),
+    RECORD(32, TEXT, person_state, unreleased),
     RECORD(12, LONG, person_state, known.replaced_at),
 };
 static const struct record_member membership_rows[] = {
@@ -127,6 +131,7 @@ void person_write(const void *state, struct wf_fields *fields)
     record_write_field(RECORD_TABLE(head), "head", state, fields);
     write_sealed("name", &person->name, fields);
     write_sealed("email", &person->email, fields);
+    write_sealed("sign-in", &person->sign_in, fields);
     write_sealed("replaced", &person->known.replaced, fields);
     if (person->profile.length > 0)
         wf_fields_add(
@@ -173,6 +178,7 @@ int person_read(const struct wf_fields *fields, void *state, struct wf_error *er
     if (record_read(RECORD_TABLE(head), head_field->value, state, error) < 0 ||
         read_sealed(fields, "name", &person->name, error) < 0 ||
         read_sealed(fields, "email", &person->email, error) < 0 ||
+        read_sealed(fields, "sign-in", &person->sign_in, error) < 0 ||
         read_sealed(fields, "replaced", &person->known.replaced, error) < 0 ||
         read_profile(fields, &person->profile, error) < 0)
         return -1;
@@ -500,6 +506,42 @@ static void decode_reader(struct wf_payload_reader *reader, const ProtobufCMessa
     paper_name_make(event->meta.entropy, "reader", event->is.reader.name);
 }
 
+static void decode_amended(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                           struct person_event *event)
+{
+    const Endorse__V1__ReaderAmended *from = (const Endorse__V1__ReaderAmended *)payload;
+    const Endorse__V1__SealChecked *signer = from->checked;
+    struct person_amendment *amendment = &event->is.amendment;
+    (void)reader;
+    for (size_t i = 0; signer && !signer->reads && i < signer->n_roles; i++)
+        amendment->is_by_exam_staff |=
+            signer->roles[i] == ENDORSE__V1__OPERATOR_ROLE__OPERATOR_COORDINATOR ||
+            signer->roles[i] == ENDORSE__V1__OPERATOR_ROLE__OPERATOR_OPERATIONS;
+    amendment->confirms_address = from->confirms_address;
+    if (from->portal[0])
+        (void)snprintf(amendment->enroller, sizeof amendment->enroller, "portal/%s", from->portal);
+    if (!from->change)
+        return;
+    amendment->sets_active = from->change->sets_active;
+    amendment->active = from->change->active;
+    amendment->sets_capacity = from->change->sets_capacity;
+    amendment->capacity = from->change->capacity;
+}
+
+static void decode_claimed(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                           struct person_event *event)
+{
+    const Endorse__V1__ImportClaimed *from = (const Endorse__V1__ImportClaimed *)payload;
+    PAYLOAD_FIELD(reader, event->is.fact.association, import_claimed, from, association);
+}
+
+static void decode_bounced(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                           struct person_event *event)
+{
+    (void)reader;
+    event->is.sent_at = ((const Endorse__V1__MailReported *)payload)->at_ms;
+}
+
 static void decode_said(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                         struct person_event *event)
 {
@@ -557,6 +599,10 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_PERSON_PROFILE_CHANGED] = {decode_profile, PERSON_EVENT_PROFILE,
                                            .seal = person_seal_profile},
     [WF_MESSAGE_EXAM_READER_ENROLLED] = {decode_reader, PERSON_EVENT_READER},
+    [WF_MESSAGE_READER_AMENDED] = {decode_amended, PERSON_EVENT_READER_AMENDED,
+                                   .seal = operator_seal_act},
+    [WF_MESSAGE_IMPORT_CLAIMED] = {decode_claimed, PERSON_EVENT_IMPORT_CLAIMED},
+    [WF_MESSAGE_MAIL_REPORTED_PERSON] = {decode_bounced, PERSON_EVENT_BOUNCED},
     [WF_MESSAGE_NO_SANCTION_ATTESTED] = {decode_no_sanction, PERSON_EVENT_STANDING_FACT},
     [WF_MESSAGE_AUDIT_ANSWERED] = {decode_audit, PERSON_EVENT_STANDING_FACT},
     [WF_MESSAGE_CATEGORY_ADDED] = {decode_category, PERSON_EVENT_STANDING_FACT},
@@ -646,6 +692,10 @@ static int decode_as(enum wf_message message, const ProtobufCMessage *payload,
     if (wf_message_row(message)->from & FROM_OUTSIDE && keep_raw(payload, event, error))
         return -1;
     decoding->decode(&reader, payload, event);
+    if (event->kind == PERSON_EVENT_STANDING_FACT) {
+        event->is.fact.imports = event->meta.message == WF_MESSAGE_STANDING_IMPORTED;
+        event->is.fact.releases = event->meta.message == WF_MESSAGE_IMPORT_RELEASED;
+    }
     return reader.bad ? -1 : 0;
 }
 

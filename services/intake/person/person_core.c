@@ -89,6 +89,7 @@ static const int meaning[PERSON_EVENT_COUNT] = {
     [PERSON_EVENT_SANCTION_TOLD] = SHARED,
     [PERSON_EVENT_ERASURE] = SHARED,
     [PERSON_EVENT_SAID] = SHARED,
+    [PERSON_EVENT_READER_AMENDED] = SHARED,
 };
 
 /* Compares the states, ignoring the keeper, who means the person, and whether they were known. */
@@ -128,6 +129,8 @@ static void finish(struct person_work *work, const struct person_state *before)
 {
     struct person_state *after = work->after;
     int what = meaning[work->event->kind];
+    person_follow_import(work);
+    person_follow_address(work, before);
     bool is_same = says_nothing_new(before, after);
     person_note_admitted(work, before);
     if (is_same && what & SAID && before->state != PERSON_JOINED &&

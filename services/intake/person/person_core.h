@@ -13,6 +13,7 @@ enum {
     PERSON_READER = 4 * 1024,
     PERSON_READER_NAME = 26,
     PERSON_SEALED = 304, /* an address of 254 bytes, sealed */
+    PERSON_NOWHERE = 1,  /* the length of a sign-in address that stands for none */
     PERSON_MEMBERSHIPS = 16,
     PERSON_ENROLMENTS = 128,
     PERSON_LINKS = 288,    /* their own applications, plus other links not on pages */
@@ -141,6 +142,13 @@ struct person_known { /* who means this person.  SPEC 3.13 */
     wf_time replaced_at; /* 0: there is none */
 };
 
+struct person_amendment { /* of an exam reader's enrollment */
+    bool is_by_exam_staff, confirms_address;
+    bool sets_active, active, sets_capacity;
+    uint32_t capacity;
+    char enroller[WF_ID_MAX + 1]; /* "": as before */
+};
+
 struct person_state {
     enum person_state_id state;
     char keeper[WF_ID_MAX + 1]; /* portal of the first event, as actor */
@@ -148,6 +156,11 @@ struct person_state {
     wf_time addressed_at; /* when the email address last replaced another; 0: never */
     struct person_profile profile;
     char reader[PERSON_READER_NAME + 1]; /* random name as exam reader; empty: none */
+    char enroller[WF_ID_MAX + 1]; /* the portal that manages the reader's enrollment, as actor */
+    struct person_sealed
+        sign_in;         /* where the reader's links go, if not to `email`; sealed like it */
+    bool has_bounced;    /* a letter to `email` came back */
+    char unreleased[32]; /* the association of their last import, until it releases that */
     char region[12];
     char country[3];
     wf_time key_due;             /* ERASED: when to retry destroying the key; 0: done */
@@ -213,6 +226,8 @@ struct person_event {
             char country[3];
         } residence;
         struct person_enrolment enrolment;
+        struct person_amendment amendment;
+        wf_time sent_at; /* BOUNCED: of the letter */
         struct {
             struct person_link link;
             char portal[WF_ID_MAX + 1];
@@ -223,8 +238,9 @@ struct person_event {
         struct person_sanction sanction;
         struct { /* STANDING_FACT, and both membership events */
             char association[32];
-            char target[32];       /* TRANSFERRED */
-            wf_date until, bought; /* membership */
+            char target[32];        /* TRANSFERRED */
+            wf_date until, bought;  /* membership */
+            bool imports, releases; /* an endorsement is imported, or an import released */
             bool undoes_import;
             uint32_t size;
             uint8_t data[PERSON_DATA]; /* the event as it came, for renewal */
@@ -283,8 +299,11 @@ enum person_effect_id {
     PERSON_TELL_PAGES,    /* categories: bits by role, bit 0: of a new address;
                           association or "" */
     PERSON_TOUCH_READER,
-    PERSON_PUT_READER,      /* the current enrollment */
-    PERSON_END_READER,      /* deactivates the joined record's exam reader */
+    PERSON_PUT_READER,  /* the current enrollment */
+    PERSON_END_READER,  /* deactivates the joined record's exam reader */
+    PERSON_TELL_FORMER, /* a letter to the former address; association or "" */
+    PERSON_PASS_FORMER, /* association: its standing decides on that letter */
+    PERSON_END_LISTING_LINKS,
     PERSON_PASS_ON,         /* the current fact, to the standing of its association */
     PERSON_TELL_STANDING,   /* the current standing, portal */
     PERSON_TELL_REFUSAL,    /* the current refusal, to the portal it names */
@@ -331,6 +350,8 @@ extern const struct wf_reason person_reasons[PERSON_REASON_COUNT];
 bool person_is_portal(const char *actor);
 /* True if an operator imported the person for this association, or for any if it is NULL. */
 bool person_is_imported(const struct person_state *state, const char *association);
+/* True if an exam reader's links and sessions end, because one of their addresses has changed. */
+bool person_ends_sign_ins(const struct person_state *before, const struct person_state *after);
 /* Returns the membership in an association, or NULL. */
 const struct person_membership *person_membership_at(const struct person_state *state,
                                                      const char *association);

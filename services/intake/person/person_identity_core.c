@@ -87,10 +87,12 @@ void person_set_name(struct person_work *work, const struct person_sealed *name)
 
 void person_set_address(struct person_work *work, const struct person_sealed *email)
 {
-    if (work->after->email.length > 0 && memcmp(&work->after->email, email, sizeof *email) != 0)
+    bool is_new = !person_is_same_text(&work->after->email, email);
+    if (is_new && work->after->email.length > 0)
         work->after->addressed_at = work->now;
     work->after->email = *email;
-    person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
+    if (is_new)
+        person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
     person_touch_papers(work);
 }
 
@@ -132,15 +134,5 @@ struct wf_verdict person_rule_profile(struct person_work *work)
     person_meet(work);
     work->after->profile = work->event->is.profile;
     person_touch_papers(work);
-    return wf_applied();
-}
-
-/* The first enrollment gives an exam reader their random name, which never changes.  SPEC 12. */
-struct wf_verdict person_rule_reader(struct person_work *work)
-{
-    person_meet(work);
-    if (!work->after->reader[0])
-        memcpy(work->after->reader, work->event->is.reader.name, sizeof work->after->reader);
-    person_push(work, PERSON_PUT_READER, 0);
     return wf_applied();
 }

@@ -4,6 +4,7 @@
 #include "badge.h"
 #include "intake_machines.h"
 #include "intake_service.h"
+#include "person_address_plan.h"
 #include "person_belonging_core.h"
 #include "person_codec.h"
 #include "person_directory.h"
@@ -29,6 +30,7 @@ struct person_telling {
     const struct person_state *before, *after;
     const char *id; /* of the person */
     const struct wf_policy_book *book;
+    const struct intake *intake;
 };
 
 /* ---- applications, papers, and other people (SPEC 3.3, 3.6) ---- */
@@ -388,12 +390,28 @@ static void person_pass_erased(struct person_telling *person, const char *associ
 
 enum { READER_ARENA = 512 * 1024 }; /* the worst case for 4 KiB: 2,000 empty spans */
 
-static void touch_reader(struct wf_plan *plan, const struct person_state *after, const char *id)
+static void touch_reader(const struct person_telling *person)
 {
     Endorse__V1__PersonTouched message = ENDORSE__V1__PERSON_TOUCHED__INIT;
-    message.person_id = (char *)id;
-    message.erased = after->state == PERSON_ERASED;
-    wf_plan_send(plan, WF_MESSAGE_PERSON_TOUCHED_READER, after->reader, &message.base);
+    message.person_id = (char *)person->id;
+    message.erased = person->after->state == PERSON_ERASED;
+    message.readdressed = person_ends_sign_ins(person->before, person->after);
+    wf_plan_send(person->telling.plan, WF_MESSAGE_PERSON_TOUCHED_READER, person->after->reader,
+                 &message.base);
+}
+
+static void amend_reader(const struct person_telling *person)
+{
+    const struct person_amendment *amendment = &person->event->is.amendment;
+    Endorse__V1__ReaderPut message = ENDORSE__V1__READER_PUT__INIT;
+    Endorse__V1__ReaderChange change = ENDORSE__V1__READER_CHANGE__INIT;
+    change.sets_active = amendment->sets_active;
+    change.active = amendment->active;
+    change.sets_capacity = amendment->sets_capacity;
+    change.capacity = amendment->capacity;
+    message.person_id = (char *)person->id;
+    message.change = &change;
+    wf_plan_send(person->telling.plan, WF_MESSAGE_READER_PUT, person->after->reader, &message.base);
 }
 
 static void put_reader(struct wf_plan *plan, const struct person_state *after,
@@ -411,24 +429,17 @@ static void put_reader(struct wf_plan *plan, const struct person_state *after,
     wf_arena_fini(&arena);
 }
 
-/* Deactivates a joined record's exam reader, so that one person reads under one name. */
-static void person_end_reader(struct wf_plan *plan, const char *person_id, const char *reader)
+/* Deactivates a joined record's exam reader, so that one person reads under one name.  A reader who keeps their own
+ * sign-in address stays with the record that has it. */
+static void person_end_reader(struct wf_plan *plan, const struct person_event *event)
 {
+    const struct person_state *said = &event->is.said;
     Endorse__V1__ReaderPut message = ENDORSE__V1__READER_PUT__INIT;
     Endorse__V1__ExamReaderEnrolled none = ENDORSE__V1__EXAM_READER_ENROLLED__INIT; /* not active */
-    message.person_id = (char *)person_id;
+    message.person_id =
+        (char *)(said->sign_in.length > 0 ? event->meta.from.id : event->meta.self.id);
     message.enrolled = &none;
-    wf_plan_send(plan, WF_MESSAGE_READER_PUT, reader, &message.base);
-}
-
-/* Sends their exam reader the new enrollment, or a notice that the record changed. */
-static void person_tell_reader(struct wf_plan *plan, const struct person_state *after,
-                               const struct person_event *event)
-{
-    if (event->kind == PERSON_EVENT_READER)
-        put_reader(plan, after, event);
-    else
-        touch_reader(plan, after, event->meta.self.id);
+    wf_plan_send(plan, WF_MESSAGE_READER_PUT, said->reader, &message.base);
 }
 
 /* ---- the other record of a joined person (SPEC 3.8) ---- */
@@ -691,6 +702,7 @@ static void say_all(struct person_telling *person)
     WF_ASSERT(all);
     *all = *person->before;
     all->state = person->after->state;
+    all->sign_in = person->after->sign_in;
     memcpy(all->joined, person->after->joined, sizeof all->joined);
     person_send_said(person, all, all->joined);
     free(all);
@@ -732,12 +744,22 @@ static void carry_out(struct person_telling *person, const struct person_effect 
         person_tell_pages(person, effect);
         break;
     case PERSON_TOUCH_READER:
+        touch_reader(person);
+        break;
     case PERSON_PUT_READER:
-        person_tell_reader(person->telling.plan, person->after, person->event);
+        if (person->event->kind == PERSON_EVENT_READER_AMENDED)
+            amend_reader(person);
+        else
+            put_reader(person->telling.plan, person->after, person->event);
+        break;
+    case PERSON_TELL_FORMER:
+    case PERSON_PASS_FORMER:
+    case PERSON_END_LISTING_LINKS:
+        person_address_plan(person->intake, person->before, person->event, effect,
+                            person->telling.plan);
         break;
     case PERSON_END_READER:
-        person_end_reader(person->telling.plan, person->event->meta.self.id,
-                          person->event->is.said.reader);
+        person_end_reader(person->telling.plan, person->event);
         break;
     case PERSON_PASS_ON:
         person_pass_fact(person);
@@ -823,6 +845,7 @@ int person_plan(void *service, const void *before, const void *event, struct wf_
                                       .before = before,
                                       .after = after,
                                       .id = told->meta.self.id,
+                                      .intake = service,
                                       .book = ((const struct intake *)service)->policy.book};
     (void)error;
     if (!told->meta.from.kind[0]) /* what another record passed on is held there */

@@ -39,7 +39,23 @@ person_rule person_rule_name;
 person_rule person_rule_address;
 person_rule person_rule_residence;
 person_rule person_rule_profile;
+
+/* ---- person_address_core.c ---- */
+bool person_is_same_text(const struct person_sealed *one, const struct person_sealed *other);
+/* After every applied event: tells an address that was replaced, and ends its links. */
+void person_follow_address(struct person_work *work, const struct person_state *before);
+person_rule person_rule_bounced;
+
+/* ---- person_reader_core.c ---- */
+/* Keeps a reader's sign-in address unless a portal has changed it. */
+void person_follow_sign_in(struct person_work *work, const struct person_state *before);
 person_rule person_rule_reader;
+person_rule person_rule_reader_amended;
+
+/* ---- person_import_core.c ---- */
+/* After every applied event: notes whether an import waits for its release. */
+void person_follow_import(struct person_work *work);
+person_rule person_rule_import_claimed;
 
 /* ---- person_admit_core.c ---- */
 /* Returns why the sender may not send this event about this person, or NONE. */

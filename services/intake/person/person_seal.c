@@ -187,7 +187,9 @@ static bool is_named(const ProtobufCBinaryData *name, const char *what)
 int person_seal_said(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
                      struct wf_buffer *kept, struct wf_error *error)
 {
-    static const char *const sealed[] = {"name", "email", "profile"};
+    /* Each stored field, and the place for which it is sealed. */
+    static const char *const sealed[][2] = {
+        {"name", "name"}, {"email", "email"}, {"profile", "profile"}, {"sign-in", "email"}};
     enum { SEALED = sizeof sealed / sizeof sealed[0] };
     struct wf_buffer own[SEALED] = {0};
     struct wf_arena arena;
@@ -202,10 +204,10 @@ int person_seal_said(void *service, const struct wf_event_meta *meta, struct wf_
     for (size_t i = 0; !result && i < said->n_fields; i++) {
         Endorse__V1__StoredField *field = said->fields[i];
         for (size_t k = 0; !result && k < SEALED; k++) {
-            if (!is_named(&field->name, sealed[k]))
+            if (!is_named(&field->name, sealed[k][0]) || field->value.len == PERSON_NOWHERE)
                 continue;
             struct wf_bytes value = {.data = field->value.data, .length = field->value.len};
-            result = seal_anew(service, meta, said->person_id, sealed[k], value, &own[k], error);
+            result = seal_anew(service, meta, said->person_id, sealed[k][1], value, &own[k], error);
             field->value = (ProtobufCBinaryData){.data = own[k].data, .len = own[k].length};
         }
     }

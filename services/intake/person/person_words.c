@@ -125,6 +125,15 @@ void person_say_event(const void *event, const char *locale, struct wf_buffer *o
     case PERSON_EVENT_READER:
         wf_buffer_text(out, TEXT_READER);
         break;
+    case PERSON_EVENT_READER_AMENDED:
+        wf_buffer_text(out, TEXT_READER_AMENDED);
+        break;
+    case PERSON_EVENT_IMPORT_CLAIMED:
+        wf_say(out, TEXT_IMPORT_CLAIMED, {"association", told->is.fact.association});
+        break;
+    case PERSON_EVENT_BOUNCED:
+        wf_buffer_text(out, TEXT_BOUNCED);
+        break;
     case PERSON_EVENT_MEMBERSHIP_VERIFIED:
         wf_say(out, TEXT_MEMBERSHIP_VERIFIED, {"association", told->is.fact.association});
         break;

@@ -87,6 +87,13 @@ static void decode_put(struct wf_payload_reader *reader, const ProtobufCMessage 
     const Endorse__V1__ExamReaderEnrolled *enrolled = from->enrolled;
     struct reader_enrolment *to = &event->is.put.enrolment;
     PAYLOAD_TEXT(reader, event->is.put.person, from, person_id);
+    if (from->change) {
+        event->is.put.is_change = true;
+        event->is.put.sets_active = from->change->sets_active;
+        event->is.put.sets_capacity = from->change->sets_capacity;
+        to->active = from->change->active;
+        to->capacity = (int32_t)from->change->capacity;
+    }
     if (!enrolled)
         return;
     to->capacity = (int32_t)enrolled->capacity;
@@ -115,6 +122,7 @@ static void decode_touched(struct wf_payload_reader *reader, const ProtobufCMess
 {
     (void)reader;
     event->is.erased = ((const Endorse__V1__PersonTouched *)payload)->erased;
+    event->is_readdressed = ((const Endorse__V1__PersonTouched *)payload)->readdressed;
 }
 
 static void decode_gathered(struct wf_payload_reader *reader, const ProtobufCMessage *payload,

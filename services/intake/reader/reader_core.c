@@ -42,6 +42,18 @@ static struct wf_verdict rule_nothing(struct work *work)
     return wf_ignored();
 }
 
+static struct reader_enrolment enrolment_after(const struct work *work)
+{
+    const struct reader_enrolment *put = &work->event->is.put.enrolment;
+    struct reader_enrolment enrolment =
+        work->event->is.put.is_change ? work->after->enrolment : *put;
+    if (work->event->is.put.sets_active)
+        enrolment.active = put->active;
+    if (work->event->is.put.sets_capacity)
+        enrolment.capacity = put->capacity;
+    return enrolment;
+}
+
 static struct wf_verdict rule_put(struct work *work)
 {
     struct reader_state *after = work->after;
@@ -49,7 +61,7 @@ static struct wf_verdict rule_put(struct work *work)
         after->links_on = WF_NO_DATE;
     after->state = READER_KNOWN;
     memcpy(after->person, work->event->is.put.person, sizeof after->person);
-    after->enrolment = work->event->is.put.enrolment;
+    after->enrolment = enrolment_after(work);
     gather(work);
     return wf_applied();
 }
@@ -62,6 +74,8 @@ static struct wf_verdict rule_touched(struct work *work)
     if (after->erased)
         after->enrolment.active = false;
     gather(work);
+    if (work->event->is_readdressed && after->link > 0)
+        push(work, READER_END_LINKS);
     return wf_applied();
 }
 

@@ -77,10 +77,12 @@ struct reader_state {
 struct reader_event {
     struct wf_event_meta meta;
     enum reader_event_id kind;
+    bool is_readdressed; /* TOUCHED */
     union {
         struct {
             char person[WF_ID_MAX + 1];
             struct reader_enrolment enrolment;
+            bool is_change, sets_active, sets_capacity; /* a change leaves the rest as it is */
         } put;
         struct {
             char person[WF_ID_MAX + 1];
@@ -111,7 +113,8 @@ enum reader_effect_id {
     READER_GATHER,
     READER_SEND_CARD,
     READER_MAIL,
-    READER_SEND_DELAY
+    READER_SEND_DELAY,
+    READER_END_LINKS
 };
 struct reader_effects {
     int32_t count;

@@ -143,6 +143,13 @@ static void send_delay(struct wf_plan *plan, const struct reader_event *event)
     wf_plan_send(plan, WF_MESSAGE_NOTICE_DELAYED_POOL, "readers", &message.base);
 }
 
+static void end_links(struct wf_plan *plan, const char *reader, const struct reader_state *after)
+{
+    Endorse__V1__ReaderLinksEnded message = ENDORSE__V1__READER_LINKS_ENDED__INIT;
+    message.through = after->link;
+    wf_plan_send(plan, WF_MESSAGE_READER_LINKS_ENDED, reader, &message.base);
+}
+
 /* Without its person: the gateway can read intake's indexes. */
 static void list_account(struct wf_plan *plan, const char *account)
 {
@@ -184,6 +191,9 @@ static int reader_plan(void *service, const void *before, const void *event,
             break;
         case READER_SEND_DELAY:
             send_delay(plan, told);
+            break;
+        case READER_END_LINKS:
+            end_links(plan, told->meta.self.id, reader);
             break;
         case READER_EFFECT_NONE:
             break;

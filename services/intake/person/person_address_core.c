@@ -1,0 +1,95 @@
+/* What follows when a person's email address changes, whichever event changes it.  SPEC 3.13. */
+#include "person_rules.h"
+#include "person_staff_core.h"
+#include "wf_staff.h"
+
+#include <string.h>
+
+bool person_is_same_text(const struct person_sealed *one, const struct person_sealed *other)
+{
+    return one->length == other->length && memcmp(one->bytes, other->bytes, one->length) == 0;
+}
+
+/* A report about a letter that left before the address changed is about the former one. */
+struct wf_verdict person_rule_bounced(struct person_work *work)
+{
+    if (work->after->has_bounced || work->event->is.sent_at < work->after->addressed_at)
+        return wf_ignored();
+    work->after->has_bounced = true;
+    return wf_applied();
+}
+
+/* ---- the letter to the former address ---- */
+
+/* The association of the staff who acted, or else the first one that the record names; "" if there is none. */
+static void name_sender(const struct person_work *work, char association[static 32])
+{
+    const struct person_state *state = work->after;
+    const char *found = "";
+    if (wf_staff_association(work->event->meta.actor, association)[0])
+        return;
+    for (int32_t i = 0; !found[0] && i < state->portal_count; i++)
+        found = state->portals[i].association;
+    for (int32_t i = 0; !found[0] && i < state->membership_count; i++)
+        found = state->memberships[i].association;
+    for (int32_t i = 0; !found[0] && i < state->enrolment_count; i++)
+        found = state->enrolments[i].association;
+    for (int32_t i = 0; !found[0] && i < state->link_count; i++)
+        found = state->links[i].association;
+    memcpy(association, found, strlen(found));
+}
+
+/* Of the staff who acted, or else of an association that has released its import. */
+static const struct person_standing *standing_to_ask(const struct person_work *work)
+{
+    const struct person_state *state = work->after;
+    const struct person_standing *chosen = state->standings;
+    for (int32_t i = 0; i < state->standing_count; i++) {
+        const struct person_standing *one = &state->standings[i];
+        if (strcmp(one->association, state->unreleased) != 0 &&
+            (wf_is_staff_of(work->event->meta.actor, one->association) ||
+             strcmp(chosen->association, state->unreleased) == 0))
+            chosen = one;
+    }
+    return chosen;
+}
+
+static bool may_be_written_to(const struct person_state *state)
+{
+    return state->email.length > 0 && !state->has_bounced &&
+           (!state->unreleased[0] || state->link_count > 0);
+}
+
+/* A standing knows more: imports and bounces from before the record began to note them. */
+static void tell_replaced(struct person_work *work, const struct person_state *before)
+{
+    if (work->after->standing_count > 0)
+        memcpy(person_push(work, PERSON_PASS_FORMER, 0)->association,
+               standing_to_ask(work)->association, sizeof before->standings[0].association);
+    else if (may_be_written_to(before))
+        name_sender(work, person_push(work, PERSON_TELL_FORMER, 0)->association);
+}
+
+/* The record that continues writes for the one that ended, whose address is used no more. */
+static void tell_joined(struct person_work *work)
+{
+    const struct person_state *said = &work->event->is.said;
+    if (may_be_written_to(said) && !person_is_same_text(&said->email, &work->after->email))
+        name_sender(work, person_push(work, PERSON_TELL_FORMER, 0)->association);
+}
+
+void person_follow_address(struct person_work *work, const struct person_state *before)
+{
+    struct person_state *after = work->after;
+    person_follow_sign_in(work, before);
+    if (after->state == PERSON_KNOWN && work->event->kind == PERSON_EVENT_SAID)
+        tell_joined(work);
+    if (person_is_same_text(&before->email, &after->email))
+        return;
+    after->has_bounced = false;
+    if (after->state != PERSON_KNOWN || before->email.length == 0 || after->email.length == 0)
+        return;
+    if (work->event->kind == PERSON_EVENT_ADDRESS) /* not if a stranger's address is taken back */
+        tell_replaced(work, before);
+    person_push(work, PERSON_END_LISTING_LINKS, 0);
+}

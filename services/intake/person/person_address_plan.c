@@ -1,0 +1,59 @@
+#include "person_address_plan.h"
+
+#include "wf_people.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+#include <glib.h>
+#include <sodium.h>
+
+enum { SEALED_HEX = 2 * PERSON_SEALED + 1 };
+
+/* The letter carries the address itself, because the record may change again before it leaves. */
+static char *in_hex(const struct person_sealed *address, char hex[static SEALED_HEX])
+{
+    return sodium_bin2hex(hex, SEALED_HEX, address->bytes, address->length);
+}
+
+static void send_letter(struct wf_plan *plan, const char *person, const char *association,
+                        const struct person_sealed *former)
+{
+    Endorse__V1__MailRequested mail = ENDORSE__V1__MAIL_REQUESTED__INIT;
+    Endorse__V1__MailArgument address = ENDORSE__V1__MAIL_ARGUMENT__INIT, *list[] = {&address};
+    char hex[SEALED_HEX], effect[33];
+    address.name = (char *)"sealed-address";
+    address.value = in_hex(former, hex);
+    mail.template_name = (char *)"address-changed";
+    mail.to_person_id = (char *)person;
+    mail.association = (char *)association;
+    mail.arguments = list;
+    mail.n_arguments = 1;
+    wf_plan_effect_id(plan, 0, effect);
+    wf_plan_send(plan, WF_MESSAGE_MAIL_REQUESTED, effect, &mail.base);
+}
+
+static void end_listing_links(const struct intake *intake, const char *person,
+                              const struct person_state *state, struct wf_plan *plan)
+{
+    static const Endorse__V1__Empty nothing = ENDORSE__V1__EMPTY__INIT;
+    for (int32_t i = 0; i < state->standing_count; i++) {
+        const struct person_standing *one = &state->standings[i];
+        char handle[WF_HANDLE_TEXT];
+        wf_people_handle(intake->person_key, one->association, person, one->category, one->age_line,
+                         handle);
+        wf_plan_send(plan, WF_MESSAGE_LISTING_LINK_ENDED, handle, &nothing.base);
+    }
+}
+
+void person_address_plan(const struct intake *intake, const struct person_state *before,
+                         const struct person_event *event, const struct person_effect *effect,
+                         struct wf_plan *plan)
+{
+    const char *person = event->meta.self.id;
+    if (effect->kind == PERSON_END_LISTING_LINKS)
+        end_listing_links(intake, person, before, plan);
+    else if (effect->kind == PERSON_TELL_FORMER || !(before->has_bounced || before->unreleased[0]))
+        send_letter(plan, person,
+                    effect->association[0] ? effect->association : intake->exam_office,
+                    event->kind == PERSON_EVENT_SAID ? &event->is.said.email : &before->email);
+}

@@ -1,0 +1,13 @@
+/* person_address_plan.h - the messages that follow a change of a person's email address.  SPEC 3.13. */
+#ifndef PERSON_ADDRESS_PLAN_H
+#define PERSON_ADDRESS_PLAN_H
+
+#include "intake_service.h"
+#include "person_core.h"
+
+/* Sends what the effects PERSON_TELL_FORMER, PERSON_PASS_FORMER, and PERSON_END_LISTING_LINKS ask for. */
+void person_address_plan(const struct intake *intake, const struct person_state *before,
+                         const struct person_event *event, const struct person_effect *effect,
+                         struct wf_plan *plan);
+
+#endif

@@ -1,0 +1,93 @@
+/* A person's enrollment as an exam reader, and the address at which they sign in.  SPEC 12.2. */
+#include "person_rules.h"
+#include "person_staff_core.h"
+
+#include <string.h>
+
+/* An earlier release did not note who enrolled a reader, so their keeper stands in. */
+static const char *enroller_of(const struct person_state *state)
+{
+    return state->enroller[0] ? state->enroller : state->keeper;
+}
+
+/* The first enrollment gives an exam reader their random name, which never changes. */
+struct wf_verdict person_rule_reader(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    const char *actor = work->event->meta.actor;
+    if (!person_is_portal(actor) || (after->reader[0] && strcmp(enroller_of(after), actor) != 0))
+        return person_refuse(PERSON_REASON_READER_ELSEWHERE);
+    person_meet(work);
+    if (!after->reader[0])
+        memcpy(after->reader, work->event->is.reader.name, sizeof after->reader);
+    memcpy(after->enroller, actor, sizeof after->enroller);
+    person_push(work, PERSON_PUT_READER, 0);
+    return wf_applied();
+}
+
+struct wf_verdict person_rule_reader_amended(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    const struct person_amendment *amendment = &work->event->is.amendment;
+    if (!amendment->is_by_exam_staff)
+        return person_refuse(PERSON_REASON_OPERATOR_ROLE);
+    if (!after->reader[0])
+        return person_refuse(PERSON_REASON_READER_UNKNOWN);
+    if (amendment->enroller[0])
+        memcpy(after->enroller, amendment->enroller, sizeof after->enroller);
+    if (amendment->confirms_address) {
+        memset(&after->sign_in, 0, sizeof after->sign_in);
+        person_push(work, PERSON_TOUCH_READER, 0);
+    }
+    if (amendment->sets_active || amendment->sets_capacity)
+        person_push(work, PERSON_PUT_READER, 0);
+    return wf_applied();
+}
+
+/* ---- where sign-in links go ---- */
+
+static void keep_sign_in(struct person_state *after, const struct person_state *before)
+{
+    static const struct person_sealed nowhere = {.length = PERSON_NOWHERE, .bytes = "-"};
+    if (after->sign_in.length == 0)
+        after->sign_in = before->email.length > 0 ? before->email : nowhere;
+}
+
+/* Joined records that share a reader also share its enroller and its address. */
+static void share_reader(struct person_state *after, const struct person_state *said)
+{
+    after->sign_in = said->sign_in;
+    memcpy(after->enroller, enroller_of(said), sizeof after->enroller);
+}
+
+void person_follow_sign_in(struct person_work *work, const struct person_state *before)
+{
+    const struct person_event *event = work->event;
+    struct person_state *after = work->after;
+    bool is_portal = person_is_portal(person_actor_of(event));
+    bool is_shared = event->kind == PERSON_EVENT_SAID && after->reader[0] &&
+                     strcmp(after->reader, event->is.said.reader) == 0 &&
+                     (!before->reader[0] || after->state == PERSON_JOINED);
+    bool is_moved =
+        event->kind == PERSON_EVENT_JOINING ||
+        (after->state == PERSON_KNOWN && !person_is_same_text(&before->email, &after->email));
+    if (is_shared)
+        share_reader(after, &event->is.said);
+    else if (before->reader[0] && is_moved && !is_portal)
+        keep_sign_in(after, before);
+    bool is_confirmed = (event->kind == PERSON_EVENT_ADDRESS && is_portal) ||
+                        person_is_same_text(&after->sign_in, &after->email);
+    if (after->state == PERSON_ERASED || (after->state == PERSON_KNOWN && is_confirmed))
+        memset(&after->sign_in, 0, sizeof after->sign_in);
+}
+
+static const struct person_sealed *sign_in_of(const struct person_state *state)
+{
+    return state->sign_in.length > 0 ? &state->sign_in : &state->email;
+}
+
+bool person_ends_sign_ins(const struct person_state *before, const struct person_state *after)
+{
+    return before->reader[0] && (!person_is_same_text(&before->email, &after->email) ||
+                                 !person_is_same_text(sign_in_of(before), sign_in_of(after)));
+}
