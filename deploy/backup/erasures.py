@@ -1,10 +1,13 @@
-"""The list of erased people, by ID.  It is kept beside the backups, because it must be newer than they are.  SPEC 3."""
+"""The list of erased people: "ID", or "ID/association" for an erasure at one.  It is kept beside the backups, because it
+must be newer than they are.  SPEC 3."""
 import os
 import re
 import tempfile
 from pathlib import Path
 
 from installation import Installation
+
+COMPLETED = "endorse.person.key.destroyed.v1"  # the type of the journal line that puts someone on the list
 
 
 def read(*files: Path) -> set[str]:

@@ -90,8 +90,9 @@ def rewind_audit(here: Machine, ahead: list[Line]) -> None:
     for file in [*later, *here.audit().glob("erasures")]:
         shutil.copy(file, aside)
     call("sync", "--file-system", aside)
-    subjects = {row_of(line)["subject"] for line in ahead}
-    put(here.audit() / "erasures", "".join(f"<{person}>\n" for person in erasures.read(aside / "erasures") if f"person/{person}" not in subjects))
+    subjects = {row["subject"] for row in map(row_of, ahead) if row["type"] == erasures.COMPLETED}
+    put(here.audit() / "erasures", "".join(f"<{entry}>\n" for entry in erasures.read(aside / "erasures")
+                                           if f"person/{entry.partition('/')[0]}" not in subjects))
     drop_index(here.audit())
     for file in reversed(later):
         if file == first.file and first.signed_before:

@@ -6,6 +6,8 @@
 #include "wf_messages.h"
 #include "wf_seal.h"
 
+#include "endorse/v1/internal.pb-c.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -113,8 +115,13 @@ void audit_state_judge(struct audit_state *state, unsigned stream, struct wf_byt
     judged->is_ended = line->ended;
     const char *slash = strchr(line->aggregate, '/');
     if (fits && slash &&
-        strcmp(line->type, wf_message_row(WF_MESSAGE_PERSON_KEY_DESTROYED)->type) == 0)
-        judged->erased = slash + 1;
+        strcmp(line->type, wf_message_row(WF_MESSAGE_PERSON_KEY_DESTROYED)->type) == 0) {
+        const Endorse__V1__PersonKeyDestroyed *key = (const void *)wf_unpack(
+            &endorse__v1__person_key_destroyed__descriptor,
+            (struct wf_bytes){line->payload.data, line->payload.len}, state->arena);
+        judged->erased = key ? slash + 1 : NULL;
+        judged->erased_at = key ? key->association : "";
+    }
     judged->time = line->time_ms;
     /* A broken chain is reported once, not for every later line. */
     memcpy(judged->head, line->chain.data, AUDIT_HASH);

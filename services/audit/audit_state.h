@@ -86,8 +86,9 @@ enum audit_fit { AUDIT_FITS, AUDIT_FITS_NOT, AUDIT_IS_NO_LINE };
 struct audit_judged {
     enum audit_fit fit;
     bool is_ended;
-    const char *
-        erased; /* ID of the person whose erasure this line completes, or NULL; lives until the next line */
+    /* The person whose erasure this line completes, or NULL, and the association or "".  They live until the next
+     * line. */
+    const char *erased, *erased_at;
     wf_time time;            /* business time; 0 for AUDIT_IS_NO_LINE */
     uint8_t key[AUDIT_TAIL]; /* of the aggregate; not for AUDIT_IS_NO_LINE */
     uint8_t head[AUDIT_HASH];
