@@ -11,11 +11,11 @@
 static void add_rater(struct read_brief *brief, const struct application_rater *rater)
 {
     wf_time named = rater->named_at ? rater->named_at : rater->at;
+    brief->against += application_rating_is_against(rater);
     if (rater->replaced || rater->discounted)
         return;
     if (rater->state == RATING_IS_COMPLETED) {
         brief->rated_at[brief->ratings++] = rater->at;
-        brief->against += !rater->recommended;
     } else if (rater->state == RATING_IS_BOUNCED || rater->state == RATING_IS_SILENT) {
         memcpy(brief->troubled, rater->id, sizeof brief->troubled);
         brief->trouble = rater->state;
@@ -38,6 +38,20 @@ static void add_reviewer(struct read_brief *brief, const struct application_stat
     reviewer->decided_on = reviewer->is_held ? state->pending.ruling.on : from->decided_on;
     reviewer->due = from->due;
     reviewer->drafted_at = from->drafted_at;
+}
+
+/* Until the provider's record has answered, it may still settle the claim. */
+static void add_claim(struct read_brief *brief, const struct application_state *state)
+{
+    bool is_judged = application_is_draft(state->state) && !state->registration.returning &&
+                     !state->registration.transfer_from[0];
+    for (int32_t i = 0; i < state->provider_count; i++)
+        is_judged &= state->providers[i].known;
+    for (int32_t i = 0; is_judged && i < state->entry_count && !brief->claimed[0]; i++) {
+        if (requirements_is_open_claim(state, &state->entries[i]))
+            memcpy(brief->claimed, state->entries[i].provider, sizeof brief->claimed);
+    }
+    brief->registered_under = state->registered_under;
 }
 
 static void add_dates(struct read_brief *brief, const struct application_state *state)
@@ -73,8 +87,11 @@ struct read_brief *read_brief_new(const struct application_state *state)
     brief->by_hand = !state->portal[0];
     brief->is_scored = state->exam.step == EXAM_SCORING && state->exam.paper[0];
     brief->is_held = state->pending.kind != PENDING_NOTHING;
+    brief->is_contested = state->contested;
+    brief->bar = application_state_is_final(state->state) ? SANCTION_NONE : requirements_bar(state);
     brief->tally = application_count_decisions(state);
     add_dates(brief, state);
+    add_claim(brief, state);
     for (int32_t i = 0; i < state->rater_count; i++)
         add_rater(brief, &state->raters[i]);
     for (int32_t i = 0; i < state->reviewer_count; i++) {
@@ -112,6 +129,13 @@ static int32_t ratings_needed(const struct read_asked *asked, const struct read_
     return wf_policy_edition(asked->association, on)->categories[brief->category].ratings;
 }
 
+static bool needs_confirmation(const struct read_asked *asked, const struct read_brief *brief)
+{
+    const struct wf_edition *edition = wf_policy_edition(asked->association, asked->today);
+    return brief->claimed[0] && edition->categories[brief->category].rsc_hundredths > 0 &&
+           requirements_confirm_claims(asked->association, brief->registered_under);
+}
+
 static struct read_place place_of_draft(const struct read_asked *asked,
                                         const struct read_brief *brief)
 {
@@ -126,6 +150,13 @@ static struct read_place place_of_draft(const struct read_asked *asked,
                                    "me",
                                    brief->troubled,
                                    brief->troubled_since,
+                                   due};
+    if (needs_confirmation(asked, brief))
+        return (struct read_place){is_first && brief->awaited == 0 ? "filling" : stage,
+                                   "provider",
+                                   "me",
+                                   brief->claimed,
+                                   brief->since,
                                    due};
     if (brief->awaited > 0)
         return (struct read_place){stage, "rater", "rater", brief->rater, brief->awaited_since,
@@ -163,7 +194,9 @@ static struct read_place place_in_review(const struct read_asked *asked,
     if (brief->due)
         return (struct read_place){"review", "window",     "reviewer",
                                    NULL,     brief->since, last_day(asked, brief) + 1};
-    if (application_advice(edition, &brief->tally) != DECIDES_NOTHING)
+    if (brief->is_contested && brief->tally.decided == 0)
+        return (struct read_place){"decision", "decision", "me", NULL, brief->since, 0};
+    if (brief->is_contested || application_advice(edition, &brief->tally) != DECIDES_NOTHING)
         return (struct read_place){"decision",
                                    "decision",
                                    "me",
@@ -190,7 +223,8 @@ static struct read_place place_in_review(const struct read_asked *asked,
                                first->due};
 }
 
-struct read_place read_place_of(const struct read_asked *asked, const struct read_brief *brief)
+static struct read_place place_by_state(const struct read_asked *asked,
+                                        const struct read_brief *brief)
 {
     if (brief->is_held)
         return (struct read_place){"decision", "held", "", NULL, brief->since, 0};
@@ -212,6 +246,18 @@ struct read_place read_place_of(const struct read_asked *asked, const struct rea
     return (struct read_place){"exam",       brief->exam_step == EXAM_FAILED ? "retake" : "sitting",
                                "exam",       NULL,
                                brief->since, last_day(asked, brief)};
+}
+
+struct read_place read_place_of(const struct read_asked *asked, const struct read_brief *brief)
+{
+    struct read_place place = place_by_state(asked, brief);
+    if (brief->bar == SANCTION_NONE || brief->is_held)
+        return place;
+    bool is_in_force = brief->bar == SANCTION_IN_FORCE;
+    place.wait = is_in_force ? "sanction" : "statement";
+    place.side = is_in_force || brief->by_hand ? "me" : "applicant";
+    place.person = NULL;
+    return place;
 }
 
 json_t *read_brief_json(const struct read_asked *asked, const char *id,

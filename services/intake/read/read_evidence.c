@@ -3,6 +3,7 @@
 
 #include "application_words.h"
 #include "requirements_words.h"
+#include "wf_category_names.h"
 
 #include <string.h>
 
@@ -30,6 +31,7 @@ static json_t *requirement_json(const struct application_state *state,
     json_t *object =
         json_pack("{s:s s:s s:I s:I s:b}", "code", row->code, "unit", row->unit, "needed",
                   (json_int_t)result->needed, "have", (json_int_t)result->have, "met", result->met);
+    json_member(object, "is_binding", json_boolean(result->id == REQUIREMENT_SANCTION));
     requirements_say_roles(result->roles, &roles);
     put_said(object, "roles", &roles);
     if (result->exception)
@@ -58,6 +60,11 @@ static json_t *entry_json(const struct application_state *state,
     put_said(object, "text", &text);
     read_put_text(object, "provider_id", entry->provider);
     put_doubt(object, list, REQUIREMENT_OF_ENTRIES, place);
+    if (list->confirms_claims && requirements_is_open_claim(state, entry))
+        read_put_text(object, "claim",
+                      wf_category_name(entry->provider_category,
+                                       entry->provider_age_line ? entry->provider_age_line
+                                                                : state->registration.age_line));
     for (int32_t i = 0; i < state->transcript_count; i++) {
         if (strcmp(state->transcripts[i].entry, entry->id) == 0)
             json_member(object, state->transcripts[i].official ? "official" : "unofficial",

@@ -116,7 +116,9 @@ static json_t *raters_json(const struct application_state *state)
         read_put_when(object, "named_at", rater->named_at ? rater->named_at : rater->at);
         json_member(object, "elsewhere", json_boolean(rater->kept_by[0]));
         json_member(object, "discounted", json_boolean(rater->discounted));
-        json_member(object, "is_against", json_boolean(is_answered && !rater->recommended));
+        json_member(object, "is_against",
+                    json_boolean(application_rating_is_against(rater) ||
+                                 (is_answered && !rater->recommended)));
         json_member(object, "is_low",
                     json_boolean(is_answered && rater->recommended && rater->marked));
         json_member(object, "vetted", json_boolean(rater->vetted));
@@ -199,8 +201,10 @@ static json_t *exceptions_json(struct file *file)
     json_t *list = json_array();
     for (int32_t i = 0; i < file->state->exception_count; i++) {
         const struct application_exception *from = &file->state->exceptions[i];
-        json_t *object = json_pack("{s:s s:s s:s}", "exception", from->id, "code",
-                                   from->requirement, "entry", from->entry);
+        bool confirms = requirements_is_confirmation(from);
+        json_t *object = json_pack("{s:s s:s s:s s:b}", "exception", from->id, "code",
+                                   confirms ? "" : from->requirement, "entry", from->entry,
+                                   "confirms", confirms);
         put_granted(
             file, object, from->by, from->reason,
             find_entry(file, APPLICATION_EVENT_EXCEPTION, json_pack("{s:s}", "item", from->id)));
@@ -265,6 +269,23 @@ static json_t *involved_json(const struct application_state *state)
     return list;
 }
 
+/* What stands in the way, or else what submitting it today would do. */
+static void put_way(const struct file *file, json_t *head, const struct read_brief *brief)
+{
+    static const char *const routes[] = {[ROUTE_REVIEW] = "review",
+                                         [ROUTE_DECISION] = "decision",
+                                         [ROUTE_EXAM] = "exam",
+                                         [ROUTE_REGISTRY] = "registry"};
+    const struct application_state *state = file->state;
+    json_member(head, "is_sanctioned", json_boolean(brief->bar == SANCTION_IN_FORCE));
+    json_member(head, "owes_statement", json_boolean(brief->bar == SANCTION_STATEMENT_OWED));
+    json_member(head, "is_quiet", json_boolean(state->registration.imported && state->round == 0));
+    json_member(head, "is_contested", json_boolean(brief->is_contested));
+    if (brief->bar == SANCTION_NONE)
+        read_put_text(head, "route",
+                      routes[application_route(file->policy, state, file->asked->today)]);
+}
+
 static void put_coordinators(struct file *file, json_t *head, const struct read_brief *brief)
 {
     const struct application_state *state = file->state;
@@ -272,6 +293,10 @@ static void put_coordinators(struct file *file, json_t *head, const struct read_
         file->policy->ethics ? wf_ethics_of(file->policy->ethics, brief->association) : NULL;
     bool is_decided =
         state->state > APPLICATION_UNDER_REVIEW && state->state <= APPLICATION_ENDORSED;
+    put_way(file, head, brief);
+    json_member(head, "can_confirm",
+                json_boolean(application_is_draft(state->state) ||
+                             application_is_with_reviewers(state->state)));
     json_member(head, "by_hand", json_boolean(brief->by_hand));
     json_member(head, "can_decide",
                 json_boolean(!brief->is_held && application_is_coordinators(file->policy, state)));

@@ -44,10 +44,13 @@ struct read_brief {
     char association[32], applicant[WF_ID_MAX + 1];
     char rater[WF_ID_MAX + 1];    /* the first who is awaited */
     char troubled[WF_ID_MAX + 1]; /* the last who was not reached or did not answer */
+    char claimed[WF_ID_MAX + 1];  /* the first provider whose category only the application gives */
+    int32_t bar;                  /* SANCTION_... */
+    wf_date registered_under;
     enum application_state_id state;
     int32_t category, age_line, exam_step, trouble;
     int32_t ratings, awaited, against, reviewer_count;
-    bool by_hand, is_scored, is_held;
+    bool by_hand, is_scored, is_held, is_contested;
     wf_time since, due, awaited_since, troubled_since, overtaken_at;
     wf_time rated_at[APPLICATION_RATERS];
     wf_date registered_on, applied_on, submitted_on, endorsed_on, deferred_on, answer_by, essays_on;
@@ -69,7 +72,7 @@ struct read_place {
     const char *stage;
     const char *wait;   /* what for */
     const char *side;   /* who can move it: "me", "applicant", "rater", "reviewer", "exam", or "" */
-    const char *person; /* the rater or reviewer, or NULL */
+    const char *person; /* the rater, provider, or reviewer, or NULL */
     wf_time since;
     wf_date due; /* 0: none */
 };

@@ -78,8 +78,8 @@ bool requirements_is_open_claim(const struct application_state *state,
 
 bool requirements_confirm_claims(const struct wf_association *association, wf_date registered_under)
 {
-    const struct wf_edition *first = application_first_edition(association, registered_under);
-    return first && first->rsc_claims_confirmed;
+    const struct wf_edition *edition = application_first_edition(association, registered_under);
+    return edition && edition->rsc_claims_confirmed;
 }
 
 /* ---- who may provide ---- */

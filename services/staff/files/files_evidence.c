@@ -51,7 +51,9 @@ static void add_words(struct staff_page *page, const json_t *file, json_t *requi
                          : amount(page, file, unit, have));
     model_flag(requirement, "is_limit", strcmp(unit, "persons-at-most") == 0);
     model_flag(requirement, "needs_reading",
-               files_is(requirement, "code", "ratings") && files_flag(file, "has_against"));
+               (files_is(requirement, "code", "ratings") ||
+                files_is(requirement, "code", "new-ratings")) &&
+                   files_flag(file, "has_against"));
     if (json_object_get(requirement, "through_day"))
         model_say(requirement, "there", TEXT_THROUGH,
                   {"date", staff_text_in(requirement, "through_day")});
@@ -89,14 +91,17 @@ bool files_add_evidence(struct staff_page *page, json_t *file)
                *code = json_object_get(requirement, "code");
         add_words(page, file, requirement);
         met += files_flag(requirement, "met");
-        if (!files_flag(requirement, "met") && !files_find(missing, "value", code))
+        if (!files_flag(requirement, "met") && !files_flag(requirement, "is_binding") &&
+            !files_find(missing, "value", code))
             files_append(missing,
                          json_pack("{s:O s:s}", "value", code, "label", label_of(requirement)));
     }
-    model_flag(file, "has_missing", json_array_size(missing) > 0);
+    model_flag(file, "has_missing", met < (int64_t)json_array_size(requirements));
+    model_flag(file, "can_waive", json_array_size(missing) > 0);
     files_set(file, "missing", missing);
     model_number(file, "met_count", met);
     model_number(file, "requirement_count", (int64_t)json_array_size(requirements));
+    model_text(file, "sanction_part", staff_render(page, "files_sanction.html", file));
     model_text(file, "evidence_part", staff_render(page, "files_evidence.html", file));
     return true;
 }

@@ -52,6 +52,19 @@ static void add_point(json_t *points, const char *anchor, const char *text)
     files_append(points, json_pack("{s:s s:s}", "anchor", anchor, "text", text));
 }
 
+static void add_claims(struct staff_page *page, const json_t *file, json_t *points)
+{
+    const json_t *entries = json_object_get(file, "entries");
+    for (size_t i = 0; files_flag(file, "is_open") && i < json_array_size(entries); i++) {
+        const json_t *entry = json_array_get(entries, i);
+        const char *text =
+            staff_say(page, TEXT_POINT_CLAIM, {"person", staff_text_in(entry, "provider_name")});
+        if (json_object_get(entry, "claim") &&
+            !files_find(points, "text", staff_keep(page, json_string(text))))
+            add_point(points, "evidence", text);
+    }
+}
+
 /* What needs judgment. */
 static json_t *points_of(struct staff_page *page, const json_t *file)
 {
@@ -67,6 +80,7 @@ static json_t *points_of(struct staff_page *page, const json_t *file)
                           files_flag(rater, "is_against") ? TEXT_POINT_AGAINST : TEXT_POINT_LOW,
                           {"person", staff_text_in(rater, "rater_name")}));
     }
+    add_claims(page, file, points);
     if (files_flag(file, "split") && files_flag(file, "is_in_review"))
         add_point(points, "reviews", TEXT_SPLIT);
     if (files_flag(file, "has_missing") &&

@@ -252,7 +252,10 @@ static void draw(const struct filling *filling, const struct row *form)
     files_set(model, "fields", fields);
     model_text(model, "heading", form->label);
     model_say(model, "lead", form->hint, {"rater", staff_text_in(model, "rater_name")},
-              {"item", staff_text_in(model, "text")}, {"date", staff_text_in(model, "last_day")});
+              {"item", staff_text_in(model, "text")}, {"date", staff_text_in(model, "last_day")},
+              {"provider", staff_text_in(model, "provider_name")},
+              {"claim", staff_text_in(model, "claim")},
+              {"route", files_name("route", staff_text_in(model, "route"))});
     model_text(model, "button", form->button);
     model_text(model, "back", form->source);
     model_flag(model, "narrow", true);

@@ -1,0 +1,154 @@
+#!/usr/bin/python3
+"""Applications know the standing: sanctions, returns against a rater, and providers who need a confirmation."""
+import os
+import signal
+
+from files_house import MASS, files_house
+from story import application
+from system import wait_until
+
+TODAY = f"/staff/{MASS}/today"
+COLORADO = "CoAIMH"
+
+
+def sees(page, *phrases, status=200):
+    assert page.status == status and all(phrase in page.text for phrase in phrases), (phrases, page.status, page.text)
+    return page
+
+
+def about(house, case, what, **data):
+    return house.office.event(what, f"person/{case.person}", association=MASS, **data)
+
+
+def sanction(house, case, days=0):
+    return about(house, case, "standing.sanction.reported", reportedOn=house.office.day(days))
+
+
+def lift(house, case):
+    return about(house, case, "standing.sanction.lifted", liftedOn=house.office.day())
+
+
+def told(house, case, kind):
+    return house.office.told(f"application/{case.id}", "application." + kind)
+
+
+def is_listed(house, case):
+    return case.name in house.system.doors.registry_names(MASS)
+
+
+def approve(robin, case, **fields):
+    check = robin.get(case.url + "/decision").submit("Continue", decision="approve", reason="All is well.", **fields)
+    return sees(check.submit("Record it"), "recorded: Approve")
+
+
+def a_sanction_comes_before_the_first_fee(house, robin):
+    case = application(500, "portal")
+    case.name, case.email, case.url = "Sasha Sample", "applicant500@home.example", f"/staff/{MASS}/applications/{case.id}"
+    opening = case.opening()
+    first = next(place for place, event in enumerate(opening) if "application.registered" in event["type"])
+    house.office.tell(*opening[:first], sanction(house, case))
+    house.office.tell(opening[first])
+    assert "do not pay any fee" in house.letter(case.email, "on hold")
+    assert not house.letters(case.email, "$")
+    assert [data["waitsFor"] for data in told(house, case, "sanction.changed")] == ["lift"]
+    sees(robin.get(TODAY), "A sanction holds up the application of Sasha Sample")
+    for page in ("", "/enter", "/do/payment"):
+        sees(robin.get(case.url + page), "A sanction is in force.", "ask for no fee")
+    sees(robin.get(case.url + "/do/submit").submit("Submit it"), "once the licensing board has lifted it", status=422)
+    house.office.tell(lift(house, case))
+    assert "for the registration fee" in house.letter(case.email, "is open")
+    assert "Sasha Sample" not in robin.get(TODAY).text
+
+
+def a_sanction_overtakes_an_approval(house, robin):
+    """Renewal has not seen the sanction yet when the hold ends, so the application cannot know of it."""
+    case = house.submitted("Remy Instance")
+    approve(robin, case)
+    house.pass_time("29m")
+    renewal = house.system.pid("renewal.0")
+    assert renewal > 1, "renewal is not running, and a signal to -1 would reach every process"
+    os.kill(renewal, signal.SIGSTOP)
+    try:
+        house.system.doors.publish("portal", [sanction(house, case)])
+        offset = int(house.system.redis("GET", "wf:clock", raw=True))
+        house.system.redis("SET", "wf:clock", str(offset + 120_000))
+        wait_until("the approval", lambda: house.read(case)["state"] == "endorsed")
+    finally:
+        os.kill(renewal, signal.SIGCONT)
+    house.letter(case.email, "on hold")
+    house.system.wait_quiet()
+    assert house.read(case)["state"] != "endorsed" and not is_listed(house, case)
+    assert not told(house, case, "endorsed") and not house.letters(case.email, "Congratulations")
+    house.office.tell(lift(house, case))
+    house.letter(case.email, "Congratulations")
+    assert len(told(house, case, "endorsed")) == 1 and is_listed(house, case)
+    return case
+
+
+def register_return(house, case, raters_recommend):
+    office, subject = house.office, "application/return-1"
+    case.id, case.url = "return-1", f"/staff/{MASS}/applications/return-1"
+    office.tell(
+        office.event("application.registered", subject, association=MASS, personId=case.person, category=case.category,
+                     ageLine=case.age_line, returning=True, registeredOn=office.day()),
+        office.event("application.fee.paid", subject, paymentId="p", kind="FEE_PROCESSING", amountMinor=50000,
+                     currency="USD", paidOn=office.day()),
+        *(office.event(f"application.{what}.signed", subject, version="2024", signedOn=office.day())
+          for what in ("ethics", "agreement")),
+        *(office.event("application.rating.received", subject, raterId=rater.id, role=rater.role, keptBy="office",
+                       receivedOn=office.day(), recommended=recommends)
+          for rater, recommends in zip(case.raters, raters_recommend)))
+
+
+def a_return_needs_the_lift_the_statement_and_a_decision(house, robin, case):
+    house.pass_time("2d")
+    robin.sign_in()
+    house.office.tell(sanction(house, case))
+    register_return(house, case, (True, True, False))
+    house.office.tell(lift(house, case))
+    assert [data["waitsFor"] for data in told(house, case, "sanction.changed")] == ["lift", "statement"]
+    sees(robin.get(case.url + "/do/submit").submit("Submit it"), "needs the statement on sanctions", status=422)
+    sees(robin.get(case.url).follow("Enter the statement").submit("Save the statement"), "Entered a statement")
+    house.system.wait_quiet()
+    sees(robin.get(case.url + "/do/submit"), "waits for your decision").submit("Submit it")
+    sees(robin.get(TODAY), "Remy Instance waits for your decision", "1 rater does not recommend")
+    sees(approve(robin, case, read="yes").submit("Undo"), "Undone.")
+    house.pass_time()
+    assert not is_listed(house, case) and not house.letters(case.email, "Welcome back")
+    approve(robin, case, read="yes")
+    house.pass_time()
+    assert house.letter(case.email, "Welcome back") and is_listed(house, case)
+    robin.get(case.url + "/correction").submit("Take it back", reason="I misread the rating.")
+    house.pass_time()
+    assert not is_listed(house, case)
+    sees(robin.get(case.url), "Record a decision")
+    assert house.system.doors.ctl("decision", "explain", "application/return-1")["agrees"]
+
+
+def the_coordinator_confirms_a_provider(house):
+    house.system.add_portal("west", COLORADO)
+    case = application(601, "west", association=COLORADO, region="US-CO")
+    case.category, url = "FS", f"/staff/{COLORADO}/applications/{case.id}"
+    house.system.doors.publish("west", [event for event in case.opening() if "endorsement.verified" not in event["type"]])
+    house.system.wait_quiet()
+    casey, today = house.workspace.add("coordinator", COLORADO, name="Casey Example"), f"/staff/{COLORADO}/today"
+    sees(casey.get(today), "needs your confirmation", case.raters[0].name)
+    form = sees(casey.get(url), "Only the application says").follow("Confirm the provider")
+    sees(form, case.raters[0].name, "Mentor")
+    confirmed = sees(form.submit("Confirm the provider", reason="On Michigan's registry."), "The provider is confirmed.")
+    assert "Not counted" not in confirmed.text and "needs your confirmation" not in casey.get(today).text
+    sees(casey.get(url + "/exceptions").submit("Undo"), "Only the application says")
+    sees(casey.get(today), "needs your confirmation")
+
+
+def main():
+    with files_house() as house:
+        robin = house.workspace.add("coordinator", MASS, name="Pat Example")
+        endorsed = a_sanction_overtakes_an_approval(house, robin)
+        a_sanction_comes_before_the_first_fee(house, robin)
+        a_return_needs_the_lift_the_statement_and_a_decision(house, robin, endorsed)
+        the_coordinator_confirms_a_provider(house)
+        assert not house.system.doors.ctl("dead", "list")
+
+
+main()
