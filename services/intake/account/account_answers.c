@@ -2,6 +2,7 @@
 #include "account.h"
 
 #include "own_case.h"
+#include "person_cards.h"
 #include "telling.h"
 #include "wf_json.h"
 #include "wf_people.h"
@@ -142,7 +143,8 @@ int account_names_answer(void *service, struct wf_worker *worker, const Protobuf
             (question->role != STAFF_OPERATIONS || wf_is_staff_account(person)))
             json_array_append_new(rows, json_pack("{s:s}", "id", person));
     }
-    if (add_names(service, rows, "id", error))
+    if (add_names(service, rows, "id", error) ||
+        person_cards_limit(service, question->association, rows, error))
         return -1;
     wf_json_dump(rows, reply);
     return 0;

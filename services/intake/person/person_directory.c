@@ -1,6 +1,8 @@
 #include "person_directory.h"
 
 #include "intake_service.h"
+#include "person_belonging_core.h"
+#include "person_check.h"
 #include "person_codec.h"
 #include "wf_arena.h"
 #include "wf_log.h"
@@ -44,19 +46,55 @@ static void add_word(struct wf_buffer *words, const char *word)
         wf_buffer_format(words, "%s ", word);
 }
 
-static const char *list_associations(const struct person_state *state, struct wf_buffer *words)
+static void list_associations(const struct intake *intake, const struct person_state *state,
+                              struct person_entry *entry)
 {
-    if (state->state != PERSON_KNOWN)
-        return "";
-    for (int32_t i = 0; i < state->portal_count; i++)
-        add_word(words, state->portals[i].association);
-    for (int32_t i = 0; i < state->standing_count; i++)
-        add_word(words, state->standings[i].association);
-    for (int32_t i = 0; i < state->membership_count; i++)
-        add_word(words, state->memberships[i].association);
+    struct person_associations near, keeper_serves;
+    struct wf_buffer listed = {0}, open_to = {0};
+    person_served_by(intake, state->keeper, &keeper_serves);
+    person_associations(state, &near);
+    for (int32_t i = 0; i < keeper_serves.count; i++)
+        person_associations_add(&near, keeper_serves.ids[i]);
+    for (int32_t i = 0; i < near.count && state->state == PERSON_KNOWN; i++) {
+        enum person_tie tie = person_tie_to(state, near.ids[i], &keeper_serves);
+        if (tie >= PERSON_ENTERED)
+            wf_buffer_format(&open_to, "%s ", near.ids[i]);
+        if (tie == PERSON_ENTERED ? person_enrolment_at(state, near.ids[i]) != NULL
+                                  : tie > PERSON_STRANGER)
+            wf_buffer_format(&listed, "%s ", near.ids[i]);
+    }
+    entry->associations = g_strdup(wf_buffer_string(&listed));
+    entry->open_to = g_strdup(wf_buffer_string(&open_to));
+    wf_buffer_fini(&listed);
+    wf_buffer_fini(&open_to);
+}
+
+/* Everything that person_tie_to() and person_doubt_at() depend on, as one text. */
+static const char *say_ties(const struct person_state *state, struct wf_buffer *words)
+{
+    struct person_associations all;
+    person_associations_on_record(state, &all);
+    wf_buffer_format(words, "%d %s %d ", state->state, state->keeper, state->known.named_count);
+    for (int32_t i = 0; i < all.count; i++)
+        wf_buffer_format(words, "%s:%d:%d ", all.ids[i], person_belongs_to(state, all.ids[i]),
+                         person_doubt_at(state, all.ids[i], &all));
     for (int32_t i = 0; i < state->enrolment_count; i++)
         add_word(words, state->enrolments[i].association);
+    for (int32_t i = 0; i < state->known.claim_count; i++) {
+        const struct person_claim *claim = &state->known.claims[i];
+        wf_buffer_format(words, "%s:%d:%d ", person_claim_party(claim), claim->finding,
+                         claim->is_ruled);
+    }
+    for (int32_t i = 0; i < state->link_count && all.count > 1; i++) {
+        if (state->links[i].role == LINKED_APPLICANT)
+            wf_buffer_format(words, "%s ", state->links[i].application);
+    }
     return wf_buffer_string(words);
+}
+
+bool person_entry_is_open_to(const struct person_entry *entry, const char *association)
+{
+    return has_word(entry->open_to, association);
 }
 
 bool person_entry_is_at(const struct person_entry *entry, const char *association)
@@ -149,8 +187,9 @@ const GSList *person_directory_ever_at(const struct intake *intake, const char *
 static void free_entry(void *item)
 {
     struct person_entry *entry = item;
-    const char *const texts[] = {entry->id,    entry->name,   entry->email,        entry->sort_key,
-                                 entry->place, entry->postal, entry->associations, entry->joined};
+    const char *const texts[] = {entry->id,           entry->name,   entry->email,
+                                 entry->sort_key,     entry->place,  entry->postal,
+                                 entry->associations, entry->joined, entry->open_to};
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
         explicit_bzero((char *)texts[i], strlen(texts[i]));
         g_free((char *)texts[i]);
@@ -176,18 +215,17 @@ static void read_profile(struct person_entry *entry, struct wf_bytes packed)
     wf_arena_fini(&arena);
 }
 
-static void put_entry(struct person_directory *directory, const struct wf_person_card *card,
+static void put_entry(const struct intake *intake, const struct wf_person_card *card,
                       struct wf_bytes profile, GPtrArray *addresses)
 {
+    struct person_directory *directory = intake->directory;
     const struct person_entry *old = g_hash_table_lookup(directory->entries, card->id);
     struct person_entry *entry = g_new(struct person_entry, 1);
-    struct wf_buffer words = {0};
     *entry = (struct person_entry){.id = g_strdup(card->id),
                                    .name = g_strdup(card->name),
                                    .email = g_strdup(card->email),
-                                   .sort_key = wf_name_last_first(card->name),
-                                   .associations =
-                                       g_strdup(list_associations(&directory->state, &words))};
+                                   .sort_key = wf_name_last_first(card->name)};
+    list_associations(intake, &directory->state, entry);
     entry->addressed_at = directory->state.addressed_at;
     entry->joined = g_strdup(directory->state.joined);
     entry->addresses = g_ptr_array_ref(addresses);
@@ -200,7 +238,6 @@ static void put_entry(struct person_directory *directory, const struct wf_person
     entry->name_id = wf_names_add(directory->names, entry->name, entry);
     (void)g_hash_table_replace(directory->entries, (char *)entry->id, entry);
     g_ptr_array_set_size(directory->sorted, 0);
-    wf_buffer_fini(&words);
 }
 
 /* A damaged record keeps its name, but is on no association's list. */
@@ -227,7 +264,7 @@ static int take_person(struct intake *intake, const struct wf_load *load,
         wf_people_open(wf_worker_store(intake->worker), intake->person_key, load->id, "profile",
                        sealed->value, &profile, error))
         return -1;
-    put_entry(intake->directory, card, wf_buffer_bytes(&profile), addresses);
+    put_entry(intake, card, wf_buffer_bytes(&profile), addresses);
     if (profile.data)
         explicit_bzero(profile.data, profile.length);
     wf_buffer_fini(&profile);
@@ -255,7 +292,8 @@ static int take_people(void *intake, const struct wf_load *loads, size_t count,
     struct wf_person_card *cards = g_new0(struct wf_person_card, count);
     for (size_t i = 0; i < count; i++)
         (void)g_strlcpy(cards[i].id, loads[i].id, sizeof cards[i].id);
-    int result = read_cards(intake, cards, count, error);
+    int result =
+        person_check_refresh(intake, error) || read_cards(intake, cards, count, error) ? -1 : 0;
     for (size_t i = 0; result == 0 && i < count; i++)
         result = take_person(intake, &loads[i], &cards[i], error);
     explicit_bzero(cards, count * sizeof *cards);
@@ -263,14 +301,14 @@ static int take_people(void *intake, const struct wf_load *loads, size_t count,
     return result;
 }
 
-static const struct wf_mirror_source source = {
+const struct wf_mirror_source person_directory_source = {
     "person", "directory", {"people", "person-portals"}, take_people};
 
 int person_directory_refresh(struct intake *intake, struct wf_error *error)
 {
     if (!intake->directory) {
         struct person_directory *directory = g_new0(struct person_directory, 1);
-        directory->mirror = wf_mirror_create(&source, intake);
+        directory->mirror = wf_mirror_create(&person_directory_source, intake);
         directory->entries = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, free_entry);
         directory->sorted = g_ptr_array_new();
         directory->addresses = g_hash_table_new_full(g_str_hash, g_str_equal, free_address, NULL);
@@ -322,8 +360,8 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
         memcmp(&before->email, &after->email, sizeof after->email) != 0 ||
         memcmp(&before->profile, &after->profile, sizeof after->profile) != 0 ||
         strcmp(before->joined, after->joined) != 0 ||
-        strcmp(list_associations(before, &were), list_associations(after, &are)) != 0)
-        wf_mirror_touch(plan, &source, id);
+        strcmp(say_ties(before, &were), say_ties(after, &are)) != 0)
+        wf_mirror_touch(plan, &person_directory_source, id);
     keep_earlier_address(plan, id, before, after);
     wf_buffer_fini(&were);
     wf_buffer_fini(&are);
@@ -333,7 +371,7 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
 
 const struct person_entry *person_directory_get(const struct intake *intake, const char *id)
 {
-    static const struct person_entry unknown = {"", "", "", "", "", "", "", "", NULL, 0, 0};
+    static const struct person_entry unknown = {"", "", "", "", "", "", "", "", "", NULL, 0, 0};
     const struct person_entry *entry = g_hash_table_lookup(intake->directory->entries, id);
     return entry ? entry : &unknown;
 }

@@ -5,6 +5,7 @@
 #define PERSON_DIRECTORY_H
 
 #include "wf_domain.h"
+#include "wf_mirror.h"
 #include "wf_names.h"
 
 #include <glib.h>
@@ -18,6 +19,7 @@ struct person_entry {
     const char *sort_key;       /* for strcmp: last name first */
     const char *place, *postal; /* the first place and mailing address of the profile */
     const char *associations;   /* use person_entry_is_at */
+    const char *open_to;        /* use person_entry_is_open_to */
     const char *joined;         /* the record in which this one continues */
     GPtrArray *addresses;       /* use person_directory_ever_at */
     wf_time addressed_at;       /* as in struct person_state */
@@ -38,9 +40,16 @@ int person_entry_order(const void *left, const void *right);
 /* All entries, by last name. */
 const struct person_entry *const *person_directory_sorted(const struct intake *intake,
                                                           size_t *count);
-/* True for the association's applicants, endorsed people, members, and reviewers, unless the record was
- * erased or joined to another. */
+/* True for those on the association's list: the people who belong to it, and the reviewers whom its portal entered.
+ * False once the record is erased or joined to another. */
 bool person_entry_is_at(const struct person_entry *entry, const char *association);
+/* True if the association may see the email and home address: of its own people, and of all whom its portal entered. */
+bool person_entry_is_open_to(const struct person_entry *entry, const char *association);
+/* Stands in the place of an email address that an association may not see. */
+#define PERSON_EMAIL_WITHHELD "(kept by another association)"
+
+/* Its stamps follow every change of whose person someone is, so other views can share them. */
+extern const struct wf_mirror_source person_directory_source;
 
 void person_directory_plan(struct wf_plan *plan, const char *id, const struct person_state *before,
                            const struct person_state *after);

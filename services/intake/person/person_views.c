@@ -14,6 +14,7 @@ enum { NEAR_MAX = 10, DOUBLES_MAX = 20, MATCHES_MAX = 5, PROVIDERS_MAX = 50, NEW
 struct viewing {
     const struct intake *intake;
     const char *association;
+    bool is_staff; /* or the gateway, which checks a person's link against their address */
     struct person_state *state; /* room to read one record */
 };
 
@@ -47,11 +48,23 @@ static int load_state(const struct viewing *viewing, const char *id, struct wf_e
     return result;
 }
 
-static json_t *row_json(const struct person_entry *entry)
+static bool is_open(const struct viewing *viewing, const struct person_entry *entry)
 {
+    return !viewing->is_staff || person_entry_is_open_to(entry, viewing->association);
+}
+
+static const char *email_of(const struct viewing *viewing, const struct person_entry *entry)
+{
+    return is_open(viewing, entry) || !entry->email[0] ? entry->email : PERSON_EMAIL_WITHHELD;
+}
+
+static json_t *row_json(const struct viewing *viewing, const struct person_entry *entry)
+{
+    bool shows = is_open(viewing, entry);
     return json_pack("{s:s s:s s:s s:s* s:s* s:o*}", "id", entry->id, "name", entry->name, "email",
-                     entry->email, "place", entry->place[0] ? entry->place : NULL, "postal",
-                     entry->postal[0] ? entry->postal : NULL, "addressedAt",
+                     email_of(viewing, entry), "place",
+                     shows && entry->place[0] ? entry->place : NULL, "postal",
+                     shows && entry->postal[0] ? entry->postal : NULL, "addressedAt",
                      entry->addressed_at ? json_integer(entry->addressed_at) : NULL);
 }
 
@@ -59,6 +72,8 @@ static json_t *row_json(const struct person_entry *entry)
 
 struct search {
     const char *association; /* NULL: all */
+    bool
+        is_secret; /* staff typed an address, which must not find someone whose address they cannot see */
     enum wf_name_match wanted;
     GPtrArray *entries;
 };
@@ -67,6 +82,7 @@ static void take_found(void *context, void *entry, enum wf_name_match match)
 {
     struct search *search = context;
     if (match == search->wanted &&
+        (!search->is_secret || person_entry_is_open_to(entry, search->association)) &&
         (!search->association || person_entry_is_at(entry, search->association)))
         g_ptr_array_add(search->entries, entry);
 }
@@ -74,7 +90,8 @@ static void take_found(void *context, void *entry, enum wf_name_match match)
 static GPtrArray *find(const struct viewing *viewing, const char *association, const char *typed,
                        enum wf_name_match wanted)
 {
-    struct search search = {association, wanted, g_ptr_array_new()};
+    struct search search = {association, association && viewing->is_staff && strchr(typed, '@'),
+                            wanted, g_ptr_array_new()};
     if (typed[0])
         person_directory_search(viewing->intake, typed, take_found, &search);
     g_ptr_array_sort(search.entries, person_entry_order);
@@ -128,7 +145,7 @@ static json_t *view_rows(void *viewing, const json_t *asked, struct wf_error *er
         const struct person_entry *entry = own_entry(viewing, *id);
         if (!entry)
             continue;
-        json_t *row = row_json(entry);
+        json_t *row = row_json(viewing, entry);
         if (entry->name[0] && has_namesake(viewing, entry))
             (void)json_object_set_new(row, "hasNamesake", json_true());
         (void)json_object_set_new(rows, *id, row);
@@ -147,7 +164,7 @@ static json_t *view_doubles(void *viewing, const json_t *asked, struct wf_error 
         const struct person_entry *entry = entries->pdata[i];
         char *email = g_ascii_strdown(entry->email, -1);
         const struct person_entry *first = g_hash_table_lookup(seen, email);
-        if (first && email[0])
+        if (first && email[0] && is_open(viewing, first) && is_open(viewing, entry))
             (void)json_array_append_new(pairs, json_pack("{s:s s:s s:s}", "id", first->id, "name",
                                                          first->name, "other", entry->id));
         (void)g_hash_table_insert(seen, email, (void *)entry);
@@ -191,7 +208,7 @@ static json_t *view_one(void *context, const json_t *asked, struct wf_error *err
     wf_date until =
         person_member_until(viewing->intake->policy.book, viewing->state, viewing->association,
                             wf_time_to_utc_date(wf_worker_now(viewing->intake->worker)));
-    json_t *person = row_json(entry);
+    json_t *person = row_json(viewing, entry);
     (void)json_object_update_new(person, json_pack("{s:i s:b s:o}", "memberUntil",
                                                    until == WF_NO_DATE ? 0 : until, "hasPortal",
                                                    viewing->state->keeper[0] != '\0', "hours",
@@ -258,19 +275,19 @@ static bool may_use_id(const struct viewing *viewing, const json_t *row)
     return !holder->id[0] || (has_email && !holder->associations[0]);
 }
 
-static void add_matches(json_t *matches, const GPtrArray *entries, const char *name,
-                        const char *email)
+static void add_matches(const struct viewing *viewing, json_t *matches, const GPtrArray *entries,
+                        const char *name, const char *email)
 {
     for (guint i = 0; i < entries->len && json_object_size(matches) < MATCHES_MAX; i++) {
         const struct person_entry *entry = entries->pdata[i];
         bool has_name = name[0] && wf_name_compare(name, entry->name) == WF_NAME_MATCHES &&
                         wf_name_compare(entry->name, name) != WF_NAME_OTHER;
-        bool has_email = email[0] && g_ascii_strcasecmp(entry->email, email) == 0;
+        bool has_email = email[0] && g_ascii_strcasecmp(email_of(viewing, entry), email) == 0;
         if (has_name || has_email)
             (void)json_object_set_new(matches, entry->id,
                                       json_pack("{s:s s:s s:b s:b}", "name", entry->name, "email",
-                                                entry->email, "hasName", has_name, "hasEmail",
-                                                has_email));
+                                                email_of(viewing, entry), "hasName", has_name,
+                                                "hasEmail", has_email));
     }
 }
 
@@ -283,8 +300,8 @@ static json_t *match_json(const struct viewing *viewing, const json_t *row)
                                           : new_id(viewing, name, email);
     const struct person_entry *there = own_entry(viewing, json_string_value(id));
     json_t *matches = json_object();
-    add_matches(matches, addressed, name, email);
-    add_matches(matches, named, name, email);
+    add_matches(viewing, matches, addressed, name, email);
+    add_matches(viewing, matches, named, name, email);
     return json_pack("{s:o s:b s:b s:o}", "id", id, "isThere", there != NULL, "isIncomplete",
                      there && (!there->name[0] || !there->email[0]), "matches", matches);
 }
@@ -316,7 +333,7 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
     if (person_directory_refresh(service, error))
         return -1;
     struct person_state *room = g_new(struct person_state, 1);
-    struct viewing viewing = {service, question->association, room};
+    struct viewing viewing = {service, question->association, question->account[0] != '\0', room};
     int result = wf_view_answer(views, &viewing, question, reply, error);
     g_free(room);
     return result;

@@ -1,0 +1,64 @@
+#include "person_cards.h"
+
+#include "intake_service.h"
+#include "person_belonging_core.h"
+#include "person_check.h"
+#include "person_codec.h"
+#include "person_directory.h"
+#include "telling.h"
+#include "wf_staff.h"
+
+#include <glib.h>
+#include <string.h>
+
+static const char *text_in(const json_t *row, const char *name)
+{
+    return json_string_value(json_object_get(row, name));
+}
+
+static void limit(json_t *row, bool shows_name, bool shows_email)
+{
+    if (!shows_name)
+        json_member(row, "name", json_string(""));
+    if (!shows_email && text_in(row, "email")[0])
+        json_member(row, "email", json_string(PERSON_EMAIL_WITHHELD));
+}
+
+/* A damaged record reads as no one's. */
+static int read_person(struct intake *intake, const struct wf_load *load,
+                       struct person_state *state, struct wf_error *error)
+{
+    struct wf_error damage = {0};
+    char joined[WF_ID_MAX + 1];
+    memset(state, 0, sizeof *state);
+    if (person_read(&load->fields, state, &damage))
+        memset(state, 0, sizeof *state);
+    memcpy(joined, state->joined, sizeof joined);
+    return joined[0] ? person_check_read(intake, joined, state, error) : 0;
+}
+
+int person_cards_limit(struct intake *intake, const char *association, json_t *rows,
+                       struct wf_error *error)
+{
+    size_t count = json_array_size(rows);
+    g_autofree struct wf_load *loads = g_new0(struct wf_load, count + 1);
+    g_autofree struct person_state *state = g_malloc(sizeof *state);
+    for (size_t i = 0; i < count; i++)
+        loads[i] = (struct wf_load){.kind = "person", .id = text_in(json_array_get(rows, i), "id")};
+    int result = person_check_refresh(intake, error);
+    if (result == 0 && count > 0)
+        result = wf_store_load(wf_worker_store(intake->worker), loads, count, error);
+    for (size_t i = 0; i < count; i++) {
+        struct person_associations keeper_serves;
+        json_t *row = json_array_get(rows, i);
+        if (wf_is_staff_account(loads[i].id)) {
+            limit(row, true, false);
+        } else if (result == 0 && (result = read_person(intake, &loads[i], state, error)) == 0) {
+            person_served_by(intake, state->keeper, &keeper_serves);
+            limit(row, person_shows_name(state, association, &keeper_serves),
+                  person_tie_to(state, association, &keeper_serves) >= PERSON_ENTERED);
+        }
+        wf_fields_fini(&loads[i].fields);
+    }
+    return result;
+}

@@ -1,0 +1,15 @@
+/* person_cards.h - what an association's staff may read of the people whom their pages name.  SPEC 3.11. */
+#ifndef PERSON_CARDS_H
+#define PERSON_CARDS_H
+
+#include "wf_error.h"
+
+#include <jansson.h>
+
+struct intake;
+
+/* Takes out of each row {id, name, email} what the association may not see. */
+int person_cards_limit(struct intake *intake, const char *association, json_t *rows,
+                       struct wf_error *error) WF_MUST_CHECK;
+
+#endif
