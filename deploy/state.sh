@@ -108,11 +108,28 @@ admin_redis() {
         redis-cli --no-auth-warning -s "$run_dir/redis.sock" --user admin "$@"
 }
 
+# An inactive registry that a new store has from its first day needs no coordinator's confirmation
+# (common/face/wf_face.h).  An own policy file hides the shipped one of its name.
+note_inactive_registries() {
+    local folders folder file
+    local -A seen
+    IFS=: read -ra folders <<<"$(folder_list policy_dir)"
+    for folder in "${folders[@]}"; do
+        for file in "$folder"/*.conf; do
+            [ -z "${seen[${file##*/}]:-}" ] || continue
+            seen[${file##*/}]=1
+            ! grep -qsE '^[^#]*shows_inactive *= *"?true' "$file" ||
+                admin_redis HSET '{intake:0}:x:h:face:inactive-from-start' "$(basename "$file" .conf)" 1 >/dev/null
+        done
+    done
+}
+
 # Makes a store that has loaded its data ready for the programs of this release.
 open_store() {
     refuse_newer "$(admin_redis GET wf:format)"
     admin_redis -e FUNCTION LOAD REPLACE "$(cat "$share/redis/endorse.lua")" >/dev/null ||
         { stop_all; fail 78 "Redis refused $share/redis/endorse.lua"; }
+    [ -n "$(admin_redis GET wf:listed)" ] || [ -n "$(admin_redis KEYS '{*')" ] || note_inactive_registries
     [ -n "$(admin_redis GET wf:listed)" ] ||
         admin_redis -e EVAL "$(cat "$share/redis/list-applications.lua")" 0 >/dev/null ||
         { stop_all; fail 78 "Redis refused $share/redis/list-applications.lua"; }

@@ -106,3 +106,22 @@ const struct wf_ethics *wf_ethics_of(const struct wf_ethics_book *book, const ch
     }
     return network;
 }
+
+static void say_versions_of(const struct wf_ethics *code, struct wf_buffer *out)
+{
+    wf_buffer_format(out, "%s%s%s", code->version, code->earlier[0] ? " " : "", code->earlier);
+}
+
+void wf_ethics_say_versions(const struct wf_ethics_book *book, const char *association,
+                            struct wf_buffer *out)
+{
+    if (!book)
+        return;
+    const struct wf_ethics *own = wf_ethics_of(book, association),
+                           *network = wf_ethics_of(book, "network");
+    say_versions_of(own, out);
+    if (own == network)
+        return;
+    wf_buffer_text(out, " ");
+    say_versions_of(network, out);
+}

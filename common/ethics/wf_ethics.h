@@ -13,6 +13,7 @@
 #ifndef WF_ETHICS_H
 #define WF_ETHICS_H
 
+#include "wf_bytes.h"
 #include "wf_error.h"
 
 #include <stdbool.h>
@@ -44,6 +45,11 @@ int wf_ethics_read(const char *folder, struct wf_ethics_book *book,
                    struct wf_error *error) WF_MUST_CHECK;
 /* The association's own, else the network's; never NULL for a book that was read. */
 const struct wf_ethics *wf_ethics_of(const struct wf_ethics_book *book, const char *association);
+
+/* Appends the versions that count at an association, a space between two, the one in force first.  Without a
+ * book, nothing. */
+void wf_ethics_say_versions(const struct wf_ethics_book *book, const char *association,
+                            struct wf_buffer *out);
 
 /* ---- pure, for the cores ---- */
 

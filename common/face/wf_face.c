@@ -56,6 +56,36 @@ static void take_detail(void *context, struct wf_bytes member, struct wf_bytes v
     }
     if (is(member, "version"))
         face->version = (uint32_t)strtoul(text, NULL, 10);
+    if (is(member, "inactive-list"))
+        face->inactive_list = is(value, "shown") ? WF_INACTIVE_LIST_SHOWN : WF_INACTIVE_LIST_HIDDEN;
+}
+
+struct from_start {
+    const char *association;
+    bool is_found;
+};
+
+static void take_from_start(void *context, struct wf_bytes member, struct wf_bytes value)
+{
+    struct from_start *wanted = context;
+    (void)value;
+    wanted->is_found |= is(member, wanted->association);
+}
+
+/* The inactive registry takes both the policy and, unless it was there from the start, a coordinator. */
+static int settle_inactive_list(struct wf_store *intake, const struct wf_association *association,
+                                struct wf_face *face, struct wf_error *error)
+{
+    struct from_start wanted = {.association = association->id};
+    if (!association->shows_inactive && face->inactive_list == WF_INACTIVE_LIST_SHOWN)
+        face->inactive_list = WF_INACTIVE_LIST_HIDDEN;
+    if (!association->shows_inactive || face->inactive_list != WF_INACTIVE_LIST_UNDECIDED)
+        return 0;
+    int result =
+        wf_store_hash(intake, 0, WF_FACE_INACTIVE_FROM_START, take_from_start, &wanted, error);
+    if (wanted.is_found)
+        face->inactive_list = WF_INACTIVE_LIST_SHOWN;
+    return result;
 }
 
 int wf_face_read(struct wf_store *intake, const struct wf_association *association,
@@ -63,7 +93,8 @@ int wf_face_read(struct wf_store *intake, const struct wf_association *associati
 {
     wf_face_default(association, face);
     face->reply_to[0] = '\0';
-    if (read_index(intake, WF_FACE_DETAILS, association->id, take_detail, face, error)) {
+    if (read_index(intake, WF_FACE_DETAILS, association->id, take_detail, face, error) ||
+        settle_inactive_list(intake, association, face, error)) {
         wf_face_default(association, face);
         return -1;
     }

@@ -11,7 +11,7 @@
 
 /* The policy's defaults alone. */
 void wf_face_default(const struct wf_association *association, struct wf_face *face);
-/* The face as of now, in one round trip.  On an error, *face has the defaults. */
+/* The face as of now, in one round trip, or two for an inactive registry.  On an error, *face has the defaults. */
 int wf_face_read(struct wf_store *intake, const struct wf_association *association,
                  struct wf_face *face, struct wf_error *error) WF_MUST_CHECK;
 
@@ -43,8 +43,12 @@ int wf_face_wording(struct wf_store *intake, const char *id, struct wf_buffer *t
                     bool *has_draft, struct wf_error *error) WF_MUST_CHECK;
 
 /* The hash indexes that intake writes, each in the partition of the ID that follows its name. */
-#define WF_FACE_DETAILS "face:details:" /* those of wf_face_fields.def, "logo", and "version" */
+#define WF_FACE_DETAILS                                                                            \
+    "face:details:" /* those of wf_face_fields.def, "logo", "version", "inactive-list" */
 #define WF_FACE_LOGO "face:logo:"       /* "value": the file */
 #define WF_FACE_WORDING "face:wording:" /* "value": the text in use; "draft": there is one */
+/* In partition 0, written by deploy/state.sh into a new store: each association whose policy had an inactive
+ * registry from the first day.  No one there needs to confirm it. */
+#define WF_FACE_INACTIVE_FROM_START "face:inactive-from-start"
 
 #endif

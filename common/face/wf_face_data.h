@@ -7,6 +7,13 @@
 
 enum { WF_FACE_LOGO_MAX = 100 * 1000, WF_FACE_TAG = 17, WF_FACE_WORDING_MAX = 8000 };
 
+/* Whether the public sees the inactive registry.  Stored. */
+enum wf_inactive_list {
+    WF_INACTIVE_LIST_UNDECIDED,
+    WF_INACTIVE_LIST_SHOWN,
+    WF_INACTIVE_LIST_HIDDEN
+};
+
 struct wf_face {
     char name[96];
     struct wf_contact contact;
@@ -16,7 +23,9 @@ struct wf_face {
      * white text; `dark_color` is its tint for a dark page, under dark text. */
     char color[WF_COLOR], dark_color[WF_COLOR];
     char logo[WF_FACE_TAG]; /* hexadecimal digits that change with the picture; "": no logo */
-    uint32_t version;       /* counts the workspace's changes */
+    enum wf_inactive_list
+        inactive_list; /* as read, never SHOWN without the policy's `shows_inactive` */
+    uint32_t version;  /* counts the workspace's changes */
 };
 
 #endif

@@ -150,6 +150,11 @@ static void write_values(const struct courier *courier, const struct mail_letter
     if (look->association)
         wf_buffer_format(&out[VALUE_REGISTRY_LINK], "%s/registry/%s", courier->public_url,
                          mail->association);
+    bool shows_inactive = look->face.inactive_list == WF_INACTIVE_LIST_SHOWN;
+    wf_buffer_text(&out[VALUE_REGISTRY],
+                   wf_in(look->locale, shows_inactive ? TEXT_ACTIVE_REGISTRY : TEXT_REGISTRY));
+    if (shows_inactive)
+        wf_buffer_text(&out[VALUE_INACTIVE_REGISTRY], wf_in(look->locale, TEXT_INACTIVE_REGISTRY));
     write_entry_link(courier, mail, &out[VALUE_ENTRY_LINK]);
     write_signature(look, &out[VALUE_SIGNATURE]);
     write_contact(look, &out[VALUE_CONTACT]);

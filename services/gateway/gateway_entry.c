@@ -62,10 +62,11 @@ void serve_entry(void *context, const struct wf_http_request *request,
     bool has_ended = registry_shown(entry) == WF_SHOWN_NOT;
     visit.frame.title = is_active ? title : ended;
     visit.frame.picture = is_active ? picture : NULL;
-    visit.frame.is_unlisted = has_ended;
+    visit.frame.is_unlisted = !is_active;
     visit.frame.script = "entry.js";
     add_code(visit.model, member(&visit, "url"));
-    add_sharing(&visit, entry);
+    if (is_active)
+        add_sharing(&visit, entry);
     /* Scripts take 404 to mean "not on the registry". */
     visit_show(&visit, has_ended ? 404 : 200, NULL);
 }

@@ -38,14 +38,15 @@ static const char *text_of(const struct http_form *form, const char *name)
     return text ? text : "";
 }
 
-/* The status filter can only narrow what the association shows. */
+/* Inactive names come only when asked for, since callers take a name on the plain list to be endorsed.  While the
+ * inactive registry is off, it is empty. */
 static bool status_of(struct look *look)
 {
-    bool shows_inactive = look->association->shows_inactive;
     look->status = text_of(&look->query_form, "status");
-    look->query.status = *look->status ? look->status : shows_inactive ? "" : "active";
-    return !*look->status || strcmp(look->status, "active") == 0 ||
-           (shows_inactive && strcmp(look->status, "inactive") == 0);
+    bool is_all = strcmp(look->status, "all") == 0;
+    look->query.status = is_all ? "" : *look->status ? look->status : "active";
+    return strcmp(look->query.status, "active") == 0 ||
+           (look->association->shows_inactive && (is_all || strcmp(look->status, "inactive") == 0));
 }
 
 /* Returns false for an unknown association (*field is NULL) or an invalid parameter (*field names it). */
@@ -126,6 +127,8 @@ static void serve_list(struct gateway *gateway, const struct wf_http_request *re
         look_do(&look);
         struct registry_page page = page_of(gateway, &look, visit.frame.locale);
         page.is_embedded = is_embedded;
+        /* Search engines would keep the names after the list is turned off. */
+        visit.frame.is_unlisted |= strcmp(look.query.status, "active") != 0;
         (void)json_object_update_new(visit.model, registry_page_model(&page));
         visit_show(&visit, 200, NULL);
     }

@@ -34,7 +34,10 @@ static void search(struct visit *visit, const char *name, size_t page)
     g_autofree char *escaped = g_uri_escape_string(name, NULL, FALSE);
     struct registry_query query = {.name = name, .limit = page * REGISTRY_SEARCH_ROWS};
     for (int i = 0; i < policies->count; i++) {
-        query.status = policies->associations[i].shows_inactive ? "" : "active";
+        query.status = registry_feed_shows_inactive(&visit->gateway->registry, policies,
+                                                    &policies->associations[i])
+                           ? ""
+                           : "active";
         registry_list_gather(visit->gateway->registry.lists[i], &query, result);
     }
     size_t first = MIN(query.limit - REGISTRY_SEARCH_ROWS, result->count);

@@ -1,5 +1,6 @@
 #include "registry_feed.h"
 
+#include "wf_face.h"
 #include "wf_people.h"
 #include "wf_say.h"
 
@@ -26,10 +27,12 @@ void registry_feed_renumber(struct registry_feed *feed, const struct wf_policy_b
                             const struct wf_policy_book *policies)
 {
     struct registry_list *lists[WF_ASSOCIATIONS_MAX] = {NULL};
+    enum wf_inactive_list inactive[WF_ASSOCIATIONS_MAX] = {WF_INACTIVE_LIST_UNDECIDED};
     for (int i = 0; i < policies->count; i++) {
         const struct wf_association *was = wf_policy_association(old, policies->associations[i].id);
         if (was) {
             lists[i] = feed->lists[was - old->associations];
+            inactive[i] = feed->inactive[was - old->associations];
             feed->lists[was - old->associations] = NULL;
             continue;
         }
@@ -39,6 +42,9 @@ void registry_feed_renumber(struct registry_feed *feed, const struct wf_policy_b
     }
     registry_feed_close(feed); /* of associations that are no more */
     memcpy(feed->lists, lists, sizeof lists);
+    memcpy(feed->inactive, inactive, sizeof inactive);
+    feed->knows_inactive = false;
+    feed->looked_at = -REGISTRY_LOOK_MS;
 }
 
 void registry_feed_close(struct registry_feed *feed)
@@ -113,6 +119,8 @@ static int read_partition(struct registry_feed *feed, const struct registry_sour
     for (int i = 0; i < sources->policies->count; i++) {
         size_t first = 0;
         size_t count = rows_of(&reading, sources->policies->associations[i].id, &first);
+        for (size_t k = first; k < first + count; k++)
+            registry_row_publish(&reading.rows[k], feed->inactive[i]);
         registry_list_put(feed->lists[i], partition, count ? &reading.rows[first] : NULL, count);
     }
     free(reading.rows);
@@ -198,13 +206,34 @@ static void compare_names(struct registry_feed *feed, const struct registry_sour
 
 /* ---- the turn ---- */
 
+/* Without the policy's word no one can change it, so those associations are read once.  A change has all rows read
+ * again. */
+static int look_at_inactive(struct registry_feed *feed, const struct registry_sources *sources,
+                            struct wf_error *error)
+{
+    for (int i = 0; i < sources->policies->count; i++) {
+        const struct wf_association *association = &sources->policies->associations[i];
+        struct wf_face face;
+        if (feed->knows_inactive && !association->shows_inactive)
+            continue;
+        if (wf_face_read(sources->intake, association, &face, error) != 0)
+            return -1;
+        if (face.inactive_list != feed->inactive[i])
+            memset(feed->marks, 0, sizeof feed->marks);
+        feed->inactive[i] = face.inactive_list;
+    }
+    feed->knows_inactive = true;
+    return 0;
+}
+
 /* The mark is read before the data, so a concurrent change is read twice but never missed. */
 static int look(struct registry_feed *feed, const struct registry_sources *sources, wf_time now,
                 struct wf_error *error)
 {
     uint64_t slices[WF_PARTITIONS] = {0}, names[WF_PARTITIONS] = {0};
     if (wf_store_counts(sources->renewal, "registry-mark", slices, error) != 0 ||
-        wf_store_counts(sources->intake, "name-mark", names, error) != 0)
+        wf_store_counts(sources->intake, "name-mark", names, error) != 0 ||
+        look_at_inactive(feed, sources, error) != 0)
         return -1;
     feed->looked_at = now;
     for (unsigned i = 0; i < WF_PARTITIONS; i++)
@@ -268,6 +297,13 @@ struct registry_list *registry_feed_list(struct registry_feed *feed,
 {
     const struct wf_association *association = registry_association(policies, id);
     return association ? feed->lists[association - policies->associations] : NULL;
+}
+
+bool registry_feed_shows_inactive(const struct registry_feed *feed,
+                                  const struct wf_policy_book *policies,
+                                  const struct wf_association *association)
+{
+    return feed->inactive[association - policies->associations] == WF_INACTIVE_LIST_SHOWN;
 }
 
 uint64_t registry_feed_count(const struct registry_feed *feed)

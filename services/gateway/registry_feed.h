@@ -14,8 +14,10 @@ enum {
 };
 
 struct registry_feed {
-    struct registry_list *lists[WF_ASSOCIATIONS_MAX]; /* by the number in the policy book */
-    uint64_t marks[WF_PARTITIONS];                    /* as far as read, plus one; 0: never */
+    struct registry_list *lists[WF_ASSOCIATIONS_MAX];    /* by the number in the policy book */
+    enum wf_inactive_list inactive[WF_ASSOCIATIONS_MAX]; /* likewise */
+    bool knows_inactive;                                 /* of every association */
+    uint64_t marks[WF_PARTITIONS];                       /* as far as read, plus one; 0: never */
     uint64_t wanted[WF_PARTITIONS];
     uint64_t names[WF_PARTITIONS]; /* intake's marks, as far as names were asked for */
     bool knows_names;
@@ -44,6 +46,9 @@ wf_time registry_feed_next(const struct registry_feed *feed);
 /* The list of an association, or NULL. */
 struct registry_list *registry_feed_list(struct registry_feed *feed,
                                          const struct wf_policy_book *policies, const char *id);
+bool registry_feed_shows_inactive(const struct registry_feed *feed,
+                                  const struct wf_policy_book *policies,
+                                  const struct wf_association *association);
 uint64_t registry_feed_count(const struct registry_feed *feed);
 void registry_feed_close(struct registry_feed *feed);
 

@@ -65,10 +65,9 @@ static void add_apart(json_t *row, const struct registry_page *page,
     struct wf_buffer text = {0};
     wf_buffer_text(&text,
                    listing.shows_number ? wf_entry_number(entry->handle, number) : listing.place);
-    if (!page->query || *page->query->name || registry_has_namesake(entry)) {
+    if (is_active(entry) && (!page->query || *page->query->name || registry_has_namesake(entry))) {
         wf_buffer_text(&text, text.length ? "\n" : "");
-        wf_say(&text,
-               wf_in(page->locale, is_active(entry) ? TEXT_ENDORSED_SINCE : TEXT_INACTIVE_SINCE),
+        wf_say(&text, wf_in(page->locale, TEXT_ENDORSED_SINCE),
                {"date", wf_day(locale_of(page), entry->row.since)});
     }
     model_optional(row, "apart", wf_buffer_string(&text));
@@ -200,7 +199,7 @@ static void add_tabs(json_t *model, const struct registry_page *page)
 static void add_statuses(json_t *model, const struct registry_page *page)
 {
     static const char *const rows[][2] = {
-        {"", TEXT_ALL}, {"active", TEXT_ACTIVE}, {"inactive", TEXT_INACTIVE}};
+        {"", TEXT_ACTIVE}, {"inactive", TEXT_INACTIVE}, {"all", TEXT_ALL}};
     json_t *array = json_array();
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         json_t *row = json_object();
@@ -217,12 +216,19 @@ static void add_statuses(json_t *model, const struct registry_page *page)
         json_decref(choice);
 }
 
+static bool is_inactive_list(const struct registry_page *page)
+{
+    return g_strcmp0(page->status, "inactive") == 0;
+}
+
 static void add_empty(json_t *model, const struct registry_page *page)
 {
     json_t *empty = json_object();
-    if (page->result->all) {
+    if (page->result->all || is_inactive_list(page)) {
         model_text(empty, "heading", wf_in(page->locale, TEXT_NO_MATCHES));
-        model_text(empty, "text", wf_in(page->locale, TEXT_NO_MATCHES_HELP));
+        model_text(empty, "text",
+                   wf_in(page->locale,
+                         is_inactive_list(page) ? TEXT_NO_INACTIVE_HELP : TEXT_NO_MATCHES_HELP));
     } else {
         model_text(empty, "heading", wf_in(page->locale, TEXT_NO_NAMES));
         model_text(empty, "text", wf_in(page->locale, TEXT_NO_NAMES_HELP));
@@ -263,14 +269,17 @@ static void add_search(json_t *model, const struct registry_page *page)
     model_text(model, "query_line", gateway_line_code(query->line));
     model_flag(model, "is_embedded", page->is_embedded);
     model_flag(model, "answers_first", page->is_embedded || *query->name);
-    model_flag(model, "has_filter", query->category || (page->status && *page->status));
+    model_flag(model, "has_filter", query->category || g_strcmp0(page->status, "all") == 0);
+    model_flag(model, "is_inactive_list", is_inactive_list(page));
+    model_flag(model, "has_inactive_list", page->shows_inactive);
 }
 
 json_t *registry_page_model(const struct registry_page *page)
 {
     size_t pages = pages_of(page);
     const struct registry_query *query = page->query;
-    bool searched = *query->name || query->category || (page->status && *page->status);
+    bool searched = *query->name || query->category ||
+                    (page->status && *page->status && !is_inactive_list(page));
     json_t *model = json_object();
     add_association(model, page);
     add_search(model, page);
@@ -342,7 +351,9 @@ static void add_status(json_t *model, const struct registry_page *page,
     const char *locale = locale_of(page);
     enum wf_shown shown = registry_shown(entry);
     model_text(model, "status", wf_in(locale, words[shown].status));
-    model_say(model, "verdict", wf_in(locale, words[shown].verdict),
+    bool is_undated = shown == WF_SHOWN_NOT && entry->row.due == WF_NO_DATE;
+    model_say(model, "verdict",
+              wf_in(locale, is_undated ? TEXT_HAS_ENDED_UNDATED : words[shown].verdict),
               {"date", wf_day(locale, entry->row.due)});
     model_flag(model, "is_active", shown == WF_SHOWN_ACTIVE);
     model_flag(model, "has_ended", shown == WF_SHOWN_NOT);

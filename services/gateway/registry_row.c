@@ -3,6 +3,7 @@
 
 #include "gateway_labels.h"
 
+#include <glib.h>
 #include <string.h>
 
 /* Copies the text before `separator` and advances past it.  Use '\0' for the last part. */
@@ -47,12 +48,28 @@ static bool read_member(const char *member, struct registry_row *row)
 
 bool registry_row_read(const char *member, const char *value, struct registry_row *row)
 {
-    char since[16], due[16];
+    char since[16], due[32];
     *row = (struct registry_row){0};
     if (!read_member(member, row) || !part(&value, '|', row->status, sizeof row->status) ||
         !part(&value, '|', since, sizeof since) || !part(&value, '\0', due, sizeof due))
         return false;
+    char *mark = strchr(due, '|');
+    row->is_inactive = mark && strcmp(mark, "|inactive") == 0;
+    if (mark)
+        *mark = '\0';
     row->since = date_of(since);
     row->due = date_of(due);
     return true;
+}
+
+void registry_row_publish(struct registry_row *row, enum wf_inactive_list list)
+{
+    /* Release 0.3 wrote such rows for sanctions and leaves alone.  They are replaced before the list opens. */
+    bool is_older = strcmp(row->status, "inactive") == 0;
+    if (is_older || (row->is_inactive && list != WF_INACTIVE_LIST_UNDECIDED))
+        row->since = row->due = WF_NO_DATE;
+    if (is_older || row->is_inactive)
+        (void)g_strlcpy(row->status,
+                        row->is_inactive && list == WF_INACTIVE_LIST_SHOWN ? "inactive" : "ended",
+                        sizeof row->status);
 }

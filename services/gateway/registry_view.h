@@ -6,6 +6,7 @@
 
 #include "wf_address.h"
 #include "wf_entry.h"
+#include "wf_face_data.h"
 #include "wf_time.h"
 
 #include <stdbool.h>
@@ -30,10 +31,14 @@ struct registry_row {
     int line;                             /* proto enum AgeLine */
     char status[REGISTRY_STATUS_MAX + 1]; /* "active", "inactive", or "ended" */
     wf_date since, due;                   /* ended: `due` is the first day off the registry */
+    bool is_inactive;                     /* ended, and the inactive registry would name it */
 };
 /* Member "<association>~<person>~<CATEGORY>~<LINE>" and value "<status>|<since>|<due>" of the
  * index; false if they are not shaped so. */
 bool registry_row_read(const char *member, const char *value, struct registry_row *row);
+/* Makes it what the public may know.  Once the inactive registry is or was public, its rows have no dates, so
+ * that nothing further on can tell a lapse from a sanction. */
+void registry_row_publish(struct registry_row *row, enum wf_inactive_list list);
 
 enum registry_order { REGISTRY_BY_FULL_NAME, REGISTRY_BY_LAST_NAME, REGISTRY_ORDERS };
 enum registry_place {

@@ -94,8 +94,9 @@ static json_t *entry_model(const struct renew_visit *visit, const json_t *entry)
     enum import_topic topic =
         import_topic_of((int32_t)wf_view_number(entry, "topic"), renew_is(entry, "peer"),
                         renew_is(entry, "reviewing"));
-    const char *doubt =
-        wf_view_text(json_object_get(json_object_get(visit->standing, "notCounted"), id), "text");
+    const json_t *not_counted = json_object_get(json_object_get(visit->standing, "notCounted"), id);
+    const char *doubt = wf_view_text(not_counted, "text");
+    int64_t counted = wf_view_number(not_counted, "counted");
     int64_t from = wf_view_number(entry, "from"), until = wf_view_number(entry, "until");
     json_t *model =
         json_pack("{s:s s:s s:s s:b}", "id", id, "label", wf_in(locale, import_topic_name(topic)),
@@ -105,6 +106,10 @@ static json_t *entry_model(const struct renew_visit *visit, const json_t *entry)
                wf_hundredths(wf_view_number(entry, "training") + wf_view_number(entry, "rsc"),
                              wf_in(locale, TEXT_RENEW_HOUR), wf_in(locale, TEXT_RENEW_HOURS)));
     model_text(model, "doubt", doubt[0] ? wf_in(locale, doubt) : "");
+    model_text(model, "counted",
+               counted > 0 ? wf_hundredths(counted, wf_in(locale, TEXT_RENEW_HOUR),
+                                           wf_in(locale, TEXT_RENEW_HOURS))
+                           : "");
     put_day(visit, model, "from", from);
     put_day(visit, model, "until", until > from ? until : 0);
     return model;
@@ -185,6 +190,8 @@ void renew_show_overview(struct renew_visit *visit)
         json_pack("{s:s s:b s:b s:b s:b}", "name", wf_view_text(visit->person, "name"), "is_open",
                   is_open(visit), "is_return", renew_is(visit->standing, "isReturn"), "is_attested",
                   renew_is(visit->standing, "isAttested"), done, true);
+    model_flag(model, "is_paused", renew_is(visit->standing, "isPaused"));
+    model_flag(model, "signature_waits", wf_view_number(visit->standing, "doubtedSince") != 0);
     put_dates(visit, model);
     put_endorsements(visit, model);
     put_hours_needed(visit, model);

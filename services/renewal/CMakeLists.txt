@@ -2,7 +2,7 @@
 file(GLOB cores CONFIGURE_DEPENDS *_core.c standing_registry.c)
 file(GLOB shell CONFIGURE_DEPENDS standing_*.c)
 list(REMOVE_ITEM shell ${cores})
-wf_library(standing_core SOURCES ${cores} DEPENDS wf_core wf_policy)
+wf_library(standing_core SOURCES ${cores} DEPENDS wf_core wf_ethics wf_policy)
 wf_library(
   wf_renewal
   SOURCES ${shell}

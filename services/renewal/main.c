@@ -1,6 +1,8 @@
 /* endorse-renewal: SPEC.md.  Wiring only. */
 #include "standing_roster.h"
 
+#include "wf_config.h"
+#include "wf_ethics.h"
 #include "wf_read.h"
 #include "wf_worker.h"
 
@@ -9,16 +11,9 @@
 static const struct wf_setting settings[] = {
     {"policy_dir", WF_SETTING_TEXT, "deploy/policy", 0, 0,
      "folder of the associations' policy files"},
+    {"ethics_dir", WF_SETTING_TEXT, "", 0, 0,
+     "folder of the codes of ethics; empty: any version of a signed code counts"},
 };
-
-static int open_renewal(struct wf_worker *worker, void **service, struct wf_error *error)
-{
-    (void)worker, (void)error;
-    *service = calloc(1, sizeof(struct standing_service));
-    WF_ASSERT(*service != NULL);
-    standing_service_init(*service);
-    return 0;
-}
 
 static void close_renewal(void **service)
 {
@@ -26,6 +21,23 @@ static void close_renewal(void **service)
     standing_service_fini(*service);
     free(*service);
     *service = NULL;
+}
+
+static int open_renewal(struct wf_worker *worker, void **service, struct wf_error *error)
+{
+    const char *folder = wf_config_text(wf_worker_config(worker), "ethics_dir");
+    struct standing_service *renewal = calloc(1, sizeof *renewal);
+    WF_ASSERT(renewal != NULL);
+    standing_service_init(renewal);
+    *service = renewal;
+    if (folder[0] == '\0')
+        return 0;
+    renewal->policy.ethics = renewal->ethics = calloc(1, sizeof *renewal->ethics);
+    WF_ASSERT(renewal->ethics != NULL);
+    if (wf_ethics_read(folder, renewal->ethics, error) == 0)
+        return 0;
+    close_renewal(service);
+    return -1;
 }
 
 static void use_rules(void *service, const void *book)

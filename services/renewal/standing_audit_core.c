@@ -1,4 +1,4 @@
-/* Random audits of attested renewals: selection, result, and deadline.  SPEC 2.12. */
+/* Audits of attested renewals, drawn or opened by short hours: selection, result, and deadline.  SPEC 2.12. */
 #include "standing_rules.h"
 
 enum { PERCENT = 100, SEED_BYTES = 8 };
@@ -12,21 +12,84 @@ static uint64_t seed_of(const struct standing_event *event)
     return seed;
 }
 
-void standing_audit_draw(struct standing_work *work, const struct wf_edition *edition)
+/* Bits of the designations whose last renewal was attested, although the hours entered for it fall short. */
+static unsigned short_of_hours(const struct standing_work *work, unsigned designations)
+{
+    unsigned found = 0;
+    for (int32_t i = 0; i < work->after->designation_count; i++) {
+        struct standing_designation one = work->after->designations[i];
+        one.term = one.last;
+        if ((designations >> i & 1) == 0 || one.term.renewal_on == 0 ||
+            !standing_edition(work->association, one.term.due)->renewal_attested)
+            continue;
+        struct standing_hours hours =
+            standing_hours_for(work->policy, work->after, &one, one.term.gives_rsc);
+        if (hours.is_entered && hours.lacks != STANDING_BECAUSE_NONE)
+            found |= 1u << i;
+    }
+    return found;
+}
+
+static void open_audit(struct standing_work *work, unsigned designations, bool is_short)
 {
     struct standing *after = work->after;
-    if (edition->audit_percent == 0 || after->audit == STANDING_AUDIT_ASKED)
-        return;
-    after->audit_seed = seed_of(work->event);
-    bool drawn = (int32_t)(after->audit_seed % PERCENT) < edition->audit_percent;
-    if (!drawn && after->audit != STANDING_AUDIT_NEXT)
-        return;
+    wf_date due = after->designations[__builtin_ctz(designations)].last.due;
     after->audit = STANDING_AUDIT_ASKED;
-    after->audit_until = work->today + edition->audit_answer_days;
+    after->audit_until = work->today + standing_edition(work->association, due)->audit_answer_days;
+    after->audited_due = due;
+    after->is_audit_short = is_short;
     work->effects->audit_changed = true;
     struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_AUDIT);
-    mail->designations = work->effects->reports;
+    mail->designations = (uint16_t)designations;
     mail->until = after->audit_until;
+}
+
+/* An association that draws no audits still has those for short hours, also when one was put off. */
+void standing_audit_draw(struct standing_work *work, const struct wf_edition *edition,
+                         unsigned renewed)
+{
+    struct standing *after = work->after;
+    bool draws = edition->audit_percent > 0;
+    if (after->audit == STANDING_AUDIT_ASKED)
+        return;
+    if (draws)
+        after->audit_seed = seed_of(work->event);
+    bool is_drawn = (int32_t)(after->audit_seed % PERCENT) < edition->audit_percent;
+    bool is_owed = after->audit == STANDING_AUDIT_NEXT && (draws || after->is_audit_short);
+    bool is_short = short_of_hours(work, renewed) != 0;
+    if (is_drawn || is_owed || is_short)
+        open_audit(work, renewed, is_short);
+}
+
+/* A portal may send the hours after the form, one by one, so the count waits for the rest. */
+void standing_audit_mind(struct standing_work *work, const struct standing_activity *activity)
+{
+    for (int32_t i = 0; i < work->after->designation_count; i++) {
+        const struct standing_term *last = &work->after->designations[i].last;
+        if (activity->until < last->hours_from || activity->until > last->renewal_on ||
+            !standing_edition(work->association, last->due)->renewal_attested)
+            continue;
+        work->after->recounts = true;
+        standing_ask_later(work);
+    }
+}
+
+/* A renewal is audited once. */
+void standing_audit_recount(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    unsigned unaudited = 0;
+    if (!after->recounts)
+        return;
+    after->recounts = false;
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        const struct standing_designation *one = &after->designations[i];
+        if (one->status == STANDING_IS_ACTIVE && one->last.due != after->audited_due)
+            unaudited |= 1u << i;
+    }
+    unsigned found = after->audit < STANDING_AUDIT_ASKED ? short_of_hours(work, unaudited) : 0;
+    if (found != 0)
+        open_audit(work, found, true);
 }
 
 /* A failed audit ends the endorsements only if the policy says `audit_lapses`. */

@@ -108,13 +108,20 @@ static void check_self(struct wf_payload_reader *reader, const struct standing_e
         check_self(reader, event, from->association, NULL);                                        \
         READ_DAY(reader, event->on, from, member);                                                 \
     }
-READING_DAY(ethics, EthicsSigned, signed_on)
 READING_DAY(no_sanction, NoSanctionAttested, attested_on)
 READING_DAY(member_ended, MembershipExpired, expired_on)
 READING_DAY(sanction, SanctionReported, reported_on)
 READING_DAY(lifted, SanctionLifted, lifted_on)
 READING_DAY(retired, Retired, on)
 READING_DAY(reinstatement, ReinstatementRequested, requested_on)
+
+READING(ethics, EthicsSigned)
+{
+    check_self(reader, event, from->association, NULL);
+    READ_DAY(reader, event->on, from, signed_on);
+    PAYLOAD_FIELD(reader, event->version, ethics_signed, from, version);
+    event->is_checked = wf_is_staff(event->fact_portal);
+}
 
 READING(submitted, RenewalSubmitted)
 {

@@ -166,6 +166,28 @@ static struct wf_verdict standing_erase(struct standing_work *work)
     return wf_applied();
 }
 
+/* ---- the inactive registry (SPEC 5.1) ---- */
+
+/* Someone who is still endorsed is not listed: that could only be a lapse, and would set them apart. */
+bool standing_is_inactive(const struct standing *standing, int32_t designation)
+{
+    enum standing_status status = standing->designations[designation].status;
+    return standing->cycle.due == 0 && standing->joined_to[0] == '\0' &&
+           (status == STANDING_IS_LAPSED || status == STANDING_IS_ON_LEAVE ||
+            status == STANDING_IS_SANCTIONED);
+}
+
+bool standing_is_unindexed(const struct standing *standing)
+{
+    return !standing->is_indexed && standing_out_since(standing) != 0;
+}
+
+/* Any applied event brings the registry up to date.  This one does nothing else. */
+static struct wf_verdict standing_index(struct standing_work *work)
+{
+    return standing_is_unindexed(work->after) ? wf_applied() : wf_ignored();
+}
+
 /* ---- the grid ---- */
 
 static struct wf_verdict standing_pass_time(struct standing_work *work)
@@ -273,6 +295,8 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
         verdict = wf_applied();
     if (verdict.step != WF_APPLIED)
         return verdict;
+    standing_end_pause(&work);
+    next.is_indexed = standing_out_since(&next) != 0;
     if (next.phase != was->phase || next.phase_since == 0 ||
         (next.phase == STANDING_CURRENT && next.cycle.due != was->cycle.due))
         next.phase_since = work.today;

@@ -21,7 +21,8 @@ enum {
     STANDING_UNDO_DAYS = 30,    /* time to withdraw an import */
     STANDING_LEAVE_DAYS = 30,   /* from the reminder to the end of a leave */
     STANDING_EDITION_MAX = 31,
-    STANDING_TYPE_MAX = 64 /* a name of messages.def */
+    STANDING_VERSION_MAX = 32, /* of the Code of Ethics */
+    STANDING_TYPE_MAX = 64     /* a name of messages.def */
 };
 
 enum standing_phase {
@@ -148,6 +149,19 @@ struct standing_exception {
     wf_date due; /* of the cycle that it is for; 0: a return */
 };
 
+/* A signature on a version of the Code of Ethics that we do not know.  SPEC 2.20. */
+enum standing_doubted_state { /* stored */
+                              STANDING_DOUBTED_NONE,
+                              STANDING_DOUBTED_WAITS,
+                              STANDING_DOUBTED_ACCEPTED,
+                              STANDING_DOUBTED_REFUSED
+};
+struct standing_doubted {
+    enum standing_doubted_state state;
+    wf_date on, heard_on; /* it was signed, and it arrived */
+    char version[STANDING_VERSION_MAX + 1];
+};
+
 /* The facts of one cycle: the current one or the previous one. */
 struct standing_cycle {
     wf_date due;            /* 0: no cycle, and the signatures below are for a return */
@@ -164,6 +178,7 @@ struct standing_cycle {
         wf_date extended_until;
         int32_t given;
     } undo;
+    struct standing_doubted doubted;
 };
 
 /* The deadlines that pause while the letter announcing them is unsent.  SPEC 3.1. */
@@ -198,6 +213,10 @@ struct standing {
     enum standing_audit audit;
     wf_date audit_until; /* ASKED: the last day of its answer */
     uint64_t audit_seed; /* of the last draw; 0: none was made */
+    wf_date audited_due; /* of the last renewal that was audited; 0: none, or not known */
+    bool is_audit_short; /* that audit opened because the hours entered fall short */
+    bool recounts;       /* the hours of an attested renewal changed; look again at asks_at */
+    bool is_indexed;     /* the registry knows which designations are inactive; SPEC 5.1 */
     wf_time asks_at;     /* when to send the letter about missing items; 0: none */
     wf_time reminds_at;  /* when a coordinator's reminder leaves; 0: none is held */
     wf_time bounced_at;  /* the last letter came back; 0: it did not */
@@ -225,11 +244,13 @@ struct standing_event {
     wf_date applied_on;            /* GRANTED */
     char reference[WF_ID_MAX + 1]; /* application, payment, activity, import or exception */
     char edition[STANDING_EDITION_MAX + 1];
+    char version[STANDING_VERSION_MAX + 1]; /* ETHICS */
     int32_t fee_kind;
     int64_t amount_minor;
     char currency[4];
     bool gives_rsc;              /* SUBMITTED */
-    bool satisfied;              /* AUDIT */
+    bool satisfied;              /* AUDIT, SIGNATURE_DECIDED */
+    bool is_checked;             /* ETHICS: staff entered it, so its version needs no decision */
     bool is_return;              /* GRANTED: a reinstatement */
     bool needs_statement;        /* GRANTED: if one is owed, it stops an asked grant */
     uint32_t asked;              /* GRANTED: not 0 if the application waits for an answer */
@@ -280,7 +301,7 @@ enum standing_template {
 struct standing_mail {
     enum standing_template template;
     uint16_t designations; /* bits by index */
-    uint16_t missing;      /* WF_NEED_... of any of the designations */
+    uint16_t missing;      /* WF_NEED_... that the person owes for any of the designations */
     /* ACCEPTED, REINSTATED, RESTORED: the next due date.  An open renewal: the last day to be on time.
  * Otherwise the first day of the new status. */
     wf_date due;
@@ -303,8 +324,10 @@ struct standing_effects {
     char edition[STANDING_EDITION_MAX + 1];         /* that decided; "" if none did */
 };
 
+struct wf_ethics_book;
 struct standing_policy {
-    const struct wf_policy_book *book; /* borrowed */
+    const struct wf_policy_book *book;   /* borrowed */
+    const struct wf_ethics_book *ethics; /* borrowed; NULL: any version counts */
 };
 
 struct wf_verdict standing_step(const void *policy, const void *before, const void *event,
@@ -355,7 +378,9 @@ struct standing_hours {
     /* Bits of the activities that count as training, and as RSC. */
     uint32_t counted_training[STANDING_ACTIVITIES_MAX / 32];
     uint32_t counted_rsc[STANDING_ACTIVITIES_MAX / 32];
-    uint8_t doubts[STANDING_ACTIVITIES_MAX]; /* why an activity does not count in full */
+    uint8_t doubts[STANDING_ACTIVITIES_MAX];  /* why an activity does not count in full */
+    int32_t counted[STANDING_ACTIVITIES_MAX]; /* hundredths of each that count */
+    bool is_entered; /* an entry ends within the period, whether or not it counts */
 };
 /* Once there is a form, only hours up to its date count.  `gives_rsc` is what the form says, or
  * would say. */
@@ -379,5 +404,13 @@ wf_date standing_held_until(const struct standing *standing, int32_t designation
 /* WF_NEED_... bits that the designation lacks on a day, and the fee that is still owed. */
 uint16_t standing_missing(const struct standing_policy *policy, const struct standing *standing,
                           int32_t designation, wf_date today, int64_t *fee_missing_minor);
+/* Whether a signature of an unknown version waits in the cycle that ends on a day; 0: for a return. */
+bool standing_signature_waits(const struct standing *standing, wf_date due);
+/* Whether the next deadline waits, because nothing is missing but the decision on that signature. */
+bool standing_is_paused(const struct standing_policy *policy, const struct standing *standing);
+/* Whether the inactive registry lists a designation.  SPEC 5.1. */
+bool standing_is_inactive(const struct standing *standing, int32_t designation);
+/* Whether an earlier release left it inactive, and the registry does not know that yet. */
+bool standing_is_unindexed(const struct standing *standing);
 
 #endif

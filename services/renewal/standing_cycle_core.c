@@ -66,6 +66,14 @@ static bool may_renew(const struct standing_work *work, const struct standing_de
            (opens != 0 && work->today >= opens);
 }
 
+static void take_back_lapse(struct standing_work *work, struct standing_designation *one)
+{
+    one->overdue = false;
+    one->status = STANDING_IS_ACTIVE;
+    one->since = one->active_since;
+    standing_report(work, one);
+}
+
 static void renew(struct standing_work *work, struct standing_designation *one)
 {
     wf_date due = one->term.due;
@@ -76,11 +84,8 @@ static void renew(struct standing_work *work, struct standing_designation *one)
         cycle->paid_until = paid_until;
     one->last = one->term;
     one->term = (struct standing_term){.due = standing_next_due(work, due), .hours_from = due + 1};
-    if (one->overdue) {
-        one->overdue = false;
-        one->status = STANDING_IS_ACTIVE;
-        one->since = one->active_since;
-    }
+    if (one->overdue)
+        take_back_lapse(work, one);
     standing_report(work, one);
 }
 
@@ -107,18 +112,21 @@ static void tell_renewed(struct standing_work *work, unsigned renewed, wf_date d
     mail->designations = (uint16_t)told;
     mail->due = next;
     if (is_form)
-        standing_audit_draw(work, standing_edition(work->association, due));
+        standing_audit_draw(work, standing_edition(work->association, due), renewed);
 }
 
 static void try_cycle(struct standing_work *work, wf_date due)
 {
     unsigned complete = 0;
     for (int32_t i = 0; i < work->after->designation_count; i++) {
-        const struct standing_designation *one = &work->after->designations[i];
+        struct standing_designation *one = &work->after->designations[i];
         int64_t owed = 0;
-        if (standing_is_open(one, due) && may_renew(work, one) &&
-            standing_lacks(work, one, &owed) == 0)
+        if (!standing_is_open(one, due) || !may_renew(work, one))
+            continue;
+        if (standing_lacks(work, one, &owed) == 0)
             complete |= 1u << i;
+        else if (one->overdue && standing_lacks_only_decision(work, one))
+            take_back_lapse(work, one); /* it would not have lapsed, had the facts come in time */
     }
     for (int32_t i = 0; i < work->after->designation_count; i++) {
         if ((complete >> i & 1) != 0)
@@ -142,6 +150,18 @@ void standing_cycle_try(struct standing_work *work)
     if (due != 0)
         try_cycle(work, due);
     standing_cycle_settle(work);
+    if (after->phase == STANDING_CURRENT && after->cycle.due == last &&
+        standing_is_paused(work->policy, after))
+        standing_cycle_open(work);
+}
+
+/* No event announces that a new rule or a new release asks for less.  So the renewal is tried before each letter
+ * and each deadline.  True: that ended its cycle. */
+static bool renews_now(struct standing_work *work)
+{
+    wf_date due = work->after->cycle.due;
+    standing_cycle_try(work);
+    return work->after->cycle.due != due;
 }
 
 /* ---- time ---- */
@@ -155,7 +175,8 @@ static void lapse(struct standing_work *work)
     unsigned fallen = 0;
     for (int32_t i = 0; i < after->designation_count; i++) {
         struct standing_designation *one = &after->designations[i];
-        if (one->status != STANDING_IS_ACTIVE || one->term.due != due)
+        if (one->status != STANDING_IS_ACTIVE || one->term.due != due ||
+            standing_lacks_only_decision(work, one))
             continue;
         one->active_since = one->since;
         one->leave_on = one->leave_until = one->retired_on = one->sanctioned_on = 0;
@@ -177,8 +198,7 @@ static void lapse(struct standing_work *work)
 static struct wf_verdict time_due(struct standing_work *work)
 {
     wf_date due = work->after->cycle.due;
-    standing_cycle_try(work);
-    if (work->after->cycle.due != due)
+    if (renews_now(work))
         return wf_applied();
     if (standing_listed_until(work, due) > in_time_until(work)) {
         work->after->phase = STANDING_GRACE;
@@ -212,8 +232,7 @@ static struct wf_verdict time_current(struct standing_work *work)
     if (work->now < opening(work))
         return wf_ignored();
     standing_cycle_open(work);
-    standing_cycle_try(work);
-    if (work->after->cycle.due != due)
+    if (renews_now(work))
         return wf_applied();
     if (work->now >= midnight(work, in_time_until(work) + 1))
         return time_due(work);
@@ -231,7 +250,7 @@ static struct wf_verdict time_open(struct standing_work *work)
     if (past <= after->cycle.reminders)
         return wf_ignored();
     after->cycle.reminders = past;
-    if (work->today - after->reminded_by_hand_on >= STANDING_REMIND_DAYS)
+    if (!renews_now(work) && work->today - after->reminded_by_hand_on >= STANDING_REMIND_DAYS)
         (void)standing_cycle_mail(work, STANDING_MAIL_REMINDER, after->cycle.due);
     return wf_applied();
 }
@@ -243,20 +262,24 @@ static wf_time grace_ends(const struct standing_work *work)
 
 struct wf_verdict standing_cycle_time(struct standing_work *work)
 {
+    if (standing_is_paused(work->policy, work->after))
+        return wf_ignored();
     if (work->after->phase == STANDING_CURRENT)
         return time_current(work);
     if (work->after->phase == STANDING_OPEN)
         return time_open(work);
     if (work->now < grace_ends(work))
         return wf_ignored();
-    lapse(work);
+    if (!renews_now(work))
+        lapse(work);
     return wf_applied();
 }
 
 static wf_time cycle_deadline(const struct standing_work *work)
 {
     const struct standing *standing = work->after;
-    if (standing_waits(standing, STANDING_END_RENEWAL))
+    if (standing_waits(standing, STANDING_END_RENEWAL) ||
+        standing_is_paused(work->policy, standing))
         return WF_NEVER;
     if (standing->phase == STANDING_CURRENT)
         return opening(work);

@@ -186,29 +186,30 @@ static struct standing_cycle *cycle_on(const struct standing_work *work, wf_date
     return is_second ? second : first;
 }
 
-/* A return needs signatures dated after the endorsement became inactive.  The latest one is kept. */
-static struct wf_verdict sign_for_return(struct standing_work *work, wf_date *signed_on)
+/* A return needs signatures dated after the endorsement became inactive. */
+static enum standing_reason day_for_return(const struct standing_work *work)
 {
-    if (work->event->on < standing_out_since(work->after))
-        return standing_refuse(STANDING_BECAUSE_WINDOW_NOT_OPEN);
-    if (work->event->on <= *signed_on)
-        return wf_ignored();
-    *signed_on = work->event->on;
-    standing_try(work);
-    return wf_applied();
+    return work->event->on < standing_out_since(work->after) ? STANDING_BECAUSE_WINDOW_NOT_OPEN
+                                                             : STANDING_BECAUSE_NONE;
 }
 
-/* A renewal needs signatures dated between its opening and its last day.  The earliest one is
- * kept. */
-static struct wf_verdict sign(struct standing_work *work, struct standing_cycle *cycle,
-                              wf_date *signed_on)
+/* A renewal needs signatures dated between its opening and its last day, which waits during a pause. */
+static enum standing_reason day_for_renewal(const struct standing_work *work,
+                                            const struct standing_cycle *cycle)
 {
     wf_date on = work->event->on;
-    if (cycle->due == 0 || on > standing_last_day(work, cycle->due))
-        return standing_refuse(STANDING_BECAUSE_LAPSED);
-    if (on < standing_opens(work, cycle->due))
-        return standing_refuse(STANDING_BECAUSE_WINDOW_NOT_OPEN);
-    if (*signed_on != 0 && *signed_on <= on)
+    bool is_paused = cycle == &work->after->cycle && standing_is_paused(work->policy, work->before);
+    if (cycle->due == 0 || (on > standing_last_day(work, cycle->due) && !is_paused))
+        return STANDING_BECAUSE_LAPSED;
+    return on < standing_opens(work, cycle->due) ? STANDING_BECAUSE_WINDOW_NOT_OPEN
+                                                 : STANDING_BECAUSE_NONE;
+}
+
+/* A return keeps the latest signature, and a renewal the earliest. */
+static struct wf_verdict sign(struct standing_work *work, wf_date *signed_on, bool is_return)
+{
+    wf_date on = work->event->on;
+    if (is_return ? on <= *signed_on : *signed_on != 0 && *signed_on <= on)
         return wf_ignored();
     *signed_on = on;
     standing_try(work);
@@ -229,9 +230,19 @@ struct wf_verdict standing_sign(struct standing_work *work)
     struct standing_cycle *cycle = cycle_on(work, work->event->on);
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
-    if (is_for_return(work, cycle))
-        return sign_for_return(work, &work->after->cycle.ethics_on);
-    return sign(work, cycle, &cycle->ethics_on);
+    bool is_return = is_for_return(work, cycle);
+    enum standing_reason reason = is_return ? day_for_return(work) : day_for_renewal(work, cycle);
+    if (reason != STANDING_BECAUSE_NONE)
+        return standing_refuse(reason);
+    if (is_return)
+        cycle = &work->after->cycle;
+    if (!standing_knows_version(work))
+        return standing_doubt_signature(work, cycle);
+    if (cycle->doubted.on != 0) { /* this one takes its place, whatever was decided */
+        memset(&cycle->doubted, 0, sizeof cycle->doubted);
+        cycle->ethics_on = 0;
+    }
+    return sign(work, &cycle->ethics_on, is_return);
 }
 
 /* A return takes the statement only after a sanction, dated on or after the day it was lifted.  SPEC 2.10. */
@@ -244,13 +255,15 @@ struct wf_verdict standing_attest(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_INACTIVE);
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
-    if (!is_for_return(work, cycle))
-        return sign(work, cycle, &cycle->no_sanction_on);
-    if (!is_wanted)
+    bool is_return = is_for_return(work, cycle);
+    if (is_return && !is_wanted)
         return standing_refuse(STANDING_BECAUSE_LAPSED);
-    if (work->event->on < after->lifted_on)
+    if (is_return && work->event->on < after->lifted_on)
         return standing_refuse(STANDING_BECAUSE_SANCTIONED);
-    return sign_for_return(work, &after->cycle.no_sanction_on);
+    enum standing_reason reason = is_return ? day_for_return(work) : day_for_renewal(work, cycle);
+    if (reason != STANDING_BECAUSE_NONE)
+        return standing_refuse(reason);
+    return sign(work, is_return ? &after->cycle.no_sanction_on : &cycle->no_sanction_on, is_return);
 }
 
 /* ---- membership ---- */

@@ -59,6 +59,18 @@ static const struct record_member head[] = {
     RECORD(53, BOOL, standing, last.undo.extended_late),
     RECORD(54, INT, standing, last.undo.extended_until),
     RECORD(55, INT, standing, last.undo.given),
+    RECORD(56, INT, standing, cycle.doubted.state),
+    RECORD(57, INT, standing, cycle.doubted.on),
+    RECORD(58, INT, standing, cycle.doubted.heard_on),
+    RECORD(59, TEXT, standing, cycle.doubted.version),
+    RECORD(60, INT, standing, last.doubted.state),
+    RECORD(61, INT, standing, last.doubted.on),
+    RECORD(62, INT, standing, last.doubted.heard_on),
+    RECORD(63, TEXT, standing, last.doubted.version),
+    RECORD(64, INT, standing, audited_due),
+    RECORD(65, BOOL, standing, is_audit_short),
+    RECORD(66, BOOL, standing, recounts),
+    RECORD(67, BOOL, standing, is_indexed),
 };
 static const struct record_member designation[] = {
     RECORD(1, INT, standing_designation, category),

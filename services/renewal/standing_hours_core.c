@@ -81,8 +81,10 @@ struct wf_verdict standing_activity_keep(struct standing_work *work)
     if (after->activity_count == STANDING_ACTIVITIES_MAX)
         return standing_refuse(STANDING_BECAUSE_ACTIVITIES_FULL);
     insert(after, activity);
-    if (work->association != NULL)
+    if (work->association != NULL) {
+        standing_audit_mind(work, activity);
         standing_try(work);
+    }
     return wf_applied();
 }
 
@@ -92,26 +94,56 @@ struct wf_verdict standing_activity_drop(struct standing_work *work)
     if (place < 0)
         return wf_ignored();
     drop(work->after, place);
-    if (work->association != NULL)
+    if (work->association != NULL) {
+        standing_audit_mind(work, &work->before->activities[place]);
         standing_judge_last(work);
+    }
     return wf_applied();
+}
+
+/* ---- dividing ---- */
+
+/* The hundredths of an entry's days up to and including a day.  Each part is the difference of two such sums,
+ * so the parts add up to the whole however they are rounded. */
+static int32_t sum_through(const struct standing_activity *activity, int32_t hundredths,
+                           wf_date day)
+{
+    if (day < activity->from)
+        return 0;
+    if (day >= activity->until)
+        return hundredths;
+    return (int32_t)((int64_t)hundredths * (day - activity->from + 1) /
+                     (activity->until - activity->from + 1));
+}
+
+/* The part of an entry that falls on the days from `first` through `last`.  It may have no hours. */
+static struct standing_activity part_of(const struct standing_activity *whole, wf_date first,
+                                        wf_date last)
+{
+    struct standing_activity part = *whole;
+    part.from = whole->from > first ? whole->from : first;
+    part.until = whole->until < last ? whole->until : last;
+    part.training_hundredths = sum_through(whole, whole->training_hundredths, last) -
+                               sum_through(whole, whole->training_hundredths, first - 1);
+    part.rsc_hundredths = sum_through(whole, whole->rsc_hundredths, last) -
+                          sum_through(whole, whole->rsc_hundredths, first - 1);
+    return part;
 }
 
 /* ---- a year back, for reinstatements ---- */
 
-static bool is_of_a_year(const struct standing_work *work, const struct standing_activity *activity)
+static struct standing_activity part_of_a_year(const struct standing_work *work, int32_t place)
 {
-    return activity->from > wf_date_add_months(work->today, -YEAR) &&
-           activity->until <= work->today;
+    return part_of(&work->after->activities[place], wf_date_add_months(work->today, -YEAR) + 1,
+                   work->today);
 }
 
 int32_t standing_training_of_a_year(const struct standing_work *work)
 {
     int32_t sum = 0;
     for (int32_t i = 0; i < work->after->activity_count; i++) {
-        const struct standing_activity *activity = &work->after->activities[i];
-        if (is_of_a_year(work, activity) && !activity->reviewing)
-            sum += activity->training_hundredths;
+        if (!work->after->activities[i].reviewing)
+            sum += part_of_a_year(work, i).training_hundredths;
     }
     return sum;
 }
@@ -119,9 +151,7 @@ int32_t standing_training_of_a_year(const struct standing_work *work)
 bool standing_provider_of_a_year(const struct standing_work *work)
 {
     for (int32_t i = 0; i < work->after->activity_count; i++) {
-        const struct standing_activity *activity = &work->after->activities[i];
-        if (is_of_a_year(work, activity) && activity->provider_named &&
-            activity->rsc_hundredths > 0)
+        if (work->after->activities[i].provider_named && part_of_a_year(work, i).rsc_hundredths > 0)
             return true;
     }
     return false;
@@ -149,16 +179,19 @@ static int32_t less(int32_t a, int32_t b)
     return a < b ? a : b;
 }
 
-/* Whether an exception makes this entry count in full. */
-static bool is_excepted(const struct counting *counting, const struct standing_activity *activity)
+/* The due date of the cycle for which an exception makes this entry count in full, preferably this one; 0: none. */
+static wf_date excepted_for(const struct counting *counting,
+                            const struct standing_activity *activity)
 {
     const struct standing *standing = counting->standing;
-    for (int32_t i = 0; i < standing->exception_count; i++) {
-        if (standing->exceptions[i].due == counting->designation->term.due &&
+    wf_date due = 0;
+    for (int32_t i = 0; i < standing->exception_count && due != counting->designation->term.due;
+         i++) {
+        if (standing->exceptions[i].due != 0 &&
             strcmp(standing->exceptions[i].entry, activity->id) == 0)
-            return true;
+            due = standing->exceptions[i].due;
     }
-    return false;
+    return due;
 }
 
 static void count_training(struct counting *counting, const struct standing_activity *activity,
@@ -177,6 +210,7 @@ static void count_training(struct counting *counting, const struct standing_acti
         return;
     mark(hours->counted_training, place);
     hours->training += counted;
+    hours->counted[place] += counted;
     if (activity->topic == STANDING_TOPIC_DEI)
         hours->dei += counted;
     if (activity->topic == STANDING_TOPIC_GIVING_RSC)
@@ -204,13 +238,14 @@ static void count_rsc(struct counting *counting, const struct standing_activity 
 {
     if (activity->rsc_hundredths == 0)
         return;
-    if (!is_whole && !rsc_counts(counting, activity)) {
+    if (!is_whole && !rsc_counts(counting, &counting->standing->activities[place])) {
         counting->hours->doubts[place] =
             activity->peer ? STANDING_DOUBT_PEER : STANDING_DOUBT_PROVIDER;
         return;
     }
     mark(counting->hours->counted_rsc, place);
     counting->hours->rsc += activity->rsc_hundredths;
+    counting->hours->counted[place] += activity->rsc_hundredths;
     if (counting->first_rsc == 0 || activity->from < counting->first_rsc)
         counting->first_rsc = activity->from;
     if (activity->until > counting->last_rsc)
@@ -261,19 +296,44 @@ static enum standing_reason first_lack(const struct standing_hours *hours)
     return STANDING_BECAUSE_NONE;
 }
 
-/* Hours count through the due date or its extension, but not past the date of the form. */
+/* Hours count through the due date or its extension. */
+static wf_date last_day(const struct counting *counting)
+{
+    wf_date due = counting->designation->term.due;
+    const struct standing_cycle *cycle = standing_cycle_of(counting->standing, due);
+    return (cycle->extended_until > due ? cycle->extended_until : due) + cycle->given;
+}
+
+/* `part` is what falls within the period.  Like any entry, it must end by the date of the form. */
 static enum standing_doubt day_doubt(const struct counting *counting,
-                                     const struct standing_activity *activity)
+                                     const struct standing_activity *whole,
+                                     const struct standing_activity *part)
+{
+    wf_date form_on = counting->designation->term.renewal_on;
+    bool is_divided = part->from != whole->from || part->until != whole->until;
+    if (is_divided && part->from > part->until)
+        return part->from > whole->from ? STANDING_DOUBT_BEFORE : STANDING_DOUBT_AFTER;
+    if (is_divided && excepted_for(counting, whole) != 0)
+        return STANDING_DOUBT_ELSEWHERE;
+    if (form_on != 0 && part->until > form_on)
+        return STANDING_DOUBT_AFTER_FORM;
+    return is_divided ? STANDING_DOUBT_DIVIDED : STANDING_DOUBT_NONE;
+}
+
+static void count_entry(struct counting *counting, int32_t place)
 {
     const struct standing_term *term = &counting->designation->term;
-    const struct standing_cycle *cycle = standing_cycle_of(counting->standing, term->due);
-    wf_date last = cycle->extended_until > term->due ? cycle->extended_until : term->due;
-    if (activity->from < term->hours_from)
-        return STANDING_DOUBT_BEFORE;
-    if (activity->until > last + cycle->given)
-        return STANDING_DOUBT_AFTER;
-    return term->renewal_on != 0 && activity->until > term->renewal_on ? STANDING_DOUBT_AFTER_FORM
-                                                                       : STANDING_DOUBT_NONE;
+    const struct standing_activity *whole = &counting->standing->activities[place];
+    bool is_whole = term->due != 0 && excepted_for(counting, whole) == term->due;
+    struct standing_activity part =
+        is_whole ? *whole : part_of(whole, term->hours_from, last_day(counting));
+    enum standing_doubt doubt = is_whole ? STANDING_DOUBT_NONE : day_doubt(counting, whole, &part);
+    counting->hours->doubts[place] = (uint8_t)doubt;
+    if (doubt != STANDING_DOUBT_NONE && doubt != STANDING_DOUBT_DIVIDED)
+        return;
+    counting->hours->is_entered |= part.until == whole->until;
+    count_training(counting, &part, place, is_whole);
+    count_rsc(counting, &part, place, is_whole);
 }
 
 struct standing_hours standing_hours_for(const struct standing_policy *policy,
@@ -287,15 +347,8 @@ struct standing_hours standing_hours_for(const struct standing_policy *policy,
         return hours;
     counting.edition = standing_edition(counting.association, one->term.due);
     owe(&counting, gives_rsc);
-    for (int32_t i = 0; i < standing->activity_count; i++) {
-        const struct standing_activity *activity = &standing->activities[i];
-        bool is_whole = is_excepted(&counting, activity);
-        hours.doubts[i] = is_whole ? STANDING_DOUBT_NONE : (uint8_t)day_doubt(&counting, activity);
-        if (hours.doubts[i] != STANDING_DOUBT_NONE)
-            continue;
-        count_training(&counting, activity, i, is_whole);
-        count_rsc(&counting, activity, i, is_whole);
-    }
+    for (int32_t i = 0; i < standing->activity_count; i++)
+        count_entry(&counting, i);
     if (counting.first_rsc != 0)
         hours.rsc_months = wf_date_months_between(counting.first_rsc, counting.last_rsc + 1);
     hours.lacks = first_lack(&hours);

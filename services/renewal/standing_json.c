@@ -51,8 +51,10 @@ static json_t *rule_json(const struct standing_case *at, const Endorse__V1__Judg
                          wf_date due)
 {
     const struct standing_exception *waiver = standing_waiver(at->standing, due, rule->requirement);
-    struct standing_wording how = {
-        .at = at, .edition = standing_edition(at->association, due), .is_waived = waiver != NULL};
+    struct standing_wording how = {.at = at,
+                                   .edition = standing_edition(at->association, due),
+                                   .is_waived = waiver != NULL,
+                                   .due = due};
     enum standing_need need = standing_need_of(rule);
     json_t *object = worded_json(rule, how);
     /* Here the rule has no category in front. */
@@ -72,6 +74,22 @@ struct lists {
     json_t *requirements, *not_counted;
 };
 
+/* Divided entries come first, or those of earlier years would fill the list. */
+static void list_doubts(json_t *list, const struct standing_case *at, int32_t place,
+                        const Endorse__V1__Judgement *judgement, bool are_divided)
+{
+    for (size_t i = 0; i < judgement->n_doubts && json_array_size(list) < ENTRIES_MAX; i++) {
+        const Endorse__V1__JudgedDoubt *doubt = judgement->doubts[i];
+        int32_t part = standing_divided_part(at, place, doubt);
+        if ((part >= 0) != are_divided)
+            continue;
+        json_t *row = wf_judged_doubt_json(doubt, standing_doubt_text(doubt));
+        if (are_divided)
+            (void)json_object_set_new(row, "countedHundredths", json_integer(part));
+        (void)json_array_append_new(list, row);
+    }
+}
+
 static struct lists lists_with_form(const struct standing_case *at, int32_t place, bool gives_rsc)
 {
     Endorse__V1__Judgement *judgement = standing_judge_one(at, place, gives_rsc);
@@ -79,11 +97,8 @@ static struct lists lists_with_form(const struct standing_case *at, int32_t plac
     struct lists lists = {json_array(), json_array()};
     for (size_t i = 0; i < judgement->n_rules; i++)
         (void)json_array_append_new(lists.requirements, rule_json(at, judgement->rules[i], due));
-    for (size_t i = 0; i < judgement->n_doubts && i < ENTRIES_MAX; i++) {
-        const Endorse__V1__JudgedDoubt *doubt = judgement->doubts[i];
-        (void)json_array_append_new(lists.not_counted,
-                                    wf_judged_doubt_json(doubt, standing_doubt_text(doubt)));
-    }
+    list_doubts(lists.not_counted, at, place, judgement, true);
+    list_doubts(lists.not_counted, at, place, judgement, false);
     wf_judgement_free(judgement);
     return lists;
 }
@@ -143,10 +158,11 @@ char *standing_audit_note(const struct standing *after, const struct standing_ef
                                          [STANDING_AUDIT_FAILED] = "failed"};
     char seed[17];
     (void)snprintf(seed, sizeof seed, "%016" PRIx64, after->audit_seed);
-    return dumped(json_pack("{s:s s:s s:o s:s s:i s:s}", "association", after->association, "state",
-                            states[after->audit], "until", date_json(after->audit_until), "seed",
-                            seed, "draw", (int)(after->audit_seed % PERCENT), "edition",
-                            effects->edition));
+    return dumped(json_pack("{s:s s:s s:o s:s s:i s:s s:s*}", "association", after->association,
+                            "state", states[after->audit], "until", date_json(after->audit_until),
+                            "seed", seed, "draw", (int)(after->audit_seed % PERCENT), "edition",
+                            effects->edition, "cause",
+                            after->is_audit_short ? "hours-short" : NULL));
 }
 
 /* ---- what a portal reads: the next renewal, or the way back ---- */

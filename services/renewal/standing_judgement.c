@@ -49,6 +49,18 @@ struct standing_case standing_case_at(const struct standing_policy *policy,
     return at;
 }
 
+int32_t standing_divided_part(const struct standing_case *at, int32_t place,
+                              const Endorse__V1__JudgedDoubt *doubt)
+{
+    if (strcmp(doubt->why, doubts[STANDING_DOUBT_DIVIDED].code) != 0)
+        return -1;
+    for (int32_t i = 0; i < at->standing->activity_count; i++) {
+        if (strcmp(at->standing->activities[i].id, doubt->id) == 0)
+            return standing_hours_of(at->policy, at->standing, place, false).counted[i];
+    }
+    return -1;
+}
+
 int32_t standing_place_of_form(const struct standing *standing, const struct standing_event *event)
 {
     for (int32_t i = 0; event->kind == STANDING_ON_SUBMITTED && i < standing->designation_count;

@@ -32,6 +32,10 @@ struct standing_case {
 struct standing_case standing_case_at(const struct standing_policy *policy,
                                       const struct standing *standing, wf_time now);
 
+/* The hundredths that count of an entry that is divided between two cycles; -1 for any other doubt. */
+int32_t standing_divided_part(const struct standing_case *at, int32_t place,
+                              const Endorse__V1__JudgedDoubt *doubt);
+
 /* The index of the active designation that a submitted form is for; -1 if none, or for other events. */
 int32_t standing_place_of_form(const struct standing *standing, const struct standing_event *event);
 

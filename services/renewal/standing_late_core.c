@@ -88,11 +88,7 @@ static void give_days(struct standing_work *work, const struct standing_late *wa
         after->audit_until += days;
         work->effects->audit_changed = true;
     } else if (end == STANDING_END_LEAVE && after->leave_until != 0) {
-        after->leave_until += days;
-        for (int32_t i = 0; i < after->designation_count; i++) {
-            if (after->designations[i].status == STANDING_IS_ON_LEAVE)
-                after->designations[i].leave_until = after->leave_until;
-        }
+        standing_end_leave_on(after, after->leave_until + days);
     }
 }
 

@@ -115,6 +115,8 @@ static void fill_audit(struct letter *letter)
     wf_date until = letter->mail->until;
     put_date(letter, "until_on", until);
     put_date(letter, "records-by", until - (until - at->today) / 3);
+    if (at->standing->is_audit_short)
+        put_text(letter, "cause", TEXT_CAUSE_SHORT);
     put_date(letter, "hours-from", letter->first->last.hours_from);
     put_text(letter, "consequence",
              wf_policy_edition(at->association, until + 1)->audit_lapses ? TEXT_AUDIT_LAPSES

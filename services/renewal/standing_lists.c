@@ -15,15 +15,22 @@ enum list {
     LIST_BOUNCED,
     LIST_TO_CONFIRM,
     LIST_AUDITED,
+    LIST_SHORT,
+    LIST_TO_DECIDE,
+    LIST_INACTIVE_REGISTRY,
+    LIST_UNINDEXED,
     LIST_COUNT
 };
 
 static const char *list_name(int list)
 {
     static const char *const names[LIST_COUNT] = {
-        [LIST_ENDORSED] = "endorsed", [LIST_OWING] = "owing",     [LIST_REMINDABLE] = "remindable",
-        [LIST_HELD] = "held",         [LIST_BOUNCED] = "bounced", [LIST_TO_CONFIRM] = "to-confirm",
-        [LIST_AUDITED] = "audited"};
+        [LIST_ENDORSED] = "endorsed",     [LIST_OWING] = "owing",
+        [LIST_REMINDABLE] = "remindable", [LIST_HELD] = "held",
+        [LIST_BOUNCED] = "bounced",       [LIST_TO_CONFIRM] = "to-confirm",
+        [LIST_AUDITED] = "audited",       [LIST_SHORT] = "short",
+        [LIST_TO_DECIDE] = "to-decide",   [LIST_INACTIVE_REGISTRY] = "inactive-registry",
+        [LIST_UNINDEXED] = "unindexed"};
     return list < STANDING_STAGE_COUNT ? standing_stage_names[list] : names[list];
 }
 
@@ -44,6 +51,14 @@ static bool is_on(const struct standing_summary *summary, int list)
         return summary->is_to_confirm;
     case LIST_AUDITED:
         return summary->is_audited;
+    case LIST_SHORT:
+        return summary->is_audit_short;
+    case LIST_TO_DECIDE:
+        return summary->doubted_since != 0;
+    case LIST_INACTIVE_REGISTRY:
+        return summary->is_inactive;
+    case LIST_UNINDEXED:
+        return summary->is_unindexed;
     default:
         return (int)summary->stage == list;
     }
@@ -55,7 +70,7 @@ struct tally {
     const struct roster *roster;
     wf_date since;
     int counts[LIST_COUNT], completed;
-    wf_date due, reminded_on, waits_since, audit_until;
+    wf_date due, reminded_on, waits_since, doubted_since, audit_until;
     wf_time held_until;
     json_t *imports;
 };
@@ -100,6 +115,7 @@ static void tally_entry(void *person, void *item, void *context)
     tally->held_until = earliest(tally->held_until, summary->reminds_at);
     tally->due = (wf_date)earliest(tally->due, summary->due);
     tally->audit_until = (wf_date)earliest(tally->audit_until, summary->audit_until);
+    tally->doubted_since = (wf_date)earliest(tally->doubted_since, summary->doubted_since);
     if (summary->is_owing)
         tally->reminded_on = MAX(tally->reminded_on, summary->reminded_on);
     if (summary->is_to_confirm)
@@ -133,10 +149,11 @@ static json_t *view_summary(void *context, const json_t *asked, struct wf_error 
     g_hash_table_foreach(roster->entries, tally_entry, &tally);
     for (int list = 0; list < LIST_COUNT; list++)
         (void)json_object_set_new(counts, list_name(list), json_integer(tally.counts[list]));
-    return json_pack("{s:o s:o s:i s:i s:i s:i s:I s:o*}", "counts", counts, "imports",
+    return json_pack("{s:o s:o s:i s:i s:i s:i s:i s:I s:o*}", "counts", counts, "imports",
                      tally.imports, "auditUntil", tally.audit_until, "completed", tally.completed,
                      "remindedOn", tally.reminded_on, "toConfirmSince", tally.waits_since,
-                     "heldUntil", (json_int_t)tally.held_until, "dates",
+                     "toDecideSince", tally.doubted_since, "heldUntil",
+                     (json_int_t)tally.held_until, "dates",
                      tally.due != 0 ? dates_json(roster->at.association, tally.due) : NULL);
 }
 

@@ -154,14 +154,10 @@ static bool extend_other(struct standing_work *work, struct wf_verdict *verdict)
     }
     *end = until;
     *verdict = wf_applied();
-    if (is_audit) {
+    if (is_audit)
         work->effects->audit_changed = true;
-        return true;
-    }
-    for (int32_t i = 0; i < after->designation_count; i++) {
-        if (after->designations[i].status == STANDING_IS_ON_LEAVE)
-            after->designations[i].leave_until = until;
-    }
+    else
+        standing_end_leave_on(after, until);
     return true;
 }
 

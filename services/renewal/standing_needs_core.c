@@ -219,6 +219,15 @@ struct standing_mail *standing_mail_add(struct standing_work *work, enum standin
     return mail;
 }
 
+/* A signature that waits for the coordinator is nothing that the person owes. */
+static unsigned owes(const struct standing_work *work, const struct standing_designation *one)
+{
+    int64_t fee = 0;
+    unsigned lacks = standing_lacks(work, one, &fee);
+    return standing_signature_waits(work->after, one->term.due) ? lacks & ~(unsigned)WF_NEED_ETHICS
+                                                                : lacks;
+}
+
 static struct standing_mail needs_of(const struct standing_work *work, wf_date due)
 {
     struct standing_mail needs = {.cycle_due = due,
@@ -227,11 +236,10 @@ static struct standing_mail needs_of(const struct standing_work *work, wf_date d
                                   .listed_until = standing_listed_until(work, due)};
     for (int32_t i = 0; i < work->after->designation_count; i++) {
         const struct standing_designation *one = &work->after->designations[i];
-        int64_t owed = 0;
         if (!standing_is_open(one, due))
             continue;
         needs.designations = (uint16_t)(needs.designations | 1u << i);
-        needs.missing = (uint16_t)(needs.missing | standing_lacks(work, one, &owed));
+        needs.missing = (uint16_t)(needs.missing | owes(work, one));
         if (member_through(work, one) > needs.member_through)
             needs.member_through = member_through(work, one);
     }
@@ -255,6 +263,10 @@ struct standing_mail *standing_cycle_mail(struct standing_work *work,
                                           enum standing_template template, wf_date due)
 {
     struct standing_mail needs = needs_of(work, due);
+    for (int32_t i = 0; i < work->after->designation_count; i++) {
+        if ((needs.designations >> i & 1) != 0 && owes(work, &work->after->designations[i]) == 0)
+            needs.designations = (uint16_t)(needs.designations & ~(1u << i));
+    }
     if (needs.designations == 0)
         return NULL;
     struct standing_mail *mail = standing_mail_add(work, template);
@@ -274,6 +286,8 @@ struct wf_verdict standing_ask(struct standing_work *work)
     struct standing *after = work->after;
     wf_date due = 0;
     after->asks_at = 0;
+    standing_try(work);
+    standing_audit_recount(work);
     if (after->phase == STANDING_RETURNING)
         standing_return_mail(work);
     for (int32_t i = 0; i < after->designation_count; i++) {

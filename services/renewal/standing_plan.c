@@ -53,7 +53,11 @@ static void tell_reason(const struct standing_case *at, const struct standing_ev
     message.event_id = (char *)event->fact_event;
     message.portal = (char *)event->fact_portal;
     message.reason = (char *)(is_applied ? "" : reason->code);
-    message.text = (char *)(is_applied ? "" : reason->text);
+    struct wf_buffer text = {0};
+    wf_buffer_text(&text, reason->text);
+    if (number == STANDING_BECAUSE_ETHICS_VERSION)
+        standing_say_versions(at, &text);
+    message.text = (char *)wf_buffer_string(&text);
     message.applied = is_applied;
     message.unchanged = is_unchanged;
     struct standing_refusal refusal = {.edition = ""};
@@ -63,6 +67,7 @@ static void tell_reason(const struct standing_case *at, const struct standing_ev
         message.edition = (char *)refusal.edition;
     }
     wf_plan_send(plan, WF_MESSAGE_STANDING_FACT_REFUSED, event->person, &message.base);
+    wf_buffer_fini(&text);
     free(refusal.requirements);
     free(refusal.not_counted);
 }
@@ -162,11 +167,11 @@ static struct wf_bytes bytes_of(const char *text)
 
 /* Remembers for whoever has the link since when an entry is gone; true if that changed. */
 static bool ending_change(const struct standing *before, const struct standing *after,
-                          int32_t index, bool shows_inactive, struct wf_plan *plan)
+                          int32_t index, struct wf_plan *plan)
 {
     char member[STANDING_MEMBER_TEXT];
     char value[STANDING_VALUE_TEXT];
-    if (!standing_registry_ending(before, after, index, shows_inactive, value))
+    if (!standing_registry_ending(before, after, index, value))
         return false;
     standing_registry_member(after, index, member);
     wf_plan_index(plan, &(struct wf_index){.op = value[0] ? WF_INDEX_HASH_PUT : WF_INDEX_HASH_DROP,
@@ -178,15 +183,16 @@ static bool ending_change(const struct standing *before, const struct standing *
 
 /* Writes or drops the entry of one designation if it changed; true if it did. */
 static bool entry_change(const struct standing *before, const struct standing *after, int32_t index,
-                         bool shows_inactive, struct wf_plan *plan)
+                         struct wf_plan *plan)
 {
     char member[STANDING_MEMBER_TEXT];
     char old[STANDING_VALUE_TEXT] = "";
     char new[STANDING_VALUE_TEXT] = "";
-    bool was = index < before->designation_count &&
-               standing_registry_value(before, index, shows_inactive, old);
-    bool is = standing_registry_value(after, index, shows_inactive, new);
-    if (was == is && strcmp(old, new) == 0)
+    bool was = index < before->designation_count && standing_registry_value(before, index, old);
+    bool is = standing_registry_value(after, index, new);
+    bool is_left_over =
+        !is && standing_is_unindexed(before); /* earlier releases kept inactive ones here */
+    if (was == is && strcmp(old, new) == 0 && !is_left_over)
         return false;
     standing_registry_member(after, index, member);
     struct wf_index entry = {.op = is ? WF_INDEX_HASH_PUT : WF_INDEX_HASH_DROP,
@@ -198,15 +204,13 @@ static bool entry_change(const struct standing *before, const struct standing *a
     return true;
 }
 
-static void registry_change(const struct wf_policy_book *book, const struct standing *before,
-                            const struct standing *after, struct wf_plan *plan)
+static void registry_change(const struct standing *before, const struct standing *after,
+                            struct wf_plan *plan)
 {
-    const struct wf_association *association = wf_policy_association(book, after->association);
-    bool shows_inactive = association != NULL && association->shows_inactive;
     bool changed = false;
     for (int32_t i = 0; i < after->designation_count; i++) {
-        changed |= entry_change(before, after, i, shows_inactive, plan);
-        changed |= ending_change(before, after, i, shows_inactive, plan);
+        changed |= entry_change(before, after, i, plan);
+        changed |= ending_change(before, after, i, plan);
     }
     if (!changed)
         return;
@@ -259,7 +263,7 @@ int standing_plan(void *service, const void *before, const void *event, struct w
         if (done->recall[i][0] != '\0')
             wf_plan_send(plan, WF_MESSAGE_MAIL_WITHDRAWN, done->recall[i], &withdrawn.base);
     }
-    registry_change(policy->book, before, standing, plan);
+    registry_change(before, standing, plan);
     roster_plan(plan, before, standing);
     if (done->edition[0] != '\0')
         wf_plan_edition(plan, done->edition);

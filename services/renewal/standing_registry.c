@@ -20,39 +20,49 @@ void standing_registry_member(const struct standing *standing, int32_t designati
 }
 
 bool standing_registry_value(const struct standing *standing, int32_t designation,
-                             bool shows_inactive, char value[static STANDING_VALUE_TEXT])
+                             char value[static STANDING_VALUE_TEXT])
 {
     const struct standing_designation *one = &standing->designations[designation];
     char since[WF_DATE_TEXT];
     char due[WF_DATE_TEXT];
-    bool active = one->status == STANDING_IS_ACTIVE;
-    bool inactive = one->status == STANDING_IS_ON_LEAVE || one->status == STANDING_IS_SANCTIONED;
-    if (!active && !(inactive && shows_inactive))
+    if (one->status != STANDING_IS_ACTIVE)
         return false;
     wf_date_format(one->since, since);
     wf_date_format(standing_held_until(standing, designation), due);
-    (void)snprintf(value, STANDING_VALUE_TEXT, "%s|%s|%s", active ? "active" : "inactive", since,
-                   active ? due : "");
+    (void)snprintf(value, STANDING_VALUE_TEXT, "active|%s|%s", since, due);
     return true;
 }
 
+/* A later step, such as from a leave to a lapse, must not move the date. */
+static wf_date gone_since(const struct standing_designation *one)
+{
+    const wf_date ways[] = {one->leave_on, one->retired_on, one->sanctioned_on};
+    wf_date since = one->since;
+    for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++)
+        since = ways[i] != 0 && ways[i] < since ? ways[i] : since;
+    return since;
+}
+
 bool standing_registry_ending(const struct standing *before, const struct standing *after,
-                              int32_t designation, bool shows_inactive,
-                              char value[static STANDING_VALUE_TEXT])
+                              int32_t designation, char value[static STANDING_VALUE_TEXT])
 {
     const struct standing_designation *old = &before->designations[designation];
     const struct standing_designation *new = &after->designations[designation];
+    bool was_active = old->status == STANDING_IS_ACTIVE;
+    bool is_inactive = standing_is_inactive(after, designation);
     char since[WF_DATE_TEXT], ended[WF_DATE_TEXT];
-    if (designation >= before->designation_count || old->status == new->status)
-        return false;
-    bool was_listed = standing_registry_value(before, designation, shows_inactive, value);
-    if (standing_registry_value(after, designation, shows_inactive, value) ||
-        new->status == STANDING_IS_ERASED || new->status == STANDING_IS_NOTHING) {
-        value[0] = '\0';
-        return old->status != STANDING_IS_ACTIVE;
-    }
-    wf_date_format(old->status == STANDING_IS_ACTIVE ? old->since : old->endorsed_on, since);
-    wf_date_format(new->since, ended);
-    (void)snprintf(value, STANDING_VALUE_TEXT, "ended|%s|%s", since, ended);
-    return was_listed; /* a later step, such as from a sanction to a lapse, must not move the date */
+    value[0] = '\0';
+    if (new->status == STANDING_IS_ACTIVE || new->status == STANDING_IS_ERASED ||
+        new->status == STANDING_IS_NOTHING)
+        return designation < before->designation_count && old->status != new->status && !was_active;
+    wf_date_format(was_active               ? old->since
+                   : new->active_since != 0 ? new->active_since
+                                            : new->endorsed_on,
+                   since);
+    wf_date_format(was_active || new->status == STANDING_IS_ARCHIVED ? new->since : gone_since(new),
+                   ended);
+    (void)snprintf(value, STANDING_VALUE_TEXT, "ended|%s|%s%s", since, ended,
+                   is_inactive ? "|inactive" : "");
+    return was_active || standing_is_unindexed(before) ||
+           is_inactive != standing_is_inactive(before, designation);
 }

@@ -9,14 +9,13 @@ enum { STANDING_MEMBER_TEXT = 128, STANDING_VALUE_TEXT = 48 };
 /* "<association>~<person>~<CATEGORY>~<LINE>" */
 void standing_registry_member(const struct standing *standing, int32_t designation,
                               char member[static STANDING_MEMBER_TEXT]);
-/* "<status>|<since>|<due>"; false: the designation has no entry. */
+/* "active|<since>|<due>"; false: the designation has no entry. */
 bool standing_registry_value(const struct standing *standing, int32_t designation,
-                             bool shows_inactive, char value[static STANDING_VALUE_TEXT]);
-/* "ended|<endorsed since>|<off the registry since>" when an entry goes; "" when it comes back, is erased, or
- * was a mistake.  False: its row in `registry-ended` stays as it is. */
+                             char value[static STANDING_VALUE_TEXT]);
+/* "ended|<endorsed since>|<off the registry since>" when an entry goes, and "|inactive" behind it while the
+ * inactive registry lists it; "" when it comes back, is erased, or was a mistake.  False: its row in `registry-ended` stays as it is. */
 bool standing_registry_ending(const struct standing *before, const struct standing *after,
-                              int32_t designation, bool shows_inactive,
-                              char value[static STANDING_VALUE_TEXT]);
+                              int32_t designation, char value[static STANDING_VALUE_TEXT]);
 /* "IMH" or "ECMH"; "" for any other number. */
 const char *standing_age_line_code(int32_t age_line);
 

@@ -212,6 +212,9 @@ void standing_return_try(struct standing_work *work)
 void standing_return_mail(struct standing_work *work)
 {
     unsigned designations = 0;
+    if (standing_signature_waits(work->after, 0) &&
+        standing_return_needs(work->policy, work->after, work->today).missing == WF_NEED_ETHICS)
+        return;
     for (int32_t i = 0; i < work->after->designation_count; i++)
         designations |= can_return(&work->after->designations[i]) ? 1u << i : 0;
     tell(work, STANDING_MAIL_RETURN, designations)->until = work->after->leave_until;

@@ -61,7 +61,7 @@ uint16_t standing_lacks(const struct standing_work *work, const struct standing_
 /* The renewal uses up the payments through this day; 0 if it was free. */
 wf_date standing_paid_until(const struct standing_work *work,
                             const struct standing_designation *one);
-/* A mail about the designations whose renewal is due on a day; NULL: there are none. */
+/* A mail about the designations that owe something for the renewal due on a day; NULL: none does. */
 struct standing_mail *standing_cycle_mail(struct standing_work *work,
                                           enum standing_template template, wf_date due);
 struct standing_mail *standing_mail_add(struct standing_work *work,
@@ -91,6 +91,21 @@ struct wf_verdict standing_cut_member(struct standing_work *work);
 /* Completes the renewal or the return if it can.  Called after each fact. */
 void standing_try(struct standing_work *work);
 
+/* ---- standing_signature_core.c: SPEC 2.20 ---- */
+bool standing_knows_version(const struct standing_work *work);
+/* Keeps the event's signature for the coordinator. */
+struct wf_verdict standing_doubt_signature(struct standing_work *work,
+                                           struct standing_cycle *cycle);
+struct wf_verdict standing_decide_signature(struct standing_work *work);
+bool standing_lacks_only_decision(const struct standing_work *work,
+                                  const struct standing_designation *one);
+/* The cycle whose signature needs a decision; NULL: none does. */
+struct standing_cycle *standing_to_decide(const struct standing_work *work);
+/* That cycle, or else the latest one that had such a signature; NULL: none had. */
+struct standing_cycle *standing_doubted_cycle(const struct standing_work *work);
+/* Gives time back if the step ended a pause during which the deadline passed. */
+void standing_end_pause(struct standing_work *work);
+
 /* ---- standing_hours_core.c: SPEC 2.11 ---- */
 struct wf_verdict standing_activity_keep(struct standing_work *work);
 struct wf_verdict standing_activity_drop(struct standing_work *work);
@@ -105,7 +120,12 @@ bool standing_provider_of_a_year(const struct standing_work *work);
 wf_date standing_hours_begin(const struct standing_work *work, wf_date due);
 
 /* ---- standing_audit_core.c: SPEC 2.12 ---- */
-void standing_audit_draw(struct standing_work *work, const struct wf_edition *edition);
+/* Decides whether a renewal that was just accepted is audited. */
+void standing_audit_draw(struct standing_work *work, const struct wf_edition *edition,
+                         unsigned renewed);
+/* An entry came or went.  If it belongs to an attested renewal, that is counted again shortly. */
+void standing_audit_mind(struct standing_work *work, const struct standing_activity *activity);
+void standing_audit_recount(struct standing_work *work);
 struct wf_verdict standing_audit_answer(struct standing_work *work);
 wf_time standing_audit_ends(const struct standing_work *work);
 bool standing_audit_is_over(const struct standing_work *work);
@@ -142,13 +162,14 @@ void standing_lapse_all(struct standing_work *work);
 enum standing_phase standing_resting(const struct standing *standing);
 /* Whether a return would be the first one since a sanction. */
 bool standing_is_after_sanction(const struct standing *standing);
+void standing_end_leave_on(struct standing *standing, wf_date until);
 /* The reminder before a leave ends, then its end. */
 struct wf_verdict standing_leave_time(struct standing_work *work);
 wf_time standing_leave_deadline(const struct standing_work *work);
 
 /* ---- standing_return_core.c: SPEC 2.10 ---- */
 struct wf_verdict standing_come_back(struct standing_work *work);
-/* A mail about what the return lacks. */
+/* A mail about what the person owes for the return, if anything. */
 void standing_return_mail(struct standing_work *work);
 /* Completes a requested reinstatement once nothing is missing. */
 void standing_return_try(struct standing_work *work);

@@ -10,9 +10,12 @@
 #include "endorse/v1/events.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
 
+enum { STANDING_SENTENCE_MAX = 200 }; /* bytes that tell a portal why */
+
 struct standing_service {
     struct standing_policy policy;    /* the book, for the core */
     struct wf_arena arena;            /* for the facts inside a StandingFact */
+    struct wf_ethics_book *ethics;    /* owned; NULL: any version counts */
     struct standing_rosters *rosters; /* owned; NULL until someone asks for a list */
 };
 /* The caller lends it policy.book. */
@@ -67,11 +70,14 @@ const char *standing_locale(const void *policy, const void *state);
 void standing_say_event(const void *event, const char *locale, struct wf_buffer *out);
 void standing_say_waiting(const void *policy, const void *state, struct wf_buffer *out);
 void standing_say_waiting_on(const struct standing_case *at, struct wf_buffer *out);
+/* Appends the versions of the Code of Ethics that count, as many as fit STANDING_SENTENCE_MAX. */
+void standing_say_versions(const struct standing_case *at, struct wf_buffer *out);
 /* The sentence of a judged requirement.  If it is not met, it says what is missing. */
 struct standing_wording {
     const struct standing_case *at;
     const struct wf_edition *edition;
     bool is_return, is_waived;
+    wf_date due; /* of the renewal; 0: a return */
 };
 void standing_say_rule(const Endorse__V1__JudgedRule *rule, struct standing_wording how,
                        struct wf_buffer *out);

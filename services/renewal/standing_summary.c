@@ -42,7 +42,8 @@ static enum standing_stage stage_of(const struct standing_case *at,
     if (needs->missing != 0)
         return is_begun(at, needs) ? STANDING_STAGE_MISSING : STANDING_STAGE_NOT_BEGUN;
     if (standing->cycle.due != 0)
-        return STANDING_STAGE_COMPLETE;
+        return standing_is_paused(at->policy, standing) ? STANDING_STAGE_MISSING
+                                                        : STANDING_STAGE_COMPLETE;
     if (standing->phase == STANDING_NONE || standing->phase == STANDING_ERASED)
         return STANDING_STAGE_NONE;
     for (int32_t i = 0; i < standing->designation_count; i++) {
@@ -73,15 +74,23 @@ struct standing_summary standing_summarize(const struct standing_case *at)
                            ? standing_return_needs(at->policy, standing, at->today).missing
                            : needs.missing;
     wf_date form_on = latest_form(standing);
+    const struct standing_cycle *doubted = standing_to_decide(&view);
+    bool is_inactive = false;
+    for (int32_t i = 0; i < standing->designation_count; i++)
+        is_inactive |= standing_is_inactive(standing, i);
     return (struct standing_summary){
         .stage = stage_of(at, &needs),
         .due = owed != 0 ? owed : standing->cycle.due,
         .is_endorsed = standing->cycle.due != 0,
-        .is_owing = needs.missing != 0,
+        .is_owing = needs.missing != 0 || (owed != 0 && standing_is_paused(at->policy, standing)),
         .can_remind = standing_remind_refusal(&view) == STANDING_BECAUSE_NONE,
         .is_to_confirm = form_on != 0 && missing != 0 &&
                          (missing & ~(unsigned)(WF_NEED_FEE | WF_NEED_MEMBERSHIP)) == 0,
         .is_audited = standing->audit >= STANDING_AUDIT_ASKED,
+        .is_audit_short = standing->audit >= STANDING_AUDIT_ASKED && standing->is_audit_short,
+        .is_inactive = is_inactive,
+        .is_unindexed = standing_is_unindexed(standing),
+        .doubted_since = doubted != NULL ? doubted->doubted.heard_on : 0,
         .reminded_on = standing->reminded_on,
         .audit_until = standing->audit_until,
         .form_on = form_on,
@@ -125,6 +134,7 @@ static json_t *endorsements_json(const struct standing *standing, wf_date due)
                    one->term.renewal_on != 0 ? one->term.renewal_on : one->last.renewal_on);
         put_flag(row, "isDue", is_due);
         put_flag(row, "isOverdue", one->overdue);
+        put_flag(row, "isInactive", standing_is_inactive(standing, i));
         put_flag(row, "isReplaceable", one->unreleased);
         (void)json_array_append_new(all, row);
     }
@@ -157,6 +167,8 @@ json_t *standing_row_json(const struct standing_case *at, wf_time now)
     put_number(row, "auditUntil", summary.audit_until);
     put_flag(row, "isOwing", summary.is_owing);
     put_flag(row, "isAudited", summary.is_audited);
+    put_number(row, "doubtedSince", summary.doubted_since);
+    put_flag(row, "isPaused", standing_is_paused(at->policy, at->standing));
     put_flag(row, "isUrgent", standing_is_urgent(&view));
     return row;
 }
@@ -186,14 +198,16 @@ static json_t *needs_json(const Endorse__V1__Judgement *judgement)
     return needs;
 }
 
-static json_t *doubts_json(const Endorse__V1__Judgement *judgement)
+static json_t *doubts_json(const struct standing_case *at, int32_t place,
+                           const Endorse__V1__Judgement *judgement)
 {
     json_t *doubts = json_object();
     for (size_t i = 0; i < judgement->n_doubts; i++) {
         const Endorse__V1__JudgedDoubt *doubt = judgement->doubts[i];
-        (void)json_object_set_new(
-            doubts, doubt->id,
-            json_pack("{s:s s:s}", "why", doubt->why, "text", standing_doubt_text(doubt)));
+        json_t *row = json_pack("{s:s s:s}", "why", doubt->why, "text", standing_doubt_text(doubt));
+        int32_t part = standing_divided_part(at, place, doubt);
+        put_number(row, "counted", part > 0 ? part : 0);
+        (void)json_object_set_new(doubts, doubt->id, row);
     }
     return doubts;
 }
@@ -210,7 +224,9 @@ static void put_renewal(json_t *detail, const struct standing_case *at, wf_date 
         (void)json_object_del(rules,
                               standing_need_rows[STANDING_NEED_FORM].code); /* exempt or waived */
     (void)json_object_set_new(detail, "needs", rules);
-    (void)json_object_set_new(detail, "notCounted", doubts_json(judgement));
+    (void)json_object_set_new(
+        detail, "notCounted",
+        doubts_json(at, (int32_t)(first - at->standing->designations), judgement));
     put_number(detail, "opensOn", standing_opens(&view, due));
     put_number(detail, "hoursFrom", first->term.hours_from);
     put_number(detail, "memberThrough", needs.member_through);
@@ -260,6 +276,20 @@ static void put_facts(json_t *detail, const struct standing *standing)
     (void)json_object_set_new(detail, "hoursKnown", hours);
 }
 
+static void put_signature(json_t *detail, const struct standing_case *at)
+{
+    static const char *const states[] = {[STANDING_DOUBTED_WAITS] = "waits",
+                                         [STANDING_DOUBTED_ACCEPTED] = "accepted",
+                                         [STANDING_DOUBTED_REFUSED] = "refused"};
+    struct standing_work view = standing_view(at->policy, at->standing, at->today);
+    const struct standing_cycle *cycle = standing_doubted_cycle(&view);
+    if (cycle != NULL)
+        (void)json_object_set_new(detail, "signature",
+                                  json_pack("{s:s s:s s:i}", "state", states[cycle->doubted.state],
+                                            "version", cycle->doubted.version, "on",
+                                            cycle->doubted.on));
+}
+
 json_t *standing_detail_json(const struct standing_case *at, wf_time now)
 {
     const struct standing *standing = at->standing;
@@ -280,6 +310,7 @@ json_t *standing_detail_json(const struct standing_case *at, wf_time now)
     put_flag(detail, "givesRsc", standing->gives_rsc);
     put_flag(detail, "isUnreleased", standing_is_unreleased(standing));
     put_facts(detail, standing);
+    put_signature(detail, at);
     return detail;
 }
 

@@ -28,7 +28,9 @@ struct standing_summary {
     wf_date due; /* of the renewal that is owed, or else of the next one */
     bool is_endorsed, is_owing, can_remind;
     bool is_to_confirm; /* the person has done their part: only membership or payment is missing */
-    bool is_audited;
+    bool is_audited, is_audit_short;
+    bool is_inactive, is_unindexed; /* for the inactive registry */
+    wf_date doubted_since;          /* a signature waits for the coordinator; 0: none does */
     wf_date reminded_on, audit_until, form_on;
     wf_time reminds_at, bounced_at;
 };

@@ -264,9 +264,24 @@ struct wf_verdict standing_retire(struct standing_work *work)
 
 /* ---- the end of a leave ---- */
 
+void standing_end_leave_on(struct standing *standing, wf_date until)
+{
+    standing->leave_until = until;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        if (standing->designations[i].status == STANDING_IS_ON_LEAVE)
+            standing->designations[i].leave_until = until;
+    }
+}
+
+static bool leave_waits(const struct standing_work *work)
+{
+    return standing_waits(work->after, STANDING_END_LEAVE) ||
+           standing_is_paused(work->policy, work->after);
+}
+
 static wf_time leave_ends(const struct standing_work *work)
 {
-    if (standing_waits(work->after, STANDING_END_LEAVE))
+    if (leave_waits(work))
         return WF_NEVER;
     return wf_policy_midnight(work->policy->book, work->association, work->after->leave_until + 1);
 }
@@ -277,7 +292,7 @@ wf_time standing_leave_deadline(const struct standing_work *work)
     const struct standing *standing = work->after;
     wf_date day = standing->leave_until - STANDING_LEAVE_DAYS;
     if (standing->reminded_of == standing->leave_until || day <= standing->phase_since ||
-        standing_waits(standing, STANDING_END_LEAVE))
+        leave_waits(work))
         return leave_ends(work);
     return wf_policy_midnight(work->policy->book, work->association, day) + STANDING_MORNING;
 }
@@ -296,6 +311,9 @@ struct wf_verdict standing_leave_time(struct standing_work *work)
 {
     if (work->now < standing_leave_deadline(work))
         return wf_ignored();
+    standing_return_try(work); /* the rules may ask for less by now */
+    if (work->after->leave_until == 0)
+        return wf_applied();
     if (work->now < leave_ends(work))
         return remind_of_leave(work);
     wf_date since = work->after->leave_until + 1;

@@ -1,7 +1,9 @@
 /* A standing in words: lists of what is missing, and the story.  No names: the courier adds those. */
+#include "standing_rules.h"
 #include "standing_service.h"
 
 #include "wf_category_names.h"
+#include "wf_ethics.h"
 #include "wf_locale.h"
 #include "wf_say.h"
 
@@ -127,6 +129,15 @@ static void list_fee(struct standing_items *items, const struct standing_case *a
             {"amount", wf_money(at->association->locale, edition->currency, wf_judged_short(gap))});
 }
 
+/* The person is not asked for a signature while one of theirs waits for the coordinator. */
+static void list_ethics(struct standing_items *items, const struct standing_case *at,
+                        const Endorse__V1__Judgement *judgement, wf_date due)
+{
+    enum standing_doubted_state state = standing_cycle_of(at->standing, due)->doubted.state;
+    list_text(items, gap_of(judgement, STANDING_NEED_ETHICS) && state != STANDING_DOUBTED_WAITS,
+              state == STANDING_DOUBTED_REFUSED ? TEXT_ETHICS_REFUSED : TEXT_ETHICS);
+}
+
 /* A judgement shows the form and the hours even where they are not required, so the core's `missing` says
  * whether to ask for them. */
 struct standing_items standing_renewal_items(const struct standing_case *at,
@@ -141,7 +152,7 @@ struct standing_items standing_renewal_items(const struct standing_case *at,
     if (!edition->renewal_attested &&
         (about->missing & (WF_NEED_SUBMISSION | WF_NEED_TRAINING | WF_NEED_RSC)) != 0)
         list_renewal_hours(&items, judgement);
-    list_text(&items, gap_of(judgement, STANDING_NEED_ETHICS), TEXT_ETHICS);
+    list_ethics(&items, at, judgement, about->cycle_due);
     list_text(&items, gap_of(judgement, STANDING_NEED_NO_SANCTION), TEXT_NO_SANCTION);
     list_text(&items, gap_of(judgement, STANDING_NEED_AUDIT), TEXT_AUDIT);
     list_fee(&items, at, edition, gap_of(judgement, STANDING_NEED_FEE),
@@ -176,7 +187,7 @@ struct standing_items standing_return_items(const struct standing_case *at)
     Endorse__V1__Judgement *judgement = standing_judge_return(at, &needs);
     list_hours(&items, gap_of(judgement, STANDING_NEED_TRAINING), TEXT_RETURN_TRAINING);
     list_text(&items, gap_of(judgement, STANDING_NEED_RSC), TEXT_RETURN_PROVIDER);
-    list_text(&items, gap_of(judgement, STANDING_NEED_ETHICS), TEXT_ETHICS);
+    list_ethics(&items, at, judgement, 0);
     list_text(&items, gap_of(judgement, STANDING_NEED_NO_SANCTION), TEXT_NO_SANCTION);
     list_fee(&items, at, edition, gap_of(judgement, STANDING_NEED_FEE), TEXT_RETURN_FEE);
     list_text(&items, gap_of(judgement, STANDING_NEED_MEMBERSHIP), TEXT_MEMBERSHIP_NOW);
@@ -202,7 +213,8 @@ void standing_say_event(const void *event, const char *locale, struct wf_buffer 
     const struct standing_event *what = event;
     wf_say(out, texts[what->kind], {"category", wf_category_name(what->category, what->age_line)},
            {"amount", wf_money(locale, what->currency, what->amount_minor)},
-           {"until", wf_day(locale, what->until)});
+           {"until", wf_day(locale, what->until)},
+           {"decided", what->satisfied ? TEXT_ACCEPTED : TEXT_REFUSED});
 }
 
 static wf_date opening_of(const struct standing_case *at)
@@ -253,6 +265,8 @@ static struct wf_buffer *then(struct wf_buffer *out)
 static void say_more(const struct standing_case *at, struct wf_buffer *out)
 {
     const struct standing *standing = at->standing;
+    struct standing_work view = standing_view(at->policy, standing, at->today);
+    const struct standing_cycle *doubted = standing_to_decide(&view);
     wf_date missed = 0;
     bool is_unsent = false;
     for (int32_t i = 0; i < standing->designation_count && missed == 0; i++)
@@ -266,8 +280,12 @@ static void say_more(const struct standing_case *at, struct wf_buffer *out)
     }
     if (standing->audit == STANDING_AUDIT_ASKED)
         wf_say(then(out), TEXT_AUDIT_ASKED, {"until", day_at(at, standing->audit_until)});
+    if (standing->audit == STANDING_AUDIT_ASKED && standing->is_audit_short)
+        wf_buffer_text(then(out), TEXT_AUDIT_SHORT);
     if (standing->audit == STANDING_AUDIT_FAILED)
         wf_buffer_text(then(out), TEXT_AUDIT_FAILED);
+    if (doubted != NULL)
+        wf_say(then(out), TEXT_SIGNATURE_WAITS, {"version", doubted->doubted.version});
     if (is_unsent)
         wf_buffer_text(then(out), TEXT_LETTER_UNSENT);
 }
@@ -285,7 +303,10 @@ void standing_say_waiting_on(const struct standing_case *at, struct wf_buffer *o
         wf_buffer_text(out, TEXT_NO_POLICY);
         return;
     }
-    say_state(at, out);
+    if (standing_is_paused(at->policy, standing))
+        wf_buffer_text(out, TEXT_PAUSED);
+    else
+        say_state(at, out);
     say_more(at, out);
 }
 
@@ -298,6 +319,23 @@ void standing_say_waiting(const void *policy, const void *state, struct wf_buffe
 }
 
 /* ---- one requirement ---- */
+
+/* The current version comes first, so it always fits. */
+void standing_say_versions(const struct standing_case *at, struct wf_buffer *out)
+{
+    struct wf_buffer all = {0};
+    wf_ethics_say_versions(at->policy->ethics, at->standing->association, &all);
+    wf_buffer_text(then(out), TEXT_VERSIONS);
+    for (const char *version = wf_buffer_string(&all); *version != '\0';
+         version += strspn(version, " ")) {
+        size_t length = strcspn(version, " ");
+        if (out->length + 1 + length > STANDING_SENTENCE_MAX)
+            break;
+        wf_buffer_append(then(out), version, length);
+        version += length;
+    }
+    wf_buffer_fini(&all);
+}
 
 static void list_lack(struct standing_items *items, const Endorse__V1__JudgedRule *rule,
                       struct standing_wording how)
@@ -335,6 +373,12 @@ void standing_say_rule(const Endorse__V1__JudgedRule *rule, struct standing_word
     if (rule->met) {
         wf_buffer_text(out, how.is_waived ? TEXT_IS_WAIVED
                                           : standing_need_rows[standing_need_of(rule)].text);
+        return;
+    }
+    const struct standing_doubted *doubted = &standing_cycle_of(how.at->standing, how.due)->doubted;
+    if (standing_need_of(rule) == STANDING_NEED_ETHICS &&
+        doubted->state == STANDING_DOUBTED_WAITS) {
+        wf_say(out, TEXT_SIGNATURE_WAITS, {"version", doubted->version});
         return;
     }
     bool is_hours = strcmp(rule->unit, "hour-hundredths") == 0 || strcmp(rule->unit, "months") == 0;

@@ -331,7 +331,6 @@ START_TEST(spec_2_10_ways_of_portals_become_events)
 }
 END_TEST
 
-/* A sanction takes the name off; where the association shows inactive ones, without a reason. */
 START_TEST(spec_5_sanction_leaves_no_active_entry)
 {
     grant();
@@ -344,13 +343,63 @@ START_TEST(spec_5_sanction_leaves_no_active_entry)
     ck_assert_str_eq(mail->template_name, "standing-inactive");
     ck_assert_str_eq(mail->arguments[1]->value, "2025-04-01");
     fields_agree();
-    state = (struct standing){0};
-    for (int32_t i = 0; i < book.count; i++)
-        book.associations[i].shows_inactive = true;
+}
+END_TEST
+
+static void happens(enum standing_kind kind, const char *today)
+{
+    struct standing_event event = {.kind = kind,
+                                   .category = ENDORSE__V1__CATEGORY__FS,
+                                   .age_line = ENDORSE__V1__AGE_LINE__IMH};
+    ck_assert_int_eq(run(&event, at(today)), WF_APPLIED);
+}
+
+static const struct {
+    enum standing_kind kind;
+    const char *row;
+} ways_out[] = {{STANDING_ON_SANCTIONED, "ended|2025-03-01|2026-01-01|inactive"},
+                {STANDING_ON_TICK, "ended|2025-03-01|2026-02-01|inactive"},
+                {STANDING_ON_ARCHIVED, "ended|2025-03-01|2026-01-01"}};
+
+START_TEST(spec_5_1_a_lapse_and_a_sanction_are_marked_alike)
+{
     grant();
-    ck_assert_int_eq(run(&event, at("2025-04-01")), WF_APPLIED);
+    if (ways_out[_i].kind != STANDING_ON_TICK)
+        happens(ways_out[_i].kind, "2026-01-01");
+    while (state.cycle.due != 0)
+        happens(STANDING_ON_TICK, "2026-02-02");
     ck_assert(
-        index_is(0, WF_INDEX_HASH_PUT, "registry", "SCIMHA~p1~FS~IMH", "inactive|2025-04-01|"));
+        index_is(1, WF_INDEX_HASH_PUT, "registry-ended", "SCIMHA~p1~FS~IMH", ways_out[_i].row));
+    happens(STANDING_ON_ERASED, "2026-03-01");
+    ck_assert(index_is(0, WF_INDEX_HASH_DROP, "registry-ended", "SCIMHA~p1~FS~IMH", ""));
+}
+END_TEST
+
+START_TEST(spec_5_1_who_still_holds_an_endorsement_is_not_inactive)
+{
+    grant();
+    while (state.cycle.due != 0)
+        happens(STANDING_ON_TICK, "2026-02-02");
+    struct standing_event other = {.kind = STANDING_ON_GRANTED,
+                                   .category = ENDORSE__V1__CATEGORY__MHS,
+                                   .age_line = ENDORSE__V1__AGE_LINE__IMH,
+                                   .on = state.phase_since};
+    ck_assert_int_eq(run(&other, at("2026-03-01")), WF_APPLIED);
+    ck_assert(index_is(0, WF_INDEX_HASH_PUT, "registry-ended", "SCIMHA~p1~FS~IMH",
+                       "ended|2025-03-01|2026-02-01"));
+}
+END_TEST
+
+START_TEST(spec_5_1_what_an_earlier_release_stored_catches_up)
+{
+    grant();
+    happens(STANDING_ON_SANCTIONED, "2025-04-01");
+    state.is_indexed = false;
+    happens(STANDING_ON_INDEXED, "2026-03-01");
+    ck_assert(index_is(0, WF_INDEX_HASH_DROP, "registry", "SCIMHA~p1~FS~IMH", ""));
+    ck_assert(index_is(1, WF_INDEX_HASH_PUT, "registry-ended", "SCIMHA~p1~FS~IMH",
+                       "ended|2025-03-01|2025-04-01|inactive"));
+    ck_assert_uint_eq(plan.send_count, 0);
 }
 END_TEST
 
@@ -491,6 +540,10 @@ int main(void)
     tcase_add_test(cases, spec_2_facts_of_portals_become_events);
     tcase_add_test(cases, spec_2_10_ways_of_portals_become_events);
     tcase_add_test(cases, spec_5_sanction_leaves_no_active_entry);
+    tcase_add_loop_test(cases, spec_5_1_a_lapse_and_a_sanction_are_marked_alike, 0,
+                        (int)(sizeof ways_out / sizeof ways_out[0]));
+    tcase_add_test(cases, spec_5_1_who_still_holds_an_endorsement_is_not_inactive);
+    tcase_add_test(cases, spec_5_1_what_an_earlier_release_stored_catches_up);
     tcase_add_test(cases, spec_4_refused_fact_is_told_to_who_named_it);
     tcase_add_test(cases, spec_2_bad_fields_are_named);
     tcase_add_test(cases, spec_1_stored_fields_there_and_back);

@@ -44,7 +44,7 @@ static void check_arguments(const struct mail_template *template,
 
 static void write_letter(const Endorse__V1__MailRequested *mail)
 {
-    enum { COMMON = 5 };
+    enum { COMMON = 6 };
     const struct mail_template *template = mail_template_find(templates, mail->template_name);
     char dates[EFFECT_ARGUMENTS_MOST][WF_LOCALE_DATE];
     struct wf_buffer subject = {0}, body = {0};
@@ -52,6 +52,7 @@ static void write_letter(const Endorse__V1__MailRequested *mail)
         {"name", "Avery Example"},
         {"contact", "Pat Example at 555-0100"},
         {"signature", "Pat Example"},
+        {"registry", "registry"},
         {"registry-link", "https://example.org/registry"},
         {"renewal-link", strcmp(association, "SCIMHA") == 0 ? "https://example.org/renew" : ""}};
     check_arguments(template, mail);

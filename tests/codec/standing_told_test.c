@@ -160,7 +160,8 @@ START_TEST(spec_4_operations_see_each_requirement)
     ck_assert_uint_eq(json_array_size(json_object_get(judged, "requirements")), 18);
     const json_t *doubt = json_array_get(json_object_get(judged, "notCounted"), 0);
     ck_assert_str_eq(json_string_value(json_object_get(doubt, "id")), "h2");
-    ck_assert_str_eq(json_string_value(json_object_get(doubt, "why")), "before-cycle");
+    ck_assert_str_eq(json_string_value(json_object_get(doubt, "why")), "divided");
+    ck_assert_int_eq(json_integer_value(json_object_get(doubt, "countedHundredths")), 1476);
     json_decref(judged);
     wf_buffer_fini(&json);
 }

@@ -50,7 +50,7 @@ def check_registry_stands(system, rules):
     visitor.start()
     try:
         for old, new in (("false", "true"), ("true", "false")) * 2:
-            edit(rules, "MassAIMH.conf", f"shows_inactive = {old}", f"shows_inactive = {new}")
+            edit(rules, "CoAIMH.conf", f"shows_inactive = {old}", f"shows_inactive = {new}")
             looks = len(seen)
             assert reload(system)[0] == GOOD
             wait_until("the visitor looks on", lambda start=looks: len(seen) > start + 20)
@@ -62,7 +62,7 @@ def check_registry_stands(system, rules):
 
 def check_newer_key(system, rules):
     """Programs that are older than a key reload and start, and say what they skip."""
-    edit(rules, "MassAIMH.conf", "shows_inactive", "motto = later\n  shows_inactive")
+    edit(rules, "CoAIMH.conf", "shows_inactive", "motto = later\n  shows_inactive")
     assert reload(system)[0] == REFUSED
     edit(rules, "network.conf", '\nedition "', '\nnew_keys = {motto}\nedition "')
     assert reload(system)[0] == GOOD
@@ -89,23 +89,23 @@ def main():
         assert len(digests) == 1, before
 
         # A mistake: nothing stops, the old rules stay, and the place of the mistake is told wherever one looks.
-        edit(rules, "MassAIMH.conf", "shows_inactive = false", "shows_inactive = perhaps")
+        edit(rules, "CoAIMH.conf", "shows_inactive = false", "shows_inactive = perhaps")
         os.kill(system.pid("intake.0"), signal.SIGHUP)
         wait_until("intake tells of it", lambda: rules_of(system)["intake.0"]["error"])
         told = rules_of(system)["intake.0"]
-        assert told["error"].startswith("MassAIMH.conf:6: shows_inactive:"), told
+        assert told["error"].startswith("CoAIMH.conf:6: shows_inactive:"), told
         assert {told["digest"]} == digests
         assert '"id":"RELOAD-REFUSED"' in system.log("intake.0")
         code, said = reload(system)
-        assert code == REFUSED and said.count("kept the old rules") == len(READERS) and "MassAIMH.conf:6" in said, said
+        assert code == REFUSED and said.count("kept the old rules") == len(READERS) and "CoAIMH.conf:6" in said, said
         status = system.doors.ctl("status", may_fail=True)
-        assert not status["well"] and "MassAIMH.conf:6" in status["rules"], status["rules"]
-        wait_until("/ops shows it", lambda: b"MassAIMH.conf:6" in fetch(system.http + "/ops").body)
+        assert not status["well"] and "CoAIMH.conf:6" in status["rules"], status["rules"]
+        wait_until("/ops shows it", lambda: b"CoAIMH.conf:6" in fetch(system.http + "/ops").body)
         wait_until("it is counted", lambda: system.metric("endorse_reloads_refused_total", worker="intake.0") == 2)
         assert portal.post(registration("works-on", "A-1")).status == 202
 
         # Mended, and changed: in force at once, everywhere.
-        edit(rules, "MassAIMH.conf", "shows_inactive = perhaps", "shows_inactive = true")
+        edit(rules, "CoAIMH.conf", "shows_inactive = perhaps", "shows_inactive = true")
         code, said = reload(system)
         assert code == GOOD and said.count("in force") == len(READERS), said
         after = rules_of(system)
@@ -116,7 +116,7 @@ def main():
         system.wait_quiet()
 
         # Programs that read at different times differ, and that is told too.
-        edit(rules, "MassAIMH.conf", "shows_inactive = true", "shows_inactive = false")
+        edit(rules, "CoAIMH.conf", "shows_inactive = true", "shows_inactive = false")
         os.kill(system.pid("renewal.0"), signal.SIGHUP)
         wait_until("renewal has others", lambda: rules_of(system)["renewal.0"]["digest"] in digests)
         assert "differ" in system.doors.ctl("status", may_fail=True)["rules"]

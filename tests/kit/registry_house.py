@@ -128,6 +128,6 @@ def registry_house():
         shutil.copytree(os.path.join(ROOT, "deploy", "policy"), folder / "policy")
         for association, lines in RULES.items():
             file = folder / "policy" / f"{association}.conf"
-            file.write_text(file.read_text().replace("shows_inactive", lines + "shows_inactive"))
+            file.write_text(re.sub(r"shows_inactive = \w+", lines + "shows_inactive = false", file.read_text()))
         with System(settings=relay.settings() + f'policy_dir = "{folder}/policy"\n') as system:
             yield House(system, relay, folder)

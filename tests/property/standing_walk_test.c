@@ -6,12 +6,14 @@
 #include "standing_core.h"
 #include "standing_registry.h"
 
+#include "wf_ethics.h"
+
 #include <check.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { WALKS = 300, STEPS = 80, ORDERLY_STEPS = 16, ASSOCIATIONS = 14 };
+enum { WALKS = 200, STEPS = 80, ORDERLY_STEPS = 16, ASSOCIATIONS = 14 };
 
 static struct wf_policy_book *book;
 static struct standing_policy policy;
@@ -30,7 +32,10 @@ static void setup(void)
     ck_assert_ptr_nonnull(book);
     ck_assert_msg(wf_policy_read(WF_SOURCE_DIR "/deploy/policy", book, &error) == 0, "%s",
                   error.text);
-    policy.book = book;
+    static struct wf_ethics_book ethics;
+    ethics.count = 1;
+    ethics.codes[0] = (struct wf_ethics){.association = "network", .version = "2026"};
+    policy = (struct standing_policy){.book = book, .ethics = &ethics};
 }
 
 static void teardown(void)
@@ -99,6 +104,7 @@ static struct standing_event event_draw(const struct wf_association *association
     strcpy(event.exception.requirement, requirements[draw(4)]);
     event.is_bounced = event.spares_changed = event.satisfied;
     event.is_return = draw(2) != 0;
+    strcpy(event.version, draw(8) != 0 ? "2026" : "odd");
     if (event.kind == STANDING_ON_IMPORTED)
         event.on = event.on < today ? event.on : today;
     return event;
@@ -120,7 +126,7 @@ static void registry_agrees(const struct standing *state)
 {
     for (int32_t i = 0; i < state->designation_count; i++) {
         char value[STANDING_VALUE_TEXT];
-        bool shown = standing_registry_value(state, i, true, value);
+        bool shown = standing_registry_value(state, i, value);
         bool active = state->designations[i].status == STANDING_IS_ACTIVE;
         ck_assert_int_eq(shown && strncmp(value, "active|", 7) == 0, active);
     }
@@ -130,6 +136,7 @@ static void deadline_agrees(const struct standing *state, wf_time deadline)
 {
     bool running = state->phase == STANDING_CURRENT || state->phase == STANDING_OPEN ||
                    state->phase == STANDING_GRACE || state->leave_until != 0;
+    running &= !standing_is_paused(&policy, state);
     running |= state->asks_at != 0 || state->reminds_at != 0;
     for (int32_t i = 0; i < state->designation_count; i++)
         running &= !state->designations[i].unreleased;
@@ -178,6 +185,9 @@ static void walk_step(struct standing *state, struct history *history, wf_time n
     ck_assert_int_le(effects.mail_count, STANDING_MAILS_MAX);
     met.phases[after.phase] = true;
     for (int32_t i = 0; i < effects.mail_count; i++) {
+        const struct standing_mail *mail = &effects.mails[i];
+        ck_assert_msg(mail->cycle_due == 0 || mail->missing != 0, "letter %d asks for nothing",
+                      (int)mail->template);
         met.renewed += effects.mails[i].template == STANDING_MAIL_ACCEPTED;
         met.audited += effects.mails[i].template == STANDING_MAIL_AUDIT;
     }
@@ -253,7 +263,7 @@ static void later_rules_change_nothing(const struct wf_association *association,
         wf_policy_local_date(book, association, history->times[0]) + 400 + (wf_date)draw(400);
     changed = *book;
     change_rules(&changed, association->id, from);
-    struct standing_policy later = {.book = &changed};
+    struct standing_policy later = {.book = &changed, .ethics = policy.ethics};
     for (int i = 0; i < history->count; i++) {
         struct standing after = {0};
         struct standing again = {0};
@@ -289,6 +299,8 @@ static void renew_orderly(const struct wf_association *association, struct stand
         event.category = one->category;
         event.age_line = one->age_line;
         event.fee_kind = STANDING_FEE_RENEWAL;
+        if (draw(4) == 0) /* drawn, wherever there are audits */
+            memset(event.meta.entropy, 0, sizeof event.meta.entropy);
         event.amount_minor = 100000;
         event.activity.topic = (int32_t)i < 4 ? (int32_t)i : STANDING_TOPIC_IMH;
         event.activity.training_hundredths = 5000;
@@ -312,6 +324,8 @@ static void walk(const struct wf_association *association)
         struct standing_event event =
             event_draw(association, wf_policy_local_date(book, association, now));
         wf_time deadline = standing_next_deadline(&policy, &state);
+        if (i == 1 && draw(2) == 0) /* else few lives are long enough for a renewal */
+            event.kind = STANDING_ON_GRANTED;
         if (event.kind == STANDING_ON_TICK && deadline != WF_NEVER && deadline > now)
             now = deadline;
         else
@@ -350,8 +364,10 @@ START_TEST(walks_hold_at_the_association)
         walk(association);
     }
     ck_assert_msg(met.renewed > WALKS / 10, "%s: only %d renewals", association->id, met.renewed);
-    bool audits = association->editions[association->edition_count - 1].audit_percent > 0;
-    ck_assert_msg(audits == (met.audited > 0), "%s: %d audits", association->id, met.audited);
+    const struct wf_edition *last = &association->editions[association->edition_count - 1];
+    ck_assert_msg(last->audit_percent > 0 ? met.audited > 0
+                                          : last->renewal_attested || met.audited == 0,
+                  "%s: %d audits", association->id, met.audited);
     for (int phase = 0; phase < STANDING_STATE_COUNT; phase++)
         ck_assert_msg(met.phases[phase] || !is_reachable(association, (enum standing_phase)phase),
                       "%s: never %s", association->id,

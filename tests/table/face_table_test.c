@@ -23,6 +23,11 @@ static void make_face_event(const char *verb, const char *value, bool is_stale)
 {
     strcpy(event.meta.self.id, "MI-AIMH");
     event.face.kind = strcmp(verb, "tick") == 0 ? FACE_EVENT_TICK : FACE_EVENT_SET;
+    if (strcmp(verb, "list") == 0) {
+        event.face.kind = FACE_EVENT_LIST;
+        event.face.face.inactive_list =
+            strcmp(value, "shown") == 0 ? WF_INACTIVE_LIST_SHOWN : WF_INACTIVE_LIST_HIDDEN;
+    }
     event.face.keeps_logo = strcmp(verb, "logo") != 0;
     event.face.face.version = state.face.version - is_stale;
     (void)g_strlcpy(event.face.keeps_logo ? event.face.face.name : event.face.face.logo, value,
@@ -72,6 +77,8 @@ static void tell(const struct wf_machine *machine, struct wf_verdict verdict, GS
         g_string_append(out, verdict.reason ? machine->reasons[verdict.reason].code : "ignored");
     } else if (machine == &face_machine) {
         g_string_printf(out, "name %s, logo %s", shown(state.face.name), shown(state.face.logo));
+        g_string_append(
+            out, (const char *[]){"", ", list shown", ", list hidden"}[state.face.inactive_list]);
     } else {
         g_string_printf(out, "draft %s, texts", shown(state.wording.draft));
         for (int32_t i = 0; i < state.wording.count; i++)

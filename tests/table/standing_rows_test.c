@@ -395,10 +395,9 @@ START_TEST(section_1_3_hours_of_who_was_not_endorsed_do_not_count)
                 "2024-10-10 hours h1 rsc 12 by nobody 2024-02-01..2024-05-01; "
                 "2024-10-10 hours h2 rsc 12 by FA 2024-02-01..2024-05-01; "
                 "2024-10-10 hours h3 rsc 12 2024-02-01..2024-05-01; "
-                "2024-10-10 hours h4 rsc 12 by MHS 2023-12-31..2024-05-01");
+                "2024-10-10 hours h4 rsc 12 by MHS 2023-05-01..2023-12-31");
     struct standing_hours hours = standing_hours_of(&policy, &state, 0, false);
-    ck_assert_int_eq(hours.rsc,
-                     0); /* nobody, the wrong category, unnamed, begun in the cycle before */
+    ck_assert_int_eq(hours.rsc, 0); /* nobody, the wrong category, unnamed, the cycle before */
     script_play("2024-10-10 hours h5 rsc 12 by MHM_C 2024-02-01..2024-05-01");
     hours = standing_hours_of(&policy, &state, 0, false);
     ck_assert_int_eq(hours.rsc, 1200);

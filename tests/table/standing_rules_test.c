@@ -9,8 +9,9 @@
 #include <string.h>
 
 /* Each file is a table of its own. */
-static const char *const files[] = {"standing_rules.cases", "standing_mends.cases"};
-static struct case_table tables[2];
+static const char *const files[] = {"standing_rules.cases", "standing_mends.cases",
+                                    "standing_fair.cases"};
+static struct case_table tables[3];
 
 /* What the running renewal wants, and what there is of it. */
 static void tell_owed(const char *words, const char *today, char *told, size_t size)
@@ -26,6 +27,24 @@ static void tell_owed(const char *words, const char *today, char *told, size_t s
         hours.needed.rsc / 100, (int)(fee / 100));
 }
 
+/* The letters of the deadlines that pass, by name. */
+static char letters[CASE_COLUMN_MAX];
+
+static void note_letters(const struct standing_event *event, wf_time now)
+{
+    static const char *const names[STANDING_MAIL_COUNT] = {
+#define STANDING_X(symbol, name) name,
+        STANDING_TEMPLATES(STANDING_X)
+#undef STANDING_X
+    };
+    (void)event, (void)now;
+    for (int32_t i = 0; i < effects.mail_count; i++) {
+        size_t used = strlen(letters);
+        (void)snprintf(letters + used, sizeof letters - used, ", mail %s",
+                       names[effects.mails[i].template]);
+    }
+}
+
 static void play(const char *file, const struct case_row *row)
 {
     const char *then = row->column[2];
@@ -34,11 +53,17 @@ static void play(const char *file, const struct case_row *row)
     memcpy(today, then, sizeof today - 1);
     then += sizeof today;
     script_play(row->column[1]);
+    letters[0] = '\0';
+    on_step = note_letters;
     ticks_until(today);
+    on_step = NULL;
     if (strncmp(then, "owes ", 5) == 0) {
         tell_owed(then, today, told, sizeof told);
     } else if (strcmp(then, "comes") == 0) {
         script_tell_state(told, sizeof told);
+    } else if (strcmp(then, "brings") == 0) {
+        script_tell_state(told, CASE_COLUMN_MAX);
+        (void)snprintf(told + strlen(told), CASE_COLUMN_MAX, "%s", letters);
     } else {
         script_act(then, today);
         script_tell(told, sizeof told);
@@ -59,6 +84,37 @@ START_TEST(what_was_wrong_is_put_right)
 }
 END_TEST
 
+START_TEST(no_one_loses_what_they_earned)
+{
+    play(files[2], &tables[2].rows[_i]);
+}
+END_TEST
+
+/* Entries of every length around two New Years, with hours that no number of days divides. */
+START_TEST(no_hundredth_is_lost_or_doubled)
+{
+    script_play("at VAIMH; 2026-03-01 grant FS endorsed 2022-06-01; 2026-03-01 hours h1 training "
+                "7.01 imh rsc 23.99 by MHM_C 2026-01-05..2026-01-06");
+    for (wf_date from = day("2025-12-20"); from <= day("2026-01-02"); from++) {
+        for (wf_date until = from; until <= day("2027-01-20"); until += 1 + (until - from) / 20) {
+            int32_t training = 0, rsc = 0;
+            state.activities[0].from = from;
+            state.activities[0].until = until;
+            for (int32_t year = 0; year < 3; year++) {
+                wf_date first = wf_date_add_months(day("2025-01-01"), 12 * year);
+                state.designations[0].term = (struct standing_term){
+                    .hours_from = first, .due = wf_date_add_months(first, 12) - 1};
+                struct standing_hours hours = standing_hours_of(&policy, &state, 0, false);
+                training += hours.training;
+                rsc += hours.rsc;
+            }
+            ck_assert_msg(training == 701 && rsc == 2399, "days %d to %d: %d and %d", (int)from,
+                          (int)until, (int)training, (int)rsc);
+        }
+    }
+}
+END_TEST
+
 int main(void)
 {
     for (size_t i = 0; i < sizeof files / sizeof files[0]; i++) {
@@ -71,12 +127,14 @@ int main(void)
     add_tests_of_standing(tests);
     tcase_add_loop_test(tests, the_rule_holds, 0, tables[0].count);
     tcase_add_loop_test(tests, what_was_wrong_is_put_right, 0, tables[1].count);
+    tcase_add_loop_test(tests, no_one_loses_what_they_earned, 0, tables[2].count);
+    tcase_add_test(tests, no_hundredth_is_lost_or_doubled);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);
     int failed = srunner_ntests_failed(runner);
     srunner_free(runner);
-    case_table_free(&tables[0]);
-    case_table_free(&tables[1]);
+    for (size_t i = 0; i < sizeof files / sizeof files[0]; i++)
+        case_table_free(&tables[i]);
     return failed ? EXIT_FAILURE : EXIT_SUCCESS;
 }

@@ -282,6 +282,31 @@ START_TEST(pages_join_without_gap)
 }
 END_TEST
 
+static const struct {
+    const char *value;
+    enum wf_inactive_list list;
+    const char *status;
+    bool has_dates;
+} published[] = {
+    {"active|2020-03-01|2026-12-31", WF_INACTIVE_LIST_SHOWN, "active", true},
+    {"ended|2020-03-01|2026-06-01", WF_INACTIVE_LIST_SHOWN, "ended", true},
+    {"ended|2020-03-01|2026-06-01|inactive", WF_INACTIVE_LIST_UNDECIDED, "ended", true},
+    {"ended|2020-03-01|2026-06-01|inactive", WF_INACTIVE_LIST_SHOWN, "inactive", false},
+    {"ended|2020-03-01|2026-06-01|inactive", WF_INACTIVE_LIST_HIDDEN, "ended", false},
+    {"inactive|2026-06-01|", WF_INACTIVE_LIST_UNDECIDED, "ended", false},
+};
+
+START_TEST(a_row_says_only_what_the_public_may_know)
+{
+    struct registry_row row;
+    ck_assert(registry_row_read("MassAIMH~p1~FA~IMH", published[_i].value, &row));
+    registry_row_publish(&row, published[_i].list);
+    ck_assert_str_eq(row.status, published[_i].status);
+    ck_assert_int_eq(row.since != WF_NO_DATE, published[_i].has_dates);
+    ck_assert_int_eq(row.due != WF_NO_DATE, published[_i].has_dates);
+}
+END_TEST
+
 /* ---- the feed ---- */
 
 static void commit_row(struct wf_store *renewal, const char *id, const char *value,
@@ -514,6 +539,8 @@ int main(void)
     tcase_add_loop_test(test, a_malformed_row_is_no_entry, 0,
                         (int)(sizeof malformed / sizeof malformed[0]));
     tcase_add_test(test, a_row_is_read);
+    tcase_add_loop_test(test, a_row_says_only_what_the_public_may_know, 0,
+                        (int)(sizeof published / sizeof published[0]));
     tcase_add_test(test, an_entry_writes_dates_as_its_association_does);
     tcase_add_test(test, names_are_found_whatever_their_case_and_accents);
     tcase_add_test(test, people_are_found_as_visitors_type_and_sorted_by_last_name);

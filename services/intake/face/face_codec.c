@@ -28,6 +28,7 @@ static const struct record_member face_head[] = {
 #undef FACE_FIELD
     RECORD(30, TEXT, wf_face, logo),
     RECORD(31, INT, wf_face, version),
+    RECORD(32, INT, wf_face, inactive_list),
 };
 
 int face_read(const struct wf_fields *fields, void *state, struct wf_error *error)

@@ -34,12 +34,25 @@ static struct wf_verdict rule_set(const struct work *work)
         return wf_refused(FACE_REASON_NOT_YOURS);
     if (work->event->keeps_logo)
         memcpy(wanted.logo, work->before->logo, sizeof wanted.logo);
+    wanted.inactive_list = work->before->inactive_list;
     if (is_same(&wanted, work->before))
         return wf_ignored();
     if (wanted.version != work->before->version)
         return wf_refused(FACE_REASON_CHANGED);
     *work->after = wanted;
     work->after->version++;
+    return wf_applied();
+}
+
+/* It changes nothing that the face's form shows, so it leaves the version alone. */
+static struct wf_verdict rule_list(const struct work *work)
+{
+    if (!wf_is_staff_of(work->event->meta.actor, work->event->meta.self.id))
+        return wf_refused(FACE_REASON_NOT_YOURS);
+    if (work->event->face.inactive_list == work->before->inactive_list)
+        return wf_ignored();
+    *work->after = *work->before;
+    work->after->inactive_list = work->event->face.inactive_list;
     return wf_applied();
 }
 

@@ -46,6 +46,9 @@ static int face_plan(void *service, const void *before, const void *event,
 #undef FACE_FIELD
     put(plan, WF_FACE_DETAILS, id, "logo", bytes_of(face->logo));
     put(plan, WF_FACE_DETAILS, id, "version", bytes_of(version));
+    if (set->kind == FACE_EVENT_LIST)
+        put(plan, WF_FACE_DETAILS, id, "inactive-list",
+            bytes_of(face->inactive_list == WF_INACTIVE_LIST_SHOWN ? "shown" : "hidden"));
     if (!set->keeps_logo)
         put(plan, WF_FACE_LOGO, id, "value", (struct wf_bytes){set->logo, set->logo_length});
     return 0;
@@ -77,9 +80,13 @@ static wf_time no_deadline(const void *policy, const void *state)
 
 static void say_face(const void *event, const char *locale, struct wf_buffer *out)
 {
-    (void)event;
+    const struct face_event *set = event;
+    bool is_shown = set->face.inactive_list == WF_INACTIVE_LIST_SHOWN;
     (void)locale;
-    wf_buffer_text(out, TEXT_FACE_SET);
+    if (set->kind == FACE_EVENT_LIST)
+        wf_buffer_text(out, is_shown ? TEXT_LIST_SHOWN : TEXT_LIST_HIDDEN);
+    else
+        wf_buffer_text(out, TEXT_FACE_SET);
 }
 
 static void say_wording(const void *event, const char *locale, struct wf_buffer *out)

@@ -1,3 +1,5 @@
+#include "wf_ethics.h" /* before the fixture's `association`, which a parameter of it would shadow */
+
 #include "standing_fixture.h"
 
 #include <check.h>
@@ -61,7 +63,11 @@ void setup(void)
     ck_assert_ptr_nonnull(book);
     memcpy(book, shipped, sizeof *book);
     free_supervision(book);
-    policy.book = book;
+    static struct wf_ethics_book ethics;
+    ethics.count = 1;
+    ethics.codes[0] =
+        (struct wf_ethics){.association = "network", .version = "2026", .earlier = "2024"};
+    policy = (struct standing_policy){.book = book, .ethics = &ethics};
     association = "SCIMHA";
     state = (struct standing){0};
 }
@@ -76,6 +82,7 @@ struct standing_event event_of(enum standing_kind kind, const char *on)
     struct standing_event event = {.kind = kind, .category = FS, .age_line = IMH};
     strcpy(event.association, association);
     strcpy(event.person, "p1");
+    strcpy(event.version, "2026");
     event.on = on == NULL ? 0 : day(on);
     if (kind == STANDING_ON_GRANTED) {
         strcpy(event.reference, "app-1");

@@ -206,6 +206,7 @@ static void read_own(struct reading *reading, char *word)
         strcpy(event->reference, word);
         break;
     case STANDING_ON_AUDIT:
+    case STANDING_ON_SIGNATURE_DECIDED:
         event->satisfied = strcmp(word, "yes") == 0;
         break;
     case STANDING_ON_ACTIVITY:
@@ -253,8 +254,12 @@ static void read_own(struct reading *reading, char *word)
     case STANDING_ON_MAIL:
         read_letter(event, word);
         break;
-    case STANDING_ON_TICK:
     case STANDING_ON_ETHICS:
+        event->is_checked = strcmp(word, "paper") == 0;
+        strcpy(event->version, word);
+        break;
+    case STANDING_ON_TICK:
+    case STANDING_ON_INDEXED:
     case STANDING_ON_NO_SANCTION:
     case STANDING_ON_ARCHIVED:
     case STANDING_ON_UNARCHIVED:
@@ -313,6 +318,8 @@ static const struct {
              {"no-remind", STANDING_ON_REMINDER_WITHDRAWN},
              {"no-extend", STANDING_ON_EXTENSION_WITHDRAWN},
              {"link", STANDING_ON_LINK_WANTED},
+             {"accept", STANDING_ON_SIGNATURE_DECIDED},
+             {"index", STANDING_ON_INDEXED},
              {"ask", STANDING_ON_SANCTION_ASKED},
              {"letter", STANDING_ON_MAIL}};
 
@@ -358,6 +365,15 @@ void script_act(const char *words, const char *today)
     verdict = step(&event, noon(today));
 }
 
+/* A change of rules, of which no event tells the standing. */
+static void drop_membership(void)
+{
+    struct wf_association *own =
+        (struct wf_association *)wf_policy_association(policy.book, association);
+    for (int32_t i = 0; i < own->edition_count; i++)
+        own->editions[i].membership_required = false;
+}
+
 static void play_one(const char *text)
 {
     char today[WF_DATE_TEXT];
@@ -365,6 +381,14 @@ static void play_one(const char *text)
         static char name[sizeof state.association];
         strcpy(name, text + 3);
         association = name;
+        return;
+    }
+    if (strcmp(text, "membership is dropped") == 0) {
+        drop_membership();
+        return;
+    }
+    if (strcmp(text, "as an earlier release stored it") == 0) {
+        state.is_indexed = false;
         return;
     }
     if (strncmp(text, "in ", 3) == 0) {

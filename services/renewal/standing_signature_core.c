@@ -1,0 +1,188 @@
+/* A signature on a version of the Code of Ethics that we do not know.  The coordinator decides on it, and the
+ * person loses nothing while it waits.  SPEC 2.20. */
+#include "standing_rules.h"
+
+#include "wf_ethics.h"
+
+#include <string.h>
+
+/* ---- waiting ---- */
+
+bool standing_knows_version(const struct standing_work *work)
+{
+    return work->event->is_checked ||
+           wf_ethics_was_in_force(work->policy->ethics, work->after->association,
+                                  work->event->version);
+}
+
+bool standing_signature_waits(const struct standing *standing, wf_date due)
+{
+    return standing_cycle_of(standing, due)->doubted.state == STANDING_DOUBTED_WAITS;
+}
+
+/* The facts count by their own dates alone, so that a step and its next deadline agree. */
+bool standing_lacks_only_decision(const struct standing_work *work,
+                                  const struct standing_designation *one)
+{
+    struct standing_work undated = *work;
+    int64_t owed = 0;
+    undated.today = 0;
+    return standing_signature_waits(work->after, one->term.due) &&
+           standing_lacks(&undated, one, &owed) == WF_NEED_ETHICS;
+}
+
+bool standing_is_paused(const struct standing_policy *policy, const struct standing *standing)
+{
+    if (standing->cycle.doubted.state != STANDING_DOUBTED_WAITS)
+        return false;
+    struct standing_work view = standing_view(policy, standing, 0);
+    if (view.association == NULL)
+        return false;
+    if (standing->cycle.due == 0)
+        return standing->phase == STANDING_RETURNING && standing->leave_until != 0 &&
+               standing_return_needs(policy, standing, standing->leave_until).missing ==
+                   WF_NEED_ETHICS;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        if (one->status == STANDING_IS_ACTIVE && one->term.due == standing->cycle.due &&
+            !standing_lacks_only_decision(&view, one))
+            return false;
+    }
+    return true;
+}
+
+/* A waiver, or a first renewal that is free of it, leaves nothing to decide. */
+static bool lacks_signature(const struct standing_work *work, const struct standing_cycle *cycle)
+{
+    const struct standing *standing = work->after;
+    int64_t owed = 0;
+    if (cycle->due == 0)
+        return standing_out_since(standing) != 0 &&
+               (standing_return_needs(work->policy, standing, work->today).missing &
+                WF_NEED_ETHICS) != 0;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        if (standing_is_open(one, cycle->due) &&
+            (standing_lacks(work, one, &owed) & WF_NEED_ETHICS) != 0)
+            return true;
+    }
+    return false;
+}
+
+struct standing_cycle *standing_to_decide(const struct standing_work *work)
+{
+    struct standing_cycle *cycles[] = {&work->after->cycle, &work->after->last};
+    for (size_t i = 0; i < sizeof cycles / sizeof cycles[0]; i++) {
+        if (cycles[i]->doubted.state == STANDING_DOUBTED_WAITS && lacks_signature(work, cycles[i]))
+            return cycles[i];
+    }
+    return NULL;
+}
+
+struct standing_cycle *standing_doubted_cycle(const struct standing_work *work)
+{
+    struct standing_cycle *cycle = standing_to_decide(work);
+    if (cycle == NULL)
+        cycle = work->after->cycle.doubted.on != 0 ? &work->after->cycle : &work->after->last;
+    return cycle->doubted.on != 0 ? cycle : NULL;
+}
+
+/* One signature waits at a time, and the very one that was refused does not come back. */
+struct wf_verdict standing_doubt_signature(struct standing_work *work, struct standing_cycle *cycle)
+{
+    const struct standing_event *event = work->event;
+    struct standing_doubted *doubted = &cycle->doubted;
+    bool is_same = doubted->on == event->on && strcmp(doubted->version, event->version) == 0;
+    bool is_later = doubted->state == STANDING_DOUBTED_WAITS && doubted->on <= event->on;
+    if (cycle->ethics_on != 0)
+        return wf_ignored();
+    if (is_same && doubted->state == STANDING_DOUBTED_REFUSED)
+        return standing_refuse(STANDING_BECAUSE_SIGNATURE_REFUSED);
+    work->effects->told = STANDING_BECAUSE_ETHICS_VERSION;
+    work->effects->told_unchanged = true;
+    if (is_later)
+        return wf_applied();
+    *doubted = (struct standing_doubted){
+        .state = STANDING_DOUBTED_WAITS, .on = event->on, .heard_on = work->today};
+    memcpy(doubted->version, event->version, sizeof doubted->version);
+    standing_try(work);
+    return wf_applied();
+}
+
+/* ---- the time that it took ---- */
+
+static void give_time(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    struct standing_cycle *cycle = &after->cycle;
+    wf_date was_until = cycle->extended_until;
+    wf_date signed_on = cycle->doubted.on != 0 ? cycle->doubted.on : work->today;
+    if (after->leave_until != 0 && after->leave_until < work->today + STANDING_FAIR_DAYS)
+        standing_end_leave_on(after, work->today + STANDING_FAIR_DAYS);
+    if (cycle->due == 0)
+        return;
+    bool is_late = after->phase == STANDING_GRACE ||
+                   cycle->doubted.on > standing_in_time_until(work, cycle->due);
+    standing_give_time(work, signed_on);
+    if (cycle->extended_until == was_until)
+        return;
+    cycle->extended_late = is_late;
+    if (is_late)
+        after->phase = STANDING_GRACE;
+    else if (after->phase == STANDING_OPEN)
+        standing_cycle_open(work);
+    for (int32_t i = 0; i < after->designation_count; i++) {
+        if (standing_is_open(&after->designations[i], cycle->due))
+            standing_report(work, &after->designations[i]);
+    }
+}
+
+void standing_end_pause(struct standing_work *work)
+{
+    const struct standing *after = work->after;
+    if (!standing_is_paused(work->policy, work->before) || standing_is_paused(work->policy, after))
+        return;
+    wf_date ends = after->phase == STANDING_GRACE ? standing_listed_until(work, after->cycle.due)
+                   : after->cycle.due != 0        ? standing_in_time_until(work, after->cycle.due)
+                                                  : after->leave_until;
+    if (ends == 0 || ends >= work->today)
+        return;
+    give_time(work);
+    standing_ask_later(work);
+}
+
+/* ---- the decision ---- */
+
+static void ask_for_another(struct standing_work *work, const struct standing_cycle *cycle)
+{
+    if (!lacks_signature(work, cycle))
+        return;
+    if (cycle == &work->after->cycle)
+        give_time(work);
+    if (work->after->phase == STANDING_RETURNING)
+        standing_return_mail(work);
+    else if (cycle->due != 0 && work->today <= standing_last_day(work, cycle->due))
+        (void)standing_cycle_mail(work, STANDING_MAIL_REMINDER, cycle->due);
+}
+
+/* Either decision can replace the other, which is the way back from a mistake. */
+struct wf_verdict standing_decide_signature(struct standing_work *work)
+{
+    struct standing_cycle *cycle = standing_doubted_cycle(work);
+    bool is_accepted = work->event->satisfied;
+    enum standing_doubted_state decided =
+        is_accepted ? STANDING_DOUBTED_ACCEPTED : STANDING_DOUBTED_REFUSED;
+    if (cycle == NULL)
+        return standing_refuse(STANDING_BECAUSE_SIGNATURE_UNKNOWN);
+    if (cycle->doubted.state == decided)
+        return wf_ignored();
+    cycle->doubted.state = decided;
+    cycle->ethics_on = is_accepted ? cycle->doubted.on : 0;
+    if (is_accepted) {
+        standing_try(work);
+        return wf_applied();
+    }
+    ask_for_another(work, cycle);
+    standing_judge_last(work);
+    return wf_applied();
+}
