@@ -264,9 +264,7 @@ int wf_people_forget(struct wf_store *intake, const char *person_id, struct wf_e
 {
     char name[PLACE_MAX];
     key_name(name, person_id);
-    if (wf_store_forget(intake, wf_partition(person_id), name, error) < 0)
-        return -1;
-    return wf_store_rewrite(intake, wf_partition(person_id), error);
+    return wf_store_forget(intake, wf_partition(person_id), name, error) < 0 ? -1 : 0;
 }
 
 void wf_people_handle(const uint8_t master_key[static 32], const char *association,

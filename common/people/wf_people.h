@@ -60,8 +60,8 @@ int wf_people_open(struct wf_store *intake, const uint8_t master_key[static 32],
                    const char *person_id, const char *what, struct wf_bytes sealed,
                    struct wf_buffer *text, struct wf_error *error) WF_MUST_CHECK;
 
-/* Destroys the person's key, which makes their sealed data unreadable, and asks the store to rewrite
- * its log (intake only).  A missing key counts as success. */
+/* Destroys the person's key, which makes their sealed data unreadable (intake only).  It stays in the
+ * store's log until wf_store_rewrite().  A missing key counts as success. */
 int wf_people_forget(struct wf_store *intake, const char *person_id,
                      struct wf_error *error) WF_MUST_CHECK;
 

@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { KEY_SIZE = 32, NAME_SIZE = 2 * WF_ID_MAX + 24, HEAD_SIZE = WF_SEALED_MAX(0) };
+enum { KEY_SIZE = 32, NAME_SIZE = 2 * WF_ID_MAX + 32, HEAD_SIZE = WF_SEALED_MAX(0) };
 enum { BASE64 = sodium_base64_VARIANT_URLSAFE_NO_PADDING };
 enum secret { AT_ASSOCIATION, OF_APPLICATION, SECRETS };
 
@@ -56,10 +56,92 @@ static int mix_secrets(struct wf_store *intake, const struct wf_about *about, co
     return result;
 }
 
+/* ---- marks ---- */
+
+enum mark { EVERYWHERE, THERE, APPLICATION, MARKS };
+
+/* False if `about` lacks that part. */
+static bool find_mark(const struct wf_about *about, enum mark mark, char name[static NAME_SIZE],
+                      unsigned *partition)
+{
+    if (mark == APPLICATION) {
+        (void)snprintf(name, NAME_SIZE, "texts:erased/application/%s", about->application);
+        *partition = wf_partition(about->application);
+        return about->application[0];
+    }
+    (void)snprintf(name, NAME_SIZE, "texts:erased/person/%s/%s", about->person,
+                   mark == THERE ? about->association : "");
+    *partition = wf_partition(about->person);
+    return about->person[0] && (mark == EVERYWHERE || about->association[0]);
+}
+
+int wf_personal_is_erased(struct wf_store *intake, const struct wf_about *about, bool *is_erased,
+                          struct wf_error *error)
+{
+    char names[MARKS][NAME_SIZE];
+    struct wf_secret_read reads[MARKS] = {0};
+    size_t count = 0;
+    for (enum mark mark = 0; mark < MARKS; mark++) {
+        reads[count].name = names[mark];
+        count += find_mark(about, mark, names[mark], &reads[count].partition);
+    }
+    int result = count ? wf_store_secrets(intake, reads, count, error) : 0;
+    *is_erased = false;
+    for (size_t i = 0; i < count; i++) {
+        *is_erased |= reads[i].value.length > 0;
+        wf_buffer_fini(&reads[i].value);
+    }
+    return result;
+}
+
+static int put_mark(struct wf_store *intake, const struct wf_about *about, enum mark mark,
+                    struct wf_error *error)
+{
+    char name[NAME_SIZE];
+    unsigned partition = 0;
+    struct wf_buffer stored = {0};
+    WF_ASSERT(find_mark(about, mark, name, &partition));
+    int result = wf_store_accepted_secret(intake, partition, name,
+                                          (struct wf_bytes){(const uint8_t *)"1", 1}, &stored, error);
+    wf_buffer_fini(&stored);
+    return result;
+}
+
+/* ---- texts ---- */
+
 static void write_head(const struct wf_about *about, char head[static HEAD_SIZE])
 {
     (void)snprintf(head, HEAD_SIZE, WF_SEALED_PREFIX "%s/%s/%s/", about->person, about->association,
                    about->application);
+}
+
+/* Without a person, `key` comes with a key of the installation in it. */
+static int derive(struct wf_store *intake, const uint8_t *master_key, const struct wf_about *about,
+                  const uint8_t *fresh, uint8_t key[static KEY_SIZE], struct wf_error *error)
+{
+    uint8_t own[KEY_SIZE];
+    bool is_erased = false;
+    if (fresh && wf_personal_is_erased(intake, about, &is_erased, error))
+        return -1;
+    if (is_erased)
+        return wf_fail(error, WF_NOT_FOUND, "no key is made after an erasure");
+    int result = 0;
+    if (about->person[0] && fresh) {
+        wf_hmac(fresh, (struct wf_bytes){0}, own);
+        result = wf_people_key(intake, master_key, about->person, own, key, error);
+        explicit_bzero(own, sizeof own);
+    } else if (about->person[0]) {
+        result = wf_people_read_key(intake, master_key, about->person, key, error);
+    }
+    return result ? -1 : mix_secrets(intake, about, fresh, key, error);
+}
+
+int wf_personal_key(struct wf_store *intake, const uint8_t master_key[static 32],
+                    const struct wf_about *about, const uint8_t *fresh, uint8_t key[static 32],
+                    struct wf_error *error)
+{
+    WF_ASSERT(about->person[0]);
+    return derive(intake, master_key, about, fresh, key, error);
 }
 
 int wf_personal_seal(struct wf_store *intake, const uint8_t master_key[static 32],
@@ -67,14 +149,11 @@ int wf_personal_seal(struct wf_store *intake, const uint8_t master_key[static 32
                      struct wf_buffer *sealed, struct wf_error *error)
 {
     char head[HEAD_SIZE];
-    uint8_t key[KEY_SIZE], own[KEY_SIZE];
+    uint8_t key[KEY_SIZE];
     struct wf_buffer bytes = {0};
+    struct wf_error cause = {0};
     memcpy(key, wf_keyring_newest(master_key, WF_KEY_SEALS), KEY_SIZE);
-    wf_hmac(fresh, (struct wf_bytes){0}, own);
-    int result =
-        about->person[0] ? wf_people_key(intake, master_key, about->person, own, key, error) : 0;
-    if (!result)
-        result = mix_secrets(intake, about, fresh, key, error);
+    int result = derive(intake, master_key, about, fresh, key, &cause);
     if (!result) {
         write_head(about, head);
         wf_people_seal_alike(key, head, (struct wf_bytes){(const uint8_t *)text, strlen(text)},
@@ -85,9 +164,8 @@ int wf_personal_seal(struct wf_store *intake, const uint8_t master_key[static 32
         wf_buffer_text(sealed, sodium_bin2base64(digits, size, bytes.data, bytes.length, BASE64));
     }
     explicit_bzero(key, sizeof key);
-    explicit_bzero(own, sizeof own);
     wf_buffer_fini(&bytes);
-    return result;
+    return result && cause.code != WF_NOT_FOUND ? wf_fail(error, cause.code, "%s", cause.text) : 0;
 }
 
 static bool read_id(const char **at, char id[static WF_ID_MAX + 1])
@@ -127,10 +205,7 @@ static int unseal(struct wf_store *intake, const uint8_t *master_key, const stru
     write_head(about, head);
     for (unsigned i = 0; !result && i < (about->person[0] ? 1 : ring.count); i++) {
         memcpy(key, ring.keys[i], KEY_SIZE);
-        if (about->person[0])
-            result = wf_people_read_key(intake, master_key, about->person, key, error);
-        if (!result)
-            result = mix_secrets(intake, about, NULL, key, error);
+        result = derive(intake, master_key, about, NULL, key, error);
         if (!result && wf_unseal(key, head, bytes, text))
             break;
     }
@@ -153,12 +228,34 @@ int wf_personal_open(struct wf_store *intake, const uint8_t master_key[static 32
     return result && cause.code != WF_NOT_FOUND ? wf_fail(error, cause.code, "%s", cause.text) : 0;
 }
 
+bool wf_personal_owner(const char *sealed, struct wf_about *about)
+{
+    struct wf_buffer bytes = {0};
+    bool is_sealed = take_apart(sealed, about, &bytes);
+    wf_buffer_fini(&bytes);
+    return is_sealed;
+}
+
 int wf_personal_forget(struct wf_store *intake, const struct wf_about *about,
                        struct wf_error *error)
 {
     char name[NAME_SIZE];
     unsigned partition = 0;
-    WF_ASSERT(find_secret(about, OF_APPLICATION, name, &partition) ||
-              find_secret(about, AT_ASSOCIATION, name, &partition));
+    enum mark mark = about->application[0] ? APPLICATION : about->association[0] ? THERE : EVERYWHERE;
+    if (put_mark(intake, about, mark, error))
+        return -1;
+    if (mark == EVERYWHERE)
+        return wf_people_forget(intake, about->person, error);
+    (void)find_secret(about, mark == THERE ? AT_ASSOCIATION : OF_APPLICATION, name, &partition);
+    return wf_store_forget(intake, partition, name, error) < 0 ? -1 : 0;
+}
+
+int wf_personal_admit(struct wf_store *intake, const char *account, struct wf_error *error)
+{
+    struct wf_about about = {0};
+    char name[NAME_SIZE];
+    unsigned partition = 0;
+    (void)g_strlcpy(about.person, account, sizeof about.person);
+    (void)find_mark(&about, EVERYWHERE, name, &partition);
     return wf_store_forget(intake, partition, name, error) < 0 ? -1 : 0;
 }

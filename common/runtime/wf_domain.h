@@ -138,6 +138,9 @@ struct wf_staff_request {
     const char *reason;              /* set with a refusal: its stable code */
 };
 
+/* ---- what holds free text (SPEC 6); the bytes of the first two end with a NUL, which does not count ---- */
+enum wf_shown_as { WF_SHOWN_AS_TEXT, WF_SHOWN_AS_JSON, WF_SHOWN_AS_JUDGEMENT };
+
 /* ---- the whole of a service ---- */
 struct wf_domain {
     enum wf_service service;
@@ -178,6 +181,18 @@ struct wf_domain {
      * message has none.  NULL: no message has any. */
     int (*aside)(void *service, enum wf_message message, ProtobufCMessage *payload,
                  struct wf_buffer *aside, struct wf_error *error);
+    /* Appends a field that fields.def calls SEALED as it is to be kept, after the handler's own seal.  Appends
+     * nothing for someone who was erased.  NULL: none of its messages has such a field. */
+    int (*seal_text)(void *service, const struct wf_event_meta *meta,
+                     const ProtobufCMessage *message, const char *text, struct wf_buffer *sealed,
+                     struct wf_error *error);
+    /* Appends what an aggregate has stored as a reader is to see it: sealed texts opened, and none of someone who
+     * was erased.  NULL: as it is stored. */
+    int (*show)(void *service, const struct wf_address *aggregate, enum wf_shown_as form,
+                struct wf_bytes stored, struct wf_buffer *shown, struct wf_error *error);
+    /* The same for a packed Outcome that wf_outcomes_read() gives. */
+    int (*show_outcome)(void *service, struct wf_bytes stored, struct wf_buffer *shown,
+                        struct wf_error *error);
     /* Takes back what a handler's seal laid down beside the commit (the key of a paper): nobody is
      * going to use this kept form, because the event was refused, was a repetition, or is decided
      * anew.  Not called where a lost answer of the store leaves that open.  NULL: no seal lays

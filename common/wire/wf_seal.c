@@ -1,6 +1,7 @@
 #include "wf_seal.h"
 
 #include "wf_error.h"
+#include "wf_sealed_text.h"
 
 /* libcrypto's SHA-256 uses the processor's instructions for it, which libsodium's does not.  Its direct
  * functions need no allocation and no provider. */
@@ -13,6 +14,7 @@ enum {
     NONCE = crypto_aead_xchacha20poly1305_ietf_NPUBBYTES,
     TAG = crypto_aead_xchacha20poly1305_ietf_ABYTES
 };
+enum { BASE64 = sodium_base64_VARIANT_URLSAFE_NO_PADDING };
 _Static_assert(WF_SEAL_EXTRA == NONCE + TAG, "the header states what libsodium adds");
 
 void wf_seal(const uint8_t key[static 32], const char *place, struct wf_bytes text,
@@ -42,6 +44,32 @@ bool wf_unseal(const uint8_t key[static 32], const char *place, struct wf_bytes 
         return false;
     text->length += length;
     return true;
+}
+
+void wf_seal_text(const uint8_t key[static 32], const char *place, const char *text,
+                  struct wf_buffer *sealed)
+{
+    struct wf_buffer bytes = {0};
+    wf_seal(key, place, (struct wf_bytes){(const uint8_t *)text, strlen(text)}, &bytes);
+    wf_buffer_text(sealed, WF_SEALED_PREFIX "/");
+    size_t size = sodium_base64_ENCODED_LEN(bytes.length, BASE64);
+    wf_buffer_reserve(sealed, size);
+    sealed->length += strlen(sodium_bin2base64((char *)sealed->data + sealed->length, size,
+                                               bytes.data, bytes.length, BASE64));
+    wf_buffer_fini(&bytes);
+}
+
+bool wf_unseal_text(const uint8_t key[static 32], const char *place, const char *sealed,
+                    struct wf_buffer *text)
+{
+    struct wf_buffer bytes = {0};
+    const char *digits = sealed + wf_sealed_head(sealed);
+    wf_buffer_reserve(&bytes, strlen(digits) + 1);
+    bool opened = sodium_base642bin(bytes.data, strlen(digits), digits, strlen(digits), NULL,
+                                    &bytes.length, NULL, BASE64) == 0 &&
+                  wf_unseal(key, place, wf_buffer_bytes(&bytes), text);
+    wf_buffer_fini(&bytes);
+    return opened;
 }
 
 static void hash_both(struct wf_bytes first, struct wf_bytes second, uint8_t digest[static 32])

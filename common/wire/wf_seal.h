@@ -16,6 +16,11 @@ void wf_seal(const uint8_t key[static 32], const char *place, struct wf_bytes te
  * place. */
 bool wf_unseal(const uint8_t key[static 32], const char *place, struct wf_bytes sealed,
                struct wf_buffer *text);
+/* The same for a text that stays in a text field (wf_sealed_text.h).  It names no owner. */
+void wf_seal_text(const uint8_t key[static 32], const char *place, const char *text,
+                  struct wf_buffer *sealed);
+bool wf_unseal_text(const uint8_t key[static 32], const char *place, const char *sealed,
+                    struct wf_buffer *text);
 /* HMAC-SHA-256 and SHA-256, so that callers need not include libsodium. */
 void wf_sha256(struct wf_bytes bytes, uint8_t digest[static 32]);
 void wf_hmac(const uint8_t key[static 32], struct wf_bytes bytes, uint8_t digest[static 32]);

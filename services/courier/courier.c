@@ -3,6 +3,7 @@
 #include "effect_codec.h"
 #include "endpoint_codec.h"
 #include "mail_desk.h"
+#include "mail_erasure.h"
 #include "mail_look.h"
 #include "mail_message.h"
 #include "mail_relay.h"
@@ -53,9 +54,10 @@ const struct wf_handler courier_handlers[] = {
     {WF_MESSAGE_MAIL_WITHDRAWN, &recall_machine, NULL, recall_decode, NULL},
     {WF_MESSAGE_MAIL_TAKEN_BACK, &effect_machine, NULL, effect_decode_word, NULL},
     {WF_MESSAGE_MAIL_RELEASED, &effect_machine, NULL, effect_decode_word, NULL},
-    {WF_MESSAGE_MAIL_RETRIED, &effect_machine, NULL, effect_decode_word, NULL},
+    {WF_MESSAGE_MAIL_RETRIED, &effect_machine, mail_erasure_check_retry, effect_decode_word, NULL},
     {WF_MESSAGE_MAIL_REPLACED, &effect_machine, NULL, effect_decode_replaced, NULL},
     {WF_MESSAGE_MAIL_RETURNED, &effect_machine, NULL, effect_decode_returned, NULL},
+    {WF_MESSAGE_MAILS_ERASED, &mail_erasure_machine, mail_erasure_note, mail_erasure_decode, NULL},
     {WF_MESSAGE_ENDPOINT_SET, &endpoint_machine, NULL, endpoint_decode_set, NULL},
     {WF_MESSAGE_WEBHOOK_REQUESTED, &endpoint_machine, NULL, endpoint_decode_requested, NULL},
     {WF_MESSAGE_WEBHOOK_ATTEMPTED, &endpoint_machine, NULL, endpoint_decode_attempted, NULL},
@@ -136,6 +138,7 @@ void courier_start(struct courier *courier, struct wf_worker *worker,
     courier->client = outside->client;
     *outside = (struct courier_outside){0};
     courier->mail_desk = mail_desk_create(courier);
+    courier->erasure = mail_erasure_create(courier);
     courier->webhook_desk = webhook_desk_create(courier);
 }
 
@@ -148,6 +151,7 @@ void courier_close(void **service)
     wf_mailer_destroy(&courier->mailer);
     wf_http_client_destroy(&courier->client);
     mail_desk_destroy(&courier->mail_desk);
+    mail_erasure_destroy(&courier->erasure);
     webhook_desk_destroy(&courier->webhook_desk);
     wf_store_destroy(&courier->people);
     mail_looks_forget(courier);
@@ -195,5 +199,7 @@ wf_time courier_turn(void *service, struct wf_worker *worker, wf_time now)
     (void)worker;
     wf_time mail = mail_desk_turn(courier->mail_desk, now);
     wf_time webhook = webhook_desk_turn(courier->webhook_desk, now);
+    wf_time erasure = mail_erasure_turn(courier->erasure, now);
+    mail = erasure < mail ? erasure : mail;
     return mail < webhook ? mail : webhook;
 }

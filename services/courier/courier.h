@@ -39,6 +39,7 @@ struct courier {
     struct wf_http_client *client;
     struct mail_looks *looks;
     struct mail_desk *mail_desk;
+    struct mail_erasure *erasure;
     struct webhook_desk *webhook_desk;
     struct mail_runs *runs; /* one block of mail_causes.c, or NULL */
 };

@@ -8,6 +8,7 @@
 #include "maildir_mailer.h"
 #include "program/wf_reader_store.h"
 #include "wf_config.h"
+#include "wf_personal.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -76,6 +77,13 @@ static int start(void *service, struct wf_worker *worker, struct wf_error *error
     return -1;
 }
 
+static int show_outcome(void *service, struct wf_bytes stored, struct wf_buffer *shown,
+                        struct wf_error *error)
+{
+    const struct courier *courier = service;
+    return wf_personal_reveal_outcome(courier->people, courier->person_key, stored, shown, error);
+}
+
 int main(int argc, char **argv)
 {
     struct wf_domain domain = {
@@ -98,6 +106,7 @@ int main(int argc, char **argv)
         .use_rules = courier_use_rules,
         .is_engaged = courier_is_engaged,
         .perform = courier_perform,
+        .show_outcome = show_outcome,
         .turn = courier_turn,
     };
     return wf_program_main(&domain, argc, argv);

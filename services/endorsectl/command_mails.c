@@ -186,14 +186,15 @@ static void make(void *context, size_t index, struct ctl_act *act)
 static void done(void *context, size_t index, const struct ctl_answer *answer)
 {
     struct retry *retry = context;
-    (void)index;
     retry->refused_acts += !answer->ok;
+    if (answer->is_absent)
+        (void)json_object_set_new(json_array_get(retry->rows, index), "isErased", json_true());
 }
 
 /* ---- what became of them ---- */
 
 struct outcome {
-    size_t again, left, underway, code_count;
+    size_t again, left, underway, passed_over, code_count;
     struct {
         char code[48];
         size_t count;
@@ -233,7 +234,10 @@ static const json_t *find_now(const json_t *now, const char *id)
 static void judge(struct outcome *outcome, const json_t *was, const json_t *is)
 {
     const char *state = is ? ctl_text(is, "state") : "";
-    if (!is) {
+    if (ctl_is(was, "isErased")) {
+        outcome->again--;
+        outcome->passed_over++;
+    } else if (!is) {
         outcome->left++;
     } else if (ctl_mails_is_failed(state) &&
                (strcmp(ctl_text(is, "id"), ctl_text(was, "id")) != 0 ||
@@ -271,9 +275,9 @@ static void say(const struct ctl *ctl, const struct outcome *outcome)
             (void)json_array_append_new(codes,
                                         json_pack("{s:s,s:I}", "code", outcome->codes[i].code,
                                                   "count", (json_int_t)outcome->codes[i].count));
-        ctl_json_new(json_pack("{s:I,s:I,s:I,s:o}", "sentAgain", (json_int_t)outcome->again, "left",
+        ctl_json_new(json_pack("{s:I,s:I,s:I,s:o,s:o*}", "sentAgain", (json_int_t)outcome->again, "left",
                                (json_int_t)outcome->left, "waiting", (json_int_t)outcome->underway,
-                               "refused", codes));
+                               "refused", codes, "passedOver", outcome->passed_over ? json_integer((json_int_t)outcome->passed_over) : NULL));
         return;
     }
     (void)printf("%zu retried, %zu sent", outcome->again, outcome->left);
@@ -282,6 +286,8 @@ static void say(const struct ctl *ctl, const struct outcome *outcome)
     if (outcome->underway)
         (void)printf(", %zu %s", outcome->underway,
                      outcome->is_refusing ? "waiting" : "on the way");
+    if (outcome->passed_over)
+        (void)printf(", %zu passed over: the person was erased", outcome->passed_over);
     (void)puts("");
     if (outcome->is_refusing)
         (void)printf("The mail server refuses our emails (%s). Check smtp_url, its login, and "

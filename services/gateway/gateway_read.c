@@ -2,6 +2,7 @@
  * decide whose case it is.  services/intake/read/SPEC.md. */
 
 #include "gateway.h"
+#include "wf_personal.h"
 #include "wf_json.h"
 #include "wf_say.h"
 
@@ -113,6 +114,17 @@ static void send_failure(struct reading *reading, const struct wf_outcome *outco
 
 /* ---- asking the owners ---- */
 
+static bool reveal(const struct reading *reading, json_t *json)
+{
+    struct gateway *gateway = reading->gateway;
+    struct wf_about about = {0};
+    struct wf_error error = {0};
+    if (g_strcmp0(reading->resource->kind, "application") == 0)
+        (void)g_strlcpy(about.application, reading->id, sizeof about.application);
+    return gateway_read_went(gateway, &gateway->intake,
+        wf_personal_reveal(gateway->intake.store, gateway->person_key, &about, json, &error), &error);
+}
+
 static void on_answer(void *context, const struct wf_outcome *outcome)
 {
     struct reading *reading = context;
@@ -121,7 +133,10 @@ static void on_answer(void *context, const struct wf_outcome *outcome)
         answer = endorse__v1__portal_read_answer__unpack(NULL, outcome->payload.length,
                                                          outcome->payload.data);
     json_t *json = answer ? json_loads(answer->json, 0, NULL) : NULL;
-    if (json)
+    if (json && !reveal(reading, json)) {
+        json_decref(json);
+        send_failure(reading, &(struct wf_outcome){.reply = WF_REPLY_BUSY, .retry_after_ms = GATEWAY_ASK_MS});
+    } else if (json)
         reading->resource->take(reading, json, answer);
     else if (answer && answer->wrong_parameter[0])
         send_invalid(reading, answer->wrong_parameter, answer->text);

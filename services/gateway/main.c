@@ -2,6 +2,7 @@
 #include "gateway.h"
 
 #include "program/wf_reader_store.h"
+#include "wf_personal.h"
 
 static int open_gateway(struct wf_worker *worker, void **service, struct wf_error *error)
 {
@@ -37,6 +38,13 @@ static wf_time turn(void *service, struct wf_worker *worker, wf_time now)
     return gateway_turn(service, now);
 }
 
+static int show_outcome(void *service, struct wf_bytes stored, struct wf_buffer *shown,
+                        struct wf_error *error)
+{
+    const struct gateway *gateway = service;
+    return wf_personal_reveal_outcome(gateway->intake.store, gateway->person_key, stored, shown, error);
+}
+
 int main(int argc, char **argv)
 {
     struct wf_domain domain = {
@@ -50,6 +58,7 @@ int main(int argc, char **argv)
         .close = close_gateway,
         .rules = &wf_policy_rules,
         .use_rules = gateway_use_rules,
+        .show_outcome = show_outcome,
         .turn = turn,
     };
     return wf_program_main(&domain, argc, argv);

@@ -4,6 +4,7 @@
 #include "application_essay.h"
 #include "application_staff.h"
 #include "deeds.h"
+#include "erasure.h"
 #include "face_codec.h"
 #include "listing_codec.h"
 #include "operator_codec.h"
@@ -27,6 +28,7 @@ static const struct {
 } machines[] = {
     {&account_machine, account_decode, false},
     {&deeds_machine, deeds_decode, false},
+    {&erasure_machine, erasure_decode, false},
     {&application_machine, application_decode, false},
     {&person_machine, person_decode, false},
     {&page_machine, page_decode, false},
@@ -73,6 +75,8 @@ static bool fill(struct wf_handler *handler, enum wf_message message)
         handler->decode = application_decode_essay;
         handler->seal = application_seal_essay;
     }
+    if (message == WF_MESSAGE_APPLICATION_ERASED)
+        handler->seal = erasure_destroy_application;
     if (message == WF_MESSAGE_WATCH_ASKED)
         handler->seal = watcher_seal;
     if (message == WF_MESSAGE_LISTING_CHOSEN)

@@ -5,6 +5,7 @@
 #include "application_list.h"
 #include "deeds.h"
 #include "door.h"
+#include "erasure.h"
 #include "face_codec.h"
 #include "intake_machines.h"
 #include "intake_watch.h"
@@ -24,7 +25,6 @@
 #include "wf_ethics.h"
 #include "wf_log.h"
 #include "wf_messages.h"
-#include "wf_people.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -145,6 +145,7 @@ static void close_intake(void **service)
         return;
     door_close(&intake->door);
     person_directory_close(intake);
+    erasure_sweep_close(intake);
     read_files_close(intake);
     free(intake->forms);
     free(intake->ethics);
@@ -165,12 +166,13 @@ static const void *policy(void *service)
 }
 
 /* SPEC 3.7.  Where it fails, the deadline of the erased person comes back to it. */
-static void destroy_key(struct wf_worker *worker, const struct wf_address *person)
+static void destroy_key(struct intake *intake, const struct wf_address *person)
 {
+    struct wf_worker *worker = intake->worker;
     Endorse__V1__PersonKeyDestroyed message = ENDORSE__V1__PERSON_KEY_DESTROYED__INIT;
     struct wf_error error = {0};
     struct wf_buffer packed = {0};
-    if (wf_people_forget(wf_worker_store(worker), person->id, &error) < 0) {
+    if (erasure_carry_out(intake, person->id, "", &error) < 0) {
         wf_log(WF_LOG_ERASURE, "person=%s cause=%s", person->id, error.text);
         return;
     }
@@ -194,7 +196,7 @@ static void perform(void *service, struct wf_worker *worker, const struct wf_add
     if (intake_exam_perform(intake, aggregate, job, size))
         return;
     if (strcmp(aggregate->kind, "person") == 0)
-        destroy_key(worker, aggregate);
+        destroy_key(intake, aggregate);
     else if (strcmp(aggregate->kind, watcher_machine.kind) == 0)
         watcher_forget(worker, aggregate);
     else {
@@ -234,7 +236,9 @@ static wf_time rewrite_log(struct intake *intake, wf_time now)
 static wf_time turn(void *service, struct wf_worker *worker, wf_time now)
 {
     struct intake *intake = service;
+    wf_time sweep = erasure_sweep_turn(intake, now);
     wf_time next = rewrite_log(intake, now);
+    next = sweep < next ? sweep : next;
     wf_time names = person_directory_turn(intake, now);
     next = names < next ? names : next;
     if (!intake->door) /* of one instance alone */
@@ -251,6 +255,7 @@ static const struct wf_question questions[] = {
     {WF_MESSAGE_NAMES_ASKED, NULL, NULL, account_names_answer},
     {WF_MESSAGE_RESULT_ASKED, NULL, NULL, account_result_answer},
     {WF_MESSAGE_DEEDS_ASKED, &deeds_machine, NULL, deeds_answer},
+    {WF_MESSAGE_TEXTS_ASKED, NULL, NULL, erasure_texts_answer},
     {WF_MESSAGE_PORTAL_LIST, NULL, NULL, portal_list},
     {WF_MESSAGE_WORDING_ASKED, &wording_machine, NULL, wording_answer},
     {WF_MESSAGE_WEBHOOK_WANTED, &portal_machine, NULL, portal_webhook_answer},
@@ -304,6 +309,9 @@ const struct wf_domain *intake_domain(void)
         .use_rules = use_rules,
         .perform = perform,
         .aside = paper_lay_aside,
+        .seal_text = erasure_seal_text,
+        .show = erasure_show,
+        .show_outcome = erasure_show_outcome,
         .discard = application_discard_essay,
         .judges = judges,
         .admit = own_admit,

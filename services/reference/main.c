@@ -139,6 +139,8 @@ int main(int argc, char **argv)
         .reload = reload,
         .rules = &wf_policy_rules,
         .use_rules = use_rules,
+        .seal_text = ratings_seal_reason,
+        .show = ratings_show_reason,
     };
     return wf_program_main(&domain, argc, argv);
 }

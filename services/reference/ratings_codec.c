@@ -223,6 +223,9 @@ int ratings_decode(void *service, const ProtobufCMessage *payload, void *event,
     case WF_MESSAGE_RATINGS_CLOSED:
         ratings->kind = RATINGS_EVENT_CLOSED;
         return 0;
+    case WF_MESSAGE_RATINGS_ERASED:
+        ratings->kind = RATINGS_EVENT_ERASED;
+        return 0;
     case WF_MESSAGE_RATING_RESENT:
         ratings->kind = RATINGS_EVENT_RESENT;
         ratings->request = ((const Endorse__V1__RatingLinkWanted *)payload)->request;

@@ -576,6 +576,13 @@ static struct wf_verdict rule_note_reader(struct turn *turn)
     return wf_applied();
 }
 
+static struct wf_verdict rule_erase(struct turn *turn)
+{
+    recall_letters(turn);
+    turn->effects->paper[turn->place] = RATINGS_PAPER_DROP;
+    return wf_applied();
+}
+
 /* ---- the grid ---- */
 
 #define FIXED_CELL(cell, verdict)                                                                  \
@@ -659,8 +666,19 @@ static struct wf_verdict step_rater(struct turn *turn)
     return cells[RATINGS_EVENT_ADDRESS][request_of(turn)->state](turn);
 }
 
+/* No request stays, so what follows does not depend on the answers that are gone.  SPEC 5.3. */
+static struct wf_verdict step_erased(struct turn *turn)
+{
+    struct wf_verdict verdict = step_all(turn, wf_ignored());
+    memset(turn->after->requests, 0, sizeof turn->after->requests);
+    turn->after->request_count = 0;
+    return verdict;
+}
+
 static struct wf_verdict step_event(struct turn *turn)
 {
+    if (turn->event->kind == RATINGS_EVENT_ERASED)
+        return step_erased(turn);
     if (turn->event->kind == RATINGS_EVENT_TICK || turn->event->kind == RATINGS_EVENT_CLOSED)
         return step_all(turn, wf_ignored());
     if (turn->event->kind == RATINGS_EVENT_READ && !turn->event->request)

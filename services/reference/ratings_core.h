@@ -5,6 +5,7 @@
 
 #include "wf_form.h"
 #include "wf_policy.h"
+#include "wf_sealed_text.h"
 #include "wf_step.h"
 
 enum {
@@ -107,7 +108,7 @@ struct ratings_event {
     int32_t category, age_line, role;
     bool may_change;
     bool waived;                /* and waiver */
-    char reason[201];           /* copied */
+    char reason[WF_SEALED_MAX(200) + 1]; /* copied */
     char reader[WF_ID_MAX + 1]; /* read: the reviewer; empty: an operator */
     /* draft, submitted: the unsealed answers, or the problem that made them unreadable */
     struct wf_form_answers answers;

@@ -149,14 +149,14 @@ int ratings_plan(void *service, const void *before, const void *event, struct wf
 {
     static const Endorse__V1__MailWithdrawn withdrawn = ENDORSE__V1__MAIL_WITHDRAWN__INIT;
     const struct ratings_effects *done = effects;
-    (void)before;
     (void)error;
     if (verdict.step != WF_APPLIED)
         return 0; /* the acknowledgement and the answer carry the reason */
     struct outgoing out = {.service = service, .event = event, .after = after, .plan = plan};
     out.application = out.event->meta.self.id;
-    for (unsigned i = 0; i < (unsigned)out.after->request_count; i++) {
-        out.request = &out.after->requests[i];
+    const struct ratings_state *listed = out.event->kind == RATINGS_EVENT_ERASED ? before : after;
+    for (unsigned i = 0; i < (unsigned)listed->request_count; i++) {
+        out.request = &listed->requests[i];
         if (done->report[i]) {
             report(&out);
             name_edition(&out);

@@ -46,9 +46,67 @@ static int open_key(struct ratings_service *service, const char *application, st
     return result;
 }
 
-static int make_key(struct ratings_service *service, const char *application,
+/* A mark stays where a key was destroyed, which tells an erasure from damage. */
+static void name_mark(const char *application, char name[static PLACE_MAX])
+{
+    (void)snprintf(name, PLACE_MAX, "erased:%s", application);
+}
+
+static int was_erased(struct ratings_service *service, const char *application, bool *is_erased,
+                      struct wf_error *error)
+{
+    char name[PLACE_MAX];
+    struct wf_secret_read mark = {.partition = wf_partition(application), .name = name};
+    name_mark(application, name);
+    int result = wf_store_secrets(service->store, &mark, 1, error);
+    *is_erased = mark.value.length > 0;
+    wf_buffer_fini(&mark.value);
+    return result;
+}
+
+int ratings_destroy_key(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                        struct wf_buffer *kept, struct wf_error *error)
+{
+    struct wf_store *store = ((struct ratings_service *)service)->store;
+    unsigned partition = wf_partition(meta->self.id);
+    char name[PLACE_MAX];
+    struct wf_buffer mark = {0};
+    (void)payload, (void)kept;
+    name_mark(meta->self.id, name);
+    int result = wf_store_accepted_secret(store, partition, name,
+                                          (struct wf_bytes){(const uint8_t *)"1", 1}, &mark, error);
+    wf_buffer_fini(&mark);
+    (void)snprintf(name, sizeof name, "ratings:%s", meta->self.id);
+    return result || wf_store_forget(store, partition, name, error) < 0 ? -1 : 0;
+}
+
+/* After an erasure only a later request gets a key: an application can be reopened once its ratings have expired. */
+static int check_request(struct ratings_service *service, const char *application, uint32_t number,
+                         struct wf_error *error)
+{
+    struct wf_load load = {.kind = ratings_machine.kind, .id = application};
+    struct ratings_state state = {0};
+    bool is_erased = false;
+    int result = was_erased(service, application, &is_erased, error);
+    if (!result && is_erased)
+        result = wf_store_load(service->store, &load, 1, error) ||
+                 ratings_read(&load.fields, &state, error);
+    wf_fields_fini(&load.fields);
+    if (result)
+        return -1;
+    return is_erased && !ratings_numbered(&state, number) ? ratings_link_gone(error) : 0;
+}
+
+static int make_key(struct ratings_service *service, const char *application, uint32_t number,
                     uint8_t key[static KEY_SIZE], struct wf_error *error)
 {
+    struct wf_error cause = {0};
+    if (!open_key(service, application, (struct wf_bytes){0}, key, &cause))
+        return 0;
+    if (cause.code != WF_NOT_FOUND)
+        return wf_fail(error, cause.code, "%s", cause.text);
+    if (check_request(service, application, number, error))
+        return -1;
     char place[PLACE_MAX];
     struct wf_buffer wrapped = {0};
     uint8_t fresh[KEY_SIZE];
@@ -73,7 +131,7 @@ int ratings_seal_text(struct ratings_service *service, const char *application, 
     char place[PLACE_MAX];
     if (text.length > RATINGS_PAPER_MAX - WF_SEAL_EXTRA)
         return wf_fail(error, WF_INVALID, "The answers are longer than a form can be.");
-    if (make_key(service, application, key, error))
+    if (make_key(service, application, number, key, error))
         return -1;
     paper_place(application, number, place);
     wf_seal(key, place, text, sealed);
@@ -87,19 +145,69 @@ int ratings_unseal_text(struct ratings_service *service, const char *application
     uint8_t key[KEY_SIZE];
     char place[PLACE_MAX];
     struct wf_error cause = {0};
-    if (open_key(service, application, (struct wf_bytes){0}, key, &cause)) {
-        if (cause.code == WF_NOT_FOUND)
-            return wf_fail(error, WF_BROKEN, "the key of the ratings of %s was destroyed",
-                           application);
+    bool is_erased = false;
+    bool has_key = !open_key(service, application, (struct wf_bytes){0}, key, &cause);
+    if (!has_key && cause.code != WF_NOT_FOUND)
         return wf_fail(error, cause.code, "%s", cause.text);
-    }
     paper_place(application, number, place);
-    bool opened = wf_unseal(key, place, sealed, text);
+    bool opened = has_key && wf_unseal(key, place, sealed, text);
     explicit_bzero(key, sizeof key);
-    if (!opened)
-        return wf_fail(error, WF_BROKEN, "request %u of %s: the sealed answers do not open", number,
-                       application);
+    if (opened)
+        return 0;
+    if (was_erased(service, application, &is_erased, error))
+        return -1;
+    if (is_erased)
+        return wf_fail(error, WF_NOT_FOUND, "The ratings of %s were erased.", application);
+    if (!has_key)
+        return wf_fail(error, WF_BROKEN, "the key of the ratings of %s was destroyed", application);
+    return wf_fail(error, WF_BROKEN, "request %u of %s: the sealed answers do not open", number,
+                   application);
+}
+
+/* ---- an operator's reason ---- */
+
+int ratings_seal_reason(void *service, const struct wf_event_meta *meta,
+                        const ProtobufCMessage *message, const char *text, struct wf_buffer *sealed,
+                        struct wf_error *error)
+{
+    uint8_t key[KEY_SIZE];
+    WF_ASSERT(message->descriptor == &endorse__v1__rating_link_copy__descriptor);
+    if (make_key(service, meta->self.id, ((const Endorse__V1__RatingLinkCopy *)message)->request, key, error))
+        return -1;
+    wf_seal_text(key, meta->self.id, text, sealed);
+    explicit_bzero(key, sizeof key);
     return 0;
+}
+
+static int open_reason(struct ratings_service *service, const char *application, const char *stored,
+                       struct wf_buffer *text, struct wf_error *error)
+{
+    uint8_t key[KEY_SIZE];
+    struct wf_error cause = {0};
+    bool is_erased = false;
+    if (!wf_sealed_head(stored)) {
+        int result = was_erased(service, application, &is_erased, error);
+        wf_buffer_text(text, result || is_erased ? "" : stored);
+        return result;
+    }
+    if (open_key(service, application, (struct wf_bytes){0}, key, &cause))
+        return cause.code == WF_NOT_FOUND ? 0 : wf_fail(error, cause.code, "%s", cause.text);
+    (void)wf_unseal_text(key, application, stored, text);
+    explicit_bzero(key, sizeof key);
+    return 0;
+}
+
+int ratings_show_reason(void *service, const struct wf_address *aggregate, enum wf_shown_as form,
+                        struct wf_bytes stored, struct wf_buffer *shown, struct wf_error *error)
+{
+    if (form != WF_SHOWN_AS_TEXT) {
+        wf_buffer_append(shown, stored.data, stored.length);
+        return 0;
+    }
+    int result = open_reason(service, aggregate->id, (const char *)stored.data, shown, error);
+    if (!shown->length)
+        wf_buffer_text(shown, WF_ERASED_TEXT);
+    return result;
 }
 
 /* ---- papers ---- */

@@ -74,6 +74,7 @@ const struct wf_handler ratings_handlers[] = {
     {WF_MESSAGE_RATING_LINK_COPIED, &ratings_machine, NULL, ratings_decode, NULL},
     {WF_MESSAGE_RATINGS_READ, &ratings_machine, NULL, ratings_decode, NULL},
     {WF_MESSAGE_RATINGS_CLOSED, &ratings_machine, NULL, ratings_decode, NULL},
+    {WF_MESSAGE_RATINGS_ERASED, &ratings_machine, ratings_destroy_key, ratings_decode, NULL},
     {WF_MESSAGE_RATING_RESENT, &ratings_machine, NULL, ratings_decode, NULL},
     {WF_MESSAGE_RATING_LINK_RENEWED, &ratings_machine, ratings_seal, ratings_decode,
      ratings_resolve},

@@ -52,7 +52,8 @@ void ratings_write(const void *state, struct wf_fields *fields);
 /* Appends the sealed text of request `number`.  Creates the application's key on first use. */
 int ratings_seal_text(struct ratings_service *service, const char *application, uint32_t number,
                       struct wf_bytes text, struct wf_buffer *sealed, struct wf_error *error);
-/* Appends the text.  WF_BROKEN: the key is gone, or the bytes were sealed elsewhere. */
+/* Appends the text.  WF_NOT_FOUND: it was erased.  WF_BROKEN: the key is lost, or the bytes were sealed
+ * elsewhere. */
 int ratings_unseal_text(struct ratings_service *service, const char *application, uint32_t number,
                         struct wf_bytes sealed, struct wf_buffer *text, struct wf_error *error);
 /* Appends the request's unsealed RatingForm or RatingDecline.  WF_AGAIN: a commit is replacing
@@ -67,6 +68,15 @@ int ratings_read_paper(struct ratings_service *service, const char *application,
 /* wf_handler.seal of begin, draft, submit and decline. */
 int ratings_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
                  struct wf_buffer *kept, struct wf_error *error);
+/* wf_handler.seal of an erasure.  The message comes again until it is committed, so the key is surely gone. */
+int ratings_destroy_key(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                        struct wf_buffer *kept, struct wf_error *error);
+/* wf_domain.seal_text and wf_domain.show, for an operator's reason. */
+int ratings_seal_reason(void *service, const struct wf_event_meta *meta,
+                        const ProtobufCMessage *message, const char *text, struct wf_buffer *sealed,
+                        struct wf_error *error);
+int ratings_show_reason(void *service, const struct wf_address *aggregate, enum wf_shown_as form,
+                        struct wf_bytes stored, struct wf_buffer *shown, struct wf_error *error);
 /* wf_handler.resolve and wf_question.resolve: the application of a token. */
 int ratings_resolve(void *service, const ProtobufCMessage *payload, char id[static WF_ID_MAX + 1],
                     struct wf_error *error);

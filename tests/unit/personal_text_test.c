@@ -1,7 +1,6 @@
 /* links: wf_people wf_kit wf_wire wf_base */
 /* Which texts go with which key.  SPEC 6. */
 #include "mem_store.h"
-#include "wf_people.h"
 #include "wf_personal.h"
 
 #include <check.h>
@@ -63,10 +62,10 @@ START_TEST(a_destroyed_key_takes_its_texts_and_no_others)
         ck_assert_ptr_null(strstr(seal(&owners[i], "was ill", &sealed[i]), "was ill"));
         ck_assert(opens_as(wf_buffer_string(&sealed[i]), "was ill"));
     }
-    ck_assert_int_eq(gone->association[0] ? wf_personal_forget(store, gone, &error)
-                                          : wf_people_forget(store, gone->person, &error),
-                     0);
-    ck_assert(opens_as(seal(&owners[0], "came back", &later), "came back"));
+    ck_assert_int_eq(wf_personal_forget(store, gone, &error), 0);
+    unsigned secrets = mem_store_secrets(store, "");
+    ck_assert_str_eq(seal(&owners[0], "too late", &later), "");
+    ck_assert_uint_eq(mem_store_secrets(store, ""), secrets);
     for (size_t i = 0; i < OWNERS; i++) {
         ck_assert_msg(
             opens_as(wf_buffer_string(&sealed[i]), erasures[_i].left[i] == '+' ? "was ill" : ""),
@@ -74,6 +73,27 @@ START_TEST(a_destroyed_key_takes_its_texts_and_no_others)
         wf_buffer_fini(&sealed[i]);
     }
     wf_buffer_fini(&later);
+}
+END_TEST
+
+START_TEST(readers_see_sealed_and_old_reasons_until_the_erasure)
+{
+    static const char *const shown[] = {
+        "[{\"reason\":\"was ill\"},{\"a\":{\"reason\":\"old\"}},{\"reason\":\"code\",\"text\":\"t\"}]",
+        "[{\"reason\":\"(erased)\"},{\"a\":{\"reason\":\"(erased)\"}},{\"reason\":\"code\",\"text\":\"t\"}]"};
+    struct wf_buffer sealed = {0}, stored = {0}, text = {0};
+    struct wf_error error = {0};
+    wf_buffer_format(&stored, "[{\"reason\":\"%s\"},%s", seal(&owners[0], "was ill", &sealed),
+                     strchr(shown[0], ',') + 1);
+    for (size_t i = 0; i < 2; i++) {
+        wf_buffer_clear(&text);
+        ck_assert_int_eq(wf_personal_reveal_text(store, master, &owners[0], wf_buffer_string(&stored), &text, &error), 0);
+        ck_assert_str_eq(wf_buffer_string(&text), shown[i]);
+        ck_assert_int_eq(wf_personal_forget(store, &erasures[_i].destroyed, &error), 0);
+    }
+    wf_buffer_fini(&sealed);
+    wf_buffer_fini(&stored);
+    wf_buffer_fini(&text);
 }
 END_TEST
 
@@ -109,6 +129,8 @@ int main(void)
     TCase *tests = tcase_create("keys");
     tcase_add_checked_fixture(tests, open_store, close_store);
     tcase_add_loop_test(tests, a_destroyed_key_takes_its_texts_and_no_others, 0,
+                        sizeof erasures / sizeof erasures[0]);
+    tcase_add_loop_test(tests, readers_see_sealed_and_old_reasons_until_the_erasure, 0,
                         sizeof erasures / sizeof erasures[0]);
     tcase_add_test(tests, a_repeat_is_sealed_alike_and_the_longest_fits);
     tcase_add_test(tests, what_is_not_sealed_comes_back_as_it_is);

@@ -56,4 +56,12 @@ bool wf_operator_answers(enum wf_message message);
 void wf_operator_run(struct wf_worker *worker, const struct wf_ask_in *ask);
 void wf_questions_run(struct wf_worker *worker);
 
+/* ---- wf_shown.c: each replaces what is stored by what a reader sees, which lives in the turn's pool ---- */
+int wf_shown_json(struct wf_worker *worker, const struct wf_address *aggregate, char **json,
+                  struct wf_error *error) WF_MUST_CHECK;
+int wf_shown_judgement(struct wf_worker *worker, const struct wf_address *aggregate,
+                       ProtobufCBinaryData *judgement, struct wf_error *error) WF_MUST_CHECK;
+int wf_shown_payload(struct wf_worker *worker, const struct wf_address *aggregate, const char *type,
+                     struct wf_bytes *payload, struct wf_error *error) WF_MUST_CHECK;
+
 #endif

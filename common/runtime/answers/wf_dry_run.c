@@ -2,8 +2,22 @@
  * drafted, the plan is made on a scratch entity, and the store keeps no key that sealing makes.  SPEC 5.7. */
 #include "wf_answers.h"
 
+#include "endorse/v1/door.pb-c.h"
+
 #include <stdlib.h>
 #include <string.h>
+
+static int show_details(struct wf_worker *worker, struct wf_work *work, struct wf_error *error)
+{
+    Endorse__V1__EventResult *stored =
+        endorse__v1__event_result__unpack(NULL, work->result.length, work->result.data);
+    WF_ASSERT(stored); /* the plan has just packed it */
+    Endorse__V1__EventResult shown = *stored;
+    int status = wf_shown_json(worker, &work->self, &shown.details_json, error);
+    work->result = wf_pool_pack(&worker->pool, &shown.base);
+    endorse__v1__event_result__free_unpacked(stored, NULL);
+    return status;
+}
 
 static int plan(struct wf_worker *worker, struct wf_work *work, struct wf_verdict verdict,
                 struct wf_error *error)
@@ -17,7 +31,7 @@ static int plan(struct wf_worker *worker, struct wf_work *work, struct wf_verdic
     free(scratch.lanes);
     work->end = is_applied ? WF_END_APPLIED : WF_END_REFUSED;
     work->result = made->result;
-    return status;
+    return status || !work->result.length ? status : show_details(worker, work, error);
 }
 
 static int decide(struct wf_worker *worker, struct wf_work *work, struct wf_error *error)

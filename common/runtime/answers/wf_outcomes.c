@@ -54,8 +54,34 @@ static bool add(struct reading *reading, uint64_t sequence, struct wf_bytes valu
     return true;
 }
 
+/* Replaces the rows by what their reader is to see. */
+static int show_rows(struct reading *reading, struct wf_error *error)
+{
+    const struct wf_worker *worker = reading->worker;
+    struct wf_buffer shown = {0};
+    const uint8_t *at = reading->memory.data;
+    int result = 0;
+    if (!worker->domain->show_outcome)
+        return 0;
+    for (size_t i = 0; !result && i < reading->rows.count; i++) {
+        struct wf_bytes *value = &reading->rows.rows[i].value;
+        size_t before = shown.length;
+        result = worker->domain->show_outcome(worker->service, (struct wf_bytes){at, value->length}, &shown, error);
+        at += value->length;
+        value->length = shown.length - before;
+    }
+    wf_buffer_fini(&reading->memory);
+    reading->memory = shown;
+    return result;
+}
+
 static void finish(struct reading *reading, const struct wf_error *error)
 {
+    struct wf_error unopened = {0};
+    if (!error && show_rows(reading, &unopened))
+        error = &unopened;
+    if (error)
+        reading->rows.count = 0;
     const uint8_t *at = reading->memory.data;
     for (size_t i = 0; i < reading->rows.count; i++) {
         reading->rows.rows[i].value.data = at;

@@ -78,7 +78,7 @@ static void take_line(struct rebuilding *rebuilding, struct wf_bytes bytes)
         return;
     }
     wf_replay_line(worker, rebuilding->aggregate, line, rebuilding->state, &again);
-    if (!agrees(line, &again))
+    if (!rebuilding->state->has_gap && !agrees(line, &again))
         rebuilding->obstacle = (struct wf_obstacle){MEND_DECIDES_OTHERWISE, ""};
     if (line->ended)
         memset(rebuilding->head, 0, sizeof rebuilding->head);

@@ -305,6 +305,8 @@ static void tell_again(struct slice *slice, struct replay_case *replayed,
     row->agrees = is_whole && !now.problem && strcmp(row->was, row->now) == 0 &&
                   strcmp(row->edition_was, row->edition_now) == 0 &&
                   is_same_judgement(was.judgement, now.judgement);
+    if (!row->agrees && replayed->ways[0].has_gap)
+        row->now = (char *)"erased";
     if (!is_whole)
         row->problem = (char *)"chain";
     count_bytes(slice, row);
@@ -584,6 +586,22 @@ static int run_slice(struct slice *slice, bool *is_done, struct wf_error *error)
     return 0;
 }
 
+static int show_rows(struct slice *slice, struct wf_error *error)
+{
+    struct wf_worker *worker = slice->worker;
+    for (size_t i = 0; i < slice->page.n_told; i++) {
+        Endorse__V1__ReplayedLine *row = slice->page.told[i];
+        struct wf_address self;
+        WF_ASSERT(wf_address_parse(wf_pool_format(&worker->pool, "%s/%s", wf_service_name(worker->domain->service), row->aggregate), &self));
+        if (wf_shown_judgement(worker, &self, &row->judgement_was, error) ||
+            wf_shown_judgement(worker, &self, &row->judgement_now, error) ||
+            wf_shown_json(worker, &self, &row->was, error) ||
+            wf_shown_json(worker, &self, &row->now, error))
+            return -1;
+    }
+    return 0;
+}
+
 int wf_replay_answer(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_buffer *reply,
                      struct wf_error *error)
 {
@@ -615,7 +633,7 @@ int wf_replay_answer(struct wf_worker *worker, const struct wf_ask_in *ask, stru
     bool is_done = false;
     endorse__v1__replay_page__init(&slice.page);
     worker->replay->used = worker->monotonic;
-    if (run_slice(&slice, &is_done, error)) {
+    if (run_slice(&slice, &is_done, error) || show_rows(&slice, error)) {
         wf_replay_end(worker);
         return -1;
     }

@@ -11,6 +11,7 @@
 struct wf_replayed {
     struct wf_fields fields; /* count 0: does not exist */
     uint64_t version;
+    bool has_gap; /* the content of a line was erased, so what follows cannot be checked */
 };
 
 /* What came of an event; texts and bytes live in the turn's pool. */

@@ -119,6 +119,7 @@ void wf_replay_line(struct wf_worker *worker, const struct wf_address *self,
             worker, &work,
             (struct wf_bytes){.data = line->payload.data, .length = line->payload.len},
             line->entropy.data, &error);
+    state->has_gap |= status && error.code == WF_NOT_FOUND;
     if (!status)
         status = decide(worker, &work, line->time_ms, state, result, &error);
     settle(worker, status, &error, result);

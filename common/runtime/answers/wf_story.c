@@ -19,6 +19,7 @@ struct story {
     size_t limit, count;
     const char *locale;
     uint64_t after_ms, after_n; /* of the journal, only what is behind */
+    struct wf_error failure;    /* of opening a text */
 };
 
 /* The first field of a line is its aggregate, so lines of other aggregates are skipped unread. */
@@ -56,9 +57,12 @@ static const char *describe_mend(struct wf_worker *worker, const Endorse__V1__Jo
 }
 
 /* The machine's sentence about the event; `type`, its type's name, where there is none. */
-static const char *describe(struct wf_worker *worker, const Endorse__V1__JournalLine *line,
-                            const char *type, const char *locale)
+static const char *describe(struct story *story, const Endorse__V1__JournalLine *line,
+ const char *type)
 {
+    struct wf_worker *worker = story->worker;
+    struct wf_bytes payload = {.data = line->payload.data, .length = line->payload.len};
+    struct wf_error undecoded = {0};
     uint8_t entropy[32] = {0};
     char address[WF_ADDRESS_MAX + 1 + WF_SERVICE_MAX];
     struct wf_work work = {.type = line->type,
@@ -84,12 +88,13 @@ static const char *describe(struct wf_worker *worker, const Endorse__V1__Journal
     work.is_kept = true;
     wf_work_route(worker, &work);
     if (!work.machine || !work.machine->say_event ||
-        wf_event_decode(worker, &work,
-                        (struct wf_bytes){.data = line->payload.data, .length = line->payload.len},
-                        entropy, NULL))
+        wf_shown_payload(worker, &work.self, type, &payload, &story->failure))
+        return type;
+    /* An event whose content was erased still says what happened. */
+    if (wf_event_decode(worker, &work, payload, entropy, &undecoded) && undecoded.code != WF_NOT_FOUND)
         return type;
     wf_buffer_clear(&worker->kept);
-    work.machine->say_event(worker->event, locale, &worker->kept);
+    work.machine->say_event(worker->event, story->locale, &worker->kept);
     return worker->kept.length ? take_text(worker) : type;
 }
 
@@ -127,6 +132,8 @@ static bool take_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes by
     Endorse__V1__JournalLine *line = wf_journal_decode(bytes, &worker->frames);
     if (!line || is_discreet(story, line->aggregate))
         return true;
+    struct wf_address self = {0};
+    (void)wf_address_parse(wf_pool_format(&worker->pool, "%s/%s", wf_service_name(worker->domain->service), line->aggregate), &self);
     Endorse__V1__StoryLine *told = wf_pool_take(&worker->pool, sizeof *told);
     endorse__v1__story_line__init(told);
     told->time_ms = line->time_ms;
@@ -138,21 +145,22 @@ static bool take_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes by
         (char *)(is_refused ? wf_pool_format(&worker->pool, "refused: %s", line->reason)
                  : line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_OPERATOR ? "operator"
                                                                                   : "applied");
-    told->text = (char *)describe(worker, line, told->type, story->locale);
+    told->text = (char *)describe(story, line, told->type);
     struct wf_bytes judgement =
         wf_pool_copy(&worker->pool, (struct wf_bytes){.data = line->judgement.data,
                                                       .length = line->judgement.len});
     told->judgement =
         (ProtobufCBinaryData){.data = (uint8_t *)judgement.data, .len = judgement.length};
     story->lines[story->count++ % story->limit] = told;
-    return true;
+    return !wf_shown_judgement(worker, &self, &told->judgement, &story->failure);
 }
 
 /* The state is in worker->before. */
-static void tell_whole(struct story *story, const struct wf_machine *machine,
-                       Endorse__V1__Story *reply)
+static int tell_whole(struct story *story, const struct wf_machine *machine,
+                       Endorse__V1__Story *reply, struct wf_error *error)
 {
     struct wf_worker *worker = story->worker;
+    struct wf_address self = wf_address_make(worker->domain->service, machine->kind, story->id);
     const void *policy = worker->domain->policy(worker->service);
     wf_buffer_clear(&worker->kept);
     if (machine->show)
@@ -166,6 +174,9 @@ static void tell_whole(struct story *story, const struct wf_machine *machine,
     reply->judged_json = take_text(worker);
     if (machine->locale)
         story->locale = machine->locale(policy, worker->before);
+    if (wf_shown_json(worker, &self, &reply->state_json, error))
+        return -1;
+    return wf_shown_json(worker, &self, &reply->judged_json, error);
 }
 
 /* A damaged or parked aggregate has a story too: that is when operators need it most. */
@@ -185,8 +196,8 @@ static int tell_state(struct story *story, Endorse__V1__Story *reply, struct wf_
             reply->waiting = take_text(worker);
             break;
         }
-        if (entity->stamp)
-            tell_whole(story, machine, reply);
+        if (entity->stamp && tell_whole(story, machine, reply, error))
+            return -1;
         if (entity->is_parked)
             reply->waiting = (char *)TEXT_PARKED;
         if (entity->stamp || entity->is_parked)
@@ -249,6 +260,8 @@ static int read_lines(struct story *story, const struct wf_archived *archived,
     if (wf_store_journal(story->worker->store, wf_partition(story->id), story->after_ms, take_line,
                          story, error))
         return -1;
+    if (story->failure.code)
+        return wf_fail(error, story->failure.code, "%s", story->failure.text);
     if (archived && archived->is_away)
         tell_away(story);
     return 0;

@@ -1,0 +1,114 @@
+/* Stored free text as readers get it.  SPEC 6. */
+#include "wf_personal.h"
+
+#include "wf_arena.h"
+#include "wf_json.h"
+#include "wf_validate.h"
+
+#include "endorse/v1/door.pb-c.h"
+
+#include <glib.h>
+
+int wf_personal_show(struct wf_store *intake, const uint8_t master_key[static 32],
+                     const struct wf_about *about, const char *stored, struct wf_buffer *text,
+                     struct wf_error *error)
+{
+    struct wf_about owner;
+    size_t before = text->length;
+    bool is_erased = false;
+    if (!stored[0])
+        return 0;
+    if (!wf_personal_owner(stored, &owner)) {
+        if (wf_personal_is_erased(intake, about, &is_erased, error))
+            return -1;
+    } else if (about->association[0] && owner.association[0] &&
+               strcmp(about->association, owner.association) != 0) {
+        return 0;
+    }
+    if (!is_erased && wf_personal_open(intake, master_key, stored, text, error))
+        return -1;
+    if (text->length == before)
+        wf_buffer_text(text, WF_ERASED_TEXT);
+    return 0;
+}
+
+/* Adds the objects whose reason a person wrote. */
+static void find_reasons(json_t *tree, GPtrArray *found)
+{
+    g_autoptr(GPtrArray) open = g_ptr_array_new();
+    g_ptr_array_add(open, tree);
+    while (open->len) {
+        json_t *json = g_ptr_array_steal_index_fast(open, open->len - 1), *value;
+        const char *name;
+        if (json_is_string(json_object_get(json, "reason")) && !json_object_get(json, "text"))
+            g_ptr_array_add(found, json);
+        json_object_foreach(json, name, value) g_ptr_array_add(open, value);
+        for (size_t i = 0; i < json_array_size(json); i++)
+            g_ptr_array_add(open, json_array_get(json, i));
+    }
+}
+
+int wf_personal_reveal(struct wf_store *intake, const uint8_t master_key[static 32],
+                       const struct wf_about *about, json_t *json, struct wf_error *error)
+{
+    g_autoptr(GPtrArray) found = g_ptr_array_new();
+    int result = 0;
+    find_reasons(json, found);
+    for (guint i = 0; !result && i < found->len; i++) {
+        json_t *reason = json_object_get(found->pdata[i], "reason");
+        struct wf_buffer text = {0};
+        result = wf_personal_show(intake, master_key, about, json_string_value(reason), &text, error);
+        (void)json_string_set(reason, wf_buffer_string(&text));
+        wf_buffer_fini(&text);
+    }
+    return result;
+}
+
+int wf_personal_reveal_text(struct wf_store *intake, const uint8_t master_key[static 32],
+                            const struct wf_about *about, const char *json, struct wf_buffer *shown,
+                            struct wf_error *error)
+{
+    json_auto_t *tree = strstr(json, "\"reason\"") ? json_loads(json, 0, NULL) : NULL;
+    if (tree && wf_personal_reveal(intake, master_key, about, tree, error))
+        return -1;
+    if (tree)
+        wf_json_dump(tree, shown);
+    else
+        wf_buffer_text(shown, json);
+    return 0;
+}
+
+static struct wf_about subject_of(const Endorse__V1__Outcome *outcome)
+{
+    struct wf_about about = {0};
+    char kind[WF_KIND_MAX + 1], id[WF_ID_MAX + 1];
+    json_auto_t *data = json_loads(outcome->data_json, 0, NULL);
+    const char *association = json_string_value(json_object_get(data, "association"));
+    if (wf_subject_parse(outcome->subject, kind, id))
+        memcpy(strcmp(kind, "person") == 0 ? about.person : about.application, id, strlen(id));
+    (void)g_strlcpy(about.association, association ? association : "", sizeof about.association);
+    return about;
+}
+
+int wf_personal_reveal_outcome(struct wf_store *intake, const uint8_t master_key[static 32],
+                               struct wf_bytes outcome, struct wf_buffer *shown,
+                               struct wf_error *error)
+{
+    static const char member[] = "\"reason\"";
+    Endorse__V1__Outcome *stored = memmem(outcome.data, outcome.length, member, strlen(member))
+                                       ? endorse__v1__outcome__unpack(NULL, outcome.length, outcome.data)
+                                       : NULL;
+    if (!stored) {
+        wf_buffer_append(shown, outcome.data, outcome.length);
+        return 0;
+    }
+    struct wf_buffer data = {0};
+    struct wf_about about = subject_of(stored);
+    Endorse__V1__Outcome opened = *stored;
+    int result = wf_personal_reveal_text(intake, master_key, &about, stored->data_json, &data, error);
+    opened.data_json = (char *)wf_buffer_string(&data);
+    wf_pack(&opened.base, shown);
+    wf_buffer_fini(&data);
+    endorse__v1__outcome__free_unpacked(stored, NULL);
+    return result;
+}

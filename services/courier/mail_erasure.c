@@ -1,0 +1,277 @@
+/* After an erasure, every kept email is looked at, a few in each turn.  Its file is named after its effect, which
+ * says whom it concerns.  Once the effect has ended, the audit copy does. */
+#include "mail_erasure.h"
+
+#include "courier_acts.h"
+#include "effect_codec.h"
+#include "wf_archive.h"
+#include "wf_config.h"
+#include "wf_log.h"
+#include "wf_personal.h"
+
+#include "endorse/v1/internal.pb-c.h"
+#include "endorse/v1/journal.pb-c.h"
+
+#include <errno.h>
+#include <glib.h>
+#include <unistd.h>
+
+enum { LETTERS_A_TURN = 32 };
+static const wf_time patience = 3 * WF_SECOND;
+
+struct mail_erasure {
+    struct courier *courier;
+    char *folder;
+    char *mark;       /* a file that exists until all were looked at, so that a restart goes on */
+    bool is_wanted;   /* an erasure came since `paths` was made */
+    GPtrArray *paths; /* still to look at; NULL: none are */
+    char *asked;      /* the path about which the audit copy is being asked, or NULL */
+    wf_time again_at;
+};
+
+struct mail_erasure *mail_erasure_create(struct courier *courier)
+{
+    struct mail_erasure *erasure = g_new0(struct mail_erasure, 1);
+    const char *state = wf_config_text(courier->config, "state_dir");
+    erasure->courier = courier;
+    erasure->folder = g_strdup_printf("%s/mail", state);
+    erasure->mark = g_strdup_printf("%s/.erasing", erasure->folder);
+    erasure->is_wanted = access(erasure->mark, F_OK) == 0;
+    return erasure;
+}
+
+void mail_erasure_destroy(struct mail_erasure **erasure)
+{
+    if (!*erasure)
+        return;
+    g_clear_pointer(&(*erasure)->paths, g_ptr_array_unref);
+    g_free((*erasure)->asked);
+    g_free((*erasure)->mark);
+    g_free((*erasure)->folder);
+    g_clear_pointer(erasure, g_free);
+}
+
+/* ---- one letter ---- */
+
+static int is_anyone_erased(struct courier *courier, const char *association,
+                            const char *const people[static 2], bool *is_erased,
+                            struct wf_error *error)
+{
+    *is_erased = false;
+    for (size_t i = 0; i < 2 && !*is_erased; i++) {
+        struct wf_about about = {0};
+        (void)g_strlcpy(about.person, people[i], sizeof about.person);
+        (void)g_strlcpy(about.association, association, sizeof about.association);
+        if (wf_personal_is_erased(courier->people, &about, is_erased, error) &&
+            (wf_store_reconnect(courier->people, error) ||
+             wf_personal_is_erased(courier->people, &about, is_erased, error)))
+            return -1;
+    }
+    return 0;
+}
+
+/* `is_known` stays false once the effect has ended. */
+static int judge_effect(struct courier *courier, const char *id, bool *is_known, bool *is_erased,
+                        struct wf_error *error)
+{
+    g_autofree struct effect *effect = g_new0(struct effect, 1);
+    struct wf_load load = {.kind = effect_machine.kind, .id = id};
+    const struct effect_mail *mail = &effect->mail;
+    int result = wf_store_load(wf_worker_store(courier->worker), &load, 1, error);
+    *is_known = !result && load.fields.count &&
+                !effect_machine.read(&load.fields, effect, &(struct wf_error){0}) && mail->to_person[0];
+    wf_fields_fini(&load.fields);
+    if (!*is_known)
+        return result;
+    return is_anyone_erased(courier, mail->association,
+                            (const char *const[]){mail->to_person, mail->about_person}, is_erased,
+                            error);
+}
+
+int mail_erasure_check_retry(void *service, const struct wf_event_meta *meta,
+                             struct wf_bytes payload, struct wf_buffer *kept,
+                             struct wf_error *error)
+{
+    static const Endorse__V1__MailWithdrawn withdrawn = ENDORSE__V1__MAIL_WITHDRAWN__INIT;
+    struct courier *courier = service;
+    bool is_known = false, is_erased = false;
+    if (judge_effect(courier, meta->self.id, &is_known, &is_erased, error))
+        return -1;
+    wf_buffer_append(kept, payload.data, payload.length);
+    if (!is_erased)
+        return 0;
+    courier_submit(courier->worker, WF_MESSAGE_MAIL_TAKEN_BACK, effect_machine.kind, meta->self.id,
+                   "erased", &withdrawn.base);
+    return wf_fail(error, WF_NOT_FOUND, "the person was erased");
+}
+
+static int delete_if(bool is_erased, const char *path, struct wf_error *error)
+{
+    if (is_erased && unlink(path) && errno != ENOENT)
+        return wf_fail(error, WF_AGAIN, "cannot delete a kept email: %s", strerror(errno));
+    return 0;
+}
+
+static void try_later(struct mail_erasure *erasure, char *path, const struct wf_error *error)
+{
+    struct wf_clock *clock = wf_worker_clock(erasure->courier->worker);
+    wf_log(WF_LOG_MAIL_KEPT, "cause=%s", error->text);
+    g_ptr_array_insert(erasure->paths, 0, path);
+    erasure->again_at = clock->monotonic(clock) + patience;
+}
+
+/* An effect's first line is the request for it. */
+static int judge_line(struct mail_erasure *erasure, const ProtobufCBinaryData *bytes,
+                      struct wf_error *error)
+{
+    Endorse__V1__JournalLine *line = endorse__v1__journal_line__unpack(NULL, bytes->len, bytes->data);
+    Endorse__V1__MailRequested *mail =
+        line && wf_message_find(line->type) == WF_MESSAGE_MAIL_REQUESTED
+            ? endorse__v1__mail_requested__unpack(NULL, line->payload.len, line->payload.data)
+            : NULL;
+    bool is_erased = false;
+    int result = mail ? is_anyone_erased(erasure->courier, mail->association,
+                                         (const char *const[]){mail->to_person_id, mail->about_person_id},
+                                         &is_erased, error)
+                      : 0;
+    endorse__v1__mail_requested__free_unpacked(mail, NULL);
+    endorse__v1__journal_line__free_unpacked(line, NULL);
+    return result ? -1 : delete_if(is_erased, erasure->asked, error);
+}
+
+static void take_answer(void *context, const struct wf_outcome *outcome)
+{
+    struct mail_erasure *erasure = context;
+    struct wf_error error = {0};
+    Endorse__V1__LinesGiven *given =
+        outcome->reply == WF_REPLY_OK
+            ? endorse__v1__lines_given__unpack(NULL, outcome->payload.length, outcome->payload.data)
+            : NULL;
+    if (!given)
+        (void)wf_fail(&error, WF_AGAIN, "endorse-audit does not answer");
+    if (!given || (given->n_lines && judge_line(erasure, &given->lines[0], &error)))
+        try_later(erasure, g_steal_pointer(&erasure->asked), &error);
+    g_clear_pointer(&erasure->asked, g_free);
+    endorse__v1__lines_given__free_unpacked(given, NULL);
+}
+
+static void ask_copy(struct mail_erasure *erasure, const char *path, const char *id)
+{
+    Endorse__V1__LinesWanted wanted = ENDORSE__V1__LINES_WANTED__INIT;
+    g_autofree char *aggregate = g_strdup_printf("%s/%s", effect_machine.kind, id);
+    struct wf_buffer packed = {0};
+    uint8_t proof[32];
+    if (!wf_archive_proof(erasure->courier->worker, proof))
+        return;
+    wanted.owner = (char *)wf_service_name(WF_COURIER);
+    wanted.proof = (ProtobufCBinaryData){.data = proof, .len = sizeof proof};
+    wanted.partition = wf_partition(id);
+    wanted.aggregate = aggregate;
+    wanted.limit = 1;
+    wf_pack(&wanted.base, &packed);
+    erasure->asked = g_strdup(path);
+    wf_worker_ask(erasure->courier->worker, &(struct wf_ask){.message = WF_MESSAGE_LINES_WANTED,
+                                                             .to = wf_service_name(WF_AUDIT),
+                                                             .actor = "",
+                                                             .key = "",
+                                                             .traceparent = "",
+                                                             .payload = wf_buffer_bytes(&packed),
+                                                             .timeout = patience,
+                                                             .done = take_answer,
+                                                             .context = erasure});
+    explicit_bzero(proof, sizeof proof);
+    explicit_bzero(packed.data, packed.length);
+    wf_buffer_fini(&packed);
+}
+
+/* A mail program may have added flags to the file's name. */
+static int look_at(struct mail_erasure *erasure, const char *path, struct wf_error *error)
+{
+    const char *name = strrchr(path, '/') + 1;
+    g_autofree char *id = g_strndup(name, strcspn(name, ":"));
+    bool is_known = false, is_erased = false;
+    if (!wf_id_is_valid(id))
+        return 0;
+    if (judge_effect(erasure->courier, id, &is_known, &is_erased, error))
+        return -1;
+    if (!is_known)
+        ask_copy(erasure, path, id);
+    return delete_if(is_erased, path, error);
+}
+
+/* ---- all letters ---- */
+
+static GPtrArray *list_letters(const char *maildir)
+{
+    static const char *const folders[] = {"tmp", "new", "cur"};
+    GPtrArray *paths = g_ptr_array_new_with_free_func(g_free);
+    for (size_t i = 0; i < G_N_ELEMENTS(folders); i++) {
+        g_autofree char *folder = g_build_filename(maildir, folders[i], NULL);
+        g_autoptr(GDir) files = g_dir_open(folder, 0, NULL);
+        for (const char *name; files && (name = g_dir_read_name(files));)
+            g_ptr_array_add(paths, g_build_filename(folder, name, NULL));
+    }
+    return paths;
+}
+
+wf_time mail_erasure_turn(struct mail_erasure *erasure, wf_time now)
+{
+    if (erasure->asked || !(erasure->is_wanted || erasure->paths))
+        return WF_NEVER;
+    if (now < erasure->again_at)
+        return erasure->again_at;
+    if (erasure->is_wanted) {
+        g_clear_pointer(&erasure->paths, g_ptr_array_unref);
+        erasure->paths = list_letters(erasure->folder);
+        erasure->is_wanted = false;
+    }
+    GPtrArray *paths = erasure->paths;
+    if (!paths->len) {
+        g_clear_pointer(&erasure->paths, g_ptr_array_unref);
+        (void)unlink(erasure->mark);
+        return WF_NEVER;
+    }
+    for (int i = 0; i < LETTERS_A_TURN && paths->len && !erasure->asked && now >= erasure->again_at; i++) {
+        g_autofree char *path = g_ptr_array_steal_index(paths, paths->len - 1);
+        struct wf_error error = {0};
+        if (look_at(erasure, path, &error))
+            try_later(erasure, g_steal_pointer(&path), &error);
+    }
+    return now;
+}
+
+/* ---- the message: it is noted before its commit, and changes no state ---- */
+
+int mail_erasure_note(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                      struct wf_buffer *kept, struct wf_error *error)
+{
+    struct mail_erasure *erasure = ((struct courier *)service)->erasure;
+    (void)meta, (void)payload, (void)kept;
+    if (access(erasure->folder, F_OK))
+        return 0;
+    erasure->is_wanted = true;
+    if (!g_file_set_contents_full(erasure->mark, "", 0, G_FILE_SET_CONTENTS_DURABLE, 0640, NULL))
+        return wf_fail(error, WF_AGAIN, "cannot write %s", erasure->mark);
+    return 0;
+}
+
+int mail_erasure_decode(void *service, const ProtobufCMessage *payload, void *event,
+                        struct wf_error *error)
+{
+    (void)service, (void)payload, (void)event, (void)error;
+    return 0;
+}
+
+static struct wf_verdict step(const void *policy, const void *before, const void *event,
+                              wf_time now, void *after, void *effects)
+{
+    (void)policy, (void)before, (void)event, (void)now, (void)after, (void)effects;
+    return wf_ignored();
+}
+
+const struct wf_machine mail_erasure_machine = {
+    .kind = "erasure",
+    .discreet = true,
+    .event_size = sizeof(struct wf_event_meta),
+    .step = step,
+};

@@ -1,0 +1,25 @@
+/* mail_erasure.h - deletes the emails that were kept for lack of a relay, if they are to or about someone who was
+ * erased.  SPEC-mail 2.14. */
+#ifndef MAIL_ERASURE_H
+#define MAIL_ERASURE_H
+
+#include "courier.h"
+
+struct mail_erasure *mail_erasure_create(struct courier *courier);
+void mail_erasure_destroy(struct mail_erasure **erasure);
+/* Returns when it wants the next turn. */
+wf_time mail_erasure_turn(struct mail_erasure *erasure, wf_time now);
+
+/* wf_handler.seal of a retry.  WF_NOT_FOUND: the letter is to or about someone who was erased, and is withdrawn. */
+int mail_erasure_check_retry(void *service, const struct wf_event_meta *meta,
+                             struct wf_bytes payload, struct wf_buffer *kept,
+                             struct wf_error *error);
+
+/* The handler of MAILS_ERASED. */
+extern const struct wf_machine mail_erasure_machine;
+int mail_erasure_note(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                      struct wf_buffer *kept, struct wf_error *error);
+int mail_erasure_decode(void *service, const ProtobufCMessage *payload, void *event,
+                        struct wf_error *error);
+
+#endif

@@ -1,0 +1,199 @@
+/* An ended application is no longer linked to its applicant, so an erasure looks for them all.  The machine here
+ * decides nothing: its commit makes the messages to reference and the courier durable. */
+#include "erasure.h"
+
+#include "application_list.h"
+#include "record_collection.h"
+#include "wf_arena.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+struct erasure_state {
+    int64_t count;
+};
+
+struct erasure_event {
+    struct wf_event_meta meta;
+    const Endorse__V1__ErasureOrdered *order; /* borrowed for the step; NULL: one application's own */
+};
+
+/* ---- finding and destroying ---- */
+
+struct search {
+    char *ending;     /* of the person's rows in the list of applications */
+    GHashTable *rows; /* by ID: whether the row names them.  Those of the first release say only "1". */
+};
+
+static void take_row(void *context, struct wf_bytes id, struct wf_bytes whose)
+{
+    const struct search *search = context;
+    size_t length = strlen(search->ending);
+    bool is_named = whose.length >= length &&
+                    memcmp(whose.data + whose.length - length, search->ending, length) == 0;
+    if (is_named || whose.length == 1)
+        (void)g_hash_table_insert(search->rows, g_strndup((const char *)id.data, id.length),
+                                  GINT_TO_POINTER(is_named));
+}
+
+int erasure_find_applications(struct wf_store *store, const char *person, const char *association,
+                              GPtrArray *ids, struct wf_error *error)
+{
+    g_autofree char *ending = g_strconcat(" person/", person, NULL);
+    g_autoptr(GHashTable) rows = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    struct search search = {ending, rows};
+    GHashTableIter all;
+    void *id = NULL, *is_named = NULL;
+    for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
+        if (wf_store_hash(store, partition, APPLICATION_INDEX, take_row, &search, error))
+            return -1;
+    }
+    g_hash_table_iter_init(&all, rows);
+    while (g_hash_table_iter_next(&all, &id, &is_named)) {
+        struct wf_about about;
+        if (erasure_find_owner(store, "application", id, &about, error))
+            return -1;
+        if ((is_named || strcmp(about.person, person) == 0) &&
+            (!association[0] || strcmp(about.association, association) == 0))
+            g_ptr_array_add(ids, g_strdup(id));
+    }
+    return 0;
+}
+
+/* Reference destroys its key a little later, so the store's log is rewritten once more. */
+static int forget_application(struct intake *intake, const char *id, struct wf_error *error)
+{
+    struct wf_about about = {0};
+    (void)g_strlcpy(about.application, id, sizeof about.application);
+    intake->paper_forgotten = true;
+    return wf_personal_forget(wf_worker_store(intake->worker), &about, error);
+}
+
+static int order(struct intake *intake, const char *person, const GPtrArray *ids,
+                 struct wf_error *error)
+{
+    Endorse__V1__ErasureOrdered message = ENDORSE__V1__ERASURE_ORDERED__INIT;
+    struct wf_buffer packed = {0};
+    message.application_ids = (char **)ids->pdata;
+    message.n_application_ids = ids->len;
+    wf_pack(&message.base, &packed);
+    bool is_taken = wf_worker_submit(
+        intake->worker,
+        &(struct wf_act){.message = WF_MESSAGE_ERASURE_ORDERED,
+                         .to = wf_address_make(WF_INTAKE, erasure_machine.kind, person),
+                         .actor = "",
+                         .key = "",
+                         .message_id = "erasure",
+                         .happened = wf_worker_now(intake->worker),
+                         .payload = wf_buffer_bytes(&packed)});
+    wf_buffer_fini(&packed);
+    return is_taken ? 0 : wf_fail(error, WF_AGAIN, "too many acts are waiting");
+}
+
+int erasure_destroy(struct intake *intake, const char *person, const char *association,
+                      struct wf_error *error)
+{
+    struct wf_store *store = wf_worker_store(intake->worker);
+    g_autoptr(GPtrArray) ids = g_ptr_array_new_with_free_func(g_free);
+    struct wf_about about = {0};
+    (void)g_strlcpy(about.person, person, sizeof about.person);
+    (void)g_strlcpy(about.association, association, sizeof about.association);
+    if (wf_personal_forget(store, &about, error) ||
+        erasure_find_applications(store, person, association, ids, error))
+        return -1;
+    for (guint i = 0; i < ids->len; i++) {
+        if (forget_application(intake, ids->pdata[i], error))
+            return -1;
+    }
+    return order(intake, person, ids, error);
+}
+
+int erasure_carry_out(struct intake *intake, const char *person, const char *association,
+                      struct wf_error *error)
+{
+    if (erasure_destroy(intake, person, association, error))
+        return -1;
+    return wf_store_rewrite(wf_worker_store(intake->worker), wf_partition(person), error);
+}
+
+/* Destroying before the commit needs no deadline: the message comes again until it is committed. */
+int erasure_destroy_application(void *service, const struct wf_event_meta *meta,
+                                struct wf_bytes payload, struct wf_buffer *kept,
+                                struct wf_error *error)
+{
+    wf_buffer_append(kept, payload.data, payload.length);
+    return forget_application(service, meta->self.id, error);
+}
+
+/* ---- the machine ---- */
+
+int erasure_decode(void *service, const ProtobufCMessage *payload, void *event,
+                   struct wf_error *error)
+{
+    struct erasure_event *decoded = event;
+    (void)service, (void)error;
+    if (decoded->meta.message == WF_MESSAGE_ERASURE_ORDERED)
+        decoded->order = (const Endorse__V1__ErasureOrdered *)payload;
+    return 0;
+}
+
+static struct wf_verdict step(const void *policy, const void *before, const void *event,
+                              wf_time now, void *after, void *effects)
+{
+    (void)policy, (void)event, (void)now, (void)effects;
+    ((struct erasure_state *)after)->count = ((const struct erasure_state *)before)->count + 1;
+    return wf_applied();
+}
+
+static int erasure_plan(void *service, const void *before, const void *event,
+                        struct wf_verdict verdict, const void *after, const void *effects,
+                        struct wf_plan *plan, struct wf_error *error)
+{
+    const struct erasure_event *told = event;
+    Endorse__V1__Empty empty = ENDORSE__V1__EMPTY__INIT;
+    (void)service, (void)before, (void)verdict, (void)after, (void)effects, (void)error;
+    if (!told->order)
+        wf_plan_send(plan, WF_MESSAGE_RATINGS_ERASED, told->meta.self.id, &empty.base);
+    for (size_t i = 0; told->order && i < told->order->n_application_ids; i++)
+        wf_plan_send(plan, WF_MESSAGE_RATINGS_ERASED, told->order->application_ids[i], &empty.base);
+    if (told->order)
+        wf_plan_send(plan, WF_MESSAGE_MAILS_ERASED, "all", &empty.base);
+    return 0;
+}
+
+static const struct record_member head[] = {RECORD(1, LONG, erasure_state, count)};
+
+static void write_state(const void *state, struct wf_fields *fields)
+{
+    record_write_field(RECORD_TABLE(head), "head", state, fields);
+}
+
+static int read_state(const struct wf_fields *fields, void *state, struct wf_error *error)
+{
+    const struct wf_field *field = wf_fields_find(fields, "head");
+    return field ? record_read(RECORD_TABLE(head), field->value, state, error) : 0;
+}
+
+static wf_time no_deadline(const void *policy, const void *state)
+{
+    (void)policy, (void)state;
+    return WF_NEVER;
+}
+
+static bool holds(const void *state, const char **broken)
+{
+    *broken = "the count is not negative";
+    return ((const struct erasure_state *)state)->count >= 0;
+}
+
+const struct wf_machine erasure_machine = {
+    .kind = "erasure",
+    .discreet = true,
+    .state_size = sizeof(struct erasure_state),
+    .event_size = sizeof(struct erasure_event),
+    .step = step,
+    .next_deadline = no_deadline,
+    .holds = holds,
+    .read = read_state,
+    .write = write_state,
+    .plan = erasure_plan,
+};
