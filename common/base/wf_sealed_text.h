@@ -16,14 +16,17 @@
 static inline size_t wf_sealed_head(const char *text)
 {
     const char *last = strrchr(text, '/');
-    return last && strncmp(text, WF_SEALED_PREFIX, strlen(WF_SEALED_PREFIX)) == 0 ? (size_t)(last - text) + 1 : 0;
+    return last && strncmp(text, WF_SEALED_PREFIX, strlen(WF_SEALED_PREFIX)) == 0
+               ? (size_t)(last - text) + 1
+               : 0;
 }
 
 /* Texts that were sealed for different owners, or only one of them at all, may say the same. */
 static inline bool wf_sealed_surely_differ(const char *one, const char *other)
 {
     size_t head = wf_sealed_head(one);
-    return head == wf_sealed_head(other) && strncmp(one, other, head) == 0 && strcmp(one, other) != 0;
+    return head == wf_sealed_head(other) && strncmp(one, other, head) == 0 &&
+           strcmp(one, other) != 0;
 }
 
 #endif

@@ -101,8 +101,8 @@ static int put_mark(struct wf_store *intake, const struct wf_about *about, enum 
     unsigned partition = 0;
     struct wf_buffer stored = {0};
     WF_ASSERT(find_mark(about, mark, name, &partition));
-    int result = wf_store_accepted_secret(intake, partition, name,
-                                          (struct wf_bytes){(const uint8_t *)"1", 1}, &stored, error);
+    int result = wf_store_accepted_secret(
+        intake, partition, name, (struct wf_bytes){(const uint8_t *)"1", 1}, &stored, error);
     wf_buffer_fini(&stored);
     return result;
 }
@@ -241,7 +241,9 @@ int wf_personal_forget(struct wf_store *intake, const struct wf_about *about,
 {
     char name[NAME_SIZE];
     unsigned partition = 0;
-    enum mark mark = about->application[0] ? APPLICATION : about->association[0] ? THERE : EVERYWHERE;
+    enum mark mark = about->application[0]   ? APPLICATION
+                     : about->association[0] ? THERE
+                                             : EVERYWHERE;
     if (put_mark(intake, about, mark, error))
         return -1;
     if (mark == EVERYWHERE)

@@ -57,7 +57,8 @@ int wf_personal_reveal(struct wf_store *intake, const uint8_t master_key[static 
     for (guint i = 0; !result && i < found->len; i++) {
         json_t *reason = json_object_get(found->pdata[i], "reason");
         struct wf_buffer text = {0};
-        result = wf_personal_show(intake, master_key, about, json_string_value(reason), &text, error);
+        result =
+            wf_personal_show(intake, master_key, about, json_string_value(reason), &text, error);
         (void)json_string_set(reason, wf_buffer_string(&text));
         wf_buffer_fini(&text);
     }
@@ -95,9 +96,10 @@ int wf_personal_reveal_outcome(struct wf_store *intake, const uint8_t master_key
                                struct wf_error *error)
 {
     static const char member[] = "\"reason\"";
-    Endorse__V1__Outcome *stored = memmem(outcome.data, outcome.length, member, strlen(member))
-                                       ? endorse__v1__outcome__unpack(NULL, outcome.length, outcome.data)
-                                       : NULL;
+    Endorse__V1__Outcome *stored =
+        memmem(outcome.data, outcome.length, member, strlen(member))
+            ? endorse__v1__outcome__unpack(NULL, outcome.length, outcome.data)
+            : NULL;
     if (!stored) {
         wf_buffer_append(shown, outcome.data, outcome.length);
         return 0;
@@ -105,7 +107,8 @@ int wf_personal_reveal_outcome(struct wf_store *intake, const uint8_t master_key
     struct wf_buffer data = {0};
     struct wf_about about = subject_of(stored);
     Endorse__V1__Outcome opened = *stored;
-    int result = wf_personal_reveal_text(intake, master_key, &about, stored->data_json, &data, error);
+    int result =
+        wf_personal_reveal_text(intake, master_key, &about, stored->data_json, &data, error);
     opened.data_json = (char *)wf_buffer_string(&data);
     wf_pack(&opened.base, shown);
     wf_buffer_fini(&data);

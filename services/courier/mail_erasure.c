@@ -79,7 +79,8 @@ static int judge_effect(struct courier *courier, const char *id, bool *is_known,
     const struct effect_mail *mail = &effect->mail;
     int result = wf_store_load(wf_worker_store(courier->worker), &load, 1, error);
     *is_known = !result && load.fields.count &&
-                !effect_machine.read(&load.fields, effect, &(struct wf_error){0}) && mail->to_person[0];
+                !effect_machine.read(&load.fields, effect, &(struct wf_error){0}) &&
+                mail->to_person[0];
     wf_fields_fini(&load.fields);
     if (!*is_known)
         return result;
@@ -124,16 +125,18 @@ static void try_later(struct mail_erasure *erasure, char *path, const struct wf_
 static int judge_line(struct mail_erasure *erasure, const ProtobufCBinaryData *bytes,
                       struct wf_error *error)
 {
-    Endorse__V1__JournalLine *line = endorse__v1__journal_line__unpack(NULL, bytes->len, bytes->data);
+    Endorse__V1__JournalLine *line =
+        endorse__v1__journal_line__unpack(NULL, bytes->len, bytes->data);
     Endorse__V1__MailRequested *mail =
         line && wf_message_find(line->type) == WF_MESSAGE_MAIL_REQUESTED
             ? endorse__v1__mail_requested__unpack(NULL, line->payload.len, line->payload.data)
             : NULL;
     bool is_erased = false;
-    int result = mail ? is_anyone_erased(erasure->courier, mail->association,
-                                         (const char *const[]){mail->to_person_id, mail->about_person_id},
-                                         &is_erased, error)
-                      : 0;
+    int result =
+        mail ? is_anyone_erased(erasure->courier, mail->association,
+                                (const char *const[]){mail->to_person_id, mail->about_person_id},
+                                &is_erased, error)
+             : 0;
     endorse__v1__mail_requested__free_unpacked(mail, NULL);
     endorse__v1__journal_line__free_unpacked(line, NULL);
     return result ? -1 : delete_if(is_erased, erasure->asked, error);
@@ -231,7 +234,8 @@ wf_time mail_erasure_turn(struct mail_erasure *erasure, wf_time now)
         (void)unlink(erasure->mark);
         return WF_NEVER;
     }
-    for (int i = 0; i < LETTERS_A_TURN && paths->len && !erasure->asked && now >= erasure->again_at; i++) {
+    for (int i = 0; i < LETTERS_A_TURN && paths->len && !erasure->asked && now >= erasure->again_at;
+         i++) {
         g_autofree char *path = g_ptr_array_steal_index(paths, paths->len - 1);
         struct wf_error error = {0};
         if (look_at(erasure, path, &error))

@@ -275,9 +275,11 @@ static void say(const struct ctl *ctl, const struct outcome *outcome)
             (void)json_array_append_new(codes,
                                         json_pack("{s:s,s:I}", "code", outcome->codes[i].code,
                                                   "count", (json_int_t)outcome->codes[i].count));
-        ctl_json_new(json_pack("{s:I,s:I,s:I,s:o,s:o*}", "sentAgain", (json_int_t)outcome->again, "left",
-                               (json_int_t)outcome->left, "waiting", (json_int_t)outcome->underway,
-                               "refused", codes, "passedOver", outcome->passed_over ? json_integer((json_int_t)outcome->passed_over) : NULL));
+        ctl_json_new(json_pack("{s:I,s:I,s:I,s:o,s:o*}", "sentAgain", (json_int_t)outcome->again,
+                               "left", (json_int_t)outcome->left, "waiting",
+                               (json_int_t)outcome->underway, "refused", codes, "passedOver",
+                               outcome->passed_over ? json_integer((json_int_t)outcome->passed_over)
+                                                    : NULL));
         return;
     }
     (void)printf("%zu retried, %zu sent", outcome->again, outcome->left);

@@ -2,8 +2,8 @@
  * decide whose case it is.  services/intake/read/SPEC.md. */
 
 #include "gateway.h"
-#include "wf_personal.h"
 #include "wf_json.h"
+#include "wf_personal.h"
 #include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -121,8 +121,10 @@ static bool reveal(const struct reading *reading, json_t *json)
     struct wf_error error = {0};
     if (g_strcmp0(reading->resource->kind, "application") == 0)
         (void)g_strlcpy(about.application, reading->id, sizeof about.application);
-    return gateway_read_went(gateway, &gateway->intake,
-        wf_personal_reveal(gateway->intake.store, gateway->person_key, &about, json, &error), &error);
+    return gateway_read_went(
+        gateway, &gateway->intake,
+        wf_personal_reveal(gateway->intake.store, gateway->person_key, &about, json, &error),
+        &error);
 }
 
 static void on_answer(void *context, const struct wf_outcome *outcome)
@@ -135,7 +137,8 @@ static void on_answer(void *context, const struct wf_outcome *outcome)
     json_t *json = answer ? json_loads(answer->json, 0, NULL) : NULL;
     if (json && !reveal(reading, json)) {
         json_decref(json);
-        send_failure(reading, &(struct wf_outcome){.reply = WF_REPLY_BUSY, .retry_after_ms = GATEWAY_ASK_MS});
+        send_failure(reading, &(struct wf_outcome){.reply = WF_REPLY_BUSY,
+                                                   .retry_after_ms = GATEWAY_ASK_MS});
     } else if (json)
         reading->resource->take(reading, json, answer);
     else if (answer && answer->wrong_parameter[0])

@@ -42,7 +42,8 @@ static int show_outcome(void *service, struct wf_bytes stored, struct wf_buffer 
                         struct wf_error *error)
 {
     const struct gateway *gateway = service;
-    return wf_personal_reveal_outcome(gateway->intake.store, gateway->person_key, stored, shown, error);
+    return wf_personal_reveal_outcome(gateway->intake.store, gateway->person_key, stored, shown,
+                                      error);
 }
 
 int main(int argc, char **argv)

@@ -28,7 +28,7 @@ struct intake {
     wf_time rewrite_at;            /* monotonic: next rewrite of the store's log (SPEC 3.7), or 0 */
     bool paper_forgotten;          /* a paper's key was destroyed since the last turn */
     struct intake_habit habit;
-    struct erasure_sweep *sweep; /* owned; NULL before the first turn */
+    struct erasure_sweep *sweep;        /* owned; NULL before the first turn */
     struct portal_cards served;         /* whom each portal serves; see person_check.h */
     struct person_doubts *doubts;       /* owned; NULL until the first look */
     struct person_directory *directory; /* owned; NULL until someone asks for a name */

@@ -107,9 +107,9 @@ struct ratings_event {
     char association[RATINGS_ASSOCIATION_MAX + 1];
     int32_t category, age_line, role;
     bool may_change;
-    bool waived;                /* and waiver */
+    bool waived;                         /* and waiver */
     char reason[WF_SEALED_MAX(200) + 1]; /* copied */
-    char reader[WF_ID_MAX + 1]; /* read: the reviewer; empty: an operator */
+    char reader[WF_ID_MAX + 1];          /* read: the reviewer; empty: an operator */
     /* draft, submitted: the unsealed answers, or the problem that made them unreadable */
     struct wf_form_answers answers;
     enum wf_form_problem problem;

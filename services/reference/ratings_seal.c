@@ -172,7 +172,8 @@ int ratings_seal_reason(void *service, const struct wf_event_meta *meta,
 {
     uint8_t key[KEY_SIZE];
     WF_ASSERT(message->descriptor == &endorse__v1__rating_link_copy__descriptor);
-    if (make_key(service, meta->self.id, ((const Endorse__V1__RatingLinkCopy *)message)->request, key, error))
+    if (make_key(service, meta->self.id, ((const Endorse__V1__RatingLinkCopy *)message)->request,
+                 key, error))
         return -1;
     wf_seal_text(key, meta->self.id, text, sealed);
     explicit_bzero(key, sizeof key);

@@ -79,15 +79,19 @@ END_TEST
 START_TEST(readers_see_sealed_and_old_reasons_until_the_erasure)
 {
     static const char *const shown[] = {
-        "[{\"reason\":\"was ill\"},{\"a\":{\"reason\":\"old\"}},{\"reason\":\"code\",\"text\":\"t\"}]",
-        "[{\"reason\":\"(erased)\"},{\"a\":{\"reason\":\"(erased)\"}},{\"reason\":\"code\",\"text\":\"t\"}]"};
+        "[{\"reason\":\"was "
+        "ill\"},{\"a\":{\"reason\":\"old\"}},{\"reason\":\"code\",\"text\":\"t\"}]",
+        "[{\"reason\":\"(erased)\"},{\"a\":{\"reason\":\"(erased)\"}},{\"reason\":\"code\","
+        "\"text\":\"t\"}]"};
     struct wf_buffer sealed = {0}, stored = {0}, text = {0};
     struct wf_error error = {0};
     wf_buffer_format(&stored, "[{\"reason\":\"%s\"},%s", seal(&owners[0], "was ill", &sealed),
                      strchr(shown[0], ',') + 1);
     for (size_t i = 0; i < 2; i++) {
         wf_buffer_clear(&text);
-        ck_assert_int_eq(wf_personal_reveal_text(store, master, &owners[0], wf_buffer_string(&stored), &text, &error), 0);
+        ck_assert_int_eq(wf_personal_reveal_text(store, master, &owners[0],
+                                                 wf_buffer_string(&stored), &text, &error),
+                         0);
         ck_assert_str_eq(wf_buffer_string(&text), shown[i]);
         ck_assert_int_eq(wf_personal_forget(store, &erasures[_i].destroyed, &error), 0);
     }

@@ -66,7 +66,8 @@ static int show_rows(struct reading *reading, struct wf_error *error)
     for (size_t i = 0; !result && i < reading->rows.count; i++) {
         struct wf_bytes *value = &reading->rows.rows[i].value;
         size_t before = shown.length;
-        result = worker->domain->show_outcome(worker->service, (struct wf_bytes){at, value->length}, &shown, error);
+        result = worker->domain->show_outcome(worker->service, (struct wf_bytes){at, value->length},
+                                              &shown, error);
         at += value->length;
         value->length = shown.length - before;
     }

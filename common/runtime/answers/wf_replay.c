@@ -592,7 +592,10 @@ static int show_rows(struct slice *slice, struct wf_error *error)
     for (size_t i = 0; i < slice->page.n_told; i++) {
         Endorse__V1__ReplayedLine *row = slice->page.told[i];
         struct wf_address self;
-        WF_ASSERT(wf_address_parse(wf_pool_format(&worker->pool, "%s/%s", wf_service_name(worker->domain->service), row->aggregate), &self));
+        WF_ASSERT(wf_address_parse(wf_pool_format(&worker->pool, "%s/%s",
+                                                  wf_service_name(worker->domain->service),
+                                                  row->aggregate),
+                                   &self));
         if (wf_shown_judgement(worker, &self, &row->judgement_was, error) ||
             wf_shown_judgement(worker, &self, &row->judgement_now, error) ||
             wf_shown_json(worker, &self, &row->was, error) ||

@@ -48,18 +48,21 @@ static int show_field(void *context, const ProtobufCMessage *message, const char
     const struct wf_worker *worker = showing->worker;
     (void)message;
     return worker->domain->show(worker->service, showing->aggregate, WF_SHOWN_AS_TEXT,
-                                (struct wf_bytes){(const uint8_t *)text, strlen(text)}, shown, error);
+                                (struct wf_bytes){(const uint8_t *)text, strlen(text)}, shown,
+                                error);
 }
 
 int wf_shown_payload(struct wf_worker *worker, const struct wf_address *aggregate, const char *type,
                      struct wf_bytes *payload, struct wf_error *error)
 {
-    const ProtobufCMessageDescriptor *descriptor = wf_message_row(wf_message_find(type))->descriptor;
+    const ProtobufCMessageDescriptor *descriptor =
+        wf_message_row(wf_message_find(type))->descriptor;
     struct showing showing = {worker, aggregate};
     struct wf_buffer shown = {0};
     if (!worker->domain->show || !descriptor)
         return 0;
-    int result = wf_sealed_fields_replace(descriptor, *payload, show_field, &showing, &shown, error);
+    int result =
+        wf_sealed_fields_replace(descriptor, *payload, show_field, &showing, &shown, error);
     *payload = wf_pool_copy(&worker->pool, wf_buffer_bytes(&shown));
     wf_buffer_fini(&shown);
     return result;

@@ -58,7 +58,7 @@ static const char *describe_mend(struct wf_worker *worker, const Endorse__V1__Jo
 
 /* The machine's sentence about the event; `type`, its type's name, where there is none. */
 static const char *describe(struct story *story, const Endorse__V1__JournalLine *line,
- const char *type)
+                            const char *type)
 {
     struct wf_worker *worker = story->worker;
     struct wf_bytes payload = {.data = line->payload.data, .length = line->payload.len};
@@ -91,7 +91,8 @@ static const char *describe(struct story *story, const Endorse__V1__JournalLine 
         wf_shown_payload(worker, &work.self, type, &payload, &story->failure))
         return type;
     /* An event whose content was erased still says what happened. */
-    if (wf_event_decode(worker, &work, payload, entropy, &undecoded) && undecoded.code != WF_NOT_FOUND)
+    if (wf_event_decode(worker, &work, payload, entropy, &undecoded) &&
+        undecoded.code != WF_NOT_FOUND)
         return type;
     wf_buffer_clear(&worker->kept);
     work.machine->say_event(worker->event, story->locale, &worker->kept);
@@ -133,7 +134,10 @@ static bool take_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes by
     if (!line || is_discreet(story, line->aggregate))
         return true;
     struct wf_address self = {0};
-    (void)wf_address_parse(wf_pool_format(&worker->pool, "%s/%s", wf_service_name(worker->domain->service), line->aggregate), &self);
+    (void)wf_address_parse(wf_pool_format(&worker->pool, "%s/%s",
+                                          wf_service_name(worker->domain->service),
+                                          line->aggregate),
+                           &self);
     Endorse__V1__StoryLine *told = wf_pool_take(&worker->pool, sizeof *told);
     endorse__v1__story_line__init(told);
     told->time_ms = line->time_ms;
@@ -157,7 +161,7 @@ static bool take_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes by
 
 /* The state is in worker->before. */
 static int tell_whole(struct story *story, const struct wf_machine *machine,
-                       Endorse__V1__Story *reply, struct wf_error *error)
+                      Endorse__V1__Story *reply, struct wf_error *error)
 {
     struct wf_worker *worker = story->worker;
     struct wf_address self = wf_address_make(worker->domain->service, machine->kind, story->id);

@@ -14,14 +14,16 @@ struct erasure_state {
 
 struct erasure_event {
     struct wf_event_meta meta;
-    const Endorse__V1__ErasureOrdered *order; /* borrowed for the step; NULL: one application's own */
+    const Endorse__V1__ErasureOrdered
+        *order; /* borrowed for the step; NULL: one application's own */
 };
 
 /* ---- finding and destroying ---- */
 
 struct search {
-    char *ending;     /* of the person's rows in the list of applications */
-    GHashTable *rows; /* by ID: whether the row names them.  Those of the first release say only "1". */
+    char *ending; /* of the person's rows in the list of applications */
+    GHashTable
+        *rows; /* by ID: whether the row names them.  Those of the first release say only "1". */
 };
 
 static void take_row(void *context, struct wf_bytes id, struct wf_bytes whose)
@@ -90,7 +92,7 @@ static int order(struct intake *intake, const char *person, const GPtrArray *ids
 }
 
 int erasure_destroy(struct intake *intake, const char *person, const char *association,
-                      struct wf_error *error)
+                    struct wf_error *error)
 {
     struct wf_store *store = wf_worker_store(intake->worker);
     g_autoptr(GPtrArray) ids = g_ptr_array_new_with_free_func(g_free);

@@ -32,14 +32,17 @@ static void take_applicant(void *context, struct wf_bytes id, struct wf_bytes wh
 {
     const uint8_t *slash = memrchr(whose.data, '/', whose.length);
     if (slash)
-        take_person(context, (struct wf_bytes){slash + 1, (size_t)(whose.data + whose.length - slash - 1)}, id);
+        take_person(context,
+                    (struct wf_bytes){slash + 1, (size_t)(whose.data + whose.length - slash - 1)},
+                    id);
 }
 
 /* A damaged record is passed over. */
 static int add_if_left(struct wf_store *store, const char *id, GPtrArray *left,
                        struct wf_error *error)
 {
-    struct wf_load loads[] = {{.kind = "person", .id = id}, {.kind = erasure_machine.kind, .id = id}};
+    struct wf_load loads[] = {{.kind = "person", .id = id},
+                              {.kind = erasure_machine.kind, .id = id}};
     g_autofree struct person_state *person = g_new0(struct person_state, 1);
     int result = wf_store_load(store, loads, G_N_ELEMENTS(loads), error);
     if (!result && !loads[1].fields.count &&
@@ -99,7 +102,8 @@ static int begin(struct intake *intake, struct wf_error *error)
         result = find_left(store, &search, left, error);
     if (!result && !mark.value.length && !left->len)
         result = wf_store_accepted_secret(store, mark.partition, SWEPT,
-                                          (struct wf_bytes){(const uint8_t *)"1", 1}, &mark.value, error);
+                                          (struct wf_bytes){(const uint8_t *)"1", 1}, &mark.value,
+                                          error);
     if (!result)
         intake->sweep->left = g_steal_pointer(&left);
     wf_buffer_fini(&mark.value);
@@ -117,7 +121,8 @@ wf_time erasure_sweep_turn(struct intake *intake, wf_time now)
         return WF_NEVER;
     if (now < sweep->again_at)
         return sweep->again_at;
-    if (left ? erasure_destroy(intake, left->pdata[left->len - 1], "", &error) : begin(intake, &error)) {
+    if (left ? erasure_destroy(intake, left->pdata[left->len - 1], "", &error)
+             : begin(intake, &error)) {
         wf_log(WF_LOG_ERASURE, "cause=%s", error.text);
         return sweep->again_at = now + WF_MINUTE;
     }

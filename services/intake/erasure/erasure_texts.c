@@ -20,7 +20,8 @@ static int load(struct wf_store *store, const struct wf_machine *machine, const 
 {
     struct wf_load wanted = {.kind = machine->kind, .id = id};
     int result = wf_store_load(store, &wanted, 1, error);
-    if (!result && wanted.fields.count && machine->read(&wanted.fields, state, &(struct wf_error){0}))
+    if (!result && wanted.fields.count &&
+        machine->read(&wanted.fields, state, &(struct wf_error){0}))
         memset(state, 0, machine->state_size);
     wf_fields_fini(&wanted.fields);
     return result;
@@ -66,8 +67,9 @@ static int find_association(struct wf_store *store, const char *actor,
 {
     const ProtobufCFieldDescriptor *field =
         protobuf_c_message_descriptor_get_field_by_name(message->descriptor, "association");
-    const char *named = field ? *(char *const *)(const void *)((const char *)message + field->offset) : "";
-    const char *id = wf_actor_portal(actor);
+    const char *named =
+        field ? *(char *const *)(const void *)((const char *)message + field->offset) : "";
+    const char *id = g_str_has_prefix(actor, "portal/") ? strchr(actor, '/') + 1 : NULL;
     (void)g_strlcpy(about->association, named, sizeof about->association);
     if (!named[0] && wf_is_staff(actor))
         (void)wf_staff_association(actor, about->association);
@@ -127,7 +129,8 @@ static int show_line(const struct intake *intake, const struct wf_about *about, 
 static int show_judgement(const struct intake *intake, const struct wf_about *about,
                           struct wf_bytes stored, struct wf_buffer *shown, struct wf_error *error)
 {
-    Endorse__V1__Judgement *judgement = endorse__v1__judgement__unpack(NULL, stored.length, stored.data);
+    Endorse__V1__Judgement *judgement =
+        endorse__v1__judgement__unpack(NULL, stored.length, stored.data);
     g_autoptr(GPtrArray) lines = g_ptr_array_new_with_free_func(g_free);
     int result = 0;
     if (!judgement)
