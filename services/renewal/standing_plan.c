@@ -237,10 +237,14 @@ int standing_plan(void *service, const void *before, const void *event, struct w
     bool is_applied = verdict.step == WF_APPLIED;
     const struct standing *standing = is_applied ? after : before;
     struct standing_case at = standing_case_at(policy, standing, wf_plan_now(plan));
-    (void)error;
     if (!is_applied || done->told != STANDING_BECAUSE_UNCHANGED)
         record(plan, standing_judge_event(policy, before, event, is_applied ? after : NULL,
                                           wf_plan_now(plan)));
+    /* The grant is parked, so an operator hears of it and can retry it once the policy is there. */
+    const struct standing_event *what = event;
+    if (!is_applied && what->asked != 0 && verdict.reason == STANDING_BECAUSE_ASSOCIATION_UNKNOWN)
+        return wf_fail(error, WF_BROKEN, "no policy for %s, which grants an endorsement",
+                       what->association);
     if (!is_applied) {
         tell_reason(&at, event, verdict.reason, false, plan);
         standing_tell_applications(&at, before, event, verdict, plan);

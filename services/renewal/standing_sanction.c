@@ -33,18 +33,20 @@ void standing_tell_applications(const struct standing_case *at, const struct sta
     Endorse__V1__GrantAnswered answer = ENDORSE__V1__GRANT_ANSWERED__INIT;
     struct sanction was, is;
     bool is_applied = verdict.step == WF_APPLIED;
-    bool is_stopped = event->asked != 0 && !is_applied &&
-                      (verdict.reason == STANDING_BECAUSE_SANCTIONED ||
-                       verdict.reason == STANDING_BECAUSE_STATEMENT_OWED);
+    bool is_stopped = event->asked != 0 && !is_applied;
     /* After two records were joined, the standing that takes over the grant answers it. */
     bool is_listed = event->asked != 0 && is_applied && at->standing->joined_to[0] == '\0';
     describe(at, before, wf_plan_now(plan), &was);
     describe(at, at->standing, wf_plan_now(plan), &is);
+    bool is_barred =
+        is_stopped && is.message.state != ENDORSE__V1__SANCTION_STATE__SANCTION_STATE_UNSPECIFIED;
+    if (is_stopped && !is_barred)
+        is.message.state = was.message.state = ENDORSE__V1__SANCTION_STATE__SANCTION_BEING_ASKED;
     answer.asked = event->asked;
     answer.stopped_by = is_stopped ? &is.message : NULL;
     if (is_stopped || is_listed)
         wf_plan_send(plan, WF_MESSAGE_GRANT_ANSWERED, event->reference, &answer.base);
     bool has_changed = was.message.state != is.message.state || strcmp(was.ended, is.ended) != 0;
-    if (is_stopped || has_changed || (is_applied && event->kind == STANDING_ON_SANCTION_ASKED))
+    if (is_barred || has_changed || (is_applied && event->kind == STANDING_ON_SANCTION_ASKED))
         wf_plan_send(plan, WF_MESSAGE_SANCTION_TOLD, at->standing->person, &is.message.base);
 }

@@ -403,6 +403,40 @@ START_TEST(spec_5_1_what_an_earlier_release_stored_catches_up)
 }
 END_TEST
 
+static const Endorse__V1__GrantAnswered *ask_grant(enum wf_step expected)
+{
+    struct standing_event event;
+    Endorse__V1__EndorsementGranted message = granted();
+    message.asked = 7;
+    ck_assert_int_eq(decode(WF_MESSAGE_ENDORSEMENT_GRANTED, "SCIMHA~p1", &message.base, &event), 0);
+    ck_assert_int_eq(run(&event, at("2025-04-02")), expected);
+    size_t number = 0;
+    while (number + 1 < plan.send_count && plan.sends[number].message != WF_MESSAGE_GRANT_ANSWERED)
+        number++;
+    const Endorse__V1__GrantAnswered *answer = sent(number, WF_MESSAGE_GRANT_ANSWERED, "app-1");
+    ck_assert_uint_eq(answer->asked, 7);
+    return answer;
+}
+
+START_TEST(spec_4_every_asked_grant_is_answered_or_parked)
+{
+    ck_assert_ptr_null(ask_grant(WF_APPLIED)->stopped_by);
+    ck_assert_ptr_null(ask_grant(WF_APPLIED)->stopped_by); /* it is on the registry already */
+    run(&(struct standing_event){.kind = STANDING_ON_SANCTIONED}, at("2025-04-02"));
+    ck_assert_int_eq(ask_grant(WF_REFUSED)->stopped_by->state,
+                     ENDORSE__V1__SANCTION_STATE__SANCTION_IN_FORCE);
+    run(&(struct standing_event){.kind = STANDING_ON_ERASED}, at("2025-04-02"));
+    ck_assert_int_eq(ask_grant(WF_REFUSED)->stopped_by->state,
+                     ENDORSE__V1__SANCTION_STATE__SANCTION_BEING_ASKED);
+    struct standing_event unknown = {
+        .kind = STANDING_ON_GRANTED, .association = "Nowhere", .asked = 1};
+    ck_assert_int_eq(standing_plan(&service, &(struct standing){0}, &unknown,
+                                   wf_refused(STANDING_BECAUSE_ASSOCIATION_UNKNOWN), NULL, NULL,
+                                   &plan, &error),
+                     -1);
+}
+END_TEST
+
 START_TEST(spec_4_refused_fact_is_told_to_who_named_it)
 {
     struct standing_event event;
@@ -545,6 +579,7 @@ int main(void)
     tcase_add_test(cases, spec_5_1_who_still_holds_an_endorsement_is_not_inactive);
     tcase_add_test(cases, spec_5_1_what_an_earlier_release_stored_catches_up);
     tcase_add_test(cases, spec_4_refused_fact_is_told_to_who_named_it);
+    tcase_add_test(cases, spec_4_every_asked_grant_is_answered_or_parked);
     tcase_add_test(cases, spec_2_bad_fields_are_named);
     tcase_add_test(cases, spec_1_stored_fields_there_and_back);
     tcase_add_test(cases, spec_1_format_1_is_still_read);

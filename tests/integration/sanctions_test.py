@@ -81,7 +81,8 @@ def a_sanction_overtakes_an_approval(house, robin):
     assert not told(house, case, "endorsed") and not house.letters(case.email, "Congratulations")
     house.office.tell(lift(house, case))
     house.letter(case.email, "Congratulations")
-    assert len(told(house, case, "endorsed")) == 1 and is_listed(house, case)
+    wait_until("the name on the registry", lambda: is_listed(house, case))
+    assert len(wait_until("the outcome", lambda: told(house, case, "endorsed"))) == 1
     return case
 
 
@@ -117,10 +118,11 @@ def a_return_needs_the_lift_the_statement_and_a_decision(house, robin, case):
     assert not is_listed(house, case) and not house.letters(case.email, "Welcome back")
     approve(robin, case, read="yes")
     house.pass_time()
-    assert house.letter(case.email, "Welcome back") and is_listed(house, case)
+    house.letter(case.email, "Welcome back")
+    wait_until("the name on the registry", lambda: is_listed(house, case))
     robin.get(case.url + "/correction").submit("Take it back", reason="I misread the rating.")
     house.pass_time()
-    assert not is_listed(house, case)
+    wait_until("the name off the registry", lambda: not is_listed(house, case), 15)
     sees(robin.get(case.url), "Record a decision")
     assert house.system.doors.ctl("decision", "explain", "application/return-1")["agrees"]
 

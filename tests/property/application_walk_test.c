@@ -133,7 +133,7 @@ static bool is_review(const char *trace)
            strchr(last, ';')[2] == '\0';
 }
 
-/* SPEC 2.20, 2.21 */
+/* SPEC 2.21, 2.22 */
 static void assert_grants(const struct application_script *script,
                           const struct application_state *before, const char *trace)
 {

@@ -231,7 +231,7 @@ struct application_registration {
     int32_t sector;         /* 0: not given */
     char discipline[APPLICATION_CODE + 1];
 };
-struct application_sanction { /* of the applicant, with this association.  SPEC 2.20 */
+struct application_sanction { /* of the applicant, with this association.  SPEC 2.22 */
     int32_t state;            /* SANCTION_... */
     wf_date ended_on;         /* no grant is dated earlier; 0: none has ended */
     wf_time as_of;            /* when the standing said so; 0: it never did */

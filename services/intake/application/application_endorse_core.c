@@ -88,7 +88,6 @@ static void take_back(struct application_work *work)
                                 : APPLICATION_SUBMITTED);
     if (is_over)
         application_come_back(work);
-    application_resume(work);
 }
 
 struct wf_verdict application_rule_grant_answered(struct application_work *work)
@@ -103,8 +102,11 @@ struct wf_verdict application_rule_grant_answered(struct application_work *work)
         announce(work);
         return wf_applied();
     }
-    (void)application_take_sanction(work, &answer->stopped_by);
     take_back(work);
+    if (answer->stopped_by.state == SANCTION_BEING_ASKED)
+        return wf_applied(); /* the standing is erased, and the applicant's record says the rest */
+    (void)application_take_sanction(work, &answer->stopped_by);
+    application_resume(work); /* the lift may have come first */
     return wf_applied();
 }
 

@@ -1,4 +1,4 @@
-/* An application waits while a sanction is in its way, and goes on by itself afterward.  SPEC 2.20. */
+/* An application waits while a sanction is in its way, and goes on by itself afterward.  SPEC 2.22. */
 #include "application_rules.h"
 
 #include "application_judge.h"
