@@ -187,6 +187,21 @@ static int open_cards(struct wf_store *intake, const uint8_t *master_key,
     return result;
 }
 
+/* The field "erased" has a space behind each association. */
+static bool is_erased_at(const struct wf_fields *fields, const char *association)
+{
+    const struct wf_field *field = association ? wf_fields_find(fields, "erased") : NULL;
+    for (size_t from = 0, at = 0; field && at < field->value.length; at++) {
+        if (field->value.data[at] != ' ')
+            continue;
+        if (at - from == strlen(association) &&
+            memcmp(field->value.data + from, association, at - from) == 0)
+            return true;
+        from = at + 1;
+    }
+    return false;
+}
+
 int wf_people_read(struct wf_store *intake, const uint8_t master_key[static 32],
                    struct wf_person_card *cards, size_t count, struct wf_error *error)
 {
@@ -202,6 +217,8 @@ int wf_people_read(struct wf_store *intake, const uint8_t master_key[static 32],
     for (size_t i = 0; result == 0 && i < count; i++) {
         cards[i].name[0] = cards[i].email[0] = '\0';
         if (!wf_fields_find(&loads[i].fields, "name") && !wf_fields_find(&loads[i].fields, "email"))
+            continue;
+        if (is_erased_at(&loads[i].fields, cards[i].association))
             continue;
         openings[known] = (struct opening){.load = &loads[i], .card = &cards[i]};
         key_name(openings[known++].key_name, cards[i].id);

@@ -286,6 +286,7 @@ static void name_cards(const struct job *job, struct wf_person_card cards[static
 {
     const struct effect_mail *mail = &job->effect.mail;
     memset(cards, 0, 2 * sizeof *cards);
+    cards[0].association = cards[1].association = mail->association;
     memcpy(cards[0].id, mail->to_person, sizeof cards[0].id);
     memcpy(cards[1].id, mail->about_person[0] ? mail->about_person : mail->to_person,
            sizeof cards[1].id);

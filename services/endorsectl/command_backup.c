@@ -2,6 +2,7 @@
 #include "ctl_installation.h"
 
 #include "endorse/v1/internal.pb-c.h"
+#include "endorse/v1/staff.pb-c.h"
 
 #include <glib.h>
 #include <string.h>
@@ -33,18 +34,23 @@ static int tell_portals(struct ctl *ctl, const json_t *order, struct wf_error *e
     return 0;
 }
 
-/* Returns how many were erased.  Someone who is not in the backup, or is erased there, needs nothing. */
+/* Returns how many were erased.  Someone who is not in the backup, or is erased there, needs nothing.
+ * "P-1/MassAIMH" is an erasure at one association. */
 static int repeat_erasures(struct ctl *ctl, const json_t *people, struct wf_error *error)
 {
     int erased = 0;
     for (size_t i = 0; i < json_array_size(people); i++) {
-        Endorse__V1__Empty empty = ENDORSE__V1__EMPTY__INIT;
+        Endorse__V1__ErasureScheduled erasure = ENDORSE__V1__ERASURE_SCHEDULED__INIT;
         struct ctl_answer answer;
-        const char *person = json_string_value(json_array_get(people, i));
+        const char *entry = json_string_value(json_array_get(people, i));
+        g_auto(GStrv) parts = g_strsplit(entry ? entry : "", "/", 2);
+        const char *person = parts[0];
         if (!person || !wf_id_is_valid(person))
             return wf_fail(error, WF_INVALID, "Erasure %zu does not name a person.", i + 1);
+        if (parts[1])
+            erasure.association = parts[1];
         if (ctl_ask(ctl, WF_MESSAGE_ERASURE_REPEATED, ctl_address(WF_INTAKE, "person", person), 0,
-                    ctl_random_key(), &empty.base, &answer, error))
+                    ctl_random_key(), &erasure.base, &answer, error))
             return -1;
         if (!answer.ok && strcmp(answer.reason, "erased") != 0 &&
             strcmp(answer.reason, "person-unknown") != 0)

@@ -166,16 +166,18 @@ static const void *policy(void *service)
 }
 
 /* SPEC 3.7.  Where it fails, the deadline of the erased person comes back to it. */
-static void destroy_key(struct intake *intake, const struct wf_address *person)
+static void destroy_key(struct intake *intake, const struct wf_address *person,
+                        const char *association)
 {
     struct wf_worker *worker = intake->worker;
     Endorse__V1__PersonKeyDestroyed message = ENDORSE__V1__PERSON_KEY_DESTROYED__INIT;
     struct wf_error error = {0};
     struct wf_buffer packed = {0};
-    if (erasure_carry_out(intake, person->id, "", &error) < 0) {
+    if (erasure_carry_out(intake, person->id, association, &error) < 0) {
         wf_log(WF_LOG_ERASURE, "person=%s cause=%s", person->id, error.text);
         return;
     }
+    message.association = (char *)association;
     wf_pack(&message.base, &packed);
     struct wf_act act = {.message = WF_MESSAGE_PERSON_KEY_DESTROYED,
                          .to = *person,
@@ -196,7 +198,7 @@ static void perform(void *service, struct wf_worker *worker, const struct wf_add
     if (intake_exam_perform(intake, aggregate, job, size))
         return;
     if (strcmp(aggregate->kind, "person") == 0)
-        destroy_key(intake, aggregate);
+        destroy_key(intake, aggregate, job);
     else if (strcmp(aggregate->kind, watcher_machine.kind) == 0)
         watcher_forget(worker, aggregate);
     else {

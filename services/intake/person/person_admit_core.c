@@ -14,7 +14,8 @@ enum need {
     NEEDS_NOTHING, /* it is an association's own word about anyone, or a report */
 };
 static const enum need needs[PERSON_EVENT_COUNT] = {
-    [PERSON_EVENT_ERASURE] = NEEDS_SAY,
+    [PERSON_EVENT_ERASURE] = NEEDS_NOTHING, /* its rule judges each association */
+    [PERSON_EVENT_SCHEDULED] = NEEDS_NOTHING,
     [PERSON_EVENT_ACTIVITY_WITHDRAWN] = NEEDS_SAY,
     [PERSON_EVENT_MEMBERSHIP_VERIFIED] = NEEDS_CASE,
     [PERSON_EVENT_MEMBERSHIP_EXPIRED] = NEEDS_CASE,
@@ -41,6 +42,9 @@ static const char *association_of(const struct person_event *event)
     case PERSON_EVENT_VERIFIED:
     case PERSON_EVENT_VERIFIED_WITHDRAWN:
         return event->is.verified.association;
+    case PERSON_EVENT_ERASURE:
+    case PERSON_EVENT_SCHEDULED:
+        return event->is.erasure.association;
     default:
         return "";
     }
@@ -101,6 +105,25 @@ static enum person_reason_id may_add(const struct person_state *state,
     return reason;
 }
 
+/* To those who had the person only where they are erased, they are erased altogether.  SPEC 3.7. */
+static bool is_erased_for(const struct person_state *state, const struct person_event *event)
+{
+    const struct person_associations *serves = &event->sender.serves;
+    const char *association = association_of(event);
+    bool is_erased = false, is_held = false;
+    if (event->kind == PERSON_EVENT_TRANSFERRED &&
+        person_is_erased_at(state, event->is.fact.target))
+        return true;
+    if (association[0])
+        return person_is_erased_at(state, association);
+    for (int32_t i = 0; i < serves->count; i++) {
+        is_erased |= person_is_erased_at(state, serves->ids[i]);
+        is_held |=
+            person_tie_to(state, serves->ids[i], &event->sender.keeper_serves) > PERSON_STRANGER;
+    }
+    return is_erased && !is_held;
+}
+
 enum person_reason_id person_admit(const struct person_state *state,
                                    const struct person_event *event)
 {
@@ -108,6 +131,8 @@ enum person_reason_id person_admit(const struct person_state *state,
     bool is_staff = wf_is_staff(actor);
     enum person_reason_id foreign =
         is_staff ? PERSON_REASON_OTHER_ASSOCIATION : PERSON_REASON_OTHER_PORTAL;
+    if (state->state == PERSON_KNOWN && state->erasure_count > 0 && is_erased_for(state, event))
+        return PERSON_REASON_ERASED;
     if (!event->sender.is_checked)
         return person_staff_may(state, event) ? PERSON_REASON_NONE : foreign;
     if (is_staff && association[0] && !wf_is_staff_of(actor, association))
@@ -125,8 +150,7 @@ enum person_reason_id person_admit(const struct person_state *state,
             may = may && may_end(state, event);
         break;
     case NEEDS_SAY:
-        may = speaks_for_any(state, event) ||
-              (!is_staff && event->kind != PERSON_EVENT_ERASURE && person_may_keep(state, event));
+        may = speaks_for_any(state, event) || (!is_staff && person_may_keep(state, event));
         break;
     case NEEDS_CASE:
         return may_add(state, event);

@@ -78,16 +78,23 @@ bool person_has_portal(const struct person_state *state, const char *portal,
 
 /* ---- associations ---- */
 
+static void add_unless_erased(const struct person_state *state, struct person_associations *list,
+                              const char *association)
+{
+    if (state->state == PERSON_ERASED || !person_is_erased_at(state, association))
+        person_associations_add(list, association);
+}
+
 void person_associations_on_record(const struct person_state *state,
                                    struct person_associations *list)
 {
     list->count = 0;
     for (int32_t i = 0; i < state->portal_count; i++)
-        person_associations_add(list, state->portals[i].association);
+        add_unless_erased(state, list, state->portals[i].association);
     for (int32_t i = 0; i < state->standing_count; i++)
-        person_associations_add(list, state->standings[i].association);
+        add_unless_erased(state, list, state->standings[i].association);
     for (int32_t i = 0; i < state->membership_count; i++)
-        person_associations_add(list, state->memberships[i].association);
+        add_unless_erased(state, list, state->memberships[i].association);
 }
 
 void person_associations(const struct person_state *state, struct person_associations *list)
@@ -154,7 +161,7 @@ static bool is_entered_for(const struct person_state *state, const char *associa
                            const struct person_associations *keeper_serves)
 {
     return state->keeper[0] && person_associations_have(keeper_serves, association) &&
-           !belongs_to_any(state, keeper_serves) &&
+           !person_is_erased_at(state, association) && !belongs_to_any(state, keeper_serves) &&
            (keeper_serves->count == 1 || helps(state, association));
 }
 
@@ -176,6 +183,8 @@ bool person_shows_name(const struct person_state *state, const char *association
                        const struct person_associations *keeper_serves)
 {
     enum person_tie tie = person_tie_to(state, association, keeper_serves);
+    if (person_is_erased_at(state, association))
+        return false;
     if (tie != PERSON_STRANGER)
         return tie != PERSON_MISTAKEN;
     return state->standing_count > 0 || helps(state, association) ||

@@ -15,6 +15,7 @@
 
 #include "endorse/v1/events.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
+#include "endorse/v1/staff.pb-c.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -92,7 +93,16 @@ static const struct record_member claim_rows[] = {
 };
 static const struct record_member named_rows[] = {RECORD(1, TEXT, person_named, association)};
 
+static const struct record_member erasure_rows[] = {
+    RECORD(1, TEXT, person_erasure, association),   RECORD(2, LONG, person_erasure, due),
+    RECORD(3, LONG, person_erasure, key_due),       RECORD(4, BOOL, person_erasure, is_owed),
+    RECORD(5, TEXT, person_erasure, portal),        RECORD(6, TEXT, person_erasure, event),
+    RECORD(7, TEXT, person_erasure, keeper_serves),
+};
+
 static const struct record_collection collections[] = {
+    RECORD_COLLECTION("erasure", person_state, erasure_count, erasures, PERSON_ERASURES,
+                      erasure_rows, NULL),
     RECORD_COLLECTION("claim", person_state, known.claim_count, known.claims, PERSON_CLAIMS,
                       claim_rows, NULL),
     RECORD_COLLECTION("named", person_state, known.named_count, known.named, PERSON_PORTALS,
@@ -125,12 +135,27 @@ static void write_sealed(const char *name, const struct person_sealed *sealed,
                       (struct wf_bytes){.data = sealed->bytes, .length = sealed->length});
 }
 
+/* For those who open names without knowing the rest of the record (wf_people.h). */
+static void write_erased(const struct person_state *person, struct wf_fields *fields)
+{
+    struct wf_buffer codes = {0};
+    for (int32_t i = 0; i < person->erasure_count; i++) {
+        if (person->erasures[i].due == 0)
+            wf_buffer_format(&codes, "%s ", person->erasures[i].association);
+    }
+    if (codes.length > 0)
+        wf_fields_add(fields, (struct wf_bytes){.data = (const uint8_t *)"erased", .length = 6},
+                      wf_buffer_bytes(&codes));
+    wf_buffer_fini(&codes);
+}
+
 void person_write(const void *state, struct wf_fields *fields)
 {
     const struct person_state *person = state;
     record_write_field(RECORD_TABLE(head), "head", state, fields);
     write_sealed("name", &person->name, fields);
     write_sealed("email", &person->email, fields);
+    write_erased(person, fields);
     write_sealed("sign-in", &person->sign_in, fields);
     write_sealed("replaced", &person->known.replaced, fields);
     if (person->profile.length > 0)
@@ -437,6 +462,8 @@ static void decode_joining(struct wf_payload_reader *reader, const ProtobufCMess
     memcpy(event->is.join.person, event->meta.from.id, sizeof event->is.join.person);
     PAYLOAD_TEXT(reader, event->is.join.portal, from, portal);
     PAYLOAD_TEXT(reader, event->is.join.event, from, event_id);
+    for (size_t i = 0; i < from->n_erased_at; i++)
+        person_associations_add(&event->is.join.erased, from->erased_at[i]);
 }
 
 static void decode_provider_asked(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
@@ -570,12 +597,26 @@ static void decode_ruled(struct wf_payload_reader *reader, const ProtobufCMessag
     ruled->finding = from->is_same ? PERSON_SAME : PERSON_DIFFERENT;
 }
 
-static void decode_nothing(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+static void decode_erasure(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                            struct person_event *event)
 {
-    (void)reader;
-    (void)payload;
-    (void)event;
+    (void)reader, (void)payload;
+    (void)wf_staff_association(event->meta.actor, event->is.erasure.association);
+}
+
+static void decode_scheduled(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                             struct person_event *event)
+{
+    const Endorse__V1__ErasureScheduled *from = (const Endorse__V1__ErasureScheduled *)payload;
+    PAYLOAD_FIELD(reader, event->is.erasure.association, erasure_scheduled, from, association);
+    event->is.erasure.is_undone = from->is_undone;
+}
+
+static void decode_key_destroyed(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                                 struct person_event *event)
+{
+    const Endorse__V1__PersonKeyDestroyed *from = (const Endorse__V1__PersonKeyDestroyed *)payload;
+    PAYLOAD_TEXT(reader, event->is.erasure.association, from, association);
 }
 
 struct decoding {
@@ -647,8 +688,9 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_ENDORSEMENT_VERIFIED] = {decode_verified, PERSON_EVENT_VERIFIED},
     [WF_MESSAGE_ACTIVITY_ADDED] = {decode_activity, PERSON_EVENT_ACTIVITY},
     [WF_MESSAGE_TRANSFERRED] = {decode_transferred, PERSON_EVENT_TRANSFERRED},
-    [WF_MESSAGE_ERASURE_REQUESTED] = {decode_nothing, PERSON_EVENT_ERASURE},
-    [WF_MESSAGE_ERASURE_REPEATED] = {decode_nothing, PERSON_EVENT_ERASURE},
+    [WF_MESSAGE_ERASURE_REQUESTED] = {decode_erasure, PERSON_EVENT_ERASURE},
+    [WF_MESSAGE_ERASURE_REPEATED] = {decode_scheduled, PERSON_EVENT_ERASURE},
+    [WF_MESSAGE_ERASURE_SCHEDULED] = {decode_scheduled, PERSON_EVENT_SCHEDULED},
     [WF_MESSAGE_PERSON_RULED] = {decode_ruled, PERSON_EVENT_RULED},
     [WF_MESSAGE_PERSON_JOINED] = {decode_joined, PERSON_EVENT_JOINED},
     [WF_MESSAGE_PERSON_JOINING] = {decode_joining, PERSON_EVENT_JOINING},
@@ -656,7 +698,7 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_PERSON_FORWARDED] = {.seal = person_seal_forwarded},
     [WF_MESSAGE_PROVIDER_ASKED] = {decode_provider_asked, PERSON_EVENT_PROVIDER_ASKED},
     [WF_MESSAGE_PROVIDER_TOLD] = {decode_provider_told, PERSON_EVENT_PROVIDER_TOLD},
-    [WF_MESSAGE_PERSON_KEY_DESTROYED] = {decode_nothing, PERSON_EVENT_KEY_DESTROYED},
+    [WF_MESSAGE_PERSON_KEY_DESTROYED] = {decode_key_destroyed, PERSON_EVENT_KEY_DESTROYED},
     [WF_MESSAGE_RENEWAL_NOTED] = {decode_noted, PERSON_EVENT_NOTED},
     [WF_MESSAGE_APPLICATION_LINKED] = {decode_linked, PERSON_EVENT_LINKED},
     [WF_MESSAGE_STANDING_CHANGED] = {decode_standing, PERSON_EVENT_STANDING_CHANGED},

@@ -88,6 +88,7 @@ static const int meaning[PERSON_EVENT_COUNT] = {
     [PERSON_EVENT_STANDING_CHANGED] = SHARED,
     [PERSON_EVENT_SANCTION_TOLD] = SHARED,
     [PERSON_EVENT_ERASURE] = SHARED,
+    [PERSON_EVENT_TICK] = SHARED,
     [PERSON_EVENT_SAID] = SHARED,
     [PERSON_EVENT_READER_AMENDED] = SHARED,
 };
@@ -116,7 +117,8 @@ static void finish_staff_act(struct person_work *work, const struct person_state
 {
     const struct person_event *event = work->event;
     char association[STAFF_PLACE_MAX + 1];
-    if (!wf_staff_association(person_actor_of(event), association)[0])
+    bool waits = event->kind == PERSON_EVENT_SCHEDULED || event->kind == PERSON_EVENT_ERASURE;
+    if (waits || !wf_staff_association(person_actor_of(event), association)[0])
         return;
     if (event->kind == PERSON_EVENT_FACT_REFUSED ? event->is.refusal.applied : !is_same)
         person_tell_portals(work, PERSON_TELL_STAFF_ACT, 0, association);
@@ -173,16 +175,17 @@ wf_time person_next_deadline(const void *policy, const void *state)
 {
     const struct person_state *person = state;
     (void)policy;
-    return person->key_due != 0 ? person->key_due : WF_NEVER;
+    return person_erasure_deadline(person);
 }
 
 bool person_holds(const void *state, const char **broken)
 {
     const struct person_state *p = state;
     bool bounded = p->membership_count <= PERSON_MEMBERSHIPS &&
-                   p->enrolment_count <= PERSON_ENROLMENTS && p->link_count <= PERSON_LINKS &&
-                   p->other_count <= PERSON_OTHERS && p->portal_count <= PERSON_PORTALS &&
-                   p->standing_count <= PERSON_STANDINGS && p->known.claim_count <= PERSON_CLAIMS &&
+                   p->erasure_count <= PERSON_ERASURES && p->enrolment_count <= PERSON_ENROLMENTS &&
+                   p->link_count <= PERSON_LINKS && p->other_count <= PERSON_OTHERS &&
+                   p->portal_count <= PERSON_PORTALS && p->standing_count <= PERSON_STANDINGS &&
+                   p->known.claim_count <= PERSON_CLAIMS &&
                    p->activity_count <= PERSON_ACTIVITIES && p->span_count <= PERSON_SPANS;
     bool blank = p->link_count == 0 && p->name.length == 0 && p->email.length == 0;
     if (!bounded)

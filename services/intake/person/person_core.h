@@ -22,6 +22,7 @@ enum {
     PERSON_PORTALS = 16,
     PERSON_ASSOCIATIONS = 48, /* more than a portal can serve */
     PERSON_CLAIMS = 24,
+    PERSON_ERASURES = 16,
     PERSON_OTHERS = 8, /* records that ended in this one */
     PERSON_STANDINGS = 64,
     PERSON_ACTIVITIES = 256,
@@ -33,8 +34,10 @@ enum {
     PERSON_TEXT = 201,
     /* The worst case is an erasure, or a new standing that gets all hours. */
     PERSON_EFFECTS = PERSON_LINKS + 2 * PERSON_ACTIVITIES + PERSON_STANDINGS + PERSON_MEMBERSHIPS +
-                     PERSON_PORTALS + 8
+                     PERSON_PORTALS + 4 * PERSON_ERASURES + 8
 };
+
+#define PERSON_ERASURE_HOLD (30 * WF_MINUTE) /* in which an erasure by hand can be undone */
 
 enum person_state_id {
 #define PERSON_STATE(symbol, name) PERSON_##symbol,
@@ -149,6 +152,15 @@ struct person_amendment { /* of an exam reader's enrollment */
     char enroller[WF_ID_MAX + 1]; /* "": as before */
 };
 
+struct person_erasure { /* at one association.  SPEC 3.7 */
+    char association[32];
+    wf_time due;     /* it waits for an Undo until then; 0: it is done */
+    wf_time key_due; /* when to retry destroying the association's key; 0: not now */
+    bool is_owed;    /* the association's portals have yet to hear of it */
+    char portal[WF_ID_MAX + 1], event[WF_ID_MAX + 1]; /* that asked for it; empty: by hand */
+    char keeper_serves[PERSON_ASSOCIATIONS * 12];     /* while it waits */
+};
+
 struct person_state {
     enum person_state_id state;
     char keeper[WF_ID_MAX + 1]; /* portal of the first event, as actor */
@@ -182,6 +194,8 @@ struct person_state {
     struct person_activity activities[PERSON_ACTIVITIES];
     struct person_span spans[PERSON_SPANS];
     struct person_known known;
+    int32_t erasure_count;
+    struct person_erasure erasures[PERSON_ERASURES];
 };
 
 enum { /* the protocol's LinkRole */
@@ -265,9 +279,14 @@ struct person_event {
             char person[WF_ID_MAX +
                         1]; /* JOINED: the other record; JOINING: the one that continues */
             char portal[WF_ID_MAX + 1], event[WF_ID_MAX + 1]; /* JOINING: who said so */
+            struct person_associations erased; /* JOINING: where the other one is erased */
         } join;
         struct person_state said; /* SAID: a joined record, without links and standings */
         struct person_claim ruled;
+        struct { /* ERASURE, SCHEDULED, KEY_DESTROYED */
+            char association[32];
+            bool is_undone;
+        } erasure;
         struct person_activity activity;
         struct person_span verified; /* VERIFIED; VERIFIED_WITHDRAWN omits `until` */
         struct {
@@ -324,8 +343,8 @@ enum person_effect_id {
     PERSON_FORWARD,         /* sends the event to the continuing record */
     PERSON_HAND_STANDING,   /* association: its standing moves to the other record */
     PERSON_ERASE_STANDING,  /* association */
-    PERSON_DESTROY_KEY,     /* a job */
-    PERSON_TELL_ERASED      /* to the keeper */
+    PERSON_DESTROY_KEY,     /* a job; association or "" */
+    PERSON_TELL_ERASED      /* portal; index of the erasure that it asked for, or -1 */
 };
 struct person_effect {
     enum person_effect_id kind;
@@ -369,6 +388,10 @@ const struct person_enrolment *person_enrolment_at(const struct person_state *st
 /* SANCTION_BEING_ASKED: only the standing knows, because earlier releases did not report it. */
 struct person_sanction person_sanction_at(const struct person_state *state,
                                           const char *association);
+/* True if the person is erased there, or everywhere. */
+bool person_is_erased_at(const struct person_state *state, const char *association);
+/* When an erasure that waits takes effect there, or with NULL anywhere.  WF_NEVER: none waits. */
+wf_time person_erasure_due(const struct person_state *state, const char *association);
 /* Returns the link's index, or -1. */
 int32_t person_find_link(const struct person_link *links, int32_t count,
                          const struct person_link *link);

@@ -1,32 +1,70 @@
-/* Erasing a person.  SPEC 3.7. */
+/* Erasing a person: at one association, and everywhere with the last.  SPEC 3.7. */
+#include "person_belonging_core.h"
 #include "person_rules.h"
+#include "wf_staff.h"
 
 #include <string.h>
 
 #define DESTROYED_AGAIN_AFTER (1 * WF_MINUTE)
 
-static bool may_erase(const struct person_work *work)
+/* Removes the items of a list that are of one association. */
+#define DROP_AT(list, count, id)                                                                   \
+    do {                                                                                           \
+        int32_t kept = 0;                                                                          \
+        for (int32_t at = 0; at < (count); at++) {                                                 \
+            if (strcmp((list)[at].association, id) != 0)                                           \
+                memmove(&(list)[kept++], &(list)[at], sizeof(list)[0]);                            \
+        }                                                                                          \
+        memset(&(list)[kept], 0, (size_t)((count)-kept) * sizeof(list)[0]);                        \
+        (count) = kept;                                                                            \
+    } while (0)
+
+static int32_t find(const struct person_state *state, const char *association)
 {
-    const struct person_state *after = work->after;
-    const char *actor = work->event->meta.actor;
-    /* After a restore, the operator repeats what a portal had asked for. */
-    if (strncmp(actor, "operator/", strlen("operator/")) == 0)
-        return true;
-    if (after->keeper[0])
-        return strcmp(after->keeper, actor) == 0;
-    for (int32_t i = 0; i < after->portal_count; i++) {
-        if (strcmp(after->portals[i].portal, actor) == 0)
-            return true;
-    }
-    return false;
+    int32_t place = 0;
+    while (place < state->erasure_count &&
+           strcmp(state->erasures[place].association, association) != 0)
+        place++;
+    return place;
 }
+
+bool person_is_erased_at(const struct person_state *state, const char *association)
+{
+    int32_t place = find(state, association);
+    return state->state == PERSON_ERASED ||
+           (place < state->erasure_count && state->erasures[place].due == 0);
+}
+
+wf_time person_erasure_due(const struct person_state *state, const char *association)
+{
+    wf_time due = WF_NEVER;
+    for (int32_t i = 0; i < state->erasure_count; i++) {
+        const struct person_erasure *one = &state->erasures[i];
+        if (one->due && one->due < due && (!association || i == find(state, association)))
+            due = one->due;
+    }
+    return due;
+}
+
+wf_time person_erasure_deadline(const struct person_state *state)
+{
+    wf_time due = person_erasure_due(state, NULL);
+    for (int32_t i = 0; i < state->erasure_count; i++) {
+        if (state->erasures[i].key_due && state->erasures[i].key_due < due)
+            due = state->erasures[i].key_due;
+    }
+    return state->key_due && state->key_due < due ? state->key_due : due;
+}
+
+/* ---- everywhere ---- */
 
 void person_tell_standings(struct person_work *work, enum person_effect_id kind)
 {
     const struct person_state *after = work->after;
     for (int32_t i = 0; i < after->standing_count; i++) {
         const char *association = after->standings[i].association;
-        if (!person_has_standing_at(after, association, i))
+        if (!person_has_standing_at(after, association, i) &&
+            !person_is_erased_at(after, association))
             memcpy(person_push(work, kind, 0)->association, association,
                    sizeof after->standings[i].association);
     }
@@ -36,19 +74,15 @@ void person_tell_standings(struct person_work *work, enum person_effect_id kind)
             memcpy(person_push(work, kind, 0)->association, association,
                    sizeof after->memberships[i].association);
     }
-    for (int32_t i = 0; i < after->sanction_count; i++) {
-        const char *association = after->sanctions[i].association;
-        if (!person_has_standing_at(after, association, after->standing_count) &&
-            !person_membership_at(after, association))
-            memcpy(person_push(work, kind, 0)->association, association,
-                   sizeof after->sanctions[i].association);
-    }
 }
 
-static void destroy_key(struct person_work *work)
+/* Without an erasure at one association, the person's own key goes. */
+static void destroy_key(struct person_work *work, struct person_erasure *erasure)
 {
-    work->after->key_due = work->now + DESTROYED_AGAIN_AFTER;
-    person_push(work, PERSON_DESTROY_KEY, 0);
+    struct person_effect *effect = person_push(work, PERSON_DESTROY_KEY, 0);
+    *(erasure ? &erasure->key_due : &work->after->key_due) = work->now + DESTROYED_AGAIN_AFTER;
+    if (erasure)
+        memcpy(effect->association, erasure->association, sizeof effect->association);
 }
 
 struct wf_verdict person_erase_all(struct person_work *work)
@@ -56,6 +90,11 @@ struct wf_verdict person_erase_all(struct person_work *work)
     struct person_state *after = work->after;
     person_tell_standings(work, PERSON_ERASE_STANDING);
     after->state = PERSON_ERASED;
+    for (int32_t i = 0; i < after->erasure_count; i++) {
+        struct person_erasure *one = &after->erasures[i];
+        one->is_owed |= one->due != 0;
+        one->due = one->key_due = 0;
+    }
     person_forget_activities(work);
     memset(&after->name, 0, sizeof after->name);
     memset(&after->email, 0, sizeof after->email);
@@ -75,31 +114,342 @@ struct wf_verdict person_erase_all(struct person_work *work)
     person_tell_links(work, PERSON_FACTS, LINKED_REVIEWER, NULL);
     person_tell_spans(work);
     person_touch_papers(work);
-    destroy_key(work);
+    destroy_key(work, NULL);
     return wf_applied();
+}
+
+/* ---- at some associations ---- */
+
+/* NULL: there is no room. */
+static struct person_erasure *note(struct person_state *state, const char *association)
+{
+    int32_t place = find(state, association);
+    if (place == PERSON_ERASURES)
+        return NULL;
+    if (place == state->erasure_count)
+        memcpy(state->erasures[state->erasure_count++].association, association,
+               strlen(association));
+    return &state->erasures[place];
+}
+
+static bool holds(const struct person_state *state, const char *association,
+                  const struct person_associations *keeper_serves)
+{
+    return person_tie_to(state, association, keeper_serves) > PERSON_STRANGER ||
+           person_doubt_at(state, association, keeper_serves) == PERSON_DOUBT_LEFT;
+}
+
+static bool any_holds(const struct person_state *state, const struct person_associations *list,
+                      const struct person_associations *keeper_serves)
+{
+    bool does = false;
+    for (int32_t i = 0; i < list->count; i++)
+        does |= holds(state, list->ids[i], keeper_serves);
+    return does;
+}
+
+/* Tries the erasure on the state, and takes it back. */
+static bool are_last(struct person_state *state, const struct person_associations *here,
+                     const struct person_associations *keeper_serves)
+{
+    struct person_associations others;
+    for (int32_t i = 0; i < here->count; i++)
+        note(state, here->ids[i])->due = 0;
+    person_associations_on_record(state, &others);
+    bool is_held =
+        any_holds(state, &others, keeper_serves) || any_holds(state, keeper_serves, keeper_serves);
+    for (int32_t i = 0; i < here->count; i++)
+        note(state, here->ids[i])->due = 1;
+    return !is_held;
+}
+
+/* An association that accepts any membership goes on counting the one that is erased. */
+static void hand_on_membership(struct person_work *work, const char *association)
+{
+    struct person_state *after = work->after;
+    wf_date today = wf_time_to_utc_date(work->now), counted[PERSON_ASSOCIATIONS];
+    struct person_associations others;
+    person_associations(after, &others);
+    for (int32_t i = 0; i < others.count; i++)
+        counted[i] = person_member_until(work->policy->book, after, others.ids[i], today);
+    DROP_AT(after->memberships, after->membership_count, association);
+    for (int32_t i = 0; i < others.count; i++) {
+        if (person_member_until(work->policy->book, after, others.ids[i], today) >= counted[i])
+            continue;
+        DROP_AT(after->memberships, after->membership_count, others.ids[i]);
+        struct person_membership *own = &after->memberships[after->membership_count++];
+        memcpy(own->association, others.ids[i], strlen(others.ids[i]));
+        own->until = counted[i];
+    }
+}
+
+/* Its portals and standings stay on the record, so that the portals hear of the end and credentials stay revoked. */
+static void erase_at(struct person_work *work, struct person_erasure *erasure)
+{
+    struct person_state *after = work->after;
+    const char *association = erasure->association;
+    erasure->due = 0;
+    erasure->is_owed = true;
+    if (strlen(association) + 1 + strlen(work->event->meta.self.id) <= WF_ID_MAX)
+        memcpy(person_push(work, PERSON_ERASE_STANDING, 0)->association, association,
+               sizeof erasure->association);
+    hand_on_membership(work, association);
+    DROP_AT(after->enrolments, after->enrolment_count, association);
+    DROP_AT(after->spans, after->span_count, association);
+    DROP_AT(after->sanctions, after->sanction_count, association);
+    DROP_AT(after->known.named, after->known.named_count, association);
+    person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, association);
+    person_tell_links(work, PERSON_FACTS, LINKED_REVIEWER, association);
+    person_tell_links(work, PERSON_TOUCHED, LINKED_PAPER, association);
+    destroy_key(work, erasure);
+}
+
+/* A keeper that has no one left here makes way for a portal of the associations that go on. */
+static void release_keeper(struct person_state *after, const struct person_associations *here,
+                           const struct person_associations *keeper_serves)
+{
+    bool is_theirs = false;
+    for (int32_t i = 0; i < here->count && after->keeper[0]; i++) {
+        if (!person_associations_have(keeper_serves, here->ids[i]))
+            continue;
+        is_theirs = true;
+        person_remember_portal(after, here->ids[i], after->keeper);
+    }
+    if (is_theirs && !any_holds(after, keeper_serves, keeper_serves))
+        memset(after->keeper, 0, sizeof after->keeper);
+}
+
+/* Each of the associations has its row by now. */
+static struct wf_verdict erase_some(struct person_work *work,
+                                    const struct person_associations *here,
+                                    const struct person_associations *keeper_serves)
+{
+    for (int32_t i = 0; i < here->count; i++)
+        erase_at(work, note(work->after, here->ids[i]));
+    release_keeper(work->after, here, keeper_serves);
+    person_tell_spans(work);
+    return wf_applied();
+}
+
+static struct wf_verdict erase(struct person_work *work, const struct person_associations *here,
+                               const struct person_associations *keeper_serves)
+{
+    return are_last(work->after, here, keeper_serves) ? person_erase_all(work)
+                                                      : erase_some(work, here, keeper_serves);
+}
+
+void person_follow_erasures(struct person_work *work, const struct person_state *said)
+{
+    for (int32_t i = 0; i < said->erasure_count; i++) {
+        const char *association = said->erasures[i].association;
+        if (said->erasures[i].due || person_is_erased_at(work->after, association))
+            continue;
+        struct person_erasure *erasure = note(work->after, association);
+        if (erasure)
+            erase_at(work, erasure);
+    }
+}
+
+/* ---- who asks ---- */
+
+/* For journal lines from before senders were looked up. */
+static bool could_erase(const struct person_state *state, const char *actor)
+{
+    return state->keeper[0] ? strcmp(state->keeper, actor) == 0
+                            : person_has_portal(state, actor, NULL);
+}
+
+static bool may_erase_at(const struct person_state *state, const struct person_event *event,
+                         const char *association)
+{
+    const char *actor = event->meta.actor;
+    enum person_tie tie = person_tie_to(state, association, &event->sender.keeper_serves);
+    if (tie != PERSON_UNPROVEN)
+        return tie >= PERSON_ENTERED && person_speaks_for(state, event, association);
+    /* Whoever they mean, they erase only their own, and the record's first association keeps the name. */
+    return person_is_portal(actor) ? person_associations_have(&event->sender.serves, association)
+                                   : !wf_is_staff(actor) || wf_is_staff_of(actor, association);
+}
+
+static bool is_no_ones(struct person_work *work)
+{
+    static const struct person_associations none;
+    return are_last(work->after, &none, &work->event->sender.keeper_serves);
+}
+
+static struct wf_verdict erase_for_portal(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    const struct person_event *event = work->event;
+    const struct person_associations *serves = &event->sender.serves;
+    const char *named = event->is.erasure.association, *actor = event->meta.actor;
+    struct person_associations here = {0};
+    for (int32_t i = 0; i < serves->count; i++) {
+        if ((!named[0] || strcmp(named, serves->ids[i]) == 0) &&
+            may_erase_at(after, event, serves->ids[i]))
+            person_associations_add(&here, serves->ids[i]);
+    }
+    if (here.count == 0 && (strcmp(after->keeper, actor) != 0 || !is_no_ones(work)))
+        return person_refuse(PERSON_REASON_OTHER_PORTAL);
+    for (int32_t i = 0; i < here.count; i++) {
+        struct person_erasure *erasure = note(after, here.ids[i]);
+        if (!erasure)
+            return person_refuse(PERSON_REASON_ERASURES_FULL);
+        memcpy(erasure->portal, actor, sizeof erasure->portal);
+        memcpy(erasure->event, event->meta.message_id, sizeof erasure->event);
+    }
+    if (strcmp(after->keeper, actor) == 0)
+        memcpy(after->erasure, event->meta.message_id, sizeof after->erasure);
+    return erase(work, &here, &event->sender.keeper_serves);
+}
+
+/* It was not the last one then, so the name stays for an association whose events the backup lacks. */
+static struct wf_verdict erase_again(struct person_work *work)
+{
+    const char *association = work->event->is.erasure.association;
+    struct person_associations here = {0};
+    if (!association[0])
+        return person_erase_all(work);
+    if (!note(work->after, association))
+        return person_refuse(PERSON_REASON_ERASURES_FULL);
+    person_associations_add(&here, association);
+    return erase_some(work, &here, &work->event->sender.keeper_serves);
 }
 
 struct wf_verdict person_rule_erase(struct person_work *work)
 {
-    memcpy(work->after->erasure, work->event->meta.message_id, sizeof work->after->erasure);
-    return may_erase(work) ? person_erase_all(work) : person_refuse(PERSON_REASON_OTHER_PORTAL);
+    const struct person_event *event = work->event;
+    const char *actor = event->meta.actor;
+    if (strncmp(actor, "operator/", strlen("operator/")) == 0)
+        return erase_again(work);
+    if (event->sender.is_checked)
+        return wf_is_staff(actor) ? person_rule_schedule(work) : erase_for_portal(work);
+    memcpy(work->after->erasure, event->meta.message_id, sizeof work->after->erasure);
+    return could_erase(work->after, actor) ? person_erase_all(work)
+                                           : person_refuse(PERSON_REASON_OTHER_PORTAL);
 }
 
-/* Retries until the key's destruction is confirmed. */
-struct wf_verdict person_rule_destroy_again(struct person_work *work)
+/* ---- an erasure by hand waits for its Undo ---- */
+
+static struct wf_verdict undo(struct person_work *work, const char *association)
 {
-    if (work->after->key_due == 0 || work->now < work->after->key_due)
-        return wf_ignored();
-    destroy_key(work);
+    if (person_erasure_due(work->after, association) == WF_NEVER)
+        return person_refuse(PERSON_REASON_NO_ERASURE);
+    DROP_AT(work->after->erasures, work->after->erasure_count, association);
     return wf_applied();
+}
+
+/* A deadline has no sender, so the keeper's associations are kept for it, each with a space behind it. */
+static void keep_served(struct person_erasure *erasure, const struct person_associations *serves)
+{
+    size_t at = 0;
+    for (int32_t i = 0; i < serves->count; i++) {
+        size_t length = strlen(serves->ids[i]);
+        if (at + length + 1 >= sizeof erasure->keeper_serves)
+            return;
+        memcpy(&erasure->keeper_serves[at], serves->ids[i], length);
+        erasure->keeper_serves[at + length] = ' ';
+        at += length + 1;
+    }
+}
+
+static void take_served(struct person_erasure *erasure, struct person_associations *serves)
+{
+    for (char *at = erasure->keeper_serves, *end; (end = strchr(at, ' ')); at = end + 1) {
+        *end = '\0';
+        person_associations_add(serves, at);
+    }
+    memset(erasure->keeper_serves, 0, sizeof erasure->keeper_serves);
+}
+
+/* An operator can also erase someone who is no association's. */
+struct wf_verdict person_rule_schedule(struct person_work *work)
+{
+    const struct person_event *event = work->event;
+    const char *association = event->is.erasure.association;
+    if (!wf_policy_association(work->policy->book, association))
+        return person_refuse(PERSON_REASON_ASSOCIATION_UNKNOWN);
+    if (event->is.erasure.is_undone)
+        return undo(work, association);
+    if (!may_erase_at(work->after, event, association) &&
+        (wf_is_staff(event->meta.actor) || !is_no_ones(work)))
+        return person_refuse(PERSON_REASON_OTHER_ASSOCIATION);
+    struct person_erasure *erasure = note(work->after, association);
+    if (!erasure)
+        return person_refuse(PERSON_REASON_ERASURES_FULL);
+    if (erasure->due == 0) {
+        erasure->due = work->now + PERSON_ERASURE_HOLD;
+        keep_served(erasure, &event->sender.keeper_serves);
+    }
+    return wf_applied();
+}
+
+/* Carries out one erasure whose time for Undo is over, or retries keys until their destruction is confirmed. */
+struct wf_verdict person_rule_erasure_due(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    if (work->now < person_erasure_deadline(after))
+        return wf_ignored();
+    for (int32_t i = 0; i < after->erasure_count; i++) {
+        struct person_erasure *one = &after->erasures[i];
+        struct person_associations here = {0}, keeper_serves = {0};
+        if (one->due == 0 || work->now < one->due)
+            continue;
+        person_associations_add(&here, one->association);
+        take_served(one, &keeper_serves);
+        return erase(work, &here, &keeper_serves);
+    }
+    for (int32_t i = 0; i < after->erasure_count; i++) {
+        if (after->erasures[i].key_due)
+            destroy_key(work, &after->erasures[i]);
+    }
+    if (after->key_due)
+        destroy_key(work, NULL);
+    return wf_applied();
+}
+
+/* ---- when the key is gone ---- */
+
+/* `place` is of the erasure whose event the outcome names, if it was this portal's; -1: none. */
+static void tell_once(struct person_work *work, const char *portal, int32_t place)
+{
+    const struct person_state *after = work->after;
+    bool is_told = !person_is_portal(portal);
+    for (int32_t i = 0; i < work->effects->count; i++)
+        is_told |= strcmp(work->effects->list[i].portal, portal) == 0;
+    for (int32_t i = 0; i < after->erasure_count; i++) /* it hears when its last key has gone */
+        is_told |= after->erasures[i].key_due && strcmp(after->erasures[i].portal, portal) == 0;
+    if (!is_told)
+        memcpy(person_push(work, PERSON_TELL_ERASED, place)->portal, portal, strlen(portal));
+}
+
+static void tell_erased(struct person_work *work, int32_t place)
+{
+    struct person_state *after = work->after;
+    struct person_erasure *erasure = &after->erasures[place];
+    erasure->is_owed = false;
+    tell_once(work, erasure->portal, place);
+    for (int32_t i = 0; i < after->portal_count; i++) {
+        if (strcmp(after->portals[i].association, erasure->association) == 0)
+            tell_once(work, after->portals[i].portal, -1);
+    }
 }
 
 struct wf_verdict person_rule_key_destroyed(struct person_work *work)
 {
-    if (work->after->key_due == 0)
+    struct person_state *after = work->after;
+    const char *association = work->event->is.erasure.association;
+    int32_t place = find(after, association);
+    if (association[0] ? place == after->erasure_count || after->erasures[place].key_due == 0
+                       : after->key_due == 0)
         return wf_ignored();
-    work->after->key_due = 0;
-    memset(work->after->erasure, 0, sizeof work->after->erasure);
-    person_push(work, PERSON_TELL_ERASED, 0);
+    *(association[0] ? &after->erasures[place].key_due : &after->key_due) = 0;
+    for (int32_t i = 0; i < after->erasure_count; i++) {
+        if (after->erasures[i].is_owed && (!association[0] || i == place))
+            tell_erased(work, i);
+    }
+    if (!association[0])
+        tell_once(work, after->keeper, -1);
+    memset(after->erasure, 0, sizeof after->erasure);
     return wf_applied();
 }

@@ -1,4 +1,5 @@
 /* Joining two records of one person.  SPEC 3.8. */
+#include "person_belonging_core.h"
 #include "person_rules.h"
 
 #include <string.h>
@@ -19,6 +20,8 @@ struct wf_verdict person_rule_join(struct person_work *work)
             return wf_applied();
         }
     }
+    if (person_erasure_due(after, NULL) != WF_NEVER)
+        return person_refuse(PERSON_REASON_ERASURE_WAITING);
     if (after->other_count == PERSON_OTHERS)
         return person_refuse(PERSON_REASON_OTHERS_FULL);
     person_meet(work);
@@ -126,8 +129,10 @@ struct wf_verdict person_rule_take_over(struct person_work *work)
     take_enrolments(after, said);
     take_spans(after, said);
     person_take_claims(after, said);
-    for (int32_t i = 0; i < said->portal_count; i++)
-        person_remember_portal(after, said->portals[i].association, said->portals[i].portal);
+    for (int32_t i = 0; i < said->portal_count; i++) {
+        if (!person_is_erased_at(said, said->portals[i].association))
+            person_remember_portal(after, said->portals[i].association, said->portals[i].portal);
+    }
     for (int32_t i = 0; i < said->activity_count; i++)
         person_take_activity(work, &said->activities[i]);
     tell_everybody(work);
@@ -159,6 +164,12 @@ struct wf_verdict person_rule_end_in(struct person_work *work)
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
     if (is_inactive(after))
         return person_refuse(PERSON_REASON_JOINED_INACTIVE);
+    if (person_erasure_due(after, NULL) != WF_NEVER)
+        return person_refuse(PERSON_REASON_ERASURE_WAITING);
+    for (int32_t i = 0; i < work->event->is.join.erased.count; i++) {
+        if (person_belongs_to(after, work->event->is.join.erased.ids[i]))
+            return person_refuse(PERSON_REASON_JOINED_ERASED);
+    }
     after->state = PERSON_JOINED;
     memcpy(after->joined, work->event->is.join.person, sizeof after->joined);
     person_push(work, PERSON_SAY_ALL, 0);
@@ -217,6 +228,7 @@ struct wf_verdict person_rule_mirror(struct person_work *work)
     }
     bool moved = after->email.length != said->email.length ||
                  memcmp(after->email.bytes, said->email.bytes, said->email.length) != 0;
+    person_follow_erasures(work, said);
     copy(after, said);
     if (moved)
         person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);

@@ -77,14 +77,15 @@ static void fill(struct facts *facts, const struct person_telling *person, const
                                        wf_time_to_utc_date(wf_plan_now(person->telling.plan))),
                    facts->member_until);
     wf_date_format(enrolment ? enrolment->until : WF_NO_DATE, facts->enrolled_until);
-    message->erased = state->state == PERSON_ERASED;
+    message->erased = person_is_erased_at(state, association);
     message->person_id = (char *)person->id;
     message->member_until_on = facts->member_until;
-    message->residence_region = (char *)state->region;
-    message->residence_country = (char *)state->country;
+    message->residence_region = (char *)(message->erased ? "" : state->region);
+    message->residence_country = (char *)(message->erased ? "" : state->country);
     message->enrolled = enrolment != NULL;
     message->enrolled_until_on = facts->enrolled_until;
-    fill_spans(facts, state);
+    if (!message->erased)
+        fill_spans(facts, state);
     message->mistaken = facts->mistaken;
     for (int32_t i = 0; i < state->known.claim_count; i++) {
         if (state->known.claims[i].finding == PERSON_DIFFERENT)
@@ -187,7 +188,7 @@ static void person_tell_moved(struct person_telling *person, const struct person
 static void person_tell_touched(struct person_telling *person, const struct person_effect *effect)
 {
     struct facts facts;
-    fill(&facts, person, "");
+    fill(&facts, person, link_of(person, effect->index)->association);
     send_touched(person->telling.plan, &facts.message, link_of(person, effect->index)->application,
                  effect->categories != 0);
 }
@@ -278,6 +279,8 @@ static void send(struct person_telling *person, const char *association, enum wf
 {
     Endorse__V1__StandingFact message = ENDORSE__V1__STANDING_FACT__INIT;
     char standing[WF_ID_MAX + 1];
+    if (person_is_erased_at(person->after, association))
+        return;
     message.type = (char *)wf_message_row(as)->type;
     message.data = (ProtobufCBinaryData){.data = (uint8_t *)data.data, .len = data.length};
     message.provider_categories = provider_categories;
@@ -447,6 +450,10 @@ static void person_end_reader(struct wf_plan *plan, const struct person_event *e
 static void person_send_joining(struct person_telling *person)
 {
     Endorse__V1__PersonJoining message = ENDORSE__V1__PERSON_JOINING__INIT;
+    char *erased[PERSON_ERASURES];
+    for (int32_t i = 0; i < person->after->erasure_count; i++)
+        erased[message.n_erased_at++] = (char *)person->after->erasures[i].association;
+    message.erased_at = erased;
     message.portal = (char *)person->event->meta.actor;
     message.event_id = (char *)person->event->meta.message_id;
     wf_plan_send(person->telling.plan, WF_MESSAGE_PERSON_JOINING, person->event->is.join.person,
@@ -578,9 +585,22 @@ static void person_registry_plan(const struct person_state *before,
 /* ---- portals, and the plan ---- */
 
 /* An erased person's key is destroyed by a job after the commit.  SPEC 3.7. */
-static void destroy_key(struct person_telling *person)
+static void destroy_key(struct person_telling *person, const char *association)
 {
-    wf_plan_perform(person->telling.plan, person->id, strlen(person->id) + 1);
+    wf_plan_perform(person->telling.plan, association, strlen(association) + 1);
+}
+
+/* Only the portal that asked has an event to be named as the cause. */
+static void tell_erased(struct person_telling *person, const struct person_effect *effect)
+{
+    const struct person_state *before = person->before;
+    const char *cause = effect->index >= 0 ? before->erasures[effect->index].event
+                        : strcmp(effect->portal, before->keeper) == 0 ? before->erasure
+                                                                      : "";
+    telling_tell(&person->telling, (struct told){.outcome = INTAKE_OUTCOME_PERSON_ERASED,
+                                                 .portal = effect->portal,
+                                                 .cause = cause,
+                                                 .data = json_object()});
 }
 
 static json_t *fact_refusal_json(const struct person_event *event)
@@ -821,13 +841,10 @@ static void carry_out(struct person_telling *person, const struct person_effect 
         person_pass_erased(person, effect->association);
         break;
     case PERSON_DESTROY_KEY:
-        destroy_key(person);
+        destroy_key(person, effect->association);
         break;
     case PERSON_TELL_ERASED:
-        telling_tell(&person->telling, (struct told){.outcome = INTAKE_OUTCOME_PERSON_ERASED,
-                                                     .portal = person->after->keeper,
-                                                     .cause = person->before->erasure,
-                                                     .data = json_object()});
+        tell_erased(person, effect);
         break;
     case PERSON_EFFECT_NONE:
         break;
@@ -853,8 +870,8 @@ int person_plan(void *service, const void *before, const void *event, struct wf_
     if (verdict.step == WF_REFUSED) {
         tell_refusal(&planning, (enum person_reason_id)verdict.reason);
         /* Sealing the refused event created a new key, which must go too. */
-        if (verdict.reason == PERSON_REASON_ERASED)
-            destroy_key(&planning);
+        if (planning.before->state == PERSON_ERASED)
+            destroy_key(&planning, "");
         return 0;
     }
     for (int32_t i = 0; i < list->count; i++)

@@ -145,7 +145,11 @@ void person_tell_standings(struct person_work *work, enum person_effect_id kind)
 /* Erases without checking who asked. */
 struct wf_verdict person_erase_all(struct person_work *work);
 person_rule person_rule_erase;
-person_rule person_rule_destroy_again;
+person_rule person_rule_schedule;
+person_rule person_rule_erasure_due;
+wf_time person_erasure_deadline(const struct person_state *state);
+/* A joined record is erased wherever the continuing one is. */
+void person_follow_erasures(struct person_work *work, const struct person_state *said);
 person_rule person_rule_key_destroyed;
 
 /* ---- person_join_core.c ---- */

@@ -214,7 +214,8 @@ void person_tell_portals(struct person_work *work, enum person_effect_id kind, i
         memcpy(effect->portal, after->portals[i].portal, sizeof effect->portal);
         told = true;
     }
-    if (!told && after->keeper[0])
+    if (!told && after->keeper[0] &&
+        (after->state == PERSON_ERASED || !person_is_erased_at(after, association)))
         memcpy(person_push(work, kind, index)->portal, after->keeper, sizeof after->keeper);
 }
 
@@ -284,7 +285,8 @@ struct wf_verdict person_rule_standing_changed(struct person_work *work)
         return person_refuse(reason);
     if (after->state == PERSON_NONE)
         after->state = PERSON_KNOWN;
-    person_note_span(work, standing);
+    if (!person_is_erased_at(after, standing->association))
+        person_note_span(work, standing);
     person_tell_portals(work, PERSON_TELL_STANDING, 0, standing->association);
     if (is_new && person_has_standing_at(after, standing->association, after->standing_count)) {
         person_pass_activities(work, standing->association);

@@ -163,8 +163,13 @@ void person_say_event(const void *event, const char *locale, struct wf_buffer *o
     case PERSON_EVENT_ERASURE:
         wf_buffer_text(out, TEXT_ERASURE);
         break;
+    case PERSON_EVENT_SCHEDULED:
+        wf_say(out, told->is.erasure.is_undone ? TEXT_ERASURE_UNDONE : TEXT_ERASURE_SCHEDULED,
+               {"association", told->is.erasure.association});
+        break;
     case PERSON_EVENT_KEY_DESTROYED:
-        wf_buffer_text(out, TEXT_KEY_DESTROYED);
+        wf_say(out, told->is.erasure.association[0] ? TEXT_ERASED_AT : TEXT_KEY_DESTROYED,
+               {"association", told->is.erasure.association});
         break;
     case PERSON_EVENT_STANDING_CHANGED:
         wf_say(out, TEXT_STANDING_CHANGED, {"association", told->is.standing.association});
@@ -225,7 +230,12 @@ void person_say_waiting(const void *policy, const void *state, struct wf_buffer 
 {
     const struct person_state *person = state;
     (void)policy;
-    if (person->key_due != 0)
+    bool is_erasing = person->key_due != 0;
+    for (int32_t i = 0; i < person->erasure_count; i++)
+        is_erasing |= person->erasures[i].key_due != 0;
+    if (person_erasure_due(person, NULL) != WF_NEVER)
+        wf_buffer_text(out, TEXT_ERASURE_WAITS);
+    else if (is_erasing)
         wf_buffer_text(out, TEXT_ERASING);
     else
         wf_say(out, person->pages ? TEXT_IDLE_PAGED : TEXT_IDLE,
@@ -269,6 +279,18 @@ static json_t *claims_json(const struct person_state *person, enum person_findin
     return json_array_size(list) ? json_incref(list) : NULL;
 }
 
+static json_t *erasures_json(const struct person_state *person)
+{
+    json_t *list = json_array();
+    for (int32_t i = 0; i < person->erasure_count; i++) {
+        const struct person_erasure *one = &person->erasures[i];
+        (void)json_array_append_new(list,
+                                    json_pack("{s:s s:o*}", "association", one->association,
+                                              "waitsUntil", one->due ? json_time(one->due) : NULL));
+    }
+    return list;
+}
+
 void person_show(const void *state, struct wf_buffer *json)
 {
     const struct person_state *person = state;
@@ -300,6 +322,8 @@ void person_show(const void *state, struct wf_buffer *json)
     json_member(object, "standings", standings);
     json_member(object, "hours", json_integer(person->activity_count));
     json_member(object, "applications", person_links_json(person->links, person->link_count));
+    if (person->erasure_count > 0 && person->state != PERSON_ERASED)
+        json_member(object, "erasures", erasures_json(person));
     if (person->pages)
         json_member(object, "linkPages", pages_json(person->pages));
     wf_json_dump(object, json);

@@ -58,6 +58,18 @@ static bool serves(const Endorse__V1__PortalRead *asked, const char *association
     return false;
 }
 
+/* A portal that had them only where they are erased does not learn that others still have them. */
+static bool is_erased_for(const struct person_state *person, const Endorse__V1__PortalRead *asked)
+{
+    bool is_erased = false,
+         is_held = read_is_portal(person->keeper, asked->portal) && !person->joined[0];
+    for (size_t i = 0; i < asked->n_associations; i++) {
+        is_erased |= person_is_erased_at(person, asked->associations[i]);
+        is_held |= person_belongs_to(person, asked->associations[i]);
+    }
+    return is_erased && !is_held;
+}
+
 static json_t *person_json(const struct intake_policy *policy, const Endorse__V1__PortalRead *asked,
                            const char *id, const void *state)
 {
@@ -77,11 +89,13 @@ static json_t *person_json(const struct intake_policy *policy, const Endorse__V1
         if (serves(asked, person->standings[i].association))
             (void)json_array_append_new(standings, person_standing_json(&person->standings[i]));
     }
-    json_t *object = json_pack("{s:s s:s}", "id", id, "state", person_state_name(person->state));
-    if (person->joined[0])
+    bool is_erased = is_erased_for(person, asked);
+    json_t *object = json_pack("{s:s s:s}", "id", id, "state",
+                               person_state_name(is_erased ? PERSON_ERASED : person->state));
+    if (person->joined[0] && !is_erased)
         json_member(object, "joinedTo", json_string(person->joined));
-    json_member(object, "hasName", json_boolean(person->name.length > 0));
-    json_member(object, "hasEmail", json_boolean(person->email.length > 0));
+    json_member(object, "hasName", json_boolean(!is_erased && person->name.length > 0));
+    json_member(object, "hasEmail", json_boolean(!is_erased && person->email.length > 0));
     json_member(object, "memberships", memberships);
     json_member(object, "standings", standings);
     return object;
