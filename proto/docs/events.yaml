@@ -15,7 +15,7 @@ envelope: |
   id           string  Your ID for the event, unique for its subject: 1 to 64 visible ASCII characters.
   source       string  A URI for your portal. It is only a label; the token says who you are.
   type         string  The full type.
-  subject      string  `application/{id}` or `person/{id}`, with your own ID of up to 64 characters (47 for a person).
+  subject      string  `application/{id}` or `person/{id}`, with an ID of up to 64 characters (47 for a person). A new one begins with [your prefix](/docs/guide#ids).
   time?        time    When it happened. The rules use the dates in `data`.
   traceparent? string  Your W3C trace context.
   datacontenttype? application/json| The format of `data`.

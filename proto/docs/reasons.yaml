@@ -13,6 +13,8 @@ Requests:
     discarded: We stored the event but could not apply it, and an operator discarded it. Send it under a new ID.
     frame-too-large: The ZeroMQ frame has more than 96 KiB. Shorten the event.
     frame-unreadable: The ZeroMQ frame is not a `DoorRequest`. Send one frame, without an empty delimiter.
+    id-outside-prefix: The event names a new person or application. Begin its ID with [your prefix](/docs/guide#ids).
+    id-reserved: The event names a new person or application with another portal's prefix. Use another ID.
     idempotency-conflict: This `Idempotency-Key` was used for other events. Use a new one.
     invalid: Correct the value that `field` names. `detail` says what is allowed.
     key-unknown: This CURVE key no longer belongs to a portal. Ask an operator for the current one.
@@ -23,6 +25,7 @@ Requests:
     not-found: Your portal has nothing with this ID. Check the ID.
     ops-token: This page is for operators. A portal's token does not open it.
     ratings-not-allowed: Ask an operator to let your portal read ratings.
+    readers-not-allowed: Ask an operator to let your portal enroll exam readers.
     repeated-parameter: Send each parameter once.
     revoked: Your portal was revoked. Ask an operator.
     token-expired: The token was replaced, revoked, or never issued. Ask an operator for the current one.

@@ -134,7 +134,7 @@ groups:
     GET /v1/associations:
       id: listAssociations
       title: List your associations
-      does: Lists the associations that your portal acts for.
+      does: Lists the associations that your portal acts for, and gives your ID prefix.
       <<: *cached
       answers: {200: AssociationPage All of them., 304: *same}
     GET /v1/associations/{association}/requirements:
@@ -530,6 +530,7 @@ shapes:
 
   AssociationPage: |
     associations Association[] The associations.
+    idPrefix     string        What the IDs of your new people and applications must begin with. Empty if you have no prefix.
     +Page
   Association: |
     id   string The association's ID.

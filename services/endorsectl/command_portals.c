@@ -19,6 +19,7 @@
 #include <unistd.h>
 
 #include "mend_texts.def"
+#include "portals_texts.def"
 
 /* The first outcome that a webhook did not get, as a number; null where it got everything, or there is none. */
 static json_t *undelivered_from(const Endorse__V1__PortalRow *row)
@@ -33,15 +34,16 @@ static json_t *row_json(const Endorse__V1__PortalRow *row)
     for (size_t i = 0; i < row->n_associations; i++)
         (void)json_array_append_new(associations, json_string(row->associations[i]));
     return json_pack(
-        "{s:s,s:o,s:i,s:i,s:s,s:b,s:b,s:I,s:I,s:b,s:o,s:s,s:i,s:I,s:b,s:b,s:I}", "id", row->id,
-        "associations", associations, "keys", (int)row->keys, "tokens", (int)row->tokens, "webhook",
-        row->webhook_url, "webhook_off", (int)row->webhook_off, "revoked", (int)row->revoked,
-        "outcomes", (json_int_t)row->outcomes, "delivered", (json_int_t)row->delivered,
-        "reads_ratings", (int)row->reads_ratings, "undelivered_from", undelivered_from(row),
-        "webhook_answer", row->webhook_answer, "webhook_secret", (int)row->webhook_secret,
-        "former_secret_until_ms", (json_int_t)row->former_secret_until_ms, "webhook_secret_chosen",
-        (int)row->webhook_secret_chosen, "webhook_failing", (int)row->webhook_failing,
-        "last_heard_ms", (json_int_t)row->last_heard_ms);
+        "{s:s,s:o,s:i,s:i,s:s,s:b,s:b,s:I,s:I,s:b,s:o,s:s,s:i,s:I,s:b,s:b,s:I,s:s,s:b}", "id",
+        row->id, "associations", associations, "keys", (int)row->keys, "tokens", (int)row->tokens,
+        "webhook", row->webhook_url, "webhook_off", (int)row->webhook_off, "revoked",
+        (int)row->revoked, "outcomes", (json_int_t)row->outcomes, "delivered",
+        (json_int_t)row->delivered, "reads_ratings", (int)row->reads_ratings, "undelivered_from",
+        undelivered_from(row), "webhook_answer", row->webhook_answer, "webhook_secret",
+        (int)row->webhook_secret, "former_secret_until_ms", (json_int_t)row->former_secret_until_ms,
+        "webhook_secret_chosen", (int)row->webhook_secret_chosen, "webhook_failing",
+        (int)row->webhook_failing, "last_heard_ms", (json_int_t)row->last_heard_ms, "id_prefix",
+        row->id_prefix, "enrolls_readers", (int)!row->bars_readers);
 }
 
 static void add_rows(json_t *rows, const void *answer)
@@ -87,6 +89,8 @@ static int portals_list(struct ctl *ctl, struct wf_error *error)
 {
     static const char *const columns[] = {"id",
                                           "portal",
+                                          "id_prefix",
+                                          "ID prefix",
                                           "keys",
                                           "keys",
                                           "tokens",
@@ -111,7 +115,7 @@ static int portals_list(struct ctl *ctl, struct wf_error *error)
     if (!result)
         ctl_table(ctl, rows,
                   "There are no portals yet. Add one with `endorsectl portals add ID "
-                  "--associations MassAIMH`.",
+                  "--associations MassAIMH --id-prefix PREFIX`.",
                   columns);
     json_decref(rows);
     return result;
@@ -181,18 +185,18 @@ static void print_portal(const json_t *row, const json_t *endpoint)
     (void)printf("\n  keys          %lld for ZeroMQ, %lld for HTTP\n  outcomes      %lld\n",
                  (long long)ctl_number(row, "keys"), (long long)ctl_number(row, "tokens"),
                  (long long)ctl_number(row, "outcomes"));
+    (void)printf("  ID prefix     %s\n  exam readers  %s\n",
+                 ctl_text(row, "id_prefix")[0] ? ctl_text(row, "id_prefix") : "none",
+                 ctl_is(row, "enrolls_readers") ? "may enroll them" : "may not enroll them");
     (void)printf("  last heard    %s\n", ctl_moment(ctl_number(row, "last_heard_ms")));
     print_webhook(row, endpoint);
 }
 
 static int portals_show(struct ctl *ctl, const char *portal, struct wf_error *error)
 {
-    json_t *row = NULL, *endpoint = NULL;
-    if (portals_find(ctl, portal, &row, error))
-        return -1;
+    json_t *row = ctl_portal_row(ctl, portal, error), *endpoint = NULL;
     if (!row)
-        return wf_fail(error, WF_NOT_FOUND, "There is no portal %s. See `endorsectl portals list`.",
-                       portal);
+        return -1;
     int result = ask_endpoint(ctl, portal, &endpoint, error);
     if (!result && ctl->json) {
         (void)json_object_set(row, "endpoint", endpoint);
@@ -329,12 +333,19 @@ static int set_part(struct ctl *ctl, const char *portal, Endorse__V1__PortalPart
         set.reads_ratings = strcmp(value, "yes") == 0;
         if (!set.reads_ratings && strcmp(value, "no") != 0)
             return wf_fail(error, WF_CONFIG, "Write --ratings yes or --ratings no.");
+    } else if (part == ENDORSE__V1__PORTAL_PART__PORTAL_ID_PREFIX) {
+        set.id_prefix = text;
+    } else if (part == ENDORSE__V1__PORTAL_PART__PORTAL_READERS) {
+        set.bars_readers = strcmp(value, "no") == 0;
+        if (!set.bars_readers && strcmp(value, "yes") != 0)
+            return wf_fail(error, WF_CONFIG, "Write --readers yes or --readers no.");
     }
     return act(ctl, WF_MESSAGE_PORTAL_SET, portal, &set.base, error);
 }
 
 struct changes {
-    const char *associations, *types, *webhook, *secret, *ratings; /* NULL: stays */
+    const char *associations, *types, *webhook, *secret, *ratings, *prefix,
+        *readers; /* NULL: stays */
 };
 
 static struct changes take_changes(int *argc, char **argv)
@@ -343,7 +354,9 @@ static struct changes take_changes(int *argc, char **argv)
                             .types = ctl_option(argc, argv, "--allow", true),
                             .webhook = ctl_option(argc, argv, "--webhook", true),
                             .secret = ctl_option(argc, argv, "--new-webhook-secret", false),
-                            .ratings = ctl_option(argc, argv, "--ratings", true)};
+                            .ratings = ctl_option(argc, argv, "--ratings", true),
+                            .prefix = ctl_option(argc, argv, "--id-prefix", true),
+                            .readers = ctl_option(argc, argv, "--readers", true)};
 }
 
 static int make_changes(struct ctl *ctl, const char *portal, const struct changes *changes,
@@ -353,6 +366,8 @@ static int make_changes(struct ctl *ctl, const char *portal, const struct change
         const char *value;
         Endorse__V1__PortalPart part;
     } rows[] = {{changes->associations, ENDORSE__V1__PORTAL_PART__PORTAL_ASSOCIATIONS},
+                {changes->prefix, ENDORSE__V1__PORTAL_PART__PORTAL_ID_PREFIX},
+                {changes->readers, ENDORSE__V1__PORTAL_PART__PORTAL_READERS},
                 {changes->types, ENDORSE__V1__PORTAL_PART__PORTAL_ALLOWED_TYPES},
                 {changes->webhook, ENDORSE__V1__PORTAL_PART__PORTAL_WEBHOOK},
                 {changes->secret, ENDORSE__V1__PORTAL_PART__PORTAL_WEBHOOK_SECRET},
@@ -402,6 +417,10 @@ static int change(struct ctl *ctl, const char *portal, const struct changes *cha
         (void)printf(
             "Portal %s is updated. Its token, keys, and other settings have not changed.\n",
             portal);
+        if (changes->prefix && ctl_text(row, "id_prefix")[0])
+            ctl_say(TEXT_PREFIX_SET, {"prefix", ctl_text(row, "id_prefix")});
+        if (changes->readers && !ctl_is(row, "enrolls_readers"))
+            (void)puts(TEXT_READERS_BARRED);
         if (changes->webhook && strcmp(changes->webhook, "none") != 0)
             say_what_follows(portal, row);
         if (changes->secret)
@@ -415,7 +434,7 @@ static int set(struct ctl *ctl, const char *portal, int argc, char **argv, struc
 {
     struct changes changes = take_changes(&argc, argv);
     if (argc || !(changes.associations || changes.types || changes.webhook || changes.secret ||
-                  changes.ratings))
+                  changes.ratings || changes.prefix || changes.readers))
         return ctl_usage(ctl);
     return change(ctl, portal, &changes, error);
 }
@@ -495,6 +514,26 @@ static int push(struct ctl *ctl, const char *portal, int argc, char **argv, stru
         "The outcomes are being sent again, in order. Follow them with `endorsectl portals show`.");
 }
 
+/* On standard error with --json, whose readers expect nothing but the keys. */
+static int advise_on_prefix(struct ctl *ctl, const char *portal, const char *prefix,
+                            struct wf_error *error)
+{
+    json_auto_t *rows = json_array();
+    bool has_other = false;
+    if (prefix[0] && !ctl->json)
+        ctl_say(TEXT_PREFIX_SET, {"prefix", prefix});
+    if (!prefix[0] && portals_collect(ctl, rows, error))
+        return -1;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        has_other |= !ctl_is(row, "revoked") && strcmp(ctl_text(row, "id"), portal) != 0;
+    }
+    if (has_other)
+        (void)fprintf(ctl->json ? stderr : stdout, "%s\n",
+                      ctl_fill(TEXT_PREFIX_ADVISED, {"portal", portal}));
+    return 0;
+}
+
 static int put_new(struct ctl *ctl, const char *portal, const struct changes *asked,
                    const char *public_key, struct wf_error *error)
 {
@@ -514,27 +553,32 @@ static int put_new(struct ctl *ctl, const char *portal, const struct changes *as
     put.token_sha256 =
         (ProtobufCBinaryData){.data = keys.token_hash, .len = sizeof keys.token_hash};
     put.webhook_url = (char *)(uintptr_t)(asked->webhook ? asked->webhook : "");
+    put.id_prefix = (char *)(uintptr_t)(strcmp(asked->prefix, "none") == 0 ? "" : asked->prefix);
     int result = act(ctl, WF_MESSAGE_PORTAL_PUT, portal, &put.base, error);
     if (!result)
         result = find_webhook_secret(ctl, portal, keys.webhook_secret, &row, error);
     json_decref(row);
-    return result || keep_secret_key(ctl, portal, &keys, error) ? -1
-                                                                : show_keys(ctl, portal, &keys);
+    if (result || keep_secret_key(ctl, portal, &keys, error))
+        return -1;
+    int code = show_keys(ctl, portal, &keys);
+    return advise_on_prefix(ctl, portal, put.id_prefix, error) ? -1 : code;
 }
 
 static int add(struct ctl *ctl, const char *portal, int argc, char **argv, struct wf_error *error)
 {
     const char *public_key = ctl_option(&argc, argv, "--public-key", true);
     struct changes changes = take_changes(&argc, argv);
-    json_t *row = NULL;
+    json_auto_t *row = NULL;
     if (portals_find(ctl, portal, &row, error) < 0)
         return -1;
-    /* A revoked portal starts over with new keys. */
+    /* A revoked portal starts over with new keys, and keeps its prefix. */
     bool there = row && !ctl_is(row, "revoked");
-    json_decref(row);
-    if (argc || changes.secret || changes.ratings ||
-        !(changes.associations || (there && (changes.types || changes.webhook || public_key))))
+    if (argc || changes.secret || changes.ratings || changes.readers ||
+        !(changes.associations ||
+          (there && (changes.types || changes.webhook || changes.prefix || public_key))))
         return ctl_usage(ctl);
+    if (!there && !changes.prefix)
+        changes.prefix = ctl_text(row, "id_prefix");
     if (!there)
         return put_new(ctl, portal, &changes, public_key, error);
     if (public_key) /* new keys would cut off the program that runs with the old ones */

@@ -179,6 +179,16 @@ bool portal_may_read_ratings(const struct portal_place *place)
     return may;
 }
 
+json_t *portal_id_prefix(const struct portal_place *place)
+{
+    struct wf_arena arena;
+    wf_arena_init(&arena, CARD_ARENA);
+    const Endorse__V1__PortalCard *card = open_card(place, &arena);
+    json_t *prefix = json_string(card ? card->id_prefix : "");
+    wf_arena_fini(&arena);
+    return prefix;
+}
+
 json_t *portal_restored(const struct portal_place *place)
 {
     struct wf_arena arena;

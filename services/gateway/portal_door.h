@@ -51,6 +51,8 @@ bool portal_may_send(const struct portal_place *place, const char *type);
 bool portal_may_speak_for(const struct portal_place *place, const char *association);
 /* May the portal read ratings, for reviewers whom it names? */
 bool portal_may_read_ratings(const struct portal_place *place);
+/* Its ID prefix, or "", as a new string. */
+struct json_t *portal_id_prefix(const struct portal_place *place);
 /* What the portal must know of the latest restore from a backup, as a new object; NULL: there was none. */
 struct json_t *portal_restored(const struct portal_place *place);
 /* Takes one event from the bucket and one from the credit; false: too many.  portal_done gives the

@@ -53,7 +53,7 @@ def main():
         for expected in ("202 Accepted", '"id":"e-1"', "org.endorse.application.accepted.v1", "1 accepted",
                          "RECEIPT_STATUS_ACCEPTED"):
             assert expected in printed, f"README's commands should print {expected!r}; they printed:\n{printed}"
-        wait_until("the payment of README's Python program", lambda: "pay-1" in str(system.story("A-1")))
+        wait_until("the payment of README's Python program", lambda: "pay-1" in str(system.story("my-A-1")))
     print("README's commands do what README says")
 
 

@@ -41,6 +41,8 @@ static int32_t take_texts(char *to, size_t size, size_t most, char *const *from,
 static void fill_card(struct portal_card *card, const Endorse__V1__PortalCard *from)
 {
     card->revoked = from->revoked;
+    card->bars_readers = from->bars_readers;
+    (void)take_texts(card->id_prefix, sizeof card->id_prefix, 1, &from->id_prefix, 1);
     if (from->restored)
         card->restored =
             (struct portal_restore){from->restored->restored_ms, from->restored->resend_since_ms,
@@ -107,6 +109,15 @@ int portal_cards_find(const struct portal_cards *cards, const char *key_z85)
         found = (int)i;
     }
     return found;
+}
+
+const struct portal_card *portal_cards_of_actor(const struct portal_cards *cards, const char *actor)
+{
+    for (size_t i = 0; i < cards->count; i++) {
+        if (portal_is_actor(cards->list[i].id, actor))
+            return &cards->list[i];
+    }
+    return NULL;
 }
 
 bool portal_card_allows_type(const struct portal_card *card, const char *type)

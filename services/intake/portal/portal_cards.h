@@ -1,4 +1,4 @@
-/* portal_cards.h - the ZeroMQ door's cache of the index "portals": keys and permissions.  SPEC 5. */
+/* portal_cards.h - a cache of the index "portals": keys and permissions.  SPEC 5. */
 #ifndef PORTAL_CARDS_H
 #define PORTAL_CARDS_H
 
@@ -7,7 +7,8 @@
 
 struct portal_card {
     char id[WF_ID_MAX + 1];
-    bool revoked;
+    bool revoked, bars_readers;
+    char id_prefix[PORTAL_PREFIX + 1];
     int32_t association_count, type_count, key_count;
     struct portal_association associations[PORTAL_ASSOCIATIONS];
     struct portal_type types[PORTAL_TYPES];
@@ -30,6 +31,9 @@ int portal_cards_refresh(struct portal_cards *cards, struct wf_store *store,
 /* Returns the index of the portal with this key, or -1.  A key shared by two portals is valid for
  * neither. */
 int portal_cards_find(const struct portal_cards *cards, const char *key_z85);
+/* The card of the actor "portal/<id>"; NULL for any other. */
+const struct portal_card *portal_cards_of_actor(const struct portal_cards *cards,
+                                                const char *actor);
 bool portal_card_allows_type(const struct portal_card *card, const char *type);
 bool portal_card_allows_association(const struct portal_card *card, const char *association);
 void portal_cards_fini(struct portal_cards *cards);

@@ -32,6 +32,8 @@ static const struct record_member head[] = {
     RECORD(15, LONG, portal_state, restored.at),
     RECORD(16, LONG, portal_state, restored.resend_since),
     RECORD(17, LONG, portal_state, restored.last_kept),
+    RECORD(18, TEXT, portal_state, id_prefix),
+    RECORD(19, BOOL, portal_state, bars_readers),
 };
 static const struct record_member association[] = {RECORD(1, TEXT, portal_association, id)};
 static const struct record_member type[] = {RECORD(1, TEXT, portal_type, prefix)};
@@ -118,6 +120,7 @@ static void take_keys(struct wf_payload_reader *reader, const char *key_text,
             (event)->is.put.type_count++;                                                          \
         }                                                                                          \
         PAYLOAD_FIELD(reader, (event)->is.put.webhook_url, row, from, webhook_url);                \
+        PAYLOAD_FIELD(reader, (event)->is.put.id_prefix, row, from, id_prefix);                    \
         (event)->is.put.reach = wf_reach_of_url((from)->webhook_url);                              \
     } while (0)
 
@@ -139,6 +142,8 @@ CHECK_PART(RATINGS, RATINGS);
 CHECK_PART(SECRET, WEBHOOK_SECRET);
 CHECK_PART(NEXT, WEBHOOK_NEXT);
 CHECK_PART(RESTORED, RESTORED);
+CHECK_PART(PREFIX, ID_PREFIX);
+CHECK_PART(READERS, READERS);
 
 static void decode_set(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                        struct portal_event *event)
@@ -147,6 +152,7 @@ static void decode_set(struct wf_payload_reader *reader, const ProtobufCMessage 
     TAKE_PARTS(reader, portal_set, from, event);
     event->is.put.part = (enum portal_part)from->part;
     event->is.put.reads_ratings = from->reads_ratings;
+    event->is.put.bars_readers = from->bars_readers;
     event->is.put.next = from->webhook_next;
     if (from->restored)
         event->is.put.restored =

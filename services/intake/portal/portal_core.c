@@ -104,6 +104,12 @@ static void set_types(struct work *work)
     push(work, PORTAL_CARD);
 }
 
+static void set_prefix(struct work *work)
+{
+    memcpy(work->after->id_prefix, work->event->is.put.id_prefix, sizeof work->after->id_prefix);
+    push(work, PORTAL_CARD);
+}
+
 /* Rewriting the card also updates the condition that operators see. */
 static void note_trouble(struct work *work, bool is_off, bool is_failing, const char *answer)
 {
@@ -191,6 +197,7 @@ static struct wf_verdict rule_put(struct work *work)
     if (event->is.put.has_token)
         add_token(after, &event->is.put.token);
     set_types(work);
+    set_prefix(work);
     set_webhook(work);
     set_associations(work);
     return wf_applied();
@@ -221,6 +228,13 @@ static struct wf_verdict rule_set(struct work *work)
         return set_next(work);
     case PORTAL_PART_RATINGS:
         work->after->reads_ratings = work->event->is.put.reads_ratings;
+        push(work, PORTAL_CARD);
+        return wf_applied();
+    case PORTAL_PART_PREFIX:
+        set_prefix(work);
+        return wf_applied();
+    case PORTAL_PART_READERS:
+        work->after->bars_readers = work->event->is.put.bars_readers;
         push(work, PORTAL_CARD);
         return wf_applied();
     case PORTAL_PART_RESTORED:

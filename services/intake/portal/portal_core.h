@@ -11,6 +11,7 @@ enum {
     PORTAL_ID_MAX = 48, /* "portal/<id>" must fit an actor, "log:<id>" a name */
     PORTAL_ASSOCIATIONS = 40,
     PORTAL_TYPES = 32,
+    PORTAL_PREFIX = 16,
     PORTAL_GOOD = 2, /* keys and tokens valid at once: the newest two */
     PORTAL_KEY = 40,
     PORTAL_TOKEN = 32,
@@ -62,7 +63,9 @@ enum portal_part {
     PORTAL_PART_RATINGS,
     PORTAL_PART_SECRET,
     PORTAL_PART_NEXT,
-    PORTAL_PART_RESTORED
+    PORTAL_PART_RESTORED,
+    PORTAL_PART_PREFIX,
+    PORTAL_PART_READERS
 };
 
 /* What a portal itself asks of its webhook; numbers of the protocol's WebhookOrder. */
@@ -102,6 +105,8 @@ struct portal_state {
     char former_sealed_secret[PORTAL_SEALED + 1];
     bool signs_ed25519;
     struct portal_restore restored;
+    char id_prefix[PORTAL_PREFIX + 1]; /* empty: none.  SPEC 5.1 */
+    bool bars_readers;                 /* it may not enroll exam readers */
 };
 
 struct portal_event {
@@ -110,7 +115,8 @@ struct portal_event {
     union {
         struct { /* PUT; ROTATE: only key and token; SET, ORDER: only what they name */
             enum portal_part part;
-            bool reads_ratings;
+            bool reads_ratings, bars_readers;
+            char id_prefix[PORTAL_PREFIX + 1];
             int32_t association_count, type_count;
             struct portal_association associations[PORTAL_ASSOCIATIONS];
             struct portal_type types[PORTAL_TYPES];

@@ -64,6 +64,8 @@ static void put_card(struct planning *planning)
     card.token_sha256 = tokens;
     card.revoked = after->state == PORTAL_REVOKED;
     card.reads_ratings = after->reads_ratings;
+    card.id_prefix = (char *)after->id_prefix;
+    card.bars_readers = after->bars_readers;
     webhook.url = (char *)after->webhook_url;
     webhook.secret = after->webhook_secret;
     webhook.former_until_ms = after->former_secret_until;
@@ -274,6 +276,10 @@ static void portal_show(const void *state, struct wf_buffer *json)
     json_member(object, "webhook", json_boolean(portal->webhook_url[0] != '\0'));
     json_member(object, "webhookOff", json_boolean(portal->webhook_off));
     json_member(object, "readsRatings", json_boolean(portal->reads_ratings));
+    if (portal->id_prefix[0])
+        json_member(object, "idPrefix", json_string(portal->id_prefix));
+    if (portal->bars_readers)
+        json_member(object, "enrollsReaders", json_false());
     json_member(object, "outcomes", json_integer((json_int_t)portal->outcomes));
     json_member(object, "delivered", json_integer((json_int_t)portal->delivered));
     wf_json_dump(object, json);

@@ -89,6 +89,8 @@ static void describe(struct staff_page *page, const portal_row *portal, json_t *
 {
     bool is_behind = portal->webhook_url[0] && portal->delivered < portal->outcomes;
     model_text(row, "id", portal->id);
+    model_text(row, "prefix", portal->id_prefix);
+    model_flag(row, "bars_readers", portal->bars_readers);
     model_text(row, "heard",
                portal->last_heard_ms ? ops_duration(page, page->now - portal->last_heard_ms) : "");
     model_text(row, "webhook", webhook_in_words(portal));
