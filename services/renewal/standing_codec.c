@@ -289,6 +289,12 @@ READING(nothing, Empty)
     (void)reader, (void)from, (void)event;
 }
 
+READING(accepted, Empty)
+{
+    (void)reader, (void)from;
+    event->satisfied = true;
+}
+
 typedef void read_f(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                     struct standing_event *event);
 static const struct fact {
@@ -329,6 +335,8 @@ static const struct fact {
     {WF_MESSAGE_RENEWAL_REMINDED, STANDING_ON_REMINDED, fact_nothing},
     {WF_MESSAGE_RENEWAL_REMINDER_WITHDRAWN, STANDING_ON_REMINDER_WITHDRAWN, fact_nothing},
     {WF_MESSAGE_STANDING_EXTENSION_WITHDRAWN, STANDING_ON_EXTENSION_WITHDRAWN, fact_nothing},
+    {WF_MESSAGE_RENEWAL_SIGNATURE_ACCEPTED, STANDING_ON_SIGNATURE_DECIDED, fact_accepted},
+    {WF_MESSAGE_RENEWAL_SIGNATURE_REFUSED, STANDING_ON_SIGNATURE_DECIDED, fact_nothing},
 };
 
 static const struct fact *fact_of(const char *type)
@@ -428,6 +436,8 @@ int standing_decode(void *service, const ProtobufCMessage *payload, void *event,
         read_mail(&reader, (const Endorse__V1__MailReported *)payload, standing);
     } else if (standing->meta.message == WF_MESSAGE_RENEWAL_LINK_WANTED) {
         standing->kind = STANDING_ON_LINK_WANTED;
+    } else if (standing->meta.message == WF_MESSAGE_STANDING_INDEXED) {
+        standing->kind = STANDING_ON_INDEXED;
     } else if (standing->meta.message == WF_MESSAGE_SANCTION_ASKED) {
         standing->kind = STANDING_ON_SANCTION_ASKED;
     } else {

@@ -55,7 +55,8 @@ static int take_logo(struct wf_bytes logo, struct face_event *event, struct wf_e
     return 0;
 }
 
-int face_decode(void *service, const ProtobufCMessage *payload, void *event, struct wf_error *error)
+static int decode_set(void *service, const ProtobufCMessage *payload, void *event,
+                      struct wf_error *error)
 {
     const Endorse__V1__FaceSet *from = (const Endorse__V1__FaceSet *)payload;
     struct wf_bytes logo = {from->logo.data, from->logo.len};
@@ -74,6 +75,19 @@ int face_decode(void *service, const ProtobufCMessage *payload, void *event, str
     if (from->color[0] && !wf_color_is_valid(from->color))
         return wf_fail(error, WF_INVALID, "color must be # and six hexadecimal digits");
     return logo.length ? take_logo(logo, set, error) : 0;
+}
+
+int face_decode(void *service, const ProtobufCMessage *payload, void *event, struct wf_error *error)
+{
+    struct face_event *decided = event;
+    bool is_shown = decided->meta.message == WF_MESSAGE_INACTIVE_LIST_SHOWN;
+    if (decided->meta.message == WF_MESSAGE_FACE_SET)
+        return decode_set(service, payload, event, error);
+    WF_ASSERT(is_shown || decided->meta.message == WF_MESSAGE_INACTIVE_LIST_HIDDEN);
+    decided->kind = FACE_EVENT_LIST;
+    decided->keeps_logo = true;
+    decided->face.inactive_list = is_shown ? WF_INACTIVE_LIST_SHOWN : WF_INACTIVE_LIST_HIDDEN;
+    return 0;
 }
 
 /* ---- a wording ---- */

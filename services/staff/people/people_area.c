@@ -1,5 +1,6 @@
 #include "people.h"
 
+#include "inactive_texts.def"
 #include "people_texts.def"
 
 enum { READERS = STAFF_COORDINATOR | STAFF_AUDITOR };
@@ -23,6 +24,8 @@ static const struct staff_route routes[] = {
     {STAFF_GET, "/A/people/{}", READERS, person_page},
     FORM("/A/people/{}/join", person_join_page),
     FORM("/A/people/{}/{}", person_act_page),
+    {STAFF_GET, "/A/inactive-registry", READERS, inactive_page},
+    {STAFF_POST, "/A/inactive-registry", STAFF_COORDINATOR, inactive_page},
     {STAFF_GET, "/A/lists", READERS, lists_page},
     {STAFF_GET, "/A/lists/{}", READERS, lists_download},
     {STAFF_GET, "/A/figures", READERS, figures_page},
@@ -40,6 +43,8 @@ static const struct staff_link links[] = {
     {STAFF_MORE_LISTS, 10, "/A/import", TEXT_IMPORT, TEXT_IMPORT_HINT},
     {STAFF_MORE_LISTS, 20, "/A/lists", TEXT_LISTS, TEXT_LISTS_HINT},
     {STAFF_MORE_LISTS, 30, "/A/figures", TEXT_FIGURES, TEXT_FIGURES_HINT},
+    {STAFF_MORE_ASSOCIATION, 25, "/A/inactive-registry", TEXT_INACTIVE_REGISTRY,
+     TEXT_INACTIVE_REGISTRY_HINT},
     {0},
 };
 

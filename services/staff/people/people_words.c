@@ -118,23 +118,16 @@ const char *people_need(const char *code)
 
 const char *people_list_title(struct staff_page *page, const char *list)
 {
-    static const struct wf_value lists[] = {{"endorsed", TEXT_EVERYONE},
-                                            {"owing", TEXT_NOT_RENEWED},
-                                            {"not-begun", TEXT_NOT_BEGUN},
-                                            {"missing", TEXT_SOMETHING_MISSING},
-                                            {"more-time", TEXT_MORE_TIME},
-                                            {"late", TEXT_LATE},
-                                            {"lapsed", TEXT_LAPSED},
-                                            {"complete", TEXT_COMPLETE},
-                                            {"inactive", TEXT_INACTIVE},
-                                            {"held", TEXT_HELD},
-                                            {"to-confirm", TEXT_TO_CONFIRM},
-                                            {"audited", TEXT_AUDITED},
-                                            {"unreachable", TEXT_UNREACHABLE},
-                                            {"imported", TEXT_IMPORTED},
-                                            {"renewed", TEXT_RENEWED_FOR},
-                                            {"lapsed-in", TEXT_LAPSED_IN},
-                                            {NULL, NULL}};
+    static const struct wf_value lists[] = {
+        {"endorsed", TEXT_EVERYONE},     {"owing", TEXT_NOT_RENEWED},
+        {"not-begun", TEXT_NOT_BEGUN},   {"missing", TEXT_SOMETHING_MISSING},
+        {"more-time", TEXT_MORE_TIME},   {"late", TEXT_LATE},
+        {"lapsed", TEXT_LAPSED},         {"complete", TEXT_COMPLETE},
+        {"inactive", TEXT_INACTIVE},     {"held", TEXT_HELD},
+        {"to-confirm", TEXT_TO_CONFIRM}, {"audited", TEXT_AUDITED},
+        {"to-decide", TEXT_TO_DECIDE},   {"unreachable", TEXT_UNREACHABLE},
+        {"imported", TEXT_IMPORTED},     {"renewed", TEXT_RENEWED_FOR},
+        {"lapsed-in", TEXT_LAPSED_IN},   {NULL, NULL}};
     const char *title = look_up(lists, list);
     return title
                ? staff_say(page, title, {"year", staff_format(page, "%d", (int)people_year(page))})
@@ -188,6 +181,7 @@ json_t *people_row_model(struct staff_page *page, const json_t *person)
         strcmp(stage, "more-time") == 0
             ? people_day(page, person, people_int(person, "due") < page->today ? "lastDay" : "due")
             : "");
+    model_flag(row, "signature_waits", people_int(person, "doubtedSince") != 0);
     model_flag(row, "lacks_much", strlen(staff_text_in(person, "missing")) > SHORT_LIST);
     model_text(row, "reminded", people_day(page, person, "remindedOn"));
     model_text(row, "reminds_at", reminds_at ? staff_clock(page, reminds_at) : "");

@@ -207,6 +207,11 @@ static bool send_audit(struct acting *acting)
                                 people_iso(page, page->today)));
 }
 
+static bool send_plain(struct acting *acting)
+{
+    return send_event(acting, acting->act->message, NULL);
+}
+
 static bool send_link(struct acting *acting)
 {
     struct staff_page *page = acting->page;
@@ -255,6 +260,10 @@ static const struct act acts[] = {
     ACT("return", RETURN, .send = send_return),
     ACT("link", LINK, .send = send_link),
     ACT("audit", AUDIT, .send = send_audit),
+    ACT("accept-signature", ACCEPT, send_plain, WF_MESSAGE_RENEWAL_SIGNATURE_ACCEPTED,
+        .needs_reason = true),
+    ACT("refuse-signature", REFUSE, send_plain, WF_MESSAGE_RENEWAL_SIGNATURE_REFUSED,
+        .needs_reason = true),
     ACT("leave", LEAVE, .send = send_leave),
     ACT("retirement", RETIREMENT, send_dated, WF_MESSAGE_RETIRED, .member = "on"),
     ACT("sanction", SANCTION, send_dated, WF_MESSAGE_SANCTION_REPORTED, "reportedOn",
@@ -311,6 +320,7 @@ static void show_form(struct staff_page *page, const struct act *act, const json
     model_flag(model, "has_portal", people_is(person, "hasPortal"));
     model_flag(model, "is_inactive", people_int(person, "due") == 0);
     model_flag(model, "needs_statement", json_object_get(needs, "no-sanction") != NULL);
+    model_text(model, "version", staff_text_in(json_object_get(person, "signature"), "version"));
     model_text(model, "entry", staff_field(page, "entry"));
     model_text(model, "member_until", people_day(page, person, "memberUntil"));
     model_text(model, "typed_name", staff_text_in(person, "name"));

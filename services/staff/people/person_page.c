@@ -106,8 +106,11 @@ static json_t *hours_model(struct staff_page *page, const json_t *person, const 
     enum import_topic topic = import_topic_of(people_int(entry, "topic"), people_is(entry, "peer"),
                                               people_is(entry, "reviewing"));
     const json_t *doubt = json_object_get(json_object_get(person, "notCounted"), id);
+    int32_t counted = people_int(doubt, "counted");
     return json_pack(
-        "{s:s s:s s:s s:s s:s s:s s:s}", "entry", id, "label", import_topic_name(topic), "amount",
+        "{s:s s:s s:s s:s s:s s:s s:s s:s}", "counted",
+        counted ? wf_hundredths(counted, TEXT_HOUR, TEXT_HOURS) : "", "entry", id, "label",
+        import_topic_name(topic), "amount",
         wf_hundredths(people_int(entry, "training") + people_int(entry, "rsc"), TEXT_HOUR,
                       TEXT_HOURS),
         "from", people_day(page, entry, "from"), "until",
@@ -155,7 +158,8 @@ static const char *waiting_for(struct staff_page *page, const json_t *person)
     wf_date due = people_int(person, "due");
     if (people_is(person, "isUnreleased"))
         return TEXT_UNRELEASED;
-    if (!people_is(person, "isOwing") || people_is(person, "isAudited"))
+    if (!people_is(person, "isOwing") || people_is(person, "isAudited") ||
+        people_is(person, "isPaused"))
         return staff_text_in(person, "waiting");
     return staff_say(
         page, due < page->today ? TEXT_WAS_DUE : TEXT_IS_DUE, {"due", staff_day(page, due)},
@@ -188,6 +192,16 @@ static void add_offers(struct staff_page *page, json_t *model, const json_t *per
     model_flag(model, "can_retire", is_active && edition->emeritus);
 }
 
+static void add_signature(struct staff_page *page, json_t *model, const json_t *signature)
+{
+    if (signature)
+        (void)json_object_set_new(
+            model, "signature",
+            json_pack("{s:s s:s s:b}", "version", staff_text_in(signature, "version"), "day",
+                      people_day(page, signature, "on"),
+                      staff_format(page, "is_%s", staff_text_in(signature, "state")), true));
+}
+
 void person_page(struct staff_page *page)
 {
     const json_t *person = people_one(page, page->id);
@@ -208,6 +222,7 @@ void person_page(struct staff_page *page)
     add_items(page, model, person, "hours", hours_model);
     add_items(page, model, person, "payments", payment_model);
     add_items(page, model, person, "exceptions", waiver_model);
+    add_signature(page, model, json_object_get(person, "signature"));
     add_offers(page, model, person);
     staff_show(page, "people_person.html", people_name(page, person), model);
 }

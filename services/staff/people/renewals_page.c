@@ -212,11 +212,20 @@ static void todo_renewals(struct staff_page *page, const json_t *summary, const 
                                   .detail = TEXT_TODO_CONFIRM_DETAIL,
                                   .button = TEXT_CONFIRM,
                                   .since = since_day(page, people_int(summary, "toConfirmSince"))});
-    todo_list(page, "audited", people_count(summary, "audited"),
-              (struct staff_todo){.title = TEXT_TODO_AUDIT,
-                                  .detail = TEXT_TODO_AUDIT_DETAIL,
-                                  .button = TEXT_OPEN,
-                                  .due = people_int(summary, "auditUntil")});
+    todo_list(page, "to-decide", people_count(summary, "to-decide"),
+              (struct staff_todo){.title = TEXT_TODO_SIGNATURE,
+                                  .detail = TEXT_TODO_SIGNATURE_DETAIL,
+                                  .button = TEXT_DECIDE,
+                                  .since = since_day(page, people_int(summary, "toDecideSince"))});
+    int64_t short_ones = people_count(summary, "short");
+    todo_list(
+        page, "audited", people_count(summary, "audited"),
+        (struct staff_todo){
+            .title = TEXT_TODO_AUDIT,
+            .detail = staff_say(page, TEXT_TODO_AUDIT_DETAIL,
+                                {"people", short_ones ? people_counted(page, short_ones) : ""}),
+            .button = TEXT_OPEN,
+            .due = people_int(summary, "auditUntil")});
 }
 
 static void todo_imports(struct staff_page *page, json_t *imports)
@@ -289,5 +298,6 @@ void people_today(struct staff_page *page)
     todo_renewals(page, summary, unreachable);
     todo_imports(page, json_object_get(summary, "imports"));
     todo_doubles(page, json_object_get(doubles, "pairs"));
+    inactive_today(page, summary);
     add_beside(page, summary);
 }

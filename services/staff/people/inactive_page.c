@@ -1,0 +1,122 @@
+/* The inactive registry: who is on it, and whether the public sees it. */
+#include "people.h"
+
+#include "wf_face.h"
+
+#include "inactive_texts.def"
+
+/* False, with a problem on the page, if it cannot be read. */
+static bool read_state(struct staff_page *page, enum wf_inactive_list *state)
+{
+    struct wf_face face;
+    struct wf_error error = {0};
+    bool is_read = wf_face_read(page->intake, page->policy, &face, &error) == 0 ||
+                   (wf_store_reconnect(page->intake, &error) == 0 &&
+                    wf_face_read(page->intake, page->policy, &face, &error) == 0);
+    *state = face.inactive_list;
+    return is_read;
+}
+
+/* As the public would see them: a name and its categories, and nothing about why or when. */
+static json_t *names_model(struct staff_page *page, const json_t *people)
+{
+    json_t *rows = json_array();
+    for (size_t i = 0; i < json_array_size(people); i++) {
+        const json_t *person = json_array_get(people, i);
+        const json_t *held = json_object_get(person, "endorsements");
+        json_t *titles = json_array();
+        for (size_t k = 0; k < json_array_size(held); k++) {
+            if (people_is(json_array_get(held, k), "isInactive"))
+                (void)json_array_append_new(
+                    titles, json_string(people_title(page, json_array_get(held, k))));
+        }
+        (void)json_array_append_new(rows,
+                                    json_pack("{s:s s:s s:o}", "id", staff_text_in(person, "id"),
+                                              "name", people_name(page, person), "titles", titles));
+    }
+    return rows;
+}
+
+/* All names are on one page, since the button below them publishes all. */
+static void show(struct staff_page *page)
+{
+    enum wf_inactive_list state = WF_INACTIVE_LIST_UNDECIDED;
+    g_autoptr(GPtrArray) ids = people_list(page, "inactive-registry");
+    const json_t *people = people_rows(page, ids, 0, ids ? ids->len : 0);
+    if (!people)
+        return;
+    bool is_read = read_state(page, &state);
+    if (!is_read)
+        staff_problem(page, NULL, TEXT_INACTIVE_UNREAD);
+    json_t *model = json_pack("{s:o s:b s:b}", "rows", names_model(page, people), "narrow", true,
+                              "is_offered", page->policy->shows_inactive);
+    model_flag(model, "is_known", is_read);
+    model_flag(model, "is_shown", state == WF_INACTIVE_LIST_SHOWN);
+    model_flag(model, "is_undecided", state == WF_INACTIVE_LIST_UNDECIDED);
+    model_text(model, "people",
+               json_array_size(people) ? people_counted(page, (int64_t)json_array_size(people))
+                                       : "");
+    staff_show(page, "people_inactive.html", TEXT_INACTIVE_REGISTRY, model);
+}
+
+/* Earlier releases did not tell the registry who is inactive.  Those standings catch up first, so that the list
+ * opens whole.  True once all have. */
+static bool index_older(struct staff_page *page)
+{
+    g_autoptr(GPtrArray) ids =
+        people_ids(page, WF_MESSAGE_RENEWALS_READ, json_pack("{s:s}", "list", "unindexed"));
+    bool are_done = ids != NULL && ids->len <= PEOPLE_BULK_MAX;
+    for (guint i = 0; ids && i < MIN(ids->len, (guint)PEOPLE_BULK_MAX); i++) {
+        struct staff_call call = {.message = WF_MESSAGE_STANDING_INDEXED,
+                                  .data = json_object(),
+                                  .to =
+                                      staff_format(page, "renewal/standing/%s~%s",
+                                                   page->association, (const char *)ids->pdata[i])};
+        are_done &= staff_own_act(page, &call)->is_ok;
+    }
+    if (!are_done && !staff_is_waiting(page))
+        staff_problem(page, NULL, TEXT_INACTIVE_NOT_WHOLE);
+    return are_done;
+}
+
+static bool decide(struct staff_page *page, bool shows)
+{
+    if (shows && !index_older(page))
+        return false;
+    staff_deed(page, &(struct staff_deed){.what = shows ? TEXT_DEED_SHOW_INACTIVE
+                                                        : TEXT_DEED_HIDE_INACTIVE});
+    struct staff_call call = {.message = shows ? WF_MESSAGE_INACTIVE_LIST_SHOWN
+                                               : WF_MESSAGE_INACTIVE_LIST_HIDDEN,
+                              .data = json_object(),
+                              .to = staff_format(page, "intake/face/%s", page->association)};
+    return staff_act(page, &call)->is_ok;
+}
+
+void inactive_page(struct staff_page *page)
+{
+    bool shows = strcmp(staff_field(page, "list"), "show") == 0;
+    bool is_decided = page->is_post && page->policy->shows_inactive &&
+                      (shows || strcmp(staff_field(page, "list"), "hide") == 0);
+    if (is_decided && decide(page, shows))
+        staff_done(page, staff_url(page, "/inactive-registry"),
+                   shows ? TEXT_INACTIVE_SHOWN : TEXT_INACTIVE_HIDDEN);
+    else if (!staff_is_waiting(page))
+        show(page);
+}
+
+void inactive_today(struct staff_page *page, const json_t *summary)
+{
+    enum wf_inactive_list state = WF_INACTIVE_LIST_UNDECIDED;
+    if (!page->policy->shows_inactive || !read_state(page, &state) ||
+        state != WF_INACTIVE_LIST_UNDECIDED)
+        return;
+    const char *url = staff_url(page, "/inactive-registry");
+    const char *people = people_counted(page, people_count(summary, "inactive-registry"));
+    staff_todo(page, &(struct staff_todo){
+                         .key = "inactive-registry",
+                         .title = TEXT_TODO_INACTIVE,
+                         .detail = staff_say(page, TEXT_TODO_INACTIVE_DETAIL, {"people", people}),
+                         .url = url,
+                         .button = TEXT_SEE_NAMES,
+                         .button_url = url});
+}
