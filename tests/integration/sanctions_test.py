@@ -134,9 +134,9 @@ def the_coordinator_confirms_a_provider(house):
     house.system.doors.publish("west", [event for event in case.opening() if "endorsement.verified" not in event["type"]])
     house.system.wait_quiet()
     casey, today = house.workspace.add("coordinator", COLORADO, name="Casey Example"), f"/staff/{COLORADO}/today"
-    sees(casey.get(today), "needs your confirmation", case.raters[0].name)
+    sees(casey.get(today), "needs your confirmation", case.raters[1].name)
     form = sees(casey.get(url), "Only the application says").follow("Confirm the provider")
-    sees(form, case.raters[0].name, "Mentor")
+    sees(form, case.raters[1].name, "Mentor")
     confirmed = sees(form.submit("Confirm the provider", reason="On Michigan's registry."), "The provider is confirmed.")
     assert "Not counted" not in confirmed.text and "needs your confirmation" not in casey.get(today).text
     sees(casey.get(url + "/exceptions").submit("Undo"), "Only the application says")
