@@ -78,7 +78,7 @@ groups:
   Applications:
     application.registered:
       does: Opens an application and emails the applicant. Events that were held for it are now applied in order.
-      brings: [application.accepted]
+      brings: [application.accepted, application.sanction.changed]
       example: {association: MassAIMH, personId: P-1, category: FS, ageLine: IMH, registeredOn: 2026-09-01, sector: SECTOR_HOME_VISITING}
     application.category.changed:
       does: Changes the category of a draft. This is possible until the first rater is named.
@@ -301,16 +301,16 @@ groups:
       brings: *judged
       example: {association: MassAIMH, category: FA, ageLine: IMH}
     standing.sanction.reported:
-      does: Makes all of the person's endorsements at the association inactive at once.
-      brings: *judged
+      does: Makes all of the person's endorsements at the association inactive at once, and holds up their applications there.
+      brings: &sanctioned [renewal.opened, renewal.judged, standing.changed, application.sanction.changed]
       example: {association: MassAIMH, reportedOn: 2026-11-02}
     standing.sanction.lifted:
-      does: Records that the sanction is over. The person stays inactive until they are reinstated.
-      brings: *judged
+      does: Records that the sanction is over. The person stays inactive until they are reinstated. Their applications go on.
+      brings: *sanctioned
       example: {association: MassAIMH, liftedOn: 2026-11-02}
     standing.change.withdrawn:
       does: Takes back a sanction, leave, or retirement that was reported by mistake. Lost time is given back.
-      brings: *judged
+      brings: *sanctioned
       example: {association: MassAIMH, change: CHANGE_SANCTION, reason: Reported for the wrong person}
     standing.transferred:
       sender: association
