@@ -1,4 +1,4 @@
-/* endorsectl staff: the first person of the workspace, and the way in when no email leaves. */
+/* endorsectl staff: the first person of the workspace, the way in when no email leaves, and what no colleague can do. */
 #include "ctl_installation.h"
 #include "ctl_record.h"
 #include "ctl_rows.h"
@@ -11,8 +11,11 @@
 
 #include <glib.h>
 #include <sodium.h>
+#include <unistd.h>
 
 #include "staff_texts.def"
+
+#define KIND(name) ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_##name
 
 struct member {
     uint8_t link_key[32];
@@ -32,16 +35,15 @@ static int find_member(struct ctl *ctl, const char *email, struct member *member
     return wf_email_is_valid(email) ? 0 : wf_fail(error, WF_INVALID, "%s", TEXT_STAFF_BAD_EMAIL);
 }
 
-/* Appends all roles, or those of one account, association, or kind; each filter may be NULL. */
-static int read_team(struct ctl *ctl, const char *account, const char *association,
-                     const char *role, json_t *team, struct wf_error *error)
+/* Appends the roles of these kinds: all, or those of one account or association; each filter may be NULL. */
+static int read_team(struct ctl *ctl, const char *account, const char *association, uint32_t roles,
+                     json_t *team, struct wf_error *error)
 {
     Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;
     question.association = (char *)(association ? association : STAFF_OPS);
     for (int from = 0;; from += STAFF_NAMES_MOST) {
         struct ctl_answer answer = {0};
-        question.json = (char *)ctl_format("{\"roles\":%u,\"everywhere\":%s,\"from\":%d}",
-                                           role ? wf_role_of(role) : STAFF_ANY_ROLE,
+        question.json = (char *)ctl_format("{\"roles\":%u,\"everywhere\":%s,\"from\":%d}", roles,
                                            association ? "false" : "true", from);
         if (ctl_ask(ctl, WF_MESSAGE_TEAM_ASKED, "intake", 0, NULL, &question.base, &answer, error))
             return -1;
@@ -83,13 +85,172 @@ static char *option_or(int *argc, char **argv, const char *name, const char *oth
     return (char *)(value ? value : otherwise);
 }
 
+/* ---- own records ---- */
+
+static void add_records(json_t *records, const json_t *rows)
+{
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        json_t *row = json_array_get(rows, i);
+        if (ctl_is(row, "isHere") || !json_object_get(records, ctl_text(row, "id")))
+            (void)json_object_set(records, ctl_text(row, "id"), row);
+    }
+}
+
+/* Fills `roles` with the member's, and `records` with what intake says at each of their places, by ID. */
+static int read_records(struct ctl *ctl, const struct member *member, json_t *roles,
+                        json_t *records, struct wf_error *error)
+{
+    Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;
+    question.json = (char *)"{\"view\":\"records\"}";
+    if (read_team(ctl, member->id, NULL, STAFF_ANY_ROLE, roles, error))
+        return -1;
+    for (size_t i = 0; i < json_array_size(roles); i++) {
+        struct ctl_answer answer = {0};
+        question.association = (char *)ctl_text(json_array_get(roles, i), "association");
+        if (ctl_ask(ctl, WF_MESSAGE_ACCOUNT_ASKED, member->address, 0, NULL, &question.base,
+                    &answer, error))
+            return -1;
+        if (!answer.ok)
+            return wf_fail(error, WF_INVALID, "%s", answer.text);
+        json_auto_t *view =
+            json_loadb((const char *)answer.payload.data, answer.payload.length, 0, NULL);
+        add_records(records, json_object_get(view, "records"));
+    }
+    return json_array_size(roles) ? 0 : wf_fail(error, WF_INVALID, "%s", TEXT_STAFF_UNKNOWN);
+}
+
+/* Says on standard error what the operator may want to correct. */
+static void tell_of_records(struct ctl *ctl, const struct member *member, const char *person)
+{
+    json_auto_t *roles = json_array();
+    json_auto_t *records = json_object();
+    const char *id = NULL;
+    const json_t *record = NULL;
+    struct wf_error error = {0};
+    if (ctl->json || read_records(ctl, member, roles, records, &error))
+        return;
+    json_object_foreach(records, id, record)
+    {
+        if (strcmp(ctl_text(record, "how"), "namesake") == 0)
+            ctl_prose(stderr, 0, ctl_fill(TEXT_STAFF_NAMESAKE, {"id", id}));
+        else if (strcmp(id, person) == 0 && !ctl_is(record, "isHere"))
+            ctl_prose(stderr, 0, ctl_fill(TEXT_STAFF_NOT_HERE, {"id", id}));
+    }
+}
+
+static int send_tie(struct ctl *ctl, const struct member *member, Endorse__V1__AccountActKind kind,
+                    const char *person, struct wf_error *error)
+{
+    Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
+    act.kind = kind;
+    act.person = (char *)person;
+    return ctl_send(ctl, WF_MESSAGE_ACCOUNT_ACT, member->address, &act.base, error);
+}
+
+/* Once in the Record of each place of these roles. */
+static void record_at_each(struct ctl *ctl, const json_t *roles, const char *what,
+                           const struct member *member, const char *reason)
+{
+    g_autoptr(GHashTable) places = g_hash_table_new(g_str_hash, g_str_equal);
+    for (size_t i = 0; i < json_array_size(roles); i++) {
+        const char *place = ctl_text(json_array_get(roles, i), "association");
+        if (g_hash_table_add(places, (char *)place))
+            ctl_record(ctl, place, what, member->about, reason);
+    }
+    if (!json_array_size(roles))
+        ctl_record(ctl, STAFF_OPS, what, member->about, reason);
+}
+
+static int change_tie(struct ctl *ctl, int argc, char **argv, bool ties)
+{
+    struct wf_error error = {0};
+    struct member member = {0};
+    json_auto_t *roles = json_array();
+    const char *reason = ctl_option(&argc, argv, "--reason", true);
+    const char *person = ctl_option(&argc, argv, "--person", true);
+    if (argc != 1 || !person || (!ties && !reason))
+        return ctl_usage(ctl);
+    if (!wf_id_is_valid(person))
+        return ctl_refuse(CTL_USAGE, TEXT_STAFF_BAD_PERSON);
+    if (find_member(ctl, argv[0], &member, &error) ||
+        read_team(ctl, member.id, NULL, STAFF_ANY_ROLE, roles, &error))
+        return ctl_complain(&error);
+    if (!json_array_size(roles))
+        return ctl_refuse(CTL_NO, TEXT_STAFF_UNKNOWN);
+    if (send_tie(ctl, &member, ties ? KIND(TIE) : KIND(UNTIE), person, &error))
+        return ctl_complain(&error);
+    record_at_each(ctl, roles,
+                   ctl_fill(ties ? TEXT_DEED_TIED : TEXT_DEED_UNTIED, {"number", person}), &member,
+                   reason);
+    tell_of_records(ctl, &member, ties ? person : "");
+    return ctl_done(ctl, ties ? TEXT_STAFF_TIED : TEXT_STAFF_UNTIED);
+}
+
+int ctl_staff_tie(struct ctl *ctl, int argc, char **argv)
+{
+    return change_tie(ctl, argc, argv, true);
+}
+
+int ctl_staff_untie(struct ctl *ctl, int argc, char **argv)
+{
+    return change_tie(ctl, argc, argv, false);
+}
+
+int ctl_staff_records(struct ctl *ctl, int argc, char **argv)
+{
+    static const char *const columns[] = {"id", "PERSON", "text", "WHOSE", NULL};
+    static const struct wf_value ways[] = {{"tied", TEXT_STAFF_HOW_TIED},
+                                           {"address", TEXT_STAFF_HOW_ADDRESS},
+                                           {"namesake", TEXT_STAFF_HOW_NAMESAKE},
+                                           {"denied", TEXT_STAFF_HOW_DENIED},
+                                           {"untied", TEXT_STAFF_HOW_UNTIED}};
+    struct wf_error error = {0};
+    struct member member = {0};
+    json_auto_t *roles = json_array();
+    json_auto_t *records = json_object();
+    json_auto_t *rows = json_array();
+    const char *id = NULL;
+    const json_t *record = NULL;
+    if (argc != 1)
+        return ctl_usage(ctl);
+    if (find_member(ctl, argv[0], &member, &error) ||
+        read_records(ctl, &member, roles, records, &error))
+        return ctl_complain(&error);
+    json_object_foreach(records, id, record)
+    {
+        for (size_t i = 0; i < G_N_ELEMENTS(ways); i++) {
+            if (strcmp(ways[i].name, ctl_text(record, "how")) == 0)
+                json_array_append_new(rows, json_pack("{s:s, s:s, s:s}", "id", id, "how",
+                                                      ways[i].name, "text", ways[i].value));
+        }
+    }
+    ctl_table(ctl, rows, TEXT_STAFF_NO_RECORDS, columns);
+    return CTL_OK;
+}
+
+/* ---- roles ---- */
+
+/* A script is not asked, so it never waits. */
+static char *ask_for_record(const struct ctl *ctl, const char *email)
+{
+    char line[2 * WF_ID_MAX];
+    if (ctl->json)
+        return (char *)"";
+    if (!isatty(STDIN_FILENO) || !isatty(STDERR_FILENO)) {
+        ctl_prose(stderr, 0, ctl_fill(TEXT_STAFF_IF_RECORD, {"email", email}));
+        return (char *)"";
+    }
+    (void)fprintf(stderr, "%s ", TEXT_STAFF_ASK_RECORD);
+    return (char *)ctl_format("%s", fgets(line, sizeof line, stdin) ? g_strstrip(line) : "");
+}
+
 int ctl_staff_add(struct ctl *ctl, int argc, char **argv)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     struct wf_error error = {0};
     struct member member = {0};
     const char *reason = ctl_option(&argc, argv, "--reason", true);
-    act.kind = ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_GRANT;
+    act.kind = KIND(GRANT);
     act.role = wf_role_of(option_or(&argc, argv, "--role", ""));
     act.association = option_or(&argc, argv, "--association", STAFF_OPS);
     act.name = option_or(&argc, argv, "--name", "");
@@ -100,9 +261,17 @@ int ctl_staff_add(struct ctl *ctl, int argc, char **argv)
     if (!act.role)
         return ctl_refuse(CTL_USAGE, TEXT_STAFF_BAD_ROLE);
     act.email = argv[0];
-    if (find_member(ctl, act.email, &member, &error) ||
-        ctl_send(ctl, WF_MESSAGE_ACCOUNT_ACT, member.address, &act.base, &error))
+    if (find_member(ctl, act.email, &member, &error))
         return ctl_complain(&error);
+    if (!act.person[0] && act.role != STAFF_OPERATIONS)
+        act.person = ask_for_record(ctl, act.email);
+    if (act.person[0] && !wf_id_is_valid(act.person))
+        return ctl_refuse(CTL_USAGE, TEXT_STAFF_BAD_PERSON);
+    /* The role may be there already, and then only the second act ties the record. */
+    if (ctl_send(ctl, WF_MESSAGE_ACCOUNT_ACT, member.address, &act.base, &error) ||
+        (act.person[0] && send_tie(ctl, &member, KIND(TIE), act.person, &error)))
+        return ctl_complain(&error);
+    tell_of_records(ctl, &member, act.person);
     ctl_record(ctl, act.association, ctl_fill(TEXT_DEED_GRANTED, {"role", wf_role_code(act.role)}),
                member.about, reason);
     if (!ctl->json)
@@ -119,7 +288,7 @@ int ctl_staff_list(struct ctl *ctl, int argc, char **argv)
     const char *association = ctl_option(&argc, argv, "--association", true);
     if (argc)
         return ctl_usage(ctl);
-    if (read_team(ctl, NULL, association, NULL, team, &error))
+    if (read_team(ctl, NULL, association, STAFF_ANY_ROLE, team, &error))
         return ctl_complain(&error);
     ctl_sort(team, "since");
     ctl_table(ctl, team, TEXT_STAFF_NO_ONE, columns);
@@ -135,7 +304,7 @@ int ctl_staff_link(struct ctl *ctl, int argc, char **argv)
     if (argc != 1)
         return ctl_usage(ctl);
     if (find_member(ctl, argv[0], &member, &error) ||
-        read_team(ctl, member.id, NULL, NULL, roles, &error))
+        read_team(ctl, member.id, NULL, STAFF_ANY_ROLE, roles, &error))
         return ctl_complain(&error);
     if (!json_array_size(roles))
         return ctl_refuse(CTL_NO, TEXT_STAFF_UNKNOWN);
@@ -157,9 +326,10 @@ int ctl_staff_end(struct ctl *ctl, int argc, char **argv)
     if (argc != 1 || !reason)
         return ctl_usage(ctl);
     if (find_member(ctl, argv[0], &member, &error) ||
-        read_team(ctl, member.id, association, role, roles, &error))
+        read_team(ctl, member.id, association, role ? wf_role_of(role) : STAFF_ANY_ROLE, roles,
+                  &error))
         return ctl_complain(&error);
-    act.kind = ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_END;
+    act.kind = KIND(END);
     for (size_t i = 0; i < json_array_size(roles); i++) {
         act.association = (char *)ctl_text(json_array_get(roles, i), "association");
         act.role = wf_role_of(ctl_text(json_array_get(roles, i), "role"));
@@ -171,4 +341,27 @@ int ctl_staff_end(struct ctl *ctl, int argc, char **argv)
     }
     return json_array_size(roles) ? ctl_done(ctl, TEXT_STAFF_ENDED)
                                   : ctl_refuse(CTL_NO, TEXT_STAFF_UNKNOWN);
+}
+
+int ctl_staff_erase(struct ctl *ctl, int argc, char **argv)
+{
+    Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
+    struct wf_error error = {0};
+    struct member member = {0};
+    json_auto_t *roles = json_array();
+    const char *reason = ctl_option(&argc, argv, "--reason", true);
+    bool undoes = ctl_option(&argc, argv, "--undo", false) != NULL;
+    if (argc != 1 || (!reason && !undoes))
+        return ctl_usage(ctl);
+    if (find_member(ctl, argv[0], &member, &error) ||
+        read_team(ctl, member.id, NULL, STAFF_ANY_ROLE | STAFF_FORMER, roles, &error))
+        return ctl_complain(&error);
+    if (!undoes && ctl_text(json_array_get(roles, 0), "role")[0])
+        return ctl_refuse(CTL_NO, TEXT_STAFF_STILL_WORKS);
+    act.kind = undoes ? KIND(KEEP) : KIND(ERASE);
+    if (ctl_send(ctl, WF_MESSAGE_ACCOUNT_ACT, member.address, &act.base, &error))
+        return ctl_complain(&error);
+    record_at_each(ctl, roles, undoes ? TEXT_DEED_STAFF_KEPT : TEXT_DEED_STAFF_ERASED, &member,
+                   reason);
+    return ctl_done(ctl, undoes ? TEXT_STAFF_KEPT : TEXT_STAFF_ERASING);
 }

@@ -3,6 +3,7 @@
 #include "ctl_rows.h"
 #include "wf_staff.h"
 
+#include "endorse/v1/internal.pb-c.h"
 #include "endorse/v1/staff.pb-c.h"
 
 #include <glib.h>
@@ -44,6 +45,20 @@ void ctl_record(struct ctl *ctl, const char *association, const char *what, cons
         ctl_prose(stderr, 0, ctl_fill(TEXT_NOT_RECORDED, {"cause", error.text}));
 }
 
+/* So that its own coordinators see the entry.  NULL if intake does not say. */
+static const char *association_of(struct ctl *ctl, const char *application)
+{
+    Endorse__V1__Show question = ENDORSE__V1__SHOW__INIT;
+    struct wf_error error = {0};
+    question.id = (char *)application;
+    question.limit = 1;
+    const Endorse__V1__Story *story =
+        ctl_query(ctl, WF_MESSAGE_SHOW, ctl_format("intake/%s", application), 0, &question.base,
+                  &endorse__v1__story__descriptor, &error);
+    json_auto_t *state = story ? json_loads(story->state_json, 0, NULL) : NULL;
+    return state ? ctl_format("%s", ctl_text(state, "association")) : NULL;
+}
+
 int ctl_run_recorded(struct ctl *ctl, int (*run)(struct ctl *ctl, int argc, char **argv), int argc,
                      char **argv)
 {
@@ -59,6 +74,8 @@ int ctl_run_recorded(struct ctl *ctl, int (*run)(struct ctl *ctl, int argc, char
     int first = strchr(row->command, ' ') ? 1 : 0;
     const char *about =
         row->names_application && first < argc ? ctl_format("application/%s", words[first]) : NULL;
+    if (about && !association)
+        association = association_of(ctl, about);
     ctl_record(ctl, association && wf_id_is_valid(association) ? association : STAFF_OPS, row->what,
                about, reason);
     return code;
