@@ -5,6 +5,7 @@
 #include "wf_arena.h"
 #include "wf_payload.h"
 #include "wf_people.h"
+#include "wf_personal.h"
 
 #include "endorse/v1/staff.pb-c.h"
 
@@ -138,6 +139,20 @@ static int seal_text(struct intake *intake, const char *id, const char *what, co
     return result;
 }
 
+/* An address that is invited after its erasure gets a new key, but not before the old one is known to be gone. */
+static int admit_again(struct intake *intake, const char *id, struct wf_error *error)
+{
+    GHashTable *members = account_members(intake, error);
+    const struct account_member *member = members ? g_hash_table_lookup(members, id) : NULL;
+    if (!members)
+        return -1;
+    if (member && member->state.key_due)
+        return wf_fail(error, WF_AGAIN, "the account's key is being destroyed");
+    return member && member->state.erased_at && !member->state.name.length
+               ? wf_personal_admit(wf_worker_store(intake->worker), id, error)
+               : 0;
+}
+
 /* An association's first coordinator has no colleague yet, so everyone who watches over it hears of them. */
 static bool hears_of(const struct wf_event_meta *meta, const Endorse__V1__AccountAct *act,
                      const json_t *member)
@@ -194,7 +209,8 @@ int account_seal(void *service, const struct wf_event_meta *meta, struct wf_byte
     Endorse__V1__AccountAct *act =
         (void *)wf_unpack(&endorse__v1__account_act__descriptor, payload, &arena);
     WF_ASSERT(act); /* the runtime has validated it */
-    if (!seal_text(service, meta->self.id, "name", act->name, &name, error) &&
+    if ((act->kind != KIND(GRANT) || !admit_again(service, meta->self.id, error)) &&
+        !seal_text(service, meta->self.id, "name", act->name, &name, error) &&
         !seal_text(service, meta->self.id, "email", act->email, &email, error)) {
         act->wall_ms = clock->wall(clock);
         act->name = act->email = (char *)"";

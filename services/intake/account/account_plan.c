@@ -1,10 +1,10 @@
 /* The emails and jobs that follow from a decision about an account. */
 #include "account.h"
 
+#include "erasure.h"
 #include "reader_staff.h"
 #include "telling.h"
 #include "wf_log.h"
-#include "wf_people.h"
 #include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -146,7 +146,7 @@ static void destroy_key(struct intake *intake, const struct wf_address *account)
     Endorse__V1__AccountAct done = ENDORSE__V1__ACCOUNT_ACT__INIT;
     struct wf_error error = {0};
     struct wf_buffer packed = {0};
-    if (wf_people_forget(wf_worker_store(intake->worker), account->id, &error) < 0) {
+    if (erasure_carry_out(intake, account->id, "", &error) < 0) {
         wf_log(WF_LOG_ERASURE, "person=%s cause=%s", account->id, error.text);
         return;
     }

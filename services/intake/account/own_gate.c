@@ -2,6 +2,7 @@
  * covered without a line here. */
 #include "own_case.h"
 
+#include "person_codec.h"
 #include "person_directory.h"
 #include "wf_say.h"
 #include "wf_views.h"
@@ -76,6 +77,36 @@ static bool are_all_served(const struct own *own, const char *ids)
     return true;
 }
 
+static bool has_own_case(const struct person_state *person)
+{
+    bool has = person->standing_count || person->membership_count;
+    for (int32_t i = 0; i < person->link_count; i++)
+        has |= person->links[i].role == LINKED_APPLICANT;
+    return has;
+}
+
+/* True for someone who is just being entered, and for one who is known only as a rater or a supervisor of a
+ * coordinator.  What cannot be read counts as neither. */
+static bool helps_served_case(const struct own *own, const char *id)
+{
+    struct wf_load load = {.kind = "person", .id = own_continued(own->intake, id)};
+    g_autofree struct person_state *person = g_new0(struct person_state, 1);
+    bool is_read = wf_store_load(wf_worker_store(own->intake->worker), &load, 1, NULL) == 0 &&
+                   (!load.fields.count || person_read(&load.fields, person, NULL) == 0);
+    bool helps = !person->name.length;
+    wf_fields_fini(&load.fields);
+    if (!is_read || has_own_case(person))
+        return false;
+    for (int32_t i = 0; i < person->link_count && !helps; i++) {
+        g_autofree char *subject = g_strconcat("application/", person->links[i].application, NULL);
+        enum own_kind kind = OWN_OUTSIDE;
+        helps =
+            (person->links[i].role == LINKED_RATER || person->links[i].role == LINKED_PROVIDER) &&
+            own_subject(own, subject, &kind, NULL) == 0 && kind == OWN_OTHER;
+    }
+    return helps;
+}
+
 /* What the pages of one case need beside that case.  The lists of files and of the Record leave out the rest. */
 static bool helps_stand_in(const struct own *own, const struct wf_staff_request *request,
                            const json_t *arguments)
@@ -84,16 +115,16 @@ static bool helps_stand_in(const struct own *own, const struct wf_staff_request 
     switch ((int)request->message) {
     case WF_MESSAGE_FILES_ASKED:
     case WF_MESSAGE_ACCOUNT_ASKED:
+    case WF_MESSAGE_TEXTS_ASKED:
         return true;
     case WF_MESSAGE_DEEDS_ASKED:
         return wf_view_text(arguments, "about")[0];
     case WF_MESSAGE_PEOPLE_READ:
         return strcmp(view, "provider") == 0 ||
                (strcmp(view, "rows") == 0 && are_all_served(own, wf_view_text(arguments, "ids")));
-    case WF_MESSAGE_PERSON_NAME_CHANGED: /* of a rater or a supervisor */
+    case WF_MESSAGE_PERSON_NAME_CHANGED:
     case WF_MESSAGE_PERSON_ADDRESS_CHANGED:
-        return !person_directory_get(own->intake, own_continued(own->intake, request->to.id))
-                    ->associations[0];
+        return helps_served_case(own, request->to.id);
     default:
         return false;
     }

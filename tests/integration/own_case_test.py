@@ -1,0 +1,208 @@
+"""No one works on their own case, operations opens no files unnoticed, downloads leave a trace, and staff can be erased.
+own_gate_test.c tries every message; here are the pages and commands around them."""
+import csv
+import io
+import socket
+
+from files_house import MASS, VIRGINIA, files_house
+from portals import cloud_event
+from renewal_office import HEADINGS, as_csv, sees
+from workspace import Member
+
+BASE, OTHER = f"/staff/{MASS}", f"/staff/{VIRGINIA}"
+OWN, NAMESAKE = "This is your own application or endorsement", "Is this your own record?"
+QUESTION = "Do you hold an endorsement, or have you applied"
+
+
+def record(member, base=BASE, query=""):
+    return list(csv.DictReader(io.StringIO(member.get(f"{base}/record.csv?{query}").body.decode("utf-8-sig"))))
+
+
+def deeds(member, base=BASE):
+    return [(row["Who"], row["Did what"]) for row in record(member, base)]
+
+
+def person_of(member, name):
+    return member.send(f"{BASE}/people", {"find": name}).named("a", name).attributes["href"].rpartition("/")[2]
+
+
+def readdress(house, person, email):
+    house.office.tell(cloud_event("new-address", "person.address.changed", f"person/{person}", email=email))
+
+
+def imported(member, house, *people):
+    rows = [[name, email, "IFA", "2019-05-20", f"{house.office.today().year + 1}-12-31"] for name, email in people]
+    return member.get(f"{BASE}/import").submit("Start the trial run", kind="endorsed", file=("list.csv", as_csv(HEADINGS, *rows))).submit("Import")
+
+
+def a_sole_coordinator_hands_over(house, case, others):
+    """Her record gets another address before she ever opens it."""
+    cora = house.workspace.add("coordinator", MASS, name="C. W. Office", email=case.email.upper())
+    person = house.read(case)["personId"]
+    readdress(house, person, "moved@home.example")
+    sees(cora.get(case.url), OWN, status=403)
+    sees(cora.get(f"{BASE}/people/{person}"), OWN, status=403)
+    rows = sees(cora.get(f"{BASE}/applications"), case.name, "needs a stand-in", "1 rater does not recommend")
+    assert rows.text.count("not recommend") == 1
+    form = sees(cora.get(f"{BASE}/today"), "Your own application waits for a stand-in").follow("Invite a stand-in")
+    val = house.workspace.add("coordinator", VIRGINIA, name="Val Prototype")
+    sees(form.submit("Send the invitation", name=val.name, email=val.email, reason="I applied myself"), "We are emailing")
+    house.letter(val.email, "role of stand-in")
+    assert "stand-in" not in cora.get(f"{BASE}/today").text
+    today = sees(val.get(f"{BASE}/today"), "Stand-in", case.name)
+    assert others.name not in today.text + val.get(f"{BASE}/applications?stage=any&format=csv").text
+    for path in (others.url, f"{BASE}/people/{house.read(others)['personId']}", f"{BASE}/people", f"{BASE}/record",
+                 f"{BASE}/staff", f"{BASE}/lists/labels", f"{BASE}/renewals", f"{BASE}/renewals/remind?list=owing"):
+        sees(val.get(path), status=404)
+    sees(val.get(f"{BASE}/people/{person}"), "moved@home.example")
+    sees(val.get(case.url), "Does not recommend")
+    sees(val.post(f"{case.url}/do/replace-rating", item="3", name="New Rater", email="new@work.example",
+                  role="RATER_TEACHER", reason="Finds her Quillfeathered"), "New Rater")
+    sees(val.post(f"{BASE}/people/{others.raters[0].id}/contact", name="Taken", email="taken@home.example", reason="Why not"), status=404)
+    return cora, person
+
+
+def her_reasons_stay_hidden(house, cora, robin, case, others):
+    assert "Quillfeathered" in robin.get(f"{BASE}/record").text and record(robin, query="word=Quillfeathered")
+    assert "Quillfeathered" not in sees(cora.get(f"{BASE}/record"), "Worked on your own case").text
+    assert "Quillfeathered" not in str(record(cora)) and not record(cora, query="word=Quillfeathered")
+    sees(cora.post(f"{BASE}/applications-chosen", act="remind", file=[case.id, others.id]), OWN, others.name)
+    paths = [link.attributes["href"] for link in robin.get(case.url).all("a") if link.attributes["href"].startswith(case.url)]
+    assert len(paths) > 3
+    for path in paths:
+        sees(cora.get(path), OWN, status=403)
+
+
+def only_a_colleague_unties(cora, robin, case, person):
+    sees(cora.post(f"{BASE}/my-records", answer="other", record=person), "ask a colleague", status=422)
+    sees(cora.post(f"{BASE}/records-of/{cora.account}", untie=person, reason="Not me"), "cannot untie yourself")
+    sees(cora.get(case.url), OWN, status=403)
+    theirs = robin.get(f"{BASE}/staff").follow(f"Own records of {cora.name}")
+    theirs = sees(theirs.submit("Save the change", untie=person, reason="The office's address"), "A colleague said")
+    sees(cora.get(case.url), case.name)
+    sees(theirs.submit("Save the change", record="moved@home.example", reason="It is hers after all"), "We saved")
+    sees(cora.get(case.url), OWN, status=403)
+
+
+def a_name_is_a_question(house, robin, others):
+    person = house.read(others)["personId"]
+    twin = house.workspace.add("auditor", MASS, name="Wren M. Instance")
+    sees(twin.get(f"{BASE}/applications"), QUESTION)
+    sees(twin.get("/staff/account").submit("Save", name="Someone Different"), "We saved")
+    form = sees(twin.get(others.url), NAMESAKE, status=403).follow("Answer the question")
+    assert others.email not in form.text
+    sees(form.submit("I have no record"), "whether each record with your name is yours", status=422)
+    form = twin.get(f"{BASE}/my-records").submit("No, someone else")
+    assert QUESTION not in sees(form.submit("I have no record"), "Thank you").text + twin.sign_in().text
+    sees(twin.get(others.url), "Does not recommend")
+    assert ("Someone Different", f"Said that person {person} is someone else of the same name") in deeds(robin)
+    twin.get(f"{BASE}/my-records").submit("It is mine after all")
+    sees(twin.get(others.url), OWN, status=403)
+    ctl = house.system.doors.ctl
+    assert [(row["id"], row["how"]) for row in ctl("staff", "records", twin.email)] == [(person, "tied")]
+    ctl("staff", "untie", twin.email, "--person", person, "--reason", "A slip of the hand")
+    sees(twin.get(others.url), others.name)
+    ctl("staff", "add", twin.email, "--role", "auditor", "--association", MASS, "--person", person)
+    sees(twin.get(others.url), OWN, status=403)
+
+
+def an_endorsement_is_a_case_too(house, robin):
+    erin = house.workspace.add("coordinator", MASS, name="Erin Office")
+    sees(imported(erin, house, ("Erin Specimen", erin.email), ("Blake Mockup", "blake@home.example")), "1 row imported", OWN)
+    sees(imported(robin, house, ("Erin Specimen", erin.email), ("E. Doubled", "double@home.example")), "2 rows imported")
+    own, double, blake = (person_of(robin, name) for name in ("Erin Specimen", "E. Doubled", "Blake Mockup"))
+    sees(erin.post(f"{BASE}/people/{double}/join", other=own, stays=double, reason="One person"), OWN, status=403)
+    sees(erin.get(f"{BASE}/people/{double}"), "E. Doubled")
+    sees(robin.post(f"{BASE}/people/{double}/join", other=own, stays=double, reason="One person"), "E. Doubled")
+    house.system.wait_quiet()
+    sees(erin.post(f"{BASE}/people/{double}/undo-sanction", reason="I disagree"), OWN, status=403)
+    sees(erin.get(f"{BASE}/renewals/waive?person={double}&person={blake}"), OWN)
+    sees(erin.post(f"{BASE}/renewals/waive", person=[double, blake], reason="Hardship"), OWN)
+    assert "Hardship" not in robin.get(f"{BASE}/people/{double}").text
+
+
+def a_reviewer_with_a_raters_name(house, robin, others):
+    namesake = house.workspace.add("reviewer", MASS, name=others.raters[0].name)
+    rater = house.workspace.add("reviewer", MASS, name="Kai Template", email=others.raters[1].email)
+    sees(robin.post(f"{others.url}/reviewers", reviewer=rater.account), "Has a part in this application", status=422)
+    sees(robin.post(f"{BASE}/applications-chosen", act="assign", file=others.id, reviewer=namesake.account, confirmed="yes"),
+         "0 of 1 went through", "The reviewer has the name of")
+    form = sees(robin.get(f"{others.url}/reviewers").submit("Assign", reviewer=namesake.account), "the same person as", status=422)
+    sees(form.submit("Assign", **{f"other-{namesake.account}": "yes"}), "No review yet")
+    assert any("not the person of that name" in row["Result"] for row in record(robin))
+
+
+def operations_is_noticed(house, robin, others):
+    sam, lee = (house.workspace.add("operations", name=name) for name in ("Sam Placeholder", "Lee Mockup"))
+    sam.post("/staff/ops/staff/invite", name="Ira Pattern", email="ira@home.example", role="auditor", reason="Checking")
+    house.letter(robin.email, "Ira Pattern is now an auditor of all")
+    page = sees(robin.get(f"{BASE}/staff"), "ira@home.example", "Of all associations")
+    assert "the role of Ira Pattern" not in page.text and "Sam Placeholder" not in page.text
+    sam.post("/staff/ops/staff/invite", name="Max Pattern", email="max@home.example", role="coordinator", association="CoAIMH", reason="Asked")
+    house.letter(lee.email, "Max Pattern the first coordinator")
+    with socket.create_server(("127.0.0.1", 0)) as receiver:
+        url = f"http://127.0.0.1:{receiver.getsockname()[1]}/hook"
+        sees(sam.post("/staff/ops/portals/portal/correct", url=url, reason="They moved"))
+        house.letter(robin.email, "Sam Placeholder of operations changed the address")
+        sees(sam.post("/staff/ops/portals/portal/end", reason="Enough"))
+    assert [row["Why"] for row in record(robin) if row["Who"] == "Sam Placeholder"] == ["They moved"]
+    assert [row["Why"] for row in record(sam, "/staff/ops")].count("They moved") == 1
+    Member(house.workspace).request("POST", robin.link())
+    house.letter(robin.email, "printed a sign-in link for your account")
+    house.system.doors.ctl("ratings", "show", others.id)
+    assert ("In the terminal", "Read the ratings") in [(row["Role"], row["Did what"]) for row in record(robin)]
+
+
+def downloads_leave_a_trace(house, robin):
+    trial = robin.get(f"{BASE}/import").submit("Start the trial run", kind="endorsed",
+                                               file=("list.csv", as_csv(HEADINGS, ["Odd Row", "", "?", "", ""])))
+    links = [link.attributes["href"] for path in ("lists", "applications", "renewals") for link in robin.get(f"{BASE}/{path}").all("a")]
+    pages = [robin.get(link) for link in links if "/lists/" in link or "format=" in link] + [trial.submit("Download the leftovers")]
+    names = [page.headers["Content-Disposition"].split('"')[1] for page in pages]
+    entered = [what.removeprefix("Downloaded ") for who, what in deeds(robin) if who == robin.name and what.endswith((".csv", ".xlsx"))]
+    assert len(names) > 5 and sorted(names) == sorted(entered), (names, entered)
+
+
+def an_account_is_erased(house, robin):
+    ctl = house.system.doors.ctl
+    gone, kept, twice = (house.workspace.add("auditor", MASS, name=f"Zephyrine {word}") for word in ("Gone", "Kept", "Twice"))
+    ctl("staff", "add", twice.email, "--role", "reviewer", "--association", VIRGINIA)
+    gone.get(f"{BASE}/figures")
+    assert house.system.doors.run("staff", "erase", gone.email, "--reason", "Too early") == 1
+    for member in gone, kept, twice:
+        ctl("staff", "end", member.email, "--reason", "Moved to Oddstead" if member is gone else "Left")
+    erase = {member: robin.get(f"{BASE}/staff").follow(f"account of {member.name}") for member in (gone, kept, twice)}
+    sees(erase[twice].submit("Erase the account", reason="They asked"), "also worked elsewhere", status=422)
+    sees(erase[kept].submit("Erase the account", reason="They asked").submit("Undo"), "We will keep")
+    sees(erase[gone].submit("Erase the account", reason="They asked"), "We will erase")
+    ctl("staff", "erase", twice.email, "--reason", "They asked")
+    before = record(robin)
+    assert all(word in str(before) for word in ("Zephyrine Gone", "Zephyrine Twice"))
+    house.pass_time()
+    assert not house.system.redis("KEYS", f"*:s:account:{gone.account}") and house.system.redis("KEYS", f"*:s:account:{kept.account}")
+    back = house.workspace.add("auditor", MASS, name="Newly Hired", email=gone.email)
+    sees(back.get("/staff/account"), "Newly Hired")
+    after = record(robin)
+    assert not any(word in str(after) + robin.get(f"{BASE}/staff").text for word in ("Zephyrine Gone", "Zephyrine Twice"))
+    assert ("An erased account", f"Looked at {BASE}/figures") in deeds(robin) and "Zephyrine Kept" in str(after)
+    assert [row["Did what"] for row in after[-len(before):]] == [row["Did what"] for row in before]
+    assert "not whole" not in robin.get(f"{BASE}/record").text
+
+
+def main():
+    with files_house() as house:
+        case, others = house.submitted("Cora Ownfile", against=True), house.submitted("Wren Instance", against=True)
+        cora, person = a_sole_coordinator_hands_over(house, case, others)
+        robin = house.workspace.add("coordinator", MASS)
+        her_reasons_stay_hidden(house, cora, robin, case, others)
+        only_a_colleague_unties(cora, robin, case, person)
+        a_name_is_a_question(house, robin, others)
+        an_endorsement_is_a_case_too(house, robin)
+        a_reviewer_with_a_raters_name(house, robin, others)
+        operations_is_noticed(house, robin, others)
+        downloads_leave_a_trace(house, robin)
+        an_account_is_erased(house, robin)
+
+
+if __name__ == "__main__":
+    main()
