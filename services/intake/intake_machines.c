@@ -12,6 +12,7 @@
 #include "operator_seal.h"
 #include "paper_codec.h"
 #include "paper_gather.h"
+#include "person_check.h"
 #include "person_codec.h"
 #include "person_plan.h"
 #include "portal_codec.h"
@@ -42,6 +43,19 @@ static bool is_question(enum wf_message message)
     return message == WF_MESSAGE_BADGE_ASKED || message == WF_MESSAGE_REDACTION_VIEW ||
            message == WF_MESSAGE_CHECK_VIEW || message == WF_MESSAGE_UNBLIND_VIEW ||
            message == WF_MESSAGE_WORDING_ASKED;
+}
+
+/* The seal steps that seal_and_check() runs first. */
+static person_seal_f *own_seals[WF_MESSAGE_COUNT];
+
+static int seal_and_check(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                          struct wf_buffer *kept, struct wf_error *error)
+{
+    if (!own_seals[meta->message])
+        wf_buffer_append(kept, payload.data, payload.length);
+    else if (own_seals[meta->message](service, meta, payload, kept, error))
+        return -1;
+    return person_check(service, meta, payload, kept, error);
 }
 
 static bool fill(struct wf_handler *handler, enum wf_message message)
@@ -80,6 +94,10 @@ static bool fill(struct wf_handler *handler, enum wf_message message)
         handler->seal = account_seal;
     if (message == WF_MESSAGE_DEED_ENTERED || message == WF_MESSAGE_STAFF_REVIEW_NOTED)
         handler->seal = deeds_seal;
+    if (person_check_wanted(message)) {
+        own_seals[message] = handler->seal;
+        handler->seal = seal_and_check;
+    }
     return handler->machine != NULL;
 }
 

@@ -4,6 +4,8 @@
 #include "../kit/shipped_policies.h"
 #include "intake_machines.h"
 #include "intake_service.h"
+#include "person_check.h"
+#include "person_codec.h"
 #include "told.h"
 #include "wf_ethics.h"
 
@@ -37,6 +39,8 @@ static size_t take_handlers(void)
     const struct wf_handler *all = intake_handlers(&count);
     for (size_t i = 0; i < count; i++) {
         handlers[i] = all[i];
+        if (person_check_wanted(all[i].message)) /* the check reads the store too */
+            handlers[i].seal = person_sealing(all[i].message);
         if (all[i].message == WF_MESSAGE_STAFF_REVIEW_NOTED)
             handlers[i].seal = NULL; /* it looks for an account in the store, and there is none */
         if (all[i].machine != &application_machine)

@@ -10,6 +10,7 @@
 #include "wf_messages.h"
 
 #include "endorse/v1/envelope.pb-c.h"
+#include "endorse/v1/internal.pb-c.h"
 #include "endorse/v1/journal.pb-c.h"
 
 #include <check.h>
@@ -137,7 +138,12 @@ static void open_all(void)
     intake_world_open(&world);
     wf_arena_init(&arena, ARENA);
     told = (struct wf_buffer){0};
-    intake_world_add_portal(&world, "MA", "0123456789012345678901234567890123456789");
+    char *associations[] = {(char *)"MassAIMH", (char *)"VAIMH"};
+    Endorse__V1__PortalPut put = ENDORSE__V1__PORTAL_PUT__INIT;
+    put.n_associations = 2;
+    put.associations = associations;
+    put.curve_public_key = (char *)"0123456789012345678901234567890123456789";
+    ck_assert(intake_world_operate(&world, WF_MESSAGE_PORTAL_PUT, "MA", &put.base) == WF_REPLY_OK);
     tell_news(); /* of the portal: not our business */
     wf_buffer_clear(&told);
 }

@@ -302,7 +302,6 @@ START_TEST(a_case_that_came_without_proof_is_a_doubt)
     ck_assert_int_eq(doubt_at("Two"), PERSON_DOUBT_UNPROVEN);
     ck_assert_int_eq(doubt_at("One"), PERSON_NO_DOUBT);
     ck_assert_str_eq(send(PERSON_EVENT_NAME, STAFF_TWO), "other-association");
-    ck_assert_str_eq(send(PERSON_EVENT_ERASURE, WEST), "other-portal");
     ck_assert_str_eq(send(PERSON_EVENT_ACTIVITY_WITHDRAWN, WEST), "other-portal");
     ck_assert_str_eq(rule("", "Two", PERSON_DIFFERENT), "none");
     ck_assert_str_eq(rule("", "One", PERSON_DIFFERENT), "own-record");
@@ -311,6 +310,18 @@ START_TEST(a_case_that_came_without_proof_is_a_doubt)
     ck_assert_int_eq(doubt_at("Two"), PERSON_NO_DOUBT);
     ck_assert_str_eq(rule("", "Two", PERSON_SAME), "none");
     ck_assert_str_eq(send(PERSON_EVENT_NAME, STAFF_TWO), "none");
+}
+END_TEST
+
+START_TEST(an_erasure_at_the_first_association_proves_nothing_for_the_second)
+{
+    enter_alice(_i ? IMPORTED : KEPT);
+    link_as(LINKED_APPLICANT, WEST, "Two", false);
+    begin(PERSON_EVENT_ERASURE, OPERATOR);
+    strcpy(event->is.erasure.association, "One");
+    ck_assert_str_eq(step(), "none");
+    ck_assert_int_eq(tie_to("Two"), PERSON_UNPROVEN);
+    ck_assert_str_eq(send(PERSON_EVENT_ADDRESS, WEST), "other-portal");
 }
 END_TEST
 
@@ -361,6 +372,8 @@ int main(void)
     tcase_add_loop_test(tests, a_first_portal_that_means_someone_else_changes_nothing, 0, 4);
     tcase_add_loop_test(tests, a_first_portal_changes_one_thing_at_a_time, 0, 2);
     tcase_add_loop_test(tests, a_case_that_came_without_proof_is_a_doubt, 0, WAYS);
+    tcase_add_loop_test(tests, an_erasure_at_the_first_association_proves_nothing_for_the_second, 0,
+                        2);
     tcase_add_test(tests, a_transfer_brings_the_person_along);
     tcase_add_test(tests, a_portal_of_two_associations_enters_a_rater_for_one);
     tcase_add_test(tests, many_mistaken_portals_do_not_overflow_the_record);

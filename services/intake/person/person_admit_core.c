@@ -69,7 +69,10 @@ bool person_may_keep(const struct person_state *state, const struct person_event
     if (person_is_unclaimed(state))
         return true;
     person_associations(state, &own);
-    return own.count == 0 ? is_same : person_associations_have(&event->sender.serves, own.ids[0]);
+    if (own.count == 0)
+        return is_same;
+    return person_associations_have(&event->sender.serves, own.ids[0]) &&
+           person_tie_to(state, own.ids[0], &event->sender.keeper_serves) == PERSON_OWN;
 }
 
 static bool speaks_for_any(const struct person_state *state, const struct person_event *event)

@@ -138,6 +138,8 @@ bool person_is_home(const struct person_state *state, const char *association,
     struct person_associations own;
     if (state->keeper[0])
         return person_associations_have(keeper_serves, association);
+    if (state->portal_count > 0 && person_is_erased_at(state, state->portals[0].association))
+        return false; /* the next one does not inherit a record that it may have mistaken */
     person_associations(state, &own);
     return own.count > 0 && strcmp(own.ids[0], association) == 0;
 }

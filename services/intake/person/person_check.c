@@ -108,7 +108,8 @@ int person_check_read(struct intake *intake, const char *id, struct person_state
 
 static int look_up(struct checking *checking, const char *actor, struct wf_error *error)
 {
-    if (person_check_refresh(checking->intake, error))
+    if ((person_is_portal(actor) || checking->person->keeper[0]) &&
+        person_check_refresh(checking->intake, error))
         return -1;
     person_served_by(checking->intake, actor, &checking->sender.serves);
     person_served_by(checking->intake, checking->person->keeper, &checking->sender.keeper_serves);

@@ -67,8 +67,10 @@ static void recognize(struct person_work *work, const char *portal)
     struct person_claim *claim = claim_of(after, portal, "");
     claim->finding = PERSON_SAME;
     claim->name_differs = claim->email_differs = false;
-    if (strcmp(after->keeper, portal) == 0)
+    if (strcmp(after->keeper, portal) == 0) {
         person_forget_replaced(after);
+        return;
+    }
     for (int32_t i = 0; i < sender->serves.count; i++) {
         if (person_tie_to(after, sender->serves.ids[i], &sender->keeper_serves) == PERSON_UNPROVEN)
             admit_association(after, portal, sender->serves.ids[i]);
@@ -170,19 +172,15 @@ struct wf_verdict person_compare_only(struct person_work *work)
 {
     const struct person_event *event = work->event;
     bool is_name = event->kind == PERSON_EVENT_NAME;
-    const struct person_sealed *stored = is_name ? &work->after->name : &work->after->email;
-    bool is_open = person_compared_with(work->after, event->meta.actor, is_name) != NULL;
-    if (is_open && event->sender.is_alike) {
+    if (!person_compared_with(work->after, event->meta.actor, is_name))
+        return person_refuse(PERSON_REASON_OTHER_PORTAL);
+    if (event->sender.is_alike) {
         recognize(work, event->meta.actor);
-    } else if (is_open && note_difference(work)) {
+    } else if (note_difference(work)) {
         set_apart(work, event->meta.actor);
         return refuse_and_keep(work, PERSON_REASON_DIFFERENT_PERSON);
     }
-    if (memcmp(stored, &event->is.sealed, sizeof *stored) != 0)
-        return is_open ? refuse_and_keep(work, PERSON_REASON_OTHER_PORTAL)
-                       : person_refuse(PERSON_REASON_OTHER_PORTAL);
-    person_push(work, PERSON_TELL_UNCHANGED, 0);
-    return wf_applied();
+    return refuse_and_keep(work, PERSON_REASON_OTHER_PORTAL);
 }
 
 /* The first difference was applied, because it may have been the only one. */

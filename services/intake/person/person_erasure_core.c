@@ -208,14 +208,18 @@ static void erase_at(struct person_work *work, struct person_erasure *erasure)
 static void release_keeper(struct person_state *after, const struct person_associations *here,
                            const struct person_associations *keeper_serves)
 {
-    bool is_theirs = false;
+    struct person_associations others;
+    bool is_theirs = false, is_proven = true;
+    person_associations(after, &others);
+    if (others.count > 0) /* without a keeper, the first of them counts as proven */
+        is_proven = person_tie_to(after, others.ids[0], keeper_serves) == PERSON_OWN;
     for (int32_t i = 0; i < here->count && after->keeper[0]; i++) {
         if (!person_associations_have(keeper_serves, here->ids[i]))
             continue;
         is_theirs = true;
         person_remember_portal(after, here->ids[i], after->keeper);
     }
-    if (is_theirs && !any_holds(after, keeper_serves, keeper_serves))
+    if (is_theirs && is_proven && !any_holds(after, keeper_serves, keeper_serves))
         memset(after->keeper, 0, sizeof after->keeper);
 }
 

@@ -2,8 +2,6 @@
 #include "person_seal.h"
 
 #include "intake_service.h"
-#include "person_codec.h"
-#include "portal_codec.h"
 #include "wf_arena.h"
 #include "wf_messages.h"
 #include "wf_people.h"
@@ -33,60 +31,18 @@ bool person_from_hex(const char *hex, struct person_sealed *sealed)
     return length > 0;
 }
 
-static int read_state(struct wf_store *store, const char *kind, const char *id,
-                      int (*read)(const struct wf_fields *, void *, struct wf_error *), void *state,
-                      struct wf_error *error)
-{
-    struct wf_load load = {.kind = kind, .id = id};
-    int result = wf_store_load(store, &load, 1, error);
-    if (!result)
-        result = read(&load.fields, state, error);
-    wf_fields_fini(&load.fields);
-    return result;
-}
-
-/* Until an imported person has a keeper, only a portal of the importing association may change them.
- * SPEC 3.2. */
-static int may_speak(struct wf_store *store, const struct wf_event_meta *meta,
-                     const struct person_state *person, struct wf_error *error)
-{
-    const char *id = strchr(meta->actor, '/');
-    struct portal_state *portal = NULL;
-    if (person->keeper[0] || !person_is_portal(meta->actor) || !person_is_imported(person, NULL))
-        return 0;
-    portal = calloc(1, sizeof *portal);
-    WF_ASSERT(portal);
-    int result = read_state(store, "portal", id + 1, portal_read, portal, error);
-    bool may = false;
-    for (int32_t i = 0; i < portal->association_count && !may; i++)
-        may = person_is_imported(person, portal->associations[i].id);
-    free(portal);
-    return result || may
-               ? result
-               : wf_fail(
-                     error, WF_DENIED,
-                     "this person was imported by an association that this portal does not serve");
-}
-
-/* Appends the text, sealed for the stored field `what`.  Fails with WF_DENIED if may_speak() does. */
+/* Appends the text, sealed for the stored field `what`. */
 static int person_seal_text(const struct intake *intake, const struct wf_event_meta *meta,
                             const char *what, struct wf_bytes text, struct wf_buffer *sealed,
                             struct wf_error *error)
 {
     struct wf_store *store = wf_worker_store(intake->worker);
     struct wf_clock *clock = wf_worker_clock(intake->worker);
-    struct person_state *person = calloc(1, sizeof *person);
     uint8_t fresh[32];
-    WF_ASSERT(person);
     clock->entropy(clock, fresh, sizeof fresh);
-    int result = read_state(store, "person", meta->self.id, person_read, person, error);
-    if (!result)
-        result = may_speak(store, meta, person, error);
-    if (!result)
-        result = wf_people_seal(store, intake->person_key, meta->self.id, what, text, fresh, sealed,
-                                error);
+    int result =
+        wf_people_seal(store, intake->person_key, meta->self.id, what, text, fresh, sealed, error);
     explicit_bzero(fresh, sizeof fresh);
-    free(person);
     return result;
 }
 

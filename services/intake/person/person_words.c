@@ -315,7 +315,7 @@ void person_show(const void *state, struct wf_buffer *json)
         (void)json_array_append_new(others, json_string(person->others[i].id));
     json_member(object, "otherRecords", others);
     json_member(object, "keeper", json_string(person->keeper));
-    json_member(object, "sharedWith", claims_json(person, PERSON_SAME));
+    json_member(object, "samePersonFor", claims_json(person, PERSON_SAME));
     json_member(object, "someoneElseFor", claims_json(person, PERSON_DIFFERENT));
     json_member(object, "hasName", json_boolean(person->name.length > 0));
     json_member(object, "hasAddress", json_boolean(person->email.length > 0));
