@@ -23,8 +23,8 @@ envelope: |
 senders:
   any: Any portal
   application: The portal that registered the application
-  association: Any portal of the association
-  person: The person's own portal, which is the first that sent an event about them
+  association: Any portal of the association, if the person is new, is the association's, or is [shared with it](/docs/guide#people-of-other-associations)
+  person: The person's own portal, which is the first of their association that sent an event about them
   hours: The person's own portal, or one that has had an application of theirs
 groups:
   People:
