@@ -48,6 +48,11 @@ static bool is_recorded_only(const json_t *row)
     return ctl_is(row, "recordedOnly");
 }
 
+static bool is_erased(const json_t *row)
+{
+    return strcmp(ctl_text(row, "now"), "erased") == 0;
+}
+
 /* What deciding again has shown. */
 static void print_check(const struct ctl *ctl, const json_t *row, const char *rules,
                         const char *release)
@@ -57,7 +62,9 @@ static void print_check(const struct ctl *ctl, const json_t *row, const char *ru
     bool is_tampered = *ctl_text(row, "problem");
     if (has_other_files)
         ctl_say(TEXT_OTHER_FILES, {"digest", digest});
-    if (is_recorded_only(row))
+    if (is_erased(row) && !is_tampered)
+        (void)puts(TEXT_ERASED_SINCE);
+    else if (is_recorded_only(row))
         (void)puts(strcmp(ctl_text(row, "release"), release) != 0 ? TEXT_EARLIER_RELEASE
                                                                   : TEXT_BUILDS_ON_EARLIER);
     else if (ctl_is(row, "agrees"))
@@ -119,7 +126,8 @@ static void mark_recorded_only(json_t *row, const char *release, bool *is_earlie
 {
     *is_earlier = *is_earlier || strcmp(ctl_text(row, "release"), release) != 0;
     bool differs = !ctl_is(row, "agrees") && !ctl_text(row, "problem")[0];
-    (void)json_object_set_new(row, "recordedOnly", json_boolean(*is_earlier && differs));
+    (void)json_object_set_new(row, "recordedOnly",
+                              json_boolean((*is_earlier || is_erased(row)) && differs));
 }
 
 static void choose(struct explanation *all, int64_t version)

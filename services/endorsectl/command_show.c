@@ -2,9 +2,11 @@
 #include "ctl_installation.h"
 #include "ctl_judged.h"
 #include "ctl_locale.h"
+#include "wf_sealed_text.h"
 
 #include "endorse/v1/internal.pb-c.h"
 #include "endorse/v1/journal.pb-c.h"
+#include "endorse/v1/staff.pb-c.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -61,6 +63,23 @@ static void add_story(json_t *stories, json_t *lines, const char *address,
     }
 }
 
+/* Renewal has no key, so intake opens the reasons in what it says. */
+static int open_reasons(struct ctl *ctl, char **json, struct wf_error *error)
+{
+    Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;
+    struct ctl_answer answer;
+    if (!strstr(*json, "\"" WF_SEALED_PREFIX))
+        return 0;
+    question.json = *json;
+    if (ctl_ask(ctl, WF_MESSAGE_TEXTS_ASKED, "intake", 0, NULL, &question.base, &answer, error) < 0)
+        return -1;
+    if (!answer.ok)
+        return wf_fail(error, WF_AGAIN, "%s", answer.text[0] ? answer.text : TEXT_NO_ANSWER);
+    *json =
+        (char *)ctl_format("%.*s", (int)answer.payload.length, (const char *)answer.payload.data);
+    return 0;
+}
+
 static int ask_home(struct ctl *ctl, size_t home, const char *id, json_t *stories, json_t *lines,
                     struct wf_error *error)
 {
@@ -81,8 +100,14 @@ static int ask_home(struct ctl *ctl, size_t home, const char *id, json_t *storie
         ctl_unpack(ctl, &answer, &endorse__v1__story__descriptor, error);
     if (!story)
         return -1;
-    add_story(stories, lines, to, story);
-    return 0;
+    json_auto_t *own = json_array();
+    add_story(own, lines, to, story);
+    char *stored = json_dumps(own, JSON_COMPACT | JSON_ENSURE_ASCII), *opened = stored;
+    int result = homes[home].service == WF_RENEWAL ? open_reasons(ctl, &opened, error) : 0;
+    json_auto_t *shown = json_loads(opened, 0, NULL);
+    (void)json_array_extend(stories, shown);
+    free(stored);
+    return result;
 }
 
 /* Replaces the codes of each row by names. */

@@ -95,11 +95,13 @@ static int answer_show(void *service, struct wf_worker *worker, const ProtobufCM
 {
     const struct paper *paper = state;
     char since[WF_DATE_TEXT];
-    (void)service;
+    json_auto_t *reasons = json_array();
     (void)worker;
     (void)payload;
     if (!paper || paper->state == PAPER_UNKNOWN)
         return wf_fail(error, WF_NOT_FOUND, "there is no paper with this handle");
+    if (exam_list_reasons(service, id, reasons, error))
+        return -1;
     wf_date_format(wf_time_to_utc_date(paper->since), since);
     json_t *answer = json_pack(
         "{s:s s:s s:s s:i s:s s:s s:s s:i s:b s:b s:i s:i}", "handle", id, "state",
@@ -108,6 +110,8 @@ static int answer_show(void *service, struct wf_worker *worker, const ProtobufCM
         paper->pack.name, "rule_pack_version", paper->pack.version, "suspended", paper->suspended,
         "text_questioned", paper->paused, "text_version", (int)paper->text_version, "appeals",
         (int)(paper->resolution > 0 ? paper->resolution - 1 : 0));
+    if (json_array_size(reasons))
+        (void)json_object_set(answer, "reasons", reasons);
     if (paper->state == PAPER_UNASSIGNABLE)
         (void)json_object_set_new(answer, "certificate", json_string(paper->certificate));
     if (paper->state == PAPER_HELD)

@@ -137,6 +137,16 @@ json_t *exam_stats(struct exam_service *service, struct wf_worker *worker, struc
 /* Name of the index that holds the sealed text of a paper and its wrapped key: members "text" and "key". */
 enum { EXAM_INDEX_MAX = WF_ID_MAX + 8 };
 void exam_text_index(const char *handle, char name[static EXAM_INDEX_MAX]);
+#define EXAM_KEY_MEMBER "key" /* of that index */
+
+/* ---- exam_reasons.c ---- */
+/* wf_domain.seal_text */
+int exam_seal_reason(void *service, const struct wf_event_meta *meta,
+                     const ProtobufCMessage *message, const char *text, struct wf_buffer *sealed,
+                     struct wf_error *error);
+/* Appends the reasons of the pins and of the committee's decision, oldest first; none once the text is gone. */
+int exam_list_reasons(const struct exam_service *service, const char *handle, json_t *list,
+                      struct wf_error *error) WF_MUST_CHECK;
 #define EXAM_POOL "readers" /* id of the one pool */
 
 #endif

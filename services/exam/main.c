@@ -96,6 +96,7 @@ int main(int argc, char **argv)
         .reload = reload,
         .perform = exam_perform,
         .aside = exam_lay_aside,
+        .seal_text = exam_seal_reason,
     };
     return wf_program_main(&domain, argc, argv);
 }

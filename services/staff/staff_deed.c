@@ -3,7 +3,7 @@
 
 #include "staff_texts.def"
 
-enum { CHANGES_SHOWN = 20, WORDS_MOST = 380, REASON_MOST = 1900 };
+enum { CHANGES_SHOWN = 20, WORDS_MOST = 380, REASON_MOST = 1900, PEOPLE_MOST = 25 };
 
 const char *staff_actor_name(struct staff_page *page, const char *actor)
 {
@@ -55,6 +55,7 @@ void staff_deed(struct staff_page *page, const struct staff_deed *deed)
                                                    .about = cut(page, deed->about, WORDS_MOST),
                                                    .reason = cut(page, deed->reason, REASON_MOST),
                                                    .undoes = cut(page, deed->undoes, WORDS_MOST),
+                                                   .people = deed->people,
                                                    .association = deed->association};
     /* Reviewers work side by side and must not hear of each other. */
     if (deed->about && deed->about[0] && page->is_post && page->role &&
@@ -82,6 +83,14 @@ static const struct staff_answer *enter_at(struct staff_page *page, const char *
     entry.undoes = (char *)deed->undoes;
     entry.result = (char *)result;
     entry.wall_ms = wall;
+    /* A reason for more people than that is about a group. */
+    char *people[PEOPLE_MOST];
+    entry.people = people;
+    entry.n_people = deed->reason[0] && json_array_size(deed->people) <= PEOPLE_MOST
+                         ? json_array_size(deed->people)
+                         : 0;
+    for (size_t i = 0; i < entry.n_people; i++)
+        people[i] = (char *)staff_text_in(json_array_get(deed->people, i), "id");
     return staff_own_act(
         page, &(struct staff_call){.message = WF_MESSAGE_DEED_ENTERED,
                                    .to = staff_format(page, "intake/deeds/%s", association),

@@ -137,9 +137,10 @@ bool staff_is_own_case(const struct staff_answer *answer);
  * with how many went through.  If another form changed `about` since this one was drawn, no act leaves, and the
  * form's problems say who did what. */
 struct staff_deed {
-    const char *what;   /* "Gave more time"; no names, since operations reads it */
-    const char *about;  /* "application/N", "person/N", or NULL */
-    const char *reason; /* or NULL */
+    const char *what;     /* "Gave more time"; no names, since operations reads it */
+    const char *about;    /* "application/N", "person/N", or NULL */
+    const char *reason;   /* or NULL */
+    const json_t *people; /* or NULL: rows with the "id" of each person whom the reason may name */
     const char
         *undoes; /* the `what` of the latest entry about the same, which is then marked; or NULL */
     const char *association; /* under /staff/ops: whose Record also gets it; or NULL */

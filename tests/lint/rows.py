@@ -123,7 +123,7 @@ def traffic(program):
     sent = re.sub(rf"{tables}.*?^}}|{decoding}", "", text, flags=re.M | re.S)
     handled = blocks(text, tables) + code(".*/wf_questions.c")
     if program == "INTAKE":  # it makes its handler rows from messages.def
-        handled += code(r"services/intake/.*(_codec|_events|_seal|_machines|links_plan|/deeds)\.c")
+        handled += code(r"services/intake/.*(_codec|_events|_seal|_machines|links_plan|/erasure|/deeds)\.c")
     return words(sent), {word.removeprefix("WF_MESSAGE_") for word in words(handled)}
 
 

@@ -23,7 +23,7 @@ void exam_text_index(const char *handle, char name[static EXAM_INDEX_MAX])
     (void)snprintf(name, EXAM_INDEX_MAX, "text:%s", handle);
 }
 
-static const char text_member[] = "text", key_member[] = "key";
+static const char text_member[] = "text", key_member[] = EXAM_KEY_MEMBER;
 
 static void change_member(const struct outgoing *out, const char *member, struct wf_bytes value)
 {

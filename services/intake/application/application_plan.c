@@ -212,6 +212,17 @@ static void ungrant(struct planning *planning, const struct application_effect *
     wf_buffer_fini(&packed);
 }
 
+/* The erasure itself finds all applications but one that was registered after it. */
+static void follow_erasure(const struct planning *planning)
+{
+    Endorse__V1__Empty message = ENDORSE__V1__EMPTY__INIT;
+    const struct application_event *event = planning->event;
+    if (event->kind == APPLICATION_EVENT_PERSON_FACTS && event->is.facts.erased &&
+        event->is.facts.role == ROLE_APPLICANT)
+        wf_plan_send(planning->telling.plan, WF_MESSAGE_APPLICATION_ERASED, planning->id,
+                     &message.base);
+}
+
 /* ---- courier ---- */
 
 static void mail(struct planning *planning, const struct application_effect *effect)
@@ -335,6 +346,7 @@ static int application_plan(void *service, const void *before, const void *event
     for (int32_t i = 0; i < list->count; i++)
         carry_out(&planning, &list->list[i]);
     close_ratings(&planning, before);
+    follow_erasure(&planning);
     const struct application_news news = {&planning.telling, &planning.intake->policy, before,
                                           after, list};
     application_tell_news(&news);

@@ -4,7 +4,6 @@
 
 #include "record_collection.h"
 #include "wf_arena.h"
-#include "wf_keyring.h"
 #include "wf_payload.h"
 #include "wf_seal.h"
 
@@ -32,17 +31,14 @@ static int seal_deed(struct intake *intake, const struct wf_event_meta *meta,
     if (wf_is_staff(meta->actor) && !wf_is_staff_of(meta->actor, meta->self.id) &&
         !wf_is_staff_of(meta->actor, STAFF_OPS))
         return wf_fail(error, WF_DENIED, "this is the record of another association");
-    if (deed.reason[0])
-        wf_seal(wf_keyring_newest(intake->person_key, WF_KEY_SEALS), DEEDS_REASON_PLACE,
-                bytes_of(deed.reason), &reason);
-    deed.reason = (char *)"";
-    deed.sealed_reason = (ProtobufCBinaryData){reason.length, reason.data};
     deed.actor = (char *)meta->actor;
     deed.association = (char *)meta->self.id;
     deed.time_ms = wf_worker_now(intake->worker);
-    wf_pack(&deed.base, kept);
+    int result = deeds_seal_reason(intake, &deed, &reason, error);
+    if (!result)
+        wf_pack(&deed.base, kept);
     wf_buffer_fini(&reason);
-    return 0;
+    return result;
 }
 
 static int find_reviewer(struct intake *intake, const char *association,

@@ -7,9 +7,10 @@
 
 #include "account.h"
 
+#include "endorse/v1/staff.pb-c.h"
+
 enum { DEEDS_KEPT = 200000, DEEDS_TAG = 32 };
 #define DEEDS_LOG "deeds:"
-#define DEEDS_REASON_PLACE "deeds/reason"
 
 struct deeds_state {
     int64_t count;
@@ -26,5 +27,16 @@ account_answer_f deeds_answer;
 /* Takes out of the rows of an answer what is about the asker's own case, and the accounts that were erased since. */
 int deeds_screen(struct intake *intake, const char *account, const char *place, bool is_search,
                  json_t *rows, struct wf_error *error) WF_MUST_CHECK;
+
+/* ---- deeds_reason.c ---- */
+static inline bool deeds_has_reason(const Endorse__V1__Deed *deed)
+{
+    return deed->reason[0] || deed->sealed_reason.len;
+}
+/* Replaces the deed's reason by a sealed one, which lives in `sealed`. */
+int deeds_seal_reason(const struct intake *intake, Endorse__V1__Deed *deed,
+                      struct wf_buffer *sealed, struct wf_error *error) WF_MUST_CHECK;
+int deeds_open_reason(const struct intake *intake, const Endorse__V1__Deed *deed,
+                      struct wf_buffer *reason, struct wf_error *error) WF_MUST_CHECK;
 
 #endif

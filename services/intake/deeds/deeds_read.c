@@ -6,8 +6,6 @@
 
 #include "telling.h"
 #include "wf_json.h"
-#include "wf_keyring.h"
-#include "wf_seal.h"
 
 #include "endorse/v1/staff.pb-c.h"
 
@@ -29,6 +27,8 @@ struct reading {
     int64_t first; /* number of chunk[0] */
     const Endorse__V1__Deed *chunk[CHUNK];
     struct wf_arena arena;
+    struct wf_error *error;
+    bool has_failed;
 };
 
 static void take_entry(void *context, uint64_t number, struct wf_bytes entry)
@@ -52,12 +52,17 @@ static bool may_read_reason(const struct reading *reading, const Endorse__V1__De
            strcmp(deed->association, STAFF_OPS) == 0;
 }
 
+static bool is_asked_for(const struct reading *reading, const Endorse__V1__Deed *deed)
+{
+    uint32_t role = deed->role ? deed->role : STAFF_OPERATIONS;
+    return (!reading->roles || reading->roles & role) &&
+           (!reading->about[0] || strcmp(reading->about, deed->about) == 0);
+}
+
 static bool matches(const struct reading *reading, const Endorse__V1__Deed *deed,
                     const char *reason)
 {
-    uint32_t role = deed->role ? deed->role : STAFF_OPERATIONS;
-    if ((reading->roles && !(reading->roles & role)) ||
-        (reading->about[0] && strcmp(reading->about, deed->about) != 0))
+    if (!is_asked_for(reading, deed))
         return false;
     if (!reading->word[0])
         return true;
@@ -68,10 +73,9 @@ static bool matches(const struct reading *reading, const Endorse__V1__Deed *deed
 static void add_row(struct reading *reading, const Endorse__V1__Deed *deed, json_int_t undone_at)
 {
     struct wf_buffer reason = {0};
-    struct wf_bytes sealed = {deed->sealed_reason.data, deed->sealed_reason.len};
-    if (sealed.length && may_read_reason(reading, deed))
-        (void)wf_keyring_unseal(reading->intake->person_key, WF_KEY_SEALS, DEEDS_REASON_PLACE,
-                                sealed, &reason);
+    /* Opening takes round trips, so it is left out for entries about someone else. */
+    if (is_asked_for(reading, deed) && may_read_reason(reading, deed) && !reading->has_failed)
+        reading->has_failed = deeds_open_reason(reading->intake, deed, &reason, reading->error) < 0;
     if (matches(reading, deed, wf_buffer_string(&reason))) {
         json_t *row = json_pack("{s:s, s:s, s:s, s:s, s:s, s:s}", "id", deed->id, "actor",
                                 deed->actor, "association", deed->association, "what", deed->what,
@@ -81,7 +85,7 @@ static void add_row(struct reading *reading, const Endorse__V1__Deed *deed, json
         json_member(row, "time", json_integer(deed->time_ms));
         json_member(row, "undoneAt", json_integer(undone_at));
         json_member(row, "reason", json_string(wf_buffer_string(&reason)));
-        json_member(row, "isWithheld", json_boolean(sealed.length && !reason.length));
+        json_member(row, "isWithheld", json_boolean(deeds_has_reason(deed) && !reason.length));
         json_array_append_new(reading->rows, row);
         reading->bytes += ROW_BYTES + protobuf_c_message_get_packed_size(&deed->base);
     }
@@ -147,7 +151,7 @@ static int read_chunk(struct reading *reading, int64_t oldest, struct wf_error *
         return -1;
     while (reading->number >= reading->first && has_room(reading))
         read_deed(reading, reading->chunk[reading->number-- - reading->first]);
-    return 0;
+    return reading->has_failed ? -1 : 0;
 }
 
 int deeds_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
@@ -162,6 +166,7 @@ int deeds_answer(void *service, struct wf_worker *worker, const ProtobufCMessage
     json_auto_t *undone = json_object();
     struct reading reading = {.intake = service,
                               .question = question,
+                              .error = error,
                               .word = "",
                               .about = "",
                               .most = ANSWER_BYTES,

@@ -102,6 +102,18 @@ static bool lags(const json_t *person, const json_t *standing)
            !people_is(json_object_get(standing, "hoursKnown"), newest);
 }
 
+/* Renewal has no key, so intake opens the reasons of exceptions.  False: the answer has not come. */
+static bool open_reasons(struct staff_page *page, json_t *whole, const char *id)
+{
+    json_t *sealed = json_object_get(whole, "exceptions");
+    if (!json_array_size(sealed))
+        return true;
+    const json_t *opened = staff_ask(page, WF_MESSAGE_TEXTS_ASKED, "intake",
+                                     json_pack("{s:s s:O}", "person", id, "exceptions", sealed));
+    return opened &&
+           json_object_set(whole, "exceptions", json_object_get(opened, "exceptions")) == 0;
+}
+
 json_t *people_one(struct staff_page *page, const char *id)
 {
     json_t *person =
@@ -114,7 +126,9 @@ json_t *people_one(struct staff_page *page, const char *id)
     json_t *standing = staff_query(page, &call)->json;
     for (call.delay = CATCH_UP_MS; standing && lags(person, standing) && ++call.number < TRIES;)
         standing = staff_query(page, &call)->json;
-    return standing ? staff_keep(page, merged(person, standing)) : NULL;
+    json_t *whole =
+        standing ? staff_keep(page, json_copy(staff_keep(page, merged(person, standing)))) : NULL;
+    return whole && open_reasons(page, whole, id) ? whole : NULL;
 }
 
 json_t *people_summary(struct staff_page *page)

@@ -125,6 +125,7 @@ static json_t *act_on_all(struct staff_page *page, struct bulk *bulk)
         staff_format(page, "person/%s", staff_text_in(json_array_get(bulk->in, 0), "id"));
     staff_deed(page, &(struct staff_deed){.what = bulk->deed,
                                           .about = is_single ? about : NULL,
+                                          .people = is_single ? NULL : bulk->in,
                                           .reason = bulk->reason,
                                           .undoes = bulk->undoes});
     for (size_t i = 0; i < json_array_size(bulk->in); i++) {
