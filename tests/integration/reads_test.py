@@ -94,7 +94,8 @@ def check_other_portals(system, portal, case):
         assert (theirs.status, theirs.body) == (404, none.body), (theirs, none)
         assert read(rival, name) == {name: [], "next": None}
         assert fetch(f"{system.http}/v1/{name}/{key}").status == 401
-    send(system, far, registration("f1", "F-1", case.person, "VAIMH"))
+    send(system, far, cloud_event("f0", "person.name.changed", f"person/{case.person}", displayName=case.name),
+         registration("f1", "F-1", case.person, "VAIMH"))
     shared = read(far, f"people/{case.person}")
     assert shared["standings"] == shared["memberships"] == shared["renewals"] == [], shared
     assert ids(far, "people") == [case.person] and ids(far, "people", "status=STANDING_ACTIVE") == []
