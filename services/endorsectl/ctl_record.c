@@ -29,19 +29,25 @@ static const struct recorded {
     {0},
 };
 
-void ctl_record(struct ctl *ctl, const char *association, const char *what, const char *about,
-                const char *reason)
+int ctl_record_first(struct ctl *ctl, const char *association, const char *what, const char *about,
+                     const char *reason, struct wf_error *error)
 {
     Endorse__V1__Deed deed = ENDORSE__V1__DEED__INIT;
-    struct wf_error error = {0};
     deed.id = (char *)ctl_random_key();
     deed.state = ENDORSE__V1__DEED_STATE__DEED_DONE;
     deed.what = (char *)what;
     deed.about = (char *)(about ? about : "");
     deed.reason = (char *)(reason ? reason : "");
     deed.wall_ms = ctl_wall_clock();
-    if (ctl_send(ctl, WF_MESSAGE_DEED_ENTERED, ctl_address(WF_INTAKE, "deeds", association),
-                 &deed.base, &error))
+    return ctl_send(ctl, WF_MESSAGE_DEED_ENTERED, ctl_address(WF_INTAKE, "deeds", association),
+                    &deed.base, error);
+}
+
+void ctl_record(struct ctl *ctl, const char *association, const char *what, const char *about,
+                const char *reason)
+{
+    struct wf_error error = {0};
+    if (ctl_record_first(ctl, association, what, about, reason, &error))
         ctl_prose(stderr, 0, ctl_fill(TEXT_NOT_RECORDED, {"cause", error.text}));
 }
 

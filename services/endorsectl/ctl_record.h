@@ -8,6 +8,9 @@
  * may be NULL.  A failure is said on standard error and does not fail the command. */
 void ctl_record(struct ctl *ctl, const char *association, const char *what, const char *about,
                 const char *reason);
+/* The same for what must not be shown unless its entry is stored. */
+int ctl_record_first(struct ctl *ctl, const char *association, const char *what, const char *about,
+                     const char *reason, struct wf_error *error) WF_MUST_CHECK;
 /* Runs a command, and enters it if it succeeds and is one of those in ctl_record.c. */
 int ctl_run_recorded(struct ctl *ctl, int (*run)(struct ctl *ctl, int argc, char **argv), int argc,
                      char **argv);

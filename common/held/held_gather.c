@@ -1,0 +1,116 @@
+/* Asks intake and renewal for their parts of a person's copy. */
+#include "wf_held.h"
+
+#include "wf_say.h"
+
+#include "endorse/v1/staff.pb-c.h"
+
+#include <glib.h>
+
+#include "held_texts.def"
+
+struct gathering {
+    const struct wf_held_source *source;
+    json_t *renewals, *applications, *acts;
+    bool is_whole;
+};
+
+/* Takes the address and the arguments. */
+static json_t *ask(struct gathering *gathering, enum wf_message message, char *to,
+                   json_t *arguments)
+{
+    json_t *answer = gathering->source->ask(gathering->source->context, message, to, arguments);
+    gathering->is_whole &= answer != NULL;
+    g_free(to);
+    return answer;
+}
+
+static json_int_t number_in(const json_t *object, const char *name)
+{
+    return json_integer_value(json_object_get(object, name));
+}
+
+static void add_renewal(struct gathering *gathering, const char *person)
+{
+    g_autofree char *id = g_strdup_printf("%s~%s", gathering->source->association->id, person);
+    if (!wf_id_is_valid(id))
+        return;
+    json_t *renewal =
+        ask(gathering, WF_MESSAGE_RENEWAL_READ, g_strconcat("renewal/standing/", id, NULL),
+            json_pack("{s:s}", "view", "held"));
+    if (json_array_size(json_object_get(renewal, "exceptions")) > 0) /* only intake opens reasons */
+        renewal = ask(gathering, WF_MESSAGE_TEXTS_ASKED, g_strdup("intake"), json_incref(renewal));
+    if (json_object_size(renewal) > 0)
+        (void)json_array_append(gathering->renewals, renewal);
+}
+
+static void add_applications(struct gathering *gathering, const char *person)
+{
+    json_int_t offset = 0;
+    const json_t *list = NULL, *rows = NULL;
+    do {
+        list = ask(gathering, WF_MESSAGE_FILES_ASKED, g_strdup("intake"),
+                   json_pack("{s:s s:s s:I}", "person", person, "stage", "any", "offset", offset));
+        rows = json_object_get(list, "rows");
+        for (size_t i = 0; i < json_array_size(rows); i++, offset++) {
+            const char *id = json_string_value(json_object_get(json_array_get(rows, i), "id"));
+            (void)json_array_append(gathering->applications,
+                                    ask(gathering, WF_MESSAGE_FILE_ASKED,
+                                        g_strconcat("intake/application/", id, NULL),
+                                        json_pack("{s:s}", "part", "held")));
+        }
+    } while (json_array_size(rows) > 0 && offset < number_in(list, "total"));
+}
+
+static json_t *act_json(const struct wf_held_source *source, const json_t *entry)
+{
+    const char *reason = json_string_value(json_object_get(entry, "reason"));
+    char day[WF_DATE_TEXT];
+    wf_date_format(
+        wf_policy_local_date(source->book, source->association, number_in(entry, "time")), day);
+    return json_pack("{s:s s:O s:s*}", "doneOn", day, "what", json_object_get(entry, "what"),
+                     "reason", reason && reason[0] ? reason : NULL);
+}
+
+static void add_acts(struct gathering *gathering, const char *person)
+{
+    json_t *next = NULL;
+    do {
+        const json_t *slice =
+            ask(gathering, WF_MESSAGE_DEEDS_ASKED,
+                g_strconcat("intake/deeds/", gathering->source->association->id, NULL),
+                json_pack("{s:s+ s:O*}", "about", "person/", person, "next", next));
+        const json_t *rows = json_object_get(slice, "rows");
+        for (size_t i = 0; i < json_array_size(rows); i++) {
+            const json_t *entry = json_array_get(rows, i);
+            if (number_in(entry, "state") == ENDORSE__V1__DEED_STATE__DEED_DONE)
+                (void)json_array_append_new(gathering->acts, act_json(gathering->source, entry));
+        }
+        next = json_object_get(slice, "next");
+    } while (next);
+}
+
+json_t *wf_held_gather(const struct wf_held_source *source)
+{
+    json_auto_t *renewals = json_array();
+    json_auto_t *applications = json_array();
+    json_auto_t *acts = json_array();
+    struct gathering gathering = {source, renewals, applications, acts, true};
+    const json_t *head = ask(&gathering, WF_MESSAGE_PEOPLE_READ, g_strdup("intake"),
+                             json_pack("{s:s s:s}", "view", "held", "person", source->person));
+    const json_t *ids = json_object_get(json_object_get(head, "person"), "ids");
+    for (size_t i = 0; i < json_array_size(ids); i++) {
+        const char *id = json_string_value(json_array_get(ids, i));
+        add_renewal(&gathering, id);
+        add_applications(&gathering, id);
+        add_acts(&gathering, id);
+    }
+    if (!gathering.is_whole)
+        return NULL;
+    json_t *held = json_deep_copy(head);
+    (void)json_object_update_new(held, json_pack("{s:O s:O s:O s:[s s s s]}", "renewals", renewals,
+                                                 "applications", applications, "staffActs", acts,
+                                                 "leftOut", TEXT_OUT_RATINGS, TEXT_OUT_REVIEWS,
+                                                 TEXT_OUT_EXAM, TEXT_OUT_EMAILS));
+    return held;
+}

@@ -1,0 +1,167 @@
+/* A person's copy in words.  Members are written by their names: one that ends in "On" is a date, "Hundredths" are
+ * hours, and "Minor" is money. */
+#include "wf_held.h"
+
+#include "wf_locale.h"
+#include "wf_say.h"
+
+#include <glib.h>
+
+#include "held_texts.def"
+
+static const struct label {
+    const char *member, *words;
+    bool is_code;
+} labels[] = {
+#define HELD_LABEL(member, words) {member, words, false},
+#define HELD_CODE(member, words) {member, words, true},
+#include "held_labels.def"
+#undef HELD_LABEL
+#undef HELD_CODE
+};
+
+static const char *text_in(const json_t *object, const char *name)
+{
+    const char *text = json_string_value(json_object_get(object, name));
+    return text ? text : "";
+}
+
+/* A member without a label is still shown. */
+static struct label label_of(const char *member)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(labels); i++) {
+        if (strcmp(labels[i].member, member) == 0)
+            return labels[i];
+    }
+    return (struct label){member, member, false};
+}
+
+static void say_value(const json_t *held, const char *member, const json_t *value, GString *out);
+
+/* A thing that has its own sentence needs no other words. */
+static void say_thing(const json_t *held, const json_t *thing, GString *out)
+{
+    const char *member = NULL, *between = "";
+    const json_t *value = NULL;
+    if (json_object_get(thing, "text")) {
+        g_string_append(out, text_in(thing, "text"));
+        return;
+    }
+    json_object_foreach((json_t *)thing, member, value)
+    {
+        const char *words = label_of(member).words;
+        g_string_append_printf(out, "%s%s%s", between, words, words[0] ? ": " : "");
+        say_value(held, member, value, out);
+        between = "; ";
+    }
+}
+
+static void say_text(const json_t *held, const char *member, const char *text, GString *out)
+{
+    wf_date date = WF_NO_DATE;
+    size_t from = out->len;
+    if (g_str_has_suffix(member, "On") && wf_date_parse(text, &date))
+        g_string_append(out, wf_day(text_in(held, "locale"), date));
+    else
+        g_string_append(out, text);
+    if (label_of(member).is_code)
+        (void)g_strdelimit(out->str + from, "-", ' ');
+}
+
+static void say_value(const json_t *held, const char *member, const json_t *value, GString *out)
+{
+    json_int_t number = json_integer_value(value);
+    if (json_is_object(value))
+        say_thing(held, value, out);
+    else if (json_is_string(value))
+        say_text(held, member, json_string_value(value), out);
+    else if (json_is_boolean(value))
+        g_string_append(out, json_is_true(value) ? TEXT_YES : TEXT_NO);
+    else if (g_str_has_suffix(member, "Hundredths"))
+        g_string_append(out, wf_hundredths(number, TEXT_HOUR, TEXT_HOURS));
+    else if (g_str_has_suffix(member, "Minor"))
+        g_string_append(out, wf_money(text_in(held, "locale"), text_in(held, "currency"), number));
+    else
+        g_string_append_printf(out, "%g", json_number_value(value));
+}
+
+static void add_row(const json_t *held, const char *member, const json_t *value, json_t *rows)
+{
+    json_auto_t *lines = json_array();
+    for (size_t i = 0; i < (json_is_array(value) ? json_array_size(value) : 1); i++) {
+        g_autoptr(GString) line = g_string_new(NULL);
+        say_value(held, member, json_is_array(value) ? json_array_get(value, i) : value, line);
+        (void)json_array_append_new(lines, json_string(line->str));
+    }
+    if (json_array_size(lines) > 0)
+        (void)json_array_append_new(
+            rows, json_pack("{s:s s:O}", "label", label_of(member).words, "lines", lines));
+}
+
+static void add_section(const json_t *held, const char *title, const json_t *part, json_t *sections)
+{
+    json_auto_t *rows = json_array();
+    const char *member = NULL;
+    const json_t *value = NULL;
+    json_object_foreach((json_t *)part, member, value)
+    {
+        add_row(held, member, value, rows);
+    }
+    if (json_array_size(rows) > 0)
+        (void)json_array_append_new(sections, json_pack("{s:s s:O}", "title", title, "rows", rows));
+}
+
+static void add_each(const json_t *held, const char *title, const char *member, json_t *sections)
+{
+    const json_t *parts = json_object_get(held, member);
+    for (size_t i = 0; i < json_array_size(parts); i++)
+        add_section(held, title, json_array_get(parts, i), sections);
+}
+
+json_t *wf_held_sections(const json_t *held)
+{
+    json_t *sections = json_array();
+    json_auto_t *acts = json_pack("{s:O}", "staffActs", json_object_get(held, "staffActs"));
+    json_auto_t *about = json_pack(
+        "{s:O s:O s:O}", "associationName", json_object_get(held, "associationName"), "madeOn",
+        json_object_get(held, "madeOn"), "leftOut", json_object_get(held, "leftOut"));
+    add_section(held, TEXT_PERSON, json_object_get(held, "person"), sections);
+    add_each(held, TEXT_RENEWALS, "renewals", sections);
+    add_each(held, TEXT_APPLICATION, "applications", sections);
+    add_section(held, TEXT_ACTS, acts, sections);
+    add_section(held, TEXT_ABOUT, about, sections);
+    return sections;
+}
+
+/* ---- before an erasure ---- */
+
+/* Says nothing where the count is 0. */
+static void add_counted(json_t *lines, const char *text, size_t count, const char *one,
+                        const char *many)
+{
+    struct wf_buffer line = {0};
+    struct wf_value value = {"count", wf_counted(count, one, many)};
+    wf_say_values(&line, text, &value, 1);
+    if (count > 0)
+        (void)json_array_append_new(lines, json_string(wf_buffer_string(&line)));
+    wf_buffer_fini(&line);
+}
+
+json_t *wf_held_erasure(const json_t *held)
+{
+    const json_t *renewals = json_object_get(held, "renewals"),
+                 *applications = json_object_get(held, "applications");
+    json_t *goes = json_pack("[s]", TEXT_GOES_NAME);
+    size_t endorsements = 0, open = 0;
+    for (size_t i = 0; i < json_array_size(renewals); i++)
+        endorsements +=
+            json_array_size(json_object_get(json_array_get(renewals, i), "endorsements"));
+    for (size_t i = 0; i < json_array_size(applications); i++)
+        open += !json_object_get(json_array_get(applications, i), "endedOn");
+    add_counted(goes, TEXT_GOES_ENDORSEMENTS, endorsements, TEXT_ENDORSEMENT, TEXT_ENDORSEMENTS);
+    add_counted(goes, TEXT_GOES_FILES, json_array_size(applications), TEXT_FILE, TEXT_FILES);
+    add_counted(goes, TEXT_GOES_OPEN, open, TEXT_OPEN_FILE, TEXT_OPEN_FILES);
+    (void)json_array_append_new(goes, json_string(TEXT_GOES_REST));
+    return json_pack("{s:o s:[s s s s]}", "goes", goes, "stays", TEXT_STAYS_NUMBER,
+                     TEXT_STAYS_GIVEN, TEXT_STAYS_ELSEWHERE, TEXT_STAYS_COPIES);
+}

@@ -1,0 +1,30 @@
+/* wf_held.h - a person's copy of what one association holds about them, for the workspace and the terminal.
+ *
+ * The owners decide what is in it.  This gathers their answers into one JSON document, and puts all of that
+ * document into words, so the two forms cannot differ. */
+#ifndef WF_HELD_H
+#define WF_HELD_H
+
+#include "wf_messages.h"
+#include "wf_policy.h"
+
+#include <jansson.h>
+
+struct wf_held_source {
+    /* Asks a StaffQuestion, takes the arguments, and lends the answer.  NULL: it has not come. */
+    json_t *(*ask)(void *context, enum wf_message message, const char *to, json_t *arguments);
+    void *context;
+    const struct wf_policy_book *book;
+    const struct wf_association *association;
+    const char *person;
+};
+
+/* A new document, or NULL if any answer is missing. */
+json_t *wf_held_gather(const struct wf_held_source *source);
+/* A new array: [{title, rows: [{label, lines: [text]}]}]. */
+json_t *wf_held_sections(const json_t *held);
+
+/* What an erasure takes and leaves, as a new object: {goes: [text], stays: [text]}. */
+json_t *wf_held_erasure(const json_t *held);
+
+#endif

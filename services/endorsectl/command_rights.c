@@ -1,0 +1,244 @@
+/* endorsectl people: finding a person, their copy of what is held, and their erasure. */
+#include "ctl_installation.h"
+#include "ctl_locale.h"
+#include "ctl_record.h"
+
+#include "wf_held.h"
+#include "wf_staff.h"
+
+#include "endorse/v1/staff.pb-c.h"
+
+#include <glib.h>
+
+#include "rights_texts.def"
+
+enum { FOUND_MOST = 50 };
+
+/* One command, which reads as the association's coordinator would. */
+struct request {
+    struct ctl *ctl;
+    const char *association, *person;
+    struct wf_error error;
+};
+
+/* The answer lives until the program ends.  NULL: see the request's error. */
+static json_t *ask(void *context, enum wf_message message, const char *to, json_t *arguments)
+{
+    struct request *request = context;
+    Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;
+    struct ctl_answer answer = {0};
+    static json_t *answers;
+    g_autofree char *json = json_dumps(arguments, JSON_COMPACT);
+    json_decref(arguments);
+    question.association = (char *)request->association;
+    question.role = STAFF_COORDINATOR;
+    question.json = json;
+    if (ctl_ask(request->ctl, message, to, 0, NULL, &question.base, &answer, &request->error))
+        return NULL;
+    if (!answer.ok) {
+        (void)wf_fail(&request->error, WF_INVALID, "%s",
+                      answer.is_absent ? TEXT_NO_PERSON : answer.text);
+        return NULL;
+    }
+    json_t *value = json_loadb((const char *)answer.payload.data, answer.payload.length, 0, NULL);
+    answers = answers ? answers : json_array();
+    (void)json_array_append_new(answers, value);
+    return value;
+}
+
+static json_t *view(struct request *request, json_t *arguments)
+{
+    return ask(request, WF_MESSAGE_PEOPLE_READ, "intake", arguments);
+}
+
+/* Call it after the command has taken its other options.  Returns an exit code. */
+static int begin(struct request *request, struct ctl *ctl, int argc, char **argv, int wanted)
+{
+    *request =
+        (struct request){.ctl = ctl, .association = ctl_option(&argc, argv, "--association", true)};
+    if (!request->association || argc != wanted)
+        return ctl_usage(ctl);
+    request->person = wanted ? argv[0] : "";
+    if (ctl_installation_read(ctl, &request->error))
+        return ctl_complain(&request->error);
+    ctl_locale_use(ctl, request->association);
+    return ctl->association ? CTL_OK : ctl_refuse(CTL_NO, TEXT_NO_ASSOCIATION);
+}
+
+static int begin_with_id(struct request *request, struct ctl *ctl, int argc, char **argv)
+{
+    int code = begin(request, ctl, argc, argv, 1);
+    return code || wf_id_is_valid(request->person) ? code : ctl_refuse(CTL_NO, TEXT_NO_PERSON);
+}
+
+int ctl_people_find(struct ctl *ctl, int argc, char **argv)
+{
+    static const char *const columns[] = {"id", "ID", "name", "NAME", "email", "EMAIL", NULL};
+    struct request request;
+    int code = begin(&request, ctl, argc, argv, 1);
+    if (code)
+        return code;
+    if (!request.person[0] || !g_utf8_validate(request.person, -1, NULL))
+        return ctl_usage(ctl);
+    const json_t *found =
+        view(&request, json_pack("{s:s s:s}", "view", "ids", "find", request.person));
+    g_auto(GStrv) ids = g_strsplit(ctl_text(found, "ids"), " ", 0);
+    if (g_strv_length(ids) > FOUND_MOST + 1)
+        return ctl_refuse(CTL_NO, TEXT_TOO_MANY);
+    json_t *people =
+        found
+            ? view(&request, json_pack("{s:s s:s}", "view", "rows", "ids", ctl_text(found, "ids")))
+            : NULL;
+    if (!people)
+        return ctl_complain(&request.error);
+    json_auto_t *rows = json_array();
+    for (char **id = ids; *id; id++)
+        (void)json_array_append(rows, json_object_get(people, *id));
+    ctl_table(ctl, rows, TEXT_NO_MATCHES, columns);
+    return CTL_OK;
+}
+
+/* ---- the copy ---- */
+
+/* A record that was joined stands for the one that continues. */
+static json_t *gather(struct request *request)
+{
+    const json_t *one =
+        view(request, json_pack("{s:s s:s}", "view", "one", "person", request->person));
+    if (!one)
+        return NULL;
+    if (json_object_get(one, "joinedTo"))
+        request->person = ctl_text(one, "joinedTo");
+    return wf_held_gather(&(struct wf_held_source){ask, request, request->ctl->policies,
+                                                   request->ctl->association, request->person});
+}
+
+static void print_lines(const char *heading, const json_t *lines, int margin)
+{
+    ctl_line(margin, heading);
+    for (size_t i = 0; i < json_array_size(lines); i++)
+        ctl_prose(stdout, margin + 2, json_string_value(json_array_get(lines, i)));
+}
+
+static void print_copy(const json_t *held)
+{
+    json_auto_t *sections = wf_held_sections(held);
+    for (size_t i = 0; i < json_array_size(sections); i++) {
+        const json_t *section = json_array_get(sections, i),
+                     *rows = json_object_get(section, "rows");
+        (void)printf("%s%s\n", i ? "\n" : "", ctl_text(section, "title"));
+        for (size_t n = 0; n < json_array_size(rows); n++)
+            print_lines(ctl_text(json_array_get(rows, n), "label"),
+                        json_object_get(json_array_get(rows, n), "lines"), 2);
+    }
+}
+
+static void record(const struct request *request, const char *what, const char *reason)
+{
+    ctl_record(request->ctl, request->association, what, ctl_format("person/%s", request->person),
+               reason);
+}
+
+int ctl_people_export(struct ctl *ctl, int argc, char **argv)
+{
+    struct request request;
+    int code = begin_with_id(&request, ctl, argc, argv);
+    if (code)
+        return code;
+    json_auto_t *held = gather(&request);
+    if (!held || ctl_record_first(ctl, request.association, TEXT_DEED_COPY,
+                                  ctl_format("person/%s", request.person), NULL, &request.error))
+        return ctl_complain(&request.error);
+    if (ctl->json)
+        ctl_json(held);
+    else
+        print_copy(held);
+    return CTL_OK;
+}
+
+/* ---- erasure ---- */
+
+static int print_check(struct request *request)
+{
+    json_auto_t *held = gather(request);
+    if (!held)
+        return ctl_complain(&request->error);
+    const json_t *person = json_object_get(held, "person");
+    json_auto_t *check = wf_held_erasure(held);
+    if (request->ctl->json) {
+        ctl_json(check);
+    } else {
+        (void)printf("%s %s %s\n", request->person, ctl_text(person, "name"),
+                     ctl_text(person, "email"));
+        print_lines(TEXT_GOES, json_object_get(check, "goes"), 0);
+        print_lines(TEXT_STAYS, json_object_get(check, "stays"), 0);
+    }
+    return ctl_refuse(CTL_NO, TEXT_NEEDS_YES);
+}
+
+static int order(struct request *request, bool is_undone)
+{
+    Endorse__V1__ErasureScheduled act = ENDORSE__V1__ERASURE_SCHEDULED__INIT;
+    act.association = (char *)request->association;
+    act.is_undone = is_undone;
+    return ctl_send(request->ctl, WF_MESSAGE_ERASURE_SCHEDULED,
+                    ctl_address(WF_INTAKE, "person", request->person), &act.base, &request->error);
+}
+
+/* The record that continues holds the order, and only it can say whether it took it. */
+static void follow_join(struct request *request)
+{
+    const json_t *one =
+        view(request, json_pack("{s:s s:s}", "view", "one", "person", request->person));
+    if (json_object_get(one, "joinedTo"))
+        request->person = ctl_text(one, "joinedTo");
+}
+
+int ctl_people_erase(struct ctl *ctl, int argc, char **argv)
+{
+    struct request request;
+    const char *reason = ctl_option(&argc, argv, "--reason", true);
+    bool is_sure = ctl_option(&argc, argv, "--yes", false) != NULL;
+    int code = begin_with_id(&request, ctl, argc, argv);
+    if (code || !is_sure)
+        return code ? code : print_check(&request);
+    if (!reason || !reason[0])
+        return ctl_usage(ctl);
+    follow_join(&request);
+    if (order(&request, false))
+        return ctl_complain(&request.error);
+    record(&request, TEXT_DEED_ERASE, reason);
+    return ctl_done(ctl, ctl_fill(TEXT_ORDERED, {"person", request.person},
+                                  {"association", request.association}));
+}
+
+int ctl_people_keep(struct ctl *ctl, int argc, char **argv)
+{
+    struct request request;
+    int code = begin_with_id(&request, ctl, argc, argv);
+    if (code)
+        return code;
+    follow_join(&request);
+    if (order(&request, true))
+        return ctl_complain(&request.error);
+    record(&request, TEXT_DEED_KEEP, NULL);
+    return ctl_done(ctl, TEXT_KEPT);
+}
+
+int ctl_people_erasures(struct ctl *ctl, int argc, char **argv)
+{
+    static const char *const columns[] = {"id", "ID", "name", "NAME", "when", "WHEN", NULL};
+    struct request request;
+    int code = begin(&request, ctl, argc, argv, 0);
+    if (code)
+        return code;
+    json_t *rows = json_object_get(view(&request, json_pack("{s:s}", "view", "erasures")), "rows");
+    if (!rows)
+        return ctl_complain(&request.error);
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        json_t *row = json_array_get(rows, i);
+        ctl_set_text(row, "when", ctl_locale_moment(ctl, ctl_number(row, "erasesAt")));
+    }
+    ctl_table(ctl, rows, TEXT_NONE_WAITS, columns);
+    return CTL_OK;
+}
