@@ -86,6 +86,16 @@ def check_tokens(system):
     assert HttpPortal(system, "kept-west").post(event).json["result"] == "applied"
 
 
+def check_sanction(system):
+    """That release did not tell the person's record whether a sanction was lifted, so the record asks."""
+    portal = HttpPortal(system, "demo-massaimh")
+    event = cloud_event("go-on-2", "application.registered", "application/MassAIMH-9102", association="MassAIMH",
+                        personId="p-0102", category="FS", ageLine="IMH", registeredOn="2027-02-03")
+    assert portal.post(event).json["result"] == "applied"
+    wait_until("the sanction on the new application", lambda: any(
+        row["requirement"] == "sanction-lifted" for row in portal.get("/v1/applications/MassAIMH-9102").json["requirements"]), 20)
+
+
 def check_links(system):
     for kind in ("supervisor's link", "draft's link", "renewal link"):
         shows(visitor(system).get(ISSUED[kind]["path"]), ISSUED[kind]["shows"])
@@ -134,7 +144,7 @@ def main():
     state = unpack(folder, EXPECTED["stored_ms"])
     with System(state=str(state), environment={"ENDORSE_PUBLIC_URL": EXPECTED["public_url"]}) as system:
         system.wait_quiet()
-        for check in (check_facts, check_typed, check_explanations, check_tokens, check_links, check_credential, check_exam):
+        for check in (check_facts, check_typed, check_explanations, check_tokens, check_sanction, check_links, check_credential, check_exam):
             check(system)
     check_backup(system, folder)
     shutil.rmtree(folder, ignore_errors=True)
