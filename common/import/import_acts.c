@@ -35,6 +35,13 @@ void import_person_decide(struct import_list *list, struct import_row *row,
                     match->has_name && match->has_email ? TEXT_KNOWN : partly);
 }
 
+const char *import_number_note(struct import_list *list, const struct import_row *row)
+{
+    if (!*row->given_id || strcmp(row->given_id, row->id) == 0)
+        return "";
+    return import_say(list, TEXT_OTHER_NUMBER, {"number", row->given_id}, {"id", row->id});
+}
+
 bool import_has_part(const struct import_row *row, enum import_part part)
 {
     if (row->questions || row->is_left_out)

@@ -21,6 +21,8 @@ const char *import_person_answer(const struct import_answers *answers,
 /* Gives the row its person's ID, or a question. */
 void import_person_decide(struct import_list *list, struct import_row *row,
                           const struct import_answers *answers, const struct import_match *match);
+/* Says that the row's person does not have the number on the list as their ID; "" if they do, or it has none. */
+const char *import_number_note(struct import_list *list, const struct import_row *row);
 
 enum import_part { IMPORT_PART_NAME, IMPORT_PART_ADDRESS, IMPORT_PART_FACT, IMPORT_PARTS };
 /* False for every part of a row that is left out or in question. */

@@ -165,6 +165,11 @@ static int open_card(const uint8_t *master_key, const struct opening *opening,
     open_text(key, card->id, "name", wf_fields_find(fields, "name"), card->name, sizeof card->name);
     open_text(key, card->id, "email", wf_fields_find(fields, "email"), card->email,
               sizeof card->email);
+    const struct wf_field *sign_in = wf_fields_find(fields, "sign-in");
+    if (sign_in)
+        open_text(key, card->id, "email", sign_in, card->sign_in, sizeof card->sign_in);
+    else
+        memcpy(card->sign_in, card->email, sizeof card->sign_in);
     explicit_bzero(key, sizeof key);
     return 0;
 }
@@ -215,7 +220,7 @@ int wf_people_read(struct wf_store *intake, const uint8_t master_key[static 32],
     if (count > 0)
         result = wf_store_load(intake, loads, count, error);
     for (size_t i = 0; result == 0 && i < count; i++) {
-        cards[i].name[0] = cards[i].email[0] = '\0';
+        cards[i].name[0] = cards[i].email[0] = cards[i].sign_in[0] = '\0';
         if (!wf_fields_find(&loads[i].fields, "name") && !wf_fields_find(&loads[i].fields, "email"))
             continue;
         if (is_erased_at(&loads[i].fields, cards[i].association))

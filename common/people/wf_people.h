@@ -19,6 +19,8 @@ struct wf_person_card {
     const char *association; /* for which it is read, or NULL: one that erased them reads nothing */
     char name[WF_NAME_MAX + 1];   /* "" if unknown */
     char email[WF_EMAIL_MAX + 1]; /* "" if unknown */
+    char sign_in[WF_EMAIL_MAX +
+                 1]; /* for an exam reader's links: `email`, unless staff replaced that */
 };
 
 /* Fills the cards, whose ids are given: one round trip for the records and one for the keys

@@ -175,6 +175,10 @@ struct wf_domain {
      * have been given: the machine's deadline must repair that. */
     void (*perform)(void *service, struct wf_worker *worker, const struct wf_address *aggregate,
                     const void *job, size_t size);
+    /* Turns an act away before anything of it is sealed or stored, by what other aggregates say.  With WF_DENIED,
+     * *reason is the code for the sender.  NULL: every act passes. */
+    int (*screen)(void *service, const struct wf_event_meta *meta, const ProtobufCMessage *payload,
+                  const char **reason, struct wf_error *error);
     /* Takes out of a message what decides nothing and no journal may keep, because it must not outlive
      * its destruction (the key of a text); what is left is kept in the journal.  The plan has it
      * (wf_plan_aside), and the list of what is parked, until it is decided.  Appends nothing where the

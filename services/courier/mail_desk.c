@@ -210,6 +210,8 @@ static int choose_address(struct courier *courier, const struct effect_mail *mai
                           struct wf_person_card *to)
 {
     struct wf_buffer former = {0};
+    if (mail->link_purpose == ENDORSE__V1__LINK_PURPOSE__LINK_DESK)
+        memcpy(to->email, to->sign_in, sizeof to->email);
     if (!effect_is_to_former(mail))
         return 0;
     int result =

@@ -121,6 +121,9 @@ static json_t *rows_of(const struct import_list *list, bool left_out)
             wf_date_format(row->endorsed, endorsed);
             wf_date_format(row->until, until);
             ctl_set_text(object, "person", row->id);
+            const char *note = import_number_note((struct import_list *)(uintptr_t)list, row);
+            if (note[0])
+                ctl_set_text(object, "note", note);
             ctl_set_text(object, "endorsement", wf_category_code(row->category));
             ctl_set_text(object, "ageLine", row->age_line == 2 ? "ECMH" : "IMH");
             ctl_set_text(object, "endorsedOn", endorsed);
@@ -172,6 +175,12 @@ static void print_all(const struct ctl *ctl, const json_t *whole, const struct c
     print_columns(json_object_get(whole, "columns"));
     (void)puts("");
     ctl_table(ctl, ready, TEXT_NONE_READY, people);
+    for (size_t i = 0; i < json_array_size(ready); i++) {
+        const json_t *row = json_array_get(ready, i);
+        if (ctl_text(row, "note")[0])
+            ctl_say(TEXT_ROW_NOTE, {"row", wf_number(ctl_number(row, "row"))},
+                    {"note", ctl_text(row, "note")});
+    }
     if (counts->unclear) {
         (void)puts("");
         ctl_table(ctl, json_object_get(whole, "questions"), "", questions);

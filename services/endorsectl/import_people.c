@@ -2,13 +2,18 @@
  * no name leaves intake. */
 #include "import_send.h"
 
+#include "wf_people.h"
 #include "wf_people_match.h"
+#include "wf_validate.h"
 
 #include "endorse/v1/internal.pb-c.h"
+#include "endorse/v1/staff.pb-c.h"
 
 #include <sodium.h>
 #include <stdio.h>
 #include <string.h>
+
+enum { NUMBERS_AT_ONCE = 40 };
 
 struct known {
     char id[WF_ID_MAX + 1];
@@ -99,13 +104,53 @@ static void own_id(const struct import_key *key, const char *association,
     wf_buffer_fini(&text);
 }
 
+/* ---- the numbers on the list ---- */
+
+static const char *if_clean(const char *text, size_t most)
+{
+    return wf_text_is_clean(text, strlen(text), most) ? text : "";
+}
+
+/* Appends, for some rows, the ID that intake gives to their number at this association, or "". */
+static int ask_numbers(struct ctl *ctl, const char *association, const struct import_list *list,
+                       json_t *ids, struct wf_error *error)
+{
+    Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;
+    struct ctl_answer answer;
+    json_t *rows = json_array();
+    size_t from = json_array_size(ids), until = MIN(from + NUMBERS_AT_ONCE, list->rows->len);
+    for (size_t i = from; i < until; i++) {
+        const struct import_row *row = &g_array_index(list->rows, struct import_row, i);
+        (void)json_array_append_new(rows, json_pack("{s:s s:s s:s}", "id",
+                                                    if_clean(row->given_id, WF_ID_MAX), "name",
+                                                    if_clean(row->name, WF_NAME_MAX), "email",
+                                                    if_clean(row->email, WF_EMAIL_MAX)));
+    }
+    json_auto_t *asked = json_pack("{s:o}", "rows", rows);
+    g_autofree char *text = json_dumps(asked, JSON_COMPACT);
+    question.association = (char *)(uintptr_t)association;
+    question.json = text;
+    if (ctl_ask(ctl, WF_MESSAGE_NUMBERS_ASKED, "intake", 0, NULL, &question.base, &answer, error))
+        return -1;
+    json_auto_t *found =
+        json_loadb((const char *)answer.payload.data, answer.payload.length, 0, NULL);
+    (void)json_array_extend(ids, json_object_get(found, "ids"));
+    return json_array_size(ids) == until
+               ? 0
+               : wf_fail(error, WF_AGAIN, "Cannot check whose the numbers on the list are. %s",
+                         answer.text);
+}
+
+/* ---- whose row it is ---- */
+
 static void decide(const struct finding *finding, const struct import_key *key,
                    const char *association, const struct import_answers *answers,
-                   struct import_list *list, struct import_row *row)
+                   struct import_list *list, struct import_row *row, const char *numbered)
 {
     char derived[WF_ID_MAX + 1];
     const char *answer = import_person_answer(answers, row);
-    struct import_match match = {.id = *row->given_id ? row->given_id : derived, .has_name = true};
+    struct import_match match = {.id = numbered && *numbered ? numbered : derived,
+                                 .has_name = true};
     own_id(key, association, row, derived);
     const struct known *known = find_known(finding, row, &match.has_email);
     match.similar = known ? known->id : NULL;
@@ -122,14 +167,18 @@ int import_people_find(struct ctl *ctl, const struct import_key *key, const char
                               .by_name =
                                   g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
                               .ids = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL)};
+    json_auto_t *numbered = json_array();
     int result = 0;
     randombytes_buf(finding.salt, sizeof finding.salt);
     for (unsigned partition = 0; partition < WF_PARTITIONS && !result; partition++)
         result = ask_partition(ctl, &finding, partition, error);
+    while (!result && list->columns[IMPORT_ID] >= 0 && json_array_size(numbered) < list->rows->len)
+        result = ask_numbers(ctl, association, list, numbered, error);
     for (guint i = 0; i < list->rows->len && !result; i++) {
         struct import_row *row = &g_array_index(list->rows, struct import_row, i);
         if (!row->is_left_out)
-            decide(&finding, key, association, answers, list, row);
+            decide(&finding, key, association, answers, list, row,
+                   json_string_value(json_array_get(numbered, i)));
     }
     g_hash_table_destroy(finding.by_name);
     g_hash_table_destroy(finding.ids);

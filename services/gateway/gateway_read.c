@@ -407,7 +407,8 @@ void serve_associations(void *context, const struct wf_http_request *request,
             wf_policy_association(reading->gateway->policies, reading->associations[i]);
         (void)json_array_append_new(rows, json_pack("{s:s s:s}", "id", one->id, "name", one->name));
     }
-    reading->body = json_pack("{s:o}", "associations", rows);
+    reading->body =
+        json_pack("{s:o s:o}", "associations", rows, "idPrefix", portal_id_prefix(reading->place));
     gateway_page_next(reading->body, NULL);
     send_body(reading);
 }

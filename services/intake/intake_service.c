@@ -15,7 +15,9 @@
 #include "paper_view.h"
 #include "person_directory.h"
 #include "person_find.h"
+#include "person_numbers.h"
 #include "person_views.h"
+#include "portal_admit.h"
 #include "portal_plan.h"
 #include "read_staff.h"
 #include "reader_codec.h"
@@ -202,6 +204,7 @@ static void perform(void *service, struct wf_worker *worker, const struct wf_add
     else if (strcmp(aggregate->kind, watcher_machine.kind) == 0)
         watcher_forget(worker, aggregate);
     else {
+        intake->served_until = 0;
         if (intake->door)
             door_cards_changed(intake->door);
         watch_portals(worker);
@@ -264,6 +267,7 @@ static const struct wf_question questions[] = {
     {WF_MESSAGE_APPLICATION_OWNER_ASKED, &application_machine, NULL, portal_owns_application},
     {WF_MESSAGE_PERSON_OWNER_ASKED, &person_machine, NULL, portal_owns_standing},
     {WF_MESSAGE_PEOPLE_ASKED, NULL, NULL, person_find_answer},
+    {WF_MESSAGE_NUMBERS_ASKED, NULL, NULL, person_numbers_answer},
     {WF_MESSAGE_PEOPLE_READ, NULL, NULL, person_views_answer},
     {WF_MESSAGE_APPLICATION_LIST, NULL, NULL, application_list_answer},
     {WF_MESSAGE_READ_APPLICATION, &application_machine, NULL, read_application},
@@ -310,6 +314,7 @@ const struct wf_domain *intake_domain(void)
         .rules = &wf_policy_rules,
         .use_rules = use_rules,
         .perform = perform,
+        .screen = portal_admit,
         .aside = paper_lay_aside,
         .seal_text = erasure_seal_text,
         .show = erasure_show,

@@ -30,6 +30,7 @@ struct intake {
     struct intake_habit habit;
     struct erasure_sweep *sweep;        /* owned; NULL before the first turn */
     struct portal_cards served;         /* whom each portal serves; see person_check.h */
+    wf_time served_until;               /* monotonic: so long, portal_cards_now() trusts them */
     struct person_doubts *doubts;       /* owned; NULL until the first look */
     struct person_directory *directory; /* owned; NULL until someone asks for a name */
 };

@@ -434,6 +434,10 @@ int standing_decode(void *service, const ProtobufCMessage *payload, void *event,
         read_fact(service, &reader, (const Endorse__V1__StandingFact *)payload, standing);
     } else if (standing->meta.message == WF_MESSAGE_MAIL_REPORTED_STANDING) {
         read_mail(&reader, (const Endorse__V1__MailReported *)payload, standing);
+    } else if (standing->meta.message == WF_MESSAGE_ADDRESS_REPLACED) {
+        const Endorse__V1__AddressReplaced *from = (const Endorse__V1__AddressReplaced *)payload;
+        standing->kind = STANDING_ON_ADDRESS_REPLACED;
+        PAYLOAD_TEXT(&reader, standing->former, from, sealed_address);
     } else if (standing->meta.message == WF_MESSAGE_RENEWAL_LINK_WANTED) {
         standing->kind = STANDING_ON_LINK_WANTED;
     } else if (standing->meta.message == WF_MESSAGE_STANDING_INDEXED) {

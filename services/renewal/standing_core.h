@@ -232,6 +232,8 @@ struct standing {
     struct standing_exception exceptions[STANDING_EXCEPTIONS_MAX];
 };
 
+enum { STANDING_FORMER_MAX = 608 }; /* an email address, sealed and in hexadecimal */
+
 struct standing_event {
     struct wf_event_meta meta;
     enum standing_kind kind;
@@ -261,6 +263,7 @@ struct standing_event {
     bool spares_changed;         /* IMPORT_WITHDRAWN */
     enum standing_change change; /* CHANGE_WITHDRAWN */
     char target[sizeof((struct wf_association *)0)->id]; /* TRANSFERRED: where to */
+    char former[STANDING_FORMER_MAX + 1]; /* ADDRESS_REPLACED: sealed; "": it bounced */
     struct standing_activity activity;
     struct standing_exception exception;
     /* Used to report a refusal.  The core does not read them. */
@@ -288,6 +291,7 @@ struct standing_event {
     X(EXTENDED, "renewal-extended")                                                                \
     X(RESTORED, "standing-restored")                                                               \
     X(LEAVE_ENDING, "leave-ending")                                                                \
+    X(FORMER, "address-changed")                                                                   \
     X(LINK, "renewal-link")
 enum standing_template {
 #define STANDING_X(symbol, name) STANDING_MAIL_##symbol,

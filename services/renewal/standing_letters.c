@@ -178,6 +178,11 @@ static void fill_transferred(struct letter *letter)
              target->contact.phone[0] != '\0' ? target->contact.phone : target->contact.email);
 }
 
+static void fill_former(struct letter *letter)
+{
+    put_text(letter, "sealed-address", letter->event->former);
+}
+
 /* ---- sending ---- */
 
 static void (*const fills[STANDING_MAIL_COUNT])(struct letter *letter) = {
@@ -198,6 +203,7 @@ static void (*const fills[STANDING_MAIL_COUNT])(struct letter *letter) = {
     [STANDING_MAIL_REINSTATED] = fill_active,
     [STANDING_MAIL_RESTORED] = fill_active,
     [STANDING_MAIL_TRANSFERRED] = fill_transferred,
+    [STANDING_MAIL_FORMER] = fill_former,
 };
 
 static void fill(struct letter *letter)

@@ -84,6 +84,15 @@ struct wf_verdict standing_send_link(struct standing_work *work)
     return wf_applied();
 }
 
+/* A bounce was about the former address, so it ends here.  An unreleased import sends no letter of any kind. */
+struct wf_verdict standing_tell_former(struct standing_work *work)
+{
+    if (work->event->former[0] != '\0' && work->after->bounced_at == 0)
+        (void)standing_mail_add(work, STANDING_MAIL_FORMER);
+    work->after->bounced_at = 0;
+    return wf_applied();
+}
+
 /* A new letter tries the address again, so an old bounce no longer says anything. */
 void standing_note_letters(struct standing_work *work)
 {

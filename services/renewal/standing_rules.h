@@ -212,6 +212,7 @@ struct wf_verdict standing_remind(struct standing_work *work);
 struct wf_verdict standing_send_reminder(struct standing_work *work);
 struct wf_verdict standing_withdraw_reminder(struct standing_work *work);
 struct wf_verdict standing_send_link(struct standing_work *work);
+struct wf_verdict standing_tell_former(struct standing_work *work);
 /* Keeps in the state what the step's letters mean for later ones. */
 void standing_note_letters(struct standing_work *work);
 

@@ -47,6 +47,20 @@ static int lay_aside(struct wf_worker *worker, struct wf_work *work, ProtobufCMe
     return 0;
 }
 
+/* The path carries the code of a denial, as it carries the field of an invalid act. */
+static int screen(struct wf_worker *worker, const struct wf_work *work, const uint8_t entropy[32],
+                  const ProtobufCMessage *message, char path[static WF_PATH_MAX],
+                  struct wf_error *error)
+{
+    const char *reason = "";
+    if (!worker->domain->screen || work->source != WF_WORK_ACT ||
+        !worker->domain->screen(worker->service, begin_event(worker, work, entropy), message,
+                                &reason, error))
+        return 0;
+    (void)g_strlcpy(path, reason, WF_PATH_MAX);
+    return -1;
+}
+
 int wf_event_keep(struct wf_worker *worker, struct wf_work *work, const uint8_t entropy[32],
                   struct wf_bytes *kept, char path[static WF_PATH_MAX], struct wf_error *error)
 {
@@ -59,7 +73,7 @@ int wf_event_keep(struct wf_worker *worker, struct wf_work *work, const uint8_t 
                                           work->payload, &worker->payload);
     if (!message)
         return wf_fail(error, WF_INVALID, "the payload is no %s message", work->type);
-    if (wf_validate(message, path, error))
+    if (wf_validate(message, path, error) || screen(worker, work, entropy, message, path, error))
         return -1;
     if (work->source == WF_WORK_ACT) {
         work->payload = *kept = wf_pool_pack(&worker->pool, message);

@@ -268,7 +268,7 @@ bool wf_step_turn_away(struct wf_worker *worker, struct wf_work *work, const cha
     else if (is_answered && error->code == WF_NOT_FOUND)
         wf_work_end(worker, work, WF_END_NOT_FOUND, "not-found", error->text);
     else if (is_answered && error->code == WF_DENIED)
-        wf_work_end(worker, work, WF_END_DENIED, "denied", error->text);
+        wf_work_end(worker, work, WF_END_DENIED, path[0] ? path : "denied", error->text);
     else
         return false;
     return true;

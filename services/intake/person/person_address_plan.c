@@ -32,6 +32,17 @@ static void send_letter(struct wf_plan *plan, const char *person, const char *as
     wf_plan_send(plan, WF_MESSAGE_MAIL_REQUESTED, effect, &mail.base);
 }
 
+/* After a bounce the standing gets no address, and only forgets that bounce. */
+static void pass_to_standing(struct wf_plan *plan, const char *person, const char *association,
+                             const struct person_state *before)
+{
+    Endorse__V1__AddressReplaced message = ENDORSE__V1__ADDRESS_REPLACED__INIT;
+    g_autofree char *standing = g_strconcat(association, "~", person, NULL);
+    char hex[SEALED_HEX] = "";
+    message.sealed_address = before->has_bounced ? hex : in_hex(&before->email, hex);
+    wf_plan_send(plan, WF_MESSAGE_ADDRESS_REPLACED, standing, &message.base);
+}
+
 static void end_listing_links(const struct intake *intake, const char *person,
                               const struct person_state *state, struct wf_plan *plan)
 {
@@ -52,7 +63,9 @@ void person_address_plan(const struct intake *intake, const struct person_state 
     const char *person = event->meta.self.id;
     if (effect->kind == PERSON_END_LISTING_LINKS)
         end_listing_links(intake, person, before, plan);
-    else if (effect->kind == PERSON_TELL_FORMER || !(before->has_bounced || before->unreleased[0]))
+    else if (effect->kind == PERSON_PASS_FORMER)
+        pass_to_standing(plan, person, effect->association, before);
+    else
         send_letter(plan, person,
                     effect->association[0] ? effect->association : intake->exam_office,
                     event->kind == PERSON_EVENT_SAID ? &event->is.said.email : &before->email);

@@ -3,16 +3,17 @@
 #include "intake_service.h"
 #include "person_codec.h"
 #include "person_directory.h"
+#include "person_numbers.h"
 #include "wf_people.h"
 #include "wf_views.h"
 
 #include <glib.h>
 #include <string.h>
 
-enum { NEAR_MAX = 10, DOUBLES_MAX = 20, MATCHES_MAX = 5, PROVIDERS_MAX = 50, NEW_ID_DIGITS = 20 };
+enum { NEAR_MAX = 10, DOUBLES_MAX = 20, MATCHES_MAX = 5, PROVIDERS_MAX = 50 };
 
 struct viewing {
-    const struct intake *intake;
+    struct intake *intake;
     const char *association;
     bool is_staff; /* or the gateway, which checks a person's link against their address */
     struct person_state *state; /* room to read one record */
@@ -250,31 +251,6 @@ static json_t *view_provider(void *viewing, const json_t *asked, struct wf_error
     return json_pack("{s:i s:s}", "count", count, "id", id);
 }
 
-/* The same row always gives the same ID, and no one without the key can tell whose it is. */
-static json_t *new_id(const struct viewing *viewing, const char *name, const char *email)
-{
-    char handle[WF_HANDLE_TEXT];
-    g_autofree char *text = g_strdup_printf("%s\n%s", name, email);
-    g_autofree char *folded = g_utf8_casefold(text, -1);
-    wf_people_handle(viewing->intake->person_key, viewing->association, folded, 0, 0, handle);
-    return json_sprintf("e-%.*s", NEW_ID_DIGITS, handle);
-}
-
-/* A number on the list that belongs to someone else is not used. */
-static bool may_use_id(const struct viewing *viewing, const json_t *row)
-{
-    const char *id = wf_view_text(row, "id");
-    const struct person_entry *holder = person_directory_get(viewing->intake, id);
-    bool has_email =
-        holder->email[0] && g_ascii_strcasecmp(holder->email, wf_view_text(row, "email")) == 0;
-    if (!wf_id_is_valid(id) || strlen(id) + 1 + strlen(viewing->association) > WF_ID_MAX)
-        return false;
-    if (own_entry(viewing, id))
-        return has_email || !holder->name[0] ||
-               wf_name_compare(wf_view_text(row, "name"), holder->name) != WF_NAME_OTHER;
-    return !holder->id[0] || (has_email && !holder->associations[0]);
-}
-
 static void add_matches(const struct viewing *viewing, json_t *matches, const GPtrArray *entries,
                         const char *name, const char *email)
 {
@@ -291,30 +267,33 @@ static void add_matches(const struct viewing *viewing, json_t *matches, const GP
     }
 }
 
-static json_t *match_json(const struct viewing *viewing, const json_t *row)
+static json_t *match_json(const struct viewing *viewing, const json_t *row, const char *id)
 {
     const char *name = wf_view_text(row, "name"), *email = wf_view_text(row, "email");
     g_autoptr(GPtrArray) addressed = find(viewing, viewing->association, email, WF_NAME_MATCHES);
     g_autoptr(GPtrArray) named = find(viewing, viewing->association, name, WF_NAME_MATCHES);
-    json_t *id = may_use_id(viewing, row) ? json_string(wf_view_text(row, "id"))
-                                          : new_id(viewing, name, email);
-    const struct person_entry *there = own_entry(viewing, json_string_value(id));
+    const struct person_entry *there = own_entry(viewing, id);
     json_t *matches = json_object();
     add_matches(viewing, matches, addressed, name, email);
     add_matches(viewing, matches, named, name, email);
-    return json_pack("{s:o s:b s:b s:o}", "id", id, "isThere", there != NULL, "isIncomplete",
+    return json_pack("{s:s s:b s:b s:o}", "id", id, "isThere", there != NULL, "isIncomplete",
                      there && (!there->name[0] || !there->email[0]), "matches", matches);
 }
 
 /* "match" {rows: [{id, name, email}]}: the ID that each row would get, and who has its name or address */
-static json_t *view_match(void *viewing, const json_t *asked, struct wf_error *error)
+static json_t *view_match(void *context, const json_t *asked, struct wf_error *error)
 {
+    const struct viewing *viewing = context;
     const json_t *rows = json_object_get(asked, "rows");
-    json_t *answers = json_array();
-    (void)error;
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        (void)json_array_append_new(answers, match_json(viewing, json_array_get(rows, i)));
-    return json_pack("{s:o}", "rows", answers);
+    json_auto_t *answers = json_array();
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        struct person_number number;
+        if (person_number_of(viewing->intake, viewing->association, row, &number, error))
+            return NULL;
+        (void)json_array_append_new(answers, match_json(viewing, row, number.id));
+    }
+    return json_pack("{s:O}", "rows", answers);
 }
 
 int person_views_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,

@@ -54,7 +54,7 @@ static int add_if_theirs(const struct intake *intake, char *account, const char 
                      state.links_today < LINKS_BY_ADDRESS;
     found.accounts = &account;
     found.n_accounts = 1;
-    if (has_links && g_ascii_strcasecmp(card.email, email) == 0)
+    if (has_links && g_ascii_strcasecmp(card.sign_in, email) == 0)
         wf_pack(&found.base, reply); /* concatenated messages parse as one */
     explicit_bzero(&card, sizeof card);
     return 0;

@@ -48,7 +48,8 @@ static void team_close(struct team *team)
 static bool is_granted_to(const struct team *team, size_t i, const struct wf_person_card *person)
 {
     return strcmp(grant_text(team, i, "person"), person->id) == 0 ||
-           (person->email[0] && g_ascii_strcasecmp(team->cards[i].email, person->email) == 0);
+           (person->email[0] && g_ascii_strcasecmp(team->cards[i].email, person->email) == 0) ||
+           (person->sign_in[0] && g_ascii_strcasecmp(team->cards[i].email, person->sign_in) == 0);
 }
 
 static void add_roles(struct conflict_set *set, const struct team *team, const char *account)

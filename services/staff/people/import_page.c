@@ -148,7 +148,7 @@ static const char *row_reading(struct staff_page *page, const struct import_row 
         {"hours", wf_hundredths(row->hundredths, TEXT_HOUR, TEXT_HOURS)});
 }
 
-static void show_trial(struct staff_page *page, const struct trial *trial, json_t *model)
+static void show_trial(struct staff_page *page, struct trial *trial, json_t *model)
 {
     bool is_imported = people_is(model, "is_imported");
     const char *const labels[] = {is_imported ? TEXT_SHARE_IN : TEXT_SHARE_READY,
@@ -161,10 +161,12 @@ static void show_trial(struct staff_page *page, const struct trial *trial, json_
             unclear++;
             continue;
         }
+        const char *note = row->is_known ? "" : import_number_note(&trial->list, row);
         without_email += !row->is_left_out && !row->is_known && !row->email[0];
         (void)json_array_append_new(
             row->is_left_out ? out : ready,
-            json_pack("{s:i s:s s:s s:b}", "row", (int)row->number, "name", row->name, "text",
+            json_pack("{s:i s:s s:s* s:s s:b}", "row", (int)row->number, "name", row->name, "note",
+                      note[0] ? note : NULL, "text",
                       row->is_left_out ? row->why : row_reading(page, row, trial->answers.kind),
                       "is_leftover", strcmp(row->why, TEXT_OUT_HERE) != 0));
     }

@@ -273,6 +273,7 @@ static void read_own(struct reading *reading, char *word)
     case STANDING_ON_REMINDER_WITHDRAWN:
     case STANDING_ON_EXTENSION_WITHDRAWN:
     case STANDING_ON_LINK_WANTED:
+    case STANDING_ON_ADDRESS_REPLACED:
     case STANDING_ON_SANCTION_ASKED:
     case STANDING_EVENT_COUNT:
         ck_abort_msg("unknown word '%s'", word);
@@ -318,6 +319,7 @@ static const struct {
              {"no-remind", STANDING_ON_REMINDER_WITHDRAWN},
              {"no-extend", STANDING_ON_EXTENSION_WITHDRAWN},
              {"link", STANDING_ON_LINK_WANTED},
+             {"readdress", STANDING_ON_ADDRESS_REPLACED},
              {"accept", STANDING_ON_SIGNATURE_DECIDED},
              {"index", STANDING_ON_INDEXED},
              {"ask", STANDING_ON_SANCTION_ASKED},
@@ -338,6 +340,8 @@ static struct standing_event read_event(const char *text, const char *today)
     split(text, &words);
     struct standing_event event = event_of(kind_of(words.at[0]), today);
     struct reading reading = {.words = &words, .next = 1, .event = &event};
+    if (event.kind == STANDING_ON_ADDRESS_REPLACED)
+        strcpy(event.former, "5ea1ed");
     while (reading.next < words.count) {
         char *word = words.at[reading.next++];
         int category = find(categories, WF_CATEGORIES, word);

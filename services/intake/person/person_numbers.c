@@ -1,0 +1,151 @@
+#include "person_numbers.h"
+
+#include "person_codec.h"
+#include "person_directory.h"
+#include "portal_admit.h"
+#include "portal_prefix.h"
+#include "wf_people.h"
+#include "wf_views.h"
+
+#include <glib.h>
+#include <string.h>
+
+enum { NEW_ID_DIGITS = 20 };
+
+struct listed {
+    const struct intake *intake;
+    const struct portal_cards *cards;
+    const char *association, *name, *email;
+};
+
+static bool is_own(const struct listed *row, const char *id)
+{
+    return person_entry_is_at(person_directory_get(row->intake, id), row->association);
+}
+
+static bool has_address(const struct listed *row, const char *id)
+{
+    const char *email = person_directory_get(row->intake, id)->email;
+    return email[0] && g_ascii_strcasecmp(email, row->email) == 0;
+}
+
+static bool may_be(const struct listed *row, const char *id)
+{
+    const char *name = person_directory_get(row->intake, id)->name;
+    return has_address(row, id) || !name[0] || wf_name_compare(row->name, name) != WF_NAME_OTHER;
+}
+
+/* ---- a record that is not on the association's lists ---- */
+
+static bool is_named_only_here(const struct listed *row, const struct person_state *state)
+{
+    for (int32_t i = 0; i < state->link_count; i++) {
+        const struct person_link *link = &state->links[i];
+        if (link->role == LINKED_SUPERVISED ? !is_own(row, link->application)
+                                            : strcmp(link->association, row->association) != 0)
+            return false;
+    }
+    return true;
+}
+
+/* The import is then refused, and does not bring them back under another ID. */
+static bool was_own(const struct listed *row, const struct person_state *state)
+{
+    for (int32_t i = 0; i < state->portal_count; i++) {
+        if (strcmp(state->portals[i].association, row->association) == 0)
+            return true;
+    }
+    return false;
+}
+
+static bool is_usable(const struct listed *row, const char *id, const struct person_state *state)
+{
+    const struct portal_card *owner = portal_prefix_owner(row->cards, id);
+    const struct portal_card *keeper = portal_cards_of_actor(row->cards, state->keeper);
+    if (state->state == PERSON_ERASED)
+        return was_own(row, state);
+    if (state->state == PERSON_JOINED)
+        return is_own(row, state->joined) && may_be(row, id);
+    if ((owner && !portal_card_allows_association(owner, row->association)) ||
+        state->portal_count + state->standing_count + state->membership_count > 0)
+        return false;
+    if (state->keeper[0])
+        return keeper && portal_card_allows_association(keeper, row->association) &&
+               may_be(row, id);
+    return has_address(row, id) || (is_named_only_here(row, state) && may_be(row, id));
+}
+
+static int may_use(const struct listed *row, const char *id, bool *may, struct wf_error *error)
+{
+    *may = wf_id_is_valid(id) && strlen(id) + 1 + strlen(row->association) <= WF_ID_MAX;
+    if (!*may || is_own(row, id)) {
+        *may = *may && may_be(row, id);
+        return 0;
+    }
+    struct wf_load load = {.kind = "person", .id = id};
+    g_autofree struct person_state *state = g_new0(struct person_state, 1);
+    int result = wf_store_load(wf_worker_store(row->intake->worker), &load, 1, error);
+    *may = !result && !person_read(&load.fields, state, &(struct wf_error){0}) &&
+           is_usable(row, id, state);
+    wf_fields_fini(&load.fields);
+    return result;
+}
+
+/* ---- IDs of our own making ---- */
+
+/* The same text always gives the same ID at one association, and no one without the key can tell whose it is. */
+static void make_id(const struct listed *row, const char *text, char id[static WF_ID_MAX + 1])
+{
+    char handle[WF_HANDLE_TEXT];
+    wf_people_handle(row->intake->person_key, row->association, text, 0, 0, handle);
+    (void)g_snprintf(id, WF_ID_MAX + 1, "e-%.*s", NEW_ID_DIGITS, handle);
+}
+
+/* If the number is taken, an ID made from it lets the association's later lists find the same record. */
+int person_number_of(struct intake *intake, const char *association, const json_t *row,
+                     struct person_number *number, struct wf_error *error)
+{
+    const char *given = wf_view_text(row, "id");
+    struct listed listed = {intake, portal_cards_now(intake, error), association,
+                            wf_view_text(row, "name"), wf_view_text(row, "email")};
+    g_autofree char *text = g_strdup_printf("%s\n%s", listed.name, listed.email);
+    g_autofree char *folded = g_utf8_casefold(text, -1);
+    char by_name[WF_ID_MAX + 1], by_number[WF_ID_MAX + 1];
+    make_id(&listed, folded, by_name);
+    make_id(&listed, given, by_number);
+    const char *const candidates[] = {is_own(&listed, by_number) ? by_number : "", given,
+                                      is_own(&listed, by_name) ? by_name : by_number};
+    number->is_of_number = false;
+    if (!listed.cards)
+        return -1;
+    for (size_t i = 0; given[0] && i < G_N_ELEMENTS(candidates); i++) {
+        if (may_use(&listed, candidates[i], &number->is_of_number, error))
+            return -1;
+        if (number->is_of_number) {
+            (void)g_strlcpy(number->id, candidates[i], sizeof number->id);
+            return 0;
+        }
+    }
+    memcpy(number->id, by_name, sizeof number->id);
+    return 0;
+}
+
+int person_numbers_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                          const char *id, const void *state, struct wf_buffer *reply,
+                          struct wf_error *error)
+{
+    const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
+    json_auto_t *asked = json_loads(question->json, 0, NULL), *ids = json_array();
+    const json_t *rows = json_object_get(asked, "rows");
+    (void)worker, (void)id, (void)state;
+    if (person_directory_refresh(service, error))
+        return -1;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        struct person_number number;
+        if (person_number_of(service, question->association, json_array_get(rows, i), &number,
+                             error))
+            return -1;
+        (void)json_array_append_new(ids, json_string(number.is_of_number ? number.id : ""));
+    }
+    return wf_view_reply(json_pack("{s:O}", "ids", ids), reply, error);
+}

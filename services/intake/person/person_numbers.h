@@ -1,0 +1,24 @@
+/* person_numbers.h - the ID that a row of an association's list gets, in the workspace and in the terminal.  The
+ * number on a list is the association's own, so it never leads to someone else's record.  SPEC 3.9. */
+#ifndef PERSON_NUMBERS_H
+#define PERSON_NUMBERS_H
+
+#include "intake_service.h"
+
+#include <jansson.h>
+
+struct person_number {
+    char id[WF_ID_MAX + 1];
+    bool
+        is_of_number; /* the number itself or an ID made from it; otherwise made from name and address */
+};
+
+/* `row` is {id, name, email}.  The directory must be fresh (person_directory.h). */
+int person_number_of(struct intake *intake, const char *association, const json_t *row,
+                     struct person_number *number, struct wf_error *error) WF_MUST_CHECK;
+/* Answers endorsectl's {rows} with {ids}, in which "" stands for a row whose number gives no ID. */
+int person_numbers_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                          const char *id, const void *state, struct wf_buffer *reply,
+                          struct wf_error *error);
+
+#endif

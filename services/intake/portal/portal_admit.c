@@ -1,0 +1,159 @@
+#include "portal_admit.h"
+
+#include "application_core.h"
+#include "intake_machines.h"
+#include "intake_service.h"
+#include "person_belonging_core.h"
+#include "person_plan.h"
+#include "portal_prefix.h"
+#include "wf_clock.h"
+#include "wf_config.h"
+#include "wf_current.h"
+#include "wf_say.h"
+#include "wf_staff.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+#include <glib.h>
+#include <string.h>
+
+#include "portal_admit_texts.def"
+
+#define OTHER_INSTANCES_LOOK (1 * WF_SECOND)
+
+const struct portal_cards *portal_cards_now(struct intake *intake, struct wf_error *error)
+{
+    if (intake->served_until == WF_NEVER)
+        return &intake->served;
+    struct wf_clock *clock = wf_worker_clock(intake->worker);
+    wf_time now = clock->monotonic(clock);
+    if (now < intake->served_until)
+        return &intake->served;
+    if (portal_cards_refresh(&intake->served, wf_worker_store(intake->worker), error))
+        return NULL;
+    bool is_alone = wf_config_instances(wf_worker_config(intake->worker), WF_INTAKE) == 1;
+    intake->served_until = is_alone ? WF_NEVER : now + OTHER_INSTANCES_LOOK;
+    return &intake->served;
+}
+
+struct act {
+    struct wf_worker *worker;
+    const struct portal_cards *cards;
+    const struct portal_card *sender; /* NULL unless a portal acts */
+    const char *association;          /* for which staff or an import act, or "" */
+    const char **reason;
+};
+
+/* ---- whether an ID is new ---- */
+
+/* Being named by an application makes a record, but does not make it anyone's. */
+static int is_new_person(const struct act *act, const char *id, bool must_be_owned, bool *is,
+                         struct wf_error *error)
+{
+    g_autofree struct person_state *person = g_new0(struct person_state, 1);
+    if (wf_current_read(act->worker, &person_machine, id, person, error))
+        return -1;
+    *is = person->state == PERSON_NONE ||
+          (must_be_owned && person->state == PERSON_KNOWN && person_is_unclaimed(person));
+    return 0;
+}
+
+static int is_new_application(const struct act *act, const char *id, bool *is,
+                              struct wf_error *error)
+{
+    g_autofree struct application_state *application = g_new0(struct application_state, 1);
+    if (wf_current_read(act->worker, &application_machine, id, application, error))
+        return -1;
+    *is = !application->registration.person[0];
+    return 0;
+}
+
+/* ---- one ID ---- */
+
+/* The forms that the workspace and imports give to random IDs, which can clash with no one's. */
+static bool is_made_here(const char *id)
+{
+    return g_regex_match_simple("^(e-[0-9a-f]{20}|P-[0-9a-f]{12}|[0-9]{4}-[0-9a-f]{8})$", id, 0, 0);
+}
+
+static bool is_reserved_for_other(const struct act *act, const char *id)
+{
+    const struct portal_card *owner = portal_prefix_owner(act->cards, id);
+    if (!owner || owner == act->sender)
+        return false;
+    return act->sender ||
+           !(portal_card_allows_association(owner, act->association) || is_made_here(id));
+}
+
+/* An ID that keeps to the prefixes costs no round trip. */
+static int admit_id(const struct act *act, const char *kind, const char *id, bool is_subject,
+                    struct wf_error *error)
+{
+    bool is_reserved = is_reserved_for_other(act, id);
+    bool is_outside = act->sender && !g_str_has_prefix(id, act->sender->id_prefix);
+    bool is_person = strcmp(kind, "person") == 0, is = false;
+    if (!is_reserved && !is_outside)
+        return 0;
+    if (is_person ? is_new_person(act, id, is_reserved && is_subject, &is, error)
+                  : is_new_application(act, id, &is, error))
+        return error->code == WF_BROKEN ? 0 : -1; /* a damaged record is not new */
+    if (!is)
+        return 0;
+    struct wf_buffer text = {0};
+    wf_say(&text, is_outside ? TEXT_OUTSIDE : TEXT_RESERVED, {"id", id},
+           {"prefix",
+            is_outside ? act->sender->id_prefix : portal_prefix_owner(act->cards, id)->id_prefix});
+    *act->reason = is_outside ? "id-outside-prefix" : "id-reserved";
+    (void)wf_fail(error, WF_DENIED, "%s", wf_buffer_string(&text));
+    wf_buffer_fini(&text);
+    return -1;
+}
+
+static int admit_named(const struct act *act, const ProtobufCMessage *payload,
+                       struct wf_error *error)
+{
+    static const char *const people[] = {"person_id",   "advisor_id",      "supervisor_id",
+                                         "provider_id", "rater_id",        "new_rater_id",
+                                         "reviewer_id", "other_person_id", NULL};
+    for (unsigned i = 0; i < payload->descriptor->n_fields; i++) {
+        const ProtobufCFieldDescriptor *field = &payload->descriptor->fields[i];
+        if (field->type != PROTOBUF_C_TYPE_STRING || !g_strv_contains(people, field->name))
+            continue;
+        const char *id = *(char *const *)((const char *)payload + field->offset);
+        if (id[0] && !wf_is_staff_account(id) && admit_id(act, "person", id, false, error))
+            return -1;
+    }
+    return 0;
+}
+
+/* ---- one act ---- */
+
+int portal_admit(void *service, const struct wf_event_meta *meta, const ProtobufCMessage *payload,
+                 const char **reason, struct wf_error *error)
+{
+    struct intake *intake = service;
+    char place[STAFF_PLACE_MAX + 1];
+    if (meta->message == WF_MESSAGE_PORTAL_PUT || meta->message == WF_MESSAGE_PORTAL_SET)
+        return portal_prefix_admit(intake, meta, payload, reason, error);
+    if (!meta->actor[0] ||
+        (strcmp(meta->self.kind, "person") != 0 && strcmp(meta->self.kind, "application") != 0))
+        return 0;
+    struct act act = {.worker = intake->worker,
+                      .cards = portal_cards_now(intake, error),
+                      .association = wf_staff_association(meta->actor, place),
+                      .reason = reason};
+    if (!act.cards)
+        return -1;
+    act.sender = portal_cards_of_actor(act.cards, meta->actor);
+    if (payload->descriptor == &endorse__v1__import_claimed__descriptor)
+        act.association = ((const Endorse__V1__ImportClaimed *)payload)->association;
+    if (meta->message == WF_MESSAGE_EXAM_READER_ENROLLED && act.sender &&
+        act.sender->bars_readers) {
+        *reason = "readers-not-allowed";
+        return wf_fail(error, WF_DENIED, "%s", TEXT_NO_READERS);
+    }
+    return admit_id(&act, meta->self.kind, meta->self.id, true, error) ||
+                   admit_named(&act, payload, error)
+               ? -1
+               : 0;
+}
