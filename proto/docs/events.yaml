@@ -246,7 +246,7 @@ groups:
       brings: *renewing
       example: {association: MassAIMH, paymentId: payment-2, kind: FEE_RENEWAL, amountMinor: 4000, currency: USD, paidOn: 2026-11-02}
     renewal.ethics.attested:
-      does: Records the signature on the Code of Ethics for this renewal.
+      does: Records the signature on the Code of Ethics for this renewal. A version that we do not know waits for the coordinator, and the outcome `ethics-version` names those that count.
       brings: *renewing
       example: {association: MassAIMH, version: "2024", signedOn: 2026-11-02}
     renewal.no-sanction.attested:

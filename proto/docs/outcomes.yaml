@@ -90,12 +90,13 @@ groups:
       does: A renewal form was judged.
       members: state received|accepted Whether the renewal still waits for something, or is complete.
     renewal.audit.changed:
-      does: A renewal was drawn for an audit, or its audit has a new state.
+      does: An audit of a renewal was opened, or its audit has a new state.
       members: |
         state asked|satisfied|failed|next-renewal The state of the audit.
         until date|null The last day to record its result.
         seed  string    The random number of the draw, in hexadecimal.
         draw  integer   The seed modulo 100. Below the association's percentage, the renewal is audited.
+        cause? hours-short The form attested the hours, but those entered fall short. Such a renewal is audited whatever the draw.
     person.erased: {does: The person's data is erased.}
   Webhooks:
     webhook.stopped:
@@ -226,6 +227,7 @@ shapes:
     text     string The cause as a sentence.
     rule?    string The key in the association's rules.
     edition? string The edition of the rules.
+    countedHundredths? integer Of hours that are `divided` between two renewal periods, the part that counts for this one.
   ReviewDecision: |
     reviewerId string   The reviewer's person ID.
     decision   Decision What they decided.

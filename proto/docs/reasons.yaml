@@ -106,6 +106,7 @@ Renewals and standings:
     change-unknown: &person "[Read the person](/docs/requests#getPerson) to see what we have."
     emeritus-not-offered: &archive To leave the registry, send `standing.category.archived`.
     erased: *anew
+    ethics-version: Send the signature again with a version that counts, or wait for the coordinator.
     form-unknown: *person
     import-unknown: Check `importId`.
     leave-not-offered: *archive

@@ -250,7 +250,7 @@ groups:
         name?     string   Words of a name, in any case.
         category? Category Only this category.
         line?     AgeLine  Only this age range.
-        status?   string   `active` or `inactive`, if the association shows both.
+        status?   string   `active` if not given. `inactive` or `all` if the association has an inactive registry.
         page?     integer  The page, counted from 1.
         limit?    integer  The size of a page.
       <<: *cached
@@ -669,7 +669,7 @@ shapes:
     abbreviation string  Its short name.
     ageLine     AgeLine  The age range.
     status      string   `active` or `inactive`.
-    since?      date     The day this status began.
+    since?      date     The day it became active. An inactive entry has no dates.
     renewalDue? date     The last day through which it is held. Absent for everyone while anyone on this registry is in the grace period.
     place?      string   The town or region, if the association and the person agree to show it.
     number?     string   The credential number, if they agree to show it.
