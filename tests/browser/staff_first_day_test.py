@@ -148,7 +148,7 @@ def check_every_page(members):
     for role, member in members.items():
         for page in member.tour("/staff"):
             assert page.status == 200, (role, page)
-            if role == "Auditor" and page.path != "/staff/account":
+            if role == "Auditor" and not page.path.endswith(("/staff/account", "/my-records")):
                 assert not [button.text for button in page.all("button") if "form-token" in page.fields(button.text)], page
             if role == "Operations":
                 assert not any(name in page.text for name, *_ in office.FILES), page

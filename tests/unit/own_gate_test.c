@@ -171,7 +171,9 @@ START_TEST(every_message_about_a_case_is_refused_to_its_owner_alone)
         expect(STAFF_OWN_CASE, (struct asked){message, HERE(OWNER), own, NULL, false});
         expect(STAFF_OWN_CASE,
                (struct asked){message, "staff/VAIMH/" OWNER, own, NULL, can_be_dry});
-        expect("admitted", (struct asked){message, HERE(OWNER), other, NULL, can_be_dry});
+        expect(wf_message_row(message)->to == WF_REFERENCE ? "denied"
+                                                           : "admitted", /* no such file */
+               (struct asked){message, HERE(OWNER), other, NULL, can_be_dry});
         expect("admitted", (struct asked){message, HERE(COLLEAGUE), own, NULL, can_be_dry});
         expect("admitted", (struct asked){message, HERE(STAND_IN), own, NULL, can_be_dry});
         expect(names_rater ? "admitted" : "denied",
@@ -198,6 +200,29 @@ START_TEST(a_case_that_is_named_inside_a_message_counts_too)
         expect(STAFF_OWN_CASE, all[i]);
         all[i].actor = HERE(COLLEAGUE);
         expect("admitted", all[i]);
+    }
+}
+END_TEST
+
+/* Reference and renewal know nothing of roles. */
+START_TEST(only_those_who_work_on_a_case_are_passed_on)
+{
+    static const struct {
+        const char *actor, *place;
+        unsigned role;
+        const char *said;
+    } rows[] = {{"staff/VAIMH/" SAM, "VAIMH", STAFF_COORDINATOR, "denied"},
+                {HERE(SAM), "MassAIMH", STAFF_REVIEWER, "denied"},
+                {"staff/ops/" SAM, "ops", STAFF_OPERATIONS, "denied"},
+                {HERE(SAM), "ops", STAFF_AUDITOR, "admitted"}};
+    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *giver = g_strconcat("staff/", rows[i].place, "/" COLLEAGUE, NULL);
+        ck_assert_str_eq(grant(giver, SAM, rows[i].place, rows[i].role, ""), "admitted");
+        for (enum wf_message message = 1; message < WF_MESSAGE_COUNT; message++) {
+            g_autofree char *to = address_of(message, "A-1", applicant);
+            if (to && wf_message_row(message)->to != WF_INTAKE)
+                expect(rows[i].said, (struct asked){message, rows[i].actor, to, NULL, false});
+        }
     }
 }
 END_TEST
@@ -251,6 +276,7 @@ int main(void)
     tcase_set_timeout(tests, 60);
     tcase_add_test(tests, every_message_about_a_case_is_refused_to_its_owner_alone);
     tcase_add_test(tests, a_case_that_is_named_inside_a_message_counts_too);
+    tcase_add_test(tests, only_those_who_work_on_a_case_are_passed_on);
     tcase_add_test(tests, operations_opens_no_way_to_files);
     tcase_add_test(tests, the_workspace_cannot_go_around_intake);
     suite_add_tcase(suite, tests);

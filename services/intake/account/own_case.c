@@ -2,6 +2,7 @@
 #include "own_case.h"
 
 #include "application_codec.h"
+#include "application_judge.h"
 #include "person_directory.h"
 
 enum {
@@ -144,18 +145,26 @@ enum own_kind own_person(const struct own *own, const char *person)
                                                                                  : OWN_OTHER;
 }
 
-static int judge_application(const struct own *own, const char *id, enum own_kind *kind,
-                             struct wf_error *error)
+/* The state stays empty if there is no such application. */
+static int load_application(const struct own *own, const char *id, struct application_state *state,
+                            struct wf_error *error)
 {
     struct wf_load load = {.kind = "application", .id = id};
-    g_autofree struct application_state *state = g_new0(struct application_state, 1);
     int result = wf_store_load(wf_worker_store(own->intake->worker), &load, 1, error);
     if (result == 0 && load.fields.count)
         result = application_read(&load.fields, state, error);
-    if (result == 0)
-        *kind = own_person(own, state->registration.person);
     wf_fields_fini(&load.fields);
     return result;
+}
+
+static int judge_application(const struct own *own, const char *id, enum own_kind *kind,
+                             struct wf_error *error)
+{
+    g_autofree struct application_state *state = g_new0(struct application_state, 1);
+    if (load_application(own, id, state, error))
+        return -1;
+    *kind = own_person(own, state->registration.person);
+    return 0;
 }
 
 int own_subject(const struct own *own, const char *subject, enum own_kind *kind,
@@ -168,6 +177,42 @@ int own_subject(const struct own *own, const char *subject, enum own_kind *kind,
     return g_str_has_prefix(subject, "application/") && wf_id_is_valid(id)
                ? judge_application(own, id, kind, error)
                : 0;
+}
+
+static bool reviews(const struct own *own, const struct application_state *state)
+{
+    const struct account_state *account = &own->member->state;
+    const char *reviewer = "";
+    for (int32_t i = 0; i < account->grant_count; i++) {
+        const struct account_grant *grant = &account->grants[i];
+        if (grant->role == STAFF_REVIEWER && strcmp(grant->association, own->place) == 0)
+            reviewer = grant->person[0] ? grant->person : own->member->card.id;
+    }
+    for (int32_t i = 0; i < state->reviewer_count; i++) {
+        if (!state->reviewers[i].withdrawn && strcmp(state->reviewers[i].id, reviewer) == 0)
+            return application_is_with_reviewers(state->state);
+    }
+    return false;
+}
+
+int own_works_on(const struct own *own, const struct wf_address *to, bool *does,
+                 struct wf_error *error)
+{
+    const struct account_state *account = &own->member->state;
+    bool sees_all = account_roles_at(account, own->place) &
+                        (STAFF_COORDINATOR | STAFF_STAND_IN | STAFF_AUDITOR) ||
+                    account_roles_at(account, STAFF_OPS) & STAFF_AUDITOR;
+    if (to->service == WF_RENEWAL) {
+        g_autofree char *prefix = g_strconcat(own->place, "~", NULL);
+        *does = sees_all && g_str_has_prefix(to->id, prefix);
+        return 0;
+    }
+    g_autofree struct application_state *state = g_new0(struct application_state, 1);
+    int result = load_application(own, to->id, state, error);
+    *does = result == 0 && own->place[0] &&
+            strcmp(state->registration.association, own->place) == 0 &&
+            (sees_all || reviews(own, state));
+    return result;
 }
 
 bool own_has_colleague(const struct own *own)

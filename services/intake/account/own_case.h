@@ -35,6 +35,9 @@ enum own_kind own_person(const struct own *own, const char *person);
 /* Of "person/N" or "application/N"; anything else is OWN_OTHER. */
 int own_subject(const struct own *own, const char *subject, enum own_kind *kind,
                 struct wf_error *error) WF_MUST_CHECK;
+/* Whether the member works on the ratings or the standing at this address, whose owners know nothing of roles. */
+int own_works_on(const struct own *own, const struct wf_address *to, bool *does,
+                 struct wf_error *error) WF_MUST_CHECK;
 /* True if someone else here can handle the member's own case. */
 bool own_has_colleague(const struct own *own);
 

@@ -153,6 +153,15 @@ static int judge(const struct own *own, struct wf_staff_request *request, const 
                                                                   : 0;
 }
 
+static int judge_passing_on(const struct own *own, const struct wf_address *to,
+                            struct wf_error *error)
+{
+    bool works_on = false;
+    if (own_works_on(own, to, &works_on, error))
+        return -1;
+    return works_on ? 0 : refuse(error, TEXT_OWN_NOT_THEIRS);
+}
+
 static bool has_other_coordinator(const struct own *own, const char *association,
                                   const char *account)
 {
@@ -217,6 +226,8 @@ int own_admit(void *service, struct wf_staff_request *request, struct wf_error *
                           wf_staff_association(request->actor, place), error);
     if (result == 0)
         result = judge(&own, request, arguments, error);
+    if (result == 0 && request->to.service != WF_INTAKE)
+        result = judge_passing_on(&own, &request->to, error);
     if (result == 0 && request->message == WF_MESSAGE_ACCOUNT_ACT)
         result = judge_account_act(&own, request, error);
     own_close(&own);
