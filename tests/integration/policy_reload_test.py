@@ -90,7 +90,7 @@ def main():
 
         # A mistake: nothing stops, the old rules stay, and the place of the mistake is told wherever one looks.
         edit(rules, "CoAIMH.conf", "shows_inactive = false", "shows_inactive = perhaps")
-        os.kill(system.pid("intake.0"), signal.SIGHUP)
+        os.kill(system.running_pid("intake.0"), signal.SIGHUP)
         wait_until("intake tells of it", lambda: rules_of(system)["intake.0"]["error"])
         told = rules_of(system)["intake.0"]
         assert told["error"].startswith("CoAIMH.conf:6: shows_inactive:"), told
@@ -117,7 +117,7 @@ def main():
 
         # Programs that read at different times differ, and that is told too.
         edit(rules, "CoAIMH.conf", "shows_inactive = true", "shows_inactive = false")
-        os.kill(system.pid("renewal.0"), signal.SIGHUP)
+        os.kill(system.running_pid("renewal.0"), signal.SIGHUP)
         wait_until("renewal has others", lambda: rules_of(system)["renewal.0"]["digest"] in digests)
         assert "differ" in system.doors.ctl("status", may_fail=True)["rules"]
         wait_until("/ops shows that", lambda: b"decide by different rules" in fetch(system.http + "/ops").body)

@@ -77,7 +77,7 @@ def check_stalled(system, portal, zmq):
     publisher = Publisher(system, "stall")
     publisher.start()
     wait_until("traffic", lambda: len(publisher.receipts) > 20)
-    redis = system.pid("redis")
+    redis = system.running_pid("redis")
     os.kill(redis, signal.SIGSTOP)
     try:
         wait_until("the HTTP door says 503", lambda: publisher.busy, seconds=40)
@@ -149,7 +149,7 @@ def check_full(system, portal, zmq):
     assert other.post(registration("full-0", "full")).status == 202
     system.wait_quiet()
     # Accepted work that has still to run when the memory is gone: reference stands still meanwhile.
-    reference = system.pid("reference.0")
+    reference = system.running_pid("reference.0")
     os.kill(reference, signal.SIGSTOP)
     try:
         named = cloud_event("full-1", "application.rater.named", "application/full", raterId="full-R",

@@ -65,7 +65,7 @@ def a_sanction_overtakes_an_approval(house, robin):
     case = house.submitted("Remy Instance")
     approve(robin, case)
     house.pass_time("29m")
-    renewal = house.system.pid("renewal.0")
+    renewal = house.system.running_pid("renewal.0")
     assert renewal > 1, "renewal is not running, and a signal to -1 would reach every process"
     os.kill(renewal, signal.SIGSTOP)
     try:

@@ -40,7 +40,7 @@ def over(system, condition, seconds=60):
 
 def check_hung(system):
     """A program whose loop does not turn is named, then restarted, and that is told for a day."""
-    pid = system.pid("renewal.0")
+    pid = system.running_pid("renewal.0")
     os.kill(pid, signal.SIGSTOP)
     try:
         named(system, "program-silent", 1, "renewal.0")
@@ -56,7 +56,7 @@ def check_hung(system):
 
 
 def check_store_away(system):
-    redis = system.pid("redis")
+    redis = system.running_pid("redis")
     os.kill(redis, signal.SIGSTOP)
     try:
         named(system, "store-away", 1, seconds=MOST + 5)  # busy machines: the programs wait 5 s for an answer

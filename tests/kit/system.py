@@ -142,6 +142,12 @@ class System:
                               capture_output=True, text=True, check=False)
         return int(done.stdout.strip() or "-1")
 
+    def running_pid(self, service):
+        """For a signal: `pid` gives -1 for a program that is down, and a signal to -1 reaches every process."""
+        pid = self.pid(service)
+        assert pid > 0, f"{service} is not running"
+        return pid
+
     def kill(self, service):
         """kill -9 of one program; False if it was not running at that moment."""
         pid = self.pid(service)
