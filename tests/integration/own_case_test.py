@@ -3,10 +3,11 @@ own_gate_test.c tries every message; here are the pages and commands around them
 import csv
 import io
 import socket
+import types
 
 from files_house import MASS, VIRGINIA, files_house
 from portals import cloud_event
-from renewal_office import HEADINGS, as_csv, sees
+from renewal_office import ASSOCIATION, HEADINGS, as_csv, email_of, open_office, sees
 from workspace import Member
 
 BASE, OTHER = f"/staff/{MASS}", f"/staff/{VIRGINIA}"
@@ -119,6 +120,8 @@ def an_endorsement_is_a_case_too(house, robin):
     sees(erin.get(f"{BASE}/renewals/waive?person={double}&person={blake}"), OWN)
     sees(erin.post(f"{BASE}/renewals/waive", person=[double, blake], reason="Hardship"), OWN)
     assert "Hardship" not in robin.get(f"{BASE}/people/{double}").text
+    robin.post(f"{BASE}/renewals/waive", person=[double, blake], reason="Both are Slowpokes")
+    assert "Slowpokes" in str(record(robin)) and "Slowpokes" not in str(record(erin))
 
 
 def a_reviewer_with_a_raters_name(house, robin, others):
@@ -177,19 +180,44 @@ def an_account_is_erased(house, robin):
     sees(erase[gone].submit("Erase the account", reason="They asked"), "We will erase")
     ctl("staff", "erase", twice.email, "--reason", "They asked")
     before = record(robin)
-    assert all(word in str(before) for word in ("Zephyrine Gone", "Zephyrine Twice"))
+    words = ("Zephyrine Gone", "Zephyrine Twice", "Oddstead")
+    assert all(word in str(before) for word in words)
     house.pass_time()
     assert not house.system.redis("KEYS", f"*:s:account:{gone.account}") and house.system.redis("KEYS", f"*:s:account:{kept.account}")
     back = house.workspace.add("auditor", MASS, name="Newly Hired", email=gone.email)
     sees(back.get("/staff/account"), "Newly Hired")
     after = record(robin)
-    assert not any(word in str(after) + robin.get(f"{BASE}/staff").text for word in ("Zephyrine Gone", "Zephyrine Twice"))
+    assert not any(word in str(after) + robin.get(f"{BASE}/staff").text for word in words)
     assert ("An erased account", f"Looked at {BASE}/figures") in deeds(robin) and "Zephyrine Kept" in str(after)
     assert [row["Did what"] for row in after[-len(before):]] == [row["Did what"] for row in before]
     assert "not whole" not in robin.get(f"{BASE}/record").text
 
 
+def a_sole_coordinator_renews_like_anyone(office):
+    name = "Avery Instance"
+    office.endorse(office.row(name))
+    path = office.person(name).path
+    office.person(name).follow("Send a renewal link").submit("Send the link")
+    office.get("/my-records").submit("This record is mine", record=email_of(name))
+    sees(office.robin.post(f"{path}/link"), OWN, status=403)
+    page = Member(types.SimpleNamespace(port=office.system.port)).get(office.link(name))
+    days = {"from": f"{office.year}-02-01", "until": f"{office.year}-09-01"}
+    for topic, amount in ("Training", "14"), ("diversity", "1"):
+        page.follow("Add hours").submit("Save", topic=topic, amount=amount, **days)
+    boxes = {box.attributes["name"]: box.attributes["value"] for box in page.all("input") if box.attributes["name"] != "supervises"}
+    sees(page.submit("Send my renewal", **boxes), "nothing more to fill in")
+    office.system.wait_quiet()
+    sees(office.get("/today"), "Your own renewal waits for a stand-in")
+    val = office.workspace.add("stand-in", ASSOCIATION, name="Val Prototype")
+    assert "stand-in" not in office.get("/today").text
+    page = sees(val.get(f"/staff/{ASSOCIATION}/today"), f"The renewal of {name} waits for you").follow("The renewal of")
+    page.follow("Enter a membership").submit("Save", until=office.due)
+    sees(val.get(path).follow("Waive: Fee").submit("Waive it", reason="Hardship"), "Up to date", "Hardship")
+
+
 def main():
+    with open_office() as office:
+        a_sole_coordinator_renews_like_anyone(office)
     with files_house() as house:
         case, others = house.submitted("Cora Ownfile", against=True), house.submitted("Wren Instance", against=True)
         cora, person = a_sole_coordinator_hands_over(house, case, others)

@@ -70,6 +70,14 @@ static bool matches(const struct reading *reading, const Endorse__V1__Deed *deed
     return g_str_match_string(reading->word, text, TRUE);
 }
 
+static json_t *people_of(const Endorse__V1__Deed *deed)
+{
+    json_t *people = json_array();
+    for (size_t i = 0; i < deed->n_people; i++)
+        json_array_append_new(people, json_string(deed->people[i]));
+    return people;
+}
+
 static void add_row(struct reading *reading, const Endorse__V1__Deed *deed, json_int_t undone_at)
 {
     struct wf_buffer reason = {0};
@@ -86,6 +94,7 @@ static void add_row(struct reading *reading, const Endorse__V1__Deed *deed, json
         json_member(row, "undoneAt", json_integer(undone_at));
         json_member(row, "reason", json_string(wf_buffer_string(&reason)));
         json_member(row, "isWithheld", json_boolean(deeds_has_reason(deed) && !reason.length));
+        json_member(row, "people", people_of(deed)); /* for deeds_screen */
         json_array_append_new(reading->rows, row);
         reading->bytes += ROW_BYTES + protobuf_c_message_get_packed_size(&deed->base);
     }

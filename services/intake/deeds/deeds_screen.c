@@ -38,6 +38,15 @@ static int judge_subject(const struct own *own, json_t *known, const char *about
     return 0;
 }
 
+/* One reason for several people may speak of any of them. */
+static enum own_kind judge_people(const struct own *own, const json_t *people)
+{
+    enum own_kind kind = OWN_OTHER;
+    for (size_t i = 0; i < json_array_size(people) && kind == OWN_OTHER; i++)
+        kind = own_person(own, json_string_value(json_array_get(people, i)));
+    return kind;
+}
+
 int deeds_screen(struct intake *intake, const char *account, const char *place, bool is_search,
                  json_t *rows, struct wf_error *error)
 {
@@ -53,6 +62,9 @@ int deeds_screen(struct intake *intake, const char *account, const char *place, 
         if (g_str_has_prefix(about, "account/"))
             mark_erased(&own, row, about + strlen("account/"), "isAboutErased");
         result = judge_subject(&own, known, about, &kind, error);
+        if (kind == OWN_OTHER)
+            kind = judge_people(&own, json_object_get(row, "people"));
+        (void)json_object_del(row, "people");
         if (kind == OWN_OTHER || strcmp(actor, account) == 0)
             continue;
         if (is_search || kind == OWN_OUTSIDE) /* that it matches would tell what it says */

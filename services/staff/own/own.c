@@ -208,7 +208,7 @@ static void ask(struct staff_page *page)
 
 static bool waits_for_coordinator(struct staff_page *page, const char *person)
 {
-    static const char *const lists[] = {"to-confirm", "audited"};
+    static const char *const lists[] = {"to-confirm", "to-decide", "audited"};
     bool waits = false;
     for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
         g_autoptr(GPtrArray) ids =
