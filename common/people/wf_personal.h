@@ -67,7 +67,13 @@ int wf_personal_show(struct wf_store *intake, const uint8_t master_key[static 32
                      const struct wf_about *about, const char *stored, struct wf_buffer *text,
                      struct wf_error *error) WF_MUST_CHECK;
 
-/* Does that in place to each "reason" in the tree that a person wrote.  A code of ours has a "text" beside it. */
+/* Appends a coordinator's note or words, or nothing after an erasure.  Earlier releases stored those in hexadecimal,
+ * sealed under the person's own key for the place `what`. */
+int wf_personal_open_words(struct wf_store *intake, const uint8_t master_key[static 32],
+                           const struct wf_about *about, const char *what, const char *stored,
+                           struct wf_buffer *text, struct wf_error *error) WF_MUST_CHECK;
+
+/* Does wf_personal_show() in place to each "reason" in the tree that a person wrote.  A code of ours has a "text" beside it. */
 int wf_personal_reveal(struct wf_store *intake, const uint8_t master_key[static 32],
                        const struct wf_about *about, json_t *json,
                        struct wf_error *error) WF_MUST_CHECK;

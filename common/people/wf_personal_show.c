@@ -3,11 +3,13 @@
 
 #include "wf_arena.h"
 #include "wf_json.h"
+#include "wf_people.h"
 #include "wf_validate.h"
 
 #include "endorse/v1/door.pb-c.h"
 
 #include <glib.h>
+#include <sodium.h>
 
 int wf_personal_show(struct wf_store *intake, const uint8_t master_key[static 32],
                      const struct wf_about *about, const char *stored, struct wf_buffer *text,
@@ -30,6 +32,24 @@ int wf_personal_show(struct wf_store *intake, const uint8_t master_key[static 32
     if (text->length == before)
         wf_buffer_text(text, WF_ERASED_TEXT);
     return 0;
+}
+
+int wf_personal_open_words(struct wf_store *intake, const uint8_t master_key[static 32],
+                           const struct wf_about *about, const char *what, const char *stored,
+                           struct wf_buffer *text, struct wf_error *error)
+{
+    size_t length = strlen(stored) / 2;
+    bool is_erased = false;
+    if (!length || wf_sealed_head(stored))
+        return wf_personal_open(intake, master_key, stored, text, error);
+    g_autofree uint8_t *sealed = g_malloc(length);
+    if (sodium_hex2bin(sealed, length, stored, strlen(stored), NULL, NULL, NULL) != 0)
+        return wf_fail(error, WF_BROKEN, "the sealed %s are not hexadecimal", what);
+    if (wf_personal_is_erased(intake, about, &is_erased, error))
+        return -1;
+    return is_erased ? 0
+                     : wf_people_open(intake, master_key, about->person, what,
+                                      (struct wf_bytes){sealed, length}, text, error);
 }
 
 /* Adds the objects whose reason a person wrote. */

@@ -5,16 +5,18 @@
 
 #include "wf_error.h"
 #include "wf_fields.h"
+#include "wf_sealed_text.h"
 #include "wf_time.h"
 
 #include <stddef.h>
 
-/* The most bytes that each field of fields.def may have, for the compiler. */
+/* The most bytes that each field of fields.def may have as it is kept, for the compiler. */
 enum {
 #define WF_FIELD(message, field, rule, least, most, items, presence)                               \
     WF_MOST_##message##_##field = (int)((most) > INT32_MAX ? INT32_MAX : (most)),
 #define WF_TEXT_FIELD(message, field, rule, least, most, items, presence, privacy)                 \
-    WF_MOST_##message##_##field = (most),
+    WF_MOST_##message##_##field =                                                                  \
+        WF_PRIVACY_##privacy == WF_PRIVACY_SEALED ? WF_SEALED_MAX(most) : (most),
 #include "endorse/v1/fields.def"
 #undef WF_TEXT_FIELD
 #undef WF_FIELD

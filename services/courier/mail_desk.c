@@ -11,12 +11,12 @@
 #include "wf_config.h"
 #include "wf_log.h"
 #include "wf_people.h"
+#include "wf_personal.h"
 #include "wf_validate.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
 #include <glib.h>
-#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -168,18 +168,15 @@ static int write_return_path(const struct courier *courier, const char *id, char
 static int open_argument(struct courier *courier, const struct effect_mail *mail, const char *name,
                          const char *place, struct wf_buffer *words, struct wf_error *error)
 {
-    uint8_t sealed[EFFECT_VALUE_MAX / 2];
-    size_t length = 0;
+    struct wf_about about = {0};
+    memcpy(about.person, mail->to_person, sizeof about.person);
+    memcpy(about.association, mail->association, sizeof about.association);
     for (int32_t i = 0; i < mail->argument_count; i++) {
-        const char *digits = mail->arguments[i].value;
-        if (strcmp(mail->arguments[i].name, name) == 0 &&
-            sodium_hex2bin(sealed, sizeof sealed, digits, strlen(digits), NULL, &length, NULL) != 0)
-            return wf_fail(error, WF_BROKEN, "%s is not hexadecimal", name);
+        if (strcmp(mail->arguments[i].name, name) == 0)
+            return wf_personal_open_words(courier->people, courier->person_key, &about, place,
+                                          mail->arguments[i].value, words, error);
     }
-    if (!length)
-        return 0;
-    return wf_people_open(courier->people, courier->person_key, mail->to_person, place,
-                          (struct wf_bytes){sealed, length}, words, error);
+    return 0;
 }
 
 /* False if it cannot be written; that is then already reported. */

@@ -5,6 +5,7 @@
 #define STANDING_CORE_H
 
 #include "wf_policy.h"
+#include "wf_sealed_text.h"
 #include "wf_step.h"
 
 enum {
@@ -13,7 +14,7 @@ enum {
     STANDING_ACTIVITIES_MAX = 128,
     STANDING_EXCEPTIONS_MAX = 16,
     STANDING_MAILS_MAX = 4,
-    STANDING_WHY_MAX = 200,     /* bytes of an exception's reason */
+    STANDING_WHY_MAX = WF_SEALED_MAX(200), /* bytes of an exception's reason */
     STANDING_FAIR_DAYS = 30,    /* minimum days left when a deadline is reset; SPEC 2.15 */
     STANDING_ASK_MINUTES = 15,  /* lets facts sent together arrive before we ask for any */
     STANDING_HOLD_MINUTES = 30, /* time to undo a reminder */

@@ -1,6 +1,7 @@
 /* From a payload to the form that the journal keeps (checked and sealed), and from that to an event. */
 #include "wf_commit_path.h"
 #include "wf_seal.h"
+#include "wf_sealed_fields.h"
 
 #include <string.h>
 
@@ -61,6 +62,38 @@ static int screen(struct wf_worker *worker, const struct wf_work *work, const ui
     return -1;
 }
 
+struct sealing {
+    struct wf_worker *worker;
+    const struct wf_event_meta *meta;
+};
+
+static int seal_field(void *context, const ProtobufCMessage *message, const char *text,
+                      struct wf_buffer *sealed, struct wf_error *error)
+{
+    const struct sealing *sealing = context;
+    const struct wf_domain *domain = sealing->worker->domain;
+    if (!domain->seal_text)
+        return wf_fail(error, WF_BROKEN, "%s has a personal text, and this program cannot seal it",
+                       message->descriptor->short_name);
+    return domain->seal_text(sealing->worker->service, sealing->meta, message, text, sealed, error);
+}
+
+/* SPEC 6. */
+static int seal_fields(struct wf_worker *worker, const struct wf_work *work,
+                       const uint8_t entropy[32], struct wf_bytes *kept, struct wf_error *error)
+{
+    const ProtobufCMessageDescriptor *descriptor =
+        wf_message_row(work->handler->message)->descriptor;
+    if (!wf_has_sealed_fields(descriptor))
+        return 0;
+    struct sealing sealing = {worker, begin_event(worker, work, entropy)};
+    wf_buffer_clear(&worker->kept);
+    if (wf_sealed_fields_replace(descriptor, *kept, seal_field, &sealing, &worker->kept, error))
+        return -1;
+    *kept = wf_pool_copy(&worker->pool, wf_buffer_bytes(&worker->kept));
+    return 0;
+}
+
 int wf_event_keep(struct wf_worker *worker, struct wf_work *work, const uint8_t entropy[32],
                   struct wf_bytes *kept, char path[static WF_PATH_MAX], struct wf_error *error)
 {
@@ -83,13 +116,13 @@ int wf_event_keep(struct wf_worker *worker, struct wf_work *work, const uint8_t 
     if (lay_aside(worker, work, message, kept, error))
         return -1;
     if (!work->handler->seal)
-        return 0;
+        return seal_fields(worker, work, entropy, kept, error);
     wf_buffer_clear(&worker->kept);
     const struct wf_event_meta *meta = begin_event(worker, work, entropy);
     if (work->handler->seal(worker->service, meta, *kept, &worker->kept, error))
         return -1;
     *kept = wf_pool_copy(&worker->pool, wf_buffer_bytes(&worker->kept));
-    return 0;
+    return seal_fields(worker, work, entropy, kept, error);
 }
 
 int wf_event_decode(struct wf_worker *worker, const struct wf_work *work, struct wf_bytes kept,

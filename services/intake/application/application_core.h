@@ -7,6 +7,7 @@
 
 #include "intake_policy.h"
 #include "sanction.h"
+#include "wf_sealed_text.h"
 #include "wf_step.h"
 
 enum {
@@ -24,9 +25,9 @@ enum {
     APPLICATION_CODE = 64,       /* bytes of such a code, and of a version */
     APPLICATION_MISTAKEN = 24,   /* portals and associations that one person's record refuses */
     APPLICATION_EXCEPTIONS = 24,
-    APPLICATION_SENTENCE = 200, /* bytes in the reason for a correction */
-    APPLICATION_WORDS = 2880,   /* hexadecimal digits of a coordinator's sealed words */
-    APPLICATION_EFFECTS = 256   /* worst case: a registration with 64 held events */
+    APPLICATION_SENTENCE = WF_SEALED_MAX(200), /* bytes in the reason for a correction */
+    APPLICATION_WORDS = 2880,                  /* bytes of a coordinator's sealed words */
+    APPLICATION_EFFECTS = 256                  /* worst case: a registration with 64 held events */
 };
 
 #define APPLICATION_HOLD (30 * WF_MINUTE) /* of a decision or a reminder from the workspace */

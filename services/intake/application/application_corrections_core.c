@@ -180,13 +180,21 @@ static bool is_clear(const struct application_state *state,
     return row && row != requirement_row(REQUIREMENT_SANCTION);
 }
 
+static bool is_same_exception(const struct application_exception *known,
+                              const struct application_exception *wish)
+{
+    return strcmp(known->requirement, wish->requirement) == 0 &&
+           strcmp(known->entry, wish->entry) == 0 && strcmp(known->by, wish->by) == 0 &&
+           !wf_sealed_surely_differ(known->reason, wish->reason);
+}
+
 struct wf_verdict application_rule_exception(struct application_work *work)
 {
     struct application_state *after = work->after;
     const struct application_exception *wish = &work->event->is.exception;
     int32_t place = find_exception(after, wish->id);
     if (place >= 0)
-        return memcmp(&after->exceptions[place], wish, sizeof *wish) == 0
+        return is_same_exception(&after->exceptions[place], wish)
                    ? application_unchanged(work, APPLICATION_REASON_KNOWN)
                    : application_refuse(APPLICATION_REASON_EXCEPTION_DIFFERS);
     if (!is_clear(after, wish))

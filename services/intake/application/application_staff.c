@@ -3,11 +3,9 @@
 
 #include "application_codec.h"
 #include "application_judge.h"
-#include "intake_service.h"
-#include "person_codec.h"
+#include "erasure.h"
 #include "wf_arena.h"
 #include "wf_payload.h"
-#include "wf_people.h"
 #include "wf_seal.h"
 #include "wf_staff.h"
 
@@ -18,73 +16,26 @@
 #include <string.h>
 
 enum { ACT_ARENA = 32 * 1024 };
-_Static_assert(2 * (WF_MOST_file_act_words + WF_SEAL_EXTRA) <= APPLICATION_WORDS,
+_Static_assert(WF_SEALED_MAX(WF_MOST_file_act_words) <= APPLICATION_WORDS,
                "sealed words fit the state");
 
 /* ---- sealing ---- */
 
 typedef int read_f(const struct wf_fields *fields, void *state, struct wf_error *error);
 
-static int load(struct wf_store *store, struct wf_load wanted, read_f *read, void *state,
-                struct wf_error *error)
-{
-    int result = wf_store_load(store, &wanted, 1, error);
-    if (result == 0)
-        result = read(&wanted.fields, state, error);
-    wf_fields_fini(&wanted.fields);
-    return result;
-}
-
-/* Stays empty if there is none, or they were erased: no new key may be made for them. */
-static int find_applicant(struct wf_store *store, const char *id,
-                          char applicant[static WF_ID_MAX + 1], struct wf_error *error)
-{
-    struct application_state *application = g_new0(struct application_state, 1);
-    struct person_state *person = g_new0(struct person_state, 1);
-    const char *found = application->registration.person;
-    int result = load(store, (struct wf_load){.kind = "application", .id = id}, application_read,
-                      application, error);
-    if (result == 0 && found[0])
-        result = load(store, (struct wf_load){.kind = "person", .id = found}, person_read, person,
-                      error);
-    if (result == 0 && person->state != PERSON_ERASED)
-        memcpy(applicant, found, WF_ID_MAX + 1);
-    g_free(person);
-    g_free(application);
-    return result;
-}
-
-static int seal_text(const struct intake *intake, const char *applicant, const char *what,
-                     const char *text, struct wf_buffer *hex, struct wf_error *error)
-{
-    struct wf_clock *clock = wf_worker_clock(intake->worker);
-    struct wf_bytes plain = {.data = (const uint8_t *)text, .length = strlen(text)};
-    struct wf_buffer sealed = {0};
-    uint8_t fresh[32];
-    if (!text[0] || !applicant[0])
-        return 0;
-    clock->entropy(clock, fresh, sizeof fresh);
-    int result = wf_people_seal(wf_worker_store(intake->worker), intake->person_key, applicant,
-                                what, plain, fresh, &sealed, error);
-    explicit_bzero(fresh, sizeof fresh);
-    for (size_t i = 0; i < sealed.length; i++)
-        wf_buffer_format(hex, "%02x", sealed.data[i]);
-    wf_buffer_fini(&sealed);
-    return result;
-}
-
 static int pack_sealed(const struct intake *intake, const char *id, Endorse__V1__FileAct act,
                        struct wf_buffer *kept, struct wf_error *error)
 {
     struct wf_buffer why = {0}, words = {0};
-    char applicant[WF_ID_MAX + 1] = "";
+    struct wf_about about = {0};
     int result = 0;
     if (act.why[0] || act.words[0])
-        result = find_applicant(wf_worker_store(intake->worker), id, applicant, error);
+        result =
+            erasure_find_owner(wf_worker_store(intake->worker), "application", id, &about, error);
     if (result == 0)
-        result = seal_text(intake, applicant, APPLICATION_SEALED_WHY, act.why, &why, error);
+        result = erasure_seal(intake, &about, act.why, &why, error);
     if (result == 0)
-        result = seal_text(intake, applicant, APPLICATION_SEALED_WORDS, act.words, &words, error);
+        result = erasure_seal(intake, &about, act.words, &words, error);
     act.why = act.words = (char *)"";
     Endorse__V1__FileWordsKept sealed = ENDORSE__V1__FILE_WORDS_KEPT__INIT;
     act.kept = &sealed;

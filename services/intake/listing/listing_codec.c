@@ -1,16 +1,14 @@
 /* A listing's stored fields and events.  Stored numbers must never change. */
 #include "listing_codec.h"
 
-#include "intake_service.h"
+#include "erasure.h"
 #include "record_collection.h"
 #include "wf_arena.h"
 #include "wf_payload.h"
-#include "wf_people.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
 #include <glib.h>
-#include <sodium.h>
 #include <string.h>
 
 static const struct record_member head[] = {
@@ -32,22 +30,13 @@ int listing_read(const struct wf_fields *fields, void *state, struct wf_error *e
     return field ? record_read(RECORD_TABLE(head), field->value, state, error) : 0;
 }
 
-/* Sealing would give a new key to someone who was erased a moment ago, so their name is read first. */
 static int seal_place(const struct intake *intake, const Endorse__V1__Listing *listing,
                       struct wf_buffer *sealed, struct wf_error *error)
 {
-    struct wf_store *store = wf_worker_store(intake->worker);
-    struct wf_bytes place = {(const uint8_t *)listing->place, strlen(listing->place)};
-    struct wf_person_card card = {0};
-    uint8_t fresh[32];
-    (void)g_strlcpy(card.id, listing->person_id, sizeof card.id);
-    randombytes_buf(fresh, sizeof fresh);
-    int result = wf_people_read(store, intake->person_key, &card, 1, error);
-    if (result == 0 && card.name[0] && place.length)
-        result = wf_people_seal(store, intake->person_key, card.id, "place", place, fresh, sealed,
-                                error);
-    explicit_bzero(&card, sizeof card);
-    return result;
+    struct wf_about about = {0};
+    (void)g_strlcpy(about.person, listing->person_id, sizeof about.person);
+    (void)g_strlcpy(about.association, listing->association, sizeof about.association);
+    return erasure_seal(intake, &about, listing->place, sealed, error);
 }
 
 int listing_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
@@ -61,9 +50,8 @@ int listing_seal(void *service, const struct wf_event_meta *meta, struct wf_byte
         (Endorse__V1__Listing *)wf_unpack(&endorse__v1__listing__descriptor, payload, &arena);
     WF_ASSERT(listing); /* it was validated */
     int result = seal_place(service, listing, &sealed, error);
-    listing->place = g_base64_encode(sealed.data, sealed.length);
+    listing->place = (char *)wf_buffer_string(&sealed);
     wf_pack(&listing->base, kept);
-    g_free(listing->place);
     wf_arena_fini(&arena);
     wf_buffer_fini(&sealed);
     return result;

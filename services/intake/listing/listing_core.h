@@ -2,9 +2,10 @@
 #ifndef LISTING_CORE_H
 #define LISTING_CORE_H
 
+#include "wf_sealed_text.h"
 #include "wf_step.h"
 
-enum { LISTING_SEALED = 320 };
+enum { LISTING_SEALED = WF_SEALED_MAX(120) + 1 };
 #define LISTING_LINK_LASTS (7 * WF_DAY)
 
 enum listing_state_id { LISTING_NONE, LISTING_KNOWN, LISTING_STATE_COUNT };
@@ -24,7 +25,7 @@ enum listing_reason_id {
 
 struct listing_choice {
     bool shows_number;
-    char place[LISTING_SEALED]; /* sealed under the person's key, in base64; "": none */
+    char place[LISTING_SEALED]; /* sealed; "": none */
 };
 struct listing {
     uint32_t

@@ -6,6 +6,7 @@
 
 #include "intake_policy.h"
 #include "sanction.h"
+#include "wf_sealed_text.h"
 #include "wf_step.h"
 
 enum {
@@ -291,7 +292,7 @@ struct person_event {
         struct person_span verified; /* VERIFIED; VERIFIED_WITHDRAWN omits `until` */
         struct {
             char activity[WF_ID_MAX + 1];
-            char reason[PERSON_TEXT];
+            char reason[WF_SEALED_MAX(200) + 1];
         } withdrawn; /* ACTIVITY_WITHDRAWN */
         struct {
             char activity[WF_ID_MAX + 1];

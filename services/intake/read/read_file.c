@@ -7,11 +7,10 @@
 #include "application_words.h"
 #include "requirements_words.h"
 #include "wf_ethics.h"
-#include "wf_people.h"
+#include "wf_personal.h"
 #include "wf_staff.h"
 
 #include <glib.h>
-#include <sodium.h>
 #include <string.h>
 
 enum { LOG_BYTES = 96 * 1024 };
@@ -34,23 +33,41 @@ static json_int_t number_in(const json_t *object, const char *name)
 
 /* ---- the log ---- */
 
-/* "" if there is none, or the applicant was erased. */
-static json_t *open_text(struct file *file, const char *hex, const char *what)
+static struct wf_about owner_of(const struct file *file)
+{
+    struct wf_about about = {0};
+    (void)g_strlcpy(about.application, file->id, sizeof about.application);
+    (void)g_strlcpy(about.person, file->state->registration.person, sizeof about.person);
+    (void)g_strlcpy(about.association, file->state->registration.association,
+                    sizeof about.association);
+    return about;
+}
+
+/* "" if there is none, or it was erased. */
+static json_t *open_text(struct file *file, const char *sealed, const char *what)
 {
     const struct intake *intake = file->asked->intake;
+    struct wf_about about = owner_of(file);
     struct wf_buffer text = {0};
-    size_t length = strlen(hex) / 2;
-    uint8_t *sealed = g_malloc(length + 1);
-    if (length > 0 && !file->has_failed &&
-        sodium_hex2bin(sealed, length, hex, 2 * length, NULL, NULL, NULL) == 0)
-        file->has_failed = wf_people_open(wf_worker_store(intake->worker), intake->person_key,
-                                          file->state->registration.person, what,
-                                          (struct wf_bytes){.data = sealed, .length = length},
-                                          &text, file->error) < 0;
+    if (!file->has_failed)
+        file->has_failed =
+            wf_personal_open_words(wf_worker_store(intake->worker), intake->person_key, &about,
+                                   what, sealed, &text, file->error) < 0;
     json_t *opened = json_string(wf_buffer_string(&text));
     wf_buffer_fini(&text);
-    g_free(sealed);
     return opened;
+}
+
+static void put_reason(struct file *file, json_t *object, const char *stored)
+{
+    const struct intake *intake = file->asked->intake;
+    struct wf_about about = owner_of(file);
+    struct wf_buffer text = {0};
+    if (!file->has_failed)
+        file->has_failed = wf_personal_show(wf_worker_store(intake->worker), intake->person_key,
+                                            &about, stored, &text, file->error) < 0;
+    read_put_text(object, "why", wf_buffer_string(&text));
+    wf_buffer_fini(&text);
 }
 
 static void put_why(struct file *file, json_t *object, const json_t *entry)
@@ -192,7 +209,7 @@ static void put_granted(struct file *file, json_t *object, const char *by, const
         read_put_text(object, "granter_id", by);
         put_why(file, object, entry);
     } else {
-        read_put_text(object, "why", reason);
+        put_reason(file, object, reason);
     }
 }
 
