@@ -14,6 +14,7 @@
 #include "paper_gather.h"
 #include "paper_view.h"
 #include "person_directory.h"
+#include "person_doubts.h"
 #include "person_find.h"
 #include "person_numbers.h"
 #include "person_views.h"
@@ -147,6 +148,8 @@ static void close_intake(void **service)
         return;
     door_close(&intake->door);
     person_directory_close(intake);
+    person_doubts_close(intake);
+    portal_cards_fini(&intake->served);
     erasure_sweep_close(intake);
     read_files_close(intake);
     free(intake->forms);
@@ -250,6 +253,8 @@ static wf_time turn(void *service, struct wf_worker *worker, wf_time now)
         return next;
     wf_time door = door_turn(intake->door, now);
     wf_time habit = intake_habit_turn(&intake->habit, worker, now);
+    wf_time doubts = person_doubts_turn(intake, now);
+    next = doubts < next ? doubts : next;
     next = door < next ? door : next;
     return habit < next ? habit : next;
 }
@@ -268,6 +273,7 @@ static const struct wf_question questions[] = {
     {WF_MESSAGE_PERSON_OWNER_ASKED, &person_machine, NULL, portal_owns_standing},
     {WF_MESSAGE_PEOPLE_ASKED, NULL, NULL, person_find_answer},
     {WF_MESSAGE_NUMBERS_ASKED, NULL, NULL, person_numbers_answer},
+    {WF_MESSAGE_DOUBTS_ASKED, NULL, NULL, person_doubts_answer},
     {WF_MESSAGE_PEOPLE_READ, NULL, NULL, person_views_answer},
     {WF_MESSAGE_APPLICATION_LIST, NULL, NULL, application_list_answer},
     {WF_MESSAGE_READ_APPLICATION, &application_machine, NULL, read_application},

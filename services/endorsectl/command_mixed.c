@@ -1,0 +1,95 @@
+/* endorsectl people mixed, confirm, and separate: one ID, and perhaps two people.  services/intake/person/SPEC.md 3.13. */
+#include "ctl.h"
+#include "ctl_record.h"
+#include "wf_staff.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+#include <string.h>
+
+#include "mixed_texts.def"
+
+static int ask_rows(struct ctl *ctl, json_t *rows, struct wf_error *error)
+{
+    Endorse__V1__DoubtsAsked question = ENDORSE__V1__DOUBTS_ASKED__INIT;
+    do {
+        struct ctl_answer answer;
+        if (ctl_ask(ctl, WF_MESSAGE_DOUBTS_ASKED, "intake", 0, NULL, &question.base, &answer,
+                    error))
+            return -1;
+        if (!answer.ok)
+            return wf_fail(error, WF_INVALID, "%s", answer.text);
+        json_auto_t *page =
+            json_loadb((const char *)answer.payload.data, answer.payload.length, 0, NULL);
+        (void)json_array_extend(rows, json_object_get(page, "rows"));
+        question.after = (char *)ctl_format("%s", ctl_text(page, "next"));
+    } while (question.after[0]);
+    return 0;
+}
+
+static const char *finding_text(const char *finding)
+{
+    if (strcmp(finding, "refused") == 0)
+        return TEXT_MIXED_REFUSED;
+    return strcmp(finding, "left") == 0 ? TEXT_MIXED_LEFT : TEXT_MIXED_UNPROVEN;
+}
+
+int ctl_people_mixed(struct ctl *ctl, int argc, char **argv)
+{
+    static const char *const columns[] = {
+        "person", "person",       "association",       "association", "portal",
+        "portal", "applications", "open applications", "finding",     "finding",
+        NULL};
+    struct wf_error error = {0};
+    json_auto_t *rows = json_array();
+    (void)argv;
+    if (argc != 0)
+        return ctl_usage(ctl);
+    if (ask_rows(ctl, rows, &error))
+        return ctl_complain(&error);
+    for (size_t i = 0; i < json_array_size(rows) && !ctl->json; i++) {
+        json_t *row = json_array_get(rows, i);
+        ctl_set_text(row, "finding", finding_text(ctl_text(row, "finding")));
+        ctl_set_text(row, "applications", ctl_list(json_object_get(row, "applications")));
+    }
+    ctl_table(ctl, rows, TEXT_MIXED_NONE, columns);
+    if (json_array_size(rows) > 0 && !ctl->json)
+        ctl_line(0, TEXT_MIXED_NEXT);
+    return CTL_OK;
+}
+
+static int rule(struct ctl *ctl, int argc, char **argv, bool is_same)
+{
+    Endorse__V1__PersonRuled act = ENDORSE__V1__PERSON_RULED__INIT;
+    struct wf_error error = {0};
+    const char *portal = ctl_option(&argc, argv, "--portal", true);
+    const char *association = ctl_option(&argc, argv, "--association", true);
+    const char *reason = ctl_option(&argc, argv, "--reason", true);
+    const char *party = portal ? portal : association;
+    if (argc != 1 || !portal == !association || !party[0] || !reason || !reason[0])
+        return ctl_usage(ctl);
+    /* `status` names a record with its kind. */
+    const char *person = strncmp(argv[0], "person/", 7) == 0 ? argv[0] + 7 : argv[0];
+    if (!wf_id_is_valid(person))
+        return ctl_usage(ctl);
+    *(portal ? &act.portal : &act.association) = (char *)party;
+    act.is_same = is_same;
+    if (ctl_send(ctl, WF_MESSAGE_PERSON_RULED, ctl_address(WF_INTAKE, "person", person), &act.base,
+                 &error))
+        return ctl_complain(&error);
+    ctl_record(ctl, STAFF_OPS,
+               ctl_fill(is_same ? TEXT_DEED_SAME_PERSON : TEXT_DEED_OTHER_PERSON, {"party", party}),
+               ctl_format("person/%s", person), reason);
+    return ctl_done(ctl, ctl_fill(is_same ? TEXT_MIXED_CONFIRMED : TEXT_MIXED_SEPARATED,
+                                  {"party", party}, {"person", person}));
+}
+
+int ctl_people_confirm(struct ctl *ctl, int argc, char **argv)
+{
+    return rule(ctl, argc, argv, true);
+}
+
+int ctl_people_separate(struct ctl *ctl, int argc, char **argv)
+{
+    return rule(ctl, argc, argv, false);
+}

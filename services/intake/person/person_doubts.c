@@ -1,0 +1,195 @@
+#include "person_doubts.h"
+
+#include "intake_service.h"
+#include "person_belonging_core.h"
+#include "person_check.h"
+#include "person_codec.h"
+#include "person_directory.h"
+#include "wf_config.h"
+#include "wf_json.h"
+#include "wf_log.h"
+#include "wf_mirror.h"
+
+#include <glib.h>
+#include <string.h>
+
+enum { NAMED_MOST = 8, PAGE_ROWS = 200 };
+static const wf_time look_every = 5 * WF_SECOND;
+
+struct person_doubts {
+    struct wf_mirror_source source;
+    struct wf_mirror *mirror;
+    GTree *records; /* person's ID -> JSON array of rows; only those that have any */
+    wf_time look_at;
+    struct person_state state; /* room to read one record */
+};
+
+static json_t *cases_at(const struct person_state *state, const char *association)
+{
+    json_t *cases = json_array();
+    for (int32_t i = 0; i < state->link_count; i++) {
+        const struct person_link *link = &state->links[i];
+        if (link->role == LINKED_APPLICANT && strcmp(link->association, association) == 0)
+            (void)json_array_append_new(cases, json_string(link->application));
+    }
+    return cases;
+}
+
+static const char *portal_at(const struct person_state *state, const char *association)
+{
+    for (int32_t i = 0; i < state->portal_count; i++) {
+        const struct person_portal *known = &state->portals[i];
+        if (person_is_portal(known->portal) && strcmp(known->association, association) == 0)
+            return strchr(known->portal, '/') + 1;
+    }
+    return "";
+}
+
+static json_t *rows_of(const struct intake *intake, const char *id,
+                       const struct person_state *state)
+{
+    struct person_associations all, keeper_serves;
+    json_t *rows = json_array();
+    person_associations_on_record(state, &all);
+    person_served_by(intake, state->keeper, &keeper_serves);
+    for (int32_t i = 0; i < all.count; i++) {
+        enum person_doubt doubt = person_doubt_at(state, all.ids[i], &keeper_serves);
+        if (doubt != PERSON_NO_DOUBT)
+            (void)json_array_append_new(
+                rows, json_pack("{s:s s:s s:s s:s s:o}", "person", id, "finding",
+                                doubt == PERSON_DOUBT_LEFT ? "left" : "unproven", "association",
+                                all.ids[i], "portal", portal_at(state, all.ids[i]), "applications",
+                                cases_at(state, all.ids[i])));
+    }
+    for (int32_t i = 0; i < state->known.claim_count && state->state == PERSON_KNOWN; i++) {
+        const struct person_claim *claim = &state->known.claims[i];
+        if (claim->finding == PERSON_DIFFERENT && !claim->association[0] && !claim->is_ruled)
+            (void)json_array_append_new(rows,
+                                        json_pack("{s:s s:s s:s s:s s:[]}", "person", id, "finding",
+                                                  "refused", "association", "", "portal",
+                                                  strchr(claim->portal, '/') + 1, "applications"));
+    }
+    return rows;
+}
+
+static int take_people(void *context, const struct wf_load *loads, size_t count,
+                       struct wf_error *error)
+{
+    struct intake *intake = context;
+    struct person_doubts *doubts = intake->doubts;
+    if (person_check_refresh(intake, error))
+        return -1;
+    for (size_t i = 0; i < count; i++) {
+        struct wf_error damage = {0};
+        memset(&doubts->state, 0, sizeof doubts->state);
+        if (person_read(&loads[i].fields, &doubts->state, &damage)) {
+            wf_mirror_doubt(doubts->mirror, loads[i].id);
+            continue;
+        }
+        json_auto_t *rows = rows_of(intake, loads[i].id, &doubts->state);
+        if (json_array_size(rows) > 0)
+            g_tree_insert(doubts->records, g_strdup(loads[i].id), json_incref(rows));
+        else
+            (void)g_tree_remove(doubts->records, loads[i].id);
+    }
+    return 0;
+}
+
+static int by_id(const void *left, const void *right, void *context)
+{
+    (void)context;
+    return strcmp(left, right);
+}
+
+static void free_rows(void *rows)
+{
+    json_decref(rows);
+}
+
+static struct person_doubts *doubts_of(struct intake *intake)
+{
+    if (!intake->doubts) {
+        struct person_doubts *doubts = g_new0(struct person_doubts, 1);
+        doubts->source = person_directory_source;
+        doubts->source.take = take_people;
+        doubts->mirror = wf_mirror_create(&doubts->source, intake);
+        doubts->records = g_tree_new_full(by_id, NULL, g_free, free_rows);
+        intake->doubts = doubts;
+    }
+    return intake->doubts;
+}
+
+/* A portal that was refused has been told, and has mixed nothing, so it alone is no condition.  Its row comes last. */
+static void tell_condition(struct intake *intake)
+{
+    struct wf_buffer ids = {0};
+    int count = 0;
+    for (GTreeNode *at = g_tree_node_first(intake->doubts->records); at;
+         at = g_tree_node_next(at)) {
+        const json_t *first = json_array_get(g_tree_node_value(at), 0);
+        if (strcmp(json_string_value(json_object_get(first, "finding")), "refused") != 0 &&
+            ++count <= NAMED_MOST)
+            wf_buffer_format(&ids, "%sperson/%s", count > 1 ? ", " : "",
+                             (const char *)g_tree_node_key(at));
+    }
+    if (count > NAMED_MOST)
+        wf_buffer_format(&ids, ", and %d more", count - NAMED_MOST);
+    wf_worker_condition(intake->worker, WF_CONDITION_PEOPLE_MIXED,
+                        count ? wf_buffer_string(&ids) : NULL);
+    wf_buffer_fini(&ids);
+}
+
+static int refresh(struct intake *intake, struct wf_error *error)
+{
+    if (wf_mirror_refresh(doubts_of(intake)->mirror, wf_worker_store(intake->worker), error))
+        return -1;
+    if (wf_config_number(wf_worker_config(intake->worker), "instance") == 0)
+        tell_condition(intake);
+    return 0;
+}
+
+wf_time person_doubts_turn(struct intake *intake, wf_time now)
+{
+    struct person_doubts *doubts = doubts_of(intake);
+    struct wf_error error = {0};
+    if (now < doubts->look_at)
+        return doubts->look_at;
+    doubts->look_at = now + look_every;
+    if (wf_worker_is_busy(intake->worker) || refresh(intake, &error) == 0)
+        return doubts->look_at;
+    if (error.code == WF_AGAIN)
+        doubts->look_at = now + WF_SECOND;
+    else
+        wf_log(WF_LOG_STORE_LOST, "cause=%s", error.text);
+    return doubts->look_at;
+}
+
+int person_doubts_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                         const char *id, const void *state, struct wf_buffer *reply,
+                         struct wf_error *error)
+{
+    struct intake *intake = service;
+    const char *after = ((const Endorse__V1__DoubtsAsked *)payload)->after;
+    (void)worker, (void)id, (void)state;
+    if (refresh(intake, error))
+        return -1;
+    json_auto_t *rows = json_array();
+    GTreeNode *at = g_tree_upper_bound(intake->doubts->records, after);
+    for (; at && json_array_size(rows) < PAGE_ROWS; at = g_tree_node_next(at)) {
+        (void)json_array_extend(rows, g_tree_node_value(at));
+        after = g_tree_node_key(at);
+    }
+    json_auto_t *page = json_pack("{s:O s:s}", "rows", rows, "next", at ? after : "");
+    wf_json_dump(page, reply);
+    return 0;
+}
+
+void person_doubts_close(struct intake *intake)
+{
+    if (!intake->doubts)
+        return;
+    wf_mirror_destroy(&intake->doubts->mirror);
+    g_tree_destroy(intake->doubts->records);
+    g_free(intake->doubts);
+    intake->doubts = NULL;
+}

@@ -1,0 +1,16 @@
+/* person_doubts.h - the records that may mix two people, for `status` and `endorsectl people mixed`.  SPEC 3.13. */
+#ifndef PERSON_DOUBTS_H
+#define PERSON_DOUBTS_H
+
+#include "wf_domain.h"
+
+struct intake;
+
+/* Keeps the condition up to date, in one instance.  Returns the monotonic time of its next turn. */
+wf_time person_doubts_turn(struct intake *intake, wf_time now);
+int person_doubts_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                         const char *id, const void *state, struct wf_buffer *reply,
+                         struct wf_error *error);
+void person_doubts_close(struct intake *intake);
+
+#endif
