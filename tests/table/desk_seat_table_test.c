@@ -333,6 +333,21 @@ START_TEST(a_link_is_good_once)
 }
 END_TEST
 
+/* A link that was sent after the change may have been used before the desk hears of it. */
+START_TEST(a_new_address_ends_earlier_links_and_all_sessions)
+{
+    const uint32_t used[] = {1, 5, 7};
+    const struct reader_event ended = {.kind = READER_EVENT_LINKS_ENDED, .link = 5};
+    memset(&reader, 0, sizeof reader);
+    ck_assert_int_eq(sign_in(used[_i], 1, now), WF_APPLIED);
+    ck_assert_int_eq(tell(&ended, now).step, WF_APPLIED);
+    ck_assert_ptr_null(reader_session_find(&reader, (const uint8_t[32]){1}, now));
+    for (uint32_t link = 1; link <= 5; link++)
+        ck_assert_int_eq(sign_in(link, 2, now), WF_REFUSED);
+    ck_assert_int_eq(sign_in(6, 2, now), WF_APPLIED);
+}
+END_TEST
+
 START_TEST(four_sessions_and_a_day)
 {
     memset(&reader, 0, sizeof reader);
@@ -386,6 +401,7 @@ int main(void)
     tcase_add_test(tests, what_is_locked_stays_locked);
     tcase_add_test(tests, every_cell_of_a_reader);
     tcase_add_test(tests, a_link_is_good_once);
+    tcase_add_loop_test(tests, a_new_address_ends_earlier_links_and_all_sessions, 0, 3);
     tcase_add_test(tests, four_sessions_and_a_day);
     tcase_add_test(tests, a_list_full_of_work_waits_and_one_with_locked_sheets_goes_on);
     suite_add_tcase(suite, tests);

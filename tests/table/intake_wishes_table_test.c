@@ -75,6 +75,8 @@ static void play(const char *words)
         world.now += number * WF_DAY;
     if (g_str_has_prefix(words, "want"))
         step_listing(LISTING_EVENT_WANTED, 0);
+    if (g_str_has_prefix(words, "readdress"))
+        step_listing(LISTING_EVENT_ENDED, 0);
     if (g_str_has_prefix(words, "choose"))
         step_listing(LISTING_EVENT_CHOSEN, number);
 }

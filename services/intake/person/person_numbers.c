@@ -32,7 +32,8 @@ static bool has_address(const struct listed *row, const char *id)
 static bool may_be(const struct listed *row, const char *id)
 {
     const char *name = person_directory_get(row->intake, id)->name;
-    return has_address(row, id) || !name[0] || wf_name_compare(row->name, name) != WF_NAME_OTHER;
+    return has_address(row, id) || !name[0] || wf_name_compare(row->name, name) != WF_NAME_OTHER ||
+           wf_name_compare(name, row->name) != WF_NAME_OTHER;
 }
 
 /* ---- a record that is not on the association's lists ---- */

@@ -1,0 +1,142 @@
+#!/usr/bin/python3
+"""No coordinator gets a reader's sign-in, and only their portal or exam staff change an enrollment.  Intake SPEC 12.2."""
+import urllib.error
+import uuid
+
+from exam_installation import ASSOCIATION, PORTAL, Examiner, ExamInstallation
+from portals import HttpPortal, cloud_event, day
+from renewal_office import as_csv
+from system import wait_until
+from workspace import Workspace
+
+import mailbox_reader
+import reader
+
+PRIVATE = "robin@private.example"
+
+
+class Office:
+    def __init__(self, exams):
+        self.exams, self.robin = exams, Workspace(exams).add("coordinator", ASSOCIATION)
+        exams.add_portal("other", "VAIMH")
+
+    def tell(self, person, kind, portal=PORTAL, **data):
+        answer = HttpPortal(self.exams, portal).post(cloud_event(uuid.uuid4().hex, kind, f"person/{person}", **data)).json
+        self.exams.wait_quiet()
+        return answer.get("reason", answer["result"])
+
+    def member(self):
+        one = self.exams.newcomer()
+        self.tell(one.key, "membership.verified", association=ASSOCIATION, untilOn=day(-400))
+        return one
+
+    def post(self, person, act, **fields):
+        page = self.robin.post(f"/staff/{ASSOCIATION}/people/{person}/{act}", reason="A typo", **fields)
+        assert page.status == 200, page
+        self.exams.wait_quiet()
+
+    def letters(self, address):
+        return [letter for letter in mailbox_reader.letters(self.exams.state) if letter.to == address]
+
+    def link_for(self, address):
+        """Asks the desk, as anyone can; None if no letter comes."""
+        before, desk = len(self.letters(address)), reader.Desk()
+        form = reader.rater.read(desk.get(self.exams.desk + "/")).forms[0]["hidden"]
+        desk.opener.open(self.exams.desk + "/link", urllib.parse.urlencode(form | {"email": address}).encode()).close()
+        self.exams.wait_quiet()
+        self.exams.wait_quiet()
+        return next((letter.entry for letter in self.letters(address)[before:] if letter.entry), None)
+
+    def amend(self, person, *options, by="ann"):
+        code = self.exams.doors.run("exam", "reader", person.key, *options, "--as", by)
+        self.exams.wait_quiet()
+        return code
+
+    def active(self):
+        return sum(bool(row["active"]) for row in self.exams.doors.ctl("exam", "workload"))
+
+
+def opens(link):
+    try:
+        return bool(reader.Desk().get(link))
+    except urllib.error.HTTPError as error:
+        assert error.code == 404, error
+        return False
+
+
+def is_signed_in(desk):
+    return "Sign out" in desk.get(desk.base + "/")
+
+
+def a_correction_moves_no_sign_in(office):
+    one = office.member()
+    desk = reader.sign_in(office.link_for(one.address))
+    office.exams.advance("11m")
+    unused = office.link_for(one.address)
+    assert is_signed_in(desk) and opens(unused)
+    office.post(one.key, "contact", name=one.name, email=PRIVATE)
+    assert not is_signed_in(desk) and not opens(unused)
+    assert "was changed" in office.letters(one.address)[-1].subject
+    assert not office.link_for(PRIVATE)
+    office.tell(one.key, "exam.reader.enrolled", windowDays=30, active=True)
+    own = office.link_for(one.address)
+    assert opens(own)
+    assert office.tell(one.key, "person.address.changed", email="new@readers.example") == "applied"
+    assert not opens(own) and opens(office.link_for("new@readers.example"))
+
+
+def a_join_moves_no_sign_in(office):
+    one = office.member()
+    office.tell("puppet", "person.name.changed", displayName=one.name)
+    office.tell("puppet", "membership.verified", association=ASSOCIATION, untilOn=day(-400))
+    office.post("puppet", "contact", name=one.name, email=PRIVATE)
+    office.post("puppet", "join", other=one.key, stays="puppet")
+    assert "joined with record puppet" in str(office.exams.story(one.key))
+    office.tell(one.key, "exam.reader.enrolled", windowDays=30, active=True)
+    assert not office.link_for(PRIVATE) and opens(office.link_for(one.address))
+
+
+def an_import_moves_no_sign_in(office):
+    def bring(address):
+        path = f"{office.exams.state}/list.csv"
+        with open(path, "wb") as file:
+            file.write(as_csv(["ID", "Name", "Email", "Endorsement", "Endorsed on", "Renewed through"],
+                              [one.key, one.name, address, "IFA", "2020-06-15", day(-400)]))
+        office.exams.doors.ctl("import", "endorsed", path, "--association", ASSOCIATION)
+
+    one = Examiner(50)
+    one.name = "Ida Imported"
+    bring(one.address)
+    assert office.tell(one.key, "exam.reader.enrolled", "other", windowDays=30, active=True) == "applied"
+    bring(PRIVATE)
+    assert not office.link_for(PRIVATE) and opens(office.link_for(one.address))
+    assert office.amend(one, "--confirm-address") == 0
+    assert opens(office.link_for(PRIVATE))
+
+
+def who_may_change_an_enrollment(office):
+    one, ended = office.member(), {"windowDays": 30, "active": False}
+    active = office.active()
+    assert office.tell(one.key, "exam.reader.enrolled", "other", **ended) == "reader-elsewhere"
+    assert office.amend(one, "--active", "no", by="rob") and office.amend(one, "--portal", "unknown")
+    assert office.amend(Examiner(99), "--active", "no") and office.active() == active
+    assert office.amend(one, "--active", "no") == 0 and office.active() == active - 1
+    assert office.amend(one, "--active", "yes", "--capacity", "777", "--portal", "other") == 0
+    assert [row["active"] for row in office.exams.doors.ctl("exam", "workload") if row["capacity"] == 777] == [True]
+    assert office.tell(one.key, "exam.reader.enrolled", **ended) == "reader-elsewhere"
+    assert office.tell(one.key, "exam.reader.enrolled", "other", **ended) == "applied"
+    wait_until("the enrollment to end", lambda: office.active() == active - 1)
+
+
+def main():
+    with ExamInstallation(readers=1) as exams:
+        office = Office(exams)
+        a_correction_moves_no_sign_in(office)
+        a_join_moves_no_sign_in(office)
+        an_import_moves_no_sign_in(office)
+        who_may_change_an_enrollment(office)
+    print("reader_sign_in_test: ok")
+
+
+if __name__ == "__main__":
+    main()
