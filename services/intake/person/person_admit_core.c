@@ -140,6 +140,8 @@ enum person_reason_id person_admit(const struct person_state *state,
         return person_staff_may(state, event) ? PERSON_REASON_NONE : foreign;
     if (is_staff && association[0] && !wf_is_staff_of(actor, association))
         return foreign;
+    if (event->sender.names_different)
+        return PERSON_REASON_DIFFERENT_PERSON;
     if ((!is_staff && !person_is_portal(actor)) || state->state != PERSON_KNOWN ||
         takes_back(state, event))
         return PERSON_REASON_NONE;

@@ -231,6 +231,19 @@ static bool is_plain(const struct checking *checking, const char *actor, enum wf
            (person->state == PERSON_KNOWN && person_is_unclaimed(person));
 }
 
+/* A stranger's endorsement must not make hours count. */
+static int check_provider(struct checking *checking, const char *actor,
+                          const ProtobufCMessage *hours, struct wf_error *error)
+{
+    const char *provider = text_of(hours, "provider_id");
+    if (!provider[0])
+        return 0;
+    if (person_check_read(checking->intake, provider, checking->person, error))
+        return -1;
+    checking->found.is_different = person_is_mistaken(checking->person, actor, "");
+    return 0;
+}
+
 static size_t list_of(struct person_associations *list, char **texts)
 {
     for (int32_t i = 0; i < list->count; i++)
@@ -254,6 +267,8 @@ static int check_person(struct checking *checking, struct wf_arena *arena, struc
                           (struct wf_bytes){from->data.data, from->data.len}, arena);
         WF_ASSERT(event); /* its seal step has read it */
     }
+    if (message == WF_MESSAGE_ACTIVITY_ADDED && check_provider(checking, actor, event, error))
+        return -1;
     if (read_record(checking->intake, &person_machine, checking->meta->self.id, checking->person,
                     error))
         return -1;

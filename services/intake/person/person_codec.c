@@ -775,6 +775,7 @@ static void decode_sender(const ProtobufCMessage *payload, struct person_sender 
         return;
     sender->is_checked = true;
     sender->is_alike = found->is_alike;
+    sender->names_different = found->is_different;
     for (size_t i = 0; i < found->n_serves; i++)
         person_associations_add(&sender->serves, found->serves[i]);
     for (size_t i = 0; i < found->n_keeper_serves; i++)

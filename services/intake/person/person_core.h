@@ -217,8 +217,9 @@ struct person_associations {
 /* What intake looked up about the sender of an event (person_check.h).  The keeper's everyday events come without
  * the lists. */
 struct person_sender {
-    bool is_checked; /* false: the event is from within, or an earlier release journaled it */
-    bool is_alike;   /* the name or the address resembles the one on record */
+    bool is_checked;      /* false: the event is from within, or an earlier release journaled it */
+    bool is_alike;        /* the name or the address resembles the one on record */
+    bool names_different; /* it means someone else by the ID of the hours' provider */
     struct person_associations serves, keeper_serves;
 };
 

@@ -1,0 +1,171 @@
+#!/usr/bin/python3
+"""Two associations whose portals number their people alike: who sees and changes whom, and how an operator settles
+whether one ID is one person."""
+import contextlib
+import itertools
+
+from portals import HttpPortal, cloud_event, day
+from relay import Relay
+from renewal_office import sees
+from system import System, wait_until
+from workspace import Workspace
+
+MASS, VIRGINIA = "MassAIMH", "VAIMH"
+STREET = "12 Invented Lane"
+KEYS = itertools.count()
+
+
+class Side:
+    """One association with its portal and its coordinator."""
+
+    def __init__(self, system, portal, association):
+        self.system, self.association = system, association
+        self.portal = HttpPortal(system, portal)
+        self.staff = Workspace(system).add("coordinator", association, name=f"Coordinator of {portal}")
+
+    def tell(self, kind, subject, /, **data):
+        """Returns the reason of a refusal, or else the result."""
+        answer = self.portal.post(cloud_event(f"e-{next(KEYS)}", kind, subject, **data)).json
+        return answer["reason"] if answer["result"] == "refused" else answer["result"]
+
+    def name(self, key, name):
+        return self.tell("person.name.changed", f"person/{key}", displayName=name)
+
+    def address(self, key, email):
+        return self.tell("person.address.changed", f"person/{key}", email=email)
+
+    def register(self, file, key, **more):
+        return self.tell("application.registered", f"application/{file}", association=self.association, personId=key,
+                         category="FA", ageLine="IMH", registeredOn=day(5), **more)
+
+    def rater(self, file, key):
+        return self.tell("application.rater.named", f"application/{file}", raterId=key, role="RATER_COLLEAGUE")
+
+    def enter(self, key, endorsed=True):
+        assert self.name(key, f"Alice Aardvark {key}") == self.address(key, f"{key}@home.example") == "applied"
+        self.tell("person.profile.changed", f"person/{key}", addresses=[STREET])
+        if endorsed:
+            self.tell("standing.imported", f"person/{key}", association=self.association, category="FA", ageLine="IMH",
+                      endorsedOn="2020-06-15", renewedUntilOn=day(0)[:4] + "-12-31", importId="old")
+            self.system.wait_quiet()
+
+    def get(self, path):
+        return self.staff.get(f"/staff/{self.association}{path}")
+
+    def reads(self, *paths):
+        """All that its coordinator finds on these pages, in the lists, and in the downloads."""
+        self.system.wait_quiet()
+        lists = "/people", "/applications", "/applications?format=csv", "/lists/endorsed?format=csv", "/staff", "/today"
+        return " ".join(self.get(path).html for path in (*paths, *lists))
+
+
+def letters(system, relay, key):
+    system.wait_quiet()
+    return [letter for letter in relay.letters() if letter.to == f"{key}@home.example"]
+
+
+def rule(system, word, key, *party):
+    system.doors.ctl("people", word, key, *party, "--reason", "Both coordinators were asked.")
+    system.wait_quiet()
+
+
+def check_every_order(system, relay, east, west):
+    steps = {"name": lambda key: west.name(key, "Bob Badger"), "address": lambda key: west.address(key, "bob@home.example"),
+             "registration": lambda key: west.register("W-" + key, key)}
+    for number, order in enumerate(itertools.permutations(steps)):
+        key = f"order{number}"
+        east.enter(key, endorsed=number % 2)
+        told = {step: steps[step](key) for step in order}
+        assert told["registration"] == ("different-person" if order[-1] == "registration" else "person-of-others"), told
+        assert west.register("W-" + key, key) == "different-person"
+        assert not letters(system, relay, key)
+    assert "Aardvark" not in west.reads("/people/order1") and "order1@home.example" in east.reads("/people/order1")
+    assert "people-mixed" not in system.conditions()
+    assert {(row["finding"], row["portal"]) for row in system.doors.ctl("people", "mixed")} == {("refused", "west")}
+
+
+def check_confirmation_and_the_way_back(system, relay, _east, west):
+    rule(system, "confirm", "order1", "--portal", "west")
+    assert west.register("W-1", "order1") == "applied"
+    assert "order1@home.example" in west.reads("/applications/W-1")
+    sent = len(wait_until("the letter", lambda: letters(system, relay, "order1")))
+    assert west.name("r1", "Remy Rater") == west.address("r1", "r1@home.example") == west.rater("W-1", "r1") == "applied"
+    link = wait_until("the rater's link", lambda: letters(system, relay, "r1"))[0].find("rate")
+    assert "Aardvark" in west.portal.get("/" + link.split("/", 3)[3]).body.decode()
+
+    rule(system, "separate", "order1", "--portal", "west")
+    assert "Aardvark" not in west.reads("/applications/W-1", "/people/order1")
+    assert "Aardvark" not in west.portal.get("/" + link.split("/", 3)[3]).body.decode()
+    assert west.portal.get("/v1/people/order1").status == 404
+    assert west.tell("application.submitted", "application/W-1", submittedOn=day(0)) == "different-person"
+    rule(system, "confirm", "order1", "--portal", "west")
+    wait_until("a new link", lambda: len([each for each in letters(system, relay, "r1") if each.find("rate")]) == 2)
+
+    rule(system, "separate", "order1", "--portal", "west")
+    assert west.tell("application.withdrawn", "application/W-1") == "applied"
+    assert west.tell("application.reopened", "application/W-1", reason="By mistake") == "different-person"
+    assert west.tell("application.confirmation.requested", "application/W-1") == "different-person"
+    assert len(letters(system, relay, "order1")) == sent
+
+
+def check_one_person_of_two_associations(system, _relay, east, west):
+    east.enter("shared")
+    assert west.name("shared", "Alice Married") == "other-portal"
+    west.address("shared", "SHARED@home.example")
+    assert west.register("W-2", "shared") == "applied"
+    assert "shared@home.example" in west.reads("/applications/W-2")
+
+    east.enter("moving")
+    assert west.register("W-3", "moving", transferFrom=MASS) == "applied"
+    seen = west.reads("/applications/W-3", "/people/moving")
+    assert "Aardvark moving" in seen and "moving@home.example" not in seen
+    assert STREET not in west.get("/people/moving").html
+    assert [row["person"] for row in system.doors.ctl("people", "mixed") if row["finding"] == "unproven"] == ["moving"]
+    assert west.name("moving", "Alice Aardvark moving") == "other-portal"
+    assert "moving@home.example" in west.reads("/applications/W-3")
+
+
+def check_naming_reveals_nothing(system, relay, east, west):
+    east.enter("mentor")
+    east.enter("private", endorsed=False)
+    assert west.name("own", "Wendel Own") == west.register("W-4", "own") == "applied"
+    assert west.rater("W-4", "mentor") == west.rater("W-4", "r1") == "applied"
+    assert west.tell("reviewer.enrolled", "person/mentor", association=VIRGINIA, category="FA", ageLine="IMH") == "applied"
+    Workspace(system).add("reviewer", VIRGINIA, name="Guessed Reviewer", person="private")
+    assert west.tell("application.reviewer.assigned", "application/W-4", reviewerId="private") in ("applied", "not-submitted")
+    seen = west.reads(*(f"/applications/W-4{page}" for page in ("", "/raters", "/reviewers", "/do/address?item=1")),
+                      "/people/mentor", "/people/private")
+    assert "Aardvark mentor" in seen and "r1@home.example" in seen
+    assert not [word for word in ("mentor@home.example", "private@home.example", "Aardvark private") if word in seen]
+    form = west.get("/applications/W-4/do/address?item=1")
+    sees(form.submit("Save", email="taken@home.example"), "belongs to another association", status=422)
+    sees(west.get("/applications/W-4/do/address?item=2").submit("Save", email="r2@home.example"), "r2@home.example")
+    assert not letters(system, relay, "taken")
+
+    # The portal names its own rater before it says who that is.
+    east.enter("early")
+    assert west.rater("W-4", "early") == "applied"
+    west.name("early", "Bob Badger")
+    assert west.address("early", "bob@home.example") == "different-person"
+    system.wait_quiet()
+    states = {row["raterId"]: row["state"] for row in west.portal.get("/v1/applications/W-4").json["raters"]}
+    assert "CANCELLED" in states["early"].upper() and "CANCELLED" not in states["mentor"].upper(), states
+    assert west.rater("W-4", "early") == "different-person"
+    for provider, result in ("early", "different-person"), ("mentor", "applied"):
+        assert west.tell("renewal.activity.added", "person/own", activityId="h-1", rscHundredths=200, fromOn=day(30), untilOn=day(9),
+                         providerId=provider) == result
+
+
+def main():
+    with contextlib.closing(Relay()) as relay, System(settings=relay.settings()) as system:
+        system.add_portal("east", MASS)
+        system.add_portal("west", VIRGINIA)
+        east, west = Side(system, "east", MASS), Side(system, "west", VIRGINIA)
+        wait_until("the portals", lambda: east.portal.get("/v1/associations").status == west.portal.get("/v1/associations").status == 200)
+        for check in (check_every_order, check_confirmation_and_the_way_back, check_one_person_of_two_associations,
+                      check_naming_reveals_nothing):
+            check(system, relay, east, west)
+
+
+if __name__ == "__main__":
+    main()
