@@ -1,5 +1,5 @@
 /* mail_erasure.h - deletes the emails that were kept for lack of a relay, if they are to or about someone who was
- * erased.  SPEC-mail 2.14. */
+ * erased.  SPEC-mail 2.15. */
 #ifndef MAIL_ERASURE_H
 #define MAIL_ERASURE_H
 
