@@ -20,6 +20,8 @@ APPLICATION = "services/intake/application/application"
 JOURNAL_ONLY = {"application_amended.note", "application_withdrawn.reason", "erasure_requested.requested_on",
                 "reviewer_withdrawn.reason", "appeal_requested.requested_on", "renewal_withdrawn.reason",
                 "standing_change_withdrawn.reason", "person_joined.reason", "import_withdrawn.reason"}
+# Operators' reasons for acts on the installation itself.
+ABOUT_NOBODY = {"dead_act", "dead_mend", "flow_set", "portal_revoke", "operator_revoke"}
 # Stored fields that only tell a repeated entry from a changed one.
 COMPARED_ONLY = {"provider_age_line"}
 
@@ -141,6 +143,23 @@ def messages():
             yield f"messages.def: its receiver does not handle {symbol}"
 
 
+def personal_texts():
+    """A personal field must have a way not to be stored in the clear.  erasure_words_test.py proves that it works."""
+    table = rows(r"proto/.*/messages\w*.def", "WF_MESSAGE")
+    for message, field, _, _, _, items, _, privacy in rows("proto/.*/fields.def", "WF_TEXT_FIELD"):
+        carriers = [(row[0], row[5].removeprefix("WF_").lower()) for row in table if row[3] == message]
+        if privacy == "SEALED" and (items != "1" or not carriers):
+            yield f"fields.def: the runtime cannot seal {message}.{field}, which is repeated or inside another message"
+        if privacy == "IMPERSONAL" and field in ("reason", "note", "remark", "remarks", "why") and message not in ABOUT_NOBODY:
+            yield f"fields.def: {message}.{field} can be about a person; call it SEALED"
+        for symbol, program in carriers:
+            text = code(r"common/runtime/.*\.c" if program == "any" else rf"services/{program}/.*\.c")
+            if privacy == "SEALED" and ".seal_text =" not in text:
+                yield f"fields.def: {program} has no seal_text for {message}.{field}"
+            if privacy == "UNSTORED" and program != "any" and f"WF_MESSAGE_{symbol}" not in words(blocks(text, r"struct wf_question \w+\[\] =")):
+                yield f"fields.def: {message}.{field} is UNSTORED, but {symbol} is not a question"
+
+
 def machines():
     for path, text in FILES.items():
         folder = path.rpartition("/")[0]
@@ -156,5 +175,5 @@ def machines():
 
 
 if __name__ == "__main__":
-    checks = (policy_keys, requirements, event_fields, stored_fields, values, metrics, messages, machines)
+    checks = (policy_keys, requirements, event_fields, stored_fields, values, metrics, messages, personal_texts, machines)
     sys.exit("\n".join(finding for check in checks for finding in check()) or 0)
