@@ -32,7 +32,7 @@ groups:
       does: Sets the name that emails and the registry show. The first event about a person creates their record.
       example: {displayName: Avery Example}
     person.address.changed:
-      does: Sets the email address. If the person is a rater with an open request, the request is sent again.
+      does: Sets the email address. The old one is told, and its links stop working. If the person is a rater with an open request, the request is sent again. An exam reader's sign-in moves only with this event, so send it after `staff.acted` if you agree with a coordinator's correction.
       example: {email: avery@home.example}
     person.residence.changed:
       does: Sets where the person lives. Some associations take applications only from their own region.
@@ -53,7 +53,7 @@ groups:
       example: {association: MassAIMH, category: MHS, ageLine: IMH}
     exam.reader.enrolled:
       sender: any
-      does: Lets the person score exam papers. It replaces their earlier enrollment.
+      does: Lets the person score exam papers. It replaces their earlier enrollment, which must be your portal's.
       id: reader-1
       example: {qualifications: [{category: MHM_P, untilOn: 2028-12-31}], languages: [en], capacity: 6, windowDays: 90, active: true}
     person.endorsement.verified:

@@ -1,4 +1,4 @@
-/* What follows when a person's email address changes, whichever event changes it.  SPEC 3.13. */
+/* What follows when a person's email address changes, whichever event changes it.  SPEC 3.14. */
 #include "person_rules.h"
 #include "person_staff_core.h"
 #include "wf_staff.h"

@@ -1,4 +1,4 @@
-/* person_address_plan.h - the messages that follow a change of a person's email address.  SPEC 3.13. */
+/* person_address_plan.h - the messages that follow a change of a person's email address.  SPEC 3.14. */
 #ifndef PERSON_ADDRESS_PLAN_H
 #define PERSON_ADDRESS_PLAN_H
 
