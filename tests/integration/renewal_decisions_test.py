@@ -1,0 +1,112 @@
+#!/usr/bin/python3
+"""What a renewal brings to the coordinator, from the portal's event to the page and the letter: an unknown Code of
+Ethics, attested hours that fall short, divided hours, and a new installation's inactive registry."""
+import types
+import uuid
+
+from portals import HttpPortal, cloud_event, fetch
+from renewal_office import ASSOCIATION, HEADINGS, as_csv, open_office, sees
+from system import wait_until
+from workspace import Member
+
+AVERY, BLAKE, CASEY, DEVON = "Avery Instance", "Blake Specimen", "Casey Mockup", "Devon Fixture"
+WHY = "As agreed on the phone."
+
+
+def tell(office, person, kind, /, **data):
+    key = uuid.uuid4().hex
+    answer = office.portal.post(cloud_event(key, kind, f"person/{person}", **data))
+    assert answer.status < 300, answer
+    return key
+
+
+def endorse(office, association, name, due):
+    """Returns the person's ID, and a coordinator there."""
+    robin = office.robin if association == ASSOCIATION else office.workspace.add("coordinator", association)
+    rows = as_csv(HEADINGS, office.row(name)[:-1] + [due])
+    trial = robin.get(f"/staff/{association}/import").submit("Start the trial run", kind="endorsed", file=("list.csv", rows))
+    trial.submit("Import").follow("Release").submit("Release the import")
+    return robin.send(f"/staff/{association}/people", {"find": name}).follow(name).path.rpartition("/")[2], robin
+
+
+def renew(office, association, person, version, hundredths, first_day):
+    """Sends a whole renewal, and returns the outcome of its signature."""
+    today = str(office.system.doors.today())
+    tell(office, person, "membership.verified", association=association, untilOn="2040-12-31")
+    tell(office, person, "renewal.activity.added", activityId="h1", topic="TRAINING_DEI", trainingHundredths=hundredths,
+         fromOn=first_day, untilOn=f"{office.year}-01-20")
+    if association == ASSOCIATION:
+        tell(office, person, "renewal.fee.paid", association=association, paymentId="fee", kind="FEE_RENEWAL",
+             amountMinor=2500, currency="USD", paidOn=today)
+    tell(office, person, "renewal.no-sanction.attested", association=association, attestedOn=today)
+    tell(office, person, "renewal.submitted", association=association, category="FA", ageLine="IMH", submittedOn=today)
+    key = tell(office, person, "renewal.ethics.attested", association=association, version=version, signedOn=today)
+    return wait_until("the answer", lambda: [each["data"] for each in office.portal.outcomes() if each["data"].get("event") == key])[0]
+
+
+def words_of(office, name, subject):
+    return " ".join(wait_until(f"a letter to {name}", lambda: office.letters(name, subject))[-1].text.split())
+
+
+def check_divided_hours_and_unknown_code(office):
+    for name in AVERY, BLAKE:
+        person, _ = endorse(office, ASSOCIATION, name, office.due)
+        answer = renew(office, ASSOCIATION, person, "house-rules", 3000, f"{office.year - 1}-12-22")
+        assert answer["reason"] == "ethics-version" and "Versions that count: 2026-12 " in answer["text"], answer
+    renewal = office.portal.get(f"/v1/people/{person}").json["renewals"][0]["categories"][0]
+    assert renewal["missing"] == ["code-of-ethics"], renewal
+    assert [(each["why"], each["countedHundredths"]) for each in renewal["notCounted"]] == [("divided", 2000)], renewal
+    sees(office.person(AVERY), "divided by their days. For this renewal: 20 hours.", "house-rules")
+    office.person(AVERY).follow("Send a renewal link").submit("Send the link")
+    own = Member(types.SimpleNamespace(port=office.system.port)).get(office.link(AVERY, "link"))
+    sees(own, "For this renewal: 20 hours.", "does not lapse while we check your signature", "To skip the wait")
+
+
+def check_short_hours_are_audited(office):
+    """The cycle of Rhode Island ends in 2027 and every third year after it; it draws no audits."""
+    due = office.year + (2027 - office.year) % 3
+    person, robin = endorse(office, "RIAIMH", CASEY, f"{due}-12-31")
+    if due != office.year:
+        office.go_to(due, 10, 10)
+    renew(office, "RIAIMH", person, "2026-12", 200, f"{office.year}-01-10")
+    assert "fewer than you confirmed" in words_of(office, CASEY, "Please send records") and office.letters(CASEY, "is renewed")
+    robin.sign_in()
+    sees(robin.get("/staff/RIAIMH/today"), "1 person has an open audit", "For 1 person, the hours entered fall short")
+
+
+def check_decisions(office):
+    office.robin.sign_in()
+    waiting = sees(office.get("/today"), "2 people have signed a Code of Ethics that we do not know").follow("Decide")
+    assert {AVERY, BLAKE} <= {entry["name"] for entry in fetch(f"{office.system.http}/v1/registry/{ASSOCIATION}").json["entries"]}
+    assert not office.letters(AVERY, "late") and not office.letters(AVERY, "lapsed")
+    sees(waiting.follow(AVERY).follow("Accept").submit("Accept the signature", reason=WHY), "The signature counts", "Accepted")
+    sees(waiting.follow(BLAKE).follow("Refuse").submit("Refuse the signature", reason=WHY), "does not count", "Refused")
+    assert words_of(office, AVERY, "is renewed")
+    wait_until("the request to sign", lambda: "could not accept the version" in words_of(office, BLAKE, "Renew your"))
+    assert "Code of Ethics that we do not know" not in office.get("/today").text
+
+
+def check_new_installation_lists_at_once(office, robin):
+    lapsed = words_of(office, DEVON, "has lapsed")
+    assert "no longer on the active registry" in lapsed and "your name is on our public inactive registry" in lapsed, lapsed
+    assert [entry["name"] for entry in fetch(office.system.http + "/v1/registry/MassAIMH?status=inactive").json["entries"]] == [DEVON]
+    robin.sign_in()
+    assert "inactive registry" not in robin.get("/staff/MassAIMH/today").text
+    office.person(AVERY).follow("Record a sanction").submit("Record a sanction", reason=WHY)
+    assert "inactive registry" not in words_of(office, AVERY, "A change to your endorsement"), "SCIMHA has none"
+
+
+def main():
+    with open_office() as office:
+        office.system.add_portal("office", ASSOCIATION, "RIAIMH")
+        office.portal = HttpPortal(office.system, "office")
+        _, robin = endorse(office, "MassAIMH", DEVON, office.due)
+        check_divided_hours_and_unknown_code(office)
+        check_short_hours_are_audited(office)
+        office.advance("120d")
+        check_decisions(office)
+        check_new_installation_lists_at_once(office, robin)
+
+
+if __name__ == "__main__":
+    main()
