@@ -245,9 +245,10 @@ struct wf_association {
     enum wf_language language; /* for people who have not chosen one */
     enum wf_namesakes
         namesakes_by; /* on the registry; place and number need the person's consent */
-    char trademark_line[240], copyright_line[240]; /* under pages and certificates */
-    enum wf_judged_by judged_by;                   /* requirements */
-    enum wf_judged_by exam_judged_by;              /* whether there is an exam */
+    char trademark_line[240], copyright_line[240];  /* under pages and certificates */
+    enum wf_judged_by judged_by;                    /* requirements */
+    enum wf_judged_by exam_judged_by;               /* whether there is an exam */
+    int32_t keep_ratings_months, keep_files_months; /* from an application's end; 0: no limit */
     int32_t edition_count;
     struct wf_edition editions[WF_EDITIONS_MAX]; /* by date, earliest first */
 };

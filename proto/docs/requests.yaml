@@ -405,6 +405,8 @@ shapes:
     reasons?           string[]      The codes that the reviewers gave.
     advisorId?         string        The advisor.
     emergingUntil?     date          The last day of emerging status.
+    ratingsRemovedOn?  date          The day its ratings were deleted under the association's rules. It cannot be reopened.
+    removedOn?         date          The day its contents were deleted, under those rules or by an erasure. Its lists are empty, and `complete` only says whether it ended in an endorsement.
     entries            Entry[]       Education, work, training, and supervision.
     fees               Payment[]     The payments.
     raters             Rater[]       The rating requests.

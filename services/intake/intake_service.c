@@ -3,6 +3,7 @@
 
 #include "application_essay.h"
 #include "application_list.h"
+#include "application_retention.h"
 #include "deeds.h"
 #include "door.h"
 #include "erasure.h"
@@ -152,6 +153,7 @@ static void close_intake(void **service)
     portal_cards_fini(&intake->served);
     erasure_sweep_close(intake);
     read_files_close(intake);
+    application_retention_close(intake);
     free(intake->forms);
     free(intake->ethics);
     account_team_close(intake);
@@ -249,6 +251,8 @@ static wf_time turn(void *service, struct wf_worker *worker, wf_time now)
     next = sweep < next ? sweep : next;
     wf_time names = person_directory_turn(intake, now);
     next = names < next ? names : next;
+    wf_time removals = application_retention_turn(intake, now);
+    next = removals < next ? removals : next;
     if (!intake->door) /* of one instance alone */
         return next;
     wf_time door = door_turn(intake->door, now);

@@ -27,6 +27,7 @@ struct intake {
     struct door *door;             /* owned; NULL where another instance holds it */
     wf_time rewrite_at;            /* monotonic: next rewrite of the store's log (SPEC 3.7), or 0 */
     bool paper_forgotten;          /* a paper's key was destroyed since the last turn */
+    struct application_retention *retention; /* owned; NULL until a policy limits what is kept */
     struct intake_habit habit;
     struct erasure_sweep *sweep;        /* owned; NULL before the first turn */
     struct portal_cards served;         /* whom each portal serves; see person_check.h */

@@ -263,7 +263,7 @@ int standing_lists_answer(void *service, struct wf_worker *worker, const Protobu
     return wf_view_answer(views, &roster, question, reply, error);
 }
 
-/* Without a standing, the answer is an empty object. */
+/* Without a standing, the answer is an empty object.  The view "held" is for the person's copy. */
 int standing_detail_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                            const char *id, const void *state, struct wf_buffer *reply,
                            struct wf_error *error)
@@ -271,7 +271,11 @@ int standing_detail_answer(void *service, struct wf_worker *worker, const Protob
     wf_time now = wf_worker_now(worker);
     struct standing_case at =
         standing_case_at(&((struct standing_service *)service)->policy, state, now);
-    (void)payload, (void)id;
-    return wf_view_reply(at.association != NULL ? standing_detail_json(&at, now) : json_object(),
-                         reply, error);
+    json_auto_t *asked = json_loads(((const Endorse__V1__StaffQuestion *)payload)->json, 0, NULL);
+    (void)id;
+    if (at.association == NULL)
+        return wf_view_reply(json_object(), reply, error);
+    bool is_copy = strcmp(wf_view_text(asked, "view"), "held") == 0;
+    return wf_view_reply(is_copy ? standing_held_json(&at) : standing_detail_json(&at, now), reply,
+                         error);
 }

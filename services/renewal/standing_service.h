@@ -82,6 +82,9 @@ struct standing_wording {
 void standing_say_rule(const Endorse__V1__JudgedRule *rule, struct standing_wording how,
                        struct wf_buffer *out);
 
+/* ---- standing_held.c: a new object, which is empty if nothing is held ---- */
+json_t *standing_held_json(const struct standing_case *at);
+
 /* ---- standing_json.c: the caller frees each returned text ---- */
 struct standing_refusal {
     const char *edition; /* borrowed */

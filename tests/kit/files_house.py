@@ -20,9 +20,9 @@ RULES = {MASS: ["decided_by = coordinator", "draft_expiry_days = 365"],
 
 
 class House:
-    def __init__(self, system, relay):
-        self.system, self.relay = system, relay
-        self.office = Association(system, MASS, "portal", others=[VIRGINIA])
+    def __init__(self, system, relay, rules=None, others=(VIRGINIA,)):
+        self.system, self.relay, self.rules = system, relay, rules
+        self.office = Association(system, MASS, "portal", others=others)
         self.office.advance_to(self.office.today() + datetime.timedelta(days=1))
         self.workspace = Workspace(system)
         self.numbers = itertools.count(10, 10)
@@ -68,11 +68,12 @@ class House:
 
 
 @contextlib.contextmanager
-def files_house():
+def files_house(others=(VIRGINIA,)):
+    """others: the associations that the portal serves besides MassAIMH."""
     with tempfile.TemporaryDirectory() as rules, contextlib.closing(Relay()) as relay:
         shutil.copytree(os.path.join(ROOT, "deploy", "policy"), rules, dirs_exist_ok=True)
         for association, lines in RULES.items():
             with open(os.path.join(rules, f"{association}.conf"), "a", encoding="utf-8") as file:
                 file.write('edition "2026-02-02" {\n' + "".join(f"  {line} # assumed\n" for line in lines) + "}\n")
         with System(settings=f'policy_dir = "{rules}"\n' + relay.settings()) as system:
-            yield House(system, relay)
+            yield House(system, relay, rules, others)

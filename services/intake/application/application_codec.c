@@ -87,6 +87,8 @@ static const struct record_member head[] = {
     RECORD(80, BOOL, application_state, grant.was_emerging),
     RECORD(81, LONG, application_state, grant.emerging_ends),
     RECORD(82, INT, application_state, grant.decided_on),
+    RECORD(90, INT, application_state, ratings_removed_on),
+    RECORD(91, INT, application_state, removed_on),
 };
 static const struct record_member exam[] = {
     RECORD(1, INT, application_state, exam.step),

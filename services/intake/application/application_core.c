@@ -230,8 +230,7 @@ struct wf_verdict application_rule_staff_amends(struct application_work *work)
 
 /* ---- held events, SPEC 2.2 ---- */
 
-/* In a zeroed state, every date would be January 1, 1970. */
-static void forget_dates(struct application_state *state)
+void application_forget_dates(struct application_state *state)
 {
     state->submitted_on = WF_NO_DATE;
     state->decided_on = WF_NO_DATE;
@@ -261,7 +260,7 @@ struct wf_verdict application_rule_hold(struct application_work *work)
     if (after->held_count == APPLICATION_HELD_EVENTS)
         return application_refuse(APPLICATION_REASON_HELD_FULL);
     if (after->state == APPLICATION_NONE) {
-        forget_dates(after);
+        application_forget_dates(after);
         application_enter(work, APPLICATION_HELD);
     }
     struct application_held *held = &after->held[after->held_count++];
@@ -409,7 +408,7 @@ struct wf_verdict application_rule_registration(struct application_work *work)
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
     memset(after, 0, sizeof *after);
-    forget_dates(after);
+    application_forget_dates(after);
     after->registration = *wish;
     after->registration.on = on;
     after->registered_under = edition->from;
@@ -541,6 +540,8 @@ struct wf_verdict application_apply(struct application_work *work)
 {
     if (is_of_other_portal(work))
         return application_refuse(APPLICATION_REASON_OTHER_PORTAL);
+    if (application_is_too_late(work))
+        return application_refuse(APPLICATION_REASON_REMOVED);
     enum application_reason_id reason = application_admit(work);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);

@@ -283,6 +283,10 @@ union application_content {
     struct application_correction correction;
     struct application_exception exception;
     struct application_category_change category;
+    struct application_removal {
+        wf_time ended; /* `since` when its time was found to be over; 0: the applicant is erased */
+        bool ratings_only;
+    } removal;
     struct application_facts facts;
     struct application_grant_answer {
         uint32_t asked;
@@ -436,6 +440,7 @@ struct application_state {
     wf_time overtaken_at;               /* when events made a pending decision void; 0: never */
     wf_time nudge_at, nudged_at;        /* a coordinator's reminder leaves, or left; 0: none */
     wf_date first_submitted_on, deferred_on; /* for a year's figures; 0: not known */
+    wf_date ratings_removed_on, removed_on;  /* SPEC 2.30; 0: they are kept */
     struct application_exam exam;
     wf_date registered_under; /* first day of the edition at registration; 0: before format 4 */
     struct application_sanction sanction;
@@ -560,6 +565,10 @@ bool application_has_history(const struct application_state *state, const char *
 /* The association's date at an instant; the UTC date if the association has left the policy folder. */
 wf_date application_day(const struct intake_policy *policy, const struct application_state *state,
                         wf_time at);
+/* The day on which the association's rules delete an ended application's ratings, or its contents.  WF_NO_DATE:
+ * never. */
+wf_date application_removal_day(const struct wf_association *association, wf_date ended_on,
+                                bool ratings_only);
 /* The rater has been named and can still answer. */
 bool application_rating_is_open(const struct application_rater *rater);
 /* They answered, did not recommend the applicant, and the coordinator has not set the rating aside. */

@@ -397,6 +397,12 @@ static void decode_facts_and_mistaken(struct wf_payload_reader *reader,
 }
 
 /* For events without content. */
+DECODING(removal, ApplicationRemoval)
+{
+    (void)reader;
+    is->removal = (struct application_removal){from->ended_ms, from->ratings_only};
+}
+
 static void decode_nothing(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                            struct application_event *event)
 {
@@ -455,6 +461,7 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_EXAM_PART_WITHDRAWN] = {APPLICATION_EVENT_PART_WITHDRAWN, decode_part_withdrawn},
     [WF_MESSAGE_RATING_REPORTED] = {APPLICATION_EVENT_RATING_REPORTED, decode_rating_reported},
     [WF_MESSAGE_GRANT_ANSWERED] = {APPLICATION_EVENT_GRANT_ANSWERED, decode_grant_answered},
+    [WF_MESSAGE_APPLICATION_REMOVAL] = {APPLICATION_EVENT_REMOVAL, decode_removal},
     [WF_MESSAGE_PERSON_FACTS] = {APPLICATION_EVENT_PERSON_FACTS, decode_facts_and_mistaken},
     [WF_MESSAGE_MAIL_REPORTED_APPLICATION] = {APPLICATION_EVENT_MAIL_REPORTED,
                                               decode_mail_reported},

@@ -5,6 +5,7 @@
 #include "application_exam_plan.h"
 #include "application_list.h"
 #include "application_outcomes.h"
+#include "application_retention.h"
 #include "application_staff.h"
 #include "application_words.h"
 #include "intake_machines.h"
@@ -349,7 +350,10 @@ static int application_plan(void *service, const void *before, const void *event
     follow_erasure(&planning);
     const struct application_news news = {&planning.telling, &planning.intake->policy, before,
                                           after, list};
-    application_tell_news(&news);
+    if (told->kind == APPLICATION_EVENT_REMOVAL)
+        application_removal_plan(plan, planning.id, before, after);
+    if (!planning.after->removed_on)
+        application_tell_news(&news);
     application_tell_of_staff(&news, told);
     application_log_plan(&news, told);
     read_files_plan(plan, planning.id, before, planning.after);

@@ -108,6 +108,8 @@ struct wf_verdict application_follow_up(struct application_work *work, struct wf
 /* Sends the reminder if it is due; true if it was. */
 bool application_remind(struct application_work *work);
 void application_link(struct application_work *work, int32_t role, int32_t index, bool ended);
+/* In a zeroed state, every date would be January 1, 1970. */
+void application_forget_dates(struct application_state *state);
 void application_enter(struct application_work *work, enum application_state_id state);
 /* On reopening: links everyone again and repeats the open rating requests. */
 void application_come_back(struct application_work *work);
@@ -207,5 +209,10 @@ bool application_means_another(const struct application_work *work);
 struct wf_verdict application_drop_person(struct application_work *work);
 /* For the applicant's facts otherwise: true if they end a stop. */
 bool application_end_stop(struct application_work *work);
+
+/* ---- application_removal_core.c ---- */
+application_rule_f application_rule_removal, application_rule_removal_early;
+/* True if the event would need what was deleted. */
+bool application_is_too_late(const struct application_work *work);
 
 #endif

@@ -166,7 +166,7 @@ void application_judged(const void *policy, const void *state, wf_time now, stru
                  : decided                  ? application->submitted_on
                                             : WF_NO_DATE; /* today */
     if (application->state == APPLICATION_NONE || application->state == APPLICATION_HELD ||
-        !application_judge_on(policy, application, on, now, &list))
+        application->removed_on || !application_judge_on(policy, application, on, now, &list))
         return;
     json_t *object = json_object();
     requirements_tell(object, application, &list, REQUIREMENTS_ALL_BYTES);

@@ -250,6 +250,11 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
     case APPLICATION_EVENT_TICK:
         wf_buffer_text(out, TEXT_TICK);
         break;
+    case APPLICATION_EVENT_REMOVAL:
+        wf_buffer_text(out, !is->removal.ended         ? TEXT_REMOVAL_ERASED
+                            : is->removal.ratings_only ? TEXT_REMOVAL_RATINGS
+                                                       : TEXT_REMOVAL);
+        break;
     case APPLICATION_EVENT_SUBMITTED:
         wf_buffer_text(out, TEXT_SUBMITTED);
         break;
@@ -475,6 +480,11 @@ static void say_open_work(const struct intake_policy *policy, const struct appli
 static void say_special_cases(const struct application_state *state, const char *locale,
                               struct wf_buffer *out)
 {
+    if (state->removed_on)
+        wf_say(spaced(out), TEXT_REMOVED, {"date", wf_day(locale, state->removed_on)});
+    if (state->ratings_removed_on)
+        wf_say(spaced(out), TEXT_RATINGS_REMOVED,
+               {"date", wf_day(locale, state->ratings_removed_on)});
     if (state->extension.until != WF_NO_DATE)
         wf_say(spaced(out), TEXT_MORE_TIME, {"date", wf_day(locale, state->extension.until)});
     for (int32_t i = 0; i < state->exception_count; i++)

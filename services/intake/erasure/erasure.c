@@ -152,11 +152,15 @@ static int erasure_plan(void *service, const void *before, const void *event,
 {
     const struct erasure_event *told = event;
     Endorse__V1__Empty empty = ENDORSE__V1__EMPTY__INIT;
+    Endorse__V1__ApplicationRemoval removal = ENDORSE__V1__APPLICATION_REMOVAL__INIT;
     (void)service, (void)before, (void)verdict, (void)after, (void)effects, (void)error;
     if (!told->order)
         wf_plan_send(plan, WF_MESSAGE_RATINGS_ERASED, told->meta.self.id, &empty.base);
-    for (size_t i = 0; told->order && i < told->order->n_application_ids; i++)
+    for (size_t i = 0; told->order && i < told->order->n_application_ids; i++) {
         wf_plan_send(plan, WF_MESSAGE_RATINGS_ERASED, told->order->application_ids[i], &empty.base);
+        wf_plan_send(plan, WF_MESSAGE_APPLICATION_REMOVAL, told->order->application_ids[i],
+                     &removal.base);
+    }
     if (told->order)
         wf_plan_send(plan, WF_MESSAGE_MAILS_ERASED, "all", &empty.base);
     return 0;

@@ -25,7 +25,7 @@ static void limit(json_t *row, bool shows_name, bool shows_email)
 }
 
 /* A damaged record reads as no one's. */
-static int read_person(struct intake *intake, const struct wf_load *load,
+static int read_person(struct intake *intake, const char *association, const struct wf_load *load,
                        struct person_state *state, struct wf_error *error)
 {
     struct wf_error damage = {0};
@@ -34,7 +34,9 @@ static int read_person(struct intake *intake, const struct wf_load *load,
     if (person_read(&load->fields, state, &damage))
         memset(state, 0, sizeof *state);
     memcpy(joined, state->joined, sizeof joined);
-    return joined[0] ? person_check_read(intake, joined, state, error) : 0;
+    return joined[0] && !person_is_erased_at(state, association)
+               ? person_check_read(intake, joined, state, error)
+               : 0;
 }
 
 int person_cards_limit(struct intake *intake, const char *association, json_t *rows,
@@ -53,7 +55,8 @@ int person_cards_limit(struct intake *intake, const char *association, json_t *r
         json_t *row = json_array_get(rows, i);
         if (wf_is_staff_account(loads[i].id)) {
             limit(row, true, false);
-        } else if (result == 0 && (result = read_person(intake, &loads[i], state, error)) == 0) {
+        } else if (result == 0 &&
+                   (result = read_person(intake, association, &loads[i], state, error)) == 0) {
             person_served_by(intake, state->keeper, &keeper_serves);
             limit(row, person_shows_name(state, association, &keeper_serves),
                   person_tie_to(state, association, &keeper_serves) >= PERSON_ENTERED);

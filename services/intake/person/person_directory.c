@@ -69,6 +69,26 @@ static void list_associations(const struct intake *intake, const struct person_s
     wf_buffer_fini(&open_to);
 }
 
+static char *list_erasures(const struct person_state *state, bool is_done)
+{
+    GString *words = g_string_new(NULL);
+    for (int32_t i = 0; i < state->erasure_count; i++) {
+        if ((state->erasures[i].due == 0) == is_done)
+            g_string_append_printf(words, "%s ", state->erasures[i].association);
+    }
+    return g_string_free(words, false);
+}
+
+bool person_entry_is_erased_at(const struct person_entry *entry, const char *association)
+{
+    return has_word(entry->erased, association);
+}
+
+bool person_entry_awaits_erasure(const struct person_entry *entry, const char *association)
+{
+    return has_word(entry->erasing, association);
+}
+
 /* Everything that person_tie_to() and person_doubt_at() depend on, as one text. */
 static const char *say_ties(const struct person_state *state, struct wf_buffer *words)
 {
@@ -189,7 +209,8 @@ static void free_entry(void *item)
     struct person_entry *entry = item;
     const char *const texts[] = {entry->id,           entry->name,   entry->email,
                                  entry->sort_key,     entry->place,  entry->postal,
-                                 entry->associations, entry->joined, entry->open_to};
+                                 entry->associations, entry->joined, entry->open_to,
+                                 entry->erased,       entry->erasing};
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
         explicit_bzero((char *)texts[i], strlen(texts[i]));
         g_free((char *)texts[i]);
@@ -226,6 +247,8 @@ static void put_entry(const struct intake *intake, const struct wf_person_card *
                                    .email = g_strdup(card->email),
                                    .sort_key = wf_name_last_first(card->name)};
     list_associations(intake, &directory->state, entry);
+    entry->erased = list_erasures(&directory->state, true);
+    entry->erasing = list_erasures(&directory->state, false);
     entry->addressed_at = directory->state.addressed_at;
     entry->joined = g_strdup(directory->state.joined);
     entry->addresses = g_ptr_array_ref(addresses);
@@ -359,6 +382,7 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
     if (memcmp(&before->name, &after->name, sizeof after->name) != 0 ||
         memcmp(&before->email, &after->email, sizeof after->email) != 0 ||
         memcmp(&before->profile, &after->profile, sizeof after->profile) != 0 ||
+        memcmp(before->erasures, after->erasures, sizeof after->erasures) != 0 || // NOLINT
         strcmp(before->joined, after->joined) != 0 ||
         strcmp(say_ties(before, &were), say_ties(after, &are)) != 0)
         wf_mirror_touch(plan, &person_directory_source, id);
@@ -371,9 +395,17 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
 
 const struct person_entry *person_directory_get(const struct intake *intake, const char *id)
 {
-    static const struct person_entry unknown = {"", "", "", "", "", "", "", "", "", NULL, 0, 0};
+    static const struct person_entry unknown = {"", "", "",   "", "", "", "",
+                                                "", "", NULL, 0,  0,  "", ""};
     const struct person_entry *entry = g_hash_table_lookup(intake->directory->entries, id);
     return entry ? entry : &unknown;
+}
+
+const char *person_directory_name(const struct intake *intake, const char *id,
+                                  const char *association)
+{
+    const struct person_entry *entry = person_directory_get(intake, id);
+    return person_entry_is_erased_at(entry, association) ? "" : entry->name;
 }
 
 int person_entry_order(const void *left, const void *right)

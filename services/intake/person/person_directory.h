@@ -24,12 +24,16 @@ struct person_entry {
     GPtrArray *addresses;       /* use person_directory_ever_at */
     wf_time addressed_at;       /* as in struct person_state */
     uint32_t name_id;
+    const char *erased, *erasing; /* associations where that is done, and where it waits */
 };
 
 /* Call it once in each answer, before any of the following. */
 int person_directory_refresh(struct intake *intake, struct wf_error *error) WF_MUST_CHECK;
 /* Never NULL: for an unknown ID, every text is "". */
 const struct person_entry *person_directory_get(const struct intake *intake, const char *id);
+/* The name as this association may see it. */
+const char *person_directory_name(const struct intake *intake, const char *id,
+                                  const char *association);
 /* By name, whole email address, or ID, over all associations.  Each owner is a struct person_entry. */
 void person_directory_search(const struct intake *intake, const char *search, wf_names_found *found,
                              void *context);
@@ -45,6 +49,8 @@ const struct person_entry *const *person_directory_sorted(const struct intake *i
 bool person_entry_is_at(const struct person_entry *entry, const char *association);
 /* True if the association may see the email and home address: of its own people, and of all whom its portal entered. */
 bool person_entry_is_open_to(const struct person_entry *entry, const char *association);
+bool person_entry_is_erased_at(const struct person_entry *entry, const char *association);
+bool person_entry_awaits_erasure(const struct person_entry *entry, const char *association);
 /* Stands in the place of an email address that an association may not see. */
 #define PERSON_EMAIL_WITHHELD "(kept by another association)"
 

@@ -4,6 +4,7 @@
 #include "person_codec.h"
 #include "person_directory.h"
 #include "person_numbers.h"
+#include "read_held.h"
 #include "wf_people.h"
 #include "wf_views.h"
 
@@ -11,6 +12,7 @@
 #include <string.h>
 
 enum { NEAR_MAX = 10, DOUBLES_MAX = 20, MATCHES_MAX = 5, PROVIDERS_MAX = 50 };
+enum { ERASURES_MAX = 200 };
 
 struct viewing {
     struct intake *intake;
@@ -23,6 +25,18 @@ static const struct person_entry *own_entry(const struct viewing *viewing, const
 {
     const struct person_entry *entry = person_directory_get(viewing->intake, id);
     return person_entry_is_at(entry, viewing->association) ? entry : NULL;
+}
+
+/* Raters and others whom the association's portal entered are on none of its lists, but have a page. */
+static bool has_page(const struct person_entry *entry, const char *association)
+{
+    return person_entry_is_at(entry, association) || person_entry_is_open_to(entry, association);
+}
+
+static const struct person_entry *page_entry(const struct viewing *viewing, const char *id)
+{
+    const struct person_entry *entry = person_directory_get(viewing->intake, id);
+    return has_page(entry, viewing->association) ? entry : NULL;
 }
 
 /* By last name. */
@@ -84,7 +98,7 @@ static void take_found(void *context, void *entry, enum wf_name_match match)
     struct search *search = context;
     if (match == search->wanted &&
         (!search->is_secret || person_entry_is_open_to(entry, search->association)) &&
-        (!search->association || person_entry_is_at(entry, search->association)))
+        (!search->association || has_page(entry, search->association)))
         g_ptr_array_add(search->entries, entry);
 }
 
@@ -143,7 +157,7 @@ static json_t *view_rows(void *viewing, const json_t *asked, struct wf_error *er
     json_t *rows = json_object();
     (void)error;
     for (char **id = ids; *id; id++) {
-        const struct person_entry *entry = own_entry(viewing, *id);
+        const struct person_entry *entry = page_entry(viewing, *id);
         if (!entry)
             continue;
         json_t *row = row_json(viewing, entry);
@@ -185,9 +199,37 @@ static json_t *hours_json(const struct viewing *viewing)
             json_pack("{s:s s:i s:i s:i s:b s:b s:i s:i s:s}", "id", one->id, "topic", one->topic,
                       "training", one->training, "rsc", one->rsc, "peer", one->peer, "reviewing",
                       one->reviewing, "from", one->from, "until", one->until, "provider",
-                      person_directory_get(viewing->intake, one->provider)->name));
+                      person_directory_name(viewing->intake, one->provider, viewing->association)));
     }
     return hours;
+}
+
+static json_t *with_erasure(const struct viewing *viewing, json_t *row)
+{
+    wf_time due = person_erasure_due(viewing->state, viewing->association);
+    if (due != WF_NEVER)
+        (void)json_object_set_new(row, "erasesAt", json_integer(due));
+    return row;
+}
+
+/* "erasures": {rows} of those that wait for an Undo */
+static json_t *view_erasures(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    size_t count = 0;
+    const struct person_entry *const *all = person_directory_sorted(viewing->intake, &count);
+    json_auto_t *rows = json_array();
+    (void)asked;
+    for (size_t i = 0; i < count && json_array_size(rows) < ERASURES_MAX; i++) {
+        if (!person_entry_awaits_erasure(all[i], viewing->association))
+            continue;
+        if (load_state(viewing, all[i]->id, error))
+            return NULL;
+        const char *name = has_page(all[i], viewing->association) ? all[i]->name : "";
+        (void)json_array_append_new(
+            rows, with_erasure(viewing, json_pack("{s:s s:s}", "id", all[i]->id, "name", name)));
+    }
+    return json_pack("{s:O}", "rows", rows);
 }
 
 /* "one" {person}; of a record that was joined, only {"joinedTo"} */
@@ -195,10 +237,11 @@ static json_t *view_one(void *context, const json_t *asked, struct wf_error *err
 {
     const struct viewing *viewing = context;
     const char *id = wf_view_text(asked, "person");
-    const struct person_entry *entry = own_entry(viewing, id);
+    const struct person_entry *entry = page_entry(viewing, id);
     bool is_known = person_directory_get(viewing->intake, id)->id[0] != '\0';
     if (!entry && is_known && load_state(viewing, id, error) == 0 &&
-        own_entry(viewing, viewing->state->joined))
+        page_entry(viewing, viewing->state->joined) &&
+        !person_is_erased_at(viewing->state, viewing->association))
         return json_pack("{s:s}", "joinedTo", viewing->state->joined);
     if (!entry) {
         (void)wf_fail(error, WF_NOT_FOUND, "the association has no such person");
@@ -209,12 +252,26 @@ static json_t *view_one(void *context, const json_t *asked, struct wf_error *err
     wf_date until =
         person_member_until(viewing->intake->policy.book, viewing->state, viewing->association,
                             wf_time_to_utc_date(wf_worker_now(viewing->intake->worker)));
-    json_t *person = row_json(viewing, entry);
+    json_t *person = with_erasure(viewing, row_json(viewing, entry));
     (void)json_object_update_new(person, json_pack("{s:i s:b s:o}", "memberUntil",
                                                    until == WF_NO_DATE ? 0 : until, "hasPortal",
                                                    viewing->state->keeper[0] != '\0', "hours",
                                                    hours_json(viewing)));
     return person;
+}
+
+/* "held" {person}: the head of their copy */
+static json_t *view_held(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const char *id = wf_view_text(asked, "person");
+    if (!page_entry(viewing, id)) {
+        (void)wf_fail(error, WF_NOT_FOUND, "the association has no such person");
+        return NULL;
+    }
+    if (load_state(viewing, id, error))
+        return NULL;
+    return read_held_person(viewing->intake, viewing->association, id, viewing->state, error);
 }
 
 /* ---- whom a typed name means ---- */
@@ -229,7 +286,7 @@ static bool may_provide(const struct viewing *viewing)
     for (int32_t i = 0; i < state->span_count; i++)
         may |= state->spans[i].is_verified &&
                strcmp(state->spans[i].association, viewing->association) == 0;
-    return may && state->state == PERSON_KNOWN;
+    return may && state->state == PERSON_KNOWN && !person_is_erased_at(state, viewing->association);
 }
 
 /* "provider" {find}: how many supervisors match, and the ID of one */
@@ -259,7 +316,7 @@ static void add_matches(const struct viewing *viewing, json_t *matches, const GP
         bool has_name = name[0] && wf_name_compare(name, entry->name) == WF_NAME_MATCHES &&
                         wf_name_compare(entry->name, name) != WF_NAME_OTHER;
         bool has_email = email[0] && g_ascii_strcasecmp(email_of(viewing, entry), email) == 0;
-        if (has_name || has_email)
+        if ((has_name || has_email) && person_entry_is_at(entry, viewing->association))
             (void)json_object_set_new(matches, entry->id,
                                       json_pack("{s:s s:s s:b s:b}", "name", entry->name, "email",
                                                 email_of(viewing, entry), "hasName", has_name,
@@ -300,13 +357,10 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
                         const char *id, const void *state, struct wf_buffer *reply,
                         struct wf_error *error)
 {
-    static const struct wf_view views[] = {{"ids", view_ids},
-                                           {"rows", view_rows},
-                                           {"doubles", view_doubles},
-                                           {"one", view_one},
-                                           {"provider", view_provider},
-                                           {"match", view_match},
-                                           {0}};
+    static const struct wf_view views[] = {
+        {"ids", view_ids},           {"rows", view_rows},   {"doubles", view_doubles},
+        {"one", view_one},           {"held", view_held},   {"erasures", view_erasures},
+        {"provider", view_provider}, {"match", view_match}, {0}};
     const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
     (void)worker, (void)id, (void)state;
     if (person_directory_refresh(service, error))

@@ -226,6 +226,18 @@ static void add_judgement(json_t *object, const struct intake_policy *policy,
     json_member(object, "submission", form);
 }
 
+/* Nothing is left to judge, but portals expect the members. */
+static void add_removal(json_t *object, const struct intake_policy *policy,
+                        const struct application_state *state)
+{
+    (void)json_object_update_new(object,
+                                 json_pack("{s:o s:s s:o s:b s:[] s:[] s:[]}", "removedOn",
+                                           json_date(state->removed_on), "edition", state->edition,
+                                           "judgedOn", json_date(day_to_judge(policy, state)),
+                                           "complete", state->state == APPLICATION_ENDORSED,
+                                           "missing", "requirements", "notCounted"));
+}
+
 /* ---- the whole ---- */
 
 /* Before the registration there is no owner, and each portal sees only the events that it sent. */
@@ -295,7 +307,12 @@ json_t *read_application_json(const struct intake_policy *policy, const char *po
         json_member(object, "advisorId", json_string(state->advisor));
     if (state->emerging)
         json_member(object, "emergingUntil", json_date(state->emerging_until));
-    add_judgement(object, policy, state, now);
+    if (state->ratings_removed_on)
+        json_member(object, "ratingsRemovedOn", json_date(state->ratings_removed_on));
+    if (state->removed_on)
+        add_removal(object, policy, state);
+    else
+        add_judgement(object, policy, state, now);
     json_member(object, "entries", entries_json(state));
     json_member(object, "fees", fees_json(state));
     json_member(object, "raters", raters_json(state));

@@ -89,6 +89,8 @@ struct read_brief *read_brief_new(const struct application_state *state)
     brief->is_held = state->pending.kind != PENDING_NOTHING;
     brief->is_contested = state->contested;
     brief->bar = application_state_is_final(state->state) ? SANCTION_NONE : requirements_bar(state);
+    brief->has_ratings = state->rater_count > 0 && !state->ratings_removed_on;
+    brief->is_removed = state->removed_on != 0;
     brief->tally = application_count_decisions(state);
     add_dates(brief, state);
     add_claim(brief, state);
@@ -275,6 +277,7 @@ json_t *read_brief_json(const struct read_asked *asked, const char *id,
     read_put_when(row, "due_on", place.due);
     read_put_when(row, "registered_on", brief->registered_on);
     read_put_when(row, "submitted_on", brief->submitted_on);
+    json_member(row, "is_removed", brief->is_removed ? json_true() : NULL);
     json_member(row, "rated", json_integer(brief->ratings));
     json_member(row, "needed", json_integer(ratings_needed(asked, brief)));
     json_member(row, "against", json_integer(brief->against));

@@ -1,10 +1,11 @@
 /* One application for the workspace, in parts that each fit a frame.  Nothing here tells of an exam but its stage.
  * SPEC 15.5. */
-#include "read_staff.h"
+#include "read_held.h"
 
 #include "application_outcomes.h"
 #include "application_staff.h"
 #include "application_words.h"
+#include "person_directory.h"
 #include "requirements_words.h"
 #include "wf_ethics.h"
 #include "wf_personal.h"
@@ -303,6 +304,22 @@ static void put_way(const struct file *file, json_t *head, const struct read_bri
                       routes[application_route(file->policy, state, file->asked->today)]);
 }
 
+/* What was deleted, or when it will be. */
+static void put_removal(const struct file *file, json_t *head, const struct read_brief *brief)
+{
+    const struct application_state *state = file->state;
+    const struct wf_association *association = file->asked->association;
+    wf_date ended = application_day(file->policy, state, state->since);
+    read_put_when(head, "removed_on", state->removed_on);
+    read_put_when(head, "ratings_removed_on", state->ratings_removed_on);
+    if (!application_state_is_final(state->state))
+        return;
+    read_put_when(head, "removal_on", application_removal_day(association, ended, false));
+    if (brief->has_ratings)
+        read_put_when(head, "ratings_removal_on",
+                      application_removal_day(association, ended, true));
+}
+
 static void put_coordinators(struct file *file, json_t *head, const struct read_brief *brief)
 {
     const struct application_state *state = file->state;
@@ -314,12 +331,13 @@ static void put_coordinators(struct file *file, json_t *head, const struct read_
     json_member(head, "can_confirm",
                 json_boolean(application_is_draft(state->state) ||
                              application_is_with_reviewers(state->state)));
+    put_removal(file, head, brief);
     json_member(head, "by_hand", json_boolean(brief->by_hand));
     json_member(head, "can_decide",
                 json_boolean(!brief->is_held && application_is_coordinators(file->policy, state)));
     json_member(head, "can_correct",
-                json_boolean(!brief->is_held && is_decided && brief->tally.last != WF_NO_DATE &&
-                             state->exam.step != EXAM_SCORING));
+                json_boolean(!brief->is_held && is_decided && !state->ratings_removed_on &&
+                             brief->tally.last != WF_NO_DATE && state->exam.step != EXAM_SCORING));
     json_member(head, "pending", pending_json(&state->pending));
     json_member(head, "extension", extension_json(file));
     json_member(head, "reminded", reminded_json(file));
@@ -404,6 +422,17 @@ static json_t *evidence_json(struct file *file)
                                json_pack("{s:s}", "item", read_text_in(entry, "entry"))));
     }
     return evidence;
+}
+
+/* The applicant's copy chooses from what is opened here. */
+static json_t *held_json(struct file *file)
+{
+    if (person_directory_refresh(file->asked->intake, file->error) < 0)
+        return NULL;
+    json_auto_t *opened = log_json(file);
+    json_member(opened, "exceptions", exceptions_json(file));
+    json_member(opened, "extension", extension_json(file));
+    return read_held_file(file->asked, file->id, file->state, opened);
 }
 
 /* ---- what a decision would lead to ---- */
@@ -504,12 +533,14 @@ static json_t *part_json(struct file *file)
     }
     if (strcmp(part, "trial") == 0 && !file->own)
         return trial_json(file);
-    if (application_log_read(wf_worker_store(file->asked->intake->worker), file->id, file->log,
+    if (!file->state->removed_on &&
+        application_log_read(wf_worker_store(file->asked->intake->worker), file->id, file->log,
                              file->error) < 0)
         return NULL;
-    json_t *answer = strcmp(part, "evidence") == 0            ? evidence_json(file)
-                     : strcmp(part, "log") == 0 && !file->own ? log_json(file)
-                                                              : head_json(file);
+    json_t *answer = strcmp(part, "evidence") == 0             ? evidence_json(file)
+                     : strcmp(part, "held") == 0 && !file->own ? held_json(file)
+                     : strcmp(part, "log") == 0 && !file->own  ? log_json(file)
+                                                               : head_json(file);
     if (!file->has_failed)
         return answer;
     json_decref(answer);

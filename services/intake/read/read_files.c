@@ -87,6 +87,19 @@ void read_files_close(struct intake *intake)
     g_clear_pointer(&intake->files, g_free);
 }
 
+int read_files_each(struct intake *intake, const char *association, read_brief_f *each,
+                    void *context, struct wf_error *error)
+{
+    GHashTableIter files;
+    void *id, *brief;
+    if (refresh(intake, error) < 0)
+        return -1;
+    g_hash_table_iter_init(&files, shelf_of(intake->files, association));
+    while (g_hash_table_iter_next(&files, &id, &brief))
+        each(context, id, brief);
+    return 0;
+}
+
 /* ---- a view looks at each file, counts, and picks rows ---- */
 
 struct row {
@@ -356,11 +369,13 @@ static json_t *page_json(const struct listing *listing, const GArray *rows)
                      listing->counts);
 }
 
-static void take_found(void *found, void *owner, enum wf_name_match match)
+static void take_found(void *context, void *owner, enum wf_name_match match)
 {
+    const struct listing *listing = context;
     const struct person_entry *entry = owner;
     (void)match;
-    (void)g_hash_table_add(found, (char *)entry->id);
+    if (!person_entry_is_erased_at(entry, listing->asked->association->id))
+        (void)g_hash_table_add(listing->found, (char *)entry->id);
 }
 
 static json_t *list_files(const struct read_asked *asked, struct wf_error *error)
@@ -374,7 +389,7 @@ static json_t *list_files(const struct read_asked *asked, struct wf_error *error
                               &own};
     own_find_namesakes(&own);
     if (find[0])
-        person_directory_search(asked->intake, find, take_found, listing.found);
+        person_directory_search(asked->intake, find, take_found, &listing);
     GArray *rows = pick_rows(&listing);
     json_t *answer = page_json(&listing, rows);
     g_array_unref(rows);
@@ -398,7 +413,7 @@ static bool is_known_here(const struct read_asked *asked, const struct person_en
     bool is_known = person_entry_is_at(entry, asked->association->id);
     for (size_t i = 0; i < json_array_size(involved); i++)
         is_known |= g_strcmp0(json_string_value(json_array_get(involved, i)), entry->id) == 0;
-    return is_known;
+    return is_known && !person_entry_is_erased_at(entry, asked->association->id);
 }
 
 static void take_candidate(void *context, void *owner, enum wf_name_match match)

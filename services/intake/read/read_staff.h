@@ -12,11 +12,17 @@
 
 #include "endorse/v1/staff.pb-c.h"
 
+struct read_brief;
+
 read_answer_f read_one_file, read_files;
 /* Within a plan: keeps the lists up to date. */
 void read_files_plan(struct wf_plan *plan, const char *id, const struct application_state *before,
                      const struct application_state *after);
 void read_files_close(struct intake *intake);
+/* Shows each of the association's applications as it is committed. */
+typedef void read_brief_f(void *context, const char *id, const struct read_brief *brief);
+int read_files_each(struct intake *intake, const char *association, read_brief_f *each,
+                    void *context, struct wf_error *error) WF_MUST_CHECK;
 
 /* One question while it is answered. */
 struct read_asked {
@@ -50,7 +56,7 @@ struct read_brief {
     enum application_state_id state;
     int32_t category, age_line, exam_step, trouble;
     int32_t ratings, awaited, against, reviewer_count;
-    bool by_hand, is_scored, is_held, is_contested;
+    bool by_hand, is_scored, has_ratings, is_removed, is_held, is_contested;
     wf_time since, due, awaited_since, troubled_since, overtaken_at;
     wf_time rated_at[APPLICATION_RATERS];
     wf_date registered_on, applied_on, submitted_on, endorsed_on, deferred_on, answer_by, essays_on;

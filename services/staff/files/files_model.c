@@ -211,6 +211,12 @@ json_t *files_open(struct staff_page *page)
     json_t *file = add_reviewers(page, arguments) ? files_part(page, json_incref(arguments)) : NULL;
     if (!file || staff_is_waiting(page))
         return NULL;
+    if (json_object_get(file, "removed_on")) {
+        model_text(file, "stage_name", files_stage_name(file));
+        model_flag(file, "narrow", true);
+        files_show(page, "files_removed.html", staff_text_in(file, "applicant_name"), file);
+        return NULL;
+    }
     json_t *pending = json_object_get(file, "pending");
     if (pending)
         model_text(pending, "clock", staff_clock(page, staff_number_in(pending, "until")));

@@ -22,7 +22,7 @@ static bool has_answers(const json_t *file)
         for (size_t state = 0; state < G_N_ELEMENTS(states); state++)
             found |= files_flag(rater, states[state]) && !files_flag(rater, "elsewhere");
     }
-    return found;
+    return found && !json_object_get(file, "ratings_removed_on");
 }
 
 /* Fills the array, and returns the last answer. */

@@ -77,6 +77,8 @@ staff_page_f renewals_page, renewals_remind, renewals_unremind, renewals_extend,
 staff_page_f people_page, person_page, person_act_page, person_join_page, people_today;
 staff_page_f inactive_page;
 void inactive_today(struct staff_page *page, const json_t *summary);
+staff_page_f person_copy_page, person_copy_download, person_erase_page, person_undo_erasure,
+    person_erasures_today;
 staff_page_f lists_page, lists_download, figures_page;
 staff_page_f import_page, import_sample, import_release, import_undo;
 

@@ -215,6 +215,8 @@ void person_page(struct staff_page *page)
     json_t *model = people_row_model(page, person);
     (void)json_object_update_new(
         model, json_pack("{s:O s:o}", "files", files, "needs", needs_model(page, person)));
+    if (json_object_get(person, "erasesAt"))
+        model_text(model, "erases_at", staff_clock(page, staff_number_in(person, "erasesAt")));
     model_text(model, "waiting", waiting_for(page, person));
     model_text(model, "postal", staff_text_in(person, "postal"));
     model_text(model, "member_until", people_day(page, person, "memberUntil"));

@@ -289,6 +289,7 @@ static void add_beside(struct staff_page *page, const json_t *summary)
 
 void people_today(struct staff_page *page)
 {
+    person_erasures_today(page);
     const json_t *summary = people_summary(page);
     const json_t *doubles = people_view(page, WF_MESSAGE_PEOPLE_READ, "doubles", NULL);
     g_autoptr(GPtrArray) ids = people_list(page, "unreachable");

@@ -9,7 +9,7 @@
 
 #include "rules_texts.def"
 
-enum part { APPLYING, RENEWING, CATEGORY };
+enum part { APPLYING, RENEWING, KEEPING, CATEGORY };
 
 /* "USD 12.50" as the association writes it; "" if there is nothing to pay. */
 static const char *say_money(struct staff_page *page, const char *value)
@@ -30,6 +30,20 @@ static const char *say_day(struct staff_page *page, const char *value)
     (void)g_string_replace(day, ", 2000", "", 1);
     (void)g_string_replace(day, " 2000", "", 1);
     return staff_format(page, "%s", day->str);
+}
+
+static const char *say_kept(struct staff_page *page, const char *value)
+{
+    return page->policy->keep_files_months > 0 ? value : TEXT_NO_LIMIT;
+}
+
+/* Ratings go with their file at the latest. */
+static const char *say_ratings_kept(struct staff_page *page, const char *value)
+{
+    int32_t own = page->policy->keep_ratings_months, file = page->policy->keep_files_months;
+    if (own > 0 && (file == 0 || own <= file))
+        return value;
+    return file > 0 ? TEXT_WITH_THE_FILE : TEXT_NO_LIMIT;
 }
 
 static const struct rule {
@@ -97,8 +111,9 @@ static json_t *part_model(struct staff_page *page, const json_t *figures, const 
 static json_t *parts_model(struct staff_page *page, const json_t *figures)
 {
     const struct wf_edition *edition = wf_policy_edition(page->policy, page->today);
-    json_t *parts = json_pack("[o o]", part_model(page, figures, TEXT_RENEWING, RENEWING, 0),
-                              part_model(page, figures, TEXT_APPLYING, APPLYING, 0));
+    json_t *parts = json_pack("[o o o]", part_model(page, figures, TEXT_RENEWING, RENEWING, 0),
+                              part_model(page, figures, TEXT_APPLYING, APPLYING, 0),
+                              part_model(page, figures, TEXT_KEEPING, KEEPING, 0));
     for (int category = 1; category < WF_CATEGORIES; category++) {
         const char *label = edition->categories[category].label;
         if (edition->categories[category].offered)

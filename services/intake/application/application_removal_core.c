@@ -1,0 +1,86 @@
+/* Deleting an ended application's ratings or contents, when their time is over or the applicant is erased.
+ * SPEC 2.23. */
+#include "application_rules.h"
+
+#include <string.h>
+
+wf_date application_removal_day(const struct wf_association *association, wf_date ended_on,
+                                bool ratings_only)
+{
+    int32_t months = association->keep_files_months, own = association->keep_ratings_months;
+    if (ratings_only && own > 0 && (months == 0 || own < months))
+        months = own;
+    return months > 0 ? wf_date_add_months(ended_on, months) : WF_NO_DATE;
+}
+
+/* Who answered stays.  What they answered does not, so no rating is against the applicant anymore. */
+static void remove_ratings(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    for (int32_t i = 0; i < after->rater_count; i++) {
+        after->raters[i].recommended = true;
+        after->raters[i].marked = false;
+        after->raters[i].not_enough_information = 0;
+    }
+    after->ratings_removed_on = application_today(work);
+}
+
+/* Keeps what the lists and the yearly figures need. */
+static void remove_contents(struct application_work *work)
+{
+    const struct application_state *before = work->before;
+    struct application_state *after = work->after;
+    wf_date today = application_today(work);
+    memset(after, 0, sizeof *after);
+    application_forget_dates(after);
+    after->state = before->state;
+    memcpy(after->portal, before->portal, sizeof after->portal);
+    after->registration = before->registration;
+    after->registration.sector = 0;
+    memset(after->registration.discipline, 0, sizeof after->registration.discipline);
+    memcpy(after->edition, before->edition, sizeof after->edition);
+    after->since = before->since;
+    after->round = before->round;
+    after->submitted_on = before->submitted_on;
+    after->decided_on = before->decided_on;
+    after->first_submitted_on = before->first_submitted_on;
+    after->deferred_on = before->deferred_on;
+    after->form.on = WF_NO_DATE;
+    after->removed_on = today;
+}
+
+/* The application may have been reopened, or a correction begun, since its time was found to be over. */
+struct wf_verdict application_rule_removal(struct application_work *work)
+{
+    const struct application_removal *removal = &work->event->is.removal;
+    const struct application_state *before = work->before;
+    bool is_overtaken = removal->ended && (removal->ended != before->since || before->pending.kind);
+    if (is_overtaken || before->removed_on || (removal->ratings_only && before->ratings_removed_on))
+        return wf_ignored();
+    if (removal->ratings_only)
+        remove_ratings(work);
+    else
+        remove_contents(work);
+    return wf_applied();
+}
+
+/* Only an erasure ends an open application.  Its contents go in a step of their own, since this one still tells the
+ * people on it. */
+struct wf_verdict application_rule_removal_early(struct application_work *work)
+{
+    return work->event->is.removal.ended ? wf_ignored() : application_rule_withdrawal(work);
+}
+
+static bool reopens(enum application_event_id kind)
+{
+    return kind == APPLICATION_EVENT_REOPENED || kind == APPLICATION_EVENT_EXTENDED ||
+           kind == APPLICATION_EVENT_DECISION_WITHDRAWN || kind == APPLICATION_EVENT_RECALL ||
+           kind == APPLICATION_EVENT_PART_WITHDRAWN;
+}
+
+bool application_is_too_late(const struct application_work *work)
+{
+    if (work->after->removed_on)
+        return work->event->meta.actor[0];
+    return work->after->ratings_removed_on && reopens(work->event->kind);
+}

@@ -1,0 +1,21 @@
+/* application_retention.h - finds the ended applications whose time is over, and carries out a removal.  SPEC 2.23.
+ *
+ * An application has no deadline for this, because the rules may be set or changed long after it ended. */
+#ifndef APPLICATION_RETENTION_H
+#define APPLICATION_RETENTION_H
+
+#include "application_core.h"
+#include "wf_domain.h"
+
+struct intake;
+
+/* Returns the monotonic time of its next turn. */
+wf_time application_retention_turn(struct intake *intake, wf_time now);
+void application_retention_close(struct intake *intake);
+
+/* Within the plan of an applied REMOVAL. */
+void application_removal_plan(struct wf_plan *plan, const char *id,
+                              const struct application_state *before,
+                              const struct application_state *after);
+
+#endif

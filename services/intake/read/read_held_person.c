@@ -1,0 +1,224 @@
+/* A person's record in their copy.  Whether they read exams is left out, since staff hand the copy over. */
+#include "read_held.h"
+
+#include "listing_codec.h"
+#include "person_directory.h"
+#include "wf_arena.h"
+#include "wf_category_names.h"
+#include "wf_json.h"
+#include "wf_people.h"
+#include "wf_personal.h"
+#include "wf_say.h"
+
+#include "endorse/v1/events.pb-c.h"
+
+#include <glib.h>
+#include <string.h>
+
+#include "read_texts.def"
+
+enum { PROFILE_ARENA = 128 * 1024 };
+
+struct holding {
+    const struct intake *intake;
+    const struct wf_association *association;
+    const struct wf_edition *edition;
+    const char *id;
+    const struct person_state *state;
+    bool
+        is_open; /* false: nothing shows that the association means the person whom the record describes */
+};
+
+static bool is_here(const struct holding *holding, const char *association)
+{
+    return strcmp(association, holding->association->id) == 0;
+}
+
+static int add_profile(const struct holding *holding, json_t *person, struct wf_error *error)
+{
+    const struct intake *intake = holding->intake;
+    struct wf_buffer packed = {0};
+    struct wf_arena arena;
+    if (wf_people_profile(wf_worker_store(intake->worker), intake->person_key, holding->id, &packed,
+                          error))
+        return -1;
+    wf_arena_init(&arena, PROFILE_ARENA);
+    const ProtobufCMessage *profile = wf_unpack(&endorse__v1__person_profile_changed__descriptor,
+                                                wf_buffer_bytes(&packed), &arena);
+    if (profile)
+        (void)json_object_update_new(person, wf_json_write(profile));
+    wf_arena_clear(&arena);
+    wf_arena_fini(&arena);
+    wf_buffer_fini(&packed);
+    return 0;
+}
+
+/* Earlier releases stored it in base64, sealed under the person's own key. */
+static int open_place(const struct holding *holding, const char *stored, struct wf_buffer *place,
+                      struct wf_error *error)
+{
+    struct wf_store *store = wf_worker_store(holding->intake->worker);
+    const uint8_t *key = holding->intake->person_key;
+    gsize length = 0;
+    if (!stored[0] || wf_sealed_head(stored))
+        return wf_personal_open(store, key, stored, place, error);
+    g_autofree uint8_t *sealed = g_base64_decode(stored, &length);
+    return wf_people_open(store, key, holding->id, "place", (struct wf_bytes){sealed, length},
+                          place, error);
+}
+
+static int add_choice(const struct holding *holding, const struct person_standing *standing,
+                      json_t *choices, struct wf_error *error)
+{
+    const struct intake *intake = holding->intake;
+    char handle[WF_HANDLE_TEXT];
+    struct wf_load load = {.kind = "listing", .id = handle};
+    struct listing listing = {0};
+    struct wf_buffer place = {0};
+    wf_people_handle(intake->person_key, standing->association, holding->id, standing->category,
+                     standing->age_line, handle);
+    int result = wf_store_load(wf_worker_store(intake->worker), &load, 1, error);
+    if (result == 0)
+        result = listing_read(&load.fields, &listing, error);
+    if (result == 0)
+        result = open_place(holding, listing.choice.place, &place, error);
+    if (place.length > 0 || listing.choice.shows_number)
+        (void)json_array_append_new(choices,
+                                    json_pack("{s:s* s:b}", "place",
+                                              place.length ? wf_buffer_string(&place) : NULL,
+                                              "showsNumber", listing.choice.shows_number));
+    wf_buffer_fini(&place);
+    wf_fields_fini(&load.fields);
+    return result;
+}
+
+static int add_choices(const struct holding *holding, json_t *person, struct wf_error *error)
+{
+    json_t *choices = json_array();
+    json_member(person, "registryChoices", choices);
+    for (int32_t i = 0; i < holding->state->standing_count; i++) {
+        const struct person_standing *standing = &holding->state->standings[i];
+        if (is_here(holding, standing->association) &&
+            add_choice(holding, standing, choices, error))
+            return -1;
+    }
+    return 0;
+}
+
+static json_t *period_json(const struct holding *holding, const struct person_span *span)
+{
+    json_t *row = json_object();
+    if (span->category)
+        read_put_text(row, "title",
+                      wf_category_title(holding->edition, span->category, span->age_line));
+    else
+        json_member(row, "vetted", json_true());
+    json_member(row, "fromOn", json_date(span->from));
+    json_member(row, "untilOn", json_date(span->until));
+    return row;
+}
+
+static void add_periods(const struct holding *holding, json_t *person)
+{
+    const struct person_state *state = holding->state;
+    json_t *verified = json_array(), *reviews = json_array();
+    for (int32_t i = 0; i < state->span_count; i++) {
+        if (state->spans[i].is_verified && is_here(holding, state->spans[i].association))
+            (void)json_array_append_new(verified, period_json(holding, &state->spans[i]));
+    }
+    for (int32_t i = 0; i < state->enrolment_count; i++) {
+        const struct person_enrolment *one = &state->enrolments[i];
+        if (is_here(holding, one->association))
+            (void)json_array_append_new(
+                reviews,
+                json_pack("{s:s s:o*}", "title",
+                          wf_category_title(holding->edition, one->category, one->age_line),
+                          "untilOn", json_date(one->until)));
+    }
+    json_member(person, "verified", verified);
+    json_member(person, "reviews", reviews);
+}
+
+static json_t *hours_json(const struct holding *holding, const struct person_activity *entry)
+{
+    static const char *const topics[] = {"", "infant-mental-health", "diversity-and-inclusion",
+                                         "providing-reflective-supervision"};
+    json_t *row = json_pack("{s:o* s:o*}", "fromOn", json_date(entry->from), "untilOn",
+                            json_date(entry->until));
+    if (entry->training > 0)
+        json_member(row, "trainingHundredths", json_integer(entry->training));
+    if ((size_t)entry->topic < G_N_ELEMENTS(topics))
+        read_put_text(row, "topic", topics[entry->topic]);
+    if (entry->rsc > 0)
+        json_member(row, "supervisionHundredths", json_integer(entry->rsc));
+    json_member(row, "peer", entry->peer ? json_true() : NULL);
+    json_member(row, "reviewing", entry->reviewing ? json_true() : NULL);
+    read_put_text(
+        row, "provider",
+        person_directory_name(holding->intake, entry->provider, holding->association->id));
+    return row;
+}
+
+/* The applications are other people's, so only the roles are told. */
+static json_t *roles_json(const struct holding *holding)
+{
+    static const char *const names[LINKED_SUPERVISED + 1] = {[LINKED_RATER] = TEXT_AS_RATER,
+                                                             [LINKED_REVIEWER] = TEXT_AS_REVIEWER,
+                                                             [LINKED_PROVIDER] = TEXT_AS_PROVIDER};
+    json_t *roles = json_array();
+    bool is_told[G_N_ELEMENTS(names)] = {false};
+    for (int32_t i = 0; i < holding->state->link_count; i++) {
+        const struct person_link *link = &holding->state->links[i];
+        if (!is_here(holding, link->association) || !names[link->role] || is_told[link->role])
+            continue;
+        is_told[link->role] = true;
+        (void)json_array_append_new(roles, json_string(names[link->role]));
+    }
+    return roles;
+}
+
+static json_t *contact_json(const struct holding *holding)
+{
+    const struct person_state *state = holding->state;
+    const struct person_entry *entry = person_directory_get(holding->intake, holding->id);
+    json_t *ids = json_pack("[s]", holding->id), *person = json_object();
+    for (int32_t i = 0; i < state->other_count; i++)
+        (void)json_array_append_new(ids, json_string(state->others[i].id));
+    read_put_text(person, "name", entry->name);
+    json_member(person, "ids", ids);
+    if (!holding->is_open)
+        return person;
+    read_put_text(person, "email", entry->email);
+    read_put_text(person, "region", state->region);
+    read_put_text(person, "country", state->country);
+    return person;
+}
+
+json_t *read_held_person(const struct intake *intake, const char *association, const char *id,
+                         const struct person_state *state, struct wf_error *error)
+{
+    const struct wf_association *here = wf_policy_association(intake->policy.book, association);
+    if (!here) {
+        (void)wf_fail(error, WF_NOT_FOUND, "there is no such association");
+        return NULL;
+    }
+    wf_date today = wf_policy_local_date(intake->policy.book, here, wf_worker_now(intake->worker));
+    struct holding holding = {
+        intake, here,  wf_policy_edition(here, today),
+        id,     state, person_entry_is_open_to(person_directory_get(intake, id), association)};
+    const struct person_membership *membership = person_membership_at(state, association);
+    json_auto_t *person = contact_json(&holding);
+    if ((holding.is_open && add_profile(&holding, person, error)) ||
+        add_choices(&holding, person, error))
+        return NULL;
+    json_t *hours = json_array();
+    for (int32_t i = 0; i < state->activity_count && holding.is_open; i++)
+        (void)json_array_append_new(hours, hours_json(&holding, &state->activities[i]));
+    json_member(person, "memberUntilOn", membership ? json_date(membership->until) : NULL);
+    json_member(person, "hours", hours);
+    json_member(person, "namedAs", roles_json(&holding));
+    add_periods(&holding, person);
+    return json_pack("{s:s s:s s:o s:s s:s s:O}", "association", association, "associationName",
+                     here->name, "madeOn", json_date(today), "locale", here->locale, "currency",
+                     holding.edition->currency, "person", person);
+}

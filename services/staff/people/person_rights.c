@@ -1,0 +1,131 @@
+/* What a person may ask of their association: a copy of their data, and its erasure. */
+#include "people.h"
+
+#include "wf_held.h"
+
+#include "rights_texts.def"
+
+static json_t *ask(void *page, enum wf_message message, const char *to, json_t *arguments)
+{
+    return staff_ask(page, message, staff_format(page, "%s", to), arguments);
+}
+
+/* NULL until it has come.  A record that was joined leads to the one that continues. */
+static const json_t *gather(struct staff_page *page, const json_t **person)
+{
+    *person = people_one(page, page->id);
+    if (json_object_get(*person, "joinedTo"))
+        staff_done(page, staff_url(page, "/people/%s", staff_text_in(*person, "joinedTo")), NULL);
+    if (!*person || json_object_get(*person, "joinedTo"))
+        return NULL;
+    json_t *held =
+        wf_held_gather(&(struct wf_held_source){ask, page, page->book, page->policy, page->id});
+    return held ? staff_keep(page, held) : NULL;
+}
+
+static const char *about(struct staff_page *page)
+{
+    return staff_format(page, "person/%s", page->id);
+}
+
+/* ---- the copy ---- */
+
+void person_copy_page(struct staff_page *page)
+{
+    const json_t *person = people_one(page, page->id);
+    if (!person)
+        return;
+    json_t *model = people_row_model(page, person);
+    model_flag(model, "narrow", true);
+    staff_show(page, "people_copy.html", TEXT_COPY_TITLE, model);
+}
+
+static const char *copy_html(struct staff_page *page, const json_t *held, const json_t *person)
+{
+    json_t *model =
+        json_pack("{s:s s:s s:o}", "name", people_name(page, person), "holder",
+                  staff_text_in(held, "associationName"), "sections", wf_held_sections(held));
+    return staff_render(page, "people_held.html", staff_keep(page, model));
+}
+
+void person_copy_download(struct staff_page *page)
+{
+    const json_t *person = NULL, *held = gather(page, &person);
+    bool is_json = strcmp(staff_field(page, "format"), "json") == 0;
+    if (!held)
+        return;
+    char *json = is_json ? json_dumps(held, JSON_INDENT(2)) : NULL;
+    const char *text = json ? staff_format(page, "%s\n", json) : copy_html(page, held, person);
+    free(json);
+    staff_deed(page, &(struct staff_deed){.what = TEXT_DEED_COPY, .about = about(page)});
+    staff_download(page, is_json ? "what-we-hold.json" : "what-we-hold.html",
+                   is_json ? "application/json" : "text/html; charset=utf-8",
+                   (struct wf_bytes){(const uint8_t *)text, strlen(text)});
+}
+
+/* ---- erasure ---- */
+
+static bool order(struct staff_page *page, bool is_undone)
+{
+    struct staff_call call = {.message = WF_MESSAGE_ERASURE_SCHEDULED,
+                              .data = json_pack("{s:b}", "isUndone", is_undone)};
+    return people_act(page, page->id, call)->is_ok;
+}
+
+static bool erase(struct staff_page *page)
+{
+    if (!staff_field(page, "checked")[0])
+        staff_problem(page, "checked", TEXT_CONFIRM_REQUEST);
+    staff_deed(page, &(struct staff_deed){.what = TEXT_DEED_ERASE,
+                                          .about = about(page),
+                                          .reason = staff_reason(page)});
+    return order(page, false);
+}
+
+void person_erase_page(struct staff_page *page)
+{
+    const json_t *person = NULL, *held = gather(page, &person);
+    if (!held)
+        return;
+    if (page->is_post ? erase(page) : json_object_get(person, "erasesAt") != NULL) {
+        staff_done(page, staff_url(page, "/people/%s", page->id), NULL);
+        return;
+    }
+    json_t *model = people_row_model(page, person);
+    (void)json_object_update_new(model, wf_held_erasure(held));
+    model_flag(model, "narrow", true);
+    staff_show(page, "people_erase.html", TEXT_ERASE_TITLE, model);
+}
+
+/* Asks nothing first, because someone who is erased by now has no page to show the refusal on. */
+void person_undo_erasure(struct staff_page *page)
+{
+    staff_deed(page, &(struct staff_deed){
+                         .what = TEXT_DEED_KEEP, .about = about(page), .undoes = TEXT_DEED_ERASE});
+    if (order(page, true))
+        staff_done(page, staff_url(page, "/people/%s", page->id), TEXT_KEPT);
+    else
+        staff_show(page, "people_not_undone.html", TEXT_NOT_UNDONE,
+                   json_pack("{s:b}", "narrow", 1));
+}
+
+void person_erasures_today(struct staff_page *page)
+{
+    const json_t *rows =
+        json_object_get(people_view(page, WF_MESSAGE_PEOPLE_READ, "erasures", NULL), "rows");
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        const char *url = staff_url(page, "/people/%s", staff_text_in(row, "id"));
+        wf_time at = staff_number_in(row, "erasesAt");
+        staff_todo(page,
+                   &(struct staff_todo){
+                       .key = staff_format(page, "erasure/%s", staff_text_in(row, "id")),
+                       .title = staff_say(page, TEXT_TODO_ERASURE, {"name", people_name(page, row)},
+                                          {"time", staff_clock(page, at)}),
+                       .detail = TEXT_TODO_ERASURE_DETAIL,
+                       .url = url,
+                       .button = TEXT_TODO_OPEN,
+                       .button_url = url,
+                       .due = staff_date_of(page, at)});
+    }
+}
