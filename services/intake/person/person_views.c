@@ -366,7 +366,8 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
     if (person_directory_refresh(service, error))
         return -1;
     struct person_state *room = g_new(struct person_state, 1);
-    struct viewing viewing = {service, question->association, question->account[0] != '\0', room};
+    struct viewing viewing = {service, question->association,
+                              question->account[0] || question->role, room};
     int result = wf_view_answer(views, &viewing, question, reply, error);
     g_free(room);
     return result;
