@@ -96,7 +96,7 @@ groups:
         until date|null The last day to record its result.
         seed  string    The random number of the draw, in hexadecimal.
         draw  integer   The seed modulo 100. Below the association's percentage, the renewal is audited.
-        cause? hours-short The form attested the hours, but those entered fall short. Such a renewal is audited whatever the draw.
+        cause string    `hours-short` if the form attested the hours, but those entered fall short. Such a renewal is audited whatever the draw.
     person.erased: {does: The person's data is erased.}
   Webhooks:
     webhook.stopped:
