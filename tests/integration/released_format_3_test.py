@@ -127,6 +127,35 @@ def check_exam(system):
     wait_until("the result", lambda: "result" in portal.get("/v1/applications/" + link["application"]).json["exam"])
 
 
+def everything_about(system, robin, portal, association, application):
+    """From pages, downloads, commands, and the portal's reads."""
+    texts = [robin.get(f"/staff/{association}{path}").html for path in (f"/applications/{application}", "/record", "/record.csv")]
+    for command in ("show",), ("ratings", "show"), ("decision", "explain"):
+        texts.append(json.dumps(system.doors.ctl(*command, application, may_fail=True)))
+    return "\n".join([*texts, json.dumps(HttpPortal(system, portal).get(f"/v1/outcomes?subject=application/{application}").json)])
+
+
+def kept_emails(system, address):
+    return subprocess.run(["grep", "-rlsF", address, f"{system.state}/mail"], capture_output=True, check=False).stdout
+
+
+def check_erasures(system):
+    """Of the person whom that release erased, and of one whose reason it stored in the clear."""
+    robin = Member(Workspace(system), "robin@staff.example")
+    robin.sign_in()
+    wait_until("her emails to go", lambda: not pathlib.Path(system.state, "mail", ".erasing").exists())
+    left = everything_about(system, robin, ERASED["portal"], "VAIMH", ERASED["application"])
+    assert "(erased)" in left and "Ysolde" not in left, left
+    assert not kept_emails(system, ERASED["email"]) and not kept_emails(system, "Ysolde")
+    case = ("demo-massaimh", "MassAIMH", "MassAIMH-0109")
+    assert everything_about(system, robin, *case).count("wrong amount") >= 2 and kept_emails(system, "applicant109@")
+    event = cloud_event("erase-1", "person.erasure.requested", "person/p-0109", requestedOn="2027-02-01")
+    assert HttpPortal(system, case[0]).post(event).json["result"] == "applied"
+    wait_until("the emails to go", lambda: not kept_emails(system, "applicant109@"))
+    assert "wrong amount" not in everything_about(system, robin, *case)
+    assert kept_emails(system, "applicant108@")
+
+
 def check_backup(system, folder):
     """It holds the same installation, so a restore into an empty folder brings back its applications."""
     state = folder / "restored"
@@ -144,7 +173,7 @@ def main():
     state = unpack(folder, EXPECTED["stored_ms"])
     with System(state=str(state), environment={"ENDORSE_PUBLIC_URL": EXPECTED["public_url"]}) as system:
         system.wait_quiet()
-        for check in (check_facts, check_typed, check_explanations, check_tokens, check_sanction, check_links, check_credential, check_exam):
+        for check in (check_facts, check_typed, check_explanations, check_tokens, check_sanction, check_links, check_credential, check_exam, check_erasures):
             check(system)
     check_backup(system, folder)
     shutil.rmtree(folder, ignore_errors=True)
