@@ -5,6 +5,7 @@ import signal
 
 from files_house import MASS, files_house
 from story import application
+from portals import HttpPortal, cloud_event
 from system import wait_until
 
 TODAY = f"/staff/{MASS}/today"
@@ -143,6 +144,32 @@ def the_coordinator_confirms_a_provider(house):
     sees(casey.get(today), "needs your confirmation")
 
 
+def a_transfer_escapes_no_sanction(house):
+    """Not even if its form is dated before the sanction.  The other association is not told why."""
+    house.system.add_portal("both", MASS, "VAIMH")
+    portal = HttpPortal(house.system, "both")
+
+    def tell(kind, subject, **data):
+        answer = portal.post(cloud_event(f"{kind}-{subject}", kind, subject, **data))
+        assert answer.status == 202, answer
+        house.system.wait_quiet()
+
+    for person in ("clear", "sanctioned"):
+        tell("standing.imported", f"person/{person}", association="VAIMH", category="FA", ageLine="IMH", importId="old",
+             endorsedOn="2020-06-15", renewedUntilOn=house.office.day(300))
+        tell("application.registered", f"application/move-{person}", association=MASS, personId=person, category="FA",
+             ageLine="IMH", registeredOn=house.office.day(-20), transferFrom="VAIMH")
+    tell("standing.sanction.reported", "person/sanctioned", association="VAIMH", reportedOn=house.office.day(-5))
+    for person in ("clear", "sanctioned"):
+        tell("membership.verified", f"person/{person}", association=MASS, untilOn=house.office.day(300))
+        tell("application.ethics.signed", f"application/move-{person}", version="2024", signedOn=house.office.day(-15))
+        tell("application.agreement.signed", f"application/move-{person}", version="2024", signedOn=house.office.day(-15))
+        tell("application.submitted", f"application/move-{person}", submittedOn=house.office.day(-10))
+    clear, held = (portal.get(f"/v1/applications/move-{person}").json for person in ("clear", "sanctioned"))
+    assert clear["state"] == "endorsed", clear
+    assert held["state"] == "registered" and held["missing"] == ["transfer"], held
+
+
 def main():
     with files_house() as house:
         robin = house.workspace.add("coordinator", MASS, name="Pat Example")
@@ -150,6 +177,7 @@ def main():
         a_sanction_comes_before_the_first_fee(house, robin)
         a_return_needs_the_lift_the_statement_and_a_decision(house, robin, endorsed)
         the_coordinator_confirms_a_provider(house)
+        a_transfer_escapes_no_sanction(house)
         assert not house.system.doors.ctl("dead", "list")
 
 

@@ -152,6 +152,28 @@ static void ask_about_sanction(struct person_telling *person, const char *associ
     wf_plan_send(person->telling.plan, WF_MESSAGE_SANCTION_ASKED, standing, &message.base);
 }
 
+static bool is_sanctioned_at(const struct person_state *state, const char *association)
+{
+    bool is = false;
+    for (int32_t i = 0; i < state->standing_count; i++)
+        is |= state->standings[i].status == PERSON_SANCTIONED &&
+              strcmp(state->standings[i].association, association) == 0;
+    return is;
+}
+
+/* An endorsement under a sanction elsewhere is no ground for an application here, whatever day that is judged by. */
+static void drop_sanctioned_spans(struct facts *facts, const struct person_state *state,
+                                  const char *association)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < facts->message.n_endorsed; i++) {
+        const char *at = facts->list[i]->association;
+        if (strcmp(at, association) == 0 || !is_sanctioned_at(state, at))
+            facts->list[kept++] = facts->list[i];
+    }
+    facts->message.n_endorsed = kept;
+}
+
 /* Only their own applications hear of a sanction, and only of the one with their association. */
 static void fill_applicant(struct facts *facts, struct person_telling *person,
                            const struct person_link *link)
@@ -163,6 +185,7 @@ static void fill_applicant(struct facts *facts, struct person_telling *person,
     facts->sanction.ended_on = facts->sanction_ended;
     facts->sanction.as_of_ms = sanction.as_of;
     facts->message.sanction = &facts->sanction;
+    drop_sanctioned_spans(facts, person->after, link->association);
     facts->message.earlier_application = (char *)person_earlier_application(person->after, link);
     if (sanction.state == SANCTION_BEING_ASKED)
         ask_about_sanction(person, link->association);
