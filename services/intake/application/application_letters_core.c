@@ -74,7 +74,8 @@ static void mail_advisor(struct application_work *work)
 {
     const struct application_state *before = work->before, *after = work->after;
     bool is_erased =
-        work->event->kind == APPLICATION_EVENT_PERSON_FACTS && work->event->is.facts.erased;
+        work->event->kind == APPLICATION_EVENT_REMOVAL ||
+        (work->event->kind == APPLICATION_EVENT_PERSON_FACTS && work->event->is.facts.erased);
     if (!after->advisor[0] || is_erased)
         return;
     if (strcmp(before->advisor, after->advisor) != 0)

@@ -136,6 +136,8 @@ bool application_script_event(struct application_script *script, const char *tex
         text += 3;
     }
     bool portals = application_verb(text, event);
+    if (event->kind == APPLICATION_EVENT_REMOVAL && event->is.removal.ended == 1)
+        event->is.removal.ended = script->state.since;
     if (event->kind == APPLICATION_EVENT_GRANT_ANSWERED)
         event->is.answer.asked = script->state.grant.asked;
     event->meta.self = wf_address_make(WF_INTAKE, "application", "MA-1");

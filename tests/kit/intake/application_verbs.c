@@ -412,6 +412,14 @@ static void verb_against(const struct words *words, struct application_event *ev
     verb_report(words, event);
     event->is.report.recommended = false;
 }
+/* remove [ratings|file|stale]: alone, for an erasure.  The script puts the application's end in place of 1. */
+static void verb_remove(const struct words *words, struct application_event *event)
+{
+    const char *what = words->count > 1 ? words->word[1] : "";
+    event->kind = APPLICATION_EVENT_REMOVAL;
+    event->is.removal.ended = !what[0] ? 0 : strcmp(what, "stale") == 0 ? 2 : 1;
+    event->is.removal.ratings_only = strcmp(what, "ratings") == 0;
+}
 /* erased <person>: as an applicant */
 static void verb_erased(const struct words *words, struct application_event *event)
 {
@@ -662,6 +670,7 @@ static const struct {
     {"answer", verb_answer, true},
     {"against", verb_against, true},
     {"erased", verb_erased, true},
+    {"remove", verb_remove, true},
     {"enrolled", verb_enrolled, true},
     {"mail", verb_mail, true},
     {"tick", verb_tick, true},
