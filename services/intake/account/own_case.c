@@ -160,11 +160,12 @@ static int load_application(const struct own *own, const char *id, struct applic
 static int judge_application(const struct own *own, const char *id, enum own_kind *kind,
                              struct wf_error *error)
 {
-    g_autofree struct application_state *state = g_new0(struct application_state, 1);
-    if (load_application(own, id, state, error))
-        return -1;
-    *kind = own_person(own, state->registration.person);
-    return 0;
+    struct application_state *state = g_new0(struct application_state, 1);
+    int result = load_application(own, id, state, error);
+    if (result == 0)
+        *kind = own_person(own, state->registration.person);
+    g_free(state);
+    return result;
 }
 
 int own_subject(const struct own *own, const char *subject, enum own_kind *kind,
@@ -207,11 +208,12 @@ int own_works_on(const struct own *own, const struct wf_address *to, bool *does,
         *does = sees_all && g_str_has_prefix(to->id, prefix);
         return 0;
     }
-    g_autofree struct application_state *state = g_new0(struct application_state, 1);
+    struct application_state *state = g_new0(struct application_state, 1);
     int result = load_application(own, to->id, state, error);
     *does = result == 0 && own->place[0] &&
             strcmp(state->registration.association, own->place) == 0 &&
             (sees_all || reviews(own, state));
+    g_free(state);
     return result;
 }
 

@@ -90,20 +90,19 @@ static bool has_own_case(const struct person_state *person)
 static bool helps_served_case(const struct own *own, const char *id)
 {
     struct wf_load load = {.kind = "person", .id = own_continued(own->intake, id)};
-    g_autofree struct person_state *person = g_new0(struct person_state, 1);
+    struct person_state *person = g_new0(struct person_state, 1);
     bool is_read = wf_store_load(wf_worker_store(own->intake->worker), &load, 1, NULL) == 0 &&
                    (!load.fields.count || person_read(&load.fields, person, NULL) == 0);
-    bool helps = !person->name.length;
+    bool may_help = is_read && !has_own_case(person), helps = may_help && !person->name.length;
     wf_fields_fini(&load.fields);
-    if (!is_read || has_own_case(person))
-        return false;
-    for (int32_t i = 0; i < person->link_count && !helps; i++) {
+    for (int32_t i = 0; may_help && i < person->link_count && !helps; i++) {
         g_autofree char *subject = g_strconcat("application/", person->links[i].application, NULL);
         enum own_kind kind = OWN_OUTSIDE;
         helps =
             (person->links[i].role == LINKED_RATER || person->links[i].role == LINKED_PROVIDER) &&
             own_subject(own, subject, &kind, NULL) == 0 && kind == OWN_OTHER;
     }
+    g_free(person);
     return helps;
 }
 
