@@ -156,6 +156,39 @@ def check_erasures(system):
     assert kept_emails(system, "applicant108@")
 
 
+def check_mixed_record(system):
+    """That release mixed Alice of one portal with Bob of another.  The manual's steps part them."""
+    west, page = HttpPortal(system, "kept-west"), "/staff/VAIMH/applications/"
+    coordinator = Workspace(system).add("coordinator", "VAIMH", name="Vic Invented")
+
+    def tell(kind, subject, /, **data):
+        return west.post(cloud_event(f"part-{kind}", kind, subject, **data)).json["result"]
+
+    def letters_to_alice():
+        system.wait_quiet()
+        return [path for path in pathlib.Path(system.state, "mail", "new").iterdir() if b"alice@home.example" in path.read_bytes()]
+
+    assert wait_until("the condition", lambda: system.conditions().get("people-mixed"))["detail"] == "person/1001"
+    assert system.doors.ctl("people", "mixed") == [{"person": "1001", "finding": "unproven", "association": "VAIMH",
+                                                    "portal": "kept-west", "applications": ["WEST-1001"]}]
+    seen = coordinator.get(page + "WEST-1001").html + coordinator.get(page + "WEST-8/raters").html
+    assert all(words in seen for words in ("Aardvark", "Sunniva", "dara@office.example"))
+    assert "alice@home.example" not in seen and "sunniva@office.example" not in seen
+    sent = letters_to_alice()
+    system.doors.ctl("people", "separate", "1001", "--portal", "kept-west", "--reason", "Two people")
+    assert [row["finding"] for row in system.doors.ctl("people", "mixed")] == ["left"]
+    assert tell("application.withdrawn", "application/WEST-1001") == "applied"
+    assert tell("person.name.changed", "person/west-1001", displayName="Bob Badger") == "applied"
+    assert tell("person.address.changed", "person/west-1001", email="bob@home.example") == "applied"
+    assert tell("application.registered", "application/WEST-1001b", association="VAIMH", personId="west-1001", category="FA",
+                ageLine="IMH", registeredOn="2027-01-30") == "applied"
+    assert sent and sorted(letters_to_alice()) == sorted(sent)
+    assert "Aardvark" not in coordinator.get(page + "WEST-1001").html
+    shows(coordinator.get(page + "WEST-1001b"), ["Bob Badger", "bob@home.example"])
+    assert [row["name"] for row in fetch(system.http + "/v1/registry/MassAIMH?name=Aardvark").json["entries"]] == ["Alice Aardvark"]
+    wait_until("the end of the condition", lambda: "people-mixed" not in system.conditions())
+
+
 def check_backup(system, folder):
     """It holds the same installation, so a restore into an empty folder brings back its applications."""
     state = folder / "restored"
@@ -175,6 +208,7 @@ def main():
         system.wait_quiet()
         for check in (check_facts, check_typed, check_explanations, check_tokens, check_sanction, check_links, check_credential, check_exam, check_erasures):
             check(system)
+        check_mixed_record(system)
     check_backup(system, folder)
     shutil.rmtree(folder, ignore_errors=True)
 

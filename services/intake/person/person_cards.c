@@ -43,8 +43,8 @@ int person_cards_limit(struct intake *intake, const char *association, json_t *r
                        struct wf_error *error)
 {
     size_t count = json_array_size(rows);
-    g_autofree struct wf_load *loads = g_new0(struct wf_load, count + 1);
-    g_autofree struct person_state *state = g_malloc(sizeof *state);
+    struct wf_load *loads = g_new0(struct wf_load, count + 1);
+    struct person_state *state = g_malloc(sizeof *state);
     for (size_t i = 0; i < count; i++)
         loads[i] = (struct wf_load){.kind = "person", .id = text_in(json_array_get(rows, i), "id")};
     int result = person_check_refresh(intake, error);
@@ -63,5 +63,7 @@ int person_cards_limit(struct intake *intake, const char *association, json_t *r
         }
         wf_fields_fini(&loads[i].fields);
     }
+    g_free(state);
+    g_free(loads);
     return result;
 }
