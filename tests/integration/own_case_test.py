@@ -117,6 +117,9 @@ def an_endorsement_is_a_case_too(house, robin):
     sees(robin.post(f"{BASE}/people/{double}/join", other=own, stays=double, reason="One person"), "E. Doubled")
     house.system.wait_quiet()
     sees(erin.post(f"{BASE}/people/{double}/undo-sanction", reason="I disagree"), OWN, status=403)
+    sees(erin.post(f"{BASE}/people/{double}/erase", reason="Start afresh"), OWN, status=403)
+    sees(erin.get(f"{BASE}/people/{double}/download/file"), OWN, status=403)
+    sees(robin.get(f"{BASE}/people/{double}/download/file"))
     sees(erin.get(f"{BASE}/renewals/waive?person={double}&person={blake}"), OWN)
     sees(erin.post(f"{BASE}/renewals/waive", person=[double, blake], reason="Hardship"), OWN)
     assert "Hardship" not in robin.get(f"{BASE}/people/{double}").text
