@@ -88,14 +88,15 @@ int operator_check_pass(const struct intake *intake, const char *pass, struct pa
     return check_address(intake, &state, error);
 }
 
-static int keep_check(const struct intake *intake, Endorse__V1__CheckDone done,
+static int keep_check(const struct intake *intake, const char *handle, Endorse__V1__CheckDone done,
                       struct wf_buffer *kept, struct wf_error *error)
 {
     Endorse__V1__SealChecked checked = ENDORSE__V1__SEAL_CHECKED__INIT;
     Endorse__V1__OperatorSeal seal = ENDORSE__V1__OPERATOR_SEAL__INIT;
     Endorse__V1__OperatorRole role = ENDORSE__V1__OPERATOR_ROLE__OPERATOR_REDACTOR;
     struct paper_signer signer = {0};
-    if (operator_check_pass(intake, done.pass, &signer, error) < 0)
+    if (operator_check_pass(intake, done.pass, &signer, error) < 0 ||
+        operator_check_not_writer(intake, signer.id, handle, error) < 0)
         return -1;
     checked.known = true;
     checked.roles = &role;
@@ -112,11 +113,10 @@ int operator_seal_check(void *service, const struct wf_event_meta *meta, struct 
                         struct wf_buffer *kept, struct wf_error *error)
 {
     struct wf_arena arena;
-    (void)meta;
     wf_arena_init(&arena, CHECK_ARENA);
     const Endorse__V1__CheckDone *done = (const Endorse__V1__CheckDone *)wf_unpack(
         &endorse__v1__check_done__descriptor, payload, &arena);
-    int result = done ? keep_check(service, *done, kept, error)
+    int result = done ? keep_check(service, meta->self.id, *done, kept, error)
                       : wf_fail(error, WF_INVALID, "the payload is not a redactor's check");
     wf_arena_fini(&arena);
     return result;

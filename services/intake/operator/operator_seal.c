@@ -1,13 +1,13 @@
 #include "operator_seal.h"
 
 #include "operator_codec.h"
+#include "paper_gather.h"
 #include "person_codec.h"
 #include "wf_arena.h"
 #include "wf_messages.h"
 #include "wf_operator_seal.h"
 
 #include <glib.h>
-#include <stdlib.h>
 #include <string.h>
 
 enum { ACT_ARENA = 128 * 1024, ROLES = 4 };
@@ -24,21 +24,70 @@ static int load_operator(const struct intake *intake, const char *id, struct ope
     return result;
 }
 
+static int load_person(const struct intake *intake, const char *id, struct person_state *state,
+                       struct wf_error *error)
+{
+    struct wf_load load = {.kind = "person", .id = id};
+    int result = wf_store_load(wf_worker_store(intake->worker), &load, 1, error);
+    if (result == 0)
+        result = person_read(&load.fields, state, error);
+    wf_fields_fini(&load.fields);
+    return result;
+}
+
 /* Checks whether the operator is also an exam reader, who may not redact. */
 static int is_reader(const struct intake *intake, const char *person, bool *reads,
                      struct wf_error *error)
 {
-    struct wf_load load = {.kind = "person", .id = person};
-    struct person_state *state = calloc(1, sizeof *state);
-    WF_ASSERT(state);
-    *reads = false;
-    int result = person[0] ? wf_store_load(wf_worker_store(intake->worker), &load, 1, error) : 0;
-    if (result == 0 && person[0])
-        result = person_read(&load.fields, state, error);
+    struct person_state *state = g_new0(struct person_state, 1);
+    int result = person[0] ? load_person(intake, person, state, error) : 0;
     *reads = state->reader[0] != '\0';
-    wf_fields_fini(&load.fields);
-    free(state);
+    g_free(state);
     return result;
+}
+
+/* Replaces the ID with that of the record in which it continues. */
+static int follow_joins(const struct intake *intake, char id[static WF_ID_MAX + 1],
+                        struct wf_error *error)
+{
+    int result = 0;
+    bool is_joined = true;
+    for (int i = 0; is_joined && i < PERSON_OTHERS; i++) {
+        struct person_state *state = g_new0(struct person_state, 1);
+        result = load_person(intake, id, state, error);
+        is_joined = result == 0 && state->joined[0];
+        if (is_joined)
+            (void)g_strlcpy(id, state->joined, WF_ID_MAX + 1);
+        g_free(state);
+    }
+    return result;
+}
+
+static int load_writer(const struct intake *intake, const char *handle,
+                       char writer[static WF_ID_MAX + 1], struct wf_error *error)
+{
+    struct paper_state *paper = g_new0(struct paper_state, 1);
+    int result = paper_load(intake, handle, paper, error);
+    (void)g_strlcpy(writer, paper->person, WF_ID_MAX + 1);
+    g_free(paper);
+    return result;
+}
+
+int operator_check_not_writer(const struct intake *intake, const char *id, const char *handle,
+                              struct wf_error *error)
+{
+    struct operator_state state;
+    char writer[WF_ID_MAX + 1] = "";
+    if (load_operator(intake, id, &state, error) < 0 ||
+        (state.person[0] && load_writer(intake, handle, writer, error) < 0))
+        return -1;
+    if (!writer[0])
+        return 0;
+    if (follow_joins(intake, state.person, error) < 0 || follow_joins(intake, writer, error) < 0)
+        return -1;
+    if (strcmp(state.person, writer) == 0)
+        return wf_fail(error, WF_DENIED, "%s", paper_reasons[PAPER_REASON_OWN].text);
+    return 0;
 }
 
 int operator_load(const struct intake *intake, const char *id, struct operator_state *state,
@@ -82,7 +131,9 @@ int operator_check(const struct intake *intake, const char *type, const struct w
         return -1;
     if (state.state != OPERATOR_ACTIVE || !may_sign(signer->id, act))
         return wf_fail(error, WF_DENIED, "this needs an operator's seal");
-    return 0;
+    return strcmp(self->kind, "paper") == 0
+               ? operator_check_not_writer(intake, signer->id, self->id, error)
+               : 0;
 }
 
 static void take_id(void *context, struct wf_bytes member, struct wf_bytes value)

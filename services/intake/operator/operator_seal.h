@@ -15,6 +15,9 @@ int operator_seal_act(void *service, const struct wf_event_meta *meta, struct wf
 int operator_check(const struct intake *intake, const char *type, const struct wf_address *self,
                    const ProtobufCMessage *act, const Endorse__V1__OperatorSeal *seal,
                    struct paper_signer *signer, struct wf_error *error);
+/* Fails with WF_DENIED if the operator was added as the person who wrote this paper. */
+int operator_check_not_writer(const struct intake *intake, const char *id, const char *handle,
+                              struct wf_error *error) WF_MUST_CHECK;
 
 /* The IDs of all current and former operators, for g_strfreev(); NULL if the store fails. */
 char **operator_ids(const struct intake *intake, struct wf_error *error);

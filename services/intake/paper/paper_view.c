@@ -160,10 +160,17 @@ int paper_view_unblinded(void *service, struct wf_worker *worker, const Protobuf
 
 /* ---- at the desk, SPEC 14.2 ---- */
 
-static bool waits_for(const struct paper_state *paper, const struct paper_signer *signer)
+/* 1 if the paper waits for this redactor, 0 if not, and -1 if the store fails. */
+static int waits_for(const struct intake *intake, const char *handle,
+                     const struct paper_state *paper, const struct paper_signer *signer,
+                     struct wf_error *error)
 {
-    return paper->state == PAPER_CHECKING && !paper_is_canary(paper) &&
-           paper_may_redact(paper, signer) == PAPER_REASON_NONE;
+    if (paper->state != PAPER_CHECKING || paper_is_canary(paper) ||
+        paper_may_redact(paper, signer) != PAPER_REASON_NONE)
+        return 0;
+    if (operator_check_not_writer(intake, signer->id, handle, error) == 0)
+        return 1;
+    return error->code == WF_DENIED ? 0 : -1;
 }
 
 struct queued {
@@ -222,7 +229,10 @@ int paper_list_checks(void *service, struct wf_worker *worker, const ProtobufCMe
         g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
         if (paper_load(service, handle, paper, error) < 0)
             return -1;
-        if (waits_for(paper, &signer))
+        int waits = waits_for(service, handle, paper, &signer, error);
+        if (waits < 0)
+            return -1;
+        if (waits)
             append_check(handle, paper, listed++ == LISTED_AT_DESK, reply);
     }
     return 0;
@@ -237,7 +247,10 @@ int paper_view_check(void *service, struct wf_worker *worker, const ProtobufCMes
     if (operator_check_pass(service, ((const Endorse__V1__CheckView *)payload)->pass, &signer,
                             error) < 0)
         return -1;
-    if (!waits_for(state, &signer))
+    int waits = waits_for(service, id, state, &signer, error);
+    if (waits < 0)
+        return -1;
+    if (!waits)
         return wf_fail(error, WF_NOT_FOUND, "%s", paper_reasons[PAPER_REASON_NOT_CHECKING].text);
     return show(service, id, state, reply, error);
 }
