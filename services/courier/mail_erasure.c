@@ -96,7 +96,7 @@ int mail_erasure_check_retry(void *service, const struct wf_event_meta *meta,
     static const Endorse__V1__MailWithdrawn withdrawn = ENDORSE__V1__MAIL_WITHDRAWN__INIT;
     struct courier *courier = service;
     bool is_known = false, is_erased = false;
-    if (judge_effect(courier, meta->self.id, &is_known, &is_erased, error))
+    if (courier->people && judge_effect(courier, meta->self.id, &is_known, &is_erased, error))
         return -1;
     wf_buffer_append(kept, payload.data, payload.length);
     if (!is_erased)

@@ -8,6 +8,7 @@
 #include "person_plan.h"
 #include "wf_json.h"
 #include "wf_messages.h"
+#include "wf_sealed_text.h"
 
 #include "endorse/v1/envelope.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
@@ -55,6 +56,9 @@ static void strip(json_t *json)
     json_t *data = json_object_get(json, "data");
     if (json_is_string(data)) /* packed */
         (void)json_object_del(json, "data");
+    const char *reason = json_string_value(json_object_get(json, "reason"));
+    if (reason && wf_sealed_head(reason)) /* only whose it is */
+        (void)json_object_set_new(json, "reason", json_stringn(reason, wf_sealed_head(reason)));
 }
 
 static void add_line(uint64_t at, const char *where, const char *type, const char *how,

@@ -1,0 +1,370 @@
+#!/usr/bin/python3
+"""A made-up word goes into every text field that fields.def calls personal.  After the erasure none is left in a page,
+a download, a command, a webhook, or a readable byte of the state folder, and no key opens one.  Before it, each is
+found in one of those ways, so the search can see.  proto/SPEC.md 6."""
+import base64
+import contextlib
+import hashlib
+import hmac
+import http.server
+import json
+import pathlib
+import quopri
+import re
+import shutil
+import subprocess
+import tempfile
+import threading
+import types
+
+from desk_house import Reader, sheet
+from exam_installation import ASSOCIATION, PLAIN, PORTAL, ExamInstallation
+from portals import HttpPortal, fetch
+from story import application
+from system import ROOT, wait_until
+from vault import unseal
+from workspace import Member, Workspace
+
+import cast
+import mailbox_reader
+import rater
+
+PROTO = pathlib.Path(ROOT, "proto", "endorse", "v1")
+ROWS = [[cell.strip() for cell in row.split(",")] for row in re.findall(r"^WF_\w*FIELD\((.*?)\)", (PROTO / "fields.def").read_text(), re.M)]
+PERSONAL = {f"{row[0]}.{row[1]}" for row in ROWS if row[-1] in ("SEALED", "OWN_SEAL")}
+EVENTS = re.findall(r'"org\.endorse\.(\S+)\.v1",\s+\w+, (\w+),\s+WF_FROM_PORTAL, WF_INTAKE, "(\w+)"', (PROTO / "messages.def").read_text())
+# These are about someone else, who is erased by themselves.
+OF_OTHERS = {"watch_asked.email", "account_act.name", "account_act.email"}
+OTHER = "VAIMH"  # she can have only one open application at each
+BASE = f"/staff/{ASSOCIATION}"
+words = {}
+
+
+def word(field):
+    """Letters alone, so that nothing escapes or redacts it."""
+    assert field in PERSONAL, f"fields.def does not call {field} personal"
+    made = "Qz" + "".join(chr(ord("a") + int(digit)) for digit in f"{len(words):03}") + "vex"
+    words[made.lower()] = field
+    return made
+
+
+def camel(name):
+    return re.sub(r"_(\w)", lambda letter: letter[1].upper(), name)
+
+
+def visitor(system):
+    return Member(types.SimpleNamespace(port=system.port))
+
+
+def good(page):
+    assert page.status == 200, page
+    return page
+
+
+def link_to(system, address, kind):
+    return wait_until(f"a link for {address}", lambda: next(
+        (letter.find(kind) for letter in mailbox_reader.letters(system.state) if letter.to == address and letter.find(kind)), None))
+
+
+# ---- putting the words in ----
+
+def every_event_with_a_reason(case, person):
+    """Filled from its rows.  Most are refused, and a refused event is kept too."""
+    samples = {"ID": "none", "CODE": ASSOCIATION, "DATE": cast.day(0), "NUMBER": 1, "category": "MHS", "age_line": "IMH",
+               "change": "CHANGE_LEAVE", "other_person_id": person}
+    for kind, message, subject in EVENTS:
+        rows = [row for row in ROWS if row[0] == message]
+        if any(row[-1] == "SEALED" for row in rows):
+            data = {camel(field): word(f"{message}.{field}") if rest == ["SEALED"] else samples.get(field) or samples[rule]
+                    for _, field, rule, _, _, _, presence, *rest in rows
+                    if rest == ["SEALED"] or presence == "REQUIRED" or (presence == "ON_PERSON" and subject == "person")}
+            yield case.event(kind, data, f"person/{person}" if subject == "person" else None)
+
+
+def tell_of_her(system, case):
+    def event(kind, **data):
+        return case.event(kind, data, f"person/{case.person}")
+
+    case.email = word("person_address_changed.email").lower() + "@home.example"
+    system.publish(event("person.name.changed", displayName="Ysolde " + word("person_name_changed.display_name")),
+                   event("person.address.changed", email=case.email),
+                   event("person.profile.changed", **{camel(field): [word(f"{message}.{field}")] for message, field, *rest in ROWS
+                                                      if message == "person_profile_changed" and rest[-1] == "OWN_SEAL"}))
+
+
+def rate(link):
+    page = good(visitor_of(link).send(link + "/begin", {}))
+    form = max(rater.read(page.html).forms, key=lambda form: len(form["choices"]))
+    fields = {name: "recommend" if "recommend" in values else values[-2] for name, values in form["choices"].items()}
+    fields |= {form["texts"][0]: word("rating_answer.remark"), "remarks": word("rating_form.remarks")}
+    good(visitor_of(link).send(link, form["hidden"] | fields | {"do": "submit"}))
+
+
+def visitor_of(link):
+    return Member(types.SimpleNamespace(port=int(link.split(":")[2].split("/")[0])))
+
+
+def work_on_a_file(system, robin, case):
+    """It ends before the erasure, so it is no longer linked to her."""
+    opening = [line for line in case.opening() if line["subject"] != f"person/{case.person}"]
+    opening.append(case.event("membership.verified", {"association": case.association, "untilOn": "2199-12-31"}, f"person/{case.person}"))
+    opening.append(case.event("person.residence.changed", {"region": case.region, "country": "US"}, f"person/{case.person}"))
+    held = case.event("application.exception.granted", {"exceptionId": "early", "requirement": "registration-fee", "decidedBy": "c1",
+                                                        "reason": word("exception_granted.reason")})
+    extra = cast.Rater(case.person + "-r9", "Rater Nine", "rater9@office.example", "RATER_COLLEAGUE", False)
+    lost = cast.Rater(case.person + "-r8", "Rater Eight", "rater8@bounce.example", "RATER_COLLEAGUE", False)
+    system.publish(held, *opening, *(line for one in (extra, lost) for line in (
+        *case.person_events(one.id, one.name, one.email), case.event("application.rater.named", case.named(one)))))
+    links = [link_to(system, one.email, "rate") for one in (*case.raters, extra)]
+    wait_until("the bounce", lambda: system.doors.ctl("mails", "list")["mails"])
+    system.doors.ctl("ratings", "link", case.id, "5", "--reason", word("rating_link_copy.reason"))
+    case.link = links[0]
+    for link in links[:3]:
+        rate(link)
+    good(visitor(system).send(links[3] + "/decline", {"reason": word("rating_decline.reason"), "do": "decline"}))
+    system.wait_quiet()
+    system.publish(case.event("application.exception.granted", {"exceptionId": "x1", "requirement": "processing-fee", "decidedBy": "c1",
+                                                                "reason": word("exception_granted.reason")}),
+                   *every_event_with_a_reason(case, case.person), *case.submission())
+    system.wait_quiet()
+    assert system.told("application.submission.accepted", case), system.told("event.refused", case)[-1]["data"]["text"]
+    url = f"/staff/{case.association}/applications/{case.id}"
+    good(robin.post(url, note=word("file_act.why")))
+    check = good(robin.get(url + "/decision").submit("Continue", decision="more", words=word("file_act.words"), about="training-short",
+                                                     reason=word("file_act.why"), until=cast.day(-9)))
+    good(check.submit("Record it"))
+    system.advance("31m")
+    system.publish(case.event("application.withdrawn", {}))
+
+
+def work_on_her_standing(system, robin, case):
+    other, subject = "p-other", f"person/{case.person}"
+    imported = {"association": ASSOCIATION, "category": "FS", "ageLine": "ECMH", "endorsedOn": "2020-03-01",
+                "renewedUntilOn": cast.day(-20), "importId": "i1"}
+    system.publish(*case.person_events(other, "Otto Other", "otto@home.example"), *(
+        line for person in (subject, f"person/{other}") for line in (
+            case.event("standing.imported", imported, person),
+            case.event("standing.import.released", {"association": ASSOCIATION, "importId": "i1"}, person))))
+    system.wait_quiet()
+    system.publish(case.event("standing.exception.granted", {"exceptionId": "x2", "association": ASSOCIATION, "requirement": "renewal-fee",
+                                                             "decidedBy": "c1", "reason": word("exception_granted.reason")}, subject))
+    for people in [case.person], [case.person, other]:
+        form = good(robin.post(BASE + "/renewals/extend", person=people, until=cast.day(-60 - len(people)), reason=word("deed.reason")))
+        assert "more time" in form.text.lower(), form
+    entry, = (entry for entry in fetch(f"{system.http}/v1/registry/{ASSOCIATION}").json["entries"] if "Ysolde" in entry["name"])
+    path = f"/registry/{ASSOCIATION}/entry/" + entry["credential"][-32:]
+    good(visitor(system).send(path + "/listing", {}))
+    good(visitor(system).send(link_to(system, case.email, "listing"), {"do": "save", "place": word("listing.place")}))
+    return path
+
+
+def sit_the_exam(system, case):
+    """Returns the paper's handle, and a reader with the address of their seat."""
+    essay = word("essay_submitted.answers")
+    words[essay.lower()] += " paper_answer.text"
+    system.sit(case, answers=(PLAIN[0] + f" We {essay.lower()} it.", *PLAIN[1:]))
+    system.wait_quiet()
+    for row in system.doors.ctl("exam", "redact", "list"):
+        system.doors.ctl("exam", "redact", "check", row["handle"], "--as", "rob")
+    handle = system.sealed()
+    browser = Reader(types.SimpleNamespace(port=system.port + 1))
+    assert browser.sign_in("/" + system.fresh_link(system.asked(2)[0]).split("/", 3)[3]).status == 303
+    code = wait_until("a seat", lambda: re.search(r"/seat/(\w+)", browser.get("/").text))[1]
+    browser.open(code)
+    criterion = next(iter(sheet())).removeprefix("score__")
+    saved = browser.act(code, "save", **sheet(2), remarks=word("seat_sheet.remarks"),
+                        **{"passage:1": word("sheet_mark.note"), f"note:{criterion}": word("sheet_score.remark")})
+    assert saved.status in (204, 303), saved.text
+    reader = system.doors.ctl("exam", "workload")[0]["reader"]
+    for field, command in (("non_conflict_pinned", ("pin", handle, reader)),
+                           ("split_decided", ("split", handle, f"{criterion}=3", "--members", "ann,rob,cy")),
+                           ("unblind_requested", ("unblind", "request", handle)),
+                           ("paper_hold_ordered", ("resume", handle))):
+        system.doors.run("exam", *command, "--reason", word(field + ".reason"), "--as", "ann")
+    return handle, browser, f"/seat/{code}"
+
+
+# ---- looking for them ----
+
+def found_in(texts):
+    whole = "\n".join(text.decode(errors="replace") if isinstance(text, bytes) else text for text in texts).lower()
+    return {made for made in words if made in whole}
+
+
+def state_files(system):
+    return [path for path in pathlib.Path(system.state).rglob("*") if path.is_file()]
+
+
+def read_file(path):
+    with contextlib.suppress(FileNotFoundError):
+        return quopri.decodestring(path.read_bytes()) if path.parent.parent.name == "mail" else path.read_bytes()
+    return b""
+
+
+def shown(system, robin, cases, entry, exam):
+    """All that pages, downloads, portals, and commands get."""
+    person, portal, (handle, browser, seat) = cases[0].person, HttpPortal(system, PORTAL), exam
+    pages = [f"{BASE}/people/{person}", BASE + "/record", BASE + "/record.csv", f"/staff/{OTHER}/record.csv", BASE + "/people", BASE + "/applications",
+             *(f"/staff/{case.association}/applications/{case.id}{tab}" for case in cases for tab in ("", "/raters", "/exceptions", "/decision"))]
+    yield from (robin.get(path).html for path in pages)
+    yield from (page.html for page in robin.tour(BASE))
+    yield from (visitor(system).get(path).html for path in (entry, f"/registry/{ASSOCIATION}", "/sandbox/mail"))
+    yield from (portal.get(path).body for path in (f"/v1/people/{person}", *(f"/v1/applications/{case.id}" for case in cases)))
+    yield json.dumps(portal.outcomes())
+    yield browser.get(seat).text
+    standing = f"{ASSOCIATION}~{person}"
+    commands = [("show", person), ("show", standing), ("decision", "explain", standing), ("outcomes", "--portal", PORTAL),
+                ("exam", "show", handle), ("dead", "list"), ("mails", "list"),
+                *((*command, case.id) for case in cases for command in (("show",), ("ratings", "show"), ("decision", "explain")))]
+    for command in commands:
+        yield subprocess.run([system.doors.endorsectl, "--state", system.state, "--json", *command], capture_output=True, check=False).stdout
+
+
+def opened(system, person):
+    """What someone with every secret reads of all sealed texts in the state folder, and of her profile."""
+    secrets = dict(line.split() for line in pathlib.Path(system.state, "secrets", "intake.secrets").read_text().splitlines())
+    master = bytes.fromhex(secrets["person-key"])
+    stored = {name.partition(":s:")[2]: system.redis("--raw", "GET", name, raw=True)[:-1]
+              for pattern in (f"*:s:person:{person}", "*:s:texts:*") for name in system.redis("KEYS", pattern).split()}
+    own = unseal(master, f"{person}/key", stored.get(f"person:{person}", b""))
+    for path in state_files(system):
+        for head, owner, association, file, digits in set(re.findall(rb"(sealed:([\w.-]*)/([\w-]*)/([\w-]*)/)([\w-]+)", read_file(path))):
+            key = own if owner else master
+            for name, part in ((f"texts:person/{owner.decode()}/{association.decode()}", association), (f"texts:application/{file.decode()}", file)):
+                key = hmac.digest(key, stored.get(name, b""), "sha256") if key and part else key
+            for end in range(len(digits), len(digits) - 3, -1):  # the next field's tag may look like a digit
+                with contextlib.suppress(ValueError):
+                    yield key and unseal(key, head.decode(), base64.urlsafe_b64decode(digits[:end] + b"==")) or b""
+    for name in system.redis("KEYS", f"*:a:person:{person}").split():
+        yield own and unseal(own, f"{person}/profile", system.redis("--raw", "HGET", name, "profile", raw=True)[:-1]) or b""
+    for handle, key in exam_keys(system):
+        for path in state_files(system):
+            for digits in set(re.findall(rb"sealed:/([\w-]+)", read_file(path))):
+                for end in range(len(digits), len(digits) - 3, -1):
+                    with contextlib.suppress(ValueError):
+                        yield unseal(key, handle, base64.urlsafe_b64decode(digits[:end] + b"==")) or b""
+
+
+def exam_keys(system):
+    for name in system.redis("KEYS", "{exam:*:text:*").split():
+        yield name.rpartition(":")[2], hashlib.sha256(system.redis("--raw", "HGET", name, "key", raw=True)[:-1]).digest()
+
+
+@contextlib.contextmanager
+def webhook():
+    bodies = []
+
+    class Handler(http.server.BaseHTTPRequestHandler):
+        def do_POST(self):
+            bodies.append(self.rfile.read(int(self.headers["Content-Length"])))
+            self.send_response(204)
+            self.end_headers()
+
+        def log_message(self, *_):
+            pass
+
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        yield f"http://127.0.0.1:{server.server_address[1]}/", bodies
+        server.shutdown()
+
+
+def fields_of(made):
+    return sorted(words[one] for one in made)
+
+
+def bounce(system, case, robin):
+    system.publish(case.event("person.address.changed", {"email": "gone@bounce.example"}, f"person/{case.person}"))
+    good(robin.post(BASE + "/renewals/extend", person=case.person, until=cast.day(-70), reason=word("deed.reason")))
+    wait_until("the bounce", lambda: any(row["template"] == "renewal-extended" for row in system.doors.ctl("mails", "list")["mails"]))
+
+
+def erase(system, case):
+    system.publish(case.event("person.erasure.requested", {"requestedOn": cast.day(0)}, f"person/{case.person}"))
+    wait_until("the erasure", lambda: system.told("person.erased"), seconds=90)
+    system.wait_quiet()
+    wait_until("the kept emails to go", lambda: not pathlib.Path(system.state, "mail", ".erasing").exists())
+
+
+def retry_passes_over(system):
+    """The letter to her own address that bounced."""
+    told = system.doors.ctl("mails", "retry", "--all")
+    assert told["passedOver"] >= 1 and not told["waiting"], told
+    wait_until("the letters to leave the list", lambda: not system.doors.ctl("mails", "list")["mails"])
+
+
+def erased_ratings_are_repaired(system, case):
+    """Although their journal can no longer be decided again."""
+    record, = system.redis("KEYS", f"*:a:ratings:{case.id}").split()
+    head = system.redis("HGET", record, "head", raw=True)
+    system.redis("HSET", record, "head", "damaged")
+    assert system.kill("reference.0")
+
+    def damage_is_met():
+        visitor(system).get(case.link)
+        return system.doors.ctl("dead", "list", may_fail=True)
+
+    wait_until("a dead letter", damage_is_met)
+    system.doors.ctl("dead", "repair", "--all")
+    assert system.redis("HGET", record, "head", raw=True) == head
+
+
+def check_all(system, hook, bodies):
+    examinee, file = system.cases[0], application(7500, PORTAL, association=OTHER, region="US-VA")
+    file.person = examinee.person
+    for association in ASSOCIATION, OTHER:
+        robin = Workspace(system).add("coordinator", association, email="robin@staff.example")
+    system.add_portal(PORTAL, ASSOCIATION, OTHER)
+    system.doors.ctl("portals", "set", PORTAL, "--webhook", hook)
+    tell_of_her(system, examinee)
+    exam = sit_the_exam(system, examinee)
+    entry = work_on_her_standing(system, robin, examinee)
+    work_on_a_file(system, robin, file)
+    system.wait_quiet()
+    used = {field for fields in words.values() for field in fields.split()}
+    assert used | OF_OTHERS == PERSONAL, f"give these a word: {sorted(PERSONAL - used - OF_OTHERS)}"
+
+    def look():
+        return list(shown(system, robin, (examinee, file), entry, exam))
+
+    seen = look()
+    assert not any("sealed:" in str(text) for text in (*seen, *bodies)), "a reader was given a sealed text"
+    unseen = set(words) - found_in([*seen, *opened(system, examinee.person)])
+    assert not unseen, f"the search does not see {fields_of(unseen)}"
+    assert "exception_granted.reason" in fields_of(found_in(bodies)), "no webhook repeats a reason"
+    mails = [path for path in state_files(system) if path.parent.parent.name == "mail"]
+    assert {"file_act.words", "person_name_changed.display_name"} <= set(fields_of(found_in(map(read_file, mails))))
+    in_the_clear = found_in(read_file(path) for path in state_files(system) if path not in mails)
+    assert not in_the_clear, f"stored unsealed: {fields_of(in_the_clear)}"
+
+    bounce(system, examinee, robin)
+    erase(system, examinee)
+    system.publish(*every_event_with_a_reason(file, file.person))
+    system.wait_quiet()
+    for where, texts in (("shown", look()), ("opened", opened(system, examinee.person)), ("on disk", map(read_file, state_files(system)))):
+        left = found_in(texts)
+        assert not left, f"still {where}: {fields_of(left)}"
+    assert not system.redis("KEYS", "*:s:ratings:*") and not system.redis("KEYS", f"*:s:person:{file.person}")
+    assert any(letter.to == "otto@home.example" for letter in mailbox_reader.letters(system.state)), "others lost their emails"
+    for case in examinee.id, file.id, f"ratings/{file.id}":
+        assert system.doors.ctl("decision", "explain", case)["agrees"], case
+    assert not system.doors.ctl("dead", "list")
+    retry_passes_over(system)
+    erased_ratings_are_repaired(system, file)
+
+
+def main():
+    with tempfile.TemporaryDirectory() as rules, webhook() as (hook, bodies):
+        shutil.copytree(pathlib.Path(ROOT, "deploy", "policy"), rules, dirs_exist_ok=True)
+        pathlib.Path(rules).chmod(0o755)
+        own, other = (pathlib.Path(rules, f"{association}.conf") for association in (ASSOCIATION, OTHER))
+        own.write_text(own.read_text().replace("  shows_inactive", "  namesakes_by = place\n  shows_inactive"))
+        other.write_text(other.read_text() + 'edition "2026-02-02" {\n  decided_by = coordinator # assumed\n'
+                                             '  review_windows = rolling # assumed\n}\n')
+        with ExamInstallation(settings=f'policy_dir = "{rules}"\naudit_cycle_seconds = 1\n') as system:
+            check_all(system, hook, bodies)
+    print("erasure_words_test: ok")
+
+
+if __name__ == "__main__":
+    main()
