@@ -70,7 +70,7 @@ groups:
       id: reviewer-1
       example: {otherPersonId: supervisor-1, reason: Signed up twice}
     person.erasure.requested:
-      does: Erases the person's name, address, and ratings, and takes them off the registry. Reasons about them read `(erased)` from then on, also in earlier outcomes. This cannot be undone.
+      does: Erases the person at your associations, or only at the one that you name, with their endorsements, applications, and ratings. Any other association keeps its records, and the name goes with the last. Reasons about them read `(erased)` from then on, also in earlier outcomes. This cannot be undone.
       brings: [person.erased, standing.changed]
       id: reader-1
       example: {requestedOn: 2026-11-02}

@@ -97,7 +97,7 @@ groups:
         seed  string    The random number of the draw, in hexadecimal.
         draw  integer   The seed modulo 100. Below the association's percentage, the renewal is audited.
         cause string    `hours-short` if the form attested the hours, but those entered fall short. Such a renewal is audited whatever the draw.
-    person.erased: {does: The person's data is erased.}
+    person.erased: {does: The person's data is erased at one or all of your associations. You or their staff asked for it.}
   Webhooks:
     webhook.stopped:
       does: We stopped pushing to your endpoint. Repair it, then [push again](/docs/requests#pushAgain).

@@ -600,8 +600,10 @@ static void decode_ruled(struct wf_payload_reader *reader, const ProtobufCMessag
 static void decode_erasure(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                            struct person_event *event)
 {
-    (void)reader, (void)payload;
-    (void)wf_staff_association(event->meta.actor, event->is.erasure.association);
+    const Endorse__V1__ErasureRequested *from = (const Endorse__V1__ErasureRequested *)payload;
+    PAYLOAD_FIELD(reader, event->is.erasure.association, erasure_requested, from, association);
+    if (!from->association[0])
+        (void)wf_staff_association(event->meta.actor, event->is.erasure.association);
 }
 
 static void decode_scheduled(struct wf_payload_reader *reader, const ProtobufCMessage *payload,

@@ -1,0 +1,218 @@
+#!/usr/bin/python3
+"""What people may ask of one association when two have them: a copy, and their erasure.  And what goes by itself."""
+import json
+import pathlib
+import subprocess
+
+from association import Association
+from files_house import MASS, VIRGINIA, files_house
+from system import PATIENCE, System, wait_until
+from workspace import Workspace
+
+
+def sees(page, *phrases, status=200):
+    assert page.status == status and all(phrase in page.text for phrase in phrases), (phrases, page.status, page.text)
+    return page
+
+
+def ctl(system, *words, code=0):
+    done = subprocess.run([system.doors.endorsectl, "--state", system.state, *words], capture_output=True, text=True,
+                          timeout=PATIENCE, check=False)
+    assert done.returncode == code, done
+    return done.stdout + done.stderr
+
+
+def endorse(office, person, association, name=None, email=None):
+    subject = f"person/{person}"
+    office.tell(*([office.event("person.name.changed", subject, displayName=name),
+                   office.event("person.address.changed", subject, email=email)] if name else []),
+                office.event("membership.verified", subject, association=association, untilOn="2040-12-31"),
+                office.event("standing.imported", subject, association=association, category="FA", ageLine="IMH",
+                             endorsedOn="2020-06-15", renewedUntilOn=f"{office.today().year + 2}-12-31", importId="i1"),
+                office.event("standing.import.released", subject, association=association, importId="i1"))
+
+
+def is_listed(system, association, name, wanted):
+    wait_until(f"{name} listed at {association}: {wanted}", lambda: (name in system.doors.registry_names(association)) == wanted)
+
+
+def all_it_shows(member, association, person, name, *files):
+    """A search shows what was typed, so of those only the links count."""
+    base = f"/staff/{association}"
+    pages = [member.get(base + path) for path in ("/today", "/people", f"/people/{person}", "/applications?stage=any", "/record",
+                                                  "/record.csv", "/lists/endorsed?format=csv", f"/people/{person}/download/file",
+                                                  *(f"/applications/{file}" for file in files))]
+    searches = member.post(base + "/people", find=name), member.post(base + "/applications", name=name, stage="any")
+    links = [link.attributes["href"] for page in searches for link in page.all("a")]
+    found = [name for link in links if link.endswith((f"/people/{person}", *(f"/applications/{file}" for file in files)))]
+    return [page.html for page in pages] + found
+
+
+def order_erasure(member, association, person):
+    check = sees(member.get(f"/staff/{association}/people/{person}").follow("Erase"), "What goes", "What stays")
+    sees(check.submit("Erase in 30 minutes", reason="They wrote."), "confirm that this is the right person", status=422)
+    return sees(check.submit("Erase in 30 minutes", reason="They wrote.", checked="yes"), "will be erased at")
+
+
+def a_copy_has_all_that_is_theirs_and_nothing_else(house, robin, vera, case):
+    base, system = f"/staff/{MASS}/people/{case.person}", house.system
+    robin.get(case.url).submit("Save the note", note="Prefers Thistledown calls.")
+    robin.get(base + "/sanction").submit("sanction", reason="The Marrowgate board wrote.")
+    robin.get(base + "/undo-sanction").submit("Undo", reason="Wrong person.")
+    vera.get(f"/staff/{VIRGINIA}/people/{case.person}/payment").submit("Save", amount="77.31")
+    offer = robin.get(base).follow("Download what we hold")
+    readable, data = offer.follow("Download to read"), offer.follow("JSON")
+    assert all("attachment" in page.headers["Content-Disposition"] for page in (readable, data))
+    held = json.loads(data.body)
+    assert held["person"]["email"] == case.email and [file["applicationId"] for file in held["applications"]] == [case.id]
+    assert json.loads(ctl(system, "--json", "people", "export", case.person, "--association", MASS)) == held
+    printed = ctl(system, "people", "export", case.person, "--association", MASS)
+    secrets = ["recommend", "Quillfeather", "77.31", "7731", VIRGINIA, "Virginia", "Robin Example", case.raters[0].email]
+    for copy in (readable.text, data.html, " ".join(printed.split())):
+        for word in (case.name, case.email, "Thistledown", "Marrowgate", "Infant Family Associate", case.raters[0].name):
+            assert word in copy, (word, copy)
+        assert not [word for word in secrets if word in copy], copy
+    assert "$77.31" in vera.get(f"/staff/{VIRGINIA}/people/{case.person}/download/file").text
+    assert not [row for row in readable.html.split("<dt>")[1:] if row[0].islower()], "every member has its label"
+    assert robin.get(f"/staff/{MASS}/record").text.count("Downloaded what is held") == 4
+    assert vera.get(f"/staff/{VIRGINIA}/people/{case.raters[0].id}/download/file").status == 404
+    assert "no person" in ctl(system, "people", "export", "nobody", "--association", MASS, code=1)
+
+
+def an_erasure_waits_and_can_be_undone(house, robin, case):
+    waiting = order_erasure(robin, MASS, case.person)
+    sees(robin.get(f"/staff/{MASS}/today"), f"{case.name} will be erased at")
+    house.pass_time("29m")
+    sees(waiting.submit("Undo"), "Nothing was erased")
+    house.pass_time()
+    assert "will be erased" not in sees(robin.get(f"/staff/{MASS}/people/{case.person}"), case.name).text
+    assert not house.office.told(f"person/{case.person}", "person.erased")
+    assert "nothing to undo" in ctl(house.system, "people", "keep", case.person, "--association", MASS, code=1)
+
+
+def one_association_erases_and_the_other_loses_nothing(house, robin, vera, virginia, case):
+    system, subject = house.system, f"person/{case.person}"
+
+    def shown():
+        return all_it_shows(robin, MASS, case.person, case.name, case.id)
+
+    def theirs():
+        return system.doors.ctl("people", "export", case.person, "--association", VIRGINIA) | {"madeOn": "", "staffActs": []}
+
+    assert sum(case.name in text for text in shown()) >= 7
+    before = theirs()
+    waiting = order_erasure(robin, MASS, case.person)
+    system.kill("intake")
+    rows = wait_until("intake", lambda: system.doors.ctl("people", "erasures", "--association", MASS, may_fail=True))
+    assert [row["id"] for row in rows] == [case.person]
+    house.pass_time()
+    is_listed(system, MASS, case.name, False)
+    assert len(house.office.told(subject, "person.erased")) == 1 and not virginia.told(subject, "person.erased")
+    for word in (case.name, case.email, "Thistledown", "Marrowgate", "Quillfeather"):
+        assert not [text for text in shown() if word in text], word
+    sees(robin.get(case.url), "contents of this file were deleted")
+    sees(waiting.submit("Undo"), "was erased", status=422)
+    assert house.read(case)["entries"] == [] and house.read(case)["requirements"] == []
+    assert house.office.door.get(f"/v1/people/{case.person}").json["hasName"] is False
+    again = house.office.event("membership.verified", subject, association=MASS, untilOn="2041-12-31")
+    house.office.tell(again)
+    assert house.office.answer(again) == "refused: erased"
+
+    assert theirs() == before and before["renewals"][0]["payments"]
+    virginia.tell(virginia.event("person.name.changed", subject, displayName="Noor Renamed"))
+    is_listed(system, VIRGINIA, "Noor Renamed", True)
+    virginia.tell(virginia.event("person.erasure.requested", subject, requestedOn=virginia.day(), association=VIRGINIA))
+    is_listed(system, VIRGINIA, "Noor Renamed", False)
+    assert len(virginia.told(subject, "person.erased")) == 1 and len(house.office.told(subject, "person.erased")) == 1
+    assert not system.redis("KEYS", f"*:s:person:{case.person}")
+
+
+def a_rater_is_found_and_erased_by_those_who_entered_them(house, robin, vera, case):
+    rater, system = case.raters[0], house.system
+    assert rater.id in ctl(system, "people", "find", rater.name, "--association", MASS)
+    assert rater.id not in ctl(system, "people", "find", rater.name, "--association", VIRGINIA)
+    sees(robin.post(f"/staff/{MASS}/people", find=rater.name).follow(rater.name), rater.email, "Erase")
+    assert vera.post(f"/staff/{VIRGINIA}/people/{rater.id}/erase", reason="No.", checked="yes").status == 404
+    erase = ["people", "erase", rater.id, "--association", MASS, "--reason", "They called."]
+    assert "What stays" in ctl(system, *erase, code=1) and "No erasure" in ctl(system, "people", "erasures", "--association", MASS)
+    ctl(system, *erase, "--yes")
+    house.pass_time()
+    assert rater.name not in sees(robin.get(case.url), case.raters[1].name, "Does not recommend").text
+
+
+def what_is_due_goes_by_itself(house, robin, case):
+    system, rules = house.system, pathlib.Path(house.rules, f"{MASS}.conf")
+    sees(robin.get(f"/staff/{MASS}/more/rules"), "Until the person is erased")
+    draft = house.draft("Olive Open")
+    house.office.tell(house.office.event("application.withdrawn", f"application/{case.id}"))
+    house.pass_time("40d")
+    assert "deleted" not in sees(robin.get(case.url), "Does not recommend").text
+    assert "ecommend" in ctl(system, "ratings", "show", case.id)
+    rules.write_text(rules.read_text().replace("{\n", "{\n  keep_ratings_months = 1 # assumed\n  keep_files_months = 2 # assumed\n", 1))
+    ctl(system, "policy", "reload")
+    sees(robin.get(f"/staff/{MASS}/more/rules"), "ended 1 month", "ended 2 months")
+    wait_until("the ratings to go", lambda: "ratingsRemovedOn" in house.read(case))
+    system.wait_quiet()
+    page = sees(robin.get(case.url), "ratings were deleted on", "contents of this file will be deleted on")
+    assert "ecommend" not in page.text and "Reopen" not in page.text and house.read(case)["entries"]
+    assert "ecommend" not in ctl(system, "ratings", "show", case.id, code=1)
+    late = house.office.event("application.reopened", f"application/{case.id}", reason="A mistake.")
+    house.office.tell(late)
+    assert house.office.answer(late) == "refused: removed"
+    house.pass_time("25d")
+    wait_until("the file to go", lambda: "removedOn" in house.read(case))
+    sees(robin.get(case.url), case.name, "contents of this file were deleted")
+    assert house.read(draft)["entries"] and "removedOn" not in house.read(draft)
+
+
+def in_the_workspace():
+    with files_house(others=()) as house:
+        virginia = Association(house.system, VIRGINIA, "second")
+        robin, vera = house.workspace.add("coordinator", MASS), house.workspace.add("coordinator", VIRGINIA, name="Vera Sample")
+        case, other = house.submitted("Noor Example", against=True), house.submitted("Ilse Sample", against=True)
+        robin.get(case.url + "/decision").submit("Continue", decision="approve", reason="Quillfeather had a doubt.",
+                                                 read="yes").submit("Record it")
+        house.pass_time()
+        endorse(virginia, case.person, VIRGINIA, case.name, case.email)
+        a_copy_has_all_that_is_theirs_and_nothing_else(house, robin, vera, case)
+        an_erasure_waits_and_can_be_undone(house, robin, case)
+        one_association_erases_and_the_other_loses_nothing(house, robin, vera, virginia, case)
+        a_rater_is_found_and_erased_by_those_who_entered_them(house, robin, vera, other)
+        what_is_due_goes_by_itself(house, robin, other)
+
+
+def a_portals_erasure_of_joined_records_holds_after_a_restore():
+    with System(settings="audit_cycle_seconds = 1\n") as system:
+        mass, virginia = Association(system, MASS, "first"), Association(system, VIRGINIA, "second")
+        endorse(mass, "old", MASS, "Juno Joined", "juno@home.example")
+        endorse(virginia, "new", VIRGINIA, "Juno Joined", "juno@home.example")
+        mass.tell(mass.event("person.name.changed", "person/new", displayName="Juno Joined"),
+                  mass.event("person.address.changed", "person/new", email="juno@home.example"),
+                  mass.event("membership.verified", "person/new", association=MASS, untilOn="2040-12-31"))
+        robin = Workspace(system).add("coordinator", MASS)
+        sees(robin.post(f"/staff/{MASS}/people/new/join", other="old", stays="new", reason="One person."), "Juno Joined")
+        is_listed(system, MASS, "Juno Joined", True)
+        saved = system.doors.ctl("backup", "save")["file"]
+
+        def is_erased_at_one():
+            is_listed(system, MASS, "Juno Joined", False)
+            is_listed(system, VIRGINIA, "Juno Joined", True)
+            for person in ("old", "new"):
+                assert not [text for text in all_it_shows(robin, MASS, person, "Juno Joined") if "Juno" in text]
+            assert mass.door.get("/v1/people/old").json["state"] == "erased"
+            assert virginia.door.get("/v1/people/new").json["hasName"]
+
+        mass.tell(mass.event("person.erasure.requested", "person/old", requestedOn=mass.day()))
+        is_erased_at_one()
+        erasures = pathlib.Path(system.state, "audit/erasures")
+        wait_until("the list", lambda: erasures.exists() and set(erasures.read_text().split()) == {f"<old/{MASS}>", f"<new/{MASS}>"})
+        system.stop()
+        assert "erasures that were repeated: 0" not in ctl(system, "backup", "restore", saved)
+        system.start()
+        system.wait_quiet()
+        is_erased_at_one()
+
+
+if __name__ == "__main__":
+    in_the_workspace()
+    a_portals_erasure_of_joined_records_holds_after_a_restore()
