@@ -8,6 +8,9 @@
 
 #include "endorse/v1/internal.pb-c.h"
 
+#define BY_UPGRADE                                                                                 \
+    "upgrade" /* the ID of an order that completes an erasure of an earlier release */
+
 struct erasure_state {
     int64_t count;
 };
@@ -70,7 +73,7 @@ static int forget_application(struct intake *intake, const char *id, struct wf_e
     return wf_personal_forget(wf_worker_store(intake->worker), &about, error);
 }
 
-static int order(struct intake *intake, const char *person, const GPtrArray *ids,
+static int order(struct intake *intake, const char *person, const GPtrArray *ids, const char *cause,
                  struct wf_error *error)
 {
     Endorse__V1__ErasureOrdered message = ENDORSE__V1__ERASURE_ORDERED__INIT;
@@ -84,15 +87,15 @@ static int order(struct intake *intake, const char *person, const GPtrArray *ids
                          .to = wf_address_make(WF_INTAKE, erasure_machine.kind, person),
                          .actor = "",
                          .key = "",
-                         .message_id = "erasure",
+                         .message_id = cause,
                          .happened = wf_worker_now(intake->worker),
                          .payload = wf_buffer_bytes(&packed)});
     wf_buffer_fini(&packed);
     return is_taken ? 0 : wf_fail(error, WF_AGAIN, "too many acts are waiting");
 }
 
-int erasure_destroy(struct intake *intake, const char *person, const char *association,
-                    struct wf_error *error)
+static int destroy(struct intake *intake, const char *person, const char *association,
+                   const char *cause, struct wf_error *error)
 {
     struct wf_store *store = wf_worker_store(intake->worker);
     g_autoptr(GPtrArray) ids = g_ptr_array_new_with_free_func(g_free);
@@ -106,13 +109,19 @@ int erasure_destroy(struct intake *intake, const char *person, const char *assoc
         if (forget_application(intake, ids->pdata[i], error))
             return -1;
     }
-    return order(intake, person, ids, error);
+    return order(intake, person, ids, cause, error);
+}
+
+int erasure_destroy(struct intake *intake, const char *person, const char *association,
+                    struct wf_error *error)
+{
+    return destroy(intake, person, association, BY_UPGRADE, error);
 }
 
 int erasure_carry_out(struct intake *intake, const char *person, const char *association,
                       struct wf_error *error)
 {
-    if (erasure_destroy(intake, person, association, error))
+    if (destroy(intake, person, association, "erasure", error))
         return -1;
     return wf_store_rewrite(wf_worker_store(intake->worker), wf_partition(person), error);
 }
@@ -158,8 +167,9 @@ static int erasure_plan(void *service, const void *before, const void *event,
         wf_plan_send(plan, WF_MESSAGE_RATINGS_ERASED, told->meta.self.id, &empty.base);
     for (size_t i = 0; told->order && i < told->order->n_application_ids; i++) {
         wf_plan_send(plan, WF_MESSAGE_RATINGS_ERASED, told->order->application_ids[i], &empty.base);
-        wf_plan_send(plan, WF_MESSAGE_APPLICATION_REMOVAL, told->order->application_ids[i],
-                     &removal.base);
+        if (strcmp(told->meta.message_id, BY_UPGRADE) != 0)
+            wf_plan_send(plan, WF_MESSAGE_APPLICATION_REMOVAL, told->order->application_ids[i],
+                         &removal.base);
     }
     if (told->order)
         wf_plan_send(plan, WF_MESSAGE_MAILS_ERASED, "all", &empty.base);

@@ -14,7 +14,8 @@
  * after a failure.  What other programs must do is committed before any act that is submitted later. */
 int erasure_carry_out(struct intake *intake, const char *person, const char *association,
                       struct wf_error *error) WF_MUST_CHECK;
-/* The same, but the store's log is not rewritten at once. */
+/* The same for someone whom an earlier release erased.  Their applications keep their evidence, which an upgrade
+ * must not take, and the store's log is not rewritten at once. */
 int erasure_destroy(struct intake *intake, const char *person, const char *association,
                     struct wf_error *error) WF_MUST_CHECK;
 
