@@ -54,11 +54,12 @@ static json_t *view(struct request *request, json_t *arguments)
 /* Call it after the command has taken its other options.  Returns an exit code. */
 static int begin(struct request *request, struct ctl *ctl, int argc, char **argv, int wanted)
 {
-    *request =
-        (struct request){.ctl = ctl, .association = ctl_option(&argc, argv, "--association", true)};
+    *request = (struct request){
+        .ctl = ctl, .person = "", .association = ctl_option(&argc, argv, "--association", true)};
     if (!request->association || argc != wanted)
         return ctl_usage(ctl);
-    request->person = wanted ? argv[0] : "";
+    if (wanted)
+        request->person = argv[0];
     if (ctl_installation_read(ctl, &request->error))
         return ctl_complain(&request->error);
     ctl_locale_use(ctl, request->association);
