@@ -159,9 +159,10 @@ int wf_personal_seal(struct wf_store *intake, const uint8_t master_key[static 32
         wf_people_seal_alike(key, head, (struct wf_bytes){(const uint8_t *)text, strlen(text)},
                              &bytes);
         size_t size = sodium_base64_ENCODED_LEN(bytes.length, BASE64);
-        g_autofree char *digits = g_malloc(size);
+        char *digits = g_malloc(size);
         wf_buffer_text(sealed, head);
         wf_buffer_text(sealed, sodium_bin2base64(digits, size, bytes.data, bytes.length, BASE64));
+        g_free(digits);
     }
     explicit_bzero(key, sizeof key);
     wf_buffer_fini(&bytes);

@@ -42,14 +42,17 @@ int wf_personal_open_words(struct wf_store *intake, const uint8_t master_key[sta
     bool is_erased = false;
     if (!length || wf_sealed_head(stored))
         return wf_personal_open(intake, master_key, stored, text, error);
-    g_autofree uint8_t *sealed = g_malloc(length);
-    if (sodium_hex2bin(sealed, length, stored, strlen(stored), NULL, NULL, NULL) != 0)
-        return wf_fail(error, WF_BROKEN, "the sealed %s are not hexadecimal", what);
     if (wf_personal_is_erased(intake, about, &is_erased, error))
         return -1;
-    return is_erased ? 0
+    if (is_erased)
+        return 0;
+    uint8_t *sealed = g_malloc(length);
+    int result = sodium_hex2bin(sealed, length, stored, strlen(stored), NULL, NULL, NULL) != 0
+                     ? wf_fail(error, WF_BROKEN, "the sealed %s are not hexadecimal", what)
                      : wf_people_open(intake, master_key, about->person, what,
                                       (struct wf_bytes){sealed, length}, text, error);
+    g_free(sealed);
+    return result;
 }
 
 /* Adds the objects whose reason a person wrote. */

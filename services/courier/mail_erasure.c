@@ -74,7 +74,7 @@ static int is_anyone_erased(struct courier *courier, const char *association,
 static int judge_effect(struct courier *courier, const char *id, bool *is_known, bool *is_erased,
                         struct wf_error *error)
 {
-    g_autofree struct effect *effect = g_new0(struct effect, 1);
+    struct effect *effect = g_new0(struct effect, 1);
     struct wf_load load = {.kind = effect_machine.kind, .id = id};
     const struct effect_mail *mail = &effect->mail;
     int result = wf_store_load(wf_worker_store(courier->worker), &load, 1, error);
@@ -82,11 +82,12 @@ static int judge_effect(struct courier *courier, const char *id, bool *is_known,
                 !effect_machine.read(&load.fields, effect, &(struct wf_error){0}) &&
                 mail->to_person[0];
     wf_fields_fini(&load.fields);
-    if (!*is_known)
-        return result;
-    return is_anyone_erased(courier, mail->association,
-                            (const char *const[]){mail->to_person, mail->about_person}, is_erased,
-                            error);
+    if (*is_known)
+        result = is_anyone_erased(courier, mail->association,
+                                  (const char *const[]){mail->to_person, mail->about_person},
+                                  is_erased, error);
+    g_free(effect);
+    return result;
 }
 
 int mail_erasure_check_retry(void *service, const struct wf_event_meta *meta,

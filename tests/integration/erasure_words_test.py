@@ -151,7 +151,8 @@ def work_on_her_standing(system, robin, case):
     for people in [case.person], [case.person, other]:
         form = good(robin.post(BASE + "/renewals/extend", person=people, until=cast.day(-60 - len(people)), reason=word("deed.reason")))
         assert "more time" in form.text.lower(), form
-    entry, = (entry for entry in fetch(f"{system.http}/v1/registry/{ASSOCIATION}").json["entries"] if "Ysolde" in entry["name"])
+    entry, = wait_until("her entry", lambda: [
+        entry for entry in fetch(f"{system.http}/v1/registry/{ASSOCIATION}").json["entries"] if "Ysolde" in entry["name"]])
     path = f"/registry/{ASSOCIATION}/entry/" + entry["credential"][-32:]
     good(visitor(system).send(path + "/listing", {}))
     good(visitor(system).send(link_to(system, case.email, "listing"), {"do": "save", "place": word("listing.place")}))
@@ -341,6 +342,7 @@ def check_all(system, hook, bodies):
     erase(system, examinee)
     system.publish(*every_event_with_a_reason(file, file.person))
     system.wait_quiet()
+    wait_until("the registry to follow", lambda: "Ysolde" not in visitor(system).get(f"/registry/{ASSOCIATION}").html)
     for where, texts in (("shown", look()), ("opened", opened(system, examinee.person)), ("on disk", map(read_file, state_files(system)))):
         left = found_in(texts)
         assert not left, f"still {where}: {fields_of(left)}"

@@ -43,7 +43,7 @@ static int add_if_left(struct wf_store *store, const char *id, GPtrArray *left,
 {
     struct wf_load loads[] = {{.kind = "person", .id = id},
                               {.kind = erasure_machine.kind, .id = id}};
-    g_autofree struct person_state *person = g_new0(struct person_state, 1);
+    struct person_state *person = g_new0(struct person_state, 1);
     int result = wf_store_load(store, loads, G_N_ELEMENTS(loads), error);
     if (!result && !loads[1].fields.count &&
         !person_read(&loads[0].fields, person, &(struct wf_error){0}) &&
@@ -51,6 +51,7 @@ static int add_if_left(struct wf_store *store, const char *id, GPtrArray *left,
         g_ptr_array_add(left, g_strdup(id));
     for (size_t i = 0; i < G_N_ELEMENTS(loads); i++)
         wf_fields_fini(&loads[i].fields);
+    g_free(person);
     return result;
 }
 

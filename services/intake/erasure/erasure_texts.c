@@ -30,21 +30,24 @@ static int load(struct wf_store *store, const struct wf_machine *machine, const 
 static int find_applicant(struct wf_store *store, const char *id, struct wf_about *about,
                           struct wf_error *error)
 {
-    g_autofree struct application_state *state = g_new0(struct application_state, 1);
+    struct application_state *state = g_new0(struct application_state, 1);
     int result = load(store, &application_machine, id, state, error);
     (void)g_strlcpy(about->application, id, sizeof about->application);
     (void)g_strlcpy(about->person, state->registration.person, sizeof about->person);
     (void)g_strlcpy(about->association, state->registration.association, sizeof about->association);
+    g_free(state);
     return result;
 }
 
 static int find_writer(struct wf_store *store, const char *handle, struct wf_about *about,
                        struct wf_error *error)
 {
-    g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
-    if (load(store, &paper_machine, handle, paper, error))
-        return -1;
-    return paper->application[0] ? find_applicant(store, paper->application, about, error) : 0;
+    struct paper_state *paper = g_new0(struct paper_state, 1);
+    int result = load(store, &paper_machine, handle, paper, error);
+    if (!result && paper->application[0])
+        result = find_applicant(store, paper->application, about, error);
+    g_free(paper);
+    return result;
 }
 
 int erasure_find_owner(struct wf_store *store, const char *kind, const char *id,
@@ -75,10 +78,11 @@ static int find_association(struct wf_store *store, const char *actor,
         (void)wf_staff_association(actor, about->association);
     if (named[0] || !id)
         return 0;
-    g_autofree struct portal_state *portal = g_new0(struct portal_state, 1);
+    struct portal_state *portal = g_new0(struct portal_state, 1);
     int result = load(store, &portal_machine, id, portal, error);
     if (portal->association_count == 1)
         (void)g_strlcpy(about->association, portal->associations[0].id, sizeof about->association);
+    g_free(portal);
     return result;
 }
 
