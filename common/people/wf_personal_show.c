@@ -55,6 +55,20 @@ int wf_personal_open_words(struct wf_store *intake, const uint8_t master_key[sta
     return result;
 }
 
+int wf_personal_open_place(struct wf_store *intake, const uint8_t master_key[static 32],
+                           const char *person, const char *stored, struct wf_buffer *place,
+                           struct wf_error *error)
+{
+    gsize length = 0;
+    if (!stored[0] || wf_sealed_head(stored))
+        return wf_personal_open(intake, master_key, stored, place, error);
+    uint8_t *sealed = g_base64_decode(stored, &length);
+    int result = wf_people_open(intake, master_key, person, "place",
+                                (struct wf_bytes){sealed, length}, place, error);
+    g_free(sealed);
+    return result;
+}
+
 /* Adds the objects whose reason a person wrote. */
 static void find_reasons(json_t *tree, GPtrArray *found)
 {

@@ -28,7 +28,7 @@ int effect_plan(void *service, const void *before, const void *event, struct wf_
                 struct wf_error *error);
 /* Letters to exam readers and examinees.  No one may learn which of them failed.  SPEC 2.12. */
 bool effect_is_of_desk(const struct effect_mail *mail);
-/* It goes to the address that the person had before.  SPEC 2.15. */
+/* It goes to the address that the person had before.  SPEC 2.16. */
 bool effect_is_to_former(const struct effect_mail *mail);
 
 #endif

@@ -202,7 +202,7 @@ static bool write_letter(struct mail_desk *desk, struct mail_letter letter,
 }
 
 /* Leaves the address to which the letter goes in the card's `email`.  A former address that differs only in letter
- * case is still in use, and gets no letter.  SPEC 2.15. */
+ * case is still in use, and gets no letter.  SPEC 2.16. */
 static int choose_address(struct courier *courier, const struct effect_mail *mail,
                           struct wf_person_card *to)
 {

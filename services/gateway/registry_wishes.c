@@ -87,18 +87,6 @@ static void add_watch(GArray *watches, const char *row)
     (void)g_array_append_val(watches, watch);
 }
 
-/* Earlier releases stored it in base64, sealed under the person's own key. */
-static int open_place(struct gateway *gateway, const char *person, const char *stored,
-                      struct wf_buffer *place, struct wf_error *error)
-{
-    gsize length = 0;
-    if (!stored[0] || wf_sealed_head(stored))
-        return wf_personal_open(gateway->intake.store, gateway->person_key, stored, place, error);
-    g_autofree guchar *sealed = g_base64_decode(stored, &length);
-    return wf_people_open(gateway->intake.store, gateway->person_key, person, "place",
-                          (struct wf_bytes){sealed, length}, place, error);
-}
-
 static int open_listing(struct gateway *gateway, const char *row, struct wf_error *error)
 {
     enum { HANDLE, PERSON, SHOWS_NUMBER, PLACE, WORDS };
@@ -107,7 +95,8 @@ static int open_listing(struct gateway *gateway, const char *row, struct wf_erro
     if (g_strv_length(words) < WORDS || (opened && strcmp(opened->row, row) == 0))
         return 0;
     struct wf_buffer place = {0};
-    if (open_place(gateway, words[PERSON], words[PLACE], &place, error) != 0)
+    if (wf_personal_open_place(gateway->intake.store, gateway->person_key, words[PERSON],
+                               words[PLACE], &place, error) != 0)
         return -1;
     opened = g_malloc0(sizeof *opened + strlen(row) + 1);
     memcpy(opened->row, row, strlen(row) + 1);

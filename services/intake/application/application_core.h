@@ -440,7 +440,7 @@ struct application_state {
     wf_time overtaken_at;               /* when events made a pending decision void; 0: never */
     wf_time nudge_at, nudged_at;        /* a coordinator's reminder leaves, or left; 0: none */
     wf_date first_submitted_on, deferred_on; /* for a year's figures; 0: not known */
-    wf_date ratings_removed_on, removed_on;  /* SPEC 2.30; 0: they are kept */
+    wf_date ratings_removed_on, removed_on;  /* SPEC 2.23; 0: they are kept */
     struct application_exam exam;
     wf_date registered_under; /* first day of the edition at registration; 0: before format 4 */
     struct application_sanction sanction;

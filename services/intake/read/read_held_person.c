@@ -53,20 +53,6 @@ static int add_profile(const struct holding *holding, json_t *person, struct wf_
     return 0;
 }
 
-/* Earlier releases stored it in base64, sealed under the person's own key. */
-static int open_place(const struct holding *holding, const char *stored, struct wf_buffer *place,
-                      struct wf_error *error)
-{
-    struct wf_store *store = wf_worker_store(holding->intake->worker);
-    const uint8_t *key = holding->intake->person_key;
-    gsize length = 0;
-    if (!stored[0] || wf_sealed_head(stored))
-        return wf_personal_open(store, key, stored, place, error);
-    g_autofree uint8_t *sealed = g_base64_decode(stored, &length);
-    return wf_people_open(store, key, holding->id, "place", (struct wf_bytes){sealed, length},
-                          place, error);
-}
-
 static int add_choice(const struct holding *holding, const struct person_standing *standing,
                       json_t *choices, struct wf_error *error)
 {
@@ -81,7 +67,8 @@ static int add_choice(const struct holding *holding, const struct person_standin
     if (result == 0)
         result = listing_read(&load.fields, &listing, error);
     if (result == 0)
-        result = open_place(holding, listing.choice.place, &place, error);
+        result = wf_personal_open_place(wf_worker_store(intake->worker), intake->person_key,
+                                        holding->id, listing.choice.place, &place, error);
     if (place.length > 0 || listing.choice.shows_number)
         (void)json_array_append_new(choices,
                                     json_pack("{s:s* s:b}", "place",
