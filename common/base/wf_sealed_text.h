@@ -15,10 +15,10 @@
 /* The length of the prefix and the owner's IDs; 0 for a text that is not sealed. */
 static inline size_t wf_sealed_head(const char *text)
 {
-    const char *last = strrchr(text, '/');
-    return last && strncmp(text, WF_SEALED_PREFIX, strlen(WF_SEALED_PREFIX)) == 0
-               ? (size_t)(last - text) + 1
-               : 0;
+    size_t head = strncmp(text, WF_SEALED_PREFIX, strlen(WF_SEALED_PREFIX)) == 0 ? strlen(text) : 0;
+    while (head > 0 && text[head - 1] != '/')
+        head--;
+    return head;
 }
 
 /* Texts that were sealed for different owners, or only one of them at all, may say the same. */

@@ -1,4 +1,5 @@
 """Reads the sandbox mailbox, or any other maildir."""
+import contextlib
 import email
 import email.policy
 import functools
@@ -22,8 +23,12 @@ class Letter:
 
 def files(maildir):
     """Every message of a maildir, read or not, as paths, in the order in which they came."""
-    return sorted((os.path.join(maildir, folder, name) for folder in ("new", "cur")
-                   for name in os.listdir(os.path.join(maildir, folder))), key=os.path.getmtime)
+    times = {}
+    for folder in ("new", "cur"):
+        for name in os.listdir(os.path.join(maildir, folder)):
+            with contextlib.suppress(FileNotFoundError):  # An erasure deletes letters at any time.
+                times[os.path.join(maildir, folder, name)] = os.path.getmtime(os.path.join(maildir, folder, name))
+    return sorted(times, key=times.__getitem__)
 
 
 @functools.lru_cache(maxsize=10000)
@@ -35,7 +40,7 @@ def letter_of(data: bytes) -> Letter:
 def letters_in(maildir):
     result = []
     for path in files(maildir):
-        with open(path, "rb") as file:
+        with contextlib.suppress(FileNotFoundError), open(path, "rb") as file:
             result.append(letter_of(file.read()))
     return result
 

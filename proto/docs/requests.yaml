@@ -387,7 +387,7 @@ shapes:
     decidedOn?   date     The day it was decided.
     waiting?     Waiting  What has to happen next.
   Waiting: |
-    for    registration|submission|review-window|reviewer|decision|information|exam-scheduling|exam-sitting|exam-result|exam-retake The next step.
+    for    registration|submission|review-window|reviewer|decision|information|exam-scheduling|exam-sitting|exam-result|exam-retake|sanction The next step. `sanction` is its lift, or the statement after it.
     since  date The day the wait began.
     until? date The deadline.
   Application: |

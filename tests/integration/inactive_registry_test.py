@@ -19,7 +19,7 @@ sys.path.insert(0, str(KEPT))
 from unpack import unpack  # noqa: E402
 
 EXPECTED = json.loads(lzma.decompress((KEPT / "expected-8aa86a1.json.xz").read_bytes()))
-BASE, TODO = "/staff/MassAIMH", "The inactive registry waits for your decision"
+BASE, WAITS = "/staff/MassAIMH", "The inactive registry waits for your decision"
 LAPSED = "Lane Template"
 
 
@@ -50,7 +50,7 @@ def let_someone_lapse(system, robin):
 def check_off_at_first(system, robin):
     assert entries(system) == [] and entries(system, "status=all") == entries(system, "")
     assert "Inactive registry" not in html(system, "/registry/MassAIMH")
-    page = sees(sees(robin.get(BASE + "/today"), TODO).follow("See the names"), "Not public")
+    page = sees(sees(robin.get(BASE + "/today"), WAITS).follow("See the names"), "Not public")
     links = [link for link in page.all("a") if "/people/" in link.attributes["href"]]
     assert entries(system) == [], "looking is no confirmation"
     return page, {link.attributes["href"].rpartition("/")[2]: link.text for link in links}
@@ -60,7 +60,7 @@ def check_only_its_coordinators_confirm(system, workspace):
     auditor, other = workspace.add("auditor", "MassAIMH"), workspace.add("coordinator", "VAIMH")
     assert not sees(auditor.get(BASE + "/inactive-registry"), "Not public").all("button")[1:]
     sees(other.get(BASE + "/inactive-registry"), status=404)
-    assert TODO not in other.get("/staff/VAIMH/today").text
+    assert WAITS not in other.get("/staff/VAIMH/today").text
     sees(other.post("/staff/VAIMH/inactive-registry", list="show"), "rules have no inactive registry")
     assert fetch(system.http + "/v1/registry/VAIMH?status=inactive").status == 400
 
@@ -99,7 +99,7 @@ def main():
             page, names = check_off_at_first(system, robin)
             check_only_its_coordinators_confirm(system, workspace)
             page = sees(page.submit("Make it public"), "The inactive registry is public")
-            assert TODO not in robin.get(BASE + "/today").text
+            assert WAITS not in robin.get(BASE + "/today").text
             paths = check_all_look_alike(system, robin, names)
             check_erased_never_appear(system, names)
             sees(page.submit("Turn it off"), "The inactive registry is off")

@@ -53,6 +53,7 @@ def a_sanction_comes_before_the_first_fee(house, robin):
     assert not house.letters(case.email, "$")
     assert [data["waitsFor"] for data in told(house, case, "sanction.changed")] == ["lift"]
     sees(robin.get(TODAY), "A sanction holds up the application of Sasha Sample")
+    assert HttpPortal(house.system, case.portal).get(f"/v1/applications/{case.id}").json["waiting"]["for"] == "sanction"
     for page in ("", "/enter", "/do/payment"):
         sees(robin.get(case.url + page), "A sanction is in force.", "ask for no fee")
     sees(robin.get(case.url + "/do/submit").submit("Submit it"), "once the licensing board has lifted it", status=422)

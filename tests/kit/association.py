@@ -1,5 +1,6 @@
 """One association as its portal and its coordinator live it: what they tell on which day, what they are told, which
 letters left, and who is on the registry.  Days are those of the association's own time zone."""
+import contextlib
 import collections
 import datetime
 import email
@@ -92,7 +93,7 @@ class Association:
         """All that left, in its order."""
         for path in mailbox_reader.files(mailbox_reader.sandbox(self.system.state)):
             if path not in self.read:
-                with open(path, "rb") as file:
+                with contextlib.suppress(FileNotFoundError), open(path, "rb") as file:
                     self.read[path] = self.letter(email.message_from_binary_file(file, policy=email.policy.default))
         return list(self.read.values())
 

@@ -129,7 +129,7 @@ wf_time erasure_sweep_turn(struct intake *intake, wf_time now)
     }
     if (left)
         (void)g_ptr_array_remove_index(left, left->len - 1);
-    return sweep->left->len ? now : WF_NEVER;
+    return now;
 }
 
 void erasure_sweep_close(struct intake *intake)

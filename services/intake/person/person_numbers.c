@@ -84,10 +84,11 @@ static int may_use(const struct listed *row, const char *id, bool *may, struct w
         return 0;
     }
     struct wf_load load = {.kind = "person", .id = id};
-    g_autofree struct person_state *state = g_new0(struct person_state, 1);
+    struct person_state *state = g_new0(struct person_state, 1);
     int result = wf_store_load(wf_worker_store(row->intake->worker), &load, 1, error);
     *may = !result && !person_read(&load.fields, state, &(struct wf_error){0}) &&
            is_usable(row, id, state);
+    g_free(state);
     wf_fields_fini(&load.fields);
     return result;
 }
