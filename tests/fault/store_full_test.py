@@ -3,6 +3,7 @@
 accepted is worked off.  Old lines leave, and events are taken again.  Nothing that was accepted is lost."""
 import concurrent.futures
 import contextlib
+import itertools
 import json
 import os
 import re
@@ -39,7 +40,7 @@ def fill(system, token):
             codes = list(pool.map(lambda one: send(system, token, one), range(number, number + 200)))
             assert set(codes) <= {202, 429, 503}, codes
             taken, number = taken + codes.count(202), number + 200
-            if codes.count(503) == len(codes):
+            if 503 in codes and 202 not in codes:  # Quick refusals also run into the rate limit.
                 return taken
             assert number < 40000, "the store never was full"
 
@@ -73,7 +74,8 @@ def main():
         token = system.token(PORTAL)
         taken = fill(system, token)
         wait_until("status names it", lambda: "store-full" in system.conditions(), 15)
-        detail = wait_until("how full", lambda: system.conditions()["store-full"]["detail"], 20)
+        more = itertools.count(4 * 10**6)  # Redis gives back the buffers of idle clients, so the portal goes on sending.
+        detail = wait_until("how full", lambda: send(system, token, next(more)) and system.conditions()["store-full"]["detail"], 40)
         assert f"of {MIB} MiB" in detail, dump(detail)
         assert system.doors.run("status") == 1
         system.wait_quiet()
