@@ -301,15 +301,15 @@ groups:
       brings: *judged
       example: {association: MassAIMH, category: FA, ageLine: IMH}
     standing.sanction.reported:
-      does: Makes all of the person's endorsements at the association inactive at once, and holds up their applications there.
+      does: Makes all of the person's endorsements at the association inactive at once, and holds up their applications there. A sanction is known by its date, so one that is already on record changes nothing.
       brings: &sanctioned [renewal.opened, renewal.judged, standing.changed, application.sanction.changed]
       example: {association: MassAIMH, reportedOn: 2026-11-02}
     standing.sanction.lifted:
-      does: Records that the sanction is over. The person stays inactive until they are reinstated. Their applications go on.
+      does: Records that the sanctions dated on or before this day are over. The person stays inactive until they are reinstated. Their applications go on.
       brings: *sanctioned
       example: {association: MassAIMH, liftedOn: 2026-11-02}
     standing.change.withdrawn:
-      does: Takes back a sanction, leave, or retirement that was reported by mistake. Lost time is given back.
+      does: Takes back a sanction, leave, or retirement that was reported by mistake. Of several sanctions, it takes back the one reported last. Lost time is given back.
       brings: *sanctioned
       example: {association: MassAIMH, change: CHANGE_SANCTION, reason: Reported for the wrong person}
     standing.transferred:

@@ -30,6 +30,12 @@ static unsigned short_of_hours(const struct standing_work *work, unsigned design
     return found;
 }
 
+bool standing_audit_is_short(const struct standing_work *work)
+{
+    return work->after->audit >= STANDING_AUDIT_ASKED && work->after->is_audit_short &&
+           short_of_hours(work, UINT16_MAX) != 0;
+}
+
 static void open_audit(struct standing_work *work, unsigned designations, bool is_short)
 {
     struct standing *after = work->after;

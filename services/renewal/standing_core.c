@@ -333,6 +333,8 @@ static const char *broken_count(const struct standing *standing)
         return "at most 32 payments";
     if ((unsigned)standing->activity_count > STANDING_ACTIVITIES_MAX)
         return "at most 128 activities";
+    if ((unsigned)standing->sanction_count > STANDING_SANCTIONS_MAX)
+        return "at most 16 sanctions";
     if ((unsigned)standing->exception_count > STANDING_EXCEPTIONS_MAX)
         return "at most 16 exceptions";
     if ((unsigned)standing->cycle.reminders > WF_REMINDERS_MAX)

@@ -13,6 +13,7 @@ enum {
     STANDING_PAYMENTS_MAX = 32,     /* payments of past cycles are dropped first; SPEC 7 */
     STANDING_ACTIVITIES_MAX = 128,
     STANDING_EXCEPTIONS_MAX = 16,
+    STANDING_SANCTIONS_MAX = 16,
     STANDING_MAILS_MAX = 4,
     STANDING_WHY_MAX = WF_SEALED_MAX(200), /* bytes of an exception's reason */
     STANDING_FAIR_DAYS = 30,    /* minimum days left when a deadline is reset; SPEC 2.15 */
@@ -150,6 +151,16 @@ struct standing_exception {
     wf_date due; /* of the cycle that it is for; 0: a return */
 };
 
+/* One reported sanction, with what it takes to undo it alone.  SPEC 2.10, 2.15. */
+struct standing_sanction {
+    wf_date on;        /* 0: an earlier release did not keep it */
+    wf_date lifted_on; /* 0: in force */
+    int32_t spared;    /* bits by index of the designations that an earlier sanction accounts for */
+    struct {           /* the return from an earlier sanction, as this one found it */
+        wf_date lifted_on, no_sanction_on, return_on;
+    } found;
+};
+
 /* A signature on a version of the Code of Ethics that we do not know.  SPEC 2.20. */
 enum standing_doubted_state { /* stored */
                               STANDING_DOUBTED_NONE,
@@ -227,7 +238,9 @@ struct standing {
     int32_t designation_count;
     int32_t activity_count;
     int32_t exception_count;
-    struct standing_payment payments[STANDING_PAYMENTS_MAX]; /* by day, then id */
+    int32_t sanction_count;
+    struct standing_sanction sanctions[STANDING_SANCTIONS_MAX]; /* in the order of their reports */
+    struct standing_payment payments[STANDING_PAYMENTS_MAX];    /* by day, then id */
     struct standing_designation designations[STANDING_DESIGNATIONS_MAX];
     struct standing_activity activities[STANDING_ACTIVITIES_MAX]; /* by first day, then id */
     struct standing_exception exceptions[STANDING_EXCEPTIONS_MAX];
@@ -293,7 +306,10 @@ struct standing_event {
     X(RESTORED, "standing-restored")                                                               \
     X(LEAVE_ENDING, "leave-ending")                                                                \
     X(FORMER, "address-changed")                                                                   \
-    X(LINK, "renewal-link")
+    X(LINK, "renewal-link")                                                                        \
+    X(SANCTION, "sanction-recorded")                                                               \
+    X(LIFTED, "sanction-lifted")                                                                   \
+    X(UNSANCTIONED, "sanction-withdrawn")
 enum standing_template {
 #define STANDING_X(symbol, name) STANDING_MAIL_##symbol,
     STANDING_TEMPLATES(STANDING_X)

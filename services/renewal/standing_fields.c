@@ -126,6 +126,14 @@ static const struct record_member exception[] = {
     RECORD(3, TEXT, standing_exception, entry), RECORD(4, TEXT, standing_exception, decided_by),
     RECORD(5, TEXT, standing_exception, why),   RECORD(6, INT, standing_exception, due),
 };
+static const struct record_member sanction[] = {
+    RECORD(1, INT, standing_sanction, on),
+    RECORD(2, INT, standing_sanction, lifted_on),
+    RECORD(3, INT, standing_sanction, spared),
+    RECORD(4, INT, standing_sanction, found.lifted_on),
+    RECORD(5, INT, standing_sanction, found.no_sanction_on),
+    RECORD(6, INT, standing_sanction, found.return_on),
+};
 
 static const struct record_collection collections[] = {
     RECORD_COLLECTION("designation", standing, designation_count, designations,
@@ -136,6 +144,8 @@ static const struct record_collection collections[] = {
                       activity, NULL),
     RECORD_COLLECTION("exception", standing, exception_count, exceptions, STANDING_EXCEPTIONS_MAX,
                       exception, NULL),
+    RECORD_COLLECTION("sanction", standing, sanction_count, sanctions, STANDING_SANCTIONS_MAX,
+                      sanction, NULL),
 };
 enum { COLLECTIONS = sizeof collections / sizeof collections[0] };
 

@@ -62,6 +62,19 @@ static json_t *exceptions_json(const struct standing *standing)
     return rows;
 }
 
+static void put_sanctions(json_t *held, const struct standing *standing)
+{
+    json_auto_t *rows = json_array();
+    for (int32_t i = 0; i < standing->sanction_count; i++) {
+        json_t *row = json_object();
+        put_date(row, "sanctionedOn", standing->sanctions[i].on);
+        put_date(row, "liftedOn", standing->sanctions[i].lifted_on);
+        (void)json_array_append_new(rows, row);
+    }
+    if (standing->sanction_count != 0)
+        (void)json_object_set(held, "sanctions", rows);
+}
+
 static void put_cycle(json_t *held, const struct standing *standing)
 {
     const struct standing_cycle *cycle = &standing->cycle, *last = &standing->last;
@@ -89,13 +102,15 @@ json_t *standing_held_json(const struct standing_case *at)
             (void)json_array_append_new(endorsements,
                                         endorsement_json(at, &standing->designations[i]));
     }
-    if (json_array_size(endorsements) == 0 && standing->payment_count == 0)
+    if (json_array_size(endorsements) == 0 && standing->payment_count == 0 &&
+        standing->sanction_count == 0)
         return json_object();
     standing_say_waiting_on(at, &waiting);
     json_t *held = json_pack("{s:O s:s s:o s:o}", "endorsements", endorsements, "standing",
                              wf_buffer_string(&waiting), "payments", payments_json(standing),
                              "exceptions", exceptions_json(standing));
     put_cycle(held, standing);
+    put_sanctions(held, standing);
     wf_buffer_fini(&waiting);
     return held;
 }

@@ -151,6 +151,12 @@ static void fill_leave(struct letter *letter)
     fill_return(letter);
 }
 
+static void fill_lifted(struct letter *letter)
+{
+    fill_since(letter);
+    put_items(letter, standing_return_items(letter->at));
+}
+
 static void fill_active(struct letter *letter)
 {
     put_date(letter, "next_due_on", letter->mail->due);
@@ -204,6 +210,9 @@ static void (*const fills[STANDING_MAIL_COUNT])(struct letter *letter) = {
     [STANDING_MAIL_RESTORED] = fill_active,
     [STANDING_MAIL_TRANSFERRED] = fill_transferred,
     [STANDING_MAIL_FORMER] = fill_former,
+    [STANDING_MAIL_SANCTION] = fill_since,
+    [STANDING_MAIL_LIFTED] = fill_lifted,
+    [STANDING_MAIL_UNSANCTIONED] = fill_since,
 };
 
 static void fill(struct letter *letter)

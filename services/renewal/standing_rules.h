@@ -126,6 +126,8 @@ void standing_audit_draw(struct standing_work *work, const struct wf_edition *ed
 /* An entry came or went.  If it belongs to an attested renewal, that is counted again shortly. */
 void standing_audit_mind(struct standing_work *work, const struct standing_activity *activity);
 void standing_audit_recount(struct standing_work *work);
+/* Whether an audit opened for short hours, and they still fall short. */
+bool standing_audit_is_short(const struct standing_work *work);
 struct wf_verdict standing_audit_answer(struct standing_work *work);
 wf_time standing_audit_ends(const struct standing_work *work);
 bool standing_audit_is_over(const struct standing_work *work);

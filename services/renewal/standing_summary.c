@@ -87,7 +87,7 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .is_to_confirm = form_on != 0 && missing != 0 &&
                          (missing & ~(unsigned)(WF_NEED_FEE | WF_NEED_MEMBERSHIP)) == 0,
         .is_audited = standing->audit >= STANDING_AUDIT_ASKED,
-        .is_audit_short = standing->audit >= STANDING_AUDIT_ASKED && standing->is_audit_short,
+        .is_audit_short = standing_audit_is_short(&view),
         .is_inactive = is_inactive,
         .is_unindexed = standing_is_unindexed(standing),
         .doubted_since = doubted != NULL ? doubted->doubted.heard_on : 0,

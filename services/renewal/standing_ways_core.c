@@ -53,13 +53,18 @@ static uint16_t move(struct standing_work *work, unsigned statuses, enum standin
     return (uint16_t)moved;
 }
 
+/* Bits of the designations that have one of `statuses`. */
+static uint16_t holding(const struct standing *standing, unsigned statuses)
+{
+    unsigned found = 0;
+    for (int32_t i = 0; i < standing->designation_count; i++)
+        found |= (statuses >> standing->designations[i].status & 1) << i;
+    return (uint16_t)found;
+}
+
 static bool holds_any(const struct standing *standing, unsigned statuses)
 {
-    for (int32_t i = 0; i < standing->designation_count; i++) {
-        if ((statuses >> standing->designations[i].status & 1) != 0)
-            return true;
-    }
-    return false;
+    return holding(standing, statuses) != 0;
 }
 
 bool standing_is_after_sanction(const struct standing *standing)
@@ -203,29 +208,138 @@ void standing_lapse_all(struct standing_work *work)
     tell(work, STANDING_MAIL_LAPSED, moved, work->today);
 }
 
+/* ---- sanctions ---- */
+
+/* A letter about a sanction that changes no status.  It is for people who could return. */
+static void tell_inactive(struct standing_work *work, enum standing_template template, wf_date day)
+{
+    if (work->after->cycle.due == 0)
+        tell(work, template,
+             holding(work->after, bit(STANDING_IS_LAPSED) | bit(STANDING_IS_SANCTIONED)), day);
+}
+
+/* Earlier releases kept no list, so their one sanction is read from the designations. */
+static void list_old_sanction(struct standing *standing)
+{
+    bool is_in_force = standing->phase == STANDING_SANCTIONED;
+    wf_date on = 0;
+    if (standing->sanction_count != 0)
+        return;
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        if (one->status != STANDING_IS_ARCHIVED && one->sanctioned_on != 0 &&
+            (on == 0 || one->sanctioned_on < on))
+            on = one->sanctioned_on;
+    }
+    wf_date lifted_on = standing->lifted_on != 0 ? standing->lifted_on : on;
+    if (is_in_force || lifted_on != 0)
+        standing->sanctions[standing->sanction_count++] =
+            (struct standing_sanction){.on = on, .lifted_on = is_in_force ? 0 : lifted_on};
+}
+
+/* A sanction is known by its date.  One of today that was lifted already may be followed by another. */
+static bool is_on_record(const struct standing_work *work, wf_date on)
+{
+    for (int32_t i = 0; i < work->after->sanction_count; i++) {
+        const struct standing_sanction *one = &work->after->sanctions[i];
+        if (one->on == on && (one->lifted_on == 0 || on < work->today))
+            return true;
+    }
+    return false;
+}
+
+static void drop_sanction(struct standing *standing, int32_t place)
+{
+    struct standing_sanction *all = standing->sanctions;
+    standing->sanction_count--;
+    memmove(&all[place], &all[place + 1], (size_t)(standing->sanction_count - place) * sizeof *all);
+    memset(&all[standing->sanction_count], 0, sizeof *all);
+}
+
+/* A full list loses its oldest lifted sanction.  False if all are in force. */
+static bool make_room(struct standing *standing)
+{
+    for (int32_t i = 0; i < STANDING_SANCTIONS_MAX; i++) {
+        if (standing->sanction_count == STANDING_SANCTIONS_MAX &&
+            standing->sanctions[i].lifted_on != 0)
+            drop_sanction(standing, i);
+    }
+    return standing->sanction_count < STANDING_SANCTIONS_MAX;
+}
+
+static bool is_any_in_force(const struct standing *standing)
+{
+    for (int32_t i = 0; i < standing->sanction_count; i++) {
+        if (standing->sanctions[i].lifted_on == 0)
+            return true;
+    }
+    return false;
+}
+
+static wf_date day_of(const struct standing_work *work)
+{
+    return work->event->on != 0 ? work->event->on : work->today;
+}
+
 struct wf_verdict standing_sanction(struct standing_work *work)
 {
+    struct standing *after = work->after;
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
+    list_old_sanction(after);
+    if (is_on_record(work, day_of(work)) || !make_room(after))
+        return wf_ignored();
+    after->sanctions[after->sanction_count++] = (struct standing_sanction){
+        .on = day_of(work),
+        .spared = after->phase == STANDING_SANCTIONED ? UINT16_MAX
+                                                      : holding(after, bit(STANDING_IS_SANCTIONED)),
+        .found = {after->lifted_on, after->cycle.no_sanction_on, after->return_on}};
     wf_date since = since_of(work);
     uint16_t moved =
         move(work, bit(STANDING_IS_ACTIVE) | bit(STANDING_IS_ON_LEAVE) | bit(STANDING_IS_EMERITUS),
              STANDING_IS_SANCTIONED, since);
     rest_in(work, STANDING_SANCTIONED);
     tell(work, STANDING_MAIL_INACTIVE, moved, since);
+    if (moved == 0)
+        tell_inactive(work, STANDING_MAIL_SANCTION, since);
     return wf_applied();
 }
 
-struct wf_verdict standing_lift(struct standing_work *work)
+/* The last sanction in force is over. */
+static void end_sanctions(struct standing_work *work, wf_date on)
 {
-    if (standing_is_future(work))
-        return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
     bool is_held = holds_any(work->after, bit(STANDING_IS_SANCTIONED));
     rest_in(work, is_held ? STANDING_LIFTED : standing_resting(work->after));
-    work->after->lifted_on = since_of(work);
+    work->after->lifted_on = on;
     work->after->cycle.no_sanction_on = 0; /* a statement from before this sanction is void */
+    tell_inactive(work, STANDING_MAIL_LIFTED, on);
+}
+
+/* A lift ends the sanctions dated on or before it.  A later one stays in force. */
+struct wf_verdict standing_lift(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    wf_date on = day_of(work);
+    bool lifts = false, is_known = false;
+    if (standing_is_future(work))
+        return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
+    list_old_sanction(after);
+    for (int32_t i = 0; i < after->sanction_count; i++) {
+        struct standing_sanction *one = &after->sanctions[i];
+        is_known |= one->lifted_on == on;
+        if (one->lifted_on != 0 || one->on > on)
+            continue;
+        one->lifted_on = on;
+        lifts = true;
+    }
+    if (!is_any_in_force(after))
+        end_sanctions(work, since_of(work));
+    else if (!lifts)
+        return is_known ? wf_ignored() : standing_refuse(STANDING_BECAUSE_LIFT_TOO_EARLY);
     return wf_applied();
 }
+
+/* ---- leave and retirement ---- */
 
 struct wf_verdict standing_take_leave(struct standing_work *work)
 {
@@ -409,14 +523,15 @@ static void tell_restored(struct standing_work *work)
     }
 }
 
-/* Removes the change from every designation.  Returns its earliest date, or WF_NO_DATE if none
+/* Removes the change from every designation but the spared ones.  Returns its earliest date, or WF_NO_DATE if none
  * had it. */
-static wf_date forget_all(struct standing_work *work)
+static wf_date forget_all(struct standing_work *work, int32_t spared)
 {
     wf_date from = WF_NO_DATE;
     for (int32_t i = 0; i < work->after->designation_count; i++) {
         struct standing_designation *one = &work->after->designations[i];
-        wf_date since = is_by_ways(one->status) ? forget(one, work->event->change) : 0;
+        bool is_meant = is_by_ways(one->status) && (spared >> i & 1) == 0;
+        wf_date since = is_meant ? forget(one, work->event->change) : 0;
         if (since == 0)
             continue;
         if (from == WF_NO_DATE || since < from)
@@ -437,17 +552,69 @@ void standing_rest_again(struct standing_work *work)
         standing_rest(work);
 }
 
+/* Takes the last report off the list. */
+static struct standing_sanction take_last_sanction(struct standing *standing)
+{
+    struct standing_sanction last = {0};
+    list_old_sanction(standing);
+    if (standing->sanction_count != 0) {
+        last = standing->sanctions[standing->sanction_count - 1];
+        drop_sanction(standing, standing->sanction_count - 1);
+    }
+    return last;
+}
+
+/* The mistake came while another sanction was in force, so no status depends on it. */
+static void undo_further_sanction(struct standing_work *work, const struct standing_sanction *last)
+{
+    struct standing *after = work->after;
+    wf_date lifted_on = 0;
+    tell_inactive(work, STANDING_MAIL_UNSANCTIONED, last->on);
+    if (after->phase != STANDING_SANCTIONED || is_any_in_force(after))
+        return;
+    for (int32_t i = 0; i < after->sanction_count; i++) {
+        if (after->sanctions[i].lifted_on > lifted_on)
+            lifted_on = after->sanctions[i].lifted_on;
+    }
+    end_sanctions(work, lifted_on);
+}
+
+/* Whoever was on the way back from an earlier sanction goes on from where they were. */
+static void resume_return(struct standing *standing, const struct standing_sanction *last)
+{
+    standing->lifted_on = 0;
+    if (last->found.lifted_on == 0 || standing->cycle.due != 0)
+        return;
+    standing->lifted_on = last->found.lifted_on;
+    if (last->found.no_sanction_on > standing->cycle.no_sanction_on)
+        standing->cycle.no_sanction_on = last->found.no_sanction_on;
+    if (holds_any(standing, bit(STANDING_IS_SANCTIONED)) && standing->leave_until == 0)
+        standing->phase = STANDING_LIFTED;
+    if (last->found.return_on != 0 && standing_out_since(standing) != 0) {
+        standing->return_on = last->found.return_on;
+        standing->phase = STANDING_RETURNING;
+    }
+}
+
 struct wf_verdict standing_undo_change(struct standing_work *work)
 {
     struct standing *after = work->after;
     bool is_sanction = work->event->change == STANDING_CHANGE_SANCTION;
-    bool is_held = after->phase == STANDING_SANCTIONED || after->phase == STANDING_LIFTED;
-    wf_date from = forget_all(work);
-    if (from == WF_NO_DATE && !(is_sanction && is_held))
-        return standing_refuse(STANDING_BECAUSE_CHANGE_UNKNOWN);
+    bool is_held = after->phase == STANDING_SANCTIONED || after->phase == STANDING_LIFTED ||
+                   after->lifted_on != 0;
+    struct standing_sanction last = {0};
     if (is_sanction)
-        after->lifted_on = 0;
+        last = take_last_sanction(after);
+    if (last.spared == UINT16_MAX) {
+        undo_further_sanction(work, &last);
+        return wf_applied();
+    }
+    wf_date from = forget_all(work, last.spared);
+    if (from == WF_NO_DATE && !(is_sanction && (is_held || last.spared != 0)))
+        return standing_refuse(STANDING_BECAUSE_CHANGE_UNKNOWN);
     standing_rest_again(work);
+    if (is_sanction)
+        resume_return(after, &last);
     if (after->cycle.due != 0 && work->before->cycle.due == 0) {
         standing_give_time(work, from);
         if (work->today >= standing_opens(work, after->cycle.due))
@@ -455,5 +622,7 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
     }
     tell_restored(work);
     standing_try(work);
+    if (is_sanction && work->effects->mail_count == 0)
+        tell_inactive(work, STANDING_MAIL_UNSANCTIONED, last.on);
     return wf_applied();
 }

@@ -72,6 +72,10 @@ def check_short_hours_are_audited(office):
     assert "fewer than you confirmed" in words_of(office, CASEY, "Please send records") and office.letters(CASEY, "is renewed")
     robin.sign_in()
     sees(robin.get("/staff/RIAIMH/today"), "1 person has an open audit", "For 1 person, the hours entered fall short")
+    tell(office, person, "renewal.activity.added", activityId="h2", topic="TRAINING_DEI", trainingHundredths=4800,
+         fromOn=f"{office.year}-02-01", untilOn=f"{office.year}-02-20")
+    wait_until("enough hours", lambda: "fall short" not in robin.get("/staff/RIAIMH/today").text)
+    sees(robin.get("/staff/RIAIMH/today"), "1 person has an open audit")
 
 
 def check_decisions(office):

@@ -204,7 +204,7 @@ START_TEST(row_18_massachusetts_sanction_lifting_and_the_way_back)
         "applied sanctioned: report FS-IMH sanctioned, mail standing-inactive");
     sign_all("2024-10-05");
     act("2024-10-05", "submit", "refused sanctioned");
-    act("2024-10-06", "lift", "applied lifted");
+    act("2024-10-06", "lift", "applied lifted: mail sanction-lifted");
     act("2024-10-07", "submit", "refused inactive");
     act("2024-10-07", "return", "refused reinstatement-by-application");
     act("2024-12-01", "grant FS app app-2",
