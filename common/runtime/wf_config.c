@@ -182,6 +182,8 @@ static const struct wf_setting common_settings[] = {
      "Format of the stored data and the first release that reads it; deploy/run keeps this line."},
     {"restored_ms", WF_SETTING_NUMBER, "0", 0, INT64_MAX,
      "When the data was last restored from a backup; each start sets it."},
+    {"hold_deadlines", WF_SETTING_FLAG, "no", 0, 0,
+     "No deadline fires; a restore sets it for its copy."},
     {"group_sockets", WF_SETTING_FLAG, "no", 0, 0,
      "Sockets are open to the group: each program has its own OS user."},
     {"log_level", WF_SETTING_TEXT, "info", 0, 0,

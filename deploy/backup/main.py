@@ -129,20 +129,21 @@ def go_back(here: Installation, file: Path, key: Path | None, force: bool, keep_
             if keep_settings:
                 restore.copy_settings(here, work)
             with restore.restored_settings(here, work, aside):
-                erased = restore.announce(here, copy, saved_ms, lists)
+                erased, dropped = restore.announce(here, copy, saved_ms, lists)
         (work / "state/backup-saved").touch()
         os.utime(work / "state/backup-saved", (saved_ms / 1000,) * 2)
         restore.exchange(here, work / "state", aside)
         call("sync", "--file-system", here.state)
     lines = [f"Restored the backup of {moment(saved_ms)}. Portals will be told to send their later events again.",
              f"Later erasures that were repeated: {erased}." if lists else
-             "No list of erasures was beside the backup. Anyone erased since then is back until their portal asks again."]
+             "No list of erasures was beside the backup. Anyone erased since then is back until their portal asks again.",
+             *restore.say_dropped(dropped)]
     if any(path.is_file() for path in aside.rglob("*")):
         lines.append(f"What was here before is in {aside}. Delete it once all is well.")
     else:
         shutil.rmtree(aside)
     lines.append("Now run: systemctl start endorse" if here.is_service else "You can start Endorse now.")
-    return Result("\n".join(lines), {"saved_ms": saved_ms, "erased": erased, "erasures_known": bool(lists)})
+    return Result("\n".join(lines), {"saved_ms": saved_ms, "erased": erased, "erasures_known": bool(lists), "dropped": dropped})
 
 
 def main() -> None:

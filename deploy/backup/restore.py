@@ -77,8 +77,9 @@ def restored_settings(target: Installation, work: Path, aside: Path) -> Iterator
         raise
 
 
-def announce(target: Installation, copy: Trial, saved_ms: int, lists: list[Path]) -> int:
-    """Has intake tell each portal and repeat the erasures.  Returns how many people it erased."""
+def announce(target: Installation, copy: Trial, saved_ms: int, lists: list[Path]) -> tuple[int, list[dict[str, str]]]:
+    """Has intake tell each portal and repeat the erasures.  Returns how many people it erased, and the waiting
+    erasures that it called off."""
     now = int(time.time() * 1000)
     (copy.state / "restored-ms").write_text(f"{now}\n")
     last = json.loads(copy.redis("EVAL", LAST_OUTCOMES, "0"))  # before intake logs more
@@ -87,11 +88,18 @@ def announce(target: Installation, copy: Trial, saved_ms: int, lists: list[Path]
         copy.step("prepare")
     except Refused as error:
         raise Refused(f"{error}\nNothing was restored. To use this machine's settings and rules, add --keep-settings.") from None
-    copy.start_program("intake", "--door-endpoint=")
+    copy.start_program("intake", "--door-endpoint=", "--hold-deadlines=yes")
     order = {"restored_ms": now, "resend_since_ms": saved_ms - CLOCKS_DIFFER_MS,
              "last_kept": {row["id"]: last[row["id"]] for row in copy.ctl("portals", "list") if not row["revoked"]},
              "erasures": sorted(erasures.read(*lists) - erasures.read(copy.audit() / "erasures"))}
-    return int(copy.ctl("backup", "announce", text=json.dumps(order))["erased"])
+    done = copy.ctl("backup", "announce", text=json.dumps(order))
+    return int(done["erased"]), done["dropped"]
+
+
+def say_dropped(dropped: list[dict[str, str]]) -> list[str]:
+    lines = [f"  {one['kind']} {one['id']} at {one['association']}" for one in dropped]
+    return lines and ["These erasures were still waiting and may have been undone, so they were dropped. "
+                      "Ask each association to order them again if they are still wanted:", *lines]
 
 
 def refuse_other_folder(target: Installation) -> None:

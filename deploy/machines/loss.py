@@ -134,10 +134,11 @@ def start_alone(here: Machine, brought: list[Path]) -> str:
         newest_ms = store.state().beat_ms
         if ahead := ahead_of_store(here, store):
             rewind_audit(here, ahead)
-        erased = restore.announce(here, private, newest_ms, [folder / "erasures" for folder in other_copies(here, brought)])
+        erased, dropped = restore.announce(here, private, newest_ms, [folder / "erasures" for folder in other_copies(here, brought)])
         portals = [row["id"] for row in private.ctl("portals", "list") if not row["revoked"]]
     told = resend_advice(newest_ms - restore.CLOCKS_DIFFER_MS)
-    return "\n".join([*(f"Told {portal} {told}." for portal in portals), f"Erasures that were repeated: {erased}.", joining.go_on_alone(here)])
+    return "\n".join([*(f"Told {portal} {told}." for portal in portals), f"Erasures that were repeated: {erased}.",
+                      *restore.say_dropped(dropped), joining.go_on_alone(here)])
 
 
 def repeat_erasures(here: Machine, folders: list[Path], yes: bool) -> list[str]:

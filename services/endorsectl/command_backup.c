@@ -1,4 +1,5 @@
 /* endorsectl backup: deploy/backup handles the files, and comes back here for its messages to intake. */
+#include "ctl_erasures.h"
 #include "ctl_installation.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -72,6 +73,10 @@ int ctl_backup_announce(struct ctl *ctl, int argc, char **argv)
     int erased = repeat_erasures(ctl, json_object_get(order, "erasures"), &error);
     if (erased < 0)
         return ctl_complain(&error);
-    ctl_json_new(json_pack("{s:i}", "erased", erased));
+    json_auto_t *dropped = json_array();
+    if (json_object_get(order, "restored_ms") && (ctl_drop_people_erasures(ctl, dropped, &error) ||
+                                                  ctl_drop_staff_erasures(ctl, dropped, &error)))
+        return ctl_complain(&error);
+    ctl_json_new(json_pack("{s:i s:O}", "erased", erased, "dropped", dropped));
     return CTL_OK;
 }

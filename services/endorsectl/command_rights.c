@@ -1,4 +1,5 @@
 /* endorsectl people: finding a person, their copy of what is held, and their erasure. */
+#include "ctl_erasures.h"
 #include "ctl_installation.h"
 #include "ctl_locale.h"
 #include "ctl_record.h"
@@ -242,4 +243,40 @@ int ctl_people_erasures(struct ctl *ctl, int argc, char **argv)
     }
     ctl_table(ctl, rows, TEXT_NONE_WAITS, columns);
     return CTL_OK;
+}
+
+/* The list is cut off, so it is read until it is empty. */
+static int drop_erasures(struct request *request, json_t *dropped)
+{
+    for (;;) {
+        const json_t *list = view(request, json_pack("{s:s}", "view", "erasures"));
+        const json_t *rows = json_object_get(list, "rows");
+        if (!json_array_size(rows))
+            return rows ? 0 : -1;
+        for (size_t i = 0; i < json_array_size(rows); i++) {
+            request->person = ctl_text(json_array_get(rows, i), "id");
+            if (order(request, true))
+                return -1;
+            record(request, TEXT_DEED_KEEP, TEXT_RESTORE_DROPPED);
+            (void)json_array_append_new(dropped, json_pack("{s:s s:s s:s}", "kind", "person", "id",
+                                                           request->person, "association",
+                                                           request->association));
+        }
+    }
+}
+
+int ctl_drop_people_erasures(struct ctl *ctl, json_t *dropped, struct wf_error *error)
+{
+    if (ctl_installation_read(ctl, error) ||
+        (!ctl->policies &&
+         wf_policy_open(ctl_installation_text(ctl, "policy_dir"), &ctl->policies, error)))
+        return -1;
+    for (int32_t i = 0; i < ctl->policies->count; i++) {
+        struct request request = {.ctl = ctl, .association = ctl->policies->associations[i].id};
+        if (drop_erasures(&request, dropped)) {
+            *error = request.error;
+            return -1;
+        }
+    }
+    return 0;
 }

@@ -1,4 +1,5 @@
 /* endorsectl staff: the first person of the workspace, the way in when no email leaves, and what no colleague can do. */
+#include "ctl_erasures.h"
 #include "ctl_installation.h"
 #include "ctl_record.h"
 #include "ctl_rows.h"
@@ -364,4 +365,27 @@ int ctl_staff_erase(struct ctl *ctl, int argc, char **argv)
     record_at_each(ctl, roles, undoes ? TEXT_DEED_STAFF_KEPT : TEXT_DEED_STAFF_ERASED, &member,
                    reason);
     return ctl_done(ctl, undoes ? TEXT_STAFF_KEPT : TEXT_STAFF_ERASING);
+}
+
+int ctl_drop_staff_erasures(struct ctl *ctl, json_t *dropped, struct wf_error *error)
+{
+    Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
+    json_auto_t *places = json_array();
+    act.kind = KIND(KEEP);
+    if (read_team(ctl, NULL, NULL, STAFF_FORMER, places, error))
+        return -1;
+    for (size_t i = 0; i < json_array_size(places); i++) {
+        const json_t *place = json_array_get(places, i);
+        const char *id = ctl_text(place, "account"), *association = ctl_text(place, "association");
+        if (!ctl_number(place, "eraseAt"))
+            continue;
+        if (ctl_send(ctl, WF_MESSAGE_ACCOUNT_ACT, ctl_address(WF_INTAKE, "account", id), &act.base,
+                     error))
+            return -1;
+        ctl_record(ctl, association, TEXT_DEED_STAFF_KEPT, ctl_format("account/%s", id),
+                   TEXT_STAFF_RESTORE_DROPPED);
+        (void)json_array_append_new(dropped, json_pack("{s:s s:s s:s}", "kind", "staff account",
+                                                       "id", id, "association", association));
+    }
+    return 0;
 }

@@ -1,5 +1,6 @@
 #!/usr/bin/python3
 """What people may ask of one association when two have them: a copy, and their erasure.  And what goes by itself."""
+import datetime
 import json
 import pathlib
 import subprocess
@@ -148,10 +149,41 @@ def what_is_due_goes_by_itself(house, robin, case):
     house.pass_time("40d")
     assert "deleted" not in sees(robin.get(case.url), "Does not recommend").text
     assert "ecommend" in ctl(system, "ratings", "show", case.id)
-    rules.write_text(rules.read_text().replace("{\n", "{\n  keep_ratings_months = 1 # assumed\n  keep_files_months = 2 # assumed\n", 1))
-    ctl(system, "policy", "reload")
+    unlimited = rules.read_text()
+
+    def limit(ratings, files):
+        rules.write_text(unlimited.replace("{\n", f"{{\n  keep_ratings_months = {ratings} # assumed\n  keep_files_months = {files} # assumed\n", 1))
+        ctl(system, "policy", "reload")
+
+    def is_told(detail):
+        wait_until(f"status to say {detail}", lambda: system.conditions().get("limit-waits", {}).get("detail") == detail)
+        system.wait_quiet()
+        assert not {"removedOn", "ratingsRemovedOn"} & set(house.read(case))
+
+    def is_announced():
+        day = house.office.today() + datetime.timedelta(days=8)
+        is_told(f"{MASS}: 1 file on {day}")
+        sees(robin.get(case.url), f"will be deleted on {day:%B} {day.day}, {day.year}")
+        return day
+
+    for ratings, files in ((0, 1), (1, 2)):  # a mistake; set back and made again; then another limit
+        limit(ratings, files)
+        is_announced()
+        house.pass_time("6d")
+        if not ratings:
+            limit(0, 0)
+            is_told(None)
+            limit(ratings, files)
+            is_announced()
+    waiting = system.conditions()["limit-waits"]["detail"]
+    system.kill("intake")
+    wait_until("intake", lambda: system.doors.ctl("people", "erasures", "--association", MASS, may_fail=True) == [])
+    house.pass_time("1d")
+    is_told(waiting)
+    house.pass_time("1d")
     sees(robin.get(f"/staff/{MASS}/more/rules"), "ended 1 month", "ended 2 months")
     wait_until("the ratings to go", lambda: "ratingsRemovedOn" in house.read(case))
+    wait_until("the end of the notice", lambda: "limit-waits" not in system.conditions())
     system.wait_quiet()
     page = sees(robin.get(case.url), "ratings were deleted on", "contents of this file will be deleted on")
     assert "ecommend" not in page.text and "Reopen" not in page.text and house.read(case)["entries"]
@@ -181,8 +213,8 @@ def in_the_workspace():
         what_is_due_goes_by_itself(house, robin, other)
 
 
-def a_portals_erasure_of_joined_records_holds_after_a_restore():
-    with System(settings="audit_cycle_seconds = 1\n") as system:
+def a_restore_repeats_completed_erasures_and_drops_waiting_ones():
+    with System(settings='audit_cycle_seconds = 1\nsandbox = "yes"\n') as system:
         mass, virginia = Association(system, MASS, "first"), Association(system, VIRGINIA, "second")
         endorse(mass, "old", MASS, "Juno Joined", "juno@home.example")
         endorse(virginia, "new", VIRGINIA, "Juno Joined", "juno@home.example")
@@ -192,7 +224,17 @@ def a_portals_erasure_of_joined_records_holds_after_a_restore():
         robin = Workspace(system).add("coordinator", MASS)
         sees(robin.post(f"/staff/{MASS}/people/new/join", other="old", stays="new", reason="One person."), "Juno Joined")
         is_listed(system, MASS, "Juno Joined", True)
+        endorse(mass, "kept", MASS, "Kai Kept", "kai@home.example")
+        endorse(mass, "gone", MASS, "Gale Gone", "gale@home.example")
+        former = Workspace(system).add("auditor", MASS, name="Fern Former")
+        ctl(system, "staff", "end", former.email, "--reason", "Left.")
+        ctl(system, "staff", "erase", former.email, "--reason", "A mistake.")
+        for person in ("kept", "gone"):
+            ctl(system, "people", "erase", person, "--association", MASS, "--reason", "They called.", "--yes")
         saved = system.doors.ctl("backup", "save")["file"]
+        ctl(system, "people", "keep", "kept", "--association", MASS)
+        ctl(system, "staff", "erase", former.email, "--undo")
+        ctl(system, "clock", "advance", "31m")
 
         def is_erased_at_one():
             is_listed(system, MASS, "Juno Joined", False)
@@ -205,14 +247,20 @@ def a_portals_erasure_of_joined_records_holds_after_a_restore():
         mass.tell(mass.event("person.erasure.requested", "person/old", requestedOn=mass.day()))
         is_erased_at_one()
         erasures = pathlib.Path(system.state, "audit/erasures")
-        wait_until("the list", lambda: erasures.exists() and set(erasures.read_text().split()) == {f"<old/{MASS}>", f"<new/{MASS}>"})
+        wait_until("the list", lambda: erasures.exists() and set(erasures.read_text().split()) >= {f"<old/{MASS}>", f"<new/{MASS}>", "<gone>"})
+        assert not {"<old>", "<new>", "<kept>"} & set(erasures.read_text().split())
         system.stop()
-        assert "erasures that were repeated: 0" not in ctl(system, "backup", "restore", saved)
+        told = ctl(system, "backup", "restore", saved)
         system.start()
+        ctl(system, "clock", "advance", "31m")
         system.wait_quiet()
         is_erased_at_one()
+        assert [mass.door.get(f"/v1/people/{person}").json["hasName"] for person in ("kept", "gone")] == [True, False]
+        assert system.redis("KEYS", f"*:s:account:{former.account}")
+        assert f"person kept at {MASS}" in told and f"staff account {former.account} at {MASS}" in told, told
+        assert "person gone" not in told and "erasures that were repeated: 0" not in told, told
 
 
 if __name__ == "__main__":
     in_the_workspace()
-    a_portals_erasure_of_joined_records_holds_after_a_restore()
+    a_restore_repeats_completed_erasures_and_drops_waiting_ones()

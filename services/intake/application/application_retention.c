@@ -9,7 +9,10 @@
 #include "endorse/v1/internal.pb-c.h"
 
 #include <glib.h>
+#include <inttypes.h>
 #include <string.h>
+
+#define LIMIT_WAIT (7 * WF_DAY) /* in which a mistyped limit can be set back */
 
 enum { REMOVALS_AT_ONCE = 50, PAUSE_MS = 100 }; /* events are taken in between */
 
@@ -28,7 +31,9 @@ struct application_retention {
 struct search {
     const struct intake *intake;
     const struct wf_association *association;
-    wf_date today;
+    wf_date day;  /* the first on which something may go */
+    bool is_held; /* that day is still to come */
+    int affected;
 };
 
 static bool is_set(const struct wf_association *association)
@@ -41,14 +46,47 @@ static wf_date today_at(const struct intake *intake, const struct wf_association
     return wf_policy_local_date(intake->policy.book, association, wf_worker_now(intake->worker));
 }
 
-/* 0: every association keeps everything. */
+/* Never 0, which stands for no search. */
 static int64_t sum_of_days(const struct intake *intake)
 {
     const struct wf_policy_book *book = intake->policy.book;
-    int64_t days = 0;
+    int64_t days = 1;
     for (int32_t i = 0; i < book->count; i++)
         days += is_set(&book->associations[i]) ? today_at(intake, &book->associations[i]) : 0;
     return days;
+}
+
+/* The store has "<limits> <first day>" for each instance, since instances take new rules one by one.  A restore
+ * counts as a change, or the backup that brings files back would lose them again at once. */
+int application_retention_first_day(const struct intake *intake,
+                                    const struct wf_association *association, wf_date *day,
+                                    struct wf_error *error)
+{
+    const struct wf_config *config = wf_worker_config(intake->worker);
+    struct wf_store *store = wf_worker_store(intake->worker);
+    wf_time over = wf_worker_now(intake->worker) + LIMIT_WAIT;
+    g_autofree char *name = g_strconcat("limits:", association->id, NULL);
+    g_autofree char *limits =
+        g_strdup_printf("%d %d %" PRId64 " ", association->keep_ratings_months,
+                        association->keep_files_months, wf_config_number(config, "restored_ms"));
+    struct wf_secret_read kept = {(unsigned)wf_config_number(config, "instance"), name, {0}};
+    int result = wf_store_secrets(store, &kept, 1, error);
+    g_autofree char *text = g_strndup((const char *)kept.value.data, kept.value.length);
+    *day = wf_policy_local_date(intake->policy.book, association, over) + 1;
+    if (!result && text && g_str_has_prefix(text, limits)) {
+        wf_date first = (wf_date)g_ascii_strtoll(text + strlen(limits), NULL, 10);
+        *day = MAX(first, today_at(intake, association));
+    } else if (!result) {
+        g_autofree char *fresh = g_strdup_printf("%s%d", limits, *day);
+        if (kept.value.length)
+            result = wf_store_forget(store, kept.partition, name, error);
+        if (!result && is_set(association))
+            result = wf_store_accepted_secret(
+                store, kept.partition, name,
+                (struct wf_bytes){(const uint8_t *)fresh, strlen(fresh)}, &kept.value, error);
+    }
+    wf_buffer_fini(&kept.value);
+    return result;
 }
 
 static bool is_ours(const struct intake *intake, const char *id)
@@ -64,33 +102,56 @@ static bool is_over(const struct search *search, const struct read_brief *brief,
         search->association,
         wf_policy_local_date(search->intake->policy.book, search->association, brief->since),
         ratings_only);
-    return day != WF_NO_DATE && day <= search->today;
+    return day != WF_NO_DATE && day <= search->day;
 }
 
 static void look_at(void *context, const char *id, const struct read_brief *brief)
 {
-    const struct search *search = context;
+    struct search *search = context;
     if (!application_state_is_final(brief->state) || brief->is_removed)
         return;
     struct due due = {.to = {.service = WF_INTAKE, .kind = "application"},
                       .removal = {brief->since, !is_over(search, brief, false)}};
     (void)g_strlcpy(due.to.id, id, sizeof due.to.id);
-    if ((!due.removal.ratings_only || (brief->has_ratings && is_over(search, brief, true))) &&
-        is_ours(search->intake, id))
+    if (due.removal.ratings_only && !(brief->has_ratings && is_over(search, brief, true)))
+        return;
+    search->affected++;
+    if (!search->is_held && is_ours(search->intake, id))
         g_array_append_val(search->intake->retention->due, due);
+}
+
+static void note_held(GString *held, const struct search *search)
+{
+    char day[WF_DATE_TEXT];
+    wf_date_format(search->day, day);
+    g_autofree char *note =
+        g_strdup_printf("%s: %d file%s on %s", search->association->id, search->affected,
+                        search->affected == 1 ? "" : "s", day);
+    /* A long detail is cut off, so those that lose files come first. */
+    if (held->len)
+        g_string_insert(held, search->affected ? 0 : -1, "; ");
+    g_string_insert(held, search->affected ? 0 : -1, note);
 }
 
 static int find_due(struct intake *intake, struct wf_error *error)
 {
     const struct wf_policy_book *book = intake->policy.book;
+    g_autoptr(GString) held = g_string_new("");
     g_array_set_size(intake->retention->due, 0);
     for (int32_t i = 0; i < book->count; i++) {
         const struct wf_association *association = &book->associations[i];
-        struct search search = {intake, association, today_at(intake, association)};
-        if (is_set(association) &&
-            read_files_each(intake, association->id, look_at, &search, error))
+        struct search search = {.intake = intake, .association = association};
+        if (application_retention_first_day(intake, association, &search.day, error))
             return -1;
+        if (!is_set(association))
+            continue;
+        search.is_held = search.day > today_at(intake, association);
+        if (read_files_each(intake, association->id, look_at, &search, error))
+            return -1;
+        if (search.is_held)
+            note_held(held, &search);
     }
+    wf_worker_condition(intake->worker, WF_CONDITION_LIMIT_WAITS, held->len ? held->str : NULL);
     return 0;
 }
 
@@ -131,9 +192,6 @@ static bool is_searched(struct intake *intake, int64_t days)
 
 wf_time application_retention_turn(struct intake *intake, wf_time now)
 {
-    int64_t days = sum_of_days(intake);
-    if (days == 0)
-        return WF_NEVER;
     if (!intake->retention) {
         intake->retention = g_new0(struct application_retention, 1);
         intake->retention->due = g_array_new(false, false, sizeof(struct due));
@@ -143,7 +201,7 @@ wf_time application_retention_turn(struct intake *intake, wf_time now)
         return retention->next;
     retention->next = now + WF_SECOND;
     if (wf_worker_is_paused(intake->worker) || wf_worker_is_busy(intake->worker) ||
-        wf_worker_is_draining(intake->worker) || !is_searched(intake, days))
+        wf_worker_is_draining(intake->worker) || !is_searched(intake, sum_of_days(intake)))
         return retention->next;
     GArray *due = retention->due;
     for (int i = 0; i < REMOVALS_AT_ONCE && due->len > 0; i++) {

@@ -13,6 +13,11 @@ struct intake;
 wf_time application_retention_turn(struct intake *intake, wf_time now);
 void application_retention_close(struct intake *intake);
 
+/* The first day, from today on, on which the association's limits may delete.  A change of them starts the wait. */
+int application_retention_first_day(const struct intake *intake,
+                                    const struct wf_association *association, wf_date *day,
+                                    struct wf_error *error) WF_MUST_CHECK;
+
 /* Within the plan of an applied REMOVAL. */
 void application_removal_plan(struct wf_plan *plan, const char *id,
                               const struct application_state *before,

@@ -3,6 +3,7 @@
 #include "read_held.h"
 
 #include "application_outcomes.h"
+#include "application_retention.h"
 #include "application_staff.h"
 #include "application_words.h"
 #include "person_directory.h"
@@ -305,7 +306,7 @@ static void put_way(const struct file *file, json_t *head, const struct read_bri
 }
 
 /* What was deleted, or when it will be. */
-static void put_removal(const struct file *file, json_t *head, const struct read_brief *brief)
+static void put_removal(struct file *file, json_t *head, const struct read_brief *brief)
 {
     const struct application_state *state = file->state;
     const struct wf_association *association = file->asked->association;
@@ -314,10 +315,14 @@ static void put_removal(const struct file *file, json_t *head, const struct read
     read_put_when(head, "ratings_removed_on", state->ratings_removed_on);
     if (!application_state_is_final(state->state))
         return;
-    read_put_when(head, "removal_on", application_removal_day(association, ended, false));
+    wf_date contents = application_removal_day(association, ended, false), first = WF_NO_DATE;
+    wf_date ratings = application_removal_day(association, ended, true);
+    if (ratings != WF_NO_DATE &&
+        application_retention_first_day(file->asked->intake, association, &first, file->error))
+        file->has_failed = true;
+    read_put_when(head, "removal_on", contents == WF_NO_DATE ? contents : MAX(contents, first));
     if (brief->has_ratings)
-        read_put_when(head, "ratings_removal_on",
-                      application_removal_day(association, ended, true));
+        read_put_when(head, "ratings_removal_on", MAX(ratings, first));
 }
 
 static void put_coordinators(struct file *file, json_t *head, const struct read_brief *brief)

@@ -1,0 +1,12 @@
+/* ctl_erasures.h - after a restore, no one knows whether an erasure that was waiting was undone later. */
+#ifndef CTL_ERASURES_H
+#define CTL_ERASURES_H
+
+#include "ctl.h"
+
+/* Each calls off all that wait, and appends {kind, id, association} for them to `dropped`. */
+int ctl_drop_people_erasures(struct ctl *ctl, json_t *dropped,
+                             struct wf_error *error) WF_MUST_CHECK;
+int ctl_drop_staff_erasures(struct ctl *ctl, json_t *dropped, struct wf_error *error) WF_MUST_CHECK;
+
+#endif
