@@ -251,6 +251,13 @@ static size_t list_of(struct person_associations *list, char **texts)
     return (size_t)list->count;
 }
 
+static bool says_who(enum wf_message message)
+{
+    return message == WF_MESSAGE_PERSON_NAME_CHANGED ||
+           message == WF_MESSAGE_PERSON_ADDRESS_CHANGED ||
+           message == WF_MESSAGE_PERSON_PROFILE_CHANGED;
+}
+
 static int check_person(struct checking *checking, struct wf_arena *arena, struct wf_error *error)
 {
     enum wf_message message = (enum wf_message)checking->meta->message;
@@ -269,8 +276,12 @@ static int check_person(struct checking *checking, struct wf_arena *arena, struc
     }
     if (message == WF_MESSAGE_ACTIVITY_ADDED && check_provider(checking, actor, event, error))
         return -1;
-    if (read_record(checking->intake, &person_machine, checking->meta->self.id, checking->person,
-                    error))
+    /* Whether a sender may say who the person is cannot be judged by a damaged record, so the sender must keep the event. */
+    const char *id = checking->meta->self.id;
+    if (says_who(message) && !sealed_for
+            ? wf_current_read(checking->intake->worker, &person_machine, id, checking->person,
+                              error)
+            : read_record(checking->intake, &person_machine, id, checking->person, error))
         return -1;
     if (is_plain(checking, actor, message))
         return 0;
