@@ -76,6 +76,27 @@ def check_short_hours_are_audited(office):
          fromOn=f"{office.year}-02-01", untilOn=f"{office.year}-02-20")
     wait_until("enough hours", lambda: "fall short" not in robin.get("/staff/RIAIMH/today").text)
     sees(robin.get("/staff/RIAIMH/today"), "1 person has an open audit")
+    check_hours_after_the_form_are_counted(office, robin, due)
+
+
+def check_hours_after_the_form_are_counted(office, robin, due):
+    name, today = "Emery Standin", str(office.system.doors.today())
+    rows = as_csv(HEADINGS, office.row(name)[:-1] + [f"{due}-12-31"])
+    trial = robin.get("/staff/RIAIMH/import").submit("Start the trial run", kind="endorsed", file=("list.csv", rows))
+    trial.submit("Import").follow("Release").submit("Release the import")
+    person = robin.send("/staff/RIAIMH/people", {"find": name}).follow(name).path.rpartition("/")[2]
+    tell(office, person, "membership.verified", association="RIAIMH", untilOn="2040-12-31")
+    tell(office, person, "renewal.no-sanction.attested", association="RIAIMH", attestedOn=today)
+    tell(office, person, "renewal.ethics.attested", association="RIAIMH", version="2026-12", signedOn=today)
+    tell(office, person, "renewal.submitted", association="RIAIMH", category="FA", ageLine="IMH", submittedOn=today)
+    assert words_of(office, name, "is renewed")
+    tell(office, person, "renewal.activity.added", activityId="h1", topic="TRAINING_DEI", trainingHundredths=1000,
+         fromOn=f"{office.year}-02-01", untilOn=f"{office.year}-02-03")
+    wait_until("the hours", lambda: "belong to an earlier period" in robin.get(f"/staff/RIAIMH/people/{person}").text)
+    assert not office.letters(name, "Please send records")
+    office.advance("16m")
+    assert "fewer than you confirmed" in words_of(office, name, "Please send records")
+    sees(robin.get("/staff/RIAIMH/today"), "2 people have an open audit", "For 1 person, the hours entered fall short")
 
 
 def check_decisions(office):
