@@ -74,6 +74,17 @@ def her_reasons_stay_hidden(house, cora, robin, case, others):
         sees(cora.get(path), OWN, status=403)
 
 
+def her_raters_are_not_hers_to_change(cora, case, others):
+    def readdress_rater(file):
+        rater = file.raters[0]
+        return cora.post(f"{BASE}/people/{rater.id}/contact", name=rater.name, email=f"{rater.id}@cora.example", reason="Moved")
+
+    assert "@cora.example" not in cora.get(f"{BASE}/people/{case.raters[0].id}").text
+    sees(readdress_rater(case), "named on your own application", status=422)
+    assert "@cora.example" not in cora.get(f"{BASE}/people/{case.raters[0].id}").text
+    sees(readdress_rater(others), "@cora.example")
+
+
 def only_a_colleague_unties(cora, robin, case, person):
     sees(cora.post(f"{BASE}/my-records", answer="other", record=person), "ask a colleague", status=422)
     sees(cora.post(f"{BASE}/records-of/{cora.account}", untie=person, reason="Not me"), "cannot untie yourself")
@@ -226,6 +237,7 @@ def main():
         cora, person = a_sole_coordinator_hands_over(house, case, others)
         robin = house.workspace.add("coordinator", MASS)
         her_reasons_stay_hidden(house, cora, robin, case, others)
+        her_raters_are_not_hers_to_change(cora, case, others)
         only_a_colleague_unties(cora, robin, case, person)
         a_name_is_a_question(house, robin, others)
         an_endorsement_is_a_case_too(house, robin)

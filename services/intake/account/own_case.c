@@ -3,6 +3,7 @@
 
 #include "application_codec.h"
 #include "application_judge.h"
+#include "person_codec.h"
 #include "person_directory.h"
 
 enum {
@@ -178,6 +179,59 @@ int own_subject(const struct own *own, const char *subject, enum own_kind *kind,
     return g_str_has_prefix(subject, "application/") && wf_id_is_valid(id)
                ? judge_application(own, id, kind, error)
                : 0;
+}
+
+static bool names(const struct own *own, const struct application_state *state, const char *person)
+{
+    bool does = strcmp(own_continued(own->intake, state->advisor), person) == 0;
+    for (int32_t i = 0; i < state->rater_count; i++)
+        does |= strcmp(own_continued(own->intake, state->raters[i].id), person) == 0;
+    for (int32_t i = 0; i < state->provider_count; i++)
+        does |= strcmp(own_continued(own->intake, state->providers[i].id), person) == 0;
+    return does;
+}
+
+int own_load_person(const struct own *own, const char *id, struct person_state *person,
+                    struct wf_error *error)
+{
+    struct wf_load load = {.kind = "person", .id = own_continued(own->intake, id)};
+    int result = wf_store_load(wf_worker_store(own->intake->worker), &load, 1, error);
+    if (result == 0 && load.fields.count)
+        result = person_read(&load.fields, person, error);
+    wf_fields_fini(&load.fields);
+    return result;
+}
+
+static int find_helper(const struct own *own, const struct person_state *applicant,
+                       const char *person, bool *does, struct wf_error *error)
+{
+    int result = 0;
+    for (int32_t i = 0; i < applicant->link_count && result == 0; i++) {
+        if (applicant->links[i].role != LINKED_APPLICANT)
+            continue;
+        struct application_state *state = g_new0(struct application_state, 1);
+        result = load_application(own, applicant->links[i].application, state, error);
+        *does |= result == 0 && names(own, state, person);
+        g_free(state);
+    }
+    return result;
+}
+
+int own_is_helped_by(const struct own *own, const char *person, bool *is, struct wf_error *error)
+{
+    GHashTableIter all;
+    void *tied = NULL;
+    int result = 0;
+    *is = false;
+    g_hash_table_iter_init(&all, own->tied);
+    while (result == 0 && person[0] && g_hash_table_iter_next(&all, &tied, NULL)) {
+        struct person_state *applicant = g_new0(struct person_state, 1);
+        result = own_load_person(own, tied, applicant, error);
+        if (result == 0)
+            result = find_helper(own, applicant, own_continued(own->intake, person), is, error);
+        g_free(applicant);
+    }
+    return result;
 }
 
 static bool reviews(const struct own *own, const struct application_state *state)

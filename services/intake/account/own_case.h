@@ -5,6 +5,7 @@
 #include "account.h"
 
 struct person_entry;
+struct person_state;
 
 /* How a record stands to the staff member who asks. */
 enum own_kind {
@@ -35,6 +36,12 @@ enum own_kind own_person(const struct own *own, const char *person);
 /* Of "person/N" or "application/N"; anything else is OWN_OTHER. */
 int own_subject(const struct own *own, const char *subject, enum own_kind *kind,
                 struct wf_error *error) WF_MUST_CHECK;
+/* Whether an open application of the member names the person as rater, supervisor, or advisor. */
+int own_is_helped_by(const struct own *own, const char *person, bool *is,
+                     struct wf_error *error) WF_MUST_CHECK;
+/* Of the record that continues.  The state stays empty if there is none. */
+int own_load_person(const struct own *own, const char *id, struct person_state *person,
+                    struct wf_error *error) WF_MUST_CHECK;
 /* Whether the member works on the ratings or the standing at this address, whose owners know nothing of roles. */
 int own_works_on(const struct own *own, const struct wf_address *to, bool *does,
                  struct wf_error *error) WF_MUST_CHECK;

@@ -2,7 +2,7 @@
  * covered without a line here. */
 #include "own_case.h"
 
-#include "person_codec.h"
+#include "person_core.h"
 #include "person_directory.h"
 #include "wf_say.h"
 #include "wf_views.h"
@@ -89,12 +89,9 @@ static bool has_own_case(const struct person_state *person)
  * coordinator.  What cannot be read counts as neither. */
 static bool helps_served_case(const struct own *own, const char *id)
 {
-    struct wf_load load = {.kind = "person", .id = own_continued(own->intake, id)};
     struct person_state *person = g_new0(struct person_state, 1);
-    bool is_read = wf_store_load(wf_worker_store(own->intake->worker), &load, 1, NULL) == 0 &&
-                   (!load.fields.count || person_read(&load.fields, person, NULL) == 0);
+    bool is_read = own_load_person(own, id, person, NULL) == 0;
     bool may_help = is_read && !has_own_case(person), helps = may_help && !person->name.length;
-    wf_fields_fini(&load.fields);
     for (int32_t i = 0; may_help && i < person->link_count && !helps; i++) {
         g_autofree char *subject = g_strconcat("application/", person->links[i].application, NULL);
         enum own_kind kind = OWN_OUTSIDE;
@@ -150,6 +147,21 @@ static int judge(const struct own *own, struct wf_staff_request *request, const 
     }
     return is_outside && !helps_stand_in(own, request, arguments) ? refuse(error, TEXT_OWN_OUTSIDE)
                                                                   : 0;
+}
+
+/* Whoever sets a rater's address can answer in their place, and whoever erases them silences them. */
+static int judge_helpers(const struct own *own, const struct wf_staff_request *request,
+                         struct wf_error *error)
+{
+    enum wf_message message = request->message;
+    bool is_one = false, is_other = false;
+    if (message != WF_MESSAGE_PERSON_NAME_CHANGED && message != WF_MESSAGE_PERSON_ADDRESS_CHANGED &&
+        message != WF_MESSAGE_PERSON_JOINED && message != WF_MESSAGE_ERASURE_SCHEDULED)
+        return 0;
+    if (own_is_helped_by(own, request->to.id, &is_one, error) ||
+        own_is_helped_by(own, text_field(request->payload, "other_person_id"), &is_other, error))
+        return -1;
+    return is_one || is_other ? refuse(error, TEXT_OWN_HELPER) : 0;
 }
 
 static int judge_passing_on(const struct own *own, const struct wf_address *to,
@@ -225,6 +237,8 @@ int own_admit(void *service, struct wf_staff_request *request, struct wf_error *
                           wf_staff_association(request->actor, place), error);
     if (result == 0)
         result = judge(&own, request, arguments, error);
+    if (result == 0)
+        result = judge_helpers(&own, request, error);
     if (result == 0 && request->to.service != WF_INTAKE)
         result = judge_passing_on(&own, &request->to, error);
     if (result == 0 && request->message == WF_MESSAGE_ACCOUNT_ACT)
