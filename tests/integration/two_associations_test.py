@@ -121,8 +121,20 @@ def check_one_person_of_two_associations(system, _relay, east, west):
     assert "Aardvark moving" in seen and "moving@home.example" not in seen
     assert STREET not in west.get("/people/moving").html
     assert [row["person"] for row in system.doors.ctl("people", "mixed") if row["finding"] == "unproven"] == ["moving"]
-    assert west.name("moving", "Alice Aardvark moving") == "other-portal"
+    assert west.address("moving", "moving@home.example") == "other-portal"
     assert "moving@home.example" in west.reads("/applications/W-3")
+
+
+def check_a_namesake_is_no_proof(system, _relay, east, west):
+    east.enter("twin")
+    assert west.name("twin", "Alice Aardvark twin") == west.address("twin", "other@home.example") == "other-portal"
+    assert west.register("W-twin", "twin") == "applied"
+    assert "twin@home.example" not in west.reads("/applications/W-twin", "/people/twin")
+    west.staff.post(f"/staff/{VIRGINIA}/people/twin/contact", name="Alice Aardvark twin", email="other@home.example", reason="Hers")
+    assert "twin@home.example" in east.reads("/people/twin")
+    assert [row["person"] for row in system.doors.ctl("people", "mixed") if row["finding"] == "unproven"] == ["twin"]
+    rule(system, "confirm", "twin", "--portal", "west")
+    assert "twin@home.example" in west.reads("/applications/W-twin")
 
 
 def check_naming_reveals_nothing(system, relay, east, west):
@@ -163,7 +175,7 @@ def main():
         east, west = Side(system, "east", MASS), Side(system, "west", VIRGINIA)
         wait_until("the portals", lambda: east.portal.get("/v1/associations").status == west.portal.get("/v1/associations").status == 200)
         for check in (check_every_order, check_confirmation_and_the_way_back, check_one_person_of_two_associations,
-                      check_naming_reveals_nothing):
+                      check_a_namesake_is_no_proof, check_naming_reveals_nothing):
             check(system, relay, east, west)
 
 

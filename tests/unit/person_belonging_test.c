@@ -238,7 +238,7 @@ START_TEST(another_name_and_address_are_another_person)
 }
 END_TEST
 
-START_TEST(the_same_name_or_address_is_the_same_person)
+START_TEST(the_same_address_is_proof_and_the_same_name_leaves_a_doubt)
 {
     enter_alice(_i / 2);
     (void)tell(PERSON_EVENT_NAME, WEST, _i % 2 ? ALICE : BOB);
@@ -246,8 +246,8 @@ START_TEST(the_same_name_or_address_is_the_same_person)
     ck_assert(state->name.bytes[0] == ALICE && state->email.bytes[0] == ALICE);
     ck_assert_str_ne(state->keeper, WEST);
     link_as(LINKED_APPLICANT, WEST, "Two", false);
-    ck_assert_int_eq(tie_to("Two"), PERSON_OWN);
-    ck_assert_int_eq(doubt_at("Two"), PERSON_NO_DOUBT);
+    ck_assert_int_eq(tie_to("Two"), _i % 2 ? PERSON_UNPROVEN : PERSON_OWN);
+    ck_assert_int_eq(doubt_at("Two"), _i % 2 ? PERSON_DOUBT_UNPROVEN : PERSON_NO_DOUBT);
 }
 END_TEST
 
@@ -367,7 +367,8 @@ int main(void)
     tcase_add_checked_fixture(tests, open_person, close_person);
     tcase_add_loop_test(tests, naming_someone_gives_no_right_over_them, 0, WAYS);
     tcase_add_loop_test(tests, another_name_and_address_are_another_person, 0, 2 * APPLICANT);
-    tcase_add_loop_test(tests, the_same_name_or_address_is_the_same_person, 0, 2 * APPLICANT);
+    tcase_add_loop_test(tests, the_same_address_is_proof_and_the_same_name_leaves_a_doubt, 0,
+                        2 * APPLICANT);
     tcase_add_test(tests, the_keeper_reports_a_marriage_and_a_new_address);
     tcase_add_loop_test(tests, a_first_portal_that_means_someone_else_changes_nothing, 0, 4);
     tcase_add_loop_test(tests, a_first_portal_changes_one_thing_at_a_time, 0, 2);

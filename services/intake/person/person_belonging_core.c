@@ -228,10 +228,11 @@ enum person_reason_id person_may_enter(const struct person_state *state, const c
                                        const struct person_sender *sender, const char *association,
                                        const char *transfer_from)
 {
+    int32_t claim = person_find_claim(state, actor, "");
     if (person_is_mistaken(state, actor, association))
         return PERSON_REASON_DIFFERENT_PERSON;
-    if (person_is_unclaimed(state) || strcmp(state->keeper, actor) == 0 ||
-        person_portal_finding(state, actor) == PERSON_SAME ||
+    if (person_is_unclaimed(state) || (claim >= 0 && state->known.claims[claim].name_agrees) ||
+        strcmp(state->keeper, actor) == 0 || person_portal_finding(state, actor) == PERSON_SAME ||
         person_association_finding(state, association) == PERSON_SAME ||
         belongs_to_any(state, &sender->serves) || is_endorsed_at(state, transfer_from))
         return PERSON_REASON_NONE;

@@ -165,7 +165,7 @@ static bool note_difference(struct person_work *work)
 {
     struct person_claim *claim = claim_of(work->after, work->event->meta.actor, "");
     *(work->event->kind == PERSON_EVENT_NAME ? &claim->name_differs : &claim->email_differs) = true;
-    return claim->name_differs && claim->email_differs;
+    return claim->name_differs && claim->email_differs && !claim->name_agrees;
 }
 
 struct wf_verdict person_compare_only(struct person_work *work)
@@ -174,7 +174,11 @@ struct wf_verdict person_compare_only(struct person_work *work)
     bool is_name = event->kind == PERSON_EVENT_NAME;
     if (!person_compared_with(work->after, event->meta.actor, is_name))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
-    if (event->sender.is_alike) {
+    if (event->sender.is_alike && is_name && work->after->email.length > 0) {
+        struct person_claim *claim = claim_of(work->after, event->meta.actor, "");
+        claim->name_agrees = true;
+        claim->name_differs = false;
+    } else if (event->sender.is_alike) {
         recognize(work, event->meta.actor);
     } else if (note_difference(work)) {
         set_apart(work, event->meta.actor);

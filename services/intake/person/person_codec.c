@@ -90,6 +90,7 @@ static const struct record_member claim_rows[] = {
     RECORD(1, TEXT, person_claim, association),   RECORD(2, TEXT, person_claim, portal),
     RECORD(3, INT, person_claim, finding),        RECORD(4, BOOL, person_claim, name_differs),
     RECORD(5, BOOL, person_claim, email_differs), RECORD(6, BOOL, person_claim, is_ruled),
+    RECORD(7, BOOL, person_claim, name_agrees),
 };
 static const struct record_member named_rows[] = {RECORD(1, TEXT, person_named, association)};
 

@@ -131,7 +131,8 @@ struct person_claim {
     char portal[WF_ID_MAX + 1]; /* as actor; of an association, the one whose word led to it */
     int32_t finding;
     bool name_differs, email_differs;
-    bool is_ruled; /* by an operator */
+    bool is_ruled;    /* by an operator */
+    bool name_agrees; /* enough to open a case, but no proof, since two people can share a name */
 };
 struct person_named {
     char association[32];
