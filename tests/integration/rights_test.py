@@ -247,7 +247,12 @@ def a_restore_repeats_completed_erasures_and_drops_waiting_ones():
         mass.tell(mass.event("person.erasure.requested", "person/old", requestedOn=mass.day()))
         is_erased_at_one()
         erasures = pathlib.Path(system.state, "audit/erasures")
-        wait_until("the list", lambda: erasures.exists() and set(erasures.read_text().split()) >= {f"<old/{MASS}>", f"<new/{MASS}>", "<gone>"})
+
+        def is_all_listed():
+            ctl(system, "clock", "advance", "2m")  # An erasure that meets another's rewrite of the log tries again a minute later.
+            return erasures.exists() and set(erasures.read_text().split()) >= {f"<old/{MASS}>", f"<new/{MASS}>", "<gone>"}
+
+        wait_until("the list", is_all_listed)
         assert not {"<old>", "<new>", "<kept>"} & set(erasures.read_text().split())
         system.stop()
         told = ctl(system, "backup", "restore", saved)
