@@ -13,7 +13,7 @@ static void follow(struct wf_worker *worker, Endorse__V1__Flow *flow)
     }
     if (flow || worker->halt)
         worker->deadlines_from = flow ? WF_NEVER : worker->monotonic + head_start;
-    if (wf_config_flag(worker->config, "hold_deadlines"))
+    if (worker->config && wf_config_flag(worker->config, "hold_deadlines"))
         worker->deadlines_from = WF_NEVER;
     endorse__v1__flow__free_unpacked(worker->halt, NULL);
     worker->halt = flow;
