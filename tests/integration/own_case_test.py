@@ -74,7 +74,7 @@ def her_reasons_stay_hidden(house, cora, robin, case, others):
         sees(cora.get(path), OWN, status=403)
 
 
-def her_raters_are_not_hers_to_change(cora, case, others):
+def her_raters_are_not_hers_to_change(house, cora, case, others):
     def readdress_rater(file):
         rater = file.raters[0]
         return cora.post(f"{BASE}/people/{rater.id}/contact", name=rater.name, email=f"{rater.id}@cora.example", reason="Moved")
@@ -83,6 +83,10 @@ def her_raters_are_not_hers_to_change(cora, case, others):
     sees(readdress_rater(case), "named on your own application", status=422)
     assert "@cora.example" not in cora.get(f"{BASE}/people/{case.raters[0].id}").text
     sees(readdress_rater(others), "@cora.example")
+    friend = case.raters[1]
+    house.office.tell(cloud_event("friend", "membership.verified", f"person/{friend.id}", association=MASS,
+                                  untilOn=f"{house.office.today().year + 1}-12-31"))
+    sees(imported(cora, house, (friend.name, friend.email)), "Nothing new was imported", "named on your own application")
 
 
 def only_a_colleague_unties(cora, robin, case, person):
@@ -237,7 +241,7 @@ def main():
         cora, person = a_sole_coordinator_hands_over(house, case, others)
         robin = house.workspace.add("coordinator", MASS)
         her_reasons_stay_hidden(house, cora, robin, case, others)
-        her_raters_are_not_hers_to_change(cora, case, others)
+        her_raters_are_not_hers_to_change(house, cora, case, others)
         only_a_colleague_unties(cora, robin, case, person)
         a_name_is_a_question(house, robin, others)
         an_endorsement_is_a_case_too(house, robin)

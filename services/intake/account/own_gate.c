@@ -149,14 +149,16 @@ static int judge(const struct own *own, struct wf_staff_request *request, const 
                                                                   : 0;
 }
 
-/* Whoever sets a rater's address can answer in their place, and whoever erases them silences them. */
+/* Whoever sets a rater's address can answer in their place, whoever erases them silences them, and whoever gives
+ * them an endorsement makes their rating count for more. */
 static int judge_helpers(const struct own *own, const struct wf_staff_request *request,
                          struct wf_error *error)
 {
     enum wf_message message = request->message;
     bool is_one = false, is_other = false;
     if (message != WF_MESSAGE_PERSON_NAME_CHANGED && message != WF_MESSAGE_PERSON_ADDRESS_CHANGED &&
-        message != WF_MESSAGE_PERSON_JOINED && message != WF_MESSAGE_ERASURE_SCHEDULED)
+        message != WF_MESSAGE_PERSON_JOINED && message != WF_MESSAGE_ERASURE_SCHEDULED &&
+        message != WF_MESSAGE_STANDING_IMPORTED)
         return 0;
     if (own_is_helped_by(own, request->to.id, &is_one, error) ||
         own_is_helped_by(own, text_field(request->payload, "other_person_id"), &is_other, error))
