@@ -75,7 +75,7 @@ def main():
         taken = fill(system, token)
         wait_until("status names it", lambda: "store-full" in system.conditions(), 15)
         more = itertools.count(4 * 10**6)  # Redis gives back the buffers of idle clients, so the portal goes on sending.
-        detail = wait_until("how full", lambda: send(system, token, next(more)) and system.conditions()["store-full"]["detail"], 40)
+        detail = wait_until("how full", lambda: send(system, token, next(more)) and system.conditions().get("store-full", {}).get("detail"), 40)
         assert f"of {MIB} MiB" in detail, dump(detail)
         assert system.doors.run("status") == 1
         system.wait_quiet()
