@@ -192,10 +192,10 @@ static int open_cards(struct wf_store *intake, const uint8_t *master_key,
     return result;
 }
 
-/* The field "erased" has a space behind each association. */
-static bool is_erased_at(const struct wf_fields *fields, const char *association)
+/* The fields "erased" and "withheld" have a space behind each association. */
+static bool lists(const struct wf_fields *fields, const char *name, const char *association)
 {
-    const struct wf_field *field = association ? wf_fields_find(fields, "erased") : NULL;
+    const struct wf_field *field = association ? wf_fields_find(fields, name) : NULL;
     for (size_t from = 0, at = 0; field && at < field->value.length; at++) {
         if (field->value.data[at] != ' ')
             continue;
@@ -221,9 +221,10 @@ int wf_people_read(struct wf_store *intake, const uint8_t master_key[static 32],
         result = wf_store_load(intake, loads, count, error);
     for (size_t i = 0; result == 0 && i < count; i++) {
         cards[i].name[0] = cards[i].email[0] = cards[i].sign_in[0] = '\0';
+        cards[i].is_in_doubt = lists(&loads[i].fields, "withheld", cards[i].association);
         if (!wf_fields_find(&loads[i].fields, "name") && !wf_fields_find(&loads[i].fields, "email"))
             continue;
-        if (is_erased_at(&loads[i].fields, cards[i].association))
+        if (lists(&loads[i].fields, "erased", cards[i].association))
             continue;
         openings[known] = (struct opening){.load = &loads[i], .card = &cards[i]};
         key_name(openings[known++].key_name, cards[i].id);

@@ -209,6 +209,8 @@ static int choose_address(struct courier *courier, const struct effect_mail *mai
     struct wf_buffer former = {0};
     if (mail->link_purpose == ENDORSE__V1__LINK_PURPOSE__LINK_DESK)
         memcpy(to->email, to->sign_in, sizeof to->email);
+    else if (to->is_in_doubt && !effect_is_to_former(mail))
+        to->email[0] = '\0';
     if (!effect_is_to_former(mail))
         return 0;
     int result =
@@ -230,7 +232,7 @@ static bool send_one(struct mail_desk *desk, struct job *job, const struct wf_pe
     uint32_t attempt = job->effect.attempt;
     if (!to->email[0]) {
         report(desk, job->id, attempt, ENDORSE__V1__ATTEMPT_RESULT__ATTEMPT_NO_ADDRESS,
-               "no address");
+               to->is_in_doubt ? "person in doubt" : "no address");
         return false;
     }
     if (!wf_email_for_smtp(to->email, address)) {

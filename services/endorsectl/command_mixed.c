@@ -27,11 +27,15 @@ static int ask_rows(struct ctl *ctl, json_t *rows, struct wf_error *error)
     return 0;
 }
 
-static const char *finding_text(const char *finding)
+static const char *finding_text(const json_t *row)
 {
+    const char *finding = ctl_text(row, "finding");
     if (strcmp(finding, "refused") == 0)
         return TEXT_MIXED_REFUSED;
-    return strcmp(finding, "left") == 0 ? TEXT_MIXED_LEFT : TEXT_MIXED_UNPROVEN;
+    if (strcmp(finding, "left") == 0)
+        return TEXT_MIXED_LEFT;
+    return json_is_true(json_object_get(row, "lettersHeld")) ? TEXT_MIXED_HELD
+                                                             : TEXT_MIXED_UNPROVEN;
 }
 
 int ctl_people_mixed(struct ctl *ctl, int argc, char **argv)
@@ -49,7 +53,7 @@ int ctl_people_mixed(struct ctl *ctl, int argc, char **argv)
         return ctl_complain(&error);
     for (size_t i = 0; i < json_array_size(rows) && !ctl->json; i++) {
         json_t *row = json_array_get(rows, i);
-        ctl_set_text(row, "finding", finding_text(ctl_text(row, "finding")));
+        ctl_set_text(row, "finding", finding_text(row));
         ctl_set_text(row, "applications", ctl_list(json_object_get(row, "applications")));
     }
     ctl_table(ctl, rows, TEXT_MIXED_NONE, columns);

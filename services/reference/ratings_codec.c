@@ -52,6 +52,7 @@ static int decode_asked(const Endorse__V1__RatingRequested *from, struct ratings
     event->role = (int32_t)from->role;
     event->waived = from->waived;
     event->may_change = from->may_change;
+    event->not_before = from->not_before_ms;
     return reader.bad ? -1 : 0;
 }
 

@@ -107,6 +107,7 @@ struct ratings_event {
     char association[RATINGS_ASSOCIATION_MAX + 1];
     int32_t category, age_line, role;
     bool may_change;
+    wf_time not_before;                  /* of the first letter */
     bool waived;                         /* and waiver */
     char reason[WF_SEALED_MAX(200) + 1]; /* copied */
     char reader[WF_ID_MAX + 1];          /* read: the reviewer; empty: an operator */

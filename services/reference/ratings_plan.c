@@ -109,6 +109,7 @@ static void mail(const struct outgoing *out, enum ratings_mail kind, unsigned or
         message.link_request = request->number;
         message.link_generation = request->generation;
     }
+    message.not_before_ms = out->event->not_before;
     if (out->event->kind == RATINGS_EVENT_AGAIN)
         message.instead_of = (char *)out->event->letter;
     wf_plan_effect_id(out->plan, ordinal, effect);

@@ -3,10 +3,12 @@
 whether one ID is one person."""
 import contextlib
 import itertools
+import types
 
 from portals import HttpPortal, cloud_event, day
 from relay import Relay
 from renewal_office import sees
+from story import answer_form
 from system import System, wait_until
 from workspace import Workspace
 
@@ -69,6 +71,10 @@ def rule(system, word, key, *party):
     system.wait_quiet()
 
 
+def in_doubt(system):
+    return [row["person"] for row in system.doors.ctl("people", "mixed") if row["finding"] == "unproven"]
+
+
 def check_every_order(system, relay, east, west):
     steps = {"name": lambda key: west.name(key, "Bob Badger"), "address": lambda key: west.address(key, "bob@home.example"),
              "registration": lambda key: west.register("W-" + key, key)}
@@ -120,21 +126,68 @@ def check_one_person_of_two_associations(system, _relay, east, west):
     seen = west.reads("/applications/W-3", "/people/moving")
     assert "Aardvark moving" in seen and "moving@home.example" not in seen
     assert STREET not in west.get("/people/moving").html
-    assert [row["person"] for row in system.doors.ctl("people", "mixed") if row["finding"] == "unproven"] == ["moving"]
+    assert in_doubt(system) == ["moving"]
     assert west.address("moving", "moving@home.example") == "other-portal"
     assert "moving@home.example" in west.reads("/applications/W-3")
 
 
-def check_a_namesake_is_no_proof(system, _relay, east, west):
+def check_a_namesake_is_no_proof(system, relay, east, west):
     east.enter("twin")
     assert west.name("twin", "Alice Aardvark twin") == west.address("twin", "other@home.example") == "other-portal"
     assert west.register("W-twin", "twin") == "applied"
     assert "twin@home.example" not in west.reads("/applications/W-twin", "/people/twin")
     west.staff.post(f"/staff/{VIRGINIA}/people/twin/contact", name="Alice Aardvark twin", email="other@home.example", reason="Hers")
     assert "twin@home.example" in east.reads("/people/twin")
-    assert [row["person"] for row in system.doors.ctl("people", "mixed") if row["finding"] == "unproven"] == ["twin"]
+    assert in_doubt(system) == ["twin"]
+    assert "gets no email until" in west.reads("/people/twin") and not letters(system, relay, "twin")
     rule(system, "confirm", "twin", "--portal", "west")
     assert "twin@home.example" in west.reads("/applications/W-twin")
+    system.doors.ctl("mails", "retry", "--all")
+    wait_until("the letter that was held", lambda: letters(system, relay, "twin"))
+
+    # Once the first association has erased her, the record is the other's, without her address.
+    east.enter("gone")
+    assert west.name("gone", "Alice Aardvark gone") == west.address("gone", "kept@home.example") == "other-portal"
+    assert west.register("W-gone", "gone") == east.tell("person.erasure.requested", "person/gone", requestedOn=day(1)) == "applied"
+    assert STREET not in west.reads("/people/gone") and "gone@home.example" not in west.reads("/applications/W-gone")
+    assert west.address("gone", "kept@home.example") == "applied"
+    assert west.tell("application.confirmation.requested", "application/W-gone") == "applied"
+    wait_until("a letter to its own person", lambda: letters(system, relay, "kept"))
+    assert not letters(system, relay, "gone") and not in_doubt(system)
+
+
+def check_a_rater_in_doubt_is_not_asked(system, relay, east, west):
+    assert west.name("asker", "Wilma Asker") == west.register("W-5", "asker") == "applied"
+    steps = {"name": lambda key: west.name(key, f"Alice Aardvark {key}"), "rater": lambda key: west.rater("W-5", key),
+             "address": lambda key: west.address(key, "other@home.example")}
+    keys = []
+    for order in itertools.permutations(steps):
+        keys.append(f"doubt{len(keys)}")
+        east.enter(keys[-1], endorsed=False)
+        for step in order:
+            steps[step](keys[-1])
+            system.wait_quiet()
+    east.enter("plain", endorsed=False)
+    assert west.rater("W-5", "plain") == "applied" and not letters(system, relay, "plain")
+    system.doors.ctl("clock", "advance", "11m")
+    wait_until("the request to someone who was named by ID alone", lambda: letters(system, relay, "plain"))
+    assert not [key for key in keys if letters(system, relay, key)] and in_doubt(system) == keys
+    assert "gets no email until" in west.reads("/applications/W-5/raters")
+    for key in keys[1:]:
+        west.address(key, f"{key}@home.example")
+    rule(system, "confirm", keys[0], "--portal", "west")
+    wait_until("the requests", lambda: all(letters(system, relay, key) for key in keys))
+    assert not in_doubt(system)
+
+    def counts():
+        system.wait_quiet()
+        return {row["raterId"]: row["countable"] for row in west.portal.get("/v1/applications/W-5").json["raters"]}["plain"]
+
+    answer_form(letters(system, relay, "plain")[0].find("rate"), types.SimpleNamespace(answers="answer", not_enough_information=0, recommends=True))
+    assert counts()
+    west.name("plain", "Bob Badger")
+    assert west.address("plain", "bob@home.example") == "different-person"
+    assert not counts() and not in_doubt(system)
 
 
 def check_naming_reveals_nothing(system, relay, east, west):
@@ -175,7 +228,7 @@ def main():
         east, west = Side(system, "east", MASS), Side(system, "west", VIRGINIA)
         wait_until("the portals", lambda: east.portal.get("/v1/associations").status == west.portal.get("/v1/associations").status == 200)
         for check in (check_every_order, check_confirmation_and_the_way_back, check_one_person_of_two_associations,
-                      check_a_namesake_is_no_proof, check_naming_reveals_nothing):
+                      check_a_namesake_is_no_proof, check_naming_reveals_nothing, check_a_rater_in_doubt_is_not_asked):
             check(system, relay, east, west)
 
 

@@ -248,6 +248,42 @@ START_TEST(the_same_address_is_proof_and_the_same_name_leaves_a_doubt)
     link_as(LINKED_APPLICANT, WEST, "Two", false);
     ck_assert_int_eq(tie_to("Two"), _i % 2 ? PERSON_UNPROVEN : PERSON_OWN);
     ck_assert_int_eq(doubt_at("Two"), _i % 2 ? PERSON_DOUBT_UNPROVEN : PERSON_NO_DOUBT);
+    ck_assert_int_eq(person_is_held_at(state, "Two"), _i % 2);
+    ck_assert(!person_is_held_at(state, "One"));
+}
+END_TEST
+
+static bool asks_raters_again(void)
+{
+    bool does = false;
+    for (int32_t i = 0; i < effects.count; i++)
+        does |= effects.list[i].kind == PERSON_ADDRESS_MOVED;
+    return does;
+}
+
+/* A new link drops the rater's draft. */
+START_TEST(a_name_and_then_the_right_address_leave_a_rating_link_alone)
+{
+    enter_alice(KEPT);
+    link_as(LINKED_RATER, WEST, "Two", false);
+    (void)tell(PERSON_EVENT_NAME, WEST, ALICE);
+    ck_assert(person_is_held_at(state, "Two") && !asks_raters_again());
+    rules.now += _i * WF_HOUR;
+    (void)tell(PERSON_EVENT_ADDRESS, WEST, ALICE);
+    ck_assert(!person_is_held_at(state, "Two"));
+    ck_assert_int_eq(asks_raters_again(), _i);
+}
+END_TEST
+
+START_TEST(an_association_that_means_someone_else_does_not_write_to_the_person)
+{
+    enter_alice(KEPT);
+    link_as(LINKED_APPLICANT, WEST, "Two", false);
+    ck_assert(!person_is_held_at(state, "Two"));
+    ck_assert_str_eq(rule(_i ? WEST : "", _i ? "" : "Two", PERSON_DIFFERENT), "none");
+    ck_assert(person_is_held_at(state, "Two") && !person_is_held_at(state, "One"));
+    ck_assert_str_eq(rule(_i ? WEST : "", _i ? "" : "Two", PERSON_SAME), "none");
+    ck_assert(!person_is_held_at(state, "Two"));
 }
 END_TEST
 
@@ -369,6 +405,9 @@ int main(void)
     tcase_add_loop_test(tests, another_name_and_address_are_another_person, 0, 2 * APPLICANT);
     tcase_add_loop_test(tests, the_same_address_is_proof_and_the_same_name_leaves_a_doubt, 0,
                         2 * APPLICANT);
+    tcase_add_loop_test(tests, a_name_and_then_the_right_address_leave_a_rating_link_alone, 0, 2);
+    tcase_add_loop_test(tests, an_association_that_means_someone_else_does_not_write_to_the_person,
+                        0, 2);
     tcase_add_test(tests, the_keeper_reports_a_marriage_and_a_new_address);
     tcase_add_loop_test(tests, a_first_portal_that_means_someone_else_changes_nothing, 0, 4);
     tcase_add_loop_test(tests, a_first_portal_changes_one_thing_at_a_time, 0, 2);

@@ -157,6 +157,7 @@ static const struct record_member rater[] = {
     RECORD(19, LONG, application_rater, tell_at),
     RECORD(20, BOOL, application_rater, discounted),
     RECORD(21, LONG, application_rater, named_at),
+    RECORD(22, LONG, application_rater, ask_at),
 };
 #define REASONS(ROW, first, object, path)                                                          \
     ROW(first, TEXT, object, path[0]), ROW(first + 1, TEXT, object, path[1]),                      \

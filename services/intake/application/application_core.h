@@ -168,6 +168,7 @@ struct application_rater {
     bool discounted;  /* by a coordinator: it stays readable and does not count */
     bool marked;      /* reviewers should read it before they decide */
     wf_time named_at; /* 0: not known */
+    wf_time ask_at;   /* the first letter does not leave before; 0: at once */
     wf_time at;
     wf_time valid_until; /* 0: no end */
     wf_time tell_at; /* when to tell the applicant that no email reached them; 0: never, or done */
@@ -346,7 +347,7 @@ struct application_event {
     /* What staff wrote for the record and for the applicant, sealed; or NULL.  They live as long as the event. */
     const char *why, *words;
     /* What intake found of the person whom the event names (person_check.h).  SPEC 2.20 */
-    bool names_different, names_unrecognized;
+    bool names_different, names_unrecognized, names_undescribed;
     int32_t mistaken_count; /* PERSON_FACTS: who means someone else by the person's ID */
     char mistaken[APPLICATION_MISTAKEN][WF_ID_MAX + 1];
 };

@@ -489,6 +489,7 @@ void application_decode_check(const ProtobufCMessage *payload, struct applicatio
         return;
     event->names_different = found->is_different;
     event->names_unrecognized = found->is_unrecognized;
+    event->names_undescribed = found->is_undescribed;
     endorse__v1__sender_checked__free_unpacked(found, NULL);
 }
 

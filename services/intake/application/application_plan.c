@@ -71,6 +71,7 @@ static void ask_rater(struct planning *planning, const struct application_rater 
     message.role = (Endorse__V1__RaterRole)rater->role;
     message.waived = rater->waived;
     message.may_change = awaits_submission(planning->after);
+    message.not_before_ms = rater->ask_at;
     wf_plan_send(planning->telling.plan, WF_MESSAGE_RATING_REQUESTED, planning->id, &message.base);
 }
 

@@ -1,7 +1,11 @@
 /* Raters of an application: asking, replacing, what reference reports.  SPEC 2.4. */
+#include "application_judge.h"
 #include "application_rules.h"
 
 #include <string.h>
+
+/* A portal's events come in any order, so it may yet say that its rater is someone else.  SPEC 2.20. */
+#define DESCRIBED_WITHIN (10 * WF_MINUTE)
 
 /* A rating that is too old or too thin to count is still its rater's word. */
 bool application_rating_is_against(const struct application_rater *rater)
@@ -101,6 +105,8 @@ static void name(struct application_work *work, const char person[static WF_ID_M
                                         .named_at = work->now,
                                         .at = work->now};
     memcpy(rater->id, person, sizeof rater->id);
+    if (work->event->names_undescribed)
+        rater->ask_at = work->now + DESCRIBED_WITHIN;
     take_foretold(after, rater);
     application_link(work, ROLE_RATER, place, false);
 }
@@ -142,13 +148,22 @@ static void cancel(struct application_work *work, int32_t place, enum applicatio
     effect->cause = cause;
 }
 
+/* A stranger's answer does not count, also one that is still on its way. */
 bool application_drop_rater(struct application_work *work, const char *person)
 {
     int32_t place = application_find_rater(work->after, person);
-    if (place < 0 || !application_rating_is_open(&work->after->raters[place]))
+    if (place < 0)
         return false;
-    cancel(work, place, CANCEL_REPLACED);
-    application_link(work, ROLE_RATER, place, true);
+    struct application_rater *rater = &work->after->raters[place];
+    if (rater->kept_by[0] || rater->discounted)
+        return false;
+    rater->discounted = true;
+    if (application_rating_is_open(rater)) {
+        cancel(work, place, CANCEL_REPLACED);
+        application_link(work, ROLE_RATER, place, true);
+    } else {
+        work->after->recheck |= application_is_with_reviewers(work->after->state);
+    }
     application_tell(work, INTAKE_OUTCOME_RATING_CHANGED, place);
     return true;
 }

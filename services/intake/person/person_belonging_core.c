@@ -245,6 +245,15 @@ enum person_reason_id person_may_enter(const struct person_state *state, const c
 
 /* ---- records that may mix two people ---- */
 
+bool person_is_undescribed(const struct person_state *state, const char *portal,
+                           const char *association, const struct person_associations *keeper_serves)
+{
+    return person_is_portal(portal) && !person_is_unclaimed(state) &&
+           strcmp(state->keeper, portal) != 0 && person_find_claim(state, portal, "") < 0 &&
+           !person_is_home(state, association, keeper_serves) &&
+           person_tie_to(state, association, keeper_serves) == PERSON_STRANGER;
+}
+
 static bool has_open_case(const struct person_state *state, const char *association)
 {
     bool has = is_endorsed_at(state, association);
@@ -262,5 +271,10 @@ enum person_doubt person_doubt_at(const struct person_state *state, const char *
         return PERSON_NO_DOUBT;
     if (tie == PERSON_MISTAKEN && has_open_case(state, association))
         return PERSON_DOUBT_LEFT;
-    return tie == PERSON_UNPROVEN ? PERSON_DOUBT_UNPROVEN : PERSON_NO_DOUBT;
+    /* The links of someone who helps with many applications are on pages, which this record cannot see. */
+    bool is_awaited =
+        tie == PERSON_STRANGER && person_is_held_at(state, association) &&
+        person_portal_finding(state, person_held_by(state, association)) == PERSON_OPEN &&
+        (helps(state, association) || state->pages);
+    return tie == PERSON_UNPROVEN || is_awaited ? PERSON_DOUBT_UNPROVEN : PERSON_NO_DOUBT;
 }

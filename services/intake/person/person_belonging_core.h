@@ -61,6 +61,15 @@ bool person_is_mistaken(const struct person_state *state, const char *actor,
 const struct person_sealed *person_compared_with(const struct person_state *state,
                                                  const char *actor, bool is_name);
 
+/* True while the association's letters do not go to the address on record. */
+bool person_is_held_at(const struct person_state *state, const char *association);
+/* The portal whose word led to that, or "". */
+const char *person_held_by(const struct person_state *state, const char *association);
+/* True if the portal names, by ID alone, someone whom neither it nor the association is known to have. */
+bool person_is_undescribed(const struct person_state *state, const char *portal,
+                           const char *association,
+                           const struct person_associations *keeper_serves);
+
 /* Why an operator should look at a record.  SPEC 3.13. */
 enum person_doubt {
     PERSON_NO_DOUBT,

@@ -16,12 +16,12 @@ static const char *text_in(const json_t *row, const char *name)
     return json_string_value(json_object_get(row, name));
 }
 
-static void limit(json_t *row, bool shows_name, bool shows_email)
+static void limit(json_t *row, bool shows_name, bool shows_email, bool is_held)
 {
     if (!shows_name)
         json_member(row, "name", json_string(""));
     if (!shows_email && text_in(row, "email")[0])
-        json_member(row, "email", json_string(PERSON_EMAIL_WITHHELD));
+        json_member(row, "email", json_string(is_held ? PERSON_EMAIL_HELD : PERSON_EMAIL_WITHHELD));
 }
 
 /* A damaged record reads as no one's. */
@@ -54,12 +54,13 @@ int person_cards_limit(struct intake *intake, const char *association, json_t *r
         struct person_associations keeper_serves;
         json_t *row = json_array_get(rows, i);
         if (wf_is_staff_account(loads[i].id)) {
-            limit(row, true, false);
+            limit(row, true, false, false);
         } else if (result == 0 &&
                    (result = read_person(intake, association, &loads[i], state, error)) == 0) {
             person_served_by(intake, state->keeper, &keeper_serves);
             limit(row, person_shows_name(state, association, &keeper_serves),
-                  person_tie_to(state, association, &keeper_serves) >= PERSON_ENTERED);
+                  person_tie_to(state, association, &keeper_serves) >= PERSON_ENTERED,
+                  person_is_held_at(state, association));
         }
         wf_fields_fini(&loads[i].fields);
     }

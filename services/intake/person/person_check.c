@@ -143,6 +143,21 @@ static int check_registration(struct checking *checking, struct wf_error *error)
     return 0;
 }
 
+static int check_rater(struct checking *checking, const char *association, struct wf_error *error)
+{
+    const struct wf_event_meta *meta = checking->meta;
+    const struct person_associations *keeper_serves = &checking->sender.keeper_serves;
+    /* Most raters are the portal's own, and need no portal's card. */
+    if ((meta->message != WF_MESSAGE_RATER_NAMED && meta->message != WF_MESSAGE_RATER_REPLACED) ||
+        !person_is_undescribed(checking->person, meta->actor, association, keeper_serves))
+        return 0;
+    if (look_up(checking, meta->actor, error))
+        return -1;
+    checking->found.is_undescribed =
+        person_is_undescribed(checking->person, meta->actor, association, keeper_serves);
+    return 0;
+}
+
 static int check_application(struct checking *checking, struct wf_error *error)
 {
     const struct wf_event_meta *meta = checking->meta;
@@ -165,7 +180,7 @@ static int check_application(struct checking *checking, struct wf_error *error)
     checking->found.is_different =
         person_is_mistaken(checking->person, file->portal[0] ? file->portal : meta->actor,
                            file->registration.association);
-    return 0;
+    return check_rater(checking, file->registration.association, error);
 }
 
 /* ---- events of people ---- */

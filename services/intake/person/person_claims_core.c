@@ -52,11 +52,12 @@ void person_forget_replaced(struct person_state *state)
 
 /* ---- the same person ---- */
 
-static void admit_association(struct person_state *state, const char *portal,
-                              const char *association)
+static void admit_association(struct person_work *work, const char *portal, const char *association)
 {
-    if (person_association_finding(state, association) == PERSON_OPEN)
-        claim_of(state, portal, association)->finding = PERSON_SAME;
+    if (person_association_finding(work->after, association) != PERSON_OPEN)
+        return;
+    claim_of(work->after, portal, association)->finding = PERSON_SAME;
+    person_end_hold(work, association);
 }
 
 /* The portal's word also holds for the cases that its associations already have on the record. */
@@ -67,26 +68,27 @@ static void recognize(struct person_work *work, const char *portal)
     struct person_claim *claim = claim_of(after, portal, "");
     claim->finding = PERSON_SAME;
     claim->name_differs = claim->email_differs = false;
+    person_end_holds(work, &sender->serves);
     if (strcmp(after->keeper, portal) == 0) {
         person_forget_replaced(after);
         return;
     }
     for (int32_t i = 0; i < sender->serves.count; i++) {
         if (person_tie_to(after, sender->serves.ids[i], &sender->keeper_serves) == PERSON_UNPROVEN)
-            admit_association(after, portal, sender->serves.ids[i]);
+            admit_association(work, portal, sender->serves.ids[i]);
     }
 }
 
 void person_note_case(struct person_work *work, const char *actor, const char *association)
 {
     if (person_portal_finding(work->after, actor) == PERSON_SAME)
-        admit_association(work->after, actor, association);
+        admit_association(work, actor, association);
 }
 
 void person_vouch(struct person_work *work, const char *association)
 {
     if (person_tie_to(work->after, association, &work->event->sender.keeper_serves) != PERSON_OWN)
-        admit_association(work->after, "", association);
+        admit_association(work, "", association);
 }
 
 void person_note_helper(struct person_work *work, const char *portal, const char *association)
@@ -101,8 +103,18 @@ void person_note_helper(struct person_work *work, const char *portal, const char
         memcpy(known->named[known->named_count++].association, association, strlen(association));
 }
 
+/* The name is the one that its portal told, and it never saw the rest. */
+void person_hand_over(struct person_work *work, const char *association)
+{
+    const char *portal = person_held_by(work->after, association);
+    if (portal[0])
+        claim_of(work->after, portal, "")->finding = PERSON_SAME;
+    admit_association(work, "", association);
+}
+
 void person_take_claims(struct person_state *after, const struct person_state *said)
 {
+    person_take_holds(after, said);
     for (int32_t i = 0; i < said->known.claim_count; i++) {
         const struct person_claim *theirs = &said->known.claims[i];
         if (theirs->finding != PERSON_OPEN &&
@@ -126,6 +138,7 @@ static void set_apart(struct person_work *work, const char *portal)
             !person_is_home(after, association, &sender->keeper_serves) &&
             (place < 0 || strcmp(after->known.claims[place].portal, portal) == 0))
             claim_of(after, portal, association)->finding = PERSON_DIFFERENT;
+        person_hold(work, portal, association, false);
     }
     tell_applications(work);
 }
@@ -184,6 +197,9 @@ struct wf_verdict person_compare_only(struct person_work *work)
         set_apart(work, event->meta.actor);
         return refuse_and_keep(work, PERSON_REASON_DIFFERENT_PERSON);
     }
+    bool is_open = person_portal_finding(work->after, event->meta.actor) == PERSON_OPEN;
+    for (int32_t i = 0; i < event->sender.serves.count && is_open; i++)
+        person_hold(work, event->meta.actor, event->sender.serves.ids[i], !is_name);
     return refuse_and_keep(work, PERSON_REASON_OTHER_PORTAL);
 }
 
@@ -265,6 +281,10 @@ struct wf_verdict person_rule_ruled(struct person_work *work)
     struct person_claim *claim = claim_of(after, "", ruled->association);
     claim->finding = ruled->finding;
     claim->is_ruled = true;
+    if (is_same)
+        person_end_hold(work, ruled->association);
+    else
+        person_hold(work, "", ruled->association, false);
     tell_applications(work);
     return wf_applied();
 }

@@ -92,6 +92,12 @@ static const struct record_member claim_rows[] = {
     RECORD(5, BOOL, person_claim, email_differs), RECORD(6, BOOL, person_claim, is_ruled),
     RECORD(7, BOOL, person_claim, name_agrees),
 };
+static const struct record_member hold_rows[] = {
+    RECORD(1, TEXT, person_hold, association),
+    RECORD(2, TEXT, person_hold, portal),
+    RECORD(3, LONG, person_hold, noticed_at),
+    RECORD(4, BOOL, person_hold, has_ended_links),
+};
 static const struct record_member named_rows[] = {RECORD(1, TEXT, person_named, association)};
 
 static const struct record_member erasure_rows[] = {
@@ -106,6 +112,8 @@ static const struct record_collection collections[] = {
                       erasure_rows, NULL),
     RECORD_COLLECTION("claim", person_state, known.claim_count, known.claims, PERSON_CLAIMS,
                       claim_rows, NULL),
+    RECORD_COLLECTION("hold", person_state, known.hold_count, known.holds, PERSON_ASSOCIATIONS,
+                      hold_rows, NULL),
     RECORD_COLLECTION("named", person_state, known.named_count, known.named, PERSON_PORTALS,
                       named_rows, NULL),
     RECORD_COLLECTION("other", person_state, other_count, others, PERSON_OTHERS, other_rows, NULL),
@@ -137,17 +145,26 @@ static void write_sealed(const char *name, const struct person_sealed *sealed,
 }
 
 /* For those who open names without knowing the rest of the record (wf_people.h). */
-static void write_erased(const struct person_state *person, struct wf_fields *fields)
+static void write_codes(const char *name, struct wf_buffer *codes, struct wf_fields *fields)
 {
-    struct wf_buffer codes = {0};
+    if (codes->length > 0)
+        wf_fields_add(fields,
+                      (struct wf_bytes){.data = (const uint8_t *)name, .length = strlen(name)},
+                      wf_buffer_bytes(codes));
+    wf_buffer_fini(codes);
+}
+
+static void write_erased_and_held(const struct person_state *person, struct wf_fields *fields)
+{
+    struct wf_buffer erased = {0}, held = {0};
     for (int32_t i = 0; i < person->erasure_count; i++) {
         if (person->erasures[i].due == 0)
-            wf_buffer_format(&codes, "%s ", person->erasures[i].association);
+            wf_buffer_format(&erased, "%s ", person->erasures[i].association);
     }
-    if (codes.length > 0)
-        wf_fields_add(fields, (struct wf_bytes){.data = (const uint8_t *)"erased", .length = 6},
-                      wf_buffer_bytes(&codes));
-    wf_buffer_fini(&codes);
+    for (int32_t i = 0; i < person->known.hold_count; i++)
+        wf_buffer_format(&held, "%s ", person->known.holds[i].association);
+    write_codes("erased", &erased, fields);
+    write_codes("withheld", &held, fields);
 }
 
 void person_write(const void *state, struct wf_fields *fields)
@@ -156,7 +173,7 @@ void person_write(const void *state, struct wf_fields *fields)
     record_write_field(RECORD_TABLE(head), "head", state, fields);
     write_sealed("name", &person->name, fields);
     write_sealed("email", &person->email, fields);
-    write_erased(person, fields);
+    write_erased_and_held(person, fields);
     write_sealed("sign-in", &person->sign_in, fields);
     write_sealed("replaced", &person->known.replaced, fields);
     if (person->profile.length > 0)

@@ -140,7 +140,8 @@ static void finish(struct person_work *work, const struct person_state *before)
         memset(work->effects, 0, sizeof *work->effects);
         person_push(work, PERSON_TELL_UNCHANGED, 0);
     }
-    if (!is_same && what & SHARED && after->other_count > 0)
+    if (((!is_same && what & SHARED) || after->known.hold_count != before->known.hold_count) &&
+        after->other_count > 0)
         person_push(work, PERSON_SAY_OTHERS, 0);
     finish_staff_act(work, before, is_same);
     person_follow_providers(work);
@@ -168,6 +169,8 @@ struct wf_verdict person_step(const void *policy, const void *before, const void
         memset(after, 0, sizeof *work.after);
     else if (!is_compared)
         finish(&work, before);
+    else if (person->other_count > 0)
+        person_push(&work, PERSON_SAY_OTHERS, 0);
     return verdict;
 }
 
@@ -186,6 +189,7 @@ bool person_holds(const void *state, const char **broken)
                    p->link_count <= PERSON_LINKS && p->other_count <= PERSON_OTHERS &&
                    p->portal_count <= PERSON_PORTALS && p->standing_count <= PERSON_STANDINGS &&
                    p->known.claim_count <= PERSON_CLAIMS &&
+                   p->known.hold_count <= PERSON_ASSOCIATIONS &&
                    p->activity_count <= PERSON_ACTIVITIES && p->span_count <= PERSON_SPANS;
     bool blank = p->link_count == 0 && p->name.length == 0 && p->email.length == 0;
     if (!bounded)

@@ -137,9 +137,16 @@ struct person_claim {
 struct person_named {
     char association[32];
 };
+struct person_hold { /* of an association's letters to the person */
+    char association[32];
+    char portal[WF_ID_MAX + 1]; /* whose word led to it, as actor; empty: an operator's */
+    wf_time noticed_at;         /* from then on, a letter may have found no address */
+    bool has_ended_links;
+};
 struct person_known { /* who means this person.  SPEC 3.13 */
-    int32_t claim_count, named_count;
+    int32_t claim_count, named_count, hold_count;
     struct person_claim claims[PERSON_CLAIMS];
+    struct person_hold holds[PERSON_ASSOCIATIONS];
     struct person_named
         named[PERSON_PORTALS]; /* where the keeper named them as rater or provider */
     /* The name or address that a new keeper replaced, until it is clear that it means this person. */

@@ -50,7 +50,7 @@ static void list_associations(const struct intake *intake, const struct person_s
                               struct person_entry *entry)
 {
     struct person_associations near, keeper_serves;
-    struct wf_buffer listed = {0}, open_to = {0};
+    struct wf_buffer listed = {0}, open_to = {0}, held = {0};
     person_served_by(intake, state->keeper, &keeper_serves);
     person_associations(state, &near);
     for (int32_t i = 0; i < keeper_serves.count; i++)
@@ -65,6 +65,10 @@ static void list_associations(const struct intake *intake, const struct person_s
     }
     entry->associations = g_strdup(wf_buffer_string(&listed));
     entry->open_to = g_strdup(wf_buffer_string(&open_to));
+    for (int32_t i = 0; i < state->known.hold_count; i++)
+        add_word(&held, state->known.holds[i].association);
+    entry->held = g_strdup(wf_buffer_string(&held));
+    wf_buffer_fini(&held);
     wf_buffer_fini(&listed);
     wf_buffer_fini(&open_to);
 }
@@ -98,6 +102,9 @@ static const char *say_ties(const struct person_state *state, struct wf_buffer *
     for (int32_t i = 0; i < all.count; i++)
         wf_buffer_format(words, "%s:%d:%d ", all.ids[i], person_belongs_to(state, all.ids[i]),
                          person_doubt_at(state, all.ids[i], &all));
+    for (int32_t i = 0; i < state->known.hold_count; i++)
+        wf_buffer_format(words, "%s:%d ", state->known.holds[i].association,
+                         person_doubt_at(state, state->known.holds[i].association, &all));
     for (int32_t i = 0; i < state->enrolment_count; i++)
         add_word(words, state->enrolments[i].association);
     for (int32_t i = 0; i < state->known.claim_count; i++) {
@@ -115,6 +122,11 @@ static const char *say_ties(const struct person_state *state, struct wf_buffer *
 bool person_entry_is_open_to(const struct person_entry *entry, const char *association)
 {
     return has_word(entry->open_to, association);
+}
+
+const char *person_entry_withheld(const struct person_entry *entry, const char *association)
+{
+    return has_word(entry->held, association) ? PERSON_EMAIL_HELD : PERSON_EMAIL_WITHHELD;
 }
 
 bool person_entry_is_at(const struct person_entry *entry, const char *association)
@@ -207,10 +219,10 @@ const GSList *person_directory_ever_at(const struct intake *intake, const char *
 static void free_entry(void *item)
 {
     struct person_entry *entry = item;
-    const char *const texts[] = {entry->id,           entry->name,   entry->email,
-                                 entry->sort_key,     entry->place,  entry->postal,
-                                 entry->associations, entry->joined, entry->open_to,
-                                 entry->erased,       entry->erasing};
+    const char *const texts[] = {entry->id,           entry->name,    entry->email,
+                                 entry->sort_key,     entry->place,   entry->postal,
+                                 entry->associations, entry->joined,  entry->open_to,
+                                 entry->erased,       entry->erasing, entry->held};
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
         explicit_bzero((char *)texts[i], strlen(texts[i]));
         g_free((char *)texts[i]);
@@ -395,8 +407,8 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
 
 const struct person_entry *person_directory_get(const struct intake *intake, const char *id)
 {
-    static const struct person_entry unknown = {"", "", "",   "", "", "", "",
-                                                "", "", NULL, 0,  0,  "", ""};
+    static const struct person_entry unknown = {"", "",   "", "", "", "", "", "",
+                                                "", NULL, 0,  0,  "", "", ""};
     const struct person_entry *entry = g_hash_table_lookup(intake->directory->entries, id);
     return entry ? entry : &unknown;
 }

@@ -25,6 +25,7 @@ struct person_entry {
     wf_time addressed_at;       /* as in struct person_state */
     uint32_t name_id;
     const char *erased, *erasing; /* associations where that is done, and where it waits */
+    const char *held;             /* use person_entry_withheld */
 };
 
 /* Call it once in each answer, before any of the following. */
@@ -51,8 +52,10 @@ bool person_entry_is_at(const struct person_entry *entry, const char *associatio
 bool person_entry_is_open_to(const struct person_entry *entry, const char *association);
 bool person_entry_is_erased_at(const struct person_entry *entry, const char *association);
 bool person_entry_awaits_erasure(const struct person_entry *entry, const char *association);
-/* Stands in the place of an email address that an association may not see. */
+/* These stand in the place of an email address that an association may not see, and may not even write to. */
 #define PERSON_EMAIL_WITHHELD "(kept by another association)"
+#define PERSON_EMAIL_HELD "(gets no email until operations confirms who this is)"
+const char *person_entry_withheld(const struct person_entry *entry, const char *association);
 
 /* Its stamps follow every change of whose person someone is, so other views can share them. */
 extern const struct wf_mirror_source person_directory_source;

@@ -42,7 +42,8 @@ static const char *portal_at(const struct person_state *state, const char *assoc
         if (person_is_portal(known->portal) && strcmp(known->association, association) == 0)
             return strchr(known->portal, '/') + 1;
     }
-    return "";
+    const char *holder = person_held_by(state, association);
+    return holder[0] ? strchr(holder, '/') + 1 : "";
 }
 
 static json_t *rows_of(const struct intake *intake, const char *id,
@@ -51,15 +52,20 @@ static json_t *rows_of(const struct intake *intake, const char *id,
     struct person_associations all, keeper_serves;
     json_t *rows = json_array();
     person_associations_on_record(state, &all);
+    for (int32_t i = 0; i < state->known.hold_count; i++) {
+        if (!person_is_erased_at(state, state->known.holds[i].association))
+            person_associations_add(&all, state->known.holds[i].association);
+    }
     person_served_by(intake, state->keeper, &keeper_serves);
     for (int32_t i = 0; i < all.count; i++) {
         enum person_doubt doubt = person_doubt_at(state, all.ids[i], &keeper_serves);
         if (doubt != PERSON_NO_DOUBT)
             (void)json_array_append_new(
-                rows, json_pack("{s:s s:s s:s s:s s:o}", "person", id, "finding",
+                rows, json_pack("{s:s s:s s:s s:s s:o s:b}", "person", id, "finding",
                                 doubt == PERSON_DOUBT_LEFT ? "left" : "unproven", "association",
                                 all.ids[i], "portal", portal_at(state, all.ids[i]), "applications",
-                                cases_at(state, all.ids[i])));
+                                cases_at(state, all.ids[i]), "lettersHeld",
+                                person_is_held_at(state, all.ids[i])));
     }
     for (int32_t i = 0; i < state->known.claim_count && state->state == PERSON_KNOWN; i++) {
         const struct person_claim *claim = &state->known.claims[i];

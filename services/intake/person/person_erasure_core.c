@@ -223,6 +223,27 @@ static void release_keeper(struct person_state *after, const struct person_assoc
         memset(after->keeper, 0, sizeof after->keeper);
 }
 
+/* Those that never had the address lose nothing if it goes, and then nothing is left to mistake. */
+static void leave_to_held(struct person_work *work, const struct person_associations *keeper_serves)
+{
+    struct person_state *after = work->after;
+    struct person_associations others;
+    person_associations_on_record(after, &others);
+    bool is_used = others.count == 0 || any_holds(after, keeper_serves, keeper_serves);
+    for (int32_t i = 0; i < others.count; i++)
+        is_used |= !person_is_held_at(after, others.ids[i]);
+    if (is_used)
+        return;
+    memset(&after->email, 0, sizeof after->email);
+    memset(&after->profile, 0, sizeof after->profile);
+    memset(after->region, 0, sizeof after->region);
+    memset(after->country, 0, sizeof after->country);
+    person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
+    person_associations(after, &others);
+    if (others.count > 0)
+        person_hand_over(work, others.ids[0]);
+}
+
 /* Each of the associations has its row by now. */
 static struct wf_verdict erase_some(struct person_work *work,
                                     const struct person_associations *here,
@@ -230,6 +251,7 @@ static struct wf_verdict erase_some(struct person_work *work,
 {
     for (int32_t i = 0; i < here->count; i++)
         erase_at(work, note(work->after, here->ids[i]));
+    leave_to_held(work, keeper_serves);
     release_keeper(work->after, here, keeper_serves);
     person_tell_spans(work);
     return wf_applied();

@@ -111,8 +111,10 @@ struct wf_verdict person_rule_address(struct person_work *work)
     if (person_is_kept_elsewhere(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
     person_meet(work);
-    if (person_compare_first(work))
-        person_set_address(work, &work->event->is.sealed);
+    if (!person_compare_first(work))
+        return wf_applied();
+    person_set_address(work, &work->event->is.sealed);
+    person_end_holds(work, &work->event->sender.serves);
     return wf_applied();
 }
 

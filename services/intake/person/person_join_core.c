@@ -124,11 +124,11 @@ struct wf_verdict person_rule_take_over(struct person_work *work)
            sizeof after->others[0].id);
     if (after->reader[0] && said->reader[0] && strcmp(after->reader, said->reader) != 0)
         person_push(work, PERSON_END_READER, 0); /* or they could read one paper twice */
+    person_take_claims(after, said);
     take_sealed(after, said);
     take_memberships(work, said);
     take_enrolments(after, said);
     take_spans(after, said);
-    person_take_claims(after, said);
     for (int32_t i = 0; i < said->portal_count; i++) {
         if (!person_is_erased_at(said, said->portals[i].association))
             person_remember_portal(after, said->portals[i].association, said->portals[i].portal);
@@ -197,6 +197,8 @@ static void copy(struct person_state *after, const struct person_state *said)
     memcpy(after->enrolments, said->enrolments, sizeof after->enrolments);
     after->known.claim_count = said->known.claim_count;
     memcpy(after->known.claims, said->known.claims, sizeof after->known.claims);
+    after->known.hold_count = said->known.hold_count;
+    memcpy(after->known.holds, said->known.holds, sizeof after->known.holds);
     after->span_count = said->span_count;
     memcpy(after->spans, said->spans, sizeof after->spans);
     after->sanction_count = said->sanction_count;
@@ -229,6 +231,11 @@ struct wf_verdict person_rule_mirror(struct person_work *work)
     bool moved = after->email.length != said->email.length ||
                  memcmp(after->email.bytes, said->email.bytes, said->email.length) != 0;
     person_follow_erasures(work, said);
+    for (int32_t i = after->known.hold_count - 1; i >= 0; i--) {
+        struct person_hold hold = after->known.holds[i];
+        if (!person_is_held_at(said, hold.association))
+            person_end_hold(work, hold.association);
+    }
     copy(after, said);
     if (moved)
         person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);

@@ -76,12 +76,25 @@ void person_note_helper(struct person_work *work, const char *portal, const char
 /* A new keeper of someone whom others entered has yet to show that it means them. */
 void person_note_keeper(struct person_work *work);
 void person_forget_replaced(struct person_state *state);
+/* Gives the record to an association that had it without proof, once all others have erased the person. */
+void person_hand_over(struct person_work *work, const char *association);
 void person_take_claims(struct person_state *after, const struct person_state *said);
 /* For a name or an address from a portal that may not change it. */
 person_rule person_compare_only;
 /* For one from a portal that may.  False: it means someone else, and has been told. */
 bool person_compare_first(struct person_work *work);
 person_rule person_rule_ruled;
+
+/* ---- person_hold_core.c ---- */
+/* Holds the association's letters, unless the record is its own or it is known to mean this person. */
+void person_hold(struct person_work *work, const char *portal, const char *association,
+                 bool ends_links);
+/* A letter of the association is about to be written. */
+void person_notice_hold(struct person_work *work, const char *association);
+void person_end_hold(struct person_work *work, const char *association);
+/* Leaves out those that mean someone else. */
+void person_end_holds(struct person_work *work, const struct person_associations *associations);
+void person_take_holds(struct person_state *after, const struct person_state *said);
 
 /* ---- person_links_core.c ---- */
 /* Notifies the links that have this role.  A NULL association means all associations. */

@@ -70,7 +70,9 @@ static bool is_open(const struct viewing *viewing, const struct person_entry *en
 
 static const char *email_of(const struct viewing *viewing, const struct person_entry *entry)
 {
-    return is_open(viewing, entry) || !entry->email[0] ? entry->email : PERSON_EMAIL_WITHHELD;
+    return is_open(viewing, entry) || !entry->email[0]
+               ? entry->email
+               : person_entry_withheld(entry, viewing->association);
 }
 
 static json_t *row_json(const struct viewing *viewing, const struct person_entry *entry)

@@ -1,0 +1,90 @@
+/* An association whose portal may mean someone else by the ID does not write to the address on record.  SPEC 3.13. */
+#include "person_belonging_core.h"
+#include "person_rules.h"
+
+#include <string.h>
+
+/* A name and the address that follows it make a hold too brief to stop a letter. */
+#define UNNOTICED_FOR (1 * WF_MINUTE)
+
+static int32_t find(const struct person_known *known, const char *association)
+{
+    int32_t place = 0;
+    while (place < known->hold_count && strcmp(known->holds[place].association, association) != 0)
+        place++;
+    return place;
+}
+
+bool person_is_held_at(const struct person_state *state, const char *association)
+{
+    return find(&state->known, association) < state->known.hold_count;
+}
+
+const char *person_held_by(const struct person_state *state, const char *association)
+{
+    int32_t place = find(&state->known, association);
+    return place < state->known.hold_count ? state->known.holds[place].portal : "";
+}
+
+/* Links that went to the address on record stop working, since they may be with a stranger. */
+void person_hold(struct person_work *work, const char *portal, const char *association,
+                 bool ends_links)
+{
+    struct person_known *known = &work->after->known;
+    int32_t place = find(known, association);
+    if (place == PERSON_ASSOCIATIONS ||
+        person_association_finding(work->after, association) == PERSON_SAME ||
+        person_is_home(work->after, association, &work->event->sender.keeper_serves))
+        return;
+    struct person_hold *hold = &known->holds[place];
+    if (place == known->hold_count) {
+        known->hold_count++;
+        memcpy(hold->association, association, strlen(association));
+        memcpy(hold->portal, portal, strlen(portal));
+        hold->noticed_at = work->now + UNNOTICED_FOR;
+    }
+    if (!ends_links || hold->has_ended_links)
+        return;
+    hold->has_ended_links = true;
+    hold->noticed_at = work->now;
+    person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, association);
+}
+
+void person_notice_hold(struct person_work *work, const char *association)
+{
+    struct person_known *known = &work->after->known;
+    if (person_is_held_at(work->after, association))
+        known->holds[find(known, association)].noticed_at = work->now;
+}
+
+/* Asking a rater again drops their draft, so it is done only if a request may have found no address. */
+void person_end_hold(struct person_work *work, const char *association)
+{
+    struct person_known *known = &work->after->known;
+    int32_t place = find(known, association);
+    if (place == known->hold_count)
+        return;
+    if (work->now >= known->holds[place].noticed_at)
+        person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, association);
+    known->holds[place] = known->holds[--known->hold_count];
+    memset(&known->holds[known->hold_count], 0, sizeof known->holds[0]);
+}
+
+void person_end_holds(struct person_work *work, const struct person_associations *associations)
+{
+    for (int32_t i = 0; i < associations->count; i++) {
+        if (person_association_finding(work->after, associations->ids[i]) != PERSON_DIFFERENT)
+            person_end_hold(work, associations->ids[i]);
+    }
+}
+
+void person_take_holds(struct person_state *after, const struct person_state *said)
+{
+    struct person_known *known = &after->known;
+    for (int32_t i = 0; i < said->known.hold_count && known->hold_count < PERSON_ASSOCIATIONS;
+         i++) {
+        const char *association = said->known.holds[i].association;
+        if (!person_is_held_at(after, association) && !person_belongs_to(after, association))
+            known->holds[known->hold_count++] = said->known.holds[i];
+    }
+}
