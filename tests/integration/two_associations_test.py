@@ -3,6 +3,8 @@
 whether one ID is one person."""
 import contextlib
 import itertools
+import json
+import pathlib
 import types
 
 from portals import HttpPortal, cloud_event, day
@@ -47,9 +49,12 @@ class Side:
         assert self.name(key, f"Alice Aardvark {key}") == self.address(key, f"{key}@home.example") == "applied"
         self.tell("person.profile.changed", f"person/{key}", addresses=[STREET])
         if endorsed:
-            self.tell("standing.imported", f"person/{key}", association=self.association, category="FA", ageLine="IMH",
-                      endorsedOn="2020-06-15", renewedUntilOn=day(0)[:4] + "-12-31", importId="old")
-            self.system.wait_quiet()
+            self.endorse(key)
+
+    def endorse(self, key):
+        self.tell("standing.imported", f"person/{key}", association=self.association, category="FA", ageLine="IMH",
+                  endorsedOn="2020-06-15", renewedUntilOn=day(0)[:4] + "-12-31", importId="old")
+        self.system.wait_quiet()
 
     def get(self, path):
         return self.staff.get(f"/staff/{self.association}{path}")
@@ -129,6 +134,50 @@ def check_one_person_of_two_associations(system, _relay, east, west):
     assert in_doubt(system) == ["moving"]
     assert west.address("moving", "moving@home.example") == "other-portal"
     assert "moving@home.example" in west.reads("/applications/W-3")
+
+
+def check_each_has_its_own_part_of_a_shared_person(system, _relay, east, west):
+    def heard(side, key="both"):
+        system.wait_quiet()
+        return json.dumps([each for each in side.portal.get("/v1/outcomes?limit=500").json["outcomes"] if each["subject"] == f"person/{key}"])
+
+    def hours(side, key):
+        return side.tell("renewal.activity.added", "person/both", activityId=key, topic="TRAINING_IMH", trainingHundredths=300, fromOn=day(9), untilOn=day(9))
+
+    def withdraw(side, key):
+        return side.tell("renewal.activity.withdrawn", "person/both", activityId=key, reason="Entered twice")
+
+    east.enter("both")
+    east.tell("person.profile.changed", "person/both", addresses=[STREET], employers=["Invented Employer"])
+    west.address("both", "both@home.example")
+    west.endorse("both")
+    west.tell("standing.sanction.reported", "person/both", association=VIRGINIA, reportedOn=day(2))
+    assert "SANCTION" in heard(west) and MASS not in heard(west) and VIRGINIA not in heard(east)
+    assert west.portal.get("/v1/people/both").status == 200
+
+    # Virginia's own portal has never heard of this person, which is no reason to tell the other one.
+    east.enter("unseen")
+    before = heard(east, "unseen")
+    listed = pathlib.Path(system.state, "list.csv")
+    listed.write_text("Name,Email,Category,Endorsed on\nAlice Aardvark unseen,unseen@home.example,Infant Family Associate,2021-03-04\n")
+    system.doors.ctl("import", "endorsed", str(listed), "--association", VIRGINIA, "--person", "2=unseen", "--renewed-until", day(0)[:4] + "-12-31")
+    sees(west.get("/people/unseen/sanction").submit("Record", on=day(1), reason="Invented"), "recorded")
+    assert heard(east, "unseen") == before
+
+    assert hours(east, "of-east") == hours(west, "of-west") == "applied"
+    assert withdraw(west, "of-east") == withdraw(east, "of-west") == "other-portal"
+    page = west.get("/people/both").html
+    assert "entry=of-west" in page and "entry=of-east" not in page
+    assert west.get("/people/both/undo-hours?entry=of-east").submit("Remove", reason="Not ours").status == 422
+    assert withdraw(west, "of-west") == withdraw(east, "of-east") == "applied"
+
+    def copy(association):
+        return json.dumps(system.doors.ctl("people", "export", "both", "--association", association))
+
+    assert "Invented Employer" in copy(MASS) and "Invented Employer" not in copy(VIRGINIA) and STREET in copy(VIRGINIA)
+    east.tell("person.erasure.requested", "person/both", requestedOn=day(1))
+    assert west.name("both", "Alice Renamed") == "applied"
+    assert "Invented" not in copy(VIRGINIA) and "both@home.example" in copy(VIRGINIA)
 
 
 def check_a_namesake_is_no_proof(system, relay, east, west):
@@ -228,6 +277,7 @@ def main():
         east, west = Side(system, "east", MASS), Side(system, "west", VIRGINIA)
         wait_until("the portals", lambda: east.portal.get("/v1/associations").status == west.portal.get("/v1/associations").status == 200)
         for check in (check_every_order, check_confirmation_and_the_way_back, check_one_person_of_two_associations,
+                      check_each_has_its_own_part_of_a_shared_person,
                       check_a_namesake_is_no_proof, check_naming_reveals_nothing, check_a_rater_in_doubt_is_not_asked):
             check(system, relay, east, west)
 

@@ -177,6 +177,10 @@ void person_note_admitted(struct person_work *work, const struct person_state *b
         person_vouch(work, association);
     else
         person_note_case(work, actor, association);
+    /* Without an application, the record would otherwise not know whom to tell of this case. */
+    if (person_is_portal(actor) && strcmp(work->after->keeper, actor) != 0 &&
+        !person_associations_have(&event->sender.keeper_serves, association))
+        person_remember_portal(work->after, association, actor);
     if (event->kind == PERSON_EVENT_TRANSFERRED &&
         person_tie_to(before, association, &event->sender.keeper_serves) == PERSON_OWN)
         person_vouch(work, event->is.fact.target);

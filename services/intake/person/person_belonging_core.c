@@ -214,6 +214,16 @@ bool person_speaks_for(const struct person_state *state, const struct person_eve
            (finding == PERSON_SAME || person_has_portal(state, actor, association));
 }
 
+bool person_manages_hours(const struct person_state *state, const struct person_activity *activity,
+                          const char *association, const struct person_associations *keeper_serves)
+{
+    if (activity->is_keepers)
+        return person_is_home(state, association, keeper_serves) ||
+               !belongs_to_any(state, keeper_serves);
+    return strcmp(activity->association, association) == 0 ||
+           !person_belongs_to(state, activity->association);
+}
+
 static bool is_endorsed_at(const struct person_state *state, const char *association)
 {
     for (int32_t i = 0; i < state->standing_count; i++) {

@@ -53,6 +53,9 @@ bool person_speaks_for(const struct person_state *state, const struct person_eve
 enum person_reason_id person_may_enter(const struct person_state *state, const char *actor,
                                        const struct person_sender *sender, const char *association,
                                        const char *transfer_from);
+/* Whether the association may withdraw the hours.  They count for all, but are managed by those who entered them. */
+bool person_manages_hours(const struct person_state *state, const struct person_activity *activity,
+                          const char *association, const struct person_associations *keeper_serves);
 /* True if the actor, or the association for which they act, means someone else by this ID. */
 bool person_is_mistaken(const struct person_state *state, const char *actor,
                         const char *association);

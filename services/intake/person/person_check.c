@@ -52,11 +52,17 @@ struct checking {
     char *serves[PERSON_ASSOCIATIONS], *keeper_serves[PERSON_ASSOCIATIONS];
 };
 
+bool person_check_is_report(enum wf_message message)
+{
+    return message == WF_MESSAGE_STANDING_CHANGED || message == WF_MESSAGE_RENEWAL_NOTED ||
+           message == WF_MESSAGE_STANDING_FACT_REFUSED;
+}
+
 bool person_check_wanted(enum wf_message message)
 {
     const struct wf_message_row *row = wf_message_row(message);
-    return naming[message] || message == WF_MESSAGE_PERSON_JOINING ||
-           message == WF_MESSAGE_PERSON_FORWARDED ||
+    return naming[message] || person_check_is_report(message) ||
+           message == WF_MESSAGE_PERSON_JOINING || message == WF_MESSAGE_PERSON_FORWARDED ||
            (strcmp(row->kind, person_machine.kind) == 0 &&
             row->from & (WF_FROM_PORTAL | WF_FROM_STAFF | WF_FROM_ENDORSECTL));
 }
@@ -240,7 +246,8 @@ static int compare(struct checking *checking, const char *actor, const ProtobufC
 static bool is_plain(const struct checking *checking, const char *actor, enum wf_message message)
 {
     const struct person_state *person = checking->person;
-    if (!person_is_portal(actor) || message == WF_MESSAGE_ERASURE_REQUESTED)
+    if (!person_is_portal(actor) || message == WF_MESSAGE_ERASURE_REQUESTED ||
+        message == WF_MESSAGE_ACTIVITY_WITHDRAWN)
         return false;
     return (strcmp(person->keeper, actor) == 0 && person->known.claim_count == 0) ||
            (person->state == PERSON_KNOWN && person_is_unclaimed(person));
@@ -271,6 +278,27 @@ static bool says_who(enum wf_message message)
     return message == WF_MESSAGE_PERSON_NAME_CHANGED ||
            message == WF_MESSAGE_PERSON_ADDRESS_CHANGED ||
            message == WF_MESSAGE_PERSON_PROFILE_CHANGED;
+}
+
+/* The keeper hears of a standing only in place of the association's own portals, and only if it serves it. */
+static int check_report(struct checking *checking, struct wf_error *error)
+{
+    struct person_state *person = checking->person;
+    char place[STAFF_PLACE_MAX + 1];
+    const char *association = text_of(checking->message, "association");
+    if (!association[0])
+        association = wf_staff_association(text_of(checking->message, "portal"), place);
+    if (!association[0])
+        return 0;
+    if (read_record(checking->intake, &person_machine, checking->meta->self.id, person, error))
+        return -1;
+    if (!person->keeper[0] || person_has_portal(person, person->keeper, association))
+        return 0;
+    if (look_up(checking, "", error))
+        return -1;
+    checking->found.passes_keeper =
+        !person_associations_have(&checking->sender.keeper_serves, association);
+    return 0;
 }
 
 static int check_person(struct checking *checking, struct wf_arena *arena, struct wf_error *error)
@@ -308,6 +336,9 @@ static int check_person(struct checking *checking, struct wf_arena *arena, struc
     checking->found.keeper_serves = checking->keeper_serves;
     checking->found.n_keeper_serves =
         list_of(&checking->sender.keeper_serves, checking->keeper_serves);
+    checking->found.passes_keeper =
+        wf_is_staff(actor) && text_of(event, "association")[0] &&
+        !person_associations_have(&checking->sender.keeper_serves, text_of(event, "association"));
     return compare(checking, actor, event, sealed_for, error);
 }
 
@@ -334,9 +365,11 @@ int person_check(struct intake *intake, const struct wf_event_meta *meta, struct
         .person = g_malloc(sizeof *checking.person),
         .found = ENDORSE__V1__SENDER_CHECKED__INIT};
     WF_ASSERT(checking.message); /* the runtime has validated it */
-    bool is_person = !naming[meta->message];
-    int result =
-        is_person ? check_person(&checking, &arena, error) : check_application(&checking, error);
+    bool is_report = person_check_is_report((enum wf_message)meta->message);
+    bool is_person = !naming[meta->message] && !is_report;
+    int result = is_person   ? check_person(&checking, &arena, error)
+                 : is_report ? check_report(&checking, error)
+                             : check_application(&checking, error);
     size_t size = protobuf_c_message_get_packed_size(&checking.found.base);
     /* A person's event is marked even without findings: an unmarked one is of an earlier release. */
     if (result == 0 && (is_person || size > 0)) {

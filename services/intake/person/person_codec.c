@@ -71,12 +71,13 @@ static const struct record_member sanction_rows[] = {
 };
 
 static const struct record_member activity_rows[] = {
-    RECORD(1, TEXT, person_activity, id),         RECORD(2, INT, person_activity, topic),
-    RECORD(3, INT, person_activity, training),    RECORD(4, INT, person_activity, rsc),
-    RECORD(5, BOOL, person_activity, peer),       RECORD(6, BOOL, person_activity, reviewing),
-    RECORD(7, DATE, person_activity, from),       RECORD(8, DATE, person_activity, until),
-    RECORD(9, TEXT, person_activity, provider),   RECORD(10, BOOL, person_activity, is_asked),
-    RECORD(11, INT, person_activity, categories), RECORD(12, BOOL, person_activity, is_followed),
+    RECORD(1, TEXT, person_activity, id),          RECORD(2, INT, person_activity, topic),
+    RECORD(3, INT, person_activity, training),     RECORD(4, INT, person_activity, rsc),
+    RECORD(5, BOOL, person_activity, peer),        RECORD(6, BOOL, person_activity, reviewing),
+    RECORD(7, DATE, person_activity, from),        RECORD(8, DATE, person_activity, until),
+    RECORD(9, TEXT, person_activity, provider),    RECORD(10, BOOL, person_activity, is_asked),
+    RECORD(11, INT, person_activity, categories),  RECORD(12, BOOL, person_activity, is_followed),
+    RECORD(13, BOOL, person_activity, is_keepers), RECORD(14, TEXT, person_activity, association),
 };
 static const struct record_member span_rows[] = {
     RECORD(1, TEXT, person_span, association), RECORD(2, INT, person_span, category),
@@ -788,12 +789,14 @@ static int decode_forwarded(const Endorse__V1__PersonForwarded *from, struct per
     return result;
 }
 
-static void decode_sender(const ProtobufCMessage *payload, struct person_sender *sender)
+static void decode_sender(const ProtobufCMessage *payload, enum wf_message message,
+                          struct person_sender *sender)
 {
     Endorse__V1__SenderChecked *found = person_check_take(payload);
     if (!found)
         return;
-    sender->is_checked = true;
+    sender->is_checked = !person_check_is_report(message);
+    sender->passes_keeper = found->passes_keeper;
     sender->is_alike = found->is_alike;
     sender->names_different = found->is_different;
     for (size_t i = 0; i < found->n_serves; i++)
@@ -808,7 +811,7 @@ int person_decode(void *service, const ProtobufCMessage *payload, void *event,
 {
     struct person_event *decoded = event;
     (void)service;
-    decode_sender(payload, &decoded->sender);
+    decode_sender(payload, (enum wf_message)decoded->meta.message, &decoded->sender);
     if (decoded->meta.message == WF_MESSAGE_PERSON_FORWARDED)
         return decode_forwarded((const Endorse__V1__PersonForwarded *)payload, decoded, error);
     return decode_as((enum wf_message)decoded->meta.message, payload, decoded, error);

@@ -109,9 +109,11 @@ struct person_activity {
     bool peer, reviewing;
     wf_date from, until;
     char provider[WF_ID_MAX + 1];
-    bool is_asked;       /* the provider has not answered yet */
-    uint32_t categories; /* the provider's at the time: bits by Category, bit 0: vetted */
-    bool is_followed;    /* the provider tells whenever that changes */
+    bool is_asked;        /* the provider has not answered yet */
+    uint32_t categories;  /* the provider's at the time: bits by Category, bit 0: vetted */
+    bool is_followed;     /* the provider tells whenever that changes */
+    bool is_keepers;      /* the keeper entered it */
+    char association[32]; /* or else whose staff or portal did; empty: the person, or not known */
 };
 struct person_span { /* a period of endorsement; category 0: vetted by the association */
     char association[32];
@@ -227,6 +229,7 @@ struct person_associations {
 struct person_sender {
     bool is_checked;      /* false: the event is from within, or an earlier release journaled it */
     bool is_alike;        /* the name or the address resembles the one on record */
+    bool passes_keeper;   /* the event is about an association that the keeper does not serve */
     bool names_different; /* it means someone else by the ID of the hours' provider */
     struct person_associations serves, keeper_serves;
 };

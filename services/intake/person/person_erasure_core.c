@@ -219,7 +219,10 @@ static void release_keeper(struct person_state *after, const struct person_assoc
         is_theirs = true;
         person_remember_portal(after, here->ids[i], after->keeper);
     }
-    if (is_theirs && is_proven && !any_holds(after, keeper_serves, keeper_serves))
+    if (!is_theirs || any_holds(after, keeper_serves, keeper_serves))
+        return;
+    memset(&after->profile, 0, sizeof after->profile); /* only the keeper can have told it */
+    if (is_proven)
         memset(after->keeper, 0, sizeof after->keeper);
 }
 

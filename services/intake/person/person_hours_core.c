@@ -1,6 +1,8 @@
 /* Hours for renewals, and what their providers were endorsed as.  SPEC 3.5, 3.6. */
+#include "person_belonging_core.h"
 #include "person_rules.h"
 #include "person_staff_core.h"
+#include "wf_staff.h"
 
 #include <string.h>
 
@@ -50,6 +52,29 @@ static bool may_add(const struct person_work *work)
             return true;
     }
     return false;
+}
+
+static void note_origin(const struct person_work *work, struct person_activity *activity)
+{
+    const struct person_event *event = work->event;
+    const struct person_associations *serves = &event->sender.serves;
+    activity->is_keepers = event->sender.is_checked && person_is_portal(event->meta.actor) &&
+                           strcmp(work->after->keeper, event->meta.actor) == 0;
+    for (int32_t i = 0; i < serves->count && !activity->is_keepers; i++) {
+        if (person_belongs_to(work->after, serves->ids[i]))
+            memcpy(activity->association, serves->ids[i], sizeof activity->association);
+    }
+}
+
+/* An operator serves no association, and neither does the person. */
+static bool may_withdraw(const struct person_work *work, const struct person_activity *activity)
+{
+    const struct person_sender *sender = &work->event->sender;
+    bool may = sender->serves.count == 0;
+    for (int32_t i = 0; i < sender->serves.count; i++)
+        may |= person_manages_hours(work->after, activity, sender->serves.ids[i],
+                                    &sender->keeper_serves);
+    return may;
 }
 
 /* The same provider's hours of the same days would count twice. */
@@ -173,6 +198,7 @@ struct wf_verdict person_rule_activity(struct person_work *work)
     person_meet(work);
     place = after->activity_count++;
     after->activities[place] = *activity;
+    note_origin(work, &after->activities[place]);
     ask_or_pass(work, place);
     return wf_applied();
 }
@@ -211,6 +237,9 @@ struct wf_verdict person_rule_activity_withdrawn(struct person_work *work)
         return person_refuse(PERSON_REASON_ACTIVITY_UNKNOWN);
     if (!may_add(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
+    if (!may_withdraw(work, &after->activities[place]))
+        return person_refuse(wf_is_staff(work->event->meta.actor) ? PERSON_REASON_OTHER_ASSOCIATION
+                                                                  : PERSON_REASON_OTHER_PORTAL);
     cut_activity(work, place);
     if (after->standing_count > 0)
         person_push(work, PERSON_PASS_WITHDRAWN, 0);

@@ -214,7 +214,7 @@ void person_tell_portals(struct person_work *work, enum person_effect_id kind, i
         memcpy(effect->portal, after->portals[i].portal, sizeof effect->portal);
         told = true;
     }
-    if (!told && after->keeper[0] &&
+    if (!told && after->keeper[0] && !work->event->sender.passes_keeper &&
         (after->state == PERSON_ERASED || !person_is_erased_at(after, association)))
         memcpy(person_push(work, kind, index)->portal, after->keeper, sizeof after->keeper);
 }

@@ -1,6 +1,8 @@
 #include "person_views.h"
 
 #include "intake_service.h"
+#include "person_belonging_core.h"
+#include "person_check.h"
 #include "person_codec.h"
 #include "person_directory.h"
 #include "person_numbers.h"
@@ -193,15 +195,20 @@ static json_t *view_doubles(void *viewing, const json_t *asked, struct wf_error 
 
 static json_t *hours_json(const struct viewing *viewing)
 {
+    struct person_associations keeper_serves;
     json_t *hours = json_array();
+    person_served_by(viewing->intake, viewing->state->keeper, &keeper_serves);
     for (int32_t i = viewing->state->activity_count; i-- > 0;) {
         const struct person_activity *one = &viewing->state->activities[i];
         (void)json_array_append_new(
             hours,
-            json_pack("{s:s s:i s:i s:i s:b s:b s:i s:i s:s}", "id", one->id, "topic", one->topic,
-                      "training", one->training, "rsc", one->rsc, "peer", one->peer, "reviewing",
-                      one->reviewing, "from", one->from, "until", one->until, "provider",
-                      person_directory_name(viewing->intake, one->provider, viewing->association)));
+            json_pack(
+                "{s:s s:i s:i s:i s:b s:b s:i s:i s:s s:b}", "id", one->id, "topic", one->topic,
+                "training", one->training, "rsc", one->rsc, "peer", one->peer, "reviewing",
+                one->reviewing, "from", one->from, "until", one->until, "provider",
+                person_directory_name(viewing->intake, one->provider, viewing->association),
+                "isOthers",
+                !person_manages_hours(viewing->state, one, viewing->association, &keeper_serves)));
     }
     return hours;
 }

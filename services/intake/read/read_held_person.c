@@ -2,6 +2,8 @@
 #include "read_held.h"
 
 #include "listing_codec.h"
+#include "person_belonging_core.h"
+#include "person_check.h"
 #include "person_directory.h"
 #include "wf_arena.h"
 #include "wf_category_names.h"
@@ -37,8 +39,16 @@ static bool is_here(const struct holding *holding, const char *association)
 static int add_profile(const struct holding *holding, json_t *person, struct wf_error *error)
 {
     const struct intake *intake = holding->intake;
+    const char *postal = person_directory_get(intake, holding->id)->postal;
+    struct person_associations keeper_serves;
     struct wf_buffer packed = {0};
     struct wf_arena arena;
+    /* Another association's portal told it.  Of that, this one has only the mailing address. */
+    person_served_by(intake, holding->state->keeper, &keeper_serves);
+    if (!person_is_home(holding->state, holding->association->id, &keeper_serves)) {
+        json_member(person, "addresses", postal[0] ? json_pack("[s]", postal) : NULL);
+        return 0;
+    }
     if (wf_people_profile(wf_worker_store(intake->worker), intake->person_key, holding->id, &packed,
                           error))
         return -1;

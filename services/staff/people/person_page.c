@@ -107,16 +107,17 @@ static json_t *hours_model(struct staff_page *page, const json_t *person, const 
                                               people_is(entry, "reviewing"));
     const json_t *doubt = json_object_get(json_object_get(person, "notCounted"), id);
     int32_t counted = people_int(doubt, "counted");
-    return json_pack(
-        "{s:s s:s s:s s:s s:s s:s s:s s:s}", "counted",
-        counted ? wf_hundredths(counted, TEXT_HOUR, TEXT_HOURS) : "", "entry", id, "label",
-        import_topic_name(topic), "amount",
-        wf_hundredths(people_int(entry, "training") + people_int(entry, "rsc"), TEXT_HOUR,
-                      TEXT_HOURS),
-        "from", people_day(page, entry, "from"), "until",
-        people_int(entry, "until") > people_int(entry, "from") ? people_day(page, entry, "until")
-                                                               : "",
-        "supervisor", staff_text_in(entry, "provider"), "doubt", staff_text_in(doubt, "text"));
+    return json_pack("{s:s s:s s:s s:s s:s s:s s:s s:s s:b}", "counted",
+                     counted ? wf_hundredths(counted, TEXT_HOUR, TEXT_HOURS) : "", "entry", id,
+                     "label", import_topic_name(topic), "amount",
+                     wf_hundredths(people_int(entry, "training") + people_int(entry, "rsc"),
+                                   TEXT_HOUR, TEXT_HOURS),
+                     "from", people_day(page, entry, "from"), "until",
+                     people_int(entry, "until") > people_int(entry, "from")
+                         ? people_day(page, entry, "until")
+                         : "",
+                     "supervisor", staff_text_in(entry, "provider"), "doubt",
+                     staff_text_in(doubt, "text"), "is_others", people_is(entry, "isOthers"));
 }
 
 static json_t *payment_model(struct staff_page *page, const json_t *person, const json_t *payment)
