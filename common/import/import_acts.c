@@ -10,6 +10,16 @@ const char *import_person_answer(const struct import_answers *answers, const str
     return import_row_answer(answers->people, row->number);
 }
 
+/* The option is the safe answer alone, so that no one takes a stranger by copying it. */
+static void ask_about_stranger(struct import_list *list, struct import_row *row,
+                               const struct import_match *match)
+{
+    g_autofree char *option = g_strdup_printf("--person %u=new", row->number);
+    import_list_ask(list, row, "person-known", option,
+                    import_say(list, match->has_email ? TEXT_STRANGER_ALIKE : TEXT_STRANGER_NAMED,
+                               {"id", match->similar}, {"whose", match->whose}));
+}
+
 void import_person_decide(struct import_list *list, struct import_row *row,
                           const struct import_answers *answers, const struct import_match *match)
 {
@@ -28,6 +38,10 @@ void import_person_decide(struct import_list *list, struct import_row *row,
     row->is_there = match->is_there;
     if (is_new || row->is_there || !match->similar)
         return;
+    if (match->whose) {
+        ask_about_stranger(list, row, match);
+        return;
+    }
     g_autofree char *option =
         g_strdup_printf("--person %u=%s (or %u=new)", row->number, match->similar, row->number);
     const char *partly = match->has_name ? TEXT_KNOWN_NAME : TEXT_KNOWN_EMAIL;
@@ -35,11 +49,66 @@ void import_person_decide(struct import_list *list, struct import_row *row,
                     match->has_name && match->has_email ? TEXT_KNOWN : partly);
 }
 
-const char *import_number_note(struct import_list *list, const struct import_row *row)
+const char *import_row_note(struct import_list *list, const struct import_row *row)
 {
+    if (row->note)
+        return row->note;
     if (!*row->given_id || strcmp(row->given_id, row->id) == 0)
         return "";
     return import_say(list, TEXT_OTHER_NUMBER, {"number", row->given_id}, {"id", row->id});
+}
+
+static wf_date day_in(const json_t *object, const char *name)
+{
+    return (wf_date)json_integer_value(json_object_get(object, name));
+}
+
+bool import_judge_endorsement(struct import_row *row, const json_t *held,
+                              const struct wf_association *policy, wf_date today)
+{
+    for (size_t i = 0; i < json_array_size(held); i++) {
+        const json_t *one = json_array_get(held, i);
+        if (json_integer_value(json_object_get(one, "category")) != row->category ||
+            json_integer_value(json_object_get(one, "ageLine")) != row->age_line)
+            continue;
+        bool is_fixed = !json_is_true(json_object_get(one, "isReplaceable"));
+        wf_date until = day_in(one, "heldUntil");
+        bool is_same = day_in(one, "endorsedOn") == row->endorsed;
+        if (is_same && until == row->until)
+            return true;
+        if (is_fixed)
+            import_leave_out(row, is_same && until > row->until ? TEXT_OUT_HERE : TEXT_OUT_KNOWN);
+    }
+    if (policy && row->until < today &&
+        wf_policy_grace_end(wf_policy_edition(policy, row->until), row->until) < today)
+        import_leave_out(row, TEXT_OUT_OVER);
+    return false;
+}
+
+void import_judge_overlaps(struct import_list *list)
+{
+    struct import_row *rows = (struct import_row *)(void *)list->rows->data;
+    for (struct import_row *row = rows; row < rows + list->rows->len; row++) {
+        if (row->topic < IMPORT_SUPERVISION || !row->provider_id[0])
+            continue;
+        for (const struct import_row *other = rows;
+             other < row && import_has_part(row, IMPORT_PART_FACT); other++) {
+            if (other->topic >= IMPORT_SUPERVISION && import_has_part(other, IMPORT_PART_FACT) &&
+                other->on <= row->until && row->on <= other->until &&
+                strcmp(other->id, row->id) == 0 &&
+                strcmp(other->provider_id, row->provider_id) == 0)
+                import_leave_out(
+                    row, import_say(list, TEXT_OUT_OVERLAPS, {"row", wf_number(other->number)}));
+        }
+    }
+}
+
+void import_say_left_behind(struct import_list *list, struct import_row *row, const char *way_back)
+{
+    g_autofree char *why =
+        g_strconcat(row->why, g_str_has_suffix(row->why, ".") ? " " : ". ",
+                    import_say(list, TEXT_LEFT_BEHIND, {"id", row->id}), " ", way_back, NULL);
+    row->why = g_string_chunk_insert(list->texts, why);
 }
 
 bool import_has_part(const struct import_row *row, enum import_part part)

@@ -4,8 +4,11 @@
 
 #include "import_list.h"
 #include "wf_messages.h"
+#include "wf_policy.h"
 
 #include "endorse/v1/events.pb-c.h"
+
+#include <jansson.h>
 
 /* What the records say about a row. */
 struct import_match {
@@ -13,6 +16,7 @@ struct import_match {
     bool is_there;            /* that ID exists */
     const char *similar;      /* the ID of someone who may be the same person, or NULL */
     bool has_name, has_email; /* what they share with the row */
+    const char *whose;        /* NULL if the similar one is the association's own */
     bool is_answer_there;     /* the ID in import_person_answer() exists */
 };
 /* An ID, "new", or NULL. */
@@ -21,8 +25,16 @@ const char *import_person_answer(const struct import_answers *answers,
 /* Gives the row its person's ID, or a question. */
 void import_person_decide(struct import_list *list, struct import_row *row,
                           const struct import_answers *answers, const struct import_match *match);
-/* Says that the row's person does not have the number on the list as their ID; "" if they do, or it has none. */
-const char *import_number_note(struct import_list *list, const struct import_row *row);
+/* The row's note, or that its person does not have the number on the list as their ID; "" if there is nothing to say. */
+const char *import_row_note(struct import_list *list, const struct import_row *row);
+/* Leaves out an endorsement that renewal would refuse.  `held` are the person's, as renewal lists them, and `policy` may
+ * be NULL.  True if the endorsement is on record as the row has it. */
+bool import_judge_endorsement(struct import_row *row, const json_t *held,
+                              const struct wf_association *policy, wf_date today);
+/* Leaves out supervision whose days overlap those of an earlier row, which the person's record would refuse. */
+void import_judge_overlaps(struct import_list *list);
+/* Adds to the reason of a refused row that its new person stays on record, and `way_back`. */
+void import_say_left_behind(struct import_list *list, struct import_row *row, const char *way_back);
 
 enum import_part { IMPORT_PART_NAME, IMPORT_PART_ADDRESS, IMPORT_PART_FACT, IMPORT_PARTS };
 /* False for every part of a row that is left out or in question. */

@@ -307,10 +307,10 @@ static void judge_person(struct reading *reading, struct import_row *row)
 {
     char leave[80], key[600];
     if (*row->given_id && !wf_id_is_valid(row->given_id))
-        ask_about(reading, row, IMPORT_ID, "id-invalid", TEXT_CORRECT,
+        ask_about(reading, row, IMPORT_ID, "id-invalid", TEXT_CORRECT_CELL,
                   import_say(reading->list, TEXT_BAD_ID, {"text", row->given_id}));
     if (*row->email && !wf_email_is_valid(row->email))
-        ask_about(reading, row, IMPORT_EMAIL, "email-invalid", TEXT_CORRECT,
+        ask_about(reading, row, IMPORT_EMAIL, "email-invalid", TEXT_CORRECT_CELL,
                   import_say(reading->list, TEXT_BAD_EMAIL, {"text", row->email}));
     (void)snprintf(key, sizeof key, "%d.%d.%s", row->category, row->age_line,
                    person_key(reading, row));
@@ -366,13 +366,14 @@ static void read_amount(const struct reading *reading, struct import_row *row)
     if (*cell(reading, row->place, IMPORT_UNTIL))
         read_day(reading, row->place, IMPORT_UNTIL, row, &row->until);
     if (!row->questions && row->until < row->on)
-        ask_about(reading, row, IMPORT_UNTIL, "days-reversed", TEXT_CORRECT, TEXT_FACT_REVERSED);
+        ask_about(reading, row, IMPORT_UNTIL, "days-reversed", TEXT_CORRECT_CELL,
+                  TEXT_FACT_REVERSED);
     if (!row->questions && row->until > reading->answers->today)
         ask_about(reading, row, row->on > reading->answers->today ? IMPORT_DATE : IMPORT_UNTIL,
-                  "day-implausible", TEXT_CORRECT, TEXT_FACT_IN_FUTURE);
+                  "day-implausible", TEXT_CORRECT_CELL, TEXT_FACT_IN_FUTURE);
     row->hundredths = import_hundredths(text);
     if (!row->hundredths)
-        ask_about(reading, row, IMPORT_AMOUNT, "number-invalid", TEXT_CORRECT,
+        ask_about(reading, row, IMPORT_AMOUNT, "number-invalid", TEXT_CORRECT_CELL,
                   import_say(reading->list, TEXT_BAD_NUMBER, {"text", text}));
 }
 
@@ -382,7 +383,7 @@ static void read_topic(const struct reading *reading, struct import_row *row)
     const char *meant = import_answer(reading->answers->readings, text);
     row->topic = import_topic_read(meant ? meant : text);
     if (!row->topic)
-        ask_about(reading, row, IMPORT_TOPIC, "topic-unknown", TEXT_CORRECT,
+        ask_about(reading, row, IMPORT_TOPIC, "topic-unknown", TEXT_CORRECT_CELL,
                   import_say(reading->list, TEXT_BAD_TOPIC, {"text", text}));
     if (row->topic >= IMPORT_SUPERVISION)
         row->provider = cell(reading, row->place, IMPORT_PROVIDER);

@@ -88,6 +88,7 @@ struct import_row { /* texts live as long as the list and its table */
     bool is_known;    /* an existing person, whose name and address are kept */
     bool is_left_out; /* with the reason in `why` */
     const char *why;
+    const char *note; /* about a row that comes in, or NULL */
     unsigned questions;
 };
 struct import_question {

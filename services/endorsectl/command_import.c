@@ -121,7 +121,7 @@ static json_t *rows_of(const struct import_list *list, bool left_out)
             wf_date_format(row->endorsed, endorsed);
             wf_date_format(row->until, until);
             ctl_set_text(object, "person", row->id);
-            const char *note = import_number_note((struct import_list *)(uintptr_t)list, row);
+            const char *note = import_row_note((struct import_list *)(uintptr_t)list, row);
             if (note[0])
                 ctl_set_text(object, "note", note);
             ctl_set_text(object, "endorsement", wf_category_code(row->category));
@@ -259,29 +259,41 @@ static int keep_record(const struct job *job, struct wf_error *error)
     return result;
 }
 
+/* `book` is NULL if the policy cannot be read here. */
+static int judge_job(struct job *job, struct import_answers *answers,
+                     const struct wf_policy_book *book, struct wf_error *error)
+{
+    const struct wf_association *policy =
+        book ? wf_policy_association(book, job->association) : NULL;
+    if (book && !policy)
+        return wf_fail(error, WF_CONFIG, "%s",
+                       ctl_fill(TEXT_NO_ASSOCIATION, {"id", job->association}));
+    if (ctl_business_time(job->ctl, &job->now, error) ||
+        import_key_read(job->ctl, &job->key, error) ||
+        wf_table_read_file(job->file, &job->table, error))
+        return -1;
+    answers->today =
+        policy ? wf_policy_local_date(book, policy, job->now) : wf_time_to_utc_date(job->now);
+    name_import(job);
+    return import_list_read(job->table, answers, &job->list, error) ||
+                   import_people_find(job->ctl, &job->key, job->association, answers, &job->list,
+                                      error) ||
+                   import_foresee(job->ctl, job->association, policy, answers->today, &job->list,
+                                  error)
+               ? -1
+               : 0;
+}
+
 static int read_job(struct job *job, struct import_answers *answers, struct wf_error *error)
 {
     struct wf_policy_files *files = NULL;
     struct wf_error ignored;
     int none = 0;
-    if (wf_policy_files_open(ctl_policy_folder(job->ctl, &none, NULL), &files, &ignored) == 0) {
-        bool is_known = wf_policy_association(wf_policy_files_book(files), job->association);
-        wf_policy_files_close(&files);
-        if (!is_known)
-            return wf_fail(error, WF_CONFIG, "%s",
-                           ctl_fill(TEXT_NO_ASSOCIATION, {"id", job->association}));
-    }
-    if (ctl_business_time(job->ctl, &job->now, error) ||
-        import_key_read(job->ctl, &job->key, error) ||
-        wf_table_read_file(job->file, &job->table, error))
-        return -1;
-    answers->today = wf_time_to_utc_date(job->now);
-    name_import(job);
-    return import_list_read(job->table, answers, &job->list, error) ||
-                   import_people_find(job->ctl, &job->key, job->association, answers, &job->list,
-                                      error)
-               ? -1
-               : 0;
+    if (wf_policy_files_open(ctl_policy_folder(job->ctl, &none, NULL), &files, &ignored))
+        return judge_job(job, answers, NULL, error);
+    int result = judge_job(job, answers, wf_policy_files_book(files), error);
+    wf_policy_files_close(&files);
+    return result;
 }
 
 /* One unclear row stops the whole import, unless --without-unclear is given. */

@@ -5,6 +5,7 @@
 #include "wf_arena.h"
 
 #include "endorse/v1/internal.pb-c.h"
+#include "endorse/v1/staff.pb-c.h"
 
 #include <poll.h>
 #include <stdio.h>
@@ -13,6 +14,7 @@
 #include <unistd.h>
 
 #include "import_row_texts.def"
+#include "import_texts.def"
 
 enum { QUIET_POLL_MS = 50, QUIET_MS_MAX = 60000 };
 
@@ -25,6 +27,7 @@ struct sending {
         enum import_part part;
     } * acts;
     size_t count, done;
+    struct import_list *list; /* once the records are claimed */
     /* of import_tell */
     const json_t *people;
     const char *undone_because;
@@ -46,6 +49,30 @@ static void address(struct ctl_act *act, const char *person, const char *run, si
 }
 
 /* ---- rows ---- */
+
+int import_foresee(struct ctl *ctl, const char *association, const struct wf_association *policy,
+                   wf_date today, struct import_list *list, struct wf_error *error)
+{
+    Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;
+    question.association = (char *)(uintptr_t)association;
+    question.json = (char *)(uintptr_t) "{}";
+    for (guint i = 0; i < list->rows->len; i++) {
+        struct import_row *row = &g_array_index(list->rows, struct import_row, i);
+        struct ctl_answer answer = {0};
+        g_autofree char *standing = g_strdup_printf("%s~%s", association, row->id);
+        g_autofree char *to = g_strconcat("renewal/standing/", standing, NULL);
+        if (!import_has_part(row, IMPORT_PART_FACT))
+            continue;
+        if (row->is_there && wf_id_is_valid(standing) &&
+            ctl_ask(ctl, WF_MESSAGE_RENEWAL_READ, to, wf_partition(standing), NULL, &question.base,
+                    &answer, error))
+            return -1;
+        json_auto_t *held =
+            json_loadb((const char *)answer.payload.data, answer.payload.length, 0, NULL);
+        (void)import_judge_endorsement(row, json_object_get(held, "endorsements"), policy, today);
+    }
+    return 0;
+}
 
 static void make_row(void *context, size_t index, struct ctl_act *act)
 {
@@ -75,6 +102,8 @@ static void take_answer(void *context, size_t index, const struct ctl_answer *an
         return;
     row->is_left_out = true;
     row->why = answer->text[0] ? g_intern_string(answer->text) : g_intern_string(answer->reason);
+    if (sending->list && !row->is_there)
+        import_say_left_behind(sending->list, row, TEXT_ERASE_BY_COMMAND);
 }
 
 static void make_claim(void *context, size_t index, struct ctl_act *act)
@@ -112,6 +141,7 @@ int import_send(struct ctl *ctl, const char *association, const char *import_id,
         return -1;
     }
     sending.run = ctl_random_key();
+    sending.list = list;
     for (guint i = 0; i < list->rows->len; i++) {
         struct import_row *row = &g_array_index(list->rows, struct import_row, i);
         for (int part = 0; part < IMPORT_PARTS; part++) {
@@ -188,6 +218,8 @@ int import_check(struct ctl *ctl, const char *association, wf_time since, wf_dat
             row->why = TEXT_OUT_KNOWN;
         else if (refused[0])
             row->why = g_intern_string(refused);
+        if (refused[0] && !row->is_there)
+            import_say_left_behind(list, row, TEXT_ERASE_BY_COMMAND);
     }
     return 0;
 }

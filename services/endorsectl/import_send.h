@@ -13,6 +13,10 @@ int import_people_find(struct ctl *ctl, const struct import_key *key, const char
                        const struct import_answers *answers, struct import_list *list,
                        struct wf_error *error) WF_MUST_CHECK;
 
+/* Leaves out the rows that renewal would refuse, before anyone is added for them.  `policy` may be NULL. */
+int import_foresee(struct ctl *ctl, const char *association, const struct wf_association *policy,
+                   wf_date today, struct import_list *list, struct wf_error *error) WF_MUST_CHECK;
+
 /* Sends every row that is neither left out nor in question.  A refused row is marked as left out, with the
  * reason. */
 int import_send(struct ctl *ctl, const char *association, const char *import_id,

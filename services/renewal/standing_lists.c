@@ -211,7 +211,7 @@ static json_t *view_ids(void *context, const json_t *asked, struct wf_error *err
     return wf_view_ids(asked, (const char *const *)people->pdata, people->len);
 }
 
-/* ---- "rows" {ids} and "figures" {year} ---- */
+/* ---- "rows" {ids}, "fees", and "figures" {year} ---- */
 
 static json_t *view_rows(void *context, const json_t *asked, struct wf_error *error)
 {
@@ -224,6 +224,44 @@ static json_t *view_rows(void *context, const json_t *asked, struct wf_error *er
             (void)json_object_set_new(rows, *id, standing_row_json(&roster->at, roster->now));
     }
     return rows;
+}
+
+/* "fees" {rows: [{person, id, amount, on}]}: {rows}, with {isTaken, text} for each renewal fee, as renewal
+ * would answer it.  A dry run cannot tell, since it ends at the person's record. */
+static json_t *view_fees(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct roster *roster = context;
+    const json_t *rows = json_object_get(asked, "rows");
+    g_autofree struct standing *after = g_new(struct standing, 1);
+    g_autofree struct standing_effects *effects = g_new0(struct standing_effects, 1);
+    json_t *answers = json_array();
+    const char *paid_by = NULL;
+    (void)error;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        const char *person = wf_view_text(row, "person");
+        struct wf_verdict verdict = wf_applied();
+        struct standing_event fee = {.kind = STANDING_ON_FEE,
+                                     .fee_kind = STANDING_FEE_RENEWAL,
+                                     .amount_minor = wf_view_number(row, "amount"),
+                                     .on = (wf_date)wf_view_number(row, "on")};
+        (void)g_strlcpy(fee.reference, wf_view_text(row, "id"), sizeof fee.reference);
+        (void)g_strlcpy(fee.currency, wf_view_text(asked, "currency"), sizeof fee.currency);
+        if (roster_open(roster, person)) {
+            /* A person's fees are neighbors, and each is judged after those before it. */
+            if (g_strcmp0(paid_by, person) != 0)
+                *after = *roster->at.standing;
+            verdict = standing_step(roster->at.policy, after, &fee, roster->now, after, effects);
+            if (verdict.step == WF_APPLIED && effects->told == STANDING_BECAUSE_PAID_ALREADY)
+                verdict.reason = STANDING_BECAUSE_PAID_ALREADY;
+            paid_by = person;
+        }
+        (void)json_array_append_new(
+            answers,
+            json_pack("{s:b s:s}", "isTaken", verdict.step == WF_APPLIED, "text",
+                      verdict.reason ? standing_machine.reasons[verdict.reason].text : ""));
+    }
+    return json_pack("{s:o}", "rows", answers);
 }
 
 static void count_milestone(void *figures, const char *person,
@@ -249,11 +287,9 @@ int standing_lists_answer(void *service, struct wf_worker *worker, const Protobu
                           const char *id, const void *state, struct wf_buffer *reply,
                           struct wf_error *error)
 {
-    static const struct wf_view views[] = {{"summary", view_summary},
-                                           {"ids", view_ids},
-                                           {"rows", view_rows},
-                                           {"figures", view_figures},
-                                           {0}};
+    static const struct wf_view views[] = {{"summary", view_summary}, {"ids", view_ids},
+                                           {"rows", view_rows},       {"fees", view_fees},
+                                           {"figures", view_figures}, {0}};
     const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
     struct roster roster;
     (void)id, (void)state;

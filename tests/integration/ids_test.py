@@ -1,12 +1,13 @@
 #!/usr/bin/python3
 """Two associations that number their people alike never get each other's: ID prefixes, and the numbers of imported
-lists.  Intake SPEC 5.1 and 3.9."""
+lists.  An import finds the association's own people, and its trial says what it will do.  Intake SPEC 5.1 and 3.9."""
+import json
 import os
 import subprocess
 import uuid
 
 from portals import HttpPortal, ZmqPortal, cloud_event, day, fetch
-from renewal_office import as_csv
+from renewal_office import as_csv, sees
 from system import System, wait_until
 from workspace import Workspace
 
@@ -166,6 +167,117 @@ def a_number_is_its_associations(system, mass, plain):
     wait_until("the portal's name for an imported person", lambda: "Max Milo Moss" in names(system, MASS))
 
 
+def in_terminal(system, association, content, *words):
+    path = os.path.join(system.state, "list.csv")
+    with open(path, "wb") as file:
+        file.write(content)
+    return json.loads(ctl(system, "--json", "import", "endorsed", path, "--association", association, *words)[1])
+
+
+def trial_of(member, content, kind="endorsed"):
+    return member.get(f"/staff/{MASS}/import").submit("Start the trial run", kind=kind, file=("list.csv", content))
+
+
+def on_paper(member, name, **fields):
+    return member.get(f"/staff/{MASS}/paper").submit("Open the file", **{"name": name, "email": email_of(name), "category": "FA-IMH"} | fields)
+
+
+def records_of(member, words):
+    """The IDs that a search finds."""
+    links = (link.attributes["href"] for link in member.send(f"/staff/{MASS}/people", {"find": words}).all("a"))
+    return sorted({link.rpartition("/")[2] for link in links if "/people/" in link})
+
+
+def answered(trial, value):
+    return trial.submit("Import what", **{trial.all("select")[0].attributes["name"]: value})
+
+
+def a_rater_is_one_of_the_people(system, mass, plain, cora):
+    people = {f"ma-r{n}": f"{name} Helper" for n, name in enumerate(("Ada", "Bruno", "Cleo", "Dmitri", "Edith", "Farid", "Greta", "Hugo"))}
+    for person, name in people.items():
+        mass.enters(person, name)
+    assert mass.tell("application.rater.named", "application/ma-7", raterId="ma-r0", **RATER) == "applied"
+    for person in "ma-r0", "ma-r6":  # they have a case of their own elsewhere
+        in_terminal(system, VIRGINIA, list_of(("", people[person])), "--person", f"2={person}")
+    plain.enters("v-r1", "Ivy Foreign")
+    system.wait_quiet()
+    trial = sees(trial_of(cora, list_of(("ma-r0", "Ada Helper"), ("", "Bruno Helper"), ("", "Ivy Foreign"))), "3 rows ready")
+    sees(trial.submit("Import"), "3 rows imported")
+    trial = trial_of(cora, list_of(("", "Cleo Helper")).replace(b"Cleo Helper", b"Cleo Married"))
+    sees(answered(sees(trial, "this email address, but not this name"), "ma-r2"), "1 row imported")
+    sees(trial_of(cora, as_csv(["Name", "Member through"], ["Dmitri Helper", day(-400)]), "memberships").submit("Import"), "1 row imported")
+    sees(on_paper(cora, "Edith Helper"), "Entered an application")
+    told = in_terminal(system, MASS, list_of(("ma-r5", "Farid Helper"), ("ma-r6", "Greta Helper")))
+    assert [row["person"] for row in told["people"]] == ["ma-r5", "ma-r6"] and told["imported"], told
+    told = in_terminal(system, MASS, list_of(("", "Hugo Helper")).replace(b"Hugo Helper", b"Hugo Married"))
+    assert [row["answer"] for row in told["questions"]] == ["--person 2=ma-r7 (or 2=new)"], told
+    assert records_of(cora, "Helper") == sorted(people) and not records_of(cora, "Married")
+    assert "v-r1" not in records_of(cora, "Ivy Foreign")
+    system.doors.ctl("portals", "add", "both", "--associations", f"{MASS},{VIRGINIA}")
+    Portal(system, "both").enters("b-1", "Jo Shared")
+    sees(trial_of(cora, list_of(("b-1", "Jo Shared"))).submit("Import"), "1 row imported")
+    system.wait_quiet()
+    assert records_of(cora, "Jo Shared") == ["b-1"]
+
+
+def the_terminal_says_whose_a_namesake_is(system, mass, plain):
+    for n in range(4):
+        plain.enters(f"v-twin{n}", "Tess Twin")
+    listed = list_of(("", "Tess Twin"))
+    question, = in_terminal(system, MASS, listed)["questions"]
+    assert f"on record for {VIRGINIA}, as v-twin" in question["text"] and question["answer"] == "--person 2=new", question
+    assert VIRGINIA in in_terminal(system, MASS, listed, "--dry-run", "--person", "2=v-twin0")["people"][0]["note"]
+    mass.tell("person.name.changed", "person/ma-twin", displayName="Tess Twin")
+    assert "=ma-twin " in in_terminal(system, MASS, listed)["questions"][0]["answer"]
+
+
+def a_refusal_leaves_no_one_behind(system, cora):
+    hers = list_of(("", "Nora Nobody")).replace(email_of("Nora Nobody").encode(), cora.email.encode())
+    sees(trial_of(cora, hers), "nothing to import", "your own application")
+    sees(on_paper(cora, "Nora Nobody", email=cora.email), "your own application", status=422)
+    sees(on_paper(cora, "Nora Nobody", registeredOn=day(-400)), status=422)
+    sees(cora.post(f"/staff/{MASS}/applications/ma-7/do/rater", name="Nora Nobody", email=cora.email, role="RATER_TEACHER"),
+         "your own email address", status=422)
+    over = list_of(("", "Nora Nobody")).replace(day(-400).encode(), b"2021-12-31")
+    for words in ["--dry-run"], []:
+        assert in_terminal(system, MASS, over, "--passed", "import", *words)["leftOut"][0]["why"].startswith("over")
+    trial = sees(trial_of(cora, list_of(("", cora.name))), "This row has your name")
+    sees(answered(trial, "yes"), "Nothing new was imported", "your own case")
+    form = sees(on_paper(cora, cora.name, email=""), "The applicant has your name", status=422)
+    assert not records_of(cora, "Nobody") + records_of(cora, cora.name) + records_of(cora, cora.email)
+    for _ in range(2):
+        sees(form.submit("Open the file", namesake="yes"), cora.name)
+    trial = trial_of(cora, list_of(("", cora.name)))
+    trial = trial.submit("Try again", **{trial.all("select")[0].attributes["name"]: "new"})
+    sees(answered(trial, "no"), "1 row imported")
+    assert len(records_of(cora, cora.name)) == 2
+    assert cora.get(f"/staff/{MASS}/record").text.count("is someone else of the same name") == 2
+
+
+def the_trial_says_what_the_import_does(system, mass, cora):
+    mass.enters("ma-cora", "Her Own")
+    mass.enters("ma-gone", "Gus Gone")
+    imported(system, MASS, ("ma-cora", "Her Own"))
+    system.doors.ctl("staff", "tie", cora.email, "--person", "ma-cora", "--reason", "It is hers")
+    hours = ["Name", "Kind", "Hours", "Date", "Supervisor"]
+    for kind, rows in {"memberships": (["Name", "Member through"], ["Her Own", day(-400)]),
+                       "payments": (["Name", "Amount", "Date"], ["Her Own", "25", day(2)]),
+                       "hours": (hours, ["Her Own", "Training", "2", day(2), ""])}.items():
+        sees(trial_of(cora, as_csv(*rows), kind), "nothing to import", "your own application")
+    sees(trial_of(cora, list_of(("ma-cora", "Her Own")).replace(b"IFA", b"IFS")), "nothing to import", "your own application")
+    rows = [["Max Milo Moss", "Reflective supervision", count, day(2), "Meg Marsh"] for count in ("1", "2", "30")]
+    trial = sees(trial_of(cora, as_csv(hours, *rows), "hours"), "1 row ready", "row 2 has hours with this supervisor", "2 rows left out")
+    sees(trial.submit("Import"), "1 row imported")
+    listed = list_of(("ma-gone", "Gus Gone"))
+    system.doors.ctl("import", "release", in_terminal(system, MASS, listed)["import"])
+    system.wait_quiet()
+    told = in_terminal(system, MASS, listed.replace(b"2020-06-15", b"2019-06-15"), "--dry-run")
+    assert "with other days" in told["leftOut"][0]["why"], told
+    assert mass.tell("person.erasure.requested", "person/ma-gone", requestedOn=day(0)) == "applied"
+    assert "was erased" in in_terminal(system, MASS, listed, "--dry-run")["leftOut"][0]["why"]
+    sees(trial_of(cora, listed), "nothing to import", "was erased")
+
+
 def the_right_to_enroll_readers_can_go(system, mass):
     enrollment = event("exam.reader.enrolled", "person/ma-1001", windowDays=30, active=True)
     system.doors.ctl("portals", "set", "mass", "--readers", "no")
@@ -181,6 +293,11 @@ def main():
         someone_only_named_is_still_reserved(system, mass, plain)
         a_prefix_comes_later_and_goes(system, mass, late)
         a_number_is_its_associations(system, mass, plain)
+        cora = Workspace(system).add("coordinator", MASS, name="Cora Office")
+        a_rater_is_one_of_the_people(system, mass, plain, cora)
+        the_terminal_says_whose_a_namesake_is(system, mass, plain)
+        a_refusal_leaves_no_one_behind(system, cora)
+        the_trial_says_what_the_import_does(system, mass, cora)
         the_right_to_enroll_readers_can_go(system, mass)
     print("ids_test: ok")
 

@@ -31,9 +31,13 @@ def readdress(house, person, email):
     house.office.tell(cloud_event("new-address", "person.address.changed", f"person/{person}", email=email))
 
 
-def imported(member, house, *people):
+def tried(member, house, *people):
     rows = [[name, email, "IFA", "2019-05-20", f"{house.office.today().year + 1}-12-31"] for name, email in people]
-    return member.get(f"{BASE}/import").submit("Start the trial run", kind="endorsed", file=("list.csv", as_csv(HEADINGS, *rows))).submit("Import")
+    return member.get(f"{BASE}/import").submit("Start the trial run", kind="endorsed", file=("list.csv", as_csv(HEADINGS, *rows)))
+
+
+def imported(member, house, *people):
+    return tried(member, house, *people).submit("Import")
 
 
 def a_sole_coordinator_hands_over(house, case, others):
@@ -86,7 +90,7 @@ def her_raters_are_not_hers_to_change(house, cora, case, others):
     friend = case.raters[1]
     house.office.tell(cloud_event("friend", "membership.verified", f"person/{friend.id}", association=MASS,
                                   untilOn=f"{house.office.today().year + 1}-12-31"))
-    sees(imported(cora, house, (friend.name, friend.email)), "Nothing new was imported", "named on your own application")
+    sees(tried(cora, house, (friend.name, friend.email)), "nothing to import", "named on your own application")
 
 
 def only_a_colleague_unties(cora, robin, case, person):

@@ -159,7 +159,7 @@ def check_lists_of_facts(office):
              "hours": [["Name", "Title", "Kind", "Hours", "Date"], *([CASEY, title, "Training", "2", day] for title in "ABB")]}
     for kind, rows in lists.items():
         sees(office.trial(*rows, kind=kind).submit("Import 2 rows"), "2 rows imported")
-        sees(office.trial(*rows, kind=kind).submit("Import"), "Nothing new was imported")
+        sees(office.trial(*rows, kind=kind), "nothing to import", "already on record")
     office.system.wait_quiet()
     page = sees(office.person(CASEY), "4 of 15 hours")
     sees(stranger(office).get(office.link(BLAKE)), "Your endorsement is up to date")

@@ -140,11 +140,37 @@ static json_t *view_conflict(void *context, const json_t *asked, struct wf_error
     return json_pack("{s:b s:s*}", "isInvolved", is_involved, "namesake", namesake);
 }
 
+/* "entering" {rows: [{id, name, email}]}: the gate knows a record as the member's own only once it has their address, or
+ * has their name and is on the association's list.  The answer says it beforehand, as {ID: {reason, text}}. */
+static json_t *view_entering(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct own *own = &((const struct asking *)context)->own;
+    const json_t *rows = json_object_get(asked, "rows");
+    json_t *found = json_object();
+    (void)error;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        const char *id = wf_view_text(row, "id"), *email = wf_view_text(row, "email");
+        enum account_tie_kind said = account_tie_of(&own->member->state, id);
+        bool has_address = email[0] && g_ascii_strcasecmp(email, own->member->card.email) == 0;
+        if (has_address && said != ACCOUNT_UNTIED)
+            json_member(found, id,
+                        json_pack("{s:s s:s}", "reason", STAFF_OWN_CASE, "text", TEXT_OWN_CASE));
+        else if (said == ACCOUNT_UNSAID && own_has_name(own->member, wf_view_text(row, "name")) &&
+                 own_person(own, id) == OWN_OTHER)
+            json_member(found, id, json_pack("{s:s}", "reason", STAFF_OWN_NAME));
+    }
+    return found;
+}
+
 int own_answer(struct intake *intake, const ProtobufCMessage *payload, const char *account,
                struct wf_buffer *reply, struct wf_error *error)
 {
-    static const struct wf_view views[] = {
-        {"records", view_records}, {"addressed", view_addressed}, {"conflict", view_conflict}, {0}};
+    static const struct wf_view views[] = {{"records", view_records},
+                                           {"addressed", view_addressed},
+                                           {"conflict", view_conflict},
+                                           {"entering", view_entering},
+                                           {0}};
     const Endorse__V1__StaffQuestion *question = (const void *)payload;
     struct asking asking = {.question = question,
                             .is_owner = strcmp(question->account, account) == 0,

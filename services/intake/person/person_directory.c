@@ -134,6 +134,11 @@ bool person_entry_is_at(const struct person_entry *entry, const char *associatio
     return has_word(entry->associations, association);
 }
 
+bool person_entry_is_known_at(const struct person_entry *entry, const char *association)
+{
+    return person_entry_is_at(entry, association) || person_entry_is_open_to(entry, association);
+}
+
 /* ---- who has or had an address ---- */
 
 static void free_address(void *address)

@@ -50,6 +50,8 @@ const struct person_entry *const *person_directory_sorted(const struct intake *i
 bool person_entry_is_at(const struct person_entry *entry, const char *association);
 /* True if the association may see the email and home address: of its own people, and of all whom its portal entered. */
 bool person_entry_is_open_to(const struct person_entry *entry, const char *association);
+/* True for those on its list, and for the raters, supervisors, and advisors whom its portal entered. */
+bool person_entry_is_known_at(const struct person_entry *entry, const char *association);
 bool person_entry_is_erased_at(const struct person_entry *entry, const char *association);
 bool person_entry_awaits_erasure(const struct person_entry *entry, const char *association);
 /* These stand in the place of an email address that an association may not see, and may not even write to. */

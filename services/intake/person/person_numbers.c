@@ -1,5 +1,7 @@
 #include "person_numbers.h"
 
+#include "person_belonging_core.h"
+#include "person_check.h"
 #include "person_codec.h"
 #include "person_directory.h"
 #include "portal_admit.h"
@@ -20,7 +22,7 @@ struct listed {
 
 static bool is_own(const struct listed *row, const char *id)
 {
-    return person_entry_is_at(person_directory_get(row->intake, id), row->association);
+    return person_entry_is_known_at(person_directory_get(row->intake, id), row->association);
 }
 
 static bool has_address(const struct listed *row, const char *id)
@@ -36,7 +38,7 @@ static bool may_be(const struct listed *row, const char *id)
            wf_name_compare(name, row->name) != WF_NAME_OTHER;
 }
 
-/* ---- a record that is not on the association's lists ---- */
+/* ---- a record that the association does not know ---- */
 
 static bool is_named_only_here(const struct listed *row, const struct person_state *state)
 {
@@ -132,6 +134,47 @@ int person_number_of(struct intake *intake, const char *association, const json_
     return 0;
 }
 
+/* ---- the terminal's questions ---- */
+
+static json_t *whose_json(const struct intake *intake, const char *association, const char *id,
+                          const struct person_state *state)
+{
+    const struct person_entry *entry = person_directory_get(intake, id);
+    bool is_joined = entry->joined[0];
+    entry = is_joined ? person_directory_get(intake, entry->joined) : entry;
+    struct person_associations theirs;
+    g_autoptr(GString) names = g_string_new(NULL);
+    bool is_erased = state->state == PERSON_ERASED || person_is_erased_at(state, association);
+    person_associations(state, &theirs);
+    if (theirs.count == 0)
+        person_served_by(intake, state->keeper, &theirs);
+    for (int32_t i = 0; i < theirs.count; i++) {
+        if (strcmp(theirs.ids[i], association) != 0)
+            g_string_append_printf(names, "%s%s", names->len ? ", " : "", theirs.ids[i]);
+    }
+    return json_pack("{s:b s:b s:b s:b s:s}", "isListed", person_entry_is_at(entry, association),
+                     "isOwn", person_entry_is_known_at(entry, association), "isJoined", is_joined,
+                     "isErased", is_erased, "others", names->str);
+}
+
+static json_t *whose_are(struct intake *intake, const char *association, const json_t *ids,
+                         struct wf_error *error)
+{
+    g_autofree struct person_state *state = g_new(struct person_state, 1);
+    json_auto_t *whose = json_object();
+    if (person_check_refresh(intake, error))
+        return NULL;
+    for (size_t i = 0; i < json_array_size(ids); i++) {
+        const char *id = json_string_value(json_array_get(ids, i));
+        if (!id || !wf_id_is_valid(id))
+            continue;
+        if (person_check_read(intake, id, state, error))
+            return NULL;
+        (void)json_object_set_new(whose, id, whose_json(intake, association, id, state));
+    }
+    return json_incref(whose);
+}
+
 int person_numbers_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                           const char *id, const void *state, struct wf_buffer *reply,
                           struct wf_error *error)
@@ -149,5 +192,8 @@ int person_numbers_answer(void *service, struct wf_worker *worker, const Protobu
             return -1;
         (void)json_array_append_new(ids, json_string(number.is_of_number ? number.id : ""));
     }
-    return wf_view_reply(json_pack("{s:O}", "ids", ids), reply, error);
+    json_t *whose =
+        whose_are(service, question->association, json_object_get(asked, "people"), error);
+    return whose ? wf_view_reply(json_pack("{s:O s:o}", "ids", ids, "whose", whose), reply, error)
+                 : -1;
 }

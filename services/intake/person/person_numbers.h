@@ -16,7 +16,8 @@ struct person_number {
 /* `row` is {id, name, email}.  The directory must be fresh (person_directory.h). */
 int person_number_of(struct intake *intake, const char *association, const json_t *row,
                      struct person_number *number, struct wf_error *error) WF_MUST_CHECK;
-/* Answers endorsectl's {rows} with {ids}, in which "" stands for a row whose number gives no ID. */
+/* Answers endorsectl's {rows} with {ids}, in which "" stands for a row whose number gives no ID, and its
+ * {people} with {whose: {ID: {isListed, isOwn, isJoined, isErased, others}}}. */
 int person_numbers_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                           const char *id, const void *state, struct wf_buffer *reply,
                           struct wf_error *error);

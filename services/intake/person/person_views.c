@@ -23,22 +23,11 @@ struct viewing {
     struct person_state *state; /* room to read one record */
 };
 
-static const struct person_entry *own_entry(const struct viewing *viewing, const char *id)
-{
-    const struct person_entry *entry = person_directory_get(viewing->intake, id);
-    return person_entry_is_at(entry, viewing->association) ? entry : NULL;
-}
-
 /* Raters and others whom the association's portal entered are on none of its lists, but have a page. */
-static bool has_page(const struct person_entry *entry, const char *association)
-{
-    return person_entry_is_at(entry, association) || person_entry_is_open_to(entry, association);
-}
-
 static const struct person_entry *page_entry(const struct viewing *viewing, const char *id)
 {
     const struct person_entry *entry = person_directory_get(viewing->intake, id);
-    return has_page(entry, viewing->association) ? entry : NULL;
+    return person_entry_is_known_at(entry, viewing->association) ? entry : NULL;
 }
 
 /* By last name. */
@@ -102,7 +91,7 @@ static void take_found(void *context, void *entry, enum wf_name_match match)
     struct search *search = context;
     if (match == search->wanted &&
         (!search->is_secret || person_entry_is_open_to(entry, search->association)) &&
-        (!search->association || has_page(entry, search->association)))
+        (!search->association || person_entry_is_known_at(entry, search->association)))
         g_ptr_array_add(search->entries, entry);
 }
 
@@ -234,7 +223,8 @@ static json_t *view_erasures(void *context, const json_t *asked, struct wf_error
             continue;
         if (load_state(viewing, all[i]->id, error))
             return NULL;
-        const char *name = has_page(all[i], viewing->association) ? all[i]->name : "";
+        const char *name =
+            person_entry_is_known_at(all[i], viewing->association) ? all[i]->name : "";
         (void)json_array_append_new(
             rows, with_erasure(viewing, json_pack("{s:s s:s}", "id", all[i]->id, "name", name)));
     }
@@ -318,14 +308,15 @@ static json_t *view_provider(void *viewing, const json_t *asked, struct wf_error
 }
 
 static void add_matches(const struct viewing *viewing, json_t *matches, const GPtrArray *entries,
-                        const char *name, const char *email)
+                        const json_t *row, bool is_listed)
 {
+    const char *name = wf_view_text(row, "name"), *email = wf_view_text(row, "email");
     for (guint i = 0; i < entries->len && json_object_size(matches) < MATCHES_MAX; i++) {
         const struct person_entry *entry = entries->pdata[i];
         bool has_name = name[0] && wf_name_compare(name, entry->name) == WF_NAME_MATCHES &&
                         wf_name_compare(entry->name, name) != WF_NAME_OTHER;
         bool has_email = email[0] && g_ascii_strcasecmp(email_of(viewing, entry), email) == 0;
-        if ((has_name || has_email) && person_entry_is_at(entry, viewing->association))
+        if ((has_name || has_email) && person_entry_is_at(entry, viewing->association) == is_listed)
             (void)json_object_set_new(matches, entry->id,
                                       json_pack("{s:s s:s s:b s:b}", "name", entry->name, "email",
                                                 email_of(viewing, entry), "hasName", has_name,
@@ -333,16 +324,24 @@ static void add_matches(const struct viewing *viewing, json_t *matches, const GP
     }
 }
 
-static json_t *match_json(const struct viewing *viewing, const json_t *row, const char *id)
+/* Someone who has two records, one with a case and one as a rater, is found by the first. */
+static json_t *match_json(const struct viewing *viewing, const json_t *row,
+                          const struct person_number *number)
 {
     const char *name = wf_view_text(row, "name"), *email = wf_view_text(row, "email");
     g_autoptr(GPtrArray) addressed = find(viewing, viewing->association, email, WF_NAME_MATCHES);
     g_autoptr(GPtrArray) named = find(viewing, viewing->association, name, WF_NAME_MATCHES);
-    const struct person_entry *there = own_entry(viewing, id);
+    const struct person_entry *numbered = person_directory_get(viewing->intake, number->id);
+    const char *id = number->is_of_number && numbered->joined[0] ? numbered->joined : number->id;
+    const struct person_entry *there = page_entry(viewing, id);
+    /* A portal of several associations has not said for which of them it entered this person. */
+    bool is_portals = number->is_of_number && numbered->name[0];
     json_t *matches = json_object();
-    add_matches(viewing, matches, addressed, name, email);
-    add_matches(viewing, matches, named, name, email);
-    return json_pack("{s:s s:b s:b s:o}", "id", id, "isThere", there != NULL, "isIncomplete",
+    for (int round = 0; round < 2; round++) {
+        add_matches(viewing, matches, addressed, row, round == 0);
+        add_matches(viewing, matches, named, row, round == 0);
+    }
+    return json_pack("{s:s s:b s:b s:o}", "id", id, "isThere", there || is_portals, "isIncomplete",
                      there && (!there->name[0] || !there->email[0]), "matches", matches);
 }
 
@@ -357,7 +356,7 @@ static json_t *view_match(void *context, const json_t *asked, struct wf_error *e
         struct person_number number;
         if (person_number_of(viewing->intake, viewing->association, row, &number, error))
             return NULL;
-        (void)json_array_append_new(answers, match_json(viewing, row, number.id));
+        (void)json_array_append_new(answers, match_json(viewing, row, &number));
     }
     return json_pack("{s:O}", "rows", answers);
 }

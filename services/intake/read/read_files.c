@@ -404,16 +404,19 @@ static json_t *list_files(const struct read_asked *asked, struct wf_error *error
 struct recognizing {
     const struct read_asked *asked;
     const char *person;
-    int count;
+    int count, closeness;
 };
 
-static bool is_known_here(const struct read_asked *asked, const struct person_entry *entry)
+/* 0: a stranger.  A record with a case goes before one that the portal entered only as a rater. */
+static int closeness_of(const struct read_asked *asked, const struct person_entry *entry)
 {
     const json_t *involved = json_object_get(asked->arguments, "involved");
     bool is_known = person_entry_is_at(entry, asked->association->id);
     for (size_t i = 0; i < json_array_size(involved); i++)
         is_known |= g_strcmp0(json_string_value(json_array_get(involved, i)), entry->id) == 0;
-    return is_known && !person_entry_is_erased_at(entry, asked->association->id);
+    if (person_entry_is_erased_at(entry, asked->association->id))
+        return 0;
+    return is_known ? 2 : person_entry_is_known_at(entry, asked->association->id);
 }
 
 static void take_candidate(void *context, void *owner, enum wf_name_match match)
@@ -427,21 +430,23 @@ static void take_candidate(void *context, void *owner, enum wf_name_match match)
                        : json_is_true(json_object_get(arguments, "by_name")) &&
                              g_ascii_strcasecmp(read_text_in(arguments, "find"), entry->name) == 0;
     (void)match;
-    if (is_same && is_known_here(recognizing->asked, entry)) {
+    int closeness = is_same ? closeness_of(recognizing->asked, entry) : 0;
+    if (closeness > 0 && closeness >= recognizing->closeness) {
         recognizing->person = entry->id;
-        recognizing->count++;
+        recognizing->count = closeness > recognizing->closeness ? 1 : recognizing->count + 1;
+        recognizing->closeness = closeness;
     }
 }
 
 /* {person} if exactly one of the association's people has that ID, or that name and address. */
 static json_t *recognize(const struct read_asked *asked, struct wf_error *error)
 {
-    struct recognizing recognizing = {asked, read_text_in(asked->arguments, "person"), 0};
+    struct recognizing recognizing = {asked, read_text_in(asked->arguments, "person"), 0, 0};
     if (person_directory_refresh(asked->intake, error) < 0)
         return NULL;
     if (recognizing.person[0])
         recognizing.count =
-            is_known_here(asked, person_directory_get(asked->intake, recognizing.person));
+            closeness_of(asked, person_directory_get(asked->intake, recognizing.person)) > 0;
     else
         person_directory_search(asked->intake, read_text_in(asked->arguments, "find"),
                                 take_candidate, &recognizing);

@@ -1,6 +1,8 @@
 /* Draws and reads the small forms of files_forms.def. */
 #include "files.h"
 
+#include "people/people.h"
+
 #include <glib.h>
 
 #include "files_texts.def"
@@ -15,9 +17,10 @@ enum {
 
 struct filling {
     struct staff_page *page;
-    json_t *facts;  /* the file, and the rater or entry that the form is about */
-    json_t *data;   /* of the act being read */
-    json_t *person; /* {id, name, email} of someone to add first, or NULL */
+    json_t *facts;        /* the file, and the rater or entry that the form is about */
+    json_t *data;         /* of the act being read */
+    json_t *person;       /* {id, name, email} of someone to add first, or NULL */
+    const char *namesake; /* an applicant who only has the asker's name, or NULL */
 };
 struct row;
 typedef void read_f(struct filling *filling, const struct row *row);
@@ -265,7 +268,7 @@ static void draw(const struct filling *filling, const struct row *form)
 /* ---- acting ---- */
 
 /* The address goes first: it is the likelier to be refused. */
-static bool add_person(struct staff_page *page, const json_t *person)
+static bool add_person(struct staff_page *page, const json_t *person, bool *is_begun)
 {
     const char *to = staff_format(page, "intake/person/%s", staff_text_in(person, "id"));
     const char *email = staff_text_in(person, "email");
@@ -276,6 +279,7 @@ static bool add_person(struct staff_page *page, const json_t *person)
                                               .field = "email"})
              ->is_ok)
         return false;
+    *is_begun = email[0];
     return staff_act(page, &(struct staff_call){.message = WF_MESSAGE_PERSON_NAME_CHANGED,
                                                 .to = to,
                                                 .data = json_pack("{s:s}", "displayName",
@@ -284,16 +288,19 @@ static bool add_person(struct staff_page *page, const json_t *person)
         ->is_ok;
 }
 
-static bool send_act(const struct filling *filling, const struct row *act, json_t *data)
+static bool send_act(const struct filling *filling, const struct row *act, json_t *data,
+                     bool is_dry)
 {
     struct staff_page *page = filling->page;
     const char *to = act->source ? staff_format(page, "intake/person/%s",
                                                 staff_text_in(filling->facts, act->source))
                                  : files_address(page, staff_text_in(filling->facts, "id"));
-    const struct staff_answer *answer = staff_act(
-        page,
-        &(struct staff_call){
-            .message = act->message, .to = to, .data = json_incref(data), .is_optional = true});
+    const struct staff_answer *answer =
+        staff_act(page, &(struct staff_call){.message = act->message,
+                                             .to = to,
+                                             .data = json_incref(data),
+                                             .is_dry = is_dry,
+                                             .is_optional = true});
     const struct row *field = act + 1;
     if (answer->is_ok || !answer->has_come)
         return answer->is_ok;
@@ -308,12 +315,66 @@ static bool send_act(const struct filling *filling, const struct row *act, json_
     return false;
 }
 
+/* The gate would refuse the asker's own address or name only after it has made a record.  A rater or a supervisor may have
+ * their name, since that is no case of theirs. */
+static bool is_someone_else(struct filling *filling, const char *applicant)
+{
+    struct staff_page *page = filling->page;
+    const char *id = filling->person ? staff_text_in(filling->person, "id") : applicant;
+    const char *name =
+        filling->person ? staff_text_in(filling->person, "name") : staff_name(page, id);
+    const json_t *all =
+        people_askers(page, json_pack("[{s:s s:s s:s}]", "id", id, "name", applicant[0] ? name : "",
+                                      "email", staff_text_in(filling->person, "email")));
+    const json_t *found = json_object_get(all, id);
+    if (strcmp(staff_text_in(found, "reason"), STAFF_OWN_CASE) == 0) {
+        staff_problem(page, "email",
+                      applicant[0] ? staff_text_in(found, "text") : TEXT_YOUR_ADDRESS);
+    } else if (found) {
+        model_flag(filling->facts, "asks_namesake", true);
+        filling->namesake = id;
+        if (!staff_field(page, "namesake")[0])
+            staff_problem(page, "namesake", TEXT_YOUR_NAME);
+    }
+    return all && !staff_has_problems(page) && !staff_is_waiting(page);
+}
+
+/* No one is added for an act that would be refused. */
+static bool may_begin(struct filling *filling, const struct row *act, json_t *data)
+{
+    const char *applicant =
+        act->message == WF_MESSAGE_APPLICATION_REGISTERED ? staff_text_in(data, "personId") : "";
+    if ((filling->person || applicant[0]) && !is_someone_else(filling, applicant))
+        return false;
+    return !filling->person || send_act(filling, act, data, true);
+}
+
+static bool send_all(const struct filling *filling, const struct row *form, const json_t *acts)
+{
+    struct staff_page *page = filling->page;
+    size_t sent = 0;
+    bool is_added = false;
+    bool is_ok = (!filling->namesake || people_deny(page, filling->namesake, 0)) &&
+                 (!filling->person || add_person(page, filling->person, &is_added));
+    is_added |= is_ok && filling->person;
+    for (const struct row *row = form + 1; is_ok && is_inside(row); row++) {
+        if (row->kind != ROW_ACT)
+            continue;
+        is_ok = send_act(filling, row, json_array_get(acts, sent++), false);
+        is_added &= !is_ok;
+    }
+    if (is_added && staff_has_problems(page))
+        staff_problem(
+            page, NULL,
+            staff_say(page, TEXT_PERSON_STAYS, {"id", staff_text_in(filling->person, "id")}));
+    return is_ok;
+}
+
 /* Reads all fields, then sends the acts one after the other. */
 static bool carry_out(struct filling *filling, const struct row *form)
 {
     struct staff_page *page = filling->page;
     json_t *acts = staff_keep(page, json_array());
-    size_t sent = 0;
     for (const struct row *row = form + 1; is_inside(row); row++) {
         if (row->kind == ROW_FIELD) {
             row->read(filling, row);
@@ -322,21 +383,18 @@ static bool carry_out(struct filling *filling, const struct row *form)
             files_append(acts, filling->data);
         }
     }
-    if (staff_has_problems(page) || staff_is_waiting(page))
+    if (staff_has_problems(page) || staff_is_waiting(page) ||
+        !may_begin(filling, form + 1, json_array_get(acts, 0)))
         return false;
-    staff_deed(page, &(struct staff_deed){
-                         .what = form->did,
-                         .about = staff_format(page, "application/%s",
-                                               staff_text_in(filling->facts, "id")),
-                         .reason = json_string_value(json_object_get(filling->data, "why")),
-                         .undoes = form->undoes});
-    if (filling->person && !add_person(page, filling->person))
-        return false;
-    for (const struct row *row = form + 1; is_inside(row); row++) {
-        if (row->kind == ROW_ACT && !send_act(filling, row, json_array_get(acts, sent++)))
-            return false;
-    }
-    return true;
+    staff_deed(
+        page,
+        &(struct staff_deed){
+            .what = form->did,
+            .about = staff_format(page, "application/%s", staff_text_in(filling->facts, "id")),
+            .reason = filling->namesake ? people_denial(page, filling->namesake)
+                                        : json_string_value(json_object_get(filling->data, "why")),
+            .undoes = form->undoes});
+    return send_all(filling, form, acts);
 }
 
 /* ---- the pages ---- */

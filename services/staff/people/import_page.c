@@ -4,6 +4,7 @@
 #include "wf_category_names.h"
 
 #include "import_page_texts.def"
+#include "import_row_texts.def"
 #include "people_texts.def"
 
 static const struct kind {
@@ -161,7 +162,7 @@ static void show_trial(struct staff_page *page, struct trial *trial, json_t *mod
             unclear++;
             continue;
         }
-        const char *note = row->is_known ? "" : import_number_note(&trial->list, row);
+        const char *note = row->is_known && !row->note ? "" : import_row_note(&trial->list, row);
         without_email += !row->is_left_out && !row->is_known && !row->email[0];
         (void)json_array_append_new(
             row->is_left_out ? out : ready,
@@ -201,7 +202,7 @@ static const char *first_question(const struct trial *trial, const struct import
     return question->text;
 }
 
-/* The form names the rows that an owner refused, since a trial would find them ready. */
+/* The form names the rows that an owner refused, since a trial may find them ready. */
 static void download_leftovers(struct staff_page *page, const struct trial *trial)
 {
     const char *refused = staff_format(page, " %s ", staff_field(page, "refused"));
@@ -222,61 +223,74 @@ static void download_leftovers(struct staff_page *page, const struct trial *tria
 
 /* ---- importing ---- */
 
-/* A part waits for the one before, so that no one is listed without a name.  Returns the last answer. */
-static const struct staff_answer *send_row(struct staff_page *page, const struct import_row *row,
-                                           const struct import_terms *terms)
+/* A part waits for the one before, so that no one is listed without a name.  Returns the last answer; *is_begun says
+ * that a part before it went through. */
+static const struct staff_answer *send_row(struct staff_page *page, const struct trial *trial,
+                                           const struct import_row *row, bool *is_begun)
 {
     const struct staff_answer *answer = NULL;
     for (enum import_part part = 0; part < IMPORT_PARTS && (!answer || answer->is_ok); part++) {
-        struct import_act act;
         if (!import_has_part(row, part))
             continue;
-        import_act_fill(&act, row, part, terms);
-        answer = people_act(page, row->id,
-                            (struct staff_call){.message = act.message,
-                                                .payload = &act.payload.base,
-                                                .number = row->number,
-                                                .is_optional = true});
+        *is_begun = answer != NULL;
+        answer = trial_send(page, trial, row, part, false);
     }
     return answer;
 }
 
-static void note_results(struct staff_page *page, struct trial *trial,
-                         const struct import_terms *terms)
+static void note_results(struct staff_page *page, struct trial *trial)
 {
     size_t imported = 0;
     for (size_t i = 0; i < trial->list.rows->len; i++) {
         struct import_row *row = trial_row(trial, i);
-        const struct staff_answer *answer = send_row(page, row, terms);
-        if (answer && (!answer->is_ok || strcmp(answer->reason, "paid-already") == 0))
+        bool is_begun = false;
+        const struct staff_answer *answer = send_row(page, trial, row, &is_begun);
+        if (answer && !answer->is_ok)
             import_leave_out(row, g_string_chunk_insert_const(trial->list.texts, answer->text));
+        else if (answer && strcmp(answer->reason, "paid-already") == 0)
+            row->note = g_string_chunk_insert_const(trial->list.texts, answer->text);
         else if (answer && answer->is_unchanged)
             import_leave_out(row, TEXT_OUT_HERE);
+        if (answer && !answer->is_ok && is_begun && !row->is_there)
+            import_say_left_behind(&trial->list, row, TEXT_ERASE_ON_PAGE);
         imported += import_has_part(row, IMPORT_PART_FACT);
     }
     staff_deed_result(page, staff_say(page, TEXT_ROWS_IN, {"count", wf_number(imported)},
                                       {"rows", rows_counted(page, trial->list.rows->len)}));
 }
 
-/* The same file is the same import, also when its last rows are answered later. */
+/* The asker's answers about namesakes go first, since the gate needs them. */
+static bool begin_import(struct staff_page *page, const struct trial *trial)
+{
+    const char *id = NULL, *ids = NULL;
+    const json_t *unused = NULL;
+    bool is_said = true;
+    unsigned number = 0;
+    json_object_foreach(trial->denied, id, unused)
+    {
+        ids = ids ? staff_format(page, "%s, %s", ids, id) : id;
+    }
+    staff_deed(page, &(struct staff_deed){.what = kinds[trial->answers.kind].deed,
+                                          .reason = ids ? people_denial(page, ids) : NULL});
+    json_object_foreach(trial->denied, id, unused)
+    {
+        is_said &= people_deny(page, id, number++);
+    }
+    return is_said;
+}
+
 static void import_rows(struct staff_page *page, struct trial *trial)
 {
-    struct wf_bytes file = staff_upload(page, "file").bytes;
-    g_autofree char *digest =
-        g_compute_checksum_for_data(G_CHECKSUM_SHA256, file.data, file.length);
-    struct import_terms terms = {trial->answers.kind, page->association,
-                                 staff_format(page, "%s-%.8s", page->association, digest),
-                                 wf_policy_edition(page->policy, page->today)->currency};
-    staff_deed(page, &(struct staff_deed){.what = kinds[terms.kind].deed});
-    for (size_t i = 0; i < trial->list.rows->len; i++)
-        (void)send_row(page, trial_row(trial, i), &terms);
+    bool may_send = begin_import(page, trial), is_begun = false;
+    for (size_t i = 0; may_send && i < trial->list.rows->len; i++)
+        (void)send_row(page, trial, trial_row(trial, i), &is_begun);
     if (staff_is_waiting(page))
         return;
     json_t *model = form_model(page, trial);
     model_flag(model, "is_imported", !staff_has_problems(page));
-    model_text(model, "import", terms.import_id);
+    model_text(model, "import", trial->import_id);
     if (!staff_has_problems(page))
-        note_results(page, trial, &terms);
+        note_results(page, trial);
     show_trial(page, trial, model);
 }
 

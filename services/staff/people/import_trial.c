@@ -85,6 +85,7 @@ static void free_trial(void *thing)
     (void)g_string_free(trial->left_out, TRUE);
     json_decref(trial->given);
     json_decref(trial->matches);
+    json_decref(trial->denied);
     g_free(trial);
 }
 
@@ -101,6 +102,38 @@ static int read_file(struct wf_bytes file, struct trial *trial)
     return wf_fail(&trial->error, WF_INVALID, "%s", rows > 1 ? TEXT_TOO_MANY_ROWS : TEXT_NO_ROWS);
 }
 
+/* The same file is the same import, also when its last rows are answered later. */
+static void name_import(struct staff_page *page, struct trial *trial)
+{
+    struct wf_bytes file = staff_upload(page, "file").bytes;
+    g_autofree char *digest =
+        g_compute_checksum_for_data(G_CHECKSUM_SHA256, file.data, file.length);
+    (void)g_snprintf(trial->import_id, sizeof trial->import_id, "%s-%.8s", page->association,
+                     digest);
+}
+
+static void fill_act(struct staff_page *page, const struct trial *trial,
+                     const struct import_row *row, enum import_part part, struct import_act *act)
+{
+    import_act_fill(act, row, part,
+                    &(struct import_terms){trial->answers.kind, page->association, trial->import_id,
+                                           wf_policy_edition(page->policy, page->today)->currency});
+}
+
+const struct staff_answer *trial_send(struct staff_page *page, const struct trial *trial,
+                                      const struct import_row *row, enum import_part part,
+                                      bool is_dry)
+{
+    struct import_act act;
+    fill_act(page, trial, row, part, &act);
+    return people_act(page, row->id,
+                      (struct staff_call){.message = act.message,
+                                          .payload = &act.payload.base,
+                                          .number = row->number,
+                                          .is_dry = is_dry,
+                                          .is_optional = true});
+}
+
 struct trial *trial_read(struct staff_page *page, enum import_kind kind)
 {
     if (staff_stashed(page))
@@ -114,8 +147,10 @@ struct trial *trial_read(struct staff_page *page, enum import_kind kind)
     trial->left_out = g_string_new(NULL);
     trial->given = json_object();
     trial->matches = json_object();
+    trial->denied = json_object();
     staff_stash(page, trial, free_trial);
     read_answers(page, trial);
+    name_import(page, trial);
     (void)read_file(staff_upload(page, "file").bytes, trial);
     return trial;
 }
@@ -209,26 +244,145 @@ static void find_person(struct staff_page *page, struct trial *trial, struct imp
         find_supervisor(page, trial, row);
 }
 
-/* ---- what renewal would say ---- */
-
-static void judge_endorsement(struct staff_page *page, struct import_row *row, const json_t *held)
+static bool find_people(struct staff_page *page, struct trial *trial)
 {
-    for (size_t i = 0; i < json_array_size(held); i++) {
-        const json_t *one = json_array_get(held, i);
-        if (people_int(one, "category") != row->category ||
-            people_int(one, "ageLine") != row->age_line)
-            continue;
-        bool is_fixed = !people_is(one, "isReplaceable");
-        wf_date until = people_int(one, "heldUntil");
-        if (people_int(one, "endorsedOn") == row->endorsed &&
-            (until == row->until || (is_fixed && until > row->until)))
-            import_leave_out(row, TEXT_OUT_HERE);
-        else if (is_fixed)
-            import_leave_out(row, TEXT_OUT_KNOWN);
+    const json_t *found = ask_matches(page, trial);
+    for (size_t i = 0; i < json_array_size(found); i++) {
+        if (!trial_row(trial, i)->is_left_out)
+            find_person(page, trial, trial_row(trial, i), json_array_get(found, i));
     }
-    if (row->until < page->today &&
-        wf_policy_grace_end(wf_policy_edition(page->policy, row->until), row->until) < page->today)
-        import_leave_out(row, TEXT_OUT_OVER);
+    return found != NULL;
+}
+
+/* ---- what the import would do.  Each step changes rows only once all its answers have come. ---- */
+
+static GPtrArray *ready_rows(const struct trial *trial)
+{
+    GPtrArray *ready = g_ptr_array_new();
+    for (size_t i = 0; i < trial->list.rows->len; i++) {
+        if (import_has_part(trial_row(trial, i), IMPORT_PART_FACT))
+            g_ptr_array_add(ready, trial_row(trial, i));
+    }
+    return ready;
+}
+
+static const char *kept(const struct trial *trial, const char *text)
+{
+    return g_string_chunk_insert_const(trial->list.texts, text);
+}
+
+static void judge_asker(struct staff_page *page, struct trial *trial, struct import_row *row,
+                        const json_t *found)
+{
+    const char *answer = staff_text_in(trial->given, staff_format(page, "mine %u", row->number));
+    if (strcmp(staff_text_in(found, "reason"), STAFF_OWN_CASE) == 0)
+        import_leave_out(row, kept(trial, staff_text_in(found, "text")));
+    else if (strcmp(answer, "yes") == 0)
+        import_leave_out(row, TEXT_OUT_YOURS);
+    else if (strcmp(answer, "no") == 0)
+        model_flag(trial->denied, row->id, true);
+    else
+        import_list_ask(&trial->list, row, "own-name", "", TEXT_YOUR_NAME);
+}
+
+/* The gate would refuse the asker's own row only after a part of it has made a record. */
+static bool judge_askers(struct staff_page *page, struct trial *trial)
+{
+    g_autoptr(GPtrArray) ready = ready_rows(trial);
+    json_t *all = staff_keep(page, json_object());
+    bool have_come = true;
+    for (guint from = 0; from < ready->len; from += MATCHED_AT_ONCE) {
+        json_t *rows = json_array();
+        for (guint i = from; i < from + MATCHED_AT_ONCE && i < ready->len; i++) {
+            const struct import_row *row = ready->pdata[i];
+            (void)json_array_append_new(
+                rows, json_pack("{s:s s:s s:s}", "id", row->id, "name", row->name, "email",
+                                row->is_known ? "" : if_clean(row->email, PEOPLE_TYPED_MAX)));
+        }
+        have_come &= json_object_update(all, people_askers(page, rows)) == 0;
+    }
+    for (guint i = 0; have_come && i < ready->len; i++) {
+        struct import_row *row = ready->pdata[i];
+        if (json_object_get(all, row->id))
+            judge_asker(page, trial, row, json_object_get(all, row->id));
+    }
+    return have_come;
+}
+
+/* Returns the first refusal of a part, or else the answer to the last. */
+static const struct staff_answer *try_row(struct staff_page *page, const struct trial *trial,
+                                          const struct import_row *row)
+{
+    const struct staff_answer *first = NULL;
+    /* An ID of our own making has no record yet, so nothing refuses its name and address. */
+    bool is_fresh = !row->is_there && strcmp(row->id, row->given_id) != 0;
+    for (enum import_part part = is_fresh ? IMPORT_PART_FACT : 0; part < IMPORT_PARTS; part++) {
+        if (!import_has_part(row, part))
+            continue;
+        const struct staff_answer *answer = trial_send(page, trial, row, part, true);
+        first = !first || first->is_ok ? answer : first;
+    }
+    return first;
+}
+
+static bool judge_dry_runs(struct staff_page *page, struct trial *trial)
+{
+    g_autoptr(GPtrArray) ready = ready_rows(trial);
+    g_autoptr(GPtrArray) answers = g_ptr_array_new();
+    for (guint i = 0; i < ready->len; i++)
+        g_ptr_array_add(answers, (void *)try_row(page, trial, ready->pdata[i]));
+    if (staff_is_waiting(page))
+        return false;
+    for (guint i = 0; i < ready->len; i++) {
+        const struct staff_answer *answer = answers->pdata[i];
+        if (!answer->is_ok || answer->is_unchanged)
+            import_leave_out(ready->pdata[i],
+                             answer->is_ok ? TEXT_OUT_HERE : kept(trial, answer->text));
+    }
+    import_judge_overlaps(&trial->list);
+    return true;
+}
+
+static int by_person(const void *left, const void *right)
+{
+    const struct import_row *one = *(void *const *)left, *other = *(void *const *)right;
+    return strcmp(one->id, other->id); /* GLib's sort is stable */
+}
+
+static bool judge_fees(struct staff_page *page, struct trial *trial)
+{
+    if (trial->answers.kind != IMPORT_PAYMENTS)
+        return true;
+    g_autoptr(GPtrArray) ready = ready_rows(trial);
+    json_t *all = staff_keep(page, json_array());
+    g_ptr_array_sort(ready, by_person);
+    for (guint from = 0; from < ready->len; from += MATCHED_AT_ONCE) {
+        json_t *rows = json_array();
+        for (guint i = from; i < from + MATCHED_AT_ONCE && i < ready->len; i++) {
+            const struct import_row *row = ready->pdata[i];
+            struct import_act act;
+            fill_act(page, trial, row, IMPORT_PART_FACT, &act);
+            (void)json_array_append_new(rows, json_pack("{s:s s:s s:i s:i}", "person", row->id,
+                                                        "id", act.id, "amount", row->hundredths,
+                                                        "on", row->on));
+        }
+        const json_t *found =
+            people_view(page, WF_MESSAGE_RENEWALS_READ, "fees",
+                        json_pack("{s:o s:s}", "rows", rows, "currency",
+                                  wf_policy_edition(page->policy, page->today)->currency));
+        (void)json_array_extend(all, json_object_get(found, "rows"));
+    }
+    if (json_array_size(all) != ready->len)
+        return false;
+    for (guint i = 0; i < ready->len; i++) {
+        struct import_row *row = ready->pdata[i];
+        const char *text = kept(trial, staff_text_in(json_array_get(all, i), "text"));
+        if (people_is(json_array_get(all, i), "isTaken"))
+            row->note = text;
+        else
+            import_leave_out(row, text[0] ? text : TEXT_OUT_HERE);
+    }
+    return true;
 }
 
 static bool judge_standings(struct staff_page *page, struct trial *trial)
@@ -249,8 +403,10 @@ static bool judge_standings(struct staff_page *page, struct trial *trial)
         struct import_row *row = trial_row(trial, i);
         if (!import_has_part(row, IMPORT_PART_FACT))
             continue;
-        if (trial->answers.kind == IMPORT_ENDORSEMENTS)
-            judge_endorsement(page, row, json_object_get(held, row->id));
+        if (trial->answers.kind == IMPORT_ENDORSEMENTS &&
+            import_judge_endorsement(row, json_object_get(held, row->id), page->policy,
+                                     page->today))
+            import_leave_out(row, TEXT_OUT_HERE);
         else if (trial->answers.kind == IMPORT_PAYMENTS &&
                  json_array_size(json_object_get(held, row->id)) == 0)
             import_leave_out(row, TEXT_OUT_NOT_ENDORSED);
@@ -260,13 +416,9 @@ static bool judge_standings(struct staff_page *page, struct trial *trial)
 
 bool trial_judge(struct staff_page *page, struct trial *trial)
 {
-    const json_t *found = trial->is_matched ? NULL : ask_matches(page, trial);
-    for (size_t i = 0; i < json_array_size(found); i++) {
-        if (!trial_row(trial, i)->is_left_out)
-            find_person(page, trial, trial_row(trial, i), json_array_get(found, i));
-    }
-    trial->is_matched |= found != NULL;
-    if (trial->is_matched && !trial->is_judged)
-        trial->is_judged = judge_standings(page, trial);
-    return trial->is_judged;
+    static bool (*const steps[])(struct staff_page *, struct trial *) = {
+        find_people, judge_standings, judge_askers, judge_dry_runs, judge_fees};
+    while (trial->stage < G_N_ELEMENTS(steps) && steps[trial->stage](page, trial))
+        trial->stage++;
+    return trial->stage == G_N_ELEMENTS(steps);
 }

@@ -11,19 +11,25 @@ struct trial {
     struct wf_error error;   /* why not */
     struct import_list list; /* without rows if a column is missing */
     struct import_answers answers;
+    char import_id[WF_ID_MAX + 1];
     int32_t places[IMPORT_COLUMN_COUNT];
     GPtrArray *readings, *cells, *people, *sharings;
     GString *left_out;
     json_t *given; /* the answers, by what they are about: "dates", "cell 57 email", "person 18" */
     json_t *matches; /* by row number: who has that row's name or address */
-    bool is_matched, is_judged;
+    json_t *denied;  /* by person: those with the asker's name who are said to be someone else */
+    unsigned stage;  /* how many steps of trial_judge() are done */
 };
 
 /* ---- import_trial.c ---- */
 /* The page owns it. */
 struct trial *trial_read(struct staff_page *page, enum import_kind kind);
-/* Finds each row's person, and leaves out what renewal would refuse.  False until the owners have answered. */
+/* Finds each row's person, and leaves out what the import would refuse.  False until the owners have answered. */
 bool trial_judge(struct staff_page *page, struct trial *trial);
+/* Sends a part of a row, or has it judged only. */
+const struct staff_answer *trial_send(struct staff_page *page, const struct trial *trial,
+                                      const struct import_row *row, enum import_part part,
+                                      bool is_dry);
 struct import_row *trial_row(const struct trial *trial, size_t index);
 /* The name of the field that answers a question. */
 const char *trial_field(struct staff_page *page, const char *about);

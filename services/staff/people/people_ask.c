@@ -1,5 +1,7 @@
 #include "people.h"
 
+#include "endorse/v1/staff.pb-c.h"
+
 #include "people_texts.def"
 
 enum { ROWS_AT_ONCE = 50, TRIES = 5, CATCH_UP_MS = 40 };
@@ -220,4 +222,27 @@ const struct staff_answer *people_act(struct staff_page *page, const char *perso
     if (call.data && protobuf_c_message_descriptor_get_field_by_name(event, "association"))
         model_text(call.data, "association", page->association);
     return staff_act(page, &call);
+}
+
+json_t *people_askers(struct staff_page *page, json_t *rows)
+{
+    return staff_own_view(page, page->account, "entering", json_pack("{s:o}", "rows", rows));
+}
+
+bool people_deny(struct staff_page *page, const char *person, unsigned number)
+{
+    Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
+    act.kind = ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_UNTIE;
+    act.person = (char *)person;
+    return staff_act(page, &(struct staff_call){.message = WF_MESSAGE_ACCOUNT_ACT,
+                                                .to = staff_format(page, "intake/account/%s",
+                                                                   page->account),
+                                                .payload = &act.base,
+                                                .number = number})
+        ->is_ok;
+}
+
+const char *people_denial(struct staff_page *page, const char *people)
+{
+    return staff_say(page, TEXT_NAMESAKE_DENIED, {"number", people});
 }
