@@ -81,16 +81,23 @@ def a_sanction_overtakes_an_approval(house, robin):
     house.system.wait_quiet()
     assert house.read(case)["state"] != "endorsed" and not is_listed(house, case)
     assert not told(house, case, "endorsed") and not house.letters(case.email, "Congratulations")
+    assert "for the licensing board to lift" in house.read(case)["text"], house.read(case)
     house.office.tell(lift(house, case))
+    assert "no longer on hold. It is complete" in house.letter(case.email, "can go on")
+    sees(sees(robin.get(case.url), "Its approval goes out at").submit("Undo"), "Undone.", "undid the approval")
+    sees(robin.get(TODAY), "Remy Instance waits for your decision")
+    assert not is_listed(house, case) and not house.letters(case.email, "Congratulations")
+    approve(robin, case)
+    house.pass_time()
     house.letter(case.email, "Congratulations")
     wait_until("the name on the registry", lambda: is_listed(house, case))
     assert len(wait_until("the outcome", lambda: told(house, case, "endorsed"))) == 1
     return case
 
 
-def register_return(house, case, raters_recommend):
-    office, subject = house.office, "application/return-1"
-    case.id, case.url = "return-1", f"/staff/{MASS}/applications/return-1"
+def register_return(house, case, raters_recommend, name="return-1"):
+    office, subject = house.office, f"application/{name}"
+    case.id, case.url = name, f"/staff/{MASS}/applications/{name}"
     office.tell(
         office.event("application.registered", subject, association=MASS, personId=case.person, category=case.category,
                      ageLine=case.age_line, returning=True, registeredOn=office.day()),
@@ -127,6 +134,24 @@ def a_return_needs_the_lift_the_statement_and_a_decision(house, robin, case):
     wait_until("the name off the registry", lambda: not is_listed(house, case), 15)
     sees(robin.get(case.url), "Record a decision")
     assert house.system.doors.ctl("decision", "explain", "application/return-1")["agrees"]
+    assert "your endorsement is inactive again" in house.letter(case.email, "disregard")
+
+
+def a_second_return_hides_no_rating(house, robin, case):
+    office = house.office
+    office.tell(office.event("application.withdrawn", "application/return-1"))
+    register_return(house, case, (True, True, True), "return-2")
+    office.tell(about(house, case, "renewal.no-sanction.attested", attestedOn=office.day()))
+    office.tell(office.event("application.submitted", "application/return-2", submittedOn=office.day()))
+    assert house.read(case)["state"] == "submitted" and not is_listed(house, case), house.read(case)
+    assert "return-1" not in str(house.read(case))
+    sees(robin.get(TODAY), "Remy Instance waits for your decision", "other application has a rating against them")
+    for page in ("", "/decision"):
+        sees(robin.get(case.url + page).follow("in their other application, return-1"), "Does not recommend")
+    sees(robin.get(case.url + "/decision").submit("Continue", decision="approve", reason="All is well."), status=422)
+    approve(robin, case, read="yes")
+    house.pass_time()
+    wait_until("the name on the registry", lambda: is_listed(house, case))
 
 
 def the_coordinator_confirms_a_provider(house):
@@ -177,6 +202,7 @@ def main():
         endorsed = a_sanction_overtakes_an_approval(house, robin)
         a_sanction_comes_before_the_first_fee(house, robin)
         a_return_needs_the_lift_the_statement_and_a_decision(house, robin, endorsed)
+        a_second_return_hides_no_rating(house, robin, endorsed)
         the_coordinator_confirms_a_provider(house)
         a_transfer_escapes_no_sanction(house)
         assert not house.system.doors.ctl("dead", "list")

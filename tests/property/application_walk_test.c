@@ -144,6 +144,8 @@ static void assert_grants(const struct application_script *script,
                      has_outcome(&script->effects, INTAKE_OUTCOME_EMERGING);
     ck_assert_msg(!grants || requirements_bar(after) == SANCTION_NONE,
                   "a grant under a sanction\n%s", trace);
+    ck_assert_msg(!grants || before->told_bar == SANCTION_NONE, "a grant without a hold\n%s",
+                  trace);
     ck_assert_msg(!announces || (before->grant.is_awaited && !after->grant.is_awaited),
                   "an endorsement that the standing has not confirmed\n%s", trace);
 }
@@ -197,7 +199,8 @@ static void assert_step(const struct application_script *script,
                        after->state != APPLICATION_EMERGING &&
                        after->state != APPLICATION_EXAM_ELIGIBLE) ||
                       (after->exam.step == EXAM_SCORING && after->exam.paper[0]) ||
-                      (after->exam.step == EXAM_OVER && requirements_bar(after) != SANCTION_NONE),
+                      (after->exam.step == EXAM_OVER &&
+                       (requirements_bar(after) != SANCTION_NONE || after->pending.kind)),
                   "no deadline where one is promised\n%s", trace);
     if (before->state == APPLICATION_NONE || before->state == APPLICATION_HELD)
         return;

@@ -377,6 +377,8 @@ START_TEST(only_a_return_needs_the_statement_on_sanctions)
     again("register; former statement");
     assert_result(REQUIREMENT_STATEMENT, 1, 0, false);
     again("register FS; former statement");
+    assert_result(REQUIREMENT_STATEMENT, 1, 0, false);
+    again("register FS; sanction statement");
     ck_assert(!is_asked(REQUIREMENT_STATEMENT));
 }
 END_TEST
@@ -388,10 +390,10 @@ START_TEST(no_grant_is_dated_within_a_sanction)
     wf_date lifted = 0;
     ck_assert(wf_date_parse("2026-05-11", &lifted));
     again(approved);
-    application_script_play(&script, "sanction none 2 2026-05-11");
+    application_script_play(&script, "sanction none 2 2026-05-11; released");
     ck_assert_int_eq(script.state.decided_on, lifted);
     again(approved); /* the report was a mistake, so nothing was lifted */
-    application_script_play(&script, "sanction none 2");
+    application_script_play(&script, "sanction none 2; released");
     ck_assert_int_eq(script.state.decided_on, script.state.submitted_on);
 }
 END_TEST

@@ -530,6 +530,26 @@ START_TEST(spec_3_8_a_record_under_a_sanction_goes_on)
 }
 END_TEST
 
+START_TEST(spec_3_3_a_rating_against_them_outlasts_its_application_and_a_join)
+{
+    struct person_event link = event_of(PERSON_EVENT_LINKED, "");
+    struct person_event said = event_of(PERSON_EVENT_SAID, "");
+    link.is.linked.link = (struct person_link){"a1", "One", LINKED_APPLICANT};
+    step(&link);
+    link.is.linked.ended = link.is.linked.is_opposed = true;
+    step(&link);
+    ck_assert(state->link_count == 0 && state->opposed_count == 1);
+    said.is.said = *state;
+    said.is.said.state = PERSON_JOINED;
+    strcpy(said.is.said.joined, "p1");
+    link.is.linked.is_opposed = false; /* its ratings were deleted */
+    step(&link);
+    ck_assert_int_eq(state->opposed_count, 0);
+    step(&said);
+    ck_assert_str_eq(state->opposed[0].application, "a1");
+}
+END_TEST
+
 START_TEST(spec_3_8_a_joined_record_reads_no_exams)
 {
     for (int i = 0; i < 4; i++) { /* bit 0: she reads, bit 1: the other record does */
@@ -617,6 +637,7 @@ int main(void)
     tcase_add_test(tests, spec_3_6_hours_of_before_are_asked_about_again);
     tcase_add_test(tests, spec_3_8_records_that_ended_in_each_other);
     tcase_add_test(tests, spec_3_8_a_record_under_a_sanction_goes_on);
+    tcase_add_test(tests, spec_3_3_a_rating_against_them_outlasts_its_application_and_a_join);
     tcase_add_test(tests, spec_3_8_a_joined_record_reads_no_exams);
     tcase_add_test(tests, spec_3_2_an_import_waits_for_the_portal_of_its_association);
     tcase_add_test(tests, spec_3_12_staff_change_only_their_own_people);

@@ -87,6 +87,7 @@ static const struct record_member head[] = {
     RECORD(80, BOOL, application_state, grant.was_emerging),
     RECORD(81, LONG, application_state, grant.emerging_ends),
     RECORD(82, INT, application_state, grant.decided_on),
+    RECORD(83, BOOL, application_state, is_stopped),
     RECORD(90, INT, application_state, ratings_removed_on),
     RECORD(91, INT, application_state, removed_on),
 };
@@ -158,6 +159,7 @@ static const struct record_member rater[] = {
     RECORD(20, BOOL, application_rater, discounted),
     RECORD(21, LONG, application_rater, named_at),
     RECORD(22, LONG, application_rater, ask_at),
+    RECORD(23, BOOL, application_rater, was_against),
 };
 #define REASONS(ROW, first, object, path)                                                          \
     ROW(first, TEXT, object, path[0]), ROW(first + 1, TEXT, object, path[1]),                      \
@@ -234,7 +236,11 @@ static struct record_table held_content(const void *item)
     return contents[((const struct application_held *)item)->kind];
 }
 
+static const struct record_member opposed[] = {RECORD(1, TEXT, application_person_named, id)};
+
 static const struct record_collection collections[] = {
+    RECORD_COLLECTION("opposed", application_state, opposed.count, opposed.files,
+                      APPLICATION_OPPOSED, opposed, NULL),
     RECORD_COLLECTION("entry", application_state, entry_count, entries, APPLICATION_ENTRIES,
                       listed_entry, NULL),
     RECORD_COLLECTION("transcript", application_state, transcript_count, transcripts,

@@ -564,6 +564,7 @@ static struct wf_verdict take_event(struct application_work *work)
     if (verdict.step == WF_APPLIED) {
         application_check_pending(work);
         application_mind_sanction(work);
+        application_tell_opposed(work);
     }
     verdict = application_follow_up(work, verdict);
     if (!is_tick || application_next_staff_timer(work->after) > work->now)

@@ -25,6 +25,7 @@ enum {
     APPLICATION_CODE = 64,       /* bytes of such a code, and of a version */
     APPLICATION_MISTAKEN = 24,   /* portals and associations that one person's record refuses */
     APPLICATION_EXCEPTIONS = 24,
+    APPLICATION_OPPOSED = 8,
     APPLICATION_SENTENCE = WF_SEALED_MAX(200), /* bytes in the reason for a correction */
     APPLICATION_WORDS = 2880,                  /* bytes of a coordinator's sealed words */
     APPLICATION_EFFECTS = 256                  /* worst case: a registration with 64 held events */
@@ -166,6 +167,7 @@ struct application_rater {
     int32_t not_enough_information;
     bool recommended;
     bool discounted;  /* by a coordinator: it stays readable and does not count */
+    bool was_against; /* when it was replaced */
     bool marked;      /* reviewers should read it before they decide */
     wf_time named_at; /* 0: not known */
     wf_time ask_at;   /* the first letter does not leave before; 0: at once */
@@ -201,7 +203,13 @@ struct application_ruling {
     char words[APPLICATION_WORDS + 1]; /* for the applicant's letter */
 };
 /* Stored: never change a number. */
-enum application_pending_kind { PENDING_NOTHING, PENDING_RULING, PENDING_REVIEW, PENDING_RECALL };
+enum application_pending_kind {
+    PENDING_NOTHING,
+    PENDING_RULING,
+    PENDING_REVIEW,
+    PENDING_RECALL,
+    PENDING_RESUMPTION /* what a sanction held up.  SPEC 2.22 */
+};
 struct application_pending {
     int32_t kind; /* enum application_pending_kind */
     wf_time until;
@@ -238,6 +246,11 @@ struct application_sanction { /* of the applicant, with this association.  SPEC 
     wf_date ended_on;         /* no grant is dated earlier; 0: none has ended */
     wf_time as_of;            /* when the standing said so; 0: it never did */
 };
+struct
+    application_opposed { /* the applicant's other applications here with a rating against them.  SPEC 2.14 */
+    int32_t count;
+    struct application_person_named files[APPLICATION_OPPOSED];
+};
 struct application_facts { /* from a person; the role says which members matter */
     int32_t role;
     bool erased;
@@ -249,6 +262,7 @@ struct application_facts { /* from a person; the role says which members matter 
     wf_date enrolled_until;      /* WF_NO_DATE: no end */
     char earlier[WF_ID_MAX + 1]; /* their earlier open application there, or empty */
     struct application_sanction sanction;
+    struct application_opposed opposed;
     int32_t span_count;
     struct application_span spans[APPLICATION_FACT_SPANS];
 };
@@ -447,7 +461,9 @@ struct application_state {
     struct application_sanction sanction;
     int32_t told_bar;  /* SANCTION_...: what applicant and portal were last told is in the way */
     bool owes_welcome; /* the letters that follow the registration have not left */
-    bool contested;    /* it needs a decision only because a rater is against it.  SPEC 2.14 */
+    bool contested;    /* it needs a decision although the rules ask for no review.  SPEC 2.14 */
+    bool is_stopped;   /* a coordinator undid its resumption, and decides this round.  SPEC 2.22 */
+    struct application_opposed opposed;
     struct application_grant grant;
     int32_t early_count;
     struct application_early early[APPLICATION_EARLY_STEPS];
@@ -482,7 +498,7 @@ enum application_effect_id {
     APPLICATION_PAPER,        /* the event's essays become a paper */
     APPLICATION_PAPER_APPEAL, /* index: kind */
     APPLICATION_PAPER_END,
-    APPLICATION_MAIL /* mail */
+    APPLICATION_MAIL /* mail; index: of the rater, or 1 if a correction revokes an endorsement */
 };
 enum application_mail_id {
 #define APPLICATION_MAILS(X)                                                                       \
@@ -574,6 +590,8 @@ wf_date application_removal_day(const struct wf_association *association, wf_dat
 bool application_rating_is_open(const struct application_rater *rater);
 /* They answered, did not recommend the applicant, and the coordinator has not set the rating aside. */
 bool application_rating_is_against(const struct application_rater *rater);
+/* It has such a rating and has not ended in an endorsement, so the applicant's other applications must know. */
+bool application_is_opposed(const struct application_state *state);
 /* The edition under which it was registered; NULL if that was before data format 4.  A rule that is only for new
  * applications looks here, so an edition that reaches an installation late surprises no one. */
 const struct wf_edition *application_first_edition(const struct wf_association *association,

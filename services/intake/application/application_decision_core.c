@@ -19,7 +19,7 @@ bool application_is_coordinators(const struct intake_policy *policy,
                    (state->state == APPLICATION_SUBMITTED && state->due == 0);
     return is_open && edition &&
            (edition->decided_by == WF_DECIDED_BY_COORDINATOR || state->contested ||
-            application_advice(edition, &tally) != DECIDES_NOTHING);
+            state->is_stopped || application_advice(edition, &tally) != DECIDES_NOTHING);
 }
 
 bool application_is_reviewers_turn(const struct intake_policy *policy,
@@ -185,6 +185,19 @@ struct wf_verdict application_rule_draft(struct application_work *work)
     return wf_applied();
 }
 
+/* The file then waits for the coordinator.  A passed exam leaves them nothing to decide. */
+static struct wf_verdict stop_resumption(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    if (!application_is_with_reviewers(after->state))
+        return application_refuse(APPLICATION_REASON_NOTHING_HELD);
+    forget_pending(after);
+    memset(&after->ruling, 0, sizeof after->ruling);
+    after->is_stopped = true;
+    application_conclude(work);
+    return wf_applied();
+}
+
 /* A reviewer undoes only their own review, and a coordinator only a coordinator's decision. */
 struct wf_verdict application_rule_undo(struct application_work *work)
 {
@@ -195,9 +208,12 @@ struct wf_verdict application_rule_undo(struct application_work *work)
     if (work->event->is.act.seen != 0 && work->event->is.act.seen != after->pending.until)
         return application_refuse(
             APPLICATION_REASON_MOVED_ON); /* the button was for an earlier one */
+    if (after->pending.kind == PENDING_RESUMPTION)
+        return stop_resumption(work);
     forget_pending(after);
     if (after->state == APPLICATION_UNDER_REVIEW)
-        application_resolve(work); /* a portal may have reported decisions meanwhile */
+        application_resolve(work);     /* a portal may have reported decisions meanwhile */
+    application_hold_resumption(work); /* or a sanction may have ended */
     return wf_applied();
 }
 
@@ -232,6 +248,8 @@ void application_release(struct application_work *work)
         after->overtaken_at = work->now;
     } else if (pending->kind == PENDING_RECALL) {
         recall(work);
+    } else if (pending->kind == PENDING_RESUMPTION) {
+        application_resume(work);
     } else if (pending->kind == PENDING_RULING) {
         memcpy(&after->ruling, &pending->ruling, sizeof after->ruling);
         application_resolve(work);
@@ -250,6 +268,9 @@ static bool still_fits(const struct application_work *work)
     const struct application_state *after = work->after;
     if (after->pending.kind == PENDING_RECALL)
         return after->state == work->before->state && may_recall(after) == APPLICATION_REASON_NONE;
+    if (after->pending.kind == PENDING_RESUMPTION)
+        return application_is_with_reviewers(after->state) ||
+               application_lacks_only_grant(work->policy, after);
     return application_is_with_reviewers(after->state) &&
            (after->pending.kind == PENDING_RULING ||
             application_find_reviewer(after, after->pending.reviewer) >= 0);

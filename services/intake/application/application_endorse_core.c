@@ -36,7 +36,7 @@ void application_endorse(struct application_work *work, wf_date on)
     const struct wf_edition *edition = application_edition(work, after->submitted_on);
     const struct wf_category_policy *category =
         edition ? application_category(work, edition) : NULL;
-    if (requirements_bar(after) != SANCTION_NONE)
+    if (application_is_held_up(work))
         return; /* application_resume comes back here */
     after->decided_on = on;
     if (after->partial && category) {
@@ -106,7 +106,7 @@ struct wf_verdict application_rule_grant_answered(struct application_work *work)
     if (answer->stopped_by.state == SANCTION_BEING_ASKED)
         return wf_applied(); /* the standing is erased, and the applicant's record says the rest */
     (void)application_take_sanction(work, &answer->stopped_by);
-    application_resume(work); /* the lift may have come first */
+    application_hold_resumption(work); /* the lift may have come first */
     return wf_applied();
 }
 

@@ -59,6 +59,11 @@ const struct wf_edition *application_review_edition(const struct wf_association 
                                                     wf_date submitted);
 /* What the reviewers say together: DECIDES_..., or OF_TWO_MINDS. */
 int32_t application_advice(const struct wf_edition *edition, const struct application_tally *tally);
+/* Reviews are only advice on this file, whoever decides the others.  SPEC 2.14, 2.22 */
+bool application_needs_coordinator(const struct application_state *state);
+/* It is approved, needs no decision, or has passed the exam, but has not gone on yet. */
+bool application_lacks_only_grant(const struct intake_policy *policy,
+                                  const struct application_state *state);
 /* The coordinator may decide now. */
 bool application_is_coordinators(const struct intake_policy *policy,
                                  const struct application_state *state);

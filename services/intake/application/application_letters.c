@@ -364,6 +364,11 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         break;
     case APPLICATION_MAIL_CORRECTED:
         put_day(draft, "corrected-on", effect->day);
+        if (effect->index)
+            put(draft, "revoked",
+                !state->registration.returning ? TEXT_REVOKED
+                : state->sanction.ended_on     ? TEXT_REVOKED_INACTIVE
+                                               : TEXT_REVOKED_LAPSED);
         break;
     case APPLICATION_MAIL_EXTENDED:
         put_day(draft, "until", effect->day);
@@ -373,7 +378,10 @@ static void put_arguments(struct draft *draft, const struct application_effect *
             state->told_bar == SANCTION_IN_FORCE ? TEXT_PAUSED_SANCTION : TEXT_PAUSED_STATEMENT);
         break;
     case APPLICATION_MAIL_RESUMED:
-        put_state(draft);
+        if (state->pending.kind == PENDING_RESUMPTION)
+            put(draft, "state", TEXT_IS_RESUMING);
+        else
+            put_state(draft);
         if (application_is_draft(state->state))
             put_missing(draft);
         break;

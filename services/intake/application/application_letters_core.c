@@ -6,7 +6,7 @@
 #include <string.h>
 
 static void push_mail(struct application_work *work, enum application_mail_id mail, wf_date day,
-                      int32_t rater)
+                      int32_t index)
 {
     const struct application_state *after = work->after;
     if (after->is_mistaken)
@@ -19,12 +19,15 @@ static void push_mail(struct application_work *work, enum application_mail_id ma
     struct application_effect *effect = application_push(work, APPLICATION_MAIL);
     effect->mail = mail;
     effect->day = day;
-    effect->index = rater;
+    effect->index = index;
 }
 
 void application_mail(struct application_work *work, enum application_mail_id mail, wf_date day)
 {
-    push_mail(work, mail, day, 0);
+    bool revokes = false;
+    for (int32_t i = 0; mail == APPLICATION_MAIL_CORRECTED && i < work->effects->count; i++)
+        revokes |= work->effects->list[i].kind == APPLICATION_UNGRANT;
+    push_mail(work, mail, day, revokes);
 }
 
 bool application_is_with_reviewers(enum application_state_id state)

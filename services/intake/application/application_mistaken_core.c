@@ -58,6 +58,7 @@ static void stop(struct application_work *work)
     after->member_until = WF_NO_DATE;
     memset(after->region, 0, sizeof after->region);
     memset(after->country, 0, sizeof after->country);
+    memset(&after->opposed, 0, sizeof after->opposed);
     application_close_ratings(work, CANCEL_CLOSED);
 }
 

@@ -159,7 +159,8 @@ static struct wf_verdict applicant_facts(struct application_work *work)
     bool same = after->member_known && after->member_until == facts->member_until &&
                 strcmp(after->region, facts->region) == 0 &&
                 strcmp(after->country, facts->country) == 0 &&
-                strcmp(after->earlier, facts->earlier) == 0;
+                strcmp(after->earlier, facts->earlier) == 0 &&
+                memcmp(&after->opposed, &facts->opposed, sizeof after->opposed) == 0;
     bool news = application_end_stop(work);
     news |= application_take_spans(work);
     news |= application_take_sanction(work, &facts->sanction);
@@ -172,6 +173,7 @@ static struct wf_verdict applicant_facts(struct application_work *work)
     memcpy(after->region, facts->region, sizeof after->region);
     memcpy(after->country, facts->country, sizeof after->country);
     memcpy(after->earlier, facts->earlier, sizeof after->earlier);
+    after->opposed = facts->opposed;
     application_welcome(work);
     return wf_applied();
 }

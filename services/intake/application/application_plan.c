@@ -125,6 +125,7 @@ static void link_person(struct planning *planning, const struct application_effe
     message.portal = (char *)planning->after->portal;
     message.role = (Endorse__V1__LinkRole)effect->role;
     message.ended = effect->ended;
+    message.is_opposed = effect->role == ROLE_APPLICANT && application_is_opposed(planning->after);
     wf_plan_send(planning->telling.plan, WF_MESSAGE_APPLICATION_LINKED,
                  linked_person(planning->after, effect), &message.base);
 }

@@ -7,12 +7,31 @@
 /* A portal's events come in any order, so it may yet say that its rater is someone else.  SPEC 2.20. */
 #define DESCRIBED_WITHIN (10 * WF_MINUTE)
 
-/* A rating that is too old or too thin to count is still its rater's word. */
+/* A rating that is too old or too thin to count is still its rater's word, also once they are replaced. */
 bool application_rating_is_against(const struct application_rater *rater)
 {
     bool is_answered = rater->state == RATING_IS_COMPLETED ||
                        rater->state == RATING_IS_NOT_COUNTABLE || rater->state == RATING_IS_EXPIRED;
-    return is_answered && !rater->recommended && !rater->discounted;
+    return (is_answered || rater->was_against) && !rater->recommended && !rater->discounted;
+}
+
+bool application_is_opposed(const struct application_state *state)
+{
+    bool is_against = false;
+    for (int32_t i = 0; i < state->rater_count; i++)
+        is_against |= application_rating_is_against(&state->raters[i]);
+    return is_against && state->state != APPLICATION_ENDORSED && !state->is_mistaken;
+}
+
+/* Every link of the applicant says it, so a step that has one needs no other. */
+void application_tell_opposed(struct application_work *work)
+{
+    bool is_told = application_is_opposed(work->before) == application_is_opposed(work->after);
+    for (int32_t i = 0; i < work->effects->count; i++)
+        is_told |= work->effects->list[i].kind == APPLICATION_LINK &&
+                   work->effects->list[i].role == ROLE_APPLICANT;
+    if (!is_told)
+        application_link(work, ROLE_APPLICANT, 0, application_state_is_final(work->after->state));
 }
 
 bool application_rating_is_open(const struct application_rater *rater)
@@ -137,6 +156,7 @@ struct wf_verdict application_rule_rater_named(struct application_work *work)
 static void cancel(struct application_work *work, int32_t place, enum application_cancel cause)
 {
     struct application_rater *rater = &work->after->raters[place];
+    rater->was_against = application_rating_is_against(rater);
     rater->replaced = true;
     rater->closed = cause != CANCEL_REPLACED;
     rater->state = RATING_IS_CANCELLED;

@@ -208,7 +208,7 @@ void application_approve(struct application_work *work, wf_date on)
 {
     struct application_state *after = work->after;
     const struct wf_association *association = application_association(work);
-    if (requirements_bar(after) != SANCTION_NONE)
+    if (application_is_held_up(work))
         return; /* application_resume comes back here */
     if (on < after->sanction.ended_on)
         on = after->sanction.ended_on;
@@ -258,17 +258,41 @@ int32_t application_advice(const struct wf_edition *edition, const struct applic
     return tally->decided >= needed ? OF_TWO_MINDS : DECIDES_NOTHING;
 }
 
+/* Reviewers can read only the file that they are assigned to. */
+bool application_needs_coordinator(const struct application_state *state)
+{
+    return state->is_stopped ||
+           (state->opposed.count > 0 &&
+            (state->registration.transfer_from[0] || requirements_is_return(state)));
+}
+
+static int32_t mind_of(const struct wf_association *association,
+                       const struct application_state *state)
+{
+    struct application_tally tally = application_count_decisions(state);
+    if (state->ruling.decision != DECIDES_NOTHING || tally.decided == 0 || !association)
+        return state->ruling.decision;
+    const struct wf_edition *edition = wf_policy_edition(association, tally.last);
+    int32_t advice = application_advice(edition, &tally);
+    bool is_theirs =
+        edition->decided_by == WF_DECIDED_BY_REVIEWERS && !application_needs_coordinator(state);
+    return is_theirs || advice == OF_TWO_MINDS ? advice : DECIDES_NOTHING;
+}
+
 int32_t application_mind(const struct application_work *work)
 {
-    struct application_tally tally = application_count_decisions(work->after);
-    const struct wf_edition *edition =
-        tally.decided > 0 ? application_edition(work, tally.last) : NULL;
-    if (work->after->ruling.decision != DECIDES_NOTHING || !edition)
-        return work->after->ruling.decision;
-    int32_t advice = application_advice(edition, &tally);
-    return edition->decided_by == WF_DECIDED_BY_REVIEWERS || advice == OF_TWO_MINDS
-               ? advice
-               : DECIDES_NOTHING;
+    return mind_of(application_association(work), work->after);
+}
+
+bool application_lacks_only_grant(const struct intake_policy *policy,
+                                  const struct application_state *state)
+{
+    if (!application_is_with_reviewers(state->state))
+        return state->state == APPLICATION_EXAM_ELIGIBLE && state->exam.step == EXAM_OVER;
+    enum application_route route = application_route(policy, state, state->submitted_on);
+    return route == ROUTE_EXAM || route == ROUTE_REGISTRY ||
+           mind_of(wf_policy_association(policy->book, state->registration.association), state) ==
+               DECIDES_APPROVE;
 }
 
 void application_resolve(struct application_work *work)

@@ -186,10 +186,17 @@ bool application_take_sanction(struct application_work *work,
 enum application_reason_id application_why_barred(const struct application_state *state);
 /* Sends the letters that follow the registration, if they are due. */
 void application_welcome(struct application_work *work);
+/* True if nothing may be granted now: a sanction is in the way, or this step ends that and the hold begins. */
+bool application_is_held_up(struct application_work *work);
+/* Begins the hold, if only a sanction that is gone has held up the grant. */
+void application_hold_resumption(struct application_work *work);
 /* Grants what only a sanction has held up, if that is gone. */
 void application_resume(struct application_work *work);
 /* Tells applicant and portal that a sanction has come or gone, and resumes. */
 void application_mind_sanction(struct application_work *work);
+
+/* Tells the applicant's record if application_is_opposed has changed. */
+void application_tell_opposed(struct application_work *work);
 
 /* Puts the pending decision into effect. */
 void application_release(struct application_work *work);

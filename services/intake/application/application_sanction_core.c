@@ -3,6 +3,8 @@
 
 #include "application_judge.h"
 
+#include <string.h>
+
 bool application_take_sanction(struct application_work *work,
                                const struct application_sanction *told)
 {
@@ -22,20 +24,53 @@ enum application_reason_id application_why_barred(const struct application_state
                                             : APPLICATION_REASON_NONE;
 }
 
-/* The first letter asks for the fees, so it leaves only once the applicant's record allows that. */
-void application_welcome(struct application_work *work)
+/* After a pause, much may have been done already. */
+static void send_welcome(struct application_work *work, bool is_late)
 {
     struct application_state *after = work->after;
     const struct wf_edition *edition = application_edition(work, after->registration.on);
-    if (!after->owes_welcome || after->sanction.state == SANCTION_IN_FORCE ||
-        after->sanction.state == SANCTION_BEING_ASKED)
+    if (!after->owes_welcome || after->sanction.state == SANCTION_BEING_ASKED)
         return;
     after->owes_welcome = false;
     if (after->state != APPLICATION_REGISTERED)
         return;
     application_mail(work, APPLICATION_MAIL_REGISTERED, application_last_day(work->policy, after));
-    if (edition && edition->code_of_ethics)
+    if (edition && edition->code_of_ethics && !(is_late && after->ethics[0]))
         application_mail(work, APPLICATION_MAIL_ETHICS, WF_NO_DATE);
+}
+
+/* The first letter asks for the fees, so it leaves only once the applicant's record allows that. */
+void application_welcome(struct application_work *work)
+{
+    if (requirements_bar(work->after) == SANCTION_NONE && work->after->told_bar == SANCTION_NONE)
+        send_welcome(work, false);
+}
+
+/* ---- going on: a lift can be a mistake too, so what it sets free is held like a decision ---- */
+
+static void begin_hold(struct application_work *work)
+{
+    struct application_pending *pending = &work->after->pending;
+    if (pending->kind)
+        return; /* its release or its undoing comes back here */
+    pending->kind = PENDING_RESUMPTION;
+    pending->until = work->now + APPLICATION_HOLD;
+}
+
+bool application_is_held_up(struct application_work *work)
+{
+    if (requirements_bar(work->after) != SANCTION_NONE)
+        return true;
+    if (work->after->told_bar != SANCTION_NONE)
+        begin_hold(work);
+    return work->after->told_bar != SANCTION_NONE;
+}
+
+void application_hold_resumption(struct application_work *work)
+{
+    if (requirements_bar(work->after) == SANCTION_NONE &&
+        application_lacks_only_grant(work->policy, work->after))
+        begin_hold(work);
 }
 
 void application_resume(struct application_work *work)
@@ -49,16 +84,27 @@ void application_resume(struct application_work *work)
         application_conclude(work);
 }
 
-static bool is_writing_to_applicant(const struct application_effects *effects)
+static void pause_for_sanction(struct application_work *work)
 {
-    for (int32_t i = 0; i < effects->count; i++) {
-        if (effects->list[i].kind == APPLICATION_MAIL || effects->list[i].kind == APPLICATION_GRANT)
-            return true;
-    }
-    return false;
+    struct application_pending *pending = &work->after->pending;
+    if (pending->kind == PENDING_RESUMPTION)
+        memset(pending, 0, sizeof *pending);
+    application_mail(work, APPLICATION_MAIL_PAUSED, WF_NO_DATE);
+    if (work->before->pending.kind == PENDING_RESUMPTION &&
+        work->after->state == APPLICATION_UNDER_REVIEW)
+        application_resolve(work); /* a portal may have reported decisions meanwhile */
 }
 
-/* Good news needs no letter of its own if this step brings the next one anyway. */
+static void go_on(struct application_work *work)
+{
+    struct application_pending *pending = &work->after->pending;
+    if (pending->ruling.decision == DECIDES_APPROVE)
+        pending->until = work->now + APPLICATION_HOLD;
+    application_resume(work);
+    application_mail(work, APPLICATION_MAIL_RESUMED, WF_NO_DATE);
+    send_welcome(work, true);
+}
+
 void application_mind_sanction(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -66,11 +112,10 @@ void application_mind_sanction(struct application_work *work)
     bool is_closed = after->state == APPLICATION_WITHDRAWN || after->state == APPLICATION_EXPIRED;
     if (bar == after->told_bar || is_closed)
         return;
-    after->told_bar = bar;
     application_tell(work, INTAKE_OUTCOME_SANCTION_CHANGED, bar);
-    application_resume(work);
     if (bar != SANCTION_NONE)
-        application_mail(work, APPLICATION_MAIL_PAUSED, WF_NO_DATE);
-    else if (!is_writing_to_applicant(work->effects))
-        application_mail(work, APPLICATION_MAIL_RESUMED, WF_NO_DATE);
+        pause_for_sanction(work);
+    else
+        go_on(work);
+    after->told_bar = bar;
 }

@@ -148,6 +148,7 @@ void application_forget_reviews(struct application_state *state)
 static void begin_round(struct application_work *work)
 {
     work->after->round++;
+    work->after->is_stopped = false;
     memset(&work->after->ruling, 0, sizeof work->after->ruling);
     application_forget_reviews(work->after);
 }
@@ -175,7 +176,7 @@ enum application_route application_route(const struct intake_policy *policy,
     const struct application_registration *registration = &state->registration;
     const struct wf_association *association =
         wf_policy_association(policy->book, registration->association);
-    bool is_contested = state->contested;
+    bool is_contested = state->contested || application_needs_coordinator(state);
     if (!association ||
         (!registration->transfer_from[0] &&
          (!registration->returning || wf_policy_edition(association, on)->reinstate_review)))
@@ -190,7 +191,7 @@ enum application_route application_route(const struct intake_policy *policy,
                : ROUTE_REGISTRY;
 }
 
-/* Notes whether only a rating makes someone decide; true if anyone must. */
+/* Notes whether someone must decide although the rules ask for no review; true if anyone must. */
 static bool needs_decision(struct application_work *work)
 {
     enum application_route route =
@@ -224,10 +225,13 @@ static void accept(struct application_work *work, const struct requirement_list 
         await_review(work, form.on);
     application_tell(work, INTAKE_OUTCOME_SUBMISSION_ACCEPTED, 0);
     memcpy(work->effects->list[work->effects->count - 1].event, form.event, sizeof form.event);
-    if (!is_reviewed)
-        application_approve(work, form.on);
-    else
+    if (is_reviewed) {
         application_mail(work, APPLICATION_MAIL_SUBMITTED, form.on);
+        return;
+    }
+    if (after->told_bar != SANCTION_NONE)
+        application_enter(work, APPLICATION_SUBMITTED); /* its resumption is held */
+    application_approve(work, form.on);
 }
 
 /* ---- a waiting submission ---- */

@@ -419,7 +419,8 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
 
 /* ---- what it waits for ---- */
 
-static const char *waiting_text(const struct application_state *state)
+static const char *waiting_text(const struct intake_policy *policy,
+                                const struct application_state *state)
 {
     static const char *const texts[APPLICATION_STATE_COUNT] = {
 #define APPLICATION_STATE(symbol, name, final) TEXT_WAIT_##symbol,
@@ -431,9 +432,15 @@ static const char *waiting_text(const struct application_state *state)
     const char *step = NTH(exam_steps, state->exam.step);
     if (application_is_being_scored(state))
         return TEXT_WAIT_BEING_SCORED;
+    if (state->pending.kind == PENDING_RESUMPTION)
+        return TEXT_WAIT_RESUMPTION;
     if (state->state == APPLICATION_EXAM_ELIGIBLE && state->exam.step == EXAM_OVER)
         return TEXT_WAIT_PASSED;
-    if (state->contested && application_is_with_reviewers(state->state))
+    if (requirements_bar(state) != SANCTION_NONE && application_lacks_only_grant(policy, state))
+        return requirements_bar(state) == SANCTION_IN_FORCE ? TEXT_WAIT_LIFT : TEXT_WAIT_STATEMENT;
+    if (application_is_with_reviewers(state->state) &&
+        (state->contested ||
+         (application_needs_coordinator(state) && application_is_coordinators(policy, state))))
         return TEXT_WAIT_CONTESTED;
     if (state->state == APPLICATION_EXAM_ELIGIBLE && step[0])
         return step;
@@ -455,7 +462,8 @@ static void say_open_work(const struct intake_policy *policy, const struct appli
         wf_say(spaced(out), TEXT_EMERGING_ENDS, {"date", wf_day(locale, state->emerging_until)});
     if (state->late_letter[0])
         wf_buffer_text(spaced(out), TEXT_LETTER_LATE);
-    else if (application_public_deadline(state) == WF_NEVER)
+    else if (application_public_deadline(state) == WF_NEVER &&
+             state->pending.kind != PENDING_RESUMPTION)
         wf_buffer_text(spaced(out), TEXT_NO_DEADLINE);
     if (state->form.event[0])
         wf_say(spaced(out), state->form.tell_by ? TEXT_FORM_CHECKING : TEXT_FORM_SHORT,
@@ -472,6 +480,8 @@ static void say_open_work(const struct intake_policy *policy, const struct appli
     if (state->split && state->state == APPLICATION_UNDER_REVIEW)
         wf_buffer_text(spaced(out), TEXT_SPLIT);
     else if (application_is_coordinators(policy, state) && !state->contested &&
+             !application_needs_coordinator(state) &&
+             !application_lacks_only_grant(policy, state) &&
              requirements_bar(state) == SANCTION_NONE)
         wf_buffer_text(spaced(out), TEXT_COORDINATOR_DECIDES);
 }
@@ -506,7 +516,7 @@ void application_say_waiting_with(const struct intake_policy *policy,
     struct wf_buffer reasons = {0};
     for (size_t i = 0; i < json_array_size(codes); i++)
         list_reason(json_string_value(json_array_get(codes, i)), &reasons);
-    wf_say(out, waiting_text(state),
+    wf_say(out, waiting_text(policy, state),
            {"since", wf_day(locale, application_day(policy, state, state->since))},
            {"essays", wf_day(locale, state->exam.essays_on)}, {"last", wf_day(locale, last)},
            {"decided", wf_day(locale, state->decided_on)}, {"reasons", wf_buffer_string(&reasons)});

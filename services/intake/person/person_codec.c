@@ -124,6 +124,8 @@ static const struct record_collection collections[] = {
                       enrolment_rows, NULL),
     RECORD_COLLECTION("link", person_state, link_count, links, PERSON_LINKS, person_link_rows,
                       NULL),
+    RECORD_COLLECTION("opposed", person_state, opposed_count, opposed, PERSON_OPPOSED,
+                      person_link_rows, NULL),
     RECORD_COLLECTION("portal", person_state, portal_count, portals, PERSON_PORTALS, portal_rows,
                       NULL),
     RECORD_COLLECTION("standing", person_state, standing_count, standings, PERSON_STANDINGS,
@@ -286,6 +288,7 @@ static void decode_linked(struct wf_payload_reader *reader, const ProtobufCMessa
     PAYLOAD_TEXT(reader, event->is.linked.portal, from, portal);
     event->is.linked.link.role = (int32_t)from->role;
     event->is.linked.ended = from->ended;
+    event->is.linked.is_opposed = from->is_opposed;
     event->is.linked.asked = from->asked;
 }
 

@@ -20,6 +20,8 @@ enum {
     PERSON_LINKS = 288,    /* their own applications, plus other links not on pages */
     PERSON_OWN_LINKS = 64, /* further links go to pages; older records may hold 256 */
     PERSON_PAGES = 16,
+    PERSON_OPPOSED = 64,
+    PERSON_OPPOSED_TOLD = 8, /* as many as PersonFacts can carry */
     PERSON_PORTALS = 16,
     PERSON_ASSOCIATIONS = 48, /* more than a portal can serve */
     PERSON_CLAIMS = 24,
@@ -190,7 +192,7 @@ struct person_state {
     char erasure[WF_ID_MAX + 1]; /* the event that asked for it, until the key is destroyed */
     int32_t membership_count, enrolment_count, link_count, portal_count, standing_count;
     int32_t activity_count, span_count;
-    int32_t sanction_count;
+    int32_t sanction_count, opposed_count;
     char joined[WF_ID_MAX + 1]; /* JOINED: the record that continues */
     int32_t other_count;
     struct person_other others[PERSON_OTHERS];
@@ -199,6 +201,7 @@ struct person_state {
     struct person_membership memberships[PERSON_MEMBERSHIPS];
     struct person_enrolment enrolments[PERSON_ENROLMENTS];
     struct person_link links[PERSON_LINKS];
+    struct person_link opposed[PERSON_OPPOSED]; /* oldest first.  SPEC 3.3 */
     struct person_portal portals[PERSON_PORTALS];
     struct person_standing standings[PERSON_STANDINGS];
     struct person_sanction sanctions[PERSON_STANDINGS];
@@ -258,7 +261,7 @@ struct person_event {
         struct {
             struct person_link link;
             char portal[WF_ID_MAX + 1];
-            bool ended;
+            bool ended, is_opposed;
             uint32_t asked; /* the answer names it */
         } linked;
         struct person_standing standing;

@@ -107,7 +107,8 @@ struct wf_verdict person_erase_all(struct person_work *work)
     after->membership_count = after->enrolment_count = 0;
     after->span_count = 0;
     memset(after->sanctions, 0, sizeof after->sanctions);
-    after->sanction_count = 0;
+    memset(after->opposed, 0, sizeof after->opposed);
+    after->sanction_count = after->opposed_count = 0;
     /* Their rating links stop working, their own applications end, and other applications get empty
      * facts. */
     person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
@@ -197,6 +198,7 @@ static void erase_at(struct person_work *work, struct person_erasure *erasure)
     DROP_AT(after->enrolments, after->enrolment_count, association);
     DROP_AT(after->spans, after->span_count, association);
     DROP_AT(after->sanctions, after->sanction_count, association);
+    DROP_AT(after->opposed, after->opposed_count, association);
     DROP_AT(after->known.named, after->known.named_count, association);
     person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, association);
     person_tell_links(work, PERSON_FACTS, LINKED_REVIEWER, association);

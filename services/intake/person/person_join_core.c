@@ -102,6 +102,12 @@ static void take_sealed(struct person_state *after, const struct person_state *s
         memcpy(after->reader, said->reader, sizeof after->reader);
 }
 
+static void take_opposed(struct person_state *after, const struct person_state *said)
+{
+    for (int32_t i = 0; i < said->opposed_count; i++)
+        (void)person_note_opposed(after, &said->opposed[i], true);
+}
+
 static void tell_everybody(struct person_work *work)
 {
     const struct person_state *after = work->after;
@@ -129,6 +135,7 @@ struct wf_verdict person_rule_take_over(struct person_work *work)
     take_memberships(work, said);
     take_enrolments(after, said);
     take_spans(after, said);
+    take_opposed(after, said);
     for (int32_t i = 0; i < said->portal_count; i++) {
         if (!person_is_erased_at(said, said->portals[i].association))
             person_remember_portal(after, said->portals[i].association, said->portals[i].portal);
@@ -203,6 +210,7 @@ static void copy(struct person_state *after, const struct person_state *said)
     memcpy(after->spans, said->spans, sizeof after->spans);
     after->sanction_count = said->sanction_count;
     memcpy(after->sanctions, said->sanctions, sizeof after->sanctions);
+    take_opposed(after, said);
 }
 
 /* If two records were joined into each other at the same time, the one with the lower ID continues. */

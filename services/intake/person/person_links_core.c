@@ -111,11 +111,32 @@ struct wf_verdict person_drop_link(struct person_work *work, const struct person
     return wf_applied();
 }
 
+bool person_note_opposed(struct person_state *state, const struct person_link *link,
+                         bool is_opposed)
+{
+    int32_t place = person_find_link(state->opposed, state->opposed_count, link);
+    is_opposed &= !person_is_erased_at(state, link->association);
+    if (is_opposed == (place >= 0))
+        return false;
+    if (!is_opposed || state->opposed_count == PERSON_OPPOSED)
+        person_cut_link(state->opposed, &state->opposed_count, is_opposed ? 0 : place);
+    if (is_opposed)
+        state->opposed[state->opposed_count++] = *link;
+    return true;
+}
+
 struct wf_verdict person_rule_linked(struct person_work *work)
 {
     const struct person_link *link = &work->event->is.linked.link;
+    bool is_news = link->role == LINKED_APPLICANT &&
+                   (work->after->state != PERSON_NONE || !work->event->is.linked.ended) &&
+                   person_note_opposed(work->after, link, work->event->is.linked.is_opposed);
+    struct wf_verdict dropped =
+        work->event->is.linked.ended ? person_drop_link(work, link) : wf_ignored();
+    if (is_news)
+        person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, link->association);
     if (work->event->is.linked.ended)
-        return person_drop_link(work, link);
+        return is_news ? wf_applied() : dropped;
     int32_t place = person_keep_link(work, link);
     if (place == PERSON_LINKS)
         return person_refuse(PERSON_REASON_LINKS_FULL);

@@ -41,7 +41,7 @@ struct facts {
     Endorse__V1__EndorsedSpan rows[PERSON_SPANS];
     Endorse__V1__EndorsedSpan *list[PERSON_SPANS];
     char from[PERSON_SPANS][WF_DATE_TEXT], until[PERSON_SPANS][WF_DATE_TEXT];
-    char *mistaken[PERSON_CLAIMS];
+    char *mistaken[PERSON_CLAIMS], *opposed[PERSON_OPPOSED_TOLD];
     char member_until[WF_DATE_TEXT], enrolled_until[WF_DATE_TEXT];
     Endorse__V1__SanctionTold sanction;
     char sanction_ended[WF_DATE_TEXT];
@@ -174,6 +174,20 @@ static void drop_sanctioned_spans(struct facts *facts, const struct person_state
     facts->message.n_endorsed = kept;
 }
 
+/* The latest come first.  Another association's ratings are its own. */
+static void fill_opposed(struct facts *facts, const struct person_state *state,
+                         const struct person_link *link)
+{
+    facts->message.opposed = facts->opposed;
+    for (int32_t i = state->opposed_count;
+         i-- > 0 && facts->message.n_opposed < PERSON_OPPOSED_TOLD;) {
+        const struct person_link *other = &state->opposed[i];
+        if (strcmp(other->association, link->association) == 0 &&
+            strcmp(other->application, link->application) != 0)
+            facts->opposed[facts->message.n_opposed++] = (char *)other->application;
+    }
+}
+
 /* Only their own applications hear of a sanction, and only of the one with their association. */
 static void fill_applicant(struct facts *facts, struct person_telling *person,
                            const struct person_link *link)
@@ -186,6 +200,7 @@ static void fill_applicant(struct facts *facts, struct person_telling *person,
     facts->sanction.as_of_ms = sanction.as_of;
     facts->message.sanction = &facts->sanction;
     drop_sanctioned_spans(facts, person->after, link->association);
+    fill_opposed(facts, person->after, link);
     facts->message.earlier_application = (char *)person_earlier_application(person->after, link);
     if (sanction.state == SANCTION_BEING_ASKED)
         ask_about_sanction(person, link->association);

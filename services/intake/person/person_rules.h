@@ -149,6 +149,10 @@ person_rule person_rule_standing_handed;
 person_rule person_rule_fact_refused;
 person_rule person_rule_noted;
 
+/* Keeps or forgets that an application has a rating against them; true if that is news. */
+bool person_note_opposed(struct person_state *state, const struct person_link *link,
+                         bool is_opposed);
+
 /* ---- person_sanction_core.c ---- */
 person_rule person_rule_sanction_told;
 

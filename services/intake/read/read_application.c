@@ -69,6 +69,8 @@ static json_t *waiting_json(const struct intake_policy *policy,
         until = application_day(policy, state, state->due - 1);
         code = state->state == APPLICATION_SUBMITTED ? window : code;
     }
+    if (application_lacks_only_grant(policy, state))
+        code = state_waits[APPLICATION_UNDER_REVIEW];
     if (!code)
         return NULL;
     if (requirements_bar(state) != SANCTION_NONE)

@@ -87,7 +87,8 @@ struct read_brief *read_brief_new(const struct application_state *state)
     brief->by_hand = !state->portal[0];
     brief->is_scored = state->exam.step == EXAM_SCORING && state->exam.paper[0];
     brief->is_held = state->pending.kind != PENDING_NOTHING;
-    brief->is_contested = state->contested;
+    brief->is_contested = state->contested || state->is_stopped;
+    brief->is_opposed_before = state->opposed.count > 0;
     brief->bar = application_state_is_final(state->state) ? SANCTION_NONE : requirements_bar(state);
     brief->has_ratings = state->rater_count > 0 && !state->ratings_removed_on;
     brief->is_removed = state->removed_on != 0;
@@ -281,6 +282,7 @@ json_t *read_brief_json(const struct read_asked *asked, const char *id,
     json_member(row, "rated", json_integer(brief->ratings));
     json_member(row, "needed", json_integer(ratings_needed(asked, brief)));
     json_member(row, "against", json_integer(brief->against));
+    json_member(row, "is_opposed_before", brief->is_opposed_before ? json_true() : NULL);
     json_member(
         row, "split",
         json_boolean(!!of[DECIDES_APPROVE] + !!of[DECIDES_MORE_INFORMATION] + !!of[DECIDES_DEFER] >

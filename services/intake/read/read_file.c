@@ -255,6 +255,7 @@ static json_t *pending_json(const struct application_pending *pending)
         json_pack("{s:I s:i s:s}", "until", (json_int_t)pending->until, "decision",
                   pending->ruling.decision, "holder_id", wf_staff_account(pending->ruling.actor));
     json_member(object, "is_review", json_boolean(pending->kind == PENDING_REVIEW));
+    json_member(object, "is_resumption", json_boolean(pending->kind == PENDING_RESUMPTION));
     return object;
 }
 
@@ -288,6 +289,14 @@ static json_t *involved_json(const struct application_state *state)
     return list;
 }
 
+static json_t *opposed_json(const struct application_state *state)
+{
+    json_t *list = json_array();
+    for (int32_t i = 0; i < state->opposed.count; i++)
+        (void)json_array_append_new(list, json_pack("{s:s}", "other", state->opposed.files[i].id));
+    return list;
+}
+
 /* What stands in the way, or else what submitting it today would do. */
 static void put_way(const struct file *file, json_t *head, const struct read_brief *brief)
 {
@@ -299,7 +308,9 @@ static void put_way(const struct file *file, json_t *head, const struct read_bri
     json_member(head, "is_sanctioned", json_boolean(brief->bar == SANCTION_IN_FORCE));
     json_member(head, "owes_statement", json_boolean(brief->bar == SANCTION_STATEMENT_OWED));
     json_member(head, "is_quiet", json_boolean(state->registration.imported && state->round == 0));
-    json_member(head, "is_contested", json_boolean(brief->is_contested));
+    json_member(head, "is_contested", json_boolean(state->contested));
+    json_member(head, "is_stopped", json_boolean(state->is_stopped));
+    json_member(head, "opposed", opposed_json(state));
     if (brief->bar == SANCTION_NONE)
         read_put_text(head, "route",
                       routes[application_route(file->policy, state, file->asked->today)]);
@@ -388,7 +399,8 @@ static json_t *head_json(struct file *file)
     json_member(head, "is_draft", json_boolean(application_is_draft(state->state)));
     json_member(head, "is_in_review", json_boolean(application_is_with_reviewers(state->state)));
     json_member(head, "coordinator_decides",
-                json_boolean(edition->decided_by == WF_DECIDED_BY_COORDINATOR));
+                json_boolean(edition->decided_by == WF_DECIDED_BY_COORDINATOR ||
+                             application_needs_coordinator(state)));
     json_member(head, "reviews_needed", json_integer(MAX(edition->reviewers, 1)));
     json_member(head, "may_disclose",
                 json_boolean(edition->waiver_disclosure != WF_DISCLOSE_NOTHING &&

@@ -296,6 +296,7 @@ static json_t *row_json(const struct read_asked *asked, const struct row *row)
     if (row->own == OWN_OTHER)
         return json;
     (void)json_object_del(json, "against");
+    (void)json_object_del(json, "is_opposed_before");
     (void)json_object_del(json, "split");
     if (!row->place.person)
         (void)json_object_del(json, "awaited_id");

@@ -57,6 +57,7 @@ struct read_brief {
     int32_t category, age_line, exam_step, trouble;
     int32_t ratings, awaited, against, reviewer_count;
     bool by_hand, is_scored, has_ratings, is_removed, is_held, is_contested;
+    bool is_opposed_before; /* another application of theirs has a rating against them */
     wf_time since, due, awaited_since, troubled_since, overtaken_at;
     wf_time rated_at[APPLICATION_RATERS];
     wf_date registered_on, applied_on, submitted_on, endorsed_on, deferred_on, answer_by, essays_on;

@@ -104,7 +104,9 @@ bool requirement_set_has(const struct requirement_set *set, int32_t place);
 
 /* What stands in the way of any grant: SANCTION_NONE, _IN_FORCE, or _STATEMENT_OWED.  SPEC 4.8 */
 int32_t requirements_bar(const struct application_state *state);
-/* It is a return, whatever it calls itself, and no exception waives the statement on sanctions. */
+/* It is for an endorsement that they held here before, whatever it calls itself. */
+bool requirements_is_return(const struct application_state *state);
+/* They held any endorsement here before, and no exception waives the statement on sanctions. */
 bool requirements_would_need_statement(const struct application_state *state);
 
 /* The exception confirms the category that its entry gives for the provider.  SPEC 4.1 */

@@ -84,11 +84,24 @@ void judge_return(struct judging *judging)
 
 /* ---- sanctions: they count as they stand now, whichever day is judged ---- */
 
-static bool is_return(const struct application_state *state)
+bool requirements_is_return(const struct application_state *state)
 {
     bool held = state->registration.returning;
     for (int32_t i = 0; i < state->span_count; i++)
         held |= is_applied_for(state, &state->spans[i]);
+    return held;
+}
+
+/* The sanction made all their endorsements here inactive, so any category brings them back. */
+static bool was_endorsed_here(const struct application_state *state)
+{
+    const struct application_registration *registration = &state->registration;
+    bool held = registration->returning;
+    for (int32_t i = 0; i < state->span_count; i++) {
+        const struct application_span *span = &state->spans[i];
+        held |= span->category > 0 && strcmp(span->person, registration->person) == 0 &&
+                strcmp(span->association, registration->association) == 0;
+    }
     return held;
 }
 
@@ -99,7 +112,7 @@ bool requirements_would_need_statement(const struct application_state *state)
         if (strcmp(state->exceptions[i].requirement, code) == 0)
             return false;
     }
-    return is_return(state);
+    return was_endorsed_here(state);
 }
 
 int32_t requirements_bar(const struct application_state *state)
@@ -115,6 +128,6 @@ void judge_sanction(struct judging *judging)
     int32_t sanction = judging->state->sanction.state;
     if (sanction == SANCTION_IN_FORCE)
         judging_add(judging, REQUIREMENT_SANCTION, 1, 0);
-    else if (sanction == SANCTION_STATEMENT_OWED && is_return(judging->state))
+    else if (sanction == SANCTION_STATEMENT_OWED && was_endorsed_here(judging->state))
         judging_add(judging, REQUIREMENT_STATEMENT, 1, 0);
 }

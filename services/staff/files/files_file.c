@@ -124,7 +124,9 @@ void files_file(struct staff_page *page)
         return;
     add_rater_words(page, file);
     files_set(file, "points", points_of(page, file));
-    model_flag(file, "has_points", json_array_size(json_object_get(file, "points")) > 0);
+    model_flag(file, "has_points",
+               json_array_size(json_object_get(file, "points")) > 0 ||
+                   files_flag(file, "is_opposed_before"));
     model_flag(file, "is_withdrawn", files_is(file, "state", "withdrawn"));
     model_flag(file, "is_expired", files_is(file, "state", "expired"));
     model_flag(file, "needs_reviewer",

@@ -222,7 +222,9 @@ json_t *files_open(struct staff_page *page)
         model_text(pending, "clock", staff_clock(page, staff_number_in(pending, "until")));
     model_text(file, "file_url", files_url(page, ""));
     model_flag(file, "is_open", files_flag(file, "is_draft") || files_flag(file, "is_in_review"));
-    model_flag(file, "has_against", staff_number_in(file, "against") > 0);
+    model_flag(file, "has_against",
+               staff_number_in(file, "against") > 0 ||
+                   json_array_size(json_object_get(file, "opposed")) > 0);
     return file;
 }
 

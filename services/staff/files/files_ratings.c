@@ -20,7 +20,8 @@ static bool has_answers(const json_t *file)
     for (size_t i = 0; i < json_array_size(raters); i++) {
         const json_t *rater = json_array_get(raters, i);
         for (size_t state = 0; state < G_N_ELEMENTS(states); state++)
-            found |= files_flag(rater, states[state]) && !files_flag(rater, "elsewhere");
+            found |= (files_flag(rater, states[state]) || files_flag(rater, "is_against")) &&
+                     !files_flag(rater, "elsewhere");
     }
     return found && !json_object_get(file, "ratings_removed_on");
 }

@@ -42,6 +42,7 @@ static void add_line(struct staff_page *page, const struct line *line, const jso
         {"person", staff_text_in(row, "awaited_name")}, {"since", staff_text_in(row, "since_day")},
         {"date", staff_text_in(row, "due_day")},
         {"against", against ? wf_counted(against, TEXT_AGAINST_ONE, TEXT_AGAINST_MANY) : ""},
+        {"before", files_flag(row, "is_opposed_before") ? TEXT_AGAINST_BEFORE : ""},
         {"split", files_flag(row, "split") ? TEXT_SPLIT : ""});
     staff_todo(page, &(struct staff_todo){
                          .key = staff_format(page, "%s/%s", line->wait, id),

@@ -64,6 +64,7 @@ static const struct {
     {"split", "two reviewers; decide v1 approve; decide v2 defer"},
     {"released", "+30; tick"},
     {"to return", "return; former; ethics; agreement; rater r1; known r1"},
+    {"lifted", "in under-review; sanction force; decide v1 approve; sanction none 2"},
     {"contested", "to return; against 1; submit"},
     {"waiting", "register; ready; member none; submit"},
     {"scoring", "in exam-eligible; sit; part; essay"},

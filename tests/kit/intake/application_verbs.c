@@ -400,6 +400,15 @@ static void verb_sanction(const struct words *words, struct application_event *e
                                       .from = date_or_none("2020-01-01"),
                                       .until = date_or_none("2025-12-31")};
 }
+/* opposed: like `former`, and another application of theirs has a rating against them.  `opposed new`: they never
+ * held an endorsement. */
+static void verb_opposed(const struct words *words, struct application_event *event)
+{
+    struct words former;
+    split(words->count > 1 ? "sanction" : "former", &former);
+    verb_sanction(&former, event);
+    event->is.facts.opposed = (struct application_opposed){.count = 1, .files = {{"app-0"}}};
+}
 /* answer <state> <as of>: the standing answers the latest grant; application_script.c fills in its number */
 static void verb_answer(const struct words *words, struct application_event *event)
 {
@@ -667,6 +676,7 @@ static const struct {
     {"member", verb_member, true},
     {"sanction", verb_sanction, true},
     {"former", verb_sanction, true},
+    {"opposed", verb_opposed, true},
     {"answer", verb_answer, true},
     {"against", verb_against, true},
     {"erased", verb_erased, true},
