@@ -305,7 +305,7 @@ groups:
       brings: &sanctioned [renewal.opened, renewal.judged, standing.changed, application.sanction.changed]
       example: {association: MassAIMH, reportedOn: 2026-11-02}
     standing.sanction.lifted:
-      does: Records that the sanctions dated on or before this day are over. The person stays inactive until they are reinstated. Their applications go on.
+      does: Records that the sanctions dated on or before this day are over. The person stays inactive until they are reinstated. Their applications go on, and an approval that was waiting goes out after 30 minutes.
       brings: *sanctioned
       example: {association: MassAIMH, liftedOn: 2026-11-02}
     standing.change.withdrawn:
