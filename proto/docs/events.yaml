@@ -263,7 +263,7 @@ groups:
       example: {association: MassAIMH, satisfied: true, answeredOn: 2026-11-02}
     renewal.withdrawn:
       does: Takes back a renewal form. A renewal that depended on it reopens.
-      brings: &judged [renewal.opened, renewal.judged, standing.changed]
+      brings: &judged [renewal.opened, renewal.judged, renewal.audit.changed, standing.changed]
       example: {association: MassAIMH, category: FA, ageLine: IMH, reason: Entered for the wrong person}
     renewal.activity.withdrawn:
       sender: hours
@@ -301,20 +301,20 @@ groups:
       brings: *judged
       example: {association: MassAIMH, category: FA, ageLine: IMH}
     standing.sanction.reported:
-      does: Makes all of the person's endorsements at the association inactive at once, and holds up their applications there. A sanction is known by its date, so one that is already on record changes nothing.
-      brings: &sanctioned [renewal.opened, renewal.judged, standing.changed, application.sanction.changed]
+      does: Makes all of the person's endorsements at the association inactive at once, and holds up their applications there. A sanction is known by its date, so one that is already on record changes nothing, even after its lift.
+      brings: &sanctioned [renewal.opened, renewal.judged, renewal.audit.changed, standing.changed, application.sanction.changed]
       example: {association: MassAIMH, reportedOn: 2026-11-02}
     standing.sanction.lifted:
       does: Records that the sanctions dated on or before this day are over. The person stays inactive until they are reinstated. Their applications go on, and an approval that was waiting goes out after 30 minutes.
       brings: *sanctioned
       example: {association: MassAIMH, liftedOn: 2026-11-02}
     standing.change.withdrawn:
-      does: Takes back a sanction, leave, or retirement that was reported by mistake. Of several sanctions, it takes back the one reported last. Lost time is given back.
+      does: Takes back a sanction, lift, leave, or retirement that was reported by mistake. Of several, it takes back the one reported last. An audit that the mistake ended is open again, and lost time is given back. A lift cannot be taken back while an endorsement granted or reinstated after it stands.
       brings: *sanctioned
       example: {association: MassAIMH, change: CHANGE_SANCTION, reason: Reported for the wrong person}
     standing.transferred:
       sender: association
-      does: Moves the person's active endorsements to another association, with their original dates.
+      does: Moves the person's active endorsements to another association, with their original dates. A completed renewal still counts there. To take a transfer back, transfer them back.
       brings: *judged
       example: {fromAssociation: MassAIMH, toAssociation: VAIMH, "on": 2026-11-02}
     standing.leave.started:

@@ -36,18 +36,24 @@ bool standing_audit_is_short(const struct standing_work *work)
            short_of_hours(work, UINT16_MAX) != 0;
 }
 
+static void ask_for_records(struct standing_work *work, unsigned designations, int32_t days)
+{
+    work->after->audit_until = work->today + days;
+    struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_AUDIT);
+    mail->designations = (uint16_t)designations;
+    mail->until = work->after->audit_until;
+}
+
 static void open_audit(struct standing_work *work, unsigned designations, bool is_short)
 {
     struct standing *after = work->after;
     wf_date due = after->designations[__builtin_ctz(designations)].last.due;
     after->audit = STANDING_AUDIT_ASKED;
-    after->audit_until = work->today + standing_edition(work->association, due)->audit_answer_days;
     after->audited_due = due;
     after->is_audit_short = is_short;
     work->effects->audit_changed = true;
-    struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_AUDIT);
-    mail->designations = (uint16_t)designations;
-    mail->until = after->audit_until;
+    ask_for_records(work, designations,
+                    standing_edition(work->association, due)->audit_answer_days);
 }
 
 /* An association that draws no audits still has those for short hours, also when one was put off. */
@@ -85,8 +91,8 @@ void standing_audit_recount(struct standing_work *work)
 {
     struct standing *after = work->after;
     unsigned unaudited = 0;
-    if (!after->recounts)
-        return;
+    if (!after->recounts || (after->cycle.due == 0 && after->aside.due != 0))
+        return; /* the count of someone inactive waits for an undo */
     after->recounts = false;
     for (int32_t i = 0; i < after->designation_count; i++) {
         const struct standing_designation *one = &after->designations[i];
@@ -153,4 +159,20 @@ void standing_audit_put_off(struct standing *standing)
     if (standing->audit != STANDING_AUDIT_NONE)
         standing->audit = STANDING_AUDIT_NEXT;
     standing->audit_until = 0;
+}
+
+void standing_audit_resume(struct standing_work *work, unsigned designations)
+{
+    struct standing *after = work->after;
+    const struct standing_aside *aside = &after->aside;
+    if (after->audit == STANDING_AUDIT_NEXT && aside->audit >= STANDING_AUDIT_ASKED) {
+        after->audit = aside->audit;
+        work->effects->audit_changed = true;
+        if (after->audit == STANDING_AUDIT_ASKED)
+            ask_for_records(work, designations,
+                            aside->audit_days > STANDING_FAIR_DAYS ? aside->audit_days
+                                                                   : STANDING_FAIR_DAYS);
+    }
+    if (after->asks_at == 0)
+        standing_audit_recount(work);
 }

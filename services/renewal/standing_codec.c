@@ -35,7 +35,8 @@ _Static_assert((int)STANDING_CHANGE_SANCTION ==
                        (int)ENDORSE__V1__STANDING_CHANGE__CHANGE_SANCTION &&
                    (int)STANDING_CHANGE_LEAVE == (int)ENDORSE__V1__STANDING_CHANGE__CHANGE_LEAVE &&
                    (int)STANDING_CHANGE_RETIREMENT ==
-                       (int)ENDORSE__V1__STANDING_CHANGE__CHANGE_RETIREMENT,
+                       (int)ENDORSE__V1__STANDING_CHANGE__CHANGE_RETIREMENT &&
+                   (int)STANDING_CHANGE_LIFT == (int)ENDORSE__V1__STANDING_CHANGE__CHANGE_LIFT,
                "what can be taken back is the wire's");
 
 /* ---- parts of a message ---- */
@@ -371,6 +372,7 @@ static void read_fact(struct standing_service *service, struct wf_payload_reader
     }
     read_sender(reader, from, event);
     event->kind = fact->kind;
+    event->gives_back = from->gives_back;
     event->activity.provider_categories = from->provider_categories;
     ProtobufCMessage *inner =
         wf_unpack(wf_message_row(fact->message)->descriptor, data, &service->arena);

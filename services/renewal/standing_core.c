@@ -30,8 +30,9 @@ void standing_report(struct standing_work *work, const struct standing_designati
 
 /* ---- grants (SPEC 2.3) ---- */
 
-wf_date standing_first_due(const struct wf_association *association, wf_date applied_on,
-                           wf_date endorsed_on, wf_date today)
+/* Skips any due date before today. */
+static wf_date first_due(const struct wf_association *association, wf_date applied_on,
+                         wf_date endorsed_on, wf_date today)
 {
     wf_date due =
         wf_policy_first_due(wf_policy_edition(association, endorsed_on), applied_on, endorsed_on);
@@ -87,13 +88,17 @@ static void hold(struct standing_work *work, struct standing_designation *one)
                                          .active_since = event->on,
                                          .status_over = was.status,
                                          .since_over = was.since};
-    one->term.due =
-        standing_first_due(work->association, event->applied_on, event->on, work->today);
+    one->term.due = first_due(work->association, event->applied_on, event->on, work->today);
     if (event->until > one->term.due) {
         one->term.due = event->until;
         one->is_due_given = true;
     }
     one->term.hours_from = standing_hours_begin(work, one->term.due);
+    one->term.brought = event->until;
+    if (was.left.due == one->term.due && was.endorsed_on == event->on) { /* a transfer came back */
+        one->term = was.left;
+        one->last = was.left_last;
+    }
     if (event->is_return && was.endorsed_on != 0)
         come_back(work, one, &was);
     if (is_sanctioned) {
@@ -123,6 +128,7 @@ static struct wf_verdict standing_grant(struct standing_work *work)
     }
     if (one == NULL)
         one = &after->designations[after->designation_count++];
+    bool is_moving_back = one->left.due != 0 && one->endorsed_on == event->on;
     hold(work, one);
     standing_report(work, one);
     if (after->joined_to[0] != '\0') {
@@ -133,6 +139,8 @@ static struct wf_verdict standing_grant(struct standing_work *work)
         return wf_applied();
     after->leave_until = after->return_on = 0;
     standing_cycle_settle(work);
+    if (is_moving_back)
+        standing_take_up_aside(work);
     standing_cycle_try(work);
     return wf_applied();
 }
@@ -296,6 +304,8 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
     if (verdict.step != WF_APPLIED)
         return verdict;
     standing_end_pause(&work);
+    standing_set_aside(&work);
+    done.audit_changed |= was->audit >= STANDING_AUDIT_ASKED && next.audit == STANDING_AUDIT_NEXT;
     next.is_indexed = standing_out_since(&next) != 0;
     if (next.phase != was->phase || next.phase_since == 0 ||
         (next.phase == STANDING_CURRENT && next.cycle.due != was->cycle.due))

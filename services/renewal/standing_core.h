@@ -79,7 +79,8 @@ enum standing_audit {
 enum standing_change {
     STANDING_CHANGE_SANCTION = 1,
     STANDING_CHANGE_LEAVE,
-    STANDING_CHANGE_RETIREMENT
+    STANDING_CHANGE_RETIREMENT,
+    STANDING_CHANGE_LIFT
 };
 
 /* Of an activity; the numbers of the protocol's TrainingTopic. */
@@ -98,6 +99,7 @@ struct standing_term {
     wf_date hours_from; /* hours count from this day on */
     wf_date renewal_on; /* the day of its renewal form; 0: none */
     bool gives_rsc;     /* as that form says */
+    wf_date brought;    /* the due date that it had in the standing it came from; 0: none */
 };
 
 struct standing_designation {
@@ -120,6 +122,7 @@ struct standing_designation {
     bool is_due_given;   /* the first due date came from a record, not from the rules */
     enum standing_status status_over; /* what a grant replaced */
     wf_date since_over;
+    struct standing_term left, left_last; /* what a transfer took away, in case it comes back */
 };
 
 struct standing_payment {
@@ -155,8 +158,9 @@ struct standing_exception {
 struct standing_sanction {
     wf_date on;        /* 0: an earlier release did not keep it */
     wf_date lifted_on; /* 0: in force */
+    int32_t lift;      /* numbers the lifts in the order of their reports; 0: not kept */
     int32_t spared;    /* bits by index of the designations that an earlier sanction accounts for */
-    struct {           /* the return from an earlier sanction, as this one found it */
+    struct {           /* the return that was under way, as this one found it */
         wf_date lifted_on, no_sanction_on, return_on;
     } found;
 };
@@ -191,6 +195,14 @@ struct standing_cycle {
         int32_t given;
     } undo;
     struct standing_doubted doubted;
+};
+
+/* What ended with the last active designation, kept so that an undo can bring it back.  SPEC 2.15. */
+struct standing_aside {
+    wf_date due; /* of the cycle that was running; 0: nothing is kept */
+    enum standing_audit audit;
+    int32_t audit_days; /* ASKED: the days that were left */
+    struct standing_cycle last;
 };
 
 /* The deadlines that pause while the letter announcing them is unsent.  SPEC 3.1. */
@@ -234,6 +246,7 @@ struct standing {
     wf_time bounced_at;  /* the last letter came back; 0: it did not */
     wf_date reminded_on, reminded_by_hand_on; /* the last reminder, and the last of a coordinator */
     struct standing_late late[STANDING_END_COUNT];
+    struct standing_aside aside;
     int32_t payment_count;
     int32_t designation_count;
     int32_t activity_count;
@@ -275,6 +288,7 @@ struct standing_event {
     bool is_late;                /* MAIL: still unsent */
     bool is_bounced;             /* MAIL */
     bool spares_changed;         /* IMPORT_WITHDRAWN */
+    bool gives_back;             /* false in facts of earlier releases, whose undo gave less back */
     enum standing_change change; /* CHANGE_WITHDRAWN */
     char target[sizeof((struct wf_association *)0)->id]; /* TRANSFERRED: where to */
     char former[STANDING_FORMER_MAX + 1]; /* ADDRESS_REPLACED: sealed; "": it bounced */
@@ -309,7 +323,9 @@ struct standing_event {
     X(LINK, "renewal-link")                                                                        \
     X(SANCTION, "sanction-recorded")                                                               \
     X(LIFTED, "sanction-lifted")                                                                   \
-    X(UNSANCTIONED, "sanction-withdrawn")
+    X(UNSANCTIONED, "sanction-withdrawn")                                                          \
+    X(CLEARED, "sanction-removed")                                                                 \
+    X(UNLIFTED, "sanction-in-force")
 enum standing_template {
 #define STANDING_X(symbol, name) STANDING_MAIL_##symbol,
     STANDING_TEMPLATES(STANDING_X)
@@ -360,9 +376,9 @@ const char *standing_phase_name(int phase);
 int standing_phase_find(const char *name);
 /* The due date that follows another, by the rules in force on the day after it. */
 wf_date standing_due_after(const struct wf_association *association, wf_date due);
-/* The first due date after an endorsement, skipping any before today.  SPEC 2.3. */
-wf_date standing_first_due(const struct wf_association *association, wf_date applied_on,
-                           wf_date endorsed_on, wf_date today);
+/* The due date that a designation takes along to another association; 0: none.  SPEC 2.14. */
+wf_date standing_due_taken_along(const struct wf_association *association,
+                                 const struct standing_designation *one);
 /* The current cycle's dates and what is missing on a day, as a letter would state them.  The association must
  * have a policy. */
 struct standing_mail standing_cycle_needs(const struct standing_policy *policy,

@@ -71,6 +71,26 @@ static const struct record_member head[] = {
     RECORD(65, BOOL, standing, is_audit_short),
     RECORD(66, BOOL, standing, recounts),
     RECORD(67, BOOL, standing, is_indexed),
+    RECORD(68, INT, standing, aside.due),
+    RECORD(69, INT, standing, aside.audit),
+    RECORD(70, INT, standing, aside.audit_days),
+    RECORD(71, INT, standing, aside.last.due),
+    RECORD(72, INT, standing, aside.last.ethics_on),
+    RECORD(73, INT, standing, aside.last.no_sanction_on),
+    RECORD(74, INT, standing, aside.last.extended_until),
+    RECORD(75, BOOL, standing, aside.last.extended_late),
+    RECORD(76, INT, standing, aside.last.paid_from),
+    RECORD(77, INT, standing, aside.last.paid_until),
+    RECORD(78, INT, standing, aside.last.reminders),
+    RECORD(79, INT, standing, aside.last.given),
+    RECORD(80, BOOL, standing, aside.last.undo.is_possible),
+    RECORD(81, BOOL, standing, aside.last.undo.extended_late),
+    RECORD(82, INT, standing, aside.last.undo.extended_until),
+    RECORD(83, INT, standing, aside.last.undo.given),
+    RECORD(84, INT, standing, aside.last.doubted.state),
+    RECORD(85, INT, standing, aside.last.doubted.on),
+    RECORD(86, INT, standing, aside.last.doubted.heard_on),
+    RECORD(87, TEXT, standing, aside.last.doubted.version),
 };
 static const struct record_member designation[] = {
     RECORD(1, INT, standing_designation, category),
@@ -100,6 +120,18 @@ static const struct record_member designation[] = {
     RECORD(25, INT, standing_designation, status_over),
     RECORD(26, INT, standing_designation, since_over),
     RECORD(27, BOOL, standing_designation, is_due_given),
+    RECORD(28, INT, standing_designation, term.brought),
+    RECORD(29, INT, standing_designation, last.brought),
+    RECORD(30, INT, standing_designation, left.due),
+    RECORD(31, INT, standing_designation, left.hours_from),
+    RECORD(32, INT, standing_designation, left.renewal_on),
+    RECORD(33, BOOL, standing_designation, left.gives_rsc),
+    RECORD(34, INT, standing_designation, left.brought),
+    RECORD(35, INT, standing_designation, left_last.due),
+    RECORD(36, INT, standing_designation, left_last.hours_from),
+    RECORD(37, INT, standing_designation, left_last.renewal_on),
+    RECORD(38, BOOL, standing_designation, left_last.gives_rsc),
+    RECORD(39, INT, standing_designation, left_last.brought),
 };
 static const struct record_member payment[] = {
     RECORD(1, TEXT, standing_payment, id),
@@ -133,6 +165,7 @@ static const struct record_member sanction[] = {
     RECORD(4, INT, standing_sanction, found.lifted_on),
     RECORD(5, INT, standing_sanction, found.no_sanction_on),
     RECORD(6, INT, standing_sanction, found.return_on),
+    RECORD(7, INT, standing_sanction, lift),
 };
 
 static const struct record_collection collections[] = {

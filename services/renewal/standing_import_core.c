@@ -167,7 +167,7 @@ struct wf_verdict standing_keep_older(struct standing_work *work, struct standin
         memcpy(one->edition, event->edition, sizeof one->edition);
     }
     if (is_longer) {
-        one->term.due = event->until;
+        one->term.due = one->term.brought = event->until;
         one->is_due_given = true;
         one->last = (struct standing_term){0};
     }

@@ -163,21 +163,13 @@ static void fill_active(struct letter *letter)
     put_date(letter, "since_on", letter->first->since);
 }
 
+/* It names no due date: that depends on what only the other standing knows, such as a membership there. */
 static void fill_transferred(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
     const struct wf_association *target =
         wf_policy_association(at->policy->book, letter->event->target);
-    wf_date next = 0;
-    for (int32_t i = 0; i < at->standing->designation_count; i++) {
-        const struct standing_designation *one = &at->standing->designations[i];
-        if ((letter->mail->designations >> i & 1) == 0)
-            continue;
-        wf_date due = standing_first_due(target, one->applied_on, one->endorsed_on, at->today);
-        next = next == 0 || due < next ? due : next;
-    }
     fill_since(letter);
-    put_date(letter, "next_due_on", wf_policy_due_now(target, next));
     put_text(letter, "new-association", target->name);
     put_text(letter, "new-coordinator", target->contact.name);
     put_text(letter, "new-contact",
@@ -213,6 +205,8 @@ static void (*const fills[STANDING_MAIL_COUNT])(struct letter *letter) = {
     [STANDING_MAIL_SANCTION] = fill_since,
     [STANDING_MAIL_LIFTED] = fill_lifted,
     [STANDING_MAIL_UNSANCTIONED] = fill_since,
+    [STANDING_MAIL_CLEARED] = fill_since,
+    [STANDING_MAIL_UNLIFTED] = fill_since,
 };
 
 static void fill(struct letter *letter)

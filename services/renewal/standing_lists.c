@@ -71,6 +71,7 @@ struct tally {
     wf_date since;
     int counts[LIST_COUNT], completed;
     wf_date due, reminded_on, waits_since, doubted_since, audit_until;
+    wf_date in_time_until, listed_until, last_day; /* the earliest among those who owe */
     wf_time held_until;
     json_t *imports;
 };
@@ -114,6 +115,9 @@ static void tally_entry(void *person, void *item, void *context)
         summary->stage == STANDING_STAGE_COMPLETE && summary->form_on >= tally->since;
     tally->held_until = earliest(tally->held_until, summary->reminds_at);
     tally->due = (wf_date)earliest(tally->due, summary->due);
+    tally->in_time_until = (wf_date)earliest(tally->in_time_until, summary->in_time_until);
+    tally->listed_until = (wf_date)earliest(tally->listed_until, summary->listed_until);
+    tally->last_day = (wf_date)earliest(tally->last_day, summary->last_day);
     tally->audit_until = (wf_date)earliest(tally->audit_until, summary->audit_until);
     tally->doubted_since = (wf_date)earliest(tally->doubted_since, summary->doubted_since);
     if (summary->is_owing)
@@ -122,20 +126,23 @@ static void tally_entry(void *person, void *item, void *context)
         tally->waits_since = (wf_date)earliest(tally->waits_since, summary->form_on);
 }
 
-static json_t *dates_json(const struct wf_association *association, wf_date due)
+/* If everyone who owes the renewal has more time, the dates are theirs. */
+static json_t *dates_json(const struct tally *tally)
 {
-    const struct wf_edition *edition = standing_edition(association, due);
+    const struct wf_edition *edition = standing_edition(tally->roster->at.association, tally->due);
     json_t *reminders = json_array();
-    wf_date opens = wf_policy_window_opens(edition, due);
+    wf_date opens = wf_policy_window_opens(edition, tally->due);
+    wf_date due = MAX(tally->due, tally->in_time_until);
     for (int32_t i = 0; i < edition->renewal_reminders; i++) {
         if (due - edition->renewal_reminder_days[i] >= opens)
             (void)json_array_append_new(reminders,
                                         json_integer(due - edition->renewal_reminder_days[i]));
     }
-    return json_pack(
-        "{s:i s:i s:o s:i s:i s:I}", "due", due, "opensOn", opens == WF_NO_DATE ? 0 : opens,
-        "reminders", reminders, "listedUntil", wf_policy_listed_until(edition, due), "lastDay",
-        wf_policy_grace_end(edition, due), "lateFee", (json_int_t)edition->renewal_late_fee_minor);
+    return json_pack("{s:i s:i s:i s:o s:i s:i s:I}", "due", due, "usualDue", tally->due, "opensOn",
+                     opens == WF_NO_DATE ? 0 : opens, "reminders", reminders, "listedUntil",
+                     MAX(wf_policy_listed_until(edition, tally->due), tally->listed_until),
+                     "lastDay", MAX(wf_policy_grace_end(edition, tally->due), tally->last_day),
+                     "lateFee", (json_int_t)edition->renewal_late_fee_minor);
 }
 
 static json_t *view_summary(void *context, const json_t *asked, struct wf_error *error)
@@ -154,7 +161,7 @@ static json_t *view_summary(void *context, const json_t *asked, struct wf_error 
                      "remindedOn", tally.reminded_on, "toConfirmSince", tally.waits_since,
                      "toDecideSince", tally.doubted_since, "heldUntil",
                      (json_int_t)tally.held_until, "dates",
-                     tally.due != 0 ? dates_json(roster->at.association, tally.due) : NULL);
+                     tally.due != 0 ? dates_json(&tally) : NULL);
 }
 
 /* ---- "ids" {list}, {import, onlyUnreleased}, or {year, isLapse, category, ageLine} ---- */

@@ -121,9 +121,10 @@ static void tell_opening(const struct standing_case *at, const struct standing *
 
 /* Grants each moved designation to the other standing, with its original dates.  SPEC 2.14,
  * 2.18. */
-static void move_away(const struct standing *after, const struct standing_event *event,
-                      uint16_t moves, struct wf_plan *plan)
+static void move_away(const struct standing_case *at, const struct standing *before,
+                      const struct standing_event *event, uint16_t moves, struct wf_plan *plan)
 {
+    const struct standing *after = at->standing;
     bool is_joined = after->joined_to[0] != '\0';
     const char *association = is_joined ? after->association : event->target;
     const char *person = is_joined ? after->joined_to : after->person;
@@ -138,8 +139,11 @@ static void move_away(const struct standing *after, const struct standing_event 
             continue;
         wf_date_format(one->applied_on, applied);
         wf_date_format(one->endorsed_on, endorsed);
-        if (is_joined)
-            wf_date_format(one->term.due, until);
+        wf_date due = is_joined
+                          ? one->term.due
+                          : standing_due_taken_along(at->association, &before->designations[i]);
+        if (due != 0)
+            wf_date_format(due, until);
         Endorse__V1__EndorsementGranted message = ENDORSE__V1__ENDORSEMENT_GRANTED__INIT;
         message.association = (char *)association;
         message.person_id = (char *)person;
@@ -254,7 +258,7 @@ int standing_plan(void *service, const void *before, const void *event, struct w
         if ((done->reports >> i & 1) != 0)
             report(standing, i, plan);
     }
-    move_away(standing, event, done->moves, plan);
+    move_away(&at, before, event, done->moves, plan);
     tell_opening(&at, before, plan);
     tell_forms(&at, before, plan);
     tell_reason(&at, event, done->told, done->told_unchanged, plan);

@@ -134,6 +134,8 @@ bool standing_audit_is_over(const struct standing_work *work);
 struct wf_verdict standing_audit_overdue(struct standing_work *work);
 /* Postpones an audit to the next renewal.  Inactive people are not audited. */
 void standing_audit_put_off(struct standing *standing);
+/* Brings back the audit that was set aside, with its lost time. */
+void standing_audit_resume(struct standing_work *work, unsigned designations);
 
 /* ---- standing_late_core.c: SPEC 3.1 ---- */
 /* Whether this deadline is paused for an unsent letter. */
@@ -152,8 +154,16 @@ struct wf_verdict standing_sanction(struct standing_work *work);
 struct wf_verdict standing_lift(struct standing_work *work);
 struct wf_verdict standing_take_leave(struct standing_work *work);
 struct wf_verdict standing_retire(struct standing_work *work);
-/* Undoes a sanction, leave, or retirement that was reported by mistake. */
+/* Undoes a sanction, lift, leave, or retirement that was reported by mistake. */
 struct wf_verdict standing_undo_change(struct standing_work *work);
+/* Called after each step: keeps what an undo of it would need. */
+void standing_set_aside(struct standing_work *work);
+/* Brings that back, if this step made a designation of that cycle active again. */
+void standing_take_up_aside(struct standing_work *work);
+/* Earlier releases kept no list, so their one sanction is read from the designations. */
+void standing_list_old_sanction(struct standing *standing);
+/* The place of a sanction that the last lift ended, if no sanction began since; else -1. */
+int32_t standing_last_lifted(const struct standing *standing);
 /* Enters the state that standing_resting() returns. */
 void standing_rest(struct standing_work *work);
 /* Recomputes the state after a correction changed a designation. */

@@ -75,12 +75,16 @@ struct standing_summary standing_summarize(const struct standing_case *at)
                            : needs.missing;
     wf_date form_on = latest_form(standing);
     const struct standing_cycle *doubted = standing_to_decide(&view);
+    bool has_deadline = needs.missing != 0 && !standing_is_unreleased(standing);
     bool is_inactive = false;
     for (int32_t i = 0; i < standing->designation_count; i++)
         is_inactive |= standing_is_inactive(standing, i);
     return (struct standing_summary){
         .stage = stage_of(at, &needs),
         .due = owed != 0 ? owed : standing->cycle.due,
+        .in_time_until = has_deadline ? needs.due : 0,
+        .listed_until = has_deadline ? needs.listed_until : 0,
+        .last_day = has_deadline ? needs.until : 0,
         .is_endorsed = standing->cycle.due != 0,
         .is_owing = needs.missing != 0 || (owed != 0 && standing_is_paused(at->policy, standing)),
         .can_remind = standing_remind_refusal(&view) == STANDING_BECAUSE_NONE,
@@ -135,6 +139,8 @@ static json_t *endorsements_json(const struct standing *standing, wf_date due)
         put_flag(row, "isDue", is_due);
         put_flag(row, "isOverdue", one->overdue);
         put_flag(row, "isInactive", standing_is_inactive(standing, i));
+        put_flag(row, "isLifted",
+                 one->status == STANDING_IS_SANCTIONED && standing->phase != STANDING_SANCTIONED);
         put_flag(row, "isReplaceable", one->unreleased);
         (void)json_array_append_new(all, row);
     }
@@ -276,6 +282,20 @@ static void put_facts(json_t *detail, const struct standing *standing)
     (void)json_object_set_new(detail, "hoursKnown", hours);
 }
 
+static void put_sanctions(json_t *detail, const struct standing *standing)
+{
+    struct standing listed = *standing;
+    json_t *sanctions = json_array();
+    standing_list_old_sanction(&listed);
+    for (int32_t i = 0; i < listed.sanction_count; i++) {
+        const struct standing_sanction *one = &listed.sanctions[i];
+        (void)json_array_append_new(sanctions, json_pack("{s:i s:i s:b}", "on", one->on, "liftedOn",
+                                                         one->lifted_on, "isLastLift",
+                                                         i == standing_last_lifted(&listed)));
+    }
+    (void)json_object_set_new(detail, "sanctions", sanctions);
+}
+
 static void put_signature(json_t *detail, const struct standing_case *at)
 {
     static const char *const states[] = {[STANDING_DOUBTED_WAITS] = "waits",
@@ -310,6 +330,7 @@ json_t *standing_detail_json(const struct standing_case *at, wf_time now)
     put_flag(detail, "givesRsc", standing->gives_rsc);
     put_flag(detail, "isUnreleased", standing_is_unreleased(standing));
     put_facts(detail, standing);
+    put_sanctions(detail, standing);
     put_signature(detail, at);
     return detail;
 }

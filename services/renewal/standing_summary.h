@@ -26,6 +26,7 @@ extern const char *const standing_stage_names[STANDING_STAGE_COUNT];
 struct standing_summary {
     enum standing_stage stage;
     wf_date due; /* of the renewal that is owed, or else of the next one */
+    wf_date in_time_until, listed_until, last_day; /* their own, if they owe it; else 0 */
     bool is_endorsed, is_owing, can_remind;
     bool is_to_confirm; /* the person has done their part: only membership or payment is missing */
     bool is_audited, is_audit_short;

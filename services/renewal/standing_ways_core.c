@@ -123,6 +123,38 @@ void standing_rest(struct standing_work *work)
     }
 }
 
+/* ---- what waits for an undo ---- */
+
+void standing_set_aside(struct standing_work *work)
+{
+    const struct standing *before = work->before;
+    enum standing_kind kind = work->event->kind;
+    bool can_be_undone = kind == STANDING_ON_SANCTIONED || kind == STANDING_ON_LEAVE ||
+                         kind == STANDING_ON_RETIRED || kind == STANDING_ON_ARCHIVED ||
+                         kind == STANDING_ON_TRANSFERRED;
+    if (!can_be_undone || !work->event->gives_back || before->cycle.due == 0 ||
+        work->after->cycle.due != 0)
+        return;
+    struct standing_aside *aside = &work->after->aside;
+    aside->due = before->cycle.due;
+    aside->audit = before->audit;
+    aside->audit_days = before->audit_until != 0 ? before->audit_until - work->today : 0;
+    memcpy(&aside->last, &before->last, sizeof aside->last);
+}
+
+void standing_take_up_aside(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    unsigned back =
+        holding(after, bit(STANDING_IS_ACTIVE)) & ~holding(work->before, bit(STANDING_IS_ACTIVE));
+    if (back == 0 || after->aside.due != after->cycle.due)
+        return;
+    if (after->last.due == 0)
+        memcpy(&after->last, &after->aside.last, sizeof after->last);
+    standing_audit_resume(work, back);
+    memset(&after->aside, 0, sizeof after->aside);
+}
+
 /* ---- out ---- */
 
 struct wf_verdict standing_archive(struct standing_work *work)
@@ -155,6 +187,7 @@ struct wf_verdict standing_unarchive(struct standing_work *work)
     designation->since = work->today;
     standing_report(work, designation);
     standing_cycle_settle(work);
+    standing_take_up_aside(work);
     return wf_applied();
 }
 
@@ -164,6 +197,19 @@ static bool is_offered(const struct wf_association *association, wf_date on,
     const struct wf_edition *edition = wf_policy_edition(association, on);
     return edition->categories[designation->category].offered &&
            (edition->age_lines >> designation->age_line & 1) != 0;
+}
+
+/* A first renewal with exemptions is the new association's to set.  Time that came only from arriving here stays
+ * here, or a trip to an association with a longer cycle and back would skip renewals. */
+wf_date standing_due_taken_along(const struct wf_association *association,
+                                 const struct standing_designation *one)
+{
+    const struct wf_edition *edition = standing_edition(association, one->term.due);
+    if (one->term.brought != 0)
+        return one->term.brought;
+    return wf_policy_first_free(edition, one->applied_on, one->endorsed_on, one->term.due) != 0
+               ? 0
+               : one->term.due;
 }
 
 /* Transfers the active designations that the other association offers, with their original
@@ -189,6 +235,10 @@ struct wf_verdict standing_move_away(struct standing_work *work)
             continue;
         one->status = STANDING_IS_ARCHIVED;
         one->since = since;
+        if (work->event->gives_back) {
+            one->left = one->term;
+            one->left_last = one->last;
+        }
         one->term = one->last = (struct standing_term){0}; /* it cannot be taken back here */
         standing_report(work, one);
         moves |= 1u << i;
@@ -218,8 +268,7 @@ static void tell_inactive(struct standing_work *work, enum standing_template tem
              holding(work->after, bit(STANDING_IS_LAPSED) | bit(STANDING_IS_SANCTIONED)), day);
 }
 
-/* Earlier releases kept no list, so their one sanction is read from the designations. */
-static void list_old_sanction(struct standing *standing)
+void standing_list_old_sanction(struct standing *standing)
 {
     bool is_in_force = standing->phase == STANDING_SANCTIONED;
     wf_date on = 0;
@@ -286,7 +335,7 @@ struct wf_verdict standing_sanction(struct standing_work *work)
     struct standing *after = work->after;
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
-    list_old_sanction(after);
+    standing_list_old_sanction(after);
     if (is_on_record(work, day_of(work)) || !make_room(after))
         return wf_ignored();
     after->sanctions[after->sanction_count++] = (struct standing_sanction){
@@ -315,6 +364,36 @@ static void end_sanctions(struct standing_work *work, wf_date on)
     tell_inactive(work, STANDING_MAIL_LIFTED, on);
 }
 
+/* A sanction that the last reported lift ended; zeros if none is lifted. */
+static struct standing_sanction last_lift(const struct standing *standing)
+{
+    struct standing_sanction last = {0};
+    for (int32_t i = 0; i < standing->sanction_count; i++) {
+        const struct standing_sanction *one = &standing->sanctions[i];
+        if (one->lift > last.lift || (one->lift == last.lift && one->lifted_on > last.lifted_on))
+            last = *one;
+    }
+    return last;
+}
+
+static bool is_lifted_with(const struct standing_sanction *one,
+                           const struct standing_sanction *other)
+{
+    return one->lifted_on != 0 && one->lifted_on == other->lifted_on && one->lift == other->lift;
+}
+
+int32_t standing_last_lifted(const struct standing *standing)
+{
+    struct standing_sanction last = last_lift(standing);
+    for (int32_t i = standing->sanction_count; i-- > 0;) {
+        if (is_lifted_with(&standing->sanctions[i], &last))
+            return i;
+        if (standing->sanctions[i].spared != UINT16_MAX) /* none was in force when it came */
+            break;
+    }
+    return -1;
+}
+
 /* A lift ends the sanctions dated on or before it.  A later one stays in force. */
 struct wf_verdict standing_lift(struct standing_work *work)
 {
@@ -323,19 +402,48 @@ struct wf_verdict standing_lift(struct standing_work *work)
     bool lifts = false, is_known = false;
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
-    list_old_sanction(after);
+    standing_list_old_sanction(after);
+    int32_t number = last_lift(after).lift + 1;
     for (int32_t i = 0; i < after->sanction_count; i++) {
         struct standing_sanction *one = &after->sanctions[i];
         is_known |= one->lifted_on == on;
         if (one->lifted_on != 0 || one->on > on)
             continue;
         one->lifted_on = on;
+        one->lift = number;
         lifts = true;
     }
     if (!is_any_in_force(after))
         end_sanctions(work, since_of(work));
     else if (!lifts)
         return is_known ? wf_ignored() : standing_refuse(STANDING_BECAUSE_LIFT_TOO_EARLY);
+    return wf_applied();
+}
+
+/* What was granted since the lift is not ended here: that could not be undone in its turn. */
+static struct wf_verdict undo_lift(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    standing_list_old_sanction(after);
+    struct standing_sanction last = last_lift(after);
+    if (last.lifted_on == 0)
+        return standing_refuse(STANDING_BECAUSE_CHANGE_UNKNOWN);
+    if (standing_last_lifted(after) < 0)
+        return standing_refuse(STANDING_BECAUSE_SANCTIONED_SINCE);
+    if (holds_any(after,
+                  bit(STANDING_IS_ACTIVE) | bit(STANDING_IS_ON_LEAVE) | bit(STANDING_IS_EMERITUS)))
+        return standing_refuse(STANDING_BECAUSE_ENDORSED_SINCE);
+    for (int32_t i = 0; i < after->sanction_count; i++) {
+        struct standing_sanction *one = &after->sanctions[i];
+        if (is_lifted_with(one, &last))
+            one->lifted_on = one->lift = 0;
+    }
+    if (after->phase == STANDING_SANCTIONED)
+        return wf_applied(); /* another one stayed in force, so no one was told of the lift */
+    rest_in(work, STANDING_SANCTIONED);
+    after->lifted_on = last.found.lifted_on;
+    after->cycle.no_sanction_on = 0;
+    tell_inactive(work, STANDING_MAIL_UNLIFTED, last.lifted_on);
     return wf_applied();
 }
 
@@ -523,6 +631,16 @@ static void tell_restored(struct standing_work *work)
     }
 }
 
+/* No one can return from a leave while sanctioned or retired, so its end moves like that of a renewal. */
+static void give_leave_time(const struct standing_work *work, struct standing_designation *one,
+                            wf_date from)
+{
+    wf_date left = one->leave_until - from;
+    if (work->event->gives_back && one->leave_on != 0 && one->status != STANDING_IS_ACTIVE &&
+        left >= 0 && one->leave_until - work->today < STANDING_FAIR_DAYS)
+        one->leave_until = work->today + (left > STANDING_FAIR_DAYS ? left : STANDING_FAIR_DAYS);
+}
+
 /* Removes the change from every designation but the spared ones.  Returns its earliest date, or WF_NO_DATE if none
  * had it. */
 static wf_date forget_all(struct standing_work *work, int32_t spared)
@@ -536,6 +654,7 @@ static wf_date forget_all(struct standing_work *work, int32_t spared)
             continue;
         if (from == WF_NO_DATE || since < from)
             from = since;
+        give_leave_time(work, one, since);
         restore(work, one);
     }
     return from;
@@ -556,7 +675,7 @@ void standing_rest_again(struct standing_work *work)
 static struct standing_sanction take_last_sanction(struct standing *standing)
 {
     struct standing_sanction last = {0};
-    list_old_sanction(standing);
+    standing_list_old_sanction(standing);
     if (standing->sanction_count != 0) {
         last = standing->sanctions[standing->sanction_count - 1];
         drop_sanction(standing, standing->sanction_count - 1);
@@ -564,12 +683,21 @@ static struct standing_sanction take_last_sanction(struct standing *standing)
     return last;
 }
 
+/* Whoever got no other letter about the undo still hears that the sanction was a mistake. */
+static void tell_unsanctioned(struct standing_work *work, wf_date on)
+{
+    if (work->effects->mail_count == 0)
+        tell_inactive(work, STANDING_MAIL_UNSANCTIONED, on);
+    if (work->effects->mail_count == 0)
+        standing_mail_add(work, STANDING_MAIL_CLEARED)->due = on;
+}
+
 /* The mistake came while another sanction was in force, so no status depends on it. */
 static void undo_further_sanction(struct standing_work *work, const struct standing_sanction *last)
 {
     struct standing *after = work->after;
     wf_date lifted_on = 0;
-    tell_inactive(work, STANDING_MAIL_UNSANCTIONED, last->on);
+    tell_unsanctioned(work, last->on);
     if (after->phase != STANDING_SANCTIONED || is_any_in_force(after))
         return;
     for (int32_t i = 0; i < after->sanction_count; i++) {
@@ -579,11 +707,12 @@ static void undo_further_sanction(struct standing_work *work, const struct stand
     end_sanctions(work, lifted_on);
 }
 
-/* Whoever was on the way back from an earlier sanction goes on from where they were. */
-static void resume_return(struct standing *standing, const struct standing_sanction *last)
+/* Whoever was on the way back from a lapse, a leave, or an earlier sanction goes on from where they were. */
+static void resume_return(struct standing_work *work, const struct standing_sanction *last)
 {
+    struct standing *standing = work->after;
     standing->lifted_on = 0;
-    if (last->found.lifted_on == 0 || standing->cycle.due != 0)
+    if ((last->found.lifted_on == 0 && !work->event->gives_back) || standing->cycle.due != 0)
         return;
     standing->lifted_on = last->found.lifted_on;
     if (last->found.no_sanction_on > standing->cycle.no_sanction_on)
@@ -603,6 +732,8 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
     bool is_held = after->phase == STANDING_SANCTIONED || after->phase == STANDING_LIFTED ||
                    after->lifted_on != 0;
     struct standing_sanction last = {0};
+    if (work->event->change == STANDING_CHANGE_LIFT)
+        return undo_lift(work);
     if (is_sanction)
         last = take_last_sanction(after);
     if (last.spared == UINT16_MAX) {
@@ -610,19 +741,22 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
         return wf_applied();
     }
     wf_date from = forget_all(work, last.spared);
-    if (from == WF_NO_DATE && !(is_sanction && (is_held || last.spared != 0)))
+    bool is_listed = last.on != 0 && work->event->gives_back;
+    if (from == WF_NO_DATE && !(is_sanction && (is_held || is_listed || last.spared != 0)))
         return standing_refuse(STANDING_BECAUSE_CHANGE_UNKNOWN);
     standing_rest_again(work);
     if (is_sanction)
-        resume_return(after, &last);
-    if (after->cycle.due != 0 && work->before->cycle.due == 0) {
+        resume_return(work, &last);
+    if (after->cycle.due != work->before->cycle.due && after->cycle.due != 0 &&
+        (work->before->cycle.due == 0 || work->event->gives_back)) {
         standing_give_time(work, from);
         if (work->today >= standing_opens(work, after->cycle.due))
             standing_cycle_open(work);
     }
     tell_restored(work);
+    standing_take_up_aside(work);
     standing_try(work);
-    if (is_sanction && work->effects->mail_count == 0)
-        tell_inactive(work, STANDING_MAIL_UNSANCTIONED, last.on);
+    if (is_sanction)
+        tell_unsanctioned(work, last.on);
     return wf_applied();
 }

@@ -211,7 +211,8 @@ void standing_say_event(const void *event, const char *locale, struct wf_buffer 
 #undef WF_CELLS
     };
     const struct standing_event *what = event;
-    wf_say(out, texts[what->kind], {"category", wf_category_name(what->category, what->age_line)},
+    wf_say(out, what->change == STANDING_CHANGE_LIFT ? TEXT_LIFT_WITHDRAWN : texts[what->kind],
+           {"category", wf_category_name(what->category, what->age_line)},
            {"amount", wf_money(locale, what->currency, what->amount_minor)},
            {"until", wf_day(locale, what->until)},
            {"decided", what->satisfied ? TEXT_ACCEPTED : TEXT_REFUSED});
@@ -224,6 +225,27 @@ static wf_date opening_of(const struct standing_case *at)
     alone.asks_at = alone.reminds_at = 0;
     wf_time opens = standing_next_deadline(at->policy, &alone);
     return opens == WF_NEVER ? 0 : wf_policy_local_date(at->policy->book, at->association, opens);
+}
+
+/* An undo enters a state anew, so the first day of an inactive one is read from the facts. */
+static wf_date state_since(const struct standing *standing)
+{
+    enum standing_phase phase = standing->phase;
+    wf_date since = phase == STANDING_LIFTED ? standing->lifted_on : standing->return_on;
+    for (int32_t i = 0; phase == STANDING_SANCTIONED && i < standing->sanction_count; i++) {
+        const struct standing_sanction *one = &standing->sanctions[i];
+        if (one->lifted_on == 0 && (since == 0 || one->on < since))
+            since = one->on;
+    }
+    for (int32_t i = 0; i < standing->designation_count; i++) {
+        const struct standing_designation *one = &standing->designations[i];
+        bool is_its = (phase == STANDING_LAPSED && one->status != STANDING_IS_NOTHING) ||
+                      (phase == STANDING_LEAVE && one->status == STANDING_IS_ON_LEAVE) ||
+                      (phase == STANDING_EMERITUS && one->status == STANDING_IS_EMERITUS);
+        if (is_its && one->since > since)
+            since = one->since;
+    }
+    return since != 0 ? since : standing->phase_since;
 }
 
 /* The story has no clock, so it judges on the day that the state began. */
@@ -249,7 +271,7 @@ static void say_state(const struct standing_case *at, struct wf_buffer *out)
     wf_date late_until = cycle.until > cycle.due ? cycle.until : 0;
     standing_items_say(&items, &missing, NULL);
     wf_say(out, is_complete ? TEXT_COMPLETE : texts[standing->phase],
-           {"since", day_at(at, standing->phase_since)}, {"due", day_at(at, cycle.due)},
+           {"since", day_at(at, state_since(standing))}, {"due", day_at(at, cycle.due)},
            {"opens", day_at(at, opens)}, {"missing", wf_buffer_string(&missing)},
            {"late-until", day_at(at, late_until)}, {"listed-until", day_at(at, cycle.listed_until)},
            {"leave-until", day_at(at, standing->leave_until)});

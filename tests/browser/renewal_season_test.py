@@ -74,8 +74,10 @@ def act_by_hand(office, robin, name, other):
             ("Remove the hours", reason, "Remove", "undone"),
             ("Give more time", reason, "Give more time", "You gave"),
             ("Waive: Fee", reason, "Waive it", "It is waived"),
-            ("Correct name or email", reason, "Correct", "are saved"),
+            ("Correct name or email", reason, "Correct", "Nothing has changed"),
             ("Record a sanction", reason, "Record a sanction", "Sanctioned since"),
+            ("Record the end of the sanction", reason, "Record the end", "Inactive since"),
+            ("Undo the end of the sanction", reason, "Undo the end", "In force"),
             ("Undo the sanction", reason, "Undo the sanction", "Active since")]:
         robin.press(link)
         for label, text in fields.items():
@@ -83,6 +85,7 @@ def act_by_hand(office, robin, name, other):
         robin.picture(link.lower().replace(" ", "-"))
         robin.press(button)
         robin.sees(result)
+        robin.picture("after-" + link.lower().replace(" ", "-"))
     robin.press("Join with another record")
     robin.fill("other record", other)
     robin.press("Search")

@@ -331,6 +331,33 @@ START_TEST(spec_2_10_ways_of_portals_become_events)
 }
 END_TEST
 
+/* Where it is held, since when, what it came with, and the due date that it takes to Virginia. */
+static const struct {
+    const char *id, *endorsed, *brought, *taken;
+} transfers[] = {{"MassAIMH", "2020-03-01", "2027-12-31", "2027-12-31"},
+                 {"MassAIMH", "2026-12-26", "", ""},
+                 {"NAIMH", "2020-03-01", "", "2027-12-31"},
+                 {"NAIMH", "2020-03-01", "2026-12-31", "2026-12-31"}};
+
+START_TEST(spec_2_14_a_transfer_takes_the_due_date_along)
+{
+    struct standing_event event;
+    char id[WF_ID_MAX + 1];
+    Endorse__V1__EndorsementGranted message = granted();
+    message.association = (char *)transfers[_i].id;
+    message.submitted_on = message.endorsed_on = (char *)transfers[_i].endorsed;
+    message.renewed_until_on = (char *)transfers[_i].brought;
+    (void)snprintf(id, sizeof id, "%s~p1", transfers[_i].id);
+    ck_assert_int_eq(decode(WF_MESSAGE_ENDORSEMENT_GRANTED, id, &message.base, &event), 0);
+    ck_assert_int_eq(run(&event, at("2026-12-26")), WF_APPLIED);
+    event = (struct standing_event){.kind = STANDING_ON_TRANSFERRED, .target = "VAIMH"};
+    ck_assert_int_eq(run(&event, at("2026-12-26")), WF_APPLIED);
+    const Endorse__V1__EndorsementGranted *moved =
+        sent(1, WF_MESSAGE_ENDORSEMENT_GRANTED, "VAIMH~p1");
+    ck_assert_str_eq(moved->renewed_until_on, transfers[_i].taken);
+}
+END_TEST
+
 START_TEST(spec_5_sanction_leaves_no_active_entry)
 {
     grant();
@@ -573,6 +600,8 @@ int main(void)
     tcase_add_test(cases, spec_6_mails_say_what_is_missing);
     tcase_add_test(cases, spec_2_facts_of_portals_become_events);
     tcase_add_test(cases, spec_2_10_ways_of_portals_become_events);
+    tcase_add_loop_test(cases, spec_2_14_a_transfer_takes_the_due_date_along, 0,
+                        sizeof transfers / sizeof transfers[0]);
     tcase_add_test(cases, spec_5_sanction_leaves_no_active_entry);
     tcase_add_loop_test(cases, spec_5_1_a_lapse_and_a_sanction_are_marked_alike, 0,
                         (int)(sizeof ways_out / sizeof ways_out[0]));

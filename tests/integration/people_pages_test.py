@@ -249,6 +249,15 @@ def check_leave_and_return(office):
     sees(page.follow("Record the end").submit("Record", reason=WHY), "The end of the sanction was recorded")
 
 
+def today_names_the_dates_of_those_who_owe(office):
+    """An import that is released on December 26 has 30 days."""
+    office.go_to(office.year, 12, 26)
+    sam, file = office.workspace.add("coordinator", "MassAIMH"), as_csv(HEADINGS, office.row("Remy Example"))
+    sam.get("/staff/MassAIMH/import").submit("Start", file=("list.csv", file)).submit("Import").follow("Release").submit("Release")
+    today = sees(sam.get("/staff/MassAIMH/today"), "through January 25", "January 26")
+    assert "5 days left" not in today.text and "January 1," not in today.text, today.text
+
+
 def run_checks(office):
     for name, check in list(globals().items()):
         if name.startswith("check_"):
@@ -259,3 +268,4 @@ def run_checks(office):
 if __name__ == "__main__":
     with open_office() as opened:
         run_checks(opened)
+        today_names_the_dates_of_those_who_owe(opened)  # it moves the clock, so it is none of the shared checks

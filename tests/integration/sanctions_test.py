@@ -60,6 +60,29 @@ def a_sanction_comes_before_the_first_fee(house, robin):
     house.office.tell(lift(house, case))
     assert "for the registration fee" in house.letter(case.email, "is open")
     assert "Sasha Sample" not in robin.get(TODAY).text
+    return case
+
+
+def a_mistaken_lift_is_taken_back(house, robin, case):
+    """The person is only an applicant, so no page speaks of an endorsement."""
+    url, why = f"/staff/{MASS}/people/{case.person}", {"reason": "The wrong person."}
+    sees(robin.get(url).follow("Undo the end of the sanction").submit("Undo", **why), "It is undone", "In force")
+    house.system.wait_quiet()
+    assert [data["waitsFor"] for data in told(house, case, "sanction.changed")] == ["lift", "nothing", "lift"]
+    sees(robin.get(url).follow("Undo the sanction").submit("Undo", **why), "It is undone")
+    house.letter(case.email, "We corrected your record")
+    for day, lifted in (house.office.day(-9), house.office.day(-5)), (house.office.day(-3), None):
+        form = robin.get(url).follow("Record a sanction")
+        assert "endorsement is inactive" not in sees(form.submit("Record", on=day, **why), "It holds up any").text
+        if lifted:
+            sees(robin.get(url + "/lift"), "will go on").submit("Record", on=lifted, **why)
+            sees(robin.get(url + "/sanction").submit("Record", on=day, **why), "Nothing has changed", "Undo the end",
+                 status=422)
+    form = sees(robin.get(url + "/lift").submit("Record", on=house.office.day(-5), **why), "still in force", status=422)
+    assert "In force" not in sees(form.submit("Record", on=house.office.day()), "is recorded").text
+    for act, fields in ("membership", {"until": house.office.day(900)}), ("contact", {"name": "Sasha Specimen", **why}):
+        sees(robin.get(f"{url}/{act}").submit("Save" if act == "membership" else "Correct", **fields), "saved")
+        sees(robin.get(f"{url}/{act}").submit("Save" if act == "membership" else "Correct", **fields), "Nothing has changed")
 
 
 def a_sanction_overtakes_an_approval(house, robin):
@@ -200,7 +223,7 @@ def main():
     with files_house() as house:
         robin = house.workspace.add("coordinator", MASS, name="Pat Example")
         endorsed = a_sanction_overtakes_an_approval(house, robin)
-        a_sanction_comes_before_the_first_fee(house, robin)
+        a_mistaken_lift_is_taken_back(house, robin, a_sanction_comes_before_the_first_fee(house, robin))
         a_return_needs_the_lift_the_statement_and_a_decision(house, robin, endorsed)
         a_second_return_hides_no_rating(house, robin, endorsed)
         the_coordinator_confirms_a_provider(house)

@@ -99,7 +99,8 @@ static struct standing_event event_draw(const struct wf_association *association
         event.meta.entropy[i] = (uint8_t)draw(256);
     strcpy(event.target, book->associations[draw((uint32_t)book->count)].id);
     event.activity = activity_draw(today);
-    event.change = (enum standing_change)(1 + draw(3));
+    event.change = (enum standing_change)(1 + draw(4));
+    event.gives_back = true;
     event.exception.id[0] = (char)('a' + draw(26));
     strcpy(event.exception.requirement, requirements[draw(4)]);
     event.is_bounced = event.spares_changed = event.satisfied;

@@ -322,6 +322,7 @@ static void send(struct person_telling *person, const char *association, enum wf
     message.type = (char *)wf_message_row(as)->type;
     message.data = (ProtobufCBinaryData){.data = (uint8_t *)data.data, .len = data.length};
     message.provider_categories = provider_categories;
+    message.gives_back = true;
     message.event_id = (char *)(is_its_event ? person->event->meta.message_id : "");
     message.portal = (char *)(is_its_event ? person->event->meta.actor : "");
     standing_id(person, association, standing);

@@ -89,6 +89,8 @@ const char *people_status(const json_t *endorsement)
                                            [PEOPLE_STATUS(ARCHIVED)] = TEXT_ARCHIVED,
                                            [PEOPLE_STATUS(EMERITUS)] = TEXT_EMERITUS};
     size_t status = (size_t)people_int(endorsement, "status");
+    if (people_is(endorsement, "isLifted"))
+        return TEXT_INACTIVE;
     return status < G_N_ELEMENTS(statuses) ? statuses[status] : "";
 }
 

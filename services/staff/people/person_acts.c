@@ -12,6 +12,8 @@ struct acting {
     const struct act *act;
     const json_t *person;
     unsigned sent;
+    bool has_changed; /* one of its events was news to the record */
+    const char *done; /* what the page says then */
 };
 
 struct act {
@@ -24,10 +26,17 @@ struct act {
     const char *undoes;
 };
 
+static const struct staff_answer *send_call(struct acting *acting, struct staff_call call)
+{
+    const struct staff_answer *answer = people_act(acting->page, acting->page->id, call);
+    acting->has_changed |= !answer->is_unchanged;
+    return answer;
+}
+
 static bool send_event(struct acting *acting, enum wf_message message, json_t *data)
 {
     struct staff_call call = {.message = message, .data = data, .number = acting->sent++};
-    return people_act(acting->page, acting->page->id, call)->is_ok;
+    return send_call(acting, call)->is_ok;
 }
 
 static const char *date_in(struct staff_page *page, const char *field)
@@ -87,10 +96,12 @@ static bool send_payment(struct acting *acting)
                              is_return ? "FEE_REINSTATEMENT" : "FEE_RENEWAL", "amountMinor", amount,
                              "currency", wf_policy_edition(page->policy, page->today)->currency,
                              "paidOn", date_in(page, "on"));
-    const struct staff_answer *answer = people_act(
-        page, page->id, (struct staff_call){.message = WF_MESSAGE_STANDING_FEE_PAID, .data = data});
-    if (answer->is_unchanged)
-        staff_done(page, staff_url(page, "/people/%s", page->id), TEXT_PAID_TWICE);
+    const struct staff_answer *answer = send_call(
+        acting, (struct staff_call){.message = WF_MESSAGE_STANDING_FEE_PAID, .data = data});
+    if (strcmp(answer->reason, "paid-already") == 0) {
+        acting->has_changed = true;
+        acting->done = TEXT_PAID_TWICE;
+    }
     return answer->is_ok;
 }
 
@@ -119,8 +130,8 @@ static bool send_hours(struct acting *acting)
         return false;
     import_act_fill(&event, &row, IMPORT_PART_FACT, &(struct import_terms){.kind = IMPORT_HOURS});
     event.payload.hours.activity_id = (char *)page->form_id;
-    return people_act(page, page->id,
-                      (struct staff_call){.message = event.message, .payload = &event.payload.base})
+    return send_call(acting,
+                     (struct staff_call){.message = event.message, .payload = &event.payload.base})
         ->is_ok;
 }
 
@@ -162,7 +173,7 @@ static bool send_renewal(struct acting *acting)
         call.data = kind_json(people_kind_read(page, json_string_value(json_array_get(kinds, i))));
         model_text(call.data, "submittedOn", on);
         model_flag(call.data, "givesRsc", staff_field(page, "supervises")[0]);
-        const struct staff_answer *answer = people_act(page, page->id, call);
+        const struct staff_answer *answer = send_call(acting, call);
         is_kept = is_form_kept(answer);
         if (!is_kept && answer->has_come)
             staff_problem(page, NULL, answer->text);
@@ -187,6 +198,45 @@ static bool send_dated(struct acting *acting)
 {
     return send_event(acting, acting->act->message,
                       json_pack("{s:s}", acting->act->member, date_in(acting->page, "on")));
+}
+
+static bool holds_endorsement(const json_t *person)
+{
+    const json_t *held = json_object_get(person, "endorsements");
+    for (size_t i = 0; i < json_array_size(held); i++) {
+        if (people_int(json_array_get(held, i), "status") != PEOPLE_STATUS(ARCHIVED))
+            return true;
+    }
+    return false;
+}
+
+/* A sanction is known by its date, so reporting it again does not take a lift back. */
+static bool send_sanction(struct acting *acting)
+{
+    struct staff_page *page = acting->page;
+    const json_t *sanctions = json_object_get(acting->person, "sanctions");
+    const char *lifted = "";
+    if (!holds_endorsement(acting->person))
+        acting->done = TEXT_DONE_SANCTION_ALONE;
+    if (!send_dated(acting))
+        return false;
+    for (size_t i = 0; !acting->has_changed && i < json_array_size(sanctions); i++) {
+        const json_t *one = json_array_get(sanctions, i);
+        if (people_int(one, "on") == staff_date_field(page, "on"))
+            lifted = people_day(page, one, "liftedOn");
+    }
+    if (lifted[0])
+        staff_problem(page, "on", staff_say(page, TEXT_SANCTION_LIFTED_BEFORE, {"lifted", lifted}));
+    return true;
+}
+
+static bool send_lift(struct acting *acting)
+{
+    if (!send_dated(acting))
+        return false;
+    if (!acting->has_changed)
+        staff_problem(acting->page, "on", TEXT_LIFTED_BEFORE);
+    return true;
 }
 
 static bool send_leave(struct acting *acting)
@@ -217,6 +267,7 @@ static bool send_link(struct acting *acting)
     struct staff_page *page = acting->page;
     if (!staff_text_in(acting->person, "email")[0])
         staff_problem(page, NULL, TEXT_NO_EMAIL);
+    acting->has_changed = true;
     return staff_act(page, &(struct staff_call){.message = WF_MESSAGE_RENEWAL_LINK_WANTED,
                                                 .data = json_object(),
                                                 .to = staff_format(page, "renewal/standing/%s~%s",
@@ -266,11 +317,13 @@ static const struct act acts[] = {
         .needs_reason = true),
     ACT("leave", LEAVE, .send = send_leave),
     ACT("retirement", RETIREMENT, send_dated, WF_MESSAGE_RETIRED, .member = "on"),
-    ACT("sanction", SANCTION, send_dated, WF_MESSAGE_SANCTION_REPORTED, "reportedOn",
+    ACT("sanction", SANCTION, send_sanction, WF_MESSAGE_SANCTION_REPORTED, "reportedOn",
         .needs_reason = true),
-    ACT("lift", LIFT, send_dated, WF_MESSAGE_SANCTION_LIFTED, "liftedOn", .needs_reason = true),
+    ACT("lift", LIFT, send_lift, WF_MESSAGE_SANCTION_LIFTED, "liftedOn", .needs_reason = true),
     UNDO("undo-sanction", SANCTION, send_undo, WF_MESSAGE_STANDING_CHANGE_WITHDRAWN, "change",
          "CHANGE_SANCTION"),
+    UNDO("undo-lift", LIFT, send_undo, WF_MESSAGE_STANDING_CHANGE_WITHDRAWN, "change",
+         "CHANGE_LIFT"),
     UNDO("undo-leave", LEAVE, send_undo, WF_MESSAGE_STANDING_CHANGE_WITHDRAWN, "change",
          "CHANGE_LEAVE"),
     UNDO("undo-retirement", RETIREMENT, send_undo, WF_MESSAGE_STANDING_CHANGE_WITHDRAWN, "change",
@@ -317,6 +370,7 @@ static void show_form(struct staff_page *page, const struct act *act, const json
     model_flag(model, g_strdelimit((char *)staff_format(page, "is_%s", act->name), "-", '_'), true);
     model_flag(model, "needs_reason", act->needs_reason);
     model_flag(model, "undoes_change", act->value != NULL);
+    model_flag(model, "has_standing", holds_endorsement(person));
     model_flag(model, "has_portal", people_is(person, "hasPortal"));
     model_flag(model, "is_inactive", people_int(person, "due") == 0);
     model_flag(model, "needs_statement", json_object_get(needs, "no-sanction") != NULL);
@@ -331,15 +385,21 @@ static void show_form(struct staff_page *page, const struct act *act, const json
     staff_show(page, "people_act.html", act->title, model);
 }
 
-static bool carry_out(struct staff_page *page, const struct act *act, const json_t *person)
+/* Returns what to tell the coordinator, or NULL if the form is to be shown again. */
+static const char *carry_out(struct staff_page *page, const struct act *act, const json_t *person)
 {
-    struct acting acting = {page, act, person, 0};
+    struct acting acting = {.page = page, .act = act, .person = person, .done = act->done};
     const char *reason = act->needs_reason ? staff_reason(page) : NULL;
     staff_deed(page, &(struct staff_deed){.what = act->deed,
                                           .about = staff_format(page, "person/%s", page->id),
                                           .reason = reason,
                                           .undoes = act->undoes});
-    return act->send(&acting);
+    if (!act->send(&acting))
+        return NULL;
+    if (acting.has_changed)
+        return acting.done;
+    staff_deed_result(page, TEXT_UNCHANGED);
+    return staff_has_problems(page) ? NULL : TEXT_UNCHANGED;
 }
 
 void person_act_page(struct staff_page *page)
@@ -352,10 +412,11 @@ void person_act_page(struct staff_page *page)
         person = people_one(page, staff_text_in(person, "joinedTo"));
     if (!person)
         return;
+    const char *done = act != end && page->is_post ? carry_out(page, act, person) : NULL;
     if (act == end)
         staff_not_found(page);
-    else if (page->is_post && carry_out(page, act, person))
-        staff_done(page, staff_url(page, "/people/%s", staff_text_in(person, "id")), act->done);
+    else if (done)
+        staff_done(page, staff_url(page, "/people/%s", staff_text_in(person, "id")), done);
     else
         show_form(page, act, person);
 }

@@ -142,6 +142,14 @@ static json_t *waiver_model(struct staff_page *page, const json_t *person, const
                      people_day(page, waiver, "due"));
 }
 
+static json_t *sanction_model(struct staff_page *page, const json_t *person, const json_t *sanction)
+{
+    (void)person;
+    return json_pack("{s:s s:s s:b}", "day", people_day(page, sanction, "on"), "lifted",
+                     people_day(page, sanction, "liftedOn"), "is_last_lift",
+                     people_is(sanction, "isLastLift"));
+}
+
 static void add_items(struct staff_page *page, json_t *model, const json_t *person,
                       const char *name, item_f *make)
 {
@@ -225,6 +233,7 @@ void person_page(struct staff_page *page)
     add_items(page, model, person, "hours", hours_model);
     add_items(page, model, person, "payments", payment_model);
     add_items(page, model, person, "exceptions", waiver_model);
+    add_items(page, model, person, "sanctions", sanction_model);
     add_signature(page, model, json_object_get(person, "signature"));
     add_offers(page, model, person);
     staff_show(page, "people_person.html", people_name(page, person), model);

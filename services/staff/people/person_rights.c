@@ -65,11 +65,11 @@ void person_copy_download(struct staff_page *page)
 
 /* ---- erasure ---- */
 
-static bool order(struct staff_page *page, bool is_undone)
+static const struct staff_answer *order(struct staff_page *page, bool is_undone)
 {
     struct staff_call call = {.message = WF_MESSAGE_ERASURE_SCHEDULED,
                               .data = json_pack("{s:b}", "isUndone", is_undone)};
-    return people_act(page, page->id, call)->is_ok;
+    return people_act(page, page->id, call);
 }
 
 static bool erase(struct staff_page *page)
@@ -79,7 +79,7 @@ static bool erase(struct staff_page *page)
     staff_deed(page, &(struct staff_deed){.what = TEXT_DEED_ERASE,
                                           .about = about(page),
                                           .reason = staff_reason(page)});
-    return order(page, false);
+    return order(page, false)->is_ok;
 }
 
 void person_erase_page(struct staff_page *page)
@@ -102,8 +102,10 @@ void person_undo_erasure(struct staff_page *page)
 {
     staff_deed(page, &(struct staff_deed){
                          .what = TEXT_DEED_KEEP, .about = about(page), .undoes = TEXT_DEED_ERASE});
-    if (order(page, true))
-        staff_done(page, staff_url(page, "/people/%s", page->id), TEXT_KEPT);
+    const struct staff_answer *answer = order(page, true);
+    if (answer->is_ok)
+        staff_done(page, staff_url(page, "/people/%s", page->id),
+                   answer->is_unchanged ? TEXT_NONE_WAITED : TEXT_KEPT);
     else
         staff_show(page, "people_not_undone.html", TEXT_NOT_UNDONE,
                    json_pack("{s:b}", "narrow", 1));

@@ -89,7 +89,7 @@ static const char *filter_of(struct staff_page *page)
 static void add_own_dates(struct staff_page *page, json_t *models, const json_t *rows,
                           const json_t *summary)
 {
-    wf_date due = people_int(json_object_get(summary, "dates"), "due");
+    wf_date due = people_int(json_object_get(summary, "dates"), "usualDue");
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *person = json_array_get(rows, i);
         bool is_later =

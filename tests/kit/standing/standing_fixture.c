@@ -79,7 +79,8 @@ void teardown(void)
 
 struct standing_event event_of(enum standing_kind kind, const char *on)
 {
-    struct standing_event event = {.kind = kind, .category = FS, .age_line = IMH};
+    struct standing_event event = {
+        .kind = kind, .category = FS, .age_line = IMH, .gives_back = true};
     strcpy(event.association, association);
     strcpy(event.person, "p1");
     strcpy(event.version, "2026");

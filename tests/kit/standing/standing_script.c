@@ -14,10 +14,11 @@
  *   erase
  * and what takes back or decides:
  *   no-hours ID      no-fee ID      refund ID renewal AMOUNT      no-form CAT LINE      no-grant CAT LINE on DATE      join PERSON
- *   no-change sanction|leave|retirement      extend DATE
+ *   no-change sanction|lift|leave|retirement      extend DATE
  *   except ID waive REQUIREMENT | except ID count HOURS-ID      no-exception ID
  *   import CAT LINE ID endorsed DATE until DATE      release ID      no-import ID [spare]
- *   remind      no-remind      no-extend      link */
+ *   remind      no-remind      no-extend      link
+ * "earlier" makes any of them a fact as an earlier release sent it. */
 #include "standing_script.h"
 
 #include <check.h>
@@ -37,7 +38,7 @@ static const char *const lines[] = {"", "IMH", "ECMH"};
 static const char *const statuses[] = {"none",       "active",   "lapsed",   "leave",
                                        "sanctioned", "archived", "emeritus", "erased"};
 
-static const char *const changes[] = {"", "sanction", "leave", "retirement"};
+static const char *const changes[] = {"", "sanction", "leave", "retirement", "lift"};
 
 /* ---- words ---- */
 
@@ -231,7 +232,7 @@ static void read_own(struct reading *reading, char *word)
         event->until = day(word);
         break;
     case STANDING_ON_CHANGE_WITHDRAWN:
-        event->change = (enum standing_change)find(changes, 4, word);
+        event->change = (enum standing_change)find(changes, 5, word);
         break;
     case STANDING_ON_EXCEPTION:
         read_exception(reading, word);
@@ -350,6 +351,8 @@ static struct standing_event read_event(const char *text, const char *today)
             event.category = category;
         else if (line)
             event.age_line = line;
+        else if (strcmp(word, "earlier") == 0)
+            event.gives_back = false;
         else if (!read_date(&reading, word) &&
                  !((event.kind == STANDING_ON_FEE || event.kind == STANDING_ON_FEE_REFUNDED) &&
                    read_fee(&reading, word)) &&
