@@ -54,7 +54,7 @@ groups:
       members: state RatingState The state of the request.
     application.rater.silent: {does: A rater did not answer in time. Send `application.rater.replaced`.}
     application.rater.declined: {does: A rater declined. Send `application.rater.replaced`.}
-    application.rater.unreachable: {does: We cannot email a rater. Correct their address or replace them.}
+    application.rater.unreachable: {does: We cannot email a rater. Correct their address or replace them. `text` says when only replacing them helps.}
   Review:
     application.submission.accepted: {does: The submission is complete. Assign a reviewer.}
     application.reviewer.checked: {does: We checked whether an assigned reviewer is enrolled.}

@@ -137,7 +137,10 @@ static void write_values(const struct courier *courier, const struct mail_letter
     wf_buffer_text(&out[VALUE_NAME], name_or(letter->name, wf_in(look->locale, TEXT_NO_NAME)));
     wf_buffer_text(&out[VALUE_ABOUT_NAME],
                    name_or(letter->about_name, wf_in(look->locale, TEXT_NO_APPLICANT_NAME)));
-    wf_buffer_text(&out[VALUE_ABOUT_NAME_IF_KNOWN], name_or(letter->about_name, ""));
+    wf_buffer_text(&out[VALUE_ABOUT_NAME_IF_KNOWN],
+                   letter->is_preview || letter->effect->mail.about_person[0]
+                       ? name_or(letter->about_name, "")
+                       : "");
     if (letter->is_preview)
         wf_buffer_text(&out[VALUE_LINK], wf_in(look->locale, TEXT_PERSONAL_LINK));
     else

@@ -60,7 +60,7 @@ static int decode_address(const Endorse__V1__RaterAddressChanged *from, struct r
                           struct wf_error *error)
 {
     struct wf_payload_reader reader = {.error = error};
-    event->kind = RATINGS_EVENT_ADDRESS;
+    event->kind = from->erased ? RATINGS_EVENT_RATER_GONE : RATINGS_EVENT_ADDRESS;
     take_id(&reader, event->rater_id, from->rater_id, "raterId");
     return reader.bad ? -1 : 0;
 }

@@ -654,7 +654,7 @@ static struct wf_verdict step_all(struct turn *turn, struct wf_verdict whole)
     return whole;
 }
 
-/* A new address affects only the latest request to that rater.  SPEC 2.4. */
+/* A new address or an erasure affects only the latest request to that rater.  SPEC 2.4. */
 static struct wf_verdict step_rater(struct turn *turn)
 {
     int32_t i = turn->after->request_count - 1;
@@ -663,7 +663,7 @@ static struct wf_verdict step_rater(struct turn *turn)
     if (i < 0)
         return wf_ignored();
     turn->place = i;
-    return cells[RATINGS_EVENT_ADDRESS][request_of(turn)->state](turn);
+    return cells[turn->event->kind][request_of(turn)->state](turn);
 }
 
 /* No request stays, so what follows does not depend on the answers that are gone.  SPEC 5.3. */
@@ -683,7 +683,7 @@ static struct wf_verdict step_event(struct turn *turn)
         return step_all(turn, wf_ignored());
     if (turn->event->kind == RATINGS_EVENT_READ && !turn->event->request)
         return step_all(turn, wf_refused(RATINGS_NOT_ANSWERED));
-    if (turn->event->kind == RATINGS_EVENT_ADDRESS)
+    if (turn->event->kind == RATINGS_EVENT_ADDRESS || turn->event->kind == RATINGS_EVENT_RATER_GONE)
         return step_rater(turn);
     return step_one(turn);
 }

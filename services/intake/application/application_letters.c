@@ -166,6 +166,7 @@ static void put_rater(struct draft *draft, const struct application_rater *rater
     static const char *const problems[] = {[RATING_IS_BOUNCED] = TEXT_RATER_BOUNCED,
                                            [RATING_IS_NOT_COUNTABLE] = TEXT_RATER_NOT_COUNTABLE,
                                            [RATING_IS_DECLINED] = TEXT_RATER_DECLINED,
+                                           [RATING_IS_CANCELLED] = TEXT_RATER_GONE,
                                            [RATING_IS_SILENT] = TEXT_RATER_SILENT,
                                            [RATING_IS_EXPIRED] = TEXT_RATER_EXPIRED};
     put(draft, "role", requirements_role_name(rater->role));
@@ -426,10 +427,14 @@ struct application_letter application_letter(const struct intake_policy *policy,
     wf_buffer_fini(&draft.text);
     bool to_advisor = effect->mail == APPLICATION_MAIL_ADVISOR_ASSIGNED ||
                       effect->mail == APPLICATION_MAIL_ADVISOR_UPDATE;
+    const char *about = registration->person;
+    if (effect->mail ==
+        APPLICATION_MAIL_RATER) /* A letter about someone erased would be withdrawn. */
+        about = state->raters[effect->index].state == RATING_IS_CANCELLED
+                    ? ""
+                    : state->raters[effect->index].id;
     return (struct application_letter){.template_name = application_mail_name(effect->mail),
                                        .to = to_advisor ? state->advisor : registration->person,
-                                       .about = effect->mail == APPLICATION_MAIL_RATER
-                                                    ? state->raters[effect->index].id
-                                                    : registration->person,
+                                       .about = about,
                                        .arguments = draft.arguments};
 }

@@ -89,11 +89,13 @@ static void tell_raters(const struct application_news *news)
         const char *text;
     } troubles[] = {{RATING_IS_SILENT, INTAKE_OUTCOME_RATER_SILENT, TEXT_NEWS_SILENT},
                     {RATING_IS_DECLINED, INTAKE_OUTCOME_RATER_DECLINED, TEXT_NEWS_DECLINED},
-                    {RATING_IS_BOUNCED, INTAKE_OUTCOME_RATER_UNREACHABLE, TEXT_NEWS_UNREACHABLE}};
+                    {RATING_IS_BOUNCED, INTAKE_OUTCOME_RATER_UNREACHABLE, TEXT_NEWS_UNREACHABLE},
+                    {RATING_IS_CANCELLED, INTAKE_OUTCOME_RATER_UNREACHABLE, TEXT_NEWS_RATER_GONE}};
     for (int32_t i = 0; i < news->before->rater_count; i++) {
         const struct application_rater *rater = &news->after->raters[i];
         for (size_t t = 0; t < sizeof troubles / sizeof troubles[0]; t++) {
-            if (rater->state != troubles[t].state || rater->state == news->before->raters[i].state)
+            if (rater->replaced || rater->state != troubles[t].state ||
+                rater->state == news->before->raters[i].state)
                 continue;
             json_t *data = application_rater_json(rater);
             json_member(data, "text", json_string(troubles[t].text));

@@ -106,7 +106,8 @@ static int plan_page(void *service, const void *before, const void *event,
         if (effect->kind == PAGE_FACTS_TO && message->facts)
             person_send_facts(plan, message->facts, &page->links[effect->index]);
         if (effect->kind == PAGE_MOVED_TO)
-            person_send_moved(plan, page->person, &page->links[effect->index]);
+            person_send_moved(plan, page->person, &page->links[effect->index],
+                              message->facts && message->facts->erased);
         if (effect->kind == PAGE_PASS_ON) {
             next_page(told, next);
             wf_plan_send(plan, WF_MESSAGE_LINKS_TOLD, next, &message->base);

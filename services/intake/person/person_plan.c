@@ -129,10 +129,12 @@ void person_send_facts(struct wf_plan *plan, const Endorse__V1__PersonFacts *fac
     }
 }
 
-void person_send_moved(struct wf_plan *plan, const char *person, const struct person_link *link)
+void person_send_moved(struct wf_plan *plan, const char *person, const struct person_link *link,
+                       bool is_erased)
 {
     Endorse__V1__RaterAddressChanged message = ENDORSE__V1__RATER_ADDRESS_CHANGED__INIT;
     message.rater_id = (char *)person;
+    message.erased = is_erased;
     wf_plan_send(plan, WF_MESSAGE_RATER_ADDRESS_CHANGED, link->application, &message.base);
 }
 
@@ -220,7 +222,9 @@ static void person_tell_facts(struct person_telling *person, const struct person
 
 static void person_tell_moved(struct person_telling *person, const struct person_effect *effect)
 {
-    person_send_moved(person->telling.plan, person->id, link_of(person, effect->index));
+    const struct person_link *link = link_of(person, effect->index);
+    person_send_moved(person->telling.plan, person->id, link,
+                      person_is_erased_at(person->after, link->association));
 }
 
 static void person_tell_touched(struct person_telling *person, const struct person_effect *effect)

@@ -19,7 +19,8 @@ void person_show(const void *state, struct wf_buffer *json);
 /* Adds the link's role and association to the facts and sends them. */
 void person_send_facts(struct wf_plan *plan, const Endorse__V1__PersonFacts *facts,
                        const struct person_link *link);
-void person_send_moved(struct wf_plan *plan, const char *person, const struct person_link *link);
+void person_send_moved(struct wf_plan *plan, const char *person, const struct person_link *link,
+                       bool is_erased);
 json_t *person_standing_json(const struct person_standing *standing);
 json_t *person_links_json(const struct person_link *links, int32_t count);
 
