@@ -186,7 +186,10 @@ void courier_perform(void *service, struct wf_worker *worker, const struct wf_ad
     (void)worker;
     if (strcmp(aggregate->kind, effect_machine.kind) == 0) {
         WF_ASSERT(size == sizeof(struct effect));
-        mail_desk_add(courier->mail_desk, aggregate->id, job);
+        if (((const struct effect *)job)->state == EFFECT_SENDING)
+            mail_desk_add(courier->mail_desk, aggregate->id, job);
+        else
+            mail_erasure_add(courier->erasure, aggregate->id);
     } else {
         WF_ASSERT(size == sizeof(struct endpoint_job));
         webhook_desk_add(courier->webhook_desk, aggregate->id, job);

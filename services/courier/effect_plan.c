@@ -251,6 +251,8 @@ int effect_plan(void *service, const void *before, const void *event_at, struct 
         struct effect job = *after;
         name_later_days(&job);
         wf_plan_perform(plan, &job, sizeof job);
+    } else if (after->listed && after->state != EFFECT_SENDING && !effects->end) {
+        wf_plan_perform(plan, after, sizeof *after); /* for mail_erasure.c to look at */
     }
     note_refused(event->meta.self.id, before, after, plan);
     if (effects->end)

@@ -1,12 +1,14 @@
 /* After an erasure, every kept email is looked at, a few in each turn.  Its file is named after its effect, which
- * says whom it concerns.  Once the effect has ended, the audit copy does. */
+ * says whom it concerns.  Once the effect has ended, the audit copy does.  So is every letter that has not left. */
 #include "mail_erasure.h"
 
 #include "courier_acts.h"
 #include "effect_codec.h"
 #include "wf_archive.h"
 #include "wf_config.h"
+#include "wf_entry.h"
 #include "wf_log.h"
+#include "wf_people.h"
 #include "wf_personal.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -18,6 +20,8 @@
 
 enum { LETTERS_A_TURN = 32 };
 static const wf_time patience = 3 * WF_SECOND;
+/* Only one instance hears of an erasure, so several look at their letters this often. */
+static const wf_time between_rounds = 10 * WF_MINUTE;
 
 struct mail_erasure {
     struct courier *courier;
@@ -27,6 +31,9 @@ struct mail_erasure {
     GPtrArray *paths; /* still to look at; NULL: none are */
     char *asked;      /* the path about which the audit copy is being asked, or NULL */
     wf_time again_at;
+    GQueue unsent;    /* IDs of undelivered letters that are still to be looked at */
+    wf_time round_at; /* when all of them are listed next; 0 at the start */
+    wf_time unsent_at;
 };
 
 struct mail_erasure *mail_erasure_create(struct courier *courier)
@@ -45,6 +52,7 @@ void mail_erasure_destroy(struct mail_erasure **erasure)
     if (!*erasure)
         return;
     g_clear_pointer(&(*erasure)->paths, g_ptr_array_unref);
+    g_queue_clear_full(&(*erasure)->unsent, g_free);
     g_free((*erasure)->asked);
     g_free((*erasure)->mark);
     g_free((*erasure)->folder);
@@ -52,6 +60,20 @@ void mail_erasure_destroy(struct mail_erasure **erasure)
 }
 
 /* ---- one letter ---- */
+
+/* A watcher can come back, so it leaves no mark: it is gone while it has no address. */
+static int is_one_erased(struct courier *courier, const struct wf_about *about, bool *is_erased,
+                         struct wf_error *error)
+{
+    struct wf_person_card card = {0};
+    if (!wf_is_watcher(about->person))
+        return wf_personal_is_erased(courier->people, about, is_erased, error);
+    memcpy(card.id, about->person, sizeof card.id);
+    int result = wf_people_read(courier->people, courier->person_key, &card, 1, error);
+    *is_erased = !result && !card.email[0];
+    explicit_bzero(&card, sizeof card);
+    return result && error->code != WF_BROKEN ? -1 : 0;
+}
 
 static int is_anyone_erased(struct courier *courier, const char *association,
                             const char *const people[static 2], bool *is_erased,
@@ -62,9 +84,9 @@ static int is_anyone_erased(struct courier *courier, const char *association,
         struct wf_about about = {0};
         (void)g_strlcpy(about.person, people[i], sizeof about.person);
         (void)g_strlcpy(about.association, association, sizeof about.association);
-        if (wf_personal_is_erased(courier->people, &about, is_erased, error) &&
+        if (is_one_erased(courier, &about, is_erased, error) &&
             (wf_store_reconnect(courier->people, error) ||
-             wf_personal_is_erased(courier->people, &about, is_erased, error)))
+             is_one_erased(courier, &about, is_erased, error)))
             return -1;
     }
     return 0;
@@ -90,21 +112,28 @@ static int judge_effect(struct courier *courier, const char *id, bool *is_known,
     return result;
 }
 
+static int withdraw_if_erased(struct courier *courier, const char *id, bool *is_erased,
+                              struct wf_error *error)
+{
+    static const Endorse__V1__MailWithdrawn withdrawn = ENDORSE__V1__MAIL_WITHDRAWN__INIT;
+    bool is_known = false;
+    if (courier->people && judge_effect(courier, id, &is_known, is_erased, error))
+        return -1;
+    if (*is_erased)
+        courier_submit(courier->worker, WF_MESSAGE_MAIL_TAKEN_BACK, effect_machine.kind, id,
+                       "erased", &withdrawn.base);
+    return 0;
+}
+
 int mail_erasure_check_retry(void *service, const struct wf_event_meta *meta,
                              struct wf_bytes payload, struct wf_buffer *kept,
                              struct wf_error *error)
 {
-    static const Endorse__V1__MailWithdrawn withdrawn = ENDORSE__V1__MAIL_WITHDRAWN__INIT;
-    struct courier *courier = service;
-    bool is_known = false, is_erased = false;
-    if (courier->people && judge_effect(courier, meta->self.id, &is_known, &is_erased, error))
+    bool is_erased = false;
+    if (withdraw_if_erased(service, meta->self.id, &is_erased, error))
         return -1;
     wf_buffer_append(kept, payload.data, payload.length);
-    if (!is_erased)
-        return 0;
-    courier_submit(courier->worker, WF_MESSAGE_MAIL_TAKEN_BACK, effect_machine.kind, meta->self.id,
-                   "erased", &withdrawn.base);
-    return wf_fail(error, WF_NOT_FOUND, "the person was erased");
+    return is_erased ? wf_fail(error, WF_NOT_FOUND, "the person was erased") : 0;
 }
 
 static int delete_if(bool is_erased, const char *path, struct wf_error *error)
@@ -203,7 +232,62 @@ static int look_at(struct mail_erasure *erasure, const char *path, struct wf_err
     return delete_if(is_erased, path, error);
 }
 
-/* ---- all letters ---- */
+/* ---- letters that have not left ---- */
+
+void mail_erasure_add(struct mail_erasure *erasure, const char *id)
+{
+    g_queue_push_tail(&erasure->unsent, g_strdup(id));
+}
+
+static void take_listed(void *unsent, struct wf_bytes id, struct wf_bytes row)
+{
+    (void)row;
+    g_queue_push_tail(unsent, g_strndup((const char *)id.data, id.length));
+}
+
+static void take_watched(void *unsent, struct wf_bytes id, int64_t since)
+{
+    (void)since;
+    take_listed(unsent, id, id);
+}
+
+static int list_unsent(struct mail_erasure *erasure, wf_time now, struct wf_error *error)
+{
+    const struct courier *courier = erasure->courier;
+    struct wf_store *store = wf_worker_store(courier->worker);
+    unsigned instances = wf_config_instances(courier->config, WF_COURIER);
+    unsigned partition = (unsigned)wf_config_number(courier->config, "instance");
+    for (; partition < WF_PARTITIONS; partition += instances) {
+        if (wf_store_hash(store, partition, "mails", take_listed, &erasure->unsent, error) ||
+            wf_store_zset(store, partition, "watch:desk-mails-failed", 0, SIZE_MAX, take_watched,
+                          &erasure->unsent, error))
+            return -1;
+    }
+    erasure->round_at = instances > 1 ? now + between_rounds : WF_NEVER;
+    return 0;
+}
+
+static wf_time turn_unsent(struct mail_erasure *erasure, wf_time now)
+{
+    struct wf_error error = {0};
+    GQueue *unsent = &erasure->unsent;
+    if (now < erasure->unsent_at)
+        return erasure->unsent_at;
+    int result =
+        !unsent->length && now >= erasure->round_at ? list_unsent(erasure, now, &error) : 0;
+    for (int i = 0; !result && i < LETTERS_A_TURN && unsent->length; i++) {
+        bool is_erased = false;
+        result = withdraw_if_erased(erasure->courier, unsent->head->data, &is_erased, &error);
+        if (!result)
+            g_free(g_queue_pop_head(unsent));
+    }
+    if (!result)
+        return unsent->length ? now : erasure->round_at;
+    wf_log(WF_LOG_MAIL_KEPT, "cause=%s", error.text);
+    return erasure->unsent_at = now + patience;
+}
+
+/* ---- emails that were kept ---- */
 
 static GPtrArray *list_letters(const char *maildir)
 {
@@ -218,7 +302,7 @@ static GPtrArray *list_letters(const char *maildir)
     return paths;
 }
 
-wf_time mail_erasure_turn(struct mail_erasure *erasure, wf_time now)
+static wf_time turn_kept(struct mail_erasure *erasure, wf_time now)
 {
     if (erasure->asked || !(erasure->is_wanted || erasure->paths))
         return WF_NEVER;
@@ -245,6 +329,12 @@ wf_time mail_erasure_turn(struct mail_erasure *erasure, wf_time now)
     return now;
 }
 
+wf_time mail_erasure_turn(struct mail_erasure *erasure, wf_time now)
+{
+    wf_time unsent = turn_unsent(erasure, now), kept = turn_kept(erasure, now);
+    return MIN(unsent, kept);
+}
+
 /* ---- the message: it is noted before its commit, and changes no state ---- */
 
 int mail_erasure_note(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
@@ -252,6 +342,7 @@ int mail_erasure_note(void *service, const struct wf_event_meta *meta, struct wf
 {
     struct mail_erasure *erasure = ((struct courier *)service)->erasure;
     (void)meta, (void)payload, (void)kept;
+    erasure->round_at = 0;
     if (access(erasure->folder, F_OK))
         return 0;
     erasure->is_wanted = true;

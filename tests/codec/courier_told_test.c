@@ -18,6 +18,8 @@ static void job(struct told *told, const struct wf_address *aggregate, const voi
     if (strcmp(aggregate->kind, "effect") == 0) {
         const struct effect *effect = job;
         ck_assert_uint_eq(size, sizeof *effect);
+        if (effect->state != EFFECT_SENDING)
+            return; /* It only asks whether the person was erased. */
         told_say(told, "mail, attempt %u: %s to %s", effect->attempt, effect->mail.template_name,
                  effect->mail.to_person);
         return;

@@ -75,6 +75,7 @@ static int watcher_plan(void *service, const void *before, const void *event,
                         struct wf_verdict verdict, const void *after, const void *effects,
                         struct wf_plan *plan, struct wf_error *error)
 {
+    static const Endorse__V1__Empty empty = ENDORSE__V1__EMPTY__INIT;
     const struct watcher *old = before, *new = after;
     const struct watcher_event *told = event;
     const struct watcher_effects *done = effects;
@@ -95,6 +96,8 @@ static int watcher_plan(void *service, const void *before, const void *event,
         send_letter(plan, done->ask ? CONFIRM : CHANGED, id, new, at);
     wf_plan_index(plan,
                   &(struct wf_index){.op = WF_INDEX_COUNT_UP, .name = bytes_of("wishes-mark")});
+    if (told->kind == WATCHER_EVENT_FORGOTTEN)
+        wf_plan_send(plan, WF_MESSAGE_MAILS_ERASED, "all", &empty.base);
     if (done->forget)
         wf_plan_perform(plan, id, strlen(id) + 1);
     return 0;
