@@ -1,5 +1,5 @@
-"""The list of erased people: "ID", or "ID/association" for an erasure at one.  It is kept beside the backups, because it
-must be newer than they are.  SPEC 3."""
+"""The list of erasures: a person's "ID", "ID/association" for an erasure at one, or a staff account's "ID/time".  It is kept
+beside the backups, because it must be newer than they are.  SPEC 3."""
 import os
 import re
 import tempfile
@@ -8,6 +8,7 @@ from pathlib import Path
 from installation import Installation
 
 COMPLETED = "endorse.person.key.destroyed.v1"  # the type of the journal line that puts someone on the list
+OF_ACCOUNT = "endorse.staff.account.acted.v1"  # one of these puts a staff account on it; a needless repeat changes nothing
 
 
 def read(*files: Path) -> set[str]:

@@ -91,8 +91,9 @@ def rewind_audit(here: Machine, ahead: list[Line]) -> None:
         shutil.copy(file, aside)
     call("sync", "--file-system", aside)
     subjects = {row["subject"] for row in map(row_of, ahead) if row["type"] == erasures.COMPLETED}
+    subjects |= {row["subject"] for row in map(row_of, ahead) if row["type"] == erasures.OF_ACCOUNT}
     put(here.audit() / "erasures", "".join(f"<{entry}>\n" for entry in erasures.read(aside / "erasures")
-                                           if f"person/{entry.partition('/')[0]}" not in subjects))
+                                           if not {f"{kind}/{entry.partition('/')[0]}" for kind in ("person", "account")} & subjects))
     drop_index(here.audit())
     for file in reversed(later):
         if file == first.file and first.signed_before:

@@ -1,6 +1,7 @@
 /* endorsectl backup: deploy/backup handles the files, and comes back here for its messages to intake. */
 #include "ctl_erasures.h"
 #include "ctl_installation.h"
+#include "wf_staff.h"
 
 #include "endorse/v1/internal.pb-c.h"
 #include "endorse/v1/staff.pb-c.h"
@@ -35,28 +36,39 @@ static int tell_portals(struct ctl *ctl, const json_t *order, struct wf_error *e
     return 0;
 }
 
-/* Returns how many were erased.  Someone who is not in the backup, or is erased there, needs nothing.
- * "P-1/MassAIMH" is an erasure at one association. */
+/* Returns 1 if they were erased now.  Someone who is not in the backup, or is erased there, needs nothing. */
+static int erase_again(struct ctl *ctl, const char *id, char *detail, struct wf_error *error)
+{
+    Endorse__V1__ErasureScheduled erasure = ENDORSE__V1__ERASURE_SCHEDULED__INIT;
+    Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
+    struct ctl_answer answer;
+    bool is_account = wf_is_staff_account(id);
+    erasure.association = detail;
+    act.kind = ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_ERASE_AGAIN;
+    act.until_ms = g_ascii_strtoll(detail, NULL, 10);
+    if (ctl_ask(ctl, is_account ? WF_MESSAGE_ACCOUNT_ACT : WF_MESSAGE_ERASURE_REPEATED,
+                ctl_address(WF_INTAKE, is_account ? "account" : "person", id), 0, ctl_random_key(),
+                is_account ? &act.base : &erasure.base, &answer, error))
+        return -1;
+    if (!answer.ok && strcmp(answer.reason, "erased") != 0 &&
+        strcmp(answer.reason, "person-unknown") != 0)
+        return wf_fail(error, WF_INVALID, "Cannot erase %s: %s", id, answer.text);
+    return answer.ok;
+}
+
+/* Returns how many were erased.  "P-1/MassAIMH" is an erasure at one association; an account has its time there. */
 static int repeat_erasures(struct ctl *ctl, const json_t *people, struct wf_error *error)
 {
     int erased = 0;
     for (size_t i = 0; i < json_array_size(people); i++) {
-        Endorse__V1__ErasureScheduled erasure = ENDORSE__V1__ERASURE_SCHEDULED__INIT;
-        struct ctl_answer answer;
         const char *entry = json_string_value(json_array_get(people, i));
         g_auto(GStrv) parts = g_strsplit(entry ? entry : "", "/", 2);
-        const char *person = parts[0];
-        if (!person || !wf_id_is_valid(person))
+        if (!parts[0] || !wf_id_is_valid(parts[0]))
             return wf_fail(error, WF_INVALID, "Erasure %zu does not name a person.", i + 1);
-        if (parts[1])
-            erasure.association = parts[1];
-        if (ctl_ask(ctl, WF_MESSAGE_ERASURE_REPEATED, ctl_address(WF_INTAKE, "person", person), 0,
-                    ctl_random_key(), &erasure.base, &answer, error))
+        int done = erase_again(ctl, parts[0], parts[1] ? parts[1] : (char *)"", error);
+        if (done < 0)
             return -1;
-        if (!answer.ok && strcmp(answer.reason, "erased") != 0 &&
-            strcmp(answer.reason, "person-unknown") != 0)
-            return wf_fail(error, WF_INVALID, "Cannot erase %s: %s", person, answer.text);
-        erased += answer.ok;
+        erased += done;
     }
     return erased;
 }

@@ -141,6 +141,19 @@ def a_rater_is_found_and_erased_by_those_who_entered_them(house, robin, vera, ca
     assert rater.name not in sees(robin.get(case.url), case.raters[1].name, "Does not recommend").text
 
 
+def an_erased_rater_can_no_longer_be_asked(house, robin):
+    case, system = house.draft("Wren Waiting"), house.system
+    rater = case.raters[0]
+    house.link_of(rater.email)
+    house.office.tell(house.office.event("person.erasure.requested", f"person/{rater.id}", requestedOn=house.office.day()))
+    letter = house.letter(case.email, "They can no longer be asked. Please name another rater.")
+    told, = house.office.told(f"application/{case.id}", "application.rater.unreachable")
+    page, story = sees(robin.get(case.url + "/raters"), "No longer asked"), ctl(system, "show", case.id)
+    assert "That rater is" not in letter and "can no longer be asked" in told["text"] and "can no longer be asked" in story
+    assert "address" not in letter + told["text"] and "address changed" not in story and "No email reached" not in page.text
+    assert not system.doors.ctl("mails", "list")["mails"]
+
+
 def what_is_due_goes_by_itself(house, robin, case):
     system, rules = house.system, pathlib.Path(house.rules, f"{MASS}.conf")
     sees(robin.get(f"/staff/{MASS}/more/rules"), "Until the person is erased")
@@ -210,6 +223,7 @@ def in_the_workspace():
         an_erasure_waits_and_can_be_undone(house, robin, case)
         one_association_erases_and_the_other_loses_nothing(house, robin, vera, virginia, case)
         a_rater_is_found_and_erased_by_those_who_entered_them(house, robin, vera, other)
+        an_erased_rater_can_no_longer_be_asked(house, robin)
         what_is_due_goes_by_itself(house, robin, other)
 
 
@@ -229,11 +243,14 @@ def a_restore_repeats_completed_erasures_and_drops_waiting_ones():
         former = Workspace(system).add("auditor", MASS, name="Fern Former")
         ctl(system, "staff", "end", former.email, "--reason", "Left.")
         ctl(system, "staff", "erase", former.email, "--reason", "A mistake.")
+        leaver = Workspace(system).add("auditor", MASS, name="Lee Leaver")
         for person in ("kept", "gone"):
             ctl(system, "people", "erase", person, "--association", MASS, "--reason", "They called.", "--yes")
         saved = system.doors.ctl("backup", "save")["file"]
         ctl(system, "people", "keep", "kept", "--association", MASS)
         ctl(system, "staff", "erase", former.email, "--undo")
+        ctl(system, "staff", "end", leaver.email, "--reason", "Left.")
+        ctl(system, "staff", "erase", leaver.email, "--reason", "They asked.")
         ctl(system, "clock", "advance", "31m")
 
         def is_erased_at_one():
@@ -250,7 +267,8 @@ def a_restore_repeats_completed_erasures_and_drops_waiting_ones():
 
         def is_all_listed():
             ctl(system, "clock", "advance", "2m")  # An erasure that meets another's rewrite of the log tries again a minute later.
-            return erasures.exists() and set(erasures.read_text().split()) >= {f"<old/{MASS}>", f"<new/{MASS}>", "<gone>"}
+            return erasures.exists() and set(erasures.read_text().split()) >= {f"<old/{MASS}>", f"<new/{MASS}>", "<gone>"} \
+                and f"<{leaver.account}/" in erasures.read_text()
 
         wait_until("the list", is_all_listed)
         assert not {"<old>", "<new>", "<kept>"} & set(erasures.read_text().split())
@@ -261,7 +279,8 @@ def a_restore_repeats_completed_erasures_and_drops_waiting_ones():
         system.wait_quiet()
         is_erased_at_one()
         assert [mass.door.get(f"/v1/people/{person}").json["hasName"] for person in ("kept", "gone")] == [True, False]
-        assert system.redis("KEYS", f"*:s:account:{former.account}")
+        assert system.redis("KEYS", f"*:s:account:{former.account}") and not system.redis("KEYS", f"*:s:account:{leaver.account}")
+        assert leaver.name not in ctl(system, "staff", "list")
         assert f"person kept at {MASS}" in told and f"staff account {former.account} at {MASS}" in told, told
         assert "person gone" not in told and "erasures that were repeated: 0" not in told, told
 

@@ -19,9 +19,9 @@ static struct account_state state;
 static void read_event(const char *words, wf_time now, struct account_event *event)
 {
     static const char *const verbs[ACCOUNT_EVENT_COUNT] = {
-        "tick",  "grant",     "end",    "mail-link",    "sign-in",     "sign-out",
-        "visit", "set-aside", "choose", "tell-waiting", "tell-review", "tie",
-        "untie", "answer",    "erase",  "keep",         "key-gone",    "tell-webhook"};
+        "tick",      "grant",  "end",          "mail-link",    "sign-in",    "sign-out", "visit",
+        "set-aside", "choose", "tell-waiting", "tell-review",  "tie",        "untie",    "answer",
+        "erase",     "keep",   "key-gone",     "tell-webhook", "erase-again"};
     char verb[20] = "", first[20] = "1", by[17] = "";
     *event = (struct account_event){.meta.self.id = SELF,
                                     .wall = now,

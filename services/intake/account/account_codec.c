@@ -31,6 +31,7 @@ static const enum account_event_id events[] = {
     [KIND(KEEP)] = ACCOUNT_EVENT_KEEP,
     [KIND(KEY_DESTROYED)] = ACCOUNT_EVENT_KEY_GONE,
     [KIND(TELL_WEBHOOK)] = ACCOUNT_EVENT_TELL_WEBHOOK,
+    [KIND(ERASE_AGAIN)] = ACCOUNT_EVENT_ERASE_AGAIN,
 };
 
 static const struct record_member head[] = {

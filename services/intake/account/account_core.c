@@ -316,17 +316,31 @@ wf_time account_next_deadline(const void *policy, const void *state)
 }
 
 /* It comes back until the key is known to be gone. */
-static struct wf_verdict rule_forget(struct work *work)
+static struct wf_verdict forget(struct work *work, wf_time erased_at)
 {
     struct account_state *after = work->after;
-    wf_time erased_at = after->erase_at ? work->now : after->erased_at;
-    if (account_next_deadline(work->policy, after) > work->now)
-        return wf_ignored();
     memset(after, 0, sizeof *after);
     after->erased_at = erased_at;
     after->key_due = work->now + WF_MINUTE;
     work->effects->destroys_key = true;
     return wf_applied();
+}
+
+static struct wf_verdict rule_forget(struct work *work)
+{
+    const struct account_state *after = work->after;
+    if (account_next_deadline(work->policy, after) > work->now)
+        return wf_ignored();
+    return forget(work, after->erase_at ? work->now : after->erased_at);
+}
+
+/* Even an account that the backup lacks keeps the time, so that no later restore erases someone invited since. */
+static struct wf_verdict rule_erase_again(struct work *work)
+{
+    wf_time erased_at = work->event->link.until;
+    if (wf_is_staff(work->event->meta.actor))
+        return wf_refused(ACCOUNT_REASON_NO_ACCOUNT);
+    return work->after->erased_at < erased_at ? forget(work, erased_at) : wf_ignored();
 }
 
 static struct wf_verdict rule_key_gone(struct work *work)

@@ -128,9 +128,10 @@ static int account_plan(void *service, const void *before, const void *event,
         return 0;
     if (changes_team(act->kind))
         account_team_touch(plan, act->meta.self.id);
-    if (act->kind == ACCOUNT_EVENT_GRANT || act->kind == ACCOUNT_EVENT_END ||
-        ((const struct account_effects *)effects)->destroys_key)
-        wf_plan_perform(plan, &act->kind, sizeof act->kind);
+    bool destroys_key = ((const struct account_effects *)effects)->destroys_key;
+    wf_time erased_at = destroys_key ? ((const struct account_state *)after)->erased_at : 0;
+    if (act->kind == ACCOUNT_EVENT_GRANT || act->kind == ACCOUNT_EVENT_END || destroys_key)
+        wf_plan_perform(plan, &erased_at, sizeof erased_at);
     write_to_account(&telling, act, after, effects);
     for (int32_t i = 0; i < act->coordinator_count; i++) {
         struct letter letter = letter_to_others(act);
@@ -141,7 +142,7 @@ static int account_plan(void *service, const void *before, const void *event,
 }
 
 /* Where it fails, the account's deadline comes back to it. */
-static void destroy_key(struct intake *intake, const struct wf_address *account)
+static void destroy_key(struct intake *intake, const struct wf_address *account, wf_time erased_at)
 {
     Endorse__V1__AccountAct done = ENDORSE__V1__ACCOUNT_ACT__INIT;
     struct wf_error error = {0};
@@ -151,6 +152,7 @@ static void destroy_key(struct intake *intake, const struct wf_address *account)
         return;
     }
     done.kind = ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_KEY_DESTROYED;
+    done.until_ms = erased_at;
     wf_pack(&done.base, &packed);
     (void)wf_worker_submit(intake->worker,
                            &(struct wf_act){.message = WF_MESSAGE_ACCOUNT_ACT,
@@ -165,10 +167,10 @@ static void destroy_key(struct intake *intake, const struct wf_address *account)
 
 void account_perform(struct intake *intake, const struct wf_address *account, const void *job)
 {
-    if (*(const enum account_event_id *)job == ACCOUNT_EVENT_TICK)
-        destroy_key(intake, account);
-    else
-        reader_recheck(intake, NULL);
+    wf_time erased_at = *(const wf_time *)job; /* 0: only a role has changed */
+    if (erased_at)
+        destroy_key(intake, account, erased_at);
+    reader_recheck(intake, NULL);
 }
 
 const struct wf_machine account_machine = {
