@@ -136,14 +136,6 @@ static int derive(struct wf_store *intake, const uint8_t *master_key, const stru
     return result ? -1 : mix_secrets(intake, about, fresh, key, error);
 }
 
-int wf_personal_key(struct wf_store *intake, const uint8_t master_key[static 32],
-                    const struct wf_about *about, const uint8_t *fresh, uint8_t key[static 32],
-                    struct wf_error *error)
-{
-    WF_ASSERT(about->person[0]);
-    return derive(intake, master_key, about, fresh, key, error);
-}
-
 int wf_personal_seal(struct wf_store *intake, const uint8_t master_key[static 32],
                      const struct wf_about *about, const char *text, const uint8_t fresh[static 32],
                      struct wf_buffer *sealed, struct wf_error *error)

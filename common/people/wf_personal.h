@@ -38,11 +38,6 @@ int wf_personal_open(struct wf_store *intake, const uint8_t master_key[static 32
                      const char *sealed, struct wf_buffer *text,
                      struct wf_error *error) WF_MUST_CHECK;
 
-/* Gives the key of a person's texts.  Without `fresh` none is made.  WF_NOT_FOUND: it was destroyed, or never made. */
-int wf_personal_key(struct wf_store *intake, const uint8_t master_key[static 32],
-                    const struct wf_about *about, const uint8_t *fresh, uint8_t key[static 32],
-                    struct wf_error *error) WF_MUST_CHECK;
-
 /* Marks the narrowest part of `about` as erased, and destroys its secret (intake only).  That stays in the store's
  * log until wf_store_rewrite().  A repeat changes nothing. */
 int wf_personal_forget(struct wf_store *intake, const struct wf_about *about,

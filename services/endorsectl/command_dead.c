@@ -164,7 +164,7 @@ static void print_result(const struct verb *verb, const json_t *result)
 }
 
 struct tally {
-    json_t *results;
+    json_t *results, *records;
     size_t done;
     size_t open, open_done; /* without the confidential ones, which the Record does not count */
     bool is_stuck;
@@ -182,6 +182,9 @@ static int mend_one(struct ctl *ctl, const struct verb *verb, const json_t *lett
     if (!result)
         return -1;
     ctl_set_text(result, "id", mend.id);
+    const char *slash = strrchr(ctl_text(letter, "aggregate"), '/');
+    if (slash && !ctl_is(result, "confidential"))
+        (void)json_array_append_new(tally->records, json_string(slash + 1));
     tally->done += ctl_is(result, "done");
     tally->open += !ctl_is(result, "confidential");
     tally->open_done += !ctl_is(result, "confidential") && ctl_is(result, "done");
@@ -197,7 +200,8 @@ static int mend_all(struct ctl *ctl, const struct verb *verb, const json_t *lett
 {
     struct wf_error error = {0};
     json_auto_t *results = json_array();
-    struct tally tally = {.results = results};
+    json_auto_t *records = json_array();
+    struct tally tally = {.results = results, .records = records};
     size_t total = json_array_size(letters);
     int result = 0;
     for (size_t i = 0; i < total && !result; i++)
@@ -212,7 +216,7 @@ static int mend_all(struct ctl *ctl, const struct verb *verb, const json_t *lett
         const char *counted =
             ctl_fill(TEXT_DEED_COUNT, {"deed", verb->deed}, {"done", wf_number(tally.open_done)},
                      {"total", wf_number(tally.open)});
-        ctl_record(ctl, "ops", tally.open ? counted : verb->deed, "", reason);
+        ctl_record_group(ctl, "ops", tally.open ? counted : verb->deed, records, reason);
     }
     return result ? ctl_complain(&error) : tally.is_stuck ? CTL_NO : CTL_OK;
 }

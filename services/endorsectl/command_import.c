@@ -1,6 +1,7 @@
 /* endorsectl import: brings in a new association's list of endorsed professionals.  A dry run shows how the
  * file is read and asks what only a person can know.  No one gets an email until the import is released. */
 #include "ctl_judged.h"
+#include "ctl_record.h"
 #include "ctl_rows.h"
 #include "import_send.h"
 
@@ -420,7 +421,12 @@ static int tell_people(struct ctl *ctl, const char *id, const char *undone_becau
         result = check_undo(record, now, error);
     else if (!result && ctl_number(record, "undone_ms"))
         result = wf_fail(error, WF_INVALID, "%s", TEXT_ALREADY_UNDONE);
-    int refused = result ? -1 : import_tell(ctl, record, undone_because, said, error);
+    int refused =
+        result ? -1
+               : import_tell(ctl, record, undone_because ? TEXT_SEE_RECORD : NULL, said, error);
+    if (undone_because && refused >= 0)
+        ctl_record_group(ctl, ctl_text(record, "association"), TEXT_DEED_IMPORT_UNDO,
+                         json_object_get(record, "people"), undone_because);
     if (refused > 0)
         result = wf_fail(
             error, WF_INVALID, "%s",

@@ -10,6 +10,8 @@
 
 #include "staff_texts.def"
 
+enum { IDS_IN_ENTRY = 1500 }; /* as many of the longest IDs as one message takes */
+
 /* Commands that do not enter themselves.  Acts on exam papers are never entered: their times would tell too much. */
 static const struct recorded {
     const char *command, *what;
@@ -22,25 +24,30 @@ static const struct recorded {
     {"policy reload", TEXT_DEED_POLICY, false},
     {"import endorsed", TEXT_DEED_IMPORT, false},
     {"import release", TEXT_DEED_IMPORT_RELEASE, false},
-    {"import undo", TEXT_DEED_IMPORT_UNDO, false},
     {"audit acknowledge", TEXT_DEED_ALARM, false},
     {"operators add", TEXT_DEED_OPERATOR_ADD, false},
     {"operators revoke", TEXT_DEED_OPERATOR_REVOKE, false},
     {0},
 };
 
-int ctl_record_first(struct ctl *ctl, const char *association, const char *what, const char *about,
-                     const char *reason, struct wf_error *error)
+static int enter(struct ctl *ctl, const char *association, Endorse__V1__Deed deed, const char *what,
+                 const char *reason, struct wf_error *error)
 {
-    Endorse__V1__Deed deed = ENDORSE__V1__DEED__INIT;
     deed.id = (char *)ctl_random_key();
     deed.state = ENDORSE__V1__DEED_STATE__DEED_DONE;
     deed.what = (char *)what;
-    deed.about = (char *)(about ? about : "");
     deed.reason = (char *)(reason ? reason : "");
     deed.wall_ms = ctl_wall_clock();
     return ctl_send(ctl, WF_MESSAGE_DEED_ENTERED, ctl_address(WF_INTAKE, "deeds", association),
                     &deed.base, error);
+}
+
+int ctl_record_first(struct ctl *ctl, const char *association, const char *what, const char *about,
+                     const char *reason, struct wf_error *error)
+{
+    Endorse__V1__Deed deed = ENDORSE__V1__DEED__INIT;
+    deed.about = (char *)(about ? about : "");
+    return enter(ctl, association, deed, what, reason, error);
 }
 
 void ctl_record(struct ctl *ctl, const char *association, const char *what, const char *about,
@@ -49,6 +56,21 @@ void ctl_record(struct ctl *ctl, const char *association, const char *what, cons
     struct wf_error error = {0};
     if (ctl_record_first(ctl, association, what, about, reason, &error))
         ctl_prose(stderr, 0, ctl_fill(TEXT_NOT_RECORDED, {"cause", error.text}));
+}
+
+void ctl_record_group(struct ctl *ctl, const char *association, const char *what, const json_t *ids,
+                      const char *reason)
+{
+    Endorse__V1__Deed deed = ENDORSE__V1__DEED__INIT;
+    struct wf_error error = {0};
+    size_t count = reason && reason[0] ? json_array_size(ids) : 0, next = 0;
+    g_autofree char **people = deed.people = g_new(char *, IDS_IN_ENTRY);
+    do {
+        for (deed.n_people = 0; deed.n_people < IDS_IN_ENTRY && next < count; next++)
+            people[deed.n_people++] = (char *)json_string_value(json_array_get(ids, next));
+        if (enter(ctl, association, deed, what, reason, &error))
+            ctl_prose(stderr, 0, ctl_fill(TEXT_NOT_RECORDED, {"cause", error.text}));
+    } while (next < count);
 }
 
 /* So that its own coordinators see the entry.  NULL if intake does not say. */

@@ -3,7 +3,7 @@
 
 #include "staff_texts.def"
 
-enum { CHANGES_SHOWN = 20, WORDS_MOST = 380, REASON_MOST = 1900, PEOPLE_MOST = 25 };
+enum { CHANGES_SHOWN = 20, WORDS_MOST = 380, REASON_MOST = 1900 };
 
 const char *staff_actor_name(struct staff_page *page, const char *actor)
 {
@@ -83,12 +83,8 @@ static const struct staff_answer *enter_at(struct staff_page *page, const char *
     entry.undoes = (char *)deed->undoes;
     entry.result = (char *)result;
     entry.wall_ms = wall;
-    /* A reason for more people than that is about a group. */
-    char *people[PEOPLE_MOST];
-    entry.people = people;
-    entry.n_people = deed->reason[0] && json_array_size(deed->people) <= PEOPLE_MOST
-                         ? json_array_size(deed->people)
-                         : 0;
+    entry.n_people = deed->reason[0] ? json_array_size(deed->people) : 0;
+    g_autofree char **people = entry.people = g_new(char *, entry.n_people);
     for (size_t i = 0; i < entry.n_people; i++)
         people[i] = (char *)staff_text_in(json_array_get(deed->people, i), "id");
     return staff_own_act(

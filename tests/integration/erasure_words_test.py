@@ -1,7 +1,8 @@
 #!/usr/bin/python3
-"""A made-up word goes into every text field that fields.def calls personal.  After the erasure none is left in a page,
-a download, a command, a webhook, or a readable byte of the state folder, and no key opens one.  Before it, each is
-found in one of those ways, so the search can see.  proto/SPEC.md 6."""
+"""A made-up word goes into every text field that fields.def does not call impersonal.  After the erasure none is left in
+a page, a download, a command, a webhook, or a readable byte of the state folder, and no key opens one.  Before it, each
+is found in one of those ways, so the search can see.  One association erases first, and takes only its own words.
+proto/SPEC.md 6."""
 import base64
 import contextlib
 import hashlib
@@ -17,6 +18,7 @@ import tempfile
 import threading
 import types
 
+from bad_morning import damage
 from desk_house import Reader, sheet
 from exam_installation import ASSOCIATION, PLAIN, PORTAL, ExamInstallation
 from portals import HttpPortal, fetch
@@ -31,21 +33,37 @@ import rater
 
 PROTO = pathlib.Path(ROOT, "proto", "endorse", "v1")
 ROWS = [[cell.strip() for cell in row.split(",")] for row in re.findall(r"^WF_\w*FIELD\((.*?)\)", (PROTO / "fields.def").read_text(), re.M)]
-PERSONAL = {f"{row[0]}.{row[1]}" for row in ROWS if row[-1] in ("SEALED", "OWN_SEAL")}
+PERSONAL = {f"{row[0]}.{row[1]}" for row in ROWS if len(row) == 8 and row[-1] != "IMPERSONAL"}
 EVENTS = re.findall(r'"org\.endorse\.(\S+)\.v1",\s+\w+, (\w+),\s+WF_FROM_PORTAL, WF_INTAKE, "(\w+)"', (PROTO / "messages.def").read_text())
-# These are about someone else, who is erased by themselves.
-OF_OTHERS = {"watch_asked.email", "account_act.name", "account_act.email"}
+# Only an older endorsectl sends this one, so operator_test.c looks for it.
+NOT_SENT = {"dead_act.reason"}
 OTHER = "VAIMH"  # she can have only one open application at each
 BASE = f"/staff/{ASSOCIATION}"
-words = {}
+SECRETS = """
+local found = {}
+for _, name in ipairs(redis.call('KEYS', '{intake:*}:s:*')) do
+  found[#found + 1] = {name, (redis.call('GET', name):gsub('.', function(c) return string.format('%02x', c:byte()) end))}
+end
+return cjson.encode(found)
+"""
+words = {}  # the fields of each
+shared = set()  # those that do not say at which association they were written
 
 
-def word(field):
+def word(*fields):
     """Letters alone, so that nothing escapes or redacts it."""
-    assert field in PERSONAL, f"fields.def does not call {field} personal"
+    assert set(fields) <= PERSONAL, f"fields.def does not call {fields} personal"
     made = "Qz" + "".join(chr(ord("a") + int(digit)) for digit in f"{len(words):03}") + "vex"
-    words[made.lower()] = field
+    words[made.lower()] = " ".join(fields)
     return made
+
+
+@contextlib.contextmanager
+def noting(group):
+    """Adds the words that are made meanwhile."""
+    before = set(words)
+    yield
+    group |= set(words) - before
 
 
 def camel(name):
@@ -70,7 +88,7 @@ def link_to(system, address, kind):
 
 def every_event_with_a_reason(case, person):
     """Filled from its rows.  Most are refused, and a refused event is kept too."""
-    samples = {"ID": "none", "CODE": ASSOCIATION, "DATE": cast.day(0), "NUMBER": 1, "category": "MHS", "age_line": "IMH",
+    samples = {"ID": "none", "CODE": case.association, "DATE": cast.day(0), "NUMBER": 1, "category": "MHS", "age_line": "IMH",
                "change": "CHANGE_LEAVE", "other_person_id": person}
     for kind, message, subject in EVENTS:
         rows = [row for row in ROWS if row[0] == message]
@@ -78,6 +96,8 @@ def every_event_with_a_reason(case, person):
             data = {camel(field): word(f"{message}.{field}") if rest == ["SEALED"] else samples.get(field) or samples[rule]
                     for _, field, rule, _, _, _, presence, *rest in rows
                     if rest == ["SEALED"] or presence == "REQUIRED" or (presence == "ON_PERSON" and subject == "person")}
+            if subject == "person" and "association" not in data:
+                shared.update(found_in([json.dumps(data)]))
             yield case.event(kind, data, f"person/{person}" if subject == "person" else None)
 
 
@@ -86,7 +106,8 @@ def tell_of_her(system, case):
         return case.event(kind, data, f"person/{case.person}")
 
     case.email = word("person_address_changed.email").lower() + "@home.example"
-    system.publish(event("person.name.changed", displayName="Ysolde " + word("person_name_changed.display_name")),
+    system.publish(event("person.name.changed", displayName="Ysolde " + word(
+                       "person_name_changed.display_name", "letter_preview.name", "letter_preview.about_name")),
                    event("person.address.changed", email=case.email),
                    event("person.profile.changed", **{camel(field): [word(f"{message}.{field}")] for message, field, *rest in ROWS
                                                       if message == "person_profile_changed" and rest[-1] == "OWN_SEAL"}))
@@ -141,15 +162,17 @@ def work_on_her_standing(system, robin, case):
     other, subject = "p-other", f"person/{case.person}"
     imported = {"association": ASSOCIATION, "category": "FS", "ageLine": "ECMH", "endorsedOn": "2020-03-01",
                 "renewedUntilOn": cast.day(-20), "importId": "i1"}
+    crowd = [f"p-crowd{number}" for number in range(25)]
     system.publish(*case.person_events(other, "Otto Other", "otto@home.example"), *(
+        case.event("standing.imported", imported, f"person/{person}") for person in crowd), *(
         line for person in (subject, f"person/{other}") for line in (
             case.event("standing.imported", imported, person),
             case.event("standing.import.released", {"association": ASSOCIATION, "importId": "i1"}, person))))
     system.wait_quiet()
     system.publish(case.event("standing.exception.granted", {"exceptionId": "x2", "association": ASSOCIATION, "requirement": "renewal-fee",
                                                              "decidedBy": "c1", "reason": word("exception_granted.reason")}, subject))
-    for people in [case.person], [case.person, other]:
-        form = good(robin.post(BASE + "/renewals/extend", person=people, until=cast.day(-60 - len(people)), reason=word("deed.reason")))
+    for people in [case.person], [case.person, other], [*crowd, case.person]:
+        form = good(robin.post(BASE + "/renewals/extend", person=people, until=cast.day(-60 - min(len(people), 3)), reason=word("deed.reason")))
         assert "more time" in form.text.lower(), form
     entry, = wait_until("her entry", lambda: [
         entry for entry in fetch(f"{system.http}/v1/registry/{ASSOCIATION}").json["entries"] if "Ysolde" in entry["name"]])
@@ -161,8 +184,7 @@ def work_on_her_standing(system, robin, case):
 
 def sit_the_exam(system, case):
     """Returns the paper's handle, and a reader with the address of their seat."""
-    essay = word("essay_submitted.answers")
-    words[essay.lower()] += " paper_answer.text"
+    essay = word("essay_submitted.answers", "paper_answer.text")
     system.sit(case, answers=(PLAIN[0] + f" We {essay.lower()} it.", *PLAIN[1:]))
     system.wait_quiet()
     for row in system.doors.ctl("exam", "redact", "list"):
@@ -185,6 +207,58 @@ def sit_the_exam(system, case):
     return handle, browser, f"/seat/{code}"
 
 
+def import_someone(system):
+    """Returns their ID.  The reason for the Undo is also about another."""
+    with tempfile.NamedTemporaryFile("w", suffix=".csv") as file:
+        name, address = word("person_name_changed.display_name"), word("person_address_changed.email")
+        file.write(f"Name,Email,Endorsement,Endorsed on,Renewed through\nImre {name},{address}@home.example,IFA,2020-06-15,{cast.day(-400)}\n"
+                   f"Ines Stays,ines@home.example,IFA,2020-06-15,{cast.day(-400)}\n")
+        file.flush()
+        done = system.doors.ctl("import", "endorsed", file.name, "--association", ASSOCIATION)
+    system.doors.ctl("import", "undo", done["import"], "--reason", word("deed.reason"))
+    return next(row["person"] for row in done["people"] if "Imre" in json.dumps(row))
+
+
+def watch(system, entry):
+    address = word("watch_asked.email").lower() + "@employer.example"
+    good(visitor(system).send(entry + "/follow", {"email": address}))
+    link = link_to(system, address, "watcher")
+    good(visitor(system).send(link, {"do": "confirm"}))
+    return link
+
+
+def employ(system):
+    member = Workspace(system).add("auditor", ASSOCIATION, name="Stig " + word("account_act.name"),
+                                   email=word("account_act.email").lower() + "@staff.example")
+    good(visitor_of(Workspace(system).url).send("/staff", {"email": member.email}))
+    wait_until("their letter", lambda: any(letter.to == member.email for letter in mailbox_reader.letters(system.state)))
+    system.doors.ctl("staff", "end", member.email, "--reason", word("deed.reason"))
+    return member
+
+
+def only_ask(system, robin, ops, entry):
+    """Nothing may keep the words of a question."""
+    good(robin.get(BASE + "/record?word=" + word("staff_question.json")))
+    good(ops.get("/staff/ops/dead?find=" + word("dead_cards.find")))
+    good(robin.get(BASE + "/more/emails/rating-thanks/en").submit("Preview", body=word("letter_preview.text")))
+    claims = base64.urlsafe_b64encode(json.dumps({"id": entry}).encode()).decode().rstrip("=")
+    visitor(system).send("/check", {"file": ("badge", f"e30.{claims}.{word('badge_asked.presented')}".encode())})
+    good(visitor_of(f"http://127.0.0.1:{system.port + 1}").get("/").submit("Send", email=word("accounts_asked.email") + "@home.example"))
+
+
+def park(system, case, ops):
+    """Her damaged file holds up three reasons.  Two are discarded, for reasons that name her too."""
+    damage(system, f"application:{case.id}")
+    system.publish(*(case.event("application.reopened", {"reason": word("application_reopened.reason")}) for _ in range(3)))
+
+    def first():
+        return wait_until("a dead letter", lambda: system.doors.ctl("dead", "list", may_fail=True))[0]["id"]
+
+    system.doors.ctl("dead", "discard", first(), "--reason", word("deed.reason", "dead_mend.reason"), may_fail=True)
+    good(ops.get(f"/staff/ops/dead/intake.{first()}/discard").submit("Discard it", reason=word("deed.reason")))
+    first()
+
+
 # ---- looking for them ----
 
 def found_in(texts):
@@ -202,20 +276,21 @@ def read_file(path):
     return b""
 
 
-def shown(system, robin, cases, entry, exam):
-    """All that pages, downloads, portals, and commands get."""
+def shown(system, robin, ops, cases, entry, exam):
+    """What her pages, downloads, portals, and commands get."""
     person, portal, (handle, browser, seat) = cases[0].person, HttpPortal(system, PORTAL), exam
-    pages = [f"{BASE}/people/{person}", BASE + "/record", BASE + "/record.csv", f"/staff/{OTHER}/record.csv", BASE + "/people", BASE + "/applications",
+    pages = [*(f"/staff/{association}/{path}" for association in (ASSOCIATION, OTHER) for path in (
+        f"people/{person}", f"people/{person}/download/file", "record", "record.csv", "people", "applications")),
              *(f"/staff/{case.association}/applications/{case.id}{tab}" for case in cases for tab in ("", "/raters", "/exceptions", "/decision"))]
     yield from (robin.get(path).html for path in pages)
-    yield from (page.html for page in robin.tour(BASE))
+    yield from (ops.get("/staff/ops/" + path).html for path in ("record", "record.csv", "dead"))
     yield from (visitor(system).get(path).html for path in (entry, f"/registry/{ASSOCIATION}", "/sandbox/mail"))
     yield from (portal.get(path).body for path in (f"/v1/people/{person}", *(f"/v1/applications/{case.id}" for case in cases)))
     yield json.dumps(portal.outcomes())
     yield browser.get(seat).text
     standing = f"{ASSOCIATION}~{person}"
     commands = [("show", person), ("show", standing), ("decision", "explain", standing), ("outcomes", "--portal", PORTAL),
-                ("exam", "show", handle), ("dead", "list"), ("mails", "list"),
+                ("exam", "show", handle), ("dead", "list"), ("dead", "list", "--discarded"), ("mails", "list"), ("staff", "list"),
                 *((*command, case.id) for case in cases for command in (("show",), ("ratings", "show"), ("decision", "explain")))]
     for command in commands:
         yield subprocess.run([system.doors.endorsectl, "--state", system.state, "--json", *command], capture_output=True, check=False).stdout
@@ -225,12 +300,15 @@ def opened(system, person):
     """What someone with every secret reads of all sealed texts in the state folder, and of her profile."""
     secrets = dict(line.split() for line in pathlib.Path(system.state, "secrets", "intake.secrets").read_text().splitlines())
     master = bytes.fromhex(secrets["person-key"])
-    stored = {name.partition(":s:")[2]: system.redis("--raw", "GET", name, raw=True)[:-1]
-              for pattern in (f"*:s:person:{person}", "*:s:texts:*") for name in system.redis("KEYS", pattern).split()}
-    own = unseal(master, f"{person}/key", stored.get(f"person:{person}", b""))
+    stored = {name.partition(":s:")[2]: bytes.fromhex(value) for name, value in json.loads(system.redis("EVAL", SECRETS, "0"))}
+
+    def key_of(owner):
+        return unseal(master, f"{owner}/key", stored.get(f"person:{owner}") or stored.get(f"account:{owner}", b""))
+
+    own = key_of(person)
     for path in state_files(system):
         for head, owner, association, file, digits in set(re.findall(rb"(sealed:([\w.-]*)/([\w-]*)/([\w-]*)/)([\w-]+)", read_file(path))):
-            key = own if owner else master
+            key = key_of(owner.decode()) if owner else master
             for name, part in ((f"texts:person/{owner.decode()}/{association.decode()}", association), (f"texts:application/{file.decode()}", file)):
                 key = hmac.digest(key, stored.get(name, b""), "sha256") if key and part else key
             for end in range(len(digits), len(digits) - 3, -1):  # the next field's tag may look like a digit
@@ -280,18 +358,27 @@ def bounce(system, case, robin):
     wait_until("the bounce", lambda: any(row["template"] == "renewal-extended" for row in system.doors.ctl("mails", "list")["mails"]))
 
 
-def erase(system, case):
-    system.publish(case.event("person.erasure.requested", {"requestedOn": cast.day(0)}, f"person/{case.person}"))
-    wait_until("the erasure", lambda: system.told("person.erased"), seconds=90)
+def erase(system, case, association):
+    system.publish(case.event("person.erasure.requested", {"requestedOn": cast.day(0), "association": association}, f"person/{case.person}"))
+    system.wait_quiet()
+
+
+def wait_erased(system, *entries):
+    def is_listed():
+        listed = pathlib.Path(system.state, "audit", "erasures")
+        if listed.exists() and all(f"<{entry}" in listed.read_text() for entry in entries):
+            return True
+        system.advance("2m")  # An erasure that could not finish tries again a minute later.
+        return False
+
+    wait_until("the erasure", is_listed, pause=0.2)
     system.wait_quiet()
     wait_until("the kept emails to go", lambda: not pathlib.Path(system.state, "mail", ".erasing").exists())
 
 
-def retry_passes_over(system):
-    """The letter to her own address that bounced."""
-    told = system.doors.ctl("mails", "retry", "--all")
-    assert told["passedOver"] >= 1 and not told["waiting"], told
+def her_letters_leave_the_list(system):
     wait_until("the letters to leave the list", lambda: not system.doors.ctl("mails", "list")["mails"])
+    wait_until("the warning to end", lambda: "mails-failed" not in system.conditions())
 
 
 def erased_ratings_are_repaired(system, case):
@@ -317,41 +404,73 @@ def check_all(system, hook, bodies):
         robin = Workspace(system).add("coordinator", association, email="robin@staff.example")
     system.add_portal(PORTAL, ASSOCIATION, OTHER)
     system.doors.ctl("portals", "set", PORTAL, "--webhook", hook)
-    tell_of_her(system, examinee)
+    ops = Workspace(system).add("operations")
+    others, asked = set(), set()
+    with noting(shared):
+        tell_of_her(system, examinee)
     exam = sit_the_exam(system, examinee)
     entry = work_on_her_standing(system, robin, examinee)
-    work_on_a_file(system, robin, file)
+    with noting(others):
+        work_on_a_file(system, robin, file)
+    imported, watcher, member = import_someone(system), watch(system, entry), employ(system)
+    with noting(asked):
+        only_ask(system, robin, ops, entry)
     system.wait_quiet()
-    used = {field for fields in words.values() for field in fields.split()}
-    assert used | OF_OTHERS == PERSONAL, f"give these a word: {sorted(PERSONAL - used - OF_OTHERS)}"
 
     def look():
-        return list(shown(system, robin, (examinee, file), entry, exam))
+        return list(shown(system, robin, ops, (examinee, file), entry, exam))
 
-    seen = look()
-    assert not any("sealed:" in str(text) for text in (*seen, *bodies)), "a reader was given a sealed text"
-    unseen = set(words) - found_in([*seen, *opened(system, examinee.person)])
-    assert not unseen, f"the search does not see {fields_of(unseen)}"
+    def tour():
+        return [page.html for page in robin.tour(BASE)]
+
+    def assert_gone(gone, pages=()):
+        seen = {"shown": found_in([*look(), *pages]), "opened": found_in(opened(system, examinee.person)),
+                "on disk": found_in(map(read_file, state_files(system)))}
+        left = {where: fields_of(found & gone) for where, found in seen.items() if found & gone}
+        assert not left, f"still there: {left}"
+        return seen["shown"]
+
+    seen, toured = look(), tour()
+    assert not any("sealed:" in str(text) for text in (*seen, *toured, *bodies)), "a reader was given a sealed text"
     assert "exception_granted.reason" in fields_of(found_in(bodies)), "no webhook repeats a reason"
+    with noting(others):
+        park(system, file, ops)
+    used = {field for fields in words.values() for field in fields.split()}
+    assert used | NOT_SENT == PERSONAL, f"give these a word: {sorted(PERSONAL - used - NOT_SENT)}"
     mails = [path for path in state_files(system) if path.parent.parent.name == "mail"]
-    assert {"file_act.words", "person_name_changed.display_name"} <= set(fields_of(found_in(map(read_file, mails))))
+    in_mails = found_in(map(read_file, mails))
+    assert {"file_act.words", "watch_asked.email", "account_act.name"} <= set(fields_of(in_mails))
+    unseen = set(words) - asked - in_mails - found_in([*seen, *toured, *opened(system, examinee.person)])
+    assert not unseen, f"the search does not see {fields_of(unseen)}"
     in_the_clear = found_in(read_file(path) for path in state_files(system) if path not in mails)
     assert not in_the_clear, f"stored unsealed: {fields_of(in_the_clear)}"
 
+    # Her damaged file does not say where it belongs, so this erasure ends only after the repair.
+    erase(system, examinee, OTHER)
+    assert not system.told("person.erased")
+    system.doors.ctl("dead", "repair", "--all")
+    wait_erased(system, f"{examinee.person}/{OTHER}>")
+    lost = found_in(seen) - others - assert_gone(others - shared)
+    assert not lost, f"{ASSOCIATION} lost {fields_of(lost)}"
+
     bounce(system, examinee, robin)
-    erase(system, examinee)
+    good(visitor(system).send(watcher, {"do": "stop_all"}))
+    system.doors.ctl("staff", "erase", member.email, "--reason", word("deed.reason"))
+    system.doors.ctl("people", "erase", imported, "--association", ASSOCIATION, "--reason", word("deed.reason"), "--yes")
+    erase(system, examinee, ASSOCIATION)
+    her_letters_leave_the_list(system)
+    system.advance("4d")  # A watcher's address is kept for three days after their last letter.
+    wait_erased(system, f"{examinee.person}>", f"{imported}>", member.account)
     system.publish(*every_event_with_a_reason(file, file.person))
     system.wait_quiet()
     wait_until("the registry to follow", lambda: "Ysolde" not in visitor(system).get(f"/registry/{ASSOCIATION}").html)
-    for where, texts in (("shown", look()), ("opened", opened(system, examinee.person)), ("on disk", map(read_file, state_files(system)))):
-        left = found_in(texts)
-        assert not left, f"still {where}: {fields_of(left)}"
+    assert_gone(set(words), tour())
+    assert not system.redis("KEYS", "*:s:watcher:*") and not system.redis("KEYS", f"*:s:account:{member.account}")
     assert not system.redis("KEYS", "*:s:ratings:*") and not system.redis("KEYS", f"*:s:person:{file.person}")
     assert any(letter.to == "otto@home.example" for letter in mailbox_reader.letters(system.state)), "others lost their emails"
     for case in examinee.id, file.id, f"ratings/{file.id}":
         assert system.doors.ctl("decision", "explain", case)["agrees"], case
     assert not system.doors.ctl("dead", "list")
-    retry_passes_over(system)
     erased_ratings_are_repaired(system, file)
 
 

@@ -140,6 +140,13 @@ START_TEST(a_retry_survives_a_restart)
 }
 END_TEST
 
+static bool lacks_the_reason(void *lines, uint64_t ms, uint64_t n, struct wf_bytes line)
+{
+    (void)ms, (void)n;
+    ck_assert_ptr_null(memmem(line.data, line.length, "mended", strlen("mended")));
+    return ++*(int *)lines;
+}
+
 START_TEST(a_discard_drops_the_first_and_steps_the_rest)
 {
     const char *id = park();
@@ -147,6 +154,10 @@ START_TEST(a_discard_drops_the_first_and_steps_the_rest)
     ck_assert_uint_eq(paid("MA-1"), 2);
     ck_assert_uint_eq(list(0, "")->n_letters, 0);
     ck_assert_int_eq(mend(WF_MESSAGE_DEAD_DISCARD, id, "d1"), WF_REPLY_NOT_FOUND);
+    int lines = 0;
+    ck_assert(!wf_store_journal(intake->store, wf_partition("MA-1"), 0, lacks_the_reason, &lines,
+                                &(struct wf_error){0}));
+    ck_assert_int_gt(lines, 0);
 }
 END_TEST
 

@@ -157,12 +157,25 @@ static void prepare_restore(struct mend *mend, struct wf_work *work)
     put_copy(mend, work, bytes_of(""), WF_SECOND);
 }
 
+/* The line goes on the chain of someone's record, so it leaves out the operator's reason.  The Record has that. */
+static struct wf_bytes without_reason(struct wf_worker *worker, const struct wf_ask_in *ask)
+{
+    void *act = wf_unpack(wf_message_row(ask->message)->descriptor, ask->payload, &worker->frames);
+    WF_ASSERT(act); /* it was read before */
+    if (ask->message == WF_MESSAGE_DEAD_MEND)
+        ((Endorse__V1__DeadMend *)act)->reason = (char *)"";
+    else
+        ((Endorse__V1__DeadAct *)act)->reason = (char *)"";
+    return wf_pool_pack(&worker->pool, act);
+}
+
 /* 1: it was done before. */
 static int note_act(struct mend *mend, struct wf_error *error)
 {
     struct wf_worker *worker = mend->worker;
     char aggregate[WF_ADDRESS_MAX + 1];
     struct wf_work *work = wf_operator_begin(worker, mend->ask, &mend->letter.aggregate);
+    work->payload = without_reason(worker, mend->ask);
     work->dead_id = mend->letter.id;
     work->is_buried = !mend->is_first;
     work->is_last_parked = mend->is_last;

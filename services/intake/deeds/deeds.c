@@ -11,9 +11,12 @@
 
 #include <glib.h>
 
+enum { PEOPLE_IN_ENTRY = 25 }; /* A longer list is kept only for erasures. */
+
 struct deeds_event {
     struct wf_event_meta meta;
-    size_t length; /* 0: news of a review */
+    const Endorse__V1__Deed *entered; /* borrowed for the step; NULL for a copy */
+    size_t length;                    /* 0: news of a review */
     uint8_t deed[8 * WF_KIB];
     char account[STAFF_ACCOUNT_LENGTH + 1], due[WF_DATE_TEXT];
     bool is_reminder;
@@ -59,7 +62,7 @@ int deeds_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes 
                struct wf_buffer *kept, struct wf_error *error)
 {
     struct wf_arena arena;
-    wf_arena_init(&arena, 32 * WF_KIB);
+    wf_arena_init(&arena, 512 * WF_KIB);
     void *message = wf_unpack(wf_message_row(meta->message)->descriptor, payload, &arena);
     WF_ASSERT(message); /* the runtime has validated it */
     int result = meta->message == WF_MESSAGE_DEED_ENTERED
@@ -75,7 +78,14 @@ int deeds_decode(void *service, const ProtobufCMessage *payload, void *event,
 {
     struct deeds_event *to = event;
     struct wf_payload_reader reader = {.error = error};
+    Endorse__V1__Deed entry;
     (void)service;
+    if (to->meta.message == WF_MESSAGE_DEED_ENTERED) {
+        to->entered = (const void *)payload;
+        entry = *to->entered;
+        entry.n_people = entry.n_people > PEOPLE_IN_ENTRY ? 0 : entry.n_people;
+        payload = &entry.base;
+    }
     if (protobuf_c_message_get_packed_size(payload) > sizeof to->deed)
         return wf_fail(error, WF_INVALID, "the entry is too long");
     if (to->meta.message == WF_MESSAGE_DEED_ENTERED) {
@@ -152,6 +162,8 @@ static int deeds_plan(void *service, const void *before, const void *event,
 {
     const struct deeds_event *told = event;
     (void)before, (void)verdict, (void)effects, (void)error;
+    if (told->entered)
+        deeds_list_group(told->entered, plan);
     if (told->length)
         append(service, told, ((const struct deeds_state *)after)->count, plan);
     else

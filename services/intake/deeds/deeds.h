@@ -36,6 +36,8 @@ static inline bool deeds_has_reason(const Endorse__V1__Deed *deed)
 /* Replaces the deed's reason by a sealed one, which lives in `sealed`. */
 int deeds_seal_reason(const struct intake *intake, Endorse__V1__Deed *deed,
                       struct wf_buffer *sealed, struct wf_error *error) WF_MUST_CHECK;
+/* Tells later erasures whom a sealed reason for several records is about. */
+void deeds_list_group(const Endorse__V1__Deed *deed, struct wf_plan *plan);
 int deeds_open_reason(const struct intake *intake, const Endorse__V1__Deed *deed,
                       struct wf_buffer *reason, struct wf_error *error) WF_MUST_CHECK;
 

@@ -27,59 +27,63 @@ static int find_owner(const struct intake *intake, const Endorse__V1__Deed *deed
     return result;
 }
 
-/* One reason for several people may name any of them, so it needs the keys of all.  WF_NOT_FOUND: one was erased. */
-static int join_keys(const struct intake *intake, const Endorse__V1__Deed *deed, bool may_make,
-                     uint8_t key[static 32], struct wf_error *error)
+/* A standing is "<association>~<person>". */
+static const char *subject_of(const Endorse__V1__Deed *deed, size_t i)
 {
-    struct wf_clock *clock = wf_worker_clock(intake->worker);
-    uint8_t fresh[32], own[32], joined[32];
-    int result = 0;
-    memset(key, 0, sizeof own);
-    for (size_t i = 0; !result && i < deed->n_people; i++) {
-        struct wf_about about = {0};
-        (void)g_strlcpy(about.person, deed->people[i], sizeof about.person);
-        name_association(deed, &about);
-        clock->entropy(clock, fresh, sizeof fresh);
-        result = wf_personal_key(wf_worker_store(intake->worker), intake->person_key, &about,
-                                 may_make ? fresh : NULL, own, error);
-        if (result)
-            break;
-        wf_hmac(own, (struct wf_bytes){key, sizeof own}, joined);
-        memcpy(key, joined, sizeof joined);
-    }
-    explicit_bzero(fresh, sizeof fresh);
-    explicit_bzero(own, sizeof own);
-    explicit_bzero(joined, sizeof joined);
-    return result;
+    const char *tilde = strchr(deed->people[i], '~');
+    return tilde ? tilde + 1 : deed->people[i];
 }
 
-static int fail_unless_erased(const struct wf_error *cause, struct wf_error *error)
+/* One reason for several records may name any of them, so it has a secret of its own, which the erasure of any
+ * destroys.  `about` names nobody if one was erased already. */
+static int find_group(const struct intake *intake, const Endorse__V1__Deed *deed,
+                      struct wf_about *about, struct wf_error *error)
 {
-    return cause->code == WF_NOT_FOUND ? 0 : wf_fail(error, cause->code, "%s", cause->text);
+    g_autofree char *entry = g_strconcat(deed->association, "/", deed->id, NULL);
+    g_autofree char *hash = g_compute_checksum_for_string(G_CHECKSUM_SHA256, entry, -1);
+    bool is_erased = false;
+    for (size_t i = 0; i < deed->n_people && !is_erased; i++) {
+        struct wf_about one = {0};
+        (void)g_strlcpy(one.person, subject_of(deed, i), sizeof one.person);
+        memcpy(one.application, one.person, sizeof one.application);
+        name_association(deed, &one);
+        if (wf_personal_is_erased(wf_worker_store(intake->worker), &one, &is_erased, error))
+            return -1;
+    }
+    if (!is_erased)
+        (void)g_snprintf(about->application, sizeof about->application, "group-%.32s", hash);
+    return 0;
+}
+
+void deeds_list_group(const Endorse__V1__Deed *deed, struct wf_plan *plan)
+{
+    struct wf_about owner, place = {0};
+    if (!deed->n_people || !wf_personal_owner(deed->reason, &owner))
+        return;
+    g_autoptr(GPtrArray) ids = g_ptr_array_new();
+    for (size_t i = 0; i < deed->n_people; i++)
+        g_ptr_array_add(ids, (char *)subject_of(deed, i));
+    name_association(deed, &place);
+    erasure_list_group(plan, owner.application, place.association, ids);
 }
 
 int deeds_seal_reason(const struct intake *intake, Endorse__V1__Deed *deed,
                       struct wf_buffer *sealed, struct wf_error *error)
 {
     struct wf_bytes reason = {(const uint8_t *)deed->reason, strlen(deed->reason)};
-    struct wf_error cause = {0};
-    struct wf_about about;
-    uint8_t key[32];
+    struct wf_about about = {0};
     if (!reason.length)
         return 0;
-    if (find_owner(intake, deed, &about, error))
+    if (deed->n_people ? find_group(intake, deed, &about, error)
+                       : find_owner(intake, deed, &about, error))
         return -1;
-    if (about.person[0] || about.application[0]) {
+    if (about.person[0] || about.application[0] || deed->n_people) {
         int result = erasure_seal(intake, &about, deed->reason, sealed, error);
         deed->reason = (char *)wf_buffer_string(sealed);
         return result;
     }
     deed->reason = (char *)"";
-    memcpy(key, wf_keyring_newest(intake->person_key, WF_KEY_SEALS), sizeof key);
-    if (deed->n_people && join_keys(intake, deed, true, key, &cause))
-        return fail_unless_erased(&cause, error);
-    wf_seal(key, PLACE, reason, sealed);
-    explicit_bzero(key, sizeof key);
+    wf_seal(wf_keyring_newest(intake->person_key, WF_KEY_SEALS), PLACE, reason, sealed);
     deed->sealed_reason = (ProtobufCBinaryData){sealed->length, sealed->data};
     return 0;
 }
@@ -89,17 +93,8 @@ static int open_sealed(const struct intake *intake, const Endorse__V1__Deed *dee
                        struct wf_buffer *reason, struct wf_error *error)
 {
     struct wf_bytes sealed = {deed->sealed_reason.data, deed->sealed_reason.len};
-    struct wf_error cause = {0};
     struct wf_about about;
-    uint8_t key[32];
     bool is_erased = false;
-    if (deed->n_people) {
-        if (join_keys(intake, deed, false, key, &cause))
-            return fail_unless_erased(&cause, error);
-        (void)wf_unseal(key, PLACE, sealed, reason);
-        explicit_bzero(key, sizeof key);
-        return 0;
-    }
     if (find_owner(intake, deed, &about, error) ||
         wf_personal_is_erased(wf_worker_store(intake->worker), &about, &is_erased, error))
         return -1;

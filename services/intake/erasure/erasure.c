@@ -11,6 +11,8 @@
 #define BY_UPGRADE                                                                                 \
     "upgrade" /* the ID of an order that completes an erasure of an earlier release */
 
+#define GROUPS "reason-groups"
+
 struct erasure_state {
     int64_t count;
 };
@@ -40,8 +42,9 @@ static void take_row(void *context, struct wf_bytes id, struct wf_bytes whose)
                                   GINT_TO_POINTER(is_named));
 }
 
-int erasure_find_applications(struct wf_store *store, const char *person, const char *association,
-                              GPtrArray *ids, struct wf_error *error)
+/* `is_complete` becomes false if one of the person's is damaged, and so does not say whether it is of that association. */
+static int find_applications(struct wf_store *store, const char *person, const char *association,
+                             GPtrArray *ids, bool *is_complete, struct wf_error *error)
 {
     g_autofree char *ending = g_strconcat(" person/", person, NULL);
     g_autoptr(GHashTable) rows = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
@@ -60,6 +63,8 @@ int erasure_find_applications(struct wf_store *store, const char *person, const 
         if ((is_named || strcmp(about.person, person) == 0) &&
             (!association[0] || strcmp(about.association, association) == 0))
             g_ptr_array_add(ids, g_strdup(id));
+        else if (is_named && !about.person[0])
+            *is_complete = false;
     }
     return 0;
 }
@@ -71,6 +76,56 @@ static int forget_application(struct intake *intake, const char *id, struct wf_e
     (void)g_strlcpy(about.application, id, sizeof about.application);
     intake->paper_forgotten = true;
     return wf_personal_forget(wf_worker_store(intake->worker), &about, error);
+}
+
+/* A row of GROUPS is "<association> <ID> <ID> ...", where the association may be empty. */
+void erasure_list_group(struct wf_plan *plan, const char *group, const char *association,
+                        const GPtrArray *ids)
+{
+    g_autoptr(GString) row = g_string_new(association);
+    for (guint i = 0; i < ids->len; i++)
+        g_string_append_printf(row, " %s", (const char *)ids->pdata[i]);
+    wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
+                                           .name = {(const uint8_t *)GROUPS, strlen(GROUPS)},
+                                           .member = {(const uint8_t *)group, strlen(group)},
+                                           .value = {(const uint8_t *)row->str, row->len}});
+}
+
+struct group_search {
+    const char *person, *association;
+    GPtrArray *applications, *groups;
+};
+
+static void take_group(void *context, struct wf_bytes group, struct wf_bytes row)
+{
+    const struct group_search *search = context;
+    g_autofree char *text = g_strndup((const char *)row.data, row.length);
+    g_auto(GStrv) words = g_strsplit(text, " ", 0);
+    if (!words[0] ||
+        (words[0][0] && search->association[0] && strcmp(words[0], search->association) != 0))
+        return;
+    bool is_theirs = false;
+    for (char **id = words + 1; *id && !is_theirs; id++)
+        is_theirs = strcmp(*id, search->person) == 0 ||
+                    g_ptr_array_find_with_equal_func(search->applications, *id, g_str_equal, NULL);
+    if (is_theirs)
+        g_ptr_array_add(search->groups, g_strndup((const char *)group.data, group.length));
+}
+
+/* A group's secret is kept like an application's. */
+static int forget_groups(struct intake *intake, struct group_search search, struct wf_error *error)
+{
+    g_autoptr(GPtrArray) groups = search.groups = g_ptr_array_new_with_free_func(g_free);
+    for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
+        if (wf_store_hash(wf_worker_store(intake->worker), partition, GROUPS, take_group, &search,
+                          error))
+            return -1;
+    }
+    for (guint i = 0; i < groups->len; i++) {
+        if (forget_application(intake, groups->pdata[i], error))
+            return -1;
+    }
+    return 0;
 }
 
 static int order(struct intake *intake, const char *person, const GPtrArray *ids, const char *cause,
@@ -100,16 +155,20 @@ static int destroy(struct intake *intake, const char *person, const char *associ
     struct wf_store *store = wf_worker_store(intake->worker);
     g_autoptr(GPtrArray) ids = g_ptr_array_new_with_free_func(g_free);
     struct wf_about about = {0};
+    bool is_complete = true;
     (void)g_strlcpy(about.person, person, sizeof about.person);
     (void)g_strlcpy(about.association, association, sizeof about.association);
     if (wf_personal_forget(store, &about, error) ||
-        erasure_find_applications(store, person, association, ids, error))
+        find_applications(store, person, association, ids, &is_complete, error) ||
+        forget_groups(intake, (struct group_search){person, association, ids, NULL}, error))
         return -1;
     for (guint i = 0; i < ids->len; i++) {
         if (forget_application(intake, ids->pdata[i], error))
             return -1;
     }
-    return order(intake, person, ids, cause, error);
+    if (order(intake, person, ids, cause, error))
+        return -1;
+    return is_complete ? 0 : wf_fail(error, WF_AGAIN, "a damaged application waits for its repair");
 }
 
 int erasure_destroy(struct intake *intake, const char *person, const char *association,

@@ -19,10 +19,10 @@ int erasure_carry_out(struct intake *intake, const char *person, const char *ass
 int erasure_destroy(struct intake *intake, const char *person, const char *association,
                     struct wf_error *error) WF_MUST_CHECK;
 
-/* Adds the IDs of the person's applications there, ended ones too, for g_free().  It reads the list of all
- * applications. */
-int erasure_find_applications(struct wf_store *store, const char *person, const char *association,
-                              GPtrArray *ids, struct wf_error *error) WF_MUST_CHECK;
+/* From this commit on, erasing anyone whom `ids` (people or applications) lead to destroys the secret of `group`.
+ * An erasure at another association does not, unless `association` is "". */
+void erasure_list_group(struct wf_plan *plan, const char *group, const char *association,
+                        const GPtrArray *ids);
 
 extern const struct wf_machine erasure_machine;
 int erasure_decode(void *service, const ProtobufCMessage *payload, void *event,

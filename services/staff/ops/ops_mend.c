@@ -157,9 +157,24 @@ static const char *retry_checked(struct staff_page *page)
                      {"unanswered", ops_unless_zero(page, unanswered)});
 }
 
+/* The reason may name the person whose record it is.  The form says which, because the letters are gone afterward. */
+static const json_t *records_of(struct staff_page *page)
+{
+    const json_t *sent = staff_fields(page, "record");
+    json_t *rows = staff_keep(page, json_array());
+    for (size_t i = 0; i < MIN(json_array_size(sent), AT_ONCE); i++) {
+        const char *id = json_string_value(json_array_get(sent, i));
+        if (wf_id_is_valid(id))
+            (void)json_array_append_new(rows, json_pack("{s:s}", "id", id));
+    }
+    return rows;
+}
+
 void ops_dead_retry(struct staff_page *page)
 {
-    staff_deed(page, &(struct staff_deed){.what = TEXT_DID_RETRY, .reason = staff_reason(page)});
+    staff_deed(page, &(struct staff_deed){.what = TEXT_DID_RETRY,
+                                          .people = records_of(page),
+                                          .reason = staff_reason(page)});
     const char *result =
         is_confidential(page) ? mend_confidential(page, STEP(REPAIR)) : retry_checked(page);
     if (staff_has_problems(page)) {
@@ -200,6 +215,7 @@ void ops_dead_discard(struct staff_page *page)
         return;
     }
     staff_deed(page, &(struct staff_deed){.what = TEXT_DID_DISCARD,
+                                          .people = records_of(page),
                                           .about = about(page),
                                           .reason = staff_reason(page)});
     const struct staff_answer *answer = mend(page, page->id, STEP(DISCARD), 0);
