@@ -315,3 +315,13 @@ enum wf_name_match wf_name_compare(const char *search, const char *name)
     g_free(words);
     return match;
 }
+
+bool wf_names_are_alike(const char *one, const char *other)
+{
+    if (!one[0] || !other[0])
+        return false;
+    enum wf_name_match there = wf_name_compare(one, other), back = wf_name_compare(other, one);
+    return (there != WF_NAME_OTHER && back != WF_NAME_OTHER) ||
+           (there == WF_NAME_MATCHES && strchr(one, ' ')) ||
+           (back == WF_NAME_MATCHES && strchr(other, ' '));
+}

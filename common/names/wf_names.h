@@ -10,12 +10,16 @@
 #ifndef WF_NAMES_H
 #define WF_NAMES_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 enum wf_name_match { WF_NAME_OTHER, WF_NAME_NEAR, WF_NAME_MATCHES };
 
 enum wf_name_match wf_name_compare(const char *search, const char *name);
+/* Whether two names may be one person's.  A middle name, a nickname, or a typing error does not make it another's.  A
+ * single word is too little to go by. */
+bool wf_names_are_alike(const char *one, const char *other);
 
 /* Keys for strcmp; release them with free().  Invalid UTF-8 counts as "". */
 char *wf_name_folded(const char *name);

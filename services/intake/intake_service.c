@@ -150,6 +150,7 @@ static void close_intake(void **service)
     door_close(&intake->door);
     person_directory_close(intake);
     person_doubts_close(intake);
+    own_names_close(intake);
     portal_cards_fini(&intake->served);
     erasure_sweep_close(intake);
     read_files_close(intake);
@@ -251,6 +252,8 @@ static wf_time turn(void *service, struct wf_worker *worker, wf_time now)
     next = sweep < next ? sweep : next;
     wf_time names = person_directory_turn(intake, now);
     next = names < next ? names : next;
+    wf_time own = own_turn(intake, now);
+    next = own < next ? own : next;
     wf_time removals = application_retention_turn(intake, now);
     next = removals < next ? removals : next;
     if (!intake->door) /* of one instance alone */

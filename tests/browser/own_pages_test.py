@@ -33,6 +33,21 @@ def mind_the_staff(visitor, reviewer, former):
     visitor.sees("We will erase the account in 30 minutes")
 
 
+def ask_a_colleague(visitor, member, colleague):
+    visitor.open(member.link())
+    visitor.press("Sign in")
+    visitor.press("Do you hold an endorsement")
+    visitor.press("No, someone else")
+    visitor.sees("Waiting for someone to confirm")
+    visitor.picture("own-waiting")
+    visitor.open(colleague.link())
+    visitor.press("Sign in")
+    visitor.press(f"{member.name} says that a record")
+    visitor.picture("own-confirm")
+    visitor.press("No, two people")
+    visitor.sees("can now work on that record")
+
+
 def main():
     with files_house() as house:
         other = house.submitted("Lane Pattern")
@@ -43,11 +58,13 @@ def main():
             case = house.submitted(f"{first} Example")
             former = house.workspace.add("reviewer", MASS, name=f"{first} Former")
             house.system.doors.ctl("staff", "end", former.email, "--reason", "Moved away")
-            answer_the_question(visitor, house.workspace.add("coordinator", MASS, name=case.name), case)
+            coordinator = house.workspace.add("coordinator", MASS, name=case.name)
+            answer_the_question(visitor, coordinator, case)
             mind_the_staff(visitor, reviewer, former)
             visitor.open(f"{house.workspace.url}{other.url}/reviewers")
             visitor.sees("Is this the same person as")
             visitor.picture("own-namesake")
+            ask_a_colleague(visitor, house.workspace.add("auditor", MASS, name=other.name), coordinator)
 
 
 main()

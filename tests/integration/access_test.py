@@ -209,6 +209,11 @@ class House:
                 page = self.staff["concerned"].post(f"/staff/{HOME}/my-records", answer="mine", record=person)
                 assert page.status == 200 and person in page.text, page
 
+    def step_namesake(self, person):
+        self.tell("person.name.changed", f"person/{person}", displayName=self.staff["auditor"].name)
+        self.tell("membership.verified", f"person/{person}", association=HOME, untilOn=f"{YEAR + 1}-12-31")
+        assert self.staff["auditor"].post(f"/staff/{HOME}/my-records", answer="other", record=person).status == 200
+
     def step_complete(self, application):
         for code in set(self.portals["portal"].get(f"/v1/applications/{application}").json["missing"]):
             self.tell("application.exception.granted", f"application/{application}", exceptionId=code, requirement=code,

@@ -1,13 +1,16 @@
 """No one works on their own case, operations opens no files unnoticed, downloads leave a trace, and staff can be erased.
 own_gate_test.c tries every message; here are the pages and commands around them."""
+import contextlib
 import csv
 import io
 import socket
 import types
 
 from files_house import MASS, VIRGINIA, files_house
+from owners import Owners
 from portals import cloud_event
 from renewal_office import ASSOCIATION, HEADINGS, as_csv, email_of, open_office, sees
+from system import wait_until
 from workspace import Member
 
 BASE, OTHER = f"/staff/{MASS}", f"/staff/{VIRGINIA}"
@@ -49,10 +52,13 @@ def a_sole_coordinator_hands_over(house, case, others):
     sees(cora.get(f"{BASE}/people/{person}"), OWN, status=403)
     rows = sees(cora.get(f"{BASE}/applications"), case.name, "needs a stand-in", "1 rater does not recommend")
     assert rows.text.count("not recommend") == 1
+    ola = house.workspace.add("operations", name="Ola Sample")
     form = sees(cora.get(f"{BASE}/today"), "Your own application waits for a stand-in").follow("Invite a stand-in")
     val = house.workspace.add("coordinator", VIRGINIA, name="Val Prototype")
     sees(form.submit("Send the invitation", name=val.name, email=val.email, reason="I applied myself"), "We are emailing")
     house.letter(val.email, "role of stand-in")
+    house.letter(ola.email, "Val Prototype now has the role of stand-in")
+    sees(cora.get(f"{BASE}/staff"), "Invited by C. W. Office")
     assert "stand-in" not in cora.get(f"{BASE}/today").text
     today = sees(val.get(f"{BASE}/today"), "Stand-in", case.name)
     assert others.name not in today.text + val.get(f"{BASE}/applications?stage=any&format=csv").text
@@ -64,7 +70,37 @@ def a_sole_coordinator_hands_over(house, case, others):
     sees(val.post(f"{case.url}/do/replace-rating", item="3", name="New Rater", email="new@work.example",
                   role="RATER_TEACHER", reason="Finds her Quillfeathered"), "New Rater")
     sees(val.post(f"{BASE}/people/{others.raters[0].id}/contact", name="Taken", email="taken@home.example", reason="Why not"), status=404)
-    return cora, person
+    return cora, person, val, ola
+
+
+def no_one_settles_it_alone(house, cora, val, ola):
+    """The only coordinator has a namesake, who takes another name in the portal before anyone is asked."""
+    ctl, waits = house.system.doors.ctl, lambda: house.system.conditions().get("namesake-waits")
+    sees(cora.get("/staff/account").submit("Save", name="Marlo Twinned"), "We saved")
+    file = house.submitted("Marlo Twinned")
+    person = house.read(file)["personId"]
+    house.office.tell(cloud_event("new-name", "person.name.changed", f"person/{person}", displayName="Jo Elsewise"))
+    sees(cora.get(file.url), NAMESAKE, status=403)
+    ctl("staff", "end", val.email, "--role", "stand-in", "--reason", "On leave")
+    page = sees(cora.get(f"{BASE}/my-records").submit("No, someone else"), "operations (Ola Sample)", f"staff untie {cora.email} --person {person}")
+    sees(cora.get("/staff/account").submit("Save", name=cora.name), "We saved")
+    sees(cora.get(file.url), NAMESAKE, status=403)
+    sees(cora.post(f"{BASE}/people/{file.raters[0].id}/contact", name="Taken", email="taken@home.example", reason="Why not"),
+         "or on one with your name", status=422)
+    assert "waits for your answer" not in sees(cora.get(f"{BASE}/today"), "waits for an operator").text
+    house.letter(ola.email, "no colleague there can")
+    assert wait_until("the condition", waits)["detail"] == f"person/{person} ({MASS})"
+    sees(page.follow("invite a stand-in").submit("Send the invitation", name="Marlo Twinned", email="second@home.example", reason="Me again"), "We are emailing")
+    second = house.workspace.add("stand-in", MASS, email="second@home.example")
+    sees(second.get(file.url), NAMESAKE, status=403)
+    sees(second.post(f"{BASE}/namesakes", account=cora.account, record=person, answer="other"), "not open to you", status=422)
+    ctl("staff", "end", second.email, "--reason", "Not a colleague")
+    val = house.workspace.add("stand-in", MASS, email=val.email)
+    sees(val.get(file.url), "Jo Elsewise")
+    sees(val.get(f"{BASE}/today").follow(f"{cora.name} says that a record").submit("No, two people"), "can now work")
+    sees(cora.get(file.url), "Jo Elsewise")
+    sees(val.get(file.url), status=404)
+    wait_until("the end of the condition", lambda: not waits())
 
 
 def her_reasons_stay_hidden(house, cora, robin, case, others):
@@ -78,7 +114,7 @@ def her_reasons_stay_hidden(house, cora, robin, case, others):
         sees(cora.get(path), OWN, status=403)
 
 
-def her_raters_are_not_hers_to_change(house, cora, case, others):
+def her_raters_are_not_hers_to_change(house, cora, robin, case, others):
     def readdress_rater(file):
         rater = file.raters[0]
         return cora.post(f"{BASE}/people/{rater.id}/contact", name=rater.name, email=f"{rater.id}@cora.example", reason="Moved")
@@ -91,6 +127,25 @@ def her_raters_are_not_hers_to_change(house, cora, case, others):
     house.office.tell(cloud_event("friend", "membership.verified", f"person/{friend.id}", association=MASS,
                                   untilOn=f"{house.office.today().year + 1}-12-31"))
     sees(tried(cora, house, (friend.name, friend.email)), "nothing to import", "named on your own application")
+    sees(imported(robin, house, (friend.name, friend.email)), "1 row imported")
+    path = f"{BASE}/people/{friend.id}"
+    today = house.office.today().isoformat()
+    sees(cora.post(f"{path}/sanction", on=today, reason="To silence them"), "named on your own application", status=422)
+    sees(cora.get(path).follow("Enter a membership").submit("Save", until=f"{house.office.today().year + 2}-12-31"), friend.name)
+    house.office.tell(cloud_event("applies", "application.registered", "application/FRIEND-1", association=MASS, personId=friend.id,
+                                  category="FS", ageLine="IMH", registeredOn=today))
+    person, file = f"intake/person/{friend.id}", "intake/application/FRIEND-1"
+    changes = ("SANCTION_REPORTED SANCTION_LIFTED STANDING_CHANGE_WITHDRAWN RETIRED LEAVE_STARTED REINSTATEMENT_REQUESTED TRANSFERRED "
+               "ENDORSEMENT_VERIFIED ENDORSEMENT_WITHDRAWN IMPORT_WITHDRAWN CATEGORY_ADDED STANDING_EXCEPTION_GRANTED AUDIT_ANSWERED")
+    rows = [(name, person, {}, True) for name in changes.split()] + [
+        ("STANDING_FEE_PAID", person, {}, False), ("ACTIVITY_ADDED", person, {}, False), ("DECISION_RECORDED", file, {}, True),
+        ("FILE_ACT", file, {"kind": "FILE_DECIDE"}, True), ("FILE_ACT", file, {"kind": "FILE_NOTE"}, False)]
+    with contextlib.closing(Owners(house.system)) as owners:
+        for member in cora, robin:
+            asker = types.SimpleNamespace(association=MASS, account=member.account)
+            for name, to, data, is_refused in rows:
+                said = owners.ask(asker, name, to, data, "trial", is_dry=True).text
+                assert ("named on your own application" in said) == (is_refused and member is cora), (name, member.name, said)
 
 
 def only_a_colleague_unties(cora, robin, case, person):
@@ -114,6 +169,13 @@ def a_name_is_a_question(house, robin, others):
     sees(form.submit("I have no record"), "whether each record with your name is yours", status=422)
     form = twin.get(f"{BASE}/my-records").submit("No, someone else")
     assert QUESTION not in sees(form.submit("I have no record"), "Thank you").text + twin.sign_in().text
+    sees(twin.get(others.url), NAMESAKE, status=403)
+    sees(twin.get(f"{BASE}/my-records"), "Waiting for someone to confirm", robin.name)
+    house.letter(robin.email, "the name of your colleague Someone Different")
+    form = sees(robin.get(f"{BASE}/today"), "Someone Different says that a record").follow("Someone Different says")
+    sees(form.submit("No, two people"), "can now work on that record", "No question waits")
+    sees(form.submit("Yes, the same person"), "not open to you", status=422)
+    assert (robin.name, f"Confirmed that person {person} is not the account's owner") in deeds(robin)
     sees(twin.get(others.url), "Does not recommend")
     assert ("Someone Different", f"Said that person {person} is someone else of the same name") in deeds(robin)
     twin.get(f"{BASE}/my-records").submit("It is mine after all")
@@ -154,6 +216,7 @@ def a_reviewer_with_a_raters_name(house, robin, others):
          "0 of 1 went through", "The reviewer has the name of")
     form = sees(robin.get(f"{others.url}/reviewers").submit("Assign", reviewer=namesake.account), "the same person as", status=422)
     sees(form.submit("Assign", **{f"other-{namesake.account}": "yes"}), "No review yet")
+    sees(robin.get(others.url), f"The reviewer {namesake.name} has the name of someone")
     assert any("not the person of that name" in row["Result"] for row in record(robin))
 
 
@@ -242,10 +305,11 @@ def main():
         a_sole_coordinator_renews_like_anyone(office)
     with files_house() as house:
         case, others = house.submitted("Cora Ownfile", against=True), house.submitted("Wren Instance", against=True)
-        cora, person = a_sole_coordinator_hands_over(house, case, others)
+        cora, person, val, ola = a_sole_coordinator_hands_over(house, case, others)
+        no_one_settles_it_alone(house, cora, val, ola)
         robin = house.workspace.add("coordinator", MASS)
         her_reasons_stay_hidden(house, cora, robin, case, others)
-        her_raters_are_not_hers_to_change(house, cora, case, others)
+        her_raters_are_not_hers_to_change(house, cora, robin, case, others)
         only_a_colleague_unties(cora, robin, case, person)
         a_name_is_a_question(house, robin, others)
         an_endorsement_is_a_case_too(house, robin)

@@ -107,6 +107,8 @@ def check_confirmation_and_the_way_back(system, relay, _east, west):
     rule(system, "separate", "order1", "--portal", "west")
     assert "Aardvark" not in west.reads("/applications/W-1", "/people/order1")
     assert "Aardvark" not in west.portal.get("/" + link.split("/", 3)[3]).body.decode()
+    assert not any("/applications/W-1" in west.staff.send(f"/staff/{west.association}/applications", {"name": guess}).html
+                   for guess in ("Aardvark", "order1@home.example"))
     assert west.portal.get("/v1/people/order1").status == 404
     assert west.tell("application.submitted", "application/W-1", submittedOn=day(0)) == "different-person"
     rule(system, "confirm", "order1", "--portal", "west")

@@ -29,7 +29,8 @@ GHashTable *account_members(struct intake *intake, struct wf_error *error);
 
 /* A new array of the account's roles: {account, association, role, person, since}. */
 json_t *account_grants(const char *id, const struct account_state *account);
-/* The same of all accounts that have one of these roles there ("": anywhere).  NULL on failure. */
+/* The same of all accounts that have one of these roles there ("": anywhere), with the name "givenBy" if staff gave
+ * a role in an association.  NULL on failure. */
 json_t *account_team(struct intake *intake, const char *association, uint32_t roles,
                      struct wf_error *error);
 void account_team_touch(struct wf_plan *plan, const char *id);

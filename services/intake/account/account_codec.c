@@ -1,6 +1,7 @@
 /* An account's stored fields and events.  Stored numbers must never change. */
 #include "account.h"
 
+#include "own_case.h"
 #include "record_collection.h"
 #include "wf_arena.h"
 #include "wf_payload.h"
@@ -44,7 +45,7 @@ static const struct record_member grant[] = {
     RECORD(1, TEXT, account_grant, association), RECORD(2, INT, account_grant, role),
     RECORD(3, TEXT, account_grant, person),      RECORD(4, LONG, account_grant, since),
     RECORD(5, LONG, account_grant, visit),       RECORD(6, LONG, account_grant, visit_before),
-    RECORD(7, DATE, account_grant, told_on),
+    RECORD(7, DATE, account_grant, told_on),     RECORD(8, TEXT, account_grant, given_by),
 };
 static const struct record_member session[] = {
     RECORD(1, BYTES, account_session, sha256),
@@ -169,6 +170,27 @@ static bool hears_of(const struct wf_event_meta *meta, const Endorse__V1__Accoun
     return is_here && role == STAFF_COORDINATOR;
 }
 
+/* Adds those who hear of what someone does near their own case. */
+static int add_witnesses(struct intake *intake, const struct wf_event_meta *meta,
+                         Endorse__V1__AccountAct *act, GPtrArray *ids, struct wf_error *error)
+{
+    const char *actor = wf_staff_account(meta->actor);
+    bool denies = act->kind == KIND(UNTIE) && strcmp(actor, meta->self.id) == 0;
+    bool opens_files = act->kind == KIND(GRANT) && act->role != STAFF_REVIEWER &&
+                       wf_is_staff_of(meta->actor, act->association) &&
+                       strcmp(act->association, STAFF_OPS) != 0;
+    char here[STAFF_PLACE_MAX + 1];
+    struct own own;
+    if (!denies && !opens_files)
+        return 0;
+    if (own_open(&own, intake, actor, wf_staff_association(meta->actor, here), error))
+        return -1;
+    act->is_alone = denies && own_tell_of_denial(&own, act->person, ids);
+    act->is_concerned = opens_files && own_tell_of_role(&own, meta->self.id, ids);
+    own_close(&own);
+    return 0;
+}
+
 static int pack_with_coordinators(struct intake *intake, const struct wf_event_meta *meta,
                                   Endorse__V1__AccountAct act, struct wf_buffer *kept,
                                   struct wf_error *error)
@@ -176,21 +198,23 @@ static int pack_with_coordinators(struct intake *intake, const struct wf_event_m
     json_auto_t *team = act.kind == KIND(GRANT) || act.kind == KIND(TELL_WEBHOOK)
                             ? account_team(intake, "", STAFF_ANY_ROLE, error)
                             : json_array();
-    g_autoptr(GPtrArray) ids = g_ptr_array_new();
-    if (!team)
+    g_autoptr(GPtrArray) ids = g_ptr_array_new_with_free_func(g_free);
+    if (!team || add_witnesses(intake, meta, &act, ids, error))
         return -1;
     for (size_t i = 0; i < json_array_size(team); i++) {
         const json_t *member = json_array_get(team, i);
         const char *id = json_string_value(json_object_get(member, "account"));
         if (hears_of(meta, &act, member) &&
             !g_ptr_array_find_with_equal_func(ids, id, g_str_equal, NULL))
-            g_ptr_array_add(ids, (char *)id);
+            g_ptr_array_add(ids, g_strdup(id));
     }
     if (ids->len > ACCOUNT_COORDINATORS)
         return wf_fail(error, WF_INVALID,
                        "We cannot tell more than %d people of a new role. Please give it in one "
                        "association at a time.",
                        ACCOUNT_COORDINATORS);
+    if (act.kind == KIND(GRANT))
+        act.given_by = (char *)wf_staff_account(meta->actor);
     act.coordinators = (char **)ids->pdata;
     act.n_coordinators = ids->len;
     wf_pack(&act.base, kept);
@@ -241,9 +265,13 @@ int account_decode(void *service, const ProtobufCMessage *payload, void *event,
     to->wall = act->wall_ms;
     PAYLOAD_FIELD(&reader, to->grant.association, account_act, act, association);
     PAYLOAD_FIELD(&reader, to->grant.person, account_act, act, person);
+    wf_payload_text(&reader, to->grant.given_by, sizeof to->grant.given_by, act->given_by,
+                    "given_by");
     PAYLOAD_FIELD(&reader, to->portal, account_act, act, portal);
     PAYLOAD_DATE(&reader, to->day, act, day);
     to->grant.role = act->role;
+    to->is_concerned = act->is_concerned;
+    to->is_alone = act->is_alone;
     to->is_quiet = act->is_quiet;
     to->is_reminder = act->is_reminder;
     to->link = (struct account_link){act->link, act->until_ms};

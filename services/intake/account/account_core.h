@@ -42,7 +42,8 @@ struct account_sealed {
 struct account_grant {
     char association[STAFF_PLACE_MAX + 1];
     uint32_t role;
-    char person[WF_ID_MAX + 1]; /* "": the account's own id */
+    char person[WF_ID_MAX + 1];              /* "": the account's own id */
+    char given_by[STAFF_ACCOUNT_LENGTH + 1]; /* "": the terminal, or before release 0.4 */
     wf_time since;
     wf_time visit, visit_before; /* to Today: the latest, and the last before a long pause */
     wf_date told_on;             /* of the latest daily email */
@@ -66,8 +67,8 @@ struct account_mark {
 enum account_tie_kind {
     ACCOUNT_UNSAID = 0,
     ACCOUNT_TIED = 1,
-    ACCOUNT_DENIED = 2, /* by the owner: this answers a matching name, but not a matching address */
-    ACCOUNT_UNTIED = 3  /* by a colleague: this answers both */
+    ACCOUNT_DENIED = 2, /* by the owner: the record stays closed until a colleague agrees */
+    ACCOUNT_UNTIED = 3  /* by a colleague: this answers a matching name or address */
 };
 struct account_tie {
     char person[WF_ID_MAX + 1];
@@ -102,10 +103,10 @@ struct account_event {
     struct wf_event_meta meta;
     enum account_event_id kind;
     wf_time wall;
-    struct account_grant grant; /* association, role, and person */
+    struct account_grant grant; /* association, role, person, and given_by */
     struct account_sealed name, email;
     char portal[WF_ID_MAX + 1];
-    bool is_quiet, is_reminder;
+    bool is_quiet, is_reminder, is_concerned, is_alone;
     struct account_link link;
     uint8_t session[32];
     uint32_t line, mails_off;

@@ -94,12 +94,18 @@ static void write_to_account(struct telling *telling, const struct account_event
     }
 }
 
-static struct letter letter_to_others(const struct account_event *event)
+static struct letter letter_to_others(const struct account_event *event, const char *place)
 {
     bool is_at_ops = strcmp(event->grant.association, STAFF_OPS) == 0;
     if (event->kind == ACCOUNT_EVENT_TELL_WEBHOOK)
         return (struct letter){.name = "staff-webhook-changed",
                                .values = {{"portal", event->portal}}};
+    if (event->kind == ACCOUNT_EVENT_UNTIE)
+        return (struct letter){.name = event->is_alone ? "staff-namesake-alone" : "staff-namesake",
+                               .association = place};
+    if (event->is_concerned)
+        return (struct letter){.name = "staff-role-near-own-case",
+                               .values = {{"role", wf_role_code(event->grant.role)}}};
     if (is_at_ops && event->grant.role == STAFF_AUDITOR)
         return (struct letter){.name = "staff-auditor-added"};
     if (!is_at_ops && wf_is_staff_of(event->meta.actor, STAFF_OPS))
@@ -123,6 +129,7 @@ static int account_plan(void *service, const void *before, const void *event,
 {
     const struct account_event *act = event;
     struct telling telling = {.plan = plan, .meta = &act->meta};
+    char place[STAFF_PLACE_MAX + 1];
     (void)service, (void)before, (void)error;
     if (verdict.step != WF_APPLIED)
         return 0;
@@ -134,7 +141,7 @@ static int account_plan(void *service, const void *before, const void *event,
         wf_plan_perform(plan, &erased_at, sizeof erased_at);
     write_to_account(&telling, act, after, effects);
     for (int32_t i = 0; i < act->coordinator_count; i++) {
-        struct letter letter = letter_to_others(act);
+        struct letter letter = letter_to_others(act, wf_staff_association(act->meta.actor, place));
         letter.to = act->coordinators[i];
         send_letter(&telling, act, letter);
     }

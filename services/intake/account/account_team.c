@@ -85,6 +85,19 @@ static void add_matching(json_t *team, const json_t *grants, const char *associa
     }
 }
 
+/* An address that is invited again after its erasure has the same ID, so the time decides. */
+static void add_givers(json_t *grants, GHashTable *members, const struct account_state *account)
+{
+    for (int32_t i = 0; i < account->grant_count; i++) {
+        const struct account_grant *grant = &account->grants[i];
+        const struct account_member *giver = g_hash_table_lookup(members, grant->given_by);
+        if (giver && giver->state.erased_at < grant->since &&
+            strcmp(grant->association, STAFF_OPS) != 0)
+            (void)json_object_set_new(json_array_get(grants, (size_t)i), "givenBy",
+                                      json_string(giver->card.name));
+    }
+}
+
 static void add_former_places(json_t *grants, const char *id, const struct account_state *account)
 {
     for (int32_t i = 0; !account->grant_count && i < account->former_count; i++)
@@ -119,6 +132,7 @@ json_t *account_team(struct intake *intake, const char *association, uint32_t ro
     for (const GList *id = ids; id; id = id->next) {
         const struct account_member *member = g_hash_table_lookup(members, id->data);
         json_auto_t *grants = account_grants(id->data, &member->state);
+        add_givers(grants, members, &member->state);
         add_former_places(grants, id->data, &member->state);
         add_matching(team, grants, association, roles);
     }

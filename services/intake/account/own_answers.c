@@ -27,6 +27,24 @@ static json_t *address_hint(const char *email)
               : NULL;
 }
 
+/* Whom the member can ask to confirm their "no": colleagues, or else operations. */
+static void add_whom_to_ask(const struct own *own, json_t *row, const char *person)
+{
+    g_autoptr(GPtrArray) confirmers = own_confirmers(own, person);
+    g_autoptr(GList) members = g_hash_table_get_values(own->members);
+    json_t *names = json_array();
+    for (guint i = 0; i < confirmers->len; i++)
+        (void)json_array_append_new(
+            names, json_string(((const struct account_member *)confirmers->pdata[i])->card.name));
+    for (const GList *at = members; at && !confirmers->len; at = at->next) {
+        const struct account_member *member = at->data;
+        if (member != own->member && account_roles_at(&member->state, STAFF_OPS) & STAFF_OPERATIONS)
+            (void)json_array_append_new(names, json_string(member->card.name));
+    }
+    json_member(row, "isAlone", json_boolean(!confirmers->len));
+    json_member(row, "ask", names);
+}
+
 /* A tie can name any ID, so a name comes only with a record that the asker may see anyway, or that is the owner's. */
 static void add_row(const struct asking *asking, json_t *rows, const char *id, const char *how)
 {
@@ -42,6 +60,8 @@ static void add_row(const struct asking *asking, json_t *rows, const char *id, c
     json_member(row, "continues", json_string(entry->id));
     if (kind == OWN_TIED || kind == OWN_NAMESAKE)
         json_member(row, "refusal", json_string(kind == OWN_TIED ? TEXT_OWN_CASE : TEXT_OWN_NAME));
+    if (own_is_denied(own, id))
+        add_whom_to_ask(own, row, entry->id);
     bool sees_people = asking->question->role & (STAFF_COORDINATOR | STAFF_AUDITOR) && !own->served;
     if (is_here && (sees_people || own_has_name(own->member, entry->name))) {
         json_member(row, "name", json_string(entry->name));
@@ -63,8 +83,34 @@ static void add_namesakes(const struct asking *asking, json_t *rows)
             g_ptr_array_add(entries, item);
     }
     g_ptr_array_sort(entries, person_entry_order);
-    for (guint i = 0; i < entries->len; i++)
-        add_row(asking, rows, ((const struct person_entry *)entries->pdata[i])->id, "namesake");
+    for (guint i = 0; i < entries->len; i++) {
+        const char *id = ((const struct person_entry *)entries->pdata[i])->id;
+        add_row(asking, rows, id, own_is_denied(own, id) ? "denied" : "namesake");
+    }
+}
+
+static void add_questions(const struct own *own, const struct account_member *member, json_t *rows)
+{
+    for (int32_t i = 0; i < member->state.tie_count && json_array_size(rows) < ROWS_MOST; i++) {
+        const struct account_tie *tie = &member->state.ties[i];
+        const struct person_entry *entry = person_directory_get(own->intake, tie->person);
+        if (tie->kind == ACCOUNT_DENIED && own_sees(own, entry) &&
+            own_may_confirm(own, member, tie->person))
+            (void)json_array_append_new(
+                rows, json_pack("{s:s s:s s:s s:s s:s}", "account", member->card.id, "colleague",
+                                member->card.name, "email", member->card.email, "id", entry->id,
+                                "name", entry->name));
+    }
+}
+
+/* The colleagues' "no"s that the member can confirm. */
+static json_t *questions_for(const struct own *own)
+{
+    g_autoptr(GList) ids = g_list_sort(g_hash_table_get_keys(own->members), (GCompareFunc)strcmp);
+    json_t *rows = json_array();
+    for (const GList *id = ids; id; id = id->next)
+        add_questions(own, g_hash_table_lookup(own->members, id->data), rows);
+    return rows;
 }
 
 static json_t *ids_here(const struct own *own, GHashTable *set)
@@ -79,8 +125,9 @@ static json_t *ids_here(const struct own *own, GHashTable *set)
     return ids;
 }
 
-/* "records": {records: [{id, how, isHere, continues, refusal?, name?, address?}], cases, hasColleague}.  `cases` are the IDs of the
- * member's own records here, or of those for which they stand in. */
+/* "records": {records: [{id, how, isHere, continues, refusal?, name?, address?, ask?, isAlone?}], cases, hasColleague,
+ * toConfirm: [{account, colleague, email, id, name}]}.  `cases` are the IDs of the member's own records here, or of those
+ * for which they stand in.  Only the member gets `toConfirm`. */
 static json_t *view_records(void *context, const json_t *asked, struct wf_error *error)
 {
     struct asking *asking = context;
@@ -96,12 +143,14 @@ static json_t *view_records(void *context, const json_t *asked, struct wf_error 
     add_namesakes(asking, rows);
     for (int32_t i = 0; i < account->tie_count; i++) {
         const struct account_tie *tie = &account->ties[i];
-        if (own_person(own, tie->person) != OWN_TIED)
+        enum own_kind kind = own_person(own, tie->person);
+        if (kind != OWN_TIED && kind != OWN_NAMESAKE)
             add_row(asking, rows, tie->person, tie->kind == ACCOUNT_DENIED ? "denied" : "untied");
     }
-    return json_pack("{s:o s:o s:b}", "records", rows, "cases",
+    return json_pack("{s:o s:o s:b s:o}", "records", rows, "cases",
                      ids_here(own, own->served ? own->served : own->tied), "hasColleague",
-                     own_has_colleague(own));
+                     own_has_colleague(own), "toConfirm",
+                     asking->is_owner ? questions_for(own) : json_array());
 }
 
 /* "addressed" {email}: {ids} of the records here that have or had it */

@@ -47,6 +47,7 @@ static void add_continued(GHashTable *set, const struct intake *intake,
         (void)g_hash_table_add(set, (char *)own_continued(intake, ids->pdata[i]));
 }
 
+/* A stand-in also gets a record whose "no" is not confirmed, so that its case does not wait for that. */
 static GHashTable *coordinators_records(const struct own *own)
 {
     GHashTable *set = g_hash_table_new(g_str_hash, g_str_equal);
@@ -54,28 +55,62 @@ static GHashTable *coordinators_records(const struct own *own)
     void *member = NULL;
     g_hash_table_iter_init(&all, own->members);
     while (g_hash_table_iter_next(&all, NULL, &member)) {
-        if (account_roles_at(&((struct account_member *)member)->state, own->place) &
-            STAFF_COORDINATOR)
-            add_continued(set, own->intake, member);
+        const struct account_state *account = &((struct account_member *)member)->state;
+        if (!(account_roles_at(account, own->place) & STAFF_COORDINATOR))
+            continue;
+        add_continued(set, own->intake, member);
+        for (int32_t i = 0; i < account->tie_count; i++) {
+            if (account->ties[i].kind == ACCOUNT_DENIED)
+                (void)g_hash_table_add(set, (char *)account->ties[i].person);
+        }
     }
     return set;
+}
+
+/* A search finds only names that have all its words, so each word is searched alone. */
+static void search_words(struct own *own, void (*search)(struct own *own, const char *word))
+{
+    g_autofree char *names =
+        g_strjoin(" ", own->member->card.name, own->member->invited_name, NULL);
+    g_auto(GStrv) words = g_strsplit(names, " ", 0);
+    for (char **word = words; *word; word++) {
+        if (strlen(*word) > 1)
+            search(own, *word);
+    }
+}
+
+void own_open_beside(struct own *own, const struct own *beside, const struct account_member *member,
+                     const char *place)
+{
+    *own = (struct own){.intake = beside->intake,
+                        .place = place,
+                        .members = beside->members,
+                        .member = member,
+                        .tied = g_hash_table_new(g_str_hash, g_str_equal),
+                        .once = g_hash_table_new(g_str_hash, g_str_equal)};
+    add_continued(own->tied, own->intake, member);
+    search_words(own, own_names_search);
+    /* Whatever is renamed after a "no", the question stays. */
+    for (int32_t i = 0; i < member->state.tie_count; i++) {
+        const struct account_tie *tie = &member->state.ties[i];
+        if (tie->kind == ACCOUNT_DENIED)
+            (void)g_hash_table_add(own->once, (char *)own_continued(own->intake, tie->person));
+    }
+    if (account_roles_at(&member->state, place) & STAFF_STAND_IN)
+        own->served = coordinators_records(own);
 }
 
 int own_open(struct own *own, struct intake *intake, const char *account, const char *place,
              struct wf_error *error)
 {
     static const struct account_member no_one;
-    *own = (struct own){.intake = intake, .place = place};
-    own->members = account_members(intake, error);
-    if (!own->members || person_directory_refresh(intake, error))
+    const struct own read = *own =
+        (struct own){.intake = intake, .place = place, .members = account_members(intake, error)};
+    if (!read.members || person_directory_refresh(intake, error) ||
+        own_names_refresh(intake, error))
         return -1;
-    own->member = g_hash_table_lookup(own->members, account);
-    if (!own->member)
-        own->member = &no_one;
-    own->tied = g_hash_table_new(g_str_hash, g_str_equal);
-    add_continued(own->tied, intake, own->member);
-    if (account_roles_at(&own->member->state, place) & STAFF_STAND_IN)
-        own->served = coordinators_records(own);
+    const struct account_member *member = g_hash_table_lookup(read.members, account);
+    own_open_beside(own, &read, member ? member : &no_one, place);
     return 0;
 }
 
@@ -83,23 +118,14 @@ void own_close(struct own *own)
 {
     g_clear_pointer(&own->tied, g_hash_table_destroy);
     g_clear_pointer(&own->served, g_hash_table_destroy);
+    g_clear_pointer(&own->once, g_hash_table_destroy);
     g_clear_pointer(&own->alike, g_hash_table_destroy);
-}
-
-/* A middle name, a nickname, or a typing error does not make it another's.  A single word is too little to go by. */
-static bool are_alike(const char *one, const char *other)
-{
-    if (!one[0] || !other[0])
-        return false;
-    enum wf_name_match there = wf_name_compare(one, other), back = wf_name_compare(other, one);
-    return (there != WF_NAME_OTHER && back != WF_NAME_OTHER) ||
-           (there == WF_NAME_MATCHES && strchr(one, ' ')) ||
-           (back == WF_NAME_MATCHES && strchr(other, ' '));
 }
 
 bool own_has_name(const struct account_member *member, const char *name)
 {
-    return are_alike(member->card.name, name) || are_alike(member->invited_name, name);
+    return wf_names_are_alike(member->card.name, name) ||
+           wf_names_are_alike(member->invited_name, name);
 }
 
 static void take_found(void *context, void *found, enum wf_name_match match)
@@ -111,16 +137,22 @@ static void take_found(void *context, void *found, enum wf_name_match match)
         (void)g_hash_table_add(own->alike, found);
 }
 
-/* A search finds only names that have all its words, so each word is searched alone. */
+static void search_directory(struct own *own, const char *word)
+{
+    person_directory_search(own->intake, word, take_found, own);
+}
+
 void own_find_namesakes(struct own *own)
 {
-    g_autofree char *names =
-        g_strjoin(" ", own->member->card.name, own->member->invited_name, NULL);
-    g_auto(GStrv) words = g_strsplit(names, " ", 0);
+    g_autoptr(GList) once = g_hash_table_get_keys(own->once);
+    if (own->alike)
+        return;
     own->alike = g_hash_table_new(NULL, NULL);
-    for (char **word = words; *word; word++) {
-        if (strlen(*word) > 1)
-            person_directory_search(own->intake, *word, take_found, own);
+    search_words(own, search_directory);
+    for (const GList *id = once; id; id = id->next) {
+        const struct person_entry *entry = person_directory_get(own->intake, id->data);
+        if (own_sees(own, entry))
+            (void)g_hash_table_add(own->alike, (void *)entry);
     }
 }
 
@@ -132,18 +164,51 @@ bool own_sees(const struct own *own, const struct person_entry *entry)
            account_roles_at(&own->member->state, STAFF_OPS) & STAFF_AUDITOR;
 }
 
-enum own_kind own_person(const struct own *own, const char *person)
+enum own_kind own_relation(const struct own *own, const char *person)
 {
     const char *id = own_continued(own->intake, person);
     const struct person_entry *entry = person_directory_get(own->intake, id);
     if (g_hash_table_contains(own->tied, id))
         return OWN_TIED;
-    if (own->served && !g_hash_table_contains(own->served, id))
-        return OWN_OUTSIDE;
     bool is_alike = own->alike ? g_hash_table_contains(own->alike, entry)
-                               : own_sees(own, entry) && own_has_name(own->member, entry->name);
-    return is_alike && account_tie_of(&own->member->state, id) == ACCOUNT_UNSAID ? OWN_NAMESAKE
+                               : own_sees(own, entry) && (g_hash_table_contains(own->once, id) ||
+                                                          own_has_name(own->member, entry->name));
+    return is_alike && account_tie_of(&own->member->state, id) != ACCOUNT_UNTIED ? OWN_NAMESAKE
                                                                                  : OWN_OTHER;
+}
+
+enum own_kind own_person(const struct own *own, const char *person)
+{
+    const char *id = own_continued(own->intake, person);
+    if (own->served && !g_hash_table_contains(own->served, id) &&
+        !g_hash_table_contains(own->tied, id))
+        return OWN_OUTSIDE;
+    return own_relation(own, id);
+}
+
+bool own_is_denied(const struct own *own, const char *person)
+{
+    return account_tie_of(&own->member->state, own_continued(own->intake, person)) ==
+               ACCOUNT_DENIED &&
+           own_person(own, person) == OWN_NAMESAKE;
+}
+
+GPtrArray *own_closed_records(struct own *own)
+{
+    GPtrArray *ids = g_ptr_array_new();
+    GHashTableIter all;
+    void *item = NULL;
+    g_hash_table_iter_init(&all, own->tied);
+    while (g_hash_table_iter_next(&all, &item, NULL))
+        g_ptr_array_add(ids, item);
+    own_find_namesakes(own);
+    g_hash_table_iter_init(&all, own->alike);
+    while (g_hash_table_iter_next(&all, &item, NULL)) {
+        const struct person_entry *entry = item;
+        if (own_person(own, entry->id) == OWN_NAMESAKE)
+            g_ptr_array_add(ids, (char *)entry->id);
+    }
+    return ids;
 }
 
 /* The state stays empty if there is no such application. */
@@ -217,20 +282,34 @@ static int find_helper(const struct own *own, const struct person_state *applica
     return result;
 }
 
-int own_is_helped_by(const struct own *own, const char *person, bool *is, struct wf_error *error)
+static int is_named(struct own *own, const char *person, bool *is, struct wf_error *error)
 {
-    GHashTableIter all;
-    void *tied = NULL;
+    g_autoptr(GPtrArray) closed = own_closed_records(own);
     int result = 0;
-    *is = false;
-    g_hash_table_iter_init(&all, own->tied);
-    while (result == 0 && person[0] && g_hash_table_iter_next(&all, &tied, NULL)) {
+    for (guint i = 0; result == 0 && person[0] && i < closed->len; i++) {
         struct person_state *applicant = g_new0(struct person_state, 1);
-        result = own_load_person(own, tied, applicant, error);
+        result = own_load_person(own, closed->pdata[i], applicant, error);
         if (result == 0)
             result = find_helper(own, applicant, own_continued(own->intake, person), is, error);
         g_free(applicant);
     }
+    return result;
+}
+
+/* A damaged application takes no act anyway. */
+int own_is_helped_by(struct own *own, const char *subject, bool *is, struct wf_error *error)
+{
+    const char *id = strchr(subject, '/') + 1;
+    *is = false;
+    if (g_str_has_prefix(subject, "person/"))
+        return is_named(own, id, is, error);
+    struct application_state *state = g_new0(struct application_state, 1);
+    int result = load_application(own, id, state, error);
+    if (result == 0)
+        result = is_named(own, state->registration.person, is, error);
+    else if (error->code == WF_BROKEN)
+        result = 0;
+    g_free(state);
     return result;
 }
 

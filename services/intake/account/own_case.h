@@ -10,7 +10,7 @@ struct person_state;
 /* How a record stands to the staff member who asks. */
 enum own_kind {
     OWN_OTHER,    /* someone else's: they work on it */
-    OWN_NAMESAKE, /* it has their name, and they have not said whether it is theirs */
+    OWN_NAMESAKE, /* it has or had their name, and no one else has said that it is another's */
     OWN_TIED,
     OWN_OUTSIDE /* they are a stand-in, and it is no coordinator's */
 };
@@ -23,21 +23,32 @@ struct own {
     const struct account_member *member;
     GHashTable *tied;   /* IDs of the records that continue; so are those of `served` */
     GHashTable *served; /* a stand-in's: those of the coordinators.  NULL for anyone else */
-    GHashTable *alike;  /* the entries with the member's name; NULL until own_find_namesakes */
+    GHashTable *once;  /* IDs of the records that had the member's name before a change or a join */
+    GHashTable *alike; /* the entries with the member's name; NULL until own_find_namesakes */
 };
 
 /* Borrows `place`.  After a failure it holds nothing. */
 int own_open(struct own *own, struct intake *intake, const char *account, const char *place,
              struct wf_error *error) WF_MUST_CHECK;
+/* Another member or place, from what `beside` has read. */
+void own_open_beside(struct own *own, const struct own *beside, const struct account_member *member,
+                     const char *place);
 void own_close(struct own *own);
 /* Call it before judging many people: one search then replaces a comparison for each. */
 void own_find_namesakes(struct own *own);
 enum own_kind own_person(const struct own *own, const char *person);
+/* The same, but never OWN_OUTSIDE. */
+enum own_kind own_relation(const struct own *own, const char *person);
+/* True while the member's "no" waits for someone else to confirm it. */
+bool own_is_denied(const struct own *own, const char *person);
+/* A new array of the IDs that are OWN_TIED or OWN_NAMESAKE. */
+GPtrArray *own_closed_records(struct own *own);
 /* Of "person/N" or "application/N"; anything else is OWN_OTHER. */
 int own_subject(const struct own *own, const char *subject, enum own_kind *kind,
                 struct wf_error *error) WF_MUST_CHECK;
-/* Whether an open application of the member names the person as rater, supervisor, or advisor. */
-int own_is_helped_by(const struct own *own, const char *person, bool *is,
+/* Whether an open application that is closed to the member names, as rater, supervisor, or advisor, the person of
+ * "person/N" or the applicant of "application/N". */
+int own_is_helped_by(struct own *own, const char *subject, bool *is,
                      struct wf_error *error) WF_MUST_CHECK;
 /* Of the record that continues.  The state stays empty if there is none. */
 int own_load_person(const struct own *own, const char *id, struct person_state *person,
@@ -56,6 +67,25 @@ GPtrArray *own_ties(const struct intake *intake, const struct account_member *me
 bool own_sees(const struct own *own, const struct person_entry *entry);
 /* True if the name may be the member's. */
 bool own_has_name(const struct account_member *member, const char *name);
+
+/* own_names.c.  A search adds to `once`. */
+void own_names_plan(struct wf_plan *plan, const char *id, const struct person_state *before,
+                    const struct person_state *after);
+int own_names_refresh(struct intake *intake, struct wf_error *error) WF_MUST_CHECK;
+void own_names_search(struct own *own, const char *word);
+void own_names_close(struct intake *intake);
+
+/* own_witness.c.  Whether the asker may say whose a record is that has the name of `member`. */
+bool own_may_confirm(const struct own *own, const struct account_member *member,
+                     const char *person);
+/* A new array of the members who may say that of a record with the asker's name. */
+GPtrArray *own_confirmers(const struct own *own, const char *person);
+/* These add copies of the IDs of those who are emailed.  True: no colleague can confirm the asker's "no". */
+bool own_tell_of_denial(const struct own *own, const char *person, GPtrArray *ids);
+/* True: the asker, who gives a role, has a case here. */
+bool own_tell_of_role(struct own *own, const char *invited, GPtrArray *ids);
+/* Keeps the condition up to date, and drops erased names.  Returns the monotonic time of its next turn. */
+wf_time own_turn(struct intake *intake, wf_time now);
 
 /* own_gate.c: wf_domain.admit. */
 int own_admit(void *service, struct wf_staff_request *request, struct wf_error *error);

@@ -103,6 +103,15 @@ static bool helps_served_case(const struct own *own, const char *id)
     return helps;
 }
 
+static bool settles_a_question(const struct own *own, const struct wf_staff_request *request)
+{
+    const Endorse__V1__AccountAct *act = (const void *)request->payload;
+    const struct account_member *member = g_hash_table_lookup(own->members, request->to.id);
+    return (act->kind == KIND(TIE) || act->kind == KIND(UNTIE)) && member &&
+           account_tie_of(&member->state, act->person) == ACCOUNT_DENIED &&
+           own_may_confirm(own, member, act->person);
+}
+
 /* What the pages of one case need beside that case.  The lists of files and of the Record leave out the rest. */
 static bool helps_stand_in(const struct own *own, const struct wf_staff_request *request,
                            const json_t *arguments)
@@ -113,6 +122,8 @@ static bool helps_stand_in(const struct own *own, const struct wf_staff_request 
     case WF_MESSAGE_ACCOUNT_ASKED:
     case WF_MESSAGE_TEXTS_ASKED:
         return true;
+    case WF_MESSAGE_ACCOUNT_ACT:
+        return settles_a_question(own, request);
     case WF_MESSAGE_DEEDS_ASKED:
         return wf_view_text(arguments, "about")[0];
     case WF_MESSAGE_PEOPLE_READ:
@@ -149,21 +160,72 @@ static int judge(const struct own *own, struct wf_staff_request *request, const 
                                                                   : 0;
 }
 
-/* Whoever sets a rater's address can answer in their place, whoever erases them silences them, and whoever gives
- * them an endorsement makes their rating count for more. */
-static int judge_helpers(const struct own *own, const struct wf_staff_request *request,
+/* Writing down what a person paid, sent, or signed leaves nothing to the coordinator's judgement. */
+static bool is_bookkeeping(enum wf_message message)
+{
+    static const enum wf_message all[] = {WF_MESSAGE_STANDING_FEE_PAID,
+                                          WF_MESSAGE_STANDING_FEE_WITHDRAWN,
+                                          WF_MESSAGE_STANDING_FEE_REFUNDED,
+                                          WF_MESSAGE_ACTIVITY_ADDED,
+                                          WF_MESSAGE_ACTIVITY_WITHDRAWN,
+                                          WF_MESSAGE_MEMBERSHIP_VERIFIED,
+                                          WF_MESSAGE_MEMBERSHIP_EXPIRED,
+                                          WF_MESSAGE_RENEWAL_SUBMITTED,
+                                          WF_MESSAGE_RENEWAL_WITHDRAWN,
+                                          WF_MESSAGE_RENEWAL_ETHICS_SIGNED,
+                                          WF_MESSAGE_NO_SANCTION_ATTESTED,
+                                          WF_MESSAGE_RENEWAL_REMINDED,
+                                          WF_MESSAGE_RENEWAL_REMINDER_WITHDRAWN,
+                                          WF_MESSAGE_PERSON_PROFILE_CHANGED,
+                                          WF_MESSAGE_PERSON_RESIDENCE_CHANGED,
+                                          WF_MESSAGE_REVIEWER_ENROLLED,
+                                          WF_MESSAGE_IMPORT_RELEASED};
+    for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
+        if (all[i] == message)
+            return true;
+    }
+    return false;
+}
+
+/* The steps of an application that give or withhold an endorsement. */
+static bool decides(const struct wf_staff_request *request)
+{
+#define FILE_KIND(name) (1U << ENDORSE__V1__FILE_ACT_KIND__FILE_##name)
+    static const unsigned kinds = FILE_KIND(DECIDE) | FILE_KIND(RECALL) | FILE_KIND(REVIEW) |
+                                  FILE_KIND(UNDO) | FILE_KIND(DISCOUNT) | FILE_KIND(EXCEPT);
+    switch ((int)request->message) {
+    case WF_MESSAGE_FILE_ACT: {
+        unsigned kind = ((const Endorse__V1__FileAct *)(const void *)request->payload)->kind;
+        return kind < CHAR_BIT * sizeof kinds && kinds >> kind & 1;
+    }
+    case WF_MESSAGE_DECISION_RECORDED:
+    case WF_MESSAGE_DECISION_WITHDRAWN:
+    case WF_MESSAGE_APPLICATION_EXCEPTION_GRANTED:
+    case WF_MESSAGE_APPLICATION_EXCEPTION_WITHDRAWN:
+    case WF_MESSAGE_EXAM_PART_RESULT:
+    case WF_MESSAGE_EXAM_PART_WITHDRAWN:
+        return true;
+    default:
+        return false;
+    }
+}
+
+/* Whoever sets a rater's address can answer in their place, whoever erases them silences them, and whoever changes
+ * their endorsement or its standing decides what their rating counts for.  So a new act on a person is refused until
+ * it is listed as bookkeeping. */
+static int judge_helpers(struct own *own, const struct wf_staff_request *request,
                          struct wf_error *error)
 {
-    enum wf_message message = request->message;
-    bool is_one = false, is_other = false;
-    if (message != WF_MESSAGE_PERSON_NAME_CHANGED && message != WF_MESSAGE_PERSON_ADDRESS_CHANGED &&
-        message != WF_MESSAGE_PERSON_JOINED && message != WF_MESSAGE_ERASURE_SCHEDULED &&
-        message != WF_MESSAGE_STANDING_IMPORTED)
+    bool is_on_person = strcmp(wf_message_row(request->message)->kind, "person") == 0;
+    if (is_on_person ? is_bookkeeping(request->message) : !decides(request))
         return 0;
-    if (own_is_helped_by(own, request->to.id, &is_one, error) ||
-        own_is_helped_by(own, text_field(request->payload, "other_person_id"), &is_other, error))
-        return -1;
-    return is_one || is_other ? refuse(error, TEXT_OWN_HELPER) : 0;
+    g_autoptr(GPtrArray) subjects = subjects_of(request, NULL);
+    bool is_helper = false;
+    for (guint i = 0; i < subjects->len && !is_helper; i++) {
+        if (own_is_helped_by(own, subjects->pdata[i], &is_helper, error))
+            return -1;
+    }
+    return is_helper ? refuse(error, TEXT_OWN_HELPER) : 0;
 }
 
 static int judge_passing_on(const struct own *own, const struct wf_address *to,

@@ -1,6 +1,7 @@
 #include "person_directory.h"
 
 #include "intake_service.h"
+#include "own_case.h"
 #include "person_belonging_core.h"
 #include "person_check.h"
 #include "person_codec.h"
@@ -404,6 +405,7 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
         strcmp(say_ties(before, &were), say_ties(after, &are)) != 0)
         wf_mirror_touch(plan, &person_directory_source, id);
     keep_earlier_address(plan, id, before, after);
+    own_names_plan(plan, id, before, after);
     wf_buffer_fini(&were);
     wf_buffer_fini(&are);
 }

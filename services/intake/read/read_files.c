@@ -278,14 +278,16 @@ static int by_wait(const void *left, const void *right)
  * take it. */
 static void place_own(const struct listing *listing, struct row *row)
 {
-    bool is_alone = row->own == OWN_NAMESAKE || !own_has_colleague(listing->own);
+    bool is_denied = own_is_denied(listing->own, row->brief->applicant);
+    bool is_alone = row->own == OWN_NAMESAKE ? !is_denied : !own_has_colleague(listing->own);
     bool waits_here = strcmp(row->place.side, "me") == 0;
     if (!waits_here && strcmp(row->place.stage, "review") != 0 &&
         strcmp(row->place.stage, "decision") != 0)
         return;
-    row->place.wait = row->own == OWN_NAMESAKE ? "own-name"
-                      : waits_here && is_alone ? "own-alone"
-                                               : "own";
+    row->place.wait = is_denied                  ? "own-denied"
+                      : row->own == OWN_NAMESAKE ? "own-name"
+                      : waits_here && is_alone   ? "own-alone"
+                                                 : "own";
     row->place.side = waits_here && is_alone ? "me" : "";
     row->place.person = NULL;
 }
@@ -370,12 +372,18 @@ static json_t *page_json(const struct listing *listing, const GArray *rows)
                      listing->counts);
 }
 
+/* A match would confirm a guess, so only what the association may see can match. */
 static void take_found(void *context, void *owner, enum wf_name_match match)
 {
     const struct listing *listing = context;
-    const struct person_entry *entry = owner;
+    const struct intake *intake = listing->asked->intake;
+    const char *here = listing->asked->association->id;
+    const struct person_entry *entry = owner,
+                              *now = person_directory_get(intake, own_continued(intake, entry->id));
+    bool may_see = person_entry_is_open_to(now, here) ||
+                   (!strchr(argument(listing, "find"), '@') && person_entry_is_at(now, here));
     (void)match;
-    if (!person_entry_is_erased_at(entry, listing->asked->association->id))
+    if (may_see && !person_entry_is_erased_at(entry, here))
         (void)g_hash_table_add(listing->found, (char *)entry->id);
 }
 

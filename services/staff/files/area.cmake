@@ -1,1 +1,1 @@
-list(APPEND staff_libraries wf_table)
+list(APPEND staff_libraries wf_names wf_table)

@@ -1,6 +1,8 @@
 /* One file, and its pages for raters, exceptions, and what arrives on paper. */
 #include "files.h"
 
+#include "wf_names.h"
+
 #include <glib.h>
 
 #include "files_texts.def"
@@ -65,6 +67,22 @@ static void add_claims(struct staff_page *page, const json_t *file, json_t *poin
     }
 }
 
+/* A portal assigns reviewers without the question that the workspace asks. */
+static void add_namesakes(struct staff_page *page, const json_t *file, json_t *points)
+{
+    const json_t *reviews = json_object_get(file, "reviews"),
+                 *involved = json_object_get(file, "involved");
+    for (size_t i = 0; files_flag(file, "is_open") && i < json_array_size(reviews); i++) {
+        const char *name = staff_text_in(json_array_get(reviews, i), "reviewer_name");
+        bool is_alike = false;
+        for (size_t n = 0; n < json_array_size(involved); n++)
+            is_alike |= wf_names_are_alike(
+                name, staff_name(page, json_string_value(json_array_get(involved, n))));
+        if (is_alike)
+            add_point(points, "reviews", staff_say(page, TEXT_POINT_NAMESAKE, {"person", name}));
+    }
+}
+
 /* What needs judgment. */
 static json_t *points_of(struct staff_page *page, const json_t *file)
 {
@@ -81,6 +99,7 @@ static json_t *points_of(struct staff_page *page, const json_t *file)
                           {"person", staff_text_in(rater, "rater_name")}));
     }
     add_claims(page, file, points);
+    add_namesakes(page, file, points);
     if (files_flag(file, "split") && files_flag(file, "is_in_review"))
         add_point(points, "reviews", TEXT_SPLIT);
     if (files_flag(file, "has_missing") &&

@@ -11,23 +11,42 @@ static bool is_how(const json_t *record, const char *how)
     return strcmp(staff_text_in(record, "how"), how) == 0;
 }
 
-/* Puts each record into the model's list "tied", "namesakes", or "others".  False: not yet. */
+static const char *list_of(const json_t *record)
+{
+    if (is_how(record, "tied") || is_how(record, "address"))
+        return "tied";
+    return is_how(record, "namesake")       ? "namesakes"
+           : json_object_get(record, "ask") ? "waiting"
+                                            : "others";
+}
+
+static const char *whom_to_ask(struct staff_page *page, const json_t *record)
+{
+    const json_t *names = json_object_get(record, "ask");
+    const char *all = "";
+    for (size_t i = 0; i < json_array_size(names); i++)
+        all = staff_format(page, "%s%s%s", all, i ? ", " : "",
+                           json_string_value(json_array_get(names, i)));
+    return all;
+}
+
+/* Puts each record into the model's list "tied", "namesakes", "waiting", or "others".  False: not yet. */
 static bool add_records(struct staff_page *page, const char *account, json_t *model)
 {
     const json_t *records =
         json_object_get(staff_own_view(page, account, "records", NULL), "records");
-    (void)json_object_update_new(
-        model, json_pack("{s:[] s:[] s:[] s:b}", "tied", "namesakes", "others", "narrow", true));
+    (void)json_object_update_new(model, json_pack("{s:[] s:[] s:[] s:[] s:b}", "tied", "namesakes",
+                                                  "waiting", "others", "narrow", true));
     for (size_t i = 0; i < json_array_size(records); i++) {
         json_t *record = json_array_get(records, i);
-        const char *list = is_how(record, "tied") || is_how(record, "address") ? "tied"
-                           : is_how(record, "namesake")                        ? "namesakes"
-                                                                               : "others";
+        const char *list = list_of(record);
         json_t *row =
             json_pack("{s:s s:s s:s s:b}", "id", staff_text_in(record, "id"), "title",
                       staff_text_in(record, "name"), "address", staff_text_in(record, "address"),
                       "is_here", people_is(record, "isHere"));
         model_flag(row, staff_format(page, "is_%s", staff_text_in(record, "how")), true);
+        model_flag(row, "is_alone", people_is(record, "isAlone"));
+        model_text(row, "ask", whom_to_ask(page, record));
         model_text(row, "about", staff_render(page, "own_record.html", row));
         model_flag(model, staff_format(page, "has_%s", list), true);
         (void)json_array_append_new(json_object_get(model, list), row);
@@ -104,7 +123,8 @@ static bool tie_typed(struct staff_page *page, const char *account)
 static bool deny(struct staff_page *page, const json_t *model)
 {
     const char *id = staff_field(page, "record");
-    if (!is_listed(model, "namesakes", id) && !is_listed(model, "others", id))
+    if (!is_listed(model, "namesakes", id) && !is_listed(model, "waiting", id) &&
+        !is_listed(model, "others", id))
         staff_problem(page, NULL, TEXT_NO_QUESTION);
     enter_deed(page, page->account, TEXT_DEED_DENIED, id);
     return say(page, page->account, ACCOUNT_ACT(UNTIE), id, 0);
@@ -132,6 +152,8 @@ static void my_records(struct staff_page *page)
     else if (strcmp(answer, "all") == 0 && finish(page, model))
         staff_done(page, staff_home(page, page->association, page->role), TEXT_ANSWERED);
     model_flag(model, "is_unanswered", people_is(visit_of(page)->run.account, "isUnanswered"));
+    model_text(model, "email", staff_text_in(visit_of(page)->run.account, "email"));
+    model_flag(model, "can_invite", page->role == STAFF_COORDINATOR && !page->is_stand_in);
     staff_show(page, "own_mine.html", TEXT_TITLE_MINE, json_incref(model));
 }
 
@@ -153,7 +175,8 @@ static bool correct(struct staff_page *page, const json_t *model)
     const char *id = staff_field(page, "untie");
     if (!id[0])
         return tie_typed(page, page->id);
-    if (!is_listed(model, "tied", id) && !is_listed(model, "namesakes", id))
+    if (!is_listed(model, "tied", id) && !is_listed(model, "namesakes", id) &&
+        !is_listed(model, "waiting", id))
         staff_problem(page, "untie", TEXT_NOT_TIED);
     enter_deed(page, page->id, TEXT_DEED_UNTIED, id);
     return say(page, page->id, ACCOUNT_ACT(UNTIE), id, 0);
@@ -173,6 +196,40 @@ static void records_of(struct staff_page *page)
         staff_done(page, staff_url(page, "/records-of/%s", page->id), TEXT_SAVED);
     model_text(model, "name", staff_text_in(colleague, "name"));
     staff_show(page, "own_theirs.html", TEXT_TITLE_THEIRS, json_incref(model));
+}
+
+static void settle(struct staff_page *page, const json_t *questions)
+{
+    const char *account = staff_field(page, "account"), *id = staff_field(page, "record"),
+               *answer = staff_field(page, "answer");
+    bool is_other = strcmp(answer, "other") == 0, is_open = false;
+    for (size_t i = 0; i < json_array_size(questions); i++)
+        is_open |= strcmp(staff_text_in(json_array_get(questions, i), "account"), account) == 0 &&
+                   strcmp(staff_text_in(json_array_get(questions, i), "id"), id) == 0;
+    if (!is_open || (!is_other && strcmp(answer, "same") != 0)) {
+        staff_problem(page, NULL, TEXT_SETTLED);
+        return;
+    }
+    staff_deed(page, &(struct staff_deed){
+                         .what = staff_say(page, is_other ? TEXT_DEED_CONFIRMED : TEXT_DEED_TIED,
+                                           {"number", id}),
+                         .about = staff_format(page, "account/%s", account)});
+    if (say(page, account, is_other ? ACCOUNT_ACT(UNTIE) : ACCOUNT_ACT(TIE), id, 0))
+        staff_done(page, staff_url(page, "/namesakes"),
+                   is_other ? TEXT_CONFIRMED : TEXT_TIED_THEIRS);
+}
+
+static void namesakes(struct staff_page *page)
+{
+    json_t *questions =
+        json_object_get(staff_own_view(page, page->account, "records", NULL), "toConfirm");
+    if (!questions)
+        return;
+    if (page->is_post)
+        settle(page, questions);
+    staff_show(page, "own_namesakes.html", TEXT_TITLE_NAMESAKES,
+               json_pack("{s:b s:O s:b}", "narrow", true, "questions", questions, "has_questions",
+                         json_array_size(questions) > 0));
 }
 
 /* ---- the question, and Today ---- */
@@ -234,13 +291,42 @@ static void add_served(struct staff_page *page, const char *person)
                                         .button = TEXT_DO_OPEN});
 }
 
-/* Endorsements only: the list of files has the lines of applications. */
+static void add_questions(struct staff_page *page, const json_t *own)
+{
+    const json_t *theirs = json_object_get(own, "toConfirm"),
+                 *mine = json_object_get(own, "records");
+    for (size_t i = 0; i < json_array_size(theirs); i++) {
+        const json_t *question = json_array_get(theirs, i);
+        staff_todo(page, &(struct staff_todo){
+                             .key = staff_format(page, "namesake/%s/%s",
+                                                 staff_text_in(question, "account"),
+                                                 staff_text_in(question, "id")),
+                             .title = staff_say(page, TEXT_TODO_CONFIRM,
+                                                {"name", staff_text_in(question, "colleague")}),
+                             .detail = TEXT_TODO_CONFIRM_MORE,
+                             .url = staff_url(page, "/namesakes"),
+                             .button = TEXT_DO_ANSWER});
+    }
+    for (size_t i = 0; i < json_array_size(mine); i++) {
+        const json_t *record = json_array_get(mine, i);
+        if (people_is(record, "isAlone"))
+            staff_todo(page, &(struct staff_todo){.key = staff_format(page, "namesake/%s",
+                                                                      staff_text_in(record, "id")),
+                                                  .title = TEXT_TODO_OPERATOR,
+                                                  .detail = TEXT_TODO_OPERATOR_MORE,
+                                                  .url = staff_url(page, "/my-records"),
+                                                  .button = TEXT_DO_OPEN});
+    }
+}
+
+/* Of cases, endorsements only: the list of files has the lines of applications. */
 static void add_lines(struct staff_page *page)
 {
     if (page->role != STAFF_COORDINATOR)
         return;
     const json_t *own = staff_own_view(page, page->account, "records", NULL);
     const json_t *cases = json_object_get(own, "cases");
+    add_questions(page, own);
     for (size_t i = 0; i < json_array_size(cases); i++) {
         const char *person = json_string_value(json_array_get(cases, i));
         if (page->is_stand_in)
@@ -262,6 +348,8 @@ static const struct staff_route routes[] = {
     {STAFF_PERSONAL, "/A/my-records", OWNERS, my_records},
     {STAFF_GET, "/ops/my-records", STAFF_AUDITOR, my_records},
     {STAFF_PERSONAL, "/ops/my-records", STAFF_AUDITOR, my_records},
+    {STAFF_GET, "/A/namesakes", STAFF_COORDINATOR, namesakes},
+    {STAFF_POST, "/A/namesakes", STAFF_COORDINATOR, namesakes},
     {STAFF_GET, "/A/records-of/{}", STAFF_COORDINATOR, records_of},
     {STAFF_POST, "/A/records-of/{}", STAFF_COORDINATOR, records_of},
     {0},

@@ -45,7 +45,8 @@ static json_t *former_model(struct staff_page *page, json_t *member)
 
 static void show_team(struct staff_page *page)
 {
-    const json_t *team = staff_team(page, roles_here(page) | STAFF_COORDINATOR, true);
+    const json_t *team =
+        staff_team(page, roles_here(page) | STAFF_COORDINATOR | STAFF_STAND_IN, true);
     const json_t *left = staff_colleagues(page, STAFF_FORMER);
     json_t *rows = json_array(), *former = json_array();
     for (size_t i = 0; i < json_array_size(left); i++)

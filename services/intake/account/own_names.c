@@ -1,0 +1,132 @@
+/* The names that records had before they were renamed or joined.  Without them, an applicant could end the question
+ * about her own record by changing her name in the portal. */
+#include "own_case.h"
+
+#include "person_core.h"
+#include "wf_mirror.h"
+#include "wf_names.h"
+
+/* An index for each such record.  Its members are the earlier names, sealed. */
+#define EARLIER_NAMES "names:"
+
+struct own_names {
+    struct wf_mirror *mirror;
+    struct wf_names *index;
+    GHashTable *people; /* ID -> array of struct earlier */
+};
+struct earlier {
+    struct wf_names *index;
+    uint32_t number;
+    char person[WF_ID_MAX + 1], name[WF_NAME_MAX + 1];
+};
+
+static void free_earlier(void *item)
+{
+    struct earlier *earlier = item;
+    wf_names_remove(earlier->index, earlier->number);
+    explicit_bzero(earlier, sizeof *earlier);
+    g_free(earlier);
+}
+
+static void take_sealed(void *list, struct wf_bytes member, struct wf_bytes value)
+{
+    (void)value;
+    g_ptr_array_add(list, g_bytes_new(member.data, member.length));
+}
+
+/* What was sealed under a key that is gone does not open, and is left out. */
+static int open_name(const struct intake *intake, const char *person, GBytes *sealed,
+                     GPtrArray *names, struct wf_error *error)
+{
+    struct wf_bytes bytes = {g_bytes_get_data(sealed, NULL), g_bytes_get_size(sealed)};
+    struct wf_buffer name = {0};
+    struct wf_error failure = {0};
+    int result = wf_people_open(wf_worker_store(intake->worker), intake->person_key, person, "name",
+                                bytes, &name, &failure);
+    if (result == 0 && name.length) {
+        struct earlier *earlier = g_new0(struct earlier, 1);
+        (void)g_strlcpy(earlier->person, person, sizeof earlier->person);
+        (void)g_strlcpy(earlier->name, wf_buffer_string(&name), sizeof earlier->name);
+        earlier->index = intake->earlier_names->index;
+        earlier->number = wf_names_add(earlier->index, earlier->name, earlier);
+        g_ptr_array_add(names, earlier);
+    }
+    wf_buffer_fini(&name);
+    return result && failure.code != WF_BROKEN ? wf_fail(error, failure.code, "%s", failure.text)
+                                               : 0;
+}
+
+static int take(void *context, const struct wf_load *loads, size_t count, struct wf_error *error)
+{
+    const struct intake *intake = context;
+    int result = 0;
+    for (size_t i = 0; i < count && result == 0; i++) {
+        const char *id = loads[i].id;
+        g_autofree char *index = g_strconcat(EARLIER_NAMES, id, NULL);
+        g_autoptr(GPtrArray) sealed = g_ptr_array_new_with_free_func((GDestroyNotify)g_bytes_unref);
+        GPtrArray *names = g_ptr_array_new_with_free_func(free_earlier);
+        (void)g_hash_table_replace(intake->earlier_names->people, g_strdup(id), names);
+        result = wf_store_hash(wf_worker_store(intake->worker), wf_partition(id), index,
+                               take_sealed, sealed, error);
+        for (guint n = 0; n < sealed->len && result == 0; n++)
+            result = open_name(intake, id, sealed->pdata[n], names, error);
+    }
+    return result;
+}
+
+static const struct wf_mirror_source source = {.kind = "person", .index = "renamed", .take = take};
+
+void own_names_plan(struct wf_plan *plan, const char *id, const struct person_state *before,
+                    const struct person_state *after)
+{
+    bool is_joined = after->joined[0] && !before->joined[0];
+    bool is_renamed =
+        after->name.length && memcmp(&before->name, &after->name, sizeof after->name) != 0;
+    bool keeps = before->name.length && (is_joined || is_renamed);
+    g_autofree char *index = g_strconcat(EARLIER_NAMES, id, NULL);
+    if (keeps)
+        wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
+                                               .name = {(const uint8_t *)index, strlen(index)},
+                                               .member = {before->name.bytes, before->name.length},
+                                               .value = {(const uint8_t *)"1", 1}});
+    /* Once the key is destroyed, the names leave memory too. */
+    if (keeps || (before->key_due && !after->key_due))
+        wf_mirror_touch(plan, &source, id);
+}
+
+int own_names_refresh(struct intake *intake, struct wf_error *error)
+{
+    if (!intake->earlier_names) {
+        struct own_names *names = intake->earlier_names = g_new0(struct own_names, 1);
+        names->mirror = wf_mirror_create(&source, intake);
+        names->index = wf_names_create();
+        names->people = g_hash_table_new_full(g_str_hash, g_str_equal, g_free,
+                                              (GDestroyNotify)g_ptr_array_unref);
+    }
+    return wf_mirror_refresh(intake->earlier_names->mirror, wf_worker_store(intake->worker), error);
+}
+
+static void take_found(void *context, void *found, enum wf_name_match match)
+{
+    const struct own *own = context;
+    const struct earlier *earlier = found;
+    (void)match;
+    if (own_has_name(own->member, earlier->name))
+        (void)g_hash_table_add(own->once, (char *)own_continued(own->intake, earlier->person));
+}
+
+void own_names_search(struct own *own, const char *word)
+{
+    (void)wf_names_search(own->intake->earlier_names->index, word, take_found, own);
+}
+
+void own_names_close(struct intake *intake)
+{
+    struct own_names *names = intake->earlier_names;
+    if (!names)
+        return;
+    wf_mirror_destroy(&names->mirror);
+    g_hash_table_destroy(names->people);
+    wf_names_destroy(&names->index);
+    g_clear_pointer(&intake->earlier_names, g_free);
+}
