@@ -170,7 +170,7 @@ def check_mixed_record(system):
 
     assert wait_until("the condition", lambda: system.conditions().get("people-mixed"))["detail"] == "person/1001"
     assert system.doors.ctl("people", "mixed") == [{"person": "1001", "finding": "unproven", "association": "VAIMH",
-                                                    "portal": "kept-west", "applications": ["WEST-1001"]}]
+                                                    "portal": "kept-west", "applications": ["WEST-1001"], "lettersHeld": False}]
     seen = coordinator.get(page + "WEST-1001").html + coordinator.get(page + "WEST-8/raters").html
     assert all(words in seen for words in ("Aardvark", "Sunniva", "dara@office.example"))
     assert "alice@home.example" not in seen and "sunniva@office.example" not in seen
