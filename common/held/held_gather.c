@@ -108,9 +108,19 @@ json_t *wf_held_gather(const struct wf_held_source *source)
     if (!gathering.is_whole)
         return NULL;
     json_t *held = json_deep_copy(head);
-    (void)json_object_update_new(held, json_pack("{s:O s:O s:O s:[s s s s]}", "renewals", renewals,
-                                                 "applications", applications, "staffActs", acts,
-                                                 "leftOut", TEXT_OUT_RATINGS, TEXT_OUT_REVIEWS,
-                                                 TEXT_OUT_EXAM, TEXT_OUT_EMAILS));
+    (void)json_object_update_new(
+        held, json_pack("{s:O s:O s:O s:[s s s s s]}", "renewals", renewals, "applications",
+                        applications, "staffActs", acts, "leftOut", TEXT_OUT_RATINGS,
+                        TEXT_OUT_REVIEWS, TEXT_OUT_EXAM, TEXT_OUT_EMAILS, TEXT_OUT_EXAM_WORK));
     return held;
+}
+
+void wf_held_add_exam_work(json_t *held, json_t *work)
+{
+    json_t *left_out = json_object_get(held, "leftOut");
+    (void)json_object_set(held, "examWork", work);
+    for (size_t i = 0; i < json_array_size(left_out); i++) {
+        if (g_strcmp0(json_string_value(json_array_get(left_out, i)), TEXT_OUT_EXAM_WORK) == 0)
+            (void)json_array_remove(left_out, i);
+    }
 }

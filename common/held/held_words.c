@@ -128,6 +128,7 @@ json_t *wf_held_sections(const json_t *held)
     add_section(held, TEXT_PERSON, json_object_get(held, "person"), sections);
     add_each(held, TEXT_RENEWALS, "renewals", sections);
     add_each(held, TEXT_APPLICATION, "applications", sections);
+    add_section(held, TEXT_EXAM_WORK, json_object_get(held, "examWork"), sections);
     add_section(held, TEXT_ACTS, acts, sections);
     add_section(held, TEXT_ABOUT, about, sections);
     return sections;

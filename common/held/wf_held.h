@@ -21,6 +21,8 @@ struct wf_held_source {
 
 /* A new document, or NULL if any answer is missing. */
 json_t *wf_held_gather(const struct wf_held_source *source);
+/* Only for the terminal: what is held about them as an exam reader or redactor. */
+void wf_held_add_exam_work(json_t *held, json_t *work);
 /* A new array: [{title, rows: [{label, lines: [text]}]}]. */
 json_t *wf_held_sections(const json_t *held);
 

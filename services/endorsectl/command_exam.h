@@ -9,6 +9,15 @@ int ctl_exam_stats_running(struct ctl *ctl, int argc, char **argv);
 /* Fails unless the pool knows this reader. */
 int ctl_exam_reader(struct ctl *ctl, const char *reader, struct wf_error *error) WF_MUST_CHECK;
 
+/* The rows of intake SPEC 12.3, of one person or, with "", of all that matter.  A new array; NULL: see the error. */
+json_t *ctl_desk_people(struct ctl *ctl, const char *person, struct wf_error *error);
+/* Says on standard error what the person's erasure means for the exam desk, if anything. */
+int ctl_desk_warn_of_erasure(struct ctl *ctl, const char *person,
+                             struct wf_error *error) WF_MUST_CHECK;
+/* Adds their work at the desk, if any, to a person's copy (wf_held.h). */
+int ctl_desk_add_to_copy(struct ctl *ctl, const char *person, json_t *held,
+                         struct wf_error *error) WF_MUST_CHECK;
+
 /* Writes what `stats --json` prints as a page with plots. */
 int ctl_exam_page(const json_t *value, const char *path, struct wf_error *error) WF_MUST_CHECK;
 

@@ -1,7 +1,8 @@
-/* endorsectl exam reader: exam staff change a reader's enrollment.  Intake SPEC 12.2. */
+/* endorsectl exam reader and exam addresses: the people who work at the exam desk.  Intake SPEC 12.2, 12.3. */
 #include "command_exam.h"
 #include "ctl_operator.h"
 #include "ctl_portals.h"
+#include "wf_held.h"
 
 #include "endorse/v1/exam.pb-c.h"
 
@@ -11,6 +12,115 @@
 #include "exam_reader_texts.def"
 
 enum { CAPACITY_MOST = 1000 };
+
+json_t *ctl_desk_people(struct ctl *ctl, const char *person, struct wf_error *error)
+{
+    Endorse__V1__DeskPeopleAsked question = ENDORSE__V1__DESK_PEOPLE_ASKED__INIT;
+    struct ctl_answer answer;
+    question.person_id = (char *)person;
+    if (ctl_ask(ctl, WF_MESSAGE_DESK_PEOPLE_ASKED, "intake", 0, NULL, &question.base, &answer,
+                error))
+        return NULL;
+    json_t *rows =
+        answer.ok ? json_loadb((const char *)answer.payload.data, answer.payload.length, 0, NULL)
+                  : NULL;
+    if (!rows)
+        (void)wf_fail(error, WF_INVALID, "%s", answer.text);
+    return rows;
+}
+
+static bool is_redactor(const json_t *row)
+{
+    return json_object_get(row, "operator") != NULL;
+}
+
+static bool has_access(const json_t *row, const char *access)
+{
+    return strcmp(ctl_text(row, "access"), access) == 0;
+}
+
+int ctl_desk_warn_of_erasure(struct ctl *ctl, const char *person, struct wf_error *error)
+{
+    json_auto_t *rows = ctl_desk_people(ctl, person, error);
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        const char *text = is_redactor(row) ? ctl_fill(TEXT_ERASES_REDACTOR,
+                                                       {"operator", ctl_text(row, "operator")})
+                                            : TEXT_ERASES_READER;
+        ctl_prose(stderr, 0, ctl_format("%s %s", text, TEXT_KEEP_SECRET));
+    }
+    return rows ? 0 : -1;
+}
+
+int ctl_desk_add_to_copy(struct ctl *ctl, const char *person, json_t *held, struct wf_error *error)
+{
+    json_auto_t *rows = ctl_desk_people(ctl, person, error);
+    if (json_array_size(rows) == 0)
+        return rows ? 0 : -1;
+    json_auto_t *work = json_pack("{s:[]}", "operators");
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        if (is_redactor(row))
+            (void)json_array_append(json_object_get(work, "operators"),
+                                    json_object_get(row, "operator"));
+        else
+            (void)json_object_update(work, json_object_get(row, "enrollment"));
+    }
+    wf_held_add_exam_work(held, work);
+    ctl_prose(stderr, 0, TEXT_COPY_IS_SECRET);
+    return 0;
+}
+
+int ctl_exam_addresses(struct ctl *ctl, int argc, char **argv)
+{
+    static const char *const columns[] = {"person", "person", "role",        "role", "name",
+                                          "name",   "email",  "new address", NULL};
+    struct wf_error error = {0};
+    (void)argv;
+    if (argc != 0)
+        return ctl_usage(ctl);
+    json_auto_t *rows = ctl_desk_people(ctl, "", &error);
+    if (!rows)
+        return ctl_complain(&error);
+    json_auto_t *waiting = json_array();
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        if (has_access(json_array_get(rows, i), "unconfirmed"))
+            (void)json_array_append(waiting, json_array_get(rows, i));
+    }
+    ctl_table(ctl, waiting, TEXT_NO_ADDRESS_WAITS, columns);
+    if (json_array_size(waiting) > 0 && !ctl->json)
+        ctl_line(0, TEXT_ADDRESSES_NEXT);
+    return CTL_OK;
+}
+
+/* Leaves `said` alone unless the person is a redactor, who is then no reader. */
+static int confirm_redactor(struct ctl *ctl, const struct ctl_operator *who, const char *person,
+                            const char **said, struct wf_error *error)
+{
+    json_auto_t *rows = ctl_desk_people(ctl, person, error);
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        Endorse__V1__RedactorConfirmed act = ENDORSE__V1__REDACTOR_CONFIRMED__INIT;
+        const json_t *row = json_array_get(rows, i);
+        if (is_redactor(row) && has_access(row, "ok") && !*said)
+            *said = TEXT_REDACTOR_FINE;
+        if (!is_redactor(row) || !has_access(row, "unconfirmed"))
+            continue;
+        act.person_id = (char *)ctl_text(row, "person");
+        if (ctl_operator_act(ctl, who, WF_MESSAGE_REDACTOR_CONFIRMED,
+                             ctl_address(WF_INTAKE, "operator", ctl_text(row, "operator")),
+                             &act.base, error) < 0)
+            return -1;
+        *said = TEXT_REDACTOR_CONFIRMED;
+    }
+    return rows ? 0 : -1;
+}
+
+/* The question makes intake look again, so that `status` does not ask for what was just done. */
+static int end_wait(struct ctl *ctl, const char *said)
+{
+    json_decref(ctl_desk_people(ctl, "", &(struct wf_error){0}));
+    return ctl_done(ctl, said);
+}
 
 static bool read_change(int *argc, char **argv, Endorse__V1__ReaderChange *change)
 {
@@ -43,11 +153,19 @@ int ctl_exam_amend_reader(struct ctl *ctl, int argc, char **argv)
     json_auto_t *known = portal ? ctl_portal_row(ctl, portal, &error) : NULL;
     if (portal && !known)
         return ctl_complain(&error);
+    bool changes_terms = change.sets_active || change.sets_capacity;
+    bool only_confirms = !portal && !changes_terms;
+    const char *said = NULL;
+    if (only_confirms && confirm_redactor(ctl, &who, argv[0], &said, &error) < 0)
+        return ctl_complain(&error);
+    if (said)
+        return end_wait(ctl, said);
     act.portal = (char *)(uintptr_t)(portal ? portal : "");
     act.change = &change;
     if (ctl_operator_act(ctl, &who, WF_MESSAGE_READER_AMENDED,
                          ctl_address(WF_INTAKE, "person", argv[0]), &act.base, &error) < 0)
         return ctl_complain(&error);
-    return ctl_done(ctl, change.sets_active || change.sets_capacity ? TEXT_TERMS_CHANGED
-                                                                    : TEXT_ENROLLMENT_CHANGED);
+    return end_wait(ctl, only_confirms   ? TEXT_READER_CONFIRMED
+                         : changes_terms ? TEXT_TERMS_CHANGED
+                                         : TEXT_ENROLLMENT_CHANGED);
 }

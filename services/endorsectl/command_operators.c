@@ -1,5 +1,6 @@
 /* endorsectl operators: who may act on exams.  Each has a signing key, whose public half and roles intake keeps
  * (services/intake/operator/SPEC.md 14). */
+#include "command_exam.h"
 #include "ctl_installation.h"
 #include "ctl_operator.h"
 
@@ -173,14 +174,45 @@ static void add_rows(json_t *rows, const void *answer)
     }
 }
 
+static const char *access_text(const char *access)
+{
+    static const char *const texts[][2] = {{"unconfirmed", "no: new address not confirmed"},
+                                           {"erased", "no: person erased"},
+                                           {"reads", "no: exam reader"}};
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        if (strcmp(access, texts[i][0]) == 0)
+            return texts[i][1];
+    }
+    return "yes";
+}
+
+/* Tells of each redactor whether they can check papers. */
+static int add_access(struct ctl *ctl, json_t *rows, struct wf_error *error)
+{
+    json_auto_t *people = ctl_desk_people(ctl, "", error);
+    for (size_t i = 0; i < json_array_size(people); i++) {
+        const json_t *one = json_array_get(people, i);
+        const char *access = ctl_text(one, "access");
+        for (size_t k = 0; k < json_array_size(rows); k++) {
+            json_t *row = json_array_get(rows, k);
+            if (strcmp(ctl_text(row, "id"), ctl_text(one, "operator")) == 0)
+                ctl_set_text(row, "access", ctl->json ? access : access_text(access));
+        }
+    }
+    return people ? 0 : -1;
+}
+
 static int list_all(struct ctl *ctl, struct wf_error *error)
 {
-    static const char *const columns[] = {"id",     "operator", "roles",   "roles", "person",
-                                          "person", "revoked",  "revoked", NULL};
+    static const char *const columns[] = {"id",     "operator",      "roles",   "roles",
+                                          "person", "person",        "revoked", "revoked",
+                                          "access", "checks papers", NULL};
     Endorse__V1__OperatorList question = ENDORSE__V1__OPERATOR_LIST__INIT;
     json_t *rows = json_array();
     int result = ctl_query_each(ctl, WF_MESSAGE_OPERATOR_LIST, WF_INTAKE, &question.base,
                                 &endorse__v1__operator_page__descriptor, add_rows, rows, error);
+    if (result == 0)
+        result = add_access(ctl, rows, error);
     if (result == 0)
         ctl_table(ctl, rows,
                   "There are no operators yet. Add one with `endorsectl operators add ID --role "

@@ -1,4 +1,5 @@
 /* endorsectl people: finding a person, their copy of what is held, and their erasure. */
+#include "command_exam.h"
 #include "ctl_erasures.h"
 #include "ctl_installation.h"
 #include "ctl_locale.h"
@@ -148,8 +149,9 @@ int ctl_people_export(struct ctl *ctl, int argc, char **argv)
     if (code)
         return code;
     json_auto_t *held = gather(&request);
-    if (!held || ctl_record_first(ctl, request.association, TEXT_DEED_COPY,
-                                  ctl_format("person/%s", request.person), NULL, &request.error))
+    if (!held || ctl_desk_add_to_copy(ctl, request.person, held, &request.error) ||
+        ctl_record_first(ctl, request.association, TEXT_DEED_COPY,
+                         ctl_format("person/%s", request.person), NULL, &request.error))
         return ctl_complain(&request.error);
     if (ctl->json)
         ctl_json(held);
@@ -163,7 +165,7 @@ int ctl_people_export(struct ctl *ctl, int argc, char **argv)
 static int print_check(struct request *request)
 {
     json_auto_t *held = gather(request);
-    if (!held)
+    if (!held || ctl_desk_warn_of_erasure(request->ctl, request->person, &request->error))
         return ctl_complain(&request->error);
     const json_t *person = json_object_get(held, "person");
     json_auto_t *check = wf_held_erasure(held);
@@ -207,7 +209,7 @@ int ctl_people_erase(struct ctl *ctl, int argc, char **argv)
     if (!reason || !reason[0])
         return ctl_usage(ctl);
     follow_join(&request);
-    if (order(&request, false))
+    if (ctl_desk_warn_of_erasure(ctl, request.person, &request.error) || order(&request, false))
         return ctl_complain(&request.error);
     record(&request, TEXT_DEED_ERASE, reason);
     return ctl_done(ctl, ctl_fill(TEXT_ORDERED, {"person", request.person},

@@ -25,6 +25,10 @@ static const struct wf_setting settings[] = {
      "days to keep a paper for appeals after its result; 0: forever"},
 };
 
+static const struct wf_watched watched[] = {
+    {.condition = WF_CONDITION_PAPER_UNASSIGNABLE, .is_number_secret = true},
+};
+
 static int open_exam(struct wf_worker *worker, void **service, struct wf_error *error)
 {
     const struct wf_config *config = wf_worker_config(worker);
@@ -89,6 +93,8 @@ int main(int argc, char **argv)
         .question_count = exam_question_count,
         .settings = settings,
         .setting_count = sizeof settings / sizeof settings[0],
+        .watched = watched,
+        .watched_count = sizeof watched / sizeof watched[0],
         .open = open_exam,
         .start = start,
         .close = close_exam,

@@ -23,6 +23,7 @@
 #include "portal_plan.h"
 #include "read_staff.h"
 #include "reader_codec.h"
+#include "reader_people.h"
 #include "watcher_codec.h"
 #include "wf_arena.h"
 #include "wf_config.h"
@@ -262,6 +263,8 @@ static wf_time turn(void *service, struct wf_worker *worker, wf_time now)
     wf_time habit = intake_habit_turn(&intake->habit, worker, now);
     wf_time doubts = person_doubts_turn(intake, now);
     next = doubts < next ? doubts : next;
+    wf_time desk = reader_people_turn(intake, now);
+    next = desk < next ? desk : next;
     next = door < next ? door : next;
     return habit < next ? habit : next;
 }
@@ -294,6 +297,7 @@ static const struct wf_question questions[] = {
     {WF_MESSAGE_BADGE_ASKED, &person_machine, NULL, badge_answer},
     {WF_MESSAGE_BADGE_DOCUMENT_ASKED, NULL, NULL, badge_document_answer},
     {WF_MESSAGE_OPERATOR_LIST, NULL, NULL, operator_list},
+    {WF_MESSAGE_DESK_PEOPLE_ASKED, NULL, NULL, reader_people_answer},
     {WF_MESSAGE_REDACTION_LIST, NULL, NULL, paper_list_redactions},
     {WF_MESSAGE_CHECK_LIST, NULL, NULL, paper_list_checks},
     {WF_MESSAGE_CHECK_VIEW, &paper_machine, NULL, paper_view_check},

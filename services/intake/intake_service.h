@@ -26,6 +26,7 @@ struct intake {
     struct read_shelves *files;    /* owned; NULL until staff ask for a list */
     struct door *door;             /* owned; NULL where another instance holds it */
     wf_time rewrite_at;            /* monotonic: next rewrite of the store's log (SPEC 3.7), or 0 */
+    wf_time desk_look_at;          /* monotonic: next look at who cannot sign in (SPEC 12.3) */
     bool paper_forgotten;          /* a paper's key was destroyed since the last turn */
     struct application_retention *retention; /* owned; NULL until a policy limits what is kept */
     struct intake_habit habit;

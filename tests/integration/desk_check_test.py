@@ -7,7 +7,7 @@ import sys
 import urllib.error
 import urllib.parse
 
-from exam_installation import PLAIN, TELLING, Examiner, ExamInstallation
+from exam_installation import ASSOCIATION, PLAIN, TELLING, Examiner, ExamInstallation
 from system import ROOT, wait_until
 
 import reader
@@ -166,7 +166,45 @@ def check_new_address(exams):
     assert fetch(desk, path)[0] == 200
     exams.publish(*exams.cases[1].person_events(person.key, person.name, "someone-else@home.example"))
     exams.wait_quiet()
-    assert fetch(desk, path)[0] == 403
+    status, page = fetch(desk, path)
+    assert status == 403 and "ask your exam coordinator to confirm" in page
+    assert exams.addresses() == {person.key: "someone-else@home.example"} and access(exams, person) == "unconfirmed"
+    wait_until("the wait in the status", lambda: "desk-address-waits" in exams.conditions())
+    confirm = ("exam", "reader", person.key, "--confirm-address", "--as")
+    assert exams.doors.run(*confirm, person.key) != 0 and exams.doors.run(*confirm, "rob") != 0
+    person.address = "someone-else@home.example"
+    for step in ("a new address", "a join"):
+        assert exams.doors.run(*confirm, "ann") == 0 and not exams.addresses(), step
+        assert fetch(desk, path)[0] == 403, "a sign-in from before the confirmation came back to life"
+        desk = reader.sign_in(exams.fresh_link(person))
+        assert fetch(desk, path)[0] == 200, step
+        if step == "a new address":
+            person.address = "joined@home.example"
+            exams.publish(*exams.cases[1].person_events("joined", person.name, person.address),
+                          exams.cases[1].event("person.joined", {"otherPersonId": person.key, "reason": "Twice"}, "person/joined"))
+            wait_until("the join", lambda: exams.addresses() == {"joined": person.address})
+    assert "nothing to confirm" in exams.said(*confirm, "ann")
+    return person, desk
+
+
+def access(exams, person):
+    return next(row.get("access") for row in exams.doors.ctl("operators", "list") if row["id"] == person.key)
+
+
+def check_last_redactor(exams, person, desk):
+    used = exams.links(person)[0]
+    exams.doors.ctl("operators", "revoke", "rob", "--reason", "Left", "--as", "ann")
+    assert access(exams, person) == "ok" and "desk-no-redactor" not in exams.conditions()
+    exams.publish(exams.cases[1].event("membership.verified", {"association": ASSOCIATION, "untilOn": "2099-12-31"}, "person/joined"))
+    exams.wait_quiet()
+    said = exams.said("people", "erase", "joined", "--association", ASSOCIATION, "--yes", "--reason", "Asked")
+    assert f"is the redactor {person.key}" in said, said
+    exams.advance("31m")
+    assert access(exams, person) == "erased" and fetch(desk, "/")[0] == 403
+    wait_until("the lack in the status", lambda: "desk-no-redactor" in exams.conditions())
+    reader.ask_again(used)
+    exams.wait_quiet()
+    assert not exams.redis("KEYS", "*watch:desk-mails-failed"), "a letter to someone erased"
 
 
 def main():
@@ -180,11 +218,12 @@ def main():
         check_doubts(exams, redactor, desk)
         check_plain_papers_wait(exams)
         check_longest_paper(exams, redactor)
-        check_new_address(exams)
+        moved = check_new_address(exams)
         check_borrowed_form(exams, redactor)
         assert [letter.subject for letter in exams.mails(person)] == ["You can now check exam papers", "Please check an exam paper"]
         exams.doors.ctl("operators", "revoke", person.key, "--reason", "Left", "--as", "ann")
         assert fetch(redactor, f"/check/{waiting(exams)[0]}")[0] == 403
+        check_last_redactor(exams, *moved)
     print("desk_check_test: ok")
 
 

@@ -13,11 +13,13 @@ import mailbox_reader
 import reader
 
 PRIVATE = "robin@private.example"
+POINTS = {f"trait{number}": 4 for number in range(1, 5)}
 
 
 class Office:
     def __init__(self, exams):
         self.exams, self.robin = exams, Workspace(exams).add("coordinator", ASSOCIATION)
+        self.operations = Workspace(exams).add("operations")
         exams.add_portal("other", "VAIMH")
 
     def tell(self, person, kind, portal=PORTAL, **data):
@@ -77,12 +79,17 @@ def a_correction_moves_no_sign_in(office):
     office.post(one.key, "contact", name=one.name, email=PRIVATE)
     assert not is_signed_in(desk) and not opens(unused)
     assert "was changed" in office.letters(one.address)[-1].subject
+    assert "may still come here" in office.letters(one.address)[-1].text
+    assert office.exams.addresses() == {one.key: PRIVATE}
+    wait_until("the wait in the status", lambda: "desk-address-waits" in office.exams.conditions())
+    assert "to be confirmed" not in office.operations.get("/staff/ops").text, "the workspace learns who reads"
     assert not office.link_for(PRIVATE)
     office.tell(one.key, "exam.reader.enrolled", windowDays=30, active=True)
     own = office.link_for(one.address)
     assert opens(own)
     assert office.tell(one.key, "person.address.changed", email="new@readers.example") == "applied"
     assert not opens(own) and opens(office.link_for("new@readers.example"))
+    assert not office.exams.addresses()
 
 
 def a_join_moves_no_sign_in(office):
@@ -94,6 +101,8 @@ def a_join_moves_no_sign_in(office):
     assert "joined with record puppet" in str(office.exams.story(one.key))
     office.tell(one.key, "exam.reader.enrolled", windowDays=30, active=True)
     assert not office.link_for(PRIVATE) and opens(office.link_for(one.address))
+    assert office.exams.addresses() == {"puppet": PRIVATE}
+    assert office.amend(one, "--active", "no") == 0 and not office.exams.addresses()
 
 
 def an_import_moves_no_sign_in(office):
@@ -110,8 +119,10 @@ def an_import_moves_no_sign_in(office):
     assert office.tell(one.key, "exam.reader.enrolled", "other", windowDays=30, active=True) == "applied"
     bring(PRIVATE)
     assert not office.link_for(PRIVATE) and opens(office.link_for(one.address))
+    assert office.exams.addresses() == {one.key: PRIVATE}
     assert office.amend(one, "--confirm-address") == 0
     assert opens(office.link_for(PRIVATE))
+    wait_until("the end of both waits", lambda: not {"desk-address-waits", "paper-unassignable"} & office.exams.conditions())
 
 
 def who_may_change_an_enrollment(office):
@@ -128,9 +139,51 @@ def who_may_change_an_enrollment(office):
     wait_until("the enrollment to end", lambda: office.active() == active - 1)
 
 
+def only_the_terminal_tells_who_reads(office, one):
+    exams, place = office.exams, ("--association", ASSOCIATION)
+    copy = exams.doors.ctl("people", "export", one.key, *place)
+    assert copy["examWork"]["capacity"] == 9 and "read or check" not in str(copy["leftOut"]), copy
+    said = exams.said("people", "export", one.key, *place)
+    assert "Your work on exams" in said and "not through association staff" in said, said
+    assert "is an exam reader" in exams.said("people", "erase", one.key, *place)
+    writer = exams.cases[0].person
+    assert "is an exam reader" not in exams.said("people", "erase", writer, *place)
+    for who in (one.key, writer):
+        handed = office.robin.get(f"/staff/{ASSOCIATION}/people/{who}/download/file").text
+        assert "Whether you read or check" in handed and "Your work on exams" not in handed, handed
+    assert "is an exam reader" not in office.robin.get(f"/staff/{ASSOCIATION}/people/{one.key}/erase").text
+    exam = exams.doors.ctl("people", "export", writer, *place)["applications"][0]["exam"]
+    assert (exam["partOne"], exam["correct"]) == ("passed", 55) and "result" not in exam, exam
+
+
+def an_erased_reader_holds_no_paper(office):
+    """One had opened the paper, and the other had scored it: only the first is replaced."""
+    exams, pair = office.exams, (office.member(), office.member())
+    exams.sit(exams.cases[0])
+    handle = exams.sealed()
+    opener, scorer = (reader.sign_in(exams.fresh_link(one)) for one in pair)
+    code, = opener.codes()
+    opener.get(f"{opener.base}/seat/{code}")
+    opener.press(code, "accept")
+    opener.press(code, "open")
+    scorer.score(scorer.codes()[0], POINTS)
+    only_the_terminal_tells_who_reads(office, pair[0])
+    for one in pair:
+        assert "is an exam reader" in exams.said("people", "erase", one.key, "--association", ASSOCIATION, "--yes", "--reason", "Asked")
+    exams.advance("31m")
+    wait_until("the paper to be taken back", lambda: exams.word(handle) == "unassignable")
+    exams.advance("3d")
+    wait_until("the wait in the status", lambda: "paper-unassignable" in exams.conditions())
+    desk = reader.sign_in(exams.fresh_link(exams.newcomer()))
+    desk.score(desk.codes()[0], POINTS)
+    wait_until("a result", lambda: exams.told("exam.result.released"))
+    assert "desk-mails-failed" not in exams.conditions()
+
+
 def main():
-    with ExamInstallation(readers=1) as exams:
+    with ExamInstallation(readers=0) as exams:
         office = Office(exams)
+        an_erased_reader_holds_no_paper(office)
         a_correction_moves_no_sign_in(office)
         a_join_moves_no_sign_in(office)
         an_import_moves_no_sign_in(office)

@@ -2,6 +2,7 @@
 through the doors, readers' links from the mails; nothing is played."""
 import datetime
 import re
+import subprocess
 
 from story import application, play, wait_until
 from system import System
@@ -114,6 +115,19 @@ class ExamInstallation(System):
 
     def word(self, handle):
         return self.doors.ctl("exam", "show", handle)["state"]
+
+    def conditions(self):
+        return {row["id"] for row in self.doors.ctl("status")["conditions"]}
+
+    def addresses(self):
+        """Whose new address waits.  Asking also brings the desk's conditions up to date."""
+        return {row["person"]: row["email"] for row in self.doors.ctl("exam", "addresses")}
+
+    def said(self, *words):
+        """All that a command prints for a person to read."""
+        done = subprocess.run([self.doors.endorsectl, "--state", self.state, *words],
+                              capture_output=True, text=True, check=False)
+        return " ".join((done.stdout + done.stderr).split())
 
     # ---- mails ----
 

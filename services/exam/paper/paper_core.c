@@ -240,12 +240,24 @@ static void set_aside(const struct paper_turn *turn, struct paper_seat *seat, co
     seat->counted = false;
 }
 
+/* A reader who has left cannot finish, but a sheet that they locked still counts. */
+static void let_go(const struct paper_turn *turn, int32_t held, const struct paper_slot *slot)
+{
+    struct paper_seat *seat = held >= 0 ? &turn->after->seats[held] : NULL;
+    if (seat && seat->state != PAPER_SEAT_LOCKED && strcmp(seat->reader, slot->reader) == 0)
+        set_aside(turn, seat, slot->why);
+}
+
 /* False: the choice is out of date, and the pool needs the paper's current state. */
 static bool take_slot(const struct paper_turn *turn, const struct paper_slot *slot)
 {
     struct paper *paper = turn->after;
     int32_t held = paper_seat_at(paper, slot->place);
     bool moved = strcmp(slot->why, "moved") == 0;
+    if (strcmp(slot->why, "left") == 0) {
+        let_go(turn, held, slot);
+        return false;
+    }
     if (slot->why[0] && held >= 0) {
         if (moved && paper->seats[held].state != PAPER_SEAT_OFFERED)
             return false;

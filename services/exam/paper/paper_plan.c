@@ -339,10 +339,21 @@ static void list(const struct outgoing *out)
     wf_plan_index(out->plan, &index);
 }
 
+/* It is noted anew at each step, which also finds the papers that an earlier release left waiting. */
+static void watch(const struct outgoing *out, const struct paper *before)
+{
+    static const wf_time patience = 3 * WF_DAY;
+    if (out->after->state == PAPER_UNASSIGNABLE)
+        wf_plan_watch(out->plan, WF_CONDITION_PAPER_UNASSIGNABLE, WF_NEVER,
+                      out->after->since + patience);
+    else if (before->state == PAPER_UNASSIGNABLE)
+        wf_plan_watch(out->plan, WF_CONDITION_PAPER_UNASSIGNABLE, before->since + patience,
+                      WF_NEVER);
+}
+
 int paper_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
                const void *after, const void *effects, struct wf_plan *plan, struct wf_error *error)
 {
-    (void)before;
     if (verdict.step != WF_APPLIED)
         return 0;
     struct outgoing out = {
@@ -361,6 +372,7 @@ int paper_plan(void *service, const void *before, const void *event, struct wf_v
     tell_intake(&out);
     if (out.effects->waiting || out.after->state == PAPER_VOID)
         list(&out);
+    watch(&out, before);
     if (out.effects->gate) {
         struct exam_job job = {.kind = EXAM_JOB_GATE};
         wf_plan_perform(plan, &job, sizeof job);

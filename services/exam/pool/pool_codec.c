@@ -49,6 +49,7 @@ static void decode_card(struct wf_payload_reader *reader, const Endorse__V1__Rea
         from->n_languages > POOL_LANGUAGES_MAX || from->n_unavailable > POOL_SPANS_MAX;
     if (event->too_large)
         return;
+    event->has_left = from->has_left;
     card->active = from->active;
     card->capacity = from->capacity > INT16_MAX ? INT16_MAX : (int32_t)from->capacity;
     card->window_days = from->window_days > INT16_MAX ? INT16_MAX : (int32_t)from->window_days;

@@ -603,6 +603,17 @@ static void vacate(const struct pool_turn *turn, int32_t at)
     }
 }
 
+/* The places stay as they are until the paper answers, because only it knows whether a sheet is locked (E3). */
+static void tell_left(const struct pool_turn *turn, int32_t at, int32_t reader)
+{
+    for (int32_t place = 0; place < EXAM_PLACES; place++) {
+        if (turn->pool->papers[at].slots[place].reader != reader)
+            continue;
+        turn->effects->chosen[at] = turn->effects->changed[at][place] = true;
+        turn->effects->why[at][place] = POOL_WHY_LEFT;
+    }
+}
+
 static bool has(const struct pool_held *rows, int32_t count, int32_t reader)
 {
     for (int32_t i = 0; i < count; i++)
@@ -659,9 +670,12 @@ static struct wf_verdict rule_take_card(const struct pool_turn *turn)
         pool_new_seed(turn);
     pool_changed(turn);
     pool_look_again(pool);
-    for (int32_t i = 0; i < pool->paper_count; i++)
+    for (int32_t i = 0; i < pool->paper_count; i++) {
         if (pool->papers[i].handle[0])
             vacate(turn, i);
+        if (pool->papers[i].handle[0] && event->has_left)
+            tell_left(turn, i, at);
+    }
     pool_vacate_lent(turn);
     pool_recalibrate(turn);
     pool_ask_plan(turn, false);

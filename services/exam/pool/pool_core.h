@@ -185,7 +185,7 @@ struct pool_event {
     enum pool_event_kind kind;
     struct exam_delay delay;      /* delayed */
     char reader[EXAM_ID_MAX + 1]; /* card, notice, calibration */
-    bool too_large;
+    bool too_large, has_left;
     struct pool_card card;
     /* needs; the paper is meta.from */
     uint32_t round;
@@ -219,7 +219,13 @@ struct pool_event {
 };
 
 /* Why a place lost its reader, or got another one. */
-enum pool_why { POOL_WHY_NONE = 0, POOL_WHY_CONFLICT, POOL_WHY_UNQUALIFIED, POOL_WHY_MOVED };
+enum pool_why {
+    POOL_WHY_NONE = 0,
+    POOL_WHY_CONFLICT,
+    POOL_WHY_UNQUALIFIED,
+    POOL_WHY_MOVED,
+    POOL_WHY_LEFT /* the paper decides whether the place is lost */
+};
 
 /* A calibration given to a reader, or taken away. */
 struct pool_lending {

@@ -20,6 +20,7 @@ static const struct record_member head[] = {
     RECORD(3, BYTES, operator_state, key),
     RECORD(4, TEXT, operator_state, person),
     RECORD(5, LONG, operator_state, vouched_at),
+    RECORD(6, INT, operator_state, confirmations),
 };
 
 void operator_write(const void *state, struct wf_fields *fields)
@@ -48,6 +49,14 @@ int operator_decode(void *service, const ProtobufCMessage *payload, void *event,
         const Endorse__V1__OperatorRevoke *from = (const Endorse__V1__OperatorRevoke *)payload;
         decoded->kind = OPERATOR_EVENT_REVOKE;
         return paper_take_signer(from->checked, from->seal, &decoded->signer, error);
+    }
+    if (decoded->meta.message == WF_MESSAGE_REDACTOR_CONFIRMED) {
+        const Endorse__V1__RedactorConfirmed *from =
+            (const Endorse__V1__RedactorConfirmed *)payload;
+        decoded->kind = OPERATOR_EVENT_CONFIRM;
+        PAYLOAD_FIELD(&reader, decoded->person, redactor_confirmed, from, person_id);
+        return reader.bad ? -1
+                          : paper_take_signer(from->checked, from->seal, &decoded->signer, error);
     }
     const Endorse__V1__OperatorPut *put = (const Endorse__V1__OperatorPut *)payload;
     decoded->kind = OPERATOR_EVENT_PUT;

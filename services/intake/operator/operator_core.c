@@ -24,10 +24,15 @@ const char *operator_state_name(enum operator_state_id state)
 
 enum { ROLE_IS_COORDINATOR = 1, ROLE_IS_REDACTOR = 2, ROLE_IS_OPERATIONS = 4 };
 
+bool operator_redacts(const struct operator_state *state)
+{
+    return state->state == OPERATOR_ACTIVE && (state->roles >> ROLE_IS_REDACTOR & 1) &&
+           !(state->roles >> ROLE_IS_COORDINATOR & 1);
+}
+
 bool operator_checks_at_desk(const struct operator_state *state)
 {
-    return state->state == OPERATOR_ACTIVE && state->person[0] &&
-           (state->roles >> ROLE_IS_REDACTOR & 1) && !(state->roles >> ROLE_IS_COORDINATOR & 1);
+    return operator_redacts(state) && state->person[0];
 }
 
 struct work {
@@ -96,6 +101,19 @@ static struct wf_verdict rule_revoke(struct work *work)
     if (!may_manage(work))
         return refuse(OPERATOR_REASON_ROLE);
     work->after->state = OPERATOR_REVOKED;
+    work->effects->tell = true;
+    return wf_applied();
+}
+
+static struct wf_verdict rule_confirm(struct work *work)
+{
+    if (is_own(work))
+        return refuse(OPERATOR_REASON_OWN);
+    if (!may_manage(work) || work->event->signer.reads)
+        return refuse(OPERATOR_REASON_CONFIRMER);
+    memcpy(work->after->person, work->event->person, sizeof work->after->person);
+    work->after->vouched_at = work->now;
+    work->after->confirmations++;
     work->effects->tell = true;
     return wf_applied();
 }

@@ -30,7 +30,8 @@ struct operator_state {
     int32_t roles; /* one bit for each of the protocol's OperatorRole */
     uint8_t key[OPERATOR_KEY];
     char person[WF_ID_MAX + 1]; /* "": no person of the portals */
-    wf_time vouched_at;         /* when they were added as that person */
+    wf_time vouched_at;         /* when they were added as that person, or last confirmed */
+    uint32_t confirmations;     /* of a new address */
 };
 struct operator_event {
     struct wf_event_meta meta;
@@ -48,6 +49,8 @@ struct wf_verdict operator_step(const void *policy, const void *before, const vo
                                 wf_time now, void *after, void *effects);
 wf_time operator_next_deadline(const void *policy, const void *state);
 bool operator_holds(const void *state, const char **broken);
+/* Whether their roles let them check papers. */
+bool operator_redacts(const struct operator_state *state);
 /* Whether they are a redactor who can be sent a sign-in link.  SPEC 14.2. */
 bool operator_checks_at_desk(const struct operator_state *state);
 const char *operator_state_name(enum operator_state_id state);

@@ -33,59 +33,86 @@ void operator_account(const struct intake *intake, const char *operator_id,
     (void)g_snprintf(account, WF_ID_MAX + 1, "check-%.16s", tag);
 }
 
-void operator_pass(const struct intake *intake, const char *account, wf_date until,
-                   char pass[static WF_ID_MAX + 1])
+void operator_pass(const struct intake *intake, const char *account, uint32_t confirmations,
+                   wf_date until, char pass[static WF_ID_MAX + 1])
 {
     char tag[TAG_TEXT];
     g_autofree char *claim = g_strdup_printf("%s~%d", account, until);
-    make_tag(intake, "pass", claim, tag);
+    /* The links that went to earlier addresses must not come back to life with a confirmation. */
+    g_autofree char *purpose = g_strdup_printf("pass-%u", confirmations);
+    make_tag(intake, confirmations ? purpose : "pass", claim, tag);
     (void)g_snprintf(pass, WF_ID_MAX + 1, "%s~%.32s", claim, tag);
 }
 
-static bool is_pass_of(const struct intake *intake, const char *pass, const char *operator_id)
+static bool is_pass_of(const struct intake *intake, const char *pass, const char *account,
+                       uint32_t confirmations)
 {
-    char account[WF_ID_MAX + 1], wanted[WF_ID_MAX + 1];
+    char wanted[WF_ID_MAX + 1];
     const char *day = strchr(pass, '~');
     wf_date until = day ? (wf_date)strtol(day + 1, NULL, 10) : 0;
-    operator_account(intake, operator_id, account);
-    operator_pass(intake, account, until, wanted);
+    operator_pass(intake, account, confirmations, until, wanted);
     return strlen(pass) == strlen(wanted) && sodium_memcmp(pass, wanted, strlen(wanted)) == 0 &&
            wf_time_to_utc_date(wf_worker_now(intake->worker)) - PASS_SPARE_DAYS <= until;
 }
 
 /* A portal or a coordinator can change a person's address, or merge the record into another.  The links then
  * go to someone for whom no operator has vouched. */
-static int check_address(const struct intake *intake, const struct operator_state *redactor,
-                         struct wf_error *error)
+static enum operator_access access_of(const struct operator_redactor *redactor,
+                                      const struct person_state *person)
 {
-    struct wf_load load = {.kind = "person", .id = redactor->person};
-    struct person_state *person = g_new0(struct person_state, 1);
-    bool failed = wf_store_load(wf_worker_store(intake->worker), &load, 1, error) ||
-                  person_read(&load.fields, person, error);
-    bool has_moved = person->joined[0] || person->addressed_at > redactor->vouched_at;
-    g_free(person);
-    wf_fields_fini(&load.fields);
-    if (failed)
+    if (person->state == PERSON_ERASED)
+        return OPERATOR_ERASED;
+    if (redactor->signer.reads || person->reader[0])
+        return OPERATOR_READS;
+    if (strcmp(redactor->record, redactor->state.person) != 0 ||
+        person->addressed_at > redactor->state.vouched_at)
+        return OPERATOR_UNCONFIRMED;
+    return OPERATOR_CHECKS;
+}
+
+int operator_load_redactor(const struct intake *intake, const char *id,
+                           struct operator_redactor *redactor, struct wf_error *error)
+{
+    *redactor = (struct operator_redactor){.access = OPERATOR_NO_REDACTOR};
+    if (operator_load(intake, id, &redactor->state, &redactor->signer, error) < 0)
         return -1;
-    if (has_moved)
-        return wf_fail(error, WF_DENIED, "%s", paper_reasons[PAPER_REASON_ROLE].text);
-    return 0;
+    if (!operator_redacts(&redactor->state) || strcmp(id, PAPER_CANARY_REDACTOR) == 0)
+        return 0;
+    struct person_state *person = g_new0(struct person_state, 1);
+    memcpy(redactor->record, redactor->state.person, sizeof redactor->record);
+    int result =
+        redactor->record[0] ? operator_load_record(intake, redactor->record, person, error) : 0;
+    if (result == 0)
+        redactor->access = access_of(redactor, person);
+    g_free(person);
+    return result;
+}
+
+static bool can_sign_in(const struct operator_redactor *redactor)
+{
+    return redactor->access == OPERATOR_CHECKS && redactor->record[0];
 }
 
 int operator_check_pass(const struct intake *intake, const char *pass, struct paper_signer *signer,
                         struct wf_error *error)
 {
-    struct operator_state state = {0};
+    struct operator_redactor redactor = {.access = OPERATOR_NO_REDACTOR};
+    char account[WF_ID_MAX + 1] = "";
     g_auto(GStrv) ids = operator_ids(intake, error);
     if (!ids)
         return -1;
-    for (char **id = ids; *id; id++) {
-        if (is_pass_of(intake, pass, *id) && operator_load(intake, *id, &state, signer, error) < 0)
-            return -1;
+    char **id = ids;
+    for (; *id; id++) {
+        operator_account(intake, *id, account);
+        if (g_str_has_prefix(pass, account))
+            break;
     }
-    if (!operator_checks_at_desk(&state) || signer->reads)
+    if (*id && operator_load_redactor(intake, *id, &redactor, error) < 0)
+        return -1;
+    if (!can_sign_in(&redactor) || !is_pass_of(intake, pass, account, redactor.state.confirmations))
         return wf_fail(error, WF_DENIED, "%s", paper_reasons[PAPER_REASON_ROLE].text);
-    return check_address(intake, &state, error);
+    *signer = redactor.signer;
+    return 0;
 }
 
 static int keep_check(const struct intake *intake, const char *handle, Endorse__V1__CheckDone done,
@@ -158,12 +185,11 @@ int operator_call_redactors(struct intake *intake, struct wf_error *error)
     if (!ids)
         return -1;
     for (char **id = ids; *id; id++) {
-        struct operator_state state;
-        struct paper_signer signer;
-        if (operator_load(intake, *id, &state, &signer, error) < 0)
+        struct operator_redactor redactor;
+        if (operator_load_redactor(intake, *id, &redactor, error) < 0)
             return -1;
-        if (operator_checks_at_desk(&state) && !signer.reads)
-            call(intake, *id, state.person);
+        if (can_sign_in(&redactor))
+            call(intake, *id, redactor.record);
     }
     return 0;
 }

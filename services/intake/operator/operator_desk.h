@@ -9,8 +9,27 @@
 void operator_account(const struct intake *intake, const char *operator_id,
                       char account[static WF_ID_MAX + 1]);
 /* What a redactor's sign-in link carries in place of the account; `until` is the link's last day. */
-void operator_pass(const struct intake *intake, const char *account, wf_date until,
-                   char pass[static WF_ID_MAX + 1]);
+void operator_pass(const struct intake *intake, const char *account, uint32_t confirmations,
+                   wf_date until, char pass[static WF_ID_MAX + 1]);
+
+/* Whether a redactor can check papers, or why not. */
+enum operator_access {
+    OPERATOR_CHECKS,
+    OPERATOR_UNCONFIRMED,
+    OPERATOR_ERASED,
+    OPERATOR_READS,
+    OPERATOR_NO_REDACTOR
+};
+struct operator_redactor {
+    struct operator_state state;
+    struct paper_signer signer;
+    enum operator_access access;
+    char record[WF_ID_MAX + 1]; /* in which their person continues; "": they have only a key */
+};
+int operator_load_redactor(const struct intake *intake, const char *id,
+                           struct operator_redactor *redactor,
+                           struct wf_error *error) WF_MUST_CHECK;
+
 /* Finds whose pass this is.  WF_DENIED: it is forged or too old, or its operator may not redact. */
 int operator_check_pass(const struct intake *intake, const char *pass, struct paper_signer *signer,
                         struct wf_error *error) WF_MUST_CHECK;

@@ -75,6 +75,7 @@ static void welcome(struct wf_plan *plan, const struct intake *intake, const cha
     operator_account(intake, id, account);
     message.person_id = (char *)after->person;
     message.welcome = true;
+    message.confirmations = after->confirmations;
     wf_plan_send(plan, WF_MESSAGE_REDACTOR_CALLED, account, &message.base);
 }
 
@@ -101,7 +102,9 @@ static void say_event(const void *event, const char *locale, struct wf_buffer *o
 {
     const struct operator_event *told = event;
     (void)locale;
-    wf_buffer_text(out, told->kind == OPERATOR_EVENT_REVOKE ? TEXT_REVOKED : TEXT_ADDED);
+    wf_buffer_text(out, told->kind == OPERATOR_EVENT_REVOKE    ? TEXT_REVOKED
+                        : told->kind == OPERATOR_EVENT_CONFIRM ? TEXT_CONFIRMED
+                                                               : TEXT_ADDED);
 }
 
 static void say_waiting(const void *policy, const void *state, struct wf_buffer *out)

@@ -46,21 +46,25 @@ static int is_reader(const struct intake *intake, const char *person, bool *read
     return result;
 }
 
-/* Replaces the ID with that of the record in which it continues. */
+int operator_load_record(const struct intake *intake, char id[static WF_ID_MAX + 1],
+                         struct person_state *state, struct wf_error *error)
+{
+    for (int i = 0; i < PERSON_OTHERS; i++) {
+        memset(state, 0, sizeof *state);
+        if (load_person(intake, id, state, error) < 0)
+            return -1;
+        if (!state->joined[0])
+            break;
+        (void)g_strlcpy(id, state->joined, WF_ID_MAX + 1);
+    }
+    return 0;
+}
+
 static int follow_joins(const struct intake *intake, char id[static WF_ID_MAX + 1],
                         struct wf_error *error)
 {
-    int result = 0;
-    bool is_joined = true;
-    for (int i = 0; is_joined && i < PERSON_OTHERS; i++) {
-        struct person_state *state = g_new0(struct person_state, 1);
-        result = load_person(intake, id, state, error);
-        is_joined = result == 0 && state->joined[0];
-        if (is_joined)
-            (void)g_strlcpy(id, state->joined, WF_ID_MAX + 1);
-        g_free(state);
-    }
-    return result;
+    g_autofree struct person_state *state = g_new(struct person_state, 1);
+    return operator_load_record(intake, id, state, error);
 }
 
 static int load_writer(const struct intake *intake, const char *handle,
@@ -188,6 +192,19 @@ static int check_own_key(const struct intake *intake, const char *self,
     return 0;
 }
 
+/* A confirmation cannot tie the operator to someone else, who could then check the operator's own paper. */
+static int check_confirmed(const struct intake *intake, const char *self,
+                           const Endorse__V1__RedactorConfirmed *act, struct wf_error *error)
+{
+    struct operator_state state;
+    if (load_operator(intake, self, &state, error) < 0 ||
+        (state.person[0] && follow_joins(intake, state.person, error) < 0))
+        return -1;
+    if (!operator_checks_at_desk(&state) || strcmp(state.person, act->person_id) != 0)
+        return wf_fail(error, WF_DENIED, "this operator is not a redactor with that record");
+    return 0;
+}
+
 /* Returns the address of the act's named field. */
 static void *member(ProtobufCMessage *act, const char *name)
 {
@@ -215,6 +232,10 @@ static int fill_in(const struct intake *intake, const struct wf_event_meta *meta
         return first ? 0 : wf_fail(error, WF_DENIED, "this needs an operator's seal");
     }
     if (operator_check(intake, type, &meta->self, act, seal, &signer, error) < 0)
+        return -1;
+    if (meta->message == WF_MESSAGE_REDACTOR_CONFIRMED &&
+        check_confirmed(intake, meta->self.id, (const Endorse__V1__RedactorConfirmed *)act, error) <
+            0)
         return -1;
     checked->known = true;
     checked->reads = signer.reads;

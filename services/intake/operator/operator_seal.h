@@ -25,4 +25,9 @@ char **operator_ids(const struct intake *intake, struct wf_error *error);
 int operator_load(const struct intake *intake, const char *id, struct operator_state *state,
                   struct paper_signer *signer, struct wf_error *error) WF_MUST_CHECK;
 
+struct person_state;
+/* Reads the record in which a person continues, and leaves its ID in `id`. */
+int operator_load_record(const struct intake *intake, char id[static WF_ID_MAX + 1],
+                         struct person_state *state, struct wf_error *error) WF_MUST_CHECK;
+
 #endif

@@ -1,4 +1,4 @@
-/* An application in its applicant's copy.  It has nothing that a rater answered, no reviewer, and no exam result
+/* An application in its applicant's copy.  It has nothing that a rater answered, no reviewer, and no essay's result
  * before its release. */
 #include "read_held.h"
 
@@ -93,13 +93,17 @@ static void add_exam(const struct read_asked *asked, const struct application_st
     json_t *row =
         json_pack("{s:i s:o*}", "attempt", exam->attempt, "sittingOn", json_date(exam->sitting_on));
     json_member(file, "exam", row);
+    /* The portal reported part one, so it does not wait for the essays' release. */
+    if (exam->items) {
+        read_put_text(row, "partOne", exam->part_one == EXAM_PASSED ? "passed" : "not-passed");
+        json_member(row, "correct", json_integer(exam->correct));
+        json_member(row, "questions", json_integer(exam->items));
+    }
     if (exam->step != EXAM_FAILED && exam->step != EXAM_OVER)
         return;
     json_auto_t *result = application_exam_outcome(asked->intake->policy.forms, state, &told);
     json_t *criteria = json_object_get(result, "criteria");
     read_put_text(row, "result", exam->step == EXAM_OVER ? "passed" : "not-passed");
-    json_member(row, "correct", exam->items ? json_integer(exam->correct) : NULL);
-    json_member(row, "questions", exam->items ? json_integer(exam->items) : NULL);
     json_member(row, "points", json_incref(json_object_get(result, "score")));
     json_member(row, "mostPoints", json_incref(json_object_get(result, "most")));
     for (size_t i = 0; i < json_array_size(criteria); i++)

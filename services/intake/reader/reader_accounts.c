@@ -18,12 +18,12 @@ static void take_account(void *context, struct wf_bytes account, int64_t score)
     g_strv_builder_add(context, id);
 }
 
-char **reader_accounts(const struct intake *intake, struct wf_error *error)
+char **reader_index(const struct intake *intake, const char *name, struct wf_error *error)
 {
     g_autoptr(GStrvBuilder) accounts = g_strv_builder_new();
     for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
-        if (wf_store_zset(wf_worker_store(intake->worker), partition, READER_INDEX, 0,
-                          OF_ONE_PARTITION, take_account, accounts, error) < 0)
+        if (wf_store_zset(wf_worker_store(intake->worker), partition, name, 0, OF_ONE_PARTITION,
+                          take_account, accounts, error) < 0)
             return NULL;
     }
     return g_strv_builder_end(accounts);
@@ -65,7 +65,7 @@ int reader_find_accounts(void *service, struct wf_worker *worker, const Protobuf
                          struct wf_error *error)
 {
     const char *email = ((const Endorse__V1__AccountsAsked *)payload)->email;
-    g_auto(GStrv) accounts = reader_accounts(service, error);
+    g_auto(GStrv) accounts = reader_index(service, READER_INDEX, error);
     (void)worker;
     (void)id;
     (void)state;

@@ -30,6 +30,8 @@ static const struct record_member head[] = {
     RECORD(12, BOOL, reader_state, redacts),
     RECORD(13, LONG, reader_state, called_at),
     RECORD(14, BOOL, reader_state, call_waits),
+    RECORD(15, BOOL, reader_state, is_unconfirmed),
+    RECORD(16, INT, reader_state, confirmations),
 };
 static const struct record_member qualification[] = {
     RECORD(1, INT, reader_qualification, category),
@@ -130,6 +132,7 @@ static void decode_gathered(struct wf_payload_reader *reader, const ProtobufCMes
 {
     const Endorse__V1__ReaderGathered *from = (const Endorse__V1__ReaderGathered *)payload;
     event->is.gathered.gathering = from->gathering;
+    event->is.gathered.is_unconfirmed = from->is_unconfirmed;
     for (size_t i = 0; i < from->n_tokens && i < PAPER_TOKENS; i++) {
         if (from->tokens[i]->token.len != PAPER_TOKEN) {
             reader->bad = true;
@@ -171,6 +174,7 @@ static void decode_called(struct wf_payload_reader *reader, const ProtobufCMessa
     const Endorse__V1__RedactorCalled *from = (const Endorse__V1__RedactorCalled *)payload;
     PAYLOAD_TEXT(reader, event->is.called.person, from, person_id);
     event->is.called.welcome = from->welcome;
+    event->is.called.confirmations = from->confirmations;
 }
 
 static void decode_nothing(struct wf_payload_reader *reader, const ProtobufCMessage *payload,

@@ -18,8 +18,8 @@ int reader_find_accounts(void *service, struct wf_worker *worker, const Protobuf
                          const char *id, const void *state, struct wf_buffer *reply,
                          struct wf_error *error);
 
-/* The accounts in that index, for g_strfreev(); NULL if the store fails. */
-char **reader_accounts(const struct intake *intake, struct wf_error *error);
+/* The members of that or another sorted index, for g_strfreev(); NULL if the store fails. */
+char **reader_index(const struct intake *intake, const char *name, struct wf_error *error);
 /* Reads a stored reader into a zeroed state. */
 int reader_load(const struct intake *intake, const char *account, struct reader_state *state,
                 struct wf_error *error) WF_MUST_CHECK;

@@ -72,8 +72,9 @@ static struct wf_verdict rule_touched(struct work *work)
     struct reader_state *after = work->after;
     after->erased |= work->event->is.erased;
     if (after->erased)
-        after->enrolment.active = false;
-    gather(work);
+        after->enrolment.active = after->call_waits = false;
+    if (!after->redacts)
+        gather(work);
     if (work->event->is_readdressed && after->link > 0)
         push(work, READER_END_LINKS);
     return wf_applied();
@@ -85,6 +86,7 @@ static struct wf_verdict rule_gathered(struct work *work)
     if (work->event->is.gathered.gathering != after->gathering)
         return wf_ignored();
     after->due = 0;
+    after->is_unconfirmed = work->event->is.gathered.is_unconfirmed;
     after->token_count = work->event->is.gathered.token_count;
     memcpy(after->tokens, work->event->is.gathered.tokens, sizeof after->tokens);
     push(work, READER_SEND_CARD);
@@ -151,9 +153,12 @@ static struct wf_verdict rule_called(struct work *work)
     after->state = READER_KNOWN;
     after->redacts = true;
     memcpy(after->person, work->event->is.called.person, sizeof after->person);
-    return work->event->is.called.welcome
-               ? mail(work, READER_NOTICE_WELCOME, WF_NO_DATE, WF_NO_DATE)
-               : call(work);
+    if (!work->event->is.called.welcome)
+        return call(work);
+    after->confirmations = work->event->is.called.confirmations;
+    struct wf_verdict verdict = mail(work, READER_NOTICE_WELCOME, WF_NO_DATE, WF_NO_DATE);
+    /* A confirmation counts even if the day's links are used up. */
+    return after->confirmations > 0 ? wf_applied() : verdict;
 }
 
 static struct wf_verdict rule_pass_time(struct work *work)

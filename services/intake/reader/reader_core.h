@@ -63,7 +63,9 @@ struct reader_state {
     wf_time due;        /* when to retry a running job; 0: none is running */
     uint32_t gathering; /* number of the last job */
     bool erased;
-    bool redacts; /* the account of a redactor: exam never hears of it */
+    bool is_unconfirmed;    /* their links go to another address than the one on record */
+    uint32_t confirmations; /* of a redactor's address; each ends the passes before it */
+    bool redacts;           /* the account of a redactor: exam never hears of it */
     wf_time called_at;
     bool call_waits; /* another paper came since */
     uint32_t link;   /* number of the last link */
@@ -87,10 +89,12 @@ struct reader_event {
         struct {
             char person[WF_ID_MAX + 1];
             bool welcome;
+            uint32_t confirmations;
         } called;
         bool erased; /* TOUCHED */
         struct {
             uint32_t gathering;
+            bool is_unconfirmed;
             int32_t token_count;
             struct paper_token tokens[PAPER_TOKENS];
         } gathered;

@@ -4,6 +4,7 @@
 #include "operator_desk.h"
 #include "paper_codec.h"
 #include "reader_codec.h"
+#include "reader_people.h"
 #include "reader_staff.h"
 #include "telling.h"
 #include "wf_log.h"
@@ -74,6 +75,7 @@ static void send_card(struct wf_plan *plan, const char *reader, const struct rea
     say_enrolment(&card, &after->enrolment);
     paper_pack_tokens(after->tokens, after->token_count, card.tokens, card.token_list);
     card.message.reader = (char *)reader;
+    card.message.has_left = after->erased;
     card.message.n_tokens = (size_t)after->token_count;
     card.message.tokens = card.token_list;
     wf_plan_send(plan, WF_MESSAGE_READER_CARD, "readers", &card.message.base);
@@ -122,7 +124,7 @@ static void send_mail(struct wf_plan *plan, const struct intake *intake, const c
     message.to_person_id = (char *)after->person;
     message.association = (char *)intake->exam_office;
     if (after->redacts)
-        operator_pass(intake, reader, effects->until, pass);
+        operator_pass(intake, reader, after->confirmations, effects->until, pass);
     message.link_application = after->redacts ? pass : (char *)reader;
     message.link_request = (uint32_t)effects->until;
     message.link_generation = after->link;
@@ -167,10 +169,11 @@ static int reader_plan(void *service, const void *before, const void *event,
     const struct reader_event *told = event;
     const struct reader_state *reader = after;
     const struct reader_effects *list = effects;
-    (void)before;
     (void)error;
-    if (verdict.step == WF_APPLIED)
+    if (verdict.step == WF_APPLIED) {
         list_account(plan, told->meta.self.id);
+        reader_people_plan(plan, told->meta.self.id, before, reader);
+    }
     for (int32_t i = 0; verdict.step == WF_APPLIED && i < list->count; i++) {
         struct reader_job job;
         memset(&job, 0, sizeof job);
@@ -215,12 +218,15 @@ void reader_perform(struct intake *intake, const struct wf_address *reader,
         reader_recheck(intake, reader->id);
         return;
     }
-    if (reader_tokens(intake, job->person, &set, &error) < 0) {
+    bool is_unconfirmed = false;
+    if (reader_tokens(intake, job->person, &set, &error) < 0 ||
+        reader_is_unconfirmed(intake, job->person, &is_unconfirmed, &error) < 0) {
         wf_log(WF_LOG_PAPER_JOB, "cause=%s", error.text);
         return; /* the reader's deadline retries the job */
     }
     paper_pack_tokens(set.tokens, set.count, tokens, list);
     message.gathering = job->gathering;
+    message.is_unconfirmed = is_unconfirmed;
     message.n_tokens = (size_t)set.count;
     message.tokens = list;
     wf_pack(&message.base, &packed);

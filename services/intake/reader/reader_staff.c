@@ -96,13 +96,14 @@ static void on_touched(void *context, const struct wf_outcome *outcome)
 }
 
 /* As a request, because the reader may belong to another instance. */
-static void touch(struct intake *intake, const char *reader, char *person)
+void reader_touch(const struct intake *intake, const char *reader, char *person, bool erased)
 {
     Endorse__V1__PersonTouched message = ENDORSE__V1__PERSON_TOUCHED__INIT;
     struct wf_buffer packed = {0};
     g_autofree char *to = g_strconcat("intake/reader/", reader, NULL);
     g_autofree char *key = g_uuid_string_random();
     message.person_id = person;
+    message.erased = message.readdressed = erased;
     wf_pack(&message.base, &packed);
     wf_worker_ask(intake->worker, &(struct wf_ask){.message = WF_MESSAGE_PERSON_TOUCHED_READER,
                                                    .to = to,
@@ -128,14 +129,14 @@ static int recheck_one(struct intake *intake, const struct team *team, const cha
         return -1;
     /* A job that is under way may have seen the old roles. */
     if (state.due != 0 || memcmp(set.tokens, state.tokens, sizeof set.tokens) != 0)
-        touch(intake, reader, state.person);
+        reader_touch(intake, reader, state.person, false);
     return 0;
 }
 
 /* One that cannot be read does not stop the others. */
 static int recheck_all(struct intake *intake, const struct team *team, struct wf_error *error)
 {
-    g_auto(GStrv) readers = reader_accounts(intake, error);
+    g_auto(GStrv) readers = reader_index(intake, READER_INDEX, error);
     int result = readers ? 0 : -1;
     for (size_t i = 0; readers && readers[i]; i++)
         result |= recheck_one(intake, team, readers[i], error);

@@ -50,6 +50,9 @@ void ops_look(struct staff_page *page, struct ops_sight *sight)
                             .is_store_silent = !rows,
                             .disk_free = wf_sight_disk_free(wf_config_text(config, "state_dir"))};
     wf_health_judge(&seen, &sight->health);
+    /* These follow a change of address or an erasure at once, so they would tell staff who reads exams. */
+    sight->health.findings[WF_CONDITION_DESK_ADDRESS_WAITS] = (struct wf_finding){0};
+    sight->health.findings[WF_CONDITION_DESK_NO_REDACTOR] = (struct wf_finding){0};
 }
 
 bool ops_holds(const struct ops_sight *sight, enum wf_condition condition)

@@ -253,7 +253,7 @@ static void after_seat(struct exam_world *world, int at, const struct seat_event
 static void after_pool(struct exam_world *world, const struct pool_event *event,
                        const struct pool_effects *done)
 {
-    static const char *const whys[] = {"", "conflict", "unqualified", "moved"};
+    static const char *const whys[] = {"", "conflict", "unqualified", "moved", "left"};
     const struct pool *pool = world->pool;
     for (int32_t at = 0; at < pool->paper_count; at++) {
         const struct pool_paper *paper = &pool->papers[at];

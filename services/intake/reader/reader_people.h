@@ -1,0 +1,21 @@
+/* reader_people.h - who works at the exam desk and who cannot sign in, for the terminal alone.  SPEC 12.3. */
+#ifndef READER_PEOPLE_H
+#define READER_PEOPLE_H
+
+#include "intake_service.h"
+#include "reader_core.h"
+
+/* Whether a reader's links go to another address than the one on record. */
+int reader_is_unconfirmed(const struct intake *intake, const char *person, bool *is_unconfirmed,
+                          struct wf_error *error) WF_MUST_CHECK;
+/* Keeps the index of the readers whose address waits. */
+void reader_people_plan(struct wf_plan *plan, const char *account,
+                        const struct reader_state *before, const struct reader_state *after);
+/* Keeps the conditions desk-address-waits and desk-no-redactor.  Returns the monotonic time of its next turn. */
+wf_time reader_people_turn(struct intake *intake, wf_time now);
+/* Answers DeskPeopleAsked. */
+int reader_people_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                         const char *id, const void *state, struct wf_buffer *reply,
+                         struct wf_error *error);
+
+#endif
