@@ -239,8 +239,8 @@ static json_t *view_fees(void *context, const json_t *asked, struct wf_error *er
 {
     const struct roster *roster = context;
     const json_t *rows = json_object_get(asked, "rows");
-    g_autofree struct standing *after = g_new(struct standing, 1);
-    g_autofree struct standing_effects *effects = g_new0(struct standing_effects, 1);
+    struct standing *after = g_new(struct standing, 1);
+    struct standing_effects *effects = g_new0(struct standing_effects, 1);
     json_t *answers = json_array();
     const char *paid_by = NULL;
     (void)error;
@@ -268,6 +268,8 @@ static json_t *view_fees(void *context, const json_t *asked, struct wf_error *er
             json_pack("{s:b s:s}", "isTaken", verdict.step == WF_APPLIED, "text",
                       verdict.reason ? standing_machine.reasons[verdict.reason].text : ""));
     }
+    g_free(effects);
+    g_free(after);
     return json_pack("{s:o}", "rows", answers);
 }
 

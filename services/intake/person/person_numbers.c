@@ -160,19 +160,19 @@ static json_t *whose_json(const struct intake *intake, const char *association, 
 static json_t *whose_are(struct intake *intake, const char *association, const json_t *ids,
                          struct wf_error *error)
 {
-    g_autofree struct person_state *state = g_new(struct person_state, 1);
+    struct person_state *state = g_new(struct person_state, 1);
     json_auto_t *whose = json_object();
-    if (person_check_refresh(intake, error))
-        return NULL;
-    for (size_t i = 0; i < json_array_size(ids); i++) {
+    int result = person_check_refresh(intake, error);
+    for (size_t i = 0; i < json_array_size(ids) && result == 0; i++) {
         const char *id = json_string_value(json_array_get(ids, i));
         if (!id || !wf_id_is_valid(id))
             continue;
-        if (person_check_read(intake, id, state, error))
-            return NULL;
-        (void)json_object_set_new(whose, id, whose_json(intake, association, id, state));
+        result = person_check_read(intake, id, state, error);
+        if (result == 0)
+            (void)json_object_set_new(whose, id, whose_json(intake, association, id, state));
     }
-    return json_incref(whose);
+    g_free(state);
+    return result ? NULL : json_incref(whose);
 }
 
 int person_numbers_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
