@@ -253,6 +253,7 @@ def check_naming_reveals_nothing(system, relay, east, west):
                       "/people/mentor", "/people/private")
     assert "Aardvark mentor" in seen and "r1@home.example" in seen
     assert not [word for word in ("mentor@home.example", "private@home.example", "Aardvark private") if word in seen]
+    assert "address?item=1" not in (raters := west.get("/applications/W-4/raters").html) and "address?item=2" in raters
     form = west.get("/applications/W-4/do/address?item=1")
     sees(form.submit("Save", email="taken@home.example"), "belongs to another association", status=422)
     sees(west.get("/applications/W-4/do/address?item=2").submit("Save", email="r2@home.example"), "r2@home.example")

@@ -122,7 +122,10 @@ static void add_rater_words(struct staff_page *page, json_t *file)
                  *states = staff_keep(page, files_choices("rating", ""));
     for (size_t i = 0; i < json_array_size(raters); i++) {
         json_t *rater = json_array_get(raters, i);
-        model_text(rater, "email", staff_email(page, staff_text_in(rater, "rater_id")));
+        const char *email = staff_email(page, staff_text_in(rater, "rater_id"));
+        model_text(rater, "email", email);
+        /* In place of an address that is not theirs to see or change, staff get a few words. */
+        model_flag(rater, "is_withheld", email[0] && !strchr(email, '@'));
         for (size_t n = 0; n < json_array_size(states); n++) {
             const json_t *state = json_array_get(states, n);
             if (files_flag(rater, staff_text_in(state, "value")))
