@@ -188,6 +188,24 @@ def a_name_is_a_question(house, robin, others):
     sees(twin.get(others.url), OWN, status=403)
 
 
+def her_other_records_share_a_name_or_an_address(house):
+    def enter(key, name, email, **profile):
+        house.office.tell(*(cloud_event(f"{key}-{kind}", kind, f"person/{key}", **data) for kind, data in (
+            ("person.name.changed", {"displayName": name}), ("person.address.changed", {"email": email}), ("person.profile.changed", profile),
+            ("membership.verified", {"association": MASS, "untilOn": f"{house.office.today().year + 1}-12-31"}))))
+        return f"{BASE}/people/{key}"
+
+    enter("first", "Greta Maiden", "greta@home.example", formerNames=["Gudrun Earliest"])
+    greta = house.workspace.add("coordinator", MASS, name="Greta Married")
+    house.system.doors.ctl("staff", "tie", greta.email, "--person", "first")
+    sees(tried(greta, house, ("Gudrun Earliest", "third@home.example")), "This row has your name")
+    sees(greta.get(enter("again", "Quite Otherwise", "GRETA@home.example")), OWN, status=403)
+    for number, (name, former) in enumerate((("Greta Maiden", []), ("Gudrun Earliest", []), ("Wholly New", ["Greta Married"]))):
+        sees(greta.get(enter(f"alike{number}", name, f"alike{number}@work.example", formerNames=former)), NAMESAKE, status=403)
+    sees(greta.get(enter("unlike", "Bruno Unlike", "unlike@work.example", formerNames=["Bruno Before"])), "Bruno Unlike")
+    house.system.doors.ctl("staff", "end", greta.email, "--role", "coordinator", "--association", MASS, "--reason", "The check is over")
+
+
 def an_endorsement_is_a_case_too(house, robin):
     erin = house.workspace.add("coordinator", MASS, name="Erin Office")
     sees(imported(erin, house, ("Erin Specimen", erin.email), ("Blake Mockup", "blake@home.example")), "1 row imported", OWN)
@@ -312,6 +330,7 @@ def main():
         her_raters_are_not_hers_to_change(house, cora, robin, case, others)
         only_a_colleague_unties(cora, robin, case, person)
         a_name_is_a_question(house, robin, others)
+        her_other_records_share_a_name_or_an_address(house)
         an_endorsement_is_a_case_too(house, robin)
         a_reviewer_with_a_raters_name(house, robin, others)
         operations_is_noticed(house, robin, others)

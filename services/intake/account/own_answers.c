@@ -63,7 +63,8 @@ static void add_row(const struct asking *asking, json_t *rows, const char *id, c
     if (own_is_denied(own, id))
         add_whom_to_ask(own, row, entry->id);
     bool sees_people = asking->question->role & (STAFF_COORDINATOR | STAFF_AUDITOR) && !own->served;
-    if (is_here && (sees_people || own_has_name(own->member, entry->name))) {
+    if (is_here && (sees_people || wf_names_are_alike(own->member->card.name, entry->name) ||
+                    wf_names_are_alike(own->member->invited_name, entry->name))) {
         json_member(row, "name", json_string(entry->name));
         json_member(row, "address", address_hint(entry->email));
     }
@@ -183,7 +184,7 @@ static json_t *view_conflict(void *context, const json_t *asked, struct wf_error
         const char *id = own_continued(own->intake, person ? person : "");
         is_involved |= g_hash_table_contains(own->tied, id);
         if (account_tie_of(&own->member->state, id) != ACCOUNT_UNTIED &&
-            own_has_name(own->member, person_directory_get(own->intake, id)->name))
+            own_has_name(own, person_directory_get(own->intake, id)->name))
             namesake = person;
     }
     return json_pack("{s:b s:s*}", "isInvolved", is_involved, "namesake", namesake);
@@ -201,11 +202,10 @@ static json_t *view_entering(void *context, const json_t *asked, struct wf_error
         const json_t *row = json_array_get(rows, i);
         const char *id = wf_view_text(row, "id"), *email = wf_view_text(row, "email");
         enum account_tie_kind said = account_tie_of(&own->member->state, id);
-        bool has_address = email[0] && g_ascii_strcasecmp(email, own->member->card.email) == 0;
-        if (has_address && said != ACCOUNT_UNTIED)
+        if (own_has_address(own, email) && said != ACCOUNT_UNTIED)
             json_member(found, id,
                         json_pack("{s:s s:s}", "reason", STAFF_OWN_CASE, "text", TEXT_OWN_CASE));
-        else if (said == ACCOUNT_UNSAID && own_has_name(own->member, wf_view_text(row, "name")) &&
+        else if (said == ACCOUNT_UNSAID && own_has_name(own, wf_view_text(row, "name")) &&
                  own_person(own, id) == OWN_OTHER)
             json_member(found, id, json_pack("{s:s}", "reason", STAFF_OWN_NAME));
     }

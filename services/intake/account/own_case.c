@@ -24,6 +24,13 @@ static void add_tie(GPtrArray *ids, const struct account_state *account, const c
         g_ptr_array_add(ids, (char *)person);
 }
 
+static void add_addressed(GPtrArray *ids, const struct intake *intake,
+                          const struct account_state *account, const char *email)
+{
+    for (const GSList *at = person_directory_ever_at(intake, email); at; at = at->next)
+        add_tie(ids, account, ((const struct person_entry *)at->data)->id);
+}
+
 GPtrArray *own_ties(const struct intake *intake, const struct account_member *member)
 {
     const struct account_state *account = &member->state;
@@ -34,8 +41,13 @@ GPtrArray *own_ties(const struct intake *intake, const struct account_member *me
     }
     for (int32_t i = 0; i < account->grant_count; i++)
         add_tie(ids, account, account->grants[i].person);
-    for (const GSList *at = person_directory_ever_at(intake, member->card.email); at; at = at->next)
-        add_tie(ids, account, ((const struct person_entry *)at->data)->id);
+    add_addressed(ids, intake, account, member->card.email);
+    /* Someone who signs up in a portal again does so under the address of their first record. */
+    for (guint i = 0; i < ids->len; i++) {
+        const GPtrArray *addresses = person_directory_get(intake, ids->pdata[i])->addresses;
+        for (guint n = 0; addresses && n < addresses->len; n++)
+            add_addressed(ids, intake, account, addresses->pdata[n]);
+    }
     return ids;
 }
 
@@ -70,13 +82,30 @@ static GHashTable *coordinators_records(const struct own *own)
 /* A search finds only names that have all its words, so each word is searched alone. */
 static void search_words(struct own *own, void (*search)(struct own *own, const char *word))
 {
-    g_autofree char *names =
-        g_strjoin(" ", own->member->card.name, own->member->invited_name, NULL);
-    g_auto(GStrv) words = g_strsplit(names, " ", 0);
-    for (char **word = words; *word; word++) {
-        if (strlen(*word) > 1)
-            search(own, *word);
+    g_autoptr(GHashTable) done = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    for (guint i = 0; i < own->names->len; i++) {
+        g_auto(GStrv) words = g_strsplit(own->names->pdata[i], " ", 0);
+        for (char **word = words; *word; word++) {
+            if (strlen(*word) > 1 && g_hash_table_add(done, g_strdup(*word)))
+                search(own, *word);
+        }
     }
+}
+
+static GPtrArray *names_of(const struct intake *intake, const struct account_member *member)
+{
+    g_autoptr(GPtrArray) ids = own_ties(intake, member);
+    GPtrArray *names = g_ptr_array_new();
+    g_ptr_array_add(names, (char *)member->card.name);
+    g_ptr_array_add(names, (char *)member->invited_name);
+    for (guint i = 0; i < ids->len; i++) {
+        const char *continued = own_continued(intake, ids->pdata[i]);
+        g_ptr_array_add(names, (char *)person_directory_get(intake, continued)->name);
+        own_names_list(intake, ids->pdata[i], names);
+        if (strcmp(continued, ids->pdata[i]) != 0)
+            own_names_list(intake, continued, names);
+    }
+    return names;
 }
 
 void own_open_beside(struct own *own, const struct own *beside, const struct account_member *member,
@@ -86,6 +115,7 @@ void own_open_beside(struct own *own, const struct own *beside, const struct acc
                         .place = place,
                         .members = beside->members,
                         .member = member,
+                        .names = names_of(beside->intake, member),
                         .tied = g_hash_table_new(g_str_hash, g_str_equal),
                         .once = g_hash_table_new(g_str_hash, g_str_equal)};
     add_continued(own->tied, own->intake, member);
@@ -118,14 +148,27 @@ void own_close(struct own *own)
 {
     g_clear_pointer(&own->tied, g_hash_table_destroy);
     g_clear_pointer(&own->served, g_hash_table_destroy);
+    g_clear_pointer(&own->names, g_ptr_array_unref);
     g_clear_pointer(&own->once, g_hash_table_destroy);
     g_clear_pointer(&own->alike, g_hash_table_destroy);
 }
 
-bool own_has_name(const struct account_member *member, const char *name)
+bool own_has_name(const struct own *own, const char *name)
 {
-    return wf_names_are_alike(member->card.name, name) ||
-           wf_names_are_alike(member->invited_name, name);
+    bool has = false;
+    for (guint i = 0; i < own->names->len && !has; i++)
+        has = wf_names_are_alike(own->names->pdata[i], name);
+    return has;
+}
+
+bool own_has_address(const struct own *own, const char *email)
+{
+    bool has = email[0] && g_ascii_strcasecmp(email, own->member->card.email) == 0;
+    for (const GSList *at = person_directory_ever_at(own->intake, email); at; at = at->next) {
+        const struct person_entry *entry = at->data;
+        has |= g_hash_table_contains(own->tied, own_continued(own->intake, entry->id));
+    }
+    return has;
 }
 
 static void take_found(void *context, void *found, enum wf_name_match match)
@@ -133,7 +176,7 @@ static void take_found(void *context, void *found, enum wf_name_match match)
     struct own *own = context;
     const struct person_entry *entry = found;
     (void)match;
-    if (own_sees(own, entry) && own_has_name(own->member, entry->name))
+    if (own_sees(own, entry) && own_has_name(own, entry->name))
         (void)g_hash_table_add(own->alike, found);
 }
 
@@ -172,7 +215,7 @@ enum own_kind own_relation(const struct own *own, const char *person)
         return OWN_TIED;
     bool is_alike = own->alike ? g_hash_table_contains(own->alike, entry)
                                : own_sees(own, entry) && (g_hash_table_contains(own->once, id) ||
-                                                          own_has_name(own->member, entry->name));
+                                                          own_has_name(own, entry->name));
     return is_alike && account_tie_of(&own->member->state, id) != ACCOUNT_UNTIED ? OWN_NAMESAKE
                                                                                  : OWN_OTHER;
 }

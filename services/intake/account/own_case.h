@@ -23,7 +23,8 @@ struct own {
     const struct account_member *member;
     GHashTable *tied;   /* IDs of the records that continue; so are those of `served` */
     GHashTable *served; /* a stand-in's: those of the coordinators.  NULL for anyone else */
-    GHashTable *once;  /* IDs of the records that had the member's name before a change or a join */
+    GPtrArray *names;  /* the member's: of the account, and all that the tied records have or had */
+    GHashTable *once;  /* IDs of the records that had one of these names */
     GHashTable *alike; /* the entries with the member's name; NULL until own_find_namesakes */
 };
 
@@ -61,17 +62,21 @@ bool own_has_colleague(const struct own *own);
 
 /* The ID of the record in which this one continues after joins. */
 const char *own_continued(const struct intake *intake, const char *person);
-/* A new array of the IDs that are tied to the member, by an answer or by their address. */
+/* A new array of the IDs that are tied to the member, by an answer or by one of their addresses. */
 GPtrArray *own_ties(const struct intake *intake, const struct account_member *member);
 /* True if the record is at the member's place, or they audit all. */
 bool own_sees(const struct own *own, const struct person_entry *entry);
 /* True if the name may be the member's. */
-bool own_has_name(const struct account_member *member, const char *name);
+bool own_has_name(const struct own *own, const char *name);
+/* True if the address is the account's, or a tied record has or had it. */
+bool own_has_address(const struct own *own, const char *email);
 
 /* own_names.c.  A search adds to `once`. */
 void own_names_plan(struct wf_plan *plan, const char *id, const struct person_state *before,
                     const struct person_state *after);
 int own_names_refresh(struct intake *intake, struct wf_error *error) WF_MUST_CHECK;
+/* Adds what the record was called before to `names`, which borrows the texts. */
+void own_names_list(const struct intake *intake, const char *person, GPtrArray *names);
 void own_names_search(struct own *own, const char *word);
 void own_names_close(struct intake *intake);
 

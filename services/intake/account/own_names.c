@@ -3,6 +3,7 @@
 #include "own_case.h"
 
 #include "person_core.h"
+#include "person_directory.h"
 #include "wf_mirror.h"
 #include "wf_names.h"
 
@@ -111,12 +112,41 @@ static void take_found(void *context, void *found, enum wf_name_match match)
     const struct own *own = context;
     const struct earlier *earlier = found;
     (void)match;
-    if (own_has_name(own->member, earlier->name))
+    if (own_has_name(own, earlier->name))
         (void)g_hash_table_add(own->once, (char *)own_continued(own->intake, earlier->person));
+}
+
+static const char *former_name(const struct person_entry *entry, guint place)
+{
+    return entry->former && place < entry->former->len
+               ? g_array_index(entry->former, struct person_former, place).name
+               : NULL;
+}
+
+static void take_former(void *context, void *found, enum wf_name_match match)
+{
+    const struct own *own = context;
+    const struct person_entry *entry = found;
+    (void)match;
+    for (guint i = 0; former_name(entry, i); i++) {
+        if (own_has_name(own, former_name(entry, i)))
+            (void)g_hash_table_add(own->once, (char *)own_continued(own->intake, entry->id));
+    }
+}
+
+void own_names_list(const struct intake *intake, const char *person, GPtrArray *names)
+{
+    const GPtrArray *earlier = g_hash_table_lookup(intake->earlier_names->people, person);
+    const struct person_entry *entry = person_directory_get(intake, person);
+    for (guint i = 0; earlier && i < earlier->len; i++)
+        g_ptr_array_add(names, ((struct earlier *)earlier->pdata[i])->name);
+    for (guint i = 0; former_name(entry, i); i++)
+        g_ptr_array_add(names, (char *)former_name(entry, i));
 }
 
 void own_names_search(struct own *own, const char *word)
 {
+    person_directory_search_former(own->intake, word, take_former, own);
     (void)wf_names_search(own->intake->earlier_names->index, word, take_found, own);
 }
 

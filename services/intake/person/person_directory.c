@@ -24,7 +24,7 @@ struct person_directory {
     GHashTable *entries;   /* by ID; owns them */
     GPtrArray *sorted;     /* empty when it is out of date */
     GHashTable *addresses; /* lower case -> list of entries */
-    struct wf_names *names;
+    struct wf_names *names, *former_names;
     wf_time refresh_at;
     struct person_state state; /* room to read one record */
 };
@@ -234,10 +234,30 @@ static void free_entry(void *item)
         g_free((char *)texts[i]);
     }
     g_ptr_array_unref(entry->addresses);
+    if (entry->former)
+        g_array_unref(entry->former);
     g_free(entry);
 }
 
-static void read_profile(struct person_entry *entry, struct wf_bytes packed)
+static void clear_former(void *former)
+{
+    free_address(((struct person_former *)former)->name);
+}
+
+static void add_former(struct person_directory *directory, struct person_entry *entry,
+                       const char *name)
+{
+    struct person_former former = {.name = g_strdup(name)};
+    if (!entry->former) {
+        entry->former = g_array_new(false, false, sizeof former);
+        g_array_set_clear_func(entry->former, clear_former);
+    }
+    former.name_id = wf_names_add(directory->former_names, former.name, entry);
+    (void)g_array_append_val(entry->former, former);
+}
+
+static void read_profile(struct person_directory *directory, struct person_entry *entry,
+                         struct wf_bytes packed)
 {
     struct wf_arena arena;
     if (packed.length == 0) {
@@ -250,6 +270,8 @@ static void read_profile(struct person_entry *entry, struct wf_bytes packed)
         (const void *)wf_unpack(&endorse__v1__person_profile_changed__descriptor, packed, &arena);
     entry->place = g_strdup(profile && profile->n_places ? profile->places[0] : "");
     entry->postal = g_strdup(profile && profile->n_addresses ? profile->addresses[0] : "");
+    for (size_t i = 0; profile && i < profile->n_former_names; i++)
+        add_former(directory, entry, profile->former_names[i]);
     wf_arena_clear(&arena);
     wf_arena_fini(&arena);
 }
@@ -270,9 +292,12 @@ static void put_entry(const struct intake *intake, const struct wf_person_card *
     entry->addressed_at = directory->state.addressed_at;
     entry->joined = g_strdup(directory->state.joined);
     entry->addresses = g_ptr_array_ref(addresses);
-    read_profile(entry, profile);
+    read_profile(directory, entry, profile);
     if (old) {
         wf_names_remove(directory->names, old->name_id);
+        for (guint i = 0; old->former && i < old->former->len; i++)
+            wf_names_remove(directory->former_names,
+                            g_array_index(old->former, struct person_former, i).name_id);
         file_addresses(directory, old, without);
     }
     file_addresses(directory, entry, g_slist_prepend);
@@ -354,6 +379,7 @@ int person_directory_refresh(struct intake *intake, struct wf_error *error)
         directory->sorted = g_ptr_array_new();
         directory->addresses = g_hash_table_new_full(g_str_hash, g_str_equal, free_address, NULL);
         directory->names = wf_names_create();
+        directory->former_names = wf_names_create();
         intake->directory = directory;
     }
     return wf_mirror_refresh(intake->directory->mirror, wf_worker_store(intake->worker), error);
@@ -385,6 +411,7 @@ void person_directory_close(struct intake *intake)
         return;
     wf_mirror_destroy(&directory->mirror);
     wf_names_destroy(&directory->names);
+    wf_names_destroy(&directory->former_names);
     g_ptr_array_unref(directory->sorted);
     g_hash_table_foreach(directory->addresses, free_list, NULL);
     g_hash_table_destroy(directory->addresses);
@@ -415,7 +442,7 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
 const struct person_entry *person_directory_get(const struct intake *intake, const char *id)
 {
     static const struct person_entry unknown = {"", "",   "", "", "", "", "", "",
-                                                "", NULL, 0,  0,  "", "", ""};
+                                                "", NULL, 0,  0,  "", "", "", NULL};
     const struct person_entry *entry = g_hash_table_lookup(intake->directory->entries, id);
     return entry ? entry : &unknown;
 }
@@ -459,6 +486,12 @@ static void search_addresses(const struct intake *intake, const char *email, wf_
         if (g_ascii_strcasecmp(all[i]->email, email) == 0)
             found(context, (void *)all[i], WF_NAME_MATCHES);
     }
+}
+
+void person_directory_search_former(const struct intake *intake, const char *search,
+                                    wf_names_found *found, void *context)
+{
+    (void)wf_names_search(intake->directory->former_names, search, found, context);
 }
 
 void person_directory_search(const struct intake *intake, const char *search, wf_names_found *found,

@@ -13,6 +13,11 @@
 struct intake;
 struct person_state;
 
+struct person_former { /* a former name, as a portal told it */
+    char *name;
+    uint32_t name_id;
+};
+
 /* A text is "" if it is unknown. */
 struct person_entry {
     const char *id, *name, *email;
@@ -26,6 +31,7 @@ struct person_entry {
     uint32_t name_id;
     const char *erased, *erasing; /* associations where that is done, and where it waits */
     const char *held;             /* use person_entry_withheld */
+    GArray *former;               /* of struct person_former; NULL if the profile has none */
 };
 
 /* Call it once in each answer, before any of the following. */
@@ -38,6 +44,9 @@ const char *person_directory_name(const struct intake *intake, const char *id,
 /* By name, whole email address, or ID, over all associations.  Each owner is a struct person_entry. */
 void person_directory_search(const struct intake *intake, const char *search, wf_names_found *found,
                              void *context);
+/* By the former names of their profiles, which no other search finds. */
+void person_directory_search_former(const struct intake *intake, const char *search,
+                                    wf_names_found *found, void *context);
 /* The entries that have this email address, or had it before a change or a join. */
 const GSList *person_directory_ever_at(const struct intake *intake, const char *email);
 /* Compares two pointers to entries by last name, for sorting. */
