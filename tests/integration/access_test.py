@@ -49,20 +49,22 @@ SERVED = {"200", "202", "303", "ok", "applied", "pending"}
 REFUSED = {"401", "403", "404", "410", "422", "sent-away", "refused", "denied", "not_found", "closed"}
 
 # What every record holds, and which emails exist.  A refusal does leave its journal line, which moves the fields that
-# begin with "_", its entry in the Record, its outcome for the sender, and the note that the sender means someone else.
+# begin with "_", its entry in the Record, its outcome for the sender, and the note that the sender may mean someone else.
 STORED = """
 local all = {}
 for _, key in ipairs(redis.call('KEYS', '{*}:a:*')) do
   if key:find('^{courier') then
     all[key] = ''
   elseif not key:find(':a:deeds:') and not key:find(':a:portal:other$') then
-    local fields = redis.call('HGETALL', key)
+    local fields, kept = redis.call('HGETALL', key), {}
     for i = 1, #fields, 2 do
-      if not fields[i]:find('^_') and not fields[i]:find('^claim:') then
-        all[key] = (all[key] or '') .. fields[i] .. fields[i + 1]
+      local name = fields[i]
+      if not (name:find('^_') or name:find('^claim:') or name:find('^hold:') or name == 'withheld') then
+        table.insert(kept, redis.sha1hex(name .. fields[i + 1]))
       end
     end
-    all[key] = all[key] and redis.sha1hex(all[key])
+    table.sort(kept) -- Reading a hash can change the order of its fields.
+    all[key] = kept[1] and redis.sha1hex(table.concat(kept))
   end
 end
 return cjson.encode(all)"""
