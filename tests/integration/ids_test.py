@@ -241,17 +241,16 @@ def a_refusal_leaves_no_one_behind(system, cora):
     over = list_of(("", "Nora Nobody")).replace(day(-400).encode(), b"2021-12-31")
     for words in ["--dry-run"], []:
         assert in_terminal(system, MASS, over, "--passed", "import", *words)["leftOut"][0]["why"].startswith("over")
-    trial = sees(trial_of(cora, list_of(("", cora.name))), "This row has your name")
-    sees(answered(trial, "yes"), "Nothing new was imported", "your own case")
-    form = sees(on_paper(cora, cora.name, email=""), "The applicant has your name", status=422)
+    sees(trial_of(cora, list_of(("", cora.name))), "nothing to import", "has your name")
+    form = sees(on_paper(cora, cora.name, email="twin@home.example"), "The applicant has your name", status=422)
     assert not records_of(cora, "Nobody") + records_of(cora, cora.name) + records_of(cora, cora.email)
-    for _ in range(2):
-        sees(form.submit("Open the file", namesake="yes"), cora.name)
-    trial = trial_of(cora, list_of(("", cora.name)))
-    trial = trial.submit("Try again", **{trial.all("select")[0].attributes["name"]: "new"})
-    sees(answered(trial, "no"), "1 row imported")
-    assert len(records_of(cora, cora.name)) == 2
-    assert cora.get(f"/staff/{MASS}/record").text.count("is someone else of the same name") == 2
+    form = sees(form.submit("Open the file", namesake="yes"), "must first confirm that it is not you", status=422)
+    form = sees(form.submit("Open the file"), "stays closed to you", status=422)
+    [twin] = system.doors.ctl("staff", "records", cora.email)
+    system.doors.ctl("staff", "untie", cora.email, "--person", twin["id"], "--reason", "Two people")
+    sees(form.submit("Open the file"), "Entered an application")
+    assert len(records_of(cora, cora.name)) == 1
+    sees(cora.get(f"/staff/{MASS}/record"), "is someone else of the same name")
 
 
 def the_trial_says_what_the_import_does(system, mass, cora):

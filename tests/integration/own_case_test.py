@@ -198,7 +198,7 @@ def her_other_records_share_a_name_or_an_address(house):
     enter("first", "Greta Maiden", "greta@home.example", formerNames=["Gudrun Earliest"])
     greta = house.workspace.add("coordinator", MASS, name="Greta Married")
     house.system.doors.ctl("staff", "tie", greta.email, "--person", "first")
-    sees(tried(greta, house, ("Gudrun Earliest", "third@home.example")), "This row has your name")
+    sees(tried(greta, house, ("Gudrun Earliest", "third@home.example")), "has your name")
     sees(greta.get(enter("again", "Quite Otherwise", "GRETA@home.example")), OWN, status=403)
     for number, (name, former) in enumerate((("Greta Maiden", []), ("Gudrun Earliest", []), ("Wholly New", ["Greta Married"]))):
         sees(greta.get(enter(f"alike{number}", name, f"alike{number}@work.example", formerNames=former)), NAMESAKE, status=403)

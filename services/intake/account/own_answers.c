@@ -205,7 +205,7 @@ static json_t *view_entering(void *context, const json_t *asked, struct wf_error
         if (own_has_address(own, email) && said != ACCOUNT_UNTIED)
             json_member(found, id,
                         json_pack("{s:s s:s}", "reason", STAFF_OWN_CASE, "text", TEXT_OWN_CASE));
-        else if (said == ACCOUNT_UNSAID && own_has_name(own, wf_view_text(row, "name")) &&
+        else if (said != ACCOUNT_UNTIED && own_has_name(own, wf_view_text(row, "name")) &&
                  own_person(own, id) == OWN_OTHER)
             json_member(found, id, json_pack("{s:s}", "reason", STAFF_OWN_NAME));
     }

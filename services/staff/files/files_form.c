@@ -5,6 +5,8 @@
 
 #include <glib.h>
 
+#include "endorse/v1/staff.pb-c.h"
+
 #include "files_texts.def"
 
 enum {
@@ -349,13 +351,31 @@ static bool may_begin(struct filling *filling, const struct row *act, json_t *da
     return !filling->person || send_act(filling, act, data, true);
 }
 
+/* Stores the asker's word that the applicant only has their name, which someone else is then asked to confirm. */
+static bool deny(struct staff_page *page, const char *person)
+{
+    Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
+    act.kind = ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_UNTIE;
+    act.person = (char *)person;
+    return staff_act(page, &(struct staff_call){.message = WF_MESSAGE_ACCOUNT_ACT,
+                                                .to = staff_format(page, "intake/account/%s",
+                                                                   page->account),
+                                                .payload = &act.base})
+        ->is_ok;
+}
+
 static bool send_all(const struct filling *filling, const struct row *form, const json_t *acts)
 {
     struct staff_page *page = filling->page;
     size_t sent = 0;
     bool is_added = false;
-    bool is_ok = (!filling->namesake || people_deny(page, filling->namesake, 0)) &&
-                 (!filling->person || add_person(page, filling->person, &is_added));
+    bool is_ok = (!filling->person || add_person(page, filling->person, &is_added)) &&
+                 (!filling->namesake || deny(page, filling->namesake));
+    /* With its name, the new record is closed to the asker. */
+    if (is_ok && filling->person && filling->namesake) {
+        staff_problem(page, NULL, TEXT_NAMESAKE_WAITS);
+        return false;
+    }
     is_added |= is_ok && filling->person;
     for (const struct row *row = form + 1; is_ok && is_inside(row); row++) {
         if (row->kind != ROW_ACT)
@@ -391,8 +411,9 @@ static bool carry_out(struct filling *filling, const struct row *form)
         &(struct staff_deed){
             .what = form->did,
             .about = staff_format(page, "application/%s", staff_text_in(filling->facts, "id")),
-            .reason = filling->namesake ? people_denial(page, filling->namesake)
-                                        : json_string_value(json_object_get(filling->data, "why")),
+            .reason = filling->namesake
+                          ? staff_say(page, TEXT_NAMESAKE_DENIED, {"number", filling->namesake})
+                          : json_string_value(json_object_get(filling->data, "why")),
             .undoes = form->undoes});
     return send_all(filling, form, acts);
 }

@@ -259,30 +259,11 @@ static void note_results(struct staff_page *page, struct trial *trial)
                                       {"rows", rows_counted(page, trial->list.rows->len)}));
 }
 
-/* The asker's answers about namesakes go first, since the gate needs them. */
-static bool begin_import(struct staff_page *page, const struct trial *trial)
-{
-    const char *id = NULL, *ids = NULL;
-    const json_t *unused = NULL;
-    bool is_said = true;
-    unsigned number = 0;
-    json_object_foreach(trial->denied, id, unused)
-    {
-        ids = ids ? staff_format(page, "%s, %s", ids, id) : id;
-    }
-    staff_deed(page, &(struct staff_deed){.what = kinds[trial->answers.kind].deed,
-                                          .reason = ids ? people_denial(page, ids) : NULL});
-    json_object_foreach(trial->denied, id, unused)
-    {
-        is_said &= people_deny(page, id, number++);
-    }
-    return is_said;
-}
-
 static void import_rows(struct staff_page *page, struct trial *trial)
 {
-    bool may_send = begin_import(page, trial), is_begun = false;
-    for (size_t i = 0; may_send && i < trial->list.rows->len; i++)
+    bool is_begun = false;
+    staff_deed(page, &(struct staff_deed){.what = kinds[trial->answers.kind].deed});
+    for (size_t i = 0; i < trial->list.rows->len; i++)
         (void)send_row(page, trial, trial_row(trial, i), &is_begun);
     if (staff_is_waiting(page))
         return;

@@ -91,7 +91,6 @@ static const char *ask(const struct asking *asking)
          "ages",
          {{"infant", TEXT_INFANT}, {"early-childhood", TEXT_EARLY_CHILDHOOD}}},
         {"day-passed", "passed", {{"import", TEXT_IMPORT_LATE}, {"leave-out", TEXT_LEAVE_OUT}}},
-        {"own-name", "mine {{row}}", {{"yes", TEXT_IT_IS_ME}, {"no", TEXT_OTHER_PERSON}}},
         {"address-shared", "shared {{row}}", {{"one", TEXT_ONE_PERSON}, {"two", TEXT_TWO_PEOPLE}}},
     };
     const char *code = asking->question->code,

@@ -85,7 +85,6 @@ static void free_trial(void *thing)
     (void)g_string_free(trial->left_out, TRUE);
     json_decref(trial->given);
     json_decref(trial->matches);
-    json_decref(trial->denied);
     g_free(trial);
 }
 
@@ -147,7 +146,6 @@ struct trial *trial_read(struct staff_page *page, enum import_kind kind)
     trial->left_out = g_string_new(NULL);
     trial->given = json_object();
     trial->matches = json_object();
-    trial->denied = json_object();
     staff_stash(page, trial, free_trial);
     read_answers(page, trial);
     name_import(page, trial);
@@ -271,20 +269,6 @@ static const char *kept(const struct trial *trial, const char *text)
     return g_string_chunk_insert_const(trial->list.texts, text);
 }
 
-static void judge_asker(struct staff_page *page, struct trial *trial, struct import_row *row,
-                        const json_t *found)
-{
-    const char *answer = staff_text_in(trial->given, staff_format(page, "mine %u", row->number));
-    if (strcmp(staff_text_in(found, "reason"), STAFF_OWN_CASE) == 0)
-        import_leave_out(row, kept(trial, staff_text_in(found, "text")));
-    else if (strcmp(answer, "yes") == 0)
-        import_leave_out(row, TEXT_OUT_YOURS);
-    else if (strcmp(answer, "no") == 0)
-        model_flag(trial->denied, row->id, true);
-    else
-        import_list_ask(&trial->list, row, "own-name", "", TEXT_YOUR_NAME);
-}
-
 /* The gate would refuse the asker's own row only after a part of it has made a record. */
 static bool judge_askers(struct staff_page *page, struct trial *trial)
 {
@@ -303,8 +287,11 @@ static bool judge_askers(struct staff_page *page, struct trial *trial)
     }
     for (guint i = 0; have_come && i < ready->len; i++) {
         struct import_row *row = ready->pdata[i];
-        if (json_object_get(all, row->id))
-            judge_asker(page, trial, row, json_object_get(all, row->id));
+        const json_t *found = json_object_get(all, row->id);
+        if (strcmp(staff_text_in(found, "reason"), STAFF_OWN_CASE) == 0)
+            import_leave_out(row, kept(trial, staff_text_in(found, "text")));
+        else if (found)
+            import_leave_out(row, TEXT_OUT_YOUR_NAME);
     }
     return have_come;
 }

@@ -17,7 +17,6 @@ struct trial {
     GString *left_out;
     json_t *given; /* the answers, by what they are about: "dates", "cell 57 email", "person 18" */
     json_t *matches; /* by row number: who has that row's name or address */
-    json_t *denied;  /* by person: those with the asker's name who are said to be someone else */
     unsigned stage;  /* how many steps of trial_judge() are done */
 };
 

@@ -41,9 +41,6 @@ const struct staff_answer *people_act(struct staff_page *page, const char *perso
                                       struct staff_call call);
 /* Of rows {id, name, email} that are about to be entered, those with the asker's own address or name: {ID: {reason, text}}. */
 json_t *people_askers(struct staff_page *page, json_t *rows);
-/* Stores the asker's answer that this person only has their name.  The deed's reason is people_denial(). */
-bool people_deny(struct staff_page *page, const char *person, unsigned number);
-const char *people_denial(struct staff_page *page, const char *people);
 
 /* ---- people_words.c ---- */
 bool people_is(const json_t *object, const char *flag);

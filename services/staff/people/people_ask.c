@@ -228,21 +228,3 @@ json_t *people_askers(struct staff_page *page, json_t *rows)
 {
     return staff_own_view(page, page->account, "entering", json_pack("{s:o}", "rows", rows));
 }
-
-bool people_deny(struct staff_page *page, const char *person, unsigned number)
-{
-    Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
-    act.kind = ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_UNTIE;
-    act.person = (char *)person;
-    return staff_act(page, &(struct staff_call){.message = WF_MESSAGE_ACCOUNT_ACT,
-                                                .to = staff_format(page, "intake/account/%s",
-                                                                   page->account),
-                                                .payload = &act.base,
-                                                .number = number})
-        ->is_ok;
-}
-
-const char *people_denial(struct staff_page *page, const char *people)
-{
-    return staff_say(page, TEXT_NAMESAKE_DENIED, {"number", people});
-}
