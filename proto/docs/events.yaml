@@ -183,7 +183,7 @@ groups:
       brings: [application.endorsed, standing.changed, application.exam.eligible, application.emerging, application.information.requested, application.deferred, application.review.split]
       example: {reviewerId: reviewer-1, decision: DECISION_APPROVE, decidedOn: 2026-10-09}
     application.decision.withdrawn:
-      does: Takes back a decision. Unless the other reviewers reach the same result, the review reopens and any endorsement is revoked.
+      does: Takes back a decision. Unless the other reviewers reach the same result, the review reopens and any endorsement is revoked. Leave out `reviewerId` to take back a transfer or a reinstatement that needed no decision. It then waits for the coordinator.
       brings: [application.corrected, standing.changed]
       example: {reviewerId: reviewer-1, reason: Recorded on the wrong application}
     application.amended:
@@ -436,7 +436,7 @@ fields:
   toAssociation: The association that the person joins.
   topic: The topic of the training.
   trainingHundredths: Hours of training times 100.
-  transferFrom: The association where the person already holds this endorsement.
+  transferFrom: The association where the person already holds this endorsement. It goes on there until that association ends it. To move it with its original dates, send `standing.transferred` instead.
   unavailable: Periods in which the reader takes no papers.
   untilOn: The last day.
   version: The version that was signed.

@@ -46,6 +46,10 @@ static const struct {
     {"register; member; sanction force", "sanction none 2"},
     {"scoring; sanction force", "result"},
     {"waiting", "assign"},
+    {"return; former force", "active none 2"},
+    {"to transfer", "member"},
+    {"slowly; transferred", "answer"},
+    {"transferred", "undecide -"},
 };
 
 static struct application_script script;

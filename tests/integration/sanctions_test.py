@@ -107,7 +107,7 @@ def a_sanction_overtakes_an_approval(house, robin):
     assert "for the licensing board to lift" in house.read(case)["text"], house.read(case)
     house.office.tell(lift(house, case))
     assert "no longer on hold. It is complete" in house.letter(case.email, "can go on")
-    sees(sees(robin.get(case.url), "Its approval goes out at").submit("Undo"), "Undone.", "undid the approval")
+    sees(sees(robin.get(case.url), "Its approval goes out at").submit("Undo"), "Undone.", "was stopped or taken back")
     sees(robin.get(TODAY), "Remy Instance waits for your decision")
     assert not is_listed(house, case) and not house.letters(case.email, "Congratulations")
     approve(robin, case)
@@ -177,6 +177,26 @@ def a_second_return_hides_no_rating(house, robin, case):
     wait_until("the name on the registry", lambda: is_listed(house, case))
 
 
+def undoing_a_sanction_makes_a_return_needless(house, robin, case):
+    office, url = house.office, f"/staff/{MASS}/people/{case.person}"
+    assert not house.letters(case.email, "do not need to be"), "a grant that was taken back counted as held"
+    house.pass_time("2d")
+    robin.sign_in()
+    office.tell(sanction(house, case))
+    register_return(house, case, (True, True, False), "return-3")
+    demands = [len(house.letters(case.email, words)) for words in ("can go on", "is open")]
+    sees(robin.get(url).follow("Undo the sanction").submit("Undo", reason="The wrong person."), "It is undone")
+    assert "Please do not send or pay anything" in house.letter(case.email, "do not need to be")
+    house.system.wait_quiet()
+    assert demands == [len(house.letters(case.email, words)) for words in ("can go on", "is open")]
+    assert "is not needed" in house.read(case)["text"], house.read(case)
+    sees(robin.get(TODAY), "Remy Instance does not need to be reinstated")
+    form = sees(robin.get(case.url), "nothing to approve").follow("Withdraw the application")
+    form.submit("Withdraw it", reason="Not needed.")
+    house.system.wait_quiet()
+    assert "Remy Instance" not in robin.get(TODAY).text and is_listed(house, case)
+
+
 def the_coordinator_confirms_a_provider(house):
     house.system.add_portal("west", COLORADO)
     case = application(601, "west", association=COLORADO, region="US-CO")
@@ -193,7 +213,7 @@ def the_coordinator_confirms_a_provider(house):
     sees(casey.get(today), "needs your confirmation")
 
 
-def a_transfer_escapes_no_sanction(house):
+def a_transfer_escapes_no_sanction(house, robin):
     """Not even if its form is dated before the sanction.  The other association is not told why."""
     house.system.add_portal("both", MASS, "VAIMH")
     portal = HttpPortal(house.system, "both")
@@ -204,6 +224,8 @@ def a_transfer_escapes_no_sanction(house):
         house.system.wait_quiet()
 
     for person in ("clear", "sanctioned"):
+        tell("person.name.changed", f"person/{person}", displayName=f"Mover {person}")
+        tell("person.address.changed", f"person/{person}", email=f"{person}@home.example")
         tell("standing.imported", f"person/{person}", association="VAIMH", category="FA", ageLine="IMH", importId="old",
              endorsedOn="2020-06-15", renewedUntilOn=house.office.day(300))
         tell("application.registered", f"application/move-{person}", association=MASS, personId=person, category="FA",
@@ -217,6 +239,18 @@ def a_transfer_escapes_no_sanction(house):
     clear, held = (portal.get(f"/v1/applications/move-{person}").json for person in ("clear", "sanctioned"))
     assert clear["state"] == "endorsed", clear
     assert held["state"] == "registered" and held["missing"] == ["transfer"], held
+    assert "sanction" not in house.letter("sanctioned@home.example", "no active endorsement").replace("sanctioned", "")
+    tell("application.withdrawn", "application/move-sanctioned")
+    tell("application.registered", "application/move-again", association=MASS, personId="sanctioned", category="FA",
+         ageLine="IMH", registeredOn=house.office.day(), transferFrom="VAIMH")
+    house.letter("sanctioned@home.example", "an active endorsement in this category with your other association")
+    assert "until that association ends it" in house.letter("clear@home.example", "Congratulations")
+    url = f"/staff/{MASS}/applications/move-clear"
+    sees(robin.get(url).follow("Correct the decision"), "comes off the registry", "do not hold this endorsement with us")
+    tell("application.decision.withdrawn", "application/move-clear", reason="The wrong person.")
+    wait_until("the name off the registry", lambda: "Mover clear" not in house.system.doors.registry_names(MASS), 15)
+    sees(robin.get(TODAY), "Mover clear waits for your decision")
+    assert house.system.doors.ctl("decision", "explain", "application/move-clear")["agrees"]
 
 
 def main():
@@ -226,8 +260,9 @@ def main():
         a_mistaken_lift_is_taken_back(house, robin, a_sanction_comes_before_the_first_fee(house, robin))
         a_return_needs_the_lift_the_statement_and_a_decision(house, robin, endorsed)
         a_second_return_hides_no_rating(house, robin, endorsed)
+        undoing_a_sanction_makes_a_return_needless(house, robin, endorsed)
         the_coordinator_confirms_a_provider(house)
-        a_transfer_escapes_no_sanction(house)
+        a_transfer_escapes_no_sanction(house, robin)
         assert not house.system.doors.ctl("dead", "list")
 
 

@@ -33,7 +33,7 @@ static const char *const words[] = {
     "S: review approve", "S: review defer v2", "S: undo", "S: undo none v1", "S: recall",
     "S: nudge", "S: resend", "S: discount", "S: restore", "S: drop t1", "S: unextend",
     "S: assign v2", "S: submit", "X: rule defer", "sanction force", "former statement", "answer",
-    "answer", "answer force", "against 1",
+    "answer", "answer force", "against 1", "active", "undecide -", "objected r6",
     /* the likely way on, so that walks get far */
     "register", "register", "ethics", "agreement", "fee", "training t1", "member",
     "rater r1 supervisor endorsed", "report 1", "submit", "assign v1", "enrolled v1",
@@ -175,18 +175,21 @@ static void assert_step(const struct application_script *script,
     ck_assert_msg(script->verdict.step != WF_APPLIED || script->effects.count > 0 ||
                       memcmp(before, after, sizeof *before) != 0 || is_review(trace),
                   "an event without effect or answer\n%s", trace);
+    bool lacks_transfer = after->registration.transfer_from[0] &&
+                          (has_outcome(&script->effects, INTAKE_OUTCOME_EVENT_REFUSED) ||
+                           before->span_count != after->span_count);
     bool is_about_someone = strcmp(before->advisor, after->advisor) != 0 ||
                             has_outcome(&script->effects, INTAKE_OUTCOME_RATING_CHANGED);
     ck_assert_msg(
         mails == 0 || corrected || before->owes_welcome != after->owes_welcome ||
             before->told_bar != after->told_bar ||
             before->grant.is_awaited != after->grant.is_awaited ||
-            mails <= is_about_someone + (before->nudged_at != after->nudged_at) +
+            mails <= is_about_someone + lacks_transfer + (before->nudged_at != after->nudged_at) +
                          (before->remind_at > after->remind_at) + unreached(before) -
                          unreached(after) ||
-            (told &&
-             (before->state != after->state || before->emerging != after->emerging ||
-              before->state == APPLICATION_SUBMITTED || before->exam.step >= EXAM_SCHEDULED)),
+            (told && (before->state != after->state || before->emerging != after->emerging ||
+                      before->round != after->round || before->state == APPLICATION_SUBMITTED ||
+                      before->exam.step >= EXAM_SCHEDULED)),
         "mail without a cause\n%s", trace);
     ck_assert_msg(due == WF_NEVER || after->form.tell_by != 0 || after->early_count > 0 ||
                       unreached(after) > 0 || after->state == APPLICATION_HELD ||

@@ -88,6 +88,8 @@ static const struct record_member head[] = {
     RECORD(81, LONG, application_state, grant.emerging_ends),
     RECORD(82, INT, application_state, grant.decided_on),
     RECORD(83, BOOL, application_state, is_stopped),
+    RECORD(84, LONG, application_state, free_from),
+    RECORD(85, INT, application_state, trust),
     RECORD(90, INT, application_state, ratings_removed_on),
     RECORD(91, INT, application_state, removed_on),
 };

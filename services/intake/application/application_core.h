@@ -254,6 +254,7 @@ struct
 struct application_facts { /* from a person; the role says which members matter */
     int32_t role;
     bool erased;
+    bool is_old; /* the applicant's, from before data format 4 */
     char person[WF_ID_MAX + 1];
     wf_date member_until; /* WF_NO_DATE: not a member */
     char region[12];
@@ -415,6 +416,13 @@ struct application_grant {
     wf_date decided_on;
 };
 
+/* Whether a return can tell from `spans` that it is not needed.  Stored: never change a number.  SPEC 2.14 */
+enum application_trust {
+    SPANS_OLD, /* data formats 1 to 3 did not ask, and their journals must replay */
+    SPANS_TRUSTED,
+    SPANS_OWN_GRANT /* they may still show the grant that this application took back */
+};
+
 struct application_state {
     enum application_state_id state;
     char portal[WF_ID_MAX + 1]; /* owner, as actor: "portal/<id>"; empty: entered by hand */
@@ -459,10 +467,13 @@ struct application_state {
     struct application_exam exam;
     wf_date registered_under; /* first day of the edition at registration; 0: before format 4 */
     struct application_sanction sanction;
-    int32_t told_bar;  /* SANCTION_...: what applicant and portal were last told is in the way */
+    int32_t told_bar;  /* the requirements_bar that the applicant was last told of */
+    wf_time free_from; /* a grant before then is held, because a bar has just ended.  SPEC 2.22 */
+    int32_t trust;     /* enum application_trust */
     bool owes_welcome; /* the letters that follow the registration have not left */
     bool contested;    /* it needs a decision although the rules ask for no review.  SPEC 2.14 */
-    bool is_stopped;   /* a coordinator undid its resumption, and decides this round.  SPEC 2.22 */
+    bool
+        is_stopped; /* its approval was stopped, and a coordinator decides this round.  SPEC 2.22 */
     struct application_opposed opposed;
     struct application_grant grant;
     int32_t early_count;
@@ -522,6 +533,8 @@ enum application_mail_id {
     X(EXTENDED, "application-extended")                                                            \
     X(PAUSED, "application-paused")                                                                \
     X(RESUMED, "application-resumed")                                                              \
+    X(NOT_NEEDED, "application-not-needed")                                                        \
+    X(NO_TRANSFER, "application-no-transfer")                                                      \
     X(RATER, "application-rater")                                                                  \
     X(ADVISOR_ASSIGNED, "advisor-assigned")                                                        \
     X(ADVISOR_UPDATE, "advisor-update")

@@ -326,6 +326,8 @@ void application_undecide(struct application_work *work)
     bool is_over = application_state_is_final(after->state);
     if (is_over || after->state == APPLICATION_EMERGING)
         application_push(work, APPLICATION_UNGRANT)->day = after->decided_on;
+    if (is_over && after->registration.returning)
+        after->trust = SPANS_OWN_GRANT;
     if (after->state == APPLICATION_DEFERRED)
         after->deferred_on = 0;
     after->emerging = false;
@@ -344,13 +346,18 @@ struct wf_verdict application_rule_decision_withdrawn(struct application_work *w
     int32_t place = application_find_reviewer(after, work->event->is.correction.id);
     if (application_withdraw_early_decision(work))
         return wf_applied();
-    if (place < 0)
+    bool is_undecided = !work->event->is.correction.id[0] && application_passed_undecided(after);
+    if (!is_undecided && place < 0)
         return application_refuse(APPLICATION_REASON_NOT_ASSIGNED);
-    struct application_reviewer *reviewer = &after->reviewers[place];
-    if (reviewer->decision == DECIDES_NOTHING)
+    if (!is_undecided && after->reviewers[place].decision == DECIDES_NOTHING)
         return application_refuse(APPLICATION_REASON_NOT_DECIDED);
     if (after->state == APPLICATION_EXAM_ELIGIBLE && after->exam.step == EXAM_SCORING)
         return application_refuse(APPLICATION_REASON_EXAM_UNDER_WAY);
+    if (is_undecided) {
+        application_recall(work);
+        return wf_applied();
+    }
+    struct application_reviewer *reviewer = &after->reviewers[place];
     int32_t mind = application_mind(work);
     reviewer->decision = DECIDES_NOTHING;
     reviewer->decided_on = WF_NO_DATE;

@@ -95,6 +95,8 @@ struct wf_verdict application_rule_ruling(struct application_work *work)
         return application_refuse(APPLICATION_REASON_REVIEWERS_DECIDE);
     if (answer_by != 0 && answer_by <= application_today(work))
         return application_refuse(APPLICATION_REASON_DATE_PAST);
+    if (requirements_bar(after) == BAR_NOT_NEEDED)
+        return application_refuse(APPLICATION_REASON_NOT_NEEDED);
     if (work->event->is.act.decision.decision == DECIDES_APPROVE &&
         application_why_barred(after) != APPLICATION_REASON_NONE)
         return application_refuse(application_why_barred(after));
@@ -103,12 +105,23 @@ struct wf_verdict application_rule_ruling(struct application_work *work)
     return hold(work, PENDING_RULING);
 }
 
+bool application_passed_undecided(const struct application_state *state)
+{
+    const struct application_registration *registration = &state->registration;
+    return (registration->returning || registration->transfer_from[0]) &&
+           (state->state == APPLICATION_ENDORSED || state->state == APPLICATION_EMERGING ||
+            state->state == APPLICATION_EXAM_ELIGIBLE) &&
+           application_count_decisions(state).last == WF_NO_DATE;
+}
+
 static enum application_reason_id may_recall(const struct application_state *state)
 {
     if (state->state == APPLICATION_EXAM_ELIGIBLE && state->exam.step == EXAM_SCORING)
         return APPLICATION_REASON_EXAM_UNDER_WAY;
-    return application_count_decisions(state).last == WF_NO_DATE ? APPLICATION_REASON_NO_DECISION
-                                                                 : APPLICATION_REASON_NONE;
+    return application_count_decisions(state).last != WF_NO_DATE ||
+                   application_passed_undecided(state)
+               ? APPLICATION_REASON_NONE
+               : APPLICATION_REASON_NO_DECISION;
 }
 
 struct wf_verdict application_rule_recall(struct application_work *work)
@@ -185,15 +198,24 @@ struct wf_verdict application_rule_draft(struct application_work *work)
     return wf_applied();
 }
 
+void application_leave_to_coordinator(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    if (after->pending.kind != PENDING_REVIEW) /* a reviewer's work is kept, as advice */
+        forget_pending(after);
+    memset(&after->ruling, 0, sizeof after->ruling);
+    after->is_stopped = true;
+    after->contested =
+        application_route(work->policy, after, after->submitted_on) == ROUTE_DECISION;
+}
+
 /* The file then waits for the coordinator.  A passed exam leaves them nothing to decide. */
 static struct wf_verdict stop_resumption(struct application_work *work)
 {
     struct application_state *after = work->after;
     if (!application_is_with_reviewers(after->state))
         return application_refuse(APPLICATION_REASON_NOTHING_HELD);
-    forget_pending(after);
-    memset(&after->ruling, 0, sizeof after->ruling);
-    after->is_stopped = true;
+    application_leave_to_coordinator(work);
     application_conclude(work);
     return wf_applied();
 }
@@ -219,10 +241,12 @@ struct wf_verdict application_rule_undo(struct application_work *work)
 
 /* ---- releasing ---- */
 
-/* The file goes back to whoever had decided. */
-static void recall(struct application_work *work)
+/* The file goes back to whoever had decided, and to the coordinator if no one had. */
+void application_recall(struct application_work *work)
 {
     struct application_state *after = work->after;
+    if (application_passed_undecided(after))
+        application_leave_to_coordinator(work);
     if (after->ruling.decision == DECIDES_NOTHING)
         application_forget_reviews(after);
     memset(&after->ruling, 0, sizeof after->ruling);
@@ -247,7 +271,7 @@ void application_release(struct application_work *work)
     if (!application_association(work)) {
         after->overtaken_at = work->now;
     } else if (pending->kind == PENDING_RECALL) {
-        recall(work);
+        application_recall(work);
     } else if (pending->kind == PENDING_RESUMPTION) {
         application_resume(work);
     } else if (pending->kind == PENDING_RULING) {

@@ -272,6 +272,7 @@ DECODING(person_facts, PersonFacts)
     PAYLOAD_DATE(reader, is->facts.enrolled_until, from, enrolled_until_on);
     PAYLOAD_TEXT(reader, is->facts.earlier, from, earlier_application);
     fill_sanction(reader, from->sanction, &is->facts.sanction);
+    is->facts.is_old = !from->sanction;
     for (size_t i = 0; i < from->n_opposed && i < APPLICATION_OPPOSED; i++)
         PAYLOAD_TEXT(reader, is->facts.opposed.files[i].id, from, opposed[i]);
     is->facts.opposed.count =

@@ -64,6 +64,8 @@ bool application_needs_coordinator(const struct application_state *state);
 /* It is approved, needs no decision, or has passed the exam, but has not gone on yet. */
 bool application_lacks_only_grant(const struct intake_policy *policy,
                                   const struct application_state *state);
+/* It is a return or a transfer that was approved without anyone's decision. */
+bool application_passed_undecided(const struct application_state *state);
 /* The coordinator may decide now. */
 bool application_is_coordinators(const struct intake_policy *policy,
                                  const struct application_state *state);

@@ -160,6 +160,17 @@ static wf_date first_renewal(const struct draft *draft)
     return due;
 }
 
+/* The association that a transfer comes from.  It may have left the policy folder. */
+static void put_other_association(struct draft *draft)
+{
+    const char *id = draft->state->registration.transfer_from;
+    const struct wf_association *other = wf_policy_association(draft->policy->book, id);
+    put(draft, "other-association", other && other->name[0] ? other->name : id);
+    if (other)
+        put(draft, "other-contact",
+            other->contact.email[0] ? other->contact.email : other->contact.phone);
+}
+
 /* Never says why a rater declined, or what they answered. */
 static void put_rater(struct draft *draft, const struct application_rater *rater)
 {
@@ -333,6 +344,8 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         (void)put_reasons(draft);
         if (!state->grant.was_emerging) /* else renewals have been running since then */
             put_day(draft, "renew-by", first_renewal(draft));
+        if (state->registration.transfer_from[0])
+            put_other_association(draft);
         break;
     case APPLICATION_MAIL_EMERGING:
         put_day(draft, "endorsed-on", state->decided_on);
@@ -367,9 +380,10 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         put_day(draft, "corrected-on", effect->day);
         if (effect->index)
             put(draft, "revoked",
-                !state->registration.returning ? TEXT_REVOKED
-                : state->sanction.ended_on     ? TEXT_REVOKED_INACTIVE
-                                               : TEXT_REVOKED_LAPSED);
+                state->registration.transfer_from[0] ? TEXT_REVOKED_TRANSFER
+                : !state->registration.returning     ? TEXT_REVOKED
+                : state->sanction.ended_on           ? TEXT_REVOKED_INACTIVE
+                                                     : TEXT_REVOKED_LAPSED);
         break;
     case APPLICATION_MAIL_EXTENDED:
         put_day(draft, "until", effect->day);
@@ -390,6 +404,10 @@ static void put_arguments(struct draft *draft, const struct application_effect *
     case APPLICATION_MAIL_ADVISOR_UPDATE:
         put_state(draft);
         break;
+    case APPLICATION_MAIL_NO_TRANSFER:
+        put_other_association(draft);
+        break;
+    case APPLICATION_MAIL_NOT_NEEDED:
     case APPLICATION_MAIL_ETHICS:
     case APPLICATION_MAIL_COUNT:
         break;

@@ -5,12 +5,24 @@
 
 #include <string.h>
 
+/* Someone whose return is not needed has been told that it asks nothing of them, and that we will close it. */
+static bool is_spared(const struct application_state *state, enum application_mail_id mail)
+{
+    return requirements_bar(state) == BAR_NOT_NEEDED &&
+           (mail == APPLICATION_MAIL_RATER || mail == APPLICATION_MAIL_EXPIRING ||
+            mail == APPLICATION_MAIL_REMINDER || mail == APPLICATION_MAIL_EXTENDED ||
+            mail == APPLICATION_MAIL_EXPIRED || mail == APPLICATION_MAIL_WITHDRAWN ||
+            mail == APPLICATION_MAIL_REOPENED);
+}
+
 static void push_mail(struct application_work *work, enum application_mail_id mail, wf_date day,
                       int32_t index)
 {
     const struct application_state *after = work->after;
     if (after->is_mistaken)
         return; /* it would reach or name a stranger */
+    if (is_spared(after, mail))
+        return;
     if (after->registration.imported && after->round == 0 && mail != APPLICATION_MAIL_CONFIRMATION)
         return; /* an imported application is quiet until it is submitted here */
     if (mail == APPLICATION_MAIL_CORRECTED && work->before->grant.is_awaited &&
@@ -90,6 +102,34 @@ static void mail_advisor(struct application_work *work)
         application_mail(work, APPLICATION_MAIL_ADVISOR_UPDATE, WF_NO_DATE);
 }
 
+static bool lacks_transfer(const struct application_work *work,
+                           const struct application_state *state)
+{
+    struct requirement_list list;
+    (void)application_judge(work->policy, state, work->now, &list);
+    for (int32_t i = 0; i < list.count; i++) {
+        if (list.results[i].id == REQUIREMENT_TRANSFER)
+            return !list.results[i].met;
+    }
+    return false;
+}
+
+/* The first letter names what is missing at the start.  This one follows when the other association's endorsement
+ * ends later, or when a submission fails for it. */
+static void mind_transfer(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    bool has_failed = false;
+    if (!after->registration.transfer_from[0] || !after->member_known ||
+        application_state_is_final(after->state) || !lacks_transfer(work, after))
+        return;
+    for (int32_t i = 0; i < work->effects->count; i++)
+        has_failed |= work->effects->list[i].reason == APPLICATION_REASON_INCOMPLETE;
+    after->recheck |= application_is_with_reviewers(after->state);
+    if (has_failed || (work->before->member_known && !lacks_transfer(work, work->before)))
+        application_mail(work, APPLICATION_MAIL_NO_TRANSFER, WF_NO_DATE);
+}
+
 /* ---- one reminder before the application expires ---- */
 
 static const wf_time reminder_lead = 30 * WF_DAY; /* assumed */
@@ -128,6 +168,7 @@ struct wf_verdict application_follow_up(struct application_work *work, struct wf
 {
     if (!mail_about_unreached(work) && verdict.step != WF_APPLIED)
         return verdict;
+    mind_transfer(work);
     mail_advisor(work);
     set_reminder(work);
     application_set_staff_timers(work);

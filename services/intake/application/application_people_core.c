@@ -148,6 +148,18 @@ static struct wf_verdict provider_facts(struct application_work *work)
 
 /* ---- facts by role ---- */
 
+/* True if that is news. */
+static bool trust_spans(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    if (!after->registration.returning || work->event->is.facts.is_old ||
+        after->trust == SPANS_TRUSTED ||
+        (after->trust == SPANS_OWN_GRANT && requirements_shows_held(after)))
+        return false;
+    after->trust = SPANS_TRUSTED;
+    return true;
+}
+
 static struct wf_verdict applicant_facts(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -163,6 +175,7 @@ static struct wf_verdict applicant_facts(struct application_work *work)
                 memcmp(&after->opposed, &facts->opposed, sizeof after->opposed) == 0;
     bool news = application_end_stop(work);
     news |= application_take_spans(work);
+    news |= trust_spans(work);
     news |= application_take_sanction(work, &facts->sanction);
     if (same && !news)
         return wf_ignored();

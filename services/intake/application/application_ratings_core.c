@@ -236,6 +236,20 @@ struct wf_verdict application_rule_rating_received(struct application_work *work
     return wf_applied();
 }
 
+/* A submission that a sanction holds up still takes a rating against the applicant, which must not pass unseen. */
+struct wf_verdict application_rule_rating_late(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    bool is_held_up = after->pending.kind == PENDING_RESUMPTION || after->told_bar != SANCTION_NONE;
+    if (work->event->is.rater.yes || !is_held_up)
+        return application_rule_staff_amends(work);
+    int32_t count = after->rater_count;
+    struct wf_verdict verdict = application_rule_rating_received(work);
+    if (after->rater_count > count)
+        application_leave_to_coordinator(work);
+    return verdict;
+}
+
 struct wf_verdict application_rule_rater_vetted(struct application_work *work)
 {
     const struct application_rating_change *wish = &work->event->is.rater;

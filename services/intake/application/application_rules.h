@@ -58,8 +58,8 @@ application_rule_f application_rule_mail_reported;
 application_rule_f application_rule_person_facts;
 /* application_ratings_core.c */
 application_rule_f application_rule_rater_named, application_rule_rater_replaced,
-    application_rule_rating_received, application_rule_rater_vetted, application_rule_waiver,
-    application_rule_rating_reported;
+    application_rule_rating_received, application_rule_rating_late, application_rule_rater_vetted,
+    application_rule_waiver, application_rule_rating_reported;
 /* application_review_core.c */
 application_rule_f application_rule_reviewer_assigned, application_rule_reviewer_withdrawn,
     application_rule_tick_window, application_rule_decision_early, application_rule_decision;
@@ -186,7 +186,9 @@ bool application_take_sanction(struct application_work *work,
 enum application_reason_id application_why_barred(const struct application_state *state);
 /* Sends the letters that follow the registration, if they are due. */
 void application_welcome(struct application_work *work);
-/* True if nothing may be granted now: a sanction is in the way, or this step ends that and the hold begins. */
+/* A bar ends in this step, or ended less than a hold ago. */
+bool application_is_just_freed(const struct application_work *work);
+/* True if nothing may be granted now: a bar is in the way, or has just ended and the hold begins. */
 bool application_is_held_up(struct application_work *work);
 /* Begins the hold, if only a sanction that is gone has held up the grant. */
 void application_hold_resumption(struct application_work *work);
@@ -198,6 +200,10 @@ void application_mind_sanction(struct application_work *work);
 /* Tells the applicant's record if application_is_opposed has changed. */
 void application_tell_opposed(struct application_work *work);
 
+/* Drops the coordinator's decision and what is about to go out, and waits for a new one.  Reviews become advice. */
+void application_leave_to_coordinator(struct application_work *work);
+/* Takes back a grant or an admission to the exam that no one decided, or else the round's decision. */
+void application_recall(struct application_work *work);
 /* Puts the pending decision into effect. */
 void application_release(struct application_work *work);
 /* Drops a pending decision that this step has overtaken. */

@@ -1,4 +1,5 @@
-/* An application waits while a sanction is in its way, and goes on by itself afterward.  SPEC 2.22. */
+/* An application waits while a sanction is in its way, and goes on by itself afterward.  So does a return that is
+ * not needed.  SPEC 2.22, 2.14. */
 #include "application_rules.h"
 
 #include "application_judge.h"
@@ -21,6 +22,7 @@ enum application_reason_id application_why_barred(const struct application_state
     int32_t bar = requirements_bar(state);
     return bar == SANCTION_IN_FORCE         ? APPLICATION_REASON_SANCTIONED
            : bar == SANCTION_STATEMENT_OWED ? APPLICATION_REASON_STATEMENT_OWED
+           : bar == BAR_NOT_NEEDED          ? APPLICATION_REASON_NOT_NEEDED
                                             : APPLICATION_REASON_NONE;
 }
 
@@ -57,13 +59,20 @@ static void begin_hold(struct application_work *work)
     pending->until = work->now + APPLICATION_HOLD;
 }
 
+/* What a lift sets free may need further steps, such as the answer of a reviewer's record. */
+bool application_is_just_freed(const struct application_work *work)
+{
+    return work->after->told_bar != SANCTION_NONE || work->now < work->after->free_from;
+}
+
 bool application_is_held_up(struct application_work *work)
 {
     if (requirements_bar(work->after) != SANCTION_NONE)
         return true;
-    if (work->after->told_bar != SANCTION_NONE)
-        begin_hold(work);
-    return work->after->told_bar != SANCTION_NONE;
+    if (!application_is_just_freed(work))
+        return false;
+    begin_hold(work);
+    return true;
 }
 
 void application_hold_resumption(struct application_work *work)
@@ -95,14 +104,29 @@ static void pause_for_sanction(struct application_work *work)
         application_resolve(work); /* a portal may have reported decisions meanwhile */
 }
 
+/* If the endorsement ends after all, no approval from before goes out by itself. */
+static void set_aside(struct application_work *work)
+{
+    if (application_is_with_reviewers(work->after->state))
+        application_leave_to_coordinator(work);
+    application_mail(work, APPLICATION_MAIL_NOT_NEEDED, WF_NO_DATE);
+}
+
 static void go_on(struct application_work *work)
 {
     struct application_pending *pending = &work->after->pending;
     if (pending->ruling.decision == DECIDES_APPROVE)
         pending->until = work->now + APPLICATION_HOLD;
+    if (!application_is_draft(work->after->state) || work->after->form.event[0])
+        work->after->free_from = work->now + APPLICATION_HOLD;
     application_resume(work);
     application_mail(work, APPLICATION_MAIL_RESUMED, WF_NO_DATE);
     send_welcome(work, true);
+}
+
+static int32_t sanction_in(int32_t bar)
+{
+    return bar == BAR_NOT_NEEDED ? SANCTION_NONE : bar;
 }
 
 void application_mind_sanction(struct application_work *work)
@@ -112,8 +136,11 @@ void application_mind_sanction(struct application_work *work)
     bool is_closed = after->state == APPLICATION_WITHDRAWN || after->state == APPLICATION_EXPIRED;
     if (bar == after->told_bar || is_closed)
         return;
-    application_tell(work, INTAKE_OUTCOME_SANCTION_CHANGED, bar);
-    if (bar != SANCTION_NONE)
+    if (sanction_in(bar) != sanction_in(after->told_bar))
+        application_tell(work, INTAKE_OUTCOME_SANCTION_CHANGED, sanction_in(bar));
+    if (bar == BAR_NOT_NEEDED)
+        set_aside(work);
+    else if (bar != SANCTION_NONE)
         pause_for_sanction(work);
     else
         go_on(work);

@@ -60,6 +60,8 @@ struct application_reminded application_whom_to_remind(const struct intake_polic
                                                        const struct application_state *state)
 {
     struct application_reminded whom = {0};
+    if (requirements_bar(state) == BAR_NOT_NEEDED)
+        return whom;
     for (int32_t i = 0; i < state->rater_count; i++) {
         const struct application_rater *rater = &state->raters[i];
         if (rater->asked && application_rating_is_open(rater) && rater->state != RATING_IS_BOUNCED)

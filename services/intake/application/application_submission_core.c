@@ -229,7 +229,7 @@ static void accept(struct application_work *work, const struct requirement_list 
         application_mail(work, APPLICATION_MAIL_SUBMITTED, form.on);
         return;
     }
-    if (after->told_bar != SANCTION_NONE)
+    if (application_is_just_freed(work))
         application_enter(work, APPLICATION_SUBMITTED); /* its resumption is held */
     application_approve(work, form.on);
 }

@@ -364,7 +364,8 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
         say_correction(TEXT_FEE_REFUNDED, &is->correction, locale, out);
         break;
     case APPLICATION_EVENT_DECISION_WITHDRAWN:
-        say_correction(TEXT_DECISION_WITHDRAWN, &is->correction, locale, out);
+        say_correction(is->correction.id[0] ? TEXT_DECISION_WITHDRAWN : TEXT_GRANT_WITHDRAWN,
+                       &is->correction, locale, out);
         break;
     case APPLICATION_EVENT_EXCEPTION_WITHDRAWN:
         say_correction(TEXT_EXCEPTION_WITHDRAWN, &is->correction, locale, out);
@@ -430,6 +431,8 @@ static const char *waiting_text(const struct intake_policy *policy,
     static const char *const exam_steps[] = {TEXT_WAIT_SITTING, TEXT_WAIT_SCORING,
                                              TEXT_WAIT_RETAKE};
     const char *step = NTH(exam_steps, state->exam.step);
+    if (requirements_bar(state) == BAR_NOT_NEEDED && !application_state_is_final(state->state))
+        return TEXT_WAIT_NOT_NEEDED;
     if (application_is_being_scored(state))
         return TEXT_WAIT_BEING_SCORED;
     if (state->pending.kind == PENDING_RESUMPTION)
@@ -454,10 +457,10 @@ static void say_open_work(const struct intake_policy *policy, const struct appli
     int32_t ratings = 0;
     for (int32_t i = 0; i < state->rater_count; i++)
         ratings += application_rating_is_open(&state->raters[i]);
-    if (requirements_bar(state) != SANCTION_NONE)
-        wf_buffer_text(spaced(out), requirements_bar(state) == SANCTION_IN_FORCE
-                                        ? TEXT_BAR_SANCTION
-                                        : TEXT_BAR_STATEMENT);
+    int32_t bar = requirements_bar(state);
+    if (bar != SANCTION_NONE && bar != BAR_NOT_NEEDED)
+        wf_buffer_text(spaced(out),
+                       bar == SANCTION_IN_FORCE ? TEXT_BAR_SANCTION : TEXT_BAR_STATEMENT);
     if (state->emerging && state->emerging_ends != 0)
         wf_say(spaced(out), TEXT_EMERGING_ENDS, {"date", wf_day(locale, state->emerging_until)});
     if (state->late_letter[0])

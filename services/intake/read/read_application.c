@@ -74,7 +74,8 @@ static json_t *waiting_json(const struct intake_policy *policy,
     if (!code)
         return NULL;
     if (requirements_bar(state) != SANCTION_NONE)
-        code = "sanction";
+        code = requirements_bar(state) == BAR_NOT_NEEDED ? state_waits[APPLICATION_UNDER_REVIEW]
+                                                         : "sanction";
     wf_date since = application_is_being_scored(state)
                         ? state->exam.essays_on
                         : application_day(policy, state, state->since);

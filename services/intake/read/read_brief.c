@@ -256,6 +256,8 @@ struct read_place read_place_of(const struct read_asked *asked, const struct rea
     struct read_place place = place_by_state(asked, brief);
     if (brief->bar == SANCTION_NONE || brief->is_held)
         return place;
+    if (brief->bar == BAR_NOT_NEEDED)
+        return (struct read_place){place.stage, "not-needed", "me", NULL, place.since, 0};
     bool is_in_force = brief->bar == SANCTION_IN_FORCE;
     place.wait = is_in_force ? "sanction" : "statement";
     place.side = is_in_force || brief->by_hand ? "me" : "applicant";

@@ -307,6 +307,7 @@ static void put_way(const struct file *file, json_t *head, const struct read_bri
     const struct application_state *state = file->state;
     json_member(head, "is_sanctioned", json_boolean(brief->bar == SANCTION_IN_FORCE));
     json_member(head, "owes_statement", json_boolean(brief->bar == SANCTION_STATEMENT_OWED));
+    json_member(head, "is_not_needed", json_boolean(brief->bar == BAR_NOT_NEEDED));
     json_member(head, "is_quiet", json_boolean(state->registration.imported && state->round == 0));
     json_member(head, "is_contested", json_boolean(state->contested));
     json_member(head, "is_stopped", json_boolean(state->is_stopped));
@@ -343,6 +344,8 @@ static void put_coordinators(struct file *file, json_t *head, const struct read_
         file->policy->ethics ? wf_ethics_of(file->policy->ethics, brief->association) : NULL;
     bool is_decided =
         state->state > APPLICATION_UNDER_REVIEW && state->state <= APPLICATION_ENDORSED;
+    wf_date decided_on =
+        application_passed_undecided(state) ? state->decided_on : brief->tally.last;
     put_way(file, head, brief);
     json_member(head, "can_confirm",
                 json_boolean(application_is_draft(state->state) ||
@@ -350,10 +353,11 @@ static void put_coordinators(struct file *file, json_t *head, const struct read_
     put_removal(file, head, brief);
     json_member(head, "by_hand", json_boolean(brief->by_hand));
     json_member(head, "can_decide",
-                json_boolean(!brief->is_held && application_is_coordinators(file->policy, state)));
+                json_boolean(!brief->is_held && brief->bar != BAR_NOT_NEEDED &&
+                             application_is_coordinators(file->policy, state)));
     json_member(head, "can_correct",
                 json_boolean(!brief->is_held && is_decided && !state->ratings_removed_on &&
-                             brief->tally.last != WF_NO_DATE && state->exam.step != EXAM_SCORING));
+                             decided_on != WF_NO_DATE && state->exam.step != EXAM_SCORING));
     json_member(head, "pending", pending_json(&state->pending));
     json_member(head, "extension", extension_json(file));
     json_member(head, "reminded", reminded_json(file));
@@ -361,7 +365,7 @@ static void put_coordinators(struct file *file, json_t *head, const struct read_
     read_put_text(head, "advisor_id", state->advisor);
     read_put_text(head, "ethics_version", code ? code->version : "paper");
     read_put_when(head, "last_on", application_last_day(file->policy, state));
-    read_put_when(head, "decided_on", is_decided ? brief->tally.last : 0);
+    read_put_when(head, "decided_on", is_decided ? decided_on : 0);
     read_put_when(head, "endorsed_on", brief->endorsed_on);
     read_put_when(head, "member_on", state->member_until);
     read_put_when(head, "overtaken_at", state->overtaken_at);

@@ -51,7 +51,7 @@ struct read_brief {
     char rater[WF_ID_MAX + 1];    /* the first who is awaited */
     char troubled[WF_ID_MAX + 1]; /* the last who was not reached or did not answer */
     char claimed[WF_ID_MAX + 1];  /* the first provider whose category only the application gives */
-    int32_t bar;                  /* SANCTION_... */
+    int32_t bar;                  /* requirements_bar */
     wf_date registered_under;
     enum application_state_id state;
     int32_t category, age_line, exam_step, trouble;

@@ -200,7 +200,8 @@ void judge_fee(struct judging *judging, enum requirement_id id, int32_t kind, in
         judging_count(result, i);
     }
     result->met = result->have >= needed;
-    if (!result->met && requirements_bar(judging->state) == SANCTION_IN_FORCE)
+    int32_t bar = requirements_bar(judging->state);
+    if (!result->met && (bar == SANCTION_IN_FORCE || bar == BAR_NOT_NEEDED))
         judging->list->count--; /* no one is asked to pay for what cannot be granted */
 }
 

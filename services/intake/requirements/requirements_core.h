@@ -102,8 +102,11 @@ bool requirements_met(const struct requirement_list *list);
 bool requirements_met_but(const struct requirement_list *list, uint16_t may_lack);
 bool requirement_set_has(const struct requirement_set *set, int32_t place);
 
-/* What stands in the way of any grant: SANCTION_NONE, _IN_FORCE, or _STATEMENT_OWED.  SPEC 4.8 */
+enum { BAR_NOT_NEEDED = 100 }; /* a return by someone who holds the endorsement.  Stored */
+/* What stands in the way of any grant: SANCTION_NONE, _IN_FORCE, _STATEMENT_OWED, or BAR_NOT_NEEDED.  SPEC 4.8 */
 int32_t requirements_bar(const struct application_state *state);
+/* Their record shows the endorsement that they apply for, without an end. */
+bool requirements_shows_held(const struct application_state *state);
 /* It is for an endorsement that they held here before, whatever it calls itself. */
 bool requirements_is_return(const struct application_state *state);
 /* They held any endorsement here before, and no exception waives the statement on sanctions. */

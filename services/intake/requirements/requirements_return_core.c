@@ -12,6 +12,30 @@ static bool is_applied_for(const struct application_state *state,
            span->category == registration->category && span->age_line == registration->age_line;
 }
 
+static bool is_waived(const struct application_state *state, enum requirement_id id)
+{
+    for (int32_t i = 0; i < state->exception_count; i++) {
+        if (strcmp(state->exceptions[i].requirement, requirement_row(id)->code) == 0)
+            return true;
+    }
+    return false;
+}
+
+bool requirements_shows_held(const struct application_state *state)
+{
+    for (int32_t i = 0; i < state->span_count; i++) {
+        if (is_applied_for(state, &state->spans[i]) && state->spans[i].until == WF_NO_DATE)
+            return true;
+    }
+    return false;
+}
+
+static bool is_not_needed(const struct application_state *state)
+{
+    return state->trust == SPANS_TRUSTED && requirements_shows_held(state) &&
+           !is_waived(state, REQUIREMENT_LAPSED);
+}
+
 /* The applicant held this endorsement before the judged day and no longer does. */
 static bool has_lapsed(const struct judging *judging)
 {
@@ -26,7 +50,7 @@ static bool has_lapsed(const struct judging *judging)
         held = true;
         holds |= span->until == WF_NO_DATE || span->until >= on;
     }
-    return held && !holds;
+    return held && !holds && !is_not_needed(state);
 }
 
 static bool is_of_last_year(const struct judging *judging, const struct application_entry *entry,
@@ -107,12 +131,7 @@ static bool was_endorsed_here(const struct application_state *state)
 
 bool requirements_would_need_statement(const struct application_state *state)
 {
-    const char *code = requirement_row(REQUIREMENT_STATEMENT)->code;
-    for (int32_t i = 0; i < state->exception_count; i++) {
-        if (strcmp(state->exceptions[i].requirement, code) == 0)
-            return false;
-    }
-    return was_endorsed_here(state);
+    return !is_waived(state, REQUIREMENT_STATEMENT) && was_endorsed_here(state);
 }
 
 int32_t requirements_bar(const struct application_state *state)
@@ -120,7 +139,7 @@ int32_t requirements_bar(const struct application_state *state)
     int32_t sanction = state->sanction.state;
     bool bars = sanction == SANCTION_IN_FORCE ||
                 (sanction == SANCTION_STATEMENT_OWED && requirements_would_need_statement(state));
-    return bars ? sanction : SANCTION_NONE;
+    return bars ? sanction : is_not_needed(state) ? BAR_NOT_NEEDED : SANCTION_NONE;
 }
 
 void judge_sanction(struct judging *judging)

@@ -64,6 +64,8 @@ static const struct {
     {"split", "two reviewers; decide v1 approve; decide v2 defer"},
     {"released", "+30; tick"},
     {"to return", "return; former; ethics; agreement; rater r1; known r1"},
+    {"to transfer", "transfer FA One Two; ethics; agreement; was applicant p1 FA 2020-01-01 - Two"},
+    {"transferred", "to transfer; submit"},
     {"lifted", "in under-review; sanction force; decide v1 approve; sanction none 2"},
     {"contested", "to return; against 1; submit"},
     {"waiting", "register; ready; member none; submit"},

@@ -400,6 +400,15 @@ static void verb_sanction(const struct words *words, struct application_event *e
                                       .from = date_or_none("2020-01-01"),
                                       .until = date_or_none("2025-12-31")};
 }
+/* active <state> <as of>: like `former`, but they still hold it */
+static void verb_active(const struct words *words, struct application_event *event)
+{
+    struct words former;
+    split("former", &former);
+    verb_sanction(&former, event);
+    fill_sanction(words, &event->is.facts.sanction);
+    event->is.facts.spans[0].until = WF_NO_DATE;
+}
 /* opposed: like `former`, and another application of theirs has a rating against them.  `opposed new`: they never
  * held an endorsement. */
 static void verb_opposed(const struct words *words, struct application_event *event)
@@ -537,9 +546,21 @@ static void correct(const struct words *words, struct application_event *event,
         correct(words, event, APPLICATION_EVENT_##kind, id);                                       \
     }
 TAKING_BACK(unpay, FEE_WITHDRAWN, "pay1")
-TAKING_BACK(undecide, DECISION_WITHDRAWN, "v1")
 TAKING_BACK(reopen, REOPENED, "")
 TAKING_BACK(unexcept, EXCEPTION_WITHDRAWN, "x1")
+/* undecide <reviewer>: "-" names none */
+static void verb_undecide(const struct words *words, struct application_event *event)
+{
+    correct(words, event, APPLICATION_EVENT_DECISION_WITHDRAWN, "v1");
+    if (strcmp(event->is.correction.id, "-") == 0)
+        event->is.correction.id[0] = '\0';
+}
+/* objected <rater>: like `received`, and they do not recommend */
+static void verb_objected(const struct words *words, struct application_event *event)
+{
+    verb_received(words, event);
+    event->is.rater.yes = false;
+}
 /* refund <payment> <minor> <day> */
 static void verb_refund(const struct words *words, struct application_event *event)
 {
@@ -676,6 +697,8 @@ static const struct {
     {"member", verb_member, true},
     {"sanction", verb_sanction, true},
     {"former", verb_sanction, true},
+    {"active", verb_active, true},
+    {"objected", verb_objected, false},
     {"opposed", verb_opposed, true},
     {"answer", verb_answer, true},
     {"against", verb_against, true},
