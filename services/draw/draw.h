@@ -1,7 +1,7 @@
 /* draw.h - certificates and badge pictures.
  *
  * An order is a JSON object of finished texts: name, association, label, short, line, title, certifies,
- * endorsed_as, dates, number, numbered, check, fine_print, and url.  It also has kind ("certificate" or "badge"),
+ * endorsed_as, dates, number, numbered, check, fine_print, warning, and url.  It also has kind ("certificate" or "badge"),
  * paper ("letter" or "a4"), locale, color ("#17605a"), and logo (PNG or JPEG in base64).  Any may be missing. */
 #ifndef DRAW_H
 #define DRAW_H
@@ -29,6 +29,8 @@ void draw_use_color(struct drawing *drawing, const char *color);
 void draw_use_accent(struct drawing *drawing);
 /* Centers a member of the order in the box, in the font ("Noto Serif Bold 30px") or as much smaller as it takes. */
 void draw_text(struct drawing *drawing, const char *member, const char *font, struct box box);
+/* A red band with the order's warning, if it has one. */
+void draw_warning(struct drawing *drawing, const char *font, struct box box);
 void draw_code(struct drawing *drawing, struct box box);
 /* False: there is none, or it cannot be read. */
 bool draw_logo(struct drawing *drawing, struct box box);

@@ -64,6 +64,7 @@ bool draw_badge(struct drawing *drawing, GByteArray *file)
     drawing->cairo = cairo_create(surface);
     draw_seal(drawing);
     draw_words(drawing);
+    draw_warning(drawing, "Noto Sans Bold 30px", row(20, 540, 52));
     bool is_drawn =
         cairo_status(drawing->cairo) == CAIRO_STATUS_SUCCESS &&
         cairo_surface_write_to_png_stream(surface, draw_append, picture) == CAIRO_STATUS_SUCCESS;

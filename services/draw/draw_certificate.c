@@ -64,6 +64,7 @@ bool draw_certificate(struct drawing *drawing, GByteArray *file)
     draw_border(drawing, page, 33, 0.75);
     draw_statement(drawing, page);
     draw_proof(drawing, page);
+    draw_warning(drawing, "Noto Sans Bold 18px", row(page, 17, 30));
     bool is_drawn = cairo_status(drawing->cairo) == CAIRO_STATUS_SUCCESS;
     cairo_destroy(drawing->cairo);
     cairo_surface_finish(surface);

@@ -145,3 +145,15 @@ cairo_status_t draw_append(void *file, const unsigned char *data, unsigned lengt
     (void)g_byte_array_append(file, data, length);
     return CAIRO_STATUS_SUCCESS;
 }
+
+void draw_warning(struct drawing *drawing, const char *font, struct box box)
+{
+    if (!*draw_member(drawing, "warning"))
+        return;
+    draw_use_color(drawing, "#a4262c");
+    cairo_new_path(drawing->cairo);
+    cairo_rectangle(drawing->cairo, box.x, box.y, box.width, box.height);
+    cairo_fill(drawing->cairo);
+    draw_use_color(drawing, "#ffffff");
+    draw_text(drawing, "warning", font, box);
+}

@@ -120,6 +120,8 @@ static json_t *order_of(const struct visit *visit, const struct drawing_kind *ki
     model_text(order, "association", face->name);
     model_text(order, "color", face->color);
     model_text(order, "logo", encoded);
+    if (visit->gateway->is_sandbox)
+        model_text(order, "warning", wf_in(visit->frame.locale, TEXT_DRAWN_IN_SANDBOX));
     add_certificate_words(order, visit, association);
     wf_buffer_fini(&logo);
     return order;

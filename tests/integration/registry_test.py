@@ -62,6 +62,7 @@ def papers_show_any_name(house, person, unprintable):
     certificate = house.get(person.path + "/certificate.pdf?lang=es").body
     text, code = house.read_pdf(certificate)
     assert all(words in text for words in (*WORLDLY.split()[:-1], person.number, "de marzo de 2020", TRADEMARK)), text
+    assert "Entorno de pruebas" in text, text
     assert code == house.system.http + person.path
     for file in (certificate, house.get(person.path + "/badge.png").body):
         upload(house, file).says(VALID, WORLDLY, "make sure that the name")
