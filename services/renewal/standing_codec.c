@@ -397,6 +397,9 @@ static void read_granted(struct wf_payload_reader *reader,
     PAYLOAD_TEXT(reader, event->edition, from, edition);
     READ_DAY(reader, event->until, from, renewed_until_on);
     event->is_return = from->is_return;
+    event->is_transfer =
+        strcmp(event->meta.from.kind, event->meta.self.kind) == 0 &&
+        strncmp(event->meta.from.id, event->meta.self.id, strlen(event->association) + 1) != 0;
     event->asked = from->asked;
     event->needs_statement = from->needs_statement;
     if (event->on == 0)

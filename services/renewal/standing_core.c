@@ -102,8 +102,10 @@ static void hold(struct standing_work *work, struct standing_designation *one)
     if (event->is_return && was.endorsed_on != 0)
         come_back(work, one, &was);
     if (is_sanctioned) {
-        one->status = STANDING_IS_SANCTIONED;
         one->sanctioned_on = event->on;
+        standing_arrive_sanctioned(work, one);
+        if (was.status != STANDING_IS_SANCTIONED)
+            standing_tell_sanctioned(work, one);
     }
     application_note(one, event);
 }
@@ -129,6 +131,7 @@ static struct wf_verdict standing_grant(struct standing_work *work)
     if (one == NULL)
         one = &after->designations[after->designation_count++];
     bool is_moving_back = one->left.due != 0 && one->endorsed_on == event->on;
+    standing_mind_grant(work, one);
     hold(work, one);
     standing_report(work, one);
     if (after->joined_to[0] != '\0') {
@@ -141,6 +144,9 @@ static struct wf_verdict standing_grant(struct standing_work *work)
     standing_cycle_settle(work);
     if (is_moving_back)
         standing_take_up_aside(work);
+    /* The transfers of earlier releases brought no due date. */
+    if (event->is_transfer && event->until != 0 && one->term.due == after->cycle.due)
+        standing_give_time(work, work->today);
     standing_cycle_try(work);
     return wf_applied();
 }
@@ -337,7 +343,8 @@ static const char *broken_count(const struct standing *standing)
 {
     if ((unsigned)standing->phase >= STANDING_STATE_COUNT)
         return "the state is none of the table";
-    if ((unsigned)standing->designation_count > STANDING_DESIGNATIONS_MAX)
+    if ((unsigned)standing->designation_count > STANDING_DESIGNATIONS_MAX ||
+        (unsigned)standing->replaced_count > STANDING_DESIGNATIONS_MAX)
         return "at most 16 designations";
     if ((unsigned)standing->payment_count > STANDING_PAYMENTS_MAX)
         return "at most 32 payments";

@@ -154,15 +154,20 @@ struct standing_exception {
     wf_date due; /* of the cycle that it is for; 0: a return */
 };
 
+/* How far someone who is inactive has come with their return. */
+struct standing_way_back {
+    wf_date lifted_on, no_sanction_on, return_on;
+};
+
 /* One reported sanction, with what it takes to undo it alone.  SPEC 2.10, 2.15. */
 struct standing_sanction {
     wf_date on;        /* 0: an earlier release did not keep it */
     wf_date lifted_on; /* 0: in force */
     int32_t lift;      /* numbers the lifts in the order of their reports; 0: not kept */
     int32_t spared;    /* bits by index of the designations that an earlier sanction accounts for */
-    struct {           /* the return that was under way, as this one found it */
-        wf_date lifted_on, no_sanction_on, return_on;
-    } found;
+    struct standing_way_back found; /* as this one found it */
+    bool
+        dates_arrivals; /* what arrives under it gets its date; false if an earlier release sent it */
 };
 
 /* A signature on a version of the Code of Ethics that we do not know.  SPEC 2.20. */
@@ -203,6 +208,15 @@ struct standing_aside {
     enum standing_audit audit;
     int32_t audit_days; /* ASKED: the days that were left */
     struct standing_cycle last;
+};
+
+/* What a grant ended for someone with nothing active, kept in case it is taken back.  SPEC 2.15. */
+struct standing_before_grant {
+    bool is_kept;
+    wf_date out_since; /* tells this time of being inactive from a later one */
+    wf_date ethics_on;
+    enum standing_audit audit;
+    struct standing_way_back way_back;
 };
 
 /* The deadlines that pause while the letter announcing them is unsent.  SPEC 3.1. */
@@ -247,6 +261,8 @@ struct standing {
     wf_date reminded_on, reminded_by_hand_on; /* the last reminder, and the last of a coordinator */
     struct standing_late late[STANDING_END_COUNT];
     struct standing_aside aside;
+    struct standing_before_grant before_grant;
+    int32_t replaced_count;
     int32_t payment_count;
     int32_t designation_count;
     int32_t activity_count;
@@ -255,6 +271,8 @@ struct standing {
     struct standing_sanction sanctions[STANDING_SANCTIONS_MAX]; /* in the order of their reports */
     struct standing_payment payments[STANDING_PAYMENTS_MAX];    /* by day, then id */
     struct standing_designation designations[STANDING_DESIGNATIONS_MAX];
+    struct standing_designation
+        replaced[STANDING_DESIGNATIONS_MAX];                      /* as their grants found them */
     struct standing_activity activities[STANDING_ACTIVITIES_MAX]; /* by first day, then id */
     struct standing_exception exceptions[STANDING_EXCEPTIONS_MAX];
 };
@@ -282,6 +300,7 @@ struct standing_event {
     bool is_checked;             /* ETHICS: staff entered it, so its version needs no decision */
     bool is_return;              /* GRANTED: a reinstatement */
     bool needs_statement;        /* GRANTED: if one is owed, it stops an asked grant */
+    bool is_transfer;            /* GRANTED: by the standing at another association */
     uint32_t asked;              /* GRANTED: not 0 if the application waits for an answer */
     int32_t letter;              /* MAIL: enum standing_template */
     int32_t days;                /* MAIL: days of delay */

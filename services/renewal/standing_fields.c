@@ -91,6 +91,13 @@ static const struct record_member head[] = {
     RECORD(85, INT, standing, aside.last.doubted.on),
     RECORD(86, INT, standing, aside.last.doubted.heard_on),
     RECORD(87, TEXT, standing, aside.last.doubted.version),
+    RECORD(88, BOOL, standing, before_grant.is_kept),
+    RECORD(89, INT, standing, before_grant.out_since),
+    RECORD(90, INT, standing, before_grant.ethics_on),
+    RECORD(91, INT, standing, before_grant.audit),
+    RECORD(92, INT, standing, before_grant.way_back.lifted_on),
+    RECORD(93, INT, standing, before_grant.way_back.no_sanction_on),
+    RECORD(94, INT, standing, before_grant.way_back.return_on),
 };
 static const struct record_member designation[] = {
     RECORD(1, INT, standing_designation, category),
@@ -166,6 +173,7 @@ static const struct record_member sanction[] = {
     RECORD(5, INT, standing_sanction, found.no_sanction_on),
     RECORD(6, INT, standing_sanction, found.return_on),
     RECORD(7, INT, standing_sanction, lift),
+    RECORD(8, BOOL, standing_sanction, dates_arrivals),
 };
 
 static const struct record_collection collections[] = {
@@ -179,6 +187,8 @@ static const struct record_collection collections[] = {
                       exception, NULL),
     RECORD_COLLECTION("sanction", standing, sanction_count, sanctions, STANDING_SANCTIONS_MAX,
                       sanction, NULL),
+    RECORD_COLLECTION("replaced", standing, replaced_count, replaced, STANDING_DESIGNATIONS_MAX,
+                      designation, NULL),
 };
 enum { COLLECTIONS = sizeof collections / sizeof collections[0] };
 

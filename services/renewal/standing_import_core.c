@@ -58,8 +58,8 @@ struct wf_verdict standing_import(struct standing_work *work)
                                        .hours_from = standing_hours_begin(work, event->until)};
     memcpy(one->application, event->reference, sizeof one->application);
     if (after->phase == STANDING_SANCTIONED) {
-        one->status = STANDING_IS_SANCTIONED;
         one->sanctioned_on = work->today;
+        standing_arrive_sanctioned(work, one);
     }
     if (one->status == STANDING_IS_ACTIVE)
         after->leave_until = after->return_on = 0;
@@ -80,6 +80,8 @@ struct wf_verdict standing_release(struct standing_work *work)
             continue;
         is_known = true;
         is_new |= one->unreleased;
+        if (one->unreleased && after->phase == STANDING_SANCTIONED)
+            standing_tell_sanctioned(work, one);
         one->unreleased = false;
     }
     if (!is_known)

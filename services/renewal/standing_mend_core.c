@@ -119,20 +119,84 @@ struct wf_verdict standing_refund_fee(struct standing_work *work)
 
 /* ---- a mistaken grant ---- */
 
+/* Removes what is kept for a designation and returns it.  Its status is NOTHING if there was none. */
+static struct standing_designation take_replaced(struct standing *standing,
+                                                 const struct standing_designation *one)
+{
+    struct standing_designation taken = {0};
+    for (int32_t i = 0; i < standing->replaced_count; i++) {
+        struct standing_designation *kept = &standing->replaced[i];
+        if (kept->category != one->category || kept->age_line != one->age_line)
+            continue;
+        taken = *kept;
+        memmove(kept, &standing->replaced[--standing->replaced_count], sizeof *kept);
+        memset(&standing->replaced[standing->replaced_count], 0, sizeof *kept);
+    }
+    return taken;
+}
+
+/* The grants of earlier releases never asked for an answer.  They keep nothing, so that their withdrawals replay. */
+void standing_mind_grant(struct standing_work *work, const struct standing_designation *one)
+{
+    struct standing *after = work->after;
+    (void)take_replaced(after, one);
+    if (work->event->asked == 0 || after->joined_to[0] != '\0')
+        return;
+    if (one->status != STANDING_IS_NOTHING)
+        memcpy(&after->replaced[after->replaced_count++], one, sizeof *one);
+    if (after->cycle.due != 0)
+        return;
+    after->before_grant.is_kept = true;
+    after->before_grant.out_since = standing_out_since(after);
+    after->before_grant.ethics_on = after->cycle.ethics_on;
+    after->before_grant.audit = after->audit;
+    after->before_grant.way_back =
+        (struct standing_way_back){after->lifted_on, after->cycle.no_sanction_on, after->return_on};
+}
+
+/* With nothing active, the person is where the grant found them.  If a sanction came since, its undo leads there. */
+static void go_back(struct standing_work *work, struct standing_sanction *later)
+{
+    struct standing *after = work->after;
+    const struct standing_before_grant *kept = &after->before_grant;
+    bool has_ended = work->before->cycle.due != 0 && after->cycle.due == 0;
+    if (!kept->is_kept || after->cycle.due != 0 || (!has_ended && later == NULL) ||
+        kept->out_since != standing_out_since(after))
+        return;
+    if (has_ended)
+        standing_go_on(after, &kept->way_back);
+    else
+        later->found = kept->way_back;
+    if (work->before->last.due != 0)
+        memcpy(&after->last, &work->before->last, sizeof after->last);
+    if (after->cycle.ethics_on == 0)
+        after->cycle.ethics_on = kept->ethics_on;
+    if (work->before->audit == STANDING_AUDIT_NEXT)
+        after->audit = kept->audit;
+    memset(&after->before_grant, 0, sizeof after->before_grant);
+}
+
 struct wf_verdict standing_withdraw_grant(struct standing_work *work)
 {
     struct standing_designation *one =
         standing_find(work->after, work->event->category, work->event->age_line);
     if (one == NULL || one->status == STANDING_IS_NOTHING || one->active_since != work->event->on)
         return wf_ignored();
+    struct standing_designation replaced = take_replaced(work->after, one);
+    bool is_kept = replaced.status != STANDING_IS_NOTHING && replaced.status == one->status_over;
+    wf_date sanctioned_on = is_kept || work->after->before_grant.is_kept ? one->sanctioned_on : 0;
     one->status = one->status_over;
     one->since = one->since_over != 0 ? one->since_over : one->since;
     one->status_over = STANDING_IS_NOTHING;
     one->since_over = 0;
     one->term.renewal_on = 0;
     one->overdue = false;
+    if (is_kept)
+        memcpy(one, &replaced, sizeof *one);
+    struct standing_sanction *later = standing_sanction_instead(work->after, one, sanctioned_on);
     standing_report(work, one);
     standing_rest_again(work);
+    go_back(work, later);
     return wf_applied();
 }
 

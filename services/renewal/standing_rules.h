@@ -160,6 +160,17 @@ struct wf_verdict standing_undo_change(struct standing_work *work);
 void standing_set_aside(struct standing_work *work);
 /* Brings that back, if this step made a designation of that cycle active again. */
 void standing_take_up_aside(struct standing_work *work);
+/* Makes a designation that arrives under a sanction inactive. */
+void standing_arrive_sanctioned(struct standing_work *work, struct standing_designation *one);
+/* The letter that a sanction in force made this designation inactive. */
+void standing_tell_sanctioned(struct standing_work *work, const struct standing_designation *one);
+/* Called after a withdrawn grant's designation was put back: a sanction that came since now applies to that.
+ * Returns the sanction that had made the grant inactive; NULL: none had. */
+struct standing_sanction *standing_sanction_instead(struct standing *standing,
+                                                    struct standing_designation *one,
+                                                    wf_date sanctioned_on);
+/* Someone with nothing active goes on with their return from where they were. */
+void standing_go_on(struct standing *standing, const struct standing_way_back *way);
 /* Earlier releases kept no list, so their one sanction is read from the designations. */
 void standing_list_old_sanction(struct standing *standing);
 /* The place of a sanction that the last lift ended, if no sanction began since; else -1. */
@@ -194,6 +205,8 @@ wf_date standing_return_due(const struct standing_work *work);
 struct wf_verdict standing_withdraw_fee(struct standing_work *work);
 struct wf_verdict standing_refund_fee(struct standing_work *work);
 struct wf_verdict standing_withdraw_form(struct standing_work *work);
+/* Keeps what a grant is about to replace. */
+void standing_mind_grant(struct standing_work *work, const struct standing_designation *one);
 struct wf_verdict standing_withdraw_grant(struct standing_work *work);
 struct wf_verdict standing_extend(struct standing_work *work);
 struct wf_verdict standing_withdraw_extension(struct standing_work *work);

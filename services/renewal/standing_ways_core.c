@@ -225,7 +225,9 @@ struct wf_verdict standing_move_away(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_SAME_ASSOCIATION);
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
-    if (work->today > standing_in_time_until(work, after->cycle.due))
+    /* More time does not go along, and the other standing would skip a due date that has passed. */
+    if (work->today > standing_in_time_until(work, after->cycle.due) ||
+        (work->event->gives_back && work->today > after->cycle.due))
         return standing_refuse(STANDING_BECAUSE_OVERDUE);
     wf_date since = since_of(work);
     unsigned moves = 0;
@@ -342,7 +344,8 @@ struct wf_verdict standing_sanction(struct standing_work *work)
         .on = day_of(work),
         .spared = after->phase == STANDING_SANCTIONED ? UINT16_MAX
                                                       : holding(after, bit(STANDING_IS_SANCTIONED)),
-        .found = {after->lifted_on, after->cycle.no_sanction_on, after->return_on}};
+        .found = {after->lifted_on, after->cycle.no_sanction_on, after->return_on},
+        .dates_arrivals = work->event->gives_back};
     wf_date since = since_of(work);
     uint16_t moved =
         move(work, bit(STANDING_IS_ACTIVE) | bit(STANDING_IS_ON_LEAVE) | bit(STANDING_IS_EMERITUS),
@@ -352,6 +355,58 @@ struct wf_verdict standing_sanction(struct standing_work *work)
     if (moved == 0)
         tell_inactive(work, STANDING_MAIL_SANCTION, since);
     return wf_applied();
+}
+
+/* The first day of a designation that was under a sanction in force. */
+static wf_date first_day_under(const struct standing_work *work,
+                               const struct standing_designation *one)
+{
+    wf_date first = work->today;
+    for (int32_t i = 0; i < work->after->sanction_count; i++) {
+        const struct standing_sanction *sanction = &work->after->sanctions[i];
+        if (sanction->lifted_on == 0 && sanction->on != 0 && sanction->on < first)
+            first = sanction->on;
+    }
+    return first > one->since ? first : one->since;
+}
+
+/* A grant does not say which release sent it, but all that follows a sanction of this release is new too. */
+void standing_arrive_sanctioned(struct standing_work *work, struct standing_designation *one)
+{
+    bool is_dated = work->event->gives_back;
+    for (int32_t i = 0; i < work->after->sanction_count; i++)
+        is_dated |= work->after->sanctions[i].dates_arrivals;
+    one->status = STANDING_IS_SANCTIONED;
+    if (is_dated)
+        one->since = one->sanctioned_on = first_day_under(work, one);
+}
+
+void standing_tell_sanctioned(struct standing_work *work, const struct standing_designation *one)
+{
+    uint16_t its_bit = (uint16_t)(1u << (one - work->after->designations));
+    if (work->effects->mail_count != 0)
+        work->effects->mails[0].designations |= its_bit;
+    else
+        tell(work, STANDING_MAIL_INACTIVE, its_bit, first_day_under(work, one));
+}
+
+struct standing_sanction *standing_sanction_instead(struct standing *standing,
+                                                    struct standing_designation *one,
+                                                    wf_date sanctioned_on)
+{
+    int32_t its_bit = 1 << (one - standing->designations);
+    int32_t place = standing->sanction_count - 1;
+    while (place >= 0 && (standing->sanctions[place].spared & its_bit) != 0)
+        place--;
+    if (sanctioned_on == 0 || place < 0)
+        return NULL;
+    if (one->status == STANDING_IS_SANCTIONED)
+        standing->sanctions[place].spared |= its_bit;
+    if (one->status == STANDING_IS_ON_LEAVE || one->status == STANDING_IS_EMERITUS) {
+        one->status = STANDING_IS_SANCTIONED;
+        one->since = one->sanctioned_on = sanctioned_on;
+    }
+    return &standing->sanctions[place];
 }
 
 /* The last sanction in force is over. */
@@ -707,22 +762,25 @@ static void undo_further_sanction(struct standing_work *work, const struct stand
     end_sanctions(work, lifted_on);
 }
 
+void standing_go_on(struct standing *standing, const struct standing_way_back *way)
+{
+    standing->lifted_on = way->lifted_on;
+    if (way->no_sanction_on > standing->cycle.no_sanction_on)
+        standing->cycle.no_sanction_on = way->no_sanction_on;
+    if (holds_any(standing, bit(STANDING_IS_SANCTIONED)) && standing->leave_until == 0)
+        standing->phase = STANDING_LIFTED;
+    if (way->return_on != 0 && standing_out_since(standing) != 0) {
+        standing->return_on = way->return_on;
+        standing->phase = STANDING_RETURNING;
+    }
+}
+
 /* Whoever was on the way back from a lapse, a leave, or an earlier sanction goes on from where they were. */
 static void resume_return(struct standing_work *work, const struct standing_sanction *last)
 {
-    struct standing *standing = work->after;
-    standing->lifted_on = 0;
-    if ((last->found.lifted_on == 0 && !work->event->gives_back) || standing->cycle.due != 0)
-        return;
-    standing->lifted_on = last->found.lifted_on;
-    if (last->found.no_sanction_on > standing->cycle.no_sanction_on)
-        standing->cycle.no_sanction_on = last->found.no_sanction_on;
-    if (holds_any(standing, bit(STANDING_IS_SANCTIONED)) && standing->leave_until == 0)
-        standing->phase = STANDING_LIFTED;
-    if (last->found.return_on != 0 && standing_out_since(standing) != 0) {
-        standing->return_on = last->found.return_on;
-        standing->phase = STANDING_RETURNING;
-    }
+    work->after->lifted_on = 0;
+    if ((last->found.lifted_on != 0 || work->event->gives_back) && work->after->cycle.due == 0)
+        standing_go_on(work->after, &last->found);
 }
 
 struct wf_verdict standing_undo_change(struct standing_work *work)

@@ -358,6 +358,23 @@ START_TEST(spec_2_14_a_transfer_takes_the_due_date_along)
 }
 END_TEST
 
+START_TEST(spec_2_14_a_transfer_is_known_by_its_sender)
+{
+    const struct wf_address senders[] = {wf_address_make(WF_RENEWAL, "standing", "VAIMH~p1"),
+                                         wf_address_make(WF_RENEWAL, "standing", "SCIMHA~p2"),
+                                         wf_address_make(WF_INTAKE, "application", "app-1")};
+    Endorse__V1__EndorsementGranted message = granted();
+    for (int i = 0; i < 3; i++) {
+        struct standing_event event = {
+            .meta = {.message = WF_MESSAGE_ENDORSEMENT_GRANTED,
+                     .self = wf_address_make(WF_RENEWAL, "standing", "SCIMHA~p1"),
+                     .from = senders[i]}};
+        ck_assert_int_eq(standing_decode(&service, &message.base, &event, &error), 0);
+        ck_assert_int_eq(event.is_transfer, i == 0);
+    }
+}
+END_TEST
+
 START_TEST(spec_5_sanction_leaves_no_active_entry)
 {
     grant();
@@ -602,6 +619,7 @@ int main(void)
     tcase_add_test(cases, spec_2_10_ways_of_portals_become_events);
     tcase_add_loop_test(cases, spec_2_14_a_transfer_takes_the_due_date_along, 0,
                         sizeof transfers / sizeof transfers[0]);
+    tcase_add_test(cases, spec_2_14_a_transfer_is_known_by_its_sender);
     tcase_add_test(cases, spec_5_sanction_leaves_no_active_entry);
     tcase_add_loop_test(cases, spec_5_1_a_lapse_and_a_sanction_are_marked_alike, 0,
                         (int)(sizeof ways_out / sizeof ways_out[0]));

@@ -156,6 +156,9 @@ def a_return_needs_the_lift_the_statement_and_a_decision(house, robin, case):
     house.pass_time()
     wait_until("the name off the registry", lambda: not is_listed(house, case), 15)
     sees(robin.get(case.url), "Record a decision")
+    house.system.wait_quiet()
+    sees(robin.get(TODAY), "Remy Instance waits for your decision")
+    assert [data["waitsFor"] for data in told(house, case, "sanction.changed")] == ["lift", "statement", "nothing"]
     assert house.system.doors.ctl("decision", "explain", "application/return-1")["agrees"]
     assert "your endorsement is inactive again" in house.letter(case.email, "disregard")
 
@@ -251,6 +254,12 @@ def a_transfer_escapes_no_sanction(house, robin):
     wait_until("the name off the registry", lambda: "Mover clear" not in house.system.doors.registry_names(MASS), 15)
     sees(robin.get(TODAY), "Mover clear waits for your decision")
     assert house.system.doors.ctl("decision", "explain", "application/move-clear")["agrees"]
+    tell("standing.imported", "person/mover", association=MASS, category="FA", ageLine="IMH", importId="old",
+         endorsedOn="2020-06-15", renewedUntilOn=house.office.day(300))
+    tell("standing.sanction.reported", "person/mover", association="VAIMH", reportedOn=house.office.day(-5))
+    answer = portal.post(cloud_event("move", "standing.transferred", "person/mover", fromAssociation=MASS,
+                                     toAssociation="VAIMH", on=house.office.day())).json
+    assert "transfer-not-possible" in str(answer) and "sanction" not in str(answer), answer
 
 
 def main():

@@ -105,6 +105,8 @@ static struct standing_event event_draw(const struct wf_association *association
     strcpy(event.exception.requirement, requirements[draw(4)]);
     event.is_bounced = event.spares_changed = event.satisfied;
     event.is_return = draw(2) != 0;
+    event.asked = event.gives_rsc;
+    event.is_transfer = !event.asked && event.satisfied;
     strcpy(event.version, draw(8) != 0 ? "2026" : "odd");
     if (event.kind == STANDING_ON_IMPORTED)
         event.on = event.on < today ? event.on : today;

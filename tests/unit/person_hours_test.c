@@ -450,6 +450,19 @@ START_TEST(spec_3_4_a_transfer_names_two_known_associations)
     say_standing("Two", 1, today);
     ck_assert_int_eq(count(PERSON_TELL_STANDING), 1);
     ck_assert_str_eq(effects->list[0].portal, "portal/A");
+    for (int is_in_force = 1; is_in_force >= 0; is_in_force--) {
+        begin(PERSON_EVENT_SANCTION_TOLD, "");
+        event->is.sanction = (struct person_sanction){
+            .association = "Two", .state = is_in_force ? SANCTION_IN_FORCE : SANCTION_NONE};
+        step();
+        begin(PERSON_EVENT_TRANSFERRED, "portal/A");
+        strcpy(event->is.fact.association, "One");
+        strcpy(event->is.fact.target, "Two");
+        step();
+        if (is_in_force)
+            refused("transfer-not-possible");
+        ck_assert_int_eq(count(PERSON_PASS_ON), !is_in_force);
+    }
 }
 END_TEST
 

@@ -1,6 +1,6 @@
 /* Words of an event (CAT is FA FS FRS ERS MHS MHM_C MHM_P MHM_RF, LINE is IMH ECMH; both may be left out: FS IMH):
  *   tick
- *   grant CAT LINE [endorsed DATE] [applied DATE] [app ID] [back]       endorsed today, applied 40 days before
+ *   grant CAT LINE [endorsed DATE] [applied DATE] [app ID] [back] [asked] [transferred]    endorsed today, applied 40 days before
  *   submit CAT LINE [gives] [on DATE]
  *   fee renewal|late|reinstatement|registration AMOUNT [ID] [in CURRENCY]
  *   ethics [on DATE]      attest [on DATE]
@@ -222,6 +222,10 @@ static void read_own(struct reading *reading, char *word)
         if (strcmp(word, "asked") == 0) {
             event->asked = 1;
             event->needs_statement = event->is_return;
+            break;
+        }
+        if (strcmp(word, "transferred") == 0) {
+            event->is_transfer = true;
             break;
         }
         event->is_return |= strcmp(word, "back") == 0;
