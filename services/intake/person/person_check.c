@@ -284,6 +284,7 @@ static bool says_who(enum wf_message message)
 static int check_report(struct checking *checking, struct wf_error *error)
 {
     struct person_state *person = checking->person;
+    struct person_associations *serves = &checking->sender.keeper_serves;
     char place[STAFF_PLACE_MAX + 1];
     const char *association = text_of(checking->message, "association");
     if (!association[0])
@@ -294,10 +295,13 @@ static int check_report(struct checking *checking, struct wf_error *error)
         return -1;
     if (!person->keeper[0] || person_has_portal(person, person->keeper, association))
         return 0;
-    if (look_up(checking, "", error))
+    /* On a day of many lapses, reading the cards for each would be most of the work. */
+    person_served_by(checking->intake, person->keeper, serves);
+    if (!person_associations_have(serves, association) && look_up(checking, "", error))
         return -1;
+    /* A keeper whose card cannot be read must not lose its outcomes. */
     checking->found.passes_keeper =
-        !person_associations_have(&checking->sender.keeper_serves, association);
+        serves->count > 0 && !person_associations_have(serves, association);
     return 0;
 }
 
