@@ -65,7 +65,7 @@ groups:
       id: supervisor-1
       example: {association: MassAIMH, category: MHM_C, ageLine: IMH, fromOn: 2018-03-01, reason: Entered for the wrong person}
     person.joined:
-      does: Merges two records of one person. The subject continues and takes over the other record's active endorsements.
+      does: Merges two records of one person. The subject continues and takes over the other record's active endorsements. A record that another association shares must be the subject.
       brings: [standing.changed]
       id: reviewer-1
       example: {otherPersonId: supervisor-1, reason: Signed up twice}

@@ -396,6 +396,7 @@ static void read_granted(struct wf_payload_reader *reader,
     PAYLOAD_TEXT(reader, event->reference, from, application_id);
     PAYLOAD_TEXT(reader, event->edition, from, edition);
     READ_DAY(reader, event->until, from, renewed_until_on);
+    READ_DAY(reader, event->extended_until, from, extended_until_on);
     event->is_return = from->is_return;
     event->is_transfer =
         strcmp(event->meta.from.kind, event->meta.self.kind) == 0 &&

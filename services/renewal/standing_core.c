@@ -110,6 +110,18 @@ static void hold(struct standing_work *work, struct standing_designation *one)
     application_note(one, event);
 }
 
+/* True if the joined record had more time for the renewal that is open here. */
+static bool take_extension(struct standing_work *work)
+{
+    struct standing_cycle *cycle = &work->after->cycle;
+    if (work->event->extended_until == 0 || cycle->due != work->event->until ||
+        work->event->extended_until <= standing_in_time_until(work, cycle->due))
+        return false;
+    cycle->extended_until = work->event->extended_until;
+    cycle->extended_late = cycle->undo.is_possible = false;
+    return true;
+}
+
 static struct wf_verdict standing_grant(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
@@ -122,8 +134,10 @@ static struct wf_verdict standing_grant(struct standing_work *work)
     if (one != NULL && one->status == STANDING_IS_ACTIVE) {
         if (strcmp(one->application, event->reference) == 0)
             return event->asked != 0 ? wf_applied() : wf_ignored();
-        if (event->until != 0) /* a duplicate from the person's other record */
-            return standing_keep_older(work, one);
+        if (event->until != 0) { /* a duplicate from the person's other record */
+            struct wf_verdict verdict = standing_keep_older(work, one);
+            return take_extension(work) ? wf_applied() : verdict;
+        }
         application_note(one, event);
         standing_report(work, one);
         return wf_applied();
@@ -147,6 +161,7 @@ static struct wf_verdict standing_grant(struct standing_work *work)
     /* The transfers of earlier releases brought no due date. */
     if (event->is_transfer && event->until != 0 && one->term.due == after->cycle.due)
         standing_give_time(work, work->today);
+    (void)take_extension(work);
     standing_cycle_try(work);
     return wf_applied();
 }

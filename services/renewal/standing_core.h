@@ -300,6 +300,7 @@ struct standing_event {
     bool is_checked;             /* ETHICS: staff entered it, so its version needs no decision */
     bool is_return;              /* GRANTED: a reinstatement */
     bool needs_statement;        /* GRANTED: if one is owed, it stops an asked grant */
+    wf_date extended_until;      /* GRANTED: the time that a joined record had been given */
     bool is_transfer;            /* GRANTED: by the standing at another association */
     uint32_t asked;              /* GRANTED: not 0 if the application waits for an answer */
     int32_t letter;              /* MAIL: enum standing_template */

@@ -154,6 +154,10 @@ static void move_away(const struct standing_case *at, const struct standing *bef
         message.endorsed_on = endorsed;
         message.edition = (char *)one->edition;
         message.renewed_until_on = until;
+        char extended[WF_DATE_TEXT] = "";
+        if (is_joined && before->cycle.due == due && before->cycle.extended_until != 0)
+            wf_date_format(before->cycle.extended_until, extended);
+        message.extended_until_on = extended;
         if (one->category == event->category && one->age_line == event->age_line) {
             message.asked = event->asked;
             message.needs_statement = event->needs_statement;

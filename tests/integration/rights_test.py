@@ -248,6 +248,11 @@ def a_restore_repeats_completed_erasures_and_drops_waiting_ones():
             ctl(system, "people", "erase", person, "--association", MASS, "--reason", "They called.", "--yes")
         saved = system.doors.ctl("backup", "save")["file"]
         ctl(system, "people", "keep", "kept", "--association", MASS)
+        for person in ("later", "shared"):
+            endorse(mass, person, MASS, f"Pia {person}", f"{person}@home.example")
+        endorse(virginia, "shared", VIRGINIA, "Pia shared", "shared@home.example")
+        for person in ("later", "shared"):
+            ctl(system, "people", "erase", person, "--association", MASS, "--reason", "They called.", "--yes")
         ctl(system, "staff", "erase", former.email, "--undo")
         ctl(system, "staff", "end", leaver.email, "--reason", "Left.")
         ctl(system, "staff", "erase", leaver.email, "--reason", "They asked.")
@@ -267,7 +272,7 @@ def a_restore_repeats_completed_erasures_and_drops_waiting_ones():
 
         def is_all_listed():
             ctl(system, "clock", "advance", "2m")  # An erasure that meets another's rewrite of the log tries again a minute later.
-            return erasures.exists() and set(erasures.read_text().split()) >= {f"<old/{MASS}>", f"<new/{MASS}>", "<gone>"} \
+            return erasures.exists() and set(erasures.read_text().split()) >= {f"<old/{MASS}>", f"<new/{MASS}>", "<gone>", "<later>", f"<shared/{MASS}>"} \
                 and f"<{leaver.account}/" in erasures.read_text()
 
         wait_until("the list", is_all_listed)
@@ -280,6 +285,8 @@ def a_restore_repeats_completed_erasures_and_drops_waiting_ones():
         is_erased_at_one()
         assert [mass.door.get(f"/v1/people/{person}").json["hasName"] for person in ("kept", "gone")] == [True, False]
         assert system.redis("KEYS", f"*:s:account:{former.account}") and not system.redis("KEYS", f"*:s:account:{leaver.account}")
+        for portal, person, result in (mass, "later", "refused"), (mass, "shared", "refused"), (virginia, "shared", "applied"):
+            assert portal.door.post(portal.event("person.name.changed", f"person/{person}", displayName="Pia Again")).json["result"] == result
         assert leaver.name not in ctl(system, "staff", "list")
         assert f"person kept at {MASS}" in told and f"staff account {former.account} at {MASS}" in told, told
         assert "person gone" not in told and "erasures that were repeated: 0" not in told, told

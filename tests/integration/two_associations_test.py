@@ -109,6 +109,7 @@ def check_confirmation_and_the_way_back(system, relay, _east, west):
     assert "Aardvark" not in west.portal.get("/" + link.split("/", 3)[3]).body.decode()
     assert not any("/applications/W-1" in west.staff.send(f"/staff/{west.association}/applications", {"name": guess}).html
                    for guess in ("Aardvark", "order1@home.example"))
+    sees(west.get("/today"), "has stopped")
     assert west.portal.get("/v1/people/order1").status == 404
     assert west.tell("application.submitted", "application/W-1", submittedOn=day(0)) == "different-person"
     rule(system, "confirm", "order1", "--portal", "west")
@@ -138,7 +139,7 @@ def check_one_person_of_two_associations(system, _relay, east, west):
     assert "moving@home.example" in west.reads("/applications/W-3")
 
 
-def check_each_has_its_own_part_of_a_shared_person(system, _relay, east, west):
+def check_each_has_its_own_part_of_a_shared_person(system, relay, east, west):
     def heard(side, key="both"):
         system.wait_quiet()
         return json.dumps([each for each in side.portal.get("/v1/outcomes?limit=500").json["outcomes"] if each["subject"] == f"person/{key}"])
@@ -173,6 +174,18 @@ def check_each_has_its_own_part_of_a_shared_person(system, _relay, east, west):
     assert west.get("/people/both/undo-hours?entry=of-east").submit("Remove", reason="Not ours").status == 422
     assert withdraw(west, "of-west") == withdraw(east, "of-east") == "applied"
 
+    east.enter("double", endorsed=False)
+    east.tell("person.joined", "person/double", otherPersonId="both", reason="By mistake")
+    assert "joined-shared" in heard(east) + heard(east, "double") and "Aardvark double" not in west.reads()
+
+    until = f"{int(day(0)[:4]) + 1}-02-20"
+    east.enter("single")
+    east.tell("standing.extended", "person/single", association=MASS, decidedBy="board", untilOn=until, reason="Illness")
+    system.wait_quiet()
+    east.tell("person.joined", "person/double", otherPersonId="single", reason="One person")
+    system.wait_quiet()
+    assert [each["renewalDue"] for each in east.portal.get("/v1/people/double").json["standings"]] == [until]
+
     def copy(association):
         return json.dumps(system.doors.ctl("people", "export", "both", "--association", association))
 
@@ -180,6 +193,9 @@ def check_each_has_its_own_part_of_a_shared_person(system, _relay, east, west):
     east.tell("person.erasure.requested", "person/both", requestedOn=day(1))
     assert west.name("both", "Alice Renamed") == "applied"
     assert "Invented" not in copy(VIRGINIA) and "both@home.example" in copy(VIRGINIA)
+    west.tell("standing.import.released", "person/both", association=VIRGINIA, importId="old")
+    west.address("both", "moved@home.example")
+    wait_until("the letter to the former address", lambda: [each for each in letters(system, relay, "both") if "address" in each.subject])
 
 
 def check_a_namesake_is_no_proof(system, relay, east, west):
@@ -239,6 +255,10 @@ def check_a_rater_in_doubt_is_not_asked(system, relay, east, west):
     west.name("plain", "Bob Badger")
     assert west.address("plain", "bob@home.example") == "different-person"
     assert not counts() and not in_doubt(system)
+    assert "Aardvark plain" not in west.reads("/applications/W-5/raters") + json.dumps(system.doors.ctl("people", "export", "asker", "--association", VIRGINIA))
+    west.address("asker", "asker@home.example")
+    rule(system, "separate", keys[1], "--portal", "west")
+    wait_until("the applicant's letter", lambda: [each for each in letters(system, relay, "asker") if "rater" in each.subject])
 
 
 def check_naming_reveals_nothing(system, relay, east, west):

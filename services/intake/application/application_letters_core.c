@@ -63,8 +63,7 @@ void application_mail_about_rater(struct application_work *work, int32_t place)
         rater->tell_at = work->now + WF_HOUR;
     else if (rater->state == RATING_IS_DECLINED || rater->state == RATING_IS_SILENT ||
              rater->state == RATING_IS_NOT_COUNTABLE || rater->state == RATING_IS_EXPIRED ||
-             rater->state ==
-                 RATING_IS_CANCELLED) /* Only an erasure makes reference cancel by itself. */
+             rater->state == RATING_IS_CANCELLED) /* They were erased, or are someone else. */
         push_mail(work, APPLICATION_MAIL_RATER, WF_NO_DATE, place);
 }
 

@@ -181,6 +181,7 @@ bool application_drop_rater(struct application_work *work, const char *person)
     if (application_rating_is_open(rater)) {
         cancel(work, place, CANCEL_REPLACED);
         application_link(work, ROLE_RATER, place, true);
+        application_mail_about_rater(work, place);
     } else {
         work->after->recheck |= application_is_with_reviewers(work->after->state);
     }

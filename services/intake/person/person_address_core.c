@@ -1,4 +1,5 @@
 /* What follows when a person's email address changes, whichever event changes it.  SPEC 3.14. */
+#include "person_belonging_core.h"
 #include "person_rules.h"
 #include "person_staff_core.h"
 #include "wf_staff.h"
@@ -21,6 +22,13 @@ struct wf_verdict person_rule_bounced(struct person_work *work)
 
 /* ---- the letter to the former address ---- */
 
+static const char *if_writes(const struct person_state *state, const char *association)
+{
+    return person_is_erased_at(state, association) || person_is_held_at(state, association)
+               ? ""
+               : association;
+}
+
 /* The association of the staff who acted, or else the first one that the record names; "" if there is none. */
 static void name_sender(const struct person_work *work, char association[static 32])
 {
@@ -29,26 +37,28 @@ static void name_sender(const struct person_work *work, char association[static 
     if (wf_staff_association(work->event->meta.actor, association)[0])
         return;
     for (int32_t i = 0; !found[0] && i < state->portal_count; i++)
-        found = state->portals[i].association;
+        found = if_writes(state, state->portals[i].association);
     for (int32_t i = 0; !found[0] && i < state->membership_count; i++)
-        found = state->memberships[i].association;
+        found = if_writes(state, state->memberships[i].association);
     for (int32_t i = 0; !found[0] && i < state->enrolment_count; i++)
-        found = state->enrolments[i].association;
+        found = if_writes(state, state->enrolments[i].association);
     for (int32_t i = 0; !found[0] && i < state->link_count; i++)
-        found = state->links[i].association;
+        found = if_writes(state, state->links[i].association);
     memcpy(association, found, strlen(found));
 }
 
-/* Of the staff who acted, or else of an association that has released its import. */
+/* Of the staff who acted, or else of an association that has released its import.  NULL: none can write to them. */
 static const struct person_standing *standing_to_ask(const struct person_work *work)
 {
     const struct person_state *state = work->after;
-    const struct person_standing *chosen = state->standings;
+    const struct person_standing *chosen = NULL;
     for (int32_t i = 0; i < state->standing_count; i++) {
         const struct person_standing *one = &state->standings[i];
-        if (strcmp(one->association, state->unreleased) != 0 &&
-            (wf_is_staff_of(work->event->meta.actor, one->association) ||
-             strcmp(chosen->association, state->unreleased) == 0))
+        if (!if_writes(state, one->association)[0])
+            continue;
+        if (!chosen || (strcmp(one->association, state->unreleased) != 0 &&
+                        (wf_is_staff_of(work->event->meta.actor, one->association) ||
+                         strcmp(chosen->association, state->unreleased) == 0)))
             chosen = one;
     }
     return chosen;
@@ -63,9 +73,10 @@ static bool may_be_written_to(const struct person_state *state)
 /* A standing knows more: imports and bounces from before the record began to note them. */
 static void tell_replaced(struct person_work *work, const struct person_state *before)
 {
-    if (work->after->standing_count > 0)
-        memcpy(person_push(work, PERSON_PASS_FORMER, 0)->association,
-               standing_to_ask(work)->association, sizeof before->standings[0].association);
+    const struct person_standing *standing = standing_to_ask(work);
+    if (standing)
+        memcpy(person_push(work, PERSON_PASS_FORMER, 0)->association, standing->association,
+               sizeof standing->association);
     else if (may_be_written_to(before))
         name_sender(work, person_push(work, PERSON_TELL_FORMER, 0)->association);
 }

@@ -180,15 +180,20 @@ enum person_tie person_tie_to(const struct person_state *state, const char *asso
                : PERSON_UNPROVEN;
 }
 
+bool person_is_mistaken_at(const struct person_state *state, const char *association)
+{
+    return person_is_mistaken(state, person_held_by(state, association), association);
+}
+
 /* A registry has made the name of an endorsed person public. */
 bool person_shows_name(const struct person_state *state, const char *association,
                        const struct person_associations *keeper_serves)
 {
     enum person_tie tie = person_tie_to(state, association, keeper_serves);
-    if (person_is_erased_at(state, association))
+    if (person_is_erased_at(state, association) || person_is_mistaken_at(state, association))
         return false;
     if (tie != PERSON_STRANGER)
-        return tie != PERSON_MISTAKEN;
+        return true;
     return state->standing_count > 0 || helps(state, association) ||
            (state->keeper[0] && person_associations_have(keeper_serves, association));
 }

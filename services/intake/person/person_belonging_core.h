@@ -26,6 +26,8 @@ bool person_is_home(const struct person_state *state, const char *association,
                     const struct person_associations *keeper_serves);
 enum person_tie person_tie_to(const struct person_state *state, const char *association,
                               const struct person_associations *keeper_serves);
+/* True if the association, or the portal through which it names the person, means someone else. */
+bool person_is_mistaken_at(const struct person_state *state, const char *association);
 /* Whether the association's staff see the name.  The email and home address need PERSON_ENTERED or more. */
 bool person_shows_name(const struct person_state *state, const char *association,
                        const struct person_associations *keeper_serves);

@@ -60,7 +60,8 @@ int person_cards_limit(struct intake *intake, const char *association, json_t *r
             person_served_by(intake, state->keeper, &keeper_serves);
             limit(row, person_shows_name(state, association, &keeper_serves),
                   person_tie_to(state, association, &keeper_serves) >= PERSON_ENTERED,
-                  person_is_held_at(state, association));
+                  person_is_held_at(state, association) &&
+                      !person_is_mistaken_at(state, association));
         }
         wf_fields_fini(&loads[i].fields);
     }

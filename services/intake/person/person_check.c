@@ -247,10 +247,11 @@ static bool is_plain(const struct checking *checking, const char *actor, enum wf
 {
     const struct person_state *person = checking->person;
     if (!person_is_portal(actor) || message == WF_MESSAGE_ERASURE_REQUESTED ||
-        message == WF_MESSAGE_ACTIVITY_WITHDRAWN)
+        message == WF_MESSAGE_ACTIVITY_WITHDRAWN || message == WF_MESSAGE_PERSON_JOINING)
         return false;
     return (strcmp(person->keeper, actor) == 0 && person->known.claim_count == 0) ||
-           (person->state == PERSON_KNOWN && person_is_unclaimed(person));
+           (person->state == PERSON_KNOWN && person_is_unclaimed(person) &&
+            person->erasure_count == 0);
 }
 
 /* A stranger's endorsement must not make hours count. */

@@ -486,6 +486,8 @@ static void decode_joining(struct wf_payload_reader *reader, const ProtobufCMess
     PAYLOAD_TEXT(reader, event->is.join.event, from, event_id);
     for (size_t i = 0; i < from->n_erased_at; i++)
         person_associations_add(&event->is.join.erased, from->erased_at[i]);
+    for (size_t i = 0; i < from->n_belongs_to; i++)
+        person_associations_add(&event->is.join.own, from->belongs_to[i]);
 }
 
 static void decode_provider_asked(struct wf_payload_reader *reader, const ProtobufCMessage *payload,

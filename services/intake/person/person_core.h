@@ -296,6 +296,7 @@ struct person_event {
                         1]; /* JOINED: the other record; JOINING: the one that continues */
             char portal[WF_ID_MAX + 1], event[WF_ID_MAX + 1]; /* JOINING: who said so */
             struct person_associations erased; /* JOINING: where the other one is erased */
+            struct person_associations own;    /* JOINING: and whose it is */
         } join;
         struct person_state said; /* SAID: a joined record, without links and standings */
         struct person_claim ruled;

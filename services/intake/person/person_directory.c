@@ -51,7 +51,7 @@ static void list_associations(const struct intake *intake, const struct person_s
                               struct person_entry *entry)
 {
     struct person_associations near, keeper_serves;
-    struct wf_buffer listed = {0}, open_to = {0}, held = {0};
+    struct wf_buffer listed = {0}, open_to = {0}, held = {0}, mistaken = {0};
     person_served_by(intake, state->keeper, &keeper_serves);
     person_associations(state, &near);
     for (int32_t i = 0; i < keeper_serves.count; i++)
@@ -66,9 +66,13 @@ static void list_associations(const struct intake *intake, const struct person_s
     }
     entry->associations = g_strdup(wf_buffer_string(&listed));
     entry->open_to = g_strdup(wf_buffer_string(&open_to));
-    for (int32_t i = 0; i < state->known.hold_count; i++)
-        add_word(&held, state->known.holds[i].association);
+    for (int32_t i = 0; i < state->known.hold_count; i++) {
+        const char *association = state->known.holds[i].association;
+        add_word(person_is_mistaken_at(state, association) ? &mistaken : &held, association);
+    }
     entry->held = g_strdup(wf_buffer_string(&held));
+    entry->mistaken = g_strdup(wf_buffer_string(&mistaken));
+    wf_buffer_fini(&mistaken);
     wf_buffer_fini(&held);
     wf_buffer_fini(&listed);
     wf_buffer_fini(&open_to);
@@ -225,10 +229,10 @@ const GSList *person_directory_ever_at(const struct intake *intake, const char *
 static void free_entry(void *item)
 {
     struct person_entry *entry = item;
-    const char *const texts[] = {entry->id,           entry->name,    entry->email,
-                                 entry->sort_key,     entry->place,   entry->postal,
-                                 entry->associations, entry->joined,  entry->open_to,
-                                 entry->erased,       entry->erasing, entry->held};
+    const char *const texts[] = {
+        entry->id,      entry->name,         entry->email,   entry->sort_key, entry->place,
+        entry->postal,  entry->associations, entry->joined,  entry->open_to,  entry->erased,
+        entry->erasing, entry->held,         entry->mistaken};
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
         explicit_bzero((char *)texts[i], strlen(texts[i]));
         g_free((char *)texts[i]);
@@ -441,8 +445,8 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
 
 const struct person_entry *person_directory_get(const struct intake *intake, const char *id)
 {
-    static const struct person_entry unknown = {"", "",   "", "", "", "", "", "",
-                                                "", NULL, 0,  0,  "", "", "", NULL};
+    static const struct person_entry unknown = {"",   "", "", "", "", "", "", "",  "",
+                                                NULL, 0,  0,  "", "", "", "", NULL};
     const struct person_entry *entry = g_hash_table_lookup(intake->directory->entries, id);
     return entry ? entry : &unknown;
 }
@@ -451,7 +455,9 @@ const char *person_directory_name(const struct intake *intake, const char *id,
                                   const char *association)
 {
     const struct person_entry *entry = person_directory_get(intake, id);
-    return person_entry_is_erased_at(entry, association) ? "" : entry->name;
+    return person_entry_is_erased_at(entry, association) || has_word(entry->mistaken, association)
+               ? ""
+               : entry->name;
 }
 
 int person_entry_order(const void *left, const void *right)

@@ -31,6 +31,7 @@ struct person_entry {
     uint32_t name_id;
     const char *erased, *erasing; /* associations where that is done, and where it waits */
     const char *held;             /* use person_entry_withheld */
+    const char *mistaken;         /* associations that mean someone else */
     GArray *former;               /* of struct person_former; NULL if the profile has none */
 };
 

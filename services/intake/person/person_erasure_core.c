@@ -360,6 +360,16 @@ struct wf_verdict person_rule_erase(struct person_work *work)
                                            : person_refuse(PERSON_REASON_OTHER_PORTAL);
 }
 
+/* Someone who came after the backup must stay erased too, because their portal will send their events again. */
+struct wf_verdict person_rule_erase_unknown(struct person_work *work)
+{
+    if (!work->event->sender.is_checked ||
+        strncmp(work->event->meta.actor, "operator/", strlen("operator/")) != 0)
+        return person_refuse(PERSON_REASON_UNKNOWN);
+    work->after->state = PERSON_KNOWN;
+    return erase_again(work);
+}
+
 /* ---- an erasure by hand waits for its Undo ---- */
 
 static struct wf_verdict undo(struct person_work *work, const char *association)

@@ -164,11 +164,26 @@ static bool is_inactive(const struct person_state *state)
     return false;
 }
 
+/* Another association's endorsement must not move to someone whom it does not know. */
+static bool strands_others(const struct person_work *work)
+{
+    const struct person_event *event = work->event;
+    struct person_associations own;
+    bool does = false;
+    person_associations(work->after, &own);
+    for (int32_t i = 0; i < own.count && event->sender.serves.count > 0; i++)
+        does |= !person_associations_have(&event->sender.serves, own.ids[i]) &&
+                !person_associations_have(&event->is.join.own, own.ids[i]);
+    return does;
+}
+
 struct wf_verdict person_rule_end_in(struct person_work *work)
 {
     struct person_state *after = work->after;
     if (person_is_kept_elsewhere(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
+    if (strands_others(work))
+        return person_refuse(PERSON_REASON_JOINED_SHARED);
     if (is_inactive(after))
         return person_refuse(PERSON_REASON_JOINED_INACTIVE);
     if (person_erasure_due(after, NULL) != WF_NEVER)

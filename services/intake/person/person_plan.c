@@ -497,6 +497,12 @@ static void person_send_joining(struct person_telling *person)
     for (int32_t i = 0; i < person->after->erasure_count; i++)
         erased[message.n_erased_at++] = (char *)person->after->erasures[i].association;
     message.erased_at = erased;
+    struct person_associations own;
+    char *belongs_to[PERSON_ASSOCIATIONS];
+    person_associations(person->after, &own);
+    for (int32_t i = 0; i < own.count; i++)
+        belongs_to[message.n_belongs_to++] = own.ids[i];
+    message.belongs_to = belongs_to;
     message.portal = (char *)person->event->meta.actor;
     message.event_id = (char *)person->event->meta.message_id;
     wf_plan_send(person->telling.plan, WF_MESSAGE_PERSON_JOINING, person->event->is.join.person,

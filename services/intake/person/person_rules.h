@@ -162,6 +162,7 @@ void person_tell_standings(struct person_work *work, enum person_effect_id kind)
 /* Erases without checking who asked. */
 struct wf_verdict person_erase_all(struct person_work *work);
 person_rule person_rule_erase;
+person_rule person_rule_erase_unknown;
 person_rule person_rule_schedule;
 person_rule person_rule_erasure_due;
 wf_time person_erasure_deadline(const struct person_state *state);

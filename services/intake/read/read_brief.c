@@ -90,6 +90,7 @@ struct read_brief *read_brief_new(const struct application_state *state)
     brief->is_contested = state->contested || state->is_stopped;
     brief->is_opposed_before = state->opposed.count > 0;
     brief->bar = application_state_is_final(state->state) ? SANCTION_NONE : requirements_bar(state);
+    brief->is_mistaken = state->is_mistaken && !application_state_is_final(state->state);
     brief->has_ratings = state->rater_count > 0 && !state->ratings_removed_on;
     brief->is_removed = state->removed_on != 0;
     brief->tally = application_count_decisions(state);
@@ -254,6 +255,8 @@ static struct read_place place_by_state(const struct read_asked *asked,
 struct read_place read_place_of(const struct read_asked *asked, const struct read_brief *brief)
 {
     struct read_place place = place_by_state(asked, brief);
+    if (brief->is_mistaken)
+        return (struct read_place){place.stage, "mistaken", "me", NULL, place.since, 0};
     if (brief->bar == SANCTION_NONE || brief->is_held)
         return place;
     if (brief->bar == BAR_NOT_NEEDED)

@@ -52,6 +52,7 @@ struct read_brief {
     char troubled[WF_ID_MAX + 1]; /* the last who was not reached or did not answer */
     char claimed[WF_ID_MAX + 1];  /* the first provider whose category only the application gives */
     int32_t bar;                  /* requirements_bar */
+    bool is_mistaken;             /* it is open, and its applicant's ID is someone else's */
     wf_date registered_under;
     enum application_state_id state;
     int32_t category, age_line, exam_step, trouble;
