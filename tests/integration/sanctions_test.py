@@ -147,7 +147,8 @@ def a_return_needs_the_lift_the_statement_and_a_decision(house, robin, case):
     sees(robin.get(TODAY), "Remy Instance waits for your decision", "1 rater does not recommend")
     sees(approve(robin, case, read="yes").submit("Undo"), "Undone.")
     house.pass_time()
-    assert not is_listed(house, case) and not house.letters(case.email, "Welcome back")
+    wait_until("the name off the registry", lambda: not is_listed(house, case))
+    assert not house.letters(case.email, "Welcome back")
     approve(robin, case, read="yes")
     house.pass_time()
     house.letter(case.email, "Welcome back")
@@ -169,7 +170,8 @@ def a_second_return_hides_no_rating(house, robin, case):
     register_return(house, case, (True, True, True), "return-2")
     office.tell(about(house, case, "renewal.no-sanction.attested", attestedOn=office.day()))
     office.tell(office.event("application.submitted", "application/return-2", submittedOn=office.day()))
-    assert house.read(case)["state"] == "submitted" and not is_listed(house, case), house.read(case)
+    assert house.read(case)["state"] == "submitted", house.read(case)
+    wait_until("the name off the registry", lambda: not is_listed(house, case))
     assert "return-1" not in str(house.read(case))
     sees(robin.get(TODAY), "Remy Instance waits for your decision", "other application has a rating against them")
     for page in ("", "/decision"):
@@ -197,7 +199,8 @@ def undoing_a_sanction_makes_a_return_needless(house, robin, case):
     form = sees(robin.get(case.url), "nothing to approve").follow("Withdraw the application")
     form.submit("Withdraw it", reason="Not needed.")
     house.system.wait_quiet()
-    assert "Remy Instance" not in robin.get(TODAY).text and is_listed(house, case)
+    assert "Remy Instance" not in robin.get(TODAY).text
+    wait_until("the name on the registry", lambda: is_listed(house, case))
 
 
 def the_coordinator_confirms_a_provider(house):
