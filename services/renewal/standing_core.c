@@ -99,6 +99,12 @@ static void hold(struct standing_work *work, struct standing_designation *one)
         one->term = was.left;
         one->last = was.left_last;
     }
+    if (standing_is_moving_back(work, &was)) { /* its grant here can still be taken back */
+        if (was.active_since > event->on)
+            one->since = one->active_since = was.active_since;
+        one->status_over = was.status_over;
+        one->since_over = was.since_over;
+    }
     if (event->is_return && was.endorsed_on != 0)
         come_back(work, one, &was);
     if (is_sanctioned) {

@@ -135,10 +135,33 @@ static struct standing_designation take_replaced(struct standing *standing,
     return taken;
 }
 
+bool standing_is_moving_back(const struct standing_work *work,
+                             const struct standing_designation *one)
+{
+    return work->event->is_transfer && one->status == STANDING_IS_ARCHIVED && one->left.due != 0 &&
+           one->endorsed_on == work->event->on;
+}
+
+void standing_supersede_grant(struct standing_work *work, struct standing_designation *one)
+{
+    struct standing_designation was = take_replaced(work->after, one);
+    if (one->status == STANDING_IS_ACTIVE && one->since == one->active_since)
+        one->since = was.active_since;
+    one->active_since = was.active_since;
+    one->imported_on = was.imported_on;
+    one->status_over = was.status_over;
+    one->since_over = was.since_over;
+    memcpy(one->application, was.application, sizeof one->application);
+    memcpy(one->edition, was.edition, sizeof one->edition);
+    standing_report(work, one);
+}
+
 /* The grants of earlier releases never asked for an answer.  They keep nothing, so that their withdrawals replay. */
 void standing_mind_grant(struct standing_work *work, const struct standing_designation *one)
 {
     struct standing *after = work->after;
+    if (standing_is_moving_back(work, one))
+        return;
     (void)take_replaced(after, one);
     if (work->event->asked == 0 || after->joined_to[0] != '\0')
         return;

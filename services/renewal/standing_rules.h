@@ -207,6 +207,11 @@ struct wf_verdict standing_refund_fee(struct standing_work *work);
 struct wf_verdict standing_withdraw_form(struct standing_work *work);
 /* Keeps what a grant is about to replace. */
 void standing_mind_grant(struct standing_work *work, const struct standing_designation *one);
+/* Whether the grant is a transfer that brings back what this standing sent away. */
+bool standing_is_moving_back(const struct standing_work *work,
+                             const struct standing_designation *one);
+/* The grant was never needed, so the designation has its earlier start and origin again.  It keeps its due date. */
+void standing_supersede_grant(struct standing_work *work, struct standing_designation *one);
 struct wf_verdict standing_withdraw_grant(struct standing_work *work);
 struct wf_verdict standing_extend(struct standing_work *work);
 struct wf_verdict standing_withdraw_extension(struct standing_work *work);

@@ -715,6 +715,31 @@ static wf_date forget_all(struct standing_work *work, int32_t spared)
     return from;
 }
 
+/* A grant since the lift has put the sanction's traces aside.  They go too, or taking that grant back would bring
+ * the sanction back. */
+static void forget_in_replaced(struct standing_work *work, const struct standing_sanction *last)
+{
+    struct standing *after = work->after;
+    if (last->lifted_on == 0)
+        return;
+    if (after->before_grant.way_back.lifted_on == last->lifted_on)
+        after->before_grant.way_back = last->found;
+    for (int32_t i = after->replaced_count; i-- > 0;) {
+        struct standing_designation *kept = &after->replaced[i];
+        struct standing_designation *one = standing_find(after, kept->category, kept->age_line);
+        /* A sanction that is dated tomorrow began today. */
+        if (one == NULL || one->sanctioned_on != 0 || kept->status != STANDING_IS_SANCTIONED ||
+            (last->spared >> (one - after->designations) & 1) != 0 ||
+            kept->sanctioned_on < last->on - 1)
+            continue;
+        kept->sanctioned_on = 0;
+        one->status_over = kept->status = status_by_ways(kept, work->today, &kept->since);
+        one->since_over = kept->since;
+        if (kept->status == STANDING_IS_ACTIVE)
+            standing_supersede_grant(work, one);
+    }
+}
+
 void standing_rest_again(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -798,6 +823,7 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
         undo_further_sanction(work, &last);
         return wf_applied();
     }
+    forget_in_replaced(work, &last);
     wf_date from = forget_all(work, last.spared);
     bool is_listed = last.on != 0 && work->event->gives_back;
     if (from == WF_NO_DATE && !(is_sanction && (is_held || is_listed || last.spared != 0)))
