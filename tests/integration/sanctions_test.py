@@ -1,5 +1,6 @@
 #!/usr/bin/python3
 """Applications know the standing: sanctions, returns against a rater, and providers who need a confirmation."""
+import itertools
 import os
 import signal
 
@@ -265,6 +266,61 @@ def a_transfer_escapes_no_sanction(house, robin):
     assert "transfer-not-possible" in str(answer) and "sanction" not in str(answer), answer
 
 
+def a_correction_minds_what_came_since(house, robin, raters):
+    portal, day = HttpPortal(house.system, "both"), house.office.day
+    numbers = itertools.count()
+
+    def tell(what, subject, **data):
+        answer = portal.post(cloud_event(f"since-{next(numbers)}", what, subject, **data))
+        house.system.wait_quiet()
+        return str(answer.json)
+
+    def reinstate(name):
+        person, file = f"person/{name}", f"application/{name}"
+        tell("person.name.changed", person, displayName=f"Returner {name}")
+        tell("person.address.changed", person, email=f"{name}@home.example")
+        tell("membership.verified", person, association=MASS, untilOn=day(300))
+        tell("standing.imported", person, association=MASS, category="FA", ageLine="IMH", importId="old",
+             endorsedOn="2019-04-02", renewedUntilOn=day(300))
+        tell("standing.sanction.reported", person, association=MASS, reportedOn=day(-9))
+        tell("standing.sanction.lifted", person, association=MASS, liftedOn=day(-5))
+        tell("renewal.no-sanction.attested", person, association=MASS, attestedOn=day())
+        tell("application.registered", file, association=MASS, personId=name, category="FA", ageLine="IMH",
+             returning=True, registeredOn=day())
+        tell("application.fee.paid", file, paymentId="p", kind="FEE_PROCESSING", amountMinor=50000, currency="USD",
+             paidOn=day())
+        for what in ("ethics", "agreement"):
+            tell(f"application.{what}.signed", file, version="2024", signedOn=day())
+        for rater in raters:
+            tell("application.rating.received", file, raterId=rater.id, role=rater.role, keptBy="office",
+                 receivedOn=day(), recommended=True)
+        tell("application.submitted", file, submittedOn=day())
+        assert portal.get(f"/v1/applications/{name}").json["state"] == "endorsed"
+        return robin.get(f"/staff/{MASS}/applications/{name}/correction")
+
+    def is_refused(name, form, code, words):
+        assert code in tell("application.decision.withdrawn", f"application/{name}", reason="A mistake.")
+        assert "inactive again" not in sees(robin.get(f"/staff/{MASS}/applications/{name}/correction"), words).text
+        sees(form.submit("Take it back", reason="A mistake."), words, status=422)
+        assert not house.letters(f"{name}@home.example", "disregard")
+
+    form = reinstate("cleared")
+    tell("standing.change.withdrawn", "person/cleared", association=MASS, change="CHANGE_SANCTION", reason="A mistake.")
+    assert [(one["status"], one["since"]) for one in portal.get("/v1/people/cleared").json["standings"]] == [
+        ("STANDING_ACTIVE", "2019-04-02")]
+    is_refused("cleared", form, "return-superseded", "no longer rests on this reinstatement")
+    wait_until("the name on the registry", lambda: "Returner cleared" in house.system.doors.registry_names(MASS), 15)
+
+    form = reinstate("moved")
+    tell("standing.transferred", "person/moved", fromAssociation=MASS, toAssociation="VAIMH", on=day())
+    is_refused("moved", form, "endorsement-moved", "transferred back first")
+    tell("standing.transferred", "person/moved", fromAssociation="VAIMH", toAssociation=MASS, on=day())
+    tell("application.decision.withdrawn", "application/moved", reason="A mistake.")
+    assert "inactive again" in house.letter("moved@home.example", "disregard")
+    wait_until("the name off both registries", lambda: not any(
+        "Returner moved" in house.system.doors.registry_names(at) for at in (MASS, "VAIMH")), 15)
+
+
 def main():
     with files_house() as house:
         robin = house.workspace.add("coordinator", MASS, name="Pat Example")
@@ -275,6 +331,7 @@ def main():
         undoing_a_sanction_makes_a_return_needless(house, robin, endorsed)
         the_coordinator_confirms_a_provider(house)
         a_transfer_escapes_no_sanction(house, robin)
+        a_correction_minds_what_came_since(house, robin, endorsed.raters)
         assert not house.system.doors.ctl("dead", "list")
 
 

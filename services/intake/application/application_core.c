@@ -546,6 +546,10 @@ struct wf_verdict application_apply(struct application_work *work)
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
     struct wf_verdict verdict = cells[work->event->kind][work->after->state](work);
+    reason =
+        verdict.step == WF_APPLIED ? application_why_grant_stays(work) : APPLICATION_REASON_NONE;
+    if (reason != APPLICATION_REASON_NONE)
+        return application_refuse(reason);
     return application_settle_early(work, application_judge_form(work, verdict));
 }
 

@@ -319,6 +319,25 @@ struct wf_verdict application_rule_extension_undone(struct application_work *wor
 
 /* ---- decisions ---- */
 
+enum application_reason_id application_why_grant_stays(const struct application_work *work)
+{
+    const struct application_event *event = work->event;
+    if (event->kind != APPLICATION_EVENT_RECALL && !application_revokes(work))
+        return APPLICATION_REASON_NONE;
+    return event->grant_is_superseded ? APPLICATION_REASON_SUPERSEDED
+           : event->grant_has_moved   ? APPLICATION_REASON_MOVED_AWAY
+                                      : APPLICATION_REASON_NONE;
+}
+
+bool application_revokes(const struct application_work *work)
+{
+    for (int32_t i = 0; i < work->effects->count; i++) {
+        if (work->effects->list[i].kind == APPLICATION_UNGRANT)
+            return true;
+    }
+    return false;
+}
+
 /* Puts a decided application back under review and revokes any grant. */
 void application_undecide(struct application_work *work)
 {

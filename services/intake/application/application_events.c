@@ -495,6 +495,8 @@ void application_decode_check(const ProtobufCMessage *payload, struct applicatio
     event->names_different = found->is_different;
     event->names_unrecognized = found->is_unrecognized;
     event->names_undescribed = found->is_undescribed;
+    event->grant_has_moved = found->has_moved;
+    event->grant_is_superseded = found->is_superseded;
     endorse__v1__sender_checked__free_unpacked(found, NULL);
 }
 

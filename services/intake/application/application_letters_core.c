@@ -23,6 +23,9 @@ static void push_mail(struct application_work *work, enum application_mail_id ma
         return; /* it would reach or name a stranger */
     if (is_spared(after, mail))
         return;
+    if (mail == APPLICATION_MAIL_CORRECTED && !application_revokes(work) &&
+        requirements_bar(after) == BAR_NOT_NEEDED)
+        return; /* it would promise a decision that will not come */
     if (after->registration.imported && after->round == 0 && mail != APPLICATION_MAIL_CONFIRMATION)
         return; /* an imported application is quiet until it is submitted here */
     if (mail == APPLICATION_MAIL_CORRECTED && work->before->grant.is_awaited &&
@@ -36,10 +39,7 @@ static void push_mail(struct application_work *work, enum application_mail_id ma
 
 void application_mail(struct application_work *work, enum application_mail_id mail, wf_date day)
 {
-    bool revokes = false;
-    for (int32_t i = 0; mail == APPLICATION_MAIL_CORRECTED && i < work->effects->count; i++)
-        revokes |= work->effects->list[i].kind == APPLICATION_UNGRANT;
-    push_mail(work, mail, day, revokes);
+    push_mail(work, mail, day, mail == APPLICATION_MAIL_CORRECTED && application_revokes(work));
 }
 
 bool application_is_with_reviewers(enum application_state_id state)
@@ -114,18 +114,20 @@ static bool lacks_transfer(const struct application_work *work,
 }
 
 /* The first letter names what is missing at the start.  This one follows when the other association's endorsement
- * ends later, or when a submission fails for it. */
+ * ends later, or when a submission first fails for it. */
 static void mind_transfer(struct application_work *work)
 {
     struct application_state *after = work->after;
     bool has_failed = false;
+    bool had_failed = work->before->form.event[0] && work->before->form.tell_by == 0;
     if (!after->registration.transfer_from[0] || !after->member_known ||
         application_state_is_final(after->state) || !lacks_transfer(work, after))
         return;
     for (int32_t i = 0; i < work->effects->count; i++)
         has_failed |= work->effects->list[i].reason == APPLICATION_REASON_INCOMPLETE;
     after->recheck |= application_is_with_reviewers(after->state);
-    if (has_failed || (work->before->member_known && !lacks_transfer(work, work->before)))
+    if ((has_failed && !had_failed) ||
+        (work->before->member_known && !lacks_transfer(work, work->before)))
         application_mail(work, APPLICATION_MAIL_NO_TRANSFER, WF_NO_DATE);
 }
 

@@ -116,6 +116,9 @@ void application_come_back(struct application_work *work);
 void application_ask_again(struct application_work *work);
 /* Revokes any grant; the review continues as if nothing had been decided. */
 void application_undecide(struct application_work *work);
+bool application_revokes(const struct application_work *work);
+/* Call it after the event's rule.  NONE, unless that rule would revoke a grant that cannot be taken back. */
+enum application_reason_id application_why_grant_stays(const struct application_work *work);
 /* Tells the owner what a correction or an exception has changed. */
 void application_corrected(struct application_work *work);
 void application_corrected_as(struct application_work *work, enum application_event_id about);

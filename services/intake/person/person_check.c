@@ -164,6 +164,25 @@ static int check_rater(struct checking *checking, const char *association, struc
     return 0;
 }
 
+void person_check_grant(const struct person_state *person, const char *id,
+                        const struct application_state *file, bool *has_moved, bool *is_superseded)
+{
+    const struct application_registration *wish = &file->registration;
+    if ((file->state != APPLICATION_ENDORSED && file->state != APPLICATION_EMERGING) ||
+        file->grant.is_awaited)
+        return;
+    for (int32_t i = 0; i < person->standing_count; i++) {
+        const struct person_standing *one = &person->standings[i];
+        bool is_its = strcmp(one->application, id) == 0;
+        if (one->category != wish->category || one->age_line != wish->age_line)
+            continue;
+        if (strcmp(one->association, wish->association) == 0)
+            *is_superseded = wish->returning && !is_its;
+        else if (is_its && one->status == STANDING_ACTIVE)
+            *has_moved = true;
+    }
+}
+
 static int check_application(struct checking *checking, struct wf_error *error)
 {
     const struct wf_event_meta *meta = checking->meta;
@@ -186,6 +205,11 @@ static int check_application(struct checking *checking, struct wf_error *error)
     checking->found.is_different =
         person_is_mistaken(checking->person, file->portal[0] ? file->portal : meta->actor,
                            file->registration.association);
+    bool has_moved = false, is_superseded = false;
+    if (!member[0])
+        person_check_grant(checking->person, meta->self.id, file, &has_moved, &is_superseded);
+    checking->found.has_moved = has_moved;
+    checking->found.is_superseded = is_superseded;
     return check_rater(checking, file->registration.association, error);
 }
 

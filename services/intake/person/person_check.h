@@ -10,6 +10,7 @@
 
 #include "endorse/v1/internal.pb-c.h"
 
+struct application_state;
 struct intake;
 
 bool person_check_wanted(enum wf_message message);
@@ -21,6 +22,10 @@ int person_check(struct intake *intake, const struct wf_event_meta *meta, struct
 /* Takes the findings off a kept payload, which can then be passed on.  NULL: it has none.  Release them with
  * endorse__v1__sender_checked__free_unpacked(). */
 Endorse__V1__SenderChecked *person_check_take(const ProtobufCMessage *payload);
+
+/* Sets the flags that say why the grant of the application `id` cannot be taken back.  Application SPEC 2.12. */
+void person_check_grant(const struct person_state *person, const char *id,
+                        const struct application_state *file, bool *has_moved, bool *is_superseded);
 
 /* Call it before person_served_by(). */
 int person_check_refresh(struct intake *intake, struct wf_error *error) WF_MUST_CHECK;

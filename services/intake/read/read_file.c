@@ -6,6 +6,7 @@
 #include "application_retention.h"
 #include "application_staff.h"
 #include "application_words.h"
+#include "person_check.h"
 #include "person_directory.h"
 #include "requirements_words.h"
 #include "wf_ethics.h"
@@ -505,12 +506,26 @@ static void answer_grant(const struct file *file, struct trial *trial)
                            &trial->effects);
 }
 
+/* The real event gets the same findings.  If the record cannot be read now, it is read again then. */
+static void check_grant(const struct file *file, struct application_event *event)
+{
+    struct person_state *person = g_malloc(sizeof *person);
+    struct wf_error error = {0};
+    if (event->kind == APPLICATION_EVENT_RECALL &&
+        person_check_read(file->asked->intake, file->state->registration.person, person, &error) ==
+            0)
+        person_check_grant(person, file->id, file->state, &event->grant_has_moved,
+                           &event->grant_is_superseded);
+    g_free(person);
+}
+
 /* Takes the real steps on a copy: {state, letter} or {refusal}. */
 static json_t *trial_json(const struct file *file)
 {
     struct trial *trial = g_new0(struct trial, 1);
     json_t *answer = json_object();
     fill_trial(file->asked, &trial->event);
+    check_grant(file, &trial->event);
     struct wf_verdict verdict = application_step(file->policy, file->state, &trial->event,
                                                  file->asked->now, &trial->held, &trial->effects);
     if (verdict.step == WF_APPLIED) {
