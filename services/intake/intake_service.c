@@ -234,14 +234,17 @@ static wf_time rewrite_log(struct intake *intake, wf_time now)
         intake->rewrite_at = now + WF_HOUR;
     if (intake->paper_forgotten && intake->rewrite_at > now + REWRITE_AFTER_PAPER)
         intake->rewrite_at = now + REWRITE_AFTER_PAPER;
-    intake->paper_forgotten = false;
+    if (intake->owes_rewrite && intake->rewrite_at > now + WF_SECOND)
+        intake->rewrite_at = now + WF_SECOND;
+    intake->paper_forgotten = intake->owes_rewrite = false;
     if (now < intake->rewrite_at)
         return intake->rewrite_at;
     intake->rewrite_at = now + WF_DAY;
-    if (wf_store_rewrite(wf_worker_store(intake->worker), 0, &error) < 0) {
-        intake->rewrite_at = now + WF_MINUTE;
+    if (wf_store_rewrite(wf_worker_store(intake->worker), 0, &error) == 0)
+        return intake->rewrite_at;
+    intake->rewrite_at = now + (error.code == WF_AGAIN ? 5 * WF_SECOND : WF_MINUTE);
+    if (error.code != WF_AGAIN)
         wf_log(WF_LOG_REWRITE, "cause=%s", error.text);
-    }
     return intake->rewrite_at;
 }
 

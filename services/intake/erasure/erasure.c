@@ -180,9 +180,14 @@ int erasure_destroy(struct intake *intake, const char *person, const char *assoc
 int erasure_carry_out(struct intake *intake, const char *person, const char *association,
                       struct wf_error *error)
 {
+    struct wf_error cause = {0};
     if (destroy(intake, person, association, "erasure", error))
         return -1;
-    return wf_store_rewrite(wf_worker_store(intake->worker), wf_partition(person), error);
+    if (wf_store_rewrite(wf_worker_store(intake->worker), wf_partition(person), &cause) == 0)
+        return 0;
+    /* Erasures that come together share the next rewrite.  Until one is complete, a restore would not repeat it. */
+    intake->owes_rewrite |= cause.code == WF_AGAIN;
+    return cause.code == WF_AGAIN ? 0 : wf_fail(error, cause.code, "%s", cause.text);
 }
 
 /* Destroying before the commit needs no deadline: the message comes again until it is committed. */
