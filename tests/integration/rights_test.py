@@ -253,6 +253,7 @@ def a_restore_repeats_completed_erasures_and_drops_waiting_ones():
         endorse(virginia, "shared", VIRGINIA, "Pia shared", "shared@home.example")
         for person in ("later", "shared"):
             ctl(system, "people", "erase", person, "--association", MASS, "--reason", "They called.", "--yes")
+        sees(robin.post(f"/staff/{MASS}/people/later/join", other="kept", stays="kept", reason="Pia is a wombat."), "about to be erased", status=422)
         ctl(system, "staff", "erase", former.email, "--undo")
         ctl(system, "staff", "end", leaver.email, "--reason", "Left.")
         ctl(system, "staff", "erase", leaver.email, "--reason", "They asked.")
@@ -271,12 +272,12 @@ def a_restore_repeats_completed_erasures_and_drops_waiting_ones():
         erasures = pathlib.Path(system.state, "audit/erasures")
 
         def is_all_listed():
-            ctl(system, "clock", "advance", "2m")  # An erasure that meets another's rewrite of the log tries again a minute later.
             return erasures.exists() and set(erasures.read_text().split()) >= {f"<old/{MASS}>", f"<new/{MASS}>", "<gone>", "<later>", f"<shared/{MASS}>"} \
                 and f"<{leaver.account}/" in erasures.read_text()
 
         wait_until("the list", is_all_listed)
         assert not {"<old>", "<new>", "<kept>"} & set(erasures.read_text().split())
+        assert "wombat" not in sees(robin.get(f"/staff/{MASS}/record"), "Joined two records").text
         system.stop()
         told = ctl(system, "backup", "restore", saved)
         system.start()

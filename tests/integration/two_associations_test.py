@@ -167,6 +167,9 @@ def check_each_has_its_own_part_of_a_shared_person(system, relay, east, west):
     sees(west.get("/people/unseen/sanction").submit("Record", on=day(1), reason="Invented"), "recorded")
     assert heard(east, "unseen") == before
 
+    west.staff.post(f"/staff/{VIRGINIA}/people/both/contact", name="Alice Corrected", email="both@home.example", reason="Misspelled")
+    assert "staff.acted" in heard(east)
+
     assert hours(east, "of-east") == hours(west, "of-west") == "applied"
     assert withdraw(west, "of-east") == withdraw(east, "of-west") == "other-portal"
     page = west.get("/people/both").html

@@ -111,6 +111,18 @@ static bool says_nothing_new(const struct person_state *before, struct person_st
     return is_same;
 }
 
+/* Whoever corrects a name or an address, the keeper would otherwise send the old one again. */
+static void tell_keeper(struct person_work *work)
+{
+    const char *keeper = work->after->keeper;
+    bool is_told = !keeper[0];
+    for (int32_t i = 0; i < work->effects->count; i++)
+        is_told |= work->effects->list[i].kind == PERSON_TELL_STAFF_ACT &&
+                   strcmp(work->effects->list[i].portal, keeper) == 0;
+    if (!is_told)
+        memcpy(person_push(work, PERSON_TELL_STAFF_ACT, 0)->portal, keeper, strlen(keeper));
+}
+
 /* A new record becomes the association's, and the portals hear of an act once it counts.  SPEC 3.12. */
 static void finish_staff_act(struct person_work *work, const struct person_state *before,
                              bool is_same)
@@ -122,6 +134,8 @@ static void finish_staff_act(struct person_work *work, const struct person_state
         return;
     if (event->kind == PERSON_EVENT_FACT_REFUSED ? event->is.refusal.applied : !is_same)
         person_tell_portals(work, PERSON_TELL_STAFF_ACT, 0, association);
+    if (!is_same && (event->kind == PERSON_EVENT_NAME || event->kind == PERSON_EVENT_ADDRESS))
+        tell_keeper(work);
     if (!before->keeper[0] && before->portal_count == 0 && work->after->state == PERSON_KNOWN)
         person_remember_portal(work->after, association, STAFF_ACTOR);
 }

@@ -268,7 +268,9 @@ static bool join(struct staff_page *page, const char *other)
     const char *reason = staff_reason(page);
     if (!is_chosen)
         return false;
+    const json_t *both = staff_keep(page, json_pack("[{s:s} {s:s}]", "id", stays, "id", ends));
     staff_deed(page, &(struct staff_deed){.what = TEXT_DEED_JOIN,
+                                          .people = both,
                                           .about = staff_format(page, "person/%s", stays),
                                           .reason = reason});
     json_t *data = json_pack("{s:s s:s}", "otherPersonId", ends, "reason", TEXT_SEE_RECORD);
