@@ -80,6 +80,15 @@ def a_copy_has_all_that_is_theirs_and_nothing_else(house, robin, vera, case):
     assert "no person" in ctl(system, "people", "export", "nobody", "--association", MASS, code=1)
 
 
+def a_copy_has_the_reasons_for_exceptions(house, robin):
+    case = house.draft("Willa Waived")
+    form = robin.get(case.url + "/do/waive")
+    requirement = [option.attributes["value"] for option in form.all("option")][-1]
+    sees(form.submit("Waive it", requirement=requirement, reason="Taught the Quoinsby course."), "Quoinsby")
+    sees(robin.get(f"/staff/{MASS}/people/{case.person}/download/file"), "Quoinsby")
+    sees(robin.get(f"/staff/{MASS}/people/{case.person}/erase"), "What goes")
+
+
 def an_erasure_waits_and_can_be_undone(house, robin, case):
     waiting = order_erasure(robin, MASS, case.person)
     sees(robin.get(f"/staff/{MASS}/today"), f"{case.name} will be erased at")
@@ -220,6 +229,7 @@ def in_the_workspace():
         house.pass_time()
         endorse(virginia, case.person, VIRGINIA, case.name, case.email)
         a_copy_has_all_that_is_theirs_and_nothing_else(house, robin, vera, case)
+        a_copy_has_the_reasons_for_exceptions(house, robin)
         an_erasure_waits_and_can_be_undone(house, robin, case)
         one_association_erases_and_the_other_loses_nothing(house, robin, vera, virginia, case)
         a_rater_is_found_and_erased_by_those_who_entered_them(house, robin, vera, other)

@@ -106,7 +106,8 @@ static json_t *log_json(struct file *file)
     json_t *entries = json_array();
     size_t bytes = 0, i = 0;
     for (; i < json_array_size(file->log) && bytes < LOG_BYTES; i++) {
-        json_t *entry = json_array_get(file->log, i);
+        /* The log itself stays sealed, since other parts of an answer open its entries too. */
+        json_auto_t *entry = json_copy(json_array_get(file->log, i));
         if (strcmp(read_text_in(entry, "did"), application_event_name(APPLICATION_EVENT_DRAFT)) ==
             0)
             continue;
