@@ -170,6 +170,15 @@ def check_each_has_its_own_part_of_a_shared_person(system, relay, east, west):
     west.staff.post(f"/staff/{VIRGINIA}/people/both/contact", name="Alice Corrected", email="both@home.example", reason="Misspelled")
     assert "staff.acted" in heard(east)
 
+    east.enter("applies")
+    east.tell("standing.import.released", "person/applies", association=MASS, importId="old")
+    west.address("applies", "applies@home.example")
+    assert west.register("W-applies", "applies") == "applied"
+    system.wait_quiet()
+    west.staff.post(f"/staff/{VIRGINIA}/people/applies/contact", name="Alice Aardvark applies", email="anew@home.example", reason="Moved")
+    [told] = wait_until("the letter", lambda: [each for each in letters(system, relay, "applies") if "address" in each.subject])
+    assert "Virginia" in told.text and "Massachusetts" not in told.text, told.text
+
     assert hours(east, "of-east") == hours(west, "of-west") == "applied"
     assert withdraw(west, "of-east") == withdraw(east, "of-west") == "other-portal"
     page = west.get("/people/both").html

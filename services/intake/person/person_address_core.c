@@ -74,7 +74,10 @@ static bool may_be_written_to(const struct person_state *state)
 static void tell_replaced(struct person_work *work, const struct person_state *before)
 {
     const struct person_standing *standing = standing_to_ask(work);
-    if (standing)
+    const char *actor = work->event->meta.actor;
+    /* Whoever asks about the letter must reach the staff who made the change. */
+    if (standing && (!wf_is_staff(actor) || wf_is_staff_of(actor, standing->association) ||
+                     !may_be_written_to(before)))
         memcpy(person_push(work, PERSON_PASS_FORMER, 0)->association, standing->association,
                sizeof standing->association);
     else if (may_be_written_to(before))
