@@ -219,6 +219,7 @@ def check_a_namesake_is_no_proof(system, relay, east, west):
     assert "twin@home.example" in east.reads("/people/twin")
     assert in_doubt(system) == ["twin"]
     assert "gets no email until" in west.reads("/people/twin") and not letters(system, relay, "twin")
+    assert "mail server" not in sees(west.get("/undelivered"), "until operations confirms").text
     rule(system, "confirm", "twin", "--portal", "west")
     assert "twin@home.example" in west.reads("/applications/W-twin")
     system.doors.ctl("mails", "retry", "--all")

@@ -12,12 +12,16 @@ static const struct cause {
     {"uncertain", TEXT_UNCERTAIN, TEXT_UNCERTAIN_HELP, TEXT_UNCERTAIN, false, false},
     {"bounced", TEXT_BOUNCED, TEXT_ADDRESS_HELP, TEXT_BOUNCED, false, false},
     {"no-address", TEXT_NO_ADDRESS, TEXT_ADDRESS_HELP, TEXT_NO_ADDRESS, false, false},
+    {"in-doubt", TEXT_IN_DOUBT, TEXT_IN_DOUBT_HELP, TEXT_IN_DOUBT, false, false},
 };
 
+/* A letter to a person in doubt first waits and then has no address, but neither is its cause. */
 static const struct cause *cause_of(const json_t *row)
 {
+    bool is_in_doubt = strcmp(staff_text_in(row, "code"), "person in doubt") == 0;
+    const char *state = is_in_doubt ? "in-doubt" : staff_text_in(row, "state");
     for (size_t i = 0; i < G_N_ELEMENTS(causes); i++) {
-        if (strcmp(causes[i].state, staff_text_in(row, "state")) == 0)
+        if (strcmp(causes[i].state, state) == 0)
             return &causes[i];
     }
     return causes;
