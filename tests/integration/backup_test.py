@@ -84,7 +84,7 @@ def check_portal(system, kept, lost):
     notice = now[len(kept)]
     assert notice["type"] == "org.endorse.service.restored.v1" and page["restored"].items() <= notice["data"].items(), notice
     assert not {each["id"] for each in now} & {each["id"] for each in lost}, "a receiver would drop these as repeats"
-    assert [portal.get(f"/v1/people/{person}").json["state"] for person in ("P-1", "P-2")] == ["known", "erased"]
+    assert [portal.get(f"/v1/people/{person}").json["state"] for person in ("P-1", "P-2", "P-3")] == ["known", "erased", "erased"]
 
 
 def main(safe):
@@ -114,7 +114,7 @@ def main(safe):
 
         shutil.rmtree(state)
         assert "--key" in backup(system, "restore", older, code=1)
-        assert "repeated: 1." in backup(system, "restore", older, "--key", key)
+        assert "repeated: 2." in backup(system, "restore", older, "--key", key)
         assert SETTINGS in (state / "endorse.conf").read_text()
         system.start()
         system.wait_quiet()
