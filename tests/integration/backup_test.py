@@ -84,7 +84,8 @@ def check_portal(system, kept, lost):
     notice = now[len(kept)]
     assert notice["type"] == "org.endorse.service.restored.v1" and page["restored"].items() <= notice["data"].items(), notice
     assert not {each["id"] for each in now} & {each["id"] for each in lost}, "a receiver would drop these as repeats"
-    assert [portal.get(f"/v1/people/{person}").json["state"] for person in ("P-1", "P-2", "P-3")] == ["known", "erased", "erased"]
+    assert [portal.get(f"/v1/people/{person}").json["state"] for person in ("P-1", "P-2")] == ["known", "erased"]
+    assert [each["data"]["reason"] for each in now if each["subject"] == "application/A-3"] == ["erased"], "P-3 came after the backup"
 
 
 def main(safe):

@@ -298,6 +298,10 @@ def a_restore_repeats_completed_erasures_and_drops_waiting_ones():
         assert system.redis("KEYS", f"*:s:account:{former.account}") and not system.redis("KEYS", f"*:s:account:{leaver.account}")
         for portal, person, result in (mass, "later", "refused"), (mass, "shared", "refused"), (virginia, "shared", "applied"):
             assert portal.door.post(portal.event("person.name.changed", f"person/{person}", displayName="Pia Again")).json["result"] == result
+        for person in ("later", "shared"):
+            again = mass.event("application.registered", f"application/A-{person}", association=MASS, personId=person, category="FA",
+                               ageLine="IMH", registeredOn=mass.day())
+            assert mass.door.post(again).json.get("reason") == "erased"
         assert leaver.name not in ctl(system, "staff", "list")
         assert f"person kept at {MASS}" in told and f"staff account {former.account} at {MASS}" in told, told
         assert "person gone" not in told and "erasures that were repeated: 0" not in told, told

@@ -362,7 +362,7 @@ struct application_event {
     /* What staff wrote for the record and for the applicant, sealed; or NULL.  They live as long as the event. */
     const char *why, *words;
     /* What intake found of the person whom the event names (person_check.h).  SPEC 2.20 */
-    bool names_different, names_unrecognized, names_undescribed;
+    bool names_different, names_unrecognized, names_undescribed, names_erased;
     bool grant_has_moved, grant_is_superseded; /* SPEC 2.12 */
     int32_t mistaken_count; /* PERSON_FACTS: who means someone else by the person's ID */
     char mistaken[APPLICATION_MISTAKEN][WF_ID_MAX + 1];

@@ -494,6 +494,7 @@ void application_decode_check(const ProtobufCMessage *payload, struct applicatio
         return;
     event->names_different = found->is_different;
     event->names_unrecognized = found->is_unrecognized;
+    event->names_erased = found->is_erased;
     event->names_undescribed = found->is_undescribed;
     event->grant_has_moved = found->has_moved;
     event->grant_is_superseded = found->is_superseded;

@@ -14,6 +14,8 @@ enum application_reason_id application_admit(struct application_work *work)
 {
     const struct application_event *event = work->event;
     struct application_state *after = work->after;
+    if (event->names_erased)
+        return APPLICATION_REASON_ERASED;
     if (event->names_unrecognized)
         return APPLICATION_REASON_UNRECOGNIZED;
     if (!event->meta.actor[0])

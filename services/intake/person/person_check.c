@@ -198,6 +198,10 @@ static int check_application(struct checking *checking, struct wf_error *error)
         return 0;
     if (person_check_read(checking->intake, id, checking->person, error))
         return -1;
+    /* A file that began after the erasure would keep whatever its portal sends. */
+    checking->found.is_erased =
+        meta->message == WF_MESSAGE_APPLICATION_REGISTERED && !file->registration.person[0] &&
+        person_is_erased_at(checking->person, text_of(checking->message, "association"));
     if (checking->person->state != PERSON_KNOWN)
         return 0;
     if (meta->message == WF_MESSAGE_APPLICATION_REGISTERED)
