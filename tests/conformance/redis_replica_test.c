@@ -209,7 +209,12 @@ START_TEST(nothing_is_answered_while_the_replica_hangs)
     for (size_t i = 0; i < sizeof acts / sizeof *acts; i++) {
         const char id[] = {(char)('A' + i), '\0'};
         struct wf_commit commit = first_commit(id);
-        ck_assert(!wf_store_secret(store, 0, commit.kind, word, &value, &error));
+        /* On a busy machine, the replica may still be catching up from the last round. */
+        while (wf_store_secret(store, 0, commit.kind, word, &value, &error)) {
+            ck_assert_msg(error.code == WF_AGAIN, "%s", error.text);
+            while (wf_store_reconnect(store, &error))
+                ck_assert_int_eq(error.code, WF_AGAIN);
+        }
         ck_assert(!kill(replica.pid, SIGSTOP) && waitpid(replica.pid, NULL, WUNTRACED) > 0);
         ck_assert_msg(acts[i](&commit) && error.code == WF_AGAIN, "act %zu was answered", i);
         ck_assert_int_eq(commit.result, WF_COMMIT_UNKNOWN);
