@@ -36,7 +36,7 @@ static int tell_portals(struct ctl *ctl, const json_t *order, struct wf_error *e
     return 0;
 }
 
-/* Returns 1 if they were erased now.  Someone who is not in the backup, or is erased there, needs nothing. */
+/* Returns 1 if they were erased now.  Someone who is erased in the backup needs nothing. */
 static int erase_again(struct ctl *ctl, const char *id, char *detail, struct wf_error *error)
 {
     Endorse__V1__ErasureScheduled erasure = ENDORSE__V1__ERASURE_SCHEDULED__INIT;
