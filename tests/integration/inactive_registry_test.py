@@ -81,6 +81,12 @@ def check_all_look_alike(system, robin, names):
     return paths
 
 
+def check_nobody_hides_their_own_name(system, workspace):
+    listed = workspace.add("coordinator", "MassAIMH", name="Sam Listed", person="p-0102")
+    sees(listed.post(BASE + "/inactive-registry", list="hide"), "ask another coordinator", status=422)
+    assert entries(system)
+
+
 def check_erased_never_appear(system, names):
     person = "p-0102"
     portals = [HttpPortal(system, name, token) for name, token in EXPECTED["issued"]["tokens"].items()]
@@ -101,6 +107,7 @@ def main():
             page = sees(page.submit("Make it public"), "The inactive registry is public")
             assert WAITS not in robin.get(BASE + "/today").text
             paths = check_all_look_alike(system, robin, names)
+            check_nobody_hides_their_own_name(system, workspace)
             check_erased_never_appear(system, names)
             sees(page.submit("Turn it off"), "The inactive registry is off")
             wait_until("the list to close", lambda: entries(system) == [])

@@ -13,6 +13,7 @@
 #include "own_texts.def"
 
 #define KIND(name) ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_##name
+#define STATUS(name) ENDORSE__V1__STANDING_STATUS__STANDING_##name
 
 static int refuse(struct wf_error *error, const char *text)
 {
@@ -228,6 +229,34 @@ static int judge_helpers(struct own *own, const struct wf_staff_request *request
     return is_helper ? refuse(error, TEXT_OWN_HELPER) : 0;
 }
 
+static bool is_inactive_at(const struct person_state *person, const char *association)
+{
+    bool is = false;
+    for (int32_t i = 0; i < person->standing_count; i++) {
+        const struct person_standing *standing = &person->standings[i];
+        is |=
+            strcmp(standing->association, association) == 0 &&
+            (standing->status == STATUS(LAPSED) || standing->status == STATUS(INACTIVE_VOLUNTARY) ||
+             standing->status == STATUS(INACTIVE_SANCTION));
+    }
+    return is;
+}
+
+/* Turning the inactive registry off is an act on each of the people whom it names. */
+static int judge_hiding(struct own *own, struct wf_error *error)
+{
+    g_autoptr(GPtrArray) closed = own_closed_records(own);
+    int result = 0;
+    for (guint i = 0; result == 0 && i < closed->len; i++) {
+        struct person_state *person = g_new0(struct person_state, 1);
+        result = own_load_person(own, closed->pdata[i], person, error);
+        if (result == 0 && is_inactive_at(person, own->place))
+            result = refuse(error, TEXT_OWN_INACTIVE);
+        g_free(person);
+    }
+    return result;
+}
+
 static int judge_passing_on(const struct own *own, const struct wf_address *to,
                             struct wf_error *error)
 {
@@ -307,6 +336,8 @@ int own_admit(void *service, struct wf_staff_request *request, struct wf_error *
         result = judge_passing_on(&own, &request->to, error);
     if (result == 0 && request->message == WF_MESSAGE_ACCOUNT_ACT)
         result = judge_account_act(&own, request, error);
+    if (result == 0 && request->message == WF_MESSAGE_INACTIVE_LIST_HIDDEN)
+        result = judge_hiding(&own, error);
     own_close(&own);
     return result;
 }
