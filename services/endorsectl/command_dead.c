@@ -216,7 +216,7 @@ static int mend_all(struct ctl *ctl, const struct verb *verb, const json_t *lett
         const char *counted =
             ctl_fill(TEXT_DEED_COUNT, {"deed", verb->deed}, {"done", wf_number(tally.open_done)},
                      {"total", wf_number(tally.open)});
-        ctl_record_group(ctl, "ops", tally.open ? counted : verb->deed, records, reason);
+        ctl_record_group(ctl, "ops", tally.open ? counted : verb->deed, NULL, records, reason);
     }
     return result ? ctl_complain(&error) : tally.is_stuck ? CTL_NO : CTL_OK;
 }

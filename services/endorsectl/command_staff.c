@@ -150,13 +150,13 @@ static int send_tie(struct ctl *ctl, const struct member *member, Endorse__V1__A
 
 /* Once in the Record of each place of these roles. */
 static void record_at_each(struct ctl *ctl, const json_t *roles, const char *what,
-                           const struct member *member, const char *reason)
+                           const struct member *member, const json_t *people, const char *reason)
 {
     g_autoptr(GHashTable) places = g_hash_table_new(g_str_hash, g_str_equal);
     for (size_t i = 0; i < json_array_size(roles); i++) {
         const char *place = ctl_text(json_array_get(roles, i), "association");
         if (g_hash_table_add(places, (char *)place))
-            ctl_record(ctl, place, what, member->about, reason);
+            ctl_record_group(ctl, place, what, member->about, people, reason);
     }
     if (!json_array_size(roles))
         ctl_record(ctl, STAFF_OPS, what, member->about, reason);
@@ -180,9 +180,10 @@ static int change_tie(struct ctl *ctl, int argc, char **argv, bool ties)
         return ctl_refuse(CTL_NO, TEXT_STAFF_UNKNOWN);
     if (send_tie(ctl, &member, ties ? KIND(TIE) : KIND(UNTIE), person, &error))
         return ctl_complain(&error);
+    json_auto_t *people = json_pack("[s]", person);
     record_at_each(ctl, roles,
                    ctl_fill(ties ? TEXT_DEED_TIED : TEXT_DEED_UNTIED, {"number", person}), &member,
-                   reason);
+                   people, reason);
     tell_of_records(ctl, &member, ties ? person : "");
     return ctl_done(ctl, ties ? TEXT_STAFF_TIED : TEXT_STAFF_UNTIED);
 }
@@ -363,7 +364,7 @@ int ctl_staff_erase(struct ctl *ctl, int argc, char **argv)
     if (ctl_send(ctl, WF_MESSAGE_ACCOUNT_ACT, member.address, &act.base, &error))
         return ctl_complain(&error);
     record_at_each(ctl, roles, undoes ? TEXT_DEED_STAFF_KEPT : TEXT_DEED_STAFF_ERASED, &member,
-                   reason);
+                   NULL, reason);
     return ctl_done(ctl, undoes ? TEXT_STAFF_KEPT : TEXT_STAFF_ERASING);
 }
 

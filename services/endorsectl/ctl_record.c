@@ -58,13 +58,14 @@ void ctl_record(struct ctl *ctl, const char *association, const char *what, cons
         ctl_prose(stderr, 0, ctl_fill(TEXT_NOT_RECORDED, {"cause", error.text}));
 }
 
-void ctl_record_group(struct ctl *ctl, const char *association, const char *what, const json_t *ids,
-                      const char *reason)
+void ctl_record_group(struct ctl *ctl, const char *association, const char *what, const char *about,
+                      const json_t *ids, const char *reason)
 {
     Endorse__V1__Deed deed = ENDORSE__V1__DEED__INIT;
     struct wf_error error = {0};
     size_t count = reason && reason[0] ? json_array_size(ids) : 0, next = 0;
     g_autofree char **people = deed.people = g_new(char *, IDS_IN_ENTRY);
+    deed.about = (char *)(about ? about : "");
     do {
         for (deed.n_people = 0; deed.n_people < IDS_IN_ENTRY && next < count; next++)
             people[deed.n_people++] = (char *)json_string_value(json_array_get(ids, next));

@@ -12,8 +12,8 @@ void ctl_record(struct ctl *ctl, const char *association, const char *what, cons
 int ctl_record_first(struct ctl *ctl, const char *association, const char *what, const char *about,
                      const char *reason, struct wf_error *error) WF_MUST_CHECK;
 /* The same for a reason that may name whomever these people, applications, or standings belong to. */
-void ctl_record_group(struct ctl *ctl, const char *association, const char *what, const json_t *ids,
-                      const char *reason);
+void ctl_record_group(struct ctl *ctl, const char *association, const char *what, const char *about,
+                      const json_t *ids, const char *reason);
 /* Runs a command, and enters it if it succeeds and is one of those in ctl_record.c. */
 int ctl_run_recorded(struct ctl *ctl, int (*run)(struct ctl *ctl, int argc, char **argv), int argc,
                      char **argv);

@@ -227,13 +227,21 @@ def watch(system, entry):
     return link
 
 
-def employ(system):
+def employ(system, robin):
     member = Workspace(system).add("auditor", ASSOCIATION, name="Stig " + word("account_act.name"),
                                    email=word("account_act.email").lower() + "@staff.example")
     good(visitor_of(Workspace(system).url).send("/staff", {"email": member.email}))
     wait_until("their letter", lambda: any(letter.to == member.email for letter in mailbox_reader.letters(system.state)))
+    tie_and_untie(system, robin, member, "p-other")
     system.doors.ctl("staff", "end", member.email, "--reason", word("deed.reason"))
     return member
+
+
+def tie_and_untie(system, robin, member, person):
+    """These entries are filed under the account, but their reasons speak of the person too."""
+    system.doors.ctl("staff", "tie", member.email, "--person", person, "--reason", word("deed.reason"))
+    good(robin.get(f"{BASE}/records-of/{member.account}").submit("Save the change", untie=person, reason=(reason := word("deed.reason"))))
+    return reason
 
 
 def only_ask(system, robin, ops, entry):
@@ -412,7 +420,9 @@ def check_all(system, hook, bodies):
     entry = work_on_her_standing(system, robin, examinee)
     with noting(others):
         work_on_a_file(system, robin, file)
-    imported, watcher, member = import_someone(system), watch(system, entry), employ(system)
+    imported, watcher, member = import_someone(system), watch(system, entry), employ(system, robin)
+    untied = tie_and_untie(system, robin, Workspace(system).add("auditor", ASSOCIATION, name="Sten Stays"), examinee.person)
+    assert untied in str(system.doors.ctl("people", "export", examinee.person, "--association", ASSOCIATION)), "her copy lacks it"
     with noting(asked):
         only_ask(system, robin, ops, entry)
     system.wait_quiet()

@@ -52,11 +52,19 @@ static bool may_read_reason(const struct reading *reading, const Endorse__V1__De
            strcmp(deed->association, STAFF_OPS) == 0;
 }
 
+/* An entry that is filed elsewhere is also about the one person whom its reason names. */
+static bool is_about(const Endorse__V1__Deed *deed, const char *about)
+{
+    return strcmp(about, deed->about) == 0 ||
+           (deed->n_people == 1 && g_str_has_prefix(about, "person/") &&
+            strcmp(about + strlen("person/"), deed->people[0]) == 0);
+}
+
 static bool is_asked_for(const struct reading *reading, const Endorse__V1__Deed *deed)
 {
     uint32_t role = deed->role ? deed->role : STAFF_OPERATIONS;
     return (!reading->roles || reading->roles & role) &&
-           (!reading->about[0] || strcmp(reading->about, deed->about) == 0);
+           (!reading->about[0] || is_about(deed, reading->about));
 }
 
 static bool matches(const struct reading *reading, const Endorse__V1__Deed *deed,

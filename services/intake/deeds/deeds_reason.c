@@ -63,6 +63,9 @@ void deeds_list_group(const Endorse__V1__Deed *deed, struct wf_plan *plan)
     g_autoptr(GPtrArray) ids = g_ptr_array_new();
     for (size_t i = 0; i < deed->n_people; i++)
         g_ptr_array_add(ids, (char *)subject_of(deed, i));
+    /* Why an account was tied to a record also speaks of the account's owner. */
+    if (g_str_has_prefix(deed->about, "account/"))
+        g_ptr_array_add(ids, deed->about + strlen("account/"));
     name_association(deed, &place);
     erasure_list_group(plan, owner.application, place.association, ids);
 }

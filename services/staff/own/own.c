@@ -81,14 +81,25 @@ static const json_t *typed_records(struct staff_page *page, const char *account)
     return ids;
 }
 
+static void enter_deed_on(struct staff_page *page, const char *account, const char *what,
+                          const json_t *ids)
+{
+    const char *first = json_string_value(json_array_get(ids, 0));
+    json_t *people = staff_keep(page, json_array());
+    for (size_t i = 0; i < json_array_size(ids); i++)
+        (void)json_array_append_new(people, json_pack("{s:O}", "id", json_array_get(ids, i)));
+    staff_deed(page,
+               &(struct staff_deed){
+                   .what = staff_say(page, what, {"number", first ? first : ""}),
+                   .about = staff_format(page, "account/%s", account),
+                   .people = people,
+                   .reason = strcmp(account, page->account) == 0 ? NULL : staff_reason(page)});
+}
+
 static void enter_deed(struct staff_page *page, const char *account, const char *what,
                        const char *person)
 {
-    staff_deed(page, &(struct staff_deed){.what = staff_say(page, what, {"number", person}),
-                                          .about = staff_format(page, "account/%s", account),
-                                          .reason = strcmp(account, page->account) == 0
-                                                        ? NULL
-                                                        : staff_reason(page)});
+    enter_deed_on(page, account, what, staff_keep(page, json_pack("[s]", person)));
 }
 
 static bool say(struct staff_page *page, const char *account, Endorse__V1__AccountActKind kind,
@@ -108,9 +119,8 @@ static bool say(struct staff_page *page, const char *account, Endorse__V1__Accou
 static bool tie_typed(struct staff_page *page, const char *account)
 {
     const json_t *ids = typed_records(page, account);
-    const char *first = json_string_value(json_array_get(ids, 0));
-    bool is_done = first != NULL;
-    enter_deed(page, account, TEXT_DEED_TIED, first ? first : "");
+    bool is_done = json_array_size(ids) > 0;
+    enter_deed_on(page, account, TEXT_DEED_TIED, ids);
     for (size_t i = 0; i < json_array_size(ids); i++)
         is_done &=
             say(page, account, ACCOUNT_ACT(TIE), json_string_value(json_array_get(ids, i)), i);
