@@ -320,6 +320,27 @@ def a_correction_minds_what_came_since(house, robin, raters):
     wait_until("the name off both registries", lambda: not any(
         "Returner moved" in house.system.doors.registry_names(at) for at in (MASS, "VAIMH")), 15)
 
+    # The same changes come during the hold.  One endorsement stays as it was, and one is back before the hold ends.
+    for name in "freed", "gone", "back", "still":
+        sees(reinstate(name).submit("Take it back", reason="A mistake."), "Undo")
+    tell("standing.change.withdrawn", "person/freed", association=MASS, change="CHANGE_SANCTION", reason="A mistake.")
+    for name, source, target in ("gone", MASS, "VAIMH"), ("back", MASS, "VAIMH"), ("back", "VAIMH", MASS):
+        tell("standing.transferred", f"person/{name}", fromAssociation=source, toAssociation=target, on=day())
+    house.pass_time("31m")
+    for name in "back", "still":
+        assert "inactive again" in house.letter(f"{name}@home.example", "disregard")
+    house.system.wait_quiet()
+    for name, at, words in ("freed", MASS, "no longer rests on"), ("gone", "VAIMH", "transferred back first"):
+        assert not house.letters(f"{name}@home.example", "disregard"), name
+        assert f"Returner {name}" in house.system.doors.registry_names(at)
+        assert portal.get(f"/v1/applications/{name}").json["state"] == "endorsed"
+        sees(robin.get(f"/staff/{MASS}/applications/{name}"), "did not go out")
+        sees(robin.get(f"/staff/{MASS}/applications/{name}/correction"), words)
+        assert house.system.doors.ctl("decision", "explain", f"application/{name}")["agrees"]
+    sees(robin.get(TODAY), "2 decisions did not go out")
+    acted = [one["subject"] for one in portal.outcomes() if "staff.acted" in one["type"]]
+    assert [acted.count(f"application/{name}") for name in ("freed", "gone", "back", "still")] == [0, 0, 1, 1], acted
+
 
 def main():
     with files_house() as house:

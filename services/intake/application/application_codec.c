@@ -74,6 +74,7 @@ static const struct record_member head[] = {
     RECORD(59, LONG, application_state, pending.until),
     RECORD(60, TEXT, application_state, pending.reviewer),
     RECORD(61, BOOL, application_state, is_mistaken),
+    RECORD(62, INT, application_state, pending.look),
     RECORD(70, INT, application_state, registered_under),
     RECORD(71, INT, application_state, sanction.state),
     RECORD(72, INT, application_state, sanction.ended_on),

@@ -560,6 +560,12 @@ static struct wf_verdict take_event(struct application_work *work)
     bool releases = is_tick && work->after->pending.kind;
     if (releases && work->now < work->after->pending.until)
         return wf_ignored();
+    /* The standing may have changed during the hold, and a deadline brings no findings.  SPEC 2.12 */
+    if (releases && work->after->pending.look != LOOK_NONE && !work->event->is_checked) {
+        bool is_owed = work->after->pending.look == LOOK_OWED;
+        work->after->pending.look = LOOK_ASKED;
+        return is_owed ? wf_applied() : wf_ignored();
+    }
     if (releases)
         application_release(work);
     struct wf_verdict verdict = application_apply(work);
@@ -600,7 +606,7 @@ wf_time application_next_deadline(const void *policy, const void *state)
     const struct application_state *application = state;
     (void)policy; /* deadlines are fixed when a state is entered, by the edition of that day */
     if (application->pending.kind)
-        return application->pending.until;
+        return application->pending.look == LOOK_ASKED ? WF_NEVER : application->pending.until;
     wf_time staffs = application_next_staff_timer(application);
     wf_time others = application_public_deadline(application);
     return staffs < others ? staffs : others;

@@ -210,8 +210,11 @@ enum application_pending_kind {
     PENDING_RECALL,
     PENDING_RESUMPTION /* what a sanction held up.  SPEC 2.22 */
 };
+/* The second look at the applicant's record, before a correction revokes.  Stored: never change a number. */
+enum application_look { LOOK_NONE, LOOK_OWED, LOOK_ASKED };
 struct application_pending {
     int32_t kind; /* enum application_pending_kind */
+    int32_t look; /* enum application_look */
     wf_time until;
     char reviewer[WF_ID_MAX + 1]; /* empty: a coordinator's */
     struct application_ruling ruling;
@@ -364,6 +367,7 @@ struct application_event {
     /* What intake found of the person whom the event names (person_check.h).  SPEC 2.20 */
     bool names_different, names_unrecognized, names_undescribed, names_erased;
     bool grant_has_moved, grant_is_superseded; /* SPEC 2.12 */
+    bool is_checked;        /* the record was looked up; not so for the acts of earlier releases */
     int32_t mistaken_count; /* PERSON_FACTS: who means someone else by the person's ID */
     char mistaken[APPLICATION_MISTAKEN][WF_ID_MAX + 1];
 };

@@ -53,6 +53,9 @@ static struct wf_verdict hold(struct application_work *work, enum application_pe
     work->after->overtaken_at = 0;
     pending->kind = (int32_t)kind;
     pending->until = work->now + APPLICATION_HOLD;
+    if (kind == PENDING_RECALL && event->is_checked &&
+        (work->after->state == APPLICATION_ENDORSED || work->after->state == APPLICATION_EMERGING))
+        pending->look = LOOK_OWED;
     memcpy(pending->reviewer, wish->reviewer, sizeof pending->reviewer);
     pending->ruling.decision = wish->decision;
     pending->ruling.on = application_day_after(work, work->after->submitted_on);
@@ -267,8 +270,10 @@ void application_release(struct application_work *work)
 {
     struct application_state *after = work->after;
     const struct application_pending *pending = &work->before->pending;
+    bool grant_stays = pending->kind == PENDING_RECALL &&
+                       (work->event->grant_has_moved || work->event->grant_is_superseded);
     forget_pending(after);
-    if (!application_association(work)) {
+    if (!application_association(work) || grant_stays) {
         after->overtaken_at = work->now;
     } else if (pending->kind == PENDING_RECALL) {
         application_recall(work);

@@ -416,6 +416,15 @@ static void decode_nothing(struct wf_payload_reader *reader, const ProtobufCMess
     event->is.submission.on = WF_NO_DATE;
 }
 
+/* A tick that has passed the check, so it comes with the findings of the applicant's record.  SPEC 2.12 */
+static void decode_hold_ended(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                              struct application_event *event)
+{
+    (void)reader;
+    (void)payload;
+    event->is_checked = true;
+}
+
 struct decoding {
     enum application_event_id kind;
     decode_f *decode; /* NULL: not a message of the application */
@@ -467,6 +476,7 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_RATING_REPORTED] = {APPLICATION_EVENT_RATING_REPORTED, decode_rating_reported},
     [WF_MESSAGE_GRANT_ANSWERED] = {APPLICATION_EVENT_GRANT_ANSWERED, decode_grant_answered},
     [WF_MESSAGE_APPLICATION_REMOVAL] = {APPLICATION_EVENT_REMOVAL, decode_removal},
+    [WF_MESSAGE_APPLICATION_HOLD_ENDED] = {APPLICATION_EVENT_TICK, decode_hold_ended},
     [WF_MESSAGE_PERSON_FACTS] = {APPLICATION_EVENT_PERSON_FACTS, decode_facts_and_mistaken},
     [WF_MESSAGE_MAIL_REPORTED_APPLICATION] = {APPLICATION_EVENT_MAIL_REPORTED,
                                               decode_mail_reported},
@@ -492,6 +502,7 @@ void application_decode_check(const ProtobufCMessage *payload, struct applicatio
     Endorse__V1__SenderChecked *found = person_check_take(payload);
     if (!found)
         return;
+    event->is_checked = true;
     event->names_different = found->is_different;
     event->names_unrecognized = found->is_unrecognized;
     event->names_erased = found->is_erased;

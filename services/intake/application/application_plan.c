@@ -226,6 +226,15 @@ static void follow_erasure(const struct planning *planning)
                      &message.base);
 }
 
+/* The message comes back with what the applicant's record says now.  SPEC 2.12 */
+static void look_again(const struct planning *planning, const struct application_state *before)
+{
+    Endorse__V1__Empty message = ENDORSE__V1__EMPTY__INIT;
+    if (planning->after->pending.look == LOOK_ASKED && before->pending.look != LOOK_ASKED)
+        wf_plan_send(planning->telling.plan, WF_MESSAGE_APPLICATION_HOLD_ENDED, planning->id,
+                     &message.base);
+}
+
 /* ---- courier ---- */
 
 static void mail(struct planning *planning, const struct application_effect *effect)
@@ -350,6 +359,7 @@ static int application_plan(void *service, const void *before, const void *event
         carry_out(&planning, &list->list[i]);
     close_ratings(&planning, before);
     follow_erasure(&planning);
+    look_again(&planning, before);
     const struct application_news news = {&planning.telling, &planning.intake->policy, before,
                                           after, list};
     if (told->kind == APPLICATION_EVENT_REMOVAL)

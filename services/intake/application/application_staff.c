@@ -194,6 +194,8 @@ static void tell_act(const struct application_news *news, const struct applicati
     enum application_event_id kind = event->kind;
     const char *actor = event->meta.actor;
     if (kind == APPLICATION_EVENT_TICK && released->kind) {
+        if (released->look != LOOK_NONE && news->after->state == news->before->state)
+            return; /* the correction still waits for the record, or was dropped */
         kind = released->kind == PENDING_RECALL ? APPLICATION_EVENT_DECISION_WITHDRAWN
                                                 : APPLICATION_EVENT_DECISION;
         actor = released->ruling.actor;

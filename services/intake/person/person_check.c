@@ -40,6 +40,7 @@ static const char *const naming[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_CONFIRMATION_REQUESTED] = "",
     [WF_MESSAGE_CONFIRMATION_ORDERED] = "",
     [WF_MESSAGE_FILE_ACT] = "",
+    [WF_MESSAGE_APPLICATION_HOLD_ENDED] = "",
 };
 
 struct checking {
@@ -404,8 +405,9 @@ int person_check(struct intake *intake, const struct wf_event_meta *meta, struct
                  : is_report ? check_report(&checking, error)
                              : check_application(&checking, error);
     size_t size = protobuf_c_message_get_packed_size(&checking.found.base);
-    /* A person's event is marked even without findings: an unmarked one is of an earlier release. */
-    if (result == 0 && (is_person || size > 0)) {
+    /* A person's event and staff's act on a file are marked even without findings: an unmarked one is of an
+     * earlier release. */
+    if (result == 0 && (is_person || meta->message == WF_MESSAGE_FILE_ACT || size > 0)) {
         append_varint(kept, CHECKED_FIELD << 3 | LENGTH_DELIMITED);
         append_varint(kept, size);
         wf_pack(&checking.found.base, kept);

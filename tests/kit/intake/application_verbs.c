@@ -630,6 +630,16 @@ static void verb_restore(const struct words *words, struct application_event *ev
     event->kind = APPLICATION_EVENT_ENTRY_RESTORED;
     copy_word(event->is.entry.id, words, 1, "t1");
 }
+/* looked recall|tick [moved|superseded]: the event comes with findings from the applicant's record. */
+static void verb_looked(const struct words *words, struct application_event *event)
+{
+    bool is_tick = strcmp(word_or(words, 1, ""), "tick") == 0;
+    event->kind = is_tick ? APPLICATION_EVENT_TICK : APPLICATION_EVENT_RECALL;
+    event->is_checked = true;
+    event->grant_has_moved = strcmp(word_or(words, 2, ""), "moved") == 0;
+    event->grant_is_superseded = strcmp(word_or(words, 2, ""), "superseded") == 0;
+}
+
 static void verb_tick(const struct words *words, struct application_event *event)
 {
     (void)words;
@@ -681,6 +691,7 @@ static const struct {
     {"draft", verb_draft, false},
     {"undo", verb_undo, false},
     {"recall", verb_recall, false},
+    {"looked", verb_looked, false},
     {"note", verb_note, false},
     {"nudge", verb_nudge, false},
     {"resend", verb_resend, false},
