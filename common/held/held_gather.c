@@ -11,7 +11,7 @@
 
 struct gathering {
     const struct wf_held_source *source;
-    json_t *renewals, *applications, *acts;
+    json_t *renewals, *applications, *acts, *reasons;
     bool is_whole;
 };
 
@@ -28,6 +28,12 @@ static json_t *ask(struct gathering *gathering, enum wf_message message, char *t
 static json_int_t number_in(const json_t *object, const char *name)
 {
     return json_integer_value(json_object_get(object, name));
+}
+
+static const char *text_in(const json_t *object, const char *name)
+{
+    const char *text = json_string_value(json_object_get(object, name));
+    return text ? text : "";
 }
 
 static void add_renewal(struct gathering *gathering, const char *person)
@@ -90,17 +96,44 @@ static void add_acts(struct gathering *gathering, const char *person)
     } while (next);
 }
 
+/* The application is someone else's, so only the rater's own words are told. */
+static void add_reasons(struct gathering *gathering, const char *person, const json_t *declined)
+{
+    const struct wf_held_source *source = gathering->source;
+    for (size_t i = 0; i < json_array_size(declined) && source->read_rating; i++) {
+        const json_t *one = json_array_get(declined, i);
+        g_autofree char *to = g_strconcat("reference/ratings/", text_in(one, "application"), NULL);
+        const json_t *answers =
+            source->read_rating(source->context, to, (uint32_t)number_in(one, "request"));
+        const json_t *answer = json_array_get(answers, 0);
+        gathering->is_whole &= answers != NULL;
+        const char *failure = json_string_value(answers);
+        if (g_strcmp0(failure, "not-answered") == 0 || g_strcmp0(failure, "request-unknown") == 0)
+            continue;
+        if (answer && (strcmp(text_in(answer, "raterId"), person) != 0 ||
+                       strcmp(text_in(answer, "state"), "declined") != 0))
+            continue;
+        const char *reason = json_is_true(json_object_get(answer, "readable"))
+                                 ? text_in(answer, "reason")
+                                 : TEXT_REASON_UNREAD;
+        if (reason[0])
+            (void)json_array_append_new(gathering->reasons, json_string(reason));
+    }
+}
+
 json_t *wf_held_gather(const struct wf_held_source *source)
 {
     json_auto_t *renewals = json_array();
     json_auto_t *applications = json_array();
     json_auto_t *acts = json_array();
-    struct gathering gathering = {source, renewals, applications, acts, true};
+    json_auto_t *reasons = json_array();
+    struct gathering gathering = {source, renewals, applications, acts, reasons, true};
     const json_t *head = ask(&gathering, WF_MESSAGE_PEOPLE_READ, g_strdup("intake"),
                              json_pack("{s:s s:s}", "view", "held", "person", source->person));
-    const json_t *ids = json_object_get(json_object_get(head, "person"), "ids");
-    for (size_t i = 0; i < json_array_size(ids); i++) {
-        const char *id = json_string_value(json_array_get(ids, i));
+    const json_t *records = json_object_get(head, "records");
+    for (size_t i = 0; i < json_array_size(records); i++) {
+        const char *id = text_in(json_array_get(records, i), "id");
+        add_reasons(&gathering, id, json_object_get(json_array_get(records, i), "declined"));
         add_renewal(&gathering, id);
         add_applications(&gathering, id);
         add_acts(&gathering, id);
@@ -108,6 +141,9 @@ json_t *wf_held_gather(const struct wf_held_source *source)
     if (!gathering.is_whole)
         return NULL;
     json_t *held = json_deep_copy(head);
+    (void)json_object_del(held, "records");
+    if (json_array_size(reasons) > 0)
+        (void)json_object_set(json_object_get(held, "person"), "declineReasons", reasons);
     (void)json_object_update_new(
         held, json_pack("{s:O s:O s:O s:[s s s s s]}", "renewals", renewals, "applications",
                         applications, "staffActs", acts, "leftOut", TEXT_OUT_RATINGS,

@@ -17,6 +17,9 @@ struct wf_held_source {
     const struct wf_policy_book *book;
     const struct wf_association *association;
     const char *person;
+    /* Records the reading of one request at "reference/ratings/<application>", and lends the list of its answers,
+     * or the code of a failure as a string.  NULL: it has not come.  Without this, reasons for declining are left out. */
+    json_t *(*read_rating)(void *context, const char *to, uint32_t request);
 };
 
 /* A new document, or NULL if any answer is missing. */

@@ -8,6 +8,7 @@
 #include "wf_held.h"
 #include "wf_staff.h"
 
+#include "endorse/v1/internal.pb-c.h"
 #include "endorse/v1/staff.pb-c.h"
 
 #include <glib.h>
@@ -23,13 +24,21 @@ struct request {
     struct wf_error error;
 };
 
-/* The answer lives until the program ends.  NULL: see the request's error. */
+/* Takes an answer, which then lives until the program ends. */
+static json_t *keep(json_t *value)
+{
+    static json_t *answers;
+    answers = answers ? answers : json_array();
+    (void)json_array_append_new(answers, value);
+    return value;
+}
+
+/* NULL: see the request's error. */
 static json_t *ask(void *context, enum wf_message message, const char *to, json_t *arguments)
 {
     struct request *request = context;
     Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;
     struct ctl_answer answer = {0};
-    static json_t *answers;
     g_autofree char *json = json_dumps(arguments, JSON_COMPACT);
     json_decref(arguments);
     question.association = (char *)request->association;
@@ -42,10 +51,7 @@ static json_t *ask(void *context, enum wf_message message, const char *to, json_
                       answer.is_absent ? TEXT_NO_PERSON : answer.text);
         return NULL;
     }
-    json_t *value = json_loadb((const char *)answer.payload.data, answer.payload.length, 0, NULL);
-    answers = answers ? answers : json_array();
-    (void)json_array_append_new(answers, value);
-    return value;
+    return keep(json_loadb((const char *)answer.payload.data, answer.payload.length, 0, NULL));
 }
 
 static json_t *view(struct request *request, json_t *arguments)
@@ -103,8 +109,25 @@ int ctl_people_find(struct ctl *ctl, int argc, char **argv)
 
 /* ---- the copy ---- */
 
+static json_t *read_rating(void *context, const char *to, uint32_t number)
+{
+    struct request *request = context;
+    Endorse__V1__RatingsRead read = ENDORSE__V1__RATINGS_READ__INIT;
+    Endorse__V1__RatingsWanted wanted = ENDORSE__V1__RATINGS_WANTED__INIT;
+    struct wf_error error = {0};
+    read.request = wanted.request = number;
+    struct ctl_answer answer = {0};
+    const Endorse__V1__RatingsText *text = NULL;
+    if (!ctl_ask(request->ctl, WF_MESSAGE_RATINGS_READ, to, 0, ctl_random_key(), &read.base,
+                 &answer, &error) &&
+        answer.ok)
+        text = ctl_query(request->ctl, WF_MESSAGE_RATINGS_WANTED, to, 0, &wanted.base,
+                         &endorse__v1__ratings_text__descriptor, &error);
+    return keep(text ? json_loads(text->ratings_json, 0, NULL) : json_string(answer.reason));
+}
+
 /* A record that was joined stands for the one that continues. */
-static json_t *gather(struct request *request)
+static json_t *gather(struct request *request, bool is_copy)
 {
     const json_t *one =
         view(request, json_pack("{s:s s:s}", "view", "one", "person", request->person));
@@ -113,7 +136,8 @@ static json_t *gather(struct request *request)
     if (json_object_get(one, "joinedTo"))
         request->person = ctl_text(one, "joinedTo");
     return wf_held_gather(&(struct wf_held_source){ask, request, request->ctl->policies,
-                                                   request->ctl->association, request->person});
+                                                   request->ctl->association, request->person,
+                                                   is_copy ? read_rating : NULL});
 }
 
 static void print_lines(const char *heading, const json_t *lines, int margin)
@@ -148,7 +172,7 @@ int ctl_people_export(struct ctl *ctl, int argc, char **argv)
     int code = begin_with_id(&request, ctl, argc, argv);
     if (code)
         return code;
-    json_auto_t *held = gather(&request);
+    json_auto_t *held = gather(&request, true);
     if (!held || ctl_desk_add_to_copy(ctl, request.person, held, &request.error) ||
         ctl_record_first(ctl, request.association, TEXT_DEED_COPY,
                          ctl_format("person/%s", request.person), NULL, &request.error))
@@ -164,7 +188,7 @@ int ctl_people_export(struct ctl *ctl, int argc, char **argv)
 
 static int print_check(struct request *request)
 {
-    json_auto_t *held = gather(request);
+    json_auto_t *held = gather(request, false);
     if (!held || ctl_desk_warn_of_erasure(request->ctl, request->person, &request->error))
         return ctl_complain(&request->error);
     const json_t *person = json_object_get(held, "person");

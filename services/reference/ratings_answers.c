@@ -108,13 +108,19 @@ static json_t *head_json(const struct telling *telling, const struct ratings_req
     return object;
 }
 
+static const char *reason_of(const struct ratings_request *request,
+                             const Endorse__V1__RatingDecline *given)
+{
+    return request->is_reason_erased && given->reason[0] ? WF_ERASED_TEXT : given->reason;
+}
+
 /* The reason for declining is meant for staff.  Reviewers see it only if the form said they
  * would. */
 static void put_decline(json_t *object, const struct wf_form *form, const struct telling *telling,
-                        const Endorse__V1__RatingDecline *given)
+                        const char *reason)
 {
     bool told = !telling->wanted->reviewer_id[0] || (form && form->reviewers_read_declines);
-    put_text(object, "reason", told ? given->reason : "");
+    put_text(object, "reason", told ? reason : "");
     (void)json_object_set_new(object, "reasonWithheld", json_boolean(!told));
 }
 
@@ -131,7 +137,8 @@ static bool put_content(json_t *object, const struct telling *telling,
                                                        : &endorse__v1__rating_form__descriptor,
                                               plain, &service->arena);
     if (given && declined)
-        put_decline(object, form, telling, (const Endorse__V1__RatingDecline *)given);
+        put_decline(object, form, telling,
+                    reason_of(request, (const Endorse__V1__RatingDecline *)given));
     else if (given && form)
         put_form(object, form, (const Endorse__V1__RatingForm *)given);
     wf_arena_clear(&service->arena);

@@ -556,6 +556,15 @@ static struct wf_verdict rule_decline(struct turn *turn)
     return wf_applied();
 }
 
+/* The sealed bytes stay in the journal, under the application's key.  SPEC 2.4. */
+static struct wf_verdict rule_erase_reason(struct turn *turn)
+{
+    if (request_of(turn)->is_reason_erased)
+        return wf_ignored();
+    request_of(turn)->is_reason_erased = true;
+    return wf_applied();
+}
+
 /* Lets an operator fetch the link for a few minutes.  The journal records who, when, and why.
  * SPEC 4.1. */
 static struct wf_verdict rule_copy_link(struct turn *turn)
@@ -654,16 +663,23 @@ static struct wf_verdict step_all(struct turn *turn, struct wf_verdict whole)
     return whole;
 }
 
-/* A new address or an erasure affects only the latest request to that rater.  SPEC 2.4. */
+/* A new address or an erasure affects the latest request to that rater, and each that they declined.  SPEC 2.4. */
 static struct wf_verdict step_rater(struct turn *turn)
 {
-    int32_t i = turn->after->request_count - 1;
-    while (i >= 0 && strcmp(turn->after->requests[i].rater_id, turn->event->rater_id) != 0)
-        i--;
-    if (i < 0)
-        return wf_ignored();
-    turn->place = i;
-    return cells[turn->event->kind][request_of(turn)->state](turn);
+    struct wf_verdict whole = wf_ignored();
+    bool is_latest = true;
+    for (int32_t i = turn->after->request_count - 1; i >= 0; i--) {
+        const struct ratings_request *request = &turn->after->requests[i];
+        if (strcmp(request->rater_id, turn->event->rater_id) != 0 ||
+            (!is_latest && request->state != RATINGS_DECLINED))
+            continue;
+        turn->place = i;
+        struct wf_verdict verdict = cells[turn->event->kind][request->state](turn);
+        if (is_latest || verdict.step == WF_APPLIED)
+            whole = verdict;
+        is_latest = false;
+    }
+    return whole;
 }
 
 /* No request stays, so what follows does not depend on the answers that are gone.  SPEC 5.3. */

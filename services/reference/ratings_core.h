@@ -83,6 +83,7 @@ struct ratings_request {
     char language[3];                /* of the rater's last page; "": not known */
     int32_t renewals;                /* links that the rater asked for */
     wf_time renewed_at;
+    bool is_reason_erased; /* the rater declined, and was erased later, SPEC 2.4 */
 };
 
 struct ratings_state {

@@ -52,6 +52,7 @@ static const struct record_member request[] = {
     RECORD(34, TEXT, ratings_request, language),
     RECORD(35, INT, ratings_request, renewals),
     RECORD(36, LONG, ratings_request, renewed_at),
+    RECORD(37, BOOL, ratings_request, is_reason_erased),
 };
 static const struct record_collection requests[] = {
     RECORD_COLLECTION("request", ratings_state, request_count, requests, RATINGS_REQUESTS_MAX,

@@ -4,11 +4,12 @@ import datetime
 import json
 import pathlib
 import subprocess
+import types
 
 from association import Association
 from files_house import MASS, VIRGINIA, files_house
 from system import PATIENCE, System, wait_until
-from workspace import Workspace
+from workspace import Member, Workspace
 
 
 def sees(page, *phrases, status=200):
@@ -163,6 +164,36 @@ def an_erased_rater_can_no_longer_be_asked(house, robin):
     assert not system.doors.ctl("mails", "list")["mails"]
 
 
+def a_reason_for_declining_is_the_raters(house, robin):
+    """The file has ended, so it is no longer linked to its raters."""
+    case, system = house.draft("Dana Declined"), house.system
+    rater, other = case.raters[:2]
+    for one, reason in (rater, "Away in Brindlemoor."), (other, "Busy in Fenwhistle."):
+        path = "/" + house.link_of(one.email).split("/", 3)[3]
+        Member(types.SimpleNamespace(port=system.port)).send(path + "/decline", {"reason": reason, "do": "decline"})
+    system.wait_quiet()
+    house.office.tell(house.office.event("application.rater.replaced", f"application/{case.id}", raterId=rater.id,
+                                         newRaterId="successor", role=rater.role),
+                      house.office.event("application.withdrawn", f"application/{case.id}"))
+    system.wait_quiet()
+
+    def copies(person):
+        return robin.get(f"/staff/{MASS}/people/{person}/download/file").text, ctl(system, "people", "export", person, "--association", MASS)
+
+    def shown():
+        return robin.get(case.url).text, ctl(system, "ratings", "show", case.id)
+
+    assert all("Fenwhistle" in text for text in shown()) and "Brindlemoor" in shown()[1]
+    for copy in copies(rater.id):
+        assert "Brindlemoor" in copy and not [word for word in ("Fenwhistle", case.name, case.id) if word in copy], copy
+    assert "Brindlemoor" not in "".join(copies(case.person)) and "declining" not in "".join(copies(case.raters[2].id))
+    for one, left in (rater, ["Fenwhistle"]), (other, []):
+        house.office.tell(house.office.event("person.erasure.requested", f"person/{one.id}", requestedOn=house.office.day()))
+        system.wait_quiet()
+        for text in shown():
+            assert [word for word in ("Brindlemoor", "Fenwhistle") if word in text] == left, text
+
+
 def what_is_due_goes_by_itself(house, robin, case):
     system, rules = house.system, pathlib.Path(house.rules, f"{MASS}.conf")
     sees(robin.get(f"/staff/{MASS}/more/rules"), "Until the person is erased")
@@ -235,6 +266,7 @@ def in_the_workspace():
         a_rater_is_found_and_erased_by_those_who_entered_them(house, robin, vera, other)
         an_erased_rater_can_no_longer_be_asked(house, robin)
         what_is_due_goes_by_itself(house, robin, other)
+        a_reason_for_declining_is_the_raters(house, robin)
 
 
 def a_restore_repeats_completed_erasures_and_drops_waiting_ones():
@@ -248,6 +280,8 @@ def a_restore_repeats_completed_erasures_and_drops_waiting_ones():
         robin = Workspace(system).add("coordinator", MASS)
         sees(robin.post(f"/staff/{MASS}/people/new/join", other="old", stays="new", reason="One person."), "Juno Joined")
         is_listed(system, MASS, "Juno Joined", True)
+        assert [system.doors.ctl("people", "export", "new", "--association", at)["person"]["ids"]
+                for at in (MASS, VIRGINIA)] == [["new", "old"], ["new"]]
         endorse(mass, "kept", MASS, "Kai Kept", "kai@home.example")
         endorse(mass, "gone", MASS, "Gale Gone", "gale@home.example")
         former = Workspace(system).add("auditor", MASS, name="Fern Former")

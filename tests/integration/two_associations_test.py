@@ -253,11 +253,18 @@ def check_a_rater_in_doubt_is_not_asked(system, relay, east, west):
     wait_until("the request to someone who was named by ID alone", lambda: letters(system, relay, "plain"))
     assert not [key for key in keys if letters(system, relay, key)] and in_doubt(system) == keys
     assert "gets no email until" in west.reads("/applications/W-5/raters")
+
+    def shown():
+        return (west.reads("/applications/W-5", "/applications/W-5/raters"),
+                json.dumps(system.doors.ctl("people", "export", "asker", "--association", VIRGINIA)))
+
+    assert all("Aardvark doubt" not in text and "Aardvark plain" not in text and keys[0] in text for text in shown())
     for key in keys[1:]:
         west.address(key, f"{key}@home.example")
     rule(system, "confirm", keys[0], "--portal", "west")
     wait_until("the requests", lambda: all(letters(system, relay, key) for key in keys))
     assert not in_doubt(system)
+    assert all(f"Aardvark {key}" in text for text in shown() for key in keys)
 
     def counts():
         system.wait_quiet()

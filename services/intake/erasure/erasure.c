@@ -3,6 +3,7 @@
 #include "erasure.h"
 
 #include "application_list.h"
+#include "read_staff.h"
 #include "record_collection.h"
 #include "wf_arena.h"
 
@@ -10,6 +11,10 @@
 
 #define BY_UPGRADE                                                                                 \
     "upgrade" /* the ID of an order that completes an erasure of an earlier release */
+
+/* The ID of an order that lists other people's applications, which the person may have declined to rate. */
+#define AS_RATER "rater"
+enum { RATED_IN_ORDER = 100 }; /* fit one message */
 
 #define GROUPS "reason-groups"
 
@@ -149,6 +154,25 @@ static int order(struct intake *intake, const char *person, const GPtrArray *ids
     return is_taken ? 0 : wf_fail(error, WF_AGAIN, "too many acts are waiting");
 }
 
+/* A rater who was replaced, or whose application ended, is no longer linked to it. */
+static int order_as_rater(struct intake *intake, const char *person, const char *association,
+                          struct wf_error *error)
+{
+    json_auto_t *declined = json_array();
+    g_autoptr(GPtrArray) ids = g_ptr_array_new();
+    if (read_files_declined(intake, person, association, declined, error))
+        return -1;
+    for (size_t i = 0; i < json_array_size(declined); i++) {
+        g_ptr_array_add(ids, (char *)read_text_in(json_array_get(declined, i), "application"));
+        if (ids->len < RATED_IN_ORDER)
+            continue;
+        if (order(intake, person, ids, AS_RATER, error))
+            return -1;
+        g_ptr_array_set_size(ids, 0);
+    }
+    return ids->len ? order(intake, person, ids, AS_RATER, error) : 0;
+}
+
 static int destroy(struct intake *intake, const char *person, const char *association,
                    const char *cause, struct wf_error *error)
 {
@@ -166,7 +190,8 @@ static int destroy(struct intake *intake, const char *person, const char *associ
         if (forget_application(intake, ids->pdata[i], error))
             return -1;
     }
-    if (order(intake, person, ids, cause, error))
+    if (order(intake, person, ids, cause, error) ||
+        order_as_rater(intake, person, association, error))
         return -1;
     return is_complete ? 0 : wf_fail(error, WF_AGAIN, "a damaged application waits for its repair");
 }
@@ -219,6 +244,16 @@ static struct wf_verdict step(const void *policy, const void *before, const void
     return wf_applied();
 }
 
+static void plan_as_rater(const struct erasure_event *told, struct wf_plan *plan)
+{
+    Endorse__V1__RaterAddressChanged gone = ENDORSE__V1__RATER_ADDRESS_CHANGED__INIT;
+    gone.rater_id = (char *)told->meta.self.id;
+    gone.erased = true;
+    for (size_t i = 0; i < told->order->n_application_ids; i++)
+        wf_plan_send(plan, WF_MESSAGE_RATER_ADDRESS_CHANGED, told->order->application_ids[i],
+                     &gone.base);
+}
+
 static int erasure_plan(void *service, const void *before, const void *event,
                         struct wf_verdict verdict, const void *after, const void *effects,
                         struct wf_plan *plan, struct wf_error *error)
@@ -227,6 +262,10 @@ static int erasure_plan(void *service, const void *before, const void *event,
     Endorse__V1__Empty empty = ENDORSE__V1__EMPTY__INIT;
     Endorse__V1__ApplicationRemoval removal = ENDORSE__V1__APPLICATION_REMOVAL__INIT;
     (void)service, (void)before, (void)verdict, (void)after, (void)effects, (void)error;
+    if (told->order && strcmp(told->meta.message_id, AS_RATER) == 0) {
+        plan_as_rater(told, plan);
+        return 0;
+    }
     if (!told->order)
         wf_plan_send(plan, WF_MESSAGE_RATINGS_ERASED, told->meta.self.id, &empty.base);
     for (size_t i = 0; told->order && i < told->order->n_application_ids; i++) {

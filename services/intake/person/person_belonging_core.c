@@ -198,6 +198,39 @@ bool person_shows_name(const struct person_state *state, const char *association
            (state->keeper[0] && person_associations_have(keeper_serves, association));
 }
 
+/* An ID alone shows nothing, since it may be mistyped.  A registry has made an endorsed person's name public, but
+ * the name is withheld too once the portal has described someone who may be another. */
+bool person_name_is_in_doubt(const struct person_state *state, const char *association,
+                             const struct person_associations *keeper_serves,
+                             const struct person_associations *proven)
+{
+    struct person_associations own;
+    if (person_tie_to(state, association, keeper_serves) != PERSON_STRANGER ||
+        person_is_home(state, association, keeper_serves))
+        return false;
+    if (person_is_held_at(state, association))
+        return true;
+    person_associations(state, &own);
+    return (state->keeper[0] || own.count > 0) && state->standing_count == 0 &&
+           person_association_finding(state, association) != PERSON_SAME &&
+           !person_associations_have(proven, association) &&
+           !person_enrolment_at(state, association);
+}
+
+/* Memberships and enrollments say nothing, because an ended record copies those of the one that continues. */
+bool person_was_known_at(const struct person_state *ended, const char *association,
+                         const struct person_associations *keeper_serves)
+{
+    bool was = keeper_serves->count == 1 && person_associations_have(keeper_serves, association);
+    for (int32_t i = 0; i < ended->portal_count; i++)
+        was |= strcmp(ended->portals[i].association, association) == 0;
+    for (int32_t i = 0; i < ended->standing_count; i++)
+        was |= strcmp(ended->standings[i].association, association) == 0;
+    for (int32_t i = 0; i < ended->known.named_count; i++)
+        was |= strcmp(ended->known.named[i].association, association) == 0;
+    return was;
+}
+
 /* ---- who may act ---- */
 
 bool person_speaks_for(const struct person_state *state, const struct person_event *event,

@@ -31,6 +31,14 @@ bool person_is_mistaken_at(const struct person_state *state, const char *associa
 /* Whether the association's staff see the name.  The email and home address need PERSON_ENTERED or more. */
 bool person_shows_name(const struct person_state *state, const char *association,
                        const struct person_associations *keeper_serves);
+/* True while the association may have named someone else's person by mistake, so that it sees the ID for the name.
+ * `proven` are the associations of the portals that are known to mean this person. */
+bool person_name_is_in_doubt(const struct person_state *state, const char *association,
+                             const struct person_associations *keeper_serves,
+                             const struct person_associations *proven);
+/* Whether the association had this record before it was joined into another. */
+bool person_was_known_at(const struct person_state *ended, const char *association,
+                         const struct person_associations *keeper_serves);
 /* True if the record says nothing about who the person is or whose they are. */
 bool person_is_unclaimed(const struct person_state *state);
 

@@ -39,6 +39,36 @@ static int read_person(struct intake *intake, const char *association, const str
                : 0;
 }
 
+static bool is_in_doubt(const struct intake *intake, const struct person_state *state,
+                        const char *association)
+{
+    struct person_associations keeper_serves, serves, proven = {0};
+    for (int32_t i = 0; i < state->known.claim_count; i++) {
+        const struct person_claim *claim = &state->known.claims[i];
+        if (claim->association[0] || claim->finding != PERSON_SAME)
+            continue;
+        person_served_by(intake, claim->portal, &serves);
+        if (person_associations_have(&serves, association))
+            person_associations_add(&proven, association);
+    }
+    person_served_by(intake, state->keeper, &keeper_serves);
+    return person_name_is_in_doubt(state, association, &keeper_serves, &proven);
+}
+
+const char *person_cards_name(struct intake *intake, const char *id, const char *association)
+{
+    const char *name = person_directory_name(intake, id, association);
+    if (!name[0] || person_entry_is_known_at(person_directory_get(intake, id), association))
+        return name;
+    struct person_state *state = g_new0(struct person_state, 1);
+    struct wf_error error = {0};
+    if (person_check_refresh(intake, &error) || person_check_read(intake, id, state, &error) ||
+        is_in_doubt(intake, state, association))
+        name = id;
+    g_free(state);
+    return name;
+}
+
 int person_cards_limit(struct intake *intake, const char *association, json_t *rows,
                        struct wf_error *error)
 {
@@ -62,6 +92,8 @@ int person_cards_limit(struct intake *intake, const char *association, json_t *r
                   person_tie_to(state, association, &keeper_serves) >= PERSON_ENTERED,
                   person_is_held_at(state, association) &&
                       !person_is_mistaken_at(state, association));
+            if (text_in(row, "name")[0] && is_in_doubt(intake, state, association))
+                json_member(row, "name", json_string(loads[i].id));
         }
         wf_fields_fini(&loads[i].fields);
     }

@@ -39,7 +39,7 @@ struct person_entry {
 int person_directory_refresh(struct intake *intake, struct wf_error *error) WF_MUST_CHECK;
 /* Never NULL: for an unknown ID, every text is "". */
 const struct person_entry *person_directory_get(const struct intake *intake, const char *id);
-/* The name as this association may see it. */
+/* "" where the association erased or mistook them.  For display, use person_cards_name(). */
 const char *person_directory_name(const struct intake *intake, const char *id,
                                   const char *association);
 /* By name, whole email address, or ID, over all associations.  Each owner is a struct person_entry. */

@@ -2,6 +2,7 @@
 
 #include "intake_service.h"
 #include "person_belonging_core.h"
+#include "person_cards.h"
 #include "person_check.h"
 #include "person_codec.h"
 #include "person_directory.h"
@@ -195,8 +196,7 @@ static json_t *hours_json(const struct viewing *viewing)
                 "{s:s s:i s:i s:i s:b s:b s:i s:i s:s s:b}", "id", one->id, "topic", one->topic,
                 "training", one->training, "rsc", one->rsc, "peer", one->peer, "reviewing",
                 one->reviewing, "from", one->from, "until", one->until, "provider",
-                person_directory_name(viewing->intake, one->provider, viewing->association),
-                "isOthers",
+                person_cards_name(viewing->intake, one->provider, viewing->association), "isOthers",
                 !person_manages_hours(viewing->state, one, viewing->association, &keeper_serves)));
     }
     return hours;

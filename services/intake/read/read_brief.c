@@ -8,6 +8,20 @@
 
 /* ---- from the state ---- */
 
+uint32_t read_brief_mark(const char *person)
+{
+    uint32_t hash = 2166136261u; /* FNV-1a */
+    for (const char *at = person; *at; at++)
+        hash = (hash ^ (uint8_t)*at) * 16777619u;
+    return hash ? hash : 1;
+}
+
+/* Replacing a rater who declined leaves the request canceled here, and declined at reference. */
+static bool may_have_declined(const struct application_rater *rater)
+{
+    return rater->state == RATING_IS_DECLINED || rater->state == RATING_IS_CANCELLED;
+}
+
 static void add_rater(struct read_brief *brief, const struct application_rater *rater)
 {
     wf_time named = rater->named_at ? rater->named_at : rater->at;
@@ -96,8 +110,11 @@ struct read_brief *read_brief_new(const struct application_state *state)
     brief->tally = application_count_decisions(state);
     add_dates(brief, state);
     add_claim(brief, state);
-    for (int32_t i = 0; i < state->rater_count; i++)
+    for (int32_t i = 0; i < state->rater_count; i++) {
         add_rater(brief, &state->raters[i]);
+        if (may_have_declined(&state->raters[i]) && brief->has_ratings && !brief->is_removed)
+            brief->decliners[i] = read_brief_mark(state->raters[i].id);
+    }
     for (int32_t i = 0; i < state->reviewer_count; i++) {
         if (!state->reviewers[i].withdrawn)
             add_reviewer(brief, state, &state->reviewers[i]);

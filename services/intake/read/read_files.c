@@ -100,6 +100,35 @@ int read_files_each(struct intake *intake, const char *association, read_brief_f
     return 0;
 }
 
+static void add_declined(GHashTable *shelf, uint32_t mark, json_t *list)
+{
+    GHashTableIter files;
+    void *id, *brief;
+    g_hash_table_iter_init(&files, shelf);
+    while (g_hash_table_iter_next(&files, &id, &brief)) {
+        for (int i = 0; i < APPLICATION_RATERS; i++) {
+            if (((const struct read_brief *)brief)->decliners[i] == mark)
+                (void)json_array_append_new(
+                    list, json_pack("{s:s s:i}", "application", id, "request", i + 1));
+        }
+    }
+}
+
+int read_files_declined(struct intake *intake, const char *person, const char *association,
+                        json_t *list, struct wf_error *error)
+{
+    GHashTableIter shelves;
+    void *at, *shelf;
+    if (refresh(intake, error) < 0)
+        return -1;
+    g_hash_table_iter_init(&shelves, intake->files->shelves);
+    while (g_hash_table_iter_next(&shelves, &at, &shelf)) {
+        if (!association[0] || strcmp(at, association) == 0)
+            add_declined(shelf, read_brief_mark(person), list);
+    }
+    return 0;
+}
+
 /* ---- a view looks at each file, counts, and picks rows ---- */
 
 struct row {

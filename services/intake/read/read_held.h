@@ -6,7 +6,7 @@
 #include "read_staff.h"
 
 /* The head of the copy, with the person's record as far as it is the association's.  NULL: see the error. */
-json_t *read_held_person(const struct intake *intake, const char *association, const char *id,
+json_t *read_held_person(struct intake *intake, const char *association, const char *id,
                          const struct person_state *state, struct wf_error *error);
 
 /* `opened` has the members log, log_is_cut, exceptions, and extension of the workspace's file. */

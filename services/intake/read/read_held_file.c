@@ -5,7 +5,7 @@
 #include "application_exam_plan.h"
 #include "application_outcomes.h"
 #include "application_words.h"
-#include "person_directory.h"
+#include "person_cards.h"
 #include "requirements_words.h"
 #include "wf_category_names.h"
 #include "wf_sector.h"
@@ -20,7 +20,7 @@ static json_t *day_json(const struct read_asked *asked, wf_time at)
 
 static const char *name_of(const struct read_asked *asked, const char *person)
 {
-    return person_directory_name(asked->intake, person, asked->association->id);
+    return person_cards_name(asked->intake, person, asked->association->id);
 }
 
 /* Moves the text into the list. */

@@ -3,7 +3,9 @@
 
 #include "listing_codec.h"
 #include "person_belonging_core.h"
+#include "person_cards.h"
 #include "person_check.h"
+#include "person_codec.h"
 #include "person_directory.h"
 #include "wf_arena.h"
 #include "wf_category_names.h"
@@ -22,7 +24,7 @@
 enum { PROFILE_ARENA = 128 * 1024 };
 
 struct holding {
-    const struct intake *intake;
+    struct intake *intake;
     const struct wf_association *association;
     const struct wf_edition *edition;
     const char *id;
@@ -150,9 +152,8 @@ static json_t *hours_json(const struct holding *holding, const struct person_act
         json_member(row, "supervisionHundredths", json_integer(entry->rsc));
     json_member(row, "peer", entry->peer ? json_true() : NULL);
     json_member(row, "reviewing", entry->reviewing ? json_true() : NULL);
-    read_put_text(
-        row, "provider",
-        person_directory_name(holding->intake, entry->provider, holding->association->id));
+    read_put_text(row, "provider",
+                  person_cards_name(holding->intake, entry->provider, holding->association->id));
     return row;
 }
 
@@ -174,13 +175,32 @@ static json_t *roles_json(const struct holding *holding)
     return roles;
 }
 
+/* The ID of a record that only another association had is not this one's to tell. */
+static int add_joined_ids(const struct holding *holding, json_t *ids, struct wf_error *error)
+{
+    struct person_state *ended = g_new(struct person_state, 1);
+    int result = person_check_refresh(holding->intake, error);
+    for (int32_t i = 0; i < holding->state->other_count && result == 0; i++) {
+        struct wf_load load = {.kind = "person", .id = holding->state->others[i].id};
+        struct person_associations keeper_serves;
+        memset(ended, 0, sizeof *ended);
+        result = wf_store_load(wf_worker_store(holding->intake->worker), &load, 1, error);
+        if (result == 0 && person_read(&load.fields, ended, &(struct wf_error){0}) == 0) {
+            person_served_by(holding->intake, ended->keeper, &keeper_serves);
+            if (person_was_known_at(ended, holding->association->id, &keeper_serves))
+                (void)json_array_append_new(ids, json_string(load.id));
+        }
+        wf_fields_fini(&load.fields);
+    }
+    g_free(ended);
+    return result;
+}
+
 static json_t *contact_json(const struct holding *holding)
 {
     const struct person_state *state = holding->state;
     const struct person_entry *entry = person_directory_get(holding->intake, holding->id);
     json_t *ids = json_pack("[s]", holding->id), *person = json_object();
-    for (int32_t i = 0; i < state->other_count; i++)
-        (void)json_array_append_new(ids, json_string(state->others[i].id));
     read_put_text(person, "name", entry->name);
     json_member(person, "ids", ids);
     if (!holding->is_open)
@@ -191,7 +211,21 @@ static json_t *contact_json(const struct holding *holding)
     return person;
 }
 
-json_t *read_held_person(const struct intake *intake, const char *association, const char *id,
+/* What the gathering needs, and then takes out: every record of theirs, with the requests that it declined. */
+static int add_records(const struct holding *holding, json_t *records, struct wf_error *error)
+{
+    for (int32_t i = -1; i < holding->state->other_count; i++) {
+        const char *id = i < 0 ? holding->id : holding->state->others[i].id;
+        json_t *declined = json_array();
+        (void)json_array_append_new(records,
+                                    json_pack("{s:s s:o}", "id", id, "declined", declined));
+        if (read_files_declined(holding->intake, id, holding->association->id, declined, error))
+            return -1;
+    }
+    return 0;
+}
+
+json_t *read_held_person(struct intake *intake, const char *association, const char *id,
                          const struct person_state *state, struct wf_error *error)
 {
     const struct wf_association *here = wf_policy_association(intake->policy.book, association);
@@ -205,8 +239,10 @@ json_t *read_held_person(const struct intake *intake, const char *association, c
         id,     state, person_entry_is_open_to(person_directory_get(intake, id), association)};
     const struct person_membership *membership = person_membership_at(state, association);
     json_auto_t *person = contact_json(&holding);
+    json_auto_t *records = json_array();
     if ((holding.is_open && add_profile(&holding, person, error)) ||
-        add_choices(&holding, person, error))
+        add_joined_ids(&holding, json_object_get(person, "ids"), error) ||
+        add_choices(&holding, person, error) || add_records(&holding, records, error))
         return NULL;
     json_t *hours = json_array();
     for (int32_t i = 0; i < state->activity_count && holding.is_open; i++)
@@ -215,7 +251,7 @@ json_t *read_held_person(const struct intake *intake, const char *association, c
     json_member(person, "hours", hours);
     json_member(person, "namedAs", roles_json(&holding));
     add_periods(&holding, person);
-    return json_pack("{s:s s:s s:o s:s s:s s:O}", "association", association, "associationName",
+    return json_pack("{s:s s:s s:o s:s s:s s:O s:O}", "association", association, "associationName",
                      here->name, "madeOn", json_date(today), "locale", here->locale, "currency",
-                     holding.edition->currency, "person", person);
+                     holding.edition->currency, "person", person, "records", records);
 }

@@ -23,6 +23,10 @@ void read_files_close(struct intake *intake);
 typedef void read_brief_f(void *context, const char *id, const struct read_brief *brief);
 int read_files_each(struct intake *intake, const char *association, read_brief_f *each,
                     void *context, struct wf_error *error) WF_MUST_CHECK;
+/* Appends {application, request} for each request that the person may have declined at the association, or with ""
+ * anywhere.  Only reference knows whether they did, and in rare cases one is even another rater's. */
+int read_files_declined(struct intake *intake, const char *person, const char *association,
+                        json_t *list, struct wf_error *error) WF_MUST_CHECK;
 
 /* One question while it is answered. */
 struct read_asked {
@@ -61,6 +65,8 @@ struct read_brief {
     bool is_opposed_before; /* another application of theirs has a rating against them */
     wf_time since, due, awaited_since, troubled_since, overtaken_at;
     wf_time rated_at[APPLICATION_RATERS];
+    uint32_t
+        decliners[APPLICATION_RATERS]; /* by request: the mark of who may have declined it, or 0 */
     wf_date registered_on, applied_on, submitted_on, endorsed_on, deferred_on, answer_by, essays_on;
     struct application_tally tally;
     struct read_reviewer {
@@ -73,6 +79,8 @@ struct read_brief {
 };
 /* The caller frees it with g_free. */
 struct read_brief *read_brief_new(const struct application_state *state);
+/* Takes less room than the ID, and is never 0. */
+uint32_t read_brief_mark(const char *person);
 bool read_brief_equal(const struct read_brief *one, const struct read_brief *other);
 
 /* Where a file stands today.  The texts are codes; services/staff/files has their words. */

@@ -3,6 +3,8 @@
 
 #include "wf_held.h"
 
+#include "endorse/v1/internal.pb-c.h"
+
 #include "rights_texts.def"
 
 static json_t *ask(void *page, enum wf_message message, const char *to, json_t *arguments)
@@ -10,16 +12,38 @@ static json_t *ask(void *page, enum wf_message message, const char *to, json_t *
     return staff_ask(page, message, staff_format(page, "%s", to), arguments);
 }
 
+static json_t *read_rating(void *context, const char *to, uint32_t request)
+{
+    struct staff_page *page = context;
+    struct staff_call call = {.message = WF_MESSAGE_RATINGS_READ,
+                              .to = staff_format(page, "%s", to),
+                              .data = json_pack("{s:i}", "request", (int)request),
+                              .number = request,
+                              .is_optional = true};
+    const struct staff_answer *answer = staff_own_act(page, &call);
+    const Endorse__V1__RatingsText *text = NULL;
+    if (answer->is_ok) {
+        call.message = WF_MESSAGE_RATINGS_WANTED;
+        call.data = json_pack("{s:i}", "request", (int)request);
+        answer = staff_query(page, &call);
+        text = staff_unpack(page, answer, &endorse__v1__ratings_text__descriptor);
+    }
+    if (!answer->has_come)
+        return NULL;
+    return staff_keep(page,
+                      text ? json_loads(text->ratings_json, 0, NULL) : json_string(answer->reason));
+}
+
 /* NULL until it has come.  A record that was joined leads to the one that continues. */
-static const json_t *gather(struct staff_page *page, const json_t **person)
+static const json_t *gather(struct staff_page *page, const json_t **person, bool is_copy)
 {
     *person = people_one(page, page->id);
     if (json_object_get(*person, "joinedTo"))
         staff_done(page, staff_url(page, "/people/%s", staff_text_in(*person, "joinedTo")), NULL);
     if (!*person || json_object_get(*person, "joinedTo"))
         return NULL;
-    json_t *held =
-        wf_held_gather(&(struct wf_held_source){ask, page, page->book, page->policy, page->id});
+    json_t *held = wf_held_gather(&(struct wf_held_source){ask, page, page->book, page->policy,
+                                                           page->id, is_copy ? read_rating : NULL});
     return held ? staff_keep(page, held) : NULL;
 }
 
@@ -50,7 +74,7 @@ static const char *copy_html(struct staff_page *page, const json_t *held, const 
 
 void person_copy_download(struct staff_page *page)
 {
-    const json_t *person = NULL, *held = gather(page, &person);
+    const json_t *person = NULL, *held = gather(page, &person, true);
     bool is_json = strcmp(staff_field(page, "format"), "json") == 0;
     if (!held)
         return;
@@ -84,7 +108,7 @@ static bool erase(struct staff_page *page)
 
 void person_erase_page(struct staff_page *page)
 {
-    const json_t *person = NULL, *held = gather(page, &person);
+    const json_t *person = NULL, *held = gather(page, &person, false);
     if (!held)
         return;
     if (page->is_post ? erase(page) : json_object_get(person, "erasesAt") != NULL) {
