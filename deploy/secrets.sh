@@ -5,7 +5,7 @@
 random_hex() { od -An -tx1 -N"$1" /dev/urandom | tr -d ' \n'; }
 
 # Which programs hold each secret.  The values are created at the first start and never change.
-# A rotation adds lines beside them (common/wire/wf_keyring.h).
+# A rotation adds lines beside them (common/seal/wf_keyring.h).
 secret_holders() {
     cat <<'TABLE'
 person-key       intake gateway courier

@@ -33,7 +33,7 @@ derive_settings() { # derive_settings [PORT]
 declare -A text_folders=([policy_dir]=policy [forms_dir]=forms [ethics_dir]=ethics [mail_dir]=mail
     [rules_dir]=exam/rules [exam_forms_dir]=exam/forms)
 
-# Prints "OWN:SHIPPED" (common/conf/wf_conf_folder.h).  OWN is the setting, or else a folder in $own_dir.
+# Prints "OWN:SHIPPED" (common/base/conf/wf_conf_folder.h).  OWN is the setting, or else a folder in $own_dir.
 folder_list() { # folder_list SETTING
     local shipped=$share/${text_folders[$1]} named folder
     named=$(setting "$1")

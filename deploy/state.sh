@@ -109,7 +109,7 @@ admin_redis() {
 }
 
 # An inactive registry that a new store has from its first day needs no coordinator's confirmation
-# (common/face/wf_face.h).  An own policy file hides the shipped one of its name.
+# (common/domain/branding/wf_branding.h).  An own policy file hides the shipped one of its name.
 note_inactive_registries() {
     local folders folder file
     local -A seen

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # watch.sh - watches the running programs and restarts one that hangs.  Writes what only the supervisor knows to
-# run/supervisor.json, for endorsectl status and /ops (common/health).
+# run/supervisor.json, for endorsectl status and /ops (common/runtime/health).
 #
 # Each program's loop writes a line to its "pulse" pipe every second.  Time is counted in our own one-second rounds, so
 # a busy, paused or sleeping machine does not look like a hang.

@@ -1,5 +1,5 @@
 /* wf_time.h - instants and calendar dates, as plain numbers.  Pure: nothing here reads a clock or a
- * time zone; common/port/wf_clock.h does. */
+ * time zone; common/runtime/port/wf_clock.h does. */
 #ifndef WF_TIME_H
 #define WF_TIME_H
 

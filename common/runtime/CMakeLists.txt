@@ -1,6 +1,10 @@
+foreach(folder port adapter record mirror health)
+  add_subdirectory(${folder})
+endforeach()
+
 # This folder holds what a service sees: wf_domain.h, wf_worker.h, settings, metrics.
-wf_library(wf_runtime_api DEPENDS wf_port wf_wire wf_core PkgConfig::GLIB
-           PRIVATE wf_conf wf_policy PkgConfig::JANSSON PkgConfig::SODIUM)
+wf_library(wf_runtime_api DEPENDS wf_port wf_seal wf_core PkgConfig::GLIB
+           PRIVATE wf_conf PkgConfig::JANSSON PkgConfig::SODIUM)
 target_compile_definitions(wf_runtime_api PUBLIC WF_VERSION="${PROJECT_VERSION}")
 
 # The inside, from the bottom up.  A layer can include only the headers of those before it.

@@ -116,8 +116,6 @@ struct wf_rules {
                 struct wf_error *error);
     const char *(*digest)(const void *rules);
 };
-/* The associations' policies in the setting policy_dir, as a struct wf_policy_book. */
-extern const struct wf_rules wf_policy_rules;
 
 /* ---- aggregates that wait for longer than they should ---- */
 struct wf_watched {

@@ -1,1 +1,1 @@
-wf_library(wf_wire DEPENDS wf_base wf_core endorse_proto PRIVATE PkgConfig::CRYPTO PkgConfig::JANSSON PkgConfig::SODIUM PkgConfig::GLIB PkgConfig::IDN2)
+wf_library(wf_wire DEPENDS wf_base wf_core endorse_proto PRIVATE PkgConfig::JANSSON PkgConfig::SODIUM PkgConfig::GLIB PkgConfig::IDN2)

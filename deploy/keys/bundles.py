@@ -33,7 +33,7 @@ class Bundles:
         return programs
 
     def ring(self, name: str) -> list[str]:
-        """The keys of "<secret>.<use>", newest first (common/wire/wf_keyring.h)."""
+        """The keys of "<secret>.<use>", newest first (common/seal/wf_keyring.h)."""
         secret = name.partition(".")[0]
         found = {self.get(program, name) or self.get(program, secret) for program in self.holders(secret)}
         if len(found) > 1:

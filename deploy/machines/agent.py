@@ -148,7 +148,7 @@ class Agent:
         log(f"this machine follows {address}")
 
     def tell(self, found: dict[str, list[str]]) -> None:
-        """For `endorsectl status`, /ops, and /metrics (common/health)."""
+        """For `endorsectl status`, /ops, and /metrics (common/runtime/health)."""
         for name in found.keys() ^ self.since.keys():
             log(f"{name}: {'; '.join(found.get(name, ['over']))}", "warn" if name in found else "info")
         self.since = {name: self.since.get(name, int(time.time() * 1000)) for name in found}

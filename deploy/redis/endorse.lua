@@ -1,6 +1,6 @@
 #!lua name=endorse
 -- The commit of proto/SPEC.md section 4 as a Redis Function library.  The store adapter
--- (common/adapter/redis_commit.c) is its only caller and lays out what it is given:
+-- (common/runtime/adapter/redis_commit.c) is its only caller and lays out what it is given:
 --
 --   keys  aggregate, then in this order those that are used:
 --         lanes in (lane or end), act, one per index, journal, outbox, timers, dead letters, parked list
@@ -25,7 +25,7 @@
 local VERSION = 6
 local HEADER = '>BBBBBBBBBBHHHHHBc0Bc0Bc0d'
 
--- Must agree with enum wf_commit_result (common/port/wf_store.h).
+-- Must agree with enum wf_commit_result (common/runtime/port/wf_store.h).
 local DUPLICATE, GAP, CONFLICT, REPEATED, BROKEN = 2, 3, 4, 5, 7
 
 local function uncount(call, lanes, lane, taken)

@@ -4,7 +4,7 @@
 
 #include "courier.h"
 #include "mail_template.h"
-#include "wf_face.h"
+#include "wf_branding.h"
 
 struct mail_look {
     const struct wf_association *association; /* NULL: its policy file is gone */

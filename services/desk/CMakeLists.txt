@@ -4,8 +4,8 @@ wf_library(
   SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/seat_core.c ${CMAKE_CURRENT_SOURCE_DIR}/reader_core.c
   DEPENDS wf_core wf_forms)
 file(GLOB templates CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/templates/*)
-list(APPEND templates ${CMAKE_SOURCE_DIR}/services/gateway/templates/style.css
-     ${CMAKE_SOURCE_DIR}/services/gateway/templates/icon.svg ${CMAKE_SOURCE_DIR}/common/http/autosave.js)
+list(APPEND templates ${CMAKE_SOURCE_DIR}/common/web/assets/style.css
+     ${CMAKE_SOURCE_DIR}/common/web/assets/icon.svg ${CMAKE_SOURCE_DIR}/common/web/assets/autosave.js)
 set(assets ${CMAKE_CURRENT_BINARY_DIR}/desk_assets_data.c)
 add_custom_command(
   OUTPUT ${assets}

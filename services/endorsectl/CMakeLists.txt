@@ -1,5 +1,5 @@
 file(GLOB templates CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/templates/*)
-list(APPEND templates ${CMAKE_SOURCE_DIR}/services/gateway/templates/style.css)
+list(APPEND templates ${CMAKE_SOURCE_DIR}/common/web/assets/style.css)
 set(assets ${CMAKE_CURRENT_BINARY_DIR}/ctl_assets_data.c)
 add_custom_command(
   OUTPUT ${assets}
@@ -9,7 +9,7 @@ add_custom_command(
   VERBATIM)
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 list(FILTER sources EXCLUDE REGEX "/main\\.c$")
-wf_library(endorsectl_commands SOURCES ${sources} ${assets} DEPENDS wf_health wf_held wf_page wf_import wf_wire wf_port wf_redis_store wf_zmq_bus wf_zmq_portal wf_people wf_policy wf_exam
+wf_library(endorsectl_commands SOURCES ${sources} ${assets} DEPENDS wf_health wf_held wf_template wf_import wf_mail wf_seal wf_port wf_redis_store wf_zmq_bus wf_zmq_portal wf_people wf_policy wf_exam
                    wf_account wf_exam_service audit_copy
            PRIVATE wf_conf PkgConfig::JANSSON PkgConfig::SODIUM PkgConfig::GLIB)
 # For the tables that say why an entry does not count; no code of these programs is linked.

@@ -17,7 +17,7 @@ add_custom_command(
   COMMAND ${SYSTEM_PYTHON} -B ${root}/proto/docs/make.py ${CMAKE_CURRENT_BINARY_DIR}
   VERBATIM)
 list(APPEND templates ${documents} ${root}/proto/endorse/v1/door.proto ${root}/proto/endorse/v1/events.proto
-  ${root}/deploy/examples/portal/outbox.py ${root}/common/http/autosave.js)
+  ${root}/deploy/examples/portal/outbox.py ${root}/common/web/assets/autosave.js)
 
 set(assets ${CMAKE_CURRENT_BINARY_DIR}/gateway_assets_data.c)
 add_custom_command(
@@ -30,4 +30,4 @@ list(FILTER sources EXCLUDE REGEX "/main\\.c$")
 wf_library(wf_gateway SOURCES ${sources} ${assets}
   DEPENDS wf_ethics wf_health wf_http wf_face wf_forms wf_language wf_import wf_mirror wf_names wf_people wf_policy wf_runtime
   PRIVATE PkgConfig::GLIB PkgConfig::QRENCODE PkgConfig::SODIUM)
-wf_program(endorse-gateway LINKS wf_gateway wf_program_main wf_redis_store)
+wf_program(endorse-gateway LINKS wf_gateway wf_policy_rules wf_program_main wf_redis_store)

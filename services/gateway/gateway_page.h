@@ -2,9 +2,9 @@
 #ifndef GATEWAY_PAGE_H
 #define GATEWAY_PAGE_H
 
+#include "wf_branding.h"
 #include "wf_bytes.h"
 #include "wf_error.h"
-#include "wf_face.h"
 #include "wf_language.h"
 #include "wf_model.h"
 

@@ -1,6 +1,6 @@
 #include "rate_visit.h"
 
-#include "wf_face.h"
+#include "wf_branding.h"
 #include "wf_locale.h"
 
 #include <glib.h>

@@ -1,6 +1,6 @@
 #include "registry_feed.h"
 
-#include "wf_face.h"
+#include "wf_branding.h"
 #include "wf_people.h"
 #include "wf_say.h"
 

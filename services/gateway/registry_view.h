@@ -5,8 +5,8 @@
 #define REGISTRY_VIEW_H
 
 #include "wf_address.h"
+#include "wf_branding_data.h"
 #include "wf_entry.h"
-#include "wf_face_data.h"
 #include "wf_time.h"
 
 #include <stdbool.h>

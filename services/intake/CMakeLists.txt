@@ -6,10 +6,10 @@ wf_library(wf_intake_core SOURCES ${cores} DEPENDS wf_account wf_core wf_ethics 
 wf_library(
   wf_intake
   SOURCES ${shell}
-  DEPENDS wf_intake_core wf_record wf_face wf_forms wf_runtime wf_wire wf_port wf_people wf_names wf_mirror
+  DEPENDS wf_intake_core wf_record wf_face wf_forms wf_policy_rules wf_runtime wf_wire wf_port wf_people wf_names wf_mirror
   PRIVATE PkgConfig::JANSSON PkgConfig::ZLIB PkgConfig::GLIB PkgConfig::SODIUM)
 foreach(folder account application badge deeds erasure face links listing operator paper person portal read reader redact requirements watcher)
   target_include_directories(wf_intake_core PUBLIC ${CMAKE_CURRENT_SOURCE_DIR}/${folder})
 endforeach()
-target_include_directories(wf_intake_core PUBLIC ${CMAKE_SOURCE_DIR}/common/face)
+target_include_directories(wf_intake_core PUBLIC ${CMAKE_SOURCE_DIR}/common/domain/branding)
 wf_program(endorse-intake LINKS wf_intake wf_program_main)

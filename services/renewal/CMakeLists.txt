@@ -8,4 +8,4 @@ wf_library(
   SOURCES ${shell}
   DEPENDS standing_core wf_record wf_wire wf_port wf_mirror wf_runtime PkgConfig::GLIB
   PRIVATE PkgConfig::JANSSON)
-wf_program(endorse-renewal LINKS wf_renewal wf_program_main)
+wf_program(endorse-renewal LINKS wf_renewal wf_policy_rules wf_program_main)

@@ -13,7 +13,7 @@ endforeach()
 
 file(GLOB own_templates CONFIGURE_DEPENDS templates/*)
 file(GLOB area_templates CONFIGURE_DEPENDS */templates/*)
-set(templates ${own_templates} ${area_templates} ${CMAKE_SOURCE_DIR}/services/gateway/templates/icon.svg)
+set(templates ${own_templates} ${area_templates} ${CMAKE_SOURCE_DIR}/common/web/assets/icon.svg)
 set(assets ${CMAKE_CURRENT_BINARY_DIR}/staff_assets_data.c)
 add_custom_command(
   OUTPUT ${assets}
@@ -27,4 +27,4 @@ wf_library(
   DEPENDS wf_account wf_wire wf_port wf_runtime wf_http wf_policy wf_table PkgConfig::GLIB ${staff_libraries}
   PRIVATE PkgConfig::SODIUM)
 target_include_directories(wf_staff PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
-wf_program(endorse-staff LINKS wf_staff wf_redis_store wf_program_main)
+wf_program(endorse-staff LINKS wf_staff wf_redis_store wf_policy_rules wf_program_main)

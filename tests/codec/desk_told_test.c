@@ -1,4 +1,4 @@
-/* links: told_kit wf_desk wf_http wf_forms wf_wire wf_base */
+/* links: told_kit wf_desk wf_http wf_forms wf_seal wf_base */
 /* What the desk makes of what it is told: seats and their reader, whole.  services/desk/SPEC.md 2, 3. */
 #include "desk_service.h"
 #include "mem_store.h"

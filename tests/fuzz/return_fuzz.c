@@ -1,4 +1,4 @@
-/* links: wf_port wf_wire wf_base */
+/* links: wf_mail wf_wire wf_base */
 /* Reports about letters that came back, which anybody can write. */
 #include "fuzz.h"
 

@@ -1,4 +1,4 @@
-/* links: wf_kit wf_curl wf_zmq_bus wf_port wf_base jansson */
+/* links: wf_kit wf_curl_mailer wf_zmq_bus wf_port wf_base jansson */
 /* The HTTP client alone, against a real receiver, driven by the real bus.  services/courier/SPEC.md 3.2, 3.3.  The mailers:
  * conformance/mailer_test.c. */
 #include "child_server.h"

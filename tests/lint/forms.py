@@ -65,7 +65,7 @@ def uncalled(files, defined, used):
 
 
 def circles(defined, used):
-    runtime = [path for path in defined if path.startswith("common/runtime/")]
+    runtime = [path for path in defined if re.match(r"common/runtime/(?!port|adapter|record|mirror|health)", path)]
     try:
         graphlib.TopologicalSorter({one: [other for other in runtime if used[one] & defined[other]]
                                     for one in runtime}).prepare()

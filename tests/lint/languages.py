@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""No text is missing in one language (common/language/wf_language.h).  Run it from the top folder."""
+"""No text is missing in one language (common/web/language/wf_language.h).  Run it from the top folder."""
 import json
 import pathlib
 import re
@@ -38,7 +38,7 @@ def unmarked_words(path):
 
 def catalogs():
     spanish, covered = {}, set()
-    for path in sorted(pathlib.Path("common/language/es").glob("*.po")):
+    for path in sorted(pathlib.Path("common/web/language/es").glob("*.po")):
         content = path.read_text()
         covered.update(map(pathlib.Path, re.findall(r"^# Covers: (\S+)", content, re.M)))
         if not ORIGIN.search(content.partition("msgid")[0]):
@@ -63,11 +63,11 @@ def coverage(spanish, covered):
             yield f"{path}: outside [[ ]]: {' '.join(unmarked_words(path))}"
     for path in pathlib.Path("services").glob("*/templates/*.html"):
         if path not in covered and texts_of(path):
-            yield f"{path}: no file in common/language/es covers it"
+            yield f"{path}: no file in common/web/language/es covers it"
     sources = covered | {path for top in ("common", "services") for path in pathlib.Path(top).rglob("*s.def")
                          if path.name.endswith(("_texts.def", "_reasons.def"))}
     for text in sorted(spanish.keys() - {text for path in sources for text in texts_of(path)}):
-        yield f"common/language/es: nothing says this in English: {text}"
+        yield f"common/web/language/es: nothing says this in English: {text}"
 
 
 def letters():

@@ -1,4 +1,4 @@
-/* links: courier_cases wf_courier wf_courier_core wf_port wf_wire wf_base */
+/* links: courier_cases wf_courier wf_courier_core wf_mail wf_wire wf_base */
 /* services/courier/SPEC.md 5.1: what a refusal says about the recipient, and what only others' letters can tell. */
 #include "case_table.h"
 #include "mail_history.h"

@@ -1,4 +1,4 @@
-/* links: wf_base wf_wire */
+/* links: wf_base wf_seal */
 /* The vectors of RFC 8037, appendix A; ES256 as OpenSSL verifies it. */
 #include "wf_jws.h"
 

@@ -1,4 +1,4 @@
-/* links: wf_port wf_base */
+/* links: wf_mail wf_base */
 /* services/courier/SPEC.md 5.3: reports of mail servers about letters that came back. */
 #include "wf_mail_return.h"
 

@@ -1,4 +1,4 @@
-/* links: wf_wire wf_base */
+/* links: wf_seal wf_base */
 /* The signature under a human act.  exam SPEC 5.6. */
 #include "wf_operator_seal.h"
 

@@ -1,4 +1,4 @@
-/* links: wf_base wf_wire */
+/* links: wf_base wf_seal */
 #include "wf_seal.h"
 
 #include <check.h>

@@ -1,4 +1,4 @@
-/* links: wf_wire wf_base jansson */
+/* links: wf_seal wf_base jansson */
 /* services/courier/SPEC.md 3.2: which addresses may be called, secrets and signatures, and the form of an outcome. */
 #include "wf_json.h"
 #include "wf_outcome.h"

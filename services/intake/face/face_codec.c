@@ -2,7 +2,7 @@
 #include "face_codec.h"
 
 #include "record_collection.h"
-#include "wf_face.h"
+#include "wf_branding.h"
 #include "wf_json.h"
 #include "wf_payload.h"
 #include "wf_seal.h"
@@ -24,7 +24,7 @@ static int read_head(struct record_table table, const struct wf_fields *fields, 
 
 static const struct record_member face_head[] = {
 #define FACE_FIELD(number, field, place) RECORD(number, TEXT, wf_face, place),
-#include "wf_face_fields.def"
+#include "wf_branding_fields.def"
 #undef FACE_FIELD
     RECORD(30, TEXT, wf_face, logo),
     RECORD(31, INT, wf_face, version),
@@ -68,7 +68,7 @@ static int decode_set(void *service, const ProtobufCMessage *payload, void *even
     set->keeps_logo = !logo.length && !from->drops_logo;
 #define FACE_FIELD(number, field, place)                                                           \
     PAYLOAD_FIELD(&reader, set->face.place, face_set, from, field);
-#include "wf_face_fields.def"
+#include "wf_branding_fields.def"
 #undef FACE_FIELD
     if (reader.bad)
         return -1;

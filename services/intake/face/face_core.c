@@ -22,7 +22,7 @@ static bool is_same(const struct wf_face *one, const struct wf_face *other)
 {
     bool same = strcmp(one->logo, other->logo) == 0;
 #define FACE_FIELD(number, field, place) same &= strcmp(one->place, other->place) == 0;
-#include "wf_face_fields.def"
+#include "wf_branding_fields.def"
 #undef FACE_FIELD
     return same;
 }

@@ -2,7 +2,7 @@
 #ifndef FACE_CORE_H
 #define FACE_CORE_H
 
-#include "wf_face_data.h"
+#include "wf_branding_data.h"
 #include "wf_step.h"
 
 /* The states of a face, and of a wording. */

@@ -1,7 +1,7 @@
-/* Faces and wordings go into the indexes that common/face reads. */
+/* Faces and wordings go into the indexes that common/domain/branding reads. */
 #include "face_codec.h"
 
-#include "wf_face.h"
+#include "wf_branding.h"
 #include "wf_say.h"
 
 #include <glib.h>
@@ -42,7 +42,7 @@ static int face_plan(void *service, const void *before, const void *event,
     g_autofree char *version = g_strdup_printf("%u", face->version);
 #define FACE_FIELD(number, field, place)                                                           \
     put(plan, WF_FACE_DETAILS, id, #field, bytes_of(face->place));
-#include "wf_face_fields.def"
+#include "wf_branding_fields.def"
 #undef FACE_FIELD
     put(plan, WF_FACE_DETAILS, id, "logo", bytes_of(face->logo));
     put(plan, WF_FACE_DETAILS, id, "version", bytes_of(version));

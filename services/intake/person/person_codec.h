@@ -1,6 +1,6 @@
 /* person_codec.h - the person's stored fields, sealing, and events.  SPEC 3.
  *
- * Stored: "head", "name" and "email" (sealed bytes, as common/people reads them), and one field for each
+ * Stored: "head", "name" and "email" (sealed bytes, as common/domain/people reads them), and one field for each
  * membership, enrollment, link, portal, standing, activity and span. */
 #ifndef PERSON_CODEC_H
 #define PERSON_CODEC_H

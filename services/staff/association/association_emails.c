@@ -2,7 +2,7 @@
 #include "association_pages.h"
 
 #include "wf_arena.h"
-#include "wf_face.h"
+#include "wf_branding.h"
 #include "wf_text.h"
 
 #include "endorse/v1/face.pb-c.h"

@@ -1,7 +1,7 @@
 /* The page "Name, logo, and contact". */
 #include "association_pages.h"
 
-#include "wf_face.h"
+#include "wf_branding.h"
 #include "wf_language.h"
 #include "wf_text.h"
 #include "wf_validate.h"
@@ -58,7 +58,7 @@ void face_show(struct staff_page *page)
 #define FACE_FIELD(number, field, place)                                                           \
     model_text(model, "typed_" #field, face.place);                                                \
     model_text(model, "saved_" #field, face.place);
-#include "wf_face_fields.def"
+#include "wf_branding_fields.def"
 #undef FACE_FIELD
     model_flag(model, "narrow", true);
     model_flag(model, "is_english", strcmp(face.language, "en") == 0);
@@ -141,7 +141,7 @@ void face_save(struct staff_page *page)
     standard.reply_to[0] = '\0';
 #define FACE_FIELD(number, field, place)                                                           \
     set.field = own_value(page, #field, standard.place, sizeof standard.place);
-#include "wf_face_fields.def"
+#include "wf_branding_fields.def"
 #undef FACE_FIELD
     set.version = version_sent(page);
     take_logo(page, &set);

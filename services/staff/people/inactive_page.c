@@ -1,7 +1,7 @@
 /* The inactive registry: who is on it, and whether the public sees it. */
 #include "people.h"
 
-#include "wf_face.h"
+#include "wf_branding.h"
 
 #include "inactive_texts.def"
 

@@ -1,7 +1,7 @@
 /* Lists to download, and the board's figures of a year. */
 #include "people.h"
 
-#include "wf_face.h"
+#include "wf_branding.h"
 
 #include "people_texts.def"
 

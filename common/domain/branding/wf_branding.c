@@ -1,0 +1,185 @@
+#include "wf_branding.h"
+
+#include <glib.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define FRESH_FOR WF_SECOND
+
+static bool begins_with(struct wf_bytes bytes, const char *text)
+{
+    return bytes.length >= strlen(text) && memcmp(bytes.data, text, strlen(text)) == 0;
+}
+
+static bool is(struct wf_bytes bytes, const char *text)
+{
+    return bytes.length == strlen(text) && begins_with(bytes, text);
+}
+
+static int read_index(struct wf_store *intake, const char *index, const char *id,
+                      wf_store_hash_f *each, void *context, struct wf_error *error)
+{
+    g_autofree char *name = g_strconcat(index, id, NULL);
+    return wf_store_hash(intake, wf_partition(id), name, each, context, error);
+}
+
+/* ---- name, color, contact ---- */
+
+void wf_face_default(const struct wf_association *association, struct wf_face *face)
+{
+    static const char *const languages[] = {
+        [WF_LANGUAGE_OF_BROWSER] = "", [WF_LANGUAGE_ENGLISH] = "en", [WF_LANGUAGE_SPANISH] = "es"};
+    *face = (struct wf_face){.contact = association->contact};
+    (void)g_strlcpy(face->name, association->name, sizeof face->name);
+    (void)g_strlcpy(face->reply_to, association->contact.email, sizeof face->reply_to);
+    (void)g_strlcpy(face->language, languages[association->language], sizeof face->language);
+}
+
+static void take_detail(void *context, struct wf_bytes member, struct wf_bytes value)
+{
+    struct wf_face *face = context;
+    if (!value.length)
+        return;
+    g_autofree char *text = g_strndup((const char *)value.data, value.length);
+    const struct {
+        const char *name;
+        char *to;
+        size_t size;
+    } places[] = {
+#define FACE_FIELD(number, field, place) {#field, face->place, sizeof face->place},
+#include "wf_branding_fields.def"
+#undef FACE_FIELD
+        {"logo", face->logo, sizeof face->logo}};
+    for (size_t i = 0; i < G_N_ELEMENTS(places); i++) {
+        if (is(member, places[i].name))
+            (void)g_strlcpy(places[i].to, text, places[i].size);
+    }
+    if (is(member, "version"))
+        face->version = (uint32_t)strtoul(text, NULL, 10);
+    if (is(member, "inactive-list"))
+        face->inactive_list = is(value, "shown") ? WF_INACTIVE_LIST_SHOWN : WF_INACTIVE_LIST_HIDDEN;
+}
+
+struct from_start {
+    const char *association;
+    bool is_found;
+};
+
+static void take_from_start(void *context, struct wf_bytes member, struct wf_bytes value)
+{
+    struct from_start *wanted = context;
+    (void)value;
+    wanted->is_found |= is(member, wanted->association);
+}
+
+/* The inactive registry takes both the policy and, unless it was there from the start, a coordinator. */
+static int settle_inactive_list(struct wf_store *intake, const struct wf_association *association,
+                                struct wf_face *face, struct wf_error *error)
+{
+    struct from_start wanted = {.association = association->id};
+    if (!association->shows_inactive && face->inactive_list == WF_INACTIVE_LIST_SHOWN)
+        face->inactive_list = WF_INACTIVE_LIST_HIDDEN;
+    if (!association->shows_inactive || face->inactive_list != WF_INACTIVE_LIST_UNDECIDED)
+        return 0;
+    int result =
+        wf_store_hash(intake, 0, WF_FACE_INACTIVE_FROM_START, take_from_start, &wanted, error);
+    if (wanted.is_found)
+        face->inactive_list = WF_INACTIVE_LIST_SHOWN;
+    return result;
+}
+
+int wf_face_read(struct wf_store *intake, const struct wf_association *association,
+                 struct wf_face *face, struct wf_error *error)
+{
+    wf_face_default(association, face);
+    face->reply_to[0] = '\0';
+    if (read_index(intake, WF_FACE_DETAILS, association->id, take_detail, face, error) ||
+        settle_inactive_list(intake, association, face, error)) {
+        wf_face_default(association, face);
+        return -1;
+    }
+    if (!face->reply_to[0])
+        (void)g_strlcpy(face->reply_to, face->contact.email, sizeof face->reply_to);
+    wf_color_on_dark(face->color, face->dark_color);
+    wf_color_on_light(face->color, face->color);
+    return 0;
+}
+
+/* A newcomer takes the stalest place: a free one, or that of a policy which is gone. */
+static struct wf_kept_face *place_of(struct wf_faces *faces,
+                                     const struct wf_association *association)
+{
+    struct wf_kept_face *stalest = faces->kept;
+    for (size_t i = 0; i < G_N_ELEMENTS(faces->kept); i++) {
+        if (strcmp(faces->kept[i].id, association->id) == 0)
+            return &faces->kept[i];
+        if (faces->kept[i].until < stalest->until)
+            stalest = &faces->kept[i];
+    }
+    (void)g_strlcpy(stalest->id, association->id, sizeof stalest->id);
+    stalest->until = 0;
+    wf_face_default(association, &stalest->face);
+    return stalest;
+}
+
+const struct wf_face *wf_faces_of(struct wf_faces *faces, struct wf_store *intake,
+                                  const struct wf_association *association, wf_time now)
+{
+    struct wf_kept_face *kept = place_of(faces, association);
+    struct wf_error error = {0};
+    struct wf_face fresh;
+    if (now < kept->until)
+        return &kept->face;
+    kept->until = now + FRESH_FOR;
+    if (intake && wf_face_read(intake, association, &fresh, &error) == 0)
+        kept->face = fresh;
+    return &kept->face;
+}
+
+/* ---- logo and texts ---- */
+
+struct reading {
+    struct wf_buffer *value;
+    size_t begin;
+    bool has_draft;
+};
+
+static void take_value(void *context, struct wf_bytes member, struct wf_bytes value)
+{
+    struct reading *reading = context;
+    reading->has_draft |= is(member, "draft");
+    if (!is(member, "value"))
+        return;
+    reading->value->length = reading->begin; /* a member may come twice */
+    wf_buffer_append(reading->value, value.data, value.length);
+}
+
+int wf_face_logo(struct wf_store *intake, const char *association, struct wf_buffer *picture,
+                 struct wf_error *error)
+{
+    struct reading reading = {.value = picture, .begin = picture->length};
+    return read_index(intake, WF_FACE_LOGO, association, take_value, &reading, error);
+}
+
+const char *wf_face_logo_type(struct wf_bytes picture)
+{
+    if (begins_with(picture, "\x89PNG\r\n\x1a\n"))
+        return "image/png";
+    return begins_with(picture, "\xff\xd8\xff") ? "image/jpeg" : NULL;
+}
+
+void wf_face_wording_id(const char *association, const char *letter, const char *language,
+                        char id[static WF_ID_MAX + 1])
+{
+    (void)g_snprintf(id, WF_ID_MAX + 1, "%s~%s~%s", association, language, letter);
+}
+
+int wf_face_wording(struct wf_store *intake, const char *id, struct wf_buffer *text,
+                    bool *has_draft, struct wf_error *error)
+{
+    struct reading reading = {.value = text, .begin = text->length};
+    int result = read_index(intake, WF_FACE_WORDING, id, take_value, &reading, error);
+    if (has_draft)
+        *has_draft = reading.has_draft;
+    return result;
+}

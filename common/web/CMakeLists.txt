@@ -1,0 +1,3 @@
+foreach(folder template http language)
+  add_subdirectory(${folder})
+endforeach()
