@@ -90,7 +90,7 @@ class Tables:
                    for sign, term in re.findall(r"([+-]?) *(\w+)", expression))
 
     def door_sources(self) -> str:
-        patterns = ("services/gateway/*.c", "services/intake/door*.c", "common/web/http/*.c")
+        patterns = ("services/gateway/**/*.c", "services/intake/door*.c", "common/web/http/*.c")
         return "".join(self.text(str(path)) for pattern in patterns for path in self.root.glob(pattern))
 
     def door_reasons(self) -> set[str]:

@@ -1,4 +1,5 @@
-file(GLOB templates CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/templates/*)
+# A folder for each audience, with its routes, templates, and texts.
+file(GLOB templates CONFIGURE_DEPENDS templates/* */templates/* ${CMAKE_SOURCE_DIR}/common/web/assets/*)
 
 # The documentation for portals is made from the tables and embedded with the templates.
 set(root ${CMAKE_SOURCE_DIR})
@@ -17,7 +18,7 @@ add_custom_command(
   COMMAND ${SYSTEM_PYTHON} -B ${root}/proto/docs/make.py ${CMAKE_CURRENT_BINARY_DIR}
   VERBATIM)
 list(APPEND templates ${documents} ${root}/proto/endorse/v1/door.proto ${root}/proto/endorse/v1/events.proto
-  ${root}/deploy/examples/portal/outbox.py ${root}/common/web/assets/autosave.js)
+  ${root}/deploy/examples/portal/outbox.py)
 
 set(assets ${CMAKE_CURRENT_BINARY_DIR}/gateway_assets_data.c)
 add_custom_command(
@@ -25,9 +26,10 @@ add_custom_command(
   DEPENDS ${templates} ${CMAKE_SOURCE_DIR}/deploy/cmake/embed.cmake
   COMMAND ${CMAKE_COMMAND} -DOUT=${assets} -DTABLE=gateway_assets "-DFILES=${templates}" -P ${CMAKE_SOURCE_DIR}/deploy/cmake/embed.cmake
   VERBATIM)
-file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 list(FILTER sources EXCLUDE REGEX "/main\\.c$")
 wf_library(wf_gateway SOURCES ${sources} ${assets}
   DEPENDS wf_ethics wf_health wf_http wf_face wf_forms wf_language wf_import wf_mirror wf_names wf_people wf_policy wf_runtime
   PRIVATE PkgConfig::GLIB PkgConfig::QRENCODE PkgConfig::SODIUM)
+target_include_directories(wf_gateway PUBLIC ops portal rate registry renew sandbox)
 wf_program(endorse-gateway LINKS wf_gateway wf_policy_rules wf_program_main wf_redis_store)

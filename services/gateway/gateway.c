@@ -1,10 +1,10 @@
 #include "gateway.h"
 
+#include "api_call.h"
 #include "draw_queue.h"
-#include "gateway_call.h"
 #include "http_address.h"
 #include "http_guard.h"
-#include "registry_wishes.h"
+#include "registry_preferences.h"
 #include "wf_bus.h"
 #include "wf_log.h"
 #include "wf_say.h"

@@ -2,7 +2,7 @@
 #ifndef GATEWAY_H
 #define GATEWAY_H
 
-#include "gateway_kept.h"
+#include "badge_cache.h"
 #include "gateway_page.h"
 #include "http_text.h"
 #include "ops_metrics.h"

@@ -61,7 +61,7 @@ def coverage(spanish, covered):
                 yield f"{path}: no Spanish for msgid {json.dumps(text, ensure_ascii=False)}"
         if path.suffix == ".html" and unmarked_words(path):
             yield f"{path}: outside [[ ]]: {' '.join(unmarked_words(path))}"
-    for path in pathlib.Path("services").glob("*/templates/*.html"):
+    for path in pathlib.Path("services").rglob("templates/*.html"):
         if path not in covered and texts_of(path):
             yield f"{path}: no file in common/web/language/es covers it"
     sources = covered | {path for top in ("common", "services") for path in pathlib.Path(top).rglob("*s.def")

@@ -1,7 +1,7 @@
 /* links: wf_intake wf_kit wf_gateway */
 /* services/intake/badge/SPEC.md 9: places in the status lists, their bits; what the gateway keeps of it. */
 #include "badge.h"
-#include "gateway_kept.h"
+#include "badge_cache.h"
 #include "intake_service.h"
 
 #include "mem_store.h"

@@ -1,6 +1,6 @@
 /* /sandbox/mail: emails that were saved instead of sent.  GATEWAY 6. */
 
-#include "gateway_mail.h"
+#include "sandbox_mailbox.h"
 
 #include "wf_say.h"
 

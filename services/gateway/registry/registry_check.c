@@ -1,8 +1,8 @@
 /* /check: whether a number, a link, or a file stands for an endorsement that is valid today.  A link is
  * only read, never fetched.  GATEWAY 4.7. */
 
-#include "gateway_visit.h"
 #include "http_multipart.h"
+#include "registry_visit.h"
 #include "wf_jws.h"
 
 #include "endorse/v1/internal.pb-c.h"

@@ -1,8 +1,8 @@
 /* GET /v1/sandbox/mail: the emails of a portal's own cases.  Each email names its case, and intake says whose
  * that is.  GATEWAY 6. */
 
-#include "gateway_call.h"
-#include "gateway_mail.h"
+#include "api_call.h"
+#include "sandbox_mailbox.h"
 #include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"

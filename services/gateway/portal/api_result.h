@@ -1,6 +1,6 @@
-/* gateway_result.h - an event's result as JSON. */
-#ifndef GATEWAY_RESULT_H
-#define GATEWAY_RESULT_H
+/* api_result.h - an event's result as JSON. */
+#ifndef API_RESULT_H
+#define API_RESULT_H
 
 #include "wf_results.h"
 

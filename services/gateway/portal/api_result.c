@@ -1,5 +1,5 @@
 /* What became of an event: in its receipt, and at GET /v1/events/{id}.  proto/SPEC.md 5.3. */
-#include "gateway_result.h"
+#include "api_result.h"
 
 #include "gateway.h"
 #include "wf_say.h"

@@ -1,6 +1,6 @@
 /* /v1/sandbox/clock: a portal advances a sandbox's clock, one deadline at a time (wf_advance.h).  GATEWAY 6. */
 
-#include "gateway_call.h"
+#include "api_call.h"
 #include "wf_advance.h"
 #include "wf_fields.h"
 #include "wf_say.h"

@@ -1,6 +1,6 @@
-/* gateway_mail.h - lists and reads the sandbox's maildir.  GATEWAY 6. */
-#ifndef GATEWAY_MAIL_H
-#define GATEWAY_MAIL_H
+/* sandbox_mailbox.h - lists and reads the sandbox's maildir.  GATEWAY 6. */
+#ifndef SANDBOX_MAILBOX_H
+#define SANDBOX_MAILBOX_H
 
 #include "gateway.h"
 #include "mail_view.h"

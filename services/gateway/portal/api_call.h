@@ -1,6 +1,6 @@
-/* gateway_call.h - a portal's request that takes several steps: it asks other programs, waits, and asks again. */
-#ifndef GATEWAY_CALL_H
-#define GATEWAY_CALL_H
+/* api_call.h - a portal's request that takes several steps: it asks other programs, waits, and asks again. */
+#ifndef API_CALL_H
+#define API_CALL_H
 
 #include "gateway.h"
 

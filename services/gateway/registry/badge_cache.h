@@ -1,7 +1,7 @@
-/* gateway_kept.h - a 30-second cache of signed documents and a rate limit on misses, so that public
+/* badge_cache.h - a 30-second cache of signed documents and a rate limit on misses, so that public
  * traffic cannot overload intake. */
-#ifndef GATEWAY_KEPT_H
-#define GATEWAY_KEPT_H
+#ifndef BADGE_CACHE_H
+#define BADGE_CACHE_H
 
 #include "wf_time.h"
 

@@ -1,8 +1,8 @@
-/* registry_wishes.h - intake's indexes `listings` and `watches` in memory.  The gateway compares each watch
+/* registry_preferences.h - intake's indexes `listings` and `watches` in memory.  The gateway compares each watch
  * with what the registry shows and reports any difference, so a change during downtime is told afterward.
  * GATEWAY 4.8. */
-#ifndef REGISTRY_WISHES_H
-#define REGISTRY_WISHES_H
+#ifndef REGISTRY_PREFERENCES_H
+#define REGISTRY_PREFERENCES_H
 
 #include "registry_view.h"
 

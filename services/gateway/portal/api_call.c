@@ -1,4 +1,4 @@
-#include "gateway_call.h"
+#include "api_call.h"
 
 #include "wf_json.h"
 #include "wf_say.h"

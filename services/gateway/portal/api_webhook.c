@@ -1,6 +1,6 @@
 /* /v1/webhook: a portal manages its own webhook.  The token alone says whose it is.  Courier SPEC 3.6. */
 
-#include "gateway_call.h"
+#include "api_call.h"
 #include "wf_say.h"
 #include "wf_seal.h"
 #include "wf_text.h"

@@ -2,7 +2,7 @@
 #ifndef REGISTRY_MODEL_H
 #define REGISTRY_MODEL_H
 
-#include "registry_wishes.h"
+#include "registry_preferences.h"
 #include "wf_policy.h"
 
 #include <jansson.h>

@@ -1,6 +1,6 @@
-#include "registry_wishes.h"
+#include "registry_preferences.h"
 
-#include "gateway_visit.h"
+#include "registry_visit.h"
 #include "wf_people.h"
 #include "wf_personal.h"
 

@@ -2,7 +2,7 @@
 
 #include "gateway.h"
 #include "gateway_labels.h"
-#include "gateway_visit.h"
+#include "registry_visit.h"
 #include "wf_say.h"
 
 #include <stdlib.h>

@@ -11,7 +11,7 @@
 #include <glib.h>
 #include <string.h>
 
-#include "gateway_read_texts.def"
+#include "api_read_texts.def"
 
 enum { PARAMETERS_MAX = 8, LISTINGS_MAX = 4, PAGE_MS = 2000 };
 

@@ -1,7 +1,7 @@
 /* POST /v1/events: one event or a batch is validated, handed to intake, and answered after the commit.  GATEWAY 2.1, 2.2. */
 
+#include "api_result.h"
 #include "gateway.h"
-#include "gateway_result.h"
 #include "wf_cloudevent.h"
 #include "wf_json.h"
 #include "wf_log.h"

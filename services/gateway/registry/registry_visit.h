@@ -1,6 +1,6 @@
-/* gateway_visit.h - what the pages about a registry entry share.  GATEWAY 4. */
-#ifndef GATEWAY_VISIT_H
-#define GATEWAY_VISIT_H
+/* registry_visit.h - what the pages about a registry entry share.  GATEWAY 4. */
+#ifndef REGISTRY_VISIT_H
+#define REGISTRY_VISIT_H
 
 #include "gateway.h"
 #include "registry_model.h"

@@ -1,4 +1,4 @@
-#include "gateway_visit.h"
+#include "registry_visit.h"
 
 #include "wf_arena.h"
 

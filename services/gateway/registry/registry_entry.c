@@ -1,7 +1,7 @@
 /* An entry's page, its certificate, and its badge picture.  GATEWAY 4.6. */
 
 #include "draw_queue.h"
-#include "gateway_visit.h"
+#include "registry_visit.h"
 
 #include <glib.h>
 #include <qrencode.h>

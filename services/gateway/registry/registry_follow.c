@@ -2,8 +2,8 @@
  * number beside their own name.  Opening a link changes nothing, because mail scanners open them too.
  * GATEWAY 4.8. */
 
-#include "gateway_visit.h"
-#include "registry_wishes.h"
+#include "registry_preferences.h"
+#include "registry_visit.h"
 #include "wf_seal.h"
 #include "wf_validate.h"
 

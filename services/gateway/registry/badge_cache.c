@@ -1,4 +1,4 @@
-#include "gateway_kept.h"
+#include "badge_cache.h"
 
 #include <glib.h>
 #include <stdio.h>

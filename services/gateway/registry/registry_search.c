@@ -1,6 +1,6 @@
 /* /registry: one search over all associations.  GATEWAY 4.2. */
 
-#include "gateway_visit.h"
+#include "registry_visit.h"
 
 #include <glib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-/* rate_visit.h - one request for a rater's page, until it is answered.  gateway_rate.c asks and acts;
+/* rate_visit.h - one request for a rater's page, until it is answered.  rate_routes.c asks and acts;
  * rate_visit.c draws the replies. */
 #ifndef RATE_VISIT_H
 #define RATE_VISIT_H
