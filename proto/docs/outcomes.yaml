@@ -1,4 +1,4 @@
-# What the outcomes mean.  Their names and members come from services/intake/outcomes.def.
+# What the outcomes mean.  Their names and members come from services/intake/portal/outcomes.def.
 # requests.yaml explains the lines of members.  `shape` names an outcome's data, so that answers can refer to it.
 opening: |
   # Outcomes

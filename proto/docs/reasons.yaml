@@ -118,8 +118,8 @@ Portal settings:
   table: services/intake/portal/portal_reasons.def
 Requirements of applications:
   where: The codes in `missing` and `requirements`. Each association and category uses some of them.
-  table: services/intake/requirements/requirements.def
-  texts: services/intake/requirements/requirements_texts.def
+  table: services/intake/application/requirements/requirements.def
+  texts: services/intake/application/requirements/requirements_texts.def
   prefix: RULE_
   advice:
     agreement: Send `application.agreement.signed`.
@@ -134,6 +134,6 @@ Requirements of renewals:
   table: services/renewal/standing_needs.def
 What does not count:
   where: The `why` of an item in an application's `notCounted`. Correct the entry, or ask the coordinator for an exception.
-  table: services/intake/requirements/requirement_doubts.def
-  texts: services/intake/requirements/requirements_texts.def
+  table: services/intake/application/requirements/requirement_doubts.def
+  texts: services/intake/application/requirements/requirements_texts.def
   prefix: DOUBT_

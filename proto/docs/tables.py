@@ -57,7 +57,7 @@ class Tables:
         self.rules = {(pascal(row[0]), row[1]): Rule(*row[2:7]) for row in self.rows("proto/endorse/v1/fields.def")}
         self.events = {short(row[1]): Event(row[2], row[6])
                        for row in self.rows("proto/endorse/v1/messages.def") if "WF_FROM_PORTAL" in row[4]}
-        self.outcomes = {short(row[1]): outermost(row[2]) for row in self.rows("services/intake/outcomes.def")}
+        self.outcomes = {short(row[1]): outermost(row[2]) for row in self.rows("services/intake/portal/outcomes.def")}
         self.routes = [f"{'POST' if row[1] == 'true' else 'GET'} {row[2]}"
                        for row in self.rows("services/gateway/gateway_routes.def")]
         headers = self.text("common/base/wf_address.h") + self.text("common/wire/wf_fields.h")
@@ -90,7 +90,7 @@ class Tables:
                    for sign, term in re.findall(r"([+-]?) *(\w+)", expression))
 
     def door_sources(self) -> str:
-        patterns = ("services/gateway/**/*.c", "services/intake/door*.c", "common/web/http/*.c")
+        patterns = ("services/gateway/**/*.c", "services/intake/portal/door*.c", "common/web/http/*.c")
         return "".join(self.text(str(path)) for pattern in patterns for path in self.root.glob(pattern))
 
     def door_reasons(self) -> set[str]:

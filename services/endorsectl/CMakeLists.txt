@@ -14,5 +14,5 @@ wf_library(endorsectl_commands SOURCES ${sources} ${assets} DEPENDS wf_health wf
            PRIVATE wf_conf PkgConfig::JANSSON PkgConfig::SODIUM PkgConfig::GLIB)
 # For the tables that say why an entry does not count; no code of these programs is linked.
 set_source_files_properties(ctl_judged.c PROPERTIES INCLUDE_DIRECTORIES
-                            "${CMAKE_SOURCE_DIR}/services/intake/requirements;${CMAKE_SOURCE_DIR}/services/renewal")
+                            "${CMAKE_SOURCE_DIR}/services/intake/application/requirements;${CMAKE_SOURCE_DIR}/services/renewal")
 wf_program(endorsectl LINKS endorsectl_commands)

@@ -116,7 +116,7 @@ int ctl_exam_correct(struct ctl *ctl, int argc, char **argv)
                 &error);
 }
 
-/* ---- hold and resume: services/intake/paper/SPEC.md 11.2 ---- */
+/* ---- hold and resume: services/intake/exam/paper/SPEC.md 11.2 ---- */
 
 static int order(struct ctl *ctl, int argc, char **argv, bool held)
 {
@@ -148,7 +148,7 @@ int ctl_exam_resume(struct ctl *ctl, int argc, char **argv)
     return order(ctl, argc, argv, false);
 }
 
-/* ---- unblind: two operators, one paper, one hour; services/intake/paper/SPEC.md 11.3 ---- */
+/* ---- unblind: two operators, one paper, one hour; services/intake/exam/paper/SPEC.md 11.3 ---- */
 
 static int request(struct ctl *ctl, const struct ctl_operator *who, const char *to,
                    const char *reason, struct wf_error *error)

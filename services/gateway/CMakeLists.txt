@@ -5,7 +5,7 @@ file(GLOB templates CONFIGURE_DEPENDS templates/* */templates/* ${CMAKE_SOURCE_D
 set(root ${CMAKE_SOURCE_DIR})
 file(GLOB described CONFIGURE_DEPENDS
   ${root}/proto/docs/*.* ${root}/proto/endorse/v1/* ${root}/common/base/wf_address.h ${root}/common/wire/wf_fields.h
-  ${root}/services/intake/*.def ${root}/services/intake/*/*.def ${root}/services/renewal/*.def gateway_routes.def)
+  ${root}/services/intake/*/*.def ${root}/services/intake/*/*/*.def ${root}/services/renewal/*.def gateway_routes.def)
 set(documents openapi.json asyncapi.json)
 foreach(page start guide requests events outcomes objects reasons)
   list(APPEND documents docs_${page}.html)

@@ -1,4 +1,4 @@
-# A folder for each machine, with its decisions (*_core.c, pure) and the shell around them; what they share is here.
+# Machines are grouped by subject.  Each has a folder with its decisions (*_core.c, pure) and the shell around them.
 file(GLOB_RECURSE cores CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*_core.c)
 file(GLOB_RECURSE shell CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 list(FILTER shell EXCLUDE REGEX "(_core|/main)\\.c$")
@@ -8,8 +8,9 @@ wf_library(
   SOURCES ${shell}
   DEPENDS wf_intake_core wf_record wf_face wf_forms wf_policy_rules wf_runtime wf_wire wf_port wf_people wf_names wf_mirror
   PRIVATE PkgConfig::JANSSON PkgConfig::ZLIB PkgConfig::GLIB PkgConfig::SODIUM)
-foreach(folder account application badge deeds erasure face links listing operator paper person portal read reader redact requirements watcher)
-  target_include_directories(wf_intake_core PUBLIC ${CMAKE_CURRENT_SOURCE_DIR}/${folder})
-endforeach()
+file(GLOB_RECURSE folders CONFIGURE_DEPENDS *.h *.def)
+list(TRANSFORM folders REPLACE "/[^/]*$" "")
+list(REMOVE_DUPLICATES folders)
+target_include_directories(wf_intake_core PUBLIC ${folders})
 target_include_directories(wf_intake_core PUBLIC ${CMAKE_SOURCE_DIR}/common/domain/branding)
 wf_program(endorse-intake LINKS wf_intake wf_program_main)

@@ -3,9 +3,8 @@
 #include "application_codec.h"
 #include "application_essay.h"
 #include "application_staff.h"
-#include "deeds.h"
+#include "branding_codec.h"
 #include "erasure.h"
-#include "face_codec.h"
 #include "listing_codec.h"
 #include "operator_codec.h"
 #include "operator_desk.h"
@@ -17,6 +16,7 @@
 #include "person_plan.h"
 #include "portal_codec.h"
 #include "reader_codec.h"
+#include "staff_log.h"
 #include "watcher_codec.h"
 
 #include <string.h>

@@ -3,9 +3,9 @@
 #define INTAKE_SERVICE_H
 
 #include "badge.h"
-#include "intake_habit.h"
 #include "intake_policy.h"
 #include "portal_cards.h"
+#include "portal_silence.h"
 #include "wf_exam_form.h"
 #include "wf_worker.h"
 

@@ -150,7 +150,7 @@ wf_time staff_calls_send(struct staff_visit *visit);
 void staff_ask_names(struct staff_page *page);
 json_t *staff_team(struct staff_page *page, unsigned roles, bool everywhere);
 
-/* ---- staff_deed.c ---- */
+/* ---- staff_record.c ---- */
 bool staff_deed_begin(struct staff_page *page); /* true: acts may leave */
 void staff_deed_end(struct staff_page *page);
 const char *staff_actor_name(struct staff_page *page, const char *actor);

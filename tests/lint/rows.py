@@ -90,7 +90,7 @@ def event_fields():
 
 def stored_fields():
     comparison = blocks(code(APPLICATION + "_evidence_core.c"), "bool same_entry")
-    users = code(r"services/intake/(application|requirements|read)/.*(?<!_events)\.c").replace(comparison, "")
+    users = code(r"services/intake/(application|read)/.*(?<!_events)\.c").replace(comparison, "")
     for content, *_, field in rows(APPLICATION + "_fields.def", r"FIELD\w*"):
         if field not in COMPARED_ONLY and not re.search(rf"(\.|->){field}\b", users):
             yield f"application_fields.def: nothing shows or judges {content}.{field}"
@@ -125,7 +125,7 @@ def traffic(program):
     sent = re.sub(rf"{tables}.*?^}}|{decoding}", "", text, flags=re.M | re.S)
     handled = blocks(text, tables) + code(".*/wf_questions.c")
     if program == "INTAKE":  # it makes its handler rows from messages.def
-        handled += code(r"services/intake/.*(_codec|_events|_seal|_machines|links_plan|/erasure|/deeds)\.c")
+        handled += code(r"services/intake/.*(_codec|_events|_seal|_machines|links_plan|/erasure|/staff_log)\.c")
     return words(sent), {word.removeprefix("WF_MESSAGE_") for word in words(handled)}
 
 

@@ -3,9 +3,9 @@
 #include "application_outcomes.h"
 #include "application_plan.h"
 #include "application_trial.h"
+#include "outcome_plan.h"
 #include "portal_core.h"
 #include "read.h"
-#include "telling.h"
 #include "wf_plan.h"
 
 #include <check.h>

@@ -1,5 +1,5 @@
 /* links: wf_intake wf_kit wf_gateway */
-/* services/intake/badge/SPEC.md 9: places in the status lists, their bits; what the gateway keeps of it. */
+/* services/intake/registry/badge/SPEC.md 9: places in the status lists, their bits; what the gateway keeps of it. */
 #include "badge.h"
 #include "badge_cache.h"
 #include "intake_service.h"

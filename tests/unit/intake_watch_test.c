@@ -1,8 +1,8 @@
 /* links: wf_intake */
 /* What intake's state says that somebody should know: raters who are silent, a reviewer who is missing, a portal
  * against its habit. */
-#include "intake_habit.h"
 #include "intake_watch.h"
+#include "portal_silence.h"
 
 #include <check.h>
 #include <stdlib.h>

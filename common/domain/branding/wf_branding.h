@@ -1,5 +1,5 @@
 /* wf_branding.h - how an association shows itself: name, logo, color, contact, language, and its own email texts.
- * The policy gives the defaults, and what the workspace sets wins.  Intake keeps that (services/intake/face);
+ * The policy gives the defaults, and what the workspace sets wins.  Intake keeps that (services/intake/staff/branding);
  * gateway, courier, and staff read it here, and their Redis users may read {intake:*}:x:h:face:*.
  *
  * `intake` is always a store of service WF_INTAKE. */

@@ -198,7 +198,7 @@ static bool check_type(const struct outcomes *outcomes)
 {
     static const char *const types[] = {
 #define INTAKE_OUTCOME(symbol, type, ...) type,
-#include "../../intake/outcomes.def"
+#include "../../intake/portal/outcomes.def"
 #undef INTAKE_OUTCOME
     };
     enum { TYPES = sizeof types / sizeof types[0] };

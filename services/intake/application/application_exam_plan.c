@@ -1,7 +1,7 @@
 /* An application's exam: messages to its paper and outcomes for the portal.  SPEC 2.10. */
 #include "application_exam_plan.h"
 
-#include "telling.h"
+#include "outcome_plan.h"
 
 #include "endorse/v1/internal.pb-c.h"
 

@@ -4,8 +4,8 @@
 
 #include "application_judge.h"
 #include "application_outcomes.h"
+#include "outcome_plan.h"
 #include "requirements_words.h"
-#include "telling.h"
 #include "wf_exam_form.h"
 #include "wf_locale.h"
 #include "wf_say.h"

@@ -11,9 +11,9 @@
 #include "intake_machines.h"
 #include "intake_service.h"
 #include "intake_watch.h"
+#include "outcome_plan.h"
 #include "read_staff.h"
 #include "requirements_core.h"
-#include "telling.h"
 #include "wf_arena.h"
 
 #include "endorse/v1/internal.pb-c.h"

@@ -3,7 +3,7 @@
 #define APPLICATION_PLAN_H
 
 #include "application_core.h"
-#include "telling.h"
+#include "outcome_plan.h"
 #include "wf_domain.h"
 
 /* Puts the judgement of a submission, correction, or review into the journal line, if the effects show one. */

@@ -4,8 +4,8 @@
 #include "application_exam_plan.h"
 #include "application_judge.h"
 #include "application_outcomes.h"
+#include "outcome_plan.h"
 #include "requirements_words.h"
-#include "telling.h"
 #include "wf_sector.h"
 
 #include "endorse/v1/internal.pb-c.h"

@@ -1,8 +1,8 @@
 /* A person's story and state, for `endorsectl show`.  SPEC 3. */
 
+#include "outcome_plan.h"
 #include "person_belonging_core.h"
 #include "person_plan.h"
-#include "telling.h"
 #include "wf_json.h"
 #include "wf_messages.h"
 #include "wf_say.h"

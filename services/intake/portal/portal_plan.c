@@ -2,8 +2,8 @@
 #include "portal_plan.h"
 
 #include "intake_machines.h"
+#include "outcome_plan.h"
 #include "portal_codec.h"
-#include "telling.h"
 #include "wf_arena.h"
 #include "wf_json.h"
 #include "wf_messages.h"

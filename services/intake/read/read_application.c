@@ -10,8 +10,8 @@
 #include "application_words.h"
 #include "intake_machines.h"
 #include "intake_service.h"
+#include "outcome_plan.h"
 #include "requirements_words.h"
-#include "telling.h"
 #include "wf_say.h"
 
 #include <glib.h>

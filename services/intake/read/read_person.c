@@ -3,9 +3,9 @@
 
 #include "intake_machines.h"
 #include "intake_service.h"
+#include "outcome_plan.h"
 #include "person_belonging_core.h"
 #include "person_plan.h"
-#include "telling.h"
 
 #include <string.h>
 

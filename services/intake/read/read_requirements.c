@@ -4,8 +4,8 @@
 #include "application_judge.h"
 #include "application_outcomes.h"
 #include "intake_service.h"
+#include "outcome_plan.h"
 #include "requirements_words.h"
-#include "telling.h"
 #include "wf_category_names.h"
 #include "wf_ethics.h"
 

@@ -7,8 +7,8 @@
 
 #include "application_judge.h"
 #include "intake_service.h"
+#include "outcome_plan.h"
 #include "read.h"
-#include "telling.h"
 
 #include "endorse/v1/staff.pb-c.h"
 

@@ -19,7 +19,7 @@ enum { OPS_LOOKS = 12, OPS_LOOK_MS = 400 };
 /* A page says "Unknown" rather than wait longer for a program. */
 enum { OPS_PATIENCE_MS = 4000 };
 
-/* ---- ops_sight.c: what the heartbeats show ---- */
+/* ---- ops_snapshot.c: what the heartbeats show ---- */
 
 struct ops_sight {
     json_t *rows; /* as in struct wf_sight; they live as long as the page's run */

@@ -1,4 +1,4 @@
-/* Takes the place of redact() (services/intake/redact/redact_core.h) in the one test program that is linked
+/* Takes the place of redact() (services/intake/exam/redact/redact_core.h) in the one test program that is linked
  * with --wrap=redact: nothing is ever found.  What then reaches a reader is what the canary's scanner
  * must find.  No source of a shipped program knows of it. */
 #include "redact_core.h"

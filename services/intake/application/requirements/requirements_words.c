@@ -1,0 +1,296 @@
+#include "requirements_words.h"
+
+#include "outcome_plan.h"
+#include "wf_category_names.h"
+#include "wf_locale.h"
+#include "wf_say.h"
+
+#include "endorse/v1/events.pb-c.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "requirements_texts.def"
+
+/* ---- the message ---- */
+
+enum { RULE = 64, RATING_NAME = 20 };
+
+/* The key in the policy file: "FS.rsc_hours", "membership", or "" for a rule that no policy sets. */
+static const char *name_rule(enum requirement_scope scope, const char *key, int32_t category,
+                             char rule[static RULE])
+{
+    if (scope != REQUIREMENT_SCOPE_CATEGORY)
+        return key;
+    (void)snprintf(rule, RULE, "%s.%s", wf_category_code(category), key);
+    return rule;
+}
+
+/* An item's ID.  Ratings go by their request number. */
+static const char *name_of(const struct application_state *state, enum requirement_of of,
+                           int32_t place, char rating[static RATING_NAME])
+{
+    switch (of) {
+    case REQUIREMENT_OF_ENTRIES:
+        return state->entries[place].id;
+    case REQUIREMENT_OF_FEES:
+        return state->fees[place].payment;
+    case REQUIREMENT_OF_RATERS:
+        (void)snprintf(rating, RATING_NAME, "rating/%u", state->raters[place].request);
+        return rating;
+    case REQUIREMENT_OF_NOTHING:
+        break;
+    }
+    return "";
+}
+
+/* A replay compares these lines byte by byte, so they are data and are never reworded. */
+static void add_exceptions(Endorse__V1__Judgement *judgement, const struct application_state *state)
+{
+    const struct application_extension *extension = &state->extension;
+    struct wf_buffer line = {0};
+    char until[WF_DATE_TEXT];
+    for (int32_t i = 0; i < state->exception_count; i++) {
+        const struct application_exception *from = &state->exceptions[i];
+        wf_buffer_format(&line, "exception %s: %s, by %s: %s", from->id,
+                         from->requirement[0] ? from->requirement : from->entry, from->by,
+                         from->reason);
+        wf_judgement_reason(judgement, wf_buffer_string(&line));
+        wf_buffer_clear(&line);
+    }
+    wf_date_format(extension->until, until);
+    if (until[0]) {
+        wf_buffer_format(&line, "more time through %s, by %s: %s", until, extension->by,
+                         extension->reason);
+        wf_judgement_reason(judgement, wf_buffer_string(&line));
+    }
+    wf_buffer_fini(&line);
+}
+
+Endorse__V1__Judgement *requirements_judgement(const struct application_state *state,
+                                               const struct requirement_list *list,
+                                               const char *decision, const char *result)
+{
+    char key[RULE];
+    char rating[RATING_NAME];
+    Endorse__V1__Judgement *judgement =
+        wf_judgement_new((struct wf_judgement_head){.decision = decision,
+                                                    .result = result,
+                                                    .association = state->registration.association,
+                                                    .edition = list->edition,
+                                                    .category = list->category,
+                                                    .age_line = state->registration.age_line,
+                                                    .on = list->on,
+                                                    .at = list->at});
+    for (int32_t i = 0; i < list->count; i++) {
+        const struct requirement_result *from = &list->results[i];
+        const struct requirement_row *row = requirement_row(from->id);
+        Endorse__V1__JudgedRule *rule = wf_judgement_rule(
+            judgement, row->code, name_rule(row->scope, row->key, list->category, key), row->unit,
+            from->needed, from->have, from->met);
+        for (int32_t place = 0; row->of && place < APPLICATION_ENTRIES; place++) {
+            if (requirement_set_has(&from->by, place))
+                wf_judgement_by(rule, name_of(state, row->of, place, rating));
+        }
+    }
+    for (int32_t i = 0; i < list->doubt_count; i++) {
+        const struct requirement_doubt *from = &list->doubts[i];
+        const struct requirement_doubt_row *row = requirement_doubt_row(from->why);
+        wf_judgement_doubt(judgement, name_of(state, from->of, from->place, rating), row->code,
+                           name_rule(row->scope, row->key, list->category, key), from->edition);
+    }
+    add_exceptions(judgement, state);
+    return judgement;
+}
+
+/* ---- in words ---- */
+
+const char *requirements_role_name(int32_t role)
+{
+    static const char *const names[RATER_ROLES] = {"",
+                                                   TEXT_ROLE_SUPERVISOR,
+                                                   TEXT_ROLE_PROVIDER,
+                                                   TEXT_ROLE_TEACHER,
+                                                   TEXT_ROLE_COLLEAGUE,
+                                                   TEXT_ROLE_SUPERVISEE,
+                                                   TEXT_ROLE_PARENT,
+                                                   TEXT_ROLE_OTHER};
+    return role > 0 && role < RATER_ROLES ? names[role] : "";
+}
+
+void requirements_say_roles(uint16_t roles, struct wf_buffer *out)
+{
+    for (int32_t role = 1; role < RATER_ROLES; role++) {
+        if (!(roles >> role & 1))
+            continue;
+        if (out->length)
+            wf_buffer_format(out, " %s ", TEXT_ROLE_OR);
+        wf_buffer_text(out, requirements_role_name(role));
+    }
+}
+
+struct unit {
+    const char *code;
+    int64_t hundredths; /* in one unit */
+    const char *one, *many;
+};
+
+static const struct unit *unit_of(const Endorse__V1__JudgedRule *rule)
+{
+    static const struct unit units[] = {{"hour-hundredths", 1, TEXT_MORE_HOUR, TEXT_MORE_HOURS},
+                                        {"days", 100, TEXT_MORE_DAY, TEXT_MORE_DAYS},
+                                        {"months", 100, TEXT_MORE_MONTH, TEXT_MORE_MONTHS},
+                                        {"families", 100, TEXT_MORE_FAMILY, TEXT_MORE_FAMILIES},
+                                        {"ratings", 100, TEXT_MORE_RATING, TEXT_MORE_RATINGS},
+                                        {NULL, 100, "", ""}};
+    const struct unit *unit = units;
+    while (unit->code && strcmp(unit->code, rule->unit) != 0)
+        unit++;
+    return unit;
+}
+
+/* "6 more hours of training (you have 24 of 30)" */
+static void say_lack(const Endorse__V1__JudgedRule *rule, const struct requirement_list *list,
+                     size_t place, struct wf_buffer *out)
+{
+    static const char *const items[REQUIREMENT_COUNT] = {
+#define REQUIREMENT(symbol, ...) TEXT_MISSING_##symbol,
+#include "requirements.def"
+#undef REQUIREMENT
+    };
+    const struct unit *unit = unit_of(rule);
+    struct wf_buffer roles = {0};
+    const char *lacking =
+        strcmp(rule->unit, "minor-units") == 0
+            ? wf_money(list->locale, list->currency, wf_judged_short(rule))
+            : wf_hundredths(wf_judged_short(rule) * unit->hundredths, unit->one, unit->many);
+    requirements_say_roles(list->results[place].roles, &roles);
+    wf_say(out, items[list->results[place].id], {"short", lacking},
+           {"have", wf_hundredths(rule->have * unit->hundredths, "", "")},
+           {"needed", wf_hundredths(rule->needed * unit->hundredths, "", "")},
+           {"roles", wf_buffer_string(&roles)});
+    wf_buffer_fini(&roles);
+}
+
+void requirements_say_missing(const struct application_state *state,
+                              const struct requirement_list *list, struct wf_buffer *out)
+{
+    Endorse__V1__Judgement *judgement = requirements_judgement(state, list, "", "");
+    for (size_t i = 0; i < judgement->n_rules; i++) {
+        if (judgement->rules[i]->met)
+            continue;
+        wf_buffer_text(out, out->length ? "\n- " : "- ");
+        say_lack(judgement->rules[i], list, i, out);
+    }
+    wf_judgement_free(judgement);
+}
+
+/* A sentence that is true of the application: the rule if it is met, or else what is missing. */
+static void say_result(const Endorse__V1__JudgedRule *rule, const struct requirement_list *list,
+                       size_t place, struct wf_buffer *out)
+{
+    const struct requirement_result *result = &list->results[place];
+    struct wf_buffer lack = {0};
+    if (rule->met) {
+        wf_buffer_text(out, result->exception ? TEXT_IS_WAIVED : requirement_row(result->id)->text);
+        return;
+    }
+    say_lack(rule, list, place, &lack);
+    wf_say(out, TEXT_IS_MISSING, {"item", wf_buffer_string(&lack)});
+    wf_buffer_fini(&lack);
+}
+
+/* ---- as JSON ---- */
+
+static json_t *role_names(uint16_t roles)
+{
+    json_t *names = json_array();
+    for (int32_t role = 1; role < RATER_ROLES; role++) {
+        const ProtobufCEnumValue *value =
+            protobuf_c_enum_descriptor_get_value(&endorse__v1__rater_role__descriptor, role);
+        if (value && (roles >> role & 1))
+            (void)json_array_append_new(names, json_string(value->name));
+    }
+    return names;
+}
+
+json_t *exception_json(const struct application_exception *exception)
+{
+    json_t *object = json_object();
+    json_member(object, "exceptionId", json_string(exception->id));
+    if (exception->requirement[0])
+        json_member(object, "requirement", json_string(exception->requirement));
+    if (exception->entry[0])
+        json_member(object, "entryId", json_string(exception->entry));
+    json_member(object, "reason", json_string(exception->reason));
+    json_member(object, "decidedBy", json_string(exception->by));
+    return object;
+}
+
+/* Only the ID once the budget is spent, so that the outcome fits its message. */
+static json_t *waiver_json(const struct application_exception *exception, size_t *budget)
+{
+    enum { NAMES = 80 };
+    size_t needed = strlen(exception->reason) + strlen(exception->by) + NAMES;
+    if (needed <= *budget) {
+        *budget -= needed;
+        return exception_json(exception);
+    }
+    json_t *object = json_object();
+    json_member(object, "exceptionId", json_string(exception->id));
+    return object;
+}
+
+/* How many of the rule's IDs fit the budget, which they use up. */
+static size_t spend_on_ids(const Endorse__V1__JudgedRule *rule, size_t *budget)
+{
+    enum { QUOTES_AND_COMMA = 3 };
+    size_t count = 0;
+    while (count < rule->n_by && strlen(rule->by[count]) + QUOTES_AND_COMMA <= *budget)
+        *budget -= strlen(rule->by[count++]) + QUOTES_AND_COMMA;
+    return count;
+}
+
+/* The list adds three hints that the journal does not keep: exception, elsewhere, and roles. */
+static json_t *rules_json(const Endorse__V1__Judgement *judgement,
+                          const struct application_state *state,
+                          const struct requirement_list *list, size_t budget)
+{
+    json_t *rules = json_array();
+    for (size_t i = 0; i < judgement->n_rules; i++) {
+        const Endorse__V1__JudgedRule *rule = judgement->rules[i];
+        const struct requirement_result *hints = &list->results[i];
+        struct wf_buffer text = {0};
+        say_result(rule, list, i, &text);
+        json_t *object = wf_judged_rule_json(rule, wf_buffer_string(&text), judgement->edition);
+        wf_buffer_fini(&text);
+        if (hints->exception)
+            json_member(object, "exception",
+                        waiver_json(&state->exceptions[hints->exception - 1], &budget));
+        if (hints->elsewhere[0])
+            json_member(object, "elsewhere", json_string(hints->elsewhere));
+        if (hints->roles)
+            json_member(object, "roles", role_names(hints->roles));
+        if (requirement_row(hints->id)->of == REQUIREMENT_OF_NOTHING)
+            json_member(object, "items", json_integer(0));
+        else
+            wf_judged_by_json(object, rule, spend_on_ids(rule, &budget));
+        (void)json_array_append_new(rules, object);
+    }
+    return rules;
+}
+
+void requirements_tell(json_t *data, const struct application_state *state,
+                       const struct requirement_list *list, size_t budget)
+{
+    enum { DOUBT_BYTES = 200 }; /* roughly, without the ID */
+    Endorse__V1__Judgement *judgement = requirements_judgement(state, list, "", "");
+    json_t *doubts = json_array();
+    for (size_t i = 0; i < judgement->n_doubts && i < budget / DOUBT_BYTES; i++)
+        (void)json_array_append_new(
+            doubts, wf_judged_doubt_json(judgement->doubts[i],
+                                         requirement_doubt_row(list->doubts[i].why)->text));
+    json_member(data, "requirements", rules_json(judgement, state, list, budget));
+    json_member(data, "notCounted", doubts);
+    wf_judgement_free(judgement);
+}

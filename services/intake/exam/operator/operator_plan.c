@@ -1,0 +1,177 @@
+/* What a decision about an operator sends, and the list of operators.  SPEC 14. */
+
+#include "intake_machines.h"
+#include "operator_codec.h"
+#include "operator_desk.h"
+#include "outcome_plan.h"
+#include "wf_arena.h"
+#include "wf_config.h"
+#include "wf_json.h"
+#include "wf_say.h"
+#include "wf_worker.h"
+
+#include "endorse/v1/exam.pb-c.h"
+
+#include <string.h>
+
+#include "operator_texts.def"
+
+enum { ROLES = 4 };
+
+static size_t list_roles(int32_t bits, Endorse__V1__OperatorRole roles[static ROLES])
+{
+    size_t count = 0;
+    for (int role = 1; role <= ROLES; role++) {
+        if (bits >> role & 1)
+            roles[count++] = (Endorse__V1__OperatorRole)role;
+    }
+    return count;
+}
+
+static struct wf_bytes bytes_of(const char *text)
+{
+    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
+}
+
+static void tell_exam(struct wf_plan *plan, const char *id, const struct operator_state *after)
+{
+    Endorse__V1__OperatorCard card = ENDORSE__V1__OPERATOR_CARD__INIT;
+    Endorse__V1__OperatorRole roles[ROLES];
+    card.n_roles = list_roles(after->roles, roles);
+    card.roles = roles;
+    card.public_key = (ProtobufCBinaryData){.len = OPERATOR_KEY, .data = (uint8_t *)after->key};
+    card.revoked = after->state == OPERATOR_REVOKED;
+    wf_plan_send(plan, WF_MESSAGE_OPERATOR_CARD, id, &card.base);
+}
+
+static void list_it(struct wf_plan *plan, const char *id, const struct operator_state *after)
+{
+    Endorse__V1__OperatorPage page = ENDORSE__V1__OPERATOR_PAGE__INIT;
+    Endorse__V1__OperatorRow row = ENDORSE__V1__OPERATOR_ROW__INIT;
+    Endorse__V1__OperatorRow *rows[] = {&row};
+    Endorse__V1__OperatorRole roles[ROLES];
+    struct wf_buffer packed = {0};
+    row.id = (char *)id;
+    row.n_roles = list_roles(after->roles, roles);
+    row.roles = roles;
+    row.revoked = after->state == OPERATOR_REVOKED;
+    row.person_id = (char *)after->person;
+    page.n_operators = 1;
+    page.operators = rows;
+    wf_pack(&page.base, &packed);
+    struct wf_index index = {.op = WF_INDEX_HASH_PUT,
+                             .name = bytes_of("operators"),
+                             .member = bytes_of(id),
+                             .value = wf_buffer_bytes(&packed)};
+    wf_plan_index(plan, &index);
+    wf_buffer_fini(&packed);
+}
+
+static void welcome(struct wf_plan *plan, const struct intake *intake, const char *id,
+                    const struct operator_state *after)
+{
+    Endorse__V1__RedactorCalled message = ENDORSE__V1__REDACTOR_CALLED__INIT;
+    char account[WF_ID_MAX + 1];
+    operator_account(intake, id, account);
+    message.person_id = (char *)after->person;
+    message.welcome = true;
+    message.confirmations = after->confirmations;
+    wf_plan_send(plan, WF_MESSAGE_REDACTOR_CALLED, account, &message.base);
+}
+
+static int operator_plan(void *service, const void *before, const void *event,
+                         struct wf_verdict verdict, const void *after, const void *effects,
+                         struct wf_plan *plan, struct wf_error *error)
+{
+    const struct operator_event *told = event;
+    (void)before;
+    (void)error;
+    if (verdict.step != WF_APPLIED || !((const struct operator_effects *)effects)->tell)
+        return 0;
+    if (strcmp(told->meta.self.id, PAPER_CANARY_REDACTOR) != 0)
+        tell_exam(plan, told->meta.self.id, after);
+    if (operator_checks_at_desk(after))
+        welcome(plan, service, told->meta.self.id, after);
+    list_it(plan, told->meta.self.id, after);
+    return 0;
+}
+
+/* ---- words and the list ---- */
+
+static void say_event(const void *event, const char *locale, struct wf_buffer *out)
+{
+    const struct operator_event *told = event;
+    (void)locale;
+    wf_buffer_text(out, told->kind == OPERATOR_EVENT_REVOKE    ? TEXT_REVOKED
+                        : told->kind == OPERATOR_EVENT_CONFIRM ? TEXT_CONFIRMED
+                                                               : TEXT_ADDED);
+}
+
+static void say_waiting(const void *policy, const void *state, struct wf_buffer *out)
+{
+    (void)policy;
+    (void)state;
+    wf_buffer_text(out, TEXT_IDLE);
+}
+
+static void operator_show(const void *state, struct wf_buffer *json)
+{
+    const struct operator_state *known = state;
+    json_t *object = json_object();
+    json_t *names = json_array();
+    Endorse__V1__OperatorRole roles[ROLES];
+    size_t count = list_roles(known->roles, roles);
+    for (size_t i = 0; i < count; i++) {
+        const ProtobufCEnumValue *value = protobuf_c_enum_descriptor_get_value(
+            &endorse__v1__operator_role__descriptor, (int)roles[i]);
+        (void)json_array_append_new(names, json_string(value ? value->name : ""));
+    }
+    json_member(object, "state", json_string(operator_state_name(known->state)));
+    json_member(object, "roles", names);
+    wf_json_dump(object, json);
+    json_decref(object);
+}
+
+/* Concatenated messages of one type parse as a single message with all their items. */
+static void append_row(void *context, struct wf_bytes id, struct wf_bytes value)
+{
+    (void)id;
+    wf_buffer_append(context, value.data, value.length);
+}
+
+int operator_list(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                  const char *id, const void *state, struct wf_buffer *reply,
+                  struct wf_error *error)
+{
+    const struct wf_config *config = wf_worker_config(worker);
+    unsigned instances = wf_config_instances(config, WF_INTAKE);
+    unsigned instance = (unsigned)wf_config_number(config, "instance");
+    (void)service;
+    (void)payload;
+    (void)id;
+    (void)state;
+    for (unsigned partition = instance; partition < WF_PARTITIONS; partition += instances) {
+        if (wf_store_hash(wf_worker_store(worker), partition, "operators", append_row, reply,
+                          error) < 0)
+            return -1;
+    }
+    return 0;
+}
+
+const struct wf_machine operator_machine = {
+    .kind = "operator",
+    .state_size = sizeof(struct operator_state),
+    .event_size = sizeof(struct operator_event),
+    .effects_size = sizeof(struct operator_effects),
+    .step = operator_step,
+    .next_deadline = operator_next_deadline,
+    .holds = operator_holds,
+    .reasons = operator_reasons,
+    .reason_count = OPERATOR_REASON_COUNT,
+    .read = operator_read,
+    .write = operator_write,
+    .plan = operator_plan,
+    .say_event = say_event,
+    .say_waiting = say_waiting,
+    .show = operator_show,
+};

@@ -1,0 +1,269 @@
+#include "reader_people.h"
+
+#include "operator_desk.h"
+#include "operator_seal.h"
+#include "outcome_plan.h"
+#include "paper_gather.h"
+#include "person_core.h"
+#include "read_staff.h"
+#include "reader_codec.h"
+#include "reader_staff.h"
+#include "wf_category_names.h"
+#include "wf_json.h"
+#include "wf_people.h"
+
+#include "endorse/v1/exam.pb-c.h"
+
+#include <glib.h>
+#include <string.h>
+
+/* It has accounts, not persons: the gateway can read intake's indexes. */
+static const char waiting_index[] = "desk-unconfirmed";
+static const wf_time look_every = 10 * WF_SECOND;
+
+static const char *const access_names[] = {[OPERATOR_CHECKS] = "ok",
+                                           [OPERATOR_UNCONFIRMED] = "unconfirmed",
+                                           [OPERATOR_ERASED] = "erased",
+                                           [OPERATOR_READS] = "reads"};
+
+/* The record in which a person continues. */
+struct record {
+    char id[WF_ID_MAX + 1];
+    struct person_state state;
+};
+
+/* For g_free(); NULL: see the error. */
+static struct record *load_record(const struct intake *intake, const char *person,
+                                  struct wf_error *error)
+{
+    g_autofree struct record *record = g_new(struct record, 1);
+    (void)g_strlcpy(record->id, person, sizeof record->id);
+    if (operator_load_record(intake, record->id, &record->state, error) < 0)
+        return NULL;
+    return g_steal_pointer(&record);
+}
+
+int reader_is_unconfirmed(const struct intake *intake, const char *person, bool *is_unconfirmed,
+                          struct wf_error *error)
+{
+    g_autofree struct record *record = load_record(intake, person, error);
+    *is_unconfirmed = record && record->state.sign_in.length > 0;
+    return record ? 0 : -1;
+}
+
+/* An enrollment that has ended needs no one's attention. */
+static bool waits(const struct reader_state *reader)
+{
+    return reader->is_unconfirmed && reader->enrolment.active;
+}
+
+void reader_people_plan(struct wf_plan *plan, const char *account,
+                        const struct reader_state *before, const struct reader_state *after)
+{
+    struct wf_index index = {.op = waits(after) ? WF_INDEX_ZSET_PUT : WF_INDEX_ZSET_DROP,
+                             .name = {(const uint8_t *)waiting_index, strlen(waiting_index)},
+                             .member = {(const uint8_t *)account, strlen(account)},
+                             .score = waits(after)};
+    if (waits(before) != waits(after))
+        wf_plan_index(plan, &index);
+}
+
+/* ---- the rows ---- */
+
+static json_t *reader_row(const struct record *record)
+{
+    bool is_unconfirmed = record->state.sign_in.length > 0;
+    return json_pack("{s:s s:s s:s}", "person", record->id, "role", "reader", "access",
+                     access_names[is_unconfirmed ? OPERATOR_UNCONFIRMED : OPERATOR_CHECKS]);
+}
+
+/* The index can be a moment behind, so the record decides. */
+static int add_waiting_readers(const struct intake *intake, json_t *rows, struct wf_error *error)
+{
+    g_auto(GStrv) accounts = reader_index(intake, waiting_index, error);
+    for (size_t i = 0; accounts && accounts[i]; i++) {
+        struct reader_state reader = {0};
+        if (reader_load(intake, accounts[i], &reader, error) < 0)
+            return -1;
+        g_autofree struct record *record = load_record(intake, reader.person, error);
+        if (!record)
+            return -1;
+        if (record->state.sign_in.length > 0)
+            (void)json_array_append_new(rows, reader_row(record));
+    }
+    return accounts ? 0 : -1;
+}
+
+/* Those of one record, or with NULL all. */
+static int add_redactors(const struct intake *intake, const char *record, json_t *rows,
+                         struct wf_error *error)
+{
+    g_auto(GStrv) ids = operator_ids(intake, error);
+    for (size_t i = 0; ids && ids[i]; i++) {
+        struct operator_redactor one;
+        if (operator_load_redactor(intake, ids[i], &one, error) < 0)
+            return -1;
+        if (one.access != OPERATOR_NO_REDACTOR && (!record || strcmp(one.record, record) == 0))
+            (void)json_array_append_new(rows, json_pack("{s:s s:s s:s s:s}", "person", one.record,
+                                                        "role", "redactor", "operator", ids[i],
+                                                        "access", access_names[one.access]));
+    }
+    return ids ? 0 : -1;
+}
+
+static json_t *terms_json(const struct reader_enrolment *terms)
+{
+    json_t *qualifications = json_array(), *languages = json_array(), *away = json_array();
+    for (int32_t i = 0; i < terms->qualification_count; i++) {
+        const struct reader_qualification *one = &terms->qualifications[i];
+        (void)json_array_append_new(
+            qualifications,
+            json_pack("{s:s s:s* s:o*}", "category", wf_category_code(one->category), "form",
+                      one->form[0] ? one->form : NULL, "untilOn", json_date(one->until)));
+    }
+    for (int32_t i = 0; i < terms->language_count; i++)
+        (void)json_array_append_new(languages, json_string(terms->languages[i].code));
+    for (int32_t i = 0; i < terms->span_count; i++)
+        (void)json_array_append_new(away, json_pack("{s:o* s:o*}", "fromOn",
+                                                    json_date(terms->spans[i].from), "untilOn",
+                                                    json_date(terms->spans[i].until)));
+    return json_pack("{s:b s:i s:i s:o s:o s:o}", "isActiveReader", terms->active, "capacity",
+                     terms->capacity, "windowDays", terms->window_days, "qualifications",
+                     qualifications, "readsLanguages", languages, "unavailable", away);
+}
+
+/* Never the random name, which would join the person with their readings. */
+static int add_reader(const struct intake *intake, const struct record *record, json_t *rows,
+                      struct wf_error *error)
+{
+    struct reader_state reader = {0};
+    struct wf_person_card card = {0};
+    memcpy(card.id, record->id, sizeof card.id);
+    if (reader_load(intake, record->state.reader, &reader, error) < 0 ||
+        wf_people_read(wf_worker_store(intake->worker), intake->person_key, &card, 1, error))
+        return -1;
+    json_t *row = reader_row(record), *terms = terms_json(&reader.enrolment);
+    const char *portal = strchr(record->state.enroller, '/');
+    read_put_text(terms, "enrolledBy", portal ? portal + 1 : "");
+    read_put_text(terms, "signInEmail", card.sign_in);
+    json_member(row, "enrollment", terms);
+    (void)json_array_append_new(rows, row);
+    explicit_bzero(&card, sizeof card);
+    return 0;
+}
+
+static int add_person(const struct intake *intake, const char *person, json_t *rows,
+                      struct wf_error *error)
+{
+    g_autofree struct record *record = load_record(intake, person, error);
+    if (!record)
+        return -1;
+    if (record->state.state == PERSON_ERASED)
+        return 0;
+    if (record->state.reader[0] && add_reader(intake, record, rows, error) < 0)
+        return -1;
+    return add_redactors(intake, record->id, rows, error);
+}
+
+/* ---- the conditions ---- */
+
+static bool has_access(const json_t *row, enum operator_access access)
+{
+    return strcmp(read_text_in(row, "access"), access_names[access]) == 0;
+}
+
+/* The canary's papers have a redactor of their own. */
+static int any_paper_waits(const struct intake *intake, bool *any, struct wf_error *error)
+{
+    g_auto(GStrv) handles = reader_index(intake, "redaction", error);
+    for (size_t i = 0; handles && handles[i] && !*any; i++) {
+        g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
+        if (paper_load(intake, handles[i], paper, error) < 0)
+            return -1;
+        *any = paper->state == PAPER_CHECKING && !paper_is_canary(paper);
+    }
+    return handles ? 0 : -1;
+}
+
+/* A record does not know that it is a redactor's, so it cannot tell the account that no more links are to be sent. */
+static int close_erased(const struct intake *intake, const json_t *rows, struct wf_error *error)
+{
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        struct reader_state state = {0};
+        char account[WF_ID_MAX + 1];
+        if (!has_access(row, OPERATOR_ERASED))
+            continue;
+        operator_account(intake, read_text_in(row, "operator"), account);
+        if (reader_load(intake, account, &state, error) < 0)
+            return -1;
+        if (state.state == READER_KNOWN && !state.erased)
+            reader_touch(intake, account, state.person, true);
+    }
+    return 0;
+}
+
+/* A condition names no one, because the heartbeat that carries it reaches the workspace. */
+static int look(const struct intake *intake, json_t *rows, struct wf_error *error)
+{
+    bool has_redactor = false, address_waits = false, paper_waits = false;
+    wf_store_begin_walk(wf_worker_store(intake->worker));
+    bool failed =
+        add_redactors(intake, NULL, rows, error) || add_waiting_readers(intake, rows, error);
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        has_redactor |= has_access(json_array_get(rows, i), OPERATOR_CHECKS);
+        address_waits |= has_access(json_array_get(rows, i), OPERATOR_UNCONFIRMED);
+    }
+    failed = failed || (!has_redactor && any_paper_waits(intake, &paper_waits, error));
+    if (wf_store_end_walk(wf_worker_store(intake->worker), failed ? -1 : 0, error))
+        return -1;
+    if (!intake->door) /* another instance keeps them */
+        return 0;
+    wf_worker_condition(intake->worker, WF_CONDITION_DESK_ADDRESS_WAITS, address_waits ? "" : NULL);
+    wf_worker_condition(intake->worker, WF_CONDITION_DESK_NO_REDACTOR, paper_waits ? "" : NULL);
+    return close_erased(intake, rows, error);
+}
+
+/* A look that fails changes nothing; a lost store and a damaged record have conditions of their own. */
+wf_time reader_people_turn(struct intake *intake, wf_time now)
+{
+    if (now < intake->desk_look_at)
+        return intake->desk_look_at;
+    json_auto_t *rows = json_array();
+    intake->desk_look_at = now + look_every;
+    if (!wf_worker_is_busy(intake->worker))
+        (void)look(intake, rows, &(struct wf_error){0});
+    return intake->desk_look_at;
+}
+
+/* Whoever confirms an address must see it. */
+static int add_addresses(const struct intake *intake, json_t *rows, struct wf_error *error)
+{
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        json_t *row = json_array_get(rows, i);
+        struct wf_person_card card = {0};
+        if (!has_access(row, OPERATOR_UNCONFIRMED))
+            continue;
+        (void)g_strlcpy(card.id, read_text_in(row, "person"), sizeof card.id);
+        if (wf_people_read(wf_worker_store(intake->worker), intake->person_key, &card, 1, error))
+            return -1;
+        read_put_text(row, "name", card.name);
+        read_put_text(row, "email", card.email);
+        explicit_bzero(&card, sizeof card);
+    }
+    return 0;
+}
+
+int reader_people_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                         const char *id, const void *state, struct wf_buffer *reply,
+                         struct wf_error *error)
+{
+    const char *person = ((const Endorse__V1__DeskPeopleAsked *)payload)->person_id;
+    json_auto_t *rows = json_array();
+    (void)worker, (void)id, (void)state;
+    if (person[0] ? add_person(service, person, rows, error)
+                  : look(service, rows, error) || add_addresses(service, rows, error))
+        return -1;
+    wf_json_dump(rows, reply);
+    return 0;
+}

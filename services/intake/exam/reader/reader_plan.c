@@ -1,0 +1,276 @@
+/* Turns a reader's effects into messages, and runs the token job.  SPEC 12. */
+#include "conflict_tokens.h"
+#include "intake_machines.h"
+#include "operator_desk.h"
+#include "outcome_plan.h"
+#include "paper_codec.h"
+#include "reader_codec.h"
+#include "reader_people.h"
+#include "reader_staff.h"
+#include "wf_log.h"
+#include "wf_messages.h"
+#include "wf_say.h"
+
+#include "endorse/v1/internal.pb-c.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "reader_texts.def"
+
+struct card {
+    Endorse__V1__ReaderCard message;
+    Endorse__V1__ConflictToken tokens[PAPER_TOKENS], *token_list[PAPER_TOKENS];
+    Endorse__V1__ReaderQualification qualifications[READER_QUALIFICATIONS],
+        *qualification_list[READER_QUALIFICATIONS];
+    Endorse__V1__DaySpan spans[READER_SPANS], *span_list[READER_SPANS];
+    char *languages[READER_LANGUAGES];
+    char days[READER_QUALIFICATIONS + 2 * READER_SPANS][WF_DATE_TEXT];
+    int32_t day_count;
+};
+
+static char *say_day(struct card *card, wf_date day)
+{
+    char *text = card->days[card->day_count++];
+    wf_date_format(day, text);
+    return text;
+}
+
+static void say_enrolment(struct card *card, const struct reader_enrolment *enrolment)
+{
+    for (int32_t i = 0; i < enrolment->qualification_count; i++) {
+        Endorse__V1__ReaderQualification *row = &card->qualifications[i];
+        endorse__v1__reader_qualification__init(row);
+        row->category = (Endorse__V1__Category)enrolment->qualifications[i].category;
+        row->form = (char *)enrolment->qualifications[i].form;
+        row->until_on = say_day(card, enrolment->qualifications[i].until);
+        card->qualification_list[i] = row;
+    }
+    for (int32_t i = 0; i < enrolment->span_count; i++) {
+        Endorse__V1__DaySpan *row = &card->spans[i];
+        endorse__v1__day_span__init(row);
+        row->from_on = say_day(card, enrolment->spans[i].from);
+        row->until_on = say_day(card, enrolment->spans[i].until);
+        card->span_list[i] = row;
+    }
+    for (int32_t i = 0; i < enrolment->language_count; i++)
+        card->languages[i] = (char *)enrolment->languages[i].code;
+    card->message.n_qualifications = (size_t)enrolment->qualification_count;
+    card->message.qualifications = card->qualification_list;
+    card->message.n_unavailable = (size_t)enrolment->span_count;
+    card->message.unavailable = card->span_list;
+    card->message.n_languages = (size_t)enrolment->language_count;
+    card->message.languages = card->languages;
+    card->message.capacity = (uint32_t)enrolment->capacity;
+    card->message.window_days = (uint32_t)enrolment->window_days;
+    card->message.active = enrolment->active;
+}
+
+static void send_card(struct wf_plan *plan, const char *reader, const struct reader_state *after)
+{
+    struct card card;
+    memset(&card, 0, sizeof card);
+    endorse__v1__reader_card__init(&card.message);
+    say_enrolment(&card, &after->enrolment);
+    paper_pack_tokens(after->tokens, after->token_count, card.tokens, card.token_list);
+    card.message.reader = (char *)reader;
+    card.message.has_left = after->erased;
+    card.message.n_tokens = (size_t)after->token_count;
+    card.message.tokens = card.token_list;
+    wf_plan_send(plan, WF_MESSAGE_READER_CARD, "readers", &card.message.base);
+}
+
+struct arguments {
+    Endorse__V1__MailArgument rows[4], *list[4];
+};
+
+static void add_argument(Endorse__V1__MailRequested *message, struct arguments *arguments,
+                         const char *name, const char *value)
+{
+    Endorse__V1__MailArgument *row = &arguments->rows[message->n_arguments];
+    endorse__v1__mail_argument__init(row);
+    row->name = (char *)name;
+    row->value = (char *)value;
+    arguments->list[message->n_arguments++] = row;
+}
+
+/* A letter to a reader never names a paper's code, title, or writer. */
+static void send_mail(struct wf_plan *plan, const struct intake *intake, const char *reader,
+                      const struct reader_state *after, const struct reader_effects *effects)
+{
+    static const char *const templates[] = {[READER_NOTICE_OFFERED] = "exam-reader-offered",
+                                            [READER_NOTICE_REMINDER] = "exam-reader-reminder",
+                                            [READER_NOTICE_LAST] = "exam-reader-last",
+                                            [READER_NOTICE_LINK] = "exam-reader-link",
+                                            [READER_NOTICE_WELCOME] = "exam-redactor-welcome",
+                                            [READER_NOTICE_CHECK] = "exam-redactor-waiting"};
+    Endorse__V1__MailRequested message = ENDORSE__V1__MAIL_REQUESTED__INIT;
+    struct arguments arguments;
+    char until[WF_DATE_TEXT], due[WF_DATE_TEXT], scores_due[WF_DATE_TEXT];
+    char id[33], pass[WF_ID_MAX + 1];
+    wf_date_format(effects->until, until);
+    wf_date_format(effects->due, due);
+    wf_date_format(effects->scores_due, scores_due);
+    message.arguments = arguments.list;
+    add_argument(&message, &arguments, "until_on", until);
+    if (effects->notice < READER_NOTICE_LINK)
+        add_argument(&message, &arguments, "due_on", due);
+    if (effects->notice == READER_NOTICE_OFFERED || effects->notice == READER_NOTICE_REMINDER)
+        add_argument(&message, &arguments, "scores_due_on", scores_due);
+    if (effects->notice == READER_NOTICE_REMINDER)
+        add_argument(&message, &arguments, "task", scores_due[0] ? TEXT_ANSWER : TEXT_SCORE);
+    message.template_name = (char *)(uintptr_t)templates[effects->notice];
+    message.to_person_id = (char *)after->person;
+    message.association = (char *)intake->exam_office;
+    if (after->redacts)
+        operator_pass(intake, reader, after->confirmations, effects->until, pass);
+    message.link_application = after->redacts ? pass : (char *)reader;
+    message.link_request = (uint32_t)effects->until;
+    message.link_generation = after->link;
+    message.link_purpose = ENDORSE__V1__LINK_PURPOSE__LINK_DESK;
+    wf_plan_effect_id(plan, 0, id);
+    wf_plan_send(plan, WF_MESSAGE_MAIL_REQUESTED, id, &message.base);
+}
+
+static void send_delay(struct wf_plan *plan, const struct reader_event *event)
+{
+    char due[WF_DATE_TEXT];
+    Endorse__V1__NoticeDelayed message = ENDORSE__V1__NOTICE_DELAYED__INIT;
+    wf_date_format(event->is.delay.due, due);
+    message.reader = (char *)event->meta.self.id;
+    message.due_on = due;
+    message.waiting = event->is.delay.waiting;
+    message.days = event->is.delay.days;
+    wf_plan_send(plan, WF_MESSAGE_NOTICE_DELAYED_POOL, "readers", &message.base);
+}
+
+static void end_links(struct wf_plan *plan, const char *reader, const struct reader_state *after)
+{
+    Endorse__V1__ReaderLinksEnded message = ENDORSE__V1__READER_LINKS_ENDED__INIT;
+    message.through = after->link;
+    wf_plan_send(plan, WF_MESSAGE_READER_LINKS_ENDED, reader, &message.base);
+}
+
+/* Without its person: the gateway can read intake's indexes. */
+static void list_account(struct wf_plan *plan, const char *account)
+{
+    struct wf_index index = {.op = WF_INDEX_ZSET_PUT,
+                             .name = {(const uint8_t *)READER_INDEX, strlen(READER_INDEX)},
+                             .member = {(const uint8_t *)account, strlen(account)},
+                             .score = 1};
+    wf_plan_index(plan, &index);
+}
+
+static int reader_plan(void *service, const void *before, const void *event,
+                       struct wf_verdict verdict, const void *after, const void *effects,
+                       struct wf_plan *plan, struct wf_error *error)
+{
+    const struct reader_event *told = event;
+    const struct reader_state *reader = after;
+    const struct reader_effects *list = effects;
+    (void)error;
+    if (verdict.step == WF_APPLIED) {
+        list_account(plan, told->meta.self.id);
+        reader_people_plan(plan, told->meta.self.id, before, reader);
+    }
+    for (int32_t i = 0; verdict.step == WF_APPLIED && i < list->count; i++) {
+        struct reader_job job;
+        memset(&job, 0, sizeof job);
+        switch (list->list[i]) {
+        case READER_GATHER:
+            job.gathering = reader->gathering;
+            memcpy(job.person, reader->person, sizeof job.person);
+            wf_plan_perform(plan, &job, sizeof job);
+            break;
+        case READER_SEND_CARD:
+            send_card(plan, told->meta.self.id, reader);
+            break;
+        case READER_MAIL:
+            send_mail(plan, service, told->meta.self.id, reader, list);
+            job.rechecks = true; /* the news of a role can be lost in a crash */
+            if (!reader->redacts)
+                wf_plan_perform(plan, &job, sizeof job);
+            break;
+        case READER_SEND_DELAY:
+            send_delay(plan, told);
+            break;
+        case READER_END_LINKS:
+            end_links(plan, told->meta.self.id, reader);
+            break;
+        case READER_EFFECT_NONE:
+            break;
+        }
+    }
+    return 0;
+}
+
+void reader_perform(struct intake *intake, const struct wf_address *reader,
+                    const struct reader_job *job)
+{
+    Endorse__V1__ReaderGathered message = ENDORSE__V1__READER_GATHERED__INIT;
+    Endorse__V1__ConflictToken tokens[PAPER_TOKENS];
+    Endorse__V1__ConflictToken *list[PAPER_TOKENS];
+    struct conflict_set set = {.key = intake->conflict_key};
+    struct wf_buffer packed = {0};
+    struct wf_error error = {0};
+    if (job->rechecks) {
+        reader_recheck(intake, reader->id);
+        return;
+    }
+    bool is_unconfirmed = false;
+    if (reader_tokens(intake, job->person, &set, &error) < 0 ||
+        reader_is_unconfirmed(intake, job->person, &is_unconfirmed, &error) < 0) {
+        wf_log(WF_LOG_PAPER_JOB, "cause=%s", error.text);
+        return; /* the reader's deadline retries the job */
+    }
+    paper_pack_tokens(set.tokens, set.count, tokens, list);
+    message.gathering = job->gathering;
+    message.is_unconfirmed = is_unconfirmed;
+    message.n_tokens = (size_t)set.count;
+    message.tokens = list;
+    wf_pack(&message.base, &packed);
+    struct wf_act act = {.message = WF_MESSAGE_READER_GATHERED,
+                         .to = *reader,
+                         .actor = "",
+                         .key = "",
+                         .message_id = "gathered",
+                         .happened = wf_worker_now(intake->worker),
+                         .payload = wf_buffer_bytes(&packed)};
+    (void)wf_worker_submit(intake->worker, &act);
+    wf_buffer_fini(&packed);
+}
+
+/* Never reveals who the reader is. */
+static void reader_show(const void *state, struct wf_buffer *json)
+{
+    const struct reader_state *reader = state;
+    json_t *object = json_object();
+    json_member(object, "state", json_string(reader_state_name(reader->state)));
+    json_member(object, "active", json_boolean(reader->enrolment.active));
+    json_member(object, "capacity", json_integer(reader->enrolment.capacity));
+    json_member(object, "windowDays", json_integer(reader->enrolment.window_days));
+    json_member(object, "qualifications", json_integer(reader->enrolment.qualification_count));
+    char *text = json_dumps(object, JSON_COMPACT);
+    json_decref(object);
+    if (text)
+        wf_buffer_text(json, text);
+    free(text);
+}
+
+const struct wf_machine reader_machine = {
+    .kind = "reader",
+    .discreet = true, /* its story would join a random name with a person */
+    .state_size = sizeof(struct reader_state),
+    .event_size = sizeof(struct reader_event),
+    .effects_size = sizeof(struct reader_effects),
+    .step = reader_step,
+    .next_deadline = reader_next_deadline,
+    .holds = reader_holds,
+    .reasons = reader_reasons,
+    .reason_count = 1,
+    .read = reader_read,
+    .write = reader_write,
+    .plan = reader_plan,
+    .show = reader_show,
+};

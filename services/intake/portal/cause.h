@@ -1,0 +1,12 @@
+/* cause.h - names what led to an outcome, however many messages lie in between.  SPEC 6. */
+#ifndef CAUSE_H
+#define CAUSE_H
+
+#include "outcome_plan.h"
+
+/* Adds `causedBy` to the outcome's data.  Returns the ID of the portal's own event that led to it, or "";
+ * `room` may hold that text. */
+const char *cause_add(const struct telling *telling, const struct told *told,
+                      char room[static WF_ORIGIN]);
+
+#endif

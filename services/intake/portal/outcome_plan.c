@@ -1,0 +1,235 @@
+#include "outcome_plan.h"
+
+#include "cause.h"
+#include "wf_messages.h"
+#include "wf_staff.h"
+
+#include "endorse/v1/door.pb-c.h"
+#include "endorse/v1/events.pb-c.h"
+#include "endorse/v1/internal.pb-c.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define PORTAL_ACTOR "portal/"
+enum { HELD_CUT_EVERY = 8 };
+static const wf_time held_for = 30 * WF_DAY;
+
+const char *intake_outcome_type(enum intake_outcome outcome)
+{
+    static const char *const types[INTAKE_OUTCOME_COUNT] = {
+#define INTAKE_OUTCOME(symbol, type, members) [INTAKE_OUTCOME_##symbol] = type,
+#include "outcomes.def"
+#undef INTAKE_OUTCOME
+    };
+    return types[outcome];
+}
+
+/* Returns NULL if the actor is not a portal. */
+static const char *portal_id(const char *actor)
+{
+    size_t length = strlen(PORTAL_ACTOR);
+    return strncmp(actor, PORTAL_ACTOR, length) == 0 && wf_id_is_valid(actor + length)
+               ? actor + length
+               : NULL;
+}
+
+static struct wf_bytes bytes_of(const char *text)
+{
+    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
+}
+
+/* "application/MA-1" */
+static void subject_of(const struct wf_address *self, char subject[static WF_ADDRESS_MAX + 1])
+{
+    (void)snprintf(subject, WF_ADDRESS_MAX + 1, "%s/%s", self->kind, self->id);
+}
+
+/* ---- results ---- */
+
+#define RESULT(kind) ENDORSE__V1__RESULT_KIND__RESULT_KIND_##kind
+
+static void set_result(struct telling *telling, Endorse__V1__ResultKind kind, const char *judge)
+{
+    Endorse__V1__EventResult result = ENDORSE__V1__EVENT_RESULT__INIT;
+    result.kind = kind;
+    result.judged_by = (char *)(judge ? judge : "");
+    wf_plan_result(telling->plan, telling->meta->actor, telling->meta->message_id, &result.base);
+}
+
+void telling_pending(struct telling *telling, const char *judge)
+{
+    if (portal_id(telling->meta->actor) || wf_is_staff(telling->meta->actor))
+        set_result(telling, RESULT(PENDING), judge);
+}
+
+static Endorse__V1__ResultKind result_told_by(enum intake_outcome outcome)
+{
+    static const Endorse__V1__ResultKind kinds[INTAKE_OUTCOME_COUNT] = {
+        [INTAKE_OUTCOME_EVENT_REFUSED] = RESULT(REFUSED),
+        [INTAKE_OUTCOME_EVENT_APPLIED] = RESULT(APPLIED),
+        [INTAKE_OUTCOME_EVENT_HELD] = RESULT(HELD),
+        [INTAKE_OUTCOME_EVENT_UNCHANGED] = RESULT(UNCHANGED),
+        [INTAKE_OUTCOME_SUBMISSION_ACCEPTED] = RESULT(APPLIED)};
+    return kinds[outcome];
+}
+
+static char *text_in(const json_t *data, const char *name)
+{
+    const char *text = json_string_value(json_object_get(data, name));
+    return (char *)(text ? text : "");
+}
+
+static void note_result(struct telling *telling, const struct told *told, char *data_json)
+{
+    Endorse__V1__EventResult result = ENDORSE__V1__EVENT_RESULT__INIT;
+    result.kind = result_told_by(told->outcome);
+    if (result.kind == RESULT(UNSPECIFIED) || !told->cause[0])
+        return;
+    result.reason = text_in(told->data, "reason");
+    result.text = text_in(told->data, "text");
+    if (wf_plan_is_dry(telling->plan))
+        result.details_json = data_json;
+    wf_plan_result(telling->plan, told->portal, told->cause, &result.base);
+}
+
+/* ---- accepted events and outcomes ---- */
+
+void telling_hold(struct telling *telling)
+{
+    const char *portal = portal_id(telling->meta->actor);
+    char subject[WF_ADDRESS_MAX + 1];
+    char name[WF_ID_MAX + 8];
+    char member[WF_ADDRESS_MAX + WF_ID_MAX + 4];
+    if (wf_is_staff(telling->meta->actor))
+        set_result(telling, RESULT(APPLIED), NULL);
+    if (!portal)
+        return;
+    subject_of(&telling->meta->self, subject);
+    (void)snprintf(name, sizeof name, "held:%s", portal);
+    (void)snprintf(member, sizeof member, "%s %s", subject, telling->meta->message_id);
+    /* Old rows are trimmed now and then, when their deduplication keys have expired (proto/SPEC.md
+     * 5.5). */
+    char least[24] = "";
+    if (wf_plan_version(telling->plan) % HELD_CUT_EVERY == 0)
+        (void)snprintf(least, sizeof least, "%lld",
+                       (long long)(wf_plan_now(telling->plan) - held_for));
+    struct wf_index index = {.op = WF_INDEX_ZSET_PUT,
+                             .name = bytes_of(name),
+                             .member = bytes_of(member),
+                             .value = bytes_of(least),
+                             .score = wf_plan_now(telling->plan)};
+    wf_plan_index(telling->plan, &index);
+    set_result(telling, RESULT(APPLIED), NULL);
+}
+
+void telling_effect_id(struct telling *telling, char id[static 33])
+{
+    wf_plan_effect_id(telling->plan, telling->ordinal++, id);
+}
+
+/* Staff have no log of outcomes: their page waits for the result. */
+static void tell_staff(struct telling *telling, const struct told *told)
+{
+    char *data = json_dumps(told->data, JSON_COMPACT);
+    WF_ASSERT(data);
+    note_result(telling, told, data);
+    free(data);
+}
+
+void telling_tell(struct telling *telling, struct told told)
+{
+    Endorse__V1__OutcomeRecorded message = ENDORSE__V1__OUTCOME_RECORDED__INIT;
+    const char *portal = portal_id(told.portal);
+    char subject[WF_ADDRESS_MAX + 1];
+    char id[33];
+    if (wf_is_staff(told.portal))
+        tell_staff(telling, &told);
+    if (!portal) {
+        json_decref(told.data);
+        return;
+    }
+    if (wf_is_staff(telling->meta->actor) && strcmp(told.cause, telling->meta->message_id) == 0)
+        told.cause = ""; /* the portal sent no such event */
+    struct wf_address to = wf_address_make(WF_INTAKE, "portal", portal);
+    char cause[WF_ORIGIN];
+    message.cause = (char *)cause_add(telling, &told, cause);
+    char *data = json_dumps(told.data, JSON_COMPACT);
+    WF_ASSERT(data);
+    note_result(telling, &told, data);
+    json_decref(told.data);
+    subject_of(&telling->meta->self, subject);
+    telling_effect_id(telling, id);
+    message.id = id;
+    message.type = (char *)intake_outcome_type(told.outcome);
+    message.subject = subject;
+    message.time_ms = wf_plan_now(telling->plan);
+    message.data_json = data;
+    /* An aggregate sends a portal only outcomes, so the lane's sequence numbers them.  SPEC 6. */
+    message.number = wf_plan_lane_sequence(telling->plan, &to) + 1;
+    wf_plan_send(telling->plan, WF_MESSAGE_OUTCOME_RECORDED, portal, &message.base);
+    free(data);
+}
+
+void telling_staff_act(struct telling *telling, const char *portal, const char *actor,
+                       const char *type)
+{
+    if (!wf_is_staff(actor))
+        return;
+    json_t *data = json_pack("{s:s, s:s}", "type", type, "staffId", wf_staff_account(actor));
+    telling_tell(telling, (struct told){.outcome = INTAKE_OUTCOME_STAFF_ACTED,
+                                        .portal = portal,
+                                        .cause = "",
+                                        .data = data});
+}
+
+json_t *telling_refusal(const char *event, const char *type, const char *reason, const char *text)
+{
+    json_t *data = json_object();
+    json_member(data, "event", json_string(event));
+    json_member(data, "type", json_string(type));
+    json_member(data, "reason", json_string(reason));
+    json_member(data, "text", json_string(text));
+    return data;
+}
+
+json_t *json_date(wf_date date)
+{
+    char text[WF_DATE_TEXT];
+    if (date == WF_NO_DATE)
+        return NULL;
+    wf_date_format(date, text);
+    return json_string(text);
+}
+
+json_t *json_time(wf_time time)
+{
+    char text[WF_TIME_TEXT];
+    if (time == 0 || time == WF_NEVER)
+        return NULL;
+    wf_time_format(time, text);
+    return json_string(text);
+}
+
+static json_t *json_enum(const ProtobufCEnumDescriptor *descriptor, int32_t number)
+{
+    const ProtobufCEnumValue *value = protobuf_c_enum_descriptor_get_value(descriptor, number);
+    return value ? json_string(value->name) : NULL;
+}
+
+json_t *json_category(int32_t category)
+{
+    return json_enum(&endorse__v1__category__descriptor, category);
+}
+
+json_t *json_age_line(int32_t age_line)
+{
+    return json_enum(&endorse__v1__age_line__descriptor, age_line);
+}
+
+void json_member(json_t *object, const char *name, json_t *value)
+{
+    if (value)
+        WF_ASSERT(json_object_set_new(object, name, value) == 0);
+}

@@ -1,0 +1,49 @@
+/* outcome_plan.h - adds to a plan what portals read: outcomes, and the index of accepted events.  SPEC 6. */
+#ifndef OUTCOME_PLAN_H
+#define OUTCOME_PLAN_H
+
+#include "application_core.h"
+#include "wf_domain.h"
+
+#include <jansson.h>
+
+/* One plan while it is being filled. */
+struct telling {
+    struct wf_plan *plan;
+    const struct wf_event_meta *meta;
+    unsigned ordinal; /* of the next effect that needs an id */
+};
+
+struct told {
+    enum intake_outcome outcome;
+    const char *portal; /* "portal/<id>"; a staff actor gets only the result, others nothing */
+    const char *cause;  /* id of the portal's event, or "" */
+    json_t *data;       /* taken */
+};
+
+const char *intake_outcome_type(enum intake_outcome outcome);
+
+/* Puts the current event into held:<portal>, if a portal sent it (proto/SPEC.md 5.5).  Its result is
+ * "applied" unless the plan goes on to say otherwise. */
+void telling_hold(struct telling *telling);
+/* The current event is judged later: in this aggregate (NULL), or in the record `judge` of the same kind. */
+void telling_pending(struct telling *telling, const char *judge);
+/* An outcome that tells what became of its cause is also that event's result.  proto/SPEC.md 5.3. */
+void telling_tell(struct telling *telling, struct told told);
+/* Tells the owning portal of an applied act, if the actor is staff. */
+void telling_staff_act(struct telling *telling, const char *portal, const char *actor,
+                       const char *type);
+/* Returns the members that every EVENT_REFUSED has. */
+json_t *telling_refusal(const char *event, const char *type, const char *reason, const char *text);
+/* Id for the next effect of this decision. */
+void telling_effect_id(struct telling *telling, char id[static 33]);
+
+/* JSON values for outcomes.  Each returns a new reference, or NULL for a missing value. */
+json_t *json_date(wf_date date);
+json_t *json_time(wf_time time);
+json_t *json_category(int32_t category);
+json_t *json_age_line(int32_t age_line);
+/* Sets a member and takes ownership of the value.  A NULL value leaves the member out. */
+void json_member(json_t *object, const char *name, json_t *value);
+
+#endif

@@ -1,0 +1,197 @@
+/* The emails and jobs that follow from a decision about an account. */
+#include "account.h"
+
+#include "erasure.h"
+#include "outcome_plan.h"
+#include "reader_staff.h"
+#include "wf_log.h"
+#include "wf_say.h"
+
+#include "endorse/v1/internal.pb-c.h"
+#include "endorse/v1/staff.pb-c.h"
+
+#include "account_texts.def"
+
+enum { ARGUMENTS = 2 };
+
+struct letter {
+    const char *name;
+    const char *to;          /* NULL: the account itself */
+    const char *association; /* NULL: that of the event */
+    bool signs_in;
+    struct wf_value values[ARGUMENTS];
+};
+
+static void send_letter(struct telling *telling, const struct account_event *event,
+                        struct letter letter)
+{
+    Endorse__V1__MailRequested mail = ENDORSE__V1__MAIL_REQUESTED__INIT;
+    Endorse__V1__MailArgument rows[ARGUMENTS], *list[ARGUMENTS];
+    char id[33];
+    mail.arguments = list;
+    for (size_t i = 0; i < ARGUMENTS && letter.values[i].name && letter.values[i].value[0]; i++) {
+        endorse__v1__mail_argument__init(&rows[i]);
+        rows[i].name = (char *)letter.values[i].name;
+        rows[i].value = (char *)letter.values[i].value;
+        list[mail.n_arguments++] = &rows[i];
+    }
+    mail.template_name = (char *)letter.name;
+    mail.about_person_id = (char *)event->meta.self.id;
+    mail.to_person_id = letter.to ? (char *)letter.to : mail.about_person_id;
+    mail.association = (char *)(letter.association ? letter.association : event->grant.association);
+    mail.link_application = mail.to_person_id;
+    mail.link_purpose = ENDORSE__V1__LINK_PURPOSE__LINK_STAFF;
+    if (letter.signs_in) {
+        mail.link_request = wf_account_link_end(event->wall);
+        mail.link_generation = wf_account_link_number(event->meta.entropy, false);
+    }
+    telling_effect_id(telling, id);
+    wf_plan_send(telling->plan, WF_MESSAGE_MAIL_REQUESTED, id, &mail.base);
+}
+
+static void write_to_account(struct telling *telling, const struct account_event *event,
+                             const struct account_state *after,
+                             const struct account_effects *effects)
+{
+    char day[WF_DATE_TEXT] = "";
+    switch (effects->mail) {
+    case ACCOUNT_MAIL_NONE:
+        break;
+    case ACCOUNT_MAIL_INVITATION:
+        send_letter(telling, event,
+                    (struct letter){.name = "staff-invited",
+                                    .signs_in = true,
+                                    .values = {{"role", wf_role_code(event->grant.role)}}});
+        break;
+    case ACCOUNT_MAIL_LINK:
+        send_letter(telling, event,
+                    (struct letter){.name = "staff-link",
+                                    .signs_in = true,
+                                    .association = after->grants[0].association});
+        break;
+    case ACCOUNT_MAIL_WAITING:
+        send_letter(
+            telling, event,
+            (struct letter){
+                .name = "staff-waiting",
+                .values = {{"new", wf_counted(effects->new_lines, TEXT_NEW_ITEM, TEXT_NEW_ITEMS)},
+                           {"all", wf_counted(event->line, TEXT_ITEM, TEXT_ITEMS)}}});
+        break;
+    case ACCOUNT_MAIL_REVIEW:
+        if (event->day != WF_NO_DATE)
+            wf_date_format(event->day, day);
+        send_letter(telling, event,
+                    (struct letter){.name = "staff-review",
+                                    .values = {{"news", event->is_reminder ? TEXT_REVIEW_DUE
+                                                                           : TEXT_REVIEW_CAME},
+                                               {"due-date", day}}});
+        break;
+    case ACCOUNT_MAIL_PRINTED:
+        send_letter(telling, event,
+                    (struct letter){.name = "staff-printed-link",
+                                    .association = after->grants[0].association});
+        break;
+    }
+}
+
+static struct letter letter_to_others(const struct account_event *event, const char *place)
+{
+    bool is_at_ops = strcmp(event->grant.association, STAFF_OPS) == 0;
+    if (event->kind == ACCOUNT_EVENT_TELL_WEBHOOK)
+        return (struct letter){.name = "staff-webhook-changed",
+                               .values = {{"portal", event->portal}}};
+    if (event->kind == ACCOUNT_EVENT_UNTIE)
+        return (struct letter){.name = event->is_alone ? "staff-namesake-alone" : "staff-namesake",
+                               .association = place};
+    if (event->is_concerned)
+        return (struct letter){.name = "staff-role-near-own-case",
+                               .values = {{"role", wf_role_code(event->grant.role)}}};
+    if (is_at_ops && event->grant.role == STAFF_AUDITOR)
+        return (struct letter){.name = "staff-auditor-added"};
+    if (!is_at_ops && wf_is_staff_of(event->meta.actor, STAFF_OPS))
+        return (struct letter){.name = "staff-first-coordinator"};
+    return (struct letter){.name = "staff-role-given",
+                           .values = {{"role", wf_role_code(event->grant.role)}}};
+}
+
+/* Sessions and Today change often, and no one else needs them. */
+static bool changes_team(enum account_event_id kind)
+{
+    return kind != ACCOUNT_EVENT_MAIL_LINK && kind != ACCOUNT_EVENT_SIGN_IN &&
+           kind != ACCOUNT_EVENT_SIGN_OUT && kind != ACCOUNT_EVENT_VISIT &&
+           kind != ACCOUNT_EVENT_SET_ASIDE && kind != ACCOUNT_EVENT_TELL_WAITING &&
+           kind != ACCOUNT_EVENT_TELL_REVIEW;
+}
+
+static int account_plan(void *service, const void *before, const void *event,
+                        struct wf_verdict verdict, const void *after, const void *effects,
+                        struct wf_plan *plan, struct wf_error *error)
+{
+    const struct account_event *act = event;
+    struct telling telling = {.plan = plan, .meta = &act->meta};
+    char place[STAFF_PLACE_MAX + 1];
+    (void)service, (void)before, (void)error;
+    if (verdict.step != WF_APPLIED)
+        return 0;
+    if (changes_team(act->kind))
+        account_team_touch(plan, act->meta.self.id);
+    bool destroys_key = ((const struct account_effects *)effects)->destroys_key;
+    wf_time erased_at = destroys_key ? ((const struct account_state *)after)->erased_at : 0;
+    if (act->kind == ACCOUNT_EVENT_GRANT || act->kind == ACCOUNT_EVENT_END || destroys_key)
+        wf_plan_perform(plan, &erased_at, sizeof erased_at);
+    write_to_account(&telling, act, after, effects);
+    for (int32_t i = 0; i < act->coordinator_count; i++) {
+        struct letter letter = letter_to_others(act, wf_staff_association(act->meta.actor, place));
+        letter.to = act->coordinators[i];
+        send_letter(&telling, act, letter);
+    }
+    return 0;
+}
+
+/* Where it fails, the account's deadline comes back to it. */
+static void destroy_key(struct intake *intake, const struct wf_address *account, wf_time erased_at)
+{
+    Endorse__V1__AccountAct done = ENDORSE__V1__ACCOUNT_ACT__INIT;
+    struct wf_error error = {0};
+    struct wf_buffer packed = {0};
+    if (erasure_carry_out(intake, account->id, "", &error) < 0) {
+        wf_log(WF_LOG_ERASURE, "person=%s cause=%s", account->id, error.text);
+        return;
+    }
+    done.kind = ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_KEY_DESTROYED;
+    done.until_ms = erased_at;
+    wf_pack(&done.base, &packed);
+    (void)wf_worker_submit(intake->worker,
+                           &(struct wf_act){.message = WF_MESSAGE_ACCOUNT_ACT,
+                                            .to = *account,
+                                            .actor = "",
+                                            .key = "",
+                                            .message_id = "key-destroyed",
+                                            .happened = wf_worker_now(intake->worker),
+                                            .payload = wf_buffer_bytes(&packed)});
+    wf_buffer_fini(&packed);
+}
+
+void account_perform(struct intake *intake, const struct wf_address *account, const void *job)
+{
+    wf_time erased_at = *(const wf_time *)job; /* 0: only a role has changed */
+    if (erased_at)
+        destroy_key(intake, account, erased_at);
+    reader_recheck(intake, NULL);
+}
+
+const struct wf_machine account_machine = {
+    .kind = "account",
+    .discreet = true,
+    .state_size = sizeof(struct account_state),
+    .event_size = sizeof(struct account_event),
+    .effects_size = sizeof(struct account_effects),
+    .step = account_step,
+    .next_deadline = account_next_deadline,
+    .holds = account_holds,
+    .reasons = account_reasons,
+    .reason_count = ACCOUNT_REASON_COUNT,
+    .read = account_read,
+    .write = account_write,
+    .plan = account_plan,
+};

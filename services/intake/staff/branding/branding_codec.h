@@ -1,0 +1,25 @@
+/* branding_codec.h - the machines `face` and `wording` as the runtime takes them. */
+#ifndef BRANDING_CODEC_H
+#define BRANDING_CODEC_H
+
+#include "wf_domain.h"
+#include "wording_core.h"
+
+extern const struct wf_machine face_machine, wording_machine;
+
+int face_read(const struct wf_fields *fields, void *state, struct wf_error *error);
+void face_write(const void *state, struct wf_fields *fields);
+int face_decode(void *service, const ProtobufCMessage *payload, void *event,
+                struct wf_error *error);
+
+int wording_read(const struct wf_fields *fields, void *state, struct wf_error *error);
+void wording_write(const void *state, struct wf_fields *fields);
+int wording_decode(void *service, const ProtobufCMessage *payload, void *event,
+                   struct wf_error *error);
+/* Answers a StaffQuestion {"earlier": a version} with {"version", "text", "draft", "earlier": the text of that
+ * version, "versions": [{"version", "at", "account", "is_standard"}]}, the newest first. */
+int wording_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                   const char *id, const void *state, struct wf_buffer *reply,
+                   struct wf_error *error);
+
+#endif

@@ -1,0 +1,211 @@
+/* Writing the Record.  It refuses nothing and only counts, so it has no grid.  As an association's one address in
+ * the workspace, it also passes news of a review on to the reviewer's account. */
+#include "staff_log.h"
+
+#include "record_collection.h"
+#include "wf_arena.h"
+#include "wf_payload.h"
+#include "wf_seal.h"
+
+#include "endorse/v1/staff.pb-c.h"
+
+#include <glib.h>
+
+enum { PEOPLE_IN_ENTRY = 25 }; /* A longer list is kept only for erasures. */
+
+struct deeds_event {
+    struct wf_event_meta meta;
+    const Endorse__V1__Deed *entered; /* borrowed for the step; NULL for a copy */
+    size_t length;                    /* 0: news of a review */
+    uint8_t deed[8 * WF_KIB];
+    char account[STAFF_ACCOUNT_LENGTH + 1], due[WF_DATE_TEXT];
+    bool is_reminder;
+};
+
+static struct wf_bytes bytes_of(const char *text)
+{
+    return (struct wf_bytes){(const uint8_t *)text, strlen(text)};
+}
+
+static int seal_deed(struct intake *intake, const struct wf_event_meta *meta,
+                     Endorse__V1__Deed deed, struct wf_buffer *kept, struct wf_error *error)
+{
+    struct wf_buffer reason = {0};
+    if (wf_is_staff(meta->actor) && !wf_is_staff_of(meta->actor, meta->self.id) &&
+        !wf_is_staff_of(meta->actor, STAFF_OPS))
+        return wf_fail(error, WF_DENIED, "this is the record of another association");
+    deed.actor = (char *)meta->actor;
+    deed.association = (char *)meta->self.id;
+    deed.time_ms = wf_worker_now(intake->worker);
+    int result = deeds_seal_reason(intake, &deed, &reason, error);
+    if (!result)
+        wf_pack(&deed.base, kept);
+    wf_buffer_fini(&reason);
+    return result;
+}
+
+static int find_reviewer(struct intake *intake, const char *association,
+                         Endorse__V1__StaffReviewNoted note, struct wf_buffer *kept,
+                         struct wf_error *error)
+{
+    json_auto_t *team = account_team(intake, association, STAFF_REVIEWER, error);
+    for (size_t i = 0; i < json_array_size(team); i++) {
+        const json_t *grant = json_array_get(team, i);
+        if (strcmp(json_string_value(json_object_get(grant, "person")), note.person) == 0)
+            note.account = (char *)json_string_value(json_object_get(grant, "account"));
+    }
+    wf_pack(&note.base, kept);
+    return team ? 0 : -1;
+}
+
+int deeds_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+               struct wf_buffer *kept, struct wf_error *error)
+{
+    struct wf_arena arena;
+    wf_arena_init(&arena, 512 * WF_KIB);
+    void *message = wf_unpack(wf_message_row(meta->message)->descriptor, payload, &arena);
+    WF_ASSERT(message); /* the runtime has validated it */
+    int result = meta->message == WF_MESSAGE_DEED_ENTERED
+                     ? seal_deed(service, meta, *(Endorse__V1__Deed *)message, kept, error)
+                     : find_reviewer(service, meta->self.id,
+                                     *(Endorse__V1__StaffReviewNoted *)message, kept, error);
+    wf_arena_fini(&arena);
+    return result;
+}
+
+int deeds_decode(void *service, const ProtobufCMessage *payload, void *event,
+                 struct wf_error *error)
+{
+    struct deeds_event *to = event;
+    struct wf_payload_reader reader = {.error = error};
+    Endorse__V1__Deed entry;
+    (void)service;
+    if (to->meta.message == WF_MESSAGE_DEED_ENTERED) {
+        to->entered = (const void *)payload;
+        entry = *to->entered;
+        entry.n_people = entry.n_people > PEOPLE_IN_ENTRY ? 0 : entry.n_people;
+        payload = &entry.base;
+    }
+    if (protobuf_c_message_get_packed_size(payload) > sizeof to->deed)
+        return wf_fail(error, WF_INVALID, "the entry is too long");
+    if (to->meta.message == WF_MESSAGE_DEED_ENTERED) {
+        to->length = protobuf_c_message_pack(payload, to->deed);
+    } else if (to->meta.message == WF_MESSAGE_DEED_COPIED) {
+        const Endorse__V1__DeedCopied *copy = (const void *)payload;
+        to->length = copy->deed.len;
+        if (to->length)
+            memcpy(to->deed, copy->deed.data, to->length);
+    } else {
+        const Endorse__V1__StaffReviewNoted *note = (const void *)payload;
+        PAYLOAD_TEXT(&reader, to->account, note, account);
+        PAYLOAD_TEXT(&reader, to->due, note, due_date);
+        to->is_reminder = note->is_reminder;
+    }
+    return reader.bad ? -1 : 0;
+}
+
+static struct wf_verdict step(const void *policy, const void *before, const void *event,
+                              wf_time now, void *after, void *effects)
+{
+    const struct deeds_event *told = event;
+    (void)policy, (void)now, (void)effects;
+    if (!told->length && !told->account[0])
+        return wf_ignored();
+    ((struct deeds_state *)after)->count =
+        ((const struct deeds_state *)before)->count + (told->length > 0);
+    return wf_applied();
+}
+
+void deeds_tag(const struct intake *intake, const char *place, int64_t number, struct wf_bytes deed,
+               uint8_t tag[static DEEDS_TAG])
+{
+    struct wf_buffer text = {0};
+    wf_buffer_format(&text, DEEDS_LOG "%s %lld ", place, (long long)number);
+    wf_buffer_append(&text, deed.data, deed.length);
+    wf_hmac(intake->person_key, wf_buffer_bytes(&text), tag);
+    wf_buffer_fini(&text);
+}
+
+static void append(const struct intake *intake, const struct deeds_event *event, int64_t number,
+                   struct wf_plan *plan)
+{
+    Endorse__V1__DeedCopied copy = ENDORSE__V1__DEED_COPIED__INIT;
+    const char *place = event->meta.self.id;
+    g_autofree char *name = g_strconcat(DEEDS_LOG, place, NULL);
+    g_autofree char *oldest = g_strdup_printf("%lld", (long long)MAX(number - DEEDS_KEPT, 1));
+    uint8_t entry[DEEDS_TAG + sizeof event->deed];
+    deeds_tag(intake, place, number, (struct wf_bytes){event->deed, event->length}, entry);
+    memcpy(entry + DEEDS_TAG, event->deed, event->length);
+    wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_LOG_APPEND,
+                                           .name = bytes_of(name),
+                                           .member = bytes_of(oldest),
+                                           .value = {entry, DEEDS_TAG + event->length},
+                                           .score = number});
+    copy.deed = (ProtobufCBinaryData){event->length, entry + DEEDS_TAG};
+    if (strcmp(place, STAFF_OPS) != 0)
+        wf_plan_send(plan, WF_MESSAGE_DEED_COPIED, STAFF_OPS, &copy.base);
+}
+
+static void tell_reviewer(const struct deeds_event *event, struct wf_plan *plan)
+{
+    Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
+    act.kind = ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_TELL_REVIEW;
+    act.association = (char *)event->meta.self.id;
+    act.day = (char *)event->due;
+    act.is_reminder = event->is_reminder;
+    wf_plan_send(plan, WF_MESSAGE_ACCOUNT_ACT, event->account, &act.base);
+}
+
+static int deeds_plan(void *service, const void *before, const void *event,
+                      struct wf_verdict verdict, const void *after, const void *effects,
+                      struct wf_plan *plan, struct wf_error *error)
+{
+    const struct deeds_event *told = event;
+    (void)before, (void)verdict, (void)effects, (void)error;
+    if (told->entered)
+        deeds_list_group(told->entered, plan);
+    if (told->length)
+        append(service, told, ((const struct deeds_state *)after)->count, plan);
+    else
+        tell_reviewer(told, plan);
+    return 0;
+}
+
+static const struct record_member head[] = {RECORD(1, LONG, deeds_state, count)};
+
+static void write_state(const void *state, struct wf_fields *fields)
+{
+    record_write_field(RECORD_TABLE(head), "head", state, fields);
+}
+
+static int read_state(const struct wf_fields *fields, void *state, struct wf_error *error)
+{
+    const struct wf_field *field = wf_fields_find(fields, "head");
+    return field ? record_read(RECORD_TABLE(head), field->value, state, error)
+                 : wf_fail(error, WF_BROKEN, "deeds has fields but no head");
+}
+
+static wf_time no_deadline(const void *policy, const void *state)
+{
+    (void)policy, (void)state;
+    return WF_NEVER;
+}
+
+static bool holds(const void *state, const char **broken)
+{
+    *broken = "the count is not negative";
+    return ((const struct deeds_state *)state)->count >= 0;
+}
+
+const struct wf_machine deeds_machine = {
+    .kind = "deeds",
+    .discreet = true,
+    .state_size = sizeof(struct deeds_state),
+    .event_size = sizeof(struct deeds_event),
+    .step = step,
+    .next_deadline = no_deadline,
+    .holds = holds,
+    .read = read_state,
+    .write = write_state,
+    .plan = deeds_plan,
+};

@@ -1,0 +1,77 @@
+/* What a reader of the Record is not told.  The entries themselves never change. */
+#include "staff_log.h"
+
+#include "outcome_plan.h"
+#include "own_case.h"
+#include "wf_views.h"
+
+/* An address that is invited again has the same ID, so the time decides. */
+static void mark_erased(const struct own *own, json_t *row, const char *account, const char *flag)
+{
+    const struct account_member *member = g_hash_table_lookup(own->members, account);
+    if (member && wf_view_number(row, "time") <= member->state.erased_at)
+        json_member(row, flag, json_true());
+}
+
+/* Only that something happened is left, and when. */
+static json_t *blank_row(const json_t *row, enum own_kind kind)
+{
+    return json_pack("{s:s s:s s:I s:s}", "about", wf_view_text(row, "about"), "association",
+                     wf_view_text(row, "association"), "time",
+                     (json_int_t)wf_view_number(row, "time"), "hidden",
+                     kind == OWN_TIED ? STAFF_OWN_CASE : STAFF_OWN_NAME);
+}
+
+/* A damaged application does not say whose it is, so it counts as the reader's if they have any record. */
+static int judge_subject(const struct own *own, json_t *known, const char *about,
+                         enum own_kind *kind, struct wf_error *error)
+{
+    struct wf_error failure = {0};
+    *kind = (enum own_kind)wf_view_number(known, about);
+    if (json_object_get(known, about))
+        return 0;
+    if (own_subject(own, about, kind, &failure) && failure.code != WF_BROKEN)
+        return wf_fail(error, failure.code, "%s", failure.text);
+    if (failure.code == WF_BROKEN && g_hash_table_size(own->tied))
+        *kind = OWN_TIED;
+    json_member(known, about, json_integer(*kind));
+    return 0;
+}
+
+/* One reason for several people may speak of any of them. */
+static enum own_kind judge_people(const struct own *own, const json_t *people)
+{
+    enum own_kind kind = OWN_OTHER;
+    for (size_t i = 0; i < json_array_size(people) && kind == OWN_OTHER; i++)
+        kind = own_person(own, json_string_value(json_array_get(people, i)));
+    return kind;
+}
+
+int deeds_screen(struct intake *intake, const char *account, const char *place, bool is_search,
+                 json_t *rows, struct wf_error *error)
+{
+    json_auto_t *known = json_object();
+    struct own own;
+    int result = own_open(&own, intake, account, place, error);
+    for (size_t i = json_array_size(rows); result == 0 && i-- > 0;) {
+        json_t *row = json_array_get(rows, i);
+        const char *about = wf_view_text(row, "about"),
+                   *actor = wf_staff_account(wf_view_text(row, "actor"));
+        enum own_kind kind = OWN_OTHER;
+        mark_erased(&own, row, actor, "isByErased");
+        if (g_str_has_prefix(about, "account/"))
+            mark_erased(&own, row, about + strlen("account/"), "isAboutErased");
+        result = judge_subject(&own, known, about, &kind, error);
+        if (kind == OWN_OTHER)
+            kind = judge_people(&own, json_object_get(row, "people"));
+        (void)json_object_del(row, "people");
+        if (kind == OWN_OTHER || strcmp(actor, account) == 0)
+            continue;
+        if (is_search || kind == OWN_OUTSIDE) /* that it matches would tell what it says */
+            (void)json_array_remove(rows, i);
+        else
+            (void)json_array_set_new(rows, i, blank_row(row, kind));
+    }
+    own_close(&own);
+    return result;
+}
