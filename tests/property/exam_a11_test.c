@@ -113,7 +113,7 @@ static void live(struct hall *hall, uint64_t world, uint8_t number)
     assignment_free(plan);
 }
 
-START_TEST(a11_all_placed_near_the_optimum_and_at_it)
+START_TEST(all_placed_near_the_optimum_and_at_it)
 {
     struct hall *hall = calloc(1, sizeof *hall);
     live(hall, 100 + (uint64_t)_i, (uint8_t)_i);
@@ -127,7 +127,7 @@ START_TEST(a11_all_placed_near_the_optimum_and_at_it)
 }
 END_TEST
 
-START_TEST(a11_what_is_opened_stays)
+START_TEST(what_is_opened_stays)
 {
     struct hall *hall = calloc(1, sizeof *hall);
     unsigned moved = 0;
@@ -144,7 +144,7 @@ START_TEST(a11_what_is_opened_stays)
 }
 END_TEST
 
-START_TEST(a11_the_seed_replays_it)
+START_TEST(the_seed_replays_it)
 {
     struct hall *one = calloc(1, sizeof *one), *again = calloc(1, sizeof *again);
     struct hall *other = calloc(1, sizeof *other);
@@ -163,9 +163,9 @@ int main(void)
 {
     Suite *suite = suite_create("A11");
     TCase *tests = tcase_create("a thousand exams");
-    tcase_add_loop_test(tests, a11_all_placed_near_the_optimum_and_at_it, 0, SEEDS);
-    tcase_add_loop_test(tests, a11_what_is_opened_stays, 0, SEEDS);
-    tcase_add_test(tests, a11_the_seed_replays_it);
+    tcase_add_loop_test(tests, all_placed_near_the_optimum_and_at_it, 0, SEEDS);
+    tcase_add_loop_test(tests, what_is_opened_stays, 0, SEEDS);
+    tcase_add_test(tests, the_seed_replays_it);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

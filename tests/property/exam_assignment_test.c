@@ -154,7 +154,7 @@ START_TEST(spec_4_any_plan_is_valid_and_optimal)
 END_TEST
 
 /* A12: three Policy exams, two eligible readers with two places each; another category goes on. */
-START_TEST(a12_three_policy_exams_two_readers)
+START_TEST(three_policy_exams_two_readers)
 {
     static const uint8_t seed[ASSIGNMENT_SEED] = {12};
     static const struct assignment_reviewer reviewers[] = {
@@ -304,7 +304,7 @@ int main(void)
     Suite *suite = suite_create("exam_assignment");
     TCase *tests = tcase_create("spec 4");
     tcase_add_test(tests, spec_4_any_plan_is_valid_and_optimal);
-    tcase_add_test(tests, a12_three_policy_exams_two_readers);
+    tcase_add_test(tests, three_policy_exams_two_readers);
     tcase_add_test(tests, spec_4_1_the_seed_decides_in_a_small_hall);
     tcase_add_test(tests, spec_4_2_opened_is_not_moved);
     tcase_add_test(tests, spec_4_7_severity_changes_nothing_else);

@@ -141,7 +141,7 @@ static unsigned count_tells(const char *text)
     return count;
 }
 
-START_TEST(a9_nothing_planted_is_left_and_the_vignette_stays)
+START_TEST(nothing_planted_is_left_and_the_vignette_stays)
 {
     char text[TEXT];
     unsigned plants = 0;
@@ -158,7 +158,7 @@ START_TEST(a9_nothing_planted_is_left_and_the_vignette_stays)
 END_TEST
 
 /* Positive control: the same check finds all of it when the redactor knows nothing. */
-START_TEST(a9_the_check_sees_what_an_idle_redactor_leaves)
+START_TEST(the_check_sees_what_an_idle_redactor_leaves)
 {
     char text[TEXT];
     unsigned plants = 0;
@@ -232,7 +232,7 @@ static bool conflicts(const char *name, const char *employer, const char *email,
     return meets(&paper, &reader);
 }
 
-START_TEST(a5_colleague_supervisor_and_same_domain_meet_strangers_do_not)
+START_TEST(colleague_supervisor_and_same_domain_meet_strangers_do_not)
 {
     ck_assert(!conflicts("Somebody Else", "Farfield", "x@far.example", "No One", "555 999 0000"));
     ck_assert(
@@ -252,11 +252,11 @@ int main(void)
     Suite *suite = suite_create("redaction of whole essays");
     TCase *tests = tcase_create("essays");
     tcase_add_checked_fixture(tests, open_writer, close_writer);
-    tcase_add_loop_test(tests, a9_nothing_planted_is_left_and_the_vignette_stays, 0, ESSAYS);
-    tcase_add_test(tests, a9_the_check_sees_what_an_idle_redactor_leaves);
+    tcase_add_loop_test(tests, nothing_planted_is_left_and_the_vignette_stays, 0, ESSAYS);
+    tcase_add_test(tests, the_check_sees_what_an_idle_redactor_leaves);
     tcase_add_test(tests, spec_10_3_an_emptied_answer_is_a_value);
     tcase_add_test(tests, spec_10_3_a_span_never_cuts_a_letter);
-    tcase_add_test(tests, a5_colleague_supervisor_and_same_domain_meet_strangers_do_not);
+    tcase_add_test(tests, colleague_supervisor_and_same_domain_meet_strangers_do_not);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_ENV);

@@ -25,12 +25,12 @@ enum { NO = -1 };
 
 /* a, b, third (NO: none): the path and the score, in hundredths (NO: undecided) */
 #define CASES(X)                                                                                   \
-    X(a2_three_sheets_median, MEAN, MEDIAN, SIDES, 12, 15, 14, THIRD, 1400)                        \
-    X(a2_third_is_wanted, MEAN, MEDIAN, SIDES, 12, 15, NO, THIRD_WANTED, NO)                       \
-    X(a3_cusp_on, MEAN, MEDIAN, SIDES, 15, 16, NO, THIRD_WANTED, NO)                               \
-    X(a3_cusp_off, MEAN, MEDIAN, OFF, 15, 16, NO, PAIR, 1550)                                      \
-    X(a4_three_span_more_than_twice, MEAN, MEDIAN, SIDES, 10, 13, 15, COMMITTEE_WANTED, NO)        \
-    X(a4_three_span_just_twice, MEAN, MEDIAN, SIDES, 10, 13, 14, THIRD, 1300)                      \
+    X(three_sheets_median, MEAN, MEDIAN, SIDES, 12, 15, 14, THIRD, 1400)                           \
+    X(third_is_wanted, MEAN, MEDIAN, SIDES, 12, 15, NO, THIRD_WANTED, NO)                          \
+    X(cusp_on, MEAN, MEDIAN, SIDES, 15, 16, NO, THIRD_WANTED, NO)                                  \
+    X(cusp_off, MEAN, MEDIAN, OFF, 15, 16, NO, PAIR, 1550)                                         \
+    X(three_span_more_than_twice, MEAN, MEDIAN, SIDES, 10, 13, 15, COMMITTEE_WANTED, NO)           \
+    X(three_span_just_twice, MEAN, MEDIAN, SIDES, 10, 13, 14, THIRD, 1300)                         \
     X(within_mean, MEAN, MEDIAN, OFF, 11, 12, NO, PAIR, 1150)                                      \
     X(within_sum, SUM, MEDIAN, OFF, 11, 12, NO, PAIR, 2300)                                        \
     X(within_higher, HIGHER, MEDIAN, OFF, 11, 12, NO, PAIR, 1200)                                  \

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 
 /* A15: the 6 x 4 table of Shrout and Fleiss. */
-START_TEST(a15_shrout_and_fleiss)
+START_TEST(shrout_and_fleiss)
 {
     static const double table[] = {9, 2, 5, 8, 6,  1, 3, 2, 8, 4, 6, 8,
                                    7, 1, 2, 6, 10, 5, 6, 9, 6, 2, 4, 7};
@@ -183,7 +183,7 @@ int main(void)
 {
     Suite *suite = suite_create("exam_stats");
     TCase *tests = tcase_create("spec 3");
-    tcase_add_test(tests, a15_shrout_and_fleiss);
+    tcase_add_test(tests, shrout_and_fleiss);
     tcase_add_test(tests, spec_3_1_by_hand);
     tcase_add_test(tests, spec_3_2_undefined_is_not_a_number);
     tcase_add_test(tests, spec_3_3_a_table_without_differences_defines_nothing);

@@ -124,7 +124,7 @@ START_TEST(spec_10_2_each_rule_finds_what_it_is_for)
 }
 END_TEST
 
-START_TEST(a9_own_name_misspelt_surname_nickname_and_agency_go_the_client_stays)
+START_TEST(own_name_misspelt_surname_nickname_and_agency_go_the_client_stays)
 {
     ck_assert_str_eq(seen("I, Avery Quillington (Avie), of Bright Start Family Center, met "
                           "Marisol. Quillinton is how they spelt me."),
@@ -135,7 +135,7 @@ END_TEST
 
 /* Positive control: without the dictionary nothing of it is found, so the cases above are no
  * accident. */
-START_TEST(a9_without_a_dictionary_nothing_is_found)
+START_TEST(without_a_dictionary_nothing_is_found)
 {
     dictionary->count = 0;
     ck_assert_str_eq(seen("Avery Quillington of Bright Start Family Center"),
@@ -201,8 +201,8 @@ int main(void)
     tcase_add_checked_fixture(tests, open_dictionary, close_dictionary);
     tcase_add_loop_test(tests, spec_10_2_each_rule_finds_what_it_is_for, 0,
                         (int)(sizeof cases / sizeof cases[0]));
-    tcase_add_test(tests, a9_own_name_misspelt_surname_nickname_and_agency_go_the_client_stays);
-    tcase_add_test(tests, a9_without_a_dictionary_nothing_is_found);
+    tcase_add_test(tests, own_name_misspelt_surname_nickname_and_agency_go_the_client_stays);
+    tcase_add_test(tests, without_a_dictionary_nothing_is_found);
     tcase_add_test(tests, spec_10_2_the_writers_own_name_in_the_vignette_is_for_a_person);
     tcase_add_loop_test(tests, spec_10_5_names_and_telling_phrases_are_proposed_without_a_record, 0,
                         (int)(sizeof proposals / sizeof proposals[0]));

@@ -36,7 +36,7 @@ def main():
         assert (result.score_hundredths, result.passed) == (1650, True), result
         wait_until("released", lambda: house.words(handle)[-1] == "released")
         assert len(house.results(handle)) == 1
-    print("a17_gate_test: ok")
+    print("exam_recheck_test: ok")
 
 
 if __name__ == "__main__":

@@ -107,7 +107,7 @@ def check_nothing(report):
     assert not report.finds, report.finds[:20]
     wanted = {(number, field) for number, (_, fields) in enumerate(report.ALLOWED) for field in fields}
     assert report.allowed == wanted, f"allowed for nothing: {wanted - report.allowed}"
-    print("a8_the_canary_is_nowhere: ok", report.looked, flush=True)
+    print("the_canary_is_nowhere: ok", report.looked, flush=True)
 
 
 def check_found(report, canary):
@@ -117,7 +117,7 @@ def check_found(report, canary):
         assert seen == set(canary.REDACTED), (channel, seen ^ set(canary.REDACTED))
     others = {find["channel"] for find in report.finds} - {"desk HTTP", "accessibility tree"}
     assert not others, others
-    print("a8_without_the_redactor_it_is_found: ok", len(report.finds), flush=True)
+    print("without_the_redactor_it_is_found: ok", len(report.finds), flush=True)
 
 
 def check_the_search_sees(system, run, canary):
@@ -142,7 +142,7 @@ def check_the_search_sees(system, run, canary):
                    ("exam's and desk's keys", "value of {exam:1}:planted", "name"), ("heartbeats", "wf:workers", "name")):
         assert wanted in found, (wanted, found)
     assert any(channel == "key names" and field == "employer" for channel, _, field in found), found
-    print("a8_what_is_planted_is_found: ok", flush=True)
+    print("what_is_planted_is_found: ok", flush=True)
 
 
 def check_never_on_the_registry(system, canary):
@@ -169,7 +169,7 @@ def check_exit_codes(system, redactor):
         system.association = "NoSuchAssociation"
         code, finds, said = run_as_operations(system)
         assert code == 2 and not finds and "canary: " in said, (code, finds, said)
-    print("a8_the_run_of_operations_says_so: ok", flush=True)
+    print("the_run_of_operations_says_so: ok", flush=True)
 
 
 def check_no_shipped_program_has_the_switch():
@@ -180,7 +180,7 @@ def check_no_shipped_program_has_the_switch():
     assert " __wrap_redact\n" in symbols(WITHOUT_REDACTOR), "this check looks at nothing"
     assert re.search(r" [Tt] redact_essay\n", symbols(os.path.join(BUILD, "bin", "endorse-intake")))
     assert not re.search(r" [Tt] __wrap_redact\n", symbols(os.path.join(BUILD, "bin", "endorse-intake")))
-    print("a8_no_shipped_program_has_the_switch: ok", flush=True)
+    print("no_shipped_program_has_the_switch: ok", flush=True)
 
 
 def check_the_scanner():
@@ -198,7 +198,7 @@ def check_the_scanner():
     for form in (phone, f"+1 ({phone[:3]}) {phone[3:6]}-{phone[6:]}", phone.encode().hex()):
         assert dict(search.find(form.encode())).keys() == {"phone"}, form
     assert not search.find((scanner.new_word() + scanner.new_phone()).encode())
-    print("a8_the_scanner_sees_every_form: ok", len(forms), flush=True)
+    print("the_scanner_sees_every_form: ok", len(forms), flush=True)
 
 
 def main():

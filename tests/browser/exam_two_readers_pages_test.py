@@ -85,7 +85,7 @@ def main():
         assert len(set(codes)) == 4 and not set(codes) & set(handles)
         assert pages.looked >= set(USUAL), pages.looked
         pages.check_console()
-    print("a1_pages_test: ok")
+    print("exam_two_readers_pages_test: ok")
 
 
 if __name__ == "__main__":

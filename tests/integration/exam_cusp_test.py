@@ -44,7 +44,7 @@ def read_both(house, codes):
     house.read(codes[1], FAILS_BY_ONE)
 
 
-def a3_with_the_cusp_rule_a_third_reads(house, handle, codes):
+def with_the_cusp_rule_a_third_reads(house, handle, codes):
     """Sealed before the rule changed, read after it: the rule of its sealing holds."""
     known = set(house.offers())
     read_both(house, codes)
@@ -56,7 +56,7 @@ def a3_with_the_cusp_rule_a_third_reads(house, handle, codes):
     assert house.ctl("exam", "show", handle)["rule_pack_version"] == 1
 
 
-def a3_without_it_the_mean_decides(house, handle, codes):
+def without_it_the_mean_decides(house, handle, codes):
     known = set(house.offers())
     read_both(house, codes)
     result = house.wait_result(handle)
@@ -77,14 +77,14 @@ def main():
             before, untouched = sealed(house), sealed(house)
             change_rule(house, "off", 2)
             after = sealed(house)
-            a3_with_the_cusp_rule_a_third_reads(house, *before)
-            a3_without_it_the_mean_decides(house, *after)
+            with_the_cusp_rule_a_third_reads(house, *before)
+            without_it_the_mean_decides(house, *after)
             change_rule(house, "sides", 3)
             house.kill_exam()
-            a3_with_the_cusp_rule_a_third_reads(house, *untouched)
+            with_the_cusp_rule_a_third_reads(house, *untouched)
     finally:
         shutil.rmtree(rules)
-    print("a3_cusp_test: ok")
+    print("exam_cusp_test: ok")
 
 
 if __name__ == "__main__":

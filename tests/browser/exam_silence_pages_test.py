@@ -107,7 +107,7 @@ def main():
         assert changed >= {"metrics", "outcomes", "mails", "story", "coordinator"}, f"the control saw only {changed}"
         assert second.everything(codes[second]) != before[1]
         pages.check_console()
-    print("a7_pages_test: ok")
+    print("exam_silence_pages_test: ok")
 
 
 if __name__ == "__main__":

@@ -62,7 +62,7 @@ def main():
         wait_until("released", lambda: exams.told("exam.result.released"))
         assert exams.doors.ctl("exam", "show", handle)["result"]["score_hundredths"] == 1650, "the sheet set aside was counted"
         pages.check_console()
-    print("a6_pages_test: ok")
+    print("exam_late_conflict_pages_test: ok")
 
 
 if __name__ == "__main__":

@@ -112,7 +112,7 @@ def main():
         assert len(exams.told("exam.result.released")) == 1 and len(codes) == 2
         third, = {each.key: each for each in exams.readers if each not in asked}.values()
         assert not exams.mails(third), "somebody else was asked"
-    print("a17_pages_test: ok")
+    print("exam_killed_pages_test: ok")
 
 
 if __name__ == "__main__":

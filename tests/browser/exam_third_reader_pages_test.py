@@ -75,7 +75,7 @@ def main():
         wait_until("both resolutions", lambda: len(exams.told("exam.result.released")) == 2)
         assert exams.doors.ctl("exam", "show", handle)["result"]["score_hundredths"] == 1450
         pages.check_console()
-    print("a2_pages_test: ok")
+    print("exam_third_reader_pages_test: ok")
 
 
 if __name__ == "__main__":

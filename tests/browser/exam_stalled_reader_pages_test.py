@@ -103,7 +103,7 @@ def main():
         wait_until("released", lambda: exams.told("exam.result.released"))
         assert exams.doors.ctl("exam", "show", handle)["result"]["score_hundredths"] == 1600
         pages.check_console()
-    print("a10_pages_test: ok")
+    print("exam_stalled_reader_pages_test: ok")
 
 
 if __name__ == "__main__":

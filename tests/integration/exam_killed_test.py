@@ -58,7 +58,7 @@ def main():
         assert sorted(code for desk in run.desks.values() for code in desk.codes()) == sorted(open_codes)
         assert [row["state"] for row in system.doors.ctl("exam", "list")] == ["released"]
         assert sum(row["given"] for row in system.doors.ctl("exam", "workload")) == 2, "a seat was given twice"
-    print("a17_kill_test: ok")
+    print("exam_killed_test: ok")
 
 
 if __name__ == "__main__":

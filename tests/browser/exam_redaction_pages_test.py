@@ -60,7 +60,7 @@ def main():
         assert exams.readers[2] not in (first.examiner, second.examiner), "a colleague of the writer was asked (A5)"
         assert check(first, first.new_code()) == check(second, second.new_code()), "both readers do not have the same text"
         pages.check_console()
-    print("a9_pages_test: ok")
+    print("exam_redaction_pages_test: ok")
 
 
 if __name__ == "__main__":
