@@ -24,6 +24,6 @@ list(FILTER sources EXCLUDE REGEX "/(main|[a-z]+_core)\\.c$")
 wf_library(
   wf_courier
   SOURCES ${sources} ${assets}
-  DEPENDS wf_courier_core wf_mail wf_record wf_ethics wf_face wf_language wf_policy wf_runtime wf_people
+  DEPENDS wf_courier_core wf_mail wf_record wf_ethics wf_branding wf_language wf_policy wf_runtime wf_people
   PRIVATE wf_conf wf_template PkgConfig::GLIB PkgConfig::JANSSON PkgConfig::SODIUM)
 wf_program(endorse-courier LINKS wf_courier wf_policy_rules wf_program_main wf_redis_store wf_curl_mailer wf_maildir)

@@ -94,8 +94,8 @@ static void write_entry_link(const struct courier *courier, const struct effect_
 
 static void write_signature(const struct mail_look *look, struct wf_buffer *out)
 {
-    const struct wf_contact *contact = &look->face.contact;
-    const char *association = look->face.name;
+    const struct wf_contact *contact = &look->branding.contact;
+    const char *association = look->branding.name;
     const char *const lines[] = {contact->name,
                                  contact->name[0] ? wf_in(look->locale, TEXT_COORDINATOR) : "",
                                  association, contact->email, contact->phone};
@@ -107,8 +107,8 @@ static void write_signature(const struct mail_look *look, struct wf_buffer *out)
 
 static void write_contact(const struct mail_look *look, struct wf_buffer *out)
 {
-    const struct wf_contact *contact = &look->face.contact;
-    const char *association = look->face.name;
+    const struct wf_contact *contact = &look->branding.contact;
+    const char *association = look->branding.name;
     const char *way =
         text_or(contact->phone, text_or(contact->email, contact->name[0] ? association : ""));
     if (way[0])
@@ -133,7 +133,7 @@ static void write_values(const struct courier *courier, const struct mail_letter
     const struct effect_mail *mail = &letter->effect->mail;
     const struct wf_ethics *code = wf_ethics_of(courier->ethics, mail->association);
     const struct mail_look *look = letter->look;
-    const struct wf_contact *contact = &look->face.contact;
+    const struct wf_contact *contact = &look->branding.contact;
     wf_buffer_text(&out[VALUE_NAME], name_or(letter->name, wf_in(look->locale, TEXT_NO_NAME)));
     wf_buffer_text(&out[VALUE_ABOUT_NAME],
                    name_or(letter->about_name, wf_in(look->locale, TEXT_NO_APPLICANT_NAME)));
@@ -146,14 +146,14 @@ static void write_values(const struct courier *courier, const struct mail_letter
     else
         write_secure_link(courier, mail, &out[VALUE_LINK]);
     wf_buffer_text(&out[VALUE_ASSOCIATION], mail->association);
-    wf_buffer_text(&out[VALUE_ASSOCIATION_NAME], look->face.name);
+    wf_buffer_text(&out[VALUE_ASSOCIATION_NAME], look->branding.name);
     wf_buffer_text(&out[VALUE_CODE_TEXT], code->text);
     wf_buffer_text(&out[VALUE_CODE_VERSION], code->version);
     wf_buffer_format(&out[VALUE_CODE_LINK], "%s/ethics/%s", courier->public_url, mail->association);
     if (look->association)
         wf_buffer_format(&out[VALUE_REGISTRY_LINK], "%s/registry/%s", courier->public_url,
                          mail->association);
-    bool shows_inactive = look->face.inactive_list == WF_INACTIVE_LIST_SHOWN;
+    bool shows_inactive = look->branding.inactive_list == WF_INACTIVE_LIST_SHOWN;
     wf_buffer_text(&out[VALUE_REGISTRY],
                    wf_in(look->locale, shows_inactive ? TEXT_ACTIVE_REGISTRY : TEXT_REGISTRY));
     if (shows_inactive)
@@ -263,8 +263,8 @@ static void write_html(const struct mail_look *look, struct mail_filled *filled,
             wf_buffer_format(&trusted, " %s", filled->values[i].value);
     }
     mail_html_write(&(struct mail_html){.locale = look->locale,
-                                        .sender = look->face.name,
-                                        .color = text_or(look->face.color, WF_PRODUCT_COLOR),
+                                        .sender = look->branding.name,
+                                        .color = text_or(look->branding.color, WF_PRODUCT_COLOR),
                                         .subject = wf_buffer_string(&filled->subject),
                                         .body = wf_buffer_string(&filled->body),
                                         .trusted = wf_buffer_string(&trusted),
@@ -291,7 +291,7 @@ static bool has_own_name(const char *mail_from)
 
 const char *mail_sender_name(const struct courier *courier, const struct mail_look *look)
 {
-    return has_own_name(courier->mail_from) ? NULL : look->face.name;
+    return has_own_name(courier->mail_from) ? NULL : look->branding.name;
 }
 
 bool mail_letter_write(const struct courier *courier, const struct mail_letter *letter,
@@ -304,7 +304,8 @@ bool mail_letter_write(const struct courier *courier, const struct mail_letter *
     struct wf_buffer html = {0};
     char reply_to[WF_EMAIL_SMTP];
     const char *sender = mail_sender_name(courier, look);
-    bool takes_replies = look->face.reply_to[0] && wf_email_for_smtp(look->face.reply_to, reply_to);
+    bool takes_replies =
+        look->branding.reply_to[0] && wf_email_for_smtp(look->branding.reply_to, reply_to);
     wf_time date = date_of(letter);
     int32_t offset_s =
         look->association ? wf_policy_offset(courier->policies, look->association, date) : 0;

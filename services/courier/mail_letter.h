@@ -1,5 +1,5 @@
 /* mail_letter.h - one letter, ready to send: its template, filled from the request, the people's records,
- * and the association's face.  SPEC 2.2 and 2.8. */
+ * and the association's branding.  SPEC 2.2 and 2.8. */
 #ifndef MAIL_LETTER_H
 #define MAIL_LETTER_H
 

@@ -23,7 +23,7 @@ static void choose_language(const struct courier *courier, const struct effect_m
 {
     const struct mail_template *english =
         mail_template_find(courier->templates, mail->template_name);
-    const char *wanted = mail->language[0] ? mail->language : look->face.language;
+    const char *wanted = mail->language[0] ? mail->language : look->branding.language;
     bool is_spanish = english && english->spanish && strcmp(wanted, "es") == 0;
     look->standard = is_spanish ? english->spanish : english;
     look->locale = wf_language_locale(is_spanish ? "es" : "en", look->association, NULL);
@@ -35,11 +35,11 @@ void mail_look_standard(const struct courier *courier, const struct effect_mail 
     *look = (struct mail_look){.association =
                                    wf_policy_association(courier->policies, mail->association)};
     if (look->association)
-        wf_face_default(look->association, &look->face);
+        wf_branding_default(look->association, &look->branding);
     else if (strcmp(mail->association, STAFF_OPS) == 0)
-        (void)g_strlcpy(look->face.name, TEXT_PRODUCT, sizeof look->face.name);
+        (void)g_strlcpy(look->branding.name, TEXT_PRODUCT, sizeof look->branding.name);
     else
-        (void)g_strlcpy(look->face.name, mail->association, sizeof look->face.name);
+        (void)g_strlcpy(look->branding.name, mail->association, sizeof look->branding.name);
     choose_language(courier, mail, look);
 }
 
@@ -49,8 +49,9 @@ static int read_wording(struct wf_store *intake, const struct effect_mail *mail,
 {
     char id[WF_ID_MAX + 1];
     struct wf_buffer text = {0}, problem = {0};
-    wf_face_wording_id(mail->association, mail->template_name, wf_language_known(look->locale), id);
-    int result = wf_face_wording(intake, id, &text, NULL, error);
+    wf_branding_wording_id(mail->association, mail->template_name, wf_language_known(look->locale),
+                           id);
+    int result = wf_branding_wording(intake, id, &text, NULL, error);
     if (!result && text.length)
         (void)mail_wording_take(look->standard, wf_buffer_string(&text), &look->own, &problem);
     wf_buffer_fini(&text);
@@ -64,7 +65,7 @@ static int read_look(struct courier *courier, const struct effect_mail *mail,
     mail_look_standard(courier, mail, look);
     if (!look->association || !look->standard)
         return 0;
-    if (wf_face_read(courier->people, look->association, &look->face, error))
+    if (wf_branding_read(courier->people, look->association, &look->branding, error))
         return -1;
     choose_language(courier, mail, look);
     return mail_title_of(mail->template_name) ? read_wording(courier->people, mail, look, error)

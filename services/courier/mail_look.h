@@ -1,4 +1,4 @@
-/* mail_look.h - what the association decides about a letter: face, language, and text.  SPEC 2.14. */
+/* mail_look.h - what the association decides about a letter: branding, language, and text.  SPEC 2.14. */
 #ifndef MAIL_LOOK_H
 #define MAIL_LOOK_H
 
@@ -8,7 +8,7 @@
 
 struct mail_look {
     const struct wf_association *association; /* NULL: its policy file is gone */
-    struct wf_face face;
+    struct wf_branding branding;
     const char *locale;
     const struct mail_template *standard; /* in that language; NULL: there is no such template */
     struct mail_template own;             /* used if it has a text */

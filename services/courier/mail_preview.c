@@ -25,10 +25,10 @@ static int list_text(struct courier *courier, const char *association,
     struct wf_buffer text = {0}, problem = {0};
     struct mail_template own = {0};
     bool has_draft;
-    wf_face_wording_id(association, standard->name, language, id);
-    int result = wf_face_wording(courier->people, id, &text, &has_draft, error);
+    wf_branding_wording_id(association, standard->name, language, id);
+    int result = wf_branding_wording(courier->people, id, &text, &has_draft, error);
     if (result && !wf_store_reconnect(courier->people, error))
-        result = wf_face_wording(courier->people, id, &text, &has_draft, error);
+        result = wf_branding_wording(courier->people, id, &text, &has_draft, error);
     bool is_own =
         text.length && mail_wording_take(standard, wf_buffer_string(&text), &own, &problem);
     (void)json_array_append_new(
@@ -163,7 +163,7 @@ static void pack_letter(const struct courier *courier, const struct mail_look *l
     g_autofree char *from = sender ? g_strdup_printf("%s <%s>", sender, courier->mail_address)
                                    : g_strdup(courier->mail_from);
     shown.from = from;
-    shown.reply_to = (char *)look->face.reply_to;
+    shown.reply_to = (char *)look->branding.reply_to;
     shown.problem = (char *)problem;
     if (!problem[0]) {
         shown.subject = (char *)wf_buffer_string(&filled->subject);

@@ -17,37 +17,37 @@ static const struct recorded {
     const char *command, *what;
     bool names_application;
 } recorded[] = {
-    {"ratings show", TEXT_DEED_RATINGS, true},
-    {"ratings link", TEXT_DEED_RATER_LINK, true},
-    {"confirm", TEXT_DEED_CONFIRM, true},
-    {"clock accept", TEXT_DEED_CLOCK, false},
-    {"policy reload", TEXT_DEED_POLICY, false},
-    {"import endorsed", TEXT_DEED_IMPORT, false},
-    {"import release", TEXT_DEED_IMPORT_RELEASE, false},
-    {"audit acknowledge", TEXT_DEED_ALARM, false},
-    {"operators add", TEXT_DEED_OPERATOR_ADD, false},
-    {"operators revoke", TEXT_DEED_OPERATOR_REVOKE, false},
+    {"ratings show", TEXT_RECORD_RATINGS, true},
+    {"ratings link", TEXT_RECORD_RATER_LINK, true},
+    {"confirm", TEXT_RECORD_CONFIRM, true},
+    {"clock accept", TEXT_RECORD_CLOCK, false},
+    {"policy reload", TEXT_RECORD_POLICY, false},
+    {"import endorsed", TEXT_RECORD_IMPORT, false},
+    {"import release", TEXT_RECORD_IMPORT_RELEASE, false},
+    {"audit acknowledge", TEXT_RECORD_ALARM, false},
+    {"operators add", TEXT_RECORD_OPERATOR_ADD, false},
+    {"operators revoke", TEXT_RECORD_OPERATOR_REVOKE, false},
     {0},
 };
 
-static int enter(struct ctl *ctl, const char *association, Endorse__V1__Deed deed, const char *what,
-                 const char *reason, struct wf_error *error)
+static int enter(struct ctl *ctl, const char *association, Endorse__V1__Deed logged,
+                 const char *what, const char *reason, struct wf_error *error)
 {
-    deed.id = (char *)ctl_random_key();
-    deed.state = ENDORSE__V1__DEED_STATE__DEED_DONE;
-    deed.what = (char *)what;
-    deed.reason = (char *)(reason ? reason : "");
-    deed.wall_ms = ctl_wall_clock();
+    logged.id = (char *)ctl_random_key();
+    logged.state = ENDORSE__V1__DEED_STATE__DEED_DONE;
+    logged.what = (char *)what;
+    logged.reason = (char *)(reason ? reason : "");
+    logged.wall_ms = ctl_wall_clock();
     return ctl_send(ctl, WF_MESSAGE_DEED_ENTERED, ctl_address(WF_INTAKE, "deeds", association),
-                    &deed.base, error);
+                    &logged.base, error);
 }
 
 int ctl_record_first(struct ctl *ctl, const char *association, const char *what, const char *about,
                      const char *reason, struct wf_error *error)
 {
-    Endorse__V1__Deed deed = ENDORSE__V1__DEED__INIT;
-    deed.about = (char *)(about ? about : "");
-    return enter(ctl, association, deed, what, reason, error);
+    Endorse__V1__Deed logged = ENDORSE__V1__DEED__INIT;
+    logged.about = (char *)(about ? about : "");
+    return enter(ctl, association, logged, what, reason, error);
 }
 
 void ctl_record(struct ctl *ctl, const char *association, const char *what, const char *about,
@@ -61,15 +61,15 @@ void ctl_record(struct ctl *ctl, const char *association, const char *what, cons
 void ctl_record_group(struct ctl *ctl, const char *association, const char *what, const char *about,
                       const json_t *ids, const char *reason)
 {
-    Endorse__V1__Deed deed = ENDORSE__V1__DEED__INIT;
+    Endorse__V1__Deed logged = ENDORSE__V1__DEED__INIT;
     struct wf_error error = {0};
     size_t count = reason && reason[0] ? json_array_size(ids) : 0, next = 0;
-    g_autofree char **people = deed.people = g_new(char *, IDS_IN_ENTRY);
-    deed.about = (char *)(about ? about : "");
+    g_autofree char **people = logged.people = g_new(char *, IDS_IN_ENTRY);
+    logged.about = (char *)(about ? about : "");
     do {
-        for (deed.n_people = 0; deed.n_people < IDS_IN_ENTRY && next < count; next++)
-            people[deed.n_people++] = (char *)json_string_value(json_array_get(ids, next));
-        if (enter(ctl, association, deed, what, reason, &error))
+        for (logged.n_people = 0; logged.n_people < IDS_IN_ENTRY && next < count; next++)
+            people[logged.n_people++] = (char *)json_string_value(json_array_get(ids, next));
+        if (enter(ctl, association, logged, what, reason, &error))
             ctl_prose(stderr, 0, ctl_fill(TEXT_NOT_RECORDED, {"cause", error.text}));
     } while (next < count);
 }

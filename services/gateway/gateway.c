@@ -96,8 +96,8 @@ int gateway_create(struct gateway **out, struct wf_worker *worker, struct wf_err
     gateway->config = wf_worker_config(worker);
     gateway->forms = calloc(1, sizeof *gateway->forms);
     gateway->ethics = calloc(1, sizeof *gateway->ethics);
-    gateway->faces = g_new0(struct wf_faces, 1);
-    gateway->wishes = registry_wishes_create();
+    gateway->brandings = g_new0(struct wf_brandings, 1);
+    gateway->preferences = registry_preferences_create();
     gateway->drawings = draw_queue_create();
     WF_ASSERT(gateway->forms && gateway->ethics);
     if (read_settings(gateway, error) != 0 ||
@@ -129,8 +129,8 @@ void gateway_destroy(struct gateway **out)
     ops_view_clear(&gateway->ops);
     free(gateway->forms);
     free(gateway->ethics);
-    g_free(gateway->faces);
-    registry_wishes_destroy(&gateway->wishes);
+    g_free(gateway->brandings);
+    registry_preferences_destroy(&gateway->preferences);
     explicit_bzero(gateway->person_key, sizeof gateway->person_key);
     free(gateway);
     *out = NULL;
@@ -331,7 +331,7 @@ wf_time gateway_turn(struct gateway *gateway, wf_time now)
     next = earlier(next, gateway_calls_turn(gateway));
     if (draw_queue_turn(gateway->drawings))
         next = earlier(next, now + DRAWING_LOOK_MS);
-    if (registry_wishes_turn(gateway))
+    if (registry_preferences_turn(gateway))
         next = now;
     return gateway_mail_turn(gateway) ? now : next;
 }

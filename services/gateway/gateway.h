@@ -62,9 +62,9 @@ struct gateway {
     struct portal_door portals;
     struct registry_feed registry;
     struct gateway_kept badges;
-    struct registry_wishes *wishes; /* owned */
-    struct draw_queue *drawings;    /* owned */
-    struct wf_faces *faces;         /* owned */
+    struct registry_preferences *preferences; /* owned */
+    struct draw_queue *drawings;              /* owned */
+    struct wf_brandings *brandings;           /* owned */
     struct gateway_letters letters;
     const struct wf_config *config;
     char tier[16];
@@ -104,8 +104,8 @@ const struct wf_edition *gateway_edition(const struct gateway *gateway,
                                          const struct wf_association *association);
 
 /* Its name, logo, color, and contact, at most a second old. */
-const struct wf_face *gateway_face(const struct gateway *gateway,
-                                   const struct wf_association *association);
+const struct wf_branding *gateway_branding(const struct gateway *gateway,
+                                           const struct wf_association *association);
 /* Appends its logo, if it has one.  False: the store does not answer. */
 bool gateway_logo(struct gateway *gateway, const struct wf_association *association,
                   struct wf_buffer *logo);

@@ -29,7 +29,7 @@ void gateway_send_html(struct gateway *gateway, uint64_t ticket, unsigned status
     struct wf_error error = {0};
     struct gateway_frame dressed = *frame;
     dressed.policy = wf_policy_association(gateway->policies, frame->association);
-    dressed.face = dressed.policy ? gateway_face(gateway, dressed.policy) : NULL;
+    dressed.branding = dressed.policy ? gateway_branding(gateway, dressed.policy) : NULL;
     if (gateway_page(template_name, model, &dressed, &html, &error) != 0) {
         wf_log(WF_LOG_PAGE_BROKEN, "why=%s", error.text);
         gateway_send_problem(gateway, ticket, 500, TEXT_PAGE_BROKEN, NULL, NULL);

@@ -52,7 +52,7 @@ void gateway_frame_for(const struct gateway *gateway, struct gateway_frame *fram
 {
     const char *language = frame->chosen;
     if (!language && association)
-        language = gateway_face(gateway, association)->language;
+        language = gateway_branding(gateway, association)->language;
     (void)g_strlcpy(frame->association, association ? association->id : "",
                     sizeof frame->association);
     if (frame->locale)

@@ -30,24 +30,24 @@ static void add_language(json_t *model, const struct gateway_frame *frame)
             json_sprintf("%s?%slang=", frame->path ? frame->path : "", frame->query));
 }
 
-static void add_face(json_t *model, const struct wf_association *association,
-                     const struct wf_face *face)
+static void add_branding(json_t *model, const struct wf_association *association,
+                         const struct wf_branding *branding)
 {
     json_t *shown = json_object();
     model_text(shown, "id", association->id);
-    model_text(shown, "name", face->name);
-    model_text(shown, "color", face->color);
-    model_number(shown, "version", face->version);
-    model_text(shown, "person", face->contact.name);
-    model_text(shown, "phone", face->contact.phone);
-    model_text(shown, "email", face->contact.email);
-    model_text(shown, "website", face->contact.website);
+    model_text(shown, "name", branding->name);
+    model_text(shown, "color", branding->color);
+    model_number(shown, "version", branding->version);
+    model_text(shown, "person", branding->contact.name);
+    model_text(shown, "phone", branding->contact.phone);
+    model_text(shown, "email", branding->contact.email);
+    model_text(shown, "website", branding->contact.website);
     model_text(shown, "trademark", association->trademark_line);
     model_text(shown, "copyright", association->copyright_line);
-    (void)json_object_set_new(model, "face", shown);
-    if (face->logo[0])
+    (void)json_object_set_new(model, "branding", shown);
+    if (branding->logo[0])
         (void)json_object_set_new(
-            model, "logo", json_sprintf("/registry/%s/logo?v=%s", association->id, face->logo));
+            model, "logo", json_sprintf("/registry/%s/logo?v=%s", association->id, branding->logo));
 }
 
 /* Appends a template in one language, with each {{>other.html}} replaced by that template. */
@@ -84,16 +84,16 @@ static json_t *frame_model(const struct gateway_frame *frame, const struct wf_bu
     model_flag(model, "is_sandbox", frame->is_sandbox);
     model_flag(model, "is_unlisted", frame->is_unlisted);
     model_flag(model, "is_embedded", frame->is_embedded);
-    model_flag(model, "is_product", !frame->face && !frame->locale && !frame->quiet);
-    if (frame->face)
-        add_face(model, frame->policy, frame->face);
+    model_flag(model, "is_product", !frame->branding && !frame->locale && !frame->quiet);
+    if (frame->branding)
+        add_branding(model, frame->policy, frame->branding);
     model_text(model, "kind", frame->wide ? "wide" : "");
     model_flag(model, "quiet", frame->quiet);
     add_link(links, frame, "/", TEXT_REGISTRIES);
     add_link(links, frame, "/check", TEXT_CHECK);
-    if (frame->local && !frame->face)
+    if (frame->local && !frame->branding)
         add_link(links, frame, "/ops", TEXT_OPERATIONS);
-    if (frame->local && !frame->face && frame->sandbox)
+    if (frame->local && !frame->branding && frame->sandbox)
         add_link(links, frame, "/sandbox/mail", TEXT_MAIL);
     json_t *wrapper = json_object();
     (void)json_object_set_new(wrapper, "each", links);

@@ -24,7 +24,7 @@ struct gateway_frame {
     const char *picture;        /* URL for previews of a shared link, or NULL */
     /* Looked up when the page is sent, because policies may be reloaded while a request waits. */
     const struct wf_association *policy;
-    const struct wf_face *face;
+    const struct wf_branding *branding;
 
     const char *locale;           /* NULL: the page exists only in English */
     const char *chosen, *browser; /* languages, or NULL */

@@ -22,7 +22,8 @@ void serve_front(void *context, const struct wf_http_request *request,
     for (int i = 0; i < gateway->policies->count; i++) {
         json_t *row = json_object();
         model_text(row, "id", gateway->policies->associations[i].id);
-        model_text(row, "name", gateway_face(gateway, &gateway->policies->associations[i])->name);
+        model_text(row, "name",
+                   gateway_branding(gateway, &gateway->policies->associations[i])->name);
         (void)json_array_append_new(associations, row);
     }
     (void)json_object_set_new(model, "associations", associations);

@@ -27,13 +27,13 @@ static const struct {
                   struct wf_error *error);
     bool needs_seal; /* an act from endorsectl must carry an operator's signature (SPEC 14) */
 } machines[] = {
-    {&account_machine, account_decode, false},  {&deeds_machine, deeds_decode, false},
-    {&erasure_machine, erasure_decode, false},  {&application_machine, application_decode, false},
-    {&person_machine, person_decode, false},    {&page_machine, page_decode, false},
-    {&face_machine, face_decode, false},        {&wording_machine, wording_decode, false},
-    {&portal_machine, portal_decode, false},    {&watcher_machine, watcher_decode, false},
-    {&listing_machine, listing_decode, false},  {&request_key_machine, request_key_decode, false},
-    {&paper_machine, paper_decode, true},       {&reader_machine, reader_decode, true},
+    {&account_machine, account_decode, false},   {&staff_log_machine, staff_log_decode, false},
+    {&erasure_machine, erasure_decode, false},   {&application_machine, application_decode, false},
+    {&person_machine, person_decode, false},     {&page_machine, page_decode, false},
+    {&branding_machine, branding_decode, false}, {&wording_machine, wording_decode, false},
+    {&portal_machine, portal_decode, false},     {&watcher_machine, watcher_decode, false},
+    {&listing_machine, listing_decode, false},   {&request_key_machine, request_key_decode, false},
+    {&paper_machine, paper_decode, true},        {&reader_machine, reader_decode, true},
     {&operator_machine, operator_decode, true},
 };
 
@@ -93,7 +93,7 @@ static bool fill(struct wf_handler *handler, enum wf_message message)
     if (message == WF_MESSAGE_ACCOUNT_ACT)
         handler->seal = account_seal;
     if (message == WF_MESSAGE_DEED_ENTERED || message == WF_MESSAGE_STAFF_REVIEW_NOTED)
-        handler->seal = deeds_seal;
+        handler->seal = staff_log_seal;
     if (person_check_wanted(message)) {
         own_seals[message] = handler->seal;
         handler->seal = seal_and_check;

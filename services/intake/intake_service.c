@@ -263,13 +263,13 @@ static wf_time turn(void *service, struct wf_worker *worker, wf_time now)
     if (!intake->door) /* of one instance alone */
         return next;
     wf_time door = door_turn(intake->door, now);
-    wf_time habit = intake_habit_turn(&intake->habit, worker, now);
+    wf_time silence = portal_silence_turn(&intake->silence, worker, now);
     wf_time doubts = person_doubts_turn(intake, now);
     next = doubts < next ? doubts : next;
     wf_time desk = reader_people_turn(intake, now);
     next = desk < next ? desk : next;
     next = door < next ? door : next;
-    return habit < next ? habit : next;
+    return silence < next ? silence : next;
 }
 
 static const struct wf_question questions[] = {
@@ -277,7 +277,7 @@ static const struct wf_question questions[] = {
     {WF_MESSAGE_TEAM_ASKED, NULL, NULL, account_team_answer},
     {WF_MESSAGE_NAMES_ASKED, NULL, NULL, account_names_answer},
     {WF_MESSAGE_RESULT_ASKED, NULL, NULL, account_result_answer},
-    {WF_MESSAGE_DEEDS_ASKED, &deeds_machine, NULL, deeds_answer},
+    {WF_MESSAGE_DEEDS_ASKED, &staff_log_machine, NULL, staff_log_answer},
     {WF_MESSAGE_TEXTS_ASKED, NULL, NULL, erasure_texts_answer},
     {WF_MESSAGE_PORTAL_LIST, NULL, NULL, portal_list},
     {WF_MESSAGE_WORDING_ASKED, &wording_machine, NULL, wording_answer},

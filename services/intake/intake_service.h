@@ -30,7 +30,7 @@ struct intake {
     bool paper_forgotten;          /* a paper's key was destroyed since the last turn */
     bool owes_rewrite;             /* a key was destroyed while the store was rewriting its log */
     struct application_retention *retention; /* owned; NULL until a policy limits what is kept */
-    struct intake_habit habit;
+    struct portal_silence silence;
     struct erasure_sweep *sweep;        /* owned; NULL before the first turn */
     struct portal_cards served;         /* whom each portal serves; see person_check.h */
     wf_time served_until;               /* monotonic: so long, portal_cards_now() trusts them */

@@ -165,9 +165,9 @@ void staff_download(struct staff_page *page, const char *file_name, const char *
     g_autofree char *plain =
         g_strcanon(g_strdup(file_name), G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS ". -", '_');
     visit_of(page)->run.is_download = true;
-    if (!visit_of(page)->run.deed.what)
-        staff_deed(page,
-                   &(struct staff_deed){.what = staff_say(page, TEXT_DOWNLOADED, {"file", plain})});
+    if (!visit_of(page)->run.logged.what)
+        staff_record(page, &(struct staff_record_entry){
+                               .what = staff_say(page, TEXT_DOWNLOADED, {"file", plain})});
     http_field(response, "Content-Disposition",
                staff_format(page, "attachment; filename=\"%s\"", plain));
 }

@@ -327,7 +327,7 @@ static bool may_leave(struct staff_page *page, enum call_kind kind)
     const struct staff_run *run = &visit_of(page)->run;
     if (kind == ACT)
         return !run->awaits_answer && !run->failure && !staff_has_problems(page) &&
-               staff_deed_begin(page);
+               staff_record_begin(page);
     return kind == NAMES || kind == OWN_ACT || !run->awaits_act;
 }
 

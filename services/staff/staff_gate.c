@@ -176,7 +176,7 @@ const char *staff_token(struct staff_page *page)
     if (visit->acts_unsure && page->is_post) /* under the same keys, a second try doubles nothing */
         return staff_field(page, STAFF_TOKEN_FIELD);
     /* A form of several steps is as old as its first, until the person has been told what changed. */
-    wf_time drawn = visit->run.deed.what ? MAX(visit->began, visit->deed_ended) : visit->drawn;
+    wf_time drawn = visit->run.logged.what ? MAX(visit->began, visit->record_ended) : visit->drawn;
     return sign(page, staff_format(page, "%lld.%s", (long long)drawn, visit->form_id));
 }
 

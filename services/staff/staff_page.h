@@ -7,7 +7,7 @@
  *     static void give_time(struct staff_page *page)
  *     {
  *         wf_date until = staff_date_field(page, "until");
- *         staff_deed(page, &(struct staff_deed){.what = TEXT_GAVE_TIME, .about = about, .reason = staff_reason(page)});
+ *         staff_record(page, &(struct staff_record_entry){.what = TEXT_GAVE_TIME, .about = about, .reason = staff_reason(page)});
  *         if (staff_act(page, &(struct staff_call){.message = ..., .to = ..., .data = json_pack(...)})->is_ok)
  *             staff_done(page, staff_url(page, "/applications/%s", page->id), TEXT_TIME_GIVEN);
  *         else
@@ -29,7 +29,7 @@
 /* Session, role, association, and the form's token are checked before a page runs. */
 struct staff_page {
     struct wf_worker *worker;
-    struct wf_store *intake; /* reads only the associations' faces */
+    struct wf_store *intake; /* reads only the associations' branding */
     const struct wf_policy_book *book;
     const struct wf_association *policy; /* NULL under /staff/ops */
     const char *association;             /* its code, or STAFF_OPS */
@@ -136,7 +136,7 @@ bool staff_is_own_case(const struct staff_answer *answer);
 /* The form's entry in the Record: say it before the acts.  It is stored before the first act leaves, and completed
  * with how many went through.  If another form changed `about` since this one was drawn, no act leaves, and the
  * form's problems say who did what. */
-struct staff_deed {
+struct staff_record_entry {
     const char *what;     /* "Gave more time"; no names, since operations reads it */
     const char *about;    /* "application/N", "person/N", or NULL */
     const char *reason;   /* or NULL */
@@ -145,11 +145,11 @@ struct staff_deed {
         *undoes; /* the `what` of the latest entry about the same, which is then marked; or NULL */
     const char *association; /* under /staff/ops: whose Record also gets it; or NULL */
 };
-void staff_deed(struct staff_page *page, const struct staff_deed *deed);
+void staff_record(struct staff_page *page, const struct staff_record_entry *logged);
 /* After the acts: the Record of this association gets the entry too. */
-void staff_deed_also(struct staff_page *page, const char *association);
+void staff_record_also(struct staff_page *page, const char *association);
 /* Replaces the count of acts in the entry: "All 7 went through." */
-void staff_deed_result(struct staff_page *page, const char *sentence);
+void staff_record_result(struct staff_page *page, const char *sentence);
 
 /* Sends an act once, however often the page runs or the form is sent, and waits for its final result.  Never NULL.
  * Nothing leaves while the form has a problem or a question is open.  A failure becomes a problem of the form.
@@ -157,7 +157,7 @@ void staff_deed_result(struct staff_page *page, const char *sentence);
 const struct staff_answer *staff_act(struct staff_page *page, const struct staff_call *call);
 
 /* An act that only keeps books, such as noting that ratings are read.  It leaves in a GET too, and whatever
- * problems the form has; it does not count for the deed, and its failure is the page's to deal with. */
+ * problems the form has; it does not count for the entry in the Record, and its failure is the page's to deal with. */
 const struct staff_answer *staff_own_act(struct staff_page *page, const struct staff_call *call);
 
 /* ---- what was typed: the form's fields, then the address's query ---- */
@@ -205,7 +205,7 @@ void staff_done(struct staff_page *page, const char *url, const char *sentence);
 void staff_done_undo(struct staff_page *page, const char *url, const char *sentence,
                      const char *undo_url);
 /* With a NULL file name the browser shows it in place.  Any other is an entry in the Record, and leaves only once that
- * is stored: the page's own deed, or one with the file's name, which must not be a person's. */
+ * is stored: the page's own entry in the Record, or one with the file's name, which must not be a person's. */
 void staff_download(struct staff_page *page, const char *file_name, const char *type,
                     struct wf_bytes bytes);
 void staff_not_found(struct staff_page *page);

@@ -28,7 +28,7 @@ static void tell_changes(struct staff_page *page, const char *about)
     for (size_t i = json_array_size(rows); i-- > 0;) {
         const json_t *row = json_array_get(rows, i);
         wf_time time = staff_number_in(row, "time");
-        if (staff_number_in(row, "state") != DEED_STATE(DONE))
+        if (staff_number_in(row, "state") != RECORD_STATE(DONE))
             continue;
         has_changed = true;
         staff_problem(page, NULL,
@@ -49,44 +49,45 @@ static const char *cut(struct staff_page *page, const char *text, int most)
                      g_utf8_make_valid(staff_format(page, "%.*s", most, text ? text : ""), -1));
 }
 
-void staff_deed(struct staff_page *page, const struct staff_deed *deed)
+void staff_record(struct staff_page *page, const struct staff_record_entry *logged)
 {
-    visit_of(page)->run.deed = (struct staff_deed){.what = cut(page, deed->what, WORDS_MOST),
-                                                   .about = cut(page, deed->about, WORDS_MOST),
-                                                   .reason = cut(page, deed->reason, REASON_MOST),
-                                                   .undoes = cut(page, deed->undoes, WORDS_MOST),
-                                                   .people = deed->people,
-                                                   .association = deed->association};
+    visit_of(page)->run.logged =
+        (struct staff_record_entry){.what = cut(page, logged->what, WORDS_MOST),
+                                    .about = cut(page, logged->about, WORDS_MOST),
+                                    .reason = cut(page, logged->reason, REASON_MOST),
+                                    .undoes = cut(page, logged->undoes, WORDS_MOST),
+                                    .people = logged->people,
+                                    .association = logged->association};
     /* Reviewers work side by side and must not hear of each other. */
-    if (deed->about && deed->about[0] && page->is_post && page->role &&
+    if (logged->about && logged->about[0] && page->is_post && page->role &&
         page->role != STAFF_REVIEWER)
-        tell_changes(page, deed->about);
+        tell_changes(page, logged->about);
 }
 
-void staff_deed_result(struct staff_page *page, const char *sentence)
+void staff_record_result(struct staff_page *page, const char *sentence)
 {
-    visit_of(page)->run.deed_result = cut(page, sentence, WORDS_MOST);
+    visit_of(page)->run.record_result = cut(page, sentence, WORDS_MOST);
 }
 
 static const struct staff_answer *enter_at(struct staff_page *page, const char *association,
                                            Endorse__V1__DeedState state, const char *result,
                                            wf_time wall)
 {
-    const struct staff_deed *deed = &visit_of(page)->run.deed;
+    const struct staff_record_entry *logged = &visit_of(page)->run.logged;
     Endorse__V1__Deed entry = ENDORSE__V1__DEED__INIT;
     entry.id = (char *)page->form_id;
     entry.state = state;
     entry.role = page->role;
-    entry.what = (char *)deed->what;
-    entry.about = (char *)deed->about;
-    entry.reason = (char *)deed->reason;
-    entry.undoes = (char *)deed->undoes;
+    entry.what = (char *)logged->what;
+    entry.about = (char *)logged->about;
+    entry.reason = (char *)logged->reason;
+    entry.undoes = (char *)logged->undoes;
     entry.result = (char *)result;
     entry.wall_ms = wall;
-    entry.n_people = deed->reason[0] ? json_array_size(deed->people) : 0;
+    entry.n_people = logged->reason[0] ? json_array_size(logged->people) : 0;
     g_autofree char **people = entry.people = g_new(char *, entry.n_people);
     for (size_t i = 0; i < entry.n_people; i++)
-        people[i] = (char *)staff_text_in(json_array_get(deed->people, i), "id");
+        people[i] = (char *)staff_text_in(json_array_get(logged->people, i), "id");
     return staff_own_act(
         page, &(struct staff_call){.message = WF_MESSAGE_DEED_ENTERED,
                                    .to = staff_format(page, "intake/deeds/%s", association),
@@ -97,22 +98,22 @@ static const struct staff_answer *enter_at(struct staff_page *page, const char *
 static const struct staff_answer *enter(struct staff_page *page, Endorse__V1__DeedState state,
                                         const char *result, wf_time wall)
 {
-    const char *association = visit_of(page)->run.deed.association;
+    const char *association = visit_of(page)->run.logged.association;
     return enter_at(page, association ? association : page->association, state, result, wall);
 }
 
-void staff_deed_also(struct staff_page *page, const char *association)
+void staff_record_also(struct staff_page *page, const char *association)
 {
-    (void)enter_at(page, association, DEED_STATE(DONE), "", staff_wall(visit_of(page)->server));
+    (void)enter_at(page, association, RECORD_STATE(DONE), "", staff_wall(visit_of(page)->server));
 }
 
-bool staff_deed_begin(struct staff_page *page)
+bool staff_record_begin(struct staff_page *page)
 {
     struct staff_visit *visit = visit_of(page);
-    if (!visit->run.deed.what || !page->is_post)
+    if (!visit->run.logged.what || !page->is_post)
         return true;
     const struct staff_answer *entered =
-        enter(page, DEED_STATE(BEGUN), "", staff_wall(visit->server));
+        enter(page, RECORD_STATE(BEGUN), "", staff_wall(visit->server));
     /* Operations must be able to mend whatever keeps the Record from being written. */
     if (entered->is_ok || (entered->has_come && page->role == STAFF_OPERATIONS))
         return true;
@@ -136,17 +137,17 @@ static const char *subject_of(struct staff_page *page)
 static void enter_look(struct staff_page *page)
 {
     struct staff_visit *visit = visit_of(page);
-    if (!visit->run.deed.what)
-        staff_deed(page,
-                   &(struct staff_deed){.what = staff_say(page, TEXT_LOOKED, {"page", visit->path}),
-                                        .about = page->is_post ? NULL : subject_of(page)});
+    if (!visit->run.logged.what)
+        staff_record(page, &(struct staff_record_entry){
+                               .what = staff_say(page, TEXT_LOOKED, {"page", visit->path}),
+                               .about = page->is_post ? NULL : subject_of(page)});
     const struct staff_answer *entered =
-        enter(page, DEED_STATE(NOTED), "", staff_wall(visit->server));
+        enter(page, RECORD_STATE(NOTED), "", staff_wall(visit->server));
     if (entered->has_come && !entered->is_ok)
         visit->run.failure = STAFF_UNAVAILABLE;
 }
 
-void staff_deed_end(struct staff_page *page)
+void staff_record_end(struct staff_page *page)
 {
     struct staff_visit *visit = visit_of(page);
     const struct staff_run *run = &visit->run;
@@ -154,20 +155,20 @@ void staff_deed_end(struct staff_page *page)
     if (!page->is_post || (run->is_download && !acts) ||
         (visit->route && visit->route->method == STAFF_SEARCH)) {
         if (!run->failure && run->response.status == 200 &&
-            (run->deed.what || page->role == STAFF_AUDITOR))
+            (run->logged.what || page->role == STAFF_AUDITOR))
             enter_look(page);
         return;
     }
     /* Without any answer the entry stays begun. */
-    if (!run->deed.what || (visit->acts_unsure && !visit->acts_ok) ||
+    if (!run->logged.what || (visit->acts_unsure && !visit->acts_ok) ||
         (!acts && (run->failure || !run->leads_to)))
         return;
-    const char *result = run->deed_result ? run->deed_result : "";
-    if (!result[0] && acts > 1 && (visit->acts_failed || !run->deed.about[0]))
+    const char *result = run->record_result ? run->record_result : "";
+    if (!result[0] && acts > 1 && (visit->acts_failed || !run->logged.about[0]))
         result = staff_say(page, TEXT_WENT_THROUGH, {"done", wf_number(visit->acts_ok)},
                            {"all", wf_number(acts)});
-    if (!visit->deed_ended)
-        visit->deed_ended = staff_wall(visit->server);
-    (void)enter(page, acts && !visit->acts_ok ? DEED_STATE(REFUSED) : DEED_STATE(DONE), result,
-                visit->deed_ended);
+    if (!visit->record_ended)
+        visit->record_ended = staff_wall(visit->server);
+    (void)enter(page, acts && !visit->acts_ok ? RECORD_STATE(REFUSED) : RECORD_STATE(DONE), result,
+                visit->record_ended);
 }

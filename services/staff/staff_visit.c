@@ -89,7 +89,7 @@ void staff_visit_run(struct staff_visit *visit)
         wf_log(WF_LOG_PAGE_BROKEN, "why=%s", "the page never stops asking");
     staff_ask_names(page);
     if (!staff_is_waiting(page))
-        staff_deed_end(page);
+        staff_record_end(page);
     bool is_over = !staff_is_waiting(page);
     if (is_over && visit->ticket_count)
         answer(visit);

@@ -18,7 +18,7 @@ enum {
 };
 #define STAFF_TOKEN_FIELD "form-token"
 #define ACCOUNT_ACT(name) ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_##name
-#define DEED_STATE(name) ENDORSE__V1__DEED_STATE__DEED_##name
+#define RECORD_STATE(name) ENDORSE__V1__DEED_STATE__DEED_##name
 
 struct staff_server {
     struct wf_worker *worker;
@@ -56,8 +56,8 @@ struct staff_run {
         STAFF_OWN,
         STAFF_NAMESAKE
     } failure;
-    struct staff_deed deed;
-    const char *deed_result, *leads_to;
+    struct staff_record_entry logged;
+    const char *record_result, *leads_to;
     struct wf_http_response response; /* status 0: none yet */
 };
 
@@ -82,7 +82,7 @@ struct staff_visit {
     GQueue unsent;
     unsigned flying, runs;
     unsigned acts_ok, acts_failed, acts_unsure;
-    wf_time deed_ended;
+    wf_time record_ended;
     json_t *names;
     bool lacks_names;
     void *stash;
@@ -151,8 +151,8 @@ void staff_ask_names(struct staff_page *page);
 json_t *staff_team(struct staff_page *page, unsigned roles, bool everywhere);
 
 /* ---- staff_record.c ---- */
-bool staff_deed_begin(struct staff_page *page); /* true: acts may leave */
-void staff_deed_end(struct staff_page *page);
+bool staff_record_begin(struct staff_page *page); /* true: acts may leave */
+void staff_record_end(struct staff_page *page);
 const char *staff_actor_name(struct staff_page *page, const char *actor);
 
 /* ---- staff_input.c ---- */

@@ -174,7 +174,8 @@ static void add_row(struct ops_view *view, const char *field, int ready, int dea
 static void judge_rows(const struct ops_view *view, wf_time now, struct wf_health *health)
 {
     json_t *rows = ops_view_rows(view);
-    wf_health_judge(&(struct wf_sight){.now = now, .rows = rows, .disk_free = 700000000}, health);
+    wf_health_judge(&(struct wf_snapshot){.now = now, .rows = rows, .disk_free = 700000000},
+                    health);
     json_decref(rows);
 }
 

@@ -91,7 +91,8 @@ static void heartbeat(const uint8_t *data, size_t size)
         return;
     ops_view_close(&view, facts.now);
     json_t *rows = ops_view_rows(&view);
-    wf_health_judge(&(struct wf_sight){.now = facts.now, .rows = rows, .disk_free = -1}, &health);
+    wf_health_judge(&(struct wf_snapshot){.now = facts.now, .rows = rows, .disk_free = -1},
+                    &health);
     json_decref(rows);
     page("ops.html", ops_page_model(&view, &facts));
 }

@@ -10,28 +10,29 @@
 
 static struct case_table cases;
 static union {
-    struct wf_face face;
+    struct wf_branding branding;
     struct wording_state wording;
 } state, after;
 static union {
     struct wf_event_meta meta;
-    struct face_event face;
+    struct branding_event branding;
     struct wording_event wording;
 } event;
 
-static void make_face_event(const char *verb, const char *value, bool is_stale)
+static void make_branding_event(const char *verb, const char *value, bool is_stale)
 {
     strcpy(event.meta.self.id, "MI-AIMH");
-    event.face.kind = strcmp(verb, "tick") == 0 ? FACE_EVENT_TICK : FACE_EVENT_SET;
+    event.branding.kind = strcmp(verb, "tick") == 0 ? BRANDING_EVENT_TICK : BRANDING_EVENT_SET;
     if (strcmp(verb, "list") == 0) {
-        event.face.kind = FACE_EVENT_LIST;
-        event.face.face.inactive_list =
+        event.branding.kind = BRANDING_EVENT_LIST;
+        event.branding.branding.inactive_list =
             strcmp(value, "shown") == 0 ? WF_INACTIVE_LIST_SHOWN : WF_INACTIVE_LIST_HIDDEN;
     }
-    event.face.keeps_logo = strcmp(verb, "logo") != 0;
-    event.face.face.version = state.face.version - is_stale;
-    (void)g_strlcpy(event.face.keeps_logo ? event.face.face.name : event.face.face.logo, value,
-                    WF_FACE_TAG);
+    event.branding.keeps_logo = strcmp(verb, "logo") != 0;
+    event.branding.branding.version = state.branding.version - is_stale;
+    (void)g_strlcpy(event.branding.keeps_logo ? event.branding.branding.name
+                                              : event.branding.branding.logo,
+                    value, WF_BRANDING_TAG);
 }
 
 static void make_wording_event(const char *verb, const char *value, bool is_stale)
@@ -54,8 +55,8 @@ static struct wf_verdict play(const struct wf_machine *machine, const char *line
     memset(&event, 0, sizeof event);
     memset(&after, 0, sizeof after);
     strcpy(event.meta.actor, strstr(line, "foreign") ? "staff/MI/x" : "staff/MI-AIMH/x");
-    (machine == &face_machine ? make_face_event
-                              : make_wording_event)(words[0], value, strstr(line, "stale") != NULL);
+    (machine == &branding_machine ? make_branding_event : make_wording_event)(
+        words[0], value, strstr(line, "stale") != NULL);
     struct wf_verdict verdict = machine->step(NULL, &state, &event, 1, &after, NULL);
     if (verdict.step != WF_APPLIED)
         return verdict;
@@ -75,10 +76,11 @@ static void tell(const struct wf_machine *machine, struct wf_verdict verdict, GS
 {
     if (verdict.step != WF_APPLIED) {
         g_string_append(out, verdict.reason ? machine->reasons[verdict.reason].code : "ignored");
-    } else if (machine == &face_machine) {
-        g_string_printf(out, "name %s, logo %s", shown(state.face.name), shown(state.face.logo));
-        g_string_append(
-            out, (const char *[]){"", ", list shown", ", list hidden"}[state.face.inactive_list]);
+    } else if (machine == &branding_machine) {
+        g_string_printf(out, "name %s, logo %s", shown(state.branding.name),
+                        shown(state.branding.logo));
+        g_string_append(out, (const char *[]){"", ", list shown",
+                                              ", list hidden"}[state.branding.inactive_list]);
     } else {
         g_string_printf(out, "draft %s, texts", shown(state.wording.draft));
         for (int32_t i = 0; i < state.wording.count; i++)
@@ -90,7 +92,7 @@ START_TEST(the_case_holds)
 {
     const struct case_row *row = &cases.rows[_i];
     const struct wf_machine *machine =
-        strcmp(row->column[0], "face") == 0 ? &face_machine : &wording_machine;
+        strcmp(row->column[0], "branding") == 0 ? &branding_machine : &wording_machine;
     g_auto(GStrv) before = g_strsplit(row->column[1], "; ", -1);
     g_autoptr(GString) outcome = g_string_new("");
     memset(&state, 0, sizeof state);
@@ -107,7 +109,7 @@ int main(void)
     case_table_read(&cases, WF_SOURCE_DIR "/tests/table/branding.cases");
     TCase *rows = tcase_create("rows");
     tcase_add_loop_test(rows, the_case_holds, 0, cases.count);
-    Suite *suite = suite_create("face");
+    Suite *suite = suite_create("branding");
     suite_add_tcase(suite, rows);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -255,15 +255,15 @@ static int news_of(const char *event, const char *text)
                            .key = ""};
     struct wf_pool pool = {0};
     struct wf_entity entity = {0};
-    struct telling telling = {.plan = wf_plan_begin(&pool, &work, &entity, script->now),
-                              .meta = &meta};
+    struct outcome_plan outcomes = {.plan = wf_plan_begin(&pool, &work, &entity, script->now),
+                                    .meta = &meta};
     int count = 0;
     before = script->state;
     application_script_play(script, event);
-    application_tell_news(&(struct application_news){&telling, &script->policy, &before,
+    application_tell_news(&(struct application_news){&outcomes, &script->policy, &before,
                                                      &script->state, &script->effects});
-    for (size_t i = 0; i < telling.plan->send_count; i++) {
-        struct wf_bytes sent = telling.plan->sends[i].envelope;
+    for (size_t i = 0; i < outcomes.plan->send_count; i++) {
+        struct wf_bytes sent = outcomes.plan->sends[i].envelope;
         count += memmem(sent.data, sent.length, text, strlen(text)) != NULL;
     }
     free(entity.lanes);

@@ -55,7 +55,7 @@ END_TEST
 static void judge(struct wf_health *health)
 {
     json_t *rows = ops_view_rows(view);
-    wf_health_judge(&(struct wf_sight){.now = NOW, .rows = rows, .disk_free = -1}, health);
+    wf_health_judge(&(struct wf_snapshot){.now = NOW, .rows = rows, .disk_free = -1}, health);
     json_decref(rows);
 }
 

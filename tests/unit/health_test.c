@@ -1,5 +1,5 @@
 /* links: wf_health */
-/* What a person must know, judged once: rows, time and the reader's own sight -> conditions.  SPEC 8. */
+/* What a person must know, judged once: rows, time and the reader's own snapshot -> conditions.  SPEC 8. */
 #include "wf_health.h"
 
 #include <check.h>
@@ -142,14 +142,14 @@ START_TEST(every_case)
     json_t *rows = json_loads(rows_text, 0, NULL);
     json_t *supervisor = row->supervisor ? json_loads(row->supervisor, 0, NULL) : NULL;
     ck_assert_msg(rows && !row->supervisor == !supervisor, "%s", row->name);
-    struct wf_sight sight = {.now = NOW,
-                             .rows = rows,
-                             .supervisor = supervisor,
-                             .is_store_silent = row->is_store_silent,
-                             .store_heard = row->is_store_silent ? 3 : 0,
-                             .disk_free = row->disk_free ? row->disk_free : -1,
-                             .lost_secret = row->lost_secret};
-    wf_health_judge(&sight, &health);
+    struct wf_snapshot snapshot = {.now = NOW,
+                                   .rows = rows,
+                                   .supervisor = supervisor,
+                                   .is_store_silent = row->is_store_silent,
+                                   .store_heard = row->is_store_silent ? 3 : 0,
+                                   .disk_free = row->disk_free ? row->disk_free : -1,
+                                   .lost_secret = row->lost_secret};
+    wf_health_judge(&snapshot, &health);
     tell(&health, text, sizeof text);
     ck_assert_msg(strcmp(text, row->found ? row->found : "") == 0, "%s: %s", row->name, text);
     ck_assert_msg(strcmp(health.starting, row->starting ? row->starting : "") == 0, "%s: %s",
@@ -170,7 +170,7 @@ START_TEST(a_long_detail_is_cut_between_letters)
         json_t *rows = json_pack("[{s:s,s:s,s:I,s:[{s:s,s:s+}]}]", "name", "a.0", "state",
                                  "running", "at", (json_int_t)NOW, "conditions", "id",
                                  "mail-refused", "detail", shift ? "x" : "", detail);
-        wf_health_judge(&(struct wf_sight){.now = NOW, .rows = rows, .disk_free = -1}, &health);
+        wf_health_judge(&(struct wf_snapshot){.now = NOW, .rows = rows, .disk_free = -1}, &health);
         json_t *list = wf_health_list(&health);
         ck_assert_uint_eq(json_array_size(list), 1);
         json_decref(list);

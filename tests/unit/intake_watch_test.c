@@ -54,12 +54,12 @@ START_TEST(a_missing_reviewer_counts_a_week_after_the_window_opened)
 }
 END_TEST
 
-START_TEST(only_a_habit_can_be_broken)
+START_TEST(only_a_usually_active_portal_falls_silent)
 {
-    ck_assert(intake_habit_is_broken(false, (bool[]){true, true, true, true}));
-    ck_assert(!intake_habit_is_broken(true, (bool[]){true, true, true, true}));
-    ck_assert(!intake_habit_is_broken(false, (bool[]){true, true, false, true}));
-    ck_assert(!intake_habit_is_broken(false, (bool[]){false, false, false, false}));
+    ck_assert(portal_silence_is_unusual(false, (bool[]){true, true, true, true}));
+    ck_assert(!portal_silence_is_unusual(true, (bool[]){true, true, true, true}));
+    ck_assert(!portal_silence_is_unusual(false, (bool[]){true, true, false, true}));
+    ck_assert(!portal_silence_is_unusual(false, (bool[]){false, false, false, false}));
 }
 END_TEST
 
@@ -70,7 +70,7 @@ int main(void)
     tcase_add_checked_fixture(test, setup, teardown);
     tcase_add_test(test, a_silent_rater_counts_until_somebody_else_is_named);
     tcase_add_test(test, a_missing_reviewer_counts_a_week_after_the_window_opened);
-    tcase_add_test(test, only_a_habit_can_be_broken);
+    tcase_add_test(test, only_a_usually_active_portal_falls_silent);
     suite_add_tcase(suite, test);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -1,1 +1,1 @@
-wf_library(wf_face DEPENDS wf_policy wf_port PRIVATE m PkgConfig::GLIB)
+wf_library(wf_branding DEPENDS wf_policy wf_port PRIVATE m PkgConfig::GLIB)

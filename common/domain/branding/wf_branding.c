@@ -25,19 +25,20 @@ static int read_index(struct wf_store *intake, const char *index, const char *id
 
 /* ---- name, color, contact ---- */
 
-void wf_face_default(const struct wf_association *association, struct wf_face *face)
+void wf_branding_default(const struct wf_association *association, struct wf_branding *branding)
 {
     static const char *const languages[] = {
         [WF_LANGUAGE_OF_BROWSER] = "", [WF_LANGUAGE_ENGLISH] = "en", [WF_LANGUAGE_SPANISH] = "es"};
-    *face = (struct wf_face){.contact = association->contact};
-    (void)g_strlcpy(face->name, association->name, sizeof face->name);
-    (void)g_strlcpy(face->reply_to, association->contact.email, sizeof face->reply_to);
-    (void)g_strlcpy(face->language, languages[association->language], sizeof face->language);
+    *branding = (struct wf_branding){.contact = association->contact};
+    (void)g_strlcpy(branding->name, association->name, sizeof branding->name);
+    (void)g_strlcpy(branding->reply_to, association->contact.email, sizeof branding->reply_to);
+    (void)g_strlcpy(branding->language, languages[association->language],
+                    sizeof branding->language);
 }
 
 static void take_detail(void *context, struct wf_bytes member, struct wf_bytes value)
 {
-    struct wf_face *face = context;
+    struct wf_branding *branding = context;
     if (!value.length)
         return;
     g_autofree char *text = g_strndup((const char *)value.data, value.length);
@@ -46,18 +47,19 @@ static void take_detail(void *context, struct wf_bytes member, struct wf_bytes v
         char *to;
         size_t size;
     } places[] = {
-#define FACE_FIELD(number, field, place) {#field, face->place, sizeof face->place},
+#define BRANDING_FIELD(number, field, place) {#field, branding->place, sizeof branding->place},
 #include "wf_branding_fields.def"
-#undef FACE_FIELD
-        {"logo", face->logo, sizeof face->logo}};
+#undef BRANDING_FIELD
+        {"logo", branding->logo, sizeof branding->logo}};
     for (size_t i = 0; i < G_N_ELEMENTS(places); i++) {
         if (is(member, places[i].name))
             (void)g_strlcpy(places[i].to, text, places[i].size);
     }
     if (is(member, "version"))
-        face->version = (uint32_t)strtoul(text, NULL, 10);
+        branding->version = (uint32_t)strtoul(text, NULL, 10);
     if (is(member, "inactive-list"))
-        face->inactive_list = is(value, "shown") ? WF_INACTIVE_LIST_SHOWN : WF_INACTIVE_LIST_HIDDEN;
+        branding->inactive_list =
+            is(value, "shown") ? WF_INACTIVE_LIST_SHOWN : WF_INACTIVE_LIST_HIDDEN;
 }
 
 struct from_start {
@@ -74,66 +76,66 @@ static void take_from_start(void *context, struct wf_bytes member, struct wf_byt
 
 /* The inactive registry takes both the policy and, unless it was there from the start, a coordinator. */
 static int settle_inactive_list(struct wf_store *intake, const struct wf_association *association,
-                                struct wf_face *face, struct wf_error *error)
+                                struct wf_branding *branding, struct wf_error *error)
 {
     struct from_start wanted = {.association = association->id};
-    if (!association->shows_inactive && face->inactive_list == WF_INACTIVE_LIST_SHOWN)
-        face->inactive_list = WF_INACTIVE_LIST_HIDDEN;
-    if (!association->shows_inactive || face->inactive_list != WF_INACTIVE_LIST_UNDECIDED)
+    if (!association->shows_inactive && branding->inactive_list == WF_INACTIVE_LIST_SHOWN)
+        branding->inactive_list = WF_INACTIVE_LIST_HIDDEN;
+    if (!association->shows_inactive || branding->inactive_list != WF_INACTIVE_LIST_UNDECIDED)
         return 0;
     int result =
-        wf_store_hash(intake, 0, WF_FACE_INACTIVE_FROM_START, take_from_start, &wanted, error);
+        wf_store_hash(intake, 0, WF_BRANDING_INACTIVE_FROM_START, take_from_start, &wanted, error);
     if (wanted.is_found)
-        face->inactive_list = WF_INACTIVE_LIST_SHOWN;
+        branding->inactive_list = WF_INACTIVE_LIST_SHOWN;
     return result;
 }
 
-int wf_face_read(struct wf_store *intake, const struct wf_association *association,
-                 struct wf_face *face, struct wf_error *error)
+int wf_branding_read(struct wf_store *intake, const struct wf_association *association,
+                     struct wf_branding *branding, struct wf_error *error)
 {
-    wf_face_default(association, face);
-    face->reply_to[0] = '\0';
-    if (read_index(intake, WF_FACE_DETAILS, association->id, take_detail, face, error) ||
-        settle_inactive_list(intake, association, face, error)) {
-        wf_face_default(association, face);
+    wf_branding_default(association, branding);
+    branding->reply_to[0] = '\0';
+    if (read_index(intake, WF_BRANDING_DETAILS, association->id, take_detail, branding, error) ||
+        settle_inactive_list(intake, association, branding, error)) {
+        wf_branding_default(association, branding);
         return -1;
     }
-    if (!face->reply_to[0])
-        (void)g_strlcpy(face->reply_to, face->contact.email, sizeof face->reply_to);
-    wf_color_on_dark(face->color, face->dark_color);
-    wf_color_on_light(face->color, face->color);
+    if (!branding->reply_to[0])
+        (void)g_strlcpy(branding->reply_to, branding->contact.email, sizeof branding->reply_to);
+    wf_color_on_dark(branding->color, branding->dark_color);
+    wf_color_on_light(branding->color, branding->color);
     return 0;
 }
 
 /* A newcomer takes the stalest place: a free one, or that of a policy which is gone. */
-static struct wf_kept_face *place_of(struct wf_faces *faces,
-                                     const struct wf_association *association)
+static struct wf_kept_branding *place_of(struct wf_brandings *brandings,
+                                         const struct wf_association *association)
 {
-    struct wf_kept_face *stalest = faces->kept;
-    for (size_t i = 0; i < G_N_ELEMENTS(faces->kept); i++) {
-        if (strcmp(faces->kept[i].id, association->id) == 0)
-            return &faces->kept[i];
-        if (faces->kept[i].until < stalest->until)
-            stalest = &faces->kept[i];
+    struct wf_kept_branding *stalest = brandings->kept;
+    for (size_t i = 0; i < G_N_ELEMENTS(brandings->kept); i++) {
+        if (strcmp(brandings->kept[i].id, association->id) == 0)
+            return &brandings->kept[i];
+        if (brandings->kept[i].until < stalest->until)
+            stalest = &brandings->kept[i];
     }
     (void)g_strlcpy(stalest->id, association->id, sizeof stalest->id);
     stalest->until = 0;
-    wf_face_default(association, &stalest->face);
+    wf_branding_default(association, &stalest->branding);
     return stalest;
 }
 
-const struct wf_face *wf_faces_of(struct wf_faces *faces, struct wf_store *intake,
-                                  const struct wf_association *association, wf_time now)
+const struct wf_branding *wf_brandings_of(struct wf_brandings *brandings, struct wf_store *intake,
+                                          const struct wf_association *association, wf_time now)
 {
-    struct wf_kept_face *kept = place_of(faces, association);
+    struct wf_kept_branding *kept = place_of(brandings, association);
     struct wf_error error = {0};
-    struct wf_face fresh;
+    struct wf_branding fresh;
     if (now < kept->until)
-        return &kept->face;
+        return &kept->branding;
     kept->until = now + FRESH_FOR;
-    if (intake && wf_face_read(intake, association, &fresh, &error) == 0)
-        kept->face = fresh;
-    return &kept->face;
+    if (intake && wf_branding_read(intake, association, &fresh, &error) == 0)
+        kept->branding = fresh;
+    return &kept->branding;
 }
 
 /* ---- logo and texts ---- */
@@ -154,31 +156,31 @@ static void take_value(void *context, struct wf_bytes member, struct wf_bytes va
     wf_buffer_append(reading->value, value.data, value.length);
 }
 
-int wf_face_logo(struct wf_store *intake, const char *association, struct wf_buffer *picture,
-                 struct wf_error *error)
+int wf_branding_logo(struct wf_store *intake, const char *association, struct wf_buffer *picture,
+                     struct wf_error *error)
 {
     struct reading reading = {.value = picture, .begin = picture->length};
-    return read_index(intake, WF_FACE_LOGO, association, take_value, &reading, error);
+    return read_index(intake, WF_BRANDING_LOGO, association, take_value, &reading, error);
 }
 
-const char *wf_face_logo_type(struct wf_bytes picture)
+const char *wf_branding_logo_type(struct wf_bytes picture)
 {
     if (begins_with(picture, "\x89PNG\r\n\x1a\n"))
         return "image/png";
     return begins_with(picture, "\xff\xd8\xff") ? "image/jpeg" : NULL;
 }
 
-void wf_face_wording_id(const char *association, const char *letter, const char *language,
-                        char id[static WF_ID_MAX + 1])
+void wf_branding_wording_id(const char *association, const char *letter, const char *language,
+                            char id[static WF_ID_MAX + 1])
 {
     (void)g_snprintf(id, WF_ID_MAX + 1, "%s~%s~%s", association, language, letter);
 }
 
-int wf_face_wording(struct wf_store *intake, const char *id, struct wf_buffer *text,
-                    bool *has_draft, struct wf_error *error)
+int wf_branding_wording(struct wf_store *intake, const char *id, struct wf_buffer *text,
+                        bool *has_draft, struct wf_error *error)
 {
     struct reading reading = {.value = text, .begin = text->length};
-    int result = read_index(intake, WF_FACE_WORDING, id, take_value, &reading, error);
+    int result = read_index(intake, WF_BRANDING_WORDING, id, take_value, &reading, error);
     if (has_draft)
         *has_draft = reading.has_draft;
     return result;

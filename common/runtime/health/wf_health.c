@@ -83,11 +83,11 @@ static bool is_told_of(const struct wf_health *health, const char *name)
            lists(health->findings[WF_CONDITION_PROGRAM_MISCONFIGURED].detail, name);
 }
 
-static bool is_silent(const struct wf_sight *sight, const json_t *row)
+static bool is_silent(const struct wf_snapshot *snapshot, const json_t *row)
 {
     wf_time at = number(row, "at");
     return strcmp(text(row, "state"), "silent") == 0 ||
-           (!sight->is_store_silent && sight->now - at > WF_HEALTH_STALE_MS);
+           (!snapshot->is_store_silent && snapshot->now - at > WF_HEALTH_STALE_MS);
 }
 
 static void judge_rules(struct wf_health *health, const json_t *row, const char **digest)
@@ -129,15 +129,15 @@ static void judge_row(struct wf_health *health, const json_t *row, const char **
     take_told(health, row);
 }
 
-static void judge_rows(const struct wf_sight *sight, struct wf_health *health)
+static void judge_rows(const struct wf_snapshot *snapshot, struct wf_health *health)
 {
     size_t i = 0;
     size_t silent = 0;
     const char *digest = "";
     const json_t *row = NULL;
-    json_array_foreach(sight->rows, i, row)
+    json_array_foreach(snapshot->rows, i, row)
     {
-        if (!is_silent(sight, row)) {
+        if (!is_silent(snapshot, row)) {
             judge_row(health, row, &digest);
             continue;
         }
@@ -146,7 +146,7 @@ static void judge_rows(const struct wf_sight *sight, struct wf_health *health)
             (void)find(health, WF_CONDITION_PROGRAM_SILENT, number(row, "at"), text(row, "name"));
     }
     /* With no program and no supervisor, report one stopped installation, not eight silent programs. */
-    if (silent && silent == json_array_size(sight->rows) && !sight->supervisor) {
+    if (silent && silent == json_array_size(snapshot->rows) && !snapshot->supervisor) {
         health->findings[WF_CONDITION_PROGRAM_SILENT] = (struct wf_finding){0};
         (void)find(health, WF_CONDITION_STOPPED, 0, "");
     }
@@ -154,13 +154,13 @@ static void judge_rows(const struct wf_sight *sight, struct wf_health *health)
 
 /* ---- what the reader sees ---- */
 
-static void judge_disk(const struct wf_sight *sight, struct wf_health *health)
+static void judge_disk(const struct wf_snapshot *snapshot, struct wf_health *health)
 {
     char left[40];
-    (void)snprintf(left, sizeof left, "%lld MB left", (long long)(sight->disk_free / 1000000));
-    if (sight->disk_free >= 0 && sight->disk_free < disk_full)
+    (void)snprintf(left, sizeof left, "%lld MB left", (long long)(snapshot->disk_free / 1000000));
+    if (snapshot->disk_free >= 0 && snapshot->disk_free < disk_full)
         (void)find(health, WF_CONDITION_DISK_FULL, 0, left);
-    else if (sight->disk_free >= 0 && sight->disk_free < disk_short)
+    else if (snapshot->disk_free >= 0 && snapshot->disk_free < disk_short)
         (void)find(health, WF_CONDITION_DISK_SHORT, 0, left);
 }
 
@@ -183,20 +183,20 @@ static void count_up(struct wf_health *health)
     }
 }
 
-void wf_health_judge(const struct wf_sight *sight, struct wf_health *health)
+void wf_health_judge(const struct wf_snapshot *snapshot, struct wf_health *health)
 {
     size_t i = 0;
     const json_t *name = NULL;
     memset(health, 0, sizeof *health);
-    json_array_foreach(json_object_get(sight->supervisor, "starting"), i, name)
+    json_array_foreach(json_object_get(snapshot->supervisor, "starting"), i, name)
         append(health->starting, ", ", json_is_string(name) ? json_string_value(name) : "");
-    take_told(health, sight->supervisor);
-    if (sight->is_store_silent)
-        (void)find(health, WF_CONDITION_STORE_AWAY, sight->store_heard, "");
-    judge_rows(sight, health);
-    judge_disk(sight, health);
-    if (sight->lost_secret)
-        (void)find(health, WF_CONDITION_SECRETS_LOST, 0, sight->lost_secret);
+    take_told(health, snapshot->supervisor);
+    if (snapshot->is_store_silent)
+        (void)find(health, WF_CONDITION_STORE_AWAY, snapshot->store_heard, "");
+    judge_rows(snapshot, health);
+    judge_disk(snapshot, health);
+    if (snapshot->lost_secret)
+        (void)find(health, WF_CONDITION_SECRETS_LOST, 0, snapshot->lost_secret);
     count_up(health);
 }
 

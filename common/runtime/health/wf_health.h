@@ -16,12 +16,12 @@ enum {
 };
 
 /* The caller's observations.  JSON is borrowed; NULL means unknown. */
-struct wf_sight {
+struct wf_snapshot {
     wf_time now; /* wall clock, as all times here */
     /* One object for every program that should run, with "name" ("intake.0"); "state" is "silent" where it was
      * asked and did not answer. */
     const json_t *rows;
-    const json_t *supervisor; /* from wf_sight_supervisor */
+    const json_t *supervisor; /* from wf_snapshot_supervisor */
     bool is_store_silent;     /* the caller cannot reach Redis, so the rows are stale */
     wf_time store_heard;      /* when Redis last answered; 0: unknown */
     int64_t disk_free;        /* bytes for the state folder; -1: unknown */
@@ -42,20 +42,20 @@ struct wf_health {
 };
 
 /* Pure. */
-void wf_health_judge(const struct wf_sight *sight, struct wf_health *health);
+void wf_health_judge(const struct wf_snapshot *snapshot, struct wf_health *health);
 /* The findings as people read them, trouble first: [{"id","kind","sentence","detail","since","remedy"}], `since`
  * in milliseconds, 0 where it is unknown.  The caller owns it. */
 json_t *wf_health_list(const struct wf_health *health);
 
 /* ---- wf_snapshot.c: looking, for those who run beside the programs ---- */
 
-/* The rows for struct wf_sight, owned by the caller: one for each instance that should run, taken from `beats`
+/* The rows for struct wf_snapshot, owned by the caller: one for each instance that should run, taken from `beats`
  * ({"intake.0": row}), or silent if it has never reported. */
-json_t *wf_sight_rows(const json_t *beats, const unsigned instances[static WF_SERVICE_COUNT]);
+json_t *wf_snapshot_rows(const json_t *beats, const unsigned instances[static WF_SERVICE_COUNT]);
 /* What the supervisor, and the agent of one machine of several, left in `run_dir`.  The caller owns it.
  * NULL: there is no agent, and no supervisor that runs. */
-json_t *wf_sight_supervisor(const char *run_dir);
+json_t *wf_snapshot_supervisor(const char *run_dir);
 /* Bytes that are free for `folder`; -1: unknown. */
-int64_t wf_sight_disk_free(const char *folder);
+int64_t wf_snapshot_disk_free(const char *folder);
 
 #endif

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <sys/statvfs.h>
 
-json_t *wf_sight_rows(const json_t *beats, const unsigned instances[static WF_SERVICE_COUNT])
+json_t *wf_snapshot_rows(const json_t *beats, const unsigned instances[static WF_SERVICE_COUNT])
 {
     json_t *rows = json_array();
     for (enum wf_service service = WF_INTAKE; service < WF_ANY; service++) {
@@ -36,7 +36,7 @@ static bool is_current(const json_t *report)
     return pid > 0 && (kill((pid_t)pid, 0) == 0 || errno == EPERM);
 }
 
-json_t *wf_sight_supervisor(const char *run_dir)
+json_t *wf_snapshot_supervisor(const char *run_dir)
 {
     json_auto_t *said = read_report(run_dir, "supervisor.json");
     json_auto_t *agent = read_report(run_dir, "machines.json");
@@ -52,7 +52,7 @@ json_t *wf_sight_supervisor(const char *run_dir)
     return both;
 }
 
-int64_t wf_sight_disk_free(const char *folder)
+int64_t wf_snapshot_disk_free(const char *folder)
 {
     struct statvfs disk;
     if (statvfs(folder, &disk) != 0 || disk.f_blocks == 0)

@@ -425,7 +425,7 @@ static int tell_people(struct ctl *ctl, const char *id, const char *undone_becau
         result ? -1
                : import_tell(ctl, record, undone_because ? TEXT_SEE_RECORD : NULL, said, error);
     if (undone_because && refused >= 0)
-        ctl_record_group(ctl, ctl_text(record, "association"), TEXT_DEED_IMPORT_UNDO, NULL,
+        ctl_record_group(ctl, ctl_text(record, "association"), TEXT_RECORD_IMPORT_UNDO, NULL,
                          json_object_get(record, "people"), undone_because);
     if (refused > 0)
         result = wf_fail(

@@ -18,12 +18,12 @@ static const enum wf_service owners[] = {WF_INTAKE,  WF_REFERENCE, WF_EXAM,
 static const struct verb {
     const char *word;
     Endorse__V1__MendStep step;
-    const char *deed; /* NULL: nothing changes */
+    const char *logged; /* NULL: nothing changes */
 } verbs[] = {{"try", STEP(TRIAL), NULL},
-             {"retry", STEP(RETRY), TEXT_DEED_RETRY},
-             {"repair", STEP(REPAIR), TEXT_DEED_REPAIR},
-             {"discard", STEP(DISCARD), TEXT_DEED_DISCARD},
-             {"restore", STEP(RESTORE), TEXT_DEED_RESTORE}};
+             {"retry", STEP(RETRY), TEXT_RECORD_RETRY},
+             {"repair", STEP(REPAIR), TEXT_RECORD_REPAIR},
+             {"discard", STEP(DISCARD), TEXT_RECORD_DISCARD},
+             {"restore", STEP(RESTORE), TEXT_RECORD_RESTORE}};
 
 /* ---- lists ---- */
 
@@ -155,7 +155,7 @@ static void print_result(const struct verb *verb, const json_t *result)
     if (!ctl_is(result, "done"))
         (void)ctl_refuse(CTL_NO, ctl_format("%s: %s %s %s", id, ctl_text(result, "text"),
                                             ctl_text(result, "help"), ctl_text(result, "detail")));
-    else if (verb->deed)
+    else if (verb->logged)
         ctl_say(is_repaired ? TEXT_REPAIRED : TEXT_DONE, {"id", id});
     else
         ctl_say(is_repaired ? TEXT_WOULD_PASS_REPAIRED : TEXT_WOULD_PASS, {"id", id});
@@ -210,13 +210,13 @@ static int mend_all(struct ctl *ctl, const struct verb *verb, const json_t *lett
         ctl_json_new(json_pack("{s:I,s:I,s:O}", "total", (json_int_t)total, "done",
                                (json_int_t)tally.done, "letters", results));
     else if (total != 1)
-        ctl_say(verb->deed ? TEXT_WENT : TEXT_TRIED, {"done", wf_number(tally.done)},
+        ctl_say(verb->logged ? TEXT_WENT : TEXT_TRIED, {"done", wf_number(tally.done)},
                 {"total", wf_number(total)});
-    if (verb->deed && json_array_size(results)) {
+    if (verb->logged && json_array_size(results)) {
         const char *counted =
-            ctl_fill(TEXT_DEED_COUNT, {"deed", verb->deed}, {"done", wf_number(tally.open_done)},
+            ctl_fill(TEXT_RECORD_COUNT, {"act", verb->logged}, {"done", wf_number(tally.open_done)},
                      {"total", wf_number(tally.open)});
-        ctl_record_group(ctl, "ops", tally.open ? counted : verb->deed, NULL, records, reason);
+        ctl_record_group(ctl, "ops", tally.open ? counted : verb->logged, NULL, records, reason);
     }
     return result ? ctl_complain(&error) : tally.is_stuck ? CTL_NO : CTL_OK;
 }

@@ -367,7 +367,7 @@ static int send_again(struct ctl *ctl, const json_t *rows, int argc, char **argv
     if (!result) {
         say(ctl, &outcome);
         ctl_record(ctl, "ops",
-                   ctl_fill(TEXT_DEED_MAILS, {"done", wf_number(outcome.left)},
+                   ctl_fill(TEXT_RECORD_MAILS, {"done", wf_number(outcome.left)},
                             {"total", wf_number(outcome.again)}),
                    NULL, NULL);
         if (json_array_size(weeks) && !ctl->json)

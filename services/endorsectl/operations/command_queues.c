@@ -57,7 +57,7 @@ static int send_each(struct ctl *ctl, const json_t *programs, const Endorse__V1_
 }
 
 static int set_flow(struct ctl *ctl, int argc, char **argv, Endorse__V1__FlowMode mode,
-                    const char *deed)
+                    const char *logged)
 {
     Endorse__V1__FlowSet set = ENDORSE__V1__FLOW_SET__INIT;
     const char *reason = ctl_option(&argc, argv, "--reason", true);
@@ -72,7 +72,7 @@ static int set_flow(struct ctl *ctl, int argc, char **argv, Endorse__V1__FlowMod
     set.mode = mode;
     set.reason = (char *)(reason ? reason : "");
     int code = send_each(ctl, programs, &set, changed);
-    const char *done = ctl_fill(deed, {"programs", ctl_list(changed)});
+    const char *done = ctl_fill(logged, {"programs", ctl_list(changed)});
     if (json_array_size(changed))
         ctl_record(ctl, "ops", done, "", set.reason);
     if (ctl->json)
@@ -84,15 +84,15 @@ static int set_flow(struct ctl *ctl, int argc, char **argv, Endorse__V1__FlowMod
 
 int ctl_queues_pause(struct ctl *ctl, int argc, char **argv)
 {
-    return set_flow(ctl, argc, argv, MODE(PAUSED), TEXT_DEED_PAUSE);
+    return set_flow(ctl, argc, argv, MODE(PAUSED), TEXT_RECORD_PAUSE);
 }
 
 int ctl_queues_drain(struct ctl *ctl, int argc, char **argv)
 {
-    return set_flow(ctl, argc, argv, MODE(DRAINING), TEXT_DEED_DRAIN);
+    return set_flow(ctl, argc, argv, MODE(DRAINING), TEXT_RECORD_DRAIN);
 }
 
 int ctl_queues_resume(struct ctl *ctl, int argc, char **argv)
 {
-    return set_flow(ctl, argc, argv, MODE(RUNNING), TEXT_DEED_RESUME);
+    return set_flow(ctl, argc, argv, MODE(RUNNING), TEXT_RECORD_RESUME);
 }

@@ -92,13 +92,13 @@ static const char *lost_secret(const struct ctl *ctl, const json_t *rows)
 
 static void judge(struct ctl *ctl, const json_t *rows, struct wf_health *health)
 {
-    json_t *supervisor = wf_sight_supervisor(ctl_installation_text(ctl, "run_dir"));
-    struct wf_sight sight = {.now = ctl_wall_clock(),
-                             .rows = rows,
-                             .supervisor = supervisor,
-                             .disk_free = wf_sight_disk_free(ctl->state_dir),
-                             .lost_secret = lost_secret(ctl, rows)};
-    wf_health_judge(&sight, health);
+    json_t *supervisor = wf_snapshot_supervisor(ctl_installation_text(ctl, "run_dir"));
+    struct wf_snapshot snapshot = {.now = ctl_wall_clock(),
+                                   .rows = rows,
+                                   .supervisor = supervisor,
+                                   .disk_free = wf_snapshot_disk_free(ctl->state_dir),
+                                   .lost_secret = lost_secret(ctl, rows)};
+    wf_health_judge(&snapshot, health);
     json_decref(supervisor);
 }
 

@@ -81,9 +81,10 @@ static int rule(struct ctl *ctl, int argc, char **argv, bool is_same)
     if (ctl_send(ctl, WF_MESSAGE_PERSON_RULED, ctl_address(WF_INTAKE, "person", person), &act.base,
                  &error))
         return ctl_complain(&error);
-    ctl_record(ctl, STAFF_OPS,
-               ctl_fill(is_same ? TEXT_DEED_SAME_PERSON : TEXT_DEED_OTHER_PERSON, {"party", party}),
-               ctl_format("person/%s", person), reason);
+    ctl_record(
+        ctl, STAFF_OPS,
+        ctl_fill(is_same ? TEXT_RECORD_SAME_PERSON : TEXT_RECORD_OTHER_PERSON, {"party", party}),
+        ctl_format("person/%s", person), reason);
     return ctl_done(ctl, ctl_fill(is_same ? TEXT_MIXED_CONFIRMED : TEXT_MIXED_SEPARATED,
                                   {"party", party}, {"person", person}));
 }

@@ -174,7 +174,7 @@ int ctl_people_export(struct ctl *ctl, int argc, char **argv)
         return code;
     json_auto_t *held = gather(&request, true);
     if (!held || ctl_desk_add_to_copy(ctl, request.person, held, &request.error) ||
-        ctl_record_first(ctl, request.association, TEXT_DEED_COPY,
+        ctl_record_first(ctl, request.association, TEXT_RECORD_COPY,
                          ctl_format("person/%s", request.person), NULL, &request.error))
         return ctl_complain(&request.error);
     if (ctl->json)
@@ -235,7 +235,7 @@ int ctl_people_erase(struct ctl *ctl, int argc, char **argv)
     follow_join(&request);
     if (ctl_desk_warn_of_erasure(ctl, request.person, &request.error) || order(&request, false))
         return ctl_complain(&request.error);
-    record(&request, TEXT_DEED_ERASE, reason);
+    record(&request, TEXT_RECORD_ERASE, reason);
     return ctl_done(ctl, ctl_fill(TEXT_ORDERED, {"person", request.person},
                                   {"association", request.association}));
 }
@@ -249,7 +249,7 @@ int ctl_people_keep(struct ctl *ctl, int argc, char **argv)
     follow_join(&request);
     if (order(&request, true))
         return ctl_complain(&request.error);
-    record(&request, TEXT_DEED_KEEP, NULL);
+    record(&request, TEXT_RECORD_KEEP, NULL);
     return ctl_done(ctl, TEXT_KEPT);
 }
 
@@ -283,7 +283,7 @@ static int drop_erasures(struct request *request, json_t *dropped)
             request->person = ctl_text(json_array_get(rows, i), "id");
             if (order(request, true))
                 return -1;
-            record(request, TEXT_DEED_KEEP, TEXT_RESTORE_DROPPED);
+            record(request, TEXT_RECORD_KEEP, TEXT_RESTORE_DROPPED);
             (void)json_array_append_new(dropped, json_pack("{s:s s:s s:s}", "kind", "person", "id",
                                                            request->person, "association",
                                                            request->association));

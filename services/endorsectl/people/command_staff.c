@@ -182,8 +182,8 @@ static int change_tie(struct ctl *ctl, int argc, char **argv, bool ties)
         return ctl_complain(&error);
     json_auto_t *people = json_pack("[s]", person);
     record_at_each(ctl, roles,
-                   ctl_fill(ties ? TEXT_DEED_TIED : TEXT_DEED_UNTIED, {"number", person}), &member,
-                   people, reason);
+                   ctl_fill(ties ? TEXT_RECORD_TIED : TEXT_RECORD_UNTIED, {"number", person}),
+                   &member, people, reason);
     tell_of_records(ctl, &member, ties ? person : "");
     return ctl_done(ctl, ties ? TEXT_STAFF_TIED : TEXT_STAFF_UNTIED);
 }
@@ -274,8 +274,9 @@ int ctl_staff_add(struct ctl *ctl, int argc, char **argv)
         (act.person[0] && send_tie(ctl, &member, KIND(TIE), act.person, &error)))
         return ctl_complain(&error);
     tell_of_records(ctl, &member, act.person);
-    ctl_record(ctl, act.association, ctl_fill(TEXT_DEED_GRANTED, {"role", wf_role_code(act.role)}),
-               member.about, reason);
+    ctl_record(ctl, act.association,
+               ctl_fill(TEXT_RECORD_GRANTED, {"role", wf_role_code(act.role)}), member.about,
+               reason);
     if (!ctl->json)
         ctl_line(0, TEXT_STAFF_ADDED);
     return print_link(ctl, &member);
@@ -311,7 +312,7 @@ int ctl_staff_link(struct ctl *ctl, int argc, char **argv)
     if (!json_array_size(roles))
         return ctl_refuse(CTL_NO, TEXT_STAFF_UNKNOWN);
     for (size_t i = 0; i < json_array_size(roles); i++)
-        ctl_record(ctl, ctl_text(json_array_get(roles, i), "association"), TEXT_DEED_LINK,
+        ctl_record(ctl, ctl_text(json_array_get(roles, i), "association"), TEXT_RECORD_LINK,
                    member.about, reason);
     return print_link(ctl, &member);
 }
@@ -338,7 +339,7 @@ int ctl_staff_end(struct ctl *ctl, int argc, char **argv)
         if (ctl_send(ctl, WF_MESSAGE_ACCOUNT_ACT, member.address, &act.base, &error))
             return ctl_complain(&error);
         ctl_record(ctl, act.association,
-                   ctl_fill(TEXT_DEED_ENDED, {"role", wf_role_code(act.role)}), member.about,
+                   ctl_fill(TEXT_RECORD_ENDED, {"role", wf_role_code(act.role)}), member.about,
                    reason);
     }
     return json_array_size(roles) ? ctl_done(ctl, TEXT_STAFF_ENDED)
@@ -363,7 +364,7 @@ int ctl_staff_erase(struct ctl *ctl, int argc, char **argv)
     act.kind = undoes ? KIND(KEEP) : KIND(ERASE);
     if (ctl_send(ctl, WF_MESSAGE_ACCOUNT_ACT, member.address, &act.base, &error))
         return ctl_complain(&error);
-    record_at_each(ctl, roles, undoes ? TEXT_DEED_STAFF_KEPT : TEXT_DEED_STAFF_ERASED, &member,
+    record_at_each(ctl, roles, undoes ? TEXT_RECORD_STAFF_KEPT : TEXT_RECORD_STAFF_ERASED, &member,
                    NULL, reason);
     return ctl_done(ctl, undoes ? TEXT_STAFF_KEPT : TEXT_STAFF_ERASING);
 }
@@ -383,7 +384,7 @@ int ctl_drop_staff_erasures(struct ctl *ctl, json_t *dropped, struct wf_error *e
         if (ctl_send(ctl, WF_MESSAGE_ACCOUNT_ACT, ctl_address(WF_INTAKE, "account", id), &act.base,
                      error))
             return -1;
-        ctl_record(ctl, association, TEXT_DEED_STAFF_KEPT, ctl_format("account/%s", id),
+        ctl_record(ctl, association, TEXT_RECORD_STAFF_KEPT, ctl_format("account/%s", id),
                    TEXT_STAFF_RESTORE_DROPPED);
         (void)json_array_append_new(dropped, json_pack("{s:s s:s s:s}", "kind", "staff account",
                                                        "id", id, "association", association));

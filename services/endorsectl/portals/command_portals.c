@@ -493,7 +493,7 @@ static int push_all(struct ctl *ctl, struct wf_error *error)
             continue;
         if (push_from(ctl, portal, from, error))
             return -1;
-        ctl_record(ctl, "ops", ctl_fill(TEXT_DEED_PORTAL_PUSH, {"portal", portal}), NULL, NULL);
+        ctl_record(ctl, "ops", ctl_fill(TEXT_RECORD_PORTAL_PUSH, {"portal", portal}), NULL, NULL);
         (void)json_object_set(wanted, portal, json_object_get(row, "outcomes"));
         total += ctl_number(row, "outcomes") - from + 1;
     }
@@ -621,7 +621,7 @@ static int revoke_portal(struct ctl *ctl, const char *portal, int argc, char **a
     change.reason = (char *)(uintptr_t)reason;
     if (act(ctl, WF_MESSAGE_PORTAL_REVOKE, portal, &change.base, error) < 0)
         return -1;
-    ctl_record(ctl, "ops", ctl_fill(TEXT_DEED_PORTAL_REVOKE, {"portal", portal}), NULL, reason);
+    ctl_record(ctl, "ops", ctl_fill(TEXT_RECORD_PORTAL_REVOKE, {"portal", portal}), NULL, reason);
     return ctl_done(
         ctl, ctl_format("Portal %s can no longer publish events or receive webhooks.", portal));
 }
@@ -630,11 +630,11 @@ static int revoke_portal(struct ctl *ctl, const char *portal, int argc, char **a
 static const struct {
     const char *name;
     int (*run)(struct ctl *ctl, const char *portal, int argc, char **argv, struct wf_error *error);
-    const char *deed; /* for the Record; NULL: it enters itself */
-} acts[] = {{"add", add, TEXT_DEED_PORTAL_ADD},
-            {"set", set, TEXT_DEED_PORTAL_SET},
-            {"push", push, TEXT_DEED_PORTAL_PUSH},
-            {"rotate", rotate, TEXT_DEED_PORTAL_ROTATE},
+    const char *logged; /* for the Record; NULL: it enters itself */
+} acts[] = {{"add", add, TEXT_RECORD_PORTAL_ADD},
+            {"set", set, TEXT_RECORD_PORTAL_SET},
+            {"push", push, TEXT_RECORD_PORTAL_PUSH},
+            {"rotate", rotate, TEXT_RECORD_PORTAL_ROTATE},
             {"revoke", revoke_portal, NULL}};
 
 static int run(struct ctl *ctl, const char *what, const char *portal, int argc, char **argv,
@@ -650,8 +650,8 @@ static int run(struct ctl *ctl, const char *what, const char *portal, int argc, 
         if (strcmp(what, acts[i].name) != 0 || !wf_id_is_valid(portal))
             continue;
         int code = acts[i].run(ctl, portal, argc - 2, argv + 2, error);
-        if (code == CTL_OK && acts[i].deed)
-            ctl_record(ctl, "ops", ctl_fill(acts[i].deed, {"portal", portal}), NULL, NULL);
+        if (code == CTL_OK && acts[i].logged)
+            ctl_record(ctl, "ops", ctl_fill(acts[i].logged, {"portal", portal}), NULL, NULL);
         return code;
     }
     return ctl_usage(ctl);

@@ -83,22 +83,22 @@ static json_t *expected_rows(const struct gateway *gateway)
         (void)json_object_set(beats, gateway->ops.rows[i].worker, json_array_get(reported, i));
     for (unsigned i = 0; i < WF_SERVICE_COUNT; i++)
         instances[i] = wf_config_instances(gateway->config, (enum wf_service)i);
-    return wf_sight_rows(beats, instances);
+    return wf_snapshot_rows(beats, instances);
 }
 
 static void judge(const struct gateway *gateway, struct wf_health *health)
 {
     wf_time silence = gateway->monotonic - gateway->store_heard_at;
     json_t *rows = expected_rows(gateway);
-    json_t *supervisor = wf_sight_supervisor(wf_config_text(gateway->config, "run_dir"));
-    struct wf_sight sight = {.now = wall(gateway),
-                             .rows = rows,
-                             .supervisor = supervisor,
-                             .is_store_silent = silence > GATEWAY_READY_MS,
-                             .store_heard = gateway->store_heard_at ? wall(gateway) - silence : 0,
-                             .disk_free =
-                                 wf_sight_disk_free(wf_config_text(gateway->config, "state_dir"))};
-    wf_health_judge(&sight, health);
+    json_t *supervisor = wf_snapshot_supervisor(wf_config_text(gateway->config, "run_dir"));
+    struct wf_snapshot snapshot = {
+        .now = wall(gateway),
+        .rows = rows,
+        .supervisor = supervisor,
+        .is_store_silent = silence > GATEWAY_READY_MS,
+        .store_heard = gateway->store_heard_at ? wall(gateway) - silence : 0,
+        .disk_free = wf_snapshot_disk_free(wf_config_text(gateway->config, "state_dir"))};
+    wf_health_judge(&snapshot, health);
     json_decref(supervisor);
     json_decref(rows);
 }

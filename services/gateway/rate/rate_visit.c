@@ -51,12 +51,13 @@ static void make_view(struct rate_visit *visit)
     struct gateway *gateway = visit->gateway;
     const Endorse__V1__RatingPage *page = visit->page;
     const struct wf_association *association = association_of(visit);
-    const struct wf_face *face = association ? gateway_face(gateway, association) : NULL;
+    const struct wf_branding *branding =
+        association ? gateway_branding(gateway, association) : NULL;
     const struct wf_form *form =
         wf_form_named(gateway->forms, page->form, (int32_t)page->form_version);
     visit->view = (struct rate_view){
         .token = visit->token,
-        .association = face ? face->name : page->association,
+        .association = branding ? branding->name : page->association,
         .locale = visit->frame.locale,
         .edition = association ? gateway_edition(gateway, association) : NULL,
         .applicant = applicant_name(visit),
@@ -67,7 +68,7 @@ static void make_view(struct rate_visit *visit)
         .promise = (enum wf_form_promise)page->promise,
         .due = WF_NO_DATE,
         .form = form ? wf_form_in(gateway->forms, form, visit->frame.locale) : NULL,
-        .contact = face ? &face->contact : NULL,
+        .contact = branding ? &branding->contact : NULL,
         .answered_on = page->answered_on,
         .device_key = visit->device_key,
         .may_change = page->may_change};

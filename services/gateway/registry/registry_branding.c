@@ -2,11 +2,11 @@
 
 #include "gateway.h"
 
-const struct wf_face *gateway_face(const struct gateway *gateway,
-                                   const struct wf_association *association)
+const struct wf_branding *gateway_branding(const struct gateway *gateway,
+                                           const struct wf_association *association)
 {
-    return wf_faces_of(gateway->faces, gateway->intake.lost ? NULL : gateway->intake.store,
-                       association, gateway->monotonic);
+    return wf_brandings_of(gateway->brandings, gateway->intake.lost ? NULL : gateway->intake.store,
+                           association, gateway->monotonic);
 }
 
 bool gateway_logo(struct gateway *gateway, const struct wf_association *association,
@@ -15,7 +15,7 @@ bool gateway_logo(struct gateway *gateway, const struct wf_association *associat
     struct wf_error error = {0};
     return !gateway->intake.lost &&
            gateway_read_went(gateway, &gateway->intake,
-                             wf_face_logo(gateway->intake.store, association->id, logo, &error),
+                             wf_branding_logo(gateway->intake.store, association->id, logo, &error),
                              &error);
 }
 
@@ -37,17 +37,18 @@ static void write_colors(struct wf_buffer *css, const char *media, const char *c
     wf_buffer_format(css, "@media %s { :root { --accent: %s; } }\n", media, color);
 }
 
-void serve_face_style(void *context, const struct wf_http_request *request,
-                      const struct http_params *params)
+void serve_branding_style(void *context, const struct wf_http_request *request,
+                          const struct http_params *params)
 {
     struct gateway *gateway = context;
     struct wf_buffer css = {0};
     const struct wf_association *association =
         registry_association(gateway->policies, params->values[0]);
-    const struct wf_face *face = association ? gateway_face(gateway, association) : NULL;
-    if (face && face->color[0]) {
-        write_colors(&css, "all", face->color);
-        write_colors(&css, "(prefers-color-scheme: dark)", face->dark_color);
+    const struct wf_branding *branding =
+        association ? gateway_branding(gateway, association) : NULL;
+    if (branding && branding->color[0]) {
+        write_colors(&css, "all", branding->color);
+        write_colors(&css, "(prefers-color-scheme: dark)", branding->dark_color);
     }
     send_file(gateway, request, "text/css; charset=utf-8", &css);
 }
@@ -60,5 +61,6 @@ void serve_logo(void *context, const struct wf_http_request *request,
     const struct wf_association *association =
         registry_association(gateway->policies, params->values[0]);
     bool is_read = association && gateway_logo(gateway, association, &logo) && logo.length;
-    send_file(gateway, request, is_read ? wf_face_logo_type(wf_buffer_bytes(&logo)) : NULL, &logo);
+    send_file(gateway, request, is_read ? wf_branding_logo_type(wf_buffer_bytes(&logo)) : NULL,
+              &logo);
 }

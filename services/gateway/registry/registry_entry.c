@@ -107,9 +107,9 @@ static json_t *order_of(const struct visit *visit, const struct drawing_kind *ki
     static const char *const shared[] = {"name", "label", "short", "line", "number", "url"};
     const struct wf_association *association =
         wf_policy_association(visit->gateway->policies, visit->frame.association);
-    const struct wf_face *face = gateway_face(visit->gateway, association);
+    const struct wf_branding *branding = gateway_branding(visit->gateway, association);
     struct wf_buffer logo = {0};
-    if (face->logo[0] && !gateway_logo(visit->gateway, association, &logo))
+    if (branding->logo[0] && !gateway_logo(visit->gateway, association, &logo))
         return NULL;
     g_autofree char *encoded = g_base64_encode(logo.data, logo.length);
     json_t *order = json_object();
@@ -117,8 +117,8 @@ static json_t *order_of(const struct visit *visit, const struct drawing_kind *ki
         model_text(order, shared[i], member(visit, shared[i]));
     model_text(order, "kind", kind->name);
     model_text(order, "locale", visit->frame.locale);
-    model_text(order, "association", face->name);
-    model_text(order, "color", face->color);
+    model_text(order, "association", branding->name);
+    model_text(order, "color", branding->color);
     model_text(order, "logo", encoded);
     if (visit->gateway->is_sandbox)
         model_text(order, "warning", wf_in(visit->frame.locale, TEXT_DRAWN_IN_SANDBOX));

@@ -213,14 +213,14 @@ static int look_at_inactive(struct registry_feed *feed, const struct registry_so
 {
     for (int i = 0; i < sources->policies->count; i++) {
         const struct wf_association *association = &sources->policies->associations[i];
-        struct wf_face face;
+        struct wf_branding branding;
         if (feed->knows_inactive && !association->shows_inactive)
             continue;
-        if (wf_face_read(sources->intake, association, &face, error) != 0)
+        if (wf_branding_read(sources->intake, association, &branding, error) != 0)
             return -1;
-        if (face.inactive_list != feed->inactive[i])
+        if (branding.inactive_list != feed->inactive[i])
             memset(feed->marks, 0, sizeof feed->marks);
-        feed->inactive[i] = face.inactive_list;
+        feed->inactive[i] = branding.inactive_list;
     }
     feed->knows_inactive = true;
     return 0;

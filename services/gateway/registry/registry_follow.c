@@ -55,7 +55,7 @@ static bool open_link(struct visit *visit, const char *kind, const char *token,
         visit_message(visit, 404, TEXT_LINK_BROKEN, TEXT_LINK_BROKEN_HELP);
         return false;
     }
-    if (!registry_wishes_read(visit->gateway, wf_partition(link->id))) {
+    if (!registry_preferences_read(visit->gateway, wf_partition(link->id))) {
         visit_message(visit, 503, TEXT_NOT_NOW, TEXT_NOT_DONE);
         return false;
     }
@@ -132,7 +132,7 @@ void serve_watcher(void *context, const struct wf_http_request *request,
     struct wf_link link;
     if (!open_link(&visit, "watcher", params->values[0], &link))
         return;
-    const struct registry_watch *watch = registry_wishes_watch(gateway->wishes, &link);
+    const struct registry_watch *watch = registry_preferences_watch(gateway->preferences, &link);
     const struct registry_entry *entry = watch ? gateway_find_entry(gateway, watch->handle) : NULL;
     g_autofree char *choice = field_of(request, "do");
     if (entry)
@@ -218,7 +218,7 @@ void serve_listing(void *context, const struct wf_http_request *request,
     if (!may_choose(&visit))
         return;
     bool is_ended = false;
-    if (!registry_wishes_link_ended(gateway, &link, &is_ended)) {
+    if (!registry_preferences_link_ended(gateway, &link, &is_ended)) {
         visit_message(&visit, 503, TEXT_NOT_NOW, TEXT_NOT_DONE);
     } else if (is_ended || wf_worker_now(gateway->worker) >= link.request * WF_MINUTE) {
         visit.template_name = "listing_link.html";

@@ -49,7 +49,8 @@ static const char *locale_of(const struct registry_page *page)
 static struct registry_listing agreed(const struct registry_page *page,
                                       const struct registry_entry *entry)
 {
-    struct registry_listing listing = *registry_wishes_listing(page->wishes, entry->handle);
+    struct registry_listing listing =
+        *registry_preferences_listing(page->preferences, entry->handle);
     listing.shows_number &= page->namesakes_by == WF_NAMESAKES_BY_NUMBER;
     if (page->namesakes_by != WF_NAMESAKES_BY_PLACE)
         listing.place[0] = '\0';

@@ -16,8 +16,8 @@ struct registry_page {
     bool shows_inactive;
     bool hides_due; /* for everyone, because one missing date would show who is late */
     enum wf_namesakes namesakes_by;
-    const struct registry_wishes *wishes; /* may be NULL */
-    const char *public_url, *time_zone;   /* may be NULL */
+    const struct registry_preferences *preferences; /* may be NULL */
+    const char *public_url, *time_zone;             /* may be NULL */
     wf_time now;
 
     bool is_embedded;

@@ -15,7 +15,7 @@ struct opened {
     struct registry_listing listing;
     char row[]; /* as it is stored, so that it is opened only once */
 };
-struct registry_wishes {
+struct registry_preferences {
     GHashTable *listings; /* handle -> struct opened */
     GArray *watches[WF_PARTITIONS];
     uint64_t marks[WF_PARTITIONS], wanted[WF_PARTITIONS];
@@ -23,21 +23,21 @@ struct registry_wishes {
     bool is_compared; /* since the last look */
 };
 
-struct registry_wishes *registry_wishes_create(void)
+struct registry_preferences *registry_preferences_create(void)
 {
-    struct registry_wishes *wishes = g_new0(struct registry_wishes, 1);
-    wishes->listings = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    struct registry_preferences *preferences = g_new0(struct registry_preferences, 1);
+    preferences->listings = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     for (unsigned i = 0; i < WF_PARTITIONS; i++)
-        wishes->watches[i] = g_array_new(FALSE, FALSE, sizeof(struct registry_watch));
-    return wishes;
+        preferences->watches[i] = g_array_new(FALSE, FALSE, sizeof(struct registry_watch));
+    return preferences;
 }
 
-void registry_wishes_destroy(struct registry_wishes **wishes)
+void registry_preferences_destroy(struct registry_preferences **preferences)
 {
     for (unsigned i = 0; i < WF_PARTITIONS; i++)
-        g_array_unref((*wishes)->watches[i]);
-    g_hash_table_unref((*wishes)->listings);
-    g_free(g_steal_pointer(wishes));
+        g_array_unref((*preferences)->watches[i]);
+    g_hash_table_unref((*preferences)->listings);
+    g_free(g_steal_pointer(preferences));
 }
 
 static struct registry_watch *watch_at(const GArray *watches, unsigned index)
@@ -45,18 +45,20 @@ static struct registry_watch *watch_at(const GArray *watches, unsigned index)
     return &g_array_index(watches, struct registry_watch, index);
 }
 
-const struct registry_listing *registry_wishes_listing(const struct registry_wishes *wishes,
-                                                       const char *handle)
+const struct registry_listing *
+registry_preferences_listing(const struct registry_preferences *preferences, const char *handle)
 {
     static const struct registry_listing none;
-    const struct opened *opened = wishes ? g_hash_table_lookup(wishes->listings, handle) : NULL;
+    const struct opened *opened =
+        preferences ? g_hash_table_lookup(preferences->listings, handle) : NULL;
     return opened ? &opened->listing : &none;
 }
 
-const struct registry_watch *registry_wishes_watch(const struct registry_wishes *wishes,
-                                                   const struct wf_link *link)
+const struct registry_watch *
+registry_preferences_watch(const struct registry_preferences *preferences,
+                           const struct wf_link *link)
 {
-    const GArray *watches = wishes->watches[wf_partition(link->id)];
+    const GArray *watches = preferences->watches[wf_partition(link->id)];
     for (unsigned i = 0; i < watches->len; i++) {
         const struct registry_watch *watch = watch_at(watches, i);
         if (watch->link.request == link->request && strcmp(watch->link.id, link->id) == 0)
@@ -91,7 +93,7 @@ static int open_listing(struct gateway *gateway, const char *row, struct wf_erro
 {
     enum { HANDLE, PERSON, SHOWS_NUMBER, PLACE, WORDS };
     g_auto(GStrv) words = g_strsplit(row, " ", -1);
-    struct opened *opened = g_hash_table_lookup(gateway->wishes->listings, words[HANDLE]);
+    struct opened *opened = g_hash_table_lookup(gateway->preferences->listings, words[HANDLE]);
     if (g_strv_length(words) < WORDS || (opened && strcmp(opened->row, row) == 0))
         return 0;
     struct wf_buffer place = {0};
@@ -102,7 +104,7 @@ static int open_listing(struct gateway *gateway, const char *row, struct wf_erro
     memcpy(opened->row, row, strlen(row) + 1);
     opened->listing.shows_number = words[SHOWS_NUMBER][0] == '1';
     (void)g_strlcpy(opened->listing.place, wf_buffer_string(&place), sizeof opened->listing.place);
-    (void)g_hash_table_insert(gateway->wishes->listings, g_strdup(words[HANDLE]), opened);
+    (void)g_hash_table_insert(gateway->preferences->listings, g_strdup(words[HANDLE]), opened);
     wf_buffer_fini(&place);
     return 0;
 }
@@ -111,22 +113,22 @@ static int read_partition(struct gateway *gateway, unsigned partition, struct wf
 {
     g_autoptr(GPtrArray) watches = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GPtrArray) listings = g_ptr_array_new_with_free_func(g_free);
-    struct registry_wishes *wishes = gateway->wishes;
+    struct registry_preferences *preferences = gateway->preferences;
     if (wf_store_hash(gateway->intake.store, partition, "watches", take_row, watches, error) != 0 ||
         wf_store_hash(gateway->intake.store, partition, "listings", take_row, listings, error) != 0)
         return -1;
-    (void)g_array_set_size(wishes->watches[partition], 0);
+    (void)g_array_set_size(preferences->watches[partition], 0);
     for (unsigned i = 0; i < watches->len; i++)
-        add_watch(wishes->watches[partition], watches->pdata[i]);
+        add_watch(preferences->watches[partition], watches->pdata[i]);
     for (unsigned i = 0; i < listings->len; i++) {
         if (open_listing(gateway, listings->pdata[i], error) != 0)
             return -1;
     }
-    wishes->marks[partition] = wishes->wanted[partition];
+    preferences->marks[partition] = preferences->wanted[partition];
     return 0;
 }
 
-bool registry_wishes_read(struct gateway *gateway, unsigned partition)
+bool registry_preferences_read(struct gateway *gateway, unsigned partition)
 {
     struct wf_error error = {0};
     return !gateway->intake.lost &&
@@ -134,7 +136,8 @@ bool registry_wishes_read(struct gateway *gateway, unsigned partition)
                              &error);
 }
 
-bool registry_wishes_link_ended(struct gateway *gateway, const struct wf_link *link, bool *is_ended)
+bool registry_preferences_link_ended(struct gateway *gateway, const struct wf_link *link,
+                                     bool *is_ended)
 {
     g_autoptr(GPtrArray) rows = g_ptr_array_new_with_free_func(g_free);
     g_autofree char *handle = g_strconcat(link->id, " ", NULL);
@@ -180,11 +183,11 @@ static bool report_change(struct gateway *gateway, struct registry_watch *watch)
 static void compare(struct gateway *gateway)
 {
     unsigned reports = 0;
-    gateway->wishes->is_compared = true;
+    gateway->preferences->is_compared = true;
     if (wf_config_number(gateway->config, "instance") != 0)
         return; /* two instances see a change at different times, and would contradict each other */
     for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
-        const GArray *watches = gateway->wishes->watches[partition];
+        const GArray *watches = gateway->preferences->watches[partition];
         for (unsigned i = 0; i < watches->len && reports < REPORTS_A_LOOK; i++)
             reports += report_change(gateway, watch_at(watches, i));
     }
@@ -193,25 +196,25 @@ static void compare(struct gateway *gateway)
 static bool look(struct gateway *gateway)
 {
     struct wf_error error = {0};
-    struct registry_wishes *wishes = gateway->wishes;
-    wishes->look_at = gateway->monotonic + REGISTRY_LOOK_MS;
-    wishes->is_compared = false;
-    int result = wf_store_counts(gateway->intake.store, "wishes-mark", wishes->wanted, &error);
+    struct registry_preferences *preferences = gateway->preferences;
+    preferences->look_at = gateway->monotonic + REGISTRY_LOOK_MS;
+    preferences->is_compared = false;
+    int result = wf_store_counts(gateway->intake.store, "wishes-mark", preferences->wanted, &error);
     return gateway_read_went(gateway, &gateway->intake, result, &error);
 }
 
-bool registry_wishes_turn(struct gateway *gateway)
+bool registry_preferences_turn(struct gateway *gateway)
 {
-    struct registry_wishes *wishes = gateway->wishes;
+    struct registry_preferences *preferences = gateway->preferences;
     if (gateway->intake.lost || gateway->renewal.lost)
         return false;
-    if (gateway->monotonic >= wishes->look_at)
+    if (gateway->monotonic >= preferences->look_at)
         return look(gateway);
-    if (wishes->is_compared)
+    if (preferences->is_compared)
         return false;
     for (unsigned partition = 0; partition < WF_PARTITIONS; partition++) {
-        if (wishes->marks[partition] != wishes->wanted[partition])
-            return registry_wishes_read(gateway, partition);
+        if (preferences->marks[partition] != preferences->wanted[partition])
+            return registry_preferences_read(gateway, partition);
     }
     if (!gateway->registry.behind) /* an entry that is still being read would look removed */
         compare(gateway);

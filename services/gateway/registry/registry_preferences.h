@@ -7,7 +7,7 @@
 #include "registry_view.h"
 
 struct gateway;
-struct registry_wishes;
+struct registry_preferences;
 
 enum { REGISTRY_PLACE_MAX = 120 };
 struct registry_listing {
@@ -21,20 +21,21 @@ struct registry_watch {
     wf_time retry_at; /* monotonic */
 };
 
-struct registry_wishes *registry_wishes_create(void);
-void registry_wishes_destroy(struct registry_wishes **wishes);
+struct registry_preferences *registry_preferences_create(void);
+void registry_preferences_destroy(struct registry_preferences **preferences);
 /* A bounded piece of work.  Returns true if there is more to do at once. */
-bool registry_wishes_turn(struct gateway *gateway);
+bool registry_preferences_turn(struct gateway *gateway);
 /* Reads a partition now, for a page that must not be a second late.  False: the store does not answer. */
-bool registry_wishes_read(struct gateway *gateway, unsigned partition);
+bool registry_preferences_read(struct gateway *gateway, unsigned partition);
 /* Sets whether a listing's link went to an address that has changed since.  False: the store does not answer. */
-bool registry_wishes_link_ended(struct gateway *gateway, const struct wf_link *link,
-                                bool *is_ended);
+bool registry_preferences_link_ended(struct gateway *gateway, const struct wf_link *link,
+                                     bool *is_ended);
 
-/* Both are borrowed until the next turn or read.  A listing is never NULL, though `wishes` may be. */
-const struct registry_listing *registry_wishes_listing(const struct registry_wishes *wishes,
-                                                       const char *handle);
-const struct registry_watch *registry_wishes_watch(const struct registry_wishes *wishes,
-                                                   const struct wf_link *link);
+/* Both are borrowed until the next turn or read.  A listing is never NULL, though `preferences` may be. */
+const struct registry_listing *
+registry_preferences_listing(const struct registry_preferences *preferences, const char *handle);
+const struct registry_watch *
+registry_preferences_watch(const struct registry_preferences *preferences,
+                           const struct wf_link *link);
 
 #endif

@@ -18,7 +18,7 @@ struct registry_page gateway_registry_page(struct gateway *gateway,
     struct registry_list *list =
         gateway->registry.lists[association - gateway->policies->associations];
     return (struct registry_page){.id = association->id,
-                                  .name = gateway_face(gateway, association)->name,
+                                  .name = gateway_branding(gateway, association)->name,
                                   .disclaimer = association->disclaimer,
                                   .locale = locale,
                                   .edition = wf_policy_edition(association, today),
@@ -26,7 +26,7 @@ struct registry_page gateway_registry_page(struct gateway *gateway,
                                       &gateway->registry, gateway->policies, association),
                                   .hides_due = registry_list_has_overdue(list, today),
                                   .namesakes_by = association->namesakes_by,
-                                  .wishes = gateway->wishes,
+                                  .preferences = gateway->preferences,
                                   .public_url = wf_config_text(gateway->config, "public_url"),
                                   .now = now,
                                   .time_zone = association->time_zone};

@@ -16,7 +16,7 @@ struct visit {
 
 struct visit visit_begin(struct gateway *gateway, const struct wf_http_request *request,
                          const char *template_name, const char *title);
-/* Gives the page the face of the entry's association, and the entry's model. */
+/* Gives the page the branding of the entry's association, and the entry's model. */
 void visit_about(struct visit *visit, const struct registry_entry *entry);
 /* Does so for the entry in the address.  If there is none, answers and returns NULL. */
 const struct registry_entry *visit_entry(struct visit *visit, const struct http_params *params);

@@ -80,7 +80,7 @@ static void put_letters(json_t *entry, const struct application_effects *effects
 static void keep(const struct application_news *news, const struct application_event *event,
                  json_t *entry)
 {
-    struct wf_plan *plan = news->telling->plan;
+    struct wf_plan *plan = news->outcomes->plan;
     struct wf_buffer value = {0};
     char *name = g_strconcat("file:", event->meta.self.id, NULL);
     /* A draft replaces the reviewer's last one. */

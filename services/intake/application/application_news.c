@@ -14,10 +14,10 @@
 static void tell(const struct application_news *news, enum intake_outcome outcome,
                  const char *cause, json_t *data)
 {
-    telling_tell(news->telling, (struct told){.outcome = outcome,
-                                              .portal = news->after->portal,
-                                              .cause = cause,
-                                              .data = data});
+    outcome_plan_add(news->outcomes, (struct told){.outcome = outcome,
+                                                   .portal = news->after->portal,
+                                                   .cause = cause,
+                                                   .data = data});
 }
 
 /* ---- events that end later than their receipt ---- */
@@ -69,14 +69,14 @@ static void tell_submission(const struct application_news *news)
         &application_reasons[application_state_is_final(news->after->state)
                                  ? APPLICATION_REASON_ENDED
                                  : APPLICATION_REASON_SUBMITTED];
-    if (is->tell_by != 0 && strcmp(is->event, news->telling->meta->message_id) == 0)
-        telling_pending(news->telling, NULL);
+    if (is->tell_by != 0 && strcmp(is->event, news->outcomes->meta->message_id) == 0)
+        outcome_plan_pending(news->outcomes, NULL);
     if (was->tell_by == 0 || has_its_answer(news, was->event))
         return;
     const char *type = application_event_type(
         was->amends ? APPLICATION_EVENT_AMENDED : APPLICATION_EVENT_SUBMITTED, 0);
     tell(news, INTAKE_OUTCOME_EVENT_REFUSED, was->event,
-         telling_refusal(was->event, type, reason->code, reason->text));
+         outcome_plan_refusal(was->event, type, reason->code, reason->text));
 }
 
 /* ---- a rater who will not answer ---- */
@@ -110,7 +110,7 @@ static void tell_raters(const struct application_news *news)
 static wf_date ready_from(const struct application_news *news,
                           const struct application_state *state, struct requirement_list *list)
 {
-    if (!application_judge(news->policy, state, wf_plan_now(news->telling->plan), list))
+    if (!application_judge(news->policy, state, wf_plan_now(news->outcomes->plan), list))
         return WF_NO_DATE;
     wf_date from = list->on;
     for (int32_t i = 0; i < list->count; i++) {

@@ -134,8 +134,9 @@ json_t *application_answer(const struct intake_policy *policy,
 {
     struct asking asking = {.policy = policy, .state = state, .now = now};
     struct requirement_list list;
-    json_t *data = telling_refusal(effect->event, type, application_reasons[effect->reason].code,
-                                   application_reasons[effect->reason].text);
+    json_t *data =
+        outcome_plan_refusal(effect->event, type, application_reasons[effect->reason].code,
+                             application_reasons[effect->reason].text);
     blame_field(&asking, effect, data);
     if (effect->reason != APPLICATION_REASON_INCOMPLETE ||
         !application_judge_on(policy, state, effect->day, now, &list))

@@ -22,7 +22,7 @@
 #include <string.h>
 
 struct planning {
-    struct telling telling;
+    struct outcome_plan outcomes;
     const struct intake *intake;
     const struct application_event *event;
     const struct application_state *after;
@@ -32,13 +32,13 @@ struct planning {
 static void tell(struct planning *planning, const struct application_effect *effect)
 {
     const struct intake_policy *policy = &planning->intake->policy;
-    telling_tell(
-        &planning->telling,
+    outcome_plan_add(
+        &planning->outcomes,
         (struct told){.outcome = effect->outcome,
                       .portal = effect->portal[0] ? effect->portal : planning->after->portal,
                       .cause = effect->event,
                       .data = application_outcome(policy, planning->after, effect, planning->event,
-                                                  wf_plan_now(planning->telling.plan))});
+                                                  wf_plan_now(planning->outcomes.plan))});
 }
 
 /* ---- reference ---- */
@@ -54,7 +54,7 @@ static void close_ratings(struct planning *planning, const struct application_st
 {
     Endorse__V1__RatingsClosed message = ENDORSE__V1__RATINGS_CLOSED__INIT;
     if (before->rater_count && awaits_submission(before) && !awaits_submission(planning->after))
-        wf_plan_send(planning->telling.plan, WF_MESSAGE_RATINGS_CLOSED, planning->id,
+        wf_plan_send(planning->outcomes.plan, WF_MESSAGE_RATINGS_CLOSED, planning->id,
                      &message.base);
 }
 
@@ -72,7 +72,7 @@ static void ask_rater(struct planning *planning, const struct application_rater 
     message.waived = rater->waived;
     message.may_change = awaits_submission(planning->after);
     message.not_before_ms = rater->ask_at;
-    wf_plan_send(planning->telling.plan, WF_MESSAGE_RATING_REQUESTED, planning->id, &message.base);
+    wf_plan_send(planning->outcomes.plan, WF_MESSAGE_RATING_REQUESTED, planning->id, &message.base);
 }
 
 static void change_waiver(struct planning *planning, const struct application_rater *rater)
@@ -80,7 +80,7 @@ static void change_waiver(struct planning *planning, const struct application_ra
     Endorse__V1__RatingWaiverChanged message = ENDORSE__V1__RATING_WAIVER_CHANGED__INIT;
     message.request = rater->request;
     message.waived = rater->waived;
-    wf_plan_send(planning->telling.plan, WF_MESSAGE_RATING_WAIVER_CHANGED, planning->id,
+    wf_plan_send(planning->outcomes.plan, WF_MESSAGE_RATING_WAIVER_CHANGED, planning->id,
                  &message.base);
 }
 
@@ -88,7 +88,7 @@ static void resend(struct planning *planning, const struct application_rater *ra
 {
     Endorse__V1__RatingLinkWanted message = ENDORSE__V1__RATING_LINK_WANTED__INIT;
     message.request = rater->request;
-    wf_plan_send(planning->telling.plan, WF_MESSAGE_RATING_RESENT, planning->id, &message.base);
+    wf_plan_send(planning->outcomes.plan, WF_MESSAGE_RATING_RESENT, planning->id, &message.base);
 }
 
 static void cancel_rater(struct planning *planning, const struct application_rater *rater,
@@ -100,7 +100,7 @@ static void cancel_rater(struct planning *planning, const struct application_rat
     Endorse__V1__RatingCancelled message = ENDORSE__V1__RATING_CANCELLED__INIT;
     message.request = rater->request;
     message.reason = (char *)reasons[cause];
-    wf_plan_send(planning->telling.plan, WF_MESSAGE_RATING_CANCELLED, planning->id, &message.base);
+    wf_plan_send(planning->outcomes.plan, WF_MESSAGE_RATING_CANCELLED, planning->id, &message.base);
 }
 
 /* ---- persons, renewal ---- */
@@ -126,7 +126,7 @@ static void link_person(struct planning *planning, const struct application_effe
     message.role = (Endorse__V1__LinkRole)effect->role;
     message.ended = effect->ended;
     message.is_opposed = effect->role == ROLE_APPLICANT && application_is_opposed(planning->after);
-    wf_plan_send(planning->telling.plan, WF_MESSAGE_APPLICATION_LINKED,
+    wf_plan_send(planning->outcomes.plan, WF_MESSAGE_APPLICATION_LINKED,
                  linked_person(planning->after, effect), &message.base);
 }
 
@@ -166,7 +166,7 @@ static void grant(struct planning *planning, const struct application_effect *ef
         message.asked = planning->after->grant.asked;
         message.needs_statement = requirements_would_need_statement(planning->after);
     }
-    wf_plan_send(planning->telling.plan, WF_MESSAGE_ENDORSEMENT_GRANTED, standing, &message.base);
+    wf_plan_send(planning->outcomes.plan, WF_MESSAGE_ENDORSEMENT_GRANTED, standing, &message.base);
 }
 
 static void tell_standing(struct planning *planning, const char *type, struct wf_bytes data)
@@ -176,7 +176,7 @@ static void tell_standing(struct planning *planning, const char *type, struct wf
     message.type = (char *)type;
     message.data = (ProtobufCBinaryData){.data = (uint8_t *)data.data, .len = data.length};
     name_standing(&planning->after->registration, standing);
-    wf_plan_send(planning->telling.plan, WF_MESSAGE_STANDING_FACT, standing, &message.base);
+    wf_plan_send(planning->outcomes.plan, WF_MESSAGE_STANDING_FACT, standing, &message.base);
 }
 
 /* Ends emerging status.  To the standing, this is like archiving any category. */
@@ -222,7 +222,7 @@ static void follow_erasure(const struct planning *planning)
     const struct application_event *event = planning->event;
     if (event->kind == APPLICATION_EVENT_PERSON_FACTS && event->is.facts.erased &&
         event->is.facts.role == ROLE_APPLICANT)
-        wf_plan_send(planning->telling.plan, WF_MESSAGE_APPLICATION_ERASED, planning->id,
+        wf_plan_send(planning->outcomes.plan, WF_MESSAGE_APPLICATION_ERASED, planning->id,
                      &message.base);
 }
 
@@ -231,7 +231,7 @@ static void look_again(const struct planning *planning, const struct application
 {
     Endorse__V1__Empty message = ENDORSE__V1__EMPTY__INIT;
     if (planning->after->pending.look == LOOK_ASKED && before->pending.look != LOOK_ASKED)
-        wf_plan_send(planning->telling.plan, WF_MESSAGE_APPLICATION_HOLD_ENDED, planning->id,
+        wf_plan_send(planning->outcomes.plan, WF_MESSAGE_APPLICATION_HOLD_ENDED, planning->id,
                      &message.base);
 }
 
@@ -242,7 +242,7 @@ static void mail(struct planning *planning, const struct application_effect *eff
     enum { ARGUMENTS = 16 }; /* the courier's limit */
     struct application_letter letter =
         application_letter(&planning->intake->policy, planning->id, planning->after, effect,
-                           wf_plan_now(planning->telling.plan));
+                           wf_plan_now(planning->outcomes.plan));
     Endorse__V1__MailRequested message = ENDORSE__V1__MAIL_REQUESTED__INIT;
     Endorse__V1__MailArgument arguments[ARGUMENTS], *list[ARGUMENTS];
     const char *name;
@@ -262,8 +262,8 @@ static void mail(struct planning *planning, const struct application_effect *eff
     message.to_person_id = (char *)letter.to;
     message.about_person_id = (char *)letter.about;
     message.association = (char *)planning->after->registration.association;
-    telling_effect_id(&planning->telling, id);
-    wf_plan_send(planning->telling.plan, WF_MESSAGE_MAIL_REQUESTED, id, &message.base);
+    outcome_plan_effect_id(&planning->outcomes, id);
+    wf_plan_send(planning->outcomes.plan, WF_MESSAGE_MAIL_REQUESTED, id, &message.base);
     json_decref(letter.arguments);
 }
 
@@ -289,7 +289,7 @@ static void carry_out(struct planning *planning, const struct application_effect
         resend(planning, rater);
         break;
     case APPLICATION_REMIND_REVIEWER:
-        application_note_review(planning->telling.plan, planning->after, effect->index, true);
+        application_note_review(planning->outcomes.plan, planning->after, effect->index, true);
         break;
     case APPLICATION_LINK:
         link_person(planning, effect);
@@ -307,13 +307,13 @@ static void carry_out(struct planning *planning, const struct application_effect
         mail(planning, effect);
         break;
     case APPLICATION_PAPER:
-        application_send_paper(planning->telling.plan, planning->after, planning->event);
+        application_send_paper(planning->outcomes.plan, planning->after, planning->event);
         break;
     case APPLICATION_PAPER_APPEAL:
-        application_appeal_paper(planning->telling.plan, planning->after, effect->index);
+        application_appeal_paper(planning->outcomes.plan, planning->after, effect->index);
         break;
     case APPLICATION_PAPER_END:
-        application_end_paper(planning->telling.plan, planning->after);
+        application_end_paper(planning->outcomes.plan, planning->after);
         break;
     case APPLICATION_EFFECT_NONE:
         break;
@@ -329,12 +329,13 @@ static void refuse(struct planning *planning, const struct application_state *be
     if (event->kind == APPLICATION_EVENT_ENTRY)
         refusal.entry = event->is.entry.kind;
     memcpy(refusal.event, event->meta.message_id, sizeof refusal.event);
-    telling_tell(&planning->telling, (struct told){.outcome = INTAKE_OUTCOME_EVENT_REFUSED,
-                                                   .portal = event->meta.actor,
-                                                   .cause = event->meta.message_id,
-                                                   .data = application_answer(
-                                                       &planning->intake->policy, before, &refusal,
-                                                       type, wf_plan_now(planning->telling.plan))});
+    outcome_plan_add(
+        &planning->outcomes,
+        (struct told){.outcome = INTAKE_OUTCOME_EVENT_REFUSED,
+                      .portal = event->meta.actor,
+                      .cause = event->meta.message_id,
+                      .data = application_answer(&planning->intake->policy, before, &refusal, type,
+                                                 wf_plan_now(planning->outcomes.plan))});
 }
 
 static int application_plan(void *service, const void *before, const void *event,
@@ -343,12 +344,12 @@ static int application_plan(void *service, const void *before, const void *event
 {
     const struct application_event *told = event;
     const struct application_effects *list = effects;
-    struct planning planning = {.telling = {.plan = plan, .meta = &told->meta},
+    struct planning planning = {.outcomes = {.plan = plan, .meta = &told->meta},
                                 .intake = service,
                                 .event = told,
                                 .after = after,
                                 .id = told->meta.self.id};
-    telling_hold(&planning.telling);
+    outcome_plan_hold(&planning.outcomes);
     if (verdict.step == WF_REFUSED) {
         refuse(&planning, before, (enum application_reason_id)verdict.reason);
         return 0;
@@ -360,7 +361,7 @@ static int application_plan(void *service, const void *before, const void *event
     close_ratings(&planning, before);
     follow_erasure(&planning);
     look_again(&planning, before);
-    const struct application_news news = {&planning.telling, &planning.intake->policy, before,
+    const struct application_news news = {&planning.outcomes, &planning.intake->policy, before,
                                           after, list};
     if (told->kind == APPLICATION_EVENT_REMOVAL)
         application_removal_plan(plan, planning.id, before, after);

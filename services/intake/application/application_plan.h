@@ -17,7 +17,7 @@ void application_judged(const void *policy, const void *state, wf_time now, stru
 
 /* A step that was applied. */
 struct application_news {
-    struct telling *telling;
+    struct outcome_plan *outcomes;
     const struct intake_policy *policy;
     const struct application_state *before, *after;
     const struct application_effects *effects;

@@ -203,9 +203,10 @@ static void tell_act(const struct application_news *news, const struct applicati
         kind = APPLICATION_EVENT_DECISION;
     }
     if (wf_is_staff(actor) && !is_private(news, event) && !application_is_unchanged(news))
-        telling_staff_act(news->telling, news->after->portal, actor,
-                          application_event_type(
-                              kind, kind == APPLICATION_EVENT_ENTRY ? event->is.entry.kind : 0));
+        outcome_plan_staff_act(news->outcomes, news->after->portal, actor,
+                               application_event_type(kind, kind == APPLICATION_EVENT_ENTRY
+                                                                ? event->is.entry.kind
+                                                                : 0));
 }
 
 void application_tell_of_staff(const struct application_news *news,
@@ -215,6 +216,6 @@ void application_tell_of_staff(const struct application_news *news,
     for (int32_t i = 0; i < news->after->reviewer_count; i++) {
         if (application_is_reviewers_turn(news->policy, news->after, i) &&
             !application_is_reviewers_turn(news->policy, news->before, i))
-            application_note_review(news->telling->plan, news->after, i, false);
+            application_note_review(news->outcomes->plan, news->after, i, false);
     }
 }

@@ -24,8 +24,8 @@
 
 #include "person_texts.def"
 
-struct person_telling {
-    struct telling telling;
+struct person_planning {
+    struct outcome_plan outcomes;
     const struct person_event *event;
     const struct person_state *before, *after;
     const char *id; /* of the person */
@@ -67,14 +67,14 @@ static void fill_spans(struct facts *facts, const struct person_state *state)
     facts->message.n_endorsed = (size_t)state->span_count;
 }
 
-static void fill(struct facts *facts, const struct person_telling *person, const char *association)
+static void fill(struct facts *facts, const struct person_planning *person, const char *association)
 {
     const struct person_state *state = person->after;
     const struct person_enrolment *enrolment = person_enrolment_at(state, association);
     Endorse__V1__PersonFacts *message = &facts->message;
     endorse__v1__person_facts__init(message);
     wf_date_format(person_member_until(person->book, state, association,
-                                       wf_time_to_utc_date(wf_plan_now(person->telling.plan))),
+                                       wf_time_to_utc_date(wf_plan_now(person->outcomes.plan))),
                    facts->member_until);
     wf_date_format(enrolment ? enrolment->until : WF_NO_DATE, facts->enrolled_until);
     message->erased = person_is_erased_at(state, association);
@@ -138,7 +138,7 @@ void person_send_moved(struct wf_plan *plan, const char *person, const struct pe
     wf_plan_send(plan, WF_MESSAGE_RATER_ADDRESS_CHANGED, link->application, &message.base);
 }
 
-static const struct person_link *link_of(const struct person_telling *person, int32_t index)
+static const struct person_link *link_of(const struct person_planning *person, int32_t index)
 {
     if (index >= 0)
         return &person->after->links[index];
@@ -146,12 +146,12 @@ static const struct person_link *link_of(const struct person_telling *person, in
                                                               : &person->event->is.linked.link;
 }
 
-static void ask_about_sanction(struct person_telling *person, const char *association)
+static void ask_about_sanction(struct person_planning *person, const char *association)
 {
     Endorse__V1__SanctionAsked message = ENDORSE__V1__SANCTION_ASKED__INIT;
     char standing[32 + WF_ID_MAX + 2];
     (void)snprintf(standing, sizeof standing, "%s~%s", association, person->id);
-    wf_plan_send(person->telling.plan, WF_MESSAGE_SANCTION_ASKED, standing, &message.base);
+    wf_plan_send(person->outcomes.plan, WF_MESSAGE_SANCTION_ASKED, standing, &message.base);
 }
 
 static bool is_sanctioned_at(const struct person_state *state, const char *association)
@@ -191,7 +191,7 @@ static void fill_opposed(struct facts *facts, const struct person_state *state,
 }
 
 /* Only their own applications hear of a sanction, and only of the one with their association. */
-static void fill_applicant(struct facts *facts, struct person_telling *person,
+static void fill_applicant(struct facts *facts, struct person_planning *person,
                            const struct person_link *link)
 {
     struct person_sanction sanction = person_sanction_at(person->after, link->association);
@@ -208,7 +208,7 @@ static void fill_applicant(struct facts *facts, struct person_telling *person,
         ask_about_sanction(person, link->association);
 }
 
-static void person_tell_facts(struct person_telling *person, const struct person_effect *effect)
+static void person_tell_facts(struct person_planning *person, const struct person_effect *effect)
 {
     const struct person_link *link = link_of(person, effect->index);
     struct facts facts;
@@ -217,35 +217,35 @@ static void person_tell_facts(struct person_telling *person, const struct person
         facts.message.asked = person->event->is.linked.asked;
     if (link->role == LINKED_APPLICANT)
         fill_applicant(&facts, person, link);
-    person_send_facts(person->telling.plan, &facts.message, link);
+    person_send_facts(person->outcomes.plan, &facts.message, link);
 }
 
-static void person_tell_moved(struct person_telling *person, const struct person_effect *effect)
+static void person_tell_moved(struct person_planning *person, const struct person_effect *effect)
 {
     const struct person_link *link = link_of(person, effect->index);
-    person_send_moved(person->telling.plan, person->id, link,
+    person_send_moved(person->outcomes.plan, person->id, link,
                       person_is_erased_at(person->after, link->association));
 }
 
-static void person_tell_touched(struct person_telling *person, const struct person_effect *effect)
+static void person_tell_touched(struct person_planning *person, const struct person_effect *effect)
 {
     struct facts facts;
     fill(&facts, person, link_of(person, effect->index)->association);
-    send_touched(person->telling.plan, &facts.message, link_of(person, effect->index)->application,
+    send_touched(person->outcomes.plan, &facts.message, link_of(person, effect->index)->application,
                  effect->categories != 0);
 }
 
 /* ---- pages ---- */
 
-static void tell_page(struct person_telling *person, int32_t page, Endorse__V1__LinksTold *message)
+static void tell_page(struct person_planning *person, int32_t page, Endorse__V1__LinksTold *message)
 {
     char id[WF_ID_MAX + 1];
     page_id(person->id, page, id);
     message->person_id = (char *)person->id;
-    wf_plan_send(person->telling.plan, WF_MESSAGE_LINKS_TOLD, id, &message->base);
+    wf_plan_send(person->outcomes.plan, WF_MESSAGE_LINKS_TOLD, id, &message->base);
 }
 
-static void person_keep_on_page(struct person_telling *person, const struct person_effect *effect)
+static void person_keep_on_page(struct person_planning *person, const struct person_effect *effect)
 {
     const struct person_link *link = link_of(person, -1);
     Endorse__V1__LinksTold message = ENDORSE__V1__LINKS_TOLD__INIT;
@@ -259,7 +259,7 @@ static void person_keep_on_page(struct person_telling *person, const struct pers
     tell_page(person, effect->index, &message);
 }
 
-static void person_tell_pages(struct person_telling *person, const struct person_effect *effect)
+static void person_tell_pages(struct person_planning *person, const struct person_effect *effect)
 {
     Endorse__V1__LinksTold message = ENDORSE__V1__LINKS_TOLD__INIT;
     struct facts facts;
@@ -276,7 +276,7 @@ static void person_tell_pages(struct person_telling *person, const struct person
 
 /* ---- who gave hours ---- */
 
-static void person_ask_provider(struct person_telling *person,
+static void person_ask_provider(struct person_planning *person,
                                 const struct person_activity *activity)
 {
     Endorse__V1__ProviderAsked message = ENDORSE__V1__PROVIDER_ASKED__INIT;
@@ -285,21 +285,21 @@ static void person_ask_provider(struct person_telling *person,
     message.person_id = (char *)person->id;
     message.activity_id = (char *)activity->id;
     message.on = on;
-    wf_plan_send(person->telling.plan, WF_MESSAGE_PROVIDER_ASKED, activity->provider,
+    wf_plan_send(person->outcomes.plan, WF_MESSAGE_PROVIDER_ASKED, activity->provider,
                  &message.base);
 }
 
-static void person_leave_provider(struct person_telling *person, const char *provider)
+static void person_leave_provider(struct person_planning *person, const char *provider)
 {
     Endorse__V1__ProviderAsked message = ENDORSE__V1__PROVIDER_ASKED__INIT;
     message.person_id = (char *)person->id;
     message.ended = true;
-    wf_plan_send(person->telling.plan, WF_MESSAGE_PROVIDER_ASKED, provider, &message.base);
+    wf_plan_send(person->outcomes.plan, WF_MESSAGE_PROVIDER_ASKED, provider, &message.base);
 }
 
 /* ---- standings in renewal (SPEC 3.4, 3.5) ---- */
 
-static void standing_id(const struct person_telling *person, const char *association,
+static void standing_id(const struct person_planning *person, const char *association,
                         char id[static WF_ID_MAX + 1])
 {
     (void)snprintf(id, WF_ID_MAX + 1, "%s~%s", association, person->id);
@@ -316,7 +316,7 @@ static bool is_first_there(const struct person_state *state, int32_t place)
 
 /* Sends a fact in the form of a portal event.  With `is_its_event`, a refusal goes back to the sending
  * portal. */
-static void send(struct person_telling *person, const char *association, enum wf_message as,
+static void send(struct person_planning *person, const char *association, enum wf_message as,
                  struct wf_bytes data, bool is_its_event, uint32_t provider_categories)
 {
     Endorse__V1__StandingFact message = ENDORSE__V1__STANDING_FACT__INIT;
@@ -330,11 +330,11 @@ static void send(struct person_telling *person, const char *association, enum wf
     message.event_id = (char *)(is_its_event ? person->event->meta.message_id : "");
     message.portal = (char *)(is_its_event ? person->event->meta.actor : "");
     standing_id(person, association, standing);
-    wf_plan_send(person->telling.plan, WF_MESSAGE_STANDING_FACT, standing, &message.base);
+    wf_plan_send(person->outcomes.plan, WF_MESSAGE_STANDING_FACT, standing, &message.base);
 }
 
 /* An empty `association` means every association where they have a standing. */
-static void send_to(struct person_telling *person, const char *association, enum wf_message as,
+static void send_to(struct person_planning *person, const char *association, enum wf_message as,
                     struct wf_bytes data, bool is_its_event, uint32_t provider_categories)
 {
     const struct person_state *state = person->after;
@@ -348,7 +348,7 @@ static void send_to(struct person_telling *person, const char *association, enum
 }
 
 /* Passes the event on unchanged. */
-static void person_pass_fact(struct person_telling *person)
+static void person_pass_fact(struct person_planning *person)
 {
     const struct person_event *event = person->event;
     struct wf_bytes data = {.data = event->is.fact.data, .length = event->is.fact.size};
@@ -356,7 +356,7 @@ static void person_pass_fact(struct person_telling *person)
 }
 
 /* Sends the end date of the membership that now counts there. */
-static void person_pass_member(struct person_telling *person, const struct person_effect *effect)
+static void person_pass_member(struct person_planning *person, const struct person_effect *effect)
 {
     const struct person_event *event = person->event;
     Endorse__V1__MembershipVerified verified = ENDORSE__V1__MEMBERSHIP_VERIFIED__INIT;
@@ -376,7 +376,7 @@ static void person_pass_member(struct person_telling *person, const struct perso
 }
 
 /* Sends the hours together with the provider's endorsements. */
-static void person_pass_hours(struct person_telling *person, const struct person_effect *effect)
+static void person_pass_hours(struct person_planning *person, const struct person_effect *effect)
 {
     const struct person_activity *activity = &person->after->activities[effect->index];
     Endorse__V1__ActivityAdded data = ENDORSE__V1__ACTIVITY_ADDED__INIT;
@@ -400,7 +400,7 @@ static void person_pass_hours(struct person_telling *person, const struct person
     wf_buffer_fini(&packed);
 }
 
-static void person_pass_withdrawn(struct person_telling *person)
+static void person_pass_withdrawn(struct person_planning *person)
 {
     const struct person_event *event = person->event;
     Endorse__V1__ActivityWithdrawn data = ENDORSE__V1__ACTIVITY_WITHDRAWN__INIT;
@@ -413,7 +413,7 @@ static void person_pass_withdrawn(struct person_telling *person)
 }
 
 /* Moves the standing to the continuing record.  SPEC 3.8. */
-static void person_hand_standing(struct person_telling *person, const char *association)
+static void person_hand_standing(struct person_planning *person, const char *association)
 {
     Endorse__V1__PersonJoined data = ENDORSE__V1__PERSON_JOINED__INIT;
     struct wf_buffer packed = {0};
@@ -423,30 +423,30 @@ static void person_hand_standing(struct person_telling *person, const char *asso
     wf_buffer_fini(&packed);
 }
 
-static void person_pass_erased(struct person_telling *person, const char *association)
+static void person_pass_erased(struct person_planning *person, const char *association)
 {
     Endorse__V1__PersonErased message = ENDORSE__V1__PERSON_ERASED__INIT;
     char standing[WF_ID_MAX + 1];
     message.person_id = (char *)person->id;
     standing_id(person, association, standing);
-    wf_plan_send(person->telling.plan, WF_MESSAGE_PERSON_ERASED, standing, &message.base);
+    wf_plan_send(person->outcomes.plan, WF_MESSAGE_PERSON_ERASED, standing, &message.base);
 }
 
 /* ---- the exam reader (SPEC 12) ---- */
 
 enum { READER_ARENA = 512 * 1024 }; /* the worst case for 4 KiB: 2,000 empty spans */
 
-static void touch_reader(const struct person_telling *person)
+static void touch_reader(const struct person_planning *person)
 {
     Endorse__V1__PersonTouched message = ENDORSE__V1__PERSON_TOUCHED__INIT;
     message.person_id = (char *)person->id;
     message.erased = person->after->state == PERSON_ERASED;
     message.readdressed = person_ends_sign_ins(person->before, person->after);
-    wf_plan_send(person->telling.plan, WF_MESSAGE_PERSON_TOUCHED_READER, person->after->reader,
+    wf_plan_send(person->outcomes.plan, WF_MESSAGE_PERSON_TOUCHED_READER, person->after->reader,
                  &message.base);
 }
 
-static void amend_reader(const struct person_telling *person)
+static void amend_reader(const struct person_planning *person)
 {
     const struct person_amendment *amendment = &person->event->is.amendment;
     Endorse__V1__ReaderPut message = ENDORSE__V1__READER_PUT__INIT;
@@ -457,7 +457,8 @@ static void amend_reader(const struct person_telling *person)
     change.capacity = amendment->capacity;
     message.person_id = (char *)person->id;
     message.change = &change;
-    wf_plan_send(person->telling.plan, WF_MESSAGE_READER_PUT, person->after->reader, &message.base);
+    wf_plan_send(person->outcomes.plan, WF_MESSAGE_READER_PUT, person->after->reader,
+                 &message.base);
 }
 
 static void put_reader(struct wf_plan *plan, const struct person_state *after,
@@ -490,7 +491,7 @@ static void person_end_reader(struct wf_plan *plan, const struct person_event *e
 
 /* ---- the other record of a joined person (SPEC 3.8) ---- */
 
-static void person_send_joining(struct person_telling *person)
+static void person_send_joining(struct person_planning *person)
 {
     Endorse__V1__PersonJoining message = ENDORSE__V1__PERSON_JOINING__INIT;
     char *erased[PERSON_ERASURES];
@@ -505,7 +506,7 @@ static void person_send_joining(struct person_telling *person)
     message.belongs_to = belongs_to;
     message.portal = (char *)person->event->meta.actor;
     message.event_id = (char *)person->event->meta.message_id;
-    wf_plan_send(person->telling.plan, WF_MESSAGE_PERSON_JOINING, person->event->is.join.person,
+    wf_plan_send(person->outcomes.plan, WF_MESSAGE_PERSON_JOINING, person->event->is.join.person,
                  &message.base);
 }
 
@@ -520,7 +521,7 @@ static bool is_told(struct wf_bytes name)
 }
 
 /* Sends the record without its links and standings. */
-static void person_send_said(struct person_telling *person, const struct person_state *state,
+static void person_send_said(struct person_planning *person, const struct person_state *state,
                              const char *to)
 {
     Endorse__V1__PersonSaid message = ENDORSE__V1__PERSON_SAID__INIT;
@@ -542,13 +543,13 @@ static void person_send_said(struct person_telling *person, const struct person_
     }
     message.person_id = (char *)person->id;
     message.fields = list;
-    wf_plan_send(person->telling.plan, WF_MESSAGE_PERSON_SAID, to, &message.base);
+    wf_plan_send(person->outcomes.plan, WF_MESSAGE_PERSON_SAID, to, &message.base);
     free(rows);
     free(list);
     wf_fields_fini(&fields);
 }
 
-static void person_send_forwarded(struct person_telling *person)
+static void person_send_forwarded(struct person_planning *person)
 {
     const struct person_event *event = person->event;
     Endorse__V1__PersonForwarded message = ENDORSE__V1__PERSON_FORWARDED__INIT;
@@ -558,7 +559,7 @@ static void person_send_forwarded(struct person_telling *person)
     message.event_id = (char *)event->meta.message_id;
     message.portal = (char *)event->meta.actor;
     message.happened_ms = event->meta.happened;
-    wf_plan_send(person->telling.plan, WF_MESSAGE_PERSON_FORWARDED, person->after->joined,
+    wf_plan_send(person->outcomes.plan, WF_MESSAGE_PERSON_FORWARDED, person->after->joined,
                  &message.base);
 }
 
@@ -634,28 +635,28 @@ static void person_registry_plan(const struct person_state *before,
 /* ---- portals, and the plan ---- */
 
 /* An erased person's key is destroyed by a job after the commit.  SPEC 3.7. */
-static void destroy_key(struct person_telling *person, const char *association)
+static void destroy_key(struct person_planning *person, const char *association)
 {
-    wf_plan_perform(person->telling.plan, association, strlen(association) + 1);
+    wf_plan_perform(person->outcomes.plan, association, strlen(association) + 1);
 }
 
 /* Only the portal that asked has an event to be named as the cause. */
-static void tell_erased(struct person_telling *person, const struct person_effect *effect)
+static void tell_erased(struct person_planning *person, const struct person_effect *effect)
 {
     const struct person_state *before = person->before;
     const char *cause = effect->index >= 0 ? before->erasures[effect->index].event
                         : strcmp(effect->portal, before->keeper) == 0 ? before->erasure
                                                                       : "";
-    telling_tell(&person->telling, (struct told){.outcome = INTAKE_OUTCOME_PERSON_ERASED,
-                                                 .portal = effect->portal,
-                                                 .cause = cause,
-                                                 .data = json_object()});
+    outcome_plan_add(&person->outcomes, (struct told){.outcome = INTAKE_OUTCOME_PERSON_ERASED,
+                                                      .portal = effect->portal,
+                                                      .cause = cause,
+                                                      .data = json_object()});
 }
 
 static json_t *fact_refusal_json(const struct person_event *event)
 {
-    json_t *data = telling_refusal(event->is.refusal.event, event->is.refusal.type,
-                                   event->is.refusal.reason, event->is.refusal.text);
+    json_t *data = outcome_plan_refusal(event->is.refusal.event, event->is.refusal.type,
+                                        event->is.refusal.reason, event->is.refusal.text);
     if (event->is.refusal.edition[0])
         json_member(data, "edition", json_string(event->is.refusal.edition));
     if (event->is.refusal.requirements[0])
@@ -665,18 +666,18 @@ static json_t *fact_refusal_json(const struct person_event *event)
     return data;
 }
 
-static void tell_applied(struct person_telling *person, const char *portal, const char *event,
+static void tell_applied(struct person_planning *person, const char *portal, const char *event,
                          const char *type)
 {
-    telling_tell(&person->telling,
-                 (struct told){.outcome = INTAKE_OUTCOME_EVENT_APPLIED,
-                               .portal = portal,
-                               .cause = event,
-                               .data = json_pack("{s:s s:s}", "event", event, "type", type)});
+    outcome_plan_add(&person->outcomes,
+                     (struct told){.outcome = INTAKE_OUTCOME_EVENT_APPLIED,
+                                   .portal = portal,
+                                   .cause = event,
+                                   .data = json_pack("{s:s s:s}", "event", event, "type", type)});
 }
 
 /* Passes on what renewal made of a portal's event. */
-static void tell_fact(struct person_telling *person)
+static void tell_fact(struct person_planning *person)
 {
     const struct person_event *event = person->event;
     const char *portal = event->is.refusal.portal, *id = event->is.refusal.event;
@@ -685,10 +686,10 @@ static void tell_fact(struct person_telling *person)
     if (event->is.refusal.applied)
         tell_applied(person, portal, id, event->is.refusal.type);
     else
-        telling_tell(&person->telling, (struct told){.outcome = outcome,
-                                                     .portal = portal,
-                                                     .cause = id,
-                                                     .data = fact_refusal_json(event)});
+        outcome_plan_add(&person->outcomes, (struct told){.outcome = outcome,
+                                                          .portal = portal,
+                                                          .cause = id,
+                                                          .data = fact_refusal_json(event)});
 }
 
 static bool has_effect(const struct person_effects *effects, enum person_effect_id kind)
@@ -701,17 +702,17 @@ static bool has_effect(const struct person_effects *effects, enum person_effect_
 }
 
 /* An event that renewal or another record judges is pending, and whoever judges it tells its end.  SPEC 6. */
-static void tell_progress(struct person_telling *person, const struct person_effects *effects)
+static void tell_progress(struct person_planning *person, const struct person_effects *effects)
 {
     const struct person_event *event = person->event;
     const struct wf_event_meta *meta = &event->meta;
     bool is_forwarded = meta->from.kind[0] && meta->actor[0];
     if (has_effect(effects, PERSON_FORWARD))
-        telling_pending(&person->telling, person->after->joined);
+        outcome_plan_pending(&person->outcomes, person->after->joined);
     else if (has_effect(effects, PERSON_JOIN_OTHER))
-        telling_pending(&person->telling, event->is.join.person);
+        outcome_plan_pending(&person->outcomes, event->is.join.person);
     else if (event->kind == PERSON_EVENT_STANDING_FACT || event->kind == PERSON_EVENT_TRANSFERRED)
-        telling_pending(&person->telling, NULL);
+        outcome_plan_pending(&person->outcomes, NULL);
     else if (event->kind == PERSON_EVENT_JOINING)
         tell_applied(person, event->is.join.portal, event->is.join.event,
                      wf_message_row(WF_MESSAGE_PERSON_JOINED)->type);
@@ -729,43 +730,44 @@ static enum intake_outcome outcome_of_note(const char *about)
                                        : INTAKE_OUTCOME_RENEWAL_JUDGED;
 }
 
-static void tell_note(struct person_telling *person, const char *portal)
+static void tell_note(struct person_planning *person, const char *portal)
 {
     json_t *data = json_loads(person->event->is.note.data, 0, NULL);
     if (data == NULL) /* our own program wrote it */
         return;
-    telling_tell(&person->telling,
-                 (struct told){.outcome = outcome_of_note(person->event->is.note.about),
-                               .portal = portal,
-                               .cause = "",
-                               .data = data});
+    outcome_plan_add(&person->outcomes,
+                     (struct told){.outcome = outcome_of_note(person->event->is.note.about),
+                                   .portal = portal,
+                                   .cause = "",
+                                   .data = data});
 }
 
-static void tell_unchanged(struct person_telling *person)
+static void tell_unchanged(struct person_planning *person)
 {
     const struct wf_event_meta *meta = &person->event->meta;
     const char *type = wf_message_row((enum wf_message)meta->message)->type;
-    telling_tell(&person->telling,
-                 (struct told){
-                     .outcome = INTAKE_OUTCOME_EVENT_UNCHANGED,
-                     .portal = meta->actor,
-                     .cause = meta->message_id,
-                     .data = telling_refusal(meta->message_id, type, "unchanged", TEXT_UNCHANGED)});
+    outcome_plan_add(&person->outcomes,
+                     (struct told){.outcome = INTAKE_OUTCOME_EVENT_UNCHANGED,
+                                   .portal = meta->actor,
+                                   .cause = meta->message_id,
+                                   .data = outcome_plan_refusal(meta->message_id, type, "unchanged",
+                                                                TEXT_UNCHANGED)});
 }
 
-static void tell_staff_act(struct person_telling *person, const char *portal)
+static void tell_staff_act(struct person_planning *person, const char *portal)
 {
     const struct person_event *event = person->event;
     enum wf_message message = event->kind == PERSON_EVENT_JOINING
                                   ? WF_MESSAGE_PERSON_JOINED
                                   : (enum wf_message)event->meta.message;
-    telling_staff_act(&person->telling, portal, person_actor_of(event),
-                      event->kind == PERSON_EVENT_FACT_REFUSED ? event->is.refusal.type
-                                                               : wf_message_row(message)->type);
+    outcome_plan_staff_act(&person->outcomes, portal, person_actor_of(event),
+                           event->kind == PERSON_EVENT_FACT_REFUSED
+                               ? event->is.refusal.type
+                               : wf_message_row(message)->type);
 }
 
 /* Sends this record's data as it was before the join. */
-static void say_all(struct person_telling *person)
+static void say_all(struct person_planning *person)
 {
     struct person_state *all = malloc(sizeof *all);
     WF_ASSERT(all);
@@ -778,23 +780,23 @@ static void say_all(struct person_telling *person)
 }
 
 /* If this record refuses to be joined, the portal gets that as the refusal of its person.joined event. */
-static void tell_refusal(struct person_telling *person, enum person_reason_id reason)
+static void tell_refusal(struct person_planning *person, enum person_reason_id reason)
 {
     const struct person_event *event = person->event;
     bool is_joining = event->kind == PERSON_EVENT_JOINING;
     const char *id = is_joining ? event->is.join.event : event->meta.message_id;
     enum wf_message message =
         is_joining ? WF_MESSAGE_PERSON_JOINED : (enum wf_message)event->meta.message;
-    telling_tell(&person->telling,
-                 (struct told){.outcome = INTAKE_OUTCOME_EVENT_REFUSED,
-                               .portal = is_joining ? event->is.join.portal : event->meta.actor,
-                               .cause = id,
-                               .data = telling_refusal(id, wf_message_row(message)->type,
-                                                       person_reasons[reason].code,
-                                                       person_reasons[reason].text)});
+    outcome_plan_add(&person->outcomes,
+                     (struct told){.outcome = INTAKE_OUTCOME_EVENT_REFUSED,
+                                   .portal = is_joining ? event->is.join.portal : event->meta.actor,
+                                   .cause = id,
+                                   .data = outcome_plan_refusal(id, wf_message_row(message)->type,
+                                                                person_reasons[reason].code,
+                                                                person_reasons[reason].text)});
 }
 
-static void carry_out(struct person_telling *person, const struct person_effect *effect)
+static void carry_out(struct person_planning *person, const struct person_effect *effect)
 {
     switch (effect->kind) {
     case PERSON_FACTS:
@@ -819,26 +821,26 @@ static void carry_out(struct person_telling *person, const struct person_effect 
         if (person->event->kind == PERSON_EVENT_READER_AMENDED)
             amend_reader(person);
         else
-            put_reader(person->telling.plan, person->after, person->event);
+            put_reader(person->outcomes.plan, person->after, person->event);
         break;
     case PERSON_TELL_FORMER:
     case PERSON_PASS_FORMER:
     case PERSON_END_LISTING_LINKS:
         person_address_plan(person->intake, person->before, person->event, effect,
-                            person->telling.plan);
+                            person->outcomes.plan);
         break;
     case PERSON_END_READER:
-        person_end_reader(person->telling.plan, person->event);
+        person_end_reader(person->outcomes.plan, person->event);
         break;
     case PERSON_PASS_ON:
         person_pass_fact(person);
         break;
     case PERSON_TELL_STANDING:
-        telling_tell(&person->telling,
-                     (struct told){.outcome = INTAKE_OUTCOME_STANDING_CHANGED,
-                                   .portal = effect->portal,
-                                   .cause = "",
-                                   .data = person_standing_json(&person->event->is.standing)});
+        outcome_plan_add(&person->outcomes,
+                         (struct told){.outcome = INTAKE_OUTCOME_STANDING_CHANGED,
+                                       .portal = effect->portal,
+                                       .cause = "",
+                                       .data = person_standing_json(&person->event->is.standing)});
         break;
     case PERSON_TELL_REFUSAL:
         tell_fact(person);
@@ -906,16 +908,16 @@ int person_plan(void *service, const void *before, const void *event, struct wf_
 {
     const struct person_event *told = event;
     const struct person_effects *list = effects;
-    struct person_telling planning = {.telling = {.plan = plan, .meta = &told->meta},
-                                      .event = told,
-                                      .before = before,
-                                      .after = after,
-                                      .id = told->meta.self.id,
-                                      .intake = service,
-                                      .book = ((const struct intake *)service)->policy.book};
+    struct person_planning planning = {.outcomes = {.plan = plan, .meta = &told->meta},
+                                       .event = told,
+                                       .before = before,
+                                       .after = after,
+                                       .id = told->meta.self.id,
+                                       .intake = service,
+                                       .book = ((const struct intake *)service)->policy.book};
     (void)error;
     if (!told->meta.from.kind[0]) /* what another record passed on is held there */
-        telling_hold(&planning.telling);
+        outcome_plan_hold(&planning.outcomes);
     if (verdict.step == WF_REFUSED) {
         tell_refusal(&planning, (enum person_reason_id)verdict.reason);
         /* Sealing the refused event created a new key, which must go too. */

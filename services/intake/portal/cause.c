@@ -20,11 +20,11 @@ static const char *kind_of(const char *origin)
 }
 
 /* An event that the machine names wins over the origin: a held event, or a submission that a later fact completed. */
-const char *cause_add(const struct telling *telling, const struct told *told,
+const char *cause_add(const struct outcome_plan *outcomes, const struct told *told,
                       char room[static WF_ORIGIN])
 {
-    const struct wf_address *self = &telling->meta->self;
-    char **origin = g_strsplit(wf_plan_origin(telling->plan, room), " ", WORDS);
+    const struct wf_address *self = &outcomes->meta->self;
+    char **origin = g_strsplit(wf_plan_origin(outcomes->plan, room), " ", WORDS);
     bool is_own = g_strv_length(origin) == WORDS && strcmp(origin[PORTAL], told->portal) == 0 &&
                   (!told->cause[0] || strcmp(told->cause, origin[EVENT]) == 0);
     (void)g_strlcpy(room, is_own ? origin[EVENT] : told->cause, WF_ORIGIN);

@@ -50,18 +50,19 @@ static void subject_of(const struct wf_address *self, char subject[static WF_ADD
 
 #define RESULT(kind) ENDORSE__V1__RESULT_KIND__RESULT_KIND_##kind
 
-static void set_result(struct telling *telling, Endorse__V1__ResultKind kind, const char *judge)
+static void set_result(struct outcome_plan *outcomes, Endorse__V1__ResultKind kind,
+                       const char *judge)
 {
     Endorse__V1__EventResult result = ENDORSE__V1__EVENT_RESULT__INIT;
     result.kind = kind;
     result.judged_by = (char *)(judge ? judge : "");
-    wf_plan_result(telling->plan, telling->meta->actor, telling->meta->message_id, &result.base);
+    wf_plan_result(outcomes->plan, outcomes->meta->actor, outcomes->meta->message_id, &result.base);
 }
 
-void telling_pending(struct telling *telling, const char *judge)
+void outcome_plan_pending(struct outcome_plan *outcomes, const char *judge)
 {
-    if (portal_id(telling->meta->actor) || wf_is_staff(telling->meta->actor))
-        set_result(telling, RESULT(PENDING), judge);
+    if (portal_id(outcomes->meta->actor) || wf_is_staff(outcomes->meta->actor))
+        set_result(outcomes, RESULT(PENDING), judge);
 }
 
 static Endorse__V1__ResultKind result_told_by(enum intake_outcome outcome)
@@ -81,7 +82,7 @@ static char *text_in(const json_t *data, const char *name)
     return (char *)(text ? text : "");
 }
 
-static void note_result(struct telling *telling, const struct told *told, char *data_json)
+static void note_result(struct outcome_plan *outcomes, const struct told *told, char *data_json)
 {
     Endorse__V1__EventResult result = ENDORSE__V1__EVENT_RESULT__INIT;
     result.kind = result_told_by(told->outcome);
@@ -89,102 +90,103 @@ static void note_result(struct telling *telling, const struct told *told, char *
         return;
     result.reason = text_in(told->data, "reason");
     result.text = text_in(told->data, "text");
-    if (wf_plan_is_dry(telling->plan))
+    if (wf_plan_is_dry(outcomes->plan))
         result.details_json = data_json;
-    wf_plan_result(telling->plan, told->portal, told->cause, &result.base);
+    wf_plan_result(outcomes->plan, told->portal, told->cause, &result.base);
 }
 
 /* ---- accepted events and outcomes ---- */
 
-void telling_hold(struct telling *telling)
+void outcome_plan_hold(struct outcome_plan *outcomes)
 {
-    const char *portal = portal_id(telling->meta->actor);
+    const char *portal = portal_id(outcomes->meta->actor);
     char subject[WF_ADDRESS_MAX + 1];
     char name[WF_ID_MAX + 8];
     char member[WF_ADDRESS_MAX + WF_ID_MAX + 4];
-    if (wf_is_staff(telling->meta->actor))
-        set_result(telling, RESULT(APPLIED), NULL);
+    if (wf_is_staff(outcomes->meta->actor))
+        set_result(outcomes, RESULT(APPLIED), NULL);
     if (!portal)
         return;
-    subject_of(&telling->meta->self, subject);
+    subject_of(&outcomes->meta->self, subject);
     (void)snprintf(name, sizeof name, "held:%s", portal);
-    (void)snprintf(member, sizeof member, "%s %s", subject, telling->meta->message_id);
+    (void)snprintf(member, sizeof member, "%s %s", subject, outcomes->meta->message_id);
     /* Old rows are trimmed now and then, when their deduplication keys have expired (proto/SPEC.md
      * 5.5). */
     char least[24] = "";
-    if (wf_plan_version(telling->plan) % HELD_CUT_EVERY == 0)
+    if (wf_plan_version(outcomes->plan) % HELD_CUT_EVERY == 0)
         (void)snprintf(least, sizeof least, "%lld",
-                       (long long)(wf_plan_now(telling->plan) - held_for));
+                       (long long)(wf_plan_now(outcomes->plan) - held_for));
     struct wf_index index = {.op = WF_INDEX_ZSET_PUT,
                              .name = bytes_of(name),
                              .member = bytes_of(member),
                              .value = bytes_of(least),
-                             .score = wf_plan_now(telling->plan)};
-    wf_plan_index(telling->plan, &index);
-    set_result(telling, RESULT(APPLIED), NULL);
+                             .score = wf_plan_now(outcomes->plan)};
+    wf_plan_index(outcomes->plan, &index);
+    set_result(outcomes, RESULT(APPLIED), NULL);
 }
 
-void telling_effect_id(struct telling *telling, char id[static 33])
+void outcome_plan_effect_id(struct outcome_plan *outcomes, char id[static 33])
 {
-    wf_plan_effect_id(telling->plan, telling->ordinal++, id);
+    wf_plan_effect_id(outcomes->plan, outcomes->ordinal++, id);
 }
 
 /* Staff have no log of outcomes: their page waits for the result. */
-static void tell_staff(struct telling *telling, const struct told *told)
+static void tell_staff(struct outcome_plan *outcomes, const struct told *told)
 {
     char *data = json_dumps(told->data, JSON_COMPACT);
     WF_ASSERT(data);
-    note_result(telling, told, data);
+    note_result(outcomes, told, data);
     free(data);
 }
 
-void telling_tell(struct telling *telling, struct told told)
+void outcome_plan_add(struct outcome_plan *outcomes, struct told told)
 {
     Endorse__V1__OutcomeRecorded message = ENDORSE__V1__OUTCOME_RECORDED__INIT;
     const char *portal = portal_id(told.portal);
     char subject[WF_ADDRESS_MAX + 1];
     char id[33];
     if (wf_is_staff(told.portal))
-        tell_staff(telling, &told);
+        tell_staff(outcomes, &told);
     if (!portal) {
         json_decref(told.data);
         return;
     }
-    if (wf_is_staff(telling->meta->actor) && strcmp(told.cause, telling->meta->message_id) == 0)
+    if (wf_is_staff(outcomes->meta->actor) && strcmp(told.cause, outcomes->meta->message_id) == 0)
         told.cause = ""; /* the portal sent no such event */
     struct wf_address to = wf_address_make(WF_INTAKE, "portal", portal);
     char cause[WF_ORIGIN];
-    message.cause = (char *)cause_add(telling, &told, cause);
+    message.cause = (char *)cause_add(outcomes, &told, cause);
     char *data = json_dumps(told.data, JSON_COMPACT);
     WF_ASSERT(data);
-    note_result(telling, &told, data);
+    note_result(outcomes, &told, data);
     json_decref(told.data);
-    subject_of(&telling->meta->self, subject);
-    telling_effect_id(telling, id);
+    subject_of(&outcomes->meta->self, subject);
+    outcome_plan_effect_id(outcomes, id);
     message.id = id;
     message.type = (char *)intake_outcome_type(told.outcome);
     message.subject = subject;
-    message.time_ms = wf_plan_now(telling->plan);
+    message.time_ms = wf_plan_now(outcomes->plan);
     message.data_json = data;
     /* An aggregate sends a portal only outcomes, so the lane's sequence numbers them.  SPEC 6. */
-    message.number = wf_plan_lane_sequence(telling->plan, &to) + 1;
-    wf_plan_send(telling->plan, WF_MESSAGE_OUTCOME_RECORDED, portal, &message.base);
+    message.number = wf_plan_lane_sequence(outcomes->plan, &to) + 1;
+    wf_plan_send(outcomes->plan, WF_MESSAGE_OUTCOME_RECORDED, portal, &message.base);
     free(data);
 }
 
-void telling_staff_act(struct telling *telling, const char *portal, const char *actor,
-                       const char *type)
+void outcome_plan_staff_act(struct outcome_plan *outcomes, const char *portal, const char *actor,
+                            const char *type)
 {
     if (!wf_is_staff(actor))
         return;
     json_t *data = json_pack("{s:s, s:s}", "type", type, "staffId", wf_staff_account(actor));
-    telling_tell(telling, (struct told){.outcome = INTAKE_OUTCOME_STAFF_ACTED,
-                                        .portal = portal,
-                                        .cause = "",
-                                        .data = data});
+    outcome_plan_add(outcomes, (struct told){.outcome = INTAKE_OUTCOME_STAFF_ACTED,
+                                             .portal = portal,
+                                             .cause = "",
+                                             .data = data});
 }
 
-json_t *telling_refusal(const char *event, const char *type, const char *reason, const char *text)
+json_t *outcome_plan_refusal(const char *event, const char *type, const char *reason,
+                             const char *text)
 {
     json_t *data = json_object();
     json_member(data, "event", json_string(event));

@@ -8,7 +8,7 @@
 #include <jansson.h>
 
 /* One plan while it is being filled. */
-struct telling {
+struct outcome_plan {
     struct wf_plan *plan;
     const struct wf_event_meta *meta;
     unsigned ordinal; /* of the next effect that needs an id */
@@ -25,18 +25,19 @@ const char *intake_outcome_type(enum intake_outcome outcome);
 
 /* Puts the current event into held:<portal>, if a portal sent it (proto/SPEC.md 5.5).  Its result is
  * "applied" unless the plan goes on to say otherwise. */
-void telling_hold(struct telling *telling);
+void outcome_plan_hold(struct outcome_plan *outcomes);
 /* The current event is judged later: in this aggregate (NULL), or in the record `judge` of the same kind. */
-void telling_pending(struct telling *telling, const char *judge);
+void outcome_plan_pending(struct outcome_plan *outcomes, const char *judge);
 /* An outcome that tells what became of its cause is also that event's result.  proto/SPEC.md 5.3. */
-void telling_tell(struct telling *telling, struct told told);
+void outcome_plan_add(struct outcome_plan *outcomes, struct told told);
 /* Tells the owning portal of an applied act, if the actor is staff. */
-void telling_staff_act(struct telling *telling, const char *portal, const char *actor,
-                       const char *type);
+void outcome_plan_staff_act(struct outcome_plan *outcomes, const char *portal, const char *actor,
+                            const char *type);
 /* Returns the members that every EVENT_REFUSED has. */
-json_t *telling_refusal(const char *event, const char *type, const char *reason, const char *text);
+json_t *outcome_plan_refusal(const char *event, const char *type, const char *reason,
+                             const char *text);
 /* Id for the next effect of this decision. */
-void telling_effect_id(struct telling *telling, char id[static 33]);
+void outcome_plan_effect_id(struct outcome_plan *outcomes, char id[static 33]);
 
 /* JSON values for outcomes.  Each returns a new reference, or NULL for a missing value. */
 json_t *json_date(wf_date date);

@@ -141,12 +141,12 @@ static void log_outcome(struct planning *planning)
  * again. */
 static void tell_portal(struct planning *planning, struct told told)
 {
-    struct telling telling = {.plan = planning->plan, .meta = &planning->event->meta};
+    struct outcome_plan outcomes = {.plan = planning->plan, .meta = &planning->event->meta};
     char portal[WF_ADDRESS_MAX + 1];
     (void)snprintf(portal, sizeof portal, "portal/%s", planning->id);
     told.portal = portal;
     told.cause = "";
-    telling_tell(&telling, told);
+    outcome_plan_add(&outcomes, told);
 }
 
 static void tell_given_up(struct planning *planning)

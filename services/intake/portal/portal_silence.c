@@ -5,34 +5,34 @@
 
 static const wf_time portal_every = 10 * WF_SECOND;
 static const wf_time round_every = WF_HOUR;
-static const wf_time silence = 14 * WF_DAY;
+static const wf_time lately_span = 14 * WF_DAY;
 static const wf_time week = 7 * WF_DAY;
 
-bool intake_habit_is_broken(bool lately, const bool weeks[static INTAKE_HABIT_WEEKS])
+bool portal_silence_is_unusual(bool lately, const bool weeks[static PORTAL_SILENCE_WEEKS])
 {
     bool is_regular = true;
-    for (unsigned i = 0; i < INTAKE_HABIT_WEEKS; i++)
+    for (unsigned i = 0; i < PORTAL_SILENCE_WEEKS; i++)
         is_regular = is_regular && weeks[i];
     return is_regular && !lately;
 }
 
 static void take_portal(void *context, struct wf_bytes id, struct wf_bytes card)
 {
-    struct intake_habit *habit = context;
+    struct portal_silence *silence = context;
     (void)card;
-    if (habit->count == INTAKE_HABIT_PORTALS || id.length > PORTAL_ID_MAX)
+    if (silence->count == PORTAL_SILENCE_PORTALS || id.length > PORTAL_ID_MAX)
         return;
-    char *portal = habit->portals[habit->count++];
+    char *portal = silence->portals[silence->count++];
     memcpy(portal, id.data, id.length);
     portal[id.length] = '\0';
 }
 
-static int begin(struct intake_habit *habit, struct wf_store *store, struct wf_error *error)
+static int begin(struct portal_silence *silence, struct wf_store *store, struct wf_error *error)
 {
-    habit->count = habit->at = 0;
-    habit->silent[0] = '\0';
+    silence->count = silence->at = 0;
+    silence->silent[0] = '\0';
     for (unsigned p = 0; p < WF_PARTITIONS; p++) {
-        if (wf_store_hash(store, p, "portals", take_portal, habit, error))
+        if (wf_store_hash(store, p, "portals", take_portal, silence, error))
             return -1;
     }
     return 0;
@@ -60,39 +60,39 @@ static int has_sent(struct wf_store *store, const char *portal, wf_time from, wf
     return 0;
 }
 
-static int look(struct intake_habit *habit, struct wf_store *store, wf_time now,
+static int look(struct portal_silence *silence, struct wf_store *store, wf_time now,
                 struct wf_error *error)
 {
-    const char *portal = habit->portals[habit->at++];
-    size_t length = strlen(habit->silent);
+    const char *portal = silence->portals[silence->at++];
+    size_t length = strlen(silence->silent);
     bool lately = false;
-    bool weeks[INTAKE_HABIT_WEEKS] = {false};
-    int result = has_sent(store, portal, now - silence, WF_NEVER, &lately, error);
+    bool weeks[PORTAL_SILENCE_WEEKS] = {false};
+    int result = has_sent(store, portal, now - lately_span, WF_NEVER, &lately, error);
     /* Stop at the first week without events. */
-    for (int i = 0; !result && !lately && i < INTAKE_HABIT_WEEKS && (i == 0 || weeks[i - 1]); i++)
-        result = has_sent(store, portal, now - silence - (i + 1) * week, now - silence - i * week,
-                          &weeks[i], error);
-    if (!result && intake_habit_is_broken(lately, weeks))
-        (void)snprintf(habit->silent + length, sizeof habit->silent - length, "%s%s",
+    for (int i = 0; !result && !lately && i < PORTAL_SILENCE_WEEKS && (i == 0 || weeks[i - 1]); i++)
+        result = has_sent(store, portal, now - lately_span - (i + 1) * week,
+                          now - lately_span - i * week, &weeks[i], error);
+    if (!result && portal_silence_is_unusual(lately, weeks))
+        (void)snprintf(silence->silent + length, sizeof silence->silent - length, "%s%s",
                        length ? ", " : "", portal);
     return result;
 }
 
-wf_time intake_habit_turn(struct intake_habit *habit, struct wf_worker *worker, wf_time now)
+wf_time portal_silence_turn(struct portal_silence *silence, struct wf_worker *worker, wf_time now)
 {
     struct wf_error error = {0};
     struct wf_store *store = wf_worker_store(worker);
-    if (now < habit->next || wf_worker_is_busy(worker))
-        return habit->next > now ? habit->next : now + portal_every;
-    habit->next = now + portal_every;
+    if (now < silence->next || wf_worker_is_busy(worker))
+        return silence->next > now ? silence->next : now + portal_every;
+    silence->next = now + portal_every;
     wf_store_begin_walk(store);
-    int result = habit->at == habit->count ? begin(habit, store, &error) : 0;
-    if (!result && habit->at < habit->count)
-        result = look(habit, store, wf_worker_now(worker), &error);
-    if (!wf_store_end_walk(store, result, &error) && habit->at == habit->count) {
-        habit->next = now + round_every;
+    int result = silence->at == silence->count ? begin(silence, store, &error) : 0;
+    if (!result && silence->at < silence->count)
+        result = look(silence, store, wf_worker_now(worker), &error);
+    if (!wf_store_end_walk(store, result, &error) && silence->at == silence->count) {
+        silence->next = now + round_every;
         wf_worker_condition(worker, WF_CONDITION_PORTAL_SILENT,
-                            habit->silent[0] ? habit->silent : NULL);
+                            silence->silent[0] ? silence->silent : NULL);
     }
-    return habit->next; /* the worker reports a store failure itself */
+    return silence->next; /* the worker reports a store failure itself */
 }

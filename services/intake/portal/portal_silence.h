@@ -6,18 +6,18 @@
 #include "portal_core.h"
 #include "wf_worker.h"
 
-enum { INTAKE_HABIT_PORTALS = 64, INTAKE_HABIT_WEEKS = 4 };
+enum { PORTAL_SILENCE_PORTALS = 64, PORTAL_SILENCE_WEEKS = 4 };
 
-struct intake_habit {
+struct portal_silence {
     wf_time next; /* monotonic */
-    char portals[INTAKE_HABIT_PORTALS][PORTAL_ID_MAX + 1];
+    char portals[PORTAL_SILENCE_PORTALS][PORTAL_ID_MAX + 1];
     unsigned count, at;
     char silent[160]; /* of this round */
 };
 
 /* True after two silent weeks, if each of the four weeks before had events.  Pure. */
-bool intake_habit_is_broken(bool lately, const bool weeks[static INTAKE_HABIT_WEEKS]);
+bool portal_silence_is_unusual(bool lately, const bool weeks[static PORTAL_SILENCE_WEEKS]);
 /* Returns the monotonic time of the next check. */
-wf_time intake_habit_turn(struct intake_habit *habit, struct wf_worker *worker, wf_time now);
+wf_time portal_silence_turn(struct portal_silence *silence, struct wf_worker *worker, wf_time now);
 
 #endif

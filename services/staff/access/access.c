@@ -110,7 +110,7 @@ static void enter_printed_link(struct staff_page *page, const json_t *account)
     (void)g_strlcpy(visit->association, staff_text_in(first, "association"),
                     sizeof visit->association);
     page->role = (enum staff_role)staff_number_in(first, "role");
-    staff_deed(page, &(struct staff_deed){.what = TEXT_DEED_PRINTED_LINK});
+    staff_record(page, &(struct staff_record_entry){.what = TEXT_RECORD_PRINTED_LINK});
 }
 
 /* The page that asked for the sign-in, if this person has a role at its place. */

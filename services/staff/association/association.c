@@ -5,9 +5,9 @@
 enum { READERS = STAFF_COORDINATOR | STAFF_AUDITOR };
 
 static const struct staff_route routes[] = {
-    {STAFF_GET, "/A/more/association", READERS, face_show},
-    {STAFF_UPLOAD, "/A/more/association", STAFF_COORDINATOR, face_save},
-    {STAFF_GET, "/A/more/association/logo", READERS, face_send_logo},
+    {STAFF_GET, "/A/more/association", READERS, branding_show},
+    {STAFF_UPLOAD, "/A/more/association", STAFF_COORDINATOR, branding_save},
+    {STAFF_GET, "/A/more/association/logo", READERS, branding_send_logo},
     {STAFF_GET, "/A/more/emails", READERS, emails_list},
     {STAFF_GET, "/A/more/emails/{}/{}", READERS, emails_show},
     {STAFF_POST, "/A/more/emails/{}/{}", STAFF_COORDINATOR, emails_save},
@@ -15,10 +15,10 @@ static const struct staff_route routes[] = {
 };
 
 static const struct staff_link links[] = {
-    {STAFF_MORE_ASSOCIATION, 10, "/A/more/association", TEXT_FACE, TEXT_FACE_HINT},
+    {STAFF_MORE_ASSOCIATION, 10, "/A/more/association", TEXT_BRANDING, TEXT_BRANDING_HINT},
     {STAFF_MORE_ASSOCIATION, 20, "/A/more/emails", TEXT_EMAILS, TEXT_EMAILS_HINT},
     {0},
 };
 
 const struct staff_area association_area = {
-    .routes = routes, .links = links, .frame = face_name_place};
+    .routes = routes, .links = links, .frame = branding_name_place};

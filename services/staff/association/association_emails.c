@@ -14,7 +14,7 @@
 #include "association_texts.def"
 
 #define SUBJECT "Subject: "
-enum { SUBJECT_MOST = 200, BODY_MOST = WF_FACE_WORDING_MAX - 500, EXAMPLE_CHARACTERS = 70 };
+enum { SUBJECT_MOST = 200, BODY_MOST = WF_BRANDING_WORDING_MAX - 500, EXAMPLE_CHARACTERS = 70 };
 
 static const char *title_in(struct staff_page *page, const char *title, const char *language)
 {
@@ -77,7 +77,7 @@ static bool load(struct staff_page *page, struct email *email)
         staff_not_found(page);
         return false;
     }
-    wf_face_wording_id(page->association, page->id, page->second_id, id);
+    wf_branding_wording_id(page->association, page->id, page->second_id, id);
     email->address = staff_format(page, "intake/wording/%s", id);
     email->in_use = preview_of(page, "");
     email->kept = staff_ask(page, WF_MESSAGE_WORDING_ASKED, email->address,
@@ -207,8 +207,8 @@ static void store(struct staff_page *page, const struct email *email, const char
     set.is_draft = is_draft;
     set.version = version_sent(page);
     const char *what =
-        staff_say(page, is_draft ? TEXT_DRAFT_DEED : TEXT_USE_DEED, {"title", email->title});
-    staff_deed(page, &(struct staff_deed){.what = what});
+        staff_say(page, is_draft ? TEXT_DRAFT_RECORD : TEXT_USE_RECORD, {"title", email->title});
+    staff_record(page, &(struct staff_record_entry){.what = what});
     if (staff_act(page, &call)->is_ok)
         staff_done(page, staff_url(page, "/more/emails/%s/%s", page->id, page->second_id), done);
     else

@@ -1,10 +1,10 @@
-/* association_pages.h - the pages on which a coordinator sets the association's face and email texts. */
+/* association_pages.h - the pages on which a coordinator sets the association's branding and email texts. */
 #ifndef ASSOCIATION_PAGES_H
 #define ASSOCIATION_PAGES_H
 
 #include "staff_page.h"
 
-staff_page_f face_show, face_save, face_send_logo, face_name_place;
+staff_page_f branding_show, branding_save, branding_send_logo, branding_name_place;
 staff_page_f emails_list, emails_show, emails_save;
 
 #endif

@@ -34,7 +34,7 @@ void files_show(struct staff_page *page, const char *template_name, const char *
 const char *files_address(struct staff_page *page, const char *id);
 const char *files_url(struct staff_page *page, const char *rest); /* of the route's file */
 /* The entry in the Record about the route's file. */
-void files_deed(struct staff_page *page, struct staff_deed deed);
+void files_log(struct staff_page *page, struct staff_record_entry logged);
 /* Sends a FileAct to the route's file, and takes the data. */
 bool files_act(struct staff_page *page, json_t *data);
 /* A text of several lines; `if_empty` is NULL if it is optional. */

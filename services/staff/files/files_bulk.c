@@ -69,7 +69,7 @@ static void ask_about_namesake(struct staff_page *page, const json_t *file, cons
     const char *namesake = namesake_of(page, file, colleague),
                *field = staff_format(page, "other-%s", staff_text_in(colleague, "person"));
     if (namesake[0] && staff_field(page, field)[0])
-        staff_deed_result(page, TEXT_DID_ASSIGN_NAMESAKE);
+        staff_record_result(page, TEXT_DID_ASSIGN_NAMESAKE);
     else if (namesake[0])
         staff_problem(page, field,
                       staff_format(page, "%s %s",
@@ -95,7 +95,7 @@ void files_assign(struct staff_page *page)
     }
     if (!is_fit)
         staff_problem(page, "reviewer", TEXT_CHOOSE_REVIEWER);
-    files_deed(page, (struct staff_deed){.what = TEXT_DID_ASSIGN});
+    files_log(page, (struct staff_record_entry){.what = TEXT_DID_ASSIGN});
     for (size_t i = 0; is_fit && i < json_array_size(chosen); i++)
         is_done &=
             staff_act(page, &(struct staff_call){.message = WF_MESSAGE_REVIEWER_ASSIGNED,
@@ -115,7 +115,7 @@ void files_assign(struct staff_page *page)
 static const struct bulk {
     const char *act, *title;
     enum wf_message message;
-    struct staff_deed deed;
+    struct staff_record_entry logged;
 } bulks[] = {
     {"assign", TEXT_ASSIGN, WF_MESSAGE_REVIEWER_ASSIGNED, {.what = TEXT_DID_ASSIGN}},
     {"unassign",
@@ -192,7 +192,7 @@ static void act_on(struct staff_page *page, const struct bulk *bulk, json_t *row
         return;
     json_t *data =
         bulk->message == WF_MESSAGE_FILE_ACT
-            ? json_pack("{s:s s:b}", "kind", "FILE_REMIND", "undone", bulk->deed.undoes != NULL)
+            ? json_pack("{s:s s:b}", "kind", "FILE_REMIND", "undone", bulk->logged.undoes != NULL)
             : json_pack("{s:s}", "reviewerId", staff_field(page, "reviewer"));
     const struct staff_answer *answer =
         staff_act(page, &(struct staff_call){.message = bulk->message,
@@ -207,7 +207,7 @@ static void act_on(struct staff_page *page, const struct bulk *bulk, json_t *row
 /* A form that is sent again after its Undo is answered as the first time, and does nothing. */
 static void check_effect(struct staff_page *page, const struct bulk *bulk, json_t *row)
 {
-    if (bulk->deed.undoes || json_object_get(row, "refusal") || files_flag(row, "at_once"))
+    if (bulk->logged.undoes || json_object_get(row, "refusal") || files_flag(row, "at_once"))
         return;
     const json_t *file =
         staff_ask(page, WF_MESSAGE_FILE_ASKED, files_address(page, staff_text_in(row, "id")),
@@ -227,7 +227,7 @@ static void act_on_all(struct staff_page *page, const struct bulk *bulk, json_t 
     bool is_dry = !staff_field(page, "confirmed")[0];
     int64_t count = 0;
     if (!is_dry)
-        staff_deed(page, &bulk->deed);
+        staff_record(page, &bulk->logged);
     for (size_t i = 0; i < json_array_size(rows); i++)
         act_on(page, bulk, json_array_get(rows, i), is_dry);
     for (size_t i = 0; i < json_array_size(rows); i++) {

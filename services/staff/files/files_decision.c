@@ -203,8 +203,8 @@ void files_record(struct staff_page *page)
         return;
     if (staff_field(page, "confirmed")[0]) {
         json_t *act = read_decision(page, file, &answer_by);
-        files_deed(page, (struct staff_deed){.what = TEXT_DID_DECIDE,
-                                             .reason = staff_text_in(act, "why")});
+        files_log(page, (struct staff_record_entry){.what = TEXT_DID_DECIDE,
+                                                    .reason = staff_text_in(act, "why")});
         if (files_act(page, json_incref(act))) {
             staff_done(page, files_url(page, ""), NULL);
             return;
@@ -220,9 +220,9 @@ void files_undo(struct staff_page *page)
     if (!file)
         return;
     bool is_correction = !files_flag(file, "is_in_review");
-    files_deed(page,
-               (struct staff_deed){.what = TEXT_DID_UNDO,
-                                   .undoes = is_correction ? TEXT_DID_CORRECT : TEXT_DID_DECIDE});
+    files_log(page, (struct staff_record_entry){.what = TEXT_DID_UNDO,
+                                                .undoes = is_correction ? TEXT_DID_CORRECT
+                                                                        : TEXT_DID_DECIDE});
     if (files_act(page,
                   json_pack("{s:s s:s}", "kind", "FILE_UNDO", "seenMs", staff_field(page, "seen"))))
         staff_done(page, files_url(page, ""), TEXT_UNDONE);
@@ -233,7 +233,7 @@ void files_undo(struct staff_page *page)
 static bool record_correction(struct staff_page *page)
 {
     const char *reason = staff_reason(page);
-    files_deed(page, (struct staff_deed){.what = TEXT_DID_CORRECT, .reason = reason});
+    files_log(page, (struct staff_record_entry){.what = TEXT_DID_CORRECT, .reason = reason});
     return files_act(page, json_pack("{s:s s:s s:s}", "kind", "FILE_RECALL", "why", reason,
                                      "seenMs", staff_field(page, "seen")));
 }

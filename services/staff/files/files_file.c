@@ -168,7 +168,7 @@ void files_note(struct staff_page *page)
     if (!files_open(page))
         return;
     const char *note = files_prose(page, "note", FILES_WHY_MOST, TEXT_WRITE_NOTE);
-    files_deed(page, (struct staff_deed){.what = TEXT_DID_NOTE});
+    files_log(page, (struct staff_record_entry){.what = TEXT_DID_NOTE});
     if (files_act(page, json_pack("{s:s s:s}", "kind", "FILE_NOTE", "why", note)))
         staff_done(page, files_url(page, ""), TEXT_NOTED);
     else if (!staff_is_waiting(page))

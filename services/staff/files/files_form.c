@@ -406,9 +406,9 @@ static bool carry_out(struct filling *filling, const struct row *form)
     if (staff_has_problems(page) || staff_is_waiting(page) ||
         !may_begin(filling, form + 1, json_array_get(acts, 0)))
         return false;
-    staff_deed(
+    staff_record(
         page,
-        &(struct staff_deed){
+        &(struct staff_record_entry){
             .what = form->did,
             .about = staff_format(page, "application/%s", staff_text_in(filling->facts, "id")),
             .reason = filling->namesake

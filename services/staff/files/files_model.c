@@ -236,10 +236,10 @@ void files_show(struct staff_page *page, const char *template_name, const char *
     staff_show(page, template_name, title, json_incref(model));
 }
 
-void files_deed(struct staff_page *page, struct staff_deed deed)
+void files_log(struct staff_page *page, struct staff_record_entry logged)
 {
-    deed.about = staff_format(page, "application/%s", page->id);
-    staff_deed(page, &deed);
+    logged.about = staff_format(page, "application/%s", page->id);
+    staff_record(page, &logged);
 }
 
 bool files_act(struct staff_page *page, json_t *data)

@@ -59,7 +59,7 @@ static const struct staff_answer *try_reading(struct staff_page *page, unsigned 
 static bool read_ratings(struct staff_page *page, json_t *ratings)
 {
     if (page->role == STAFF_AUDITOR)
-        files_deed(page, (struct staff_deed){.what = TEXT_DID_READ});
+        files_log(page, (struct staff_record_entry){.what = TEXT_DID_READ});
     const struct staff_answer *answer = try_reading(page, 0, ratings);
     for (unsigned attempt = 1; answer->reply == WF_REPLY_DENIED && attempt < ATTEMPTS; attempt++)
         answer = try_reading(page, attempt, ratings);

@@ -84,7 +84,7 @@ void files_send_review(struct staff_page *page)
         return;
     json_t *act = read_review(page, file, is_draft);
     if (!is_draft)
-        files_deed(page, (struct staff_deed){.what = TEXT_DID_REVIEW});
+        files_log(page, (struct staff_record_entry){.what = TEXT_DID_REVIEW});
     bool is_done = files_act(page, act);
     if (is_done && is_draft)
         staff_done(page, staff_url(page, "/reviews"), TEXT_DRAFT_SAVED);
@@ -98,7 +98,7 @@ void files_undo_review(struct staff_page *page)
 {
     if (!open_for_form(page))
         return;
-    files_deed(page, (struct staff_deed){.what = TEXT_DID_UNDO, .undoes = TEXT_DID_REVIEW});
+    files_log(page, (struct staff_record_entry){.what = TEXT_DID_UNDO, .undoes = TEXT_DID_REVIEW});
     if (files_act(page, json_pack("{s:s s:s s:s}", "kind", "FILE_UNDO", "reviewerId", page->person,
                                   "seenMs", staff_field(page, "seen"))))
         staff_done(page, files_url(page, ""), TEXT_UNDONE);
@@ -110,7 +110,7 @@ void files_hand_back(struct staff_page *page)
 {
     if (!open_for_form(page))
         return;
-    files_deed(page, (struct staff_deed){.what = TEXT_DID_HAND_BACK});
+    files_log(page, (struct staff_record_entry){.what = TEXT_DID_HAND_BACK});
     if (staff_act(page,
                   &(struct staff_call){.message = WF_MESSAGE_REVIEWER_WITHDRAWN,
                                        .to = files_address(page, page->id),

@@ -71,9 +71,9 @@ static const char *mark_of(struct staff_page *page, const json_t *entry)
     if (undone)
         return staff_say(page, TEXT_UNDONE, {"date", staff_day(page, staff_date_of(page, undone))},
                          {"time", staff_clock(page, undone)});
-    if (staff_number_in(entry, "state") == DEED_STATE(BEGUN))
+    if (staff_number_in(entry, "state") == RECORD_STATE(BEGUN))
         return TEXT_UNFINISHED;
-    return staff_number_in(entry, "state") == DEED_STATE(REFUSED) ? TEXT_REFUSED : "";
+    return staff_number_in(entry, "state") == RECORD_STATE(REFUSED) ? TEXT_REFUSED : "";
 }
 
 static void say_hidden(json_t *row, bool is_own)
@@ -182,7 +182,7 @@ static void download_record(struct staff_page *page)
         return;
     }
     struct wf_sheet *sheet = sheet_of(page, entries);
-    staff_deed(page, &(struct staff_deed){.what = TEXT_DEED_DOWNLOAD});
+    staff_record(page, &(struct staff_record_entry){.what = TEXT_RECORD_DOWNLOAD});
     if (!staff_is_waiting(page) && wf_sheet_write(sheet, format, &file, NULL) == 0)
         staff_download(page, name, wf_sheet_media_type(format), wf_buffer_bytes(&file));
     wf_sheet_free(&sheet);

@@ -21,17 +21,17 @@ enum { OPS_PATIENCE_MS = 4000 };
 
 /* ---- ops_snapshot.c: what the heartbeats show ---- */
 
-struct ops_sight {
-    json_t *rows; /* as in struct wf_sight; they live as long as the page's run */
+struct ops_snapshot {
+    json_t *rows; /* as in struct wf_snapshot; they live as long as the page's run */
     wf_time wall;
     struct wf_health health;
 };
-void ops_look(struct staff_page *page, struct ops_sight *sight);
-bool ops_holds(const struct ops_sight *sight, enum wf_condition condition);
+void ops_look(struct staff_page *page, struct ops_snapshot *snapshot);
+bool ops_holds(const struct ops_snapshot *snapshot, enum wf_condition condition);
 /* The row of an instance that can be asked; NULL if it is silent or the store is away. */
-const json_t *ops_live_row(const struct ops_sight *sight, enum wf_service service,
+const json_t *ops_live_row(const struct ops_snapshot *snapshot, enum wf_service service,
                            unsigned instance);
-bool ops_is_running(struct staff_page *page, const struct ops_sight *sight,
+bool ops_is_running(struct staff_page *page, const struct ops_snapshot *snapshot,
                     enum wf_service service);
 
 /* What waits for a program.  Messages from or for the exam are never counted. */
@@ -67,22 +67,24 @@ staff_page_f ops_health;
 
 staff_page_f ops_dead, ops_dead_trial, ops_dead_retry, ops_dead_discard, ops_dead_restore;
 /* All programs' dead letters: {"letters", "discarded", "confidential", "more", "lastMended", "incomplete"}. */
-json_t *ops_dead_letters(struct staff_page *page, const struct ops_sight *sight, const char *find);
+json_t *ops_dead_letters(struct staff_page *page, const struct ops_snapshot *snapshot,
+                         const char *find);
 /* What the letters on one card share. */
 const char *ops_dead_cause(struct staff_page *page, const json_t *letter);
 const char *ops_dead_heading(const json_t *letter);
 const char *ops_dead_summary(struct staff_page *page, const json_t *all);
 
 staff_page_f ops_mail, ops_mail_resend, ops_mail_today, ops_undelivered;
-const char *ops_mail_part(struct staff_page *page, const struct ops_sight *sight);
+const char *ops_mail_part(struct staff_page *page, const struct ops_snapshot *snapshot);
 /* The finding that says no email leaves, or NULL. */
-const struct wf_finding *ops_mail_trouble(const struct ops_sight *sight);
+const struct wf_finding *ops_mail_trouble(const struct ops_snapshot *snapshot);
 
 staff_page_f ops_portals, ops_portals_resend, ops_portal, ops_portal_change;
-const char *ops_portals_part(struct staff_page *page, const struct ops_sight *sight, size_t most);
+const char *ops_portals_part(struct staff_page *page, const struct ops_snapshot *snapshot,
+                             size_t most);
 
 staff_page_f ops_queues, ops_queue_change;
-const char *ops_queues_part(struct staff_page *page, const struct ops_sight *sight);
-void ops_queues_alarm(struct staff_page *page, const struct ops_sight *sight);
+const char *ops_queues_part(struct staff_page *page, const struct ops_snapshot *snapshot);
+void ops_queues_alarm(struct staff_page *page, const struct ops_snapshot *snapshot);
 
 #endif

@@ -35,10 +35,10 @@ static const struct staff_link links[] = {
 
 static void frame(struct staff_page *page)
 {
-    struct ops_sight sight;
-    ops_look(page, &sight);
-    ops_queues_alarm(page, &sight);
-    if (!page->policy && ops_mail_trouble(&sight))
+    struct ops_snapshot snapshot;
+    ops_look(page, &snapshot);
+    ops_queues_alarm(page, &snapshot);
+    if (!page->policy && ops_mail_trouble(&snapshot))
         staff_alarm(page, TEXT_NO_MAIL_LEAVES, NULL, staff_url(page, "/mail"));
 }
 

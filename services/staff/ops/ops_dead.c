@@ -105,7 +105,8 @@ static void take_cards(struct staff_page *page, enum wf_service service, const j
         (void)json_object_set(all, "lastMended", json_object_get(answer, "lastMended"));
 }
 
-json_t *ops_dead_letters(struct staff_page *page, const struct ops_sight *sight, const char *find)
+json_t *ops_dead_letters(struct staff_page *page, const struct ops_snapshot *snapshot,
+                         const char *find)
 {
     json_t *all = staff_keep(page, json_pack("{s:{}}", "confidential"));
     Endorse__V1__DeadCards question = ENDORSE__V1__DEAD_CARDS__INIT;
@@ -117,8 +118,9 @@ json_t *ops_dead_letters(struct staff_page *page, const struct ops_sight *sight,
     for (enum wf_service service = WF_INTAKE; service < WF_GATEWAY; service++) {
         call.to = wf_service_name(service);
         for (call.instance = 0; call.instance < staff_instances(page, service); call.instance++) {
-            const json_t *answer =
-                ops_live_row(sight, service, call.instance) ? staff_query(page, &call)->json : NULL;
+            const json_t *answer = ops_live_row(snapshot, service, call.instance)
+                                       ? staff_query(page, &call)->json
+                                       : NULL;
             if (answer)
                 take_cards(page, service, answer, all);
             else
@@ -179,10 +181,10 @@ const char *ops_dead_summary(struct staff_page *page, const json_t *all)
 
 void ops_dead(struct staff_page *page)
 {
-    struct ops_sight sight;
+    struct ops_snapshot snapshot;
     const char *find = staff_field(page, "find");
-    ops_look(page, &sight);
-    json_t *all = ops_dead_letters(page, &sight, ops_sought(page)), *model = json_copy(all);
+    ops_look(page, &snapshot);
+    json_t *all = ops_dead_letters(page, &snapshot, ops_sought(page)), *model = json_copy(all);
     json_t *cards = cards_of(page, all);
     wf_time last = staff_number_in(all, "lastMended");
     (void)json_object_set(model, "cards", cards);

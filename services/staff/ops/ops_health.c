@@ -10,42 +10,43 @@ struct fact {
     const char *sentence;
     bool is_worrying;
 };
-typedef struct fact fact_f(struct staff_page *page, const struct ops_sight *sight);
+typedef struct fact fact_f(struct staff_page *page, const struct ops_snapshot *snapshot);
 
 /* ---- facts ---- */
 
-static bool are_all_running(struct staff_page *page, const struct ops_sight *sight)
+static bool are_all_running(struct staff_page *page, const struct ops_snapshot *snapshot)
 {
     for (unsigned service = 0; service < WF_GATEWAY; service++) {
-        if (!ops_is_running(page, sight, (enum wf_service)service))
+        if (!ops_is_running(page, snapshot, (enum wf_service)service))
             return false;
     }
     return true;
 }
 
-static struct fact mail_fact(struct staff_page *page, const struct ops_sight *sight)
+static struct fact mail_fact(struct staff_page *page, const struct ops_snapshot *snapshot)
 {
-    if (json_object_get(ops_live_row(sight, WF_COURIER, 0), "halt"))
+    if (json_object_get(ops_live_row(snapshot, WF_COURIER, 0), "halt"))
         return (struct fact){TEXT_ITS_QUEUE_STANDS, true};
-    return (struct fact){ops_is_running(page, sight, WF_COURIER) ? TEXT_MAIL_FINE : NULL, false};
+    return (struct fact){ops_is_running(page, snapshot, WF_COURIER) ? TEXT_MAIL_FINE : NULL, false};
 }
 
-static struct fact dead_fact(struct staff_page *page, const struct ops_sight *sight)
+static struct fact dead_fact(struct staff_page *page, const struct ops_snapshot *snapshot)
 {
-    return (struct fact){are_all_running(page, sight) ? TEXT_DEAD_FINE : NULL, false};
+    return (struct fact){are_all_running(page, snapshot) ? TEXT_DEAD_FINE : NULL, false};
 }
 
-static struct fact portals_fact(struct staff_page *page, const struct ops_sight *sight)
+static struct fact portals_fact(struct staff_page *page, const struct ops_snapshot *snapshot)
 {
-    struct fact courier = mail_fact(page, sight);
+    struct fact courier = mail_fact(page, snapshot);
     if (!courier.sentence || courier.is_worrying)
         return courier;
-    return (struct fact){ops_is_running(page, sight, WF_INTAKE) ? TEXT_PORTALS_FINE : NULL, false};
+    return (struct fact){ops_is_running(page, snapshot, WF_INTAKE) ? TEXT_PORTALS_FINE : NULL,
+                         false};
 }
 
-static struct fact storage_fact(struct staff_page *page, const struct ops_sight *sight)
+static struct fact storage_fact(struct staff_page *page, const struct ops_snapshot *snapshot)
 {
-    const json_t *store = json_object_get(ops_live_row(sight, WF_AUDIT, 0), "store");
+    const json_t *store = json_object_get(ops_live_row(snapshot, WF_AUDIT, 0), "store");
     int64_t used = staff_number_in(store, "used"), most = staff_number_in(store, "most");
     if (!most)
         return (struct fact){0};
@@ -53,47 +54,47 @@ static struct fact storage_fact(struct staff_page *page, const struct ops_sight 
         staff_say(page, TEXT_STORAGE_FINE, {"percent", wf_number(100 * used / most + 1)}), false};
 }
 
-static struct fact work_fact(struct staff_page *page, const struct ops_sight *sight)
+static struct fact work_fact(struct staff_page *page, const struct ops_snapshot *snapshot)
 {
     wf_time oldest = 0;
     for (unsigned service = 0; service < WF_SERVICE_COUNT; service++)
-        oldest = MAX(oldest, ops_backlog(sight->rows, (enum wf_service)service).oldest);
+        oldest = MAX(oldest, ops_backlog(snapshot->rows, (enum wf_service)service).oldest);
     if (oldest >= late_after)
         return (struct fact){staff_say(page, TEXT_WORK_LATE, {"age", ops_duration(page, oldest)}),
                              true};
-    return (struct fact){are_all_running(page, sight) ? TEXT_WORK_FINE : NULL, false};
+    return (struct fact){are_all_running(page, snapshot) ? TEXT_WORK_FINE : NULL, false};
 }
 
-static struct fact programs_fact(struct staff_page *page, const struct ops_sight *sight)
+static struct fact programs_fact(struct staff_page *page, const struct ops_snapshot *snapshot)
 {
-    size_t count = json_array_size(sight->rows);
+    size_t count = json_array_size(snapshot->rows);
     wf_time started = 0;
-    if (sight->health.starting[0])
-        return (struct fact){staff_say(page, TEXT_STARTING, {"programs", sight->health.starting}),
-                             true};
+    if (snapshot->health.starting[0])
+        return (struct fact){
+            staff_say(page, TEXT_STARTING, {"programs", snapshot->health.starting}), true};
     for (size_t i = 0; i < count; i++)
-        started = MAX(started, staff_number_in(json_array_get(sight->rows, i), "started"));
+        started = MAX(started, staff_number_in(json_array_get(snapshot->rows, i), "started"));
     return (struct fact){staff_say(page, TEXT_PROGRAMS_FINE, {"count", wf_number(count)},
-                                   {"age", ops_duration(page, sight->wall - started)}),
+                                   {"age", ops_duration(page, snapshot->wall - started)}),
                          false};
 }
 
-static struct fact backup_fact(struct staff_page *page, const struct ops_sight *sight)
+static struct fact backup_fact(struct staff_page *page, const struct ops_snapshot *snapshot)
 {
-    const json_t *backup = json_object_get(ops_live_row(sight, WF_AUDIT, 0), "backup");
+    const json_t *backup = json_object_get(ops_live_row(snapshot, WF_AUDIT, 0), "backup");
     wf_time saved = staff_number_in(backup, "saved_ms"),
             checked = staff_number_in(backup, "checked_ms");
     if (!saved)
         return (struct fact){0};
     return (struct fact){staff_say(page, checked ? TEXT_BACKUP_CHECKED : TEXT_BACKUP_UNCHECKED,
-                                   {"saved", ops_duration(page, sight->wall - saved)},
-                                   {"checked", ops_duration(page, sight->wall - checked)}),
+                                   {"saved", ops_duration(page, snapshot->wall - saved)},
+                                   {"checked", ops_duration(page, snapshot->wall - checked)}),
                          false};
 }
 
-static struct fact audit_fact(struct staff_page *page, const struct ops_sight *sight)
+static struct fact audit_fact(struct staff_page *page, const struct ops_snapshot *snapshot)
 {
-    const json_t *audit = json_object_get(ops_live_row(sight, WF_AUDIT, 0), "audit");
+    const json_t *audit = json_object_get(ops_live_row(snapshot, WF_AUDIT, 0), "audit");
     (void)page;
     return (struct fact){
         strcmp(staff_text_in(audit, "state"), "following") == 0 ? TEXT_AUDIT_FINE : NULL, false};
@@ -156,7 +157,7 @@ static void add_line(json_t *item, const char *sentence, const char *detail, con
     (void)json_object_set_new(line, "help", ops_with_code(help));
 }
 
-static void add_finding(struct staff_page *page, const struct ops_sight *sight,
+static void add_finding(struct staff_page *page, const struct ops_snapshot *snapshot,
                         enum wf_condition condition, json_t *item)
 {
     /* These have a button here, so the table's advice for the terminal gives way. */
@@ -166,10 +167,10 @@ static void add_finding(struct staff_page *page, const struct ops_sight *sight,
         [WF_CONDITION_WEBHOOK_DEAD] = TEXT_HELP_WEBHOOK,
         [WF_CONDITION_PAUSED] = TEXT_HELP_PAUSED};
     const struct wf_condition_row *row = wf_condition_row(condition);
-    const struct wf_finding *finding = &sight->health.findings[condition];
+    const struct wf_finding *finding = &snapshot->health.findings[condition];
     /* Its own count and time include the exam's letters. */
     if (condition == WF_CONDITION_PARKED) {
-        add_line(item, ops_dead_summary(page, ops_dead_letters(page, sight, "")), "",
+        add_line(item, ops_dead_summary(page, ops_dead_letters(page, snapshot, "")), "",
                  TEXT_HELP_DEAD);
         return;
     }
@@ -181,29 +182,30 @@ static void add_finding(struct staff_page *page, const struct ops_sight *sight,
         return;
     }
     /* Only trouble tells its time: that of a paper or a reader's email could reveal whose it is. */
-    const char *age =
-        row->is_trouble && finding->since ? ops_duration(page, sight->wall - finding->since) : "";
+    const char *age = row->is_trouble && finding->since
+                          ? ops_duration(page, snapshot->wall - finding->since)
+                          : "";
     const char *sentence =
         staff_format(page, "%s %s", row->sentence, staff_say(page, TEXT_BEGAN, {"age", age}));
     add_line(item, sentence, condition == WF_CONDITION_PAUSED ? "" : finding->detail,
              helps[condition] ? helps[condition] : row->remedy);
 }
 
-static enum verdict answer(struct staff_page *page, const struct ops_sight *sight,
+static enum verdict answer(struct staff_page *page, const struct ops_snapshot *snapshot,
                            const struct question *question, json_t *item)
 {
     enum verdict verdict = FINE;
     for (unsigned i = 0; i < WF_CONDITION_COUNT; i++) {
         enum wf_condition condition = (enum wf_condition)i;
         const struct wf_condition_row *row = wf_condition_row(condition);
-        if (!ops_holds(sight, condition) || question_of(row->id) != question)
+        if (!ops_holds(snapshot, condition) || question_of(row->id) != question)
             continue;
-        add_finding(page, sight, condition, item);
+        add_finding(page, snapshot, condition, item);
         verdict = row->is_trouble || verdict == TROUBLE ? TROUBLE : WATCH;
     }
     if (verdict != FINE)
         return verdict;
-    struct fact fact = question->fact(page, sight);
+    struct fact fact = question->fact(page, snapshot);
     add_line(item, fact.sentence, "", fact.sentence ? "" : question->if_unknown);
     if (!fact.sentence)
         return UNKNOWN;
@@ -231,7 +233,7 @@ static const char *summary(struct staff_page *page, json_t *const items[static V
     return sentence;
 }
 
-static json_t *questions_model(struct staff_page *page, const struct ops_sight *sight)
+static json_t *questions_model(struct staff_page *page, const struct ops_snapshot *snapshot)
 {
     static const char *const tags[VERDICTS] = {"ok", "none", "watch", "bad"};
     static const char *const words[VERDICTS] = {"", TEXT_UNKNOWN, TEXT_WATCH, TEXT_TROUBLE};
@@ -240,7 +242,7 @@ static json_t *questions_model(struct staff_page *page, const struct ops_sight *
         items[verdict] = staff_keep(page, json_array());
     for (size_t i = 0; i < G_N_ELEMENTS(questions); i++) {
         json_t *item = json_pack("{s:s}", "question", questions[i].text);
-        enum verdict verdict = answer(page, sight, &questions[i], item);
+        enum verdict verdict = answer(page, snapshot, &questions[i], item);
         model_text(item, "tag", tags[verdict]);
         model_text(item, "verdict", words[verdict]);
         model_text(item, "path", verdict == UNKNOWN ? "" : questions[i].path);
@@ -256,12 +258,12 @@ static json_t *questions_model(struct staff_page *page, const struct ops_sight *
 
 void ops_health(struct staff_page *page)
 {
-    struct ops_sight sight;
-    ops_look(page, &sight);
-    json_t *model = questions_model(page, &sight);
-    model_text(model, "checked", ops_moment(page, sight.wall));
-    model_text(model, "mail", ops_mail_part(page, &sight));
-    model_text(model, "portals", ops_portals_part(page, &sight, PORTALS_SHOWN));
-    model_text(model, "queues", ops_queues_part(page, &sight));
+    struct ops_snapshot snapshot;
+    ops_look(page, &snapshot);
+    json_t *model = questions_model(page, &snapshot);
+    model_text(model, "checked", ops_moment(page, snapshot.wall));
+    model_text(model, "mail", ops_mail_part(page, &snapshot));
+    model_text(model, "portals", ops_portals_part(page, &snapshot, PORTALS_SHOWN));
+    model_text(model, "queues", ops_queues_part(page, &snapshot));
     staff_show(page, "ops_health.html", TEXT_HEALTH, model);
 }

@@ -27,12 +27,12 @@ static const struct cause *cause_of(const json_t *row)
     return causes;
 }
 
-const struct wf_finding *ops_mail_trouble(const struct ops_sight *sight)
+const struct wf_finding *ops_mail_trouble(const struct ops_snapshot *snapshot)
 {
-    enum wf_condition condition = ops_holds(sight, WF_CONDITION_MAIL_REFUSED)
+    enum wf_condition condition = ops_holds(snapshot, WF_CONDITION_MAIL_REFUSED)
                                       ? WF_CONDITION_MAIL_REFUSED
                                       : WF_CONDITION_MAIL_UNREACHABLE;
-    return ops_holds(sight, condition) ? &sight->health.findings[condition] : NULL;
+    return ops_holds(snapshot, condition) ? &snapshot->health.findings[condition] : NULL;
 }
 
 /* ---- asking the couriers ---- */
@@ -144,9 +144,9 @@ static void add_cause(struct staff_page *page, json_t *found, json_t *model)
     }
 }
 
-const char *ops_mail_part(struct staff_page *page, const struct ops_sight *sight)
+const char *ops_mail_part(struct staff_page *page, const struct ops_snapshot *snapshot)
 {
-    json_t *all = ops_is_running(page, sight, WF_COURIER)
+    json_t *all = ops_is_running(page, snapshot, WF_COURIER)
                       ? ask_causes(page, staff_field(page, "run"), 0)
                       : NULL;
     json_auto_t *model = begin_model(page, all);
@@ -159,18 +159,18 @@ const char *ops_mail_part(struct staff_page *page, const struct ops_sight *sight
                 add_cause(page, found, model);
         }
     }
-    if (ops_holds(sight, WF_CONDITION_DESK_MAILS_FAILED))
+    if (ops_holds(snapshot, WF_CONDITION_DESK_MAILS_FAILED))
         ops_add_weeks(page, ask_exam_weeks(page), model);
     return staff_render(page, "ops_mail.html", model);
 }
 
 void ops_mail(struct staff_page *page)
 {
-    struct ops_sight sight;
-    ops_look(page, &sight);
-    staff_show(
-        page, "ops_part.html", TEXT_MAILS_STUCK,
-        json_pack("{s:s,s:s}", "heading", TEXT_MAILS_STUCK, "part", ops_mail_part(page, &sight)));
+    struct ops_snapshot snapshot;
+    ops_look(page, &snapshot);
+    staff_show(page, "ops_part.html", TEXT_MAILS_STUCK,
+               json_pack("{s:s,s:s}", "heading", TEXT_MAILS_STUCK, "part",
+                         ops_mail_part(page, &snapshot)));
 }
 
 /* ---- for a coordinator ---- */
@@ -226,7 +226,7 @@ static void add_failed_line(struct staff_page *page, struct staff_todo todo)
 
 void ops_mail_today(struct staff_page *page)
 {
-    struct ops_sight sight;
+    struct ops_snapshot snapshot;
     const char *url = staff_url(page, "/undelivered");
     struct staff_todo todo = {.key = "mail-server",
                               .title = TEXT_TODAY_NO_MAIL,
@@ -234,14 +234,14 @@ void ops_mail_today(struct staff_page *page)
                               .url = url,
                               .button = TEXT_SEE_EMAILS,
                               .button_url = url};
-    ops_look(page, &sight);
-    const struct wf_finding *trouble = ops_mail_trouble(&sight);
+    ops_look(page, &snapshot);
+    const struct wf_finding *trouble = ops_mail_trouble(&snapshot);
     if (trouble) {
         todo.since = trouble->since +
-                     staff_number_in(ops_live_row(&sight, WF_COURIER, 0), "clock_offset_ms");
+                     staff_number_in(ops_live_row(&snapshot, WF_COURIER, 0), "clock_offset_ms");
         staff_todo(page, &todo);
     }
-    if (ops_holds(&sight, WF_CONDITION_MAILS_FAILED))
+    if (ops_holds(&snapshot, WF_CONDITION_MAILS_FAILED))
         add_failed_line(page, todo);
 }
 
@@ -290,7 +290,7 @@ static void follow(struct staff_page *page)
         run = json_object_get(ask_causes(page, page->form_id, ++look), "run");
     } while (staff_number_in(run, "underway") && look < OPS_LOOKS);
     if (run)
-        staff_deed_result(page, say_run(page, run));
+        staff_record_result(page, say_run(page, run));
     staff_done(page,
                staff_url(page, "%s?run=%s", page->policy ? "/undelivered" : "/mail", page->form_id),
                NULL);
@@ -299,7 +299,7 @@ static void follow(struct staff_page *page)
 void ops_mail_resend(struct staff_page *page)
 {
     bool is_exam = !page->policy && *staff_field(page, "exam");
-    staff_deed(page, &(struct staff_deed){.what = TEXT_DID_RESEND});
+    staff_record(page, &(struct staff_record_entry){.what = TEXT_DID_RESEND});
     bool is_sent = is_exam ? send_exam(page) : send_chosen(page);
     if (staff_is_waiting(page))
         return;

@@ -65,9 +65,9 @@ static bool is_confidential(struct staff_page *page)
 
 static const json_t *letters_now(struct staff_page *page)
 {
-    struct ops_sight sight;
-    ops_look(page, &sight);
-    return json_object_get(ops_dead_letters(page, &sight, ops_sought(page)), "letters");
+    struct ops_snapshot snapshot;
+    ops_look(page, &snapshot);
+    return json_object_get(ops_dead_letters(page, &snapshot, ops_sought(page)), "letters");
 }
 
 /* ---- the trial ---- */
@@ -172,16 +172,16 @@ static const json_t *records_of(struct staff_page *page)
 
 void ops_dead_retry(struct staff_page *page)
 {
-    staff_deed(page, &(struct staff_deed){.what = TEXT_DID_RETRY,
-                                          .people = records_of(page),
-                                          .reason = staff_reason(page)});
+    staff_record(page, &(struct staff_record_entry){.what = TEXT_DID_RETRY,
+                                                    .people = records_of(page),
+                                                    .reason = staff_reason(page)});
     const char *result =
         is_confidential(page) ? mend_confidential(page, STEP(REPAIR)) : retry_checked(page);
     if (staff_has_problems(page)) {
         ops_dead_trial(page);
         return;
     }
-    staff_deed_result(page, result);
+    staff_record_result(page, result);
     staff_done(page, staff_url(page, "/dead"), result);
 }
 
@@ -214,10 +214,10 @@ void ops_dead_discard(struct staff_page *page)
         show_discard(page);
         return;
     }
-    staff_deed(page, &(struct staff_deed){.what = TEXT_DID_DISCARD,
-                                          .people = records_of(page),
-                                          .about = about(page),
-                                          .reason = staff_reason(page)});
+    staff_record(page, &(struct staff_record_entry){.what = TEXT_DID_DISCARD,
+                                                    .people = records_of(page),
+                                                    .about = about(page),
+                                                    .reason = staff_reason(page)});
     const struct staff_answer *answer = mend(page, page->id, STEP(DISCARD), 0);
     if (staff_is_waiting(page))
         return;
@@ -233,9 +233,9 @@ void ops_dead_discard(struct staff_page *page)
 
 void ops_dead_restore(struct staff_page *page)
 {
-    staff_deed(page, &(struct staff_deed){.what = TEXT_DID_RESTORE,
-                                          .about = about(page),
-                                          .undoes = TEXT_DID_DISCARD});
+    staff_record(page, &(struct staff_record_entry){.what = TEXT_DID_RESTORE,
+                                                    .about = about(page),
+                                                    .undoes = TEXT_DID_DISCARD});
     const struct staff_answer *answer = mend(page, page->id, STEP(RESTORE), 0);
     if (staff_is_waiting(page))
         return;

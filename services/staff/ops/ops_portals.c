@@ -107,10 +107,11 @@ static void describe(struct staff_page *page, const portal_row *portal, json_t *
                                 (unsigned long long)portal->outcomes));
 }
 
-const char *ops_portals_part(struct staff_page *page, const struct ops_sight *sight, size_t most)
+const char *ops_portals_part(struct staff_page *page, const struct ops_snapshot *snapshot,
+                             size_t most)
 {
     g_autoptr(GPtrArray) portals =
-        ops_is_running(page, sight, WF_INTAKE) ? ask_portals(page, 0) : NULL;
+        ops_is_running(page, snapshot, WF_INTAKE) ? ask_portals(page, 0) : NULL;
     json_auto_t *model =
         json_pack("{s:b,s:b}", "known", portals != NULL, "any", portals && portals->len);
     for (guint i = 0; portals && i < portals->len; i++) {
@@ -127,11 +128,11 @@ const char *ops_portals_part(struct staff_page *page, const struct ops_sight *si
 
 void ops_portals(struct staff_page *page)
 {
-    struct ops_sight sight;
-    ops_look(page, &sight);
+    struct ops_snapshot snapshot;
+    ops_look(page, &snapshot);
     staff_show(page, "ops_part.html", TEXT_PORTALS,
                json_pack("{s:s,s:s}", "heading", TEXT_PORTALS, "part",
-                         ops_portals_part(page, &sight, SIZE_MAX)));
+                         ops_portals_part(page, &snapshot, SIZE_MAX)));
 }
 
 /* Takes the model. */
@@ -193,7 +194,7 @@ static void tell_associations(struct staff_page *page, const portal_row *portal)
         act.kind = ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_TELL_WEBHOOK;
         act.association = portal->associations[i];
         act.portal = portal->id;
-        staff_deed_also(page, act.association);
+        staff_record_also(page, act.association);
         (void)staff_own_act(
             page, &(struct staff_call){.message = WF_MESSAGE_ACCOUNT_ACT,
                                        .to = staff_format(page, "intake/account/%s", page->account),
@@ -233,7 +234,7 @@ static bool revoke_access(struct staff_page *page)
 static const struct change {
     const char *word;
     bool (*act)(struct staff_page *page);
-    const char *title, *deed, *done;
+    const char *title, *logged, *done;
 } changes[] = {
     {"correct", correct_webhook, TEXT_CORRECT_WEBHOOK, TEXT_DID_CORRECT, TEXT_WEBHOOK_CORRECTED},
     {"end", end_webhook, TEXT_END_WEBHOOK, TEXT_DID_END, TEXT_WEBHOOK_ENDED},
@@ -242,9 +243,10 @@ static const struct change {
 static void serve_change(struct staff_page *page, const struct change *change)
 {
     if (page->is_post) {
-        staff_deed(page, &(struct staff_deed){.what = change->deed,
-                                              .about = staff_format(page, "portal/%s", page->id),
-                                              .reason = staff_reason(page)});
+        staff_record(
+            page, &(struct staff_record_entry){.what = change->logged,
+                                               .about = staff_format(page, "portal/%s", page->id),
+                                               .reason = staff_reason(page)});
         if (change->act(page))
             staff_done(page, staff_url(page, "/portals/%s", page->id), change->done);
         if (!staff_has_problems(page))
@@ -333,12 +335,12 @@ static bool push_missed(struct staff_page *page, const GArray *list)
 void ops_portals_resend(struct staff_page *page)
 {
     g_autoptr(GArray) list = read_missed(page);
-    staff_deed(page, &(struct staff_deed){.what = TEXT_DID_PUSH});
+    staff_record(page, &(struct staff_record_entry){.what = TEXT_DID_PUSH});
     if (!push_missed(page, list)) {
         ops_portals(page);
         return;
     }
     const char *result = list->len ? count_arrivals(page, list) : TEXT_NOTHING_TO_SEND;
-    staff_deed_result(page, result);
+    staff_record_result(page, result);
     staff_done(page, staff_url(page, "/portals"), result);
 }

@@ -16,7 +16,7 @@ static const struct queue {
 static const struct change {
     const char *word;
     Endorse__V1__FlowMode mode;
-    const char *title, *deed;
+    const char *title, *logged;
 } changes[] = {{"pause", MODE(PAUSED), TEXT_PAUSE, TEXT_DID_PAUSE},
                {"drain", MODE(DRAINING), TEXT_DRAIN, TEXT_DID_DRAIN},
                {"resume", MODE(RUNNING), TEXT_RESUME, TEXT_DID_RESUME}};
@@ -24,13 +24,13 @@ static const struct change {
 /* ---- showing ---- */
 
 /* The instance that keeps a program's pause is the first to tell of it. */
-static const json_t *halt_of(struct staff_page *page, const struct ops_sight *sight,
+static const json_t *halt_of(struct staff_page *page, const struct ops_snapshot *snapshot,
                              const struct queue *queue)
 {
     const json_t *halt = NULL;
     for (enum wf_service service = queue->first; service <= queue->last && !halt; service++) {
         unsigned keeper = wf_partition("all") % MAX(staff_instances(page, service), 1);
-        halt = json_object_get(ops_live_row(sight, service, keeper), "halt");
+        halt = json_object_get(ops_live_row(snapshot, service, keeper), "halt");
     }
     return halt;
 }
@@ -42,18 +42,18 @@ static const char *state_in_words(const json_t *halt, bool is_anything_moving)
     return is_anything_moving ? TEXT_FINISHING : TEXT_STOPPED;
 }
 
-static void add_queue(struct staff_page *page, const struct ops_sight *sight,
+static void add_queue(struct staff_page *page, const struct ops_snapshot *snapshot,
                       const struct queue *queue, json_t *model)
 {
-    const json_t *halt = halt_of(page, sight, queue);
-    struct ops_backlog backlog = ops_backlog(sight->rows, queue->first);
+    const json_t *halt = halt_of(page, snapshot, queue);
+    struct ops_backlog backlog = ops_backlog(snapshot->rows, queue->first);
     json_t *row = ops_add_row(model, "rows");
     model_text(row, "word", queue->word);
     model_text(row, "name", queue->name);
     model_flag(row, "blind", queue->first == WF_EXAM);
     model_flag(row, "silent",
-               !ops_is_running(page, sight, queue->first) ||
-                   !ops_is_running(page, sight, queue->last));
+               !ops_is_running(page, snapshot, queue->first) ||
+                   !ops_is_running(page, snapshot, queue->last));
     model_number(row, "waiting", backlog.count);
     model_text(row, "oldest", backlog.count ? ops_duration(page, backlog.oldest) : "");
     (void)json_object_set_new(row, "plot", ops_plot(queue->first));
@@ -61,33 +61,33 @@ static void add_queue(struct staff_page *page, const struct ops_sight *sight,
     if (!halt)
         return;
     model_text(row, "halted", state_in_words(halt, backlog.count > 0));
-    model_text(row, "age", ops_duration(page, sight->wall - staff_number_in(halt, "since")));
+    model_text(row, "age", ops_duration(page, snapshot->wall - staff_number_in(halt, "since")));
 }
 
-const char *ops_queues_part(struct staff_page *page, const struct ops_sight *sight)
+const char *ops_queues_part(struct staff_page *page, const struct ops_snapshot *snapshot)
 {
-    json_auto_t *model = json_pack("{s:b}", "known", json_array_size(sight->rows) > 0);
+    json_auto_t *model = json_pack("{s:b}", "known", json_array_size(snapshot->rows) > 0);
     for (size_t i = 0; i < G_N_ELEMENTS(queues); i++)
-        add_queue(page, sight, &queues[i], model);
+        add_queue(page, snapshot, &queues[i], model);
     return staff_render(page, "ops_queues.html", model);
 }
 
 void ops_queues(struct staff_page *page)
 {
-    struct ops_sight sight;
-    ops_look(page, &sight);
+    struct ops_snapshot snapshot;
+    ops_look(page, &snapshot);
     staff_show(
         page, "ops_part.html", TEXT_QUEUES,
-        json_pack("{s:s,s:s}", "heading", TEXT_QUEUES, "part", ops_queues_part(page, &sight)));
+        json_pack("{s:s,s:s}", "heading", TEXT_QUEUES, "part", ops_queues_part(page, &snapshot)));
 }
 
-void ops_queues_alarm(struct staff_page *page, const struct ops_sight *sight)
+void ops_queues_alarm(struct staff_page *page, const struct ops_snapshot *snapshot)
 {
     const char *names[G_N_ELEMENTS(queues)];
     struct wf_buffer list = {0};
     size_t count = 0;
     for (size_t i = 0; i < G_N_ELEMENTS(queues); i++) {
-        if (halt_of(page, sight, &queues[i]))
+        if (halt_of(page, snapshot, &queues[i]))
             names[count++] = queues[i].name;
     }
     if (!count)
@@ -124,12 +124,13 @@ static void serve_change(struct staff_page *page, const struct queue *queue,
                          const struct change *change)
 {
     if (page->is_post) {
-        const char *deed = staff_say(page, change->deed, {"queue", queue->name});
-        staff_deed(page, &(struct staff_deed){
-                             .what = deed,
-                             .reason = change->mode == MODE(RUNNING) ? NULL : staff_reason(page)});
+        const char *logged = staff_say(page, change->logged, {"queue", queue->name});
+        staff_record(page, &(struct staff_record_entry){.what = logged,
+                                                        .reason = change->mode == MODE(RUNNING)
+                                                                      ? NULL
+                                                                      : staff_reason(page)});
         if (set_flow(page, queue, change->mode)) {
-            staff_done(page, staff_url(page, "/queues"), staff_format(page, "%s.", deed));
+            staff_done(page, staff_url(page, "/queues"), staff_format(page, "%s.", logged));
             return;
         }
     }

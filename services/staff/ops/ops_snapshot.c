@@ -33,51 +33,53 @@ static json_t *read_rows(struct wf_worker *worker)
         return NULL;
     for (unsigned i = 0; i < WF_SERVICE_COUNT; i++)
         instances[i] = wf_config_instances(wf_worker_config(worker), (enum wf_service)i);
-    return wf_sight_rows(beats, instances);
+    return wf_snapshot_rows(beats, instances);
 }
 
-void ops_look(struct staff_page *page, struct ops_sight *sight)
+void ops_look(struct staff_page *page, struct ops_snapshot *snapshot)
 {
     const struct wf_config *config = wf_worker_config(page->worker);
     struct wf_clock *clock = wf_worker_clock(page->worker);
-    json_auto_t *supervisor = wf_sight_supervisor(wf_config_text(config, "run_dir"));
+    json_auto_t *supervisor = wf_snapshot_supervisor(wf_config_text(config, "run_dir"));
     json_t *rows = read_rows(page->worker);
-    sight->rows = staff_keep(page, rows ? rows : json_array());
-    sight->wall = clock->wall(clock);
-    struct wf_sight seen = {.now = sight->wall,
-                            .rows = sight->rows,
-                            .supervisor = supervisor,
-                            .is_store_silent = !rows,
-                            .disk_free = wf_sight_disk_free(wf_config_text(config, "state_dir"))};
-    wf_health_judge(&seen, &sight->health);
+    snapshot->rows = staff_keep(page, rows ? rows : json_array());
+    snapshot->wall = clock->wall(clock);
+    struct wf_snapshot seen = {.now = snapshot->wall,
+                               .rows = snapshot->rows,
+                               .supervisor = supervisor,
+                               .is_store_silent = !rows,
+                               .disk_free =
+                                   wf_snapshot_disk_free(wf_config_text(config, "state_dir"))};
+    wf_health_judge(&seen, &snapshot->health);
     /* These follow a change of address or an erasure at once, so they would tell staff who reads exams. */
-    sight->health.findings[WF_CONDITION_DESK_ADDRESS_WAITS] = (struct wf_finding){0};
-    sight->health.findings[WF_CONDITION_DESK_NO_REDACTOR] = (struct wf_finding){0};
+    snapshot->health.findings[WF_CONDITION_DESK_ADDRESS_WAITS] = (struct wf_finding){0};
+    snapshot->health.findings[WF_CONDITION_DESK_NO_REDACTOR] = (struct wf_finding){0};
 }
 
-bool ops_holds(const struct ops_sight *sight, enum wf_condition condition)
+bool ops_holds(const struct ops_snapshot *snapshot, enum wf_condition condition)
 {
-    return sight->health.findings[condition].holds;
+    return snapshot->health.findings[condition].holds;
 }
 
-const json_t *ops_live_row(const struct ops_sight *sight, enum wf_service service,
+const json_t *ops_live_row(const struct ops_snapshot *snapshot, enum wf_service service,
                            unsigned instance)
 {
     g_autofree char *name = g_strdup_printf("%s.%u", wf_service_name(service), instance);
     size_t i = 0;
     const json_t *row = NULL;
-    json_array_foreach(sight->rows, i, row)
+    json_array_foreach(snapshot->rows, i, row)
     {
         if (strcmp(staff_text_in(row, "name"), name) == 0)
-            return sight->wall - staff_number_in(row, "at") <= WF_HEALTH_STALE_MS ? row : NULL;
+            return snapshot->wall - staff_number_in(row, "at") <= WF_HEALTH_STALE_MS ? row : NULL;
     }
     return NULL;
 }
 
-bool ops_is_running(struct staff_page *page, const struct ops_sight *sight, enum wf_service service)
+bool ops_is_running(struct staff_page *page, const struct ops_snapshot *snapshot,
+                    enum wf_service service)
 {
     for (unsigned i = 0; i < staff_instances(page, service); i++) {
-        if (!ops_live_row(sight, service, i))
+        if (!ops_live_row(snapshot, service, i))
             return false;
     }
     return true;

@@ -81,25 +81,25 @@ static const json_t *typed_records(struct staff_page *page, const char *account)
     return ids;
 }
 
-static void enter_deed_on(struct staff_page *page, const char *account, const char *what,
-                          const json_t *ids)
+static void enter_record_on(struct staff_page *page, const char *account, const char *what,
+                            const json_t *ids)
 {
     const char *first = json_string_value(json_array_get(ids, 0));
     json_t *people = staff_keep(page, json_array());
     for (size_t i = 0; i < json_array_size(ids); i++)
         (void)json_array_append_new(people, json_pack("{s:O}", "id", json_array_get(ids, i)));
-    staff_deed(page,
-               &(struct staff_deed){
-                   .what = staff_say(page, what, {"number", first ? first : ""}),
-                   .about = staff_format(page, "account/%s", account),
-                   .people = people,
-                   .reason = strcmp(account, page->account) == 0 ? NULL : staff_reason(page)});
+    staff_record(page,
+                 &(struct staff_record_entry){
+                     .what = staff_say(page, what, {"number", first ? first : ""}),
+                     .about = staff_format(page, "account/%s", account),
+                     .people = people,
+                     .reason = strcmp(account, page->account) == 0 ? NULL : staff_reason(page)});
 }
 
-static void enter_deed(struct staff_page *page, const char *account, const char *what,
-                       const char *person)
+static void enter_record(struct staff_page *page, const char *account, const char *what,
+                         const char *person)
 {
-    enter_deed_on(page, account, what, staff_keep(page, json_pack("[s]", person)));
+    enter_record_on(page, account, what, staff_keep(page, json_pack("[s]", person)));
 }
 
 static bool say(struct staff_page *page, const char *account, Endorse__V1__AccountActKind kind,
@@ -120,7 +120,7 @@ static bool tie_typed(struct staff_page *page, const char *account)
 {
     const json_t *ids = typed_records(page, account);
     bool is_done = json_array_size(ids) > 0;
-    enter_deed_on(page, account, TEXT_DEED_TIED, ids);
+    enter_record_on(page, account, TEXT_RECORD_TIED, ids);
     for (size_t i = 0; i < json_array_size(ids); i++)
         is_done &=
             say(page, account, ACCOUNT_ACT(TIE), json_string_value(json_array_get(ids, i)), i);
@@ -136,7 +136,7 @@ static bool deny(struct staff_page *page, const json_t *model)
     if (!is_listed(model, "namesakes", id) && !is_listed(model, "waiting", id) &&
         !is_listed(model, "others", id))
         staff_problem(page, NULL, TEXT_NO_QUESTION);
-    enter_deed(page, page->account, TEXT_DEED_DENIED, id);
+    enter_record(page, page->account, TEXT_RECORD_DENIED, id);
     return say(page, page->account, ACCOUNT_ACT(UNTIE), id, 0);
 }
 
@@ -144,7 +144,7 @@ static bool finish(struct staff_page *page, const json_t *model)
 {
     if (people_is(model, "has_namesakes"))
         staff_problem(page, NULL, TEXT_QUESTION_OPEN);
-    enter_deed(page, page->account, TEXT_DEED_ANSWERED, "");
+    enter_record(page, page->account, TEXT_RECORD_ANSWERED, "");
     return say(page, page->account, ACCOUNT_ACT(ANSWER), "", 0);
 }
 
@@ -188,7 +188,7 @@ static bool correct(struct staff_page *page, const json_t *model)
     if (!is_listed(model, "tied", id) && !is_listed(model, "namesakes", id) &&
         !is_listed(model, "waiting", id))
         staff_problem(page, "untie", TEXT_NOT_TIED);
-    enter_deed(page, page->id, TEXT_DEED_UNTIED, id);
+    enter_record(page, page->id, TEXT_RECORD_UNTIED, id);
     return say(page, page->id, ACCOUNT_ACT(UNTIE), id, 0);
 }
 
@@ -220,10 +220,11 @@ static void settle(struct staff_page *page, const json_t *questions)
         staff_problem(page, NULL, TEXT_SETTLED);
         return;
     }
-    staff_deed(page, &(struct staff_deed){
-                         .what = staff_say(page, is_other ? TEXT_DEED_CONFIRMED : TEXT_DEED_TIED,
-                                           {"number", id}),
-                         .about = staff_format(page, "account/%s", account)});
+    staff_record(page,
+                 &(struct staff_record_entry){
+                     .what = staff_say(page, is_other ? TEXT_RECORD_CONFIRMED : TEXT_RECORD_TIED,
+                                       {"number", id}),
+                     .about = staff_format(page, "account/%s", account)});
     if (say(page, account, is_other ? ACCOUNT_ACT(UNTIE) : ACCOUNT_ACT(TIE), id, 0))
         staff_done(page, staff_url(page, "/namesakes"),
                    is_other ? TEXT_CONFIRMED : TEXT_TIED_THEIRS);

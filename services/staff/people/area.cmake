@@ -1,1 +1,1 @@
-list(APPEND staff_libraries wf_face wf_held wf_import wf_table)
+list(APPEND staff_libraries wf_branding wf_held wf_import wf_table)

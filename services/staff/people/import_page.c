@@ -8,10 +8,10 @@
 #include "people_texts.def"
 
 static const struct kind {
-    const char *name, *label, *deed;
+    const char *name, *label, *logged;
     const char *headings, *sample;
 } kinds[IMPORT_KIND_COUNT] = {
-    {"endorsed", TEXT_KIND_ENDORSED, TEXT_DEED_IMPORT, TEXT_HEADINGS_ENDORSED,
+    {"endorsed", TEXT_KIND_ENDORSED, TEXT_RECORD_IMPORT, TEXT_HEADINGS_ENDORSED,
      TEXT_SAMPLE_ENDORSED},
     {"memberships", TEXT_KIND_MEMBERSHIPS, TEXT_IMPORTED_MEMBERSHIPS, TEXT_HEADINGS_MEMBERSHIPS,
      TEXT_SAMPLE_MEMBERSHIPS},
@@ -255,14 +255,14 @@ static void note_results(struct staff_page *page, struct trial *trial)
             import_say_left_behind(&trial->list, row, TEXT_ERASE_ON_PAGE);
         imported += import_has_part(row, IMPORT_PART_FACT);
     }
-    staff_deed_result(page, staff_say(page, TEXT_ROWS_IN, {"count", wf_number(imported)},
-                                      {"rows", rows_counted(page, trial->list.rows->len)}));
+    staff_record_result(page, staff_say(page, TEXT_ROWS_IN, {"count", wf_number(imported)},
+                                        {"rows", rows_counted(page, trial->list.rows->len)}));
 }
 
 static void import_rows(struct staff_page *page, struct trial *trial)
 {
     bool is_begun = false;
-    staff_deed(page, &(struct staff_deed){.what = kinds[trial->answers.kind].deed});
+    staff_record(page, &(struct staff_record_entry){.what = kinds[trial->answers.kind].logged});
     for (size_t i = 0; i < trial->list.rows->len; i++)
         (void)send_row(page, trial, trial_row(trial, i), &is_begun);
     if (staff_is_waiting(page))

@@ -8,12 +8,12 @@
 /* False, with a problem on the page, if it cannot be read. */
 static bool read_state(struct staff_page *page, enum wf_inactive_list *state)
 {
-    struct wf_face face;
+    struct wf_branding branding;
     struct wf_error error = {0};
-    bool is_read = wf_face_read(page->intake, page->policy, &face, &error) == 0 ||
+    bool is_read = wf_branding_read(page->intake, page->policy, &branding, &error) == 0 ||
                    (wf_store_reconnect(page->intake, &error) == 0 &&
-                    wf_face_read(page->intake, page->policy, &face, &error) == 0);
-    *state = face.inactive_list;
+                    wf_branding_read(page->intake, page->policy, &branding, &error) == 0);
+    *state = branding.inactive_list;
     return is_read;
 }
 
@@ -83,8 +83,8 @@ static bool decide(struct staff_page *page, bool shows)
 {
     if (shows && !index_older(page))
         return false;
-    staff_deed(page, &(struct staff_deed){.what = shows ? TEXT_DEED_SHOW_INACTIVE
-                                                        : TEXT_DEED_HIDE_INACTIVE});
+    staff_record(page, &(struct staff_record_entry){.what = shows ? TEXT_RECORD_SHOW_INACTIVE
+                                                                  : TEXT_RECORD_HIDE_INACTIVE});
     struct staff_call call = {.message = shows ? WF_MESSAGE_INACTIVE_LIST_SHOWN
                                                : WF_MESSAGE_INACTIVE_LIST_HIDDEN,
                               .data = json_object(),

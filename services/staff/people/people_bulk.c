@@ -11,7 +11,7 @@ enum { USUAL_EXTENSION_DAYS = 30, LETTER_ARENA = 64 * 1024, NAMES_IN_VIEW = 5 };
 
 struct bulk {
     const char *section; /* of the template */
-    const char *title, *deed, *undoes;
+    const char *title, *logged, *undoes;
     const char *done;                             /* with {{people}} */
     const char *(*why_not)(const json_t *person); /* "" if they are in; NULL: all are */
     enum wf_message message;
@@ -123,11 +123,11 @@ static json_t *act_on_all(struct staff_page *page, struct bulk *bulk)
     json_t *done = staff_keep(page, json_array());
     const char *about =
         staff_format(page, "person/%s", staff_text_in(json_array_get(bulk->in, 0), "id"));
-    staff_deed(page, &(struct staff_deed){.what = bulk->deed,
-                                          .about = is_single ? about : NULL,
-                                          .people = is_single ? NULL : bulk->in,
-                                          .reason = bulk->reason,
-                                          .undoes = bulk->undoes});
+    staff_record(page, &(struct staff_record_entry){.what = bulk->logged,
+                                                    .about = is_single ? about : NULL,
+                                                    .people = is_single ? NULL : bulk->in,
+                                                    .reason = bulk->reason,
+                                                    .undoes = bulk->undoes});
     for (size_t i = 0; i < json_array_size(bulk->in); i++) {
         json_t *person = json_array_get(bulk->in, i);
         const struct staff_answer *answer =
@@ -212,7 +212,7 @@ void renewals_remind(struct staff_page *page)
 {
     struct bulk bulk = {"remind",
                         TEXT_REMIND_TITLE,
-                        TEXT_DEED_REMIND,
+                        TEXT_RECORD_REMIND,
                         .done = TEXT_REMINDED,
                         .why_not = why_no_reminder,
                         .message = WF_MESSAGE_RENEWAL_REMINDED};
@@ -231,9 +231,9 @@ void renewals_remind(struct staff_page *page)
 
 void renewals_unremind(struct staff_page *page)
 {
-    struct bulk bulk = {"unremind",         TEXT_UNREMIND_TITLE,
-                        TEXT_DEED_UNREMIND, TEXT_DEED_REMIND,
-                        TEXT_UNREMINDED,    .message = WF_MESSAGE_RENEWAL_REMINDER_WITHDRAWN};
+    struct bulk bulk = {"unremind",           TEXT_UNREMIND_TITLE,
+                        TEXT_RECORD_UNREMIND, TEXT_RECORD_REMIND,
+                        TEXT_UNREMINDED,      .message = WF_MESSAGE_RENEWAL_REMINDER_WITHDRAWN};
     GPtrArray *ids = staff_field(page, "person")[0] ? chosen_ids(page) : people_list(page, "held");
     if (choose(page, &bulk, ids) && !carry_out(page, &bulk))
         show(page, &bulk, json_object());
@@ -282,13 +282,13 @@ static void give_time(struct staff_page *page, struct bulk *bulk)
 
 void renewals_extend(struct staff_page *page)
 {
-    give_time(page, &(struct bulk){"extend", TEXT_EXTEND_TITLE, TEXT_DEED_EXTEND,
+    give_time(page, &(struct bulk){"extend", TEXT_EXTEND_TITLE, TEXT_RECORD_EXTEND,
                                    .done = TEXT_EXTENDED, .why_not = why_no_renewal});
 }
 
 void renewals_bring_back(struct staff_page *page)
 {
-    give_time(page, &(struct bulk){"bring_back", TEXT_BRING_BACK_TITLE, TEXT_DEED_BRING_BACK,
+    give_time(page, &(struct bulk){"bring_back", TEXT_BRING_BACK_TITLE, TEXT_RECORD_BRING_BACK,
                                    .done = TEXT_BROUGHT_BACK, .why_not = why_not_back});
 }
 
@@ -298,7 +298,7 @@ void renewals_waive(struct staff_page *page)
         staff_field(page, "requirement")[0] ? staff_field(page, "requirement") : "renewal-fee";
     struct bulk bulk = {"waive",
                         TEXT_WAIVE_TITLE,
-                        TEXT_DEED_WAIVE,
+                        TEXT_RECORD_WAIVE,
                         .done = TEXT_WAIVED,
                         .why_not = why_no_renewal,
                         .message = WF_MESSAGE_STANDING_EXCEPTION_GRANTED};
@@ -330,14 +330,14 @@ static void act_on_import(struct staff_page *page, struct bulk *bulk)
 void import_release(struct staff_page *page)
 {
     act_on_import(page,
-                  &(struct bulk){"release", TEXT_RELEASE_TITLE, TEXT_DEED_RELEASE,
+                  &(struct bulk){"release", TEXT_RELEASE_TITLE, TEXT_RECORD_RELEASE,
                                  .done = TEXT_RELEASED, .message = WF_MESSAGE_IMPORT_RELEASED});
 }
 
 void import_undo(struct staff_page *page)
 {
-    act_on_import(page, &(struct bulk){"unimport", TEXT_UNIMPORT_TITLE, TEXT_DEED_UNIMPORT,
-                                       TEXT_DEED_IMPORT, TEXT_UNIMPORTED,
+    act_on_import(page, &(struct bulk){"unimport", TEXT_UNIMPORT_TITLE, TEXT_RECORD_UNIMPORT,
+                                       TEXT_RECORD_IMPORT, TEXT_UNIMPORTED,
                                        .message = WF_MESSAGE_IMPORT_WITHDRAWN,
                                        .reason = page->is_post ? staff_reason(page) : NULL});
 }

@@ -139,10 +139,10 @@ static void add_kind(struct staff_page *page, struct year *year, int32_t categor
 
 static const char *association_name(struct staff_page *page)
 {
-    struct wf_face face;
+    struct wf_branding branding;
     struct wf_error error = {0};
-    return wf_face_read(page->intake, page->policy, &face, &error) == 0
-               ? staff_format(page, "%s", face.name)
+    return wf_branding_read(page->intake, page->policy, &branding, &error) == 0
+               ? staff_format(page, "%s", branding.name)
                : page->policy->name;
 }
 

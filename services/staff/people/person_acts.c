@@ -18,7 +18,7 @@ struct acting {
 
 struct act {
     const char *name; /* in the address, and of its section in the template */
-    const char *title, *deed, *done;
+    const char *title, *logged, *done;
     bool (*send)(struct acting *acting); /* true: it went through */
     enum wf_message message;
     const char *member, *value; /* of the event: see `send` */
@@ -294,12 +294,12 @@ static bool send_undo_form(struct acting *acting)
 
 #define ACT(name, WORD, ...)                                                                       \
     {                                                                                              \
-        name, TEXT_ACT_##WORD, TEXT_DEED_##WORD, TEXT_DONE_##WORD, __VA_ARGS__                     \
+        name, TEXT_ACT_##WORD, TEXT_RECORD_##WORD, TEXT_DONE_##WORD, __VA_ARGS__                   \
     }
 #define UNDO(name, WORD, send, message, member, value)                                             \
     {                                                                                              \
         name, TEXT_UNDO_##WORD, TEXT_UNDID_##WORD, TEXT_UNDONE, send, message, member, value,      \
-            true, TEXT_DEED_##WORD                                                                 \
+            true, TEXT_RECORD_##WORD                                                               \
     }
 
 static const struct act acts[] = {
@@ -390,15 +390,16 @@ static const char *carry_out(struct staff_page *page, const struct act *act, con
 {
     struct acting acting = {.page = page, .act = act, .person = person, .done = act->done};
     const char *reason = act->needs_reason ? staff_reason(page) : NULL;
-    staff_deed(page, &(struct staff_deed){.what = act->deed,
-                                          .about = staff_format(page, "person/%s", page->id),
-                                          .reason = reason,
-                                          .undoes = act->undoes});
+    staff_record(page,
+                 &(struct staff_record_entry){.what = act->logged,
+                                              .about = staff_format(page, "person/%s", page->id),
+                                              .reason = reason,
+                                              .undoes = act->undoes});
     if (!act->send(&acting))
         return NULL;
     if (acting.has_changed)
         return acting.done;
-    staff_deed_result(page, TEXT_UNCHANGED);
+    staff_record_result(page, TEXT_UNCHANGED);
     return staff_has_problems(page) ? NULL : TEXT_UNCHANGED;
 }
 

@@ -269,10 +269,10 @@ static bool join(struct staff_page *page, const char *other)
     if (!is_chosen)
         return false;
     const json_t *both = staff_keep(page, json_pack("[{s:s} {s:s}]", "id", stays, "id", ends));
-    staff_deed(page, &(struct staff_deed){.what = TEXT_DEED_JOIN,
-                                          .people = both,
-                                          .about = staff_format(page, "person/%s", stays),
-                                          .reason = reason});
+    staff_record(page, &(struct staff_record_entry){.what = TEXT_RECORD_JOIN,
+                                                    .people = both,
+                                                    .about = staff_format(page, "person/%s", stays),
+                                                    .reason = reason});
     json_t *data = json_pack("{s:s s:s}", "otherPersonId", ends, "reason", TEXT_SEE_RECORD);
     return people_act(page, stays,
                       (struct staff_call){.message = WF_MESSAGE_PERSON_JOINED, .data = data})

@@ -81,7 +81,8 @@ void person_copy_download(struct staff_page *page)
     char *json = is_json ? json_dumps(held, JSON_INDENT(2)) : NULL;
     const char *text = json ? staff_format(page, "%s\n", json) : copy_html(page, held, person);
     free(json);
-    staff_deed(page, &(struct staff_deed){.what = TEXT_DEED_COPY, .about = about(page)});
+    staff_record(page,
+                 &(struct staff_record_entry){.what = TEXT_RECORD_COPY, .about = about(page)});
     staff_download(page, is_json ? "what-we-hold.json" : "what-we-hold.html",
                    is_json ? "application/json" : "text/html; charset=utf-8",
                    (struct wf_bytes){(const uint8_t *)text, strlen(text)});
@@ -100,9 +101,9 @@ static bool erase(struct staff_page *page)
 {
     if (!staff_field(page, "checked")[0])
         staff_problem(page, "checked", TEXT_CONFIRM_REQUEST);
-    staff_deed(page, &(struct staff_deed){.what = TEXT_DEED_ERASE,
-                                          .about = about(page),
-                                          .reason = staff_reason(page)});
+    staff_record(page, &(struct staff_record_entry){.what = TEXT_RECORD_ERASE,
+                                                    .about = about(page),
+                                                    .reason = staff_reason(page)});
     return order(page, false)->is_ok;
 }
 
@@ -124,8 +125,9 @@ void person_erase_page(struct staff_page *page)
 /* Asks nothing first, because someone who is erased by now has no page to show the refusal on. */
 void person_undo_erasure(struct staff_page *page)
 {
-    staff_deed(page, &(struct staff_deed){
-                         .what = TEXT_DEED_KEEP, .about = about(page), .undoes = TEXT_DEED_ERASE});
+    staff_record(page, &(struct staff_record_entry){.what = TEXT_RECORD_KEEP,
+                                                    .about = about(page),
+                                                    .undoes = TEXT_RECORD_ERASE});
     const struct staff_answer *answer = order(page, true);
     if (answer->is_ok)
         staff_done(page, staff_url(page, "/people/%s", page->id),

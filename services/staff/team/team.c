@@ -148,15 +148,16 @@ static void invite(struct staff_page *page)
     if (act.role == STAFF_COORDINATOR && !page->policy)
         act.association = (char *)association_without_coordinator(page, account);
     act.person = (char *)person_field(page, account, act.role);
-    staff_deed(page, &(struct staff_deed){.what = staff_say(page, TEXT_DEED_GRANTED,
-                                                            {"role", wf_role_code(act.role)}),
-                                          .about = staff_format(page, "account/%s", account),
-                                          .reason = staff_reason(page),
-                                          .association = act.association});
+    staff_record(page,
+                 &(struct staff_record_entry){
+                     .what = staff_say(page, TEXT_RECORD_GRANTED, {"role", wf_role_code(act.role)}),
+                     .about = staff_format(page, "account/%s", account),
+                     .reason = staff_reason(page),
+                     .association = act.association});
     const struct staff_answer *answer = staff_account_act(page, account, &act);
     const char *has_role = act.person[0] ? TEXT_HAS_ROLE_TIED : TEXT_HAS_ROLE;
     if (answer->is_unchanged)
-        staff_deed_result(page, has_role);
+        staff_record_result(page, has_role);
     if (answer->is_ok &&
         (!answer->is_unchanged || !act.person[0] || tie(page, account, act.person)))
         staff_done(page, staff_url(page, "/staff"),
@@ -220,11 +221,12 @@ static void change(struct staff_page *page)
     bool ends = strcmp(staff_field(page, "role"), "none") == 0;
     unsigned old = wf_role_of(page->second_id),
              role = ends ? old : role_field(page, roles_here(page) & ~old);
-    staff_deed(page, &(struct staff_deed){
-                         .what = staff_say(page, ends ? TEXT_DEED_ENDED : TEXT_DEED_CHANGED,
-                                           {"old", page->second_id}, {"role", wf_role_code(role)}),
-                         .about = staff_format(page, "account/%s", page->id),
-                         .reason = staff_reason(page)});
+    staff_record(page,
+                 &(struct staff_record_entry){
+                     .what = staff_say(page, ends ? TEXT_RECORD_ENDED : TEXT_RECORD_CHANGED,
+                                       {"old", page->second_id}, {"role", wf_role_code(role)}),
+                     .about = staff_format(page, "account/%s", page->id),
+                     .reason = staff_reason(page)});
     if (replace_role(page, old, ends ? 0 : role))
         staff_done(page, staff_url(page, "/staff"),
                    staff_say(page, ends ? TEXT_ENDED : TEXT_CHANGED,
@@ -255,9 +257,10 @@ static void erase(struct staff_page *page)
         return;
     }
     if (page->is_post) {
-        staff_deed(page, &(struct staff_deed){.what = TEXT_DEED_ERASED,
-                                              .about = staff_format(page, "account/%s", page->id),
-                                              .reason = staff_reason(page)});
+        staff_record(
+            page, &(struct staff_record_entry){.what = TEXT_RECORD_ERASED,
+                                               .about = staff_format(page, "account/%s", page->id),
+                                               .reason = staff_reason(page)});
         if (act_on_role(page, ACCOUNT_ACT(ERASE), 0))
             staff_done_undo(page, back, TEXT_ERASING,
                             staff_url(page, "/former-staff/%s/keep", page->id));
@@ -269,9 +272,10 @@ static void erase(struct staff_page *page)
 
 static void keep(struct staff_page *page)
 {
-    staff_deed(page, &(struct staff_deed){.what = TEXT_DEED_KEPT,
-                                          .about = staff_format(page, "account/%s", page->id),
-                                          .undoes = TEXT_DEED_ERASED});
+    staff_record(page,
+                 &(struct staff_record_entry){.what = TEXT_RECORD_KEPT,
+                                              .about = staff_format(page, "account/%s", page->id),
+                                              .undoes = TEXT_RECORD_ERASED});
     if (act_on_role(page, ACCOUNT_ACT(KEEP), 0))
         staff_done(page, staff_url(page, "/staff"), TEXT_KEPT);
     else

@@ -22,7 +22,7 @@ struct letter {
     struct wf_value values[ARGUMENTS];
 };
 
-static void send_letter(struct telling *telling, const struct account_event *event,
+static void send_letter(struct outcome_plan *outcomes, const struct account_event *event,
                         struct letter letter)
 {
     Endorse__V1__MailRequested mail = ENDORSE__V1__MAIL_REQUESTED__INIT;
@@ -45,11 +45,11 @@ static void send_letter(struct telling *telling, const struct account_event *eve
         mail.link_request = wf_account_link_end(event->wall);
         mail.link_generation = wf_account_link_number(event->meta.entropy, false);
     }
-    telling_effect_id(telling, id);
-    wf_plan_send(telling->plan, WF_MESSAGE_MAIL_REQUESTED, id, &mail.base);
+    outcome_plan_effect_id(outcomes, id);
+    wf_plan_send(outcomes->plan, WF_MESSAGE_MAIL_REQUESTED, id, &mail.base);
 }
 
-static void write_to_account(struct telling *telling, const struct account_event *event,
+static void write_to_account(struct outcome_plan *outcomes, const struct account_event *event,
                              const struct account_state *after,
                              const struct account_effects *effects)
 {
@@ -58,20 +58,20 @@ static void write_to_account(struct telling *telling, const struct account_event
     case ACCOUNT_MAIL_NONE:
         break;
     case ACCOUNT_MAIL_INVITATION:
-        send_letter(telling, event,
+        send_letter(outcomes, event,
                     (struct letter){.name = "staff-invited",
                                     .signs_in = true,
                                     .values = {{"role", wf_role_code(event->grant.role)}}});
         break;
     case ACCOUNT_MAIL_LINK:
-        send_letter(telling, event,
+        send_letter(outcomes, event,
                     (struct letter){.name = "staff-link",
                                     .signs_in = true,
                                     .association = after->grants[0].association});
         break;
     case ACCOUNT_MAIL_WAITING:
         send_letter(
-            telling, event,
+            outcomes, event,
             (struct letter){
                 .name = "staff-waiting",
                 .values = {{"new", wf_counted(effects->new_lines, TEXT_NEW_ITEM, TEXT_NEW_ITEMS)},
@@ -80,14 +80,14 @@ static void write_to_account(struct telling *telling, const struct account_event
     case ACCOUNT_MAIL_REVIEW:
         if (event->day != WF_NO_DATE)
             wf_date_format(event->day, day);
-        send_letter(telling, event,
+        send_letter(outcomes, event,
                     (struct letter){.name = "staff-review",
                                     .values = {{"news", event->is_reminder ? TEXT_REVIEW_DUE
                                                                            : TEXT_REVIEW_CAME},
                                                {"due-date", day}}});
         break;
     case ACCOUNT_MAIL_PRINTED:
-        send_letter(telling, event,
+        send_letter(outcomes, event,
                     (struct letter){.name = "staff-printed-link",
                                     .association = after->grants[0].association});
         break;
@@ -128,7 +128,7 @@ static int account_plan(void *service, const void *before, const void *event,
                         struct wf_plan *plan, struct wf_error *error)
 {
     const struct account_event *act = event;
-    struct telling telling = {.plan = plan, .meta = &act->meta};
+    struct outcome_plan outcomes = {.plan = plan, .meta = &act->meta};
     char place[STAFF_PLACE_MAX + 1];
     (void)service, (void)before, (void)error;
     if (verdict.step != WF_APPLIED)
@@ -139,11 +139,11 @@ static int account_plan(void *service, const void *before, const void *event,
     wf_time erased_at = destroys_key ? ((const struct account_state *)after)->erased_at : 0;
     if (act->kind == ACCOUNT_EVENT_GRANT || act->kind == ACCOUNT_EVENT_END || destroys_key)
         wf_plan_perform(plan, &erased_at, sizeof erased_at);
-    write_to_account(&telling, act, after, effects);
+    write_to_account(&outcomes, act, after, effects);
     for (int32_t i = 0; i < act->coordinator_count; i++) {
         struct letter letter = letter_to_others(act, wf_staff_association(act->meta.actor, place));
         letter.to = act->coordinators[i];
-        send_letter(&telling, act, letter);
+        send_letter(&outcomes, act, letter);
     }
     return 0;
 }

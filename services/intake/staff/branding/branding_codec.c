@@ -1,4 +1,4 @@
-/* Stored fields, events, and answers of faces and wordings.  Stored numbers must never change. */
+/* Stored fields, events, and answers of branding and wordings.  Stored numbers must never change. */
 #include "branding_codec.h"
 
 #include "record_collection.h"
@@ -20,38 +20,38 @@ static int read_head(struct record_table table, const struct wf_fields *fields, 
     return head ? record_read(table, head->value, state, error) : 0;
 }
 
-/* ---- a face ---- */
+/* ---- a branding ---- */
 
-static const struct record_member face_head[] = {
-#define FACE_FIELD(number, field, place) RECORD(number, TEXT, wf_face, place),
+static const struct record_member branding_head[] = {
+#define BRANDING_FIELD(number, field, place) RECORD(number, TEXT, wf_branding, place),
 #include "wf_branding_fields.def"
-#undef FACE_FIELD
-    RECORD(30, TEXT, wf_face, logo),
-    RECORD(31, INT, wf_face, version),
-    RECORD(32, INT, wf_face, inactive_list),
+#undef BRANDING_FIELD
+    RECORD(30, TEXT, wf_branding, logo),
+    RECORD(31, INT, wf_branding, version),
+    RECORD(32, INT, wf_branding, inactive_list),
 };
 
-int face_read(const struct wf_fields *fields, void *state, struct wf_error *error)
+int branding_read(const struct wf_fields *fields, void *state, struct wf_error *error)
 {
-    return read_head(RECORD_TABLE(face_head), fields, state, error);
+    return read_head(RECORD_TABLE(branding_head), fields, state, error);
 }
 
-void face_write(const void *state, struct wf_fields *fields)
+void branding_write(const void *state, struct wf_fields *fields)
 {
-    record_write_field(RECORD_TABLE(face_head), "head", state, fields);
+    record_write_field(RECORD_TABLE(branding_head), "head", state, fields);
     wf_fields_sort(fields);
 }
 
-static int take_logo(struct wf_bytes logo, struct face_event *event, struct wf_error *error)
+static int take_logo(struct wf_bytes logo, struct branding_event *event, struct wf_error *error)
 {
     uint8_t digest[32];
-    if (logo.length > sizeof event->logo || !wf_face_logo_type(logo))
+    if (logo.length > sizeof event->logo || !wf_branding_logo_type(logo))
         return wf_fail(error, WF_INVALID, "logo must be a PNG or JPEG of at most %d bytes",
-                       WF_FACE_LOGO_MAX);
+                       WF_BRANDING_LOGO_MAX);
     memcpy(event->logo, logo.data, logo.length);
     event->logo_length = logo.length;
     wf_sha256(logo, digest);
-    (void)sodium_bin2hex(event->face.logo, WF_FACE_TAG, digest, WF_FACE_TAG / 2);
+    (void)sodium_bin2hex(event->branding.logo, WF_BRANDING_TAG, digest, WF_BRANDING_TAG / 2);
     return 0;
 }
 
@@ -60,16 +60,16 @@ static int decode_set(void *service, const ProtobufCMessage *payload, void *even
 {
     const Endorse__V1__FaceSet *from = (const Endorse__V1__FaceSet *)payload;
     struct wf_bytes logo = {from->logo.data, from->logo.len};
-    struct face_event *set = event;
+    struct branding_event *set = event;
     struct wf_payload_reader reader = {.error = error};
     (void)service;
-    set->kind = FACE_EVENT_SET;
-    set->face.version = from->version;
+    set->kind = BRANDING_EVENT_SET;
+    set->branding.version = from->version;
     set->keeps_logo = !logo.length && !from->drops_logo;
-#define FACE_FIELD(number, field, place)                                                           \
-    PAYLOAD_FIELD(&reader, set->face.place, face_set, from, field);
+#define BRANDING_FIELD(number, field, place)                                                       \
+    PAYLOAD_FIELD(&reader, set->branding.place, face_set, from, field);
 #include "wf_branding_fields.def"
-#undef FACE_FIELD
+#undef BRANDING_FIELD
     if (reader.bad)
         return -1;
     if (from->color[0] && !wf_color_is_valid(from->color))
@@ -77,16 +77,17 @@ static int decode_set(void *service, const ProtobufCMessage *payload, void *even
     return logo.length ? take_logo(logo, set, error) : 0;
 }
 
-int face_decode(void *service, const ProtobufCMessage *payload, void *event, struct wf_error *error)
+int branding_decode(void *service, const ProtobufCMessage *payload, void *event,
+                    struct wf_error *error)
 {
-    struct face_event *decided = event;
+    struct branding_event *decided = event;
     bool is_shown = decided->meta.message == WF_MESSAGE_INACTIVE_LIST_SHOWN;
     if (decided->meta.message == WF_MESSAGE_FACE_SET)
         return decode_set(service, payload, event, error);
     WF_ASSERT(is_shown || decided->meta.message == WF_MESSAGE_INACTIVE_LIST_HIDDEN);
-    decided->kind = FACE_EVENT_LIST;
+    decided->kind = BRANDING_EVENT_LIST;
     decided->keeps_logo = true;
-    decided->face.inactive_list = is_shown ? WF_INACTIVE_LIST_SHOWN : WF_INACTIVE_LIST_HIDDEN;
+    decided->branding.inactive_list = is_shown ? WF_INACTIVE_LIST_SHOWN : WF_INACTIVE_LIST_HIDDEN;
     return 0;
 }
 

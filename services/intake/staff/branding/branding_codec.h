@@ -1,16 +1,16 @@
-/* branding_codec.h - the machines `face` and `wording` as the runtime takes them. */
+/* branding_codec.h - the machines `branding` and `wording` as the runtime takes them. */
 #ifndef BRANDING_CODEC_H
 #define BRANDING_CODEC_H
 
 #include "wf_domain.h"
 #include "wording_core.h"
 
-extern const struct wf_machine face_machine, wording_machine;
+extern const struct wf_machine branding_machine, wording_machine;
 
-int face_read(const struct wf_fields *fields, void *state, struct wf_error *error);
-void face_write(const void *state, struct wf_fields *fields);
-int face_decode(void *service, const ProtobufCMessage *payload, void *event,
-                struct wf_error *error);
+int branding_read(const struct wf_fields *fields, void *state, struct wf_error *error);
+void branding_write(const void *state, struct wf_fields *fields);
+int branding_decode(void *service, const ProtobufCMessage *payload, void *event,
+                    struct wf_error *error);
 
 int wording_read(const struct wf_fields *fields, void *state, struct wf_error *error);
 void wording_write(const void *state, struct wf_fields *fields);

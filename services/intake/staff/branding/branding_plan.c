@@ -1,4 +1,4 @@
-/* Faces and wordings go into the indexes that common/domain/branding reads. */
+/* Branding and wordings go into the indexes that common/domain/branding reads. */
 #include "branding_codec.h"
 
 #include "wf_branding.h"
@@ -26,12 +26,12 @@ static void put(struct wf_plan *plan, const char *index, const char *id, const c
                                      .value = value});
 }
 
-static int face_plan(void *service, const void *before, const void *event,
-                     struct wf_verdict verdict, const void *after, const void *effects,
-                     struct wf_plan *plan, struct wf_error *error)
+static int branding_plan(void *service, const void *before, const void *event,
+                         struct wf_verdict verdict, const void *after, const void *effects,
+                         struct wf_plan *plan, struct wf_error *error)
 {
-    const struct face_event *set = event;
-    const struct wf_face *face = after;
+    const struct branding_event *set = event;
+    const struct wf_branding *branding = after;
     const char *id = set->meta.self.id;
     (void)service;
     (void)before;
@@ -39,18 +39,18 @@ static int face_plan(void *service, const void *before, const void *event,
     (void)error;
     if (verdict.step != WF_APPLIED)
         return 0;
-    g_autofree char *version = g_strdup_printf("%u", face->version);
-#define FACE_FIELD(number, field, place)                                                           \
-    put(plan, WF_FACE_DETAILS, id, #field, bytes_of(face->place));
+    g_autofree char *version = g_strdup_printf("%u", branding->version);
+#define BRANDING_FIELD(number, field, place)                                                       \
+    put(plan, WF_BRANDING_DETAILS, id, #field, bytes_of(branding->place));
 #include "wf_branding_fields.def"
-#undef FACE_FIELD
-    put(plan, WF_FACE_DETAILS, id, "logo", bytes_of(face->logo));
-    put(plan, WF_FACE_DETAILS, id, "version", bytes_of(version));
-    if (set->kind == FACE_EVENT_LIST)
-        put(plan, WF_FACE_DETAILS, id, "inactive-list",
-            bytes_of(face->inactive_list == WF_INACTIVE_LIST_SHOWN ? "shown" : "hidden"));
+#undef BRANDING_FIELD
+    put(plan, WF_BRANDING_DETAILS, id, "logo", bytes_of(branding->logo));
+    put(plan, WF_BRANDING_DETAILS, id, "version", bytes_of(version));
+    if (set->kind == BRANDING_EVENT_LIST)
+        put(plan, WF_BRANDING_DETAILS, id, "inactive-list",
+            bytes_of(branding->inactive_list == WF_INACTIVE_LIST_SHOWN ? "shown" : "hidden"));
     if (!set->keeps_logo)
-        put(plan, WF_FACE_LOGO, id, "value", (struct wf_bytes){set->logo, set->logo_length});
+        put(plan, WF_BRANDING_LOGO, id, "value", (struct wf_bytes){set->logo, set->logo_length});
     return 0;
 }
 
@@ -66,8 +66,8 @@ static int wording_plan(void *service, const void *before, const void *event,
     (void)error;
     if (verdict.step != WF_APPLIED)
         return 0;
-    put(plan, WF_FACE_WORDING, id, "value", bytes_of(wording->texts[0].text));
-    put(plan, WF_FACE_WORDING, id, "draft", bytes_of(wording->draft[0] ? "1" : ""));
+    put(plan, WF_BRANDING_WORDING, id, "value", bytes_of(wording->texts[0].text));
+    put(plan, WF_BRANDING_WORDING, id, "draft", bytes_of(wording->draft[0] ? "1" : ""));
     return 0;
 }
 
@@ -78,15 +78,15 @@ static wf_time no_deadline(const void *policy, const void *state)
     return WF_NEVER;
 }
 
-static void say_face(const void *event, const char *locale, struct wf_buffer *out)
+static void say_branding(const void *event, const char *locale, struct wf_buffer *out)
 {
-    const struct face_event *set = event;
-    bool is_shown = set->face.inactive_list == WF_INACTIVE_LIST_SHOWN;
+    const struct branding_event *set = event;
+    bool is_shown = set->branding.inactive_list == WF_INACTIVE_LIST_SHOWN;
     (void)locale;
-    if (set->kind == FACE_EVENT_LIST)
+    if (set->kind == BRANDING_EVENT_LIST)
         wf_buffer_text(out, is_shown ? TEXT_LIST_SHOWN : TEXT_LIST_HIDDEN);
     else
-        wf_buffer_text(out, TEXT_FACE_SET);
+        wf_buffer_text(out, TEXT_BRANDING_SET);
 }
 
 static void say_wording(const void *event, const char *locale, struct wf_buffer *out)
@@ -100,12 +100,12 @@ static void say_waiting(const void *policy, const void *state, struct wf_buffer 
 {
     (void)policy;
     (void)state;
-    wf_buffer_text(out, TEXT_FACE_IDLE);
+    wf_buffer_text(out, TEXT_BRANDING_IDLE);
 }
 
-static void show_face(const void *state, struct wf_buffer *json)
+static void show_branding(const void *state, struct wf_buffer *json)
 {
-    wf_buffer_format(json, "{\"version\":%u}", ((const struct wf_face *)state)->version);
+    wf_buffer_format(json, "{\"version\":%u}", ((const struct wf_branding *)state)->version);
 }
 
 static void show_wording(const void *state, struct wf_buffer *json)
@@ -114,26 +114,26 @@ static void show_wording(const void *state, struct wf_buffer *json)
 }
 
 static const struct wf_reason reasons[] = {
-#define FACE_REASON(symbol, code, text) {code, text},
+#define BRANDING_REASON(symbol, code, text) {code, text},
 #include "branding_reasons.def"
-#undef FACE_REASON
+#undef BRANDING_REASON
 };
 
-const struct wf_machine face_machine = {
+const struct wf_machine branding_machine = {
     .kind = "face",
-    .state_size = sizeof(struct wf_face),
-    .event_size = sizeof(struct face_event),
-    .step = face_step,
+    .state_size = sizeof(struct wf_branding),
+    .event_size = sizeof(struct branding_event),
+    .step = branding_step,
     .next_deadline = no_deadline,
-    .holds = face_holds,
+    .holds = branding_holds,
     .reasons = reasons,
-    .reason_count = FACE_REASON_COUNT,
-    .read = face_read,
-    .write = face_write,
-    .plan = face_plan,
-    .say_event = say_face,
+    .reason_count = BRANDING_REASON_COUNT,
+    .read = branding_read,
+    .write = branding_write,
+    .plan = branding_plan,
+    .say_event = say_branding,
     .say_waiting = say_waiting,
-    .show = show_face,
+    .show = show_branding,
 };
 
 const struct wf_machine wording_machine = {
@@ -144,7 +144,7 @@ const struct wf_machine wording_machine = {
     .next_deadline = no_deadline,
     .holds = wording_holds,
     .reasons = reasons,
-    .reason_count = FACE_REASON_COUNT,
+    .reason_count = BRANDING_REASON_COUNT,
     .read = wording_read,
     .write = wording_write,
     .plan = wording_plan,

@@ -58,8 +58,8 @@ static struct wf_verdict rule_use(const struct work *work)
 }
 
 typedef struct wf_verdict rule_f(const struct work *work);
-static rule_f *const cells[WORDING_EVENT_COUNT][FACE_STATE_COUNT] = {
-#define WF_CELLS(event, ...) WF_ROW(FACE_STATE_COUNT, rule_, __VA_ARGS__),
+static rule_f *const cells[WORDING_EVENT_COUNT][BRANDING_STATE_COUNT] = {
+#define WF_CELLS(event, ...) WF_ROW(BRANDING_STATE_COUNT, rule_, __VA_ARGS__),
 #include "wording_cells.def"
 #undef WF_CELLS
 };
@@ -75,13 +75,13 @@ struct wf_verdict wording_step(const void *policy, const void *before, const voi
     (void)effects;
     if (work.event->kind != WORDING_EVENT_TICK &&
         !wording_belongs_to(meta->self.id, wf_staff_association(meta->actor, association)))
-        return wf_refused(FACE_REASON_NOT_YOURS);
+        return wf_refused(BRANDING_REASON_NOT_YOURS);
     *work.after = *known;
     work.after->version++;
     struct wf_verdict verdict =
-        cells[work.event->kind][known->texts[0].text[0] ? FACE_OWN : FACE_STANDARD](&work);
+        cells[work.event->kind][known->texts[0].text[0] ? BRANDING_OWN : BRANDING_STANDARD](&work);
     if (verdict.step == WF_APPLIED && work.event->version != known->version)
-        verdict = wf_refused(FACE_REASON_CHANGED);
+        verdict = wf_refused(BRANDING_REASON_CHANGED);
     if (verdict.step != WF_APPLIED)
         memset(after, 0, sizeof *work.after);
     return verdict;

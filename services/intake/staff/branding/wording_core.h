@@ -16,11 +16,11 @@ struct wording_text {
     uint32_t version;
     wf_time at;
     char actor[WF_ID_MAX + 1];
-    char text[WF_FACE_WORDING_MAX + 1]; /* "": the standard text */
+    char text[WF_BRANDING_WORDING_MAX + 1]; /* "": the standard text */
 };
 struct wording_state {
     uint32_t version; /* counts all changes, also those of the draft */
-    char draft[WF_FACE_WORDING_MAX + 1];
+    char draft[WF_BRANDING_WORDING_MAX + 1];
     int32_t count;
     struct wording_text texts[WORDING_KEPT]; /* the one in use, then earlier ones */
 };
@@ -28,7 +28,7 @@ struct wording_event {
     struct wf_event_meta meta;
     enum wording_event_id kind;
     uint32_t version; /* that the form showed */
-    char text[WF_FACE_WORDING_MAX + 1];
+    char text[WF_BRANDING_WORDING_MAX + 1];
 };
 struct wf_verdict wording_step(const void *policy, const void *before, const void *event,
                                wf_time now, void *after, void *effects);

@@ -13,11 +13,11 @@
 
 enum { PEOPLE_IN_ENTRY = 25 }; /* A longer list is kept only for erasures. */
 
-struct deeds_event {
+struct staff_log_event {
     struct wf_event_meta meta;
     const Endorse__V1__Deed *entered; /* borrowed for the step; NULL for a copy */
     size_t length;                    /* 0: news of a review */
-    uint8_t deed[8 * WF_KIB];
+    uint8_t line[8 * WF_KIB];
     char account[STAFF_ACCOUNT_LENGTH + 1], due[WF_DATE_TEXT];
     bool is_reminder;
 };
@@ -27,19 +27,19 @@ static struct wf_bytes bytes_of(const char *text)
     return (struct wf_bytes){(const uint8_t *)text, strlen(text)};
 }
 
-static int seal_deed(struct intake *intake, const struct wf_event_meta *meta,
-                     Endorse__V1__Deed deed, struct wf_buffer *kept, struct wf_error *error)
+static int seal_line(struct intake *intake, const struct wf_event_meta *meta,
+                     Endorse__V1__Deed line, struct wf_buffer *kept, struct wf_error *error)
 {
     struct wf_buffer reason = {0};
     if (wf_is_staff(meta->actor) && !wf_is_staff_of(meta->actor, meta->self.id) &&
         !wf_is_staff_of(meta->actor, STAFF_OPS))
         return wf_fail(error, WF_DENIED, "this is the record of another association");
-    deed.actor = (char *)meta->actor;
-    deed.association = (char *)meta->self.id;
-    deed.time_ms = wf_worker_now(intake->worker);
-    int result = deeds_seal_reason(intake, &deed, &reason, error);
+    line.actor = (char *)meta->actor;
+    line.association = (char *)meta->self.id;
+    line.time_ms = wf_worker_now(intake->worker);
+    int result = staff_log_seal_reason(intake, &line, &reason, error);
     if (!result)
-        wf_pack(&deed.base, kept);
+        wf_pack(&line.base, kept);
     wf_buffer_fini(&reason);
     return result;
 }
@@ -58,25 +58,25 @@ static int find_reviewer(struct intake *intake, const char *association,
     return team ? 0 : -1;
 }
 
-int deeds_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
-               struct wf_buffer *kept, struct wf_error *error)
+int staff_log_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                   struct wf_buffer *kept, struct wf_error *error)
 {
     struct wf_arena arena;
     wf_arena_init(&arena, 512 * WF_KIB);
     void *message = wf_unpack(wf_message_row(meta->message)->descriptor, payload, &arena);
     WF_ASSERT(message); /* the runtime has validated it */
     int result = meta->message == WF_MESSAGE_DEED_ENTERED
-                     ? seal_deed(service, meta, *(Endorse__V1__Deed *)message, kept, error)
+                     ? seal_line(service, meta, *(Endorse__V1__Deed *)message, kept, error)
                      : find_reviewer(service, meta->self.id,
                                      *(Endorse__V1__StaffReviewNoted *)message, kept, error);
     wf_arena_fini(&arena);
     return result;
 }
 
-int deeds_decode(void *service, const ProtobufCMessage *payload, void *event,
-                 struct wf_error *error)
+int staff_log_decode(void *service, const ProtobufCMessage *payload, void *event,
+                     struct wf_error *error)
 {
-    struct deeds_event *to = event;
+    struct staff_log_event *to = event;
     struct wf_payload_reader reader = {.error = error};
     Endorse__V1__Deed entry;
     (void)service;
@@ -86,15 +86,15 @@ int deeds_decode(void *service, const ProtobufCMessage *payload, void *event,
         entry.n_people = entry.n_people > PEOPLE_IN_ENTRY ? 0 : entry.n_people;
         payload = &entry.base;
     }
-    if (protobuf_c_message_get_packed_size(payload) > sizeof to->deed)
+    if (protobuf_c_message_get_packed_size(payload) > sizeof to->line)
         return wf_fail(error, WF_INVALID, "the entry is too long");
     if (to->meta.message == WF_MESSAGE_DEED_ENTERED) {
-        to->length = protobuf_c_message_pack(payload, to->deed);
+        to->length = protobuf_c_message_pack(payload, to->line);
     } else if (to->meta.message == WF_MESSAGE_DEED_COPIED) {
         const Endorse__V1__DeedCopied *copy = (const void *)payload;
         to->length = copy->deed.len;
         if (to->length)
-            memcpy(to->deed, copy->deed.data, to->length);
+            memcpy(to->line, copy->deed.data, to->length);
     } else {
         const Endorse__V1__StaffReviewNoted *note = (const void *)payload;
         PAYLOAD_TEXT(&reader, to->account, note, account);
@@ -107,46 +107,46 @@ int deeds_decode(void *service, const ProtobufCMessage *payload, void *event,
 static struct wf_verdict step(const void *policy, const void *before, const void *event,
                               wf_time now, void *after, void *effects)
 {
-    const struct deeds_event *told = event;
+    const struct staff_log_event *told = event;
     (void)policy, (void)now, (void)effects;
     if (!told->length && !told->account[0])
         return wf_ignored();
-    ((struct deeds_state *)after)->count =
-        ((const struct deeds_state *)before)->count + (told->length > 0);
+    ((struct staff_log_state *)after)->count =
+        ((const struct staff_log_state *)before)->count + (told->length > 0);
     return wf_applied();
 }
 
-void deeds_tag(const struct intake *intake, const char *place, int64_t number, struct wf_bytes deed,
-               uint8_t tag[static DEEDS_TAG])
+void staff_log_tag(const struct intake *intake, const char *place, int64_t number,
+                   struct wf_bytes line, uint8_t tag[static STAFF_LOG_TAG])
 {
     struct wf_buffer text = {0};
-    wf_buffer_format(&text, DEEDS_LOG "%s %lld ", place, (long long)number);
-    wf_buffer_append(&text, deed.data, deed.length);
+    wf_buffer_format(&text, STAFF_LOG "%s %lld ", place, (long long)number);
+    wf_buffer_append(&text, line.data, line.length);
     wf_hmac(intake->person_key, wf_buffer_bytes(&text), tag);
     wf_buffer_fini(&text);
 }
 
-static void append(const struct intake *intake, const struct deeds_event *event, int64_t number,
+static void append(const struct intake *intake, const struct staff_log_event *event, int64_t number,
                    struct wf_plan *plan)
 {
     Endorse__V1__DeedCopied copy = ENDORSE__V1__DEED_COPIED__INIT;
     const char *place = event->meta.self.id;
-    g_autofree char *name = g_strconcat(DEEDS_LOG, place, NULL);
-    g_autofree char *oldest = g_strdup_printf("%lld", (long long)MAX(number - DEEDS_KEPT, 1));
-    uint8_t entry[DEEDS_TAG + sizeof event->deed];
-    deeds_tag(intake, place, number, (struct wf_bytes){event->deed, event->length}, entry);
-    memcpy(entry + DEEDS_TAG, event->deed, event->length);
+    g_autofree char *name = g_strconcat(STAFF_LOG, place, NULL);
+    g_autofree char *oldest = g_strdup_printf("%lld", (long long)MAX(number - STAFF_LOG_KEPT, 1));
+    uint8_t entry[STAFF_LOG_TAG + sizeof event->line];
+    staff_log_tag(intake, place, number, (struct wf_bytes){event->line, event->length}, entry);
+    memcpy(entry + STAFF_LOG_TAG, event->line, event->length);
     wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_LOG_APPEND,
                                            .name = bytes_of(name),
                                            .member = bytes_of(oldest),
-                                           .value = {entry, DEEDS_TAG + event->length},
+                                           .value = {entry, STAFF_LOG_TAG + event->length},
                                            .score = number});
-    copy.deed = (ProtobufCBinaryData){event->length, entry + DEEDS_TAG};
+    copy.deed = (ProtobufCBinaryData){event->length, entry + STAFF_LOG_TAG};
     if (strcmp(place, STAFF_OPS) != 0)
         wf_plan_send(plan, WF_MESSAGE_DEED_COPIED, STAFF_OPS, &copy.base);
 }
 
-static void tell_reviewer(const struct deeds_event *event, struct wf_plan *plan)
+static void tell_reviewer(const struct staff_log_event *event, struct wf_plan *plan)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_TELL_REVIEW;
@@ -156,22 +156,22 @@ static void tell_reviewer(const struct deeds_event *event, struct wf_plan *plan)
     wf_plan_send(plan, WF_MESSAGE_ACCOUNT_ACT, event->account, &act.base);
 }
 
-static int deeds_plan(void *service, const void *before, const void *event,
-                      struct wf_verdict verdict, const void *after, const void *effects,
-                      struct wf_plan *plan, struct wf_error *error)
+static int staff_log_plan(void *service, const void *before, const void *event,
+                          struct wf_verdict verdict, const void *after, const void *effects,
+                          struct wf_plan *plan, struct wf_error *error)
 {
-    const struct deeds_event *told = event;
+    const struct staff_log_event *told = event;
     (void)before, (void)verdict, (void)effects, (void)error;
     if (told->entered)
-        deeds_list_group(told->entered, plan);
+        staff_log_list_group(told->entered, plan);
     if (told->length)
-        append(service, told, ((const struct deeds_state *)after)->count, plan);
+        append(service, told, ((const struct staff_log_state *)after)->count, plan);
     else
         tell_reviewer(told, plan);
     return 0;
 }
 
-static const struct record_member head[] = {RECORD(1, LONG, deeds_state, count)};
+static const struct record_member head[] = {RECORD(1, LONG, staff_log_state, count)};
 
 static void write_state(const void *state, struct wf_fields *fields)
 {
@@ -194,18 +194,18 @@ static wf_time no_deadline(const void *policy, const void *state)
 static bool holds(const void *state, const char **broken)
 {
     *broken = "the count is not negative";
-    return ((const struct deeds_state *)state)->count >= 0;
+    return ((const struct staff_log_state *)state)->count >= 0;
 }
 
-const struct wf_machine deeds_machine = {
+const struct wf_machine staff_log_machine = {
     .kind = "deeds",
     .discreet = true,
-    .state_size = sizeof(struct deeds_state),
-    .event_size = sizeof(struct deeds_event),
+    .state_size = sizeof(struct staff_log_state),
+    .event_size = sizeof(struct staff_log_event),
     .step = step,
     .next_deadline = no_deadline,
     .holds = holds,
     .read = read_state,
     .write = write_state,
-    .plan = deeds_plan,
+    .plan = staff_log_plan,
 };

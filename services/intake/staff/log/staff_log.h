@@ -1,7 +1,7 @@
 /* staff_log.h - the Record: who did what, and why.  One log for each association, and one of all, deeds/ops.
  *
  * An entry is a tag and a packed Deed.  The tag binds it to its log and its number, so an entry that was changed,
- * moved, or taken out shows.  Redis keeps the newest DEEDS_KEPT; the audit copy has all. */
+ * moved, or taken out shows.  Redis keeps the newest STAFF_LOG_KEPT; the audit copy has all. */
 #ifndef STAFF_LOG_H
 #define STAFF_LOG_H
 
@@ -9,36 +9,36 @@
 
 #include "endorse/v1/staff.pb-c.h"
 
-enum { DEEDS_KEPT = 200000, DEEDS_TAG = 32 };
-#define DEEDS_LOG "deeds:"
+enum { STAFF_LOG_KEPT = 200000, STAFF_LOG_TAG = 32 };
+#define STAFF_LOG "deeds:"
 
-struct deeds_state {
+struct staff_log_state {
     int64_t count;
 };
 
-extern const struct wf_machine deeds_machine;
-int deeds_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
-               struct wf_buffer *kept, struct wf_error *error);
-int deeds_decode(void *service, const ProtobufCMessage *payload, void *event,
-                 struct wf_error *error);
-void deeds_tag(const struct intake *intake, const char *place, int64_t number, struct wf_bytes deed,
-               uint8_t tag[static DEEDS_TAG]);
-account_answer_f deeds_answer;
+extern const struct wf_machine staff_log_machine;
+int staff_log_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                   struct wf_buffer *kept, struct wf_error *error);
+int staff_log_decode(void *service, const ProtobufCMessage *payload, void *event,
+                     struct wf_error *error);
+void staff_log_tag(const struct intake *intake, const char *place, int64_t number,
+                   struct wf_bytes line, uint8_t tag[static STAFF_LOG_TAG]);
+account_answer_f staff_log_answer;
 /* Takes out of the rows of an answer what is about the asker's own case, and the accounts that were erased since. */
-int deeds_screen(struct intake *intake, const char *account, const char *place, bool is_search,
-                 json_t *rows, struct wf_error *error) WF_MUST_CHECK;
+int staff_log_screen(struct intake *intake, const char *account, const char *place, bool is_search,
+                     json_t *rows, struct wf_error *error) WF_MUST_CHECK;
 
 /* ---- staff_log_reason.c ---- */
-static inline bool deeds_has_reason(const Endorse__V1__Deed *deed)
+static inline bool staff_log_has_reason(const Endorse__V1__Deed *line)
 {
-    return deed->reason[0] || deed->sealed_reason.len;
+    return line->reason[0] || line->sealed_reason.len;
 }
-/* Replaces the deed's reason by a sealed one, which lives in `sealed`. */
-int deeds_seal_reason(const struct intake *intake, Endorse__V1__Deed *deed,
-                      struct wf_buffer *sealed, struct wf_error *error) WF_MUST_CHECK;
+/* Replaces the entry's reason by a sealed one, which lives in `sealed`. */
+int staff_log_seal_reason(const struct intake *intake, Endorse__V1__Deed *line,
+                          struct wf_buffer *sealed, struct wf_error *error) WF_MUST_CHECK;
 /* Tells later erasures whom a sealed reason for several records is about. */
-void deeds_list_group(const Endorse__V1__Deed *deed, struct wf_plan *plan);
-int deeds_open_reason(const struct intake *intake, const Endorse__V1__Deed *deed,
-                      struct wf_buffer *reason, struct wf_error *error) WF_MUST_CHECK;
+void staff_log_list_group(const Endorse__V1__Deed *line, struct wf_plan *plan);
+int staff_log_open_reason(const struct intake *intake, const Endorse__V1__Deed *line,
+                          struct wf_buffer *reason, struct wf_error *error) WF_MUST_CHECK;
 
 #endif

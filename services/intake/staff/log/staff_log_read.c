@@ -35,76 +35,77 @@ static void take_entry(void *context, uint64_t number, struct wf_bytes entry)
 {
     struct reading *reading = context;
     int64_t place = (int64_t)number - reading->first;
-    uint8_t tag[DEEDS_TAG];
-    if (place < 0 || place >= CHUNK || entry.length <= DEEDS_TAG)
+    uint8_t tag[STAFF_LOG_TAG];
+    if (place < 0 || place >= CHUNK || entry.length <= STAFF_LOG_TAG)
         return;
-    struct wf_bytes packed = {entry.data + DEEDS_TAG, entry.length - DEEDS_TAG};
-    deeds_tag(reading->intake, reading->question->association, (int64_t)number, packed, tag);
-    if (memcmp(tag, entry.data, DEEDS_TAG) == 0)
+    struct wf_bytes packed = {entry.data + STAFF_LOG_TAG, entry.length - STAFF_LOG_TAG};
+    staff_log_tag(reading->intake, reading->question->association, (int64_t)number, packed, tag);
+    if (memcmp(tag, entry.data, STAFF_LOG_TAG) == 0)
         reading->chunk[place] =
             (const void *)wf_unpack(&endorse__v1__deed__descriptor, packed, &reading->arena);
 }
 
 /* Operations reads only the reasons of operations. */
-static bool may_read_reason(const struct reading *reading, const Endorse__V1__Deed *deed)
+static bool may_read_reason(const struct reading *reading, const Endorse__V1__Deed *line)
 {
-    return reading->question->role != STAFF_OPERATIONS || deed->role == STAFF_OPERATIONS ||
-           strcmp(deed->association, STAFF_OPS) == 0;
+    return reading->question->role != STAFF_OPERATIONS || line->role == STAFF_OPERATIONS ||
+           strcmp(line->association, STAFF_OPS) == 0;
 }
 
 /* An entry that is filed elsewhere is also about the one person whom its reason names. */
-static bool is_about(const Endorse__V1__Deed *deed, const char *about)
+static bool is_about(const Endorse__V1__Deed *line, const char *about)
 {
-    return strcmp(about, deed->about) == 0 ||
-           (deed->n_people == 1 && g_str_has_prefix(about, "person/") &&
-            strcmp(about + strlen("person/"), deed->people[0]) == 0);
+    return strcmp(about, line->about) == 0 ||
+           (line->n_people == 1 && g_str_has_prefix(about, "person/") &&
+            strcmp(about + strlen("person/"), line->people[0]) == 0);
 }
 
-static bool is_asked_for(const struct reading *reading, const Endorse__V1__Deed *deed)
+static bool is_asked_for(const struct reading *reading, const Endorse__V1__Deed *line)
 {
-    uint32_t role = deed->role ? deed->role : STAFF_OPERATIONS;
+    uint32_t role = line->role ? line->role : STAFF_OPERATIONS;
     return (!reading->roles || reading->roles & role) &&
-           (!reading->about[0] || is_about(deed, reading->about));
+           (!reading->about[0] || is_about(line, reading->about));
 }
 
-static bool matches(const struct reading *reading, const Endorse__V1__Deed *deed,
+static bool matches(const struct reading *reading, const Endorse__V1__Deed *line,
                     const char *reason)
 {
-    if (!is_asked_for(reading, deed))
+    if (!is_asked_for(reading, line))
         return false;
     if (!reading->word[0])
         return true;
-    g_autofree char *text = g_strjoin(" ", deed->what, deed->about, deed->result, reason, NULL);
+    g_autofree char *text = g_strjoin(" ", line->what, line->about, line->result, reason, NULL);
     return g_str_match_string(reading->word, text, TRUE);
 }
 
-static json_t *people_of(const Endorse__V1__Deed *deed)
+static json_t *people_of(const Endorse__V1__Deed *line)
 {
     json_t *people = json_array();
-    for (size_t i = 0; i < deed->n_people; i++)
-        json_array_append_new(people, json_string(deed->people[i]));
+    for (size_t i = 0; i < line->n_people; i++)
+        json_array_append_new(people, json_string(line->people[i]));
     return people;
 }
 
-static void add_row(struct reading *reading, const Endorse__V1__Deed *deed, json_int_t undone_at)
+static void add_row(struct reading *reading, const Endorse__V1__Deed *line, json_int_t undone_at)
 {
     struct wf_buffer reason = {0};
     /* Opening takes round trips, so it is left out for entries about someone else. */
-    if (is_asked_for(reading, deed) && may_read_reason(reading, deed) && !reading->has_failed)
-        reading->has_failed = deeds_open_reason(reading->intake, deed, &reason, reading->error) < 0;
-    if (matches(reading, deed, wf_buffer_string(&reason))) {
-        json_t *row = json_pack("{s:s, s:s, s:s, s:s, s:s, s:s}", "id", deed->id, "actor",
-                                deed->actor, "association", deed->association, "what", deed->what,
-                                "about", deed->about, "result", deed->result);
-        json_member(row, "state", json_integer(deed->state));
-        json_member(row, "role", json_integer(deed->role));
-        json_member(row, "time", json_integer(deed->time_ms));
+    if (is_asked_for(reading, line) && may_read_reason(reading, line) && !reading->has_failed)
+        reading->has_failed =
+            staff_log_open_reason(reading->intake, line, &reason, reading->error) < 0;
+    if (matches(reading, line, wf_buffer_string(&reason))) {
+        json_t *row = json_pack("{s:s, s:s, s:s, s:s, s:s, s:s}", "id", line->id, "actor",
+                                line->actor, "association", line->association, "what", line->what,
+                                "about", line->about, "result", line->result);
+        json_member(row, "state", json_integer(line->state));
+        json_member(row, "role", json_integer(line->role));
+        json_member(row, "time", json_integer(line->time_ms));
         json_member(row, "undoneAt", json_integer(undone_at));
         json_member(row, "reason", json_string(wf_buffer_string(&reason)));
-        json_member(row, "isWithheld", json_boolean(deeds_has_reason(deed) && !reason.length));
-        json_member(row, "people", people_of(deed)); /* for deeds_screen */
+        json_member(row, "isWithheld", json_boolean(staff_log_has_reason(line) && !reason.length));
+        json_member(row, "people", people_of(line)); /* for staff_log_screen */
         json_array_append_new(reading->rows, row);
-        reading->bytes += ROW_BYTES + protobuf_c_message_get_packed_size(&deed->base);
+        reading->bytes += ROW_BYTES + protobuf_c_message_get_packed_size(&line->base);
     }
     wf_buffer_fini(&reason);
 }
@@ -117,36 +118,36 @@ static void note(json_t *notes, const char *key, wf_time time)
     json_object_set_new(notes, key, json_integer(time));
 }
 
-/* Returns when this deed was undone, or 0. */
-static json_int_t follow_undoing(struct reading *reading, const Endorse__V1__Deed *deed)
+/* Returns when this entry was undone, or 0. */
+static json_int_t follow_undoing(struct reading *reading, const Endorse__V1__Deed *line)
 {
-    g_autofree char *own = g_strjoin(" ", deed->association, deed->about, deed->what, NULL);
-    g_autofree char *other = g_strjoin(" ", deed->association, deed->about, deed->undoes, NULL);
+    g_autofree char *own = g_strjoin(" ", line->association, line->about, line->what, NULL);
+    g_autofree char *other = g_strjoin(" ", line->association, line->about, line->undoes, NULL);
     json_int_t undone_at = json_integer_value(json_object_get(reading->undone, own));
     json_object_del(reading->undone, own);
-    if (deed->undoes[0])
-        note(reading->undone, other, deed->time_ms);
+    if (line->undoes[0])
+        note(reading->undone, other, line->time_ms);
     return undone_at;
 }
 
-static void read_deed(struct reading *reading, const Endorse__V1__Deed *deed)
+static void read_line(struct reading *reading, const Endorse__V1__Deed *line)
 {
-    if (!deed || reading->broken_at < 0)
-        reading->broken_at = deed ? deed->time_ms : -1;
-    if (!deed)
+    if (!line || reading->broken_at < 0)
+        reading->broken_at = line ? line->time_ms : -1;
+    if (!line)
         return;
-    if (deed->time_ms < reading->since || deed->wall_ms < reading->after_wall) {
+    if (line->time_ms < reading->since || line->wall_ms < reading->after_wall) {
         reading->number = 0;
         return;
     }
-    if (json_object_get(reading->ended, deed->id)) {
-        if (deed->state == STATE(BEGUN))
-            json_object_del(reading->ended, deed->id);
+    if (json_object_get(reading->ended, line->id)) {
+        if (line->state == STATE(BEGUN))
+            json_object_del(reading->ended, line->id);
         return;
     }
-    if (deed->role && (deed->state == STATE(DONE) || deed->state == STATE(REFUSED)))
-        note(reading->ended, deed->id, 0);
-    add_row(reading, deed, deed->state == STATE(DONE) ? follow_undoing(reading, deed) : 0);
+    if (line->role && (line->state == STATE(DONE) || line->state == STATE(REFUSED)))
+        note(reading->ended, line->id, 0);
+    add_row(reading, line, line->state == STATE(DONE) ? follow_undoing(reading, line) : 0);
 }
 
 static bool has_room(const struct reading *reading)
@@ -158,7 +159,7 @@ static bool has_room(const struct reading *reading)
 static int read_chunk(struct reading *reading, int64_t oldest, struct wf_error *error)
 {
     const char *place = reading->question->association;
-    g_autofree char *name = g_strconcat(DEEDS_LOG, place, NULL);
+    g_autofree char *name = g_strconcat(STAFF_LOG, place, NULL);
     uint64_t last = 0;
     reading->first = MAX(reading->number - CHUNK + 1, oldest);
     memset(reading->chunk, 0, sizeof reading->chunk);
@@ -167,16 +168,17 @@ static int read_chunk(struct reading *reading, int64_t oldest, struct wf_error *
                      (uint64_t)reading->first - 1, CHUNK, take_entry, reading, &last, error))
         return -1;
     while (reading->number >= reading->first && has_room(reading))
-        read_deed(reading, reading->chunk[reading->number-- - reading->first]);
+        read_line(reading, reading->chunk[reading->number-- - reading->first]);
     return reading->has_failed ? -1 : 0;
 }
 
-int deeds_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
-                 const char *id, const void *state, struct wf_buffer *reply, struct wf_error *error)
+int staff_log_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                     const char *id, const void *state, struct wf_buffer *reply,
+                     struct wf_error *error)
 {
     const Endorse__V1__StaffQuestion *question = (const void *)payload;
-    int64_t count = ((const struct deeds_state *)state)->count,
-            oldest = MAX(count - DEEDS_KEPT + 1, 1);
+    int64_t count = ((const struct staff_log_state *)state)->count,
+            oldest = MAX(count - STAFF_LOG_KEPT + 1, 1);
     json_auto_t *asked = json_loads(question->json, 0, NULL);
     json_auto_t *rows = json_array();
     json_auto_t *ended = json_object();
@@ -205,8 +207,8 @@ int deeds_answer(void *service, struct wf_worker *worker, const ProtobufCMessage
          i++)
         result = read_chunk(&reading, oldest, error);
     wf_arena_fini(&reading.arena);
-    if (result ||
-        deeds_screen(service, question->account, id, reading.word[0] || reading.roles, rows, error))
+    if (result || staff_log_screen(service, question->account, id, reading.word[0] || reading.roles,
+                                   rows, error))
         return -1;
     json_auto_t *answer =
         json_pack("{s:O, s:I}", "rows", rows, "brokenAt", (json_int_t)reading.broken_at);

@@ -7,46 +7,46 @@
 
 #define PLACE "deeds/reason"
 
-static void name_association(const Endorse__V1__Deed *deed, struct wf_about *about)
+static void name_association(const Endorse__V1__Deed *line, struct wf_about *about)
 {
-    if (strcmp(deed->association, STAFF_OPS) != 0)
-        (void)g_strlcpy(about->association, deed->association, sizeof about->association);
+    if (strcmp(line->association, STAFF_OPS) != 0)
+        (void)g_strlcpy(about->association, line->association, sizeof about->association);
 }
 
-static int find_owner(const struct intake *intake, const Endorse__V1__Deed *deed,
+static int find_owner(const struct intake *intake, const Endorse__V1__Deed *line,
                       struct wf_about *about, struct wf_error *error)
 {
-    g_auto(GStrv) words = g_strsplit(deed->about, "/", 2);
+    g_auto(GStrv) words = g_strsplit(line->about, "/", 2);
     *about = (struct wf_about){0};
     if (g_strv_length(words) < 2 || !wf_id_is_valid(words[1]))
         return 0;
     int result =
         erasure_find_owner(wf_worker_store(intake->worker), words[0], words[1], about, error);
     if (strcmp(words[0], "person") == 0)
-        name_association(deed, about);
+        name_association(line, about);
     return result;
 }
 
 /* A standing is "<association>~<person>". */
-static const char *subject_of(const Endorse__V1__Deed *deed, size_t i)
+static const char *subject_of(const Endorse__V1__Deed *line, size_t i)
 {
-    const char *tilde = strchr(deed->people[i], '~');
-    return tilde ? tilde + 1 : deed->people[i];
+    const char *tilde = strchr(line->people[i], '~');
+    return tilde ? tilde + 1 : line->people[i];
 }
 
 /* One reason for several records may name any of them, so it has a secret of its own, which the erasure of any
  * destroys.  `about` names nobody if one was erased already. */
-static int find_group(const struct intake *intake, const Endorse__V1__Deed *deed,
+static int find_group(const struct intake *intake, const Endorse__V1__Deed *line,
                       struct wf_about *about, struct wf_error *error)
 {
-    g_autofree char *entry = g_strconcat(deed->association, "/", deed->id, NULL);
+    g_autofree char *entry = g_strconcat(line->association, "/", line->id, NULL);
     g_autofree char *hash = g_compute_checksum_for_string(G_CHECKSUM_SHA256, entry, -1);
     bool is_erased = false;
-    for (size_t i = 0; i < deed->n_people && !is_erased; i++) {
+    for (size_t i = 0; i < line->n_people && !is_erased; i++) {
         struct wf_about one = {0};
-        (void)g_strlcpy(one.person, subject_of(deed, i), sizeof one.person);
+        (void)g_strlcpy(one.person, subject_of(line, i), sizeof one.person);
         memcpy(one.application, one.person, sizeof one.application);
-        name_association(deed, &one);
+        name_association(line, &one);
         if (wf_personal_is_erased(wf_worker_store(intake->worker), &one, &is_erased, error))
             return -1;
     }
@@ -55,50 +55,50 @@ static int find_group(const struct intake *intake, const Endorse__V1__Deed *deed
     return 0;
 }
 
-void deeds_list_group(const Endorse__V1__Deed *deed, struct wf_plan *plan)
+void staff_log_list_group(const Endorse__V1__Deed *line, struct wf_plan *plan)
 {
     struct wf_about owner, place = {0};
-    if (!deed->n_people || !wf_personal_owner(deed->reason, &owner))
+    if (!line->n_people || !wf_personal_owner(line->reason, &owner))
         return;
     g_autoptr(GPtrArray) ids = g_ptr_array_new();
-    for (size_t i = 0; i < deed->n_people; i++)
-        g_ptr_array_add(ids, (char *)subject_of(deed, i));
+    for (size_t i = 0; i < line->n_people; i++)
+        g_ptr_array_add(ids, (char *)subject_of(line, i));
     /* Why an account was tied to a record also speaks of the account's owner. */
-    if (g_str_has_prefix(deed->about, "account/"))
-        g_ptr_array_add(ids, deed->about + strlen("account/"));
-    name_association(deed, &place);
+    if (g_str_has_prefix(line->about, "account/"))
+        g_ptr_array_add(ids, line->about + strlen("account/"));
+    name_association(line, &place);
     erasure_list_group(plan, owner.application, place.association, ids);
 }
 
-int deeds_seal_reason(const struct intake *intake, Endorse__V1__Deed *deed,
-                      struct wf_buffer *sealed, struct wf_error *error)
+int staff_log_seal_reason(const struct intake *intake, Endorse__V1__Deed *line,
+                          struct wf_buffer *sealed, struct wf_error *error)
 {
-    struct wf_bytes reason = {(const uint8_t *)deed->reason, strlen(deed->reason)};
+    struct wf_bytes reason = {(const uint8_t *)line->reason, strlen(line->reason)};
     struct wf_about about = {0};
     if (!reason.length)
         return 0;
-    if (deed->n_people ? find_group(intake, deed, &about, error)
-                       : find_owner(intake, deed, &about, error))
+    if (line->n_people ? find_group(intake, line, &about, error)
+                       : find_owner(intake, line, &about, error))
         return -1;
-    if (about.person[0] || about.application[0] || deed->n_people) {
-        int result = erasure_seal(intake, &about, deed->reason, sealed, error);
-        deed->reason = (char *)wf_buffer_string(sealed);
+    if (about.person[0] || about.application[0] || line->n_people) {
+        int result = erasure_seal(intake, &about, line->reason, sealed, error);
+        line->reason = (char *)wf_buffer_string(sealed);
         return result;
     }
-    deed->reason = (char *)"";
+    line->reason = (char *)"";
     wf_seal(wf_keyring_newest(intake->person_key, WF_KEY_SEALS), PLACE, reason, sealed);
-    deed->sealed_reason = (ProtobufCBinaryData){sealed->length, sealed->data};
+    line->sealed_reason = (ProtobufCBinaryData){sealed->length, sealed->data};
     return 0;
 }
 
 /* Earlier releases sealed every reason under a key of the installation, which no erasure destroys. */
-static int open_sealed(const struct intake *intake, const Endorse__V1__Deed *deed,
+static int open_sealed(const struct intake *intake, const Endorse__V1__Deed *line,
                        struct wf_buffer *reason, struct wf_error *error)
 {
-    struct wf_bytes sealed = {deed->sealed_reason.data, deed->sealed_reason.len};
+    struct wf_bytes sealed = {line->sealed_reason.data, line->sealed_reason.len};
     struct wf_about about;
     bool is_erased = false;
-    if (find_owner(intake, deed, &about, error) ||
+    if (find_owner(intake, line, &about, error) ||
         wf_personal_is_erased(wf_worker_store(intake->worker), &about, &is_erased, error))
         return -1;
     if (!is_erased)
@@ -106,14 +106,14 @@ static int open_sealed(const struct intake *intake, const Endorse__V1__Deed *dee
     return 0;
 }
 
-int deeds_open_reason(const struct intake *intake, const Endorse__V1__Deed *deed,
-                      struct wf_buffer *reason, struct wf_error *error)
+int staff_log_open_reason(const struct intake *intake, const Endorse__V1__Deed *line,
+                          struct wf_buffer *reason, struct wf_error *error)
 {
-    int result = deed->sealed_reason.len
-                     ? open_sealed(intake, deed, reason, error)
+    int result = line->sealed_reason.len
+                     ? open_sealed(intake, line, reason, error)
                      : wf_personal_open(wf_worker_store(intake->worker), intake->person_key,
-                                        deed->reason, reason, error);
-    if (deeds_has_reason(deed) && !reason->length)
+                                        line->reason, reason, error);
+    if (staff_log_has_reason(line) && !reason->length)
         wf_buffer_text(reason, WF_ERASED_TEXT);
     return result;
 }

@@ -47,8 +47,8 @@ static enum own_kind judge_people(const struct own *own, const json_t *people)
     return kind;
 }
 
-int deeds_screen(struct intake *intake, const char *account, const char *place, bool is_search,
-                 json_t *rows, struct wf_error *error)
+int staff_log_screen(struct intake *intake, const char *account, const char *place, bool is_search,
+                     json_t *rows, struct wf_error *error)
 {
     json_auto_t *known = json_object();
     struct own own;
