@@ -1,1 +1,1 @@
-wf_library(wf_base)
+wf_library(wf_base DEPENDS PkgConfig::JANSSON)

@@ -4,6 +4,7 @@
 
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
 
 /* Borrowed; valid as long as its owner says. */
 struct wf_bytes {
@@ -28,6 +29,11 @@ void wf_buffer_format(struct wf_buffer *buffer, const char *format, ...)
 const char *wf_buffer_string(struct wf_buffer *buffer);
 void wf_buffer_clear(struct wf_buffer *buffer); /* keeps the memory */
 void wf_buffer_fini(struct wf_buffer *buffer);
+
+static inline struct wf_bytes wf_bytes_of(const char *text)
+{
+    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
+}
 
 static inline struct wf_bytes wf_buffer_bytes(const struct wf_buffer *buffer)
 {

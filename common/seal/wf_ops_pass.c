@@ -17,7 +17,7 @@ void wf_ops_pass_make(const char *token, enum wf_ops_pass pass, wf_time at,
     char said[40], mac[2 * MAC + 1];
     int length =
         snprintf(said, sizeof said, "%s %" PRId64, pass == WF_OPS_LINK ? "link" : "session", at);
-    wf_sha256((struct wf_bytes){(const uint8_t *)token, strlen(token)}, key);
+    wf_sha256(wf_bytes_of(token), key);
     wf_hmac(key, (struct wf_bytes){(const uint8_t *)said, (size_t)length}, digest);
     (void)sodium_bin2hex(mac, sizeof mac, digest, MAC);
     (void)snprintf(text, WF_OPS_PASS_TEXT, "%" PRId64 "-%s", at, mac);

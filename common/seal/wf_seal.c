@@ -50,7 +50,7 @@ void wf_seal_text(const uint8_t key[static 32], const char *place, const char *t
                   struct wf_buffer *sealed)
 {
     struct wf_buffer bytes = {0};
-    wf_seal(key, place, (struct wf_bytes){(const uint8_t *)text, strlen(text)}, &bytes);
+    wf_seal(key, place, wf_bytes_of(text), &bytes);
     wf_buffer_text(sealed, WF_SEALED_PREFIX "/");
     size_t size = sodium_base64_ENCODED_LEN(bytes.length, BASE64);
     wf_buffer_reserve(sealed, size);

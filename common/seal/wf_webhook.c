@@ -55,7 +55,7 @@ void wf_webhook_seal(const uint8_t webhook_key[static 32], const char *portal, c
     uint8_t key[DIGEST];
     struct wf_buffer bytes = {0};
     derive(wf_keyring_newest(webhook_key, WF_KEY_SEALS), "webhook-seal/1", portal, key);
-    wf_seal(key, portal, (struct wf_bytes){(const uint8_t *)secret, strlen(secret)}, &bytes);
+    wf_seal(key, portal, wf_bytes_of(secret), &bytes);
     sodium_bin2hex(sealed, WF_WEBHOOK_SEALED_TEXT, bytes.data, bytes.length);
     wf_buffer_fini(&bytes);
     sodium_memzero(key, sizeof key);

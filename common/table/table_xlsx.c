@@ -349,8 +349,7 @@ static void end_sheet(void *context, const char *name)
     if (!is(name, "c") || !book->row)
         return;
     const char *text = shown(book, number);
-    if (table_cell(book->table, book->column,
-                   (struct wf_bytes){(const uint8_t *)text, strlen(text)}, book->error)) {
+    if (table_cell(book->table, book->column, wf_bytes_of(text), book->error)) {
         book->is_bad = true;
         (void)XML_StopParser(book->parser, XML_FALSE);
     }

@@ -241,12 +241,12 @@ void wf_cloudevent_write(const struct wf_cloudevent *event, const char *data_jso
                                event->source, "type", event->type);
     WF_ASSERT(object);
     if (event->subject[0])
-        (void)json_object_set_new(object, "subject", json_string(event->subject));
+        wf_put(object, "subject", json_string(event->subject));
     if (event->time)
-        (void)json_object_set_new(object, "time", json_string(time));
+        wf_put(object, "time", json_string(time));
     if (event->traceparent[0])
-        (void)json_object_set_new(object, "traceparent", json_string(event->traceparent));
-    (void)json_object_set_new(object, "datacontenttype", json_string("application/json"));
+        wf_put(object, "traceparent", json_string(event->traceparent));
+    wf_put(object, "datacontenttype", json_string("application/json"));
     wf_json_dump(object, json);
     json_decref(object);
     json->length--; /* the closing brace comes after the data */

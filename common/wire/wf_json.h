@@ -7,6 +7,7 @@
 
 #include "wf_arena.h"
 #include "wf_error.h"
+#include "wf_member.h"
 #include "wf_validate.h"
 
 #include <jansson.h>

@@ -1,5 +1,7 @@
 #include "wf_judgement.h"
 
+#include "wf_member.h"
+
 #include <glib.h>
 
 /* Everything is allocated as protobuf-c allocates an unpacked message, so protobuf-c can free it. */
@@ -88,11 +90,10 @@ void wf_judged_by_json(json_t *object, const Endorse__V1__JudgedRule *rule, size
     json_t *ids = json_array();
     for (size_t i = 0; i < rule->n_by && i < most; i++)
         (void)json_array_append_new(ids, json_string(rule->by[i]));
-    (void)json_object_set_new(object, "items", json_integer((json_int_t)rule->n_by));
-    (void)json_object_set_new(object, "by", ids);
+    wf_put_number(object, "items", (json_int_t)rule->n_by);
+    wf_put(object, "by", ids);
     if (rule->n_by > most)
-        (void)json_object_set_new(object, "byLeftOut",
-                                  json_integer((json_int_t)(rule->n_by - most)));
+        wf_put_number(object, "byLeftOut", (json_int_t)(rule->n_by - most));
 }
 
 json_t *wf_judged_doubt_json(const Endorse__V1__JudgedDoubt *doubt, const char *text)

@@ -1,5 +1,5 @@
-# How every target of the project is built: language, warnings, sanitizers, and the three helpers
-# wf_library, wf_program and wf_test.
+# How every target of the project is built: language, warnings, sanitizers, and the helpers
+# wf_library, wf_embed, wf_program, and wf_test.
 set(CMAKE_C_STANDARD 17)
 set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_C_EXTENSIONS ON)
@@ -59,6 +59,21 @@ function(wf_library name)
     target_include_directories(${name} INTERFACE ${CMAKE_CURRENT_SOURCE_DIR})
     target_link_libraries(${name} INTERFACE ${A_DEPENDS})
   endif()
+endfunction()
+
+# wf_embed(library table files...): the files become `const struct wf_asset <table>[]` of the library, which
+# "<table>.h" declares.
+function(wf_embed library table)
+  set(made ${CMAKE_CURRENT_BINARY_DIR}/embedded/${table})
+  set(script ${CMAKE_SOURCE_DIR}/deploy/cmake/embed.cmake)
+  file(CONFIGURE OUTPUT ${made}.h CONTENT "#include \"wf_asset.h\"\n\nextern const struct wf_asset ${table}[];\n")
+  add_custom_command(
+    OUTPUT ${made}.c
+    DEPENDS ${ARGN} ${script}
+    COMMAND ${CMAKE_COMMAND} -DOUT=${made}.c -DTABLE=${table} "-DFILES=${ARGN}" -P ${script}
+    VERBATIM)
+  target_sources(${library} PRIVATE ${made}.c)
+  target_include_directories(${library} PUBLIC ${CMAKE_CURRENT_BINARY_DIR}/embedded)
 endfunction()
 
 add_custom_target(programs) # what deploy/run needs, and no test

@@ -120,7 +120,7 @@ static int64_t number_of(const char *aggregate)
 {
     uint8_t hash[AUDIT_HASH];
     int64_t number = 0;
-    wf_sha256((struct wf_bytes){(const uint8_t *)aggregate, strlen(aggregate)}, hash);
+    wf_sha256(wf_bytes_of(aggregate), hash);
     memcpy(&number, hash, sizeof number);
     return number >> 1; /* leaves room for sentinels at both ends */
 }

@@ -126,7 +126,7 @@ void audit_state_judge(struct audit_state *state, unsigned stream, struct wf_byt
     *judged = (struct audit_judged){.fit = AUDIT_IS_NO_LINE};
     if (!line || !line->aggregate[0] || line->chain.len != AUDIT_HASH)
         return;
-    wf_sha256((struct wf_bytes){(const uint8_t *)line->aggregate, strlen(line->aggregate)}, name);
+    wf_sha256(wf_bytes_of(line->aggregate), name);
     memcpy(judged->key, name, AUDIT_TAIL);
     const struct audit_heads *heads = state->streams[stream].heads;
     const uint8_t *head = heads ? audit_heads_find(heads, judged->key) : NULL;

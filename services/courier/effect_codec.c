@@ -5,6 +5,7 @@
 #include "courier_json.h"
 #include "mail_template.h"
 #include "record_collection.h"
+#include "wf_member.h"
 #include "wf_say.h"
 #include "wf_text.h"
 
@@ -358,7 +359,7 @@ static void show(const void *state, struct wf_buffer *json)
 {
     const struct effect *effect = state;
     json_t *object = head_json(effect);
-    json_object_set_new(object, "mail", mail_json(&effect->mail));
+    wf_put(object, "mail", mail_json(&effect->mail));
     courier_show(object, json);
 }
 

@@ -126,11 +126,6 @@ bool effect_is_of_desk(const struct effect_mail *mail)
     return strncmp(mail->template_name, "exam-", 5) == 0;
 }
 
-static struct wf_bytes bytes_of(const char *text)
-{
-    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
-}
-
 static void write_row(const char *id, const struct effect *after, struct wf_plan *plan)
 {
     char asker[WF_ADDRESS_MAX + 1] = "";
@@ -149,8 +144,8 @@ static void write_row(const char *id, const struct effect *after, struct wf_plan
     row.attempt = after->attempt;
     wf_pack(&row.base, &packed);
     wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
-                                           .name = bytes_of("mails"),
-                                           .member = bytes_of(id),
+                                           .name = wf_bytes_of("mails"),
+                                           .member = wf_bytes_of(id),
                                            .value = wf_buffer_bytes(&packed)});
     wf_buffer_fini(&packed);
 }
@@ -177,8 +172,8 @@ static void note_refused(const char *id, const struct effect *before, const stru
     bool was = before->state == EFFECT_REFUSED, is = after->state == EFFECT_REFUSED;
     if (was != is)
         wf_plan_index(plan, &(struct wf_index){.op = is ? WF_INDEX_ZSET_PUT : WF_INDEX_ZSET_DROP,
-                                               .name = bytes_of("refused-mails"),
-                                               .member = bytes_of(id),
+                                               .name = wf_bytes_of("refused-mails"),
+                                               .member = wf_bytes_of(id),
                                                .score = wf_plan_now(plan)});
 }
 
@@ -192,8 +187,8 @@ static void list(const char *id, const struct effect *before, const struct effec
         write_row(id, after, plan);
     } else if (before->listed) {
         wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_DROP,
-                                               .name = bytes_of("mails"),
-                                               .member = bytes_of(id)});
+                                               .name = wf_bytes_of("mails"),
+                                               .member = wf_bytes_of(id)});
     }
 }
 

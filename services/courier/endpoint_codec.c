@@ -4,6 +4,7 @@
 #include "courier_json.h"
 #include "record_collection.h"
 #include "webhook_deliveries.h"
+#include "wf_member.h"
 #include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -226,7 +227,7 @@ static void show(const void *state, struct wf_buffer *json)
     json_t *object = head_json(endpoint);
     uint64_t behind =
         endpoint->latest > endpoint->delivered ? endpoint->latest - endpoint->delivered : 0;
-    json_object_set_new(object, "queued", json_integer((json_int_t)behind));
+    wf_put_number(object, "queued", (json_int_t)behind);
     courier_show(object, json);
 }
 

@@ -3,6 +3,7 @@
 #include "courier.h"
 #include "effect_codec.h"
 #include "wf_config.h"
+#include "wf_member.h"
 
 #include "endorse/v1/internal.pb-c.h"
 #include "endorse/v1/ops.pb-c.h"
@@ -67,8 +68,8 @@ static bool is_stuck(const Endorse__V1__MailRow *row)
 
 static void count_up(json_t *object, const char *name)
 {
-    json_int_t count = json_integer_value(json_object_get(object, name));
-    (void)json_object_set_new(object, name, json_integer(count + 1));
+    json_int_t count = wf_number_in(object, name);
+    wf_put_number(object, name, count + 1);
 }
 
 static void count_cause(json_t *causes, const Endorse__V1__MailRow *row)
@@ -76,9 +77,9 @@ static void count_cause(json_t *causes, const Endorse__V1__MailRow *row)
     const char *code = json_object_size(causes) < CAUSES_MOST ? row->detail : "";
     g_autofree char *key = g_strconcat(row->state, " ", code, NULL);
     if (!json_object_get(causes, key))
-        (void)json_object_set_new(causes, key,
-                                  json_pack("{s:s,s:s,s:I}", "state", row->state, "code", code,
-                                            "since", (json_int_t)row->at_ms));
+        wf_put(causes, key,
+               json_pack("{s:s,s:s,s:I}", "state", row->state, "code", code, "since",
+                         (json_int_t)row->at_ms));
     json_t *cause = json_object_get(causes, key), *since = json_object_get(cause, "since");
     (void)json_integer_set(since, MIN(json_integer_value(since), row->at_ms));
     count_up(cause, "count");
@@ -140,8 +141,8 @@ static int count_fates(struct wf_worker *worker, const struct mail_run *run, con
         count_up(fates, row ? fate_of_row(run, row) : fate_of_letter(&loads[i].fields));
         wf_fields_fini(&loads[i].fields);
     }
-    (void)json_object_set_new(fates, "asked", json_integer((json_int_t)run->count));
-    (void)json_object_set_new(fates, "leftOut", json_integer((json_int_t)run->left_out));
+    wf_put_number(fates, "asked", (json_int_t)run->count);
+    wf_put_number(fates, "leftOut", (json_int_t)run->left_out);
     return result;
 }
 

@@ -1,7 +1,7 @@
 #include "mail_html.h"
 
 #include "courier_assets.h"
-#include "wf_model.h"
+#include "wf_member.h"
 #include "wf_template.h"
 
 #include <glib.h>
@@ -30,10 +30,10 @@ static json_t *line_model(const struct mail_html *letter, const char *line)
     for (char **part = split ? split : whole; *part; part++)
         (void)json_array_append_new(
             parts, json_pack("{ss sb}", "text", *part, "is_link", is_trusted(letter, *part)));
-    (void)json_object_set_new(model, "parts", parts);
-    model_flag(model, "is_button", line[0] && strcmp(line, letter->link) == 0);
-    model_flag(model, "is_gap", !line[0]);
-    model_flag(model, "is_item", g_str_has_prefix(line, "- "));
+    wf_put(model, "parts", parts);
+    wf_put_flag(model, "is_button", line[0] && strcmp(line, letter->link) == 0);
+    wf_put_flag(model, "is_gap", !line[0]);
+    wf_put_flag(model, "is_item", g_str_has_prefix(line, "- "));
     return model;
 }
 
@@ -44,13 +44,13 @@ void mail_html_write(const struct mail_html *letter, struct wf_buffer *html)
     struct wf_error error = {0};
     for (char **text = texts; *text; text++)
         (void)json_array_append_new(lines, line_model(letter, *text));
-    (void)json_object_set_new(model, "lines", lines);
-    model_text(model, "locale", letter->locale);
-    model_text(model, "sender", letter->sender);
-    model_text(model, "color", letter->color);
-    model_text(model, "subject", letter->subject);
-    model_text(model, "link", letter->link);
-    model_text(model, "button", letter->button);
+    wf_put(model, "lines", lines);
+    wf_put_text(model, "locale", letter->locale);
+    wf_put_text(model, "sender", letter->sender);
+    wf_put_text(model, "color", letter->color);
+    wf_put_text(model, "subject", letter->subject);
+    wf_put_text(model, "link", letter->link);
+    wf_put_text(model, "button", letter->button);
     if (wf_template_render(wf_asset_bytes(courier_assets, "letter.html"), model, html, &error))
         wf_buffer_clear(html); /* the plain text goes alone */
     json_decref(model);

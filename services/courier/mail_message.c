@@ -65,7 +65,7 @@ static void write_subject(struct wf_bytes subject, struct wf_buffer *out)
 
 static void write_from(const char *name, const char *address, struct wf_buffer *out)
 {
-    struct wf_bytes bytes = {(const uint8_t *)name, strlen(name)};
+    struct wf_bytes bytes = wf_bytes_of(name);
     wf_buffer_text(out, "From: ");
     if (is_plain(bytes) && !strpbrk(name, "\"\\")) {
         wf_buffer_format(out, "\"%s\"", name);
@@ -159,7 +159,7 @@ bool mail_header_address(const char *header, char address[static 255])
 {
     const char *open = strchr(header, '<'), *begin = open ? open + 1 : header;
     size_t length = strcspn(begin, ">");
-    if (!is_plain((struct wf_bytes){(const uint8_t *)header, strlen(header)}) || length > 254)
+    if (!is_plain(wf_bytes_of(header)) || length > 254)
         return false;
     if (open ? strcmp(begin + length, ">") != 0 : begin[length] != '\0')
         return false;

@@ -6,18 +6,12 @@ wf_library(
 file(GLOB templates CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/templates/*)
 list(APPEND templates ${CMAKE_SOURCE_DIR}/common/web/assets/style.css
      ${CMAKE_SOURCE_DIR}/common/web/assets/icon.svg ${CMAKE_SOURCE_DIR}/common/web/assets/autosave.js)
-set(assets ${CMAKE_CURRENT_BINARY_DIR}/desk_assets_data.c)
-add_custom_command(
-  OUTPUT ${assets}
-  DEPENDS ${templates} ${CMAKE_SOURCE_DIR}/deploy/cmake/embed.cmake
-  COMMAND ${CMAKE_COMMAND} -DOUT=${assets} -DTABLE=desk_assets "-DFILES=${templates}" -P
-          ${CMAKE_SOURCE_DIR}/deploy/cmake/embed.cmake
-  VERBATIM)
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 list(FILTER sources EXCLUDE REGEX "/(main|[a-z]+_core)\\.c$")
 wf_library(
   wf_desk
-  SOURCES ${sources} ${assets}
+  SOURCES ${sources}
   DEPENDS desk_core wf_record wf_wire wf_port wf_runtime wf_http
   PRIVATE wf_policy PkgConfig::SODIUM PkgConfig::GLIB)
+wf_embed(wf_desk desk_assets ${templates})
 wf_program(endorse-desk LINKS wf_desk wf_program_main)

@@ -3,7 +3,7 @@
 
 #include "desk_assets.h"
 #include "wf_log.h"
-#include "wf_model.h"
+#include "wf_member.h"
 #include "wf_template.h"
 
 #include <stdio.h>
@@ -15,16 +15,15 @@ static json_t *frame_model(const struct desk_page *page, const struct wf_buffer 
     struct wf_buffer title = {0};
     json_t *model = json_object();
     wf_say(&title, TEXT_TITLE, {"page", page->title});
-    model_text(model, "title", wf_buffer_string(&title));
+    wf_put_text(model, "title", wf_buffer_string(&title));
     wf_buffer_fini(&title);
-    model_text(model, "kind", page->wide ? "wide" : "");
-    model_flag(model, "script", page->script);
-    model_flag(model, "home", page->home);
-    model_flag(model, "signed_in", page->visit != NULL);
-    model_flag(model, "redactor", page->visit && page->visit->pass[0]);
-    model_text(model, "csrf", page->visit ? page->visit->csrf : "");
-    (void)json_object_set_new(model, "content",
-                              json_stringn_nocheck((const char *)content->data, content->length));
+    wf_put_text(model, "kind", page->wide ? "wide" : "");
+    wf_put_flag(model, "script", page->script);
+    wf_put_flag(model, "home", page->home);
+    wf_put_flag(model, "signed_in", page->visit != NULL);
+    wf_put_flag(model, "redactor", page->visit && page->visit->pass[0]);
+    wf_put_text(model, "csrf", page->visit ? page->visit->csrf : "");
+    wf_put(model, "content", json_stringn_nocheck((const char *)content->data, content->length));
     return model;
 }
 
@@ -41,7 +40,7 @@ static int make_page(const struct desk *desk, const char *name, const json_t *mo
     int result = render(name, model, &content, error);
     if (!result) {
         json_t *outer = frame_model(page, &content);
-        model_flag(outer, "is_sandbox", wf_config_flag(desk->config, "sandbox"));
+        wf_put_flag(outer, "is_sandbox", wf_config_flag(desk->config, "sandbox"));
         result = render("layout.html", outer, html, error);
         json_decref(outer);
     }
@@ -56,8 +55,7 @@ void desk_embed(json_t *model, const char *name, const char *template_name)
     if (render(template_name, model, &html, &error))
         wf_log(WF_LOG_PAGE_BROKEN, "why=%s", error.text);
     else
-        (void)json_object_set_new(model, name,
-                                  json_stringn_nocheck((const char *)html.data, html.length));
+        wf_put(model, name, json_stringn_nocheck((const char *)html.data, html.length));
     wf_buffer_fini(&html);
 }
 
@@ -123,12 +121,12 @@ static json_t *kept_model(const struct http_form *post)
         struct wf_buffer name = {0};
         json_t *row = json_object();
         write_name(post->pairs[i].name, &name);
-        model_text(row, "name", wf_buffer_string(&name));
+        wf_put_text(row, "name", wf_buffer_string(&name));
         wf_buffer_fini(&name);
-        model_text(row, "value", post->pairs[i].value);
+        wf_put_text(row, "value", post->pairs[i].value);
         (void)json_array_append_new(rows, row);
     }
-    (void)json_object_set_new(kept, "rows", rows);
+    wf_put(kept, "rows", rows);
     if (json_array_size(rows) == 0) {
         json_decref(kept);
         return NULL;
@@ -140,16 +138,16 @@ void desk_send_message(struct desk *desk, uint64_t ticket, unsigned status,
                        const struct desk_message *message, const struct desk_page *page)
 {
     json_t *model = json_object(), *paragraphs = json_array();
-    model_text(model, "heading", message->heading);
+    wf_put_text(model, "heading", message->heading);
     (void)json_array_append_new(paragraphs, json_string(message->first));
     if (message->second)
         (void)json_array_append_new(paragraphs, json_string(message->second));
-    (void)json_object_set_new(model, "paragraphs", paragraphs);
-    model_flag(model, "home", page->visit != NULL);
-    model_flag(model, "redactor", page->visit && page->visit->pass[0]);
+    wf_put(model, "paragraphs", paragraphs);
+    wf_put_flag(model, "home", page->visit != NULL);
+    wf_put_flag(model, "redactor", page->visit && page->visit->pass[0]);
     json_t *kept = message->post ? kept_model(message->post) : NULL;
     if (kept)
-        (void)json_object_set_new(model, "kept", kept);
+        wf_put(model, "kept", kept);
     desk_send(desk, ticket, status, "message.html", model, page);
 }
 
@@ -189,12 +187,12 @@ void desk_send_again(struct desk *desk, uint64_t ticket, const char *action,
     }
     for (size_t i = 0; i < post->count; i++) {
         json_t *field = json_object();
-        model_text(field, "name", post->pairs[i].name);
-        model_text(field, "value", post->pairs[i].value);
+        wf_put_text(field, "name", post->pairs[i].name);
+        wf_put_text(field, "value", post->pairs[i].value);
         (void)json_array_append_new(fields, field);
     }
-    model_text(model, "action", action);
-    (void)json_object_set_new(model, "fields", fields);
+    wf_put_text(model, "action", action);
+    wf_put(model, "fields", fields);
     desk_send(desk, ticket, 503, "again.html", model, &page);
 }
 
@@ -209,10 +207,9 @@ void desk_redirect(struct desk *desk, uint64_t ticket, const char *location, con
 
 void desk_send_plain(struct desk *desk, uint64_t ticket, unsigned status, const char *text)
 {
-    struct wf_http_response response = {
-        .status = status,
-        .type = status == 204 ? NULL : "text/plain; charset=utf-8",
-        .body = {.data = (const uint8_t *)text, .length = strlen(text)}};
+    struct wf_http_response response = {.status = status,
+                                        .type = status == 204 ? NULL : "text/plain; charset=utf-8",
+                                        .body = wf_bytes_of(text)};
     wf_http_answer(desk->http, ticket, &response);
 }
 

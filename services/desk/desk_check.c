@@ -2,7 +2,7 @@
 #include "desk_check.h"
 
 #include "desk.h"
-#include "wf_model.h"
+#include "wf_member.h"
 
 #include <glib.h>
 #include <string.h>
@@ -134,10 +134,10 @@ static void send_paper(struct checking *checking, struct check_choice *choice)
                                    .script = true};
     json_t *model =
         check_model(wf_exam_form_named(desk->service.book, choice->paper->form), choice, preview);
-    model_text(model, "handle", checking->handle);
-    model_text(model, "csrf", checking->visit.csrf);
-    model_flag(model, "stale", choice->stale);
-    model_optional(model, "mistake", wf_buffer_string(&choice->mistake));
+    wf_put_text(model, "handle", checking->handle);
+    wf_put_text(model, "csrf", checking->visit.csrf);
+    wf_put_flag(model, "stale", choice->stale);
+    wf_put_optional(model, "mistake", wf_buffer_string(&choice->mistake));
     desk_send(desk, checking->ticket, is_wrong(choice) ? 422 : 200,
               preview ? "check_preview.html" : "check.html", model, &page);
     finish(checking);

@@ -2,7 +2,7 @@
 #include "desk_check.h"
 
 #include "wf_locale.h"
-#include "wf_model.h"
+#include "wf_member.h"
 
 #include <glib.h>
 #include <stdlib.h>
@@ -143,8 +143,8 @@ static void add_hit(json_t *pieces, const struct check_choice *choice, size_t pl
 {
     json_t *piece = add_piece(
         pieces, is_settled(choice->paper->hits[place]) ? "settled" : "proposed", text, length);
-    model_number(piece, "number", (int64_t)place);
-    model_flag(piece, "checked", choice->chosen[place]);
+    wf_put_number(piece, "number", (int64_t)place);
+    wf_put_flag(piece, "checked", choice->chosen[place]);
 }
 
 static json_t *pieces_of(const struct check_choice *choice, const Endorse__V1__PaperAnswer *answer,
@@ -195,9 +195,9 @@ json_t *check_model(const struct wf_exam_form *form, const struct check_choice *
             (void)json_array_append_new(chosen, json_pack("{s:i}", "number", (int)i));
     }
     json_t *model = json_pack("{s:o,s:o}", "answers", answers, "chosen", chosen);
-    model_text(model, "form_title", form ? form->title : paper->form);
-    model_number(model, "gathering", paper->gathering);
-    model_text(model, "words", choice->words);
+    wf_put_text(model, "form_title", form ? form->title : paper->form);
+    wf_put_number(model, "gathering", paper->gathering);
+    wf_put_text(model, "words", choice->words);
     return model;
 }
 
@@ -208,10 +208,10 @@ json_t *check_list_model(const struct wf_exam_book *book, const Endorse__V1__Red
         const Endorse__V1__RedactionRow *paper = page->papers[i];
         const struct wf_exam_form *form = wf_exam_form_named(book, paper->form);
         json_t *row = json_object();
-        model_text(row, "handle", paper->handle);
-        model_text(row, "title", form ? form->title : paper->form);
-        model_text(row, "since", wf_day("en-US", wf_time_to_utc_date(paper->since_ms)));
-        model_flag(row, "questioned", paper->questioned);
+        wf_put_text(row, "handle", paper->handle);
+        wf_put_text(row, "title", form ? form->title : paper->form);
+        wf_put_text(row, "since", wf_day("en-US", wf_time_to_utc_date(paper->since_ms)));
+        wf_put_flag(row, "questioned", paper->questioned);
         (void)json_array_append_new(rows, row);
     }
     return json_pack("{s:o,s:b,s:b}", "papers", rows, "any", page->n_papers > 0, "more",

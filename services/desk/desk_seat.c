@@ -2,6 +2,7 @@
 #include "desk.h"
 
 #include "wf_log.h"
+#include "wf_member.h"
 #include "wf_seal.h"
 
 #include <string.h>
@@ -156,8 +157,8 @@ void desk_seat_send(struct desk *desk, uint64_t ticket, const struct desk_visit 
     desk_embed(model, "text", "text.html");
     desk_embed(model, "question", "question.html");
     desk_embed(model, "step_back", "step_back.html");
-    (void)json_object_set_new(model, "offered", json_boolean(state->state == SEAT_OFFERED));
-    (void)json_object_set_new(model, "accepted", json_boolean(state->state == SEAT_ACCEPTED));
+    wf_put_flag(model, "offered", state->state == SEAT_OFFERED);
+    wf_put_flag(model, "accepted", state->state == SEAT_ACCEPTED);
     bool scores = state->state == SEAT_OPENED && !shown->review && !shown->print;
     const struct desk_page page = {.title = title_of(shown),
                                    .visit = visit,

@@ -1,7 +1,7 @@
 /* Signing in by a link, signing out, and the reader's list.  DESK 4, 5.3. */
 #include "desk.h"
 
-#include "wf_model.h"
+#include "wf_member.h"
 #include "wf_seal.h"
 #include "wf_text.h"
 #include "wf_validate.h"
@@ -36,8 +36,8 @@ static void send_link_page(struct desk *desk, uint64_t ticket, const char *token
     json_t *model = json_object();
     keep_token(token, kept);
     desk_first_form_make(desk, NULL, form, cookie);
-    model_text(model, "token", kept);
-    model_text(model, "form", form);
+    wf_put_text(model, "token", kept);
+    wf_put_text(model, "form", form);
     const struct desk_page page = {.title = good ? TEXT_TITLE_SIGN_IN : TEXT_TITLE_DEAD_LINK,
                                    .cookie = cookie};
     desk_send(desk, ticket, good ? 200 : 404, good ? "sign_in.html" : "dead_link.html", model,
@@ -219,9 +219,9 @@ static void send_welcome(struct desk *desk, const struct wf_http_request *reques
     char form[DESK_SECRET_TEXT], cookie[DESK_COOKIE_MAX];
     json_t *model = json_object();
     desk_first_form_make(desk, request, form, cookie);
-    model_text(model, "form", form);
-    model_text(model, "email", email);
-    model_optional(model, "problem", problem);
+    wf_put_text(model, "form", form);
+    wf_put_text(model, "email", email);
+    wf_put_optional(model, "problem", problem);
     const struct desk_page page = {.title = problem ? TEXT_TITLE_PROBLEM : TEXT_TITLE_WELCOME,
                                    .cookie = cookie};
     desk_send(desk, request->ticket, status, "welcome.html", model, &page);

@@ -2,7 +2,7 @@
 #include "desk_view.h"
 
 #include "wf_locale.h"
-#include "wf_model.h"
+#include "wf_member.h"
 #include "wf_seal.h"
 
 #include <stdio.h>
@@ -14,7 +14,7 @@ static const char locale[] = "en-US";
 
 static void model_day(json_t *object, const char *name, wf_date date)
 {
-    model_optional(object, name, wf_day(locale, date));
+    wf_put_optional(object, name, wf_day(locale, date));
 }
 
 /* The reader's own acts are shown to the minute, in UTC. */
@@ -28,7 +28,7 @@ static void model_time(json_t *object, const char *name, wf_time time)
     (void)snprintf(clock, sizeof clock, "%d:%02d", (hour + 11) % 12 + 1, minutes % 60);
     wf_say(&text, TEXT_TIME, {"date", wf_day(locale, wf_time_to_utc_date(time))}, {"clock", clock},
            {"half", hour < 12 ? TEXT_BEFORE_NOON : TEXT_AFTER_NOON});
-    model_text(object, name, wf_buffer_string(&text));
+    wf_put_text(object, name, wf_buffer_string(&text));
     wf_buffer_fini(&text);
 }
 
@@ -87,8 +87,8 @@ static void add_length(json_t *model, const struct desk_view *view)
     }
     int64_t minutes = 2 * (written + given) / WORDS_A_MINUTE +
                       (int64_t)view->form->criterion_count * CRITERION_MINUTES;
-    model_text(model, "words", wf_counted(written, TEXT_WORD, TEXT_WORDS));
-    model_text(model, "effort", wf_hundredths((minutes + 29) / 30 * 50, TEXT_HOUR, TEXT_HOURS));
+    wf_put_text(model, "words", wf_counted(written, TEXT_WORD, TEXT_WORDS));
+    wf_put_text(model, "effort", wf_hundredths((minutes + 29) / 30 * 50, TEXT_HOUR, TEXT_HOURS));
 }
 
 /* *count runs on through all answers. */
@@ -98,10 +98,10 @@ static json_t *numbered_paragraphs(const struct desk_view *view, const char *tex
     for (size_t i = 0; i < json_array_size(paragraphs); i++) {
         bool has_mark = *count < DESK_MARKS_MAX;
         json_t *row = json_pack("{s:O}", "text", json_array_get(paragraphs, i));
-        model_text(row, "ranges", has_mark ? view->sheet.marks[*count].ranges : NULL);
-        model_text(row, "note", has_mark ? view->sheet.marks[*count].note : NULL);
-        model_flag(row, "markable", has_mark && view->seat->state == SEAT_OPENED && !view->print);
-        model_number(row, "number", ++*count);
+        wf_put_text(row, "ranges", has_mark ? view->sheet.marks[*count].ranges : NULL);
+        wf_put_text(row, "note", has_mark ? view->sheet.marks[*count].note : NULL);
+        wf_put_flag(row, "markable", has_mark && view->seat->state == SEAT_OPENED && !view->print);
+        wf_put_number(row, "number", ++*count);
         (void)json_array_set_new(paragraphs, i, row);
     }
     return paragraphs;
@@ -116,12 +116,12 @@ static json_t *answers_model(const struct desk_view *view)
         const struct wf_exam_prompt *prompt = &view->form->prompts[i];
         json_t *row = json_object();
         const char *text = answer_of(view->text, prompt->id);
-        model_text(row, "words", wf_counted(count_words(text), TEXT_WORD, TEXT_WORDS));
-        model_text(row, "id", prompt->id);
-        model_text(row, "title", prompt->title);
-        (void)json_object_set_new(row, "vignette", paragraphs_of(prompt->vignette));
-        (void)json_object_set_new(row, "question", paragraphs_of(prompt->question));
-        (void)json_object_set_new(row, "paragraphs", numbered_paragraphs(view, text, &paragraphs));
+        wf_put_text(row, "words", wf_counted(count_words(text), TEXT_WORD, TEXT_WORDS));
+        wf_put_text(row, "id", prompt->id);
+        wf_put_text(row, "title", prompt->title);
+        wf_put(row, "vignette", paragraphs_of(prompt->vignette));
+        wf_put(row, "question", paragraphs_of(prompt->question));
+        wf_put(row, "paragraphs", numbered_paragraphs(view, text, &paragraphs));
         (void)json_array_append_new(answers, row);
     }
     return answers;
@@ -134,9 +134,9 @@ static json_t *levels_model(const struct wf_exam_criterion *criterion, int32_t p
     json_t *levels = json_array();
     for (int32_t i = criterion->least; i <= criterion->most; i++) {
         json_t *row = json_object();
-        model_number(row, "points", i);
-        model_text(row, "text", criterion->levels[i - criterion->least]);
-        model_flag(row, "checked", i == points);
+        wf_put_number(row, "points", i);
+        wf_put_text(row, "text", criterion->levels[i - criterion->least]);
+        wf_put_flag(row, "checked", i == points);
         (void)json_array_append_new(levels, row);
     }
     return levels;
@@ -150,9 +150,9 @@ static json_t *comments_model(const struct wf_exam_form *form, const char *crite
         if (strcmp(form->comments[i].criterion, criterion) != 0)
             continue;
         json_t *row = json_object();
-        model_text(row, "comment", form->comments[i].id);
-        model_text(row, "text", form->comments[i].text);
-        model_flag(row, "checked", (chosen >> i & 1) != 0);
+        wf_put_text(row, "comment", form->comments[i].id);
+        wf_put_text(row, "text", form->comments[i].text);
+        wf_put_flag(row, "checked", (chosen >> i & 1) != 0);
         (void)json_array_append_new(comments, row);
     }
     return comments;
@@ -171,23 +171,22 @@ static json_t *criterion_model(const struct desk_view *view, int32_t place)
     const struct wf_exam_criterion *criterion = &view->form->criteria[place];
     const char *finding = finding_of(view, criterion->id);
     json_t *row = json_object();
-    model_text(row, "id", criterion->id);
-    model_number(row, "number", place + 1);
-    model_text(row, "title", criterion->title);
-    model_text(row, "guidance", criterion->guidance);
-    (void)json_object_set_new(row, "levels", levels_model(criterion, view->sheet.points[place]));
-    (void)json_object_set_new(row, "comments",
-                              comments_model(view->form, criterion->id, view->sheet.comments));
-    model_text(row, "note", view->sheet.notes[place]);
-    model_flag(row, "noted", *view->sheet.notes[place] != '\0');
-    model_number(row, "most", criterion->most);
+    wf_put_text(row, "id", criterion->id);
+    wf_put_number(row, "number", place + 1);
+    wf_put_text(row, "title", criterion->title);
+    wf_put_text(row, "guidance", criterion->guidance);
+    wf_put(row, "levels", levels_model(criterion, view->sheet.points[place]));
+    wf_put(row, "comments", comments_model(view->form, criterion->id, view->sheet.comments));
+    wf_put_text(row, "note", view->sheet.notes[place]);
+    wf_put_flag(row, "noted", *view->sheet.notes[place] != '\0');
+    wf_put_number(row, "most", criterion->most);
     if (view->sheet.points[place] != SEAT_NO_POINTS) {
         json_t *given = json_object();
-        model_number(given, "points", view->sheet.points[place]);
-        model_text(given, "text", criterion->levels[view->sheet.points[place] - criterion->least]);
-        (void)json_object_set_new(row, "given", given);
+        wf_put_number(given, "points", view->sheet.points[place]);
+        wf_put_text(given, "text", criterion->levels[view->sheet.points[place] - criterion->least]);
+        wf_put(row, "given", given);
     }
-    model_optional(row, "error", finding);
+    wf_put_optional(row, "error", finding);
     return row;
 }
 
@@ -216,8 +215,8 @@ static json_t *reasons_model(enum seat_state_name state)
         if (choices[i].kind != (state == SEAT_OFFERED ? SEAT_EVENT_DECLINE : SEAT_EVENT_RECUSE))
             continue;
         json_t *row = json_object();
-        model_text(row, "reason", choices[i].code);
-        model_text(row, "text", choices[i].label);
+        wf_put_text(row, "reason", choices[i].code);
+        wf_put_text(row, "text", choices[i].label);
         (void)json_array_append_new(reasons, row);
     }
     return reasons;
@@ -234,11 +233,11 @@ static json_t *errors_model(const struct desk_view *view)
         (void)snprintf(text, sizeof text, "%s%s%s",
                        place < 0 ? "" : view->form->criteria[place].title, place < 0 ? "" : ": ",
                        finding->text);
-        model_optional(row, "field", finding->field);
-        model_text(row, "text", text);
+        wf_put_optional(row, "field", finding->field);
+        wf_put_text(row, "text", text);
         (void)json_array_append_new(rows, row);
     }
-    (void)json_object_set_new(errors, "rows", rows);
+    wf_put(errors, "rows", rows);
     return errors;
 }
 
@@ -262,10 +261,10 @@ static void add_locked(json_t *model, const struct seat_state *seat)
 {
     static const char *const said[] = {"", TEXT_SAID_NO, TEXT_SAID_SUSPECT, TEXT_SAID_YES};
     model_time(model, "locked", seat->locked_at);
-    model_flag(model, "ask_known", seat->state == SEAT_LOCKED && !seat->known);
-    model_optional(model, "said_known", said[seat->known]);
-    model_flag(model, "may_ask", seat->state == SEAT_LOCKED && !seat->correction_asked);
-    model_flag(model, "asked", seat->correction_asked);
+    wf_put_flag(model, "ask_known", seat->state == SEAT_LOCKED && !seat->known);
+    wf_put_optional(model, "said_known", said[seat->known]);
+    wf_put_flag(model, "may_ask", seat->state == SEAT_LOCKED && !seat->correction_asked);
+    wf_put_flag(model, "asked", seat->correction_asked);
 }
 
 /* Shows the problem at its field, or at the top of the page. */
@@ -274,40 +273,40 @@ static void add_problem(json_t *model, const struct desk_view *view)
     char name[32] = "problem";
     if (view->problem_field)
         (void)snprintf(name, sizeof name, "%s_error", view->problem_field);
-    model_optional(model, name, view->problem);
-    model_optional(model, "remarks_error", finding_of(view, "remarks"));
+    wf_put_optional(model, name, view->problem);
+    wf_put_optional(model, "remarks_error", finding_of(view, "remarks"));
 }
 
 json_t *desk_view_model(const struct desk_view *view)
 {
     const struct seat_state *seat = view->seat;
     json_t *model = json_object();
-    model_text(model, "code", view->code);
-    model_text(model, "csrf", view->csrf);
-    model_text(model, "form_title", view->form->title);
-    model_text(model, "introduction", view->form->introduction);
-    model_text(model, "status", status_words(seat_listed_state(seat)));
+    wf_put_text(model, "code", view->code);
+    wf_put_text(model, "csrf", view->csrf);
+    wf_put_text(model, "form_title", view->form->title);
+    wf_put_text(model, "introduction", view->form->introduction);
+    wf_put_text(model, "status", status_words(seat_listed_state(seat)));
     model_day(model, "respond_by", seat->state == SEAT_OFFERED ? seat->respond_by : WF_NO_DATE);
     model_day(model, "due", seat->due);
-    model_flag(model, "moved", seat->moved);
+    wf_put_flag(model, "moved", seat->moved);
     if (view->text)
         add_length(model, view);
-    model_flag(model, "ask_first",
-               view->text && seat->sheet_version == 1 && !view->sheet.writer_unknown);
-    model_flag(model, "unsaved", view->unsaved);
-    model_flag(model, "paused", seat->paused);
-    model_number(model, "text_version", seat->text_version);
-    model_number(model, "sheet_version", seat->sheet_version);
-    (void)json_object_set_new(model, "answers", answers_model(view));
-    (void)json_object_set_new(model, "criteria", criteria_model(view));
-    model_flag(model, "chosen", view->sheet.comments != 0);
-    model_text(model, "remarks", view->sheet.remarks);
+    wf_put_flag(model, "ask_first",
+                view->text && seat->sheet_version == 1 && !view->sheet.writer_unknown);
+    wf_put_flag(model, "unsaved", view->unsaved);
+    wf_put_flag(model, "paused", seat->paused);
+    wf_put_number(model, "text_version", seat->text_version);
+    wf_put_number(model, "sheet_version", seat->sheet_version);
+    wf_put(model, "answers", answers_model(view));
+    wf_put(model, "criteria", criteria_model(view));
+    wf_put_flag(model, "chosen", view->sheet.comments != 0);
+    wf_put_text(model, "remarks", view->sheet.remarks);
     model_time(model, "saved", seat->saved_at);
     add_locked(model, seat);
-    (void)json_object_set_new(model, "reasons", reasons_model(seat->state));
+    wf_put(model, "reasons", reasons_model(seat->state));
     add_problem(model, view);
     if (view->findings && view->findings->count)
-        (void)json_object_set_new(model, "errors", errors_model(view));
+        wf_put(model, "errors", errors_model(view));
     return model;
 }
 
@@ -327,10 +326,10 @@ static int by_place(const void *one, const void *other)
 static json_t *line_model(const struct reader_seat *seat)
 {
     json_t *row = json_object();
-    model_text(row, "code", seat->code);
-    model_text(row, "status", status_words(seat->state));
-    model_flag(row, "waits",
-               strcmp(seat->state, "locked") != 0 && strcmp(seat->state, "paused") != 0);
+    wf_put_text(row, "code", seat->code);
+    wf_put_text(row, "status", status_words(seat->state));
+    wf_put_flag(row, "waits",
+                strcmp(seat->state, "locked") != 0 && strcmp(seat->state, "paused") != 0);
     model_day(row, "respond_by",
               strcmp(seat->state, "offered") == 0 ? seat->respond_by : WF_NO_DATE);
     model_day(row, "due", strcmp(seat->state, "locked") != 0 ? seat->due : WF_NO_DATE);
@@ -344,14 +343,14 @@ json_t *desk_list_model(const struct reader_state *reader, const char *csrf)
     for (; count < READER_SEATS_MAX && reader->seats[count].code[0]; count++) {
         const char *code = reader->seats[count].code;
         lines[count].seat = &reader->seats[count];
-        wf_sha256((struct wf_bytes){(const uint8_t *)code, strlen(code)}, lines[count].place);
+        wf_sha256(wf_bytes_of(code), lines[count].place);
     }
     qsort(lines, count, sizeof lines[0], by_place);
     json_t *model = json_object(), *rows = json_array();
     for (size_t i = 0; i < count; i++)
         (void)json_array_append_new(rows, line_model(lines[i].seat));
-    (void)json_object_set_new(model, "seats", rows);
-    model_flag(model, "any", count > 0);
-    model_text(model, "csrf", csrf);
+    wf_put(model, "seats", rows);
+    wf_put_flag(model, "any", count > 0);
+    wf_put_text(model, "csrf", csrf);
     return model;
 }

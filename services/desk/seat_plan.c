@@ -30,8 +30,8 @@ static void change(const char *code, const char *member, enum seat_change what,
         return;
     seat_index_name(code, name);
     struct wf_index index = {.op = what == SEAT_PUT ? WF_INDEX_HASH_PUT : WF_INDEX_HASH_DROP,
-                             .name = {(const uint8_t *)name, strlen(name)},
-                             .member = {(const uint8_t *)member, strlen(member)}};
+                             .name = wf_bytes_of(name),
+                             .member = wf_bytes_of(member)};
     if (what == SEAT_PUT)
         index.value = bytes;
     wf_plan_index(plan, &index);

@@ -8,6 +8,7 @@
 
 #include "wf_bytes.h"
 #include "wf_error.h"
+#include "wf_member.h"
 #include "wf_messages.h"
 #include "wf_say.h"
 
@@ -145,11 +146,6 @@ const char *ctl_list(const json_t *texts);
 const char *ctl_duration(int64_t milliseconds);
 const char *ctl_moment(int64_t milliseconds);
 
-/* Members of a JSON object; "", 0 or false if absent. */
-const char *ctl_text(const json_t *object, const char *name);
-json_int_t ctl_number(const json_t *object, const char *name);
-bool ctl_is(const json_t *object, const char *name);
-void ctl_set_text(json_t *object, const char *name, const char *text);
 /* Sorts an array of objects by a number they hold.  Equal ones keep their order. */
 void ctl_sort(json_t *rows, const char *name);
 

@@ -58,7 +58,7 @@ const char *ctl_installation_text(const struct ctl *ctl, const char *name)
 
 bool ctl_has_machines(const struct ctl *ctl)
 {
-    return json_is_true(json_object_get(ctl->installation, "machines"));
+    return wf_flag_in(ctl->installation, "machines");
 }
 
 bool ctl_stands_by(const struct ctl *ctl)
@@ -70,7 +70,7 @@ bool ctl_stands_by(const struct ctl *ctl)
 unsigned ctl_instances(struct ctl *ctl, enum wf_service service)
 {
     const json_t *instances = json_object_get(ctl->installation, "instances");
-    return (unsigned)json_integer_value(json_object_get(instances, wf_service_name(service)));
+    return (unsigned)wf_number_in(instances, wf_service_name(service));
 }
 
 int ctl_secret_line(const struct ctl *ctl, const char *file, const char *name, char *value,

@@ -46,8 +46,9 @@ const char *ctl_category_name(const char *category, const char *age_line)
 
 static const char *requirement_name(const json_t *rule)
 {
-    const char *name = ctl_name("requirement", ctl_text(rule, "requirement"));
-    const char *detail = ctl_category_name(ctl_text(rule, "category"), ctl_text(rule, "ageLine"));
+    const char *name = ctl_name("requirement", wf_text_in(rule, "requirement"));
+    const char *detail =
+        ctl_category_name(wf_text_in(rule, "category"), wf_text_in(rule, "ageLine"));
     const json_t *roles = json_object_get(rule, "roles");
     for (size_t i = 0; i < json_array_size(roles); i++) {
         const char *role = ctl_name("role", json_string_value(json_array_get(roles, i)));
@@ -64,8 +65,8 @@ static const char *two_places(json_int_t minor)
 /* "" for a requirement that is simply met or not. */
 static const char *amounts(const struct ctl *ctl, const json_t *rule)
 {
-    const char *unit = ctl_text(rule, "unit"), *edition = ctl_text(rule, "edition");
-    json_int_t have = ctl_number(rule, "have"), needed = ctl_number(rule, "needed");
+    const char *unit = wf_text_in(rule, "unit"), *edition = wf_text_in(rule, "edition");
+    json_int_t have = wf_number_in(rule, "have"), needed = wf_number_in(rule, "needed");
     if (strcmp(unit, "yes") == 0 || (!have && !needed))
         return "";
     if (strcmp(unit, "minor-units") == 0)
@@ -104,17 +105,17 @@ static const char *evidence(const json_t *rule)
 
 void ctl_judged_rule_words(const json_t *rule, char *text, size_t size)
 {
-    const char *words = ctl_text(rule, "requirement"), *unit = ctl_text(rule, "unit");
+    const char *words = wf_text_in(rule, "requirement"), *unit = wf_text_in(rule, "unit");
     const json_t *by = json_object_get(rule, "by");
-    json_int_t have = ctl_number(rule, "have"), needed = ctl_number(rule, "needed");
+    json_int_t have = wf_number_in(rule, "have"), needed = wf_number_in(rule, "needed");
     bool is_hours = strcmp(unit, "hour-hundredths") == 0;
     if (is_hours || strcmp(unit, "minor-units") == 0)
         words = ctl_format("%s: %s of %s %s", words, two_places(have), two_places(needed),
                            is_hours ? "hours" : "");
     else if (strcmp(unit, "yes") != 0)
         words = ctl_format("%s: %lld of %lld %s", words, have, needed, unit);
-    if (*ctl_text(rule, "rule"))
-        words = ctl_format("%s (%s)", words, ctl_text(rule, "rule"));
+    if (*wf_text_in(rule, "rule"))
+        words = ctl_format("%s (%s)", words, wf_text_in(rule, "rule"));
     for (size_t i = 0; i < json_array_size(by); i++)
         words = ctl_format("%s%s%s", words, i ? ", " : "  by ",
                            json_string_value(json_array_get(by, i)));
@@ -123,10 +124,10 @@ void ctl_judged_rule_words(const json_t *rule, char *text, size_t size)
 
 static const char *status_of(const json_t *rule)
 {
-    if (ctl_is(rule, "met"))
-        return ctl_number(rule, "needed") ? TEXT_MET : TEXT_NOT_NEEDED;
+    if (wf_flag_in(rule, "met"))
+        return wf_number_in(rule, "needed") ? TEXT_MET : TEXT_NOT_NEEDED;
     /* A review records only whether the category has an exam, not its result. */
-    return strcmp(ctl_text(rule, "requirement"), "exam") == 0 ? TEXT_NEEDED : TEXT_NOT_MET;
+    return strcmp(wf_text_in(rule, "requirement"), "exam") == 0 ? TEXT_NEEDED : TEXT_NOT_MET;
 }
 
 void ctl_print_requirements(const struct ctl *ctl, const json_t *requirements, bool with_rules)
@@ -141,17 +142,18 @@ void ctl_print_requirements(const struct ctl *ctl, const json_t *requirements, b
     json_t *rows = json_array();
     for (size_t i = 0; i < json_array_size(requirements); i++) {
         const json_t *rule = json_array_get(requirements, i);
-        (void)json_array_append_new(rows, json_pack("{s:s,s:s,s:s,s:s,s:s,s:s}", "code",
-                                                    ctl_text(rule, "requirement"), "name",
-                                                    requirement_name(rule), "met", status_of(rule),
-                                                    "has", amounts(ctl, rule), "rule",
-                                                    ctl_text(rule, "rule"), "by", evidence(rule)));
+        (void)json_array_append_new(
+            rows,
+            json_pack("{s:s,s:s,s:s,s:s,s:s,s:s}", "code", wf_text_in(rule, "requirement"), "name",
+                      requirement_name(rule), "met", status_of(rule), "has", amounts(ctl, rule),
+                      "rule", wf_text_in(rule, "rule"), "by", evidence(rule)));
     }
     (void)puts("");
     ctl_table(ctl, rows, "", with_rules ? full : brief);
     json_decref(rows);
-    ctl_say(TEXT_RULES_OF,
-            {"edition", ctl_locale_day(ctl, ctl_text(json_array_get(requirements, 0), "edition"))});
+    ctl_say(
+        TEXT_RULES_OF,
+        {"edition", ctl_locale_day(ctl, wf_text_in(json_array_get(requirements, 0), "edition"))});
 }
 
 void ctl_print_doubts(const struct ctl *ctl, const json_t *doubts, bool of_standing,
@@ -161,11 +163,11 @@ void ctl_print_doubts(const struct ctl *ctl, const json_t *doubts, bool of_stand
         (void)printf("\n%s\n", TEXT_SOME_NOT_COUNTED);
     for (size_t i = 0; i < json_array_size(doubts); i++) {
         const json_t *doubt = json_array_get(doubts, i);
-        const char *why =
-            ctl_name(of_standing ? "standing doubt" : "application doubt", ctl_text(doubt, "why"));
-        (void)printf("  %s: %s\n", entry_name(ctl_text(doubt, "id")), why);
+        const char *why = ctl_name(of_standing ? "standing doubt" : "application doubt",
+                                   wf_text_in(doubt, "why"));
+        (void)printf("  %s: %s\n", entry_name(wf_text_in(doubt, "id")), why);
         if (with_rules)
-            ctl_line(4, ctl_fill(TEXT_BY_RULE, {"rule", ctl_text(doubt, "rule")},
-                                 {"edition", ctl_locale_day(ctl, ctl_text(doubt, "edition"))}));
+            ctl_line(4, ctl_fill(TEXT_BY_RULE, {"rule", wf_text_in(doubt, "rule")},
+                                 {"edition", ctl_locale_day(ctl, wf_text_in(doubt, "edition"))}));
     }
 }

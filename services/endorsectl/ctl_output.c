@@ -20,31 +20,10 @@ void ctl_json_new(json_t *value)
     json_decref(value);
 }
 
-const char *ctl_text(const json_t *object, const char *name)
-{
-    const char *text = json_string_value(json_object_get(object, name));
-    return text ? text : "";
-}
-
-json_int_t ctl_number(const json_t *object, const char *name)
-{
-    return json_integer_value(json_object_get(object, name));
-}
-
-bool ctl_is(const json_t *object, const char *name)
-{
-    return json_is_true(json_object_get(object, name));
-}
-
-void ctl_set_text(json_t *object, const char *name, const char *text)
-{
-    (void)json_object_set_new(object, name, json_string(text));
-}
-
 static int by_number(const void *left, const void *right, void *name)
 {
-    json_int_t a = ctl_number(*(json_t *const *)left, name),
-               b = ctl_number(*(json_t *const *)right, name);
+    json_int_t a = wf_number_in(*(json_t *const *)left, name),
+               b = wf_number_in(*(json_t *const *)right, name);
     return (a > b) - (a < b);
 }
 

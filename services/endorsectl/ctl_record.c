@@ -85,7 +85,7 @@ static const char *association_of(struct ctl *ctl, const char *application)
         ctl_query(ctl, WF_MESSAGE_SHOW, ctl_format("intake/%s", application), 0, &question.base,
                   &endorse__v1__story__descriptor, &error);
     json_auto_t *state = story ? json_loads(story->state_json, 0, NULL) : NULL;
-    return state ? ctl_format("%s", ctl_text(state, "association")) : NULL;
+    return state ? ctl_format("%s", wf_text_in(state, "association")) : NULL;
 }
 
 int ctl_run_recorded(struct ctl *ctl, int (*run)(struct ctl *ctl, int argc, char **argv), int argc,

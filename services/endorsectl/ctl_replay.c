@@ -58,12 +58,12 @@ static void add_row(json_t *rows, enum wf_service service, const Endorse__V1__Re
                   "aggregate", line->aggregate, "version", (json_int_t)line->version, "time_ms",
                   (json_int_t)line->time_ms, "type", line->type, "was", line->was, "now", line->now,
                   "agrees", (int)line->agrees, "problem", line->problem);
-    ctl_set_text(row, "editionWas", line->edition_was);
-    ctl_set_text(row, "editionNow", line->edition_now);
-    ctl_set_text(row, "rulesWas", line->rules_was);
-    ctl_set_text(row, "release", line->release_was[0] ? line->release_was : "0.1.0");
-    (void)json_object_set_new(row, "judgementWas", judgement_json(line->judgement_was));
-    (void)json_object_set_new(row, "judgementNow", judgement_json(line->judgement_now));
+    wf_put_text(row, "editionWas", line->edition_was);
+    wf_put_text(row, "editionNow", line->edition_now);
+    wf_put_text(row, "rulesWas", line->rules_was);
+    wf_put_text(row, "release", line->release_was[0] ? line->release_was : "0.1.0");
+    wf_put(row, "judgementWas", judgement_json(line->judgement_was));
+    wf_put(row, "judgementNow", judgement_json(line->judgement_now));
     (void)json_array_append_new(rows, row);
 }
 
@@ -80,8 +80,8 @@ static void say_progress(const struct ctl *ctl, enum wf_service service,
 
 static void add_total(json_t *total, const char *name, uint64_t more)
 {
-    json_int_t before = json_integer_value(json_object_get(total, name));
-    (void)json_object_set_new(total, name, json_integer(before + (json_int_t)more));
+    json_int_t before = wf_number_in(total, name);
+    wf_put_number(total, name, before + (json_int_t)more);
 }
 
 /* One slice; *session becomes that of the next, empty at the end. */
@@ -102,8 +102,8 @@ static int ask_slice(struct ctl *ctl, enum wf_service service, unsigned instance
     for (size_t i = 0; i < page->n_told; i++)
         add_row(rows, service, page->told[i]);
     (void)snprintf(session, 33, "%s", page->session);
-    ctl_set_text(total, "rules", page->rules);
-    ctl_set_text(total, "release", page->release);
+    wf_put_text(total, "rules", page->rules);
+    wf_put_text(total, "release", page->release);
     say_progress(ctl, service, page);
     if (!page->session[0]) {
         add_total(total, "lines", page->lines);

@@ -3,6 +3,7 @@
 #include "exam_service.h"
 
 #include "wf_config.h"
+#include "wf_member.h"
 #include "wf_seal.h"
 
 #include <jansson.h>
@@ -81,8 +82,7 @@ static json_t *result_json(const struct paper *paper)
 {
     json_t *criteria = json_object();
     for (int32_t i = 0; i < paper->pack.criteria_count; i++)
-        (void)json_object_set_new(criteria, paper->pack.criteria[i].name,
-                                  json_integer(paper->result.criteria[i]));
+        wf_put_number(criteria, paper->pack.criteria[i].name, paper->result.criteria[i]);
     return json_pack("{s:i s:I s:i s:o s:b}", "resolution", (int)paper->resolution,
                      "score_hundredths", (json_int_t)paper->result.score, "most",
                      paper_most(&paper->pack), "criteria", criteria, "passed",
@@ -113,11 +113,11 @@ static int answer_show(void *service, struct wf_worker *worker, const ProtobufCM
     if (json_array_size(reasons))
         (void)json_object_set(answer, "reasons", reasons);
     if (paper->state == PAPER_UNASSIGNABLE)
-        (void)json_object_set_new(answer, "certificate", json_string(paper->certificate));
+        wf_put(answer, "certificate", json_string(paper->certificate));
     if (paper->state == PAPER_HELD)
-        (void)json_object_set_new(answer, "held_because", json_string(paper->gate_why));
+        wf_put(answer, "held_because", json_string(paper->gate_why));
     if (paper->state == PAPER_RELEASED)
-        (void)json_object_set_new(answer, "result", result_json(paper));
+        wf_put(answer, "result", result_json(paper));
     return give(answer, reply, error);
 }
 
@@ -158,7 +158,7 @@ static json_t *seed_json(const struct pool *pool)
             json_pack("{s:s s:s s:i}", "sha256", text, "since", since, "plans", seed->plans);
         (void)sodium_bin2hex(text, sizeof text, seed->bytes, sizeof seed->bytes);
         if (i + 1 < pool->seed_count)
-            (void)json_object_set_new(row, "seed", json_string(text));
+            wf_put(row, "seed", json_string(text));
         (void)json_array_append_new(rows, row);
     }
     return rows;

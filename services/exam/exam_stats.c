@@ -7,6 +7,7 @@
 #include "stats_blind.h"
 #include "stats_pairs.h"
 #include "wf_config.h"
+#include "wf_member.h"
 
 #include <jansson.h>
 #include <stdlib.h>
@@ -160,7 +161,7 @@ static void take_paper(void *context, struct wf_bytes member, struct wf_bytes va
 
 static void set(json_t *object, const char *key, double value)
 {
-    (void)json_object_set_new(object, key, value == value ? json_real(value) : json_null());
+    wf_put(object, key, value == value ? json_real(value) : json_null());
 }
 
 static json_t *agreement_json(const struct form_stats *form, size_t score)

@@ -20,16 +20,11 @@ add_custom_command(
 list(APPEND templates ${documents} ${root}/proto/endorse/v1/door.proto ${root}/proto/endorse/v1/events.proto
   ${root}/deploy/examples/portal/outbox.py)
 
-set(assets ${CMAKE_CURRENT_BINARY_DIR}/gateway_assets_data.c)
-add_custom_command(
-  OUTPUT ${assets}
-  DEPENDS ${templates} ${CMAKE_SOURCE_DIR}/deploy/cmake/embed.cmake
-  COMMAND ${CMAKE_COMMAND} -DOUT=${assets} -DTABLE=gateway_assets "-DFILES=${templates}" -P ${CMAKE_SOURCE_DIR}/deploy/cmake/embed.cmake
-  VERBATIM)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 list(FILTER sources EXCLUDE REGEX "/main\\.c$")
-wf_library(wf_gateway SOURCES ${sources} ${assets}
+wf_library(wf_gateway SOURCES ${sources}
   DEPENDS wf_ethics wf_health wf_http wf_branding wf_forms wf_language wf_import wf_mirror wf_names wf_people wf_policy wf_runtime
   PRIVATE PkgConfig::GLIB PkgConfig::QRENCODE PkgConfig::SODIUM)
 target_include_directories(wf_gateway PUBLIC ops portal rate registry renew sandbox)
+wf_embed(wf_gateway gateway_assets ${templates})
 wf_program(endorse-gateway LINKS wf_gateway wf_policy_rules wf_program_main wf_redis_store)

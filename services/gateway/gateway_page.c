@@ -13,41 +13,40 @@ static void add_link(json_t *links, const struct gateway_frame *frame, const cha
                      const char *text)
 {
     json_t *link = json_object();
-    model_text(link, "href", href);
-    model_text(link, "text", wf_in(frame->locale, text));
-    model_flag(link, "here", frame->here && strcmp(frame->here, href) == 0);
+    wf_put_text(link, "href", href);
+    wf_put_text(link, "text", wf_in(frame->locale, text));
+    wf_put_flag(link, "here", frame->here && strcmp(frame->here, href) == 0);
     (void)json_array_append_new(links, link);
 }
 
 static void add_language(json_t *model, const struct gateway_frame *frame)
 {
     const char *language = frame->locale ? wf_language_known(frame->locale) : "en";
-    model_text(model, "language", language);
-    model_flag(model, "is_spanish", strcmp(language, "es") == 0);
+    wf_put_text(model, "language", language);
+    wf_put_flag(model, "is_spanish", strcmp(language, "es") == 0);
     if (frame->locale)
-        (void)json_object_set_new(
-            model, "other_language",
-            json_sprintf("%s?%slang=", frame->path ? frame->path : "", frame->query));
+        wf_put(model, "other_language",
+               json_sprintf("%s?%slang=", frame->path ? frame->path : "", frame->query));
 }
 
 static void add_branding(json_t *model, const struct wf_association *association,
                          const struct wf_branding *branding)
 {
     json_t *shown = json_object();
-    model_text(shown, "id", association->id);
-    model_text(shown, "name", branding->name);
-    model_text(shown, "color", branding->color);
-    model_number(shown, "version", branding->version);
-    model_text(shown, "person", branding->contact.name);
-    model_text(shown, "phone", branding->contact.phone);
-    model_text(shown, "email", branding->contact.email);
-    model_text(shown, "website", branding->contact.website);
-    model_text(shown, "trademark", association->trademark_line);
-    model_text(shown, "copyright", association->copyright_line);
-    (void)json_object_set_new(model, "branding", shown);
+    wf_put_text(shown, "id", association->id);
+    wf_put_text(shown, "name", branding->name);
+    wf_put_text(shown, "color", branding->color);
+    wf_put_number(shown, "version", branding->version);
+    wf_put_text(shown, "person", branding->contact.name);
+    wf_put_text(shown, "phone", branding->contact.phone);
+    wf_put_text(shown, "email", branding->contact.email);
+    wf_put_text(shown, "website", branding->contact.website);
+    wf_put_text(shown, "trademark", association->trademark_line);
+    wf_put_text(shown, "copyright", association->copyright_line);
+    wf_put(model, "branding", shown);
     if (branding->logo[0])
-        (void)json_object_set_new(
-            model, "logo", json_sprintf("/registry/%s/logo?v=%s", association->id, branding->logo));
+        wf_put(model, "logo",
+               json_sprintf("/registry/%s/logo?v=%s", association->id, branding->logo));
 }
 
 /* Appends a template in one language, with each {{>other.html}} replaced by that template. */
@@ -79,16 +78,16 @@ static json_t *frame_model(const struct gateway_frame *frame, const struct wf_bu
 {
     json_t *model = json_object();
     json_t *links = json_array();
-    model_text(model, "title", wf_in(frame->locale, frame->title));
-    model_text(model, "picture", frame->picture);
-    model_flag(model, "is_sandbox", frame->is_sandbox);
-    model_flag(model, "is_unlisted", frame->is_unlisted);
-    model_flag(model, "is_embedded", frame->is_embedded);
-    model_flag(model, "is_product", !frame->branding && !frame->locale && !frame->quiet);
+    wf_put_text(model, "title", wf_in(frame->locale, frame->title));
+    wf_put_text(model, "picture", frame->picture);
+    wf_put_flag(model, "is_sandbox", frame->is_sandbox);
+    wf_put_flag(model, "is_unlisted", frame->is_unlisted);
+    wf_put_flag(model, "is_embedded", frame->is_embedded);
+    wf_put_flag(model, "is_product", !frame->branding && !frame->locale && !frame->quiet);
     if (frame->branding)
         add_branding(model, frame->policy, frame->branding);
-    model_text(model, "kind", frame->wide ? "wide" : "");
-    model_flag(model, "quiet", frame->quiet);
+    wf_put_text(model, "kind", frame->wide ? "wide" : "");
+    wf_put_flag(model, "quiet", frame->quiet);
     add_link(links, frame, "/", TEXT_REGISTRIES);
     add_link(links, frame, "/check", TEXT_CHECK);
     if (frame->local && !frame->branding)
@@ -96,14 +95,13 @@ static json_t *frame_model(const struct gateway_frame *frame, const struct wf_bu
     if (frame->local && !frame->branding && frame->sandbox)
         add_link(links, frame, "/sandbox/mail", TEXT_MAIL);
     json_t *wrapper = json_object();
-    (void)json_object_set_new(wrapper, "each", links);
-    (void)json_object_set_new(model, "links", wrapper);
-    (void)json_object_set_new(model, "content",
-                              json_stringn_nocheck((const char *)content->data, content->length));
-    model_text(model, "footer",
-               wf_in(frame->locale, frame->quiet ? TEXT_FOOTER_PRIVATE : TEXT_FOOTER));
-    model_text(model, "script", frame->script);
-    model_text(model, "style", frame->style);
+    wf_put(wrapper, "each", links);
+    wf_put(model, "links", wrapper);
+    wf_put(model, "content", json_stringn_nocheck((const char *)content->data, content->length));
+    wf_put_text(model, "footer",
+                wf_in(frame->locale, frame->quiet ? TEXT_FOOTER_PRIVATE : TEXT_FOOTER));
+    wf_put_text(model, "script", frame->script);
+    wf_put_text(model, "style", frame->style);
     add_language(model, frame);
     return model;
 }
@@ -140,11 +138,11 @@ json_t *gateway_message(const struct gateway_frame *frame, const char *heading, 
 {
     json_t *model = json_object();
     json_t *paragraphs = json_array();
-    model_text(model, "heading", wf_in(frame->locale, heading));
+    wf_put_text(model, "heading", wf_in(frame->locale, heading));
     (void)json_array_append_new(paragraphs, gateway_paragraph(wf_in(frame->locale, first)));
     if (second)
         (void)json_array_append_new(paragraphs, gateway_paragraph(wf_in(frame->locale, second)));
-    (void)json_object_set_new(model, "paragraphs", paragraphs);
+    wf_put(model, "paragraphs", paragraphs);
     return model;
 }
 

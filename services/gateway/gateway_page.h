@@ -6,7 +6,7 @@
 #include "wf_bytes.h"
 #include "wf_error.h"
 #include "wf_language.h"
-#include "wf_model.h"
+#include "wf_member.h"
 
 /* The layout around the content. */
 struct gateway_frame {

@@ -21,14 +21,14 @@ void serve_front(void *context, const struct wf_http_request *request,
     (void)params;
     for (int i = 0; i < gateway->policies->count; i++) {
         json_t *row = json_object();
-        model_text(row, "id", gateway->policies->associations[i].id);
-        model_text(row, "name",
-                   gateway_branding(gateway, &gateway->policies->associations[i])->name);
+        wf_put_text(row, "id", gateway->policies->associations[i].id);
+        wf_put_text(row, "name",
+                    gateway_branding(gateway, &gateway->policies->associations[i])->name);
         (void)json_array_append_new(associations, row);
     }
-    (void)json_object_set_new(model, "associations", associations);
-    model_flag(model, "local", frame.local);
-    model_flag(model, "sandbox", frame.sandbox);
+    wf_put(model, "associations", associations);
+    wf_put_flag(model, "local", frame.local);
+    wf_put_flag(model, "sandbox", frame.sandbox);
     gateway_send_html(gateway, request->ticket, 200, "front.html", model, &frame);
 }
 
@@ -65,9 +65,7 @@ void serve_icon_again(void *context, const struct wf_http_request *request,
 static void send_text(struct gateway *gateway, uint64_t ticket, unsigned status, const char *text)
 {
     struct wf_http_response response = {
-        .status = status,
-        .type = "text/plain; charset=utf-8",
-        .body = {.data = (const uint8_t *)text, .length = strlen(text)}};
+        .status = status, .type = "text/plain; charset=utf-8", .body = wf_bytes_of(text)};
     wf_http_answer(gateway->http, ticket, &response);
 }
 

@@ -40,8 +40,7 @@ bool gateway_query_read(struct gateway *gateway, const struct wf_http_request *r
                         struct http_form *query)
 {
     struct wf_error error = {0};
-    struct wf_bytes bytes = {.data = (const uint8_t *)request->query,
-                             .length = strlen(request->query)};
+    struct wf_bytes bytes = wf_bytes_of(request->query);
     if (http_form_read(query, bytes, &error) == 0)
         return true;
     gateway_send_problem(gateway, request->ticket, 400, TEXT_QUERY_MALFORMED, "query", "invalid");
@@ -92,5 +91,5 @@ bool gateway_query_limit(struct gateway *gateway, const struct wf_http_request *
 
 void gateway_page_next(json_t *page, const char *cursor)
 {
-    (void)json_object_set_new(page, "next", cursor && *cursor ? json_string(cursor) : json_null());
+    wf_put(page, "next", cursor && *cursor ? json_string(cursor) : json_null());
 }

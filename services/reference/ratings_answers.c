@@ -1,6 +1,8 @@
 /* What raters wrote, as JSON for those who review the application.  SPEC 5.1, 5.2. */
 #include "ratings_service.h"
 
+#include "wf_member.h"
+
 #include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,11 +17,6 @@ struct telling {
     const Endorse__V1__RatingsWanted *wanted;
     wf_time now;
 };
-
-static void put_text(json_t *object, const char *name, const char *text)
-{
-    (void)json_object_set_new(object, name, json_string(text));
-}
 
 /* ---- an answer ---- */
 
@@ -38,13 +35,12 @@ static json_t *answer_json(const struct wf_form *form, const struct wf_form_item
                            const Endorse__V1__RatingAnswer *answer)
 {
     json_t *object = json_object();
-    put_text(object, "item", item->id);
-    put_text(object, "question", item->text);
-    (void)json_object_set_new(object, "score",
-                              answer->score == WF_FORM_NOT_ENOUGH ? json_null()
-                                                                  : json_integer(answer->score));
-    put_text(object, "answer", label_of(form, answer->score));
-    put_text(object, "remark", answer->remark);
+    wf_put_text(object, "item", item->id);
+    wf_put_text(object, "question", item->text);
+    wf_put(object, "score",
+           answer->score == WF_FORM_NOT_ENOUGH ? json_null() : json_integer(answer->score));
+    wf_put_text(object, "answer", label_of(form, answer->score));
+    wf_put_text(object, "remark", answer->remark);
     return object;
 }
 
@@ -62,10 +58,10 @@ static json_t *domain_json(const struct wf_form *form, int domain,
         sum += given->answers[i]->score;
         scored += given->answers[i]->score != WF_FORM_NOT_ENOUGH;
     }
-    put_text(object, "domain", form->sections[domain].title);
+    wf_put_text(object, "domain", form->sections[domain].title);
     int32_t hundredths = scored ? sum * 100 / scored : 0;
-    (void)json_object_set_new(object, "mean", scored ? json_real(hundredths / 100.0) : json_null());
-    (void)json_object_set_new(object, "answers", answers);
+    wf_put(object, "mean", scored ? json_real(hundredths / 100.0) : json_null());
+    wf_put(object, "answers", answers);
     return object;
 }
 
@@ -76,13 +72,12 @@ static void put_form(json_t *object, const struct wf_form *form,
     bool recommends = strcmp(given->recommendation, "recommend") == 0;
     for (int domain = 0; domain < WF_FORM_DOMAIN_COUNT; domain++)
         (void)json_array_append_new(domains, domain_json(form, domain, given));
-    put_text(object, "recommendation", given->recommendation);
-    put_text(object, "recommendationText",
-             recommends ? form->recommend_label : form->do_not_recommend_label);
-    put_text(object, "remarks", given->remarks);
-    (void)json_object_set_new(object, "most",
-                              json_integer(form->scale[form->scale_count - 1].value));
-    (void)json_object_set_new(object, "domains", domains);
+    wf_put_text(object, "recommendation", given->recommendation);
+    wf_put_text(object, "recommendationText",
+                recommends ? form->recommend_label : form->do_not_recommend_label);
+    wf_put_text(object, "remarks", given->remarks);
+    wf_put_number(object, "most", form->scale[form->scale_count - 1].value);
+    wf_put(object, "domains", domains);
 }
 
 /* ---- a request ---- */
@@ -95,16 +90,16 @@ static json_t *head_json(const struct telling *telling, const struct ratings_req
     char answered[WF_TIME_TEXT];
     json_t *object = json_object();
     wf_time_format(request->answered_at, answered);
-    (void)json_object_set_new(object, "request", json_integer(request->number));
-    put_text(object, "raterId", request->rater_id);
-    put_text(object, "role", ratings_role_words(request->role));
-    put_text(object, "state", ratings_state_text(request->state));
-    put_text(object, "answeredAt", answered);
-    (void)json_object_set_new(object, "marked", json_boolean(request->marked));
-    (void)json_object_set_new(object, "waived", json_boolean(request->waived));
-    put_text(object, "applicantMayLearn",
-             learns[ratings_applicant_learns(&telling->service->policy, telling->state, request,
-                                             telling->now)]);
+    wf_put_number(object, "request", request->number);
+    wf_put_text(object, "raterId", request->rater_id);
+    wf_put_text(object, "role", ratings_role_words(request->role));
+    wf_put_text(object, "state", ratings_state_text(request->state));
+    wf_put_text(object, "answeredAt", answered);
+    wf_put_flag(object, "marked", request->marked);
+    wf_put_flag(object, "waived", request->waived);
+    wf_put_text(object, "applicantMayLearn",
+                learns[ratings_applicant_learns(&telling->service->policy, telling->state, request,
+                                                telling->now)]);
     return object;
 }
 
@@ -120,8 +115,8 @@ static void put_decline(json_t *object, const struct wf_form *form, const struct
                         const char *reason)
 {
     bool told = !telling->wanted->reviewer_id[0] || (form && form->reviewers_read_declines);
-    put_text(object, "reason", told ? reason : "");
-    (void)json_object_set_new(object, "reasonWithheld", json_boolean(!told));
+    wf_put_text(object, "reason", told ? reason : "");
+    wf_put_flag(object, "reasonWithheld", !told);
 }
 
 /* Returns false if the paper cannot be read or its form is gone.  The other answers are still
@@ -158,7 +153,7 @@ static int tell(const struct telling *telling, const struct ratings_request *req
     }
     json_t *object = head_json(telling, request);
     bool readable = !opened && put_content(object, telling, request, wf_buffer_bytes(&plain));
-    (void)json_object_set_new(object, "readable", json_boolean(readable));
+    wf_put_flag(object, "readable", readable);
     (void)json_array_append_new(list, object);
     if (plain.data)
         explicit_bzero(plain.data, plain.length);

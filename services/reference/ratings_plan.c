@@ -130,8 +130,8 @@ static void change_paper(const struct outgoing *out, enum ratings_paper_change c
     (void)snprintf(member, sizeof member, "%u", out->request->number);
     struct wf_index index = {.op = change == RATINGS_PAPER_PUT ? WF_INDEX_HASH_PUT
                                                                : WF_INDEX_HASH_DROP,
-                             .name = {(const uint8_t *)name, strlen(name)},
-                             .member = {(const uint8_t *)member, strlen(member)}};
+                             .name = wf_bytes_of(name),
+                             .member = wf_bytes_of(member)};
     if (change == RATINGS_PAPER_PUT)
         index.value = (struct wf_bytes){out->event->paper_bytes, out->event->paper.length};
     wf_plan_index(out->plan, &index);

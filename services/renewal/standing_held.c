@@ -2,6 +2,7 @@
 #include "standing_service.h"
 
 #include "wf_category_names.h"
+#include "wf_member.h"
 
 static void put_date(json_t *object, const char *name, wf_date date)
 {
@@ -9,7 +10,7 @@ static void put_date(json_t *object, const char *name, wf_date date)
     if (date == 0 || date == WF_NO_DATE)
         return;
     wf_date_format(date, text);
-    (void)json_object_set_new(object, name, json_string(text));
+    wf_put(object, name, json_string(text));
 }
 
 static json_t *endorsement_json(const struct standing_case *at,
@@ -42,9 +43,9 @@ static json_t *payments_json(const struct standing *standing)
         const struct standing_payment *one = &standing->payments[i];
         json_t *row = json_object();
         put_date(row, "paidOn", one->paid_on);
-        (void)json_object_set_new(row, "amountMinor", json_integer(one->amount_minor));
+        wf_put_number(row, "amountMinor", one->amount_minor);
         if (one->refunded_minor)
-            (void)json_object_set_new(row, "refundedMinor", json_integer(one->refunded_minor));
+            wf_put_number(row, "refundedMinor", one->refunded_minor);
         (void)json_array_append_new(rows, row);
     }
     return rows;
@@ -85,11 +86,10 @@ static void put_cycle(json_t *held, const struct standing *standing)
     put_date(held, "liftedOn", standing->lifted_on);
     put_date(held, "remindedOn", standing->reminded_on);
     if (standing->gives_rsc)
-        (void)json_object_set_new(held, "givesSupervision", json_true());
+        wf_put_flag(held, "givesSupervision", true);
     if (standing->audit == STANDING_AUDIT_ASKED || standing->audit == STANDING_AUDIT_FAILED)
-        (void)json_object_set_new(
-            held, "audit",
-            json_string(standing->audit == STANDING_AUDIT_ASKED ? "open" : "not-passed"));
+        wf_put(held, "audit",
+               json_string(standing->audit == STANDING_AUDIT_ASKED ? "open" : "not-passed"));
 }
 
 json_t *standing_held_json(const struct standing_case *at)

@@ -3,6 +3,7 @@
 #include "standing_service.h"
 
 #include "wf_category_names.h"
+#include "wf_member.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -58,12 +59,12 @@ static json_t *rule_json(const struct standing_case *at, const Endorse__V1__Judg
     enum standing_need need = standing_need_of(rule);
     json_t *object = worded_json(rule, how);
     /* Here the rule has no category in front. */
-    (void)json_object_set_new(object, "rule", json_string(standing_need_rows[need].rule));
+    wf_put(object, "rule", json_string(standing_need_rows[need].rule));
     if (waiver != NULL) {
-        (void)json_object_set_new(object, "by", json_pack("[s]", waiver->id));
-        (void)json_object_set_new(object, "waived",
-                                  json_pack("{s:s s:s s:s}", "exception", waiver->id, "decidedBy",
-                                            waiver->decided_by, "reason", waiver->why));
+        wf_put(object, "by", json_pack("[s]", waiver->id));
+        wf_put(object, "waived",
+               json_pack("{s:s s:s s:s}", "exception", waiver->id, "decidedBy", waiver->decided_by,
+                         "reason", waiver->why));
     }
     if (need == STANDING_NEED_TRAINING || need == STANDING_NEED_RSC)
         wf_judged_by_json(object, rule, ENTRIES_MAX);
@@ -85,7 +86,7 @@ static void list_doubts(json_t *list, const struct standing_case *at, int32_t pl
             continue;
         json_t *row = wf_judged_doubt_json(doubt, standing_doubt_text(doubt));
         if (are_divided)
-            (void)json_object_set_new(row, "countedHundredths", json_integer(part));
+            wf_put_number(row, "countedHundredths", part);
         (void)json_array_append_new(list, row);
     }
 }
@@ -146,7 +147,7 @@ char *standing_judged_note(struct standing_case at, int32_t place, bool is_accep
         is_accepted ? "accepted" : "received", "attested", (int)edition->renewal_attested,
         "requirements", lists.requirements, "notCounted", lists.not_counted);
     if (until != one->term.due)
-        (void)json_object_set_new(object, "extendedUntil", date_json(until));
+        wf_put(object, "extendedUntil", date_json(until));
     return dumped(object);
 }
 
@@ -170,7 +171,7 @@ char *standing_audit_note(const struct standing *after, const struct standing_ef
 static void put_date(json_t *object, const char *name, wf_date date)
 {
     if (date != 0 && date != WF_NO_DATE)
-        (void)json_object_set_new(object, name, date_json(date));
+        wf_put(object, name, date_json(date));
 }
 
 /* Hours that the form attests need no entries, so they are never missing. */
@@ -203,11 +204,10 @@ static json_t *renewal_json(const struct standing_case *at, int32_t place)
     put_date(object, "extendedUntil", days.due > term->due ? days.due : 0);
     put_date(object, "lateUntil", days.until > days.due ? days.until : 0);
     put_date(object, "submittedOn", term->renewal_on);
-    (void)json_object_set_new(object, "attested", json_boolean(edition->renewal_attested));
-    (void)json_object_set_new(object, "missing",
-                              missing_json(lists.requirements, edition->renewal_attested));
-    (void)json_object_set_new(object, "requirements", lists.requirements);
-    (void)json_object_set_new(object, "notCounted", lists.not_counted);
+    wf_put_flag(object, "attested", edition->renewal_attested);
+    wf_put(object, "missing", missing_json(lists.requirements, edition->renewal_attested));
+    wf_put(object, "requirements", lists.requirements);
+    wf_put(object, "notCounted", lists.not_counted);
     return object;
 }
 
@@ -248,7 +248,7 @@ json_t *standing_portal_json(const struct standing_case *at)
                                standing_phase_name(standing->phase), "text",
                                wf_buffer_string(&text), "categories", categories);
     if (at->association != NULL && can_return)
-        (void)json_object_set_new(object, "reinstatement", return_json(at));
+        wf_put(object, "reinstatement", return_json(at));
     wf_buffer_fini(&text);
     return object;
 }
@@ -270,10 +270,8 @@ void standing_judged(const void *policy, const void *state, wf_time now, struct 
         struct lists lists = lists_of(&at, i, standing->gives_rsc);
         for (size_t n = 0; n < json_array_size(lists.requirements); n++) {
             json_t *row = json_array_get(lists.requirements, n);
-            (void)json_object_set_new(row, "category",
-                                      json_string(wf_category_code(one->category)));
-            (void)json_object_set_new(row, "ageLine",
-                                      json_string(standing_age_line_code(one->age_line)));
+            wf_put(row, "category", json_string(wf_category_code(one->category)));
+            wf_put(row, "ageLine", json_string(standing_age_line_code(one->age_line)));
         }
         (void)json_array_extend(all.requirements, lists.requirements);
         (void)json_array_extend(all.not_counted, lists.not_counted);
@@ -364,9 +362,9 @@ void standing_show(const void *state, struct wf_buffer *json)
         date_json(cycle->ethics_on), "noSanctionAttested", date_json(cycle->no_sanction_on),
         "reminders", cycle->reminders, "payments", standing->payment_count, "hours",
         standing->activity_count, "audit", audit_json(standing), "designations", designations);
-    (void)json_object_set_new(head, "extendedUntil", date_json(cycle->extended_until));
-    (void)json_object_set_new(head, "daysGivenBack", json_integer(cycle->given));
-    (void)json_object_set_new(head, "paid", payments_json(standing));
-    (void)json_object_set_new(head, "exceptions", exceptions_json(standing));
+    wf_put(head, "extendedUntil", date_json(cycle->extended_until));
+    wf_put_number(head, "daysGivenBack", cycle->given);
+    wf_put(head, "paid", payments_json(standing));
+    wf_put(head, "exceptions", exceptions_json(standing));
     append(json, head);
 }

@@ -83,7 +83,7 @@ static int64_t earliest(int64_t one, int64_t other)
 
 static void count_up(json_t *object, const char *name)
 {
-    (void)json_object_set_new(object, name, json_integer(wf_view_number(object, name) + 1));
+    wf_put_number(object, name, wf_number_in(object, name) + 1);
 }
 
 static void tally_import(struct tally *tally, const struct roster_import *import)
@@ -94,7 +94,7 @@ static void tally_import(struct tally *tally, const struct roster_import *import
     json_t *row = json_object_get(tally->imports, import->id);
     if (row == NULL) {
         row = json_pack("{s:i s:i}", "on", import->on, "undoUntil", undo_until);
-        (void)json_object_set_new(tally->imports, import->id, row);
+        wf_put(tally->imports, import->id, row);
     }
     count_up(row, "endorsements");
     if (import->is_unreleased)
@@ -149,13 +149,13 @@ static json_t *view_summary(void *context, const json_t *asked, struct wf_error 
 {
     const struct roster *roster = context;
     struct tally tally = {.roster = roster,
-                          .since = (wf_date)MAX(wf_view_number(asked, "since"), 1),
+                          .since = (wf_date)MAX(wf_number_in(asked, "since"), 1),
                           .imports = json_object()};
     json_t *counts = json_object();
     (void)error;
     g_hash_table_foreach(roster->entries, tally_entry, &tally);
     for (int list = 0; list < LIST_COUNT; list++)
-        (void)json_object_set_new(counts, list_name(list), json_integer(tally.counts[list]));
+        wf_put_number(counts, list_name(list), tally.counts[list]);
     return json_pack("{s:o s:o s:i s:i s:i s:i s:i s:I s:o*}", "counts", counts, "imports",
                      tally.imports, "auditUntil", tally.audit_until, "completed", tally.completed,
                      "remindedOn", tally.reminded_on, "toConfirmSince", tally.waits_since,
@@ -181,8 +181,7 @@ static void choose_entry(void *person, void *item, void *context)
     for (guint i = 0; choice->import[0] && i < entry->imports->len; i++) {
         const struct roster_import *import =
             &g_array_index(entry->imports, struct roster_import, i);
-        if (import->is_unreleased ||
-            !json_is_true(json_object_get(choice->asked, "onlyUnreleased")))
+        if (import->is_unreleased || !wf_flag_in(choice->asked, "onlyUnreleased"))
             is_chosen |= strcmp(import->id, choice->import) == 0;
     }
     if (is_chosen)
@@ -193,10 +192,10 @@ static void choose_milestone(void *context, const char *person,
                              const struct standing_milestone *milestone)
 {
     struct choice *choice = context;
-    int64_t category = wf_view_number(choice->asked, "category");
+    int64_t category = wf_number_in(choice->asked, "category");
     bool is_its_kind = category == milestone->category &&
-                       wf_view_number(choice->asked, "ageLine") == milestone->age_line;
-    if (milestone->is_lapse == json_is_true(json_object_get(choice->asked, "isLapse")) &&
+                       wf_number_in(choice->asked, "ageLine") == milestone->age_line;
+    if (milestone->is_lapse == wf_flag_in(choice->asked, "isLapse") &&
         (category == 0 || is_its_kind))
         g_ptr_array_add(choice->people, g_strdup(person));
 }
@@ -206,10 +205,10 @@ static json_t *view_ids(void *context, const json_t *asked, struct wf_error *err
     const struct roster *roster = context;
     g_autoptr(GPtrArray) people = g_ptr_array_new_with_free_func(g_free);
     struct choice choice = {
-        .asked = asked, .import = wf_view_text(asked, "import"), .people = people};
-    int32_t year = (int32_t)wf_view_number(asked, "year");
+        .asked = asked, .import = wf_text_in(asked, "import"), .people = people};
+    int32_t year = (int32_t)wf_number_in(asked, "year");
     while (choice.list < LIST_COUNT &&
-           strcmp(list_name(choice.list), wf_view_text(asked, "list")) != 0)
+           strcmp(list_name(choice.list), wf_text_in(asked, "list")) != 0)
         choice.list++;
     if (year == 0)
         g_hash_table_foreach(roster->entries, choose_entry, &choice);
@@ -223,12 +222,12 @@ static json_t *view_ids(void *context, const json_t *asked, struct wf_error *err
 static json_t *view_rows(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct roster *roster = context;
-    g_auto(GStrv) ids = g_strsplit(wf_view_text(asked, "ids"), " ", 0);
+    g_auto(GStrv) ids = g_strsplit(wf_text_in(asked, "ids"), " ", 0);
     json_t *rows = json_object();
     (void)error;
     for (char **id = ids; *id; id++) {
         if (roster_open(roster, *id))
-            (void)json_object_set_new(rows, *id, standing_row_json(&roster->at, roster->now));
+            wf_put(rows, *id, standing_row_json(&roster->at, roster->now));
     }
     return rows;
 }
@@ -246,14 +245,14 @@ static json_t *view_fees(void *context, const json_t *asked, struct wf_error *er
     (void)error;
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);
-        const char *person = wf_view_text(row, "person");
+        const char *person = wf_text_in(row, "person");
         struct wf_verdict verdict = wf_applied();
         struct standing_event fee = {.kind = STANDING_ON_FEE,
                                      .fee_kind = STANDING_FEE_RENEWAL,
-                                     .amount_minor = wf_view_number(row, "amount"),
-                                     .on = (wf_date)wf_view_number(row, "on")};
-        (void)g_strlcpy(fee.reference, wf_view_text(row, "id"), sizeof fee.reference);
-        (void)g_strlcpy(fee.currency, wf_view_text(asked, "currency"), sizeof fee.currency);
+                                     .amount_minor = wf_number_in(row, "amount"),
+                                     .on = (wf_date)wf_number_in(row, "on")};
+        (void)g_strlcpy(fee.reference, wf_text_in(row, "id"), sizeof fee.reference);
+        (void)g_strlcpy(fee.currency, wf_text_in(asked, "currency"), sizeof fee.currency);
         if (roster_open(roster, person)) {
             /* A person's fees are neighbors, and each is judged after those before it. */
             if (g_strcmp0(paid_by, person) != 0)
@@ -285,7 +284,7 @@ static void count_milestone(void *figures, const char *person,
 static json_t *view_figures(void *roster, const json_t *asked, struct wf_error *error)
 {
     json_t *figures = json_object();
-    if (roster_milestones(roster, (int32_t)wf_view_number(asked, "year"), count_milestone, figures,
+    if (roster_milestones(roster, (int32_t)wf_number_in(asked, "year"), count_milestone, figures,
                           error) == 0)
         return figures;
     json_decref(figures);
@@ -320,7 +319,7 @@ int standing_detail_answer(void *service, struct wf_worker *worker, const Protob
     (void)id;
     if (at.association == NULL)
         return wf_view_reply(json_object(), reply, error);
-    bool is_copy = strcmp(wf_view_text(asked, "view"), "held") == 0;
+    bool is_copy = strcmp(wf_text_in(asked, "view"), "held") == 0;
     return wf_view_reply(is_copy ? standing_held_json(&at) : standing_detail_json(&at, now), reply,
                          error);
 }

@@ -168,11 +168,6 @@ static void move_away(const struct standing_case *at, const struct standing *bef
 
 /* ---- the registry (SPEC 5) ---- */
 
-static struct wf_bytes bytes_of(const char *text)
-{
-    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
-}
-
 /* Remembers for whoever has the link since when an entry is gone; true if that changed. */
 static bool ending_change(const struct standing *before, const struct standing *after,
                           int32_t index, struct wf_plan *plan)
@@ -183,9 +178,9 @@ static bool ending_change(const struct standing *before, const struct standing *
         return false;
     standing_registry_member(after, index, member);
     wf_plan_index(plan, &(struct wf_index){.op = value[0] ? WF_INDEX_HASH_PUT : WF_INDEX_HASH_DROP,
-                                           .name = bytes_of("registry-ended"),
-                                           .member = bytes_of(member),
-                                           .value = bytes_of(value)});
+                                           .name = wf_bytes_of("registry-ended"),
+                                           .member = wf_bytes_of(member),
+                                           .value = wf_bytes_of(value)});
     return true;
 }
 
@@ -204,10 +199,10 @@ static bool entry_change(const struct standing *before, const struct standing *a
         return false;
     standing_registry_member(after, index, member);
     struct wf_index entry = {.op = is ? WF_INDEX_HASH_PUT : WF_INDEX_HASH_DROP,
-                             .name = bytes_of("registry"),
-                             .member = bytes_of(member)};
+                             .name = wf_bytes_of("registry"),
+                             .member = wf_bytes_of(member)};
     if (is)
-        entry.value = bytes_of(new);
+        entry.value = wf_bytes_of(new);
     wf_plan_index(plan, &entry);
     return true;
 }
@@ -222,7 +217,7 @@ static void registry_change(const struct standing *before, const struct standing
     }
     if (!changed)
         return;
-    struct wf_index mark = {.op = WF_INDEX_COUNT_UP, .name = bytes_of("registry-mark")};
+    struct wf_index mark = {.op = WF_INDEX_COUNT_UP, .name = wf_bytes_of("registry-mark")};
     wf_plan_index(plan, &mark);
 }
 

@@ -156,11 +156,6 @@ static char *member_of(const char *person, const struct standing_milestone *one)
                            (int)one->age_line, (int)one->on);
 }
 
-static struct wf_bytes bytes_of(const char *text)
-{
-    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
-}
-
 void roster_plan(struct wf_plan *plan, const struct standing *before, const struct standing *after)
 {
     struct standing_milestone passed[STANDING_MILESTONES_MAX];
@@ -170,10 +165,10 @@ void roster_plan(struct wf_plan *plan, const struct standing *before, const stru
         g_autofree char *name = year_index(after->association, wf_date_to_civil(passed[i].on).year);
         g_autofree char *member = member_of(after->person, &passed[i]);
         wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
-                                               .name = bytes_of(name),
-                                               .member = bytes_of(member),
-                                               .value = bytes_of("1")});
-        wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_COUNT_UP, .name = bytes_of(name)});
+                                               .name = wf_bytes_of(name),
+                                               .member = wf_bytes_of(member),
+                                               .value = wf_bytes_of("1")});
+        wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_COUNT_UP, .name = wf_bytes_of(name)});
     }
 }
 

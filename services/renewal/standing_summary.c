@@ -1,6 +1,7 @@
 #include "standing_summary.h"
 
 #include "standing_rules.h"
+#include "wf_member.h"
 
 const char *const standing_stage_names[STANDING_STAGE_COUNT] = {
 #define STANDING_X(symbol, name) name,
@@ -107,18 +108,18 @@ struct standing_summary standing_summarize(const struct standing_case *at)
 static void put_number(json_t *object, const char *name, int64_t number)
 {
     if (number != 0)
-        (void)json_object_set_new(object, name, json_integer(number));
+        wf_put_number(object, name, number);
 }
 
 static void put_flag(json_t *object, const char *name, bool flag)
 {
     if (flag)
-        (void)json_object_set_new(object, name, json_true());
+        wf_put_flag(object, name, true);
 }
 
 static void put_words(json_t *object, const char *name, struct wf_buffer *words)
 {
-    (void)json_object_set_new(object, name, json_string(wf_buffer_string(words)));
+    wf_put(object, name, json_string(wf_buffer_string(words)));
     wf_buffer_fini(words);
 }
 
@@ -196,10 +197,9 @@ static json_t *needs_json(const Endorse__V1__Judgement *judgement)
     for (int need = 0; need < STANDING_NEED_COUNT; need++) {
         const Endorse__V1__JudgedRule *rule = widest[need];
         if (rule)
-            (void)json_object_set_new(needs, rule->requirement,
-                                      json_pack("{s:s s:I s:I}", "unit", rule->unit, "needed",
-                                                (json_int_t)rule->needed, "have",
-                                                (json_int_t)rule->have));
+            wf_put(needs, rule->requirement,
+                   json_pack("{s:s s:I s:I}", "unit", rule->unit, "needed",
+                             (json_int_t)rule->needed, "have", (json_int_t)rule->have));
     }
     return needs;
 }
@@ -213,7 +213,7 @@ static json_t *doubts_json(const struct standing_case *at, int32_t place,
         json_t *row = json_pack("{s:s s:s}", "why", doubt->why, "text", standing_doubt_text(doubt));
         int32_t part = standing_divided_part(at, place, doubt);
         put_number(row, "counted", part > 0 ? part : 0);
-        (void)json_object_set_new(doubts, doubt->id, row);
+        wf_put(doubts, doubt->id, row);
     }
     return doubts;
 }
@@ -229,10 +229,9 @@ static void put_renewal(json_t *detail, const struct standing_case *at, wf_date 
     if ((needs.missing & WF_NEED_SUBMISSION) == 0 && first->term.renewal_on == 0)
         (void)json_object_del(rules,
                               standing_need_rows[STANDING_NEED_FORM].code); /* exempt or waived */
-    (void)json_object_set_new(detail, "needs", rules);
-    (void)json_object_set_new(
-        detail, "notCounted",
-        doubts_json(at, (int32_t)(first - at->standing->designations), judgement));
+    wf_put(detail, "needs", rules);
+    wf_put(detail, "notCounted",
+           doubts_json(at, (int32_t)(first - at->standing->designations), judgement));
     put_number(detail, "opensOn", standing_opens(&view, due));
     put_number(detail, "hoursFrom", first->term.hours_from);
     put_number(detail, "memberThrough", needs.member_through);
@@ -240,7 +239,7 @@ static void put_renewal(json_t *detail, const struct standing_case *at, wf_date 
     put_flag(detail, "lacksForm",
              needs.missing & (WF_NEED_SUBMISSION | WF_NEED_TRAINING | WF_NEED_RSC));
     needs.template = STANDING_MAIL_REMINDER;
-    (void)json_object_set_new(detail, "reminder", standing_letter_json(at, &needs));
+    wf_put(detail, "reminder", standing_letter_json(at, &needs));
     wf_judgement_free(judgement);
 }
 
@@ -250,7 +249,7 @@ static void put_return(json_t *detail, const struct standing_case *at)
     if (needs.is_by_application)
         return;
     Endorse__V1__Judgement *judgement = standing_judge_return(at, &needs);
-    (void)json_object_set_new(detail, "needs", needs_json(judgement));
+    wf_put(detail, "needs", needs_json(judgement));
     put_number(detail, "hoursFrom", wf_date_add_months(at->today, -12) + 1);
     put_number(detail, "memberThrough", at->today);
     put_flag(detail, "isReturn", true);
@@ -277,9 +276,9 @@ static void put_facts(json_t *detail, const struct standing *standing)
     }
     for (int32_t i = 0; i < standing->activity_count; i++)
         put_flag(hours, standing->activities[i].id, true);
-    (void)json_object_set_new(detail, "payments", payments);
-    (void)json_object_set_new(detail, "exceptions", exceptions);
-    (void)json_object_set_new(detail, "hoursKnown", hours);
+    wf_put(detail, "payments", payments);
+    wf_put(detail, "exceptions", exceptions);
+    wf_put(detail, "hoursKnown", hours);
 }
 
 static void put_sanctions(json_t *detail, const struct standing *standing)
@@ -293,7 +292,7 @@ static void put_sanctions(json_t *detail, const struct standing *standing)
                                                          one->lifted_on, "isLastLift",
                                                          i == standing_last_lifted(&listed)));
     }
-    (void)json_object_set_new(detail, "sanctions", sanctions);
+    wf_put(detail, "sanctions", sanctions);
 }
 
 static void put_signature(json_t *detail, const struct standing_case *at)
@@ -304,10 +303,9 @@ static void put_signature(json_t *detail, const struct standing_case *at)
     struct standing_work view = standing_view(at->policy, at->standing, at->today);
     const struct standing_cycle *cycle = standing_doubted_cycle(&view);
     if (cycle != NULL)
-        (void)json_object_set_new(detail, "signature",
-                                  json_pack("{s:s s:s s:i}", "state", states[cycle->doubted.state],
-                                            "version", cycle->doubted.version, "on",
-                                            cycle->doubted.on));
+        wf_put(detail, "signature",
+               json_pack("{s:s s:s s:i}", "state", states[cycle->doubted.state], "version",
+                         cycle->doubted.version, "on", cycle->doubted.on));
 }
 
 json_t *standing_detail_json(const struct standing_case *at, wf_time now)
@@ -322,7 +320,7 @@ json_t *standing_detail_json(const struct standing_case *at, wf_time now)
         put_return(detail, at);
     standing_say_waiting_on(at, &waiting);
     put_words(detail, "waiting", &waiting);
-    (void)json_object_set_new(detail, "state", json_string(standing_phase_name(standing->phase)));
+    wf_put(detail, "state", json_string(standing_phase_name(standing->phase)));
     put_number(detail, "extendedUntil",
                standing->cycle.undo.is_possible ? standing->cycle.extended_until : 0);
     put_flag(detail, "hasFormEach",

@@ -14,17 +14,11 @@ endforeach()
 file(GLOB own_templates CONFIGURE_DEPENDS templates/*)
 file(GLOB area_templates CONFIGURE_DEPENDS */templates/*)
 set(templates ${own_templates} ${area_templates} ${CMAKE_SOURCE_DIR}/common/web/assets/icon.svg)
-set(assets ${CMAKE_CURRENT_BINARY_DIR}/staff_assets_data.c)
-add_custom_command(
-  OUTPUT ${assets}
-  DEPENDS ${templates} ${CMAKE_SOURCE_DIR}/deploy/cmake/embed.cmake
-  COMMAND ${CMAKE_COMMAND} -DOUT=${assets} -DTABLE=staff_assets "-DFILES=${templates}" -P
-          ${CMAKE_SOURCE_DIR}/deploy/cmake/embed.cmake
-  VERBATIM)
 wf_library(
   wf_staff
-  SOURCES ${sources} ${assets}
+  SOURCES ${sources}
   DEPENDS wf_account wf_wire wf_port wf_runtime wf_http wf_policy wf_table PkgConfig::GLIB ${staff_libraries}
   PRIVATE PkgConfig::SODIUM)
 target_include_directories(wf_staff PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
+wf_embed(wf_staff staff_assets ${templates})
 wf_program(endorse-staff LINKS wf_staff wf_redis_store wf_policy_rules wf_program_main)

@@ -33,8 +33,8 @@ void staff_done_undo(struct staff_page *page, const char *url, const char *sente
         sentence = staff_format(page, "%s…",
                                 staff_own(page, g_utf8_substring(sentence, 0, SENTENCE_MOST)));
     json_t *done = staff_keep(page, json_object());
-    model_text(done, "sentence", sentence);
-    model_text(done, "undo", undo_url);
+    wf_put_text(done, "sentence", sentence);
+    wf_put_text(done, "undo", undo_url);
     wf_json_dump(done, &text);
     wf_seal(visit->server->key, page->account, wf_buffer_bytes(&text), &sealed);
     staff_set_cookie(page, "done", staff_own(page, g_base64_encode(sealed.data, sealed.length)),
@@ -58,7 +58,7 @@ static void add_done(struct staff_page *page, json_t *frame)
         wf_buffer_fini(&text);
         return;
     }
-    json_object_set_new(frame, "done", json_loads(staff_own_buffer(page, &text), 0, NULL));
+    wf_put(frame, "done", json_loads(staff_own_buffer(page, &text), 0, NULL));
     staff_set_cookie(page, "done", "", 0);
 }
 
@@ -67,9 +67,9 @@ static void add_done(struct staff_page *page, json_t *frame)
 void staff_alarm(struct staff_page *page, const char *headline, const char *more, const char *url)
 {
     json_t *alarm = json_object();
-    model_text(alarm, "headline", headline);
-    model_text(alarm, "more", more);
-    model_text(alarm, "url", url);
+    wf_put_text(alarm, "headline", headline);
+    wf_put_text(alarm, "more", more);
+    wf_put_text(alarm, "url", url);
     json_array_append_new(visit_of(page)->run.alarms, alarm);
 }
 
@@ -89,13 +89,13 @@ static json_t *menu_of(struct staff_page *page)
 {
     json_t *menu = staff_links(page, STAFF_MENU), *current = NULL;
     for (size_t i = 0; i < json_array_size(menu); i++) {
-        const char *url = staff_text_in(json_array_get(menu, i), "url");
+        const char *url = wf_text_in(json_array_get(menu, i), "url");
         if (g_str_has_prefix(visit_of(page)->path, url) ||
             (!current && g_str_has_suffix(url, "/more")))
             current = json_array_get(menu, i);
     }
     if (current)
-        model_flag(current, "is_current", true);
+        wf_put_flag(current, "is_current", true);
     return menu;
 }
 
@@ -106,13 +106,14 @@ static void add_place(struct staff_page *page, json_t *frame)
         if ((*area)->frame)
             (*area)->frame(page);
     }
-    model_text(frame, "place",
-               run->place_name ? run->place_name : staff_association_name(page, page->association));
-    model_text(frame, "role", staff_role_name(page->is_stand_in ? STAFF_STAND_IN : page->role));
-    model_text(frame, "home", staff_home(page, page->association, page->role));
-    model_flag(frame, "finds_people",
-               page->policy && page->role != STAFF_REVIEWER && !page->is_stand_in);
-    model_flag(frame, "finds_numbers", !page->policy);
+    wf_put_text(frame, "place",
+                run->place_name ? run->place_name
+                                : staff_association_name(page, page->association));
+    wf_put_text(frame, "role", staff_role_name(page->is_stand_in ? STAFF_STAND_IN : page->role));
+    wf_put_text(frame, "home", staff_home(page, page->association, page->role));
+    wf_put_flag(frame, "finds_people",
+                page->policy && page->role != STAFF_REVIEWER && !page->is_stand_in);
+    wf_put_flag(frame, "finds_numbers", !page->policy);
     json_object_set(frame, "menu", menu_of(page));
     json_object_set(frame, "alarms", run->alarms);
     json_object_set(frame, "question", run->question ? run->question : json_false());
@@ -130,18 +131,18 @@ void staff_show_status(struct staff_page *page, unsigned status, const char *nam
     if (page->role)
         add_place(page, frame);
     add_done(page, frame);
-    model_text(frame, "title", title);
-    model_flag(frame, "narrow",
-               json_object_get(model, "narrow") &&
-                   !json_is_false(json_object_get(model, "narrow")));
-    model_flag(frame, "is_sandbox", wf_config_flag(wf_worker_config(page->worker), "sandbox"));
-    model_flag(frame, "has_problems", staff_has_problems(page));
-    model_flag(frame, "is_signed_in", run->account != NULL);
-    model_text(frame, "me", staff_text_in(run->account, "name"));
-    model_text(frame, "content", staff_restore_choices(page, staff_render(page, name, model)));
+    wf_put_text(frame, "title", title);
+    wf_put_flag(frame, "narrow",
+                json_object_get(model, "narrow") &&
+                    !json_is_false(json_object_get(model, "narrow")));
+    wf_put_flag(frame, "is_sandbox", wf_config_flag(wf_worker_config(page->worker), "sandbox"));
+    wf_put_flag(frame, "has_problems", staff_has_problems(page));
+    wf_put_flag(frame, "is_signed_in", run->account != NULL);
+    wf_put_text(frame, "me", wf_text_in(run->account, "name"));
+    wf_put_text(frame, "content", staff_restore_choices(page, staff_render(page, name, model)));
     run->response.status = status;
     run->response.type = "text/html; charset=utf-8";
-    run->response.body = staff_bytes(staff_render(page, "layout.html", frame));
+    run->response.body = wf_bytes_of(staff_render(page, "layout.html", frame));
 }
 
 void staff_show(struct staff_page *page, const char *name, const char *title, json_t *model)
@@ -200,10 +201,10 @@ void staff_show_again(struct staff_page *page, unsigned status, const char *titl
     json_t *model = json_pack("{s:b, s:s, s:s, s:b}", "narrow", true, "title", title, "sentence",
                               sentence, "signs_in", status == 401);
     if (page->is_post && !visit->is_from_elsewhere && g_str_has_prefix(visit->path, "/staff")) {
-        json_object_set_new(model, "words", typed_words(visit));
-        model_flag(model, "has_words", json_array_size(json_object_get(model, "words")) > 0);
-        model_flag(model, "has_file", g_hash_table_size(visit->uploads) > 0);
-        model_optional(model, "carried", status == 403 ? NULL : staff_carry_form(page));
+        wf_put(model, "words", typed_words(visit));
+        wf_put_flag(model, "has_words", json_array_size(json_object_get(model, "words")) > 0);
+        wf_put_flag(model, "has_file", g_hash_table_size(visit->uploads) > 0);
+        wf_put_optional(model, "carried", status == 403 ? NULL : staff_carry_form(page));
     }
     staff_show_status(page, status, "again.html", title, model);
 }

@@ -118,7 +118,7 @@ static void settle(struct call *call, enum wf_reply reply, const char *reason, c
         visit->lacks_names = true;
     for (size_t i = 0; call->kind == NAMES && i < json_array_size(call->answer.json); i++) {
         json_t *row = json_array_get(call->answer.json, i);
-        json_object_set(visit->names, staff_text_in(row, "id"), row);
+        json_object_set(visit->names, wf_text_in(row, "id"), row);
     }
     if (call->kind != ACT)
         return;
@@ -452,7 +452,7 @@ json_t *staff_own_view(struct staff_page *page, const char *account, const char 
                        json_t *arguments)
 {
     json_t *asked = arguments ? arguments : json_object();
-    model_text(asked, "view", view);
+    wf_put_text(asked, "view", view);
     return staff_ask(page, WF_MESSAGE_ACCOUNT_ASKED,
                      staff_format(page, "intake/account/%s", account), asked);
 }
@@ -464,7 +464,7 @@ static const json_t *card_of(struct staff_page *page, const char *person)
         return NULL;
     const json_t *card = json_object_get(visit->names, person);
     if (!card) {
-        json_object_set_new(visit->run.wanted_names, person, json_null());
+        wf_put(visit->run.wanted_names, person, json_null());
         visit->run.awaits_answer = true;
     } else if (visit->lacks_names && page->role != STAFF_OPERATIONS && !visit->run.failure) {
         visit->run.failure = STAFF_UNAVAILABLE;
@@ -474,12 +474,12 @@ static const json_t *card_of(struct staff_page *page, const char *person)
 
 const char *staff_name(struct staff_page *page, const char *person)
 {
-    return staff_text_in(card_of(page, person), "name");
+    return wf_text_in(card_of(page, person), "name");
 }
 
 const char *staff_email(struct staff_page *page, const char *person)
 {
-    return staff_text_in(card_of(page, person), "email");
+    return wf_text_in(card_of(page, person), "email");
 }
 
 void staff_ask_names(struct staff_page *page)

@@ -40,7 +40,7 @@ void staff_set_cookie(struct staff_page *page, const char *name, const char *val
 
 json_t *staff_ask_account(struct staff_page *page, json_t *arguments)
 {
-    model_number(arguments, "wall", visit_of(page)->began);
+    wf_put_number(arguments, "wall", visit_of(page)->began);
     return staff_ask(page, WF_MESSAGE_ACCOUNT_ASKED,
                      staff_format(page, "intake/account/%s", page->account), arguments);
 }
@@ -61,7 +61,7 @@ static json_t *ask_for_operations(struct staff_page *page, const char *session)
     struct staff_visit *visit = visit_of(page);
     json_t *known =
         staff_keep(page, json_incref(json_object_get(visit->server->ops_sessions, session)));
-    bool may_do_without = visit->began < staff_number_in(known, "until");
+    bool may_do_without = visit->began < wf_number_in(known, "until");
     const struct staff_answer *answer = staff_query(
         page, &(struct staff_call){.message = WF_MESSAGE_ACCOUNT_ASKED,
                                    .to = staff_format(page, "intake/account/%s", page->account),
@@ -71,11 +71,11 @@ static json_t *ask_for_operations(struct staff_page *page, const char *session)
                                    .is_optional = may_do_without});
     if (answer->has_come && !answer->is_ok)
         return may_do_without ? known : NULL;
-    if (json_is_true(json_object_get(answer->json, "isSignedIn")))
+    if (wf_flag_in(answer->json, "isSignedIn"))
         staff_remember(visit->server->ops_sessions, session,
                        json_pack("{s:b, s:O, s:I}", "isSignedIn", true, "grants",
                                  json_object_get(answer->json, "grants"), "until",
-                                 (json_int_t)(known ? staff_number_in(known, "until")
+                                 (json_int_t)(known ? wf_number_in(known, "until")
                                                     : visit->began + STAFF_SESSION_LIFE)));
     else if (answer->has_come)
         json_object_del(visit->server->ops_sessions, session);
@@ -91,12 +91,12 @@ bool staff_is_signed_in(struct staff_page *page)
     (void)g_strlcpy(visit->account, cookie, sizeof visit->account);
     if (!wf_is_staff_account(visit->account))
         return false;
-    wf_sha256(staff_bytes(cookie), visit->session);
+    wf_sha256(wf_bytes_of(cookie), visit->session);
     (void)sodium_bin2hex(hex, sizeof hex, visit->session, sizeof visit->session);
     json_t *account = !page->is_post && strcmp(page->association, STAFF_OPS) == 0
                           ? ask_for_operations(page, hex)
                           : staff_ask_account(page, json_pack("{s:s}", "session", hex));
-    if (json_is_true(json_object_get(account, "isSignedIn")))
+    if (wf_flag_in(account, "isSignedIn"))
         visit->run.account = account;
     return visit->run.account != NULL;
 }
@@ -136,15 +136,15 @@ static bool choose_role(struct staff_page *page)
         allowed |= STAFF_STAND_IN;
     for (size_t i = 0; i < json_array_size(grants); i++) {
         const json_t *grant = json_array_get(grants, i);
-        const char *place = staff_text_in(grant, "association");
-        unsigned role = (unsigned)staff_number_in(grant, "role");
+        const char *place = wf_text_in(grant, "association");
+        unsigned role = (unsigned)wf_number_in(grant, "role");
         bool is_here = strcmp(place, page->association) == 0 ||
                        (role == STAFF_AUDITOR && strcmp(place, STAFF_OPS) == 0);
         bool is_better =
             !page->role || role == chosen || (page->role != chosen && role < page->role);
         if (is_here && role & allowed && is_better) {
             page->role = role;
-            page->person = staff_text_in(grant, "person");
+            page->person = wf_text_in(grant, "person");
         }
     }
     page->is_stand_in = page->role == STAFF_STAND_IN;
@@ -158,7 +158,7 @@ static bool choose_role(struct staff_page *page)
 void staff_mac(const struct staff_server *server, const char *text, char hex[static STAFF_HEX + 1])
 {
     uint8_t digest[32];
-    wf_hmac(server->key, staff_bytes(text), digest);
+    wf_hmac(server->key, wf_bytes_of(text), digest);
     (void)sodium_bin2hex(hex, STAFF_HEX + 1, digest, STAFF_HEX / 2);
 }
 
@@ -194,7 +194,7 @@ static bool has_our_token(struct staff_page *page)
 static void serve_signed_in(struct staff_page *page)
 {
     struct staff_visit *visit = visit_of(page);
-    const char *led_to = staff_text_in(visit->server->sent_forms, visit->form_id);
+    const char *led_to = wf_text_in(visit->server->sent_forms, visit->form_id);
     if (!visit->route || (page->association[0] && !choose_role(page)))
         staff_not_found(page);
     else if (changes_something(visit->route) && !has_our_token(page))

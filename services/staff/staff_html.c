@@ -9,8 +9,8 @@ const char *staff_escape(struct staff_page *page, const char *text)
 {
     json_auto_t *model = json_object();
     struct wf_buffer html = {0};
-    model_text(model, "text", text);
-    WF_ASSERT(wf_template_render(staff_bytes("{{text}}"), model, &html, NULL) == 0);
+    wf_put_text(model, "text", text);
+    WF_ASSERT(wf_template_render(wf_bytes_of("{{text}}"), model, &html, NULL) == 0);
     return staff_own_buffer(page, &html);
 }
 
@@ -20,8 +20,8 @@ static const char *problem_of(struct staff_page *page, const char *field)
 {
     const json_t *problems = visit_of(page)->run.problems;
     for (size_t i = 0; i < json_array_size(problems); i++) {
-        if (strcmp(staff_text_in(json_array_get(problems, i), "field"), field) == 0)
-            return staff_text_in(json_array_get(problems, i), "sentence");
+        if (strcmp(wf_text_in(json_array_get(problems, i), "field"), field) == 0)
+            return wf_text_in(json_array_get(problems, i), "sentence");
     }
     return NULL;
 }
@@ -71,10 +71,10 @@ static void add_names(struct staff_page *page, const char *template_text, json_t
                         json_object_get(visit_of(page)->fields, name + strlen("typed_"));
         const char *value = was_sent || !json_object_get(model, name) ? value_of(page, name) : NULL;
         if (value)
-            model_text(model, name, value);
+            wf_put_text(model, name, value);
     }
     if (page->role == STAFF_AUDITOR || !json_object_get(model, "can_act"))
-        model_flag(model, "can_act", page->role != STAFF_AUDITOR);
+        wf_put_flag(model, "can_act", page->role != STAFF_AUDITOR);
 }
 
 const char *staff_render(struct staff_page *page, const char *name, json_t *model)
@@ -125,8 +125,9 @@ static const json_t *chosen_of(struct staff_page *page, json_t *sets, const char
     if (values && !json_object_get(sets, field)) {
         json_t *set = json_object();
         for (size_t i = 0; i < json_array_size(values); i++)
-            model_flag(set, staff_escape(page, json_string_value(json_array_get(values, i))), true);
-        json_object_set_new(sets, field, set);
+            wf_put_flag(set, staff_escape(page, json_string_value(json_array_get(values, i))),
+                        true);
+        wf_put(sets, field, set);
     }
     return json_object_get(sets, field);
 }
@@ -194,10 +195,10 @@ const char *staff_pages(struct staff_page *page, size_t total)
     json_t *model = staff_keep(page, json_object());
     if (!offset && end == total)
         return "";
-    model_text(model, "first", wf_number(offset + 1));
-    model_text(model, "last", wf_number(end));
-    model_optional(model, "total", offset < end ? wf_number(total) : NULL);
-    model_optional(model, "previous", offset ? staff_page_url(page, offset - 1) : NULL);
-    model_optional(model, "next", end < total ? staff_page_url(page, end) : NULL);
+    wf_put_text(model, "first", wf_number(offset + 1));
+    wf_put_text(model, "last", wf_number(end));
+    wf_put_optional(model, "total", offset < end ? wf_number(total) : NULL);
+    wf_put_optional(model, "previous", offset ? staff_page_url(page, offset - 1) : NULL);
+    wf_put_optional(model, "next", end < total ? staff_page_url(page, end) : NULL);
     return staff_render(page, "pages.html", model);
 }

@@ -62,7 +62,7 @@ static void add_carried(struct staff_visit *visit, const char *field, struct wf_
         return;
     *space = '\0';
     guchar *bytes = g_base64_decode(text, &length);
-    add_upload(visit, field, staff_bytes(space + 1), g_bytes_new_take(bytes, length));
+    add_upload(visit, field, wf_bytes_of(space + 1), g_bytes_new_take(bytes, length));
 }
 
 static bool add_part(struct reading *reading, const struct http_part *part)
@@ -78,7 +78,7 @@ static bool add_part(struct reading *reading, const struct http_part *part)
     } else {
         g_autofree char *value = tidy(part->content);
         if (!json_object_get(visit->fields, name))
-            json_object_set_new(visit->fields, name, json_array());
+            wf_put(visit->fields, name, json_array());
         json_array_append_new(json_object_get(visit->fields, name), json_string(value));
     }
     return ++reading->count <= VALUES_MOST && g_hash_table_size(visit->uploads) <= UPLOADS_MOST;
@@ -94,7 +94,7 @@ static bool add_encoded(struct reading *reading, struct wf_bytes text)
                            "&", G_URI_PARAMS_WWW_FORM);
     while (is_good && g_uri_params_iter_next(&pairs, &name, &value, &error)) {
         is_good = add_part(
-            reading, &(struct http_part){.name = staff_bytes(name), .content = staff_bytes(value)});
+            reading, &(struct http_part){.name = wf_bytes_of(name), .content = wf_bytes_of(value)});
         g_free(name);
         g_free(value);
     }
@@ -138,7 +138,7 @@ bool staff_input_read(struct staff_visit *visit, const struct wf_http_request *r
     visit->uploads = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_upload);
     bool is_read = add_body(&reading, request);
     (void)add_encoded(&reading,
-                      staff_bytes(request->query)); /* a damaged bookmark still opens its page */
+                      wf_bytes_of(request->query)); /* a damaged bookmark still opens its page */
     if (visit->page.is_post && json_object_get(visit->fields, STAFF_TOKEN_FIELD))
         name_form(visit);
     return is_read;
@@ -204,8 +204,8 @@ void staff_problem(struct staff_page *page, const char *field, const char *sente
 {
     json_t *problems = visit_of(page)->run.problems;
     json_auto_t *problem = json_object();
-    model_text(problem, "field", field);
-    model_text(problem, "sentence", sentence);
+    wf_put_text(problem, "field", field);
+    wf_put_text(problem, "sentence", sentence);
     for (size_t i = 0; i < json_array_size(problems); i++) {
         if (json_equal(json_array_get(problems, i), problem))
             return;

@@ -19,7 +19,7 @@
 #define STAFF_PAGE_H
 
 #include "wf_locale.h"
-#include "wf_model.h"
+#include "wf_member.h"
 #include "wf_policy.h"
 #include "wf_staff.h"
 #include "wf_worker.h"
@@ -251,11 +251,9 @@ const char *staff_say_values(struct staff_page *page, const char *text,
     staff_say_values(page, text, (const struct wf_value[]){__VA_ARGS__},                           \
                      sizeof(const struct wf_value[]){__VA_ARGS__} / sizeof(struct wf_value))
 wf_date staff_date_of(const struct staff_page *page, wf_time time);
-const char *staff_day(struct staff_page *page, wf_date date);      /* "December 31, 2026" */
-const char *staff_clock(struct staff_page *page, wf_time time);    /* "5:00 p.m." */
-const char *staff_age(struct staff_page *page, wf_time since);     /* "today", "9 days" */
-const char *staff_text_in(const json_t *object, const char *name); /* "" if absent */
-int64_t staff_number_in(const json_t *object, const char *name);
+const char *staff_day(struct staff_page *page, wf_date date);   /* "December 31, 2026" */
+const char *staff_clock(struct staff_page *page, wf_time time); /* "5:00 p.m." */
+const char *staff_age(struct staff_page *page, wf_time since);  /* "today", "9 days" */
 /* By a member that is a number or a text; equal rows keep their order. */
 json_t *staff_sorted(struct staff_page *page, const json_t *rows, const char *name);
 json_t *staff_keep(struct staff_page *page, json_t *value); /* released when the run ends */

@@ -22,19 +22,19 @@ static void tell_changes(struct staff_page *page, const char *about)
         "rows");
     bool has_changed = false;
     for (size_t i = 0; i < json_array_size(rows); i++) {
-        if (strcmp(staff_text_in(json_array_get(rows, i), "id"), page->form_id) == 0)
+        if (strcmp(wf_text_in(json_array_get(rows, i), "id"), page->form_id) == 0)
             return; /* this very form has passed before */
     }
     for (size_t i = json_array_size(rows); i-- > 0;) {
         const json_t *row = json_array_get(rows, i);
-        wf_time time = staff_number_in(row, "time");
-        if (staff_number_in(row, "state") != RECORD_STATE(DONE))
+        wf_time time = wf_number_in(row, "time");
+        if (wf_number_in(row, "state") != RECORD_STATE(DONE))
             continue;
         has_changed = true;
         staff_problem(page, NULL,
                       staff_say(page, TEXT_CHANGED,
-                                {"name", staff_actor_name(page, staff_text_in(row, "actor"))},
-                                {"what", staff_text_in(row, "what")},
+                                {"name", staff_actor_name(page, wf_text_in(row, "actor"))},
+                                {"what", wf_text_in(row, "what")},
                                 {"date", staff_day(page, staff_date_of(page, time))},
                                 {"time", staff_clock(page, time)}));
     }
@@ -87,7 +87,7 @@ static const struct staff_answer *enter_at(struct staff_page *page, const char *
     entry.n_people = logged->reason[0] ? json_array_size(logged->people) : 0;
     g_autofree char **people = entry.people = g_new(char *, entry.n_people);
     for (size_t i = 0; i < entry.n_people; i++)
-        people[i] = (char *)staff_text_in(json_array_get(logged->people, i), "id");
+        people[i] = (char *)wf_text_in(json_array_get(logged->people, i), "id");
     return staff_own_act(
         page, &(struct staff_call){.message = WF_MESSAGE_DEED_ENTERED,
                                    .to = staff_format(page, "intake/deeds/%s", association),

@@ -61,7 +61,7 @@ wf_time staff_wall(const struct staff_server *server)
 
 void staff_remember(json_t *memory, const char *key, json_t *value)
 {
-    json_object_set_new(memory, key, value);
+    wf_put(memory, key, value);
     if (json_object_size(memory) > STAFF_REMEMBERED)
         json_object_del(memory, json_object_iter_key(json_object_iter(memory)));
 }
@@ -72,7 +72,7 @@ static void send_plain(struct staff_server *server, uint64_t ticket, unsigned st
     wf_http_answer(server->http, ticket,
                    &(struct wf_http_response){.status = status,
                                               .type = "text/plain; charset=utf-8",
-                                              .body = staff_bytes(text)});
+                                              .body = wf_bytes_of(text)});
 }
 
 static bool serve_file(struct staff_server *server, const struct wf_http_request *request)

@@ -95,11 +95,6 @@ static inline struct staff_visit *visit_of(const struct staff_page *page)
     return (struct staff_visit *)page;
 }
 
-static inline struct wf_bytes staff_bytes(const char *text)
-{
-    return (struct wf_bytes){(const uint8_t *)text, strlen(text)};
-}
-
 /* ---- staff_server.c ---- */
 int staff_open(struct wf_worker *worker, void **service, struct wf_error *error) WF_MUST_CHECK;
 int staff_listen(struct staff_server *server, struct wf_error *error) WF_MUST_CHECK;

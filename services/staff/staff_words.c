@@ -76,23 +76,12 @@ const char *staff_association_name(struct staff_page *page, const char *associat
     return policy ? policy->name : association;
 }
 
-const char *staff_text_in(const json_t *object, const char *name)
-{
-    const char *text = json_string_value(json_object_get(object, name));
-    return text ? text : "";
-}
-
-int64_t staff_number_in(const json_t *object, const char *name)
-{
-    return json_integer_value(json_object_get(object, name));
-}
-
 static gint by_member(gconstpointer one, gconstpointer other, gpointer name)
 {
-    int64_t first = staff_number_in(one, name), second = staff_number_in(other, name);
+    int64_t first = wf_number_in(one, name), second = wf_number_in(other, name);
     if (first != second)
         return first < second ? -1 : 1;
-    return g_ascii_strcasecmp(staff_text_in(one, name), staff_text_in(other, name));
+    return g_ascii_strcasecmp(wf_text_in(one, name), wf_text_in(other, name));
 }
 
 json_t *staff_sorted(struct staff_page *page, const json_t *rows, const char *name)

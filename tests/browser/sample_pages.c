@@ -249,13 +249,13 @@ static void front_page(void)
     json_t *list = json_array();
     for (int i = 0; i < 3; i++) {
         json_t *row = json_object();
-        model_text(row, "id", associations[i][0]);
-        model_text(row, "name", associations[i][1]);
+        wf_put_text(row, "id", associations[i][0]);
+        wf_put_text(row, "name", associations[i][1]);
         (void)json_array_append_new(list, row);
     }
     (void)json_object_set_new(model, "associations", list);
-    model_flag(model, "local", true);
-    model_flag(model, "sandbox", true);
+    wf_put_flag(model, "local", true);
+    wf_put_flag(model, "sandbox", true);
     write_page("front.html", "front.html", model,
                (struct gateway_frame){.title = "Registries of endorsed professionals",
                                       .local = true,

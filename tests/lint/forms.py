@@ -15,6 +15,9 @@ FORBIDDEN = [
     (PRODUCT, r"\bcells\[\w*STATE\w*\]|\benum \w*action\b", "a grid has a row of functions for each event: wf_grid.h"),
     (r"services/(?!endorsectl/).*\.c", r"\bwf_policy_(open|read)\(|struct wf_rules \w", "the worker holds the book: wf_policy_rules"),
     (PRODUCT, r"#define \w+_REASONS\(", "refusals stand in <machine>_reasons.def"),
+    (r"(common|services)/.*\.c", r"\(const uint8_t \*\)([\w.>-]+),\s*(\.length = )?strlen\(\1\)\}", "text as bytes: wf_bytes_of"),
+    (r"(common|services)/(?!base/wf_member|exam/recheck).*\.c",
+     r"json_(integer_value|is_true)\(\s*json_object_get\(|\(void\)json_object_set_new\(", "members of JSON objects: wf_member.h"),
     (r"services/intake/[^/]*_(core|codec|plan)\.c", r"\A", "a machine of intake has a folder of its own"),
     (r"tests/table/.*_(table|cells)_test\.c", r"\A(?![\s\S]*\.cases)", "the cells of a machine are tested by a .cases file"),
 ]
@@ -34,8 +37,7 @@ def other_ways(files):
 def lonely_headers(files):
     users = collections.Counter(name for code in files.values() for name in set(re.findall(r'#include "(?:\w+/)?(\w+\.h)"', code)))
     for path in files:
-        # The other user of a table of assets is generated.
-        if re.fullmatch(r"(common|services)/.*(?<!_assets)\.h", path) and users[pathlib.Path(path).name] < 2:
+        if re.fullmatch(r"(common|services)/.*\.h", path) and users[pathlib.Path(path).name] < 2:
             yield f"{path}: a header with one user goes into it"
 
 

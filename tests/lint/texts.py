@@ -40,7 +40,7 @@ def findings():
         for user, code in program.items():
             if not any(f'#include "{way}"' in code for way in ways):
                 continue
-            for call in re.finditer(r"\b(\w+_say|ctl_fill|wf_buffer_text)\(", code):
+            for call in re.finditer(r"\b(\w+_say|wf_put_said|ctl_fill|wf_buffer_text)\(", code):
                 text, _, values = arguments(code, call.end()).partition('{"')
                 given = set(re.findall(r'{"([\w-]+)",', '{"' + values))
                 for name in re.findall(r"\bTEXT_(\w+)", text):

@@ -4,11 +4,11 @@
 #include <check.h>
 #include <string.h>
 
-static char *render(const char *text, const char *model_text, struct wf_error *error)
+static char *render(const char *text, const char *wf_put_text, struct wf_error *error)
 {
     static char result[1024];
     struct wf_buffer html = {0};
-    json_t *model = json_loads(model_text, 0, NULL);
+    json_t *model = json_loads(wf_put_text, 0, NULL);
     ck_assert_ptr_nonnull(model);
     struct wf_bytes bytes = {.data = (const uint8_t *)text, .length = strlen(text)};
     int failed = wf_template_render(bytes, model, &html, error);

@@ -11,7 +11,7 @@ void wf_account_id(const uint8_t link_key[static 32], const char *email,
     enum { PREFIX = sizeof STAFF_ACCOUNT - 1, DIGITS = STAFF_ACCOUNT_LENGTH - PREFIX };
     g_autofree char *lower = g_ascii_strdown(email, -1);
     uint8_t digest[32];
-    wf_hmac(link_key, (struct wf_bytes){(const uint8_t *)lower, strlen(lower)}, digest);
+    wf_hmac(link_key, wf_bytes_of(lower), digest);
     strcpy(id, STAFF_ACCOUNT);
     (void)sodium_bin2hex(id + PREFIX, DIGITS + 1, digest, DIGITS / 2);
 }

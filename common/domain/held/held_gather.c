@@ -1,6 +1,7 @@
 /* Asks intake and renewal for their parts of a person's copy. */
 #include "wf_held.h"
 
+#include "wf_member.h"
 #include "wf_say.h"
 
 #include "endorse/v1/staff.pb-c.h"
@@ -23,17 +24,6 @@ static json_t *ask(struct gathering *gathering, enum wf_message message, char *t
     gathering->is_whole &= answer != NULL;
     g_free(to);
     return answer;
-}
-
-static json_int_t number_in(const json_t *object, const char *name)
-{
-    return json_integer_value(json_object_get(object, name));
-}
-
-static const char *text_in(const json_t *object, const char *name)
-{
-    const char *text = json_string_value(json_object_get(object, name));
-    return text ? text : "";
 }
 
 static void add_renewal(struct gathering *gathering, const char *person)
@@ -65,7 +55,7 @@ static void add_applications(struct gathering *gathering, const char *person)
                                         g_strconcat("intake/application/", id, NULL),
                                         json_pack("{s:s}", "part", "held")));
         }
-    } while (json_array_size(rows) > 0 && offset < number_in(list, "total"));
+    } while (json_array_size(rows) > 0 && offset < wf_number_in(list, "total"));
 }
 
 static json_t *act_json(const struct wf_held_source *source, const json_t *entry)
@@ -73,7 +63,7 @@ static json_t *act_json(const struct wf_held_source *source, const json_t *entry
     const char *reason = json_string_value(json_object_get(entry, "reason"));
     char day[WF_DATE_TEXT];
     wf_date_format(
-        wf_policy_local_date(source->book, source->association, number_in(entry, "time")), day);
+        wf_policy_local_date(source->book, source->association, wf_number_in(entry, "time")), day);
     return json_pack("{s:s s:O s:s*}", "doneOn", day, "what", json_object_get(entry, "what"),
                      "reason", reason && reason[0] ? reason : NULL);
 }
@@ -89,7 +79,7 @@ static void add_acts(struct gathering *gathering, const char *person)
         const json_t *rows = json_object_get(slice, "rows");
         for (size_t i = 0; i < json_array_size(rows); i++) {
             const json_t *entry = json_array_get(rows, i);
-            if (number_in(entry, "state") == ENDORSE__V1__DEED_STATE__DEED_DONE)
+            if (wf_number_in(entry, "state") == ENDORSE__V1__DEED_STATE__DEED_DONE)
                 (void)json_array_append_new(gathering->acts, act_json(gathering->source, entry));
         }
         next = json_object_get(slice, "next");
@@ -102,20 +92,20 @@ static void add_reasons(struct gathering *gathering, const char *person, const j
     const struct wf_held_source *source = gathering->source;
     for (size_t i = 0; i < json_array_size(declined) && source->read_rating; i++) {
         const json_t *one = json_array_get(declined, i);
-        g_autofree char *to = g_strconcat("reference/ratings/", text_in(one, "application"), NULL);
+        g_autofree char *to =
+            g_strconcat("reference/ratings/", wf_text_in(one, "application"), NULL);
         const json_t *answers =
-            source->read_rating(source->context, to, (uint32_t)number_in(one, "request"));
+            source->read_rating(source->context, to, (uint32_t)wf_number_in(one, "request"));
         const json_t *answer = json_array_get(answers, 0);
         gathering->is_whole &= answers != NULL;
         const char *failure = json_string_value(answers);
         if (g_strcmp0(failure, "not-answered") == 0 || g_strcmp0(failure, "request-unknown") == 0)
             continue;
-        if (answer && (strcmp(text_in(answer, "raterId"), person) != 0 ||
-                       strcmp(text_in(answer, "state"), "declined") != 0))
+        if (answer && (strcmp(wf_text_in(answer, "raterId"), person) != 0 ||
+                       strcmp(wf_text_in(answer, "state"), "declined") != 0))
             continue;
-        const char *reason = json_is_true(json_object_get(answer, "readable"))
-                                 ? text_in(answer, "reason")
-                                 : TEXT_REASON_UNREAD;
+        const char *reason =
+            wf_flag_in(answer, "readable") ? wf_text_in(answer, "reason") : TEXT_REASON_UNREAD;
         if (reason[0])
             (void)json_array_append_new(gathering->reasons, json_string(reason));
     }
@@ -132,7 +122,7 @@ json_t *wf_held_gather(const struct wf_held_source *source)
                              json_pack("{s:s s:s}", "view", "held", "person", source->person));
     const json_t *records = json_object_get(head, "records");
     for (size_t i = 0; i < json_array_size(records); i++) {
-        const char *id = text_in(json_array_get(records, i), "id");
+        const char *id = wf_text_in(json_array_get(records, i), "id");
         add_reasons(&gathering, id, json_object_get(json_array_get(records, i), "declined"));
         add_renewal(&gathering, id);
         add_applications(&gathering, id);

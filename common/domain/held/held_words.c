@@ -3,6 +3,7 @@
 #include "wf_held.h"
 
 #include "wf_locale.h"
+#include "wf_member.h"
 #include "wf_say.h"
 
 #include <glib.h>
@@ -19,12 +20,6 @@ static const struct label {
 #undef HELD_LABEL
 #undef HELD_CODE
 };
-
-static const char *text_in(const json_t *object, const char *name)
-{
-    const char *text = json_string_value(json_object_get(object, name));
-    return text ? text : "";
-}
 
 /* A member without a label is still shown. */
 static struct label label_of(const char *member)
@@ -44,7 +39,7 @@ static void say_thing(const json_t *held, const json_t *thing, GString *out)
     const char *member = NULL, *between = "";
     const json_t *value = NULL;
     if (json_object_get(thing, "text")) {
-        g_string_append(out, text_in(thing, "text"));
+        g_string_append(out, wf_text_in(thing, "text"));
         return;
     }
     json_object_foreach((json_t *)thing, member, value)
@@ -61,7 +56,7 @@ static void say_text(const json_t *held, const char *member, const char *text, G
     wf_date date = WF_NO_DATE;
     size_t from = out->len;
     if (g_str_has_suffix(member, "On") && wf_date_parse(text, &date))
-        g_string_append(out, wf_day(text_in(held, "locale"), date));
+        g_string_append(out, wf_day(wf_text_in(held, "locale"), date));
     else
         g_string_append(out, text);
     if (label_of(member).is_code)
@@ -80,7 +75,8 @@ static void say_value(const json_t *held, const char *member, const json_t *valu
     else if (g_str_has_suffix(member, "Hundredths"))
         g_string_append(out, wf_hundredths(number, TEXT_HOUR, TEXT_HOURS));
     else if (g_str_has_suffix(member, "Minor"))
-        g_string_append(out, wf_money(text_in(held, "locale"), text_in(held, "currency"), number));
+        g_string_append(out,
+                        wf_money(wf_text_in(held, "locale"), wf_text_in(held, "currency"), number));
     else
         g_string_append_printf(out, "%g", json_number_value(value));
 }

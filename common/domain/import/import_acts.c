@@ -1,5 +1,7 @@
 #include "import_acts.h"
 
+#include "wf_member.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -60,7 +62,7 @@ const char *import_row_note(struct import_list *list, const struct import_row *r
 
 static wf_date day_in(const json_t *object, const char *name)
 {
-    return (wf_date)json_integer_value(json_object_get(object, name));
+    return (wf_date)wf_number_in(object, name);
 }
 
 bool import_judge_endorsement(struct import_row *row, const json_t *held,
@@ -68,10 +70,10 @@ bool import_judge_endorsement(struct import_row *row, const json_t *held,
 {
     for (size_t i = 0; i < json_array_size(held); i++) {
         const json_t *one = json_array_get(held, i);
-        if (json_integer_value(json_object_get(one, "category")) != row->category ||
-            json_integer_value(json_object_get(one, "ageLine")) != row->age_line)
+        if (wf_number_in(one, "category") != row->category ||
+            wf_number_in(one, "ageLine") != row->age_line)
             continue;
-        bool is_fixed = !json_is_true(json_object_get(one, "isReplaceable"));
+        bool is_fixed = !wf_flag_in(one, "isReplaceable");
         wf_date until = day_in(one, "heldUntil");
         bool is_same = day_in(one, "endorsedOn") == row->endorsed;
         if (is_same && until == row->until)

@@ -20,7 +20,7 @@ const char *wf_entry_number(const char *handle, char number[static WF_ENTRY_NUMB
 
 static void derive(const uint8_t *person_key, const char *kind, uint8_t key[static 32])
 {
-    wf_hmac(person_key, (struct wf_bytes){(const uint8_t *)kind, strlen(kind)}, key);
+    wf_hmac(person_key, wf_bytes_of(kind), key);
 }
 
 void wf_entry_link_make(const uint8_t person_key[static 32], const char *kind,

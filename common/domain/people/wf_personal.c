@@ -40,7 +40,7 @@ static int mix_secrets(struct wf_store *intake, const struct wf_about *about, co
         if (!find_secret(about, secret, name, &partition))
             continue;
         if (fresh) /* no secret may tell another */
-            wf_hmac(fresh, (struct wf_bytes){(const uint8_t *)name, strlen(name)}, made);
+            wf_hmac(fresh, wf_bytes_of(name), made);
         result =
             fresh ? wf_store_accepted_secret(intake, partition, name,
                                              (struct wf_bytes){made, KEY_SIZE}, &stored, error)
@@ -148,8 +148,7 @@ int wf_personal_seal(struct wf_store *intake, const uint8_t master_key[static 32
     int result = derive(intake, master_key, about, fresh, key, &cause);
     if (!result) {
         write_head(about, head);
-        wf_people_seal_alike(key, head, (struct wf_bytes){(const uint8_t *)text, strlen(text)},
-                             &bytes);
+        wf_people_seal_alike(key, head, wf_bytes_of(text), &bytes);
         size_t size = sodium_base64_ENCODED_LEN(bytes.length, BASE64);
         char *digits = g_malloc(size);
         wf_buffer_text(sealed, head);

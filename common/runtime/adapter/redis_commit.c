@@ -69,7 +69,7 @@ static unsigned least_busy(const struct redis_store *redis)
 static void put_bare_key(struct redis_link *link, const struct redis_prefix *prefix,
                          const char *letter)
 {
-    redis_put_pair(link, redis_prefix_bytes(prefix), redis_text(letter));
+    redis_put_pair(link, redis_prefix_bytes(prefix), wf_bytes_of(letter));
 }
 
 static void put_keys(struct redis_store *redis, const struct wf_commit *commit,

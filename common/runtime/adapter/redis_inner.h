@@ -64,10 +64,6 @@ static inline struct wf_bytes redis_prefix_bytes(const struct redis_prefix *pref
 {
     return (struct wf_bytes){(const uint8_t *)prefix->text, prefix->length};
 }
-static inline struct wf_bytes redis_text(const char *text)
-{
-    return (struct wf_bytes){(const uint8_t *)text, strlen(text)};
-}
 /* "{service:partition}:" and the letters. */
 struct redis_prefix redis_prefix_make(enum wf_service service, unsigned partition,
                                       const char *letters);

@@ -30,7 +30,7 @@ void redis_put_key(struct redis_store *redis, unsigned partition, const char *le
                    const char *name)
 {
     struct redis_prefix prefix = redis_prefix_make(redis->base.service, partition, letters);
-    redis_put_pair(redis_link_of(redis, partition), redis_prefix_bytes(&prefix), redis_text(name));
+    redis_put_pair(redis_link_of(redis, partition), redis_prefix_bytes(&prefix), wf_bytes_of(name));
 }
 
 void redis_put_aggregate_key(struct redis_store *redis, const char *letter, const char *kind,

@@ -1,6 +1,8 @@
 /* Dead letters as staff may see them.  Of confidential ones, only a rough count leaves this program.  SPEC 11.1. */
 #include "wf_letter.h"
 
+#include "wf_member.h"
+
 #include <string.h>
 
 /* Both lists together fit a frame. */
@@ -62,9 +64,8 @@ static int add_letter(struct cards *cards, const struct wf_letter *letter, struc
     if (result || wf_repair_is_needed(cards->worker, record, &is_damaged, error))
         return -1;
     json_t *row = row_of(letter);
-    (void)json_object_set_new(row, "cause",
-                              json_string(cause_of(cards->worker, letter, is_damaged)));
-    (void)json_object_set_new(row, "behind", json_integer(parked ? (json_int_t)parked - 1 : 0));
+    wf_put(row, "cause", json_string(cause_of(cards->worker, letter, is_damaged)));
+    wf_put_number(row, "behind", parked ? (json_int_t)parked - 1 : 0);
     (void)json_array_append_new(cards->letters, row);
     return 0;
 }
@@ -74,8 +75,8 @@ static void count_by_week(json_t *weeks, wf_time since)
     char monday[WF_DATE_TEXT];
     wf_date day = wf_time_to_utc_date(since);
     wf_date_format(day - (day + 3) % 7, monday); /* January 1, 1970 was a Thursday. */
-    json_int_t count = json_integer_value(json_object_get(weeks, monday));
-    (void)json_object_set_new(weeks, monday, json_integer(count + 1));
+    json_int_t count = wf_number_in(weeks, monday);
+    wf_put_number(weeks, monday, count + 1);
 }
 
 static void blur_small_counts(json_t *weeks)
@@ -142,7 +143,7 @@ static int add_discarded(struct cards *cards, const char *id, wf_time time, stru
         return 0;
     }
     json_t *row = row_of(&letter);
-    (void)json_object_set_new(row, "keptUntil", json_integer(time + WF_DISCARDED_KEPT));
+    wf_put_number(row, "keptUntil", time + WF_DISCARDED_KEPT);
     (void)json_array_append_new(cards->discarded, row);
     return 0;
 }

@@ -105,11 +105,6 @@ static int step_buried(struct mend *mend, struct wf_error *error)
 
 /* ---- the act itself, on the aggregate's chain ---- */
 
-static struct wf_bytes bytes_of(const char *text)
-{
-    return (struct wf_bytes){(const uint8_t *)text, strlen(text)};
-}
-
 static void list_for_a_while(struct wf_worker *worker, struct wf_work *work, const char *index,
                              const char *member)
 {
@@ -117,9 +112,9 @@ static void list_for_a_while(struct wf_worker *worker, struct wf_work *work, con
     wf_time least = now > WF_DISCARDED_KEPT ? now - WF_DISCARDED_KEPT : 0;
     work->indexes[work->index_count++] = (struct wf_index){
         .op = WF_INDEX_ZSET_PUT,
-        .name = bytes_of(index),
-        .member = bytes_of(member),
-        .value = bytes_of(wf_pool_format(&worker->pool, "%lld", (long long)least)),
+        .name = wf_bytes_of(index),
+        .member = wf_bytes_of(member),
+        .value = wf_bytes_of(wf_pool_format(&worker->pool, "%lld", (long long)least)),
         .score = now};
 }
 
@@ -127,7 +122,7 @@ static void put_copy(struct mend *mend, struct wf_work *work, struct wf_bytes co
 {
     work->indexes[work->index_count++] =
         (struct wf_index){.op = WF_INDEX_VALUE_PUT,
-                          .name = bytes_of(wf_letter_copy_name(mend->worker, mend->letter.id)),
+                          .name = wf_bytes_of(wf_letter_copy_name(mend->worker, mend->letter.id)),
                           .value = copy,
                           .score = life / WF_SECOND};
 }
@@ -154,7 +149,7 @@ static void prepare_restore(struct mend *mend, struct wf_work *work)
 {
     mend->letter.cause = WF_CAUSE_RESTORED;
     work->restored = wf_letter_pack(mend->worker, &mend->letter);
-    put_copy(mend, work, bytes_of(""), WF_SECOND);
+    put_copy(mend, work, wf_bytes_of(""), WF_SECOND);
 }
 
 /* The line goes on the chain of someone's record, so it leaves out the operator's reason.  The Record has that. */

@@ -67,8 +67,7 @@ int wf_operator_set_flow(struct wf_worker *worker, const struct wf_ask_in *ask,
     flow.reason = set->reason;
     flow.actor = (char *)ask->actor;
     flow.since_ms = worker->clock->wall(worker->clock);
-    wf_fields_add(&fields, (struct wf_bytes){(const uint8_t *)WF_FLOW_FIELD, strlen(WF_FLOW_FIELD)},
-                  wf_pool_pack(&worker->pool, &flow.base));
+    wf_fields_add(&fields, wf_bytes_of(WF_FLOW_FIELD), wf_pool_pack(&worker->pool, &flow.base));
     wf_fields_sort(&fields);
     struct wf_work *work = wf_operator_begin(worker, ask, &queue);
     work->fields = &fields;

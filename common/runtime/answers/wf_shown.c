@@ -48,8 +48,7 @@ static int show_field(void *context, const ProtobufCMessage *message, const char
     const struct wf_worker *worker = showing->worker;
     (void)message;
     return worker->domain->show(worker->service, showing->aggregate, WF_SHOWN_AS_TEXT,
-                                (struct wf_bytes){(const uint8_t *)text, strlen(text)}, shown,
-                                error);
+                                wf_bytes_of(text), shown, error);
 }
 
 int wf_shown_payload(struct wf_worker *worker, const struct wf_address *aggregate, const char *type,

@@ -72,7 +72,7 @@ static void put(struct wf_field *rows, size_t *count, const char *name, size_t n
 static struct wf_bytes pool_number(struct wf_worker *worker, uint64_t number)
 {
     const char *text = wf_pool_format(&worker->pool, "%llu", (unsigned long long)number);
-    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
+    return wf_bytes_of(text);
 }
 
 /* The runtime's own fields that a new version brings along. */
@@ -219,7 +219,7 @@ void wf_draft_act_record(struct wf_worker *worker, struct wf_work *work, enum wf
     record.payload =
         (ProtobufCBinaryData){.data = (uint8_t *)work->result.data, .len = work->result.length};
     record.receipt = (char *)work->receipt;
-    work->commit->act_key = (struct wf_bytes){.data = (const uint8_t *)key, .length = strlen(key)};
+    work->commit->act_key = wf_bytes_of(key);
     work->commit->act_answer = wf_pool_pack(&worker->pool, &record.base);
     work->commit->act_ttl_s = WF_ACT_TTL_S;
 }

@@ -100,8 +100,8 @@ static void note_heard(struct wf_worker *worker, const struct wf_work *work)
     (void)g_hash_table_insert(worker->heard, g_strdup(portal), minute);
     add_index(worker, work->commit,
               (struct wf_index){.op = WF_INDEX_ZSET_PUT,
-                                .name = {(const uint8_t *)WF_HEARD_INDEX, strlen(WF_HEARD_INDEX)},
-                                .member = {(const uint8_t *)portal, strlen(portal)},
+                                .name = wf_bytes_of(WF_HEARD_INDEX),
+                                .member = wf_bytes_of(portal),
                                 .score = worker->business});
 }
 

@@ -1,13 +1,15 @@
 #include "wf_advance.h"
 
+#include "wf_member.h"
+
 #include <stdlib.h>
 #include <string.h>
 
 void wf_quiet_add(struct wf_quiet *quiet, const json_t *row)
 {
-    wf_time due = json_integer_value(json_object_get(row, "next_due_ms"));
+    wf_time due = wf_number_in(row, "next_due_ms");
     const json_t *offset = json_object_get(row, "clock_offset_ms");
-    quiet->is_quiet = quiet->is_quiet && offset && json_is_true(json_object_get(row, "quiet"));
+    quiet->is_quiet = quiet->is_quiet && offset && wf_flag_in(row, "quiet");
     if (due > 0 && due < quiet->next_due)
         quiet->next_due = due;
     if (offset && json_integer_value(offset) < quiet->offset)

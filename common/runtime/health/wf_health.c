@@ -1,21 +1,12 @@
 #include "wf_health.h"
 
+#include "wf_member.h"
+
 #include <stdio.h>
 #include <string.h>
 
 static const int64_t disk_full = (int64_t)64 << 20;
 static const int64_t disk_short = (int64_t)1 << 30;
-
-static int64_t number(const json_t *object, const char *name)
-{
-    return json_integer_value(json_object_get(object, name));
-}
-
-static const char *text(const json_t *object, const char *name)
-{
-    const char *value = json_string_value(json_object_get(object, name));
-    return value ? value : "";
-}
 
 /* ---- collecting ---- */
 
@@ -67,10 +58,10 @@ static void take_told(struct wf_health *health, const json_t *row)
     json_array_foreach(json_object_get(row, "conditions"), i, told)
     {
         enum wf_condition condition;
-        if (!wf_condition_find(text(told, "id"), &condition))
+        if (!wf_condition_find(wf_text_in(told, "id"), &condition))
             continue; /* from a newer release, during an upgrade */
-        find(health, condition, number(told, "since"), text(told, "detail"))->count +=
-            number(told, "count");
+        find(health, condition, wf_number_in(told, "since"), wf_text_in(told, "detail"))->count +=
+            wf_number_in(told, "count");
     }
 }
 
@@ -85,18 +76,18 @@ static bool is_told_of(const struct wf_health *health, const char *name)
 
 static bool is_silent(const struct wf_snapshot *snapshot, const json_t *row)
 {
-    wf_time at = number(row, "at");
-    return strcmp(text(row, "state"), "silent") == 0 ||
+    wf_time at = wf_number_in(row, "at");
+    return strcmp(wf_text_in(row, "state"), "silent") == 0 ||
            (!snapshot->is_store_silent && snapshot->now - at > WF_HEALTH_STALE_MS);
 }
 
 static void judge_rules(struct wf_health *health, const json_t *row, const char **digest)
 {
     const json_t *rules = json_object_get(row, "rules");
-    const char *own = text(rules, "digest");
-    if (*text(rules, "error"))
-        (void)find(health, WF_CONDITION_RULES_REFUSED, number(rules, "refused"),
-                   text(rules, "error"));
+    const char *own = wf_text_in(rules, "digest");
+    if (*wf_text_in(rules, "error"))
+        (void)find(health, WF_CONDITION_RULES_REFUSED, wf_number_in(rules, "refused"),
+                   wf_text_in(rules, "error"));
     if (*own && **digest && strcmp(own, *digest) != 0)
         (void)find(health, WF_CONDITION_RULES_DIFFER, 0, "");
     *digest = *own ? own : *digest;
@@ -106,24 +97,24 @@ static void judge_audit(struct wf_health *health, const json_t *row)
 {
     char first[120];
     const json_t *audit = json_object_get(row, "audit");
-    int64_t alarms = number(audit, "alarms");
-    if (*text(audit, "error"))
-        (void)find(health, WF_CONDITION_AUDIT_STOPPED, 0, text(audit, "error"));
+    int64_t alarms = wf_number_in(audit, "alarms");
+    if (*wf_text_in(audit, "error"))
+        (void)find(health, WF_CONDITION_AUDIT_STOPPED, 0, wf_text_in(audit, "error"));
     if (alarms <= 0)
         return;
     (void)snprintf(first, sizeof first, "%lld; the first: %.40s of %.40s", (long long)alarms,
-                   text(audit, "first"), text(audit, "stream"));
-    (void)find(health, WF_CONDITION_AUDIT_ALARM, number(audit, "since"), first);
+                   wf_text_in(audit, "first"), wf_text_in(audit, "stream"));
+    (void)find(health, WF_CONDITION_AUDIT_ALARM, wf_number_in(audit, "since"), first);
 }
 
 static void judge_row(struct wf_health *health, const json_t *row, const char **digest)
 {
     const json_t *healthy = json_object_get(row, "healthy");
-    wf_time stuck = number(row, "stuck_ms");
+    wf_time stuck = wf_number_in(row, "stuck_ms");
     if (json_is_false(healthy))
-        (void)find(health, WF_CONDITION_STORE_AWAY, number(row, "progress_ms"), "");
-    find_count(health, WF_CONDITION_PARKED, stuck, number(row, "parked") + number(row, "dead"),
-               "message");
+        (void)find(health, WF_CONDITION_STORE_AWAY, wf_number_in(row, "progress_ms"), "");
+    find_count(health, WF_CONDITION_PARKED, stuck,
+               wf_number_in(row, "parked") + wf_number_in(row, "dead"), "message");
     judge_rules(health, row, digest);
     judge_audit(health, row);
     take_told(health, row);
@@ -142,8 +133,9 @@ static void judge_rows(const struct wf_snapshot *snapshot, struct wf_health *hea
             continue;
         }
         silent++;
-        if (!is_told_of(health, text(row, "name")))
-            (void)find(health, WF_CONDITION_PROGRAM_SILENT, number(row, "at"), text(row, "name"));
+        if (!is_told_of(health, wf_text_in(row, "name")))
+            (void)find(health, WF_CONDITION_PROGRAM_SILENT, wf_number_in(row, "at"),
+                       wf_text_in(row, "name"));
     }
     /* With no program and no supervisor, report one stopped installation, not eight silent programs. */
     if (silent && silent == json_array_size(snapshot->rows) && !snapshot->supervisor) {

@@ -1,6 +1,8 @@
 /* Observations from outside the programs: the supervisor's report and the free disk space. */
 #include "wf_health.h"
 
+#include "wf_member.h"
+
 #include <errno.h>
 #include <signal.h>
 #include <stdio.h>
@@ -15,7 +17,7 @@ json_t *wf_snapshot_rows(const json_t *beats, const unsigned instances[static WF
             json_t *beat = json_object_get(beats, json_string_value(name));
             json_t *row =
                 json_is_object(beat) ? json_copy(beat) : json_pack("{s:s}", "state", "silent");
-            (void)json_object_set_new(row, "name", name);
+            wf_put(row, "name", name);
             (void)json_array_append_new(rows, row);
         }
     }
@@ -32,7 +34,7 @@ static json_t *read_report(const char *run_dir, const char *name)
 /* A report is stale once its writer is gone.  EPERM means it runs as another user. */
 static bool is_current(const json_t *report)
 {
-    json_int_t pid = json_integer_value(json_object_get(report, "pid"));
+    json_int_t pid = wf_number_in(report, "pid");
     return pid > 0 && (kill((pid_t)pid, 0) == 0 || errno == EPERM);
 }
 

@@ -41,21 +41,16 @@ void wf_mirror_destroy(struct wf_mirror **mirror)
     *mirror = NULL;
 }
 
-static struct wf_bytes bytes_of(const char *text)
-{
-    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
-}
-
 void wf_mirror_touch(struct wf_plan *plan, const struct wf_mirror_source *source, const char *id)
 {
     char stamp[24];
     (void)snprintf(stamp, sizeof stamp, "v%" PRIu64, wf_plan_version(plan));
     wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
-                                           .name = bytes_of(source->index),
-                                           .member = bytes_of(id),
-                                           .value = bytes_of(stamp)});
+                                           .name = wf_bytes_of(source->index),
+                                           .member = wf_bytes_of(id),
+                                           .value = wf_bytes_of(stamp)});
     wf_plan_index(plan,
-                  &(struct wf_index){.op = WF_INDEX_COUNT_UP, .name = bytes_of(source->index)});
+                  &(struct wf_index){.op = WF_INDEX_COUNT_UP, .name = wf_bytes_of(source->index)});
 }
 
 static void take_stamp(void *stamps, struct wf_bytes member, struct wf_bytes value)

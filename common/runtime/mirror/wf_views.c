@@ -8,17 +8,6 @@
 
 enum { JSON_MAX = WF_FRAME_MAX - 1024, IDS_MAX = JSON_MAX - 1024 };
 
-const char *wf_view_text(const json_t *object, const char *name)
-{
-    const char *text = json_string_value(json_object_get(object, name));
-    return text ? text : "";
-}
-
-int64_t wf_view_number(const json_t *object, const char *name)
-{
-    return json_integer_value(json_object_get(object, name));
-}
-
 int wf_view_reply(json_t *json, struct wf_buffer *reply, struct wf_error *error)
 {
     wf_json_dump(json, reply);
@@ -35,7 +24,7 @@ int wf_view_answer(const struct wf_view *views, void *context,
 {
     json_auto_t *asked = json_loads(question->json, 0, NULL);
     const struct wf_view *view = views;
-    while (view->name && strcmp(view->name, wf_view_text(asked, "view")) != 0)
+    while (view->name && strcmp(view->name, wf_text_in(asked, "view")) != 0)
         view++;
     if (!view->name)
         return wf_fail(error, WF_INVALID, "there is no such view");
@@ -46,7 +35,7 @@ int wf_view_answer(const struct wf_view *views, void *context,
 json_t *wf_view_ids(const json_t *asked, const char *const *ids, size_t count)
 {
     struct wf_buffer text = {0};
-    size_t next = (size_t)wf_view_number(asked, "offset");
+    size_t next = (size_t)wf_number_in(asked, "offset");
     uint32_t mark = 0;
     for (size_t i = 0; i < count; i++)
         mark = mark * 31 + g_str_hash(ids[i]);

@@ -4,6 +4,7 @@
 
 #include "wf_bytes.h"
 #include "wf_error.h"
+#include "wf_member.h"
 
 #include "endorse/v1/staff.pb-c.h"
 
@@ -23,8 +24,5 @@ int wf_view_reply(json_t *json, struct wf_buffer *reply, struct wf_error *error)
 /* As many IDs as fit a frame, from the argument "offset" on: {"ids": "a b ", "next": 2, "mark": 7}.  The last
  * slice has no "next".  Slices with different marks are of a list that changed in between. */
 json_t *wf_view_ids(const json_t *asked, const char *const *ids, size_t count);
-
-const char *wf_view_text(const json_t *object, const char *name); /* "" if absent */
-int64_t wf_view_number(const json_t *object, const char *name);   /* 0 if absent */
 
 #endif

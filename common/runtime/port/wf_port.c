@@ -83,7 +83,7 @@ const struct wf_field *wf_fields_find(const struct wf_fields *fields, const char
 {
     if (!fields->count)
         return NULL;
-    const struct wf_field wanted = {.name = {(const uint8_t *)name, strlen(name)}};
+    const struct wf_field wanted = {.name = wf_bytes_of(name)};
     return bsearch(&wanted, fields->rows, fields->count, sizeof *fields->rows, compare_rows);
 }
 

@@ -17,8 +17,7 @@ static struct record_table table_of(const struct record_collection *collection)
 
 static void add_field(struct wf_fields *fields, const char *name, const struct wf_buffer *bytes)
 {
-    wf_fields_add(fields, (struct wf_bytes){.data = (const uint8_t *)name, .length = strlen(name)},
-                  wf_buffer_bytes(bytes));
+    wf_fields_add(fields, wf_bytes_of(name), wf_buffer_bytes(bytes));
 }
 
 void record_write_field(struct record_table table, const char *name, const void *object,

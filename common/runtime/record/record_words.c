@@ -67,7 +67,7 @@ static bool take_digest(const struct record_member *member, uint8_t *at, const c
 static bool take_word(const struct record_member *member, uint8_t *at, const char *word,
                       bool is_hex)
 {
-    struct wf_bytes run = {(const uint8_t *)word, strlen(word)};
+    struct wf_bytes run = wf_bytes_of(word);
     int64_t value = 0;
     int32_t place = 0;
     switch (member->type) {

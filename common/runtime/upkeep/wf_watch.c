@@ -133,8 +133,8 @@ void wf_plan_watch(struct wf_plan *plan, enum wf_condition condition, wf_time wa
         plan->recount |= UINT64_C(1) << condition;
     index_name(condition, name);
     struct wf_index index = {.op = due == WF_NEVER ? WF_INDEX_ZSET_DROP : WF_INDEX_ZSET_PUT,
-                             .name = {(const uint8_t *)name, strlen(name)},
-                             .member = {(const uint8_t *)id, strlen(id)},
+                             .name = wf_bytes_of(name),
+                             .member = wf_bytes_of(id),
                              .score = due == WF_NEVER ? 0 : due};
     wf_plan_index(plan, &index);
 }

@@ -1,5 +1,7 @@
 #include "http_text.h"
 
+#include "wf_member.h"
+
 #include <glib.h>
 #include <jansson.h>
 #include <stdio.h>
@@ -208,22 +210,16 @@ const char *http_status_phrase(unsigned status)
     return "Answer";
 }
 
-static void set_text(json_t *object, const char *name, const char *text)
-{
-    if (text && *text)
-        (void)json_object_set_new(object, name, json_string(text));
-}
-
 void http_problem(struct wf_http_response *response, struct wf_buffer *body, unsigned status,
                   const char *detail, const char *field, const char *reason)
 {
     json_t *object = json_object();
-    set_text(object, "type", "about:blank");
-    set_text(object, "title", http_status_phrase(status));
-    (void)json_object_set_new(object, "status", json_integer(status));
-    set_text(object, "detail", detail);
-    set_text(object, "field", field);
-    set_text(object, "reason", reason);
+    wf_put_optional(object, "type", "about:blank");
+    wf_put_optional(object, "title", http_status_phrase(status));
+    wf_put_number(object, "status", status);
+    wf_put_optional(object, "detail", detail);
+    wf_put_optional(object, "field", field);
+    wf_put_optional(object, "reason", reason);
     char *text = json_dumps(object, JSON_COMPACT);
     WF_ASSERT(text);
     wf_buffer_text(body, text);

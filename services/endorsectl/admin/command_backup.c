@@ -24,8 +24,8 @@ static int tell_portals(struct ctl *ctl, const json_t *order, struct wf_error *e
     {
         Endorse__V1__Restore restored = ENDORSE__V1__RESTORE__INIT;
         Endorse__V1__PortalSet change = ENDORSE__V1__PORTAL_SET__INIT;
-        restored.restored_ms = ctl_number(order, "restored_ms");
-        restored.resend_since_ms = ctl_number(order, "resend_since_ms");
+        restored.restored_ms = wf_number_in(order, "restored_ms");
+        restored.resend_since_ms = wf_number_in(order, "resend_since_ms");
         restored.last_kept = (uint64_t)json_integer_value(last_kept);
         change.part = ENDORSE__V1__PORTAL_PART__PORTAL_RESTORED;
         change.restored = &restored;

@@ -84,18 +84,18 @@ static json_t *row_json(const Endorse__V1__ApplicationRow *row)
     const ProtobufCEnumValue *line = protobuf_c_enum_descriptor_get_value(
         &endorse__v1__age_line__descriptor, (int)row->age_line);
     json_t *object = json_object();
-    ctl_set_text(object, "id", row->id);
-    ctl_set_text(object, "association", row->association);
-    ctl_set_text(object, "personId", row->person_id);
-    ctl_set_text(object, "category", wf_category_code((int)row->category));
-    ctl_set_text(object, "ageLine", line ? line->name : "");
-    ctl_set_text(object, "categoryName", wf_category_name((int)row->category, (int)row->age_line));
-    ctl_set_text(object, "state", row->state);
-    ctl_set_text(object, "stateName", status_of(row->state).name);
-    ctl_set_text(object, "registeredOn", row->registered_on);
-    ctl_set_text(object, "sector", sector->code);
-    ctl_set_text(object, "sectorName", sector->name);
-    ctl_set_text(object, "discipline", row->discipline);
+    wf_put_text(object, "id", row->id);
+    wf_put_text(object, "association", row->association);
+    wf_put_text(object, "personId", row->person_id);
+    wf_put_text(object, "category", wf_category_code((int)row->category));
+    wf_put_text(object, "ageLine", line ? line->name : "");
+    wf_put_text(object, "categoryName", wf_category_name((int)row->category, (int)row->age_line));
+    wf_put_text(object, "state", row->state);
+    wf_put_text(object, "stateName", status_of(row->state).name);
+    wf_put_text(object, "registeredOn", row->registered_on);
+    wf_put_text(object, "sector", sector->code);
+    wf_put_text(object, "sectorName", sector->name);
+    wf_put_text(object, "discipline", row->discipline);
     return object;
 }
 
@@ -126,8 +126,8 @@ static int ask_partition(struct ctl *ctl, unsigned partition, const struct filte
 
 static int by_association_and_id(const void *left, const void *right)
 {
-    int order = strcmp(ctl_text(left, "association"), ctl_text(right, "association"));
-    return order ? order : strcmp(ctl_text(left, "id"), ctl_text(right, "id"));
+    int order = strcmp(wf_text_in(left, "association"), wf_text_in(right, "association"));
+    return order ? order : strcmp(wf_text_in(left, "id"), wf_text_in(right, "id"));
 }
 
 /* Prints nothing unless every partition has answered: a part of the list would pass for the whole. */
@@ -172,14 +172,14 @@ static void add_figures(json_t *table, const json_t *rows, const char *code, con
                   0, "open", 0, "emerging", 0, "endorsed", 0, "withdrawn", 0, "expired", 0);
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);
-        const char *counted[] = {"total", status_of(ctl_text(row, "state")).figure, NULL};
-        if (!matches(code, ctl_text(row, "sector")))
+        const char *counted[] = {"total", status_of(wf_text_in(row, "state")).figure, NULL};
+        if (!matches(code, wf_text_in(row, "sector")))
             continue;
         for (const char **figure = counted; *figure; figure++)
             (void)json_integer_set(json_object_get(figures, *figure),
-                                   ctl_number(figures, *figure) + 1);
+                                   wf_number_in(figures, *figure) + 1);
     }
-    if (ctl_number(figures, "total") > 0)
+    if (wf_number_in(figures, "total") > 0)
         (void)json_array_append(table, figures);
     json_decref(figures);
 }

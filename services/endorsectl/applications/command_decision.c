@@ -45,34 +45,34 @@ static void print_differences(const struct ctl *ctl, const json_t *was, const js
  * therefore not a fault, and the recorded decision is shown. */
 static bool is_recorded_only(const json_t *row)
 {
-    return ctl_is(row, "recordedOnly");
+    return wf_flag_in(row, "recordedOnly");
 }
 
 static bool is_erased(const json_t *row)
 {
-    return strcmp(ctl_text(row, "now"), "erased") == 0;
+    return strcmp(wf_text_in(row, "now"), "erased") == 0;
 }
 
 /* What deciding again has shown. */
 static void print_check(const struct ctl *ctl, const json_t *row, const char *rules,
                         const char *release)
 {
-    const char *digest = ctl_text(row, "rulesWas");
+    const char *digest = wf_text_in(row, "rulesWas");
     bool has_other_files = *digest && strcmp(digest, rules) != 0;
-    bool is_tampered = *ctl_text(row, "problem");
+    bool is_tampered = *wf_text_in(row, "problem");
     if (has_other_files)
         ctl_say(TEXT_OTHER_FILES, {"digest", digest});
     if (is_erased(row) && !is_tampered)
         (void)puts(TEXT_ERASED_SINCE);
     else if (is_recorded_only(row))
-        (void)puts(strcmp(ctl_text(row, "release"), release) != 0 ? TEXT_EARLIER_RELEASE
-                                                                  : TEXT_BUILDS_ON_EARLIER);
-    else if (ctl_is(row, "agrees"))
+        (void)puts(strcmp(wf_text_in(row, "release"), release) != 0 ? TEXT_EARLIER_RELEASE
+                                                                    : TEXT_BUILDS_ON_EARLIER);
+    else if (wf_flag_in(row, "agrees"))
         (void)puts(TEXT_AGREES);
     else
         ctl_say(has_other_files && !is_tampered ? TEXT_DIFFERS_BY_FILES : TEXT_DISAGREES,
-                {"result", ctl_name("result", ctl_text(row, "now"))},
-                {"edition", ctl_locale_day(ctl, ctl_text(row, "editionNow"))});
+                {"result", ctl_name("result", wf_text_in(row, "now"))},
+                {"edition", ctl_locale_day(ctl, wf_text_in(row, "editionNow"))});
     if (is_tampered)
         (void)puts(TEXT_TAMPERED);
 }
@@ -82,36 +82,36 @@ static void print_line(const struct ctl *ctl, const json_t *row, const char *rul
 {
     const json_t *judgement = json_object_get(row, "judgementWas");
     const json_t *reasons = json_object_get(judgement, "reasons");
-    const char *decision = ctl_text(judgement, "decision");
+    const char *decision = wf_text_in(judgement, "decision");
     (void)printf("\n== %s\n",
-                 ctl_fill(TEXT_VERSION, {"version", wf_number(ctl_number(row, "version"))},
-                          {"time", ctl_locale_moment(ctl, ctl_number(row, "time_ms"))},
-                          {"release", ctl_text(row, "release")}));
+                 ctl_fill(TEXT_VERSION, {"version", wf_number(wf_number_in(row, "version"))},
+                          {"time", ctl_locale_moment(ctl, wf_number_in(row, "time_ms"))},
+                          {"release", wf_text_in(row, "release")}));
     ctl_say(TEXT_DECIDED,
             {"decision", *decision ? ctl_name("decision", decision)
-                                   : ctl_fill(TEXT_EVENT, {"type", ctl_text(row, "type")})},
-            {"result", ctl_name("result", ctl_text(row, "was"))},
-            {"association", ctl_text(judgement, "association")},
-            {"date", ctl_locale_day(ctl, ctl_text(judgement, "judgedOn"))},
-            {"edition", ctl_locale_day(ctl, *decision ? ctl_text(judgement, "edition")
-                                                      : ctl_text(row, "editionWas"))});
+                                   : ctl_fill(TEXT_EVENT, {"type", wf_text_in(row, "type")})},
+            {"result", ctl_name("result", wf_text_in(row, "was"))},
+            {"association", wf_text_in(judgement, "association")},
+            {"date", ctl_locale_day(ctl, wf_text_in(judgement, "judgedOn"))},
+            {"edition", ctl_locale_day(ctl, *decision ? wf_text_in(judgement, "edition")
+                                                      : wf_text_in(row, "editionWas"))});
     for (size_t i = 0; i < json_array_size(reasons); i++)
         ctl_line(2, reason_words(json_string_value(json_array_get(reasons, i))));
     print_check(ctl, row, rules, release);
     ctl_print_requirements(ctl, json_object_get(judgement, "rules"), true);
     ctl_print_doubts(ctl, json_object_get(judgement, "doubts"), strcmp(decision, "standing") == 0,
                      true);
-    if (!ctl_is(row, "agrees") && !is_recorded_only(row))
+    if (!wf_flag_in(row, "agrees") && !is_recorded_only(row))
         print_differences(ctl, judgement, json_object_get(row, "judgementNow"));
 }
 
 static bool is_shown(const json_t *row, int64_t version)
 {
     if (version > 0)
-        return ctl_number(row, "version") == version;
+        return wf_number_in(row, "version") == version;
     if (json_is_object(json_object_get(row, "judgementWas")) || is_recorded_only(row))
         return json_is_object(json_object_get(row, "judgementWas"));
-    return json_is_object(json_object_get(row, "judgementNow")) || !ctl_is(row, "agrees");
+    return json_is_object(json_object_get(row, "judgementNow")) || !wf_flag_in(row, "agrees");
 }
 
 /* ---- the command ---- */
@@ -124,10 +124,9 @@ struct explanation {
 /* A tampered entry is always reported, whichever release wrote it. */
 static void mark_recorded_only(json_t *row, const char *release, bool *is_earlier)
 {
-    *is_earlier = *is_earlier || strcmp(ctl_text(row, "release"), release) != 0;
-    bool differs = !ctl_is(row, "agrees") && !ctl_text(row, "problem")[0];
-    (void)json_object_set_new(row, "recordedOnly",
-                              json_boolean((*is_earlier || is_erased(row)) && differs));
+    *is_earlier = *is_earlier || strcmp(wf_text_in(row, "release"), release) != 0;
+    bool differs = !wf_flag_in(row, "agrees") && !wf_text_in(row, "problem")[0];
+    wf_put_flag(row, "recordedOnly", (*is_earlier || is_erased(row)) && differs);
 }
 
 static void choose(struct explanation *all, int64_t version)
@@ -137,9 +136,9 @@ static void choose(struct explanation *all, int64_t version)
     bool is_earlier = false;
     json_array_foreach(all->rows, index, row)
     {
-        mark_recorded_only(row, ctl_text(all->total, "release"), &is_earlier);
-        bool agrees = ctl_is(row, "agrees") || is_recorded_only(row);
-        bool is_meant = version == 0 || ctl_number(row, "version") == version;
+        mark_recorded_only(row, wf_text_in(all->total, "release"), &is_earlier);
+        bool agrees = wf_flag_in(row, "agrees") || is_recorded_only(row);
+        bool is_meant = version == 0 || wf_number_in(row, "version") == version;
         all->disagreeing += is_meant && !agrees;
         all->recorded_only += is_meant && is_recorded_only(row);
         if (is_shown(row, version))
@@ -151,7 +150,7 @@ static void print_all(struct ctl *ctl, const char *id, const struct explanation 
 {
     size_t index = 0;
     const json_t *row = NULL;
-    const char *rules = ctl_text(all->total, "rules");
+    const char *rules = wf_text_in(all->total, "rules");
     if (ctl->json) {
         ctl_json_new(json_pack("{s:s,s:b,s:i,s:s,s:O}", "id", id, "agrees", all->disagreeing == 0,
                                "lines", (int)json_array_size(all->rows), "rules", rules,
@@ -159,11 +158,11 @@ static void print_all(struct ctl *ctl, const char *id, const struct explanation 
         return;
     }
     json_array_foreach(all->rows, index, row)
-        ctl_locale_use(ctl, ctl_text(json_object_get(row, "judgementWas"), "association"));
+        ctl_locale_use(ctl, wf_text_in(json_object_get(row, "judgementWas"), "association"));
     ctl_say(TEXT_CHECKED, {"entries", wf_counted(json_array_size(all->rows), "entry", "entries")},
             {"id", id});
     json_array_foreach(all->shown, index, row)
-        print_line(ctl, row, rules, ctl_text(all->total, "release"));
+        print_line(ctl, row, rules, wf_text_in(all->total, "release"));
     (void)puts("");
     if (all->disagreeing)
         ctl_say(TEXT_SOME_DIFFER, {"count", wf_number(all->disagreeing)});

@@ -36,21 +36,21 @@ static void print_domain(const json_t *domain, long long most)
     const json_t *answer = NULL;
     size_t i = 0;
     if (json_is_number(mean))
-        (void)printf("\n  %s: %.2f of %lld\n", ctl_text(domain, "domain"), json_number_value(mean),
-                     most);
+        (void)printf("\n  %s: %.2f of %lld\n", wf_text_in(domain, "domain"),
+                     json_number_value(mean), most);
     else
-        (void)printf("\n  %s: not enough information\n", ctl_text(domain, "domain"));
+        (void)printf("\n  %s: not enough information\n", wf_text_in(domain, "domain"));
     json_array_foreach(json_object_get(domain, "answers"), i, answer)
     {
         const json_t *score = json_object_get(answer, "score");
         if (json_is_integer(score))
-            (void)printf("    %lld  %s\n", json_integer_value(score), ctl_text(answer, "answer"));
+            (void)printf("    %lld  %s\n", json_integer_value(score), wf_text_in(answer, "answer"));
         else
-            (void)printf("    -  %s\n", ctl_text(answer, "answer"));
-        ctl_prose(stdout, 7, ctl_text(answer, "question"));
-        if (*ctl_text(answer, "remark")) {
+            (void)printf("    -  %s\n", wf_text_in(answer, "answer"));
+        ctl_prose(stdout, 7, wf_text_in(answer, "question"));
+        if (*wf_text_in(answer, "remark")) {
             (void)puts("       Comment:");
-            ctl_prose(stdout, 9, ctl_text(answer, "remark"));
+            ctl_prose(stdout, 9, wf_text_in(answer, "remark"));
         }
     }
 }
@@ -59,11 +59,11 @@ static void print_answer(const json_t *rating)
 {
     const json_t *domain = NULL;
     size_t i = 0;
-    long long most = ctl_number(rating, "most");
-    (void)printf("  %s.\n", ctl_text(rating, "recommendationText"));
-    if (*ctl_text(rating, "remarks")) {
+    long long most = wf_number_in(rating, "most");
+    (void)printf("  %s.\n", wf_text_in(rating, "recommendationText"));
+    if (*wf_text_in(rating, "remarks")) {
         (void)puts("  For the reviewers:");
-        ctl_prose(stdout, 4, ctl_text(rating, "remarks"));
+        ctl_prose(stdout, 4, wf_text_in(rating, "remarks"));
     }
     json_array_foreach(json_object_get(rating, "domains"), i, domain) print_domain(domain, most);
 }
@@ -76,27 +76,27 @@ static void print_rating(const json_t *rating)
          "If the application is deferred because of this rating, the applicant may be told the "
          "reasons. They may not see the rating."},
         {"form", "The applicant may see this rating."}};
-    bool declined = strcmp(ctl_text(rating, "state"), "declined") == 0;
-    (void)printf("Rating %lld, from %s (%s), %.10s%s\n", ctl_number(rating, "request"),
-                 ctl_text(rating, "raterId"), ctl_text(rating, "role"),
-                 ctl_text(rating, "answeredAt"),
-                 ctl_is(rating, "marked") ? " - PLEASE READ BEFORE DECIDING" : "");
-    if (strcmp(ctl_text(rating, "state"), "not-countable") == 0)
+    bool declined = strcmp(wf_text_in(rating, "state"), "declined") == 0;
+    (void)printf("Rating %lld, from %s (%s), %.10s%s\n", (long long)wf_number_in(rating, "request"),
+                 wf_text_in(rating, "raterId"), wf_text_in(rating, "role"),
+                 wf_text_in(rating, "answeredAt"),
+                 wf_flag_in(rating, "marked") ? " - PLEASE READ BEFORE DECIDING" : "");
+    if (strcmp(wf_text_in(rating, "state"), "not-countable") == 0)
         (void)puts(
             "  This rating does not count. Too many answers say \"not enough information\".");
-    if (strcmp(ctl_text(rating, "state"), "expired") == 0)
+    if (strcmp(wf_text_in(rating, "state"), "expired") == 0)
         (void)puts("  This rating is too old to count.");
-    if (!ctl_is(rating, "readable"))
+    if (!wf_flag_in(rating, "readable"))
         (void)puts("  The answers can no longer be opened.");
     else if (!declined)
         print_answer(rating);
     else
-        (void)puts(*ctl_text(rating, "reason") ? "  Declined. Their reason:"
-                                               : "  Declined, without a reason.");
+        (void)puts(*wf_text_in(rating, "reason") ? "  Declined. Their reason:"
+                                                 : "  Declined, without a reason.");
     if (declined)
-        ctl_prose(stdout, 4, ctl_text(rating, "reason"));
+        ctl_prose(stdout, 4, wf_text_in(rating, "reason"));
     for (size_t i = 0; !declined && i < sizeof learns / sizeof learns[0]; i++) {
-        if (strcmp(ctl_text(rating, "applicantMayLearn"), learns[i][0]) == 0)
+        if (strcmp(wf_text_in(rating, "applicantMayLearn"), learns[i][0]) == 0)
             (void)printf("\n  %s\n", learns[i][1]);
     }
     (void)puts("");

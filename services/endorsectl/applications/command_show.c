@@ -116,11 +116,11 @@ static void name_rows(json_t *rows)
     for (size_t i = 0; i < json_array_size(rows); i++) {
         json_t *row = json_array_get(rows, i);
         struct wf_address address;
-        WF_ASSERT(wf_address_parse(ctl_text(row, "aggregate"), &address));
-        ctl_set_text(row, "record", ctl_name("record", address.kind));
+        WF_ASSERT(wf_address_parse(wf_text_in(row, "aggregate"), &address));
+        wf_put_text(row, "record", ctl_name("record", address.kind));
         const char *result =
-            ctl_text(row, json_object_get(row, "submission") ? "submission" : "result");
-        ctl_set_text(row, "result", ctl_name("result", result));
+            wf_text_in(row, json_object_get(row, "submission") ? "submission" : "result");
+        wf_put_text(row, "result", ctl_name("result", result));
     }
 }
 
@@ -131,7 +131,7 @@ static const char *association_of(const json_t *stories)
     for (size_t i = 0; !*id && i < json_array_size(stories); i++) {
         const json_t *state = json_object_get(json_array_get(stories, i), "state");
         const json_t *membership = json_array_get(json_object_get(state, "memberships"), 0);
-        id = ctl_text(membership ? membership : state, "association");
+        id = wf_text_in(membership ? membership : state, "association");
     }
     return id;
 }
@@ -150,9 +150,9 @@ static void print_story(struct ctl *ctl, const char *id, json_t *stories, json_t
     ctl_locale_use(ctl, association_of(stories));
     for (size_t i = 0; i < json_array_size(lines); i++) {
         json_t *line = json_array_get(lines, i);
-        ctl_set_text(line, "time", ctl_locale_moment(ctl, ctl_number(line, "time_ms")));
-        if (strncmp(ctl_text(line, "result"), "refused", strlen("refused")) == 0)
-            ctl_set_text(line, "text", ctl_fill(TEXT_REFUSED, {"event", ctl_text(line, "text")}));
+        wf_put_text(line, "time", ctl_locale_moment(ctl, wf_number_in(line, "time_ms")));
+        if (strncmp(wf_text_in(line, "result"), "refused", strlen("refused")) == 0)
+            wf_put_text(line, "text", ctl_fill(TEXT_REFUSED, {"event", wf_text_in(line, "text")}));
     }
     name_rows(lines);
     name_rows(stories);
@@ -163,7 +163,7 @@ static void print_story(struct ctl *ctl, const char *id, json_t *stories, json_t
         const json_t *story = json_array_get(stories, i);
         ctl_print_requirements(ctl, json_object_get(story, "requirements"), false);
         ctl_print_doubts(ctl, json_object_get(story, "notCounted"),
-                         strstr(ctl_text(story, "aggregate"), "/standing/"), false);
+                         strstr(wf_text_in(story, "aggregate"), "/standing/"), false);
     }
 }
 

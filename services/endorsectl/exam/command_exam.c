@@ -17,12 +17,12 @@ void ctl_exam_warn(struct scores_file *file, json_t *answer)
         (void)fprintf(stderr, "endorsectl: warning: %s\n", line);
         (void)json_array_append_new(warnings, json_string(line));
     }
-    (void)json_object_set_new(answer, "warnings", warnings);
+    wf_put(answer, "warnings", warnings);
     g_free(text);
 }
 
 void ctl_exam_set(json_t *object, const char *key, double value)
 {
     /* NaN has no JSON; json_real refuses it too. */
-    (void)json_object_set_new(object, key, value == value ? json_real(value) : json_null());
+    wf_put(object, key, value == value ? json_real(value) : json_null());
 }

@@ -19,7 +19,7 @@ enum { PATHS = sizeof path_names / sizeof *path_names };
 
 static void set_count(json_t *object, const char *key, size_t count)
 {
-    (void)json_object_set_new(object, key, json_integer((json_int_t)count));
+    wf_put_number(object, key, (json_int_t)count);
 }
 
 static json_t *counts_json(const struct adjudicate_pack *pack, const struct rules_counts *counts)
@@ -37,7 +37,7 @@ static json_t *counts_json(const struct adjudicate_pack *pack, const struct rule
         set_count(value, "passed", counts->passed);
     for (size_t i = 0; i < PATHS; i++)
         set_count(paths, path_names[i], counts->paths[i]);
-    (void)json_object_set_new(value, "paths", paths);
+    wf_put(value, "paths", paths);
     set_count(third, "wanted", counts->third_wanted);
     set_count(third, "by_criterion", counts->by_criterion);
     set_count(third, "by_total", counts->by_total);
@@ -46,7 +46,7 @@ static json_t *counts_json(const struct adjudicate_pack *pack, const struct rule
     set_count(third, "wanted_and_read", counts->third_wanted_and_read);
     set_count(third, "wanted_not_read", counts->third_wanted_not_read);
     set_count(third, "unasked", counts->third_unasked);
-    (void)json_object_set_new(value, "third", third);
+    wf_put(value, "third", third);
     return value;
 }
 
@@ -82,11 +82,11 @@ static json_t *result_json(const struct adjudicate_pack *pack, const struct scor
     for (int32_t i = 0; i < pack->criteria_count; i++)
         ctl_exam_set(criteria, pack->criteria[i].name, (double)result->criteria[i] / 100);
     if (result->detailed)
-        (void)json_object_set_new(line, "criteria", criteria);
+        wf_put(line, "criteria", criteria);
     else
         json_decref(criteria);
     if (pack->pass_percent >= 0)
-        (void)json_object_set_new(line, "passed", json_boolean(result->passed));
+        wf_put_flag(line, "passed", result->passed);
     return line;
 }
 
@@ -126,7 +126,7 @@ static int answer(const struct ctl *ctl, const struct adjudicate_pack *pack,
         for (size_t i = 0; i < counts.rows; i++)
             (void)json_array_append_new(lines,
                                         result_json(pack, &file->rows[places[i]], &results[i]));
-        (void)json_object_set_new(value, "results", lines);
+        wf_put(value, "results", lines);
         ctl_exam_warn(file, value);
         ctl_json_new(value);
     }

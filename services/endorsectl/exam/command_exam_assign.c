@@ -161,7 +161,7 @@ static void print_readers(const struct ctl *ctl, const struct assignment_plan *p
         size_t missing = problem->exams[exam].demand - json_array_size(readers);
         if (missing)
             names = ctl_fill(TEXT_READERS_SHORT, {"names", names}, {"count", wf_number(missing)});
-        ctl_set_text(line, "names", names);
+        wf_put_text(line, "names", names);
     }
     ctl_table(ctl, lines, TEXT_NO_EXAMS, columns);
     (void)puts("");
@@ -178,7 +178,7 @@ static void print_quality(const struct assignment_quality *quality, const json_t
     ctl_say(TEXT_FAIRNESS, {"index", ctl_format("%.4f", quality->jain)},
             {"exams", quality->max_pair ? wf_counted(quality->max_pair, "exam", "exams") : ""});
     for (size_t i = 0; i < json_array_size(certificates); i++)
-        (void)puts(ctl_text(json_array_get(certificates, i), "text"));
+        (void)puts(wf_text_in(json_array_get(certificates, i), "text"));
 }
 
 static int answer(const struct ctl *ctl, const struct assignment_problem *problem)

@@ -3,7 +3,7 @@
 #include "command_exam.h"
 
 #include "ctl_assets.h"
-#include "wf_model.h"
+#include "wf_member.h"
 #include "wf_template.h"
 
 #include <errno.h>
@@ -33,14 +33,14 @@ static void model_figure(json_t *model, const char *name, double value, enum fig
         (void)snprintf(text, sizeof text, "%+.*f", places, value);
     else
         (void)snprintf(text, sizeof text, "%.*f%s", places, value, figure == PERCENT ? " %" : "");
-    model_text(model, name, isnan(value) ? undefined : text);
+    wf_put_text(model, name, isnan(value) ? undefined : text);
 }
 
 static void model_span(json_t *model, const char *name, double least, double most)
 {
     char text[64];
     (void)snprintf(text, sizeof text, "%.2f to %.2f", least, most);
-    model_text(model, name, isnan(least) || isnan(most) ? undefined : text);
+    wf_put_text(model, name, isnan(least) || isnan(most) ? undefined : text);
 }
 
 /* Where a value lies between two others on the plot; kept inside it. */
@@ -54,10 +54,10 @@ static void add_mark(json_t *marks, double value, double least, double most, enu
                      int64_t bottom)
 {
     json_t *mark = json_object();
-    model_number(mark, "x", place(value, least, most));
-    model_number(mark, "bottom", bottom);
-    model_number(mark, "label_y", bottom + 18);
-    model_text(mark, "kind", fabs(value) < 1e-9 ? "zero" : "grid");
+    wf_put_number(mark, "x", place(value, least, most));
+    wf_put_number(mark, "bottom", bottom);
+    wf_put_number(mark, "label_y", bottom + 18);
+    wf_put_text(mark, "kind", fabs(value) < 1e-9 ? "zero" : "grid");
     model_figure(mark, "text", value, figure);
     (void)json_array_append_new(marks, mark);
 }
@@ -65,9 +65,9 @@ static void add_mark(json_t *marks, double value, double least, double most, enu
 static void place_row(json_t *model, size_t number)
 {
     int64_t top = (int64_t)number * ROW + 4;
-    model_number(model, "y", top);
-    model_number(model, "text_y", top + 13);
-    model_number(model, "middle_y", top + BAR / 2);
+    wf_put_number(model, "y", top);
+    wf_put_number(model, "text_y", top + 13);
+    wf_put_number(model, "middle_y", top + BAR / 2);
 }
 
 /* ---- agreement ---- */
@@ -83,15 +83,15 @@ static void add_coefficients(json_t *row, const json_t *line, int64_t top)
     model_figure(row, "icc_1_2", number_of(line, "icc_1_2"), PLAIN_3);
     model_figure(row, "smd", number_of(line, "smd"), SIGNED_3);
     bool sure = !isnan(kappa) && !isnan(icc) && !isnan(least) && !isnan(most);
-    model_flag(row, "sure", sure);
+    wf_put_flag(row, "sure", sure);
     if (!sure)
         return;
-    model_number(row, "kappa_x", place(kappa, coefficient_least, 1));
-    model_number(row, "kappa_y", top + 1);
-    model_number(row, "icc_x", place(icc, coefficient_least, 1));
-    model_number(row, "icc_least_x", place(least, coefficient_least, 1));
-    model_number(row, "icc_most_x", place(most, coefficient_least, 1));
-    model_number(row, "icc_y", top + 13);
+    wf_put_number(row, "kappa_x", place(kappa, coefficient_least, 1));
+    wf_put_number(row, "kappa_y", top + 1);
+    wf_put_number(row, "icc_x", place(icc, coefficient_least, 1));
+    wf_put_number(row, "icc_least_x", place(least, coefficient_least, 1));
+    wf_put_number(row, "icc_most_x", place(most, coefficient_least, 1));
+    wf_put_number(row, "icc_y", top + 13);
 }
 
 static json_t *agreement_row(const json_t *line, size_t number)
@@ -99,32 +99,32 @@ static json_t *agreement_row(const json_t *line, size_t number)
     json_t *row = json_object();
     char label[128];
     double exact = number_of(line, "exact"), adjacent = number_of(line, "adjacent");
-    bool few = ctl_is(line, "few");
+    bool few = wf_flag_in(line, "few");
     const char *score = json_string_value(json_object_get(line, "score"));
     int letters = (int)strcspn(score, "0123456789");
     const char *form = json_string_value(json_object_get(line, "form"));
     if (form)
         (void)snprintf(label, sizeof label, "%s, %.*s %s", form, letters, score, score + letters);
     else
-        (void)snprintf(label, sizeof label, "Set %d, %.*s %s", (int)ctl_number(line, "set"),
+        (void)snprintf(label, sizeof label, "Set %d, %.*s %s", (int)wf_number_in(line, "set"),
                        letters, score, score + letters);
     place_row(row, number);
-    model_text(row, "label", label);
+    wf_put_text(row, "label", label);
     /* To save room, a chart names a form only once, next to its total. */
     if (form && score[letters])
         (void)snprintf(label, sizeof label, "%.*s %s", letters, score, score + letters);
     else if (form)
         (void)snprintf(label, sizeof label, "%.*s%s", CHART_NAME, form,
                        strlen(form) > CHART_NAME ? "\u2026" : "");
-    model_text(row, "chart_label", label);
-    model_flag(row, "few", few);
-    model_text(row, "why_not", few ? "too few readings" : "not defined by these readings");
-    model_number(row, "n", ctl_number(line, "n"));
-    model_number(row, "exact_count", ctl_number(line, "exact_count"));
-    model_number(row, "adjacent_count", ctl_number(line, "adjacent_count"));
+    wf_put_text(row, "chart_label", label);
+    wf_put_flag(row, "few", few);
+    wf_put_text(row, "why_not", few ? "too few readings" : "not defined by these readings");
+    wf_put_number(row, "n", wf_number_in(line, "n"));
+    wf_put_number(row, "exact_count", wf_number_in(line, "exact_count"));
+    wf_put_number(row, "adjacent_count", wf_number_in(line, "adjacent_count"));
     if (!few) {
-        model_number(row, "exact_w", place(exact, 0, 1) - LEFT);
-        model_number(row, "adjacent_w", place(adjacent, 0, 1) - LEFT);
+        wf_put_number(row, "exact_w", place(exact, 0, 1) - LEFT);
+        wf_put_number(row, "adjacent_w", place(adjacent, 0, 1) - LEFT);
         model_figure(row, "exact", 100 * exact, WHOLE);
     }
     add_coefficients(row, line, (int64_t)number * ROW + 4);
@@ -138,17 +138,17 @@ static void add_agreement(json_t *model, const json_t *lines)
     bool few = false;
     for (size_t i = 0; i < json_array_size(lines); i++) {
         json_t *row = agreement_row(json_array_get(lines, i), i);
-        few = few || ctl_is(row, "few");
+        few = few || wf_flag_in(row, "few");
         (void)json_array_append_new(rows, row);
     }
     int64_t bottom = (int64_t)json_array_size(lines) * ROW;
     for (size_t i = 0; i < sizeof coefficients / sizeof *coefficients; i++)
         add_mark(marks, coefficients[i], coefficient_least, 1, PLAIN_2, bottom);
-    model_flag(model, "agreement_any", bottom > 0);
-    model_flag(model, "few_any", few);
-    model_number(model, "height", bottom + BELOW);
-    (void)json_object_set_new(model, "rows", rows);
-    (void)json_object_set_new(model, "marks", marks);
+    wf_put_flag(model, "agreement_any", bottom > 0);
+    wf_put_flag(model, "few_any", few);
+    wf_put_number(model, "height", bottom + BELOW);
+    wf_put(model, "rows", rows);
+    wf_put(model, "marks", marks);
 }
 
 /* Percent, under the bars and the ranges. */
@@ -157,7 +157,7 @@ static void add_shares(json_t *model, size_t rows)
     json_t *shares = json_array();
     for (int percent = 0; percent <= 100; percent += 25)
         add_mark(shares, percent, 0, 100, PERCENT, (int64_t)rows * ROW);
-    (void)json_object_set_new(model, "shares", shares);
+    wf_put(model, "shares", shares);
 }
 
 /* ---- severity and lottery ---- */
@@ -182,10 +182,10 @@ static void name_reader(json_t *row, const json_t *line)
         (void)snprintf(text, sizeof text, "%lld", (long long)json_integer_value(reader));
     else
         (void)snprintf(text, sizeof text, "%.*s\u2026", CHART_READER, json_string_value(reader));
-    model_text(row, "reader", text);
+    wf_put_text(row, "reader", text);
     if (form)
         (void)snprintf(text, sizeof text, "%s, %s", json_string_value(reader), form);
-    model_text(row, "reader_name", text);
+    wf_put_text(row, "reader_name", text);
 }
 
 static void add_severity(json_t *model, const json_t *lines)
@@ -197,10 +197,10 @@ static void add_severity(json_t *model, const json_t *lines)
         json_t *row = json_object();
         place_row(row, i);
         name_reader(row, line);
-        model_number(row, "n", ctl_number(line, "n"));
-        model_number(row, "x", place(number_of(line, "severity"), -most, most));
-        model_number(row, "least_x", place(number_of(line, "least"), -most, most));
-        model_number(row, "most_x", place(number_of(line, "most"), -most, most));
+        wf_put_number(row, "n", wf_number_in(line, "n"));
+        wf_put_number(row, "x", place(number_of(line, "severity"), -most, most));
+        wf_put_number(row, "least_x", place(number_of(line, "least"), -most, most));
+        wf_put_number(row, "most_x", place(number_of(line, "most"), -most, most));
         model_figure(row, "severity_text", number_of(line, "severity"), SIGNED_2);
         model_span(row, "interval", number_of(line, "least"), number_of(line, "most"));
         (void)json_array_append_new(rows, row);
@@ -208,10 +208,10 @@ static void add_severity(json_t *model, const json_t *lines)
     int64_t bottom = (int64_t)json_array_size(lines) * ROW;
     for (int i = -2; i <= 2; i++)
         add_mark(marks, most * i / 2, -most, most, SIGNED_2, bottom);
-    model_flag(model, "severity_any", bottom > 0);
-    model_number(model, "severity_height", bottom + BELOW);
-    (void)json_object_set_new(model, "severity", rows);
-    (void)json_object_set_new(model, "severity_marks", marks);
+    wf_put_flag(model, "severity_any", bottom > 0);
+    wf_put_number(model, "severity_height", bottom + BELOW);
+    wf_put(model, "severity", rows);
+    wf_put(model, "severity_marks", marks);
 }
 
 static void add_draw(json_t *rows, const json_t *value, const char *name, const char *label)
@@ -225,13 +225,13 @@ static void add_draw(json_t *rows, const json_t *value, const char *name, const 
         return;
     }
     place_row(row, json_array_size(rows) + 1);
-    model_text(row, "label", label);
-    model_number(row, "least_x", place(least, 0, 1));
-    model_number(row, "most_x", place(most, 0, 1));
+    wf_put_text(row, "label", label);
+    wf_put_number(row, "least_x", place(least, 0, 1));
+    wf_put_number(row, "most_x", place(most, 0, 1));
     (void)snprintf(sentence, sizeof sentence,
                    "%s: %.1f %% to %.1f %% pass, with a standard deviation of %.1f points.", label,
                    100 * least, 100 * most, 100 * number_of(line, "pass_rate_deviation"));
-    model_text(row, "sentence", sentence);
+    wf_put_text(row, "sentence", sentence);
     (void)json_array_append_new(rows, row);
 }
 
@@ -240,8 +240,8 @@ static void add_lottery(json_t *model, const json_t *value)
     json_t *rows = json_array();
     add_draw(rows, value, "lottery", "Any pair");
     add_draw(rows, value, "lottery_severe_with_lenient", "Severe with lenient");
-    model_flag(model, "lottery_any", json_array_size(rows) > 0);
-    (void)json_object_set_new(model, "lottery", rows);
+    wf_put_flag(model, "lottery_any", json_array_size(rows) > 0);
+    wf_put(model, "lottery", rows);
 }
 
 /* ---- intraclass correlations of a crossed table ---- */
@@ -257,13 +257,13 @@ static void add_icc(json_t *model, const json_t *icc)
         json_t *row = json_object();
         (void)snprintf(least, sizeof least, "%s_least", names[i][0]);
         (void)snprintf(most, sizeof most, "%s_most", names[i][0]);
-        model_text(row, "label", names[i][1]);
+        wf_put_text(row, "label", names[i][1]);
         model_figure(row, "value", number_of(icc, names[i][0]), PLAIN_3);
         model_span(row, "interval", number_of(icc, least), number_of(icc, most));
         (void)json_array_append_new(rows, row);
     }
-    model_flag(model, "icc_any", json_array_size(rows) > 0);
-    (void)json_object_set_new(model, "icc", rows);
+    wf_put_flag(model, "icc_any", json_array_size(rows) > 0);
+    wf_put(model, "icc", rows);
 }
 
 /* ---- the forms of a running installation ---- */
@@ -275,21 +275,21 @@ static json_t *form_row(const json_t *form)
     const json_t *anonymity = json_object_get(form, "anonymity");
     char label[128], answers[96];
     json_t *row = json_object();
-    (void)snprintf(label, sizeof label, "%s, %s", ctl_text(form, "form"),
-                   ctl_text(form, "language"));
-    model_text(row, "label", label);
+    (void)snprintf(label, sizeof label, "%s, %s", wf_text_in(form, "form"),
+                   wf_text_in(form, "language"));
+    wf_put_text(row, "label", label);
     for (size_t i = 0; i < sizeof counts / sizeof *counts; i++)
-        model_number(row, counts[i], json_integer_value(json_object_get(form, counts[i])));
+        wf_put_number(row, counts[i], wf_number_in(form, counts[i]));
     (void)snprintf(
-        answers, sizeof answers, "%lld / %lld / %lld", (long long)ctl_number(blindness, "no"),
-        (long long)ctl_number(blindness, "suspect"), (long long)ctl_number(blindness, "yes"));
-    model_text(row, "answers", answers);
+        answers, sizeof answers, "%lld / %lld / %lld", (long long)wf_number_in(blindness, "no"),
+        (long long)wf_number_in(blindness, "suspect"), (long long)wf_number_in(blindness, "yes"));
+    wf_put_text(row, "answers", answers);
     model_figure(row, "index", number_of(blindness, "index"), PLAIN_2);
     model_span(row, "known_interval", number_of(blindness, "known_least"),
                number_of(blindness, "known_most"));
-    model_number(row, "k", ctl_number(anonymity, "k"));
-    model_number(row, "k_pooled", ctl_number(anonymity, "k_pooled"));
-    model_text(row, "k_few", ctl_is(anonymity, "few") ? " (too few)" : "");
+    wf_put_number(row, "k", wf_number_in(anonymity, "k"));
+    wf_put_number(row, "k_pooled", wf_number_in(anonymity, "k_pooled"));
+    wf_put_text(row, "k_few", wf_flag_in(anonymity, "few") ? " (too few)" : "");
     return row;
 }
 
@@ -298,8 +298,8 @@ static void add_forms(json_t *model, const json_t *forms)
     json_t *rows = json_array();
     for (size_t i = 0; i < json_array_size(forms); i++)
         (void)json_array_append_new(rows, form_row(json_array_get(forms, i)));
-    model_flag(model, "forms_any", json_array_size(rows) > 0);
-    (void)json_object_set_new(model, "forms", rows);
+    wf_put_flag(model, "forms_any", json_array_size(rows) > 0);
+    wf_put(model, "forms", rows);
 }
 
 /* ---- the page ---- */
@@ -311,33 +311,33 @@ static void add_lead(json_t *model, const json_t *value)
     const json_t *forms = json_object_get(value, "forms");
     if (forms)
         (void)snprintf(text, sizeof text, "Released papers: %lld.",
-                       (long long)ctl_number(value, "papers"));
+                       (long long)wf_number_in(value, "papers"));
     else if (readers)
         (void)snprintf(text, sizeof text, "%lld papers, each read by all of %lld readers.",
-                       (long long)ctl_number(value, "exams"),
+                       (long long)wf_number_in(value, "exams"),
                        (long long)json_integer_value(readers));
     else
         (void)snprintf(text, sizeof text, "%lld papers on file.",
-                       (long long)ctl_number(value, "rows"));
-    model_text(model, "lead", text);
+                       (long long)wf_number_in(value, "rows"));
+    wf_put_text(model, "lead", text);
 }
 
 static json_t *page_model(const json_t *value)
 {
     json_t *model = json_object();
     struct wf_bytes style = wf_asset_bytes(ctl_assets, "style.css");
-    (void)json_object_set_new(model, "style", json_stringn((const char *)style.data, style.length));
+    wf_put(model, "style", json_stringn((const char *)style.data, style.length));
     add_lead(model, value);
-    model_number(model, "few_below", ctl_number(value, "few_below"));
+    wf_put_number(model, "few_below", wf_number_in(value, "few_below"));
     add_shares(model, json_array_size(json_object_get(value, "agreement")));
     add_agreement(model, json_object_get(value, "agreement"));
     add_severity(model, json_object_get(value, "severity"));
     add_lottery(model, value);
     add_icc(model, json_object_get(value, "icc"));
     add_forms(model, json_object_get(value, "forms"));
-    model_flag(model, "nothing",
-               json_array_size(json_object_get(value, "agreement")) == 0 &&
-                   json_array_size(json_object_get(value, "severity")) == 0);
+    wf_put_flag(model, "nothing",
+                json_array_size(json_object_get(value, "agreement")) == 0 &&
+                    json_array_size(json_object_get(value, "severity")) == 0);
     return model;
 }
 

@@ -36,7 +36,7 @@ static bool is_redactor(const json_t *row)
 
 static bool has_access(const json_t *row, const char *access)
 {
-    return strcmp(ctl_text(row, "access"), access) == 0;
+    return strcmp(wf_text_in(row, "access"), access) == 0;
 }
 
 int ctl_desk_warn_of_erasure(struct ctl *ctl, const char *person, struct wf_error *error)
@@ -45,7 +45,7 @@ int ctl_desk_warn_of_erasure(struct ctl *ctl, const char *person, struct wf_erro
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);
         const char *text = is_redactor(row) ? ctl_fill(TEXT_ERASES_REDACTOR,
-                                                       {"operator", ctl_text(row, "operator")})
+                                                       {"operator", wf_text_in(row, "operator")})
                                             : TEXT_ERASES_READER;
         ctl_prose(stderr, 0, ctl_format("%s %s", text, TEXT_KEEP_SECRET));
     }
@@ -105,9 +105,9 @@ static int confirm_redactor(struct ctl *ctl, const struct ctl_operator *who, con
             *said = TEXT_REDACTOR_FINE;
         if (!is_redactor(row) || !has_access(row, "unconfirmed"))
             continue;
-        act.person_id = (char *)ctl_text(row, "person");
+        act.person_id = (char *)wf_text_in(row, "person");
         if (ctl_operator_act(ctl, who, WF_MESSAGE_REDACTOR_CONFIRMED,
-                             ctl_address(WF_INTAKE, "operator", ctl_text(row, "operator")),
+                             ctl_address(WF_INTAKE, "operator", wf_text_in(row, "operator")),
                              &act.base, error) < 0)
             return -1;
         *said = TEXT_REDACTOR_CONFIRMED;

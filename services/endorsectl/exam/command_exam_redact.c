@@ -78,8 +78,7 @@ static void print_shown(const struct ctl *ctl, const Endorse__V1__RedactionShown
     for (size_t i = 0; i < shown->n_hits; i++)
         (void)json_array_append_new(hits, hit_json(shown, i));
     for (size_t i = 0; i < shown->n_answers; i++)
-        (void)json_object_set_new(answers, shown->answers[i]->prompt,
-                                  json_string(shown->answers[i]->text));
+        wf_put(answers, shown->answers[i]->prompt, json_string(shown->answers[i]->text));
     if (ctl->json) {
         ctl_json_new(json_pack("{s:i,s:s,s:O,s:O}", "text_version", (int)shown->text_version,
                                "questioned", shown->questioned, "answers", answers, "spans", hits));

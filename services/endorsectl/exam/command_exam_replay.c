@@ -110,7 +110,7 @@ static json_t *period_json(const struct account *account, const struct pool_repl
         (json_int_t)period->stale, "unlike", (json_int_t)period->unlike);
     hex_of(period->seed, hex);
     if (period->is_seeded && period->until != WF_NEVER) /* the seed in use stays secret */
-        ctl_set_text(row, "seed", hex);
+        wf_put_text(row, "seed", hex);
     return row;
 }
 
@@ -121,18 +121,18 @@ static json_t *fault_json(const struct pool_replay_fault *fault)
                             pool_replay_sentence(fault->kind));
     if (!fault->handle[0])
         return row;
-    ctl_set_text(row, "handle", fault->handle);
+    wf_put_text(row, "handle", fault->handle);
     if (fault->place == 0)
         return row;
-    (void)json_object_set_new(row, "place", json_integer(fault->place));
+    wf_put_number(row, "place", fault->place);
     if (fault->kind == POOL_REPLAY_READER) {
-        ctl_set_text(row, "journal", fault->said);
-        ctl_set_text(row, "seed", fault->makes);
+        wf_put_text(row, "journal", fault->said);
+        wf_put_text(row, "seed", fault->makes);
     } else {
-        ctl_set_text(row, "reader", fault->said);
+        wf_put_text(row, "reader", fault->said);
     }
     if (fault->seat[0])
-        ctl_set_text(row, "seat", fault->seat);
+        wf_put_text(row, "seat", fault->seat);
     return row;
 }
 
@@ -153,10 +153,9 @@ static void tell_programs(const struct account *account)
         (json_int_t)report->ahead, "last", report->lines ? time_json(report->last) : json_null(),
         "seeds", periods, "faults", faults, "announcedWithoutSeed", never_used);
     if (account->breaks->is_found)
-        (void)json_object_set_new(value, "copyBreaks",
-                                  json_pack("{s:s s:I s:s}", "file", account->breaks->file, "byte",
-                                            (json_int_t)account->breaks->offset, "reason",
-                                            account->breaks->reason));
+        wf_put(value, "copyBreaks",
+               json_pack("{s:s s:I s:s}", "file", account->breaks->file, "byte",
+                         (json_int_t)account->breaks->offset, "reason", account->breaks->reason));
     ctl_json_new(value);
 }
 

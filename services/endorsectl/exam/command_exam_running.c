@@ -33,7 +33,7 @@ static void name_categories(json_t *value)
     {
         name_categories(member);
         if (json_is_integer(member) && strcmp(key, "category") == 0)
-            (void)json_object_set_new(value, key, category_name(member));
+            wf_put(value, key, category_name(member));
     }
     json_t *list = json_object_get(value, "categories");
     json_array_foreach(list, index, member)
@@ -102,7 +102,7 @@ static int table(struct ctl *ctl, json_t *rows, const char *empty, const char *c
         return ctl_complain(error);
     for (size_t i = 0; !ctl->json && i < json_array_size(rows); i++) {
         json_t *row = json_array_get(rows, i);
-        ctl_set_text(row, "category", ctl_name("category", ctl_text(row, "category")));
+        wf_put_text(row, "category", ctl_name("category", wf_text_in(row, "category")));
     }
     ctl_table(ctl, rows, empty, columns);
     json_decref(rows);
@@ -183,7 +183,7 @@ int ctl_exam_reader(struct ctl *ctl, const char *reader, struct wf_error *error)
         return -1;
     json_array_foreach(workload, index, row)
     {
-        known = known || strcmp(ctl_text(row, "reader"), reader) == 0;
+        known = known || strcmp(wf_text_in(row, "reader"), reader) == 0;
     }
     json_decref(workload);
     return known ? 0
@@ -243,7 +243,7 @@ static json_t *page_value(json_t *forms)
     {
         gather(agreement, form, "agreement");
         gather(severity, form, "severity");
-        papers += ctl_number(form, "papers");
+        papers += wf_number_in(form, "papers");
     }
     return json_pack("{s:O,s:I,s:i,s:o,s:o}", "forms", forms, "papers", papers, "few_below",
                      STATS_FEW, "agreement", agreement, "severity", severity);

@@ -138,7 +138,7 @@ static void add_icc(json_t *value, const struct scores_file *file)
     set_interval(line, "icc_1_k_least", "icc_1_k_most", icc.one_mean_within);
     ctl_exam_set(line, "icc_2_k", icc.two_mean);
     ctl_exam_set(line, "icc_3_k", icc.three_mean);
-    (void)json_object_set_new(value, "icc", line);
+    wf_put(value, "icc", line);
 }
 
 static json_t *crossed(const struct scores_file *file, double cut)
@@ -167,9 +167,9 @@ static json_t *crossed(const struct scores_file *file, double cut)
     for (uint32_t i = 0; i < file->readers; i++)
         order[i] = places[i].reader;
     add_icc(value, file);
-    (void)json_object_set_new(value, "severity", lines);
-    (void)json_object_set_new(value, "lottery", lottery_json(file, cut, NULL));
-    (void)json_object_set_new(value, "lottery_severe_with_lenient", lottery_json(file, cut, order));
+    wf_put(value, "severity", lines);
+    wf_put(value, "lottery", lottery_json(file, cut, NULL));
+    wf_put(value, "lottery_severe_with_lenient", lottery_json(file, cut, order));
     free(places);
     free(order);
     free(severity);
@@ -182,16 +182,16 @@ static void round_figures(json_t *line, const char *const *columns)
     for (size_t i = 0; columns[i]; i += 2) {
         const json_t *value = json_object_get(line, columns[i]);
         if (json_is_real(value))
-            ctl_set_text(line, columns[i], ctl_format("%.4f", json_real_value(value)));
+            wf_put_text(line, columns[i], ctl_format("%.4f", json_real_value(value)));
         else if (!value || json_is_null(value))
-            ctl_set_text(line, columns[i], value ? TEXT_UNDEFINED : TEXT_TOO_FEW);
+            wf_put_text(line, columns[i], value ? TEXT_UNDEFINED : TEXT_TOO_FEW);
     }
 }
 
 static const char *out_of(const json_t *line, const char *name)
 {
-    return ctl_fill(TEXT_OUT_OF, {"count", wf_number(ctl_number(line, name))},
-                    {"total", wf_number(ctl_number(line, "n"))});
+    return ctl_fill(TEXT_OUT_OF, {"count", wf_number(wf_number_in(line, name))},
+                    {"total", wf_number(wf_number_in(line, "n"))});
 }
 
 static void print_pairs(const struct ctl *ctl, json_t *lines)
@@ -223,11 +223,11 @@ static void print_pairs(const struct ctl *ctl, json_t *lines)
     json_array_foreach(lines, index, line)
     {
         round_figures(line, columns);
-        if (!ctl_is(line, "few"))
+        if (!wf_flag_in(line, "few"))
             continue;
         few++;
-        ctl_set_text(line, "exact", out_of(line, "exact_count"));
-        ctl_set_text(line, "adjacent", out_of(line, "adjacent_count"));
+        wf_put_text(line, "exact", out_of(line, "exact_count"));
+        wf_put_text(line, "adjacent", out_of(line, "adjacent_count"));
     }
     if (few == json_array_size(lines))
         columns[2 * COUNT_COLUMNS] = NULL;
@@ -258,9 +258,9 @@ static void print_crossed(const struct ctl *ctl, json_t *value, double cut)
                                            "95% from", "most",   "to",       NULL};
     const json_t *any = json_object_get(value, "lottery");
     const json_t *balanced = json_object_get(value, "lottery_severe_with_lenient");
-    ctl_say(TEXT_CROSSED, {"exams", wf_counted(ctl_number(value, "exams"), "exam", "exams")},
-            {"readers", wf_counted(ctl_number(value, "readers"), "reader", "readers")});
-    if (ctl_is(value, "few")) {
+    ctl_say(TEXT_CROSSED, {"exams", wf_counted(wf_number_in(value, "exams"), "exam", "exams")},
+            {"readers", wf_counted(wf_number_in(value, "readers"), "reader", "readers")});
+    if (wf_flag_in(value, "few")) {
         ctl_say(TEXT_WHY_FEW, {"count", wf_number(STATS_FEW)});
         return;
     }

@@ -192,11 +192,11 @@ static int add_access(struct ctl *ctl, json_t *rows, struct wf_error *error)
     json_auto_t *people = ctl_desk_people(ctl, "", error);
     for (size_t i = 0; i < json_array_size(people); i++) {
         const json_t *one = json_array_get(people, i);
-        const char *access = ctl_text(one, "access");
+        const char *access = wf_text_in(one, "access");
         for (size_t k = 0; k < json_array_size(rows); k++) {
             json_t *row = json_array_get(rows, k);
-            if (strcmp(ctl_text(row, "id"), ctl_text(one, "operator")) == 0)
-                ctl_set_text(row, "access", ctl->json ? access : access_text(access));
+            if (strcmp(wf_text_in(row, "id"), wf_text_in(one, "operator")) == 0)
+                wf_put_text(row, "access", ctl->json ? access : access_text(access));
         }
     }
     return people ? 0 : -1;

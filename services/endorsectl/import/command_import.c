@@ -117,18 +117,18 @@ static json_t *rows_of(const struct import_list *list, bool left_out)
             continue;
         json_t *object = json_pack("{s:i,s:s}", "row", (int)row->number, "name", row->name);
         if (left_out) {
-            ctl_set_text(object, "why", row->why);
+            wf_put_text(object, "why", row->why);
         } else {
             wf_date_format(row->endorsed, endorsed);
             wf_date_format(row->until, until);
-            ctl_set_text(object, "person", row->id);
+            wf_put_text(object, "person", row->id);
             const char *note = import_row_note((struct import_list *)(uintptr_t)list, row);
             if (note[0])
-                ctl_set_text(object, "note", note);
-            ctl_set_text(object, "endorsement", wf_category_code(row->category));
-            ctl_set_text(object, "ageLine", row->age_line == 2 ? "ECMH" : "IMH");
-            ctl_set_text(object, "endorsedOn", endorsed);
-            ctl_set_text(object, "renewedUntil", until);
+                wf_put_text(object, "note", note);
+            wf_put_text(object, "endorsement", wf_category_code(row->category));
+            wf_put_text(object, "ageLine", row->age_line == 2 ? "ECMH" : "IMH");
+            wf_put_text(object, "endorsedOn", endorsed);
+            wf_put_text(object, "renewedUntil", until);
         }
         (void)json_array_append_new(all, object);
     }
@@ -140,9 +140,8 @@ static json_t *columns_of(const struct wf_table *table, const struct import_list
     json_t *all = json_object();
     for (int i = 0; i < IMPORT_COLUMN_COUNT; i++)
         if (list->columns[i] >= 0)
-            (void)json_object_set_new(
-                all, import_column_meaning((enum import_column)i),
-                json_string(wf_table_cell(table, list->header, (size_t)list->columns[i])));
+            wf_put(all, import_column_meaning((enum import_column)i),
+                   json_string(wf_table_cell(table, list->header, (size_t)list->columns[i])));
     return all;
 }
 
@@ -170,17 +169,17 @@ static void print_all(const struct ctl *ctl, const json_t *whole, const struct c
     const json_t *ready = json_object_get(whole, "people");
     for (size_t i = 0; i < json_array_size(ready); i++) {
         json_t *row = json_array_get(ready, i);
-        ctl_set_text(row, "endorsement",
-                     ctl_category_name(ctl_text(row, "endorsement"), ctl_text(row, "ageLine")));
+        wf_put_text(row, "endorsement",
+                    ctl_category_name(wf_text_in(row, "endorsement"), wf_text_in(row, "ageLine")));
     }
     print_columns(json_object_get(whole, "columns"));
     (void)puts("");
     ctl_table(ctl, ready, TEXT_NONE_READY, people);
     for (size_t i = 0; i < json_array_size(ready); i++) {
         const json_t *row = json_array_get(ready, i);
-        if (ctl_text(row, "note")[0])
-            ctl_say(TEXT_ROW_NOTE, {"row", wf_number(ctl_number(row, "row"))},
-                    {"note", ctl_text(row, "note")});
+        if (wf_text_in(row, "note")[0])
+            ctl_say(TEXT_ROW_NOTE, {"row", wf_number(wf_number_in(row, "row"))},
+                    {"note", wf_text_in(row, "note")});
     }
     if (counts->unclear) {
         (void)puts("");
@@ -219,7 +218,7 @@ static void name_import(struct job *job)
         struct wf_error error;
         import_key_name(&job->key, before, wf_buffer_bytes(&text), 4, job->id, sizeof job->id);
         json_t *record = import_store_read(job->ctl, job->id, &error);
-        bool is_undone = ctl_number(record, "undone_ms") > 0;
+        bool is_undone = wf_number_in(record, "undone_ms") > 0;
         json_decref(record);
         if (!is_undone)
             break;
@@ -248,11 +247,11 @@ static int keep_record(const struct job *job, struct wf_error *error)
         if (g_hash_table_add(seen, (gpointer)(uintptr_t)json_string_value(person)))
             (void)json_array_append(people, (json_t *)(uintptr_t)person);
     }
-    json_t *record =
-        json_pack("{s:s,s:s,s:I,s:I,s:I,s:I,s:o}", "import", job->id, "association",
-                  job->association, "endorsements", (json_int_t)endorsements, "imported_ms",
-                  before ? ctl_number(before, "imported_ms") : (json_int_t)job->now, "released_ms",
-                  ctl_number(before, "released_ms"), "undone_ms", (json_int_t)0, "people", people);
+    json_t *record = json_pack(
+        "{s:s,s:s,s:I,s:I,s:I,s:I,s:o}", "import", job->id, "association", job->association,
+        "endorsements", (json_int_t)endorsements, "imported_ms",
+        before ? wf_number_in(before, "imported_ms") : (json_int_t)job->now, "released_ms",
+        wf_number_in(before, "released_ms"), "undone_ms", (json_int_t)0, "people", people);
     int result = import_store_write(job->ctl, record, error);
     json_decref(record);
     g_hash_table_destroy(seen);
@@ -369,9 +368,9 @@ static int import_endorsed(struct ctl *ctl, int argc, char **argv)
 
 static const char *state_of(const json_t *record)
 {
-    return ctl_number(record, "undone_ms")     ? "undone"
-           : ctl_number(record, "released_ms") ? "released"
-                                               : "waits for its release";
+    return wf_number_in(record, "undone_ms")     ? "undone"
+           : wf_number_in(record, "released_ms") ? "released"
+                                                 : "waits for its release";
 }
 
 static int list(struct ctl *ctl)
@@ -388,7 +387,7 @@ static int list(struct ctl *ctl)
         json_t *row = json_pack(
             "{s:O,s:O,s:s,s:i,s:O,s:s}", "import", json_object_get(record, "import"), "association",
             json_object_get(record, "association"), "at",
-            ctl_moment(ctl_number(record, "imported_ms")), "count", (int)json_array_size(people),
+            ctl_moment(wf_number_in(record, "imported_ms")), "count", (int)json_array_size(people),
             "endorsements", json_object_get(record, "endorsements"), "state", state_of(record));
         if (ctl->json)
             (void)json_object_set(row, "people", people);
@@ -402,9 +401,9 @@ static int list(struct ctl *ctl)
 
 static int check_undo(const json_t *record, wf_time now, struct wf_error *error)
 {
-    if (ctl_number(record, "undone_ms"))
+    if (wf_number_in(record, "undone_ms"))
         return wf_fail(error, WF_INVALID, "%s", TEXT_ALREADY_UNDONE);
-    if (now > ctl_number(record, "imported_ms") + UNDO_DAYS * WF_DAY)
+    if (now > wf_number_in(record, "imported_ms") + UNDO_DAYS * WF_DAY)
         return wf_fail(error, WF_INVALID, "%s",
                        ctl_fill(TEXT_TOO_OLD, {"days", wf_counted(UNDO_DAYS, "day", "days")}));
     return 0;
@@ -419,13 +418,13 @@ static int tell_people(struct ctl *ctl, const char *id, const char *undone_becau
     int result = record ? ctl_business_time(ctl, &now, error) : -1;
     if (!result && undone_because)
         result = check_undo(record, now, error);
-    else if (!result && ctl_number(record, "undone_ms"))
+    else if (!result && wf_number_in(record, "undone_ms"))
         result = wf_fail(error, WF_INVALID, "%s", TEXT_ALREADY_UNDONE);
     int refused =
         result ? -1
                : import_tell(ctl, record, undone_because ? TEXT_SEE_RECORD : NULL, said, error);
     if (undone_because && refused >= 0)
-        ctl_record_group(ctl, ctl_text(record, "association"), TEXT_RECORD_IMPORT_UNDO, NULL,
+        ctl_record_group(ctl, wf_text_in(record, "association"), TEXT_RECORD_IMPORT_UNDO, NULL,
                          json_object_get(record, "people"), undone_because);
     if (refused > 0)
         result = wf_fail(
@@ -435,8 +434,7 @@ static int tell_people(struct ctl *ctl, const char *id, const char *undone_becau
                                            "person", "people")},
                      {"reason", said}));
     if (refused == 0) {
-        (void)json_object_set_new(record, undone_because ? "undone_ms" : "released_ms",
-                                  json_integer(now));
+        wf_put_number(record, undone_because ? "undone_ms" : "released_ms", now);
         result = import_store_write(ctl, record, error);
     }
     json_decref(record);

@@ -184,7 +184,7 @@ static void list_candidates(const struct finding *finding, const struct import_r
         const char *id = g_array_index(similar, struct import_match, i).similar;
         if (json_object_get(finding->whose, id))
             continue;
-        (void)json_object_set_new(finding->whose, id, json_null());
+        wf_put(finding->whose, id, json_null());
         (void)json_array_append_new(ids, json_string(id));
     }
 }
@@ -207,20 +207,20 @@ static int ask_whose(struct ctl *ctl, const char *association, const json_t *ids
 /* NULL for one of the association's own. */
 static const char *whose_is(const json_t *person)
 {
-    if (ctl_is(person, "isOwn"))
+    if (wf_flag_in(person, "isOwn"))
         return NULL;
-    return ctl_text(person, "others")[0] ? ctl_text(person, "others") : TEXT_NO_ONES;
+    return wf_text_in(person, "others")[0] ? wf_text_in(person, "others") : TEXT_NO_ONES;
 }
 
 /* The association's own people go before all strangers, and a stranger's address alone is no reason to ask.  0: not offered. */
 static int rank_of(const struct import_match *match, const json_t *person)
 {
     enum { LISTED = 1, NAMED = 2, ADDRESSED = 4, OWN = 8 };
-    if (ctl_is(person, "isErased") || ctl_is(person, "isJoined") ||
+    if (wf_flag_in(person, "isErased") || wf_flag_in(person, "isJoined") ||
         (whose_is(person) && !match->has_name))
         return 0;
-    return OWN * ctl_is(person, "isOwn") + ADDRESSED * match->has_email + NAMED * match->has_name +
-           LISTED * ctl_is(person, "isListed");
+    return OWN * wf_flag_in(person, "isOwn") + ADDRESSED * match->has_email +
+           NAMED * match->has_name + LISTED * wf_flag_in(person, "isListed");
 }
 
 static struct import_match closest(const struct finding *finding, const struct import_row *row)
@@ -253,13 +253,14 @@ static void decide(const struct finding *finding, const struct import_answers *a
     const json_t *person = json_object_get(finding->whose, row->id);
     if (!wf_text_is_clean(row->name, strlen(row->name), WF_NAME_MAX))
         import_leave_out(row, TEXT_OUT_BAD_NAME);
-    if (ctl_is(person, "isErased"))
+    if (wf_flag_in(person, "isErased"))
         import_leave_out(row, TEXT_OUT_ERASED);
     if (match.is_answer_there && whose_is(person))
         row->note =
             import_say(list, TEXT_TAKES_STRANGER, {"id", row->id}, {"whose", whose_is(person)});
     /* Only the portal that entered a rater changes their name and address. */
-    row->is_known |= row->is_there && ctl_is(person, "isOwn") && !ctl_is(person, "isListed");
+    row->is_known |=
+        row->is_there && wf_flag_in(person, "isOwn") && !wf_flag_in(person, "isListed");
 }
 
 int import_people_find(struct ctl *ctl, const struct import_key *key, const char *association,

@@ -169,7 +169,7 @@ static bool is_quiet(struct ctl *ctl)
     {
         const char *program = json_string_value(json_object_get(row, "program"));
         bool is_ours = strcmp(program, "intake") == 0 || strcmp(program, "renewal") == 0;
-        quiet = quiet && (!is_ours || ctl_is(row, "quiet"));
+        quiet = quiet && (!is_ours || wf_flag_in(row, "quiet"));
     }
     json_decref(rows);
     return quiet;
@@ -263,7 +263,7 @@ int import_tell(struct ctl *ctl, const json_t *record, const char *undone_becaus
                 char said[static 256], struct wf_error *error)
 {
     struct sending sending = {.ctl = ctl,
-                              .association = ctl_text(record, "association"),
+                              .association = wf_text_in(record, "association"),
                               .import_id = json_string_value(json_object_get(record, "import")),
                               .people = json_object_get(record, "people"),
                               .undone_because = undone_because,

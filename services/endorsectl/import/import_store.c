@@ -41,7 +41,7 @@ int import_store_write(const struct ctl *ctl, const json_t *record, struct wf_er
     char path[PATH_SIZE], fresh[PATH_SIZE + 8], name[WF_ID_MAX + 6];
     path_of(ctl, "", path);
     (void)mkdir(path, 0700);
-    (void)snprintf(name, sizeof name, "%s.json", ctl_text(record, "import"));
+    (void)snprintf(name, sizeof name, "%s.json", wf_text_in(record, "import"));
     path_of(ctl, name, path);
     (void)snprintf(fresh, sizeof fresh, "%s.new", path);
     if (json_dump_file(record, fresh, JSON_COMPACT) == 0 && rename(fresh, path) == 0)

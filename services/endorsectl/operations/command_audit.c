@@ -144,9 +144,7 @@ static int ctl_audit_verify(struct ctl *ctl, const char *folder, const char *key
     if (!status && deposited)
         status = read_line(deposited, line, sizeof line, &error);
     if (!status)
-        status = audit_copy_verify(copy, public_key,
-                                   (struct wf_bytes){(const uint8_t *)line, strlen(line)}, &report,
-                                   &error);
+        status = audit_copy_verify(copy, public_key, wf_bytes_of(line), &report, &error);
     audit_copy_close(&copy);
     if (status)
         return ctl_complain(&error);
@@ -186,9 +184,9 @@ static bool add_line(void *context, const struct audit_line *line, bool fits)
                                    read->reason, "by", read->from[0] ? read->from : read->actor,
                                    "message", read->message_id, "edition", read->edition)
                        : json_pack("{s:s}", "type", "(cannot be read)");
-    ctl_set_text(row, "entry", entry);
-    ctl_set_text(row, "stream", line->stream);
-    ctl_set_text(row, "chain", fits ? "fits" : "DOES NOT FIT");
+    wf_put_text(row, "entry", entry);
+    wf_put_text(row, "stream", line->stream);
+    wf_put_text(row, "chain", fits ? "fits" : "DOES NOT FIT");
     (void)json_array_append_new(shown->rows, row);
     return true;
 }
@@ -270,7 +268,7 @@ static json_t *state_value(const Endorse__V1__AuditState *state)
 static void print_state(const json_t *value)
 {
     const char *trouble = json_string_value(json_object_get(value, "error"));
-    int64_t followed = ctl_number(value, "followed_ms");
+    int64_t followed = wf_number_in(value, "followed_ms");
     const json_t *alarms = json_object_get(value, "alarms");
     size_t index = 0;
     const json_t *row = NULL;
@@ -287,10 +285,10 @@ static void print_state(const json_t *value)
     {
         const char *detail = json_string_value(json_object_get(row, "detail"));
         (void)printf("\n%lld  %s  %s of %s, entry %s, %lld missing  %s\n    %s\n",
-                     (long long)ctl_number(row, "number"), ctl_text(row, "time"),
-                     ctl_text(row, "kind"), ctl_text(row, "stream"), ctl_text(row, "entry"),
-                     (long long)ctl_number(row, "missing"), strcmp(detail, "-") == 0 ? "" : detail,
-                     ctl_text(row, "meaning"));
+                     (long long)wf_number_in(row, "number"), wf_text_in(row, "time"),
+                     wf_text_in(row, "kind"), wf_text_in(row, "stream"), wf_text_in(row, "entry"),
+                     (long long)wf_number_in(row, "missing"),
+                     strcmp(detail, "-") == 0 ? "" : detail, wf_text_in(row, "meaning"));
     }
     if (json_array_size(alarms))
         (void)puts("\nCheck the copy with `endorsectl audit verify`. Once you know the cause, run "

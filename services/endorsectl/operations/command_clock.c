@@ -111,8 +111,8 @@ static int look_for_jump(struct ctl *ctl, char detail[static JUMP_TEXT], struct 
     {
         json_array_foreach(json_object_get(row, "conditions"), k, told)
         {
-            if (strcmp(ctl_text(told, "id"), wf_condition_row(WF_CONDITION_CLOCK_MOVED)->id) == 0)
-                (void)snprintf(detail, JUMP_TEXT, "%s", ctl_text(told, "detail"));
+            if (strcmp(wf_text_in(told, "id"), wf_condition_row(WF_CONDITION_CLOCK_MOVED)->id) == 0)
+                (void)snprintf(detail, JUMP_TEXT, "%s", wf_text_in(told, "detail"));
         }
     }
     json_decref(rows);
@@ -166,10 +166,10 @@ int ctl_clock(struct ctl *ctl, int argc, char **argv)
     if (ctl->json)
         ctl_json(value);
     else if (quiet.next_due == WF_NEVER)
-        (void)printf("It is %s. No deadline is ahead.\n", ctl_text(value, "now"));
+        (void)printf("It is %s. No deadline is ahead.\n", wf_text_in(value, "now"));
     else
-        (void)printf("It is %s. The next deadline is %s.\n", ctl_text(value, "now"),
-                     ctl_text(value, "next_deadline"));
+        (void)printf("It is %s. The next deadline is %s.\n", wf_text_in(value, "now"),
+                     wf_text_in(value, "next_deadline"));
     json_decref(value);
     return CTL_OK;
 }

@@ -89,13 +89,13 @@ static int add_discarded(struct ctl *ctl, struct ctl_place place, struct listing
         ask(ctl, WF_MESSAGE_DEAD_CARDS, program, place.instance, &question.base, error);
     json_array_foreach(json_object_get(cards, "discarded"), i, row)
     {
-        ctl_set_text(row, "program", program);
-        ctl_set_text(row, "until", ctl_moment(ctl_number(row, "keptUntil")));
-        (void)json_object_set_new(row, "instance", json_integer(place.instance));
-        if (strstr(ctl_text(row, "detail"), listing->cause))
+        wf_put_text(row, "program", program);
+        wf_put_text(row, "until", ctl_moment(wf_number_in(row, "keptUntil")));
+        wf_put_number(row, "instance", place.instance);
+        if (strstr(wf_text_in(row, "detail"), listing->cause))
             (void)json_array_append(listing->rows, row);
     }
-    if (ctl_number(cards, "more"))
+    if (wf_number_in(cards, "more"))
         ctl_prose(stderr, 0, TEXT_LIST_CUT);
     return cards ? 0 : -1;
 }
@@ -139,7 +139,7 @@ static json_t *choose(const json_t *rows, int count, char **ids)
     for (int k = 0; k < count; k++) {
         json_array_foreach(rows, i, row)
         {
-            if (strcmp(ctl_text(row, "id"), ids[k]) == 0)
+            if (strcmp(wf_text_in(row, "id"), ids[k]) == 0)
                 (void)json_array_append(chosen, row);
         }
     }
@@ -150,16 +150,17 @@ static json_t *choose(const json_t *rows, int count, char **ids)
 
 static void print_result(const struct verb *verb, const json_t *result)
 {
-    const char *id = ctl_text(result, "id");
-    bool is_repaired = ctl_is(result, "repaired");
-    if (!ctl_is(result, "done"))
-        (void)ctl_refuse(CTL_NO, ctl_format("%s: %s %s %s", id, ctl_text(result, "text"),
-                                            ctl_text(result, "help"), ctl_text(result, "detail")));
+    const char *id = wf_text_in(result, "id");
+    bool is_repaired = wf_flag_in(result, "repaired");
+    if (!wf_flag_in(result, "done"))
+        (void)ctl_refuse(CTL_NO,
+                         ctl_format("%s: %s %s %s", id, wf_text_in(result, "text"),
+                                    wf_text_in(result, "help"), wf_text_in(result, "detail")));
     else if (verb->logged)
         ctl_say(is_repaired ? TEXT_REPAIRED : TEXT_DONE, {"id", id});
     else
         ctl_say(is_repaired ? TEXT_WOULD_PASS_REPAIRED : TEXT_WOULD_PASS, {"id", id});
-    if (ctl_is(result, "done") && ctl_is(result, "stuck"))
+    if (wf_flag_in(result, "done") && wf_flag_in(result, "stuck"))
         (void)ctl_refuse(CTL_NO, TEXT_NEXT_STUCK);
 }
 
@@ -174,21 +175,21 @@ static int mend_one(struct ctl *ctl, const struct verb *verb, const json_t *lett
                     const char *reason, struct tally *tally, struct wf_error *error)
 {
     Endorse__V1__DeadMend mend = ENDORSE__V1__DEAD_MEND__INIT;
-    mend.id = (char *)ctl_text(letter, "id");
+    mend.id = (char *)wf_text_in(letter, "id");
     mend.step = verb->step;
     mend.reason = (char *)reason;
-    json_t *result = ask(ctl, WF_MESSAGE_DEAD_MEND, ctl_text(letter, "program"),
-                         (unsigned)ctl_number(letter, "instance"), &mend.base, error);
+    json_t *result = ask(ctl, WF_MESSAGE_DEAD_MEND, wf_text_in(letter, "program"),
+                         (unsigned)wf_number_in(letter, "instance"), &mend.base, error);
     if (!result)
         return -1;
-    ctl_set_text(result, "id", mend.id);
-    const char *slash = strrchr(ctl_text(letter, "aggregate"), '/');
-    if (slash && !ctl_is(result, "confidential"))
+    wf_put_text(result, "id", mend.id);
+    const char *slash = strrchr(wf_text_in(letter, "aggregate"), '/');
+    if (slash && !wf_flag_in(result, "confidential"))
         (void)json_array_append_new(tally->records, json_string(slash + 1));
-    tally->done += ctl_is(result, "done");
-    tally->open += !ctl_is(result, "confidential");
-    tally->open_done += !ctl_is(result, "confidential") && ctl_is(result, "done");
-    tally->is_stuck |= ctl_is(result, "stuck");
+    tally->done += wf_flag_in(result, "done");
+    tally->open += !wf_flag_in(result, "confidential");
+    tally->open_done += !wf_flag_in(result, "confidential") && wf_flag_in(result, "done");
+    tally->is_stuck |= wf_flag_in(result, "stuck");
     if (!ctl->json)
         print_result(verb, result);
     return json_array_append_new(tally->results, result);

@@ -136,7 +136,7 @@ static void print(const struct ctl *ctl, const json_t *rows, const json_t *weeks
         if (json_is_integer(count))
             (void)snprintf(number, sizeof number, "%lld", (long long)json_integer_value(count));
         (void)printf("%sWeek of %s: %s of the emails to exam readers did not arrive.\n",
-                     i ? "" : "\n", ctl_text(week, "week"), number);
+                     i ? "" : "\n", wf_text_in(week, "week"), number);
     }
 }
 
@@ -175,7 +175,7 @@ static void make(void *context, size_t index, struct ctl_act *act)
 {
     static const Endorse__V1__MailRetried word = ENDORSE__V1__MAIL_RETRIED__INIT;
     const struct retry *retry = context;
-    const char *id = ctl_text(json_array_get(retry->rows, index), "id");
+    const char *id = wf_text_in(json_array_get(retry->rows, index), "id");
     struct wf_address to = wf_address_make(WF_COURIER, "effect", id);
     act->message = WF_MESSAGE_MAIL_RETRIED;
     wf_address_format(&to, act->to);
@@ -188,7 +188,7 @@ static void done(void *context, size_t index, const struct ctl_answer *answer)
     struct retry *retry = context;
     retry->refused_acts += !answer->ok;
     if (answer->is_absent)
-        (void)json_object_set_new(json_array_get(retry->rows, index), "isErased", json_true());
+        wf_put_flag(json_array_get(retry->rows, index), "isErased", true);
 }
 
 /* ---- what became of them ---- */
@@ -223,9 +223,9 @@ static const json_t *find_now(const json_t *now, const char *id)
     size_t i = 0;
     json_array_foreach(now, i, row)
     {
-        if (strcmp(ctl_text(row, "insteadOf"), id) == 0)
+        if (strcmp(wf_text_in(row, "insteadOf"), id) == 0)
             return row;
-        if (strcmp(ctl_text(row, "id"), id) == 0)
+        if (strcmp(wf_text_in(row, "id"), id) == 0)
             found = row;
     }
     return found;
@@ -233,21 +233,21 @@ static const json_t *find_now(const json_t *now, const char *id)
 
 static void judge(struct outcome *outcome, const json_t *was, const json_t *is)
 {
-    const char *state = is ? ctl_text(is, "state") : "";
-    if (ctl_is(was, "isErased")) {
+    const char *state = is ? wf_text_in(is, "state") : "";
+    if (wf_flag_in(was, "isErased")) {
         outcome->again--;
         outcome->passed_over++;
     } else if (!is) {
         outcome->left++;
     } else if (ctl_mails_is_failed(state) &&
-               (strcmp(ctl_text(is, "id"), ctl_text(was, "id")) != 0 ||
-                ctl_number(is, "attempt") > ctl_number(was, "attempt"))) {
-        count_code(outcome, ctl_text(is, "code")[0] ? ctl_text(is, "code") : state);
+               (strcmp(wf_text_in(is, "id"), wf_text_in(was, "id")) != 0 ||
+                wf_number_in(is, "attempt") > wf_number_in(was, "attempt"))) {
+        count_code(outcome, wf_text_in(is, "code")[0] ? wf_text_in(is, "code") : state);
     } else {
         outcome->underway++;
         outcome->is_refusing |= strcmp(state, "refused-us") == 0;
         if (strcmp(state, "refused-us") == 0)
-            (void)snprintf(outcome->refusal, sizeof outcome->refusal, "%s", ctl_text(is, "code"));
+            (void)snprintf(outcome->refusal, sizeof outcome->refusal, "%s", wf_text_in(is, "code"));
     }
 }
 
@@ -262,7 +262,7 @@ static int look(struct ctl *ctl, const struct retry *retry, struct outcome *outc
     *outcome = (struct outcome){.again = json_array_size(retry->rows)};
     if (!result)
         json_array_foreach(retry->rows, i, was)
-            judge(outcome, was, find_now(now, ctl_text(was, "id")));
+            judge(outcome, was, find_now(now, wf_text_in(was, "id")));
     json_decref(now);
     return result;
 }
@@ -337,10 +337,10 @@ static json_t *choose(const json_t *rows, int argc, char **argv)
     json_t *row = NULL;
     json_array_foreach(rows, i, row)
     {
-        const char *state = ctl_text(row, "state");
+        const char *state = wf_text_in(row, "state");
         bool can = ctl_mails_is_failed(state) || strcmp(state, "waiting") == 0 ||
                    strcmp(state, "refused-us") == 0;
-        if (can && is_named(ctl_text(row, "id"), argc, argv))
+        if (can && is_named(wf_text_in(row, "id"), argc, argv))
             (void)json_array_append(chosen, row);
     }
     return chosen;

@@ -18,17 +18,17 @@ static void explain(json_t *rows)
     wf_time now = ctl_wall_clock();
     json_array_foreach(rows, index, row)
     {
-        int64_t oldest = ctl_number(row, "oldest_ms");
-        int64_t progress = ctl_number(row, "progress_ms");
-        ctl_set_text(row, "oldest", oldest > 0 ? ctl_duration(oldest) : "-");
+        int64_t oldest = wf_number_in(row, "oldest_ms");
+        int64_t progress = wf_number_in(row, "progress_ms");
+        wf_put_text(row, "oldest", oldest > 0 ? ctl_duration(oldest) : "-");
         int64_t started =
-            ctl_number(row, "started"); /* a silent instance has reported neither time */
-        ctl_set_text(row, "progress",
-                     !started                         ? "-"
-                     : progress > 0 && now > progress ? ctl_duration(now - progress)
-                                                      : "now");
-        ctl_set_text(row, "up", started ? ctl_duration(now - started) : "-");
-        ctl_set_text(row, "next_due", ctl_moment(ctl_number(row, "next_due_ms")));
+            wf_number_in(row, "started"); /* a silent instance has reported neither time */
+        wf_put_text(row, "progress",
+                    !started                         ? "-"
+                    : progress > 0 && now > progress ? ctl_duration(now - progress)
+                                                     : "now");
+        wf_put_text(row, "up", started ? ctl_duration(now - started) : "-");
+        wf_put_text(row, "next_due", ctl_moment(wf_number_in(row, "next_due_ms")));
     }
 }
 
@@ -82,7 +82,7 @@ static const char *lost_secret(const struct ctl *ctl, const json_t *rows)
         return NULL;
     json_array_foreach(rows, i, row)
     {
-        (void)snprintf(name, sizeof name, "secrets/%s.secrets", ctl_text(row, "program"));
+        (void)snprintf(name, sizeof name, "secrets/%s.secrets", wf_text_in(row, "program"));
         (void)snprintf(path, sizeof path, "%s/%s", ctl->state_dir, name);
         if (access(path, F_OK) != 0)
             return name;
@@ -132,15 +132,15 @@ static const char *digest_of(const json_t *rows)
 static void print_finding(const json_t *finding, wf_time now)
 {
     enum { MARGIN = 9 };
-    wf_time since = ctl_number(finding, "since");
-    bool is_trouble = strcmp(ctl_text(finding, "kind"), "trouble") == 0;
+    wf_time since = wf_number_in(finding, "since");
+    bool is_trouble = strcmp(wf_text_in(finding, "kind"), "trouble") == 0;
     (void)printf("\n%-*s%s\n", MARGIN, is_trouble ? "TROUBLE" : "WATCH",
-                 ctl_text(finding, "sentence"));
-    ctl_line(MARGIN, ctl_text(finding, "detail"));
+                 wf_text_in(finding, "sentence"));
+    ctl_line(MARGIN, wf_text_in(finding, "detail"));
     if (since)
         ctl_line(MARGIN, ctl_fill(TEXT_SINCE, {"duration", ctl_duration(now - since)},
                                   {"time", ctl_moment(since)}));
-    ctl_line(MARGIN, ctl_text(finding, "remedy"));
+    ctl_line(MARGIN, wf_text_in(finding, "remedy"));
 }
 
 static void print_part(const char *label, const char *text)
@@ -166,16 +166,16 @@ static void print_status(const struct ctl *ctl, const struct wf_health *health, 
         (void)puts(TEXT_STANDS_BY);
         return;
     }
-    print_part("sandbox", json_is_true(json_object_get(value, "sandbox")) ? TEXT_SANDBOX : "");
+    print_part("sandbox", wf_flag_in(value, "sandbox") ? TEXT_SANDBOX : "");
     print_part("starting", health->starting);
-    print_part("programs",
-               ctl_fill(TEXT_PROGRAMS, {"count", wf_number(programs - ctl_number(value, "silent"))},
-                        {"total", wf_number(programs)}));
-    print_part("waiting", wf_counted(ctl_number(value, "waiting"), "message", "messages"));
-    print_part("parked", wf_number(ctl_number(value, "parked")));
-    print_part("dead", wf_number(ctl_number(value, "dead")));
-    print_part("rules", ctl_text(value, "rules"));
-    print_part("audit", ctl_text(value, "audit"));
+    print_part("programs", ctl_fill(TEXT_PROGRAMS,
+                                    {"count", wf_number(programs - wf_number_in(value, "silent"))},
+                                    {"total", wf_number(programs)}));
+    print_part("waiting", wf_counted(wf_number_in(value, "waiting"), "message", "messages"));
+    print_part("parked", wf_number(wf_number_in(value, "parked")));
+    print_part("dead", wf_number(wf_number_in(value, "dead")));
+    print_part("rules", wf_text_in(value, "rules"));
+    print_part("audit", wf_text_in(value, "audit"));
     print_part("durability", ctl_has_machines(ctl) ? TEXT_DURABILITY_MACHINES : TEXT_DURABILITY);
 }
 
@@ -201,10 +201,10 @@ int ctl_status(struct ctl *ctl, int argc, char **argv)
     json_array_foreach(rows, index, row)
     {
         const char *state = json_string_value(json_object_get(row, "state"));
-        ready += ctl_number(row, "ready") + ctl_number(row, "in_flight");
-        parked += ctl_number(row, "parked");
-        dead += ctl_number(row, "dead");
-        is_sandbox |= json_is_true(json_object_get(row, "sandbox"));
+        ready += wf_number_in(row, "ready") + wf_number_in(row, "in_flight");
+        parked += wf_number_in(row, "parked");
+        dead += wf_number_in(row, "dead");
+        is_sandbox |= wf_flag_in(row, "sandbox");
         silent += !state || strcmp(state, "silent") == 0;
     }
     judge(ctl, rows, &health);
@@ -220,7 +220,7 @@ int ctl_status(struct ctl *ctl, int argc, char **argv)
                   (json_int_t)ready, "parked", (json_int_t)parked, "dead", (json_int_t)dead,
                   "silent", silent, "rules", rules, "audit", audit, "conditions",
                   wf_health_list(&health), "starting", health.starting, "workers", rows);
-    (void)json_object_set_new(value, "sandbox", json_boolean(is_sandbox));
+    wf_put_flag(value, "sandbox", is_sandbox);
     if (ctl->json)
         ctl_json(value);
     else

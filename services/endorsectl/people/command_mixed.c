@@ -22,20 +22,19 @@ static int ask_rows(struct ctl *ctl, json_t *rows, struct wf_error *error)
         json_auto_t *page =
             json_loadb((const char *)answer.payload.data, answer.payload.length, 0, NULL);
         (void)json_array_extend(rows, json_object_get(page, "rows"));
-        question.after = (char *)ctl_format("%s", ctl_text(page, "next"));
+        question.after = (char *)ctl_format("%s", wf_text_in(page, "next"));
     } while (question.after[0]);
     return 0;
 }
 
 static const char *finding_text(const json_t *row)
 {
-    const char *finding = ctl_text(row, "finding");
+    const char *finding = wf_text_in(row, "finding");
     if (strcmp(finding, "refused") == 0)
         return TEXT_MIXED_REFUSED;
     if (strcmp(finding, "left") == 0)
         return TEXT_MIXED_LEFT;
-    return json_is_true(json_object_get(row, "lettersHeld")) ? TEXT_MIXED_HELD
-                                                             : TEXT_MIXED_UNPROVEN;
+    return wf_flag_in(row, "lettersHeld") ? TEXT_MIXED_HELD : TEXT_MIXED_UNPROVEN;
 }
 
 int ctl_people_mixed(struct ctl *ctl, int argc, char **argv)
@@ -53,8 +52,8 @@ int ctl_people_mixed(struct ctl *ctl, int argc, char **argv)
         return ctl_complain(&error);
     for (size_t i = 0; i < json_array_size(rows) && !ctl->json; i++) {
         json_t *row = json_array_get(rows, i);
-        ctl_set_text(row, "finding", finding_text(row));
-        ctl_set_text(row, "applications", ctl_list(json_object_get(row, "applications")));
+        wf_put_text(row, "finding", finding_text(row));
+        wf_put_text(row, "applications", ctl_list(json_object_get(row, "applications")));
     }
     ctl_table(ctl, rows, TEXT_MIXED_NONE, columns);
     if (json_array_size(rows) > 0 && !ctl->json)

@@ -91,13 +91,12 @@ int ctl_people_find(struct ctl *ctl, int argc, char **argv)
         return ctl_usage(ctl);
     const json_t *found =
         view(&request, json_pack("{s:s s:s}", "view", "ids", "find", request.person));
-    g_auto(GStrv) ids = g_strsplit(ctl_text(found, "ids"), " ", 0);
+    g_auto(GStrv) ids = g_strsplit(wf_text_in(found, "ids"), " ", 0);
     if (g_strv_length(ids) > FOUND_MOST + 1)
         return ctl_refuse(CTL_NO, TEXT_TOO_MANY);
-    json_t *people =
-        found
-            ? view(&request, json_pack("{s:s s:s}", "view", "rows", "ids", ctl_text(found, "ids")))
-            : NULL;
+    json_t *people = found ? view(&request, json_pack("{s:s s:s}", "view", "rows", "ids",
+                                                      wf_text_in(found, "ids")))
+                           : NULL;
     if (!people)
         return ctl_complain(&request.error);
     json_auto_t *rows = json_array();
@@ -134,7 +133,7 @@ static json_t *gather(struct request *request, bool is_copy)
     if (!one)
         return NULL;
     if (json_object_get(one, "joinedTo"))
-        request->person = ctl_text(one, "joinedTo");
+        request->person = wf_text_in(one, "joinedTo");
     return wf_held_gather(&(struct wf_held_source){ask, request, request->ctl->policies,
                                                    request->ctl->association, request->person,
                                                    is_copy ? read_rating : NULL});
@@ -153,9 +152,9 @@ static void print_copy(const json_t *held)
     for (size_t i = 0; i < json_array_size(sections); i++) {
         const json_t *section = json_array_get(sections, i),
                      *rows = json_object_get(section, "rows");
-        (void)printf("%s%s\n", i ? "\n" : "", ctl_text(section, "title"));
+        (void)printf("%s%s\n", i ? "\n" : "", wf_text_in(section, "title"));
         for (size_t n = 0; n < json_array_size(rows); n++)
-            print_lines(ctl_text(json_array_get(rows, n), "label"),
+            print_lines(wf_text_in(json_array_get(rows, n), "label"),
                         json_object_get(json_array_get(rows, n), "lines"), 2);
     }
 }
@@ -196,8 +195,8 @@ static int print_check(struct request *request)
     if (request->ctl->json) {
         ctl_json(check);
     } else {
-        (void)printf("%s %s %s\n", request->person, ctl_text(person, "name"),
-                     ctl_text(person, "email"));
+        (void)printf("%s %s %s\n", request->person, wf_text_in(person, "name"),
+                     wf_text_in(person, "email"));
         print_lines(TEXT_GOES, json_object_get(check, "goes"), 0);
         print_lines(TEXT_STAYS, json_object_get(check, "stays"), 0);
     }
@@ -219,7 +218,7 @@ static void follow_join(struct request *request)
     const json_t *one =
         view(request, json_pack("{s:s s:s}", "view", "one", "person", request->person));
     if (json_object_get(one, "joinedTo"))
-        request->person = ctl_text(one, "joinedTo");
+        request->person = wf_text_in(one, "joinedTo");
 }
 
 int ctl_people_erase(struct ctl *ctl, int argc, char **argv)
@@ -265,7 +264,7 @@ int ctl_people_erasures(struct ctl *ctl, int argc, char **argv)
         return ctl_complain(&request.error);
     for (size_t i = 0; i < json_array_size(rows); i++) {
         json_t *row = json_array_get(rows, i);
-        ctl_set_text(row, "when", ctl_locale_moment(ctl, ctl_number(row, "erasesAt")));
+        wf_put_text(row, "when", ctl_locale_moment(ctl, wf_number_in(row, "erasesAt")));
     }
     ctl_table(ctl, rows, TEXT_NONE_WAITS, columns);
     return CTL_OK;
@@ -280,7 +279,7 @@ static int drop_erasures(struct request *request, json_t *dropped)
         if (!json_array_size(rows))
             return rows ? 0 : -1;
         for (size_t i = 0; i < json_array_size(rows); i++) {
-            request->person = ctl_text(json_array_get(rows, i), "id");
+            request->person = wf_text_in(json_array_get(rows, i), "id");
             if (order(request, true))
                 return -1;
             record(request, TEXT_RECORD_KEEP, TEXT_RESTORE_DROPPED);

@@ -54,8 +54,8 @@ static int read_team(struct ctl *ctl, const char *account, const char *associati
             json_loadb((const char *)answer.payload.data, answer.payload.length, 0, NULL);
         for (size_t i = 0; i < json_array_size(rows); i++) {
             json_t *row = json_array_get(rows, i);
-            ctl_set_text(row, "role", wf_role_code((uint32_t)ctl_number(row, "role")));
-            if (!account || strcmp(account, ctl_text(row, "account")) == 0)
+            wf_put_text(row, "role", wf_role_code((uint32_t)wf_number_in(row, "role")));
+            if (!account || strcmp(account, wf_text_in(row, "account")) == 0)
                 json_array_append(team, row);
         }
         if (json_array_size(rows) < STAFF_NAMES_MOST)
@@ -92,8 +92,8 @@ static void add_records(json_t *records, const json_t *rows)
 {
     for (size_t i = 0; i < json_array_size(rows); i++) {
         json_t *row = json_array_get(rows, i);
-        if (ctl_is(row, "isHere") || !json_object_get(records, ctl_text(row, "id")))
-            (void)json_object_set(records, ctl_text(row, "id"), row);
+        if (wf_flag_in(row, "isHere") || !json_object_get(records, wf_text_in(row, "id")))
+            (void)json_object_set(records, wf_text_in(row, "id"), row);
     }
 }
 
@@ -107,7 +107,7 @@ static int read_records(struct ctl *ctl, const struct member *member, json_t *ro
         return -1;
     for (size_t i = 0; i < json_array_size(roles); i++) {
         struct ctl_answer answer = {0};
-        question.association = (char *)ctl_text(json_array_get(roles, i), "association");
+        question.association = (char *)wf_text_in(json_array_get(roles, i), "association");
         if (ctl_ask(ctl, WF_MESSAGE_ACCOUNT_ASKED, member->address, 0, NULL, &question.base,
                     &answer, error))
             return -1;
@@ -132,9 +132,9 @@ static void tell_of_records(struct ctl *ctl, const struct member *member, const 
         return;
     json_object_foreach(records, id, record)
     {
-        if (strcmp(ctl_text(record, "how"), "namesake") == 0)
+        if (strcmp(wf_text_in(record, "how"), "namesake") == 0)
             ctl_prose(stderr, 0, ctl_fill(TEXT_STAFF_NAMESAKE, {"id", id}));
-        else if (strcmp(id, person) == 0 && !ctl_is(record, "isHere"))
+        else if (strcmp(id, person) == 0 && !wf_flag_in(record, "isHere"))
             ctl_prose(stderr, 0, ctl_fill(TEXT_STAFF_NOT_HERE, {"id", id}));
     }
 }
@@ -154,7 +154,7 @@ static void record_at_each(struct ctl *ctl, const json_t *roles, const char *wha
 {
     g_autoptr(GHashTable) places = g_hash_table_new(g_str_hash, g_str_equal);
     for (size_t i = 0; i < json_array_size(roles); i++) {
-        const char *place = ctl_text(json_array_get(roles, i), "association");
+        const char *place = wf_text_in(json_array_get(roles, i), "association");
         if (g_hash_table_add(places, (char *)place))
             ctl_record_group(ctl, place, what, member->about, people, reason);
     }
@@ -221,7 +221,7 @@ int ctl_staff_records(struct ctl *ctl, int argc, char **argv)
     json_object_foreach(records, id, record)
     {
         for (size_t i = 0; i < G_N_ELEMENTS(ways); i++) {
-            if (strcmp(ways[i].name, ctl_text(record, "how")) == 0)
+            if (strcmp(ways[i].name, wf_text_in(record, "how")) == 0)
                 json_array_append_new(rows, json_pack("{s:s, s:s, s:s}", "id", id, "how",
                                                       ways[i].name, "text", ways[i].value));
         }
@@ -312,7 +312,7 @@ int ctl_staff_link(struct ctl *ctl, int argc, char **argv)
     if (!json_array_size(roles))
         return ctl_refuse(CTL_NO, TEXT_STAFF_UNKNOWN);
     for (size_t i = 0; i < json_array_size(roles); i++)
-        ctl_record(ctl, ctl_text(json_array_get(roles, i), "association"), TEXT_RECORD_LINK,
+        ctl_record(ctl, wf_text_in(json_array_get(roles, i), "association"), TEXT_RECORD_LINK,
                    member.about, reason);
     return print_link(ctl, &member);
 }
@@ -334,8 +334,8 @@ int ctl_staff_end(struct ctl *ctl, int argc, char **argv)
         return ctl_complain(&error);
     act.kind = KIND(END);
     for (size_t i = 0; i < json_array_size(roles); i++) {
-        act.association = (char *)ctl_text(json_array_get(roles, i), "association");
-        act.role = wf_role_of(ctl_text(json_array_get(roles, i), "role"));
+        act.association = (char *)wf_text_in(json_array_get(roles, i), "association");
+        act.role = wf_role_of(wf_text_in(json_array_get(roles, i), "role"));
         if (ctl_send(ctl, WF_MESSAGE_ACCOUNT_ACT, member.address, &act.base, &error))
             return ctl_complain(&error);
         ctl_record(ctl, act.association,
@@ -359,7 +359,7 @@ int ctl_staff_erase(struct ctl *ctl, int argc, char **argv)
     if (find_member(ctl, argv[0], &member, &error) ||
         read_team(ctl, member.id, NULL, STAFF_ANY_ROLE | STAFF_FORMER, roles, &error))
         return ctl_complain(&error);
-    if (!undoes && ctl_text(json_array_get(roles, 0), "role")[0])
+    if (!undoes && wf_text_in(json_array_get(roles, 0), "role")[0])
         return ctl_refuse(CTL_NO, TEXT_STAFF_STILL_WORKS);
     act.kind = undoes ? KIND(KEEP) : KIND(ERASE);
     if (ctl_send(ctl, WF_MESSAGE_ACCOUNT_ACT, member.address, &act.base, &error))
@@ -378,8 +378,9 @@ int ctl_drop_staff_erasures(struct ctl *ctl, json_t *dropped, struct wf_error *e
         return -1;
     for (size_t i = 0; i < json_array_size(places); i++) {
         const json_t *place = json_array_get(places, i);
-        const char *id = ctl_text(place, "account"), *association = ctl_text(place, "association");
-        if (!ctl_number(place, "eraseAt"))
+        const char *id = wf_text_in(place, "account"),
+                   *association = wf_text_in(place, "association");
+        if (!wf_number_in(place, "eraseAt"))
             continue;
         if (ctl_send(ctl, WF_MESSAGE_ACCOUNT_ACT, ctl_address(WF_INTAKE, "account", id), &act.base,
                      error))

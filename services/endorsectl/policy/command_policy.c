@@ -75,8 +75,7 @@ static void add_row(void *context, const struct wf_policy_figure *figure)
                             figure->key, "words", figure->words, "whole", figure->whole, "value",
                             figure->value, "file", figure->file, "edition", figure->edition, "line",
                             figure->line, "source", figure->source);
-    (void)json_object_set_new(row, "inherited",
-                              json_boolean(strcmp(figure->file, "network.conf") == 0));
+    wf_put_flag(row, "inherited", strcmp(figure->file, "network.conf") == 0);
     (void)json_array_append_new(context, row);
 }
 
@@ -167,8 +166,8 @@ static void print_idle(const json_t *idle)
     json_array_foreach(idle, index, row)
     {
         (void)printf("%s:%lld: warning: this value of %s changes nothing: %s\n",
-                     ctl_text(row, "file"), (long long)ctl_number(row, "line"),
-                     ctl_text(row, "key"), ctl_text(row, "why"));
+                     wf_text_in(row, "file"), (long long)wf_number_in(row, "line"),
+                     wf_text_in(row, "key"), wf_text_in(row, "why"));
     }
 }
 
@@ -185,8 +184,8 @@ static void print_check(const char *folder, const json_t *files, const json_t *u
     json_array_foreach(unsourced, index, row)
     {
         (void)printf("%s:%lld: %s has no source and is not marked \"# assumed\"\n",
-                     ctl_text(row, "file"), (long long)ctl_number(row, "line"),
-                     ctl_text(row, "key"));
+                     wf_text_in(row, "file"), (long long)wf_number_in(row, "line"),
+                     wf_text_in(row, "key"));
     }
     ctl_say(TEXT_POLICY_CHECKED, {"files", wf_counted(json_array_size(files), "file", "files")},
             {"folder", folder}, {"wrong", wf_number(wrong)},
@@ -209,7 +208,7 @@ static void split_path(const char *path, char *folder, size_t size, const char *
 static void keep_file(json_t *rows, const char *only)
 {
     for (size_t i = json_array_size(rows); only && i > 0; i--) {
-        if (strcmp(ctl_text(json_array_get(rows, i - 1), "file"), only) != 0)
+        if (strcmp(wf_text_in(json_array_get(rows, i - 1), "file"), only) != 0)
             (void)json_array_remove(rows, i - 1);
     }
 }

@@ -13,8 +13,8 @@ struct side {
 /* A file that is older than the rule has no line for it. */
 static json_t *place_of(const json_t *figure)
 {
-    long long line = (long long)ctl_number(figure, "line");
-    return line ? json_sprintf("%s:%lld", ctl_text(figure, "file"), line)
+    long long line = (long long)wf_number_in(figure, "line");
+    return line ? json_sprintf("%s:%lld", wf_text_in(figure, "file"), line)
                 : json_string("in no file");
 }
 
@@ -25,12 +25,12 @@ static void add_change(json_t *changes, const char *association, const char *lab
     wf_date_format(from, date);
     json_t *change =
         json_pack("{s:s,s:s,s:s,s:s,s:s,s:s}", "association", association, "category",
-                  ctl_text(after, "category"), "label", label, "key", ctl_text(after, "key"),
-                  "what", ctl_text(after, "whole"), "from", date);
+                  wf_text_in(after, "category"), "label", label, "key", wf_text_in(after, "key"),
+                  "what", wf_text_in(after, "whole"), "from", date);
     (void)json_object_set(change, "before", json_object_get(before, "value"));
     (void)json_object_set(change, "after", json_object_get(after, "value"));
-    (void)json_object_set_new(change, "before_at", place_of(before));
-    (void)json_object_set_new(change, "after_at", place_of(after));
+    wf_put(change, "before_at", place_of(before));
+    wf_put(change, "after_at", place_of(after));
     (void)json_object_set(change, "source", json_object_get(after, "source"));
     (void)json_array_append_new(changes, change);
 }
@@ -41,9 +41,9 @@ static bool is_told(const json_t *changes, const char *association, const json_t
 {
     for (size_t i = json_array_size(changes); i > 0; i--) {
         const json_t *change = json_array_get(changes, i - 1);
-        if (strcmp(ctl_text(change, "association"), association) != 0 ||
-            strcmp(ctl_text(change, "category"), ctl_text(after, "category")) != 0 ||
-            strcmp(ctl_text(change, "key"), ctl_text(after, "key")) != 0)
+        if (strcmp(wf_text_in(change, "association"), association) != 0 ||
+            strcmp(wf_text_in(change, "category"), wf_text_in(after, "category")) != 0 ||
+            strcmp(wf_text_in(change, "key"), wf_text_in(after, "key")) != 0)
             continue;
         return json_equal(json_object_get(change, "before"), json_object_get(before, "value")) &&
                json_equal(json_object_get(change, "after"), json_object_get(after, "value"));
@@ -64,7 +64,7 @@ static int compare(const struct side *old, const struct side *new, const char *a
         const json_t *other = json_array_get(after, i);
         int category = 0;
         for (int c = 1; c < WF_CATEGORIES; c++)
-            if (strcmp(wf_category_code(c), ctl_text(other, "category")) == 0)
+            if (strcmp(wf_category_code(c), wf_text_in(other, "category")) == 0)
                 category = c;
         if (json_equal(json_object_get(one, "value"), json_object_get(other, "value")) ||
             is_told(changes, association, one, other))
@@ -135,7 +135,7 @@ static bool is_alike(const json_t *one, const json_t *other)
 {
     static const char *const members[] = {"association", "key", "from", "before", "after"};
     for (size_t i = 0; i < sizeof members / sizeof *members; i++)
-        if (strcmp(ctl_text(one, members[i]), ctl_text(other, members[i])) != 0)
+        if (strcmp(wf_text_in(one, members[i]), wf_text_in(other, members[i])) != 0)
             return false;
     return true;
 }
@@ -154,7 +154,7 @@ static void print_labels(const json_t *changes, size_t index)
 {
     const json_t *change = json_array_get(changes, index);
     int count = 0;
-    if (!ctl_text(change, "label")[0])
+    if (!wf_text_in(change, "label")[0])
         return;
     for (size_t i = index; i < json_array_size(changes); i++)
         count += is_alike(json_array_get(changes, i), change);
@@ -165,7 +165,7 @@ static void print_labels(const json_t *changes, size_t index)
     for (size_t i = index; i < json_array_size(changes); i++) {
         const json_t *other = json_array_get(changes, i);
         if (is_alike(other, change))
-            (void)printf("%s%s", i > index ? ", " : "", ctl_text(other, "label"));
+            (void)printf("%s%s", i > index ? ", " : "", wf_text_in(other, "label"));
     }
     (void)fputs(": ", stdout);
 }
@@ -175,7 +175,7 @@ static bool is_shared(const json_t *one, const json_t *other)
 {
     static const char *const members[] = {"key", "category", "from", "before", "after", "after_at"};
     for (size_t i = 0; i < sizeof members / sizeof *members; i++)
-        if (strcmp(ctl_text(one, members[i]), ctl_text(other, members[i])) != 0)
+        if (strcmp(wf_text_in(one, members[i]), wf_text_in(other, members[i])) != 0)
             return false;
     return true;
 }
@@ -190,30 +190,29 @@ static void add_concerned(json_t *changes)
             const json_t *other = json_array_get(changes, k);
             if (is_shared(change, other))
                 wf_buffer_format(&who, "%s%s", who.length ? ", " : "",
-                                 ctl_text(other, "association"));
+                                 wf_text_in(other, "association"));
         }
-        (void)json_object_set_new(change, "concerned",
-                                  json_stringn((const char *)who.data, who.length));
+        wf_put(change, "concerned", json_stringn((const char *)who.data, who.length));
         wf_buffer_fini(&who);
     }
 }
 
 static bool concern_the_same(const json_t *one, const json_t *other)
 {
-    return strcmp(ctl_text(one, "concerned"), ctl_text(other, "concerned")) == 0;
+    return strcmp(wf_text_in(one, "concerned"), wf_text_in(other, "concerned")) == 0;
 }
 
 static void print_change(const json_t *changes, size_t index, bool folders)
 {
     const json_t *change = json_array_get(changes, index);
-    const char *from = ctl_text(change, "from");
-    const char *source = ctl_text(change, "source");
+    const char *from = wf_text_in(change, "from");
+    const char *source = wf_text_in(change, "source");
     (void)fputs("  ", stdout);
     print_labels(changes, index);
-    (void)printf("%s: %s, was %s%s%s\n      %s, was %s%s%s\n", ctl_text(change, "what"),
-                 ctl_text(change, "after"), ctl_text(change, "before"),
+    (void)printf("%s: %s, was %s%s%s\n      %s, was %s%s%s\n", wf_text_in(change, "what"),
+                 wf_text_in(change, "after"), wf_text_in(change, "before"),
                  folders && from[0] ? ", from " : "", folders ? from : "",
-                 ctl_text(change, "after_at"), ctl_text(change, "before_at"),
+                 wf_text_in(change, "after_at"), wf_text_in(change, "before_at"),
                  source[0] ? "   " : "", source);
 }
 
@@ -224,11 +223,11 @@ static void print_concerned(const json_t *changes, size_t first, bool folders)
     const char *last = "";
     for (size_t i = first; i < json_array_size(changes); i++)
         if (concern_the_same(json_array_get(changes, i), change))
-            last = ctl_text(json_array_get(changes, i), "association");
-    (void)printf("%s%s\n", first ? "\n" : "", ctl_text(change, "concerned"));
+            last = wf_text_in(json_array_get(changes, i), "association");
+    (void)printf("%s%s\n", first ? "\n" : "", wf_text_in(change, "concerned"));
     for (size_t i = first; i < json_array_size(changes); i++)
         if (concern_the_same(json_array_get(changes, i), change) &&
-            strcmp(ctl_text(json_array_get(changes, i), "association"), last) == 0 &&
+            strcmp(wf_text_in(json_array_get(changes, i), "association"), last) == 0 &&
             !is_printed(changes, i))
             print_change(changes, i, folders);
 }

@@ -64,8 +64,8 @@ static void compare(json_t *changes, const char *where, const json_t *was, const
 
 static json_t *changes_at_the_end(const json_t *row)
 {
-    json_t *was = json_loads(ctl_text(row, "was"), 0, NULL);
-    json_t *now = json_loads(ctl_text(row, "now"), 0, NULL);
+    json_t *was = json_loads(wf_text_in(row, "was"), 0, NULL);
+    json_t *now = json_loads(wf_text_in(row, "now"), 0, NULL);
     json_t *changes = json_array();
     if (was && now)
         compare(changes, "", was, now);
@@ -84,8 +84,8 @@ static const json_t *same_requirement(const json_t *judgement, const json_t *rul
     const json_t *other = NULL;
     json_array_foreach(json_object_get(judgement, "rules"), index, other)
     {
-        if (strcmp(ctl_text(other, "rule"), ctl_text(rule, "rule")) == 0 &&
-            strcmp(ctl_text(other, "requirement"), ctl_text(rule, "requirement")) == 0)
+        if (strcmp(wf_text_in(other, "rule"), wf_text_in(rule, "rule")) == 0 &&
+            strcmp(wf_text_in(other, "requirement"), wf_text_in(rule, "requirement")) == 0)
             return other;
     }
     return NULL;
@@ -116,8 +116,8 @@ static json_t *rules_behind(const json_t *was, const json_t *now)
 static void add_case(json_t *cases, json_t *added)
 {
     size_t place = json_array_size(cases);
-    while (place > 0 && strcmp(ctl_text(json_array_get(cases, place - 1), "aggregate"),
-                               ctl_text(added, "aggregate")) > 0)
+    while (place > 0 && strcmp(wf_text_in(json_array_get(cases, place - 1), "aggregate"),
+                               wf_text_in(added, "aggregate")) > 0)
         place--;
     (void)json_array_insert_new(cases, place, added);
 }
@@ -128,7 +128,7 @@ static json_t *find_case(json_t *cases, const json_t *row)
     json_t *found = NULL;
     json_array_foreach(cases, index, found)
     {
-        if (strcmp(ctl_text(found, "aggregate"), ctl_text(row, "aggregate")) == 0)
+        if (strcmp(wf_text_in(found, "aggregate"), wf_text_in(row, "aggregate")) == 0)
             return found;
     }
     found = json_pack("{s:O,s:O}", "program", json_object_get(row, "program"), "aggregate",
@@ -145,7 +145,7 @@ static json_t *make_cases(const json_t *rows)
     const json_t *row = NULL;
     json_array_foreach(rows, index, row)
     {
-        bool is_end = ctl_number(row, "version") == 0;
+        bool is_end = wf_number_in(row, "version") == 0;
         json_t *changes = is_end ? changes_at_the_end(row) : NULL;
         if (is_end && json_array_size(changes) == 0) {
             json_decref(changes);
@@ -153,15 +153,15 @@ static json_t *make_cases(const json_t *rows)
         }
         json_t *found = find_case(cases, row);
         if (is_end) {
-            (void)json_object_set_new(found, "today", changes);
+            wf_put(found, "today", changes);
             continue;
         }
         static const char *const copied[] = {"version", "time_ms", "type", "was", "now"};
         for (size_t i = 0; i < sizeof copied / sizeof *copied; i++)
             (void)json_object_set(found, copied[i], json_object_get(row, copied[i]));
-        (void)json_object_set_new(found, "rules",
-                                  rules_behind(json_object_get(row, "judgementWas"),
-                                               json_object_get(row, "judgementNow")));
+        wf_put(found, "rules",
+               rules_behind(json_object_get(row, "judgementWas"),
+                            json_object_get(row, "judgementNow")));
     }
     return cases;
 }
@@ -178,10 +178,10 @@ static bool is_telling(const char *what)
 static bool is_said(const json_t *changes, size_t index)
 {
     const json_t *item = json_array_get(changes, index);
-    const char *dot = strrchr(ctl_text(item, "what"), '.');
+    const char *dot = strrchr(wf_text_in(item, "what"), '.');
     for (size_t i = 0; dot && i < index; i++) {
         const json_t *other = json_array_get(changes, i);
-        if (strcmp(ctl_text(other, "what"), dot + 1) == 0 &&
+        if (strcmp(wf_text_in(other, "what"), dot + 1) == 0 &&
             json_equal(json_object_get(other, "was"), json_object_get(item, "was")) &&
             json_equal(json_object_get(other, "now"), json_object_get(item, "now")))
             return true;
@@ -196,13 +196,13 @@ static void print_today(const json_t *changes)
     bool has_telling = false;
     json_array_foreach(changes, index, item)
     {
-        has_telling = has_telling || is_telling(ctl_text(item, "what"));
+        has_telling = has_telling || is_telling(wf_text_in(item, "what"));
     }
     json_array_foreach(changes, index, item)
     {
-        if (is_telling(ctl_text(item, "what")) == has_telling && !is_said(changes, index))
-            (void)printf("  today %s: %s, would be %s\n", ctl_text(item, "what"),
-                         ctl_text(item, "was"), ctl_text(item, "now"));
+        if (is_telling(wf_text_in(item, "what")) == has_telling && !is_said(changes, index))
+            (void)printf("  today %s: %s, would be %s\n", wf_text_in(item, "what"),
+                         wf_text_in(item, "was"), wf_text_in(item, "now"));
     }
 }
 
@@ -223,10 +223,10 @@ static bool is_alike(const json_t *one, const json_t *other)
 static void print_alike(const json_t *cases, size_t first)
 {
     const json_t *row = json_array_get(cases, first);
-    (void)printf("\n%s", ctl_text(row, "aggregate"));
+    (void)printf("\n%s", wf_text_in(row, "aggregate"));
     for (size_t i = first + 1; i < json_array_size(cases); i++)
         if (is_alike(row, json_array_get(cases, i)))
-            (void)printf(", %s", ctl_text(json_array_get(cases, i), "aggregate"));
+            (void)printf(", %s", wf_text_in(json_array_get(cases, i), "aggregate"));
     (void)putchar('\n');
 }
 
@@ -235,8 +235,8 @@ static void print_case(const json_t *row)
     size_t index = 0;
     const json_t *item = NULL;
     if (json_object_get(row, "was"))
-        (void)printf("  %s  %s: %s, would be: %s\n", ctl_moment(ctl_number(row, "time_ms")),
-                     ctl_text(row, "type"), ctl_text(row, "was"), ctl_text(row, "now"));
+        (void)printf("  %s  %s: %s, would be: %s\n", ctl_moment(wf_number_in(row, "time_ms")),
+                     wf_text_in(row, "type"), wf_text_in(row, "was"), wf_text_in(row, "now"));
     json_array_foreach(json_object_get(row, "rules"), index, item)(void)
         printf("    under %s\n", json_string_value(item));
     print_today(json_object_get(row, "today"));
@@ -247,8 +247,8 @@ static void print_cases(const json_t *cases, const json_t *total)
     size_t index = 0;
     const json_t *row = NULL;
     ctl_say(TEXT_POLICY_DRY_RUN, {"changed", wf_number(json_array_size(cases))},
-            {"cases", wf_number(ctl_number(total, "aggregates"))},
-            {"lines", wf_number(ctl_number(total, "lines"))});
+            {"cases", wf_number(wf_number_in(total, "aggregates"))},
+            {"lines", wf_number(wf_number_in(total, "lines"))});
     json_array_foreach(cases, index, row)
     {
         size_t before = 0;

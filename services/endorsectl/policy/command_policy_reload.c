@@ -35,11 +35,11 @@ static bool reload_one(struct ctl *ctl, enum wf_service service, unsigned instan
                                   &empty.base, &answer, &error) == 0;
     if (heard && answer.ok)
         take_row(row, answer.payload);
-    (void)json_object_set_new(row, "result",
-                              json_string(!heard      ? "silent"
-                                          : answer.ok ? "in force"
-                                                      : "kept the old rules"));
-    (void)json_object_set_new(row, "text", json_string(!heard ? error.text : answer.text));
+    wf_put(row, "result",
+           json_string(!heard      ? "silent"
+                       : answer.ok ? "in force"
+                                   : "kept the old rules"));
+    wf_put(row, "text", json_string(!heard ? error.text : answer.text));
     (void)json_array_append_new(rows, row);
     return heard && answer.ok;
 }
@@ -47,10 +47,10 @@ static bool reload_one(struct ctl *ctl, enum wf_service service, unsigned instan
 /* The digests differ if a file changed while the programs were reading. */
 static bool is_one_digest(const json_t *rows)
 {
-    const char *first = ctl_text(json_array_get(rows, 0), "digest");
+    const char *first = wf_text_in(json_array_get(rows, 0), "digest");
     for (size_t i = 1; i < json_array_size(rows); i++)
         if (json_object_get(json_array_get(rows, i), "digest") &&
-            strcmp(first, ctl_text(json_array_get(rows, i), "digest")) != 0)
+            strcmp(first, wf_text_in(json_array_get(rows, i), "digest")) != 0)
             return false;
     return true;
 }

@@ -10,17 +10,18 @@ enum { WORDS_WIDTH = 50, VALUE_WIDTH = 32, PLACE_WIDTH = 18 };
 /* A long value pushes the rest of its line to the right; only the disclaimer is cut. */
 static void print_row(const json_t *row)
 {
-    const char *value = ctl_text(row, "value");
-    const char *edition = ctl_text(row, "edition");
-    long long line = ctl_number(row, "line");
+    const char *value = wf_text_in(row, "value");
+    const char *edition = wf_text_in(row, "edition");
+    long long line = wf_number_in(row, "line");
     char place[64] = "not set";
     if (line)
-        (void)snprintf(place, sizeof place, "%s:%lld", ctl_text(row, "file"), line);
+        (void)snprintf(place, sizeof place, "%s:%lld", wf_text_in(row, "file"), line);
     bool is_long =
-        strcmp(ctl_text(row, "key"), "disclaimer") == 0 && strlen(value) > 2 * VALUE_WIDTH;
-    (void)printf("  %-*s  %-*.*s%s  %-*s  %-10s  %s\n", WORDS_WIDTH, ctl_text(row, "words"),
+        strcmp(wf_text_in(row, "key"), "disclaimer") == 0 && strlen(value) > 2 * VALUE_WIDTH;
+    (void)printf("  %-*s  %-*.*s%s  %-*s  %-10s  %s\n", WORDS_WIDTH, wf_text_in(row, "words"),
                  is_long ? VALUE_WIDTH - 3 : VALUE_WIDTH, is_long ? VALUE_WIDTH - 3 : INT_MAX,
-                 value, is_long ? "..." : "", PLACE_WIDTH, place, edition, ctl_text(row, "source"));
+                 value, is_long ? "..." : "", PLACE_WIDTH, place, edition,
+                 wf_text_in(row, "source"));
 }
 
 struct page {
@@ -33,7 +34,7 @@ struct page {
 /* The page shows the general figures and the offered categories, or only the category asked for. */
 static bool is_shown(const struct page *page, const json_t *row)
 {
-    const char *category = ctl_text(row, "category");
+    const char *category = wf_text_in(row, "category");
     if (page->category)
         return strcmp(category, page->category) == 0;
     const struct wf_association *association =
@@ -72,7 +73,7 @@ static void print_page(const struct page *page, const json_t *rows)
         association->id, association->digest);
     json_array_foreach(rows, index, row)
     {
-        const char *category = ctl_text(row, "category");
+        const char *category = wf_text_in(row, "category");
         if (!is_shown(page, row))
             continue;
         if (!before || strcmp(before, category) != 0)

@@ -69,7 +69,7 @@ static int portals_find(struct ctl *ctl, const char *portal, json_t **row, struc
     int result = portals_collect(ctl, rows, error);
     json_array_foreach(rows, i, each)
     {
-        if (strcmp(ctl_text(each, "id"), portal) == 0)
+        if (strcmp(wf_text_in(each, "id"), portal) == 0)
             *row = json_incref(each);
     }
     json_decref(rows);
@@ -146,49 +146,49 @@ static int ask_endpoint(struct ctl *ctl, const char *portal, json_t **endpoint,
 
 static void print_webhook(const json_t *row, const json_t *endpoint)
 {
-    const char *portal = ctl_text(row, "id");
-    json_int_t from = ctl_number(row, "undelivered_from"), last = ctl_number(row, "outcomes");
-    if (!ctl_text(row, "webhook")[0]) {
-        (void)puts(ctl_is(row, "revoked")
+    const char *portal = wf_text_in(row, "id");
+    json_int_t from = wf_number_in(row, "undelivered_from"), last = wf_number_in(row, "outcomes");
+    if (!wf_text_in(row, "webhook")[0]) {
+        (void)puts(wf_flag_in(row, "revoked")
                        ? "  webhook       none"
                        : "  webhook       none; the portal reads GET /v1/outcomes");
         return;
     }
-    (void)printf("  webhook       %s\n", ctl_text(row, "webhook"));
+    (void)printf("  webhook       %s\n", wf_text_in(row, "webhook"));
     if (!from)
         (void)puts("  delivered     everything");
     else if (from == last)
         (void)printf("  NOT delivered outcome %lld\n", (long long)last);
     else
         (void)printf("  NOT delivered outcomes %lld to %lld\n", (long long)from, (long long)last);
-    if (ctl_is(row, "webhook_off"))
+    if (wf_flag_in(row, "webhook_off"))
         (void)printf("  given up      The last answer was \"%s\". Fix the cause, then run:\n       "
                      "         endorsectl portals push %s --from %lld\n",
-                     ctl_text(row, "webhook_answer"), portal, (long long)from);
-    else if (ctl_number(endpoint, "failures"))
+                     wf_text_in(row, "webhook_answer"), portal, (long long)from);
+    else if (wf_number_in(endpoint, "failures"))
         (void)printf("  failing       since %s: \"%s\"; next attempt at %s\n",
-                     ctl_moment(ctl_number(endpoint, "failingSinceMs")),
-                     ctl_text(endpoint, "detail"), ctl_moment(ctl_number(endpoint, "dueMs")));
-    if (ctl_number(row, "former_secret_until_ms"))
+                     ctl_moment(wf_number_in(endpoint, "failingSinceMs")),
+                     wf_text_in(endpoint, "detail"), ctl_moment(wf_number_in(endpoint, "dueMs")));
+    if (wf_number_in(row, "former_secret_until_ms"))
         (void)printf("  signed with   its newest secret, and the one before until %s\n",
-                     ctl_moment(ctl_number(row, "former_secret_until_ms")));
+                     ctl_moment(wf_number_in(row, "former_secret_until_ms")));
 }
 
 static void print_portal(const json_t *row, const json_t *endpoint)
 {
     size_t i = 0;
     const json_t *association = NULL;
-    (void)printf("Portal %s%s\n  associations  ", ctl_text(row, "id"),
-                 ctl_is(row, "revoked") ? " (revoked)" : "");
+    (void)printf("Portal %s%s\n  associations  ", wf_text_in(row, "id"),
+                 wf_flag_in(row, "revoked") ? " (revoked)" : "");
     json_array_foreach(json_object_get(row, "associations"), i, association)(void)
         printf("%s%s", i ? ", " : "", json_string_value(association));
     (void)printf("\n  keys          %lld for ZeroMQ, %lld for HTTP\n  outcomes      %lld\n",
-                 (long long)ctl_number(row, "keys"), (long long)ctl_number(row, "tokens"),
-                 (long long)ctl_number(row, "outcomes"));
+                 (long long)wf_number_in(row, "keys"), (long long)wf_number_in(row, "tokens"),
+                 (long long)wf_number_in(row, "outcomes"));
     (void)printf("  ID prefix     %s\n  exam readers  %s\n",
-                 ctl_text(row, "id_prefix")[0] ? ctl_text(row, "id_prefix") : "none",
-                 ctl_is(row, "enrolls_readers") ? "may enroll them" : "may not enroll them");
-    (void)printf("  last heard    %s\n", ctl_moment(ctl_number(row, "last_heard_ms")));
+                 wf_text_in(row, "id_prefix")[0] ? wf_text_in(row, "id_prefix") : "none",
+                 wf_flag_in(row, "enrolls_readers") ? "may enroll them" : "may not enroll them");
+    (void)printf("  last heard    %s\n", ctl_moment(wf_number_in(row, "last_heard_ms")));
     print_webhook(row, endpoint);
 }
 
@@ -248,8 +248,8 @@ static int find_webhook_secret(struct ctl *ctl, const char *portal,
     if (ctl_signing_key(ctl, "webhook-key", key, error) < 0)
         return -1;
     secret[0] = '\0';
-    if (!ctl_is(*row, "webhook_secret_chosen"))
-        wf_webhook_secret(key, portal, (uint32_t)ctl_number(*row, "webhook_secret"), "", secret);
+    if (!wf_flag_in(*row, "webhook_secret_chosen"))
+        wf_webhook_secret(key, portal, (uint32_t)wf_number_in(*row, "webhook_secret"), "", secret);
     sodium_memzero(key, sizeof key);
     return 0;
 }
@@ -382,7 +382,7 @@ static int make_changes(struct ctl *ctl, const char *portal, const struct change
 /* Undelivered outcomes follow automatically, so say how many to expect. */
 static void say_what_follows(const char *portal, const json_t *row)
 {
-    json_int_t from = ctl_number(row, "undelivered_from"), last = ctl_number(row, "outcomes");
+    json_int_t from = wf_number_in(row, "undelivered_from"), last = wf_number_in(row, "outcomes");
     if (from)
         (void)printf("Outcomes %lld to %lld were not delivered and follow now, in order.\n",
                      (long long)from, (long long)last);
@@ -396,7 +396,7 @@ static void say_secret(const char *secret, const json_t *row)
 {
     (void)printf("Webhooks are signed with %s from now on. The old secret also works until %s, so "
                  "please update the portal by then.\n",
-                 secret, ctl_moment(ctl_number(row, "former_secret_until_ms")));
+                 secret, ctl_moment(wf_number_in(row, "former_secret_until_ms")));
 }
 
 static int change(struct ctl *ctl, const char *portal, const struct changes *changes,
@@ -411,15 +411,15 @@ static int change(struct ctl *ctl, const char *portal, const struct changes *cha
     if (!result && ctl->json) {
         json_t *done = json_pack("{s:b}", "done", 1);
         if (changes->secret)
-            ctl_set_text(done, "webhook_secret", secret);
+            wf_put_text(done, "webhook_secret", secret);
         ctl_json_new(done);
     } else if (!result) {
         (void)printf(
             "Portal %s is updated. Its token, keys, and other settings have not changed.\n",
             portal);
-        if (changes->prefix && ctl_text(row, "id_prefix")[0])
-            ctl_say(TEXT_PREFIX_SET, {"prefix", ctl_text(row, "id_prefix")});
-        if (changes->readers && !ctl_is(row, "enrolls_readers"))
+        if (changes->prefix && wf_text_in(row, "id_prefix")[0])
+            ctl_say(TEXT_PREFIX_SET, {"prefix", wf_text_in(row, "id_prefix")});
+        if (changes->readers && !wf_flag_in(row, "enrolls_readers"))
             (void)puts(TEXT_READERS_BARRED);
         if (changes->webhook && strcmp(changes->webhook, "none") != 0)
             say_what_follows(portal, row);
@@ -456,7 +456,8 @@ static json_int_t count_missing(struct ctl *ctl, const json_t *wanted, struct wf
         return -1;
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);
-        missing += MAX(0, ctl_number(wanted, ctl_text(row, "id")) - ctl_number(row, "delivered"));
+        missing +=
+            MAX(0, wf_number_in(wanted, wf_text_in(row, "id")) - wf_number_in(row, "delivered"));
     }
     return missing;
 }
@@ -487,15 +488,15 @@ static int push_all(struct ctl *ctl, struct wf_error *error)
         return -1;
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);
-        const char *portal = ctl_text(row, "id");
-        json_int_t from = ctl_number(row, "undelivered_from");
-        if (!from || !(ctl_is(row, "webhook_off") || ctl_is(row, "webhook_failing")))
+        const char *portal = wf_text_in(row, "id");
+        json_int_t from = wf_number_in(row, "undelivered_from");
+        if (!from || !(wf_flag_in(row, "webhook_off") || wf_flag_in(row, "webhook_failing")))
             continue;
         if (push_from(ctl, portal, from, error))
             return -1;
         ctl_record(ctl, "ops", ctl_fill(TEXT_RECORD_PORTAL_PUSH, {"portal", portal}), NULL, NULL);
         (void)json_object_set(wanted, portal, json_object_get(row, "outcomes"));
-        total += ctl_number(row, "outcomes") - from + 1;
+        total += wf_number_in(row, "outcomes") - from + 1;
     }
     return follow_pushes(ctl, wanted, total, error);
 }
@@ -526,7 +527,7 @@ static int advise_on_prefix(struct ctl *ctl, const char *portal, const char *pre
         return -1;
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);
-        has_other |= !ctl_is(row, "revoked") && strcmp(ctl_text(row, "id"), portal) != 0;
+        has_other |= !wf_flag_in(row, "revoked") && strcmp(wf_text_in(row, "id"), portal) != 0;
     }
     if (has_other)
         (void)fprintf(ctl->json ? stderr : stdout, "%s\n",
@@ -572,13 +573,13 @@ static int add(struct ctl *ctl, const char *portal, int argc, char **argv, struc
     if (portals_find(ctl, portal, &row, error) < 0)
         return -1;
     /* A revoked portal starts over with new keys, and keeps its prefix. */
-    bool there = row && !ctl_is(row, "revoked");
+    bool there = row && !wf_flag_in(row, "revoked");
     if (argc || changes.secret || changes.ratings || changes.readers ||
         !(changes.associations ||
           (there && (changes.types || changes.webhook || changes.prefix || public_key))))
         return ctl_usage(ctl);
     if (!there && !changes.prefix)
-        changes.prefix = ctl_text(row, "id_prefix");
+        changes.prefix = wf_text_in(row, "id_prefix");
     if (!there)
         return put_new(ctl, portal, &changes, public_key, error);
     if (public_key) /* new keys would cut off the program that runs with the old ones */

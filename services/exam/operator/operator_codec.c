@@ -147,11 +147,10 @@ int operator_plan(void *service, const void *before, const void *event, struct w
     if (verdict.step != WF_APPLIED)
         return 0;
     operator_write(after, &fields);
-    struct wf_index index = {
-        .op = WF_INDEX_HASH_PUT,
-        .name = {(const uint8_t *)"operators", 9},
-        .member = {(const uint8_t *)said->meta.self.id, strlen(said->meta.self.id)},
-        .value = fields.rows[0].value};
+    struct wf_index index = {.op = WF_INDEX_HASH_PUT,
+                             .name = {(const uint8_t *)"operators", 9},
+                             .member = wf_bytes_of(said->meta.self.id),
+                             .value = fields.rows[0].value};
     wf_plan_index(plan, &index);
     wf_fields_fini(&fields);
     return 0;

@@ -3,6 +3,7 @@
 #include "exam_service.h"
 
 #include "wf_journal.h"
+#include "wf_member.h"
 
 #include <jansson.h>
 #include <sodium.h>
@@ -60,7 +61,7 @@ static json_t *scores_json(Endorse__V1__SeatScore **rows, size_t count)
 {
     json_t *scores = json_object();
     for (size_t i = 0; i < count; i++)
-        (void)json_object_set_new(scores, rows[i]->criterion, json_integer(rows[i]->points));
+        wf_put_number(scores, rows[i]->criterion, rows[i]->points);
     return scores;
 }
 
@@ -199,7 +200,7 @@ static bool take_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes by
                             (struct wf_bytes){line->payload.data, line->payload.len}, arena);
     json_t *event = payload ? event_json(message, payload) : NULL;
     if (event) {
-        (void)json_object_set_new(event, "at", json_integer(line->time_ms));
+        wf_put_number(event, "at", line->time_ms);
         (void)json_array_append_new(history->events, event);
     }
     return true;
@@ -281,7 +282,7 @@ static bool compare(const struct paper *paper, const char *answer, struct wf_buf
     json_t *ours = own_result(paper);
     const char *member;
     json_t *value;
-    bool same = json_is_true(json_object_get(theirs, "sound"));
+    bool same = wf_flag_in(theirs, "sound");
     if (!same) {
         const char *said = json_string_value(json_object_get(theirs, "why"));
         wf_say(why, TEXT_GATE_UNSOUND, {"reason", said});

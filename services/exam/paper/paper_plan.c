@@ -30,8 +30,8 @@ static void change_member(const struct outgoing *out, const char *member, struct
     char name[EXAM_INDEX_MAX];
     exam_text_index(out->handle, name);
     struct wf_index index = {.op = out->effects->put_text ? WF_INDEX_HASH_PUT : WF_INDEX_HASH_DROP,
-                             .name = {(const uint8_t *)name, strlen(name)},
-                             .member = {(const uint8_t *)member, strlen(member)},
+                             .name = wf_bytes_of(name),
+                             .member = wf_bytes_of(member),
                              .value = value};
     wf_plan_index(out->plan, &index);
 }
@@ -334,7 +334,7 @@ static void list(const struct outgoing *out)
                           (int)out->after->category, out->after->form);
     struct wf_index index = {.op = WF_INDEX_HASH_PUT,
                              .name = {(const uint8_t *)"papers", 6},
-                             .member = {(const uint8_t *)out->handle, strlen(out->handle)},
+                             .member = wf_bytes_of(out->handle),
                              .value = {(const uint8_t *)value, (size_t)length}};
     wf_plan_index(out->plan, &index);
 }

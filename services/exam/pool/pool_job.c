@@ -30,7 +30,7 @@ static uint64_t number_of(const char *handle)
 {
     uint8_t digest[32];
     uint64_t number = 0;
-    wf_sha256((struct wf_bytes){(const uint8_t *)handle, strlen(handle)}, digest);
+    wf_sha256(wf_bytes_of(handle), digest);
     for (int i = 0; i < 8; i++)
         number = number << 8 | digest[i];
     return number;

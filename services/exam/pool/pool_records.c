@@ -192,8 +192,7 @@ static void add(struct wf_fields *fields, const char *name, struct record_table 
     wf_buffer_clear(bytes);
     record_write(head, object, bytes);
     record_write(lists, object, bytes);
-    wf_fields_add(fields, (struct wf_bytes){(const uint8_t *)name, strlen(name)},
-                  wf_buffer_bytes(bytes));
+    wf_fields_add(fields, wf_bytes_of(name), wf_buffer_bytes(bytes));
 }
 
 void pool_write(const void *state, struct wf_fields *fields)

@@ -53,7 +53,7 @@ static void age_field(json_t *object, const char *name, wf_time age, bool there)
     char text[GATEWAY_AGE_TEXT] = "\xe2\x80\x93";
     if (there)
         gateway_age_text(age, text);
-    model_text(object, name, text);
+    wf_put_text(object, name, text);
 }
 
 static void due_field(json_t *object, wf_time due, wf_time now)
@@ -64,7 +64,7 @@ static void due_field(json_t *object, wf_time due, wf_time now)
         return;
     }
     gateway_age_text(due > now ? due - now : now - due, age);
-    model_say(object, "next_due", due > now ? TEXT_DUE_IN : TEXT_OVERDUE, {"age", age});
+    wf_put_said(object, "next_due", due > now ? TEXT_DUE_IN : TEXT_OVERDUE, {"age", age});
 }
 
 static void timers_field(json_t *object, int64_t timers)
@@ -72,7 +72,7 @@ static void timers_field(json_t *object, int64_t timers)
     char text[24] = "\xe2\x80\x93";
     if (timers >= 0)
         (void)snprintf(text, sizeof text, "%lld", (long long)timers);
-    model_text(object, "timers", text);
+    wf_put_text(object, "timers", text);
 }
 
 static json_t *queue_model(const struct ops_view *view, const struct ops_queue *queue, wf_time now)
@@ -80,21 +80,21 @@ static json_t *queue_model(const struct ops_view *view, const struct ops_queue *
     char link[64];
     struct wf_buffer plot = {0};
     json_t *object = json_object();
-    model_text(object, "program", queue->program);
-    model_number(object, "ready", queue->ready);
-    model_number(object, "in_flight", queue->in_flight);
+    wf_put_text(object, "program", queue->program);
+    wf_put_number(object, "ready", queue->ready);
+    wf_put_number(object, "in_flight", queue->in_flight);
     age_field(object, "oldest", queue->oldest_age, queue->oldest_age > 0);
-    model_number(object, "parked", queue->parked);
-    model_number(object, "dead", queue->dead);
-    model_flag(object, "parked_alarm", queue->parked > 0);
-    model_flag(object, "dead_alarm", queue->dead > 0);
+    wf_put_number(object, "parked", queue->parked);
+    wf_put_number(object, "dead", queue->dead);
+    wf_put_flag(object, "parked_alarm", queue->parked > 0);
+    wf_put_flag(object, "dead_alarm", queue->dead > 0);
     (void)snprintf(link, sizeof link, "/ops/dead/%s", queue->program);
-    model_optional(object, "dead_link", queue->dead > 0 ? link : NULL);
+    wf_put_optional(object, "dead_link", queue->dead > 0 ? link : NULL);
     timers_field(object, queue->timers);
     due_field(object, queue->next_due, now);
     ops_plot(view, queue->program, &plot);
     wf_buffer_append(&plot, "", 1);
-    model_text(object, "plot", (char *)plot.data);
+    wf_put_text(object, "plot", (char *)plot.data);
     wf_buffer_fini(&plot);
     return object;
 }
@@ -103,14 +103,14 @@ static json_t *worker_model(const struct ops_row *row, wf_time now)
 {
     bool stale = ops_row_is_stale(row, now);
     json_t *object = json_object();
-    model_text(object, "worker", row->worker);
-    model_text(object, "state", stale ? TEXT_SILENT : row->state);
-    model_text(object, "state_kind", stale ? "bad" : "good");
+    wf_put_text(object, "worker", row->worker);
+    wf_put_text(object, "state", stale ? TEXT_SILENT : row->state);
+    wf_put_text(object, "state_kind", stale ? "bad" : "good");
     age_field(object, "progress", now - row->progress, row->progress > 0);
     age_field(object, "heard", now - row->at, row->at > 0);
     age_field(object, "since", now - row->started, row->started > 0);
-    model_text(object, "version", row->version);
-    model_number(object, "pid", row->pid);
+    wf_put_text(object, "version", row->version);
+    wf_put_number(object, "pid", row->pid);
     return object;
 }
 
@@ -128,13 +128,13 @@ static void facts_field(json_t *object, const char *detail, wf_time since, wf_ti
 {
     char at[WF_TIME_TEXT], age[GATEWAY_AGE_TEXT];
     if (!since) {
-        model_optional(object, "facts", detail);
+        wf_put_optional(object, "facts", detail);
         return;
     }
     gateway_age_text(now > since ? now - since : 0, age);
-    model_say(object, "facts", *detail ? TEXT_DETAIL_SINCE : TEXT_SINCE, {"detail", detail},
-              {"date", wf_day("en-US", wf_time_to_utc_date(since))},
-              {"time", time_of_day(since, strlen("03:36"), at)}, {"age", age});
+    wf_put_said(object, "facts", *detail ? TEXT_DETAIL_SINCE : TEXT_SINCE, {"detail", detail},
+                {"date", wf_day("en-US", wf_time_to_utc_date(since))},
+                {"time", time_of_day(since, strlen("03:36"), at)}, {"age", age});
 }
 
 static json_t *conditions_model(const struct wf_health *health, wf_time now)
@@ -147,14 +147,13 @@ static json_t *conditions_model(const struct wf_health *health, wf_time now)
     {
         json_t *object = json_object();
         const char *kind = json_string_value(json_object_get(told, "kind"));
-        model_text(object, "kind", kind);
-        model_text(object, "kind_word", strcmp(kind, "trouble") == 0 ? TEXT_TROUBLE : TEXT_NOTICE);
-        model_text(object, "sentence", json_string_value(json_object_get(told, "sentence")));
-        (void)json_object_set_new(
-            object, "remedy",
-            gateway_paragraph(json_string_value(json_object_get(told, "remedy"))));
+        wf_put_text(object, "kind", kind);
+        wf_put_text(object, "kind_word", strcmp(kind, "trouble") == 0 ? TEXT_TROUBLE : TEXT_NOTICE);
+        wf_put_text(object, "sentence", json_string_value(json_object_get(told, "sentence")));
+        wf_put(object, "remedy",
+               gateway_paragraph(json_string_value(json_object_get(told, "remedy"))));
         facts_field(object, json_string_value(json_object_get(told, "detail")),
-                    json_integer_value(json_object_get(told, "since")), now);
+                    wf_number_in(told, "since"), now);
         (void)json_array_append_new(conditions, object);
     }
     json_decref(findings);
@@ -167,20 +166,21 @@ json_t *ops_page_model(const struct ops_view *view, const struct ops_facts *fact
     json_t *model = json_object();
     json_t *queues = json_array(), *workers = json_array();
     const struct wf_health *health = facts->health;
-    model_say(model, "now", TEXT_MOMENT, {"date", wf_day("en-US", wf_time_to_utc_date(facts->now))},
-              {"time", time_of_day(facts->now, strlen("03:36:59"), now)});
-    model_text(model, "tier", facts->tier);
-    model_text(model, "tier_kind", facts->tier_known ? "" : "unsure");
+    wf_put_said(model, "now", TEXT_MOMENT,
+                {"date", wf_day("en-US", wf_time_to_utc_date(facts->now))},
+                {"time", time_of_day(facts->now, strlen("03:36:59"), now)});
+    wf_put_text(model, "tier", facts->tier);
+    wf_put_text(model, "tier_kind", facts->tier_known ? "" : "unsure");
     for (unsigned i = 0; i < view->queue_count; i++)
         (void)json_array_append_new(queues, queue_model(view, &view->queues[i], facts->now));
     for (unsigned i = 0; i < view->row_count; i++)
         (void)json_array_append_new(workers, worker_model(&view->rows[i], facts->now));
-    model_flag(model, "well", !health->troubles && !health->watches && !*health->starting);
-    model_optional(model, "starting", *health->starting ? health->starting : NULL);
-    model_flag(model, "queues_any", view->queue_count > 0);
-    model_flag(model, "workers_any", view->row_count > 0);
-    (void)json_object_set_new(model, "conditions", conditions_model(health, facts->now));
-    (void)json_object_set_new(model, "queues", queues);
-    (void)json_object_set_new(model, "workers", workers);
+    wf_put_flag(model, "well", !health->troubles && !health->watches && !*health->starting);
+    wf_put_optional(model, "starting", *health->starting ? health->starting : NULL);
+    wf_put_flag(model, "queues_any", view->queue_count > 0);
+    wf_put_flag(model, "workers_any", view->row_count > 0);
+    wf_put(model, "conditions", conditions_model(health, facts->now));
+    wf_put(model, "queues", queues);
+    wf_put(model, "workers", workers);
     return model;
 }

@@ -125,7 +125,7 @@ void serve_readyz(void *context, const struct wf_http_request *request,
         response.status = 200;
         text = "ready\n";
     }
-    response.body = (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
+    response.body = wf_bytes_of(text);
     wf_http_answer(gateway->http, request->ticket, &response);
 }
 
@@ -163,7 +163,7 @@ void serve_ops(void *context, const struct wf_http_request *request,
                               .tier_known = gateway->tier[0] >= 'A' && gateway->tier[0] <= 'C',
                               .health = &health};
     json_t *model = ops_page_model(&gateway->ops, &facts);
-    model_optional(model, "workspace", json_string_value(workspace));
+    wf_put_optional(model, "workspace", json_string_value(workspace));
     gateway_send_html(gateway, request->ticket, 200, "ops.html", model, &frame);
 }
 
@@ -205,21 +205,21 @@ static json_t *letter_model(const Endorse__V1__DeadLetter *letter)
     char time[WF_TIME_TEXT];
     json_t *row = json_object();
     wf_time_format(letter->time_ms, time);
-    model_text(row, "time", time);
-    model_text(row, "aggregate", letter->aggregate);
-    model_text(row, "type", letter->type);
-    model_text(row, "cause", letter->cause);
-    model_number(row, "behind", letter->behind);
+    wf_put_text(row, "time", time);
+    wf_put_text(row, "aggregate", letter->aggregate);
+    wf_put_text(row, "type", letter->type);
+    wf_put_text(row, "cause", letter->cause);
+    wf_put_number(row, "behind", letter->behind);
     return row;
 }
 
 static void answer_dead(struct dead_question *question)
 {
     json_t *model = json_object();
-    model_text(model, "program", question->program);
-    model_optional(model, "problem", question->failed ? TEXT_DEAD_LETTERS_INCOMPLETE : NULL);
-    model_flag(model, "letters_any", json_array_size(question->letters) > 0);
-    (void)json_object_set_new(model, "letters", question->letters);
+    wf_put_text(model, "program", question->program);
+    wf_put_optional(model, "problem", question->failed ? TEXT_DEAD_LETTERS_INCOMPLETE : NULL);
+    wf_put_flag(model, "letters_any", json_array_size(question->letters) > 0);
+    wf_put(model, "letters", question->letters);
     gateway_send_html(question->gateway, question->ticket, question->failed ? 503 : 200,
                       "dead.html", model, &question->frame);
     free(question);

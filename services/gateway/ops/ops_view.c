@@ -1,5 +1,7 @@
 #include "ops_view.h"
 
+#include "wf_member.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -86,7 +88,7 @@ bool ops_view_add(struct ops_view *view, const char *field, struct wf_bytes json
     row.audit_alarms = number(audit, "alarms");
     const json_t *metrics = json_object_get(object, "metrics");
     row.metrics = json_is_object(metrics) ? metrics : NULL;
-    (void)json_object_set_new(object, "name", json_string(row.worker));
+    wf_put(object, "name", json_string(row.worker));
     row.beat = object;
     view->rows[view->row_count++] = row;
     return true;

@@ -156,7 +156,7 @@ static void send_outcomes(const struct outcomes *outcomes, int64_t last)
     json_t *object =
         json_pack("{sOsO*}", "outcomes", outcomes->found, "restored", outcomes->restored);
     (void)snprintf(next, sizeof next, "%lld", (long long)outcomes->after);
-    model_number(object, "last", last);
+    wf_put_number(object, "last", last);
     gateway_page_next(object, outcomes->after < last ? next : NULL);
     gateway_send_json(outcomes->gateway, outcomes->ticket, 200, object);
 }

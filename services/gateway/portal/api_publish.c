@@ -334,7 +334,7 @@ static void turn_away(struct batch *batch, unsigned status, struct event_end end
 
 static void add_text(json_t *object, const char *name, const char *text)
 {
-    model_optional(object, name, text && *text ? text : NULL);
+    wf_put_optional(object, name, text && *text ? text : NULL);
 }
 
 static json_t *end_json(const struct batch_event *event, const struct event_end *end)
@@ -348,14 +348,14 @@ static json_t *end_json(const struct batch_event *event, const struct event_end 
     add_text(object, "field", end->field);
     add_text(object, "reason", end->reason);
     if (end->receipt == EVENT_BUSY)
-        model_number(object, "retryAfter", end->retry_after_ms / 1000 + 1);
+        wf_put_number(object, "retryAfter", end->retry_after_ms / 1000 + 1);
     if (!end->taken)
         return object;
     struct wf_arena arena;
     wf_arena_init(&arena, end->taken->payload.length + WF_KIB);
     add_text(object, "receipt", end->taken->receipt);
     if (is_dry)
-        (void)json_object_set_new(object, "dryRun", json_true());
+        wf_put_flag(object, "dryRun", true);
     gateway_result_add(object, wf_result_of(end->taken, &arena));
     wf_arena_fini(&arena);
     return object;
@@ -483,7 +483,7 @@ static void bind_key(struct batch *batch, const char *key)
     struct wf_buffer packed = {0};
     uint8_t digest[32];
     char name[33];
-    wf_sha256((struct wf_bytes){.data = (const uint8_t *)key, .length = strlen(key)}, digest);
+    wf_sha256(wf_bytes_of(key), digest);
     (void)sodium_bin2hex(name, sizeof name, digest, sizeof name / 2);
     digest_events(batch, digest);
     used.events_sha256 = (ProtobufCBinaryData){.data = digest, .len = sizeof digest};

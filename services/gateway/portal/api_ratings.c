@@ -76,9 +76,9 @@ static void send_ratings(struct reading *reading, const char *ratings_json, uint
 {
     json_t *object = json_object();
     json_t *ratings = json_loads(ratings_json, 0, NULL);
-    model_text(object, "application", reading->application);
-    model_text(object, "reviewer", reading->reviewer);
-    (void)json_object_set_new(object, "ratings", ratings ? ratings : json_array());
+    wf_put_text(object, "application", reading->application);
+    wf_put_text(object, "reviewer", reading->reviewer);
+    wf_put(object, "ratings", ratings ? ratings : json_array());
     char cursor[16];
     (void)snprintf(cursor, sizeof cursor, "%u", next);
     gateway_page_next(object, next ? cursor : NULL);

@@ -210,7 +210,7 @@ static void take_person(struct reading *reading, json_t *json,
         (void)json_array_append_new(json_object_get(reading->body, "renewals"), json);
     } else {
         reading->body = json;
-        (void)json_object_set_new(json, "renewals", json_array());
+        wf_put(json, "renewals", json_array());
     }
     while (reading->association < reading->question.n_associations) {
         const char *association = reading->associations[reading->association++];

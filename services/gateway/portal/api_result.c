@@ -17,11 +17,11 @@ void gateway_result_add(json_t *object, const Endorse__V1__EventResult *result)
         [ENDORSE__V1__RESULT_KIND__RESULT_KIND_PENDING] = "pending"};
     if (!result || (size_t)result->kind >= sizeof words / sizeof words[0])
         return;
-    model_optional(object, "result", words[result->kind]);
-    model_optional(object, "reason", *result->reason ? result->reason : NULL);
-    model_optional(object, "text", *result->text ? result->text : NULL);
+    wf_put_optional(object, "result", words[result->kind]);
+    wf_put_optional(object, "reason", *result->reason ? result->reason : NULL);
+    wf_put_optional(object, "text", *result->text ? result->text : NULL);
     if (*result->details_json)
-        (void)json_object_set_new(object, "details", json_loads(result->details_json, 0, NULL));
+        wf_put(object, "details", json_loads(result->details_json, 0, NULL));
 }
 
 static void send_result(struct gateway *gateway, uint64_t ticket, const char *portal,
@@ -36,9 +36,9 @@ static void send_result(struct gateway *gateway, uint64_t ticket, const char *po
         gateway_send_problem(gateway, ticket, 404, error.text, NULL, "not-found");
     } else if (gateway_read_went(gateway, &gateway->intake, status, &error)) {
         json_t *object = json_object();
-        model_text(object, "id", event->id);
-        model_text(object, "subject", event->subject);
-        model_optional(object, "receipt", *receipt.receipt ? receipt.receipt : NULL);
+        wf_put_text(object, "id", event->id);
+        wf_put_text(object, "subject", event->subject);
+        wf_put_optional(object, "receipt", *receipt.receipt ? receipt.receipt : NULL);
         gateway_result_add(object, receipt.result);
         gateway_send_json(gateway, ticket, 200, object);
     } else {

@@ -184,16 +184,10 @@ static void choose_key(struct gateway_call *call, const char *given)
     uint8_t bytes[32];
     struct wf_clock *clock = wf_worker_clock(call->gateway->worker);
     if (given && given[0])
-        wf_sha256((struct wf_bytes){(const uint8_t *)given, strlen(given)}, bytes);
+        wf_sha256(wf_bytes_of(given), bytes);
     else
         clock->entropy(clock, bytes, KEY_BYTES);
     (void)sodium_bin2hex(call->key, sizeof call->key, bytes, KEY_BYTES);
-}
-
-static char *text_of(const json_t *body, const char *name)
-{
-    const char *text = json_string_value(json_object_get(body, name));
-    return (char *)(text ? text : "");
 }
 
 static void send_order(struct webhook_call *hook, Endorse__V1__WebhookOrder what,
@@ -202,12 +196,12 @@ static void send_order(struct webhook_call *hook, Endorse__V1__WebhookOrder what
     Endorse__V1__WebhookOrdered order = ENDORSE__V1__WEBHOOK_ORDERED__INIT;
     order.order = what;
     order.sets_url = json_object_get(body, "url") != NULL;
-    order.url = text_of(body, "url");
+    order.url = (char *)wf_text_in(body, "url");
     order.sets_ed25519 = json_object_get(body, "ed25519") != NULL;
-    order.ed25519 = json_is_true(json_object_get(body, "ed25519"));
-    order.secret = text_of(body, "secret");
+    order.ed25519 = wf_flag_in(body, "ed25519");
+    order.secret = (char *)wf_text_in(body, "secret");
     order.ends_previous = json_is_false(json_object_get(body, "keepPrevious"));
-    order.from = (uint64_t)json_integer_value(json_object_get(body, "from"));
+    order.from = (uint64_t)wf_number_in(body, "from");
     hook->of_secret = what == ENDORSE__V1__WEBHOOK_ORDER__WEBHOOK_SECRET;
     if (hook->call.kind == &testing && gateway_call_count(&hook->call) > 1)
         gateway_call_busy(&hook->call, 429, TEXT_HOOK_TESTING);

@@ -140,18 +140,18 @@ json_t *held_page_json(const struct held_page *page, const char *source)
         const char *space = strchr(page->rows[i].member, ' ');
         json_t *event = json_object();
         wf_time_format(page->rows[i].accepted_ms, accepted);
-        model_text(event, "id", space ? space + 1 : page->rows[i].member);
-        (void)json_object_set_new(
+        wf_put_text(event, "id", space ? space + 1 : page->rows[i].member);
+        wf_put(
             event, "subject",
             json_stringn(page->rows[i].member, space ? (size_t)(space - page->rows[i].member) : 0));
-        model_text(event, "acceptedAt", accepted);
+        wf_put_text(event, "acceptedAt", accepted);
         (void)json_array_append_new(events, event);
     }
     if (page->count == page->limit)
         held_cursor_write(&page->rows[page->count - 1], cursor);
-    model_optional(object, "source", source);
-    (void)json_object_set_new(object, "events", events);
-    model_text(object, "cursor", cursor);
+    wf_put_optional(object, "source", source);
+    wf_put(object, "events", events);
+    wf_put_text(object, "cursor", cursor);
     gateway_page_next(object, cursor);
     return object;
 }

@@ -24,7 +24,7 @@ bool portal_token_read(const char *authorization, char id[static WF_ID_MAX + 1],
         return false;
     memcpy(id, text, (size_t)(dot - text));
     id[dot - text] = '\0';
-    *token = (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
+    *token = wf_bytes_of(text);
     return wf_id_is_valid(id);
 }
 

@@ -1,7 +1,7 @@
 #include "rate_merge.h"
 
 #include "wf_language.h"
-#include "wf_model.h"
+#include "wf_member.h"
 #include "wf_seal.h"
 
 #include <glib.h>
@@ -94,7 +94,7 @@ static uint32_t digest_of(const char *value)
 {
     uint8_t hash[32];
     uint32_t digest;
-    wf_sha256((struct wf_bytes){(const uint8_t *)value, strlen(value)}, hash);
+    wf_sha256(wf_bytes_of(value), hash);
     memcpy(&digest, hash, sizeof digest);
     return digest;
 }
@@ -194,17 +194,17 @@ json_t *rate_merge_json(const struct rate_merge *merge)
     for (size_t field = 0; field < rate_field_count(merge->form); field++) {
         name_field(merge->form, field, name);
         if (differ(&merge->merged, &merge->posted, field))
-            model_text(fields, name, value_of(&merge->merged, field));
+            wf_put_text(fields, name, value_of(&merge->merged, field));
     }
     for (unsigned i = 0; i < merge->disputes.count; i++)
-        model_text(disputes, merge->disputes.rows[i].field, merge->disputes.rows[i].text);
+        wf_put_text(disputes, merge->disputes.rows[i].field, merge->disputes.rows[i].text);
     rate_seen(merge->form, &merge->merged, merge->page, seen);
     rate_seen(merge->form, &merge->posted, merge->page, unmerged);
-    model_text(fields, "seen", seen);
+    wf_put_text(fields, "seen", seen);
     json_t *reply =
         json_pack("{so so ss}", "fields", fields, "disputes", disputes, "unmerged", unmerged);
     if (merge->disputes.count || merge->has_pulled)
-        model_text(reply, "notice",
-                   wf_in(merge->locale, merge->disputes.count ? TEXT_DISPUTED : TEXT_MERGED));
+        wf_put_text(reply, "notice",
+                    wf_in(merge->locale, merge->disputes.count ? TEXT_DISPUTED : TEXT_MERGED));
     return reply;
 }

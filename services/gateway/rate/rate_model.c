@@ -14,7 +14,7 @@
 static void put_said(json_t *model, const char *name, const struct rate_view *view,
                      const char *english)
 {
-    model_text(model, name, english && english[0] ? wf_in(view->locale, english) : "");
+    wf_put_text(model, name, english && english[0] ? wf_in(view->locale, english) : "");
 }
 
 static json_t *link_model(const struct rate_view *view)
@@ -24,26 +24,28 @@ static json_t *link_model(const struct rate_view *view)
     json_t *model = json_object();
     if (view->answered_on)
         (void)wf_date_parse(view->answered_on, &answered);
-    model_text(model, "token", view->token);
-    model_text(model, "association", view->association);
-    model_text(model, "due", wf_day(locale, view->due));
-    model_text(model, "answered", wf_day(locale, answered));
-    model_text(model, "device_key", view->device_key);
-    model_flag(model, "may_change", view->may_change);
+    wf_put_text(model, "token", view->token);
+    wf_put_text(model, "association", view->association);
+    wf_put_text(model, "due", wf_day(locale, view->due));
+    wf_put_text(model, "answered", wf_day(locale, answered));
+    wf_put_text(model, "device_key", view->device_key);
+    wf_put_flag(model, "may_change", view->may_change);
     return model;
 }
 
 static json_t *head(const struct rate_view *view)
 {
     json_t *model = link_model(view);
-    model_text(model, "applicant", view->applicant);
-    model_text(model, "category", wf_category_title(view->edition, view->category, view->age_line));
-    model_text(model, "short", gateway_abbreviation(view->edition, view->category, view->age_line));
+    wf_put_text(model, "applicant", view->applicant);
+    wf_put_text(model, "category",
+                wf_category_title(view->edition, view->category, view->age_line));
+    wf_put_text(model, "short",
+                gateway_abbreviation(view->edition, view->category, view->age_line));
     put_said(model, "role", view, gateway_role_label(view->role));
-    model_text(model, "form_title", view->form->title);
-    model_text(model, "introduction", view->form->introduction);
-    model_text(model, "decline_question", view->form->decline_question);
-    model_text(model, "privacy", wf_form_privacy(view->form, view->waived, view->promise));
+    wf_put_text(model, "form_title", view->form->title);
+    wf_put_text(model, "introduction", view->form->introduction);
+    wf_put_text(model, "decline_question", view->form->decline_question);
+    wf_put_text(model, "privacy", wf_form_privacy(view->form, view->waived, view->promise));
     return model;
 }
 
@@ -70,10 +72,10 @@ static const char *finding_of(const struct rate_findings *findings, const char *
 static json_t *choice(int32_t value, const char *label, bool checked, bool not_enough)
 {
     json_t *object = json_object();
-    model_number(object, "value", value);
-    model_text(object, "label", label);
-    model_flag(object, "checked", checked);
-    model_flag(object, "not_enough", not_enough);
+    wf_put_number(object, "value", value);
+    wf_put_text(object, "label", label);
+    wf_put_flag(object, "checked", checked);
+    wf_put_flag(object, "not_enough", not_enough);
     return object;
 }
 
@@ -94,12 +96,12 @@ static json_t *remark_model(const struct wf_form *form, const struct wf_form_ite
     char field[RATE_FIELD_MAX];
     json_t *object = json_object();
     (void)snprintf(field, sizeof field, "remark:%s", item->id);
-    model_text(object, "field", field);
-    model_text(object, "label", form->item_remark_label);
-    model_text(object, "about", item->text);
-    model_text(object, "value", value);
-    model_text(object, "error", error);
-    model_flag(object, "open", *value || *error);
+    wf_put_text(object, "field", field);
+    wf_put_text(object, "label", form->item_remark_label);
+    wf_put_text(object, "about", item->text);
+    wf_put_text(object, "value", value);
+    wf_put_text(object, "error", error);
+    wf_put_flag(object, "open", *value || *error);
     return object;
 }
 
@@ -112,13 +114,13 @@ static json_t *item_model(const struct wf_form *form, int number, const struct r
     char field[RATE_FIELD_MAX];
     json_t *object = json_object();
     (void)snprintf(field, sizeof field, "item:%s", item->id);
-    model_text(object, "field", field);
-    model_text(object, "text", item->text);
-    model_text(object, "error", *error ? error : remark_error);
-    (void)json_object_set_new(object, "choices", choices_model(form, input->scores[number]));
+    wf_put_text(object, "field", field);
+    wf_put_text(object, "text", item->text);
+    wf_put_text(object, "error", *error ? error : remark_error);
+    wf_put(object, "choices", choices_model(form, input->scores[number]));
     if (form->item_remarks)
-        (void)json_object_set_new(
-            object, "remark", remark_model(form, item, input->item_remarks[number], remark_error));
+        wf_put(object, "remark",
+               remark_model(form, item, input->item_remarks[number], remark_error));
     return object;
 }
 
@@ -127,10 +129,10 @@ static json_t *section_model(const struct wf_form *form, int domain)
     char id[24];
     json_t *object = json_object();
     (void)snprintf(id, sizeof id, "domain-%d", domain + 1);
-    model_text(object, "id", id);
-    model_number(object, "number", domain + 1);
-    model_text(object, "title", form->sections[domain].title);
-    model_text(object, "guidance", form->sections[domain].guidance);
+    wf_put_text(object, "id", id);
+    wf_put_number(object, "number", domain + 1);
+    wf_put_text(object, "title", form->sections[domain].title);
+    wf_put_text(object, "guidance", form->sections[domain].guidance);
     return object;
 }
 
@@ -145,7 +147,7 @@ static json_t *sections_model(const struct wf_form *form, const struct rate_inpu
             if ((int)form->items[item].domain == domain)
                 (void)json_array_append_new(items, item_model(form, item, input, findings));
         }
-        (void)json_object_set_new(section, "items", items);
+        wf_put(section, "items", items);
         (void)json_array_append_new(sections, section);
     }
     return sections;
@@ -158,14 +160,14 @@ static void add_recommendations(json_t *model, const struct wf_form *form, const
     json_t *list = json_array();
     for (int i = 0; i < 2; i++) {
         json_t *row = json_object();
-        model_text(row, "value", rows[i][0]);
-        model_text(row, "label", rows[i][1]);
-        model_flag(row, "checked", strcmp(chosen, rows[i][0]) == 0);
+        wf_put_text(row, "value", rows[i][0]);
+        wf_put_text(row, "label", rows[i][1]);
+        wf_put_flag(row, "checked", strcmp(chosen, rows[i][0]) == 0);
         (void)json_array_append_new(list, row);
     }
-    (void)json_object_set_new(model, "recommendations", list);
-    model_text(model, "recommendation_question", form->recommendation_question);
-    model_text(model, "remarks_label", form->remarks_label);
+    wf_put(model, "recommendations", list);
+    wf_put_text(model, "recommendation_question", form->recommendation_question);
+    wf_put_text(model, "remarks_label", form->remarks_label);
 }
 
 /* The summary links to each field by its question; the error itself is shown at the field. */
@@ -176,16 +178,16 @@ static void add_findings(json_t *model, const struct rate_view *view,
     for (unsigned i = 0; i < findings->count; i++) {
         const struct rate_finding *finding = &findings->rows[i];
         json_t *row = json_object();
-        model_text(row, "field", finding->field);
-        model_text(row, "text",
-                   finding->item >= 0 ? view->form->items[finding->item].text : finding->text);
+        wf_put_text(row, "field", finding->field);
+        wf_put_text(row, "text",
+                    finding->item >= 0 ? view->form->items[finding->item].text : finding->text);
         (void)json_array_append_new(list, row);
     }
-    (void)json_object_set_new(model, "errors", list);
-    model_flag(model, "errors_any", findings->count > 0);
-    model_say(model, "errors_title",
-              wf_in(view->locale, findings->count == 1 ? TEXT_ONE_FINDING : TEXT_FINDINGS),
-              {"count", wf_number(findings->count)});
+    wf_put(model, "errors", list);
+    wf_put_flag(model, "errors_any", findings->count > 0);
+    wf_put_said(model, "errors_title",
+                wf_in(view->locale, findings->count == 1 ? TEXT_ONE_FINDING : TEXT_FINDINGS),
+                {"count", wf_number(findings->count)});
 }
 
 static void add_progress(json_t *model, const struct wf_form *form, const struct rate_input *input)
@@ -193,8 +195,8 @@ static void add_progress(json_t *model, const struct wf_form *form, const struct
     int done = 0;
     for (int item = 0; item < form->item_count; item++)
         done += input->scores[item] != RATE_UNANSWERED;
-    model_number(model, "done", done);
-    model_number(model, "total", form->item_count);
+    wf_put_number(model, "done", done);
+    wf_put_number(model, "total", form->item_count);
 }
 
 json_t *rate_form_model(const struct rate_view *view, const struct rate_input *input,
@@ -205,16 +207,16 @@ json_t *rate_form_model(const struct rate_view *view, const struct rate_input *i
     for (unsigned i = 0; i < said.count; i++)
         said.rows[i].text = wf_in(view->locale, said.rows[i].text);
     add_findings(model, view, &said);
-    (void)json_object_set_new(model, "sections", sections_model(view->form, input, &said));
+    wf_put(model, "sections", sections_model(view->form, input, &said));
     add_recommendations(model, view->form, input->recommendation);
     add_progress(model, view->form, input);
-    model_text(model, "recommendation_error", finding_of(&said, "recommendation", ""));
-    model_text(model, "remarks", input->remarks);
-    model_text(model, "remarks_error", finding_of(&said, "remarks", ""));
-    model_text(model, "saved", notice.done);
+    wf_put_text(model, "recommendation_error", finding_of(&said, "recommendation", ""));
+    wf_put_text(model, "remarks", input->remarks);
+    wf_put_text(model, "remarks_error", finding_of(&said, "remarks", ""));
+    wf_put_text(model, "saved", notice.done);
     put_said(model, "problem", view, notice.problem);
-    model_text(model, "seen", notice.seen);
-    model_flag(model, "is_unsaved", notice.is_unsaved);
+    wf_put_text(model, "seen", notice.seen);
+    wf_put_flag(model, "is_unsaved", notice.is_unsaved);
     return model;
 }
 
@@ -226,8 +228,8 @@ static void add_typed_words(json_t *model, const struct http_form *post)
             post->pairs[i].value[0])
             (void)json_array_append_new(words, json_string(post->pairs[i].value));
     }
-    model_flag(model, "has_words", json_array_size(words) > 0);
-    (void)json_object_set_new(model, "words", words);
+    wf_put_flag(model, "has_words", json_array_size(words) > 0);
+    wf_put(model, "words", words);
 }
 
 json_t *rate_door_model(const struct rate_view *view, const Endorse__V1__RatingPage *page,
@@ -235,19 +237,19 @@ json_t *rate_door_model(const struct rate_view *view, const Endorse__V1__RatingP
 {
     const struct wf_contact *contact = view->contact;
     json_t *model = link_model(view);
-    model_flag(model, "is_open", page->door == ENDORSE__V1__RATING_DOOR__RATING_DOOR_UNSPECIFIED);
-    model_flag(model, "is_final", page->door == ENDORSE__V1__RATING_DOOR__RATING_DOOR_ANSWERED);
-    model_flag(model, "is_declined", page->door == ENDORSE__V1__RATING_DOOR__RATING_DOOR_DECLINED);
-    model_flag(model, "is_not_needed",
-               page->door == ENDORSE__V1__RATING_DOOR__RATING_DOOR_NOT_NEEDED);
-    model_flag(model, "is_expired", page->door == ENDORSE__V1__RATING_DOOR__RATING_DOOR_EXPIRED);
-    model_flag(model, "is_replaced", page->door == ENDORSE__V1__RATING_DOOR__RATING_DOOR_REPLACED);
-    model_flag(model, "has_changes", page->has_changes);
-    model_flag(model, "offers_link", page->offers_link);
-    model_flag(model, "link_just_sent", page->link_just_sent);
-    model_text(model, "contact", contact && contact->name[0] ? contact->name : view->association);
-    model_text(model, "email", contact ? contact->email : "");
-    model_text(model, "phone", contact ? contact->phone : "");
+    wf_put_flag(model, "is_open", page->door == ENDORSE__V1__RATING_DOOR__RATING_DOOR_UNSPECIFIED);
+    wf_put_flag(model, "is_final", page->door == ENDORSE__V1__RATING_DOOR__RATING_DOOR_ANSWERED);
+    wf_put_flag(model, "is_declined", page->door == ENDORSE__V1__RATING_DOOR__RATING_DOOR_DECLINED);
+    wf_put_flag(model, "is_not_needed",
+                page->door == ENDORSE__V1__RATING_DOOR__RATING_DOOR_NOT_NEEDED);
+    wf_put_flag(model, "is_expired", page->door == ENDORSE__V1__RATING_DOOR__RATING_DOOR_EXPIRED);
+    wf_put_flag(model, "is_replaced", page->door == ENDORSE__V1__RATING_DOOR__RATING_DOOR_REPLACED);
+    wf_put_flag(model, "has_changes", page->has_changes);
+    wf_put_flag(model, "offers_link", page->offers_link);
+    wf_put_flag(model, "link_just_sent", page->link_just_sent);
+    wf_put_text(model, "contact", contact && contact->name[0] ? contact->name : view->association);
+    wf_put_text(model, "email", contact ? contact->email : "");
+    wf_put_text(model, "phone", contact ? contact->phone : "");
     put_said(model, "problem", view, problem);
     add_typed_words(model, post);
     return model;
@@ -263,18 +265,18 @@ json_t *rate_questions_model(const struct rate_view *view)
     for (int32_t i = 0; i < form->scale_count; i++)
         (void)json_array_append_new(scale, json_string(form->scale[i].label));
     (void)json_array_append_new(scale, json_string(form->not_enough_label));
-    (void)json_object_set_new(model, "scale", scale);
+    wf_put(model, "scale", scale);
     rate_input_from_draft(form, NULL, &input);
-    (void)json_object_set_new(model, "sections", sections_model(form, &input, &findings));
+    wf_put(model, "sections", sections_model(form, &input, &findings));
     add_recommendations(model, form, "");
-    model_flag(model, "has_link", *view->token != '\0');
+    wf_put_flag(model, "has_link", *view->token != '\0');
     return model;
 }
 
 json_t *rate_decline_model(const struct rate_view *view, const char *reason, const char *error)
 {
     json_t *model = head(view);
-    model_text(model, "reason", reason);
+    wf_put_text(model, "reason", reason);
     put_said(model, "error", view, error);
     return model;
 }
@@ -285,11 +287,11 @@ json_t *rate_again_model(const char *action, const struct http_form *post)
     json_t *fields = json_array();
     for (size_t i = 0; i < post->count; i++) {
         json_t *field = json_object();
-        model_text(field, "name", post->pairs[i].name);
-        model_text(field, "value", post->pairs[i].value);
+        wf_put_text(field, "name", post->pairs[i].name);
+        wf_put_text(field, "value", post->pairs[i].value);
         (void)json_array_append_new(fields, field);
     }
-    model_text(model, "action", action);
-    (void)json_object_set_new(model, "fields", fields);
+    wf_put_text(model, "action", action);
+    wf_put(model, "fields", fields);
     return model;
 }

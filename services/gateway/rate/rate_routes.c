@@ -277,8 +277,7 @@ static void serve(struct gateway *gateway, const struct wf_http_request *request
     visit->frame = rate_frame(gateway, request);
     (void)g_strlcpy(visit->token, token, sizeof visit->token);
     (void)g_snprintf(visit->path, sizeof visit->path, "/rate/%s", token);
-    write_digest((struct wf_bytes){(const uint8_t *)token, strlen(token)}, visit->device_key,
-                 sizeof visit->device_key);
+    write_digest(wf_bytes_of(token), visit->device_key, sizeof visit->device_key);
     if (want >= WANT_BEGIN)
         read_post(visit, request);
     else

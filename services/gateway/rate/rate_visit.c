@@ -116,9 +116,8 @@ static void finish(struct rate_visit *visit)
 static void send_sentence(struct rate_visit *visit, unsigned status, const char *english)
 {
     const char *text = wf_in(visit->frame.locale, english);
-    struct wf_http_response response = {.status = status,
-                                        .type = "text/plain; charset=utf-8",
-                                        .body = {(const uint8_t *)text, strlen(text)}};
+    struct wf_http_response response = {
+        .status = status, .type = "text/plain; charset=utf-8", .body = wf_bytes_of(text)};
     wf_http_answer(visit->gateway->http, visit->ticket, &response);
     finish(visit);
 }
@@ -273,11 +272,12 @@ static void serve_farewell(struct gateway *gateway, const struct wf_http_request
         frame.chosen = wf_language_known(http_form_value(&query, "in"));
     gateway_frame_for(gateway, &frame,
                       association ? wf_policy_association(gateway->policies, association) : NULL);
-    model_text(model, "heading", wf_in(frame.locale, is_declined ? TEXT_DECLINED : TEXT_THANK_YOU));
-    model_text(model, "text",
-               wf_in(frame.locale, is_declined ? TEXT_DECLINE_RECEIVED : TEXT_RATING_RECEIVED));
-    model_text(model, "device_key", http_form_value(&query, "draft"));
-    model_flag(model, "may_change", !is_declined && http_form_value(&query, "open"));
+    wf_put_text(model, "heading",
+                wf_in(frame.locale, is_declined ? TEXT_DECLINED : TEXT_THANK_YOU));
+    wf_put_text(model, "text",
+                wf_in(frame.locale, is_declined ? TEXT_DECLINE_RECEIVED : TEXT_RATING_RECEIVED));
+    wf_put_text(model, "device_key", http_form_value(&query, "draft"));
+    wf_put_flag(model, "may_change", !is_declined && http_form_value(&query, "open"));
     gateway_send_html(gateway, request->ticket, 200, "rate_farewell.html", model, &frame);
     http_form_fini(&query);
 }

@@ -96,7 +96,7 @@ void draw_queue_add(struct draw_queue *queue, const json_t *order, uint64_t clie
         finish(queue, job, DRAW_FAILED);
         return;
     }
-    http_etag((struct wf_bytes){(const uint8_t *)job->order, strlen(job->order)}, job->digest);
+    http_etag(wf_bytes_of(job->order), job->digest);
     if (is_kept(queue, job))
         finish(queue, job, DRAW_DONE);
     else if (has_room(queue, client))

@@ -61,8 +61,7 @@ static void send_key(const struct badge_request *request, const char *set)
             text = json_dumps(key, JSON_COMPACT | JSON_SORT_KEYS);
     }
     if (text)
-        send_text(request,
-                  (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)});
+        send_text(request, wf_bytes_of(text));
     else
         send_absent(request);
     free(text);
@@ -74,8 +73,7 @@ static void send_answer(const struct badge_request *request, const char *text)
     if (*request->thumbprint)
         send_key(request, text);
     else
-        send_text(request,
-                  (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)});
+        send_text(request, wf_bytes_of(text));
 }
 
 static void on_answer(void *context, const struct wf_outcome *outcome)

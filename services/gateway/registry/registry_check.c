@@ -87,8 +87,8 @@ static void check(struct visit *visit, struct wf_bytes given, const char *if_unr
         ask_signer(visit, entry, text);
         return;
     }
-    model_flag(visit->model, entry ? "unsigned" : "unknown", true);
-    model_flag(visit->model, "done", entry != NULL);
+    wf_put_flag(visit->model, entry ? "unsigned" : "unknown", true);
+    wf_put_flag(visit->model, "done", entry != NULL);
     visit_show(visit, 200, NULL);
 }
 
@@ -108,9 +108,9 @@ void serve_check(void *context, const struct wf_http_request *request,
         return;
     struct visit visit = begin(context, request);
     const char *typed = http_form_value(&query, "credential");
-    model_text(visit.model, "typed", typed);
+    wf_put_text(visit.model, "typed", typed);
     if (typed)
-        check(&visit, (struct wf_bytes){(const uint8_t *)typed, strlen(typed)}, TEXT_NO_NUMBER);
+        check(&visit, wf_bytes_of(typed), TEXT_NO_NUMBER);
     else
         visit_show(&visit, 200, NULL);
     http_form_fini(&query);

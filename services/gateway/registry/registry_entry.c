@@ -30,8 +30,8 @@ static void add_code(json_t *model, const char *url)
             wf_buffer_format(&path, "M%d %dh1v1h-1z", i % code->width + QUIET_ZONE,
                              i / code->width + QUIET_ZONE);
     }
-    model_text(model, "qr", wf_buffer_string(&path));
-    model_number(model, "qr_side", code->width + 2 * QUIET_ZONE);
+    wf_put_text(model, "qr", wf_buffer_string(&path));
+    wf_put_number(model, "qr_side", code->width + 2 * QUIET_ZONE);
     wf_buffer_fini(&path);
     QRcode_free(code);
 }
@@ -42,10 +42,9 @@ static void add_sharing(struct visit *visit, const struct registry_entry *entry)
     g_autofree char *url = g_uri_escape_string(member(visit, "url"), NULL, FALSE);
     g_autofree char *label = g_uri_escape_string(member(visit, "label"), NULL, FALSE);
     g_autofree char *issuer = g_uri_escape_string(member(visit, "association_name"), NULL, FALSE);
-    (void)json_object_set_new(visit->model, "sharing",
-                              json_pack("{s:s, s:s, s:s, s:i, s:i}", "url", url, "label", label,
-                                        "issuer", issuer, "year", since.year, "month",
-                                        since.month));
+    wf_put(visit->model, "sharing",
+           json_pack("{s:s, s:s, s:s, s:i, s:i}", "url", url, "label", label, "issuer", issuer,
+                     "year", since.year, "month", since.month));
 }
 
 void serve_entry(void *context, const struct wf_http_request *request,
@@ -88,17 +87,17 @@ static void add_certificate_words(json_t *order, const struct visit *visit,
     g_autofree char *fine_print =
         g_strjoin(" ", wf_in(locale, TEXT_NO_LICENSE), association->trademark_line,
                   association->copyright_line, NULL);
-    model_text(order, "paper", strcmp(association->locale, "en-AU") == 0 ? "a4" : "letter");
-    model_text(order, "title", wf_in(locale, TEXT_CERTIFICATE));
-    model_text(order, "certifies", wf_in(locale, TEXT_CERTIFIES));
-    model_text(order, "endorsed_as", wf_in(locale, TEXT_ENDORSED_AS));
-    model_text(order, "fine_print", g_strchomp(fine_print));
-    model_say(order, "dates", wf_in(locale, TEXT_CERTIFICATE_DATES),
-              {"since", member(visit, "since")}, {"due", member(visit, "due")});
-    model_say(order, "numbered", wf_in(locale, TEXT_CERTIFICATE_NUMBER),
-              {"number", member(visit, "number")}, {"today", member(visit, "today")});
-    model_say(order, "check", wf_in(locale, TEXT_CERTIFICATE_CHECK),
-              {"address", wf_config_text(visit->gateway->config, "public_url")});
+    wf_put_text(order, "paper", strcmp(association->locale, "en-AU") == 0 ? "a4" : "letter");
+    wf_put_text(order, "title", wf_in(locale, TEXT_CERTIFICATE));
+    wf_put_text(order, "certifies", wf_in(locale, TEXT_CERTIFIES));
+    wf_put_text(order, "endorsed_as", wf_in(locale, TEXT_ENDORSED_AS));
+    wf_put_text(order, "fine_print", g_strchomp(fine_print));
+    wf_put_said(order, "dates", wf_in(locale, TEXT_CERTIFICATE_DATES),
+                {"since", member(visit, "since")}, {"due", member(visit, "due")});
+    wf_put_said(order, "numbered", wf_in(locale, TEXT_CERTIFICATE_NUMBER),
+                {"number", member(visit, "number")}, {"today", member(visit, "today")});
+    wf_put_said(order, "check", wf_in(locale, TEXT_CERTIFICATE_CHECK),
+                {"address", wf_config_text(visit->gateway->config, "public_url")});
 }
 
 /* NULL: the logo cannot be read now. */
@@ -114,14 +113,14 @@ static json_t *order_of(const struct visit *visit, const struct drawing_kind *ki
     g_autofree char *encoded = g_base64_encode(logo.data, logo.length);
     json_t *order = json_object();
     for (size_t i = 0; i < G_N_ELEMENTS(shared); i++)
-        model_text(order, shared[i], member(visit, shared[i]));
-    model_text(order, "kind", kind->name);
-    model_text(order, "locale", visit->frame.locale);
-    model_text(order, "association", branding->name);
-    model_text(order, "color", branding->color);
-    model_text(order, "logo", encoded);
+        wf_put_text(order, shared[i], member(visit, shared[i]));
+    wf_put_text(order, "kind", kind->name);
+    wf_put_text(order, "locale", visit->frame.locale);
+    wf_put_text(order, "association", branding->name);
+    wf_put_text(order, "color", branding->color);
+    wf_put_text(order, "logo", encoded);
     if (visit->gateway->is_sandbox)
-        model_text(order, "warning", wf_in(visit->frame.locale, TEXT_DRAWN_IN_SANDBOX));
+        wf_put_text(order, "warning", wf_in(visit->frame.locale, TEXT_DRAWN_IN_SANDBOX));
     add_certificate_words(order, visit, association);
     wf_buffer_fini(&logo);
     return order;

@@ -72,8 +72,7 @@ static char *watcher_id(const struct gateway *gateway, const char *email)
     g_autofree char *named =
         g_strdup_printf("watcher %.*s%s", (int)strcspn(email, "+@"), email, strchr(email, '@'));
     g_autofree char *folded = g_utf8_casefold(named, -1);
-    wf_hmac(gateway->person_key, (struct wf_bytes){(const uint8_t *)folded, strlen(folded)},
-            digest);
+    wf_hmac(gateway->person_key, wf_bytes_of(folded), digest);
     return g_strconcat(WF_WATCHER_PREFIX,
                        sodium_bin2hex(digits, sizeof digits, digest, WF_WATCHER_DIGITS / 2), NULL);
 }
@@ -99,7 +98,7 @@ void serve_follow(void *context, const struct wf_http_request *request,
     if (!entry)
         return;
     g_autofree char *email = field_of(request, "email");
-    model_text(visit.model, "email", email);
+    wf_put_text(visit.model, "email", email);
     if (request->method != WF_HTTP_POST)
         visit_show(&visit, 200, NULL);
     else if (!email || !wf_email_is_valid(email))
@@ -116,7 +115,7 @@ static void answer_watch(struct visit *visit, const struct wf_link *link, const 
         visit_show(visit, 400, TEXT_BAD_CHOICE);
         return;
     }
-    model_flag(visit->model, choice, true);
+    wf_put_flag(visit->model, choice, true);
     named.number = strcmp(choice, "stop_all") == 0 ? 0 : link->request;
     visit_ask(visit,
               strcmp(choice, "confirm") == 0 ? WF_MESSAGE_WATCH_CONFIRMED
@@ -137,9 +136,9 @@ void serve_watcher(void *context, const struct wf_http_request *request,
     g_autofree char *choice = field_of(request, "do");
     if (entry)
         visit_about(&visit, entry);
-    model_flag(visit.model, "is_over", !watch);
-    model_flag(visit.model, "is_open", watch && !watch->told);
-    model_flag(visit.model, "is_running", watch && watch->told);
+    wf_put_flag(visit.model, "is_over", !watch);
+    wf_put_flag(visit.model, "is_open", watch && !watch->told);
+    wf_put_flag(visit.model, "is_running", watch && watch->told);
     if (request->method == WF_HTTP_POST)
         answer_watch(&visit, &link, choice);
     else
@@ -161,7 +160,7 @@ static Endorse__V1__Listing listing_of(const struct visit *visit,
 /* If the association shows neither places nor numbers, answers and returns false. */
 static bool may_choose(struct visit *visit)
 {
-    if (json_is_true(json_object_get(visit->model, "may_choose")))
+    if (wf_flag_in(visit->model, "may_choose"))
         return true;
     visit_message(visit, 404, TEXT_LISTING, TEXT_NO_LISTING);
     return false;
@@ -191,8 +190,8 @@ static void choose_listing(struct visit *visit, const struct wf_http_request *re
     listing.link_until = link->request;
     listing.shows_number = number != NULL;
     listing.place = place ? place : listing.place;
-    model_text(visit->model, "place", place);
-    model_flag(visit->model, "shows_number", listing.shows_number);
+    wf_put_text(visit->model, "place", place);
+    wf_put_flag(visit->model, "shows_number", listing.shows_number);
     if (!button)
         visit_show(visit, 400, TEXT_BAD_CHOICE);
     else if (place && *place && !wf_text_is_clean(place, strlen(place), REGISTRY_PLACE_MAX))

@@ -28,16 +28,16 @@ static void add_address(json_t *object, const char *name, const char *base, cons
     char text[160];
     (void)snprintf(text, sizeof text, "%s/%s/%s/%s", base, entry->row.association, what,
                    entry->handle);
-    model_text(object, name, *entry->handle ? text : "");
+    wf_put_text(object, name, *entry->handle ? text : "");
 }
 
 static void add_category(json_t *model, const struct registry_page *page,
                          const struct registry_entry *entry)
 {
-    model_text(model, "label",
-               wf_category_title(page->edition, entry->row.category, entry->row.line));
-    model_text(model, "short",
-               gateway_abbreviation(page->edition, entry->row.category, entry->row.line));
+    wf_put_text(model, "label",
+                wf_category_title(page->edition, entry->row.category, entry->row.line));
+    wf_put_text(model, "short",
+                gateway_abbreviation(page->edition, entry->row.category, entry->row.line));
 }
 
 static const char *locale_of(const struct registry_page *page)
@@ -71,19 +71,19 @@ static void add_apart(json_t *row, const struct registry_page *page,
         wf_say(&text, wf_in(page->locale, TEXT_ENDORSED_SINCE),
                {"date", wf_day(locale_of(page), entry->row.since)});
     }
-    model_optional(row, "apart", wf_buffer_string(&text));
+    wf_put_optional(row, "apart", wf_buffer_string(&text));
     wf_buffer_fini(&text);
 }
 
 json_t *registry_row_model(const struct registry_page *page, const struct registry_entry *entry)
 {
     json_t *row = json_object();
-    model_text(row, "name", entry->name);
+    wf_put_text(row, "name", entry->name);
     add_address(row, "entry", "/registry", "entry", entry);
     add_category(row, page, entry);
     add_apart(row, page, entry);
     /* A status, never its reason. */
-    model_flag(row, "inactive", !is_active(entry));
+    wf_put_flag(row, "inactive", !is_active(entry));
     return row;
 }
 
@@ -102,13 +102,13 @@ static void add_lists(json_t *model, const struct registry_page *page)
             continue;
         }
         json_t *list = json_object();
-        model_text(list, "id", lists[line].id);
-        model_text(list, "title", wf_in(page->locale, lists[line].title));
-        model_text(list, "subtitle", wf_in(page->locale, lists[line].subtitle));
-        (void)json_object_set_new(list, "entries", entries);
+        wf_put_text(list, "id", lists[line].id);
+        wf_put_text(list, "title", wf_in(page->locale, lists[line].title));
+        wf_put_text(list, "subtitle", wf_in(page->locale, lists[line].subtitle));
+        wf_put(list, "entries", entries);
         (void)json_array_append_new(array, list);
     }
-    (void)json_object_set_new(model, "lists", array);
+    wf_put(model, "lists", array);
 }
 
 static void add_near(json_t *model, const struct registry_page *page)
@@ -116,8 +116,8 @@ static void add_near(json_t *model, const struct registry_page *page)
     json_t *entries = json_array();
     for (size_t i = 0; i < page->result->near_count; i++)
         (void)json_array_append_new(entries, registry_row_model(page, page->result->near[i]));
-    (void)json_object_set_new(model, "near", entries);
-    model_flag(model, "has_near", page->result->near_count > 0);
+    wf_put(model, "near", entries);
+    wf_put_flag(model, "has_near", page->result->near_count > 0);
 }
 
 static void add_categories(json_t *model, const struct registry_page *page)
@@ -133,15 +133,15 @@ static void add_categories(json_t *model, const struct registry_page *page)
                        strstr(wf_category_name(i, 1), "Infant ")
                            ? wf_category_name(i, 1) + strlen("Infant ")
                            : wf_category_name(i, 1));
-        model_text(row, "code", wf_category_code(i));
-        model_text(row, "label",
-                   *gateway_abbreviation(page->edition, i, 1)
-                       ? label
-                       : wf_category_title(page->edition, i, 1));
-        model_flag(row, "chosen", i == page->query->category);
+        wf_put_text(row, "code", wf_category_code(i));
+        wf_put_text(row, "label",
+                    *gateway_abbreviation(page->edition, i, 1)
+                        ? label
+                        : wf_category_title(page->edition, i, 1));
+        wf_put_flag(row, "chosen", i == page->query->category);
         (void)json_array_append_new(array, row);
     }
-    (void)json_object_set_new(model, "categories", array);
+    wf_put(model, "categories", array);
 }
 
 static size_t pages_of(const struct registry_page *page)
@@ -173,7 +173,7 @@ static void add_page_link(json_t *model, const char *name, const char *base,
     if (query->limit != REGISTRY_PAGE_ROWS)
         wf_buffer_format(&url, "&limit=%zu", query->limit);
     wf_buffer_append(&url, "", 1);
-    model_text(model, name, (char *)url.data);
+    wf_put_text(model, name, (char *)url.data);
     wf_buffer_fini(&url);
 }
 
@@ -187,13 +187,13 @@ static void add_tabs(json_t *model, const struct registry_page *page)
         char count[24];
         json_t *tab = json_object();
         (void)snprintf(count, sizeof count, "%zu", line ? by_line[line] : by_line[1] + by_line[2]);
-        model_text(tab, "text", wf_in(page->locale, texts[line]));
-        model_text(tab, "number", count);
+        wf_put_text(tab, "text", wf_in(page->locale, texts[line]));
+        wf_put_text(tab, "number", count);
         add_page_link(tab, "href", "/registry", page, line, 1);
-        model_flag(tab, "here", page->query->line == line);
+        wf_put_flag(tab, "here", page->query->line == line);
         (void)json_array_append_new(tabs, tab);
     }
-    (void)json_object_set_new(model, "tabs", tabs);
+    wf_put(model, "tabs", tabs);
 }
 
 /* The status filter appears only if the association lists inactive endorsements. */
@@ -204,15 +204,15 @@ static void add_statuses(json_t *model, const struct registry_page *page)
     json_t *array = json_array();
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         json_t *row = json_object();
-        model_text(row, "code", rows[i][0]);
-        model_text(row, "label", wf_in(page->locale, rows[i][1]));
-        model_flag(row, "chosen", strcmp(page->status ? page->status : "", rows[i][0]) == 0);
+        wf_put_text(row, "code", rows[i][0]);
+        wf_put_text(row, "label", wf_in(page->locale, rows[i][1]));
+        wf_put_flag(row, "chosen", strcmp(page->status ? page->status : "", rows[i][0]) == 0);
         (void)json_array_append_new(array, row);
     }
     json_t *choice = json_object();
-    (void)json_object_set_new(choice, "options", array);
+    wf_put(choice, "options", array);
     if (page->shows_inactive)
-        (void)json_object_set_new(model, "statuses", choice);
+        wf_put(model, "statuses", choice);
     else
         json_decref(choice);
 }
@@ -226,15 +226,15 @@ static void add_empty(json_t *model, const struct registry_page *page)
 {
     json_t *empty = json_object();
     if (page->result->all || is_inactive_list(page)) {
-        model_text(empty, "heading", wf_in(page->locale, TEXT_NO_MATCHES));
-        model_text(empty, "text",
-                   wf_in(page->locale,
-                         is_inactive_list(page) ? TEXT_NO_INACTIVE_HELP : TEXT_NO_MATCHES_HELP));
+        wf_put_text(empty, "heading", wf_in(page->locale, TEXT_NO_MATCHES));
+        wf_put_text(empty, "text",
+                    wf_in(page->locale,
+                          is_inactive_list(page) ? TEXT_NO_INACTIVE_HELP : TEXT_NO_MATCHES_HELP));
     } else {
-        model_text(empty, "heading", wf_in(page->locale, TEXT_NO_NAMES));
-        model_text(empty, "text", wf_in(page->locale, TEXT_NO_NAMES_HELP));
+        wf_put_text(empty, "heading", wf_in(page->locale, TEXT_NO_NAMES));
+        wf_put_text(empty, "text", wf_in(page->locale, TEXT_NO_NAMES_HELP));
     }
-    (void)json_object_set_new(model, "empty", empty);
+    wf_put(model, "empty", empty);
 }
 
 static void add_tally(json_t *model, const struct registry_page *page, bool filtered)
@@ -242,18 +242,18 @@ static void add_tally(json_t *model, const struct registry_page *page, bool filt
     const char *all = wf_counted(page->result->all, wf_in(page->locale, TEXT_ENDORSEMENT),
                                  wf_in(page->locale, TEXT_ENDORSEMENTS));
     if (filtered)
-        model_say(model, "tally", wf_in(page->locale, TEXT_SOME_OF),
-                  {"count", wf_number(page->result->total)}, {"all", all});
+        wf_put_said(model, "tally", wf_in(page->locale, TEXT_SOME_OF),
+                    {"count", wf_number(page->result->total)}, {"all", all});
     else
-        model_text(model, "tally", all);
+        wf_put_text(model, "tally", all);
 }
 
 static void add_association(json_t *model, const struct registry_page *page)
 {
-    model_text(model, "code", page->id);
-    model_text(model, "disclaimer", wf_in(page->locale, page->disclaimer));
-    model_text(model, "language", wf_language_known(locale_of(page)));
-    model_text(model, "public_url", page->public_url);
+    wf_put_text(model, "code", page->id);
+    wf_put_text(model, "disclaimer", wf_in(page->locale, page->disclaimer));
+    wf_put_text(model, "language", wf_language_known(locale_of(page)));
+    wf_put_text(model, "public_url", page->public_url);
 }
 
 static void add_search(json_t *model, const struct registry_page *page)
@@ -262,17 +262,17 @@ static void add_search(json_t *model, const struct registry_page *page)
     g_autofree char *path =
         g_strconcat("/registry/", page->id, page->is_embedded ? "/embed" : "", NULL);
     g_autofree char *escaped = g_uri_escape_string(query->name, NULL, FALSE);
-    model_text(model, "path", path);
-    model_text(model, "escaped", escaped);
-    model_text(model, "anchor",
-               page->is_embedded ? "" : "#results"); /* it would scroll the outer site */
-    model_text(model, "query_name", query->name);
-    model_text(model, "query_line", gateway_line_code(query->line));
-    model_flag(model, "is_embedded", page->is_embedded);
-    model_flag(model, "answers_first", page->is_embedded || *query->name);
-    model_flag(model, "has_filter", query->category || g_strcmp0(page->status, "all") == 0);
-    model_flag(model, "is_inactive_list", is_inactive_list(page));
-    model_flag(model, "has_inactive_list", page->shows_inactive);
+    wf_put_text(model, "path", path);
+    wf_put_text(model, "escaped", escaped);
+    wf_put_text(model, "anchor",
+                page->is_embedded ? "" : "#results"); /* it would scroll the outer site */
+    wf_put_text(model, "query_name", query->name);
+    wf_put_text(model, "query_line", gateway_line_code(query->line));
+    wf_put_flag(model, "is_embedded", page->is_embedded);
+    wf_put_flag(model, "answers_first", page->is_embedded || *query->name);
+    wf_put_flag(model, "has_filter", query->category || g_strcmp0(page->status, "all") == 0);
+    wf_put_flag(model, "is_inactive_list", is_inactive_list(page));
+    wf_put_flag(model, "has_inactive_list", page->shows_inactive);
 }
 
 json_t *registry_page_model(const struct registry_page *page)
@@ -284,7 +284,7 @@ json_t *registry_page_model(const struct registry_page *page)
     json_t *model = json_object();
     add_association(model, page);
     add_search(model, page);
-    model_flag(model, "filtered", searched || query->line);
+    wf_put_flag(model, "filtered", searched || query->line);
     add_categories(model, page);
     add_statuses(model, page);
     add_tabs(model, page);
@@ -293,9 +293,9 @@ json_t *registry_page_model(const struct registry_page *page)
     add_near(model, page);
     if (!page->result->count && !page->result->near_count)
         add_empty(model, page);
-    model_flag(model, "paged", pages > 1);
-    model_number(model, "page", (int64_t)page->page);
-    model_number(model, "pages", (int64_t)pages);
+    wf_put_flag(model, "paged", pages > 1);
+    wf_put_number(model, "page", (int64_t)page->page);
+    wf_put_number(model, "pages", (int64_t)pages);
     if (page->page > 1 && page->page <= pages)
         add_page_link(model, "previous", "/registry", page, query->line, page->page - 1);
     if (page->page < pages)
@@ -310,17 +310,17 @@ static json_t *entry_json(const struct registry_page *page, const struct registr
     json_t *row = json_object();
     wf_date_format(entry->row.since, since);
     wf_date_format(entry->row.due, due);
-    model_text(row, "name", entry->name);
-    model_text(row, "category", wf_category_code(entry->row.category));
-    model_text(row, "abbreviation", wf_category_short(entry->row.category, entry->row.line));
-    model_text(row, "label", wf_category_name(entry->row.category, entry->row.line));
-    model_text(row, "ageLine", gateway_line_code(entry->row.line));
-    model_text(row, "status", is_active(entry) ? "active" : "inactive");
-    model_optional(row, "since", since);
-    model_optional(row, "renewalDue", page->hides_due ? "" : due);
-    model_optional(row, "place", listing.place);
-    model_optional(row, "number",
-                   listing.shows_number ? wf_entry_number(entry->handle, number) : "");
+    wf_put_text(row, "name", entry->name);
+    wf_put_text(row, "category", wf_category_code(entry->row.category));
+    wf_put_text(row, "abbreviation", wf_category_short(entry->row.category, entry->row.line));
+    wf_put_text(row, "label", wf_category_name(entry->row.category, entry->row.line));
+    wf_put_text(row, "ageLine", gateway_line_code(entry->row.line));
+    wf_put_text(row, "status", is_active(entry) ? "active" : "inactive");
+    wf_put_optional(row, "since", since);
+    wf_put_optional(row, "renewalDue", page->hides_due ? "" : due);
+    wf_put_optional(row, "place", listing.place);
+    wf_put_optional(row, "number",
+                    listing.shows_number ? wf_entry_number(entry->handle, number) : "");
     if (is_active(entry) && *entry->handle)
         add_address(row, "credential", "/v1/registry", "credentials", entry);
     return row;
@@ -336,8 +336,8 @@ static void add_moment(json_t *model, const struct registry_page *page)
     g_autofree char *time =
         g_strjoin(" ", wf_clock_time(locale_of(page), (int)(local % WF_DAY / WF_MINUTE)),
                   g_date_time_get_timezone_abbreviation(there), NULL);
-    model_text(model, "today", wf_day(locale_of(page), wf_time_to_utc_date(local)));
-    model_text(model, "time", time);
+    wf_put_text(model, "today", wf_day(locale_of(page), wf_time_to_utc_date(local)));
+    wf_put_text(model, "time", time);
 }
 
 /* A status, never its reason. */
@@ -351,18 +351,18 @@ static void add_status(json_t *model, const struct registry_page *page,
                  [WF_SHOWN_NOT] = {TEXT_NO_ENTRY, TEXT_HAS_ENDED}};
     const char *locale = locale_of(page);
     enum wf_shown shown = registry_shown(entry);
-    model_text(model, "status", wf_in(locale, words[shown].status));
+    wf_put_text(model, "status", wf_in(locale, words[shown].status));
     bool is_undated = shown == WF_SHOWN_NOT && entry->row.due == WF_NO_DATE;
-    model_say(model, "verdict",
-              wf_in(locale, is_undated ? TEXT_HAS_ENDED_UNDATED : words[shown].verdict),
-              {"date", wf_day(locale, entry->row.due)});
-    model_flag(model, "is_active", shown == WF_SHOWN_ACTIVE);
-    model_flag(model, "has_ended", shown == WF_SHOWN_NOT);
-    model_optional(model, "since", wf_day(locale, entry->row.since));
+    wf_put_said(model, "verdict",
+                wf_in(locale, is_undated ? TEXT_HAS_ENDED_UNDATED : words[shown].verdict),
+                {"date", wf_day(locale, entry->row.due)});
+    wf_put_flag(model, "is_active", shown == WF_SHOWN_ACTIVE);
+    wf_put_flag(model, "has_ended", shown == WF_SHOWN_NOT);
+    wf_put_optional(model, "since", wf_day(locale, entry->row.since));
     if (shown != WF_SHOWN_ACTIVE)
         return;
     add_address(model, "credential", "/v1/registry", "credentials", entry);
-    model_optional(model, "due", page->hides_due ? "" : wf_day(locale, entry->row.due));
+    wf_put_optional(model, "due", page->hides_due ? "" : wf_day(locale, entry->row.due));
 }
 
 /* Someone who moved up a category must not look unendorsed to whoever has the old link. */
@@ -375,7 +375,7 @@ static void add_others(json_t *model, const struct registry_page *page,
         if (strcmp(other->row.person, entry->row.person) == 0 && is_active(other))
             (void)json_array_append_new(others, registry_row_model(page, other));
     }
-    (void)json_object_set_new(model, "others", others);
+    wf_put(model, "others", others);
 }
 
 json_t *registry_entry_model(const struct registry_entry *entry, const struct registry_page *page)
@@ -387,20 +387,18 @@ json_t *registry_entry_model(const struct registry_entry *entry, const struct re
     add_status(model, page, entry);
     add_moment(model, page);
     add_others(model, page, entry);
-    model_text(model, "association_name", page->name);
-    model_text(model, "line", wf_in(page->locale, lists[entry->row.line].title));
-    model_text(model, "number", wf_entry_number(entry->handle, number));
-    model_text(model, "place", listing.place);
-    model_flag(model, "shows_number", listing.shows_number);
-    model_flag(model, "has_namesake", registry_has_namesake(entry));
-    model_flag(model, "may_choose", page->namesakes_by != WF_NAMESAKES_BY_DATE);
-    model_flag(model, "by_place", page->namesakes_by == WF_NAMESAKES_BY_PLACE);
-    (void)json_object_set_new(model, "issuer",
-                              json_sprintf("/v1/registry/%s/issuer", entry->row.association));
-    (void)json_object_set_new(model, "url",
-                              json_sprintf("%s/registry/%s/entry/%s",
-                                           page->public_url ? page->public_url : "",
-                                           entry->row.association, entry->handle));
+    wf_put_text(model, "association_name", page->name);
+    wf_put_text(model, "line", wf_in(page->locale, lists[entry->row.line].title));
+    wf_put_text(model, "number", wf_entry_number(entry->handle, number));
+    wf_put_text(model, "place", listing.place);
+    wf_put_flag(model, "shows_number", listing.shows_number);
+    wf_put_flag(model, "has_namesake", registry_has_namesake(entry));
+    wf_put_flag(model, "may_choose", page->namesakes_by != WF_NAMESAKES_BY_DATE);
+    wf_put_flag(model, "by_place", page->namesakes_by == WF_NAMESAKES_BY_PLACE);
+    wf_put(model, "issuer", json_sprintf("/v1/registry/%s/issuer", entry->row.association));
+    wf_put(model, "url",
+           json_sprintf("%s/registry/%s/entry/%s", page->public_url ? page->public_url : "",
+                        entry->row.association, entry->handle));
     return model;
 }
 
@@ -408,19 +406,19 @@ json_t *registry_json(const struct registry_page *page)
 {
     json_t *object = json_object();
     json_t *entries = json_array();
-    model_text(object, "association", page->id);
+    wf_put_text(object, "association", page->id);
     for (size_t i = 0; i < page->result->count; i++)
         (void)json_array_append_new(entries, entry_json(page, page->result->rows[i]));
-    (void)json_object_set_new(object, "entries", entries);
+    wf_put(object, "entries", entries);
     if (*page->query->name) {
         json_t *near = json_array();
         for (size_t i = 0; i < page->result->near_count; i++)
             (void)json_array_append_new(near, entry_json(page, page->result->near[i]));
-        (void)json_object_set_new(object, "didYouMean", near);
+        wf_put(object, "didYouMean", near);
     }
-    model_number(object, "total", (int64_t)page->result->total);
-    model_number(object, "page", (int64_t)page->page);
-    model_number(object, "pages", (int64_t)pages_of(page));
+    wf_put_number(object, "total", (int64_t)page->result->total);
+    wf_put_number(object, "page", (int64_t)page->page);
+    wf_put_number(object, "pages", (int64_t)pages_of(page));
     if (page->page < pages_of(page))
         add_page_link(object, "next", "/v1/registry", page, page->query->line, page->page + 1);
     return object;

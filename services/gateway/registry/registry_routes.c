@@ -54,8 +54,7 @@ static bool look_begin(struct gateway *gateway, const struct wf_http_request *re
                        const char *id, struct look *look, const char **field)
 {
     struct wf_error error = {0};
-    struct wf_bytes bytes = {.data = (const uint8_t *)request->query,
-                             .length = strlen(request->query)};
+    struct wf_bytes bytes = wf_bytes_of(request->query);
     *field = NULL;
     *look = (struct look){.association = registry_association(gateway->policies, id)};
     if (!look->association)
@@ -153,7 +152,7 @@ static void send_with_tag(struct gateway *gateway, const struct wf_http_request 
     char etag[HTTP_ETAG_SIZE];
     char *text = json_dumps(object, JSON_COMPACT);
     WF_ASSERT(text);
-    struct wf_bytes body = {.data = (const uint8_t *)text, .length = strlen(text)};
+    struct wf_bytes body = wf_bytes_of(text);
     struct wf_http_response response = {.status = 200, .type = "application/json", .body = body};
     http_etag(body, etag);
     if (http_etag_matches(wf_http_header(request, "If-None-Match"), etag))

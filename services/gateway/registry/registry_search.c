@@ -20,7 +20,7 @@ static json_t *rows_of(const struct visit *visit, const struct registry_entry *c
         if (!page->id)
             *page = gateway_registry_page(visit->gateway, association, visit->frame.locale);
         json_t *row = registry_row_model(page, entries[i]);
-        model_text(row, "association_name", page->name);
+        wf_put_text(row, "association_name", page->name);
         (void)json_array_append_new(rows, row);
     }
     return rows;
@@ -43,20 +43,19 @@ static void search(struct visit *visit, const char *name, size_t page)
     size_t first = MIN(query.limit - REGISTRY_SEARCH_ROWS, result->count);
     bool has_more = result->total > result->count;
     json_t *model = visit->model;
-    (void)json_object_set_new(model, "entries",
-                              rows_of(visit, result->rows + first, result->count - first));
-    (void)json_object_set_new(model, "near", rows_of(visit, result->near, result->near_count));
-    model_text(model, "tally",
-               wf_counted(result->total, wf_in(locale, TEXT_ENDORSEMENT),
-                          wf_in(locale, TEXT_ENDORSEMENTS)));
-    model_flag(model, "has_entries", result->total > 0);
-    model_flag(model, "has_near", page == 1 && result->near_count > 0);
-    model_flag(model, "paged", has_more || page > 1);
-    model_flag(model, "is_cut", has_more && query.limit == REGISTRY_LIMIT_MAX);
-    model_text(model, "escaped", escaped);
-    model_number(model, "previous", (int64_t)page - 1);
-    model_number(model, "next",
-                 has_more && query.limit < REGISTRY_LIMIT_MAX ? (int64_t)page + 1 : 0);
+    wf_put(model, "entries", rows_of(visit, result->rows + first, result->count - first));
+    wf_put(model, "near", rows_of(visit, result->near, result->near_count));
+    wf_put_text(model, "tally",
+                wf_counted(result->total, wf_in(locale, TEXT_ENDORSEMENT),
+                           wf_in(locale, TEXT_ENDORSEMENTS)));
+    wf_put_flag(model, "has_entries", result->total > 0);
+    wf_put_flag(model, "has_near", page == 1 && result->near_count > 0);
+    wf_put_flag(model, "paged", has_more || page > 1);
+    wf_put_flag(model, "is_cut", has_more && query.limit == REGISTRY_LIMIT_MAX);
+    wf_put_text(model, "escaped", escaped);
+    wf_put_number(model, "previous", (int64_t)page - 1);
+    wf_put_number(model, "next",
+                  has_more && query.limit < REGISTRY_LIMIT_MAX ? (int64_t)page + 1 : 0);
 }
 
 void serve_search(void *context, const struct wf_http_request *request,
@@ -70,7 +69,7 @@ void serve_search(void *context, const struct wf_http_request *request,
     struct visit visit = visit_begin(context, request, "search.html", TEXT_SEARCH_ALL);
     const char *typed = http_form_value(&query, "name");
     g_autofree char *name = g_strdup(typed ? typed : "");
-    model_text(visit.model, "query_name", g_strstrip(name));
+    wf_put_text(visit.model, "query_name", g_strstrip(name));
     if (strlen(name) > REGISTRY_SEARCH_MAX ||
         !gateway_query_number(&query, "page", 1, 1, REGISTRY_LIMIT_MAX / REGISTRY_SEARCH_ROWS,
                               &page)) {

@@ -87,7 +87,7 @@ const struct registry_entry *visit_entry(struct visit *visit, const struct http_
 
 void visit_show(struct visit *visit, unsigned status, const char *problem)
 {
-    model_text(visit->model, "problem", wf_in(visit->frame.locale, problem));
+    wf_put_text(visit->model, "problem", wf_in(visit->frame.locale, problem));
     gateway_send_html(visit->gateway, visit->ticket, status, visit->template_name, visit->model,
                       &visit->frame);
 }
@@ -124,9 +124,9 @@ static void note_answer(json_t *model, struct wf_bytes payload)
     wf_arena_init(&arena, 1024);
     const Endorse__V1__BadgeText *answer = (const Endorse__V1__BadgeText *)wf_unpack(
         &endorse__v1__badge_text__descriptor, payload, &arena);
-    model_flag(model, "done", true);
+    wf_put_flag(model, "done", true);
     if (answer && answer->text[0])
-        model_flag(model, answer->text, true);
+        wf_put_flag(model, answer->text, true);
     wf_arena_fini(&arena);
 }
 

@@ -37,10 +37,10 @@ void serve_ethics(void *context, const struct wf_http_request *request,
     }
     const struct wf_ethics *code = wf_ethics_of(gateway->ethics, association->id);
     json_t *model = json_object();
-    model_text(model, "id", association->id);
+    wf_put_text(model, "id", association->id);
     gateway_frame_for(gateway, &frame, association);
-    model_text(model, "title", code->title);
-    model_text(model, "version", code->version);
-    (void)json_object_set_new(model, "paragraphs", paragraphs_of(code->text));
+    wf_put_text(model, "title", code->title);
+    wf_put_text(model, "version", code->version);
+    wf_put(model, "paragraphs", paragraphs_of(code->text));
     gateway_send_html(gateway, request->ticket, 200, "ethics.html", model, &frame);
 }

@@ -14,36 +14,36 @@ static const json_t *need_of(const struct renew_visit *visit, const char *requir
 bool renew_lacks(const struct renew_visit *visit, const char *requirement)
 {
     const json_t *need = need_of(visit, requirement);
-    return wf_view_number(need, "have") < wf_view_number(need, "needed");
+    return wf_number_in(need, "have") < wf_number_in(need, "needed");
 }
 
 static bool is_open(const struct renew_visit *visit)
 {
-    return renew_is(visit->standing, "isOwing") || renew_is(visit->standing, "isReturn");
+    return wf_flag_in(visit->standing, "isOwing") || wf_flag_in(visit->standing, "isReturn");
 }
 
 bool renew_can_send(const struct renew_visit *visit)
 {
     return is_open(visit) &&
-           (renew_is(visit->standing, "lacksForm") || renew_lacks(visit, "code-of-ethics") ||
+           (wf_flag_in(visit->standing, "lacksForm") || renew_lacks(visit, "code-of-ethics") ||
             renew_lacks(visit, "no-sanction"));
 }
 
 bool renew_can_remove(const struct renew_visit *visit, const json_t *entry)
 {
-    int64_t from = wf_view_number(visit->standing, "hoursFrom");
-    return from != 0 && wf_view_number(entry, "from") >= from &&
-           g_str_has_prefix(wf_view_text(entry, "id"), RENEW_OWN);
+    int64_t from = wf_number_in(visit->standing, "hoursFrom");
+    return from != 0 && wf_number_in(entry, "from") >= from &&
+           g_str_has_prefix(wf_text_in(entry, "id"), RENEW_OWN);
 }
 
 static void put_day(const struct renew_visit *visit, json_t *model, const char *name, int64_t date)
 {
-    model_text(model, name, date != 0 ? wf_day(visit->frame.locale, (wf_date)date) : "");
+    wf_put_text(model, name, date != 0 ? wf_day(visit->frame.locale, (wf_date)date) : "");
 }
 
 static void put_typed(const struct renew_visit *visit, json_t *model, const char *field)
 {
-    model_text(model, field, visit->is_post ? renew_field(visit, field) : "");
+    wf_put_text(model, field, visit->is_post ? renew_field(visit, field) : "");
 }
 
 /* ---- what is owed ---- */
@@ -52,13 +52,12 @@ static void put_need(const struct renew_visit *visit, json_t *model, const char 
                      const char *requirement)
 {
     const json_t *need = need_of(visit, requirement);
-    int64_t missing = wf_view_number(need, "needed") - wf_view_number(need, "have");
+    int64_t missing = wf_number_in(need, "needed") - wf_number_in(need, "have");
     const char *currency = gateway_edition(visit->gateway, visit->association)->currency;
     if (need)
-        (void)json_object_set_new(
-            model, name,
-            json_pack("{s:b s:s}", "is_met", missing <= 0, "amount",
-                      missing > 0 ? wf_money(visit->frame.locale, currency, missing) : ""));
+        wf_put(model, name,
+               json_pack("{s:b s:s}", "is_met", missing <= 0, "amount",
+                         missing > 0 ? wf_money(visit->frame.locale, currency, missing) : ""));
 }
 
 static void put_hours_needed(const struct renew_visit *visit, json_t *model)
@@ -72,44 +71,43 @@ static void put_hours_needed(const struct renew_visit *visit, json_t *model)
     bool is_short = false;
     for (size_t i = 0; i < G_N_ELEMENTS(rules); i++) {
         const json_t *need = need_of(visit, rules[i].name);
-        bool is_hours = strcmp(wf_view_text(need, "unit"), "hour-hundredths") == 0;
+        bool is_hours = strcmp(wf_text_in(need, "unit"), "hour-hundredths") == 0;
         int64_t scale = is_hours ? 1 : 100;
-        int64_t have = MIN(wf_view_number(need, "have"), wf_view_number(need, "needed"));
+        int64_t have = MIN(wf_number_in(need, "have"), wf_number_in(need, "needed"));
         is_short |= renew_lacks(visit, rules[i].name);
         if (need)
             (void)json_array_append_new(
                 rows,
                 json_pack("{s:s s:s s:s s:b}", "label", wf_in(visit->frame.locale, rules[i].value),
                           "have", wf_hundredths(scale * have, "", ""), "needed",
-                          wf_hundredths(scale * wf_view_number(need, "needed"), "", ""), "is_met",
+                          wf_hundredths(scale * wf_number_in(need, "needed"), "", ""), "is_met",
                           !renew_lacks(visit, rules[i].name)));
     }
-    (void)json_object_set_new(model, "hours_needed", rows);
-    model_flag(model, "is_short", is_short && !renew_is(visit->standing, "isAttested"));
+    wf_put(model, "hours_needed", rows);
+    wf_put_flag(model, "is_short", is_short && !wf_flag_in(visit->standing, "isAttested"));
 }
 
 static json_t *entry_model(const struct renew_visit *visit, const json_t *entry)
 {
-    const char *locale = visit->frame.locale, *id = wf_view_text(entry, "id");
+    const char *locale = visit->frame.locale, *id = wf_text_in(entry, "id");
     enum import_topic topic =
-        import_topic_of((int32_t)wf_view_number(entry, "topic"), renew_is(entry, "peer"),
-                        renew_is(entry, "reviewing"));
+        import_topic_of((int32_t)wf_number_in(entry, "topic"), wf_flag_in(entry, "peer"),
+                        wf_flag_in(entry, "reviewing"));
     const json_t *not_counted = json_object_get(json_object_get(visit->standing, "notCounted"), id);
-    const char *doubt = wf_view_text(not_counted, "text");
-    int64_t counted = wf_view_number(not_counted, "counted");
-    int64_t from = wf_view_number(entry, "from"), until = wf_view_number(entry, "until");
-    json_t *model =
-        json_pack("{s:s s:s s:s s:b}", "id", id, "label", wf_in(locale, import_topic_name(topic)),
-                  "supervisor", wf_view_text(entry, "provider"), "can_remove",
-                  renew_can_remove(visit, entry));
-    model_text(model, "amount",
-               wf_hundredths(wf_view_number(entry, "training") + wf_view_number(entry, "rsc"),
-                             wf_in(locale, TEXT_RENEW_HOUR), wf_in(locale, TEXT_RENEW_HOURS)));
-    model_text(model, "doubt", doubt[0] ? wf_in(locale, doubt) : "");
-    model_text(model, "counted",
-               counted > 0 ? wf_hundredths(counted, wf_in(locale, TEXT_RENEW_HOUR),
-                                           wf_in(locale, TEXT_RENEW_HOURS))
-                           : "");
+    const char *doubt = wf_text_in(not_counted, "text");
+    int64_t counted = wf_number_in(not_counted, "counted");
+    int64_t from = wf_number_in(entry, "from"), until = wf_number_in(entry, "until");
+    json_t *model = json_pack(
+        "{s:s s:s s:s s:b}", "id", id, "label", wf_in(locale, import_topic_name(topic)),
+        "supervisor", wf_text_in(entry, "provider"), "can_remove", renew_can_remove(visit, entry));
+    wf_put_text(model, "amount",
+                wf_hundredths(wf_number_in(entry, "training") + wf_number_in(entry, "rsc"),
+                              wf_in(locale, TEXT_RENEW_HOUR), wf_in(locale, TEXT_RENEW_HOURS)));
+    wf_put_text(model, "doubt", doubt[0] ? wf_in(locale, doubt) : "");
+    wf_put_text(model, "counted",
+                counted > 0 ? wf_hundredths(counted, wf_in(locale, TEXT_RENEW_HOUR),
+                                            wf_in(locale, TEXT_RENEW_HOURS))
+                            : "");
     put_day(visit, model, "from", from);
     put_day(visit, model, "until", until > from ? until : 0);
     return model;
@@ -120,14 +118,14 @@ static void put_entries(const struct renew_visit *visit, json_t *model)
     const json_t *hours = json_object_get(visit->person, "hours");
     json_t *entries = json_array();
     for (size_t i = 0; i < json_array_size(hours); i++) {
-        if (wf_view_number(json_array_get(hours, i), "until") >=
-            wf_view_number(visit->standing, "hoursFrom"))
+        if (wf_number_in(json_array_get(hours, i), "until") >=
+            wf_number_in(visit->standing, "hoursFrom"))
             (void)json_array_append_new(entries, entry_model(visit, json_array_get(hours, i)));
     }
-    int64_t from = wf_view_number(visit->standing, "hoursFrom");
-    model_flag(model, "has_period", from != 0 && from <= visit->today);
-    model_flag(model, "has_entries", json_array_size(entries) > 0);
-    (void)json_object_set_new(model, "entries", entries);
+    int64_t from = wf_number_in(visit->standing, "hoursFrom");
+    wf_put_flag(model, "has_period", from != 0 && from <= visit->today);
+    wf_put_flag(model, "has_entries", json_array_size(entries) > 0);
+    wf_put(model, "entries", entries);
 }
 
 static void put_endorsements(const struct renew_visit *visit, json_t *model)
@@ -137,12 +135,12 @@ static void put_endorsements(const struct renew_visit *visit, json_t *model)
     json_t *titles = json_array();
     for (size_t i = 0; i < json_array_size(held); i++) {
         const json_t *one = json_array_get(held, i);
-        if (renew_is(one, "isDue") || renew_is(visit->standing, "isReturn"))
+        if (wf_flag_in(one, "isDue") || wf_flag_in(visit->standing, "isReturn"))
             (void)json_array_append_new(
-                titles, json_string(wf_category_title(edition, (int)wf_view_number(one, "category"),
-                                                      (int)wf_view_number(one, "ageLine"))));
+                titles, json_string(wf_category_title(edition, (int)wf_number_in(one, "category"),
+                                                      (int)wf_number_in(one, "ageLine"))));
     }
-    (void)json_object_set_new(model, "endorsements", titles);
+    wf_put(model, "endorsements", titles);
 }
 
 static void put_signing(const struct renew_visit *visit, json_t *model)
@@ -152,15 +150,15 @@ static void put_signing(const struct renew_visit *visit, json_t *model)
     json_t *paragraphs = json_array();
     for (char **text = texts; *text; text++)
         (void)json_array_append_new(paragraphs, json_string(*text));
-    (void)json_object_set_new(model, "code", paragraphs);
-    model_text(model, "version", code->version);
-    model_flag(model, "can_send", renew_can_send(visit));
-    model_flag(model, "lacks_form", renew_is(visit->standing, "lacksForm"));
-    model_flag(model, "lacks_ethics", renew_lacks(visit, "code-of-ethics"));
-    model_flag(model, "lacks_statement", renew_lacks(visit, "no-sanction"));
-    model_flag(model, "supervises",
-               visit->is_post ? renew_field(visit, "supervises")[0] != '\0'
-                              : renew_is(visit->standing, "givesRsc"));
+    wf_put(model, "code", paragraphs);
+    wf_put_text(model, "version", code->version);
+    wf_put_flag(model, "can_send", renew_can_send(visit));
+    wf_put_flag(model, "lacks_form", wf_flag_in(visit->standing, "lacksForm"));
+    wf_put_flag(model, "lacks_ethics", renew_lacks(visit, "code-of-ethics"));
+    wf_put_flag(model, "lacks_statement", renew_lacks(visit, "no-sanction"));
+    wf_put_flag(model, "supervises",
+                visit->is_post ? renew_field(visit, "supervises")[0] != '\0'
+                               : wf_flag_in(visit->standing, "givesRsc"));
     put_typed(visit, model, "ethics");
     put_typed(visit, model, "statement");
     put_typed(visit, model, "truth");
@@ -168,14 +166,14 @@ static void put_signing(const struct renew_visit *visit, json_t *model)
 
 static void put_dates(const struct renew_visit *visit, json_t *model)
 {
-    int64_t due = wf_view_number(visit->standing, "due"),
-            opens = wf_view_number(visit->standing, "opensOn");
+    int64_t due = wf_number_in(visit->standing, "due"),
+            opens = wf_number_in(visit->standing, "opensOn");
     put_day(visit, model, "due", due);
     put_day(visit, model, "late_until",
-            due < visit->today ? wf_view_number(visit->standing, "lastDay") : 0);
+            due < visit->today ? wf_number_in(visit->standing, "lastDay") : 0);
     put_day(visit, model, "opens", opens > visit->today ? opens : 0);
-    put_day(visit, model, "hours_from", wf_view_number(visit->standing, "hoursFrom"));
-    put_day(visit, model, "member_through", wf_view_number(visit->standing, "memberThrough"));
+    put_day(visit, model, "hours_from", wf_number_in(visit->standing, "hoursFrom"));
+    put_day(visit, model, "member_through", wf_number_in(visit->standing, "memberThrough"));
 }
 
 void renew_show_overview(struct renew_visit *visit)
@@ -187,11 +185,11 @@ void renew_show_overview(struct renew_visit *visit)
     }
     g_autofree char *done = g_strconcat("done_", renew_field(visit, "done"), NULL);
     json_t *model =
-        json_pack("{s:s s:b s:b s:b s:b}", "name", wf_view_text(visit->person, "name"), "is_open",
-                  is_open(visit), "is_return", renew_is(visit->standing, "isReturn"), "is_attested",
-                  renew_is(visit->standing, "isAttested"), done, true);
-    model_flag(model, "is_paused", renew_is(visit->standing, "isPaused"));
-    model_flag(model, "signature_waits", wf_view_number(visit->standing, "doubtedSince") != 0);
+        json_pack("{s:s s:b s:b s:b s:b}", "name", wf_text_in(visit->person, "name"), "is_open",
+                  is_open(visit), "is_return", wf_flag_in(visit->standing, "isReturn"),
+                  "is_attested", wf_flag_in(visit->standing, "isAttested"), done, true);
+    wf_put_flag(model, "is_paused", wf_flag_in(visit->standing, "isPaused"));
+    wf_put_flag(model, "signature_waits", wf_number_in(visit->standing, "doubtedSince") != 0);
     put_dates(visit, model);
     put_endorsements(visit, model);
     put_hours_needed(visit, model);
@@ -200,9 +198,9 @@ void renew_show_overview(struct renew_visit *visit)
     put_need(visit, model, "fee", "renewal-fee");
     put_need(visit, model, "membership", "membership");
     put_need(visit, model, "audit", "audit");
-    model_flag(model, "has_confirmations",
-               need_of(visit, "renewal-fee") || need_of(visit, "membership") ||
-                   need_of(visit, "audit"));
+    wf_put_flag(model, "has_confirmations",
+                need_of(visit, "renewal-fee") || need_of(visit, "membership") ||
+                    need_of(visit, "audit"));
     renew_send(visit, "renew.html", model);
 }
 

@@ -40,7 +40,7 @@ static void mail_links(struct renew_visit *visit)
 
 static void take_addressed(struct renew_visit *visit)
 {
-    g_auto(GStrv) ids = g_strsplit(wf_view_text(visit->answer, "ids"), " ", 0);
+    g_auto(GStrv) ids = g_strsplit(wf_text_in(visit->answer, "ids"), " ", 0);
     for (size_t i = 0; i < SHARERS_MAX && ids[i] && ids[i][0]; i++) {
         g_autofree char *standing = g_strconcat(visit->association->id, "~", ids[i], NULL);
         if (wf_id_is_valid(standing))
@@ -81,9 +81,9 @@ static void refuse_link(struct renew_visit *visit, unsigned status)
 static bool lags(const struct renew_visit *visit)
 {
     const char *newest =
-        wf_view_text(json_array_get(json_object_get(visit->person, "hours"), 0), "id");
+        wf_text_in(json_array_get(json_object_get(visit->person, "hours"), 0), "id");
     return strcmp(renew_field(visit, "done"), "hours") == 0 && newest[0] &&
-           !renew_is(json_object_get(visit->answer, "hoursKnown"), newest);
+           !wf_flag_in(json_object_get(visit->answer, "hoursKnown"), newest);
 }
 
 static void read_standing(struct renew_visit *visit)
@@ -99,7 +99,7 @@ static void read_standing(struct renew_visit *visit)
 
 static void take_person(struct renew_visit *visit)
 {
-    const char *email = wf_view_text(visit->answer, "email");
+    const char *email = wf_text_in(visit->answer, "email");
     visit->person = json_incref(visit->answer);
     if (!email[0]) {
         refuse_link(visit, 404);
@@ -168,9 +168,9 @@ static void save_hours(struct renew_visit *visit)
 
 static void take_supervisor(struct renew_visit *visit)
 {
-    int64_t count = wf_view_number(visit->answer, "count");
+    int64_t count = wf_number_in(visit->answer, "count");
     if (count == 1) {
-        (void)g_strlcpy(visit->hours.provider_id, wf_view_text(visit->answer, "id"),
+        (void)g_strlcpy(visit->hours.provider_id, wf_text_in(visit->answer, "id"),
                         sizeof visit->hours.provider_id);
         save_hours(visit);
         return;
@@ -196,7 +196,7 @@ static wf_date read_day(struct renew_visit *visit, const char *field, int64_t ea
 static void add_hours(struct renew_visit *visit)
 {
     struct import_row *hours = &visit->hours;
-    int64_t counts_from = wf_view_number(visit->standing, "hoursFrom");
+    int64_t counts_from = wf_number_in(visit->standing, "hoursFrom");
     g_autofree char *supervisor = g_strstrip(g_strdup(renew_field(visit, "supervisor")));
     hours->topic = import_topic_read(renew_field(visit, "topic"));
     hours->hundredths = import_hundredths(renew_field(visit, "amount"));
@@ -237,7 +237,7 @@ static void remove_hours(struct renew_visit *visit, const char *id)
     Endorse__V1__ActivityWithdrawn event = ENDORSE__V1__ACTIVITY_WITHDRAWN__INIT;
     const json_t *hours = json_object_get(visit->person, "hours"), *entry = NULL;
     for (size_t i = 0; i < json_array_size(hours); i++) {
-        if (strcmp(wf_view_text(json_array_get(hours, i), "id"), id) == 0)
+        if (strcmp(wf_text_in(json_array_get(hours, i), "id"), id) == 0)
             entry = json_array_get(hours, i);
     }
     event.activity_id = (char *)id;
@@ -261,8 +261,8 @@ static void queue_fact(struct renew_visit *visit, enum wf_message message, const
 {
     char today[WF_DATE_TEXT];
     wf_date_format(visit->today, today);
-    model_text(data, dated, today);
-    model_text(data, "association", visit->association->id);
+    wf_put_text(data, dated, today);
+    wf_put_text(data, "association", visit->association->id);
     (void)json_array_append_new(visit->queue,
                                 json_pack("{s:i s:o}", "message", (int)message, "data", data));
 }
@@ -273,14 +273,14 @@ static void queue_forms(struct renew_visit *visit)
     for (size_t i = 0; i < json_array_size(held); i++) {
         const json_t *one = json_array_get(held, i);
         Endorse__V1__RenewalSubmitted form = ENDORSE__V1__RENEWAL_SUBMITTED__INIT;
-        form.category = (Endorse__V1__Category)wf_view_number(one, "category");
-        form.age_line = (Endorse__V1__AgeLine)wf_view_number(one, "ageLine");
+        form.category = (Endorse__V1__Category)wf_number_in(one, "category");
+        form.age_line = (Endorse__V1__AgeLine)wf_number_in(one, "ageLine");
         form.gives_rsc = renew_field(visit, "supervises")[0] != '\0';
-        if (!renew_is(one, "isDue"))
+        if (!wf_flag_in(one, "isDue"))
             continue;
         queue_fact(visit, WF_MESSAGE_RENEWAL_SUBMITTED, "submittedOn", wf_json_write(&form.base));
-        if (!renew_is(visit->standing, "hasFormEach") &&
-            wf_view_number(one, "formOn") < wf_view_number(visit->standing, "hoursFrom"))
+        if (!wf_flag_in(visit->standing, "hasFormEach") &&
+            wf_number_in(one, "formOn") < wf_number_in(visit->standing, "hoursFrom"))
             return; /* a first form covers all */
     }
 }
@@ -313,7 +313,7 @@ static void send_facts(struct renew_visit *visit)
         return;
     }
     const struct wf_message_row *row =
-        wf_message_row((enum wf_message)wf_view_number(next, "message"));
+        wf_message_row((enum wf_message)wf_number_in(next, "message"));
     pack_fact(row, json_object_get(next, "data"), &packed);
     fact.type = (char *)row->type;
     fact.data = (ProtobufCBinaryData){.data = packed.data, .len = packed.length};
@@ -341,8 +341,8 @@ static void send_renewal(struct renew_visit *visit)
         renew_problem(visit, "ethics", TEXT_RENEW_NEW_ETHICS);
     if (wants_box(visit, renew_lacks(visit, "no-sanction"), "statement", TEXT_RENEW_SIGN_STATEMENT))
         queue_fact(visit, WF_MESSAGE_NO_SANCTION_ATTESTED, "attestedOn", json_object());
-    if (wants_box(visit, renew_is(visit->standing, "lacksForm"), "truth", TEXT_RENEW_CONFIRM)) {
-        if (renew_is(visit->standing, "isReturn"))
+    if (wants_box(visit, wf_flag_in(visit->standing, "lacksForm"), "truth", TEXT_RENEW_CONFIRM)) {
+        if (wf_flag_in(visit->standing, "isReturn"))
             queue_fact(visit, WF_MESSAGE_REINSTATEMENT_REQUESTED, "requestedOn", json_object());
         else
             queue_forms(visit);

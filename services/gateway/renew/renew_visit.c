@@ -19,7 +19,7 @@ struct renew_visit *renew_begin(struct gateway *gateway, const struct wf_http_re
                                 renew_step_f *show)
 {
     struct renew_visit *visit = g_new(struct renew_visit, 1);
-    struct wf_bytes query = {(const uint8_t *)request->query, strlen(request->query)};
+    struct wf_bytes query = wf_bytes_of(request->query);
     struct wf_error error = {0};
     *visit =
         (struct renew_visit){.gateway = gateway,
@@ -57,12 +57,7 @@ const char *renew_field(const struct renew_visit *visit, const char *name)
 
 void renew_problem(struct renew_visit *visit, const char *field, const char *sentence)
 {
-    model_text(visit->problems, field, sentence);
-}
-
-bool renew_is(const json_t *object, const char *flag)
-{
-    return json_is_true(json_object_get(object, flag));
+    wf_put_text(visit->problems, field, sentence);
 }
 
 /* ---- asking and acting ---- */
@@ -137,7 +132,7 @@ void renew_send(struct renew_visit *visit, const char *template_name, json_t *mo
     {
         g_autofree char *name = g_strconcat("error_", field, NULL);
         const char *sentence = wf_in(visit->frame.locale, json_string_value(english));
-        model_text(model, name, sentence);
+        wf_put_text(model, name, sentence);
         (void)json_array_append_new(problems,
                                     json_pack("{s:s s:s}", "field", field, "sentence", sentence));
     }

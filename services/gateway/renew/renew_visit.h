@@ -44,7 +44,6 @@ struct renew_visit *renew_begin(struct gateway *gateway, const struct wf_http_re
 void renew_choose_association(struct renew_visit *visit, const char *code);
 const char *renew_field(const struct renew_visit *visit, const char *name); /* "" if absent */
 void renew_problem(struct renew_visit *visit, const char *field, const char *sentence);
-bool renew_is(const json_t *object, const char *flag);
 /* Both go on with `next`, or show the page with a problem if the owner is away.  `arguments` is taken. */
 void renew_ask(struct renew_visit *visit, enum wf_message message, const char *to,
                json_t *arguments, renew_step_f *next);

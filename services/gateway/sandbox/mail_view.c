@@ -198,11 +198,11 @@ void mail_read(struct wf_bytes bytes, struct mail *mail, struct wf_buffer *body)
 static json_t *headers_model(const struct mail *mail)
 {
     json_t *object = json_object();
-    model_text(object, "file", mail->file);
-    model_text(object, "to", mail->to);
-    model_text(object, "from", mail->from);
-    model_text(object, "subject", *mail->subject ? mail->subject : TEXT_NO_SUBJECT);
-    model_text(object, "date", mail->date);
+    wf_put_text(object, "file", mail->file);
+    wf_put_text(object, "to", mail->to);
+    wf_put_text(object, "from", mail->from);
+    wf_put_text(object, "subject", *mail->subject ? mail->subject : TEXT_NO_SUBJECT);
+    wf_put_text(object, "date", mail->date);
     return object;
 }
 
@@ -214,17 +214,17 @@ json_t *mail_list_model(const struct mail *mails, size_t count, size_t page, siz
     json_t *list = json_array();
     for (size_t i = 0; i < count; i++)
         (void)json_array_append_new(list, headers_model(&mails[i]));
-    (void)json_object_set_new(model, "mails", list);
-    model_flag(model, "mails_any", count > 0);
-    model_say(model, "tally", TEXT_NEWEST_FIRST,
-              {"emails", wf_counted(total, TEXT_EMAIL, TEXT_EMAILS)});
-    model_flag(model, "paged", pages > 1);
-    model_number(model, "page", (int64_t)page);
-    model_number(model, "pages", (int64_t)pages);
+    wf_put(model, "mails", list);
+    wf_put_flag(model, "mails_any", count > 0);
+    wf_put_said(model, "tally", TEXT_NEWEST_FIRST,
+                {"emails", wf_counted(total, TEXT_EMAIL, TEXT_EMAILS)});
+    wf_put_flag(model, "paged", pages > 1);
+    wf_put_number(model, "page", (int64_t)page);
+    wf_put_number(model, "pages", (int64_t)pages);
     (void)snprintf(text, sizeof text, "/sandbox/mail?page=%zu", page - 1);
-    model_optional(model, "previous", page > 1 ? text : NULL);
+    wf_put_optional(model, "previous", page > 1 ? text : NULL);
     (void)snprintf(text, sizeof text, "/sandbox/mail?page=%zu", page + 1);
-    model_optional(model, "next", page < pages ? text : NULL);
+    wf_put_optional(model, "next", page < pages ? text : NULL);
     return model;
 }
 
@@ -233,8 +233,8 @@ static void add_part(json_t *parts, const char *from, size_t length, bool link)
     char *text = g_strndup(from, length);
     json_t *part = json_object();
     if (length) {
-        model_text(part, "text", text);
-        model_text(part, "link", link ? text : "");
+        wf_put_text(part, "text", text);
+        wf_put_text(part, "link", link ? text : "");
         (void)json_array_append(parts, part);
     }
     json_decref(part);
@@ -267,7 +267,7 @@ json_t *mail_model(const struct mail *mail, struct wf_bytes body)
     }
     add_part(parts, at, strlen(at), false);
     g_free(text);
-    (void)json_object_set_new(model, "parts", parts);
+    wf_put(model, "parts", parts);
     return model;
 }
 
@@ -299,10 +299,9 @@ json_t *mail_json(const struct mail *mail, const struct mail_case *its_case, str
     }
     (void)json_object_del(object, "parts");
     (void)json_object_del(object, "file");
-    model_text(object, "id", mail->file);
-    model_text(object, "case", its_case->subject);
-    (void)json_object_set_new(
-        object, "text", json_stringn(body.length ? (const char *)body.data : "", body.length));
-    (void)json_object_set_new(object, "links", links);
+    wf_put_text(object, "id", mail->file);
+    wf_put_text(object, "case", its_case->subject);
+    wf_put(object, "text", json_stringn(body.length ? (const char *)body.data : "", body.length));
+    wf_put(object, "links", links);
     return object;
 }

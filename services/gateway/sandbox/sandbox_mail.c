@@ -46,7 +46,7 @@ static void on_owner(void *context, const struct wf_outcome *outcome)
         gateway_call_busy(&search->call, 503, NULL);
         return;
     }
-    model_flag(search->is_own, search->mail.asker, outcome->reply == WF_REPLY_OK);
+    wf_put_flag(search->is_own, search->mail.asker, outcome->reply == WF_REPLY_OK);
     go_on(&search->call);
 }
 

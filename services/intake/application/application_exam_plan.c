@@ -98,11 +98,11 @@ static json_t *criteria_json(const struct wf_exam_form *form, const struct appli
         const struct application_criterion *criterion = &exam->criteria[i];
         int32_t place = form ? wf_exam_criterion_find(form, criterion->id) : -1;
         json_t *object = json_object();
-        json_member(object, "criterion", json_string(criterion->id));
+        wf_put(object, "criterion", json_string(criterion->id));
         if (place >= 0)
-            json_member(object, "title", json_string(form->criteria[place].title));
-        json_member(object, "score", points(criterion->hundredths));
-        json_member(object, "most", json_integer(criterion->most));
+            wf_put(object, "title", json_string(form->criteria[place].title));
+        wf_put(object, "score", points(criterion->hundredths));
+        wf_put_number(object, "most", criterion->most);
         (void)json_array_append_new(list, object);
     }
     return list;
@@ -124,21 +124,20 @@ static json_t *result_json(const struct wf_exam_book *forms, const struct applic
     const struct application_exam *exam = &state->exam;
     const struct wf_exam_form *form = forms ? wf_exam_form_named(forms, exam->form) : NULL;
     json_t *data = json_object();
-    json_member(data, "examId", json_string(exam->id));
-    json_member(data, "passed",
-                json_boolean(exam->part_one == EXAM_PASSED && exam->part_two == EXAM_PASSED));
-    json_member(data, "partOne", json_string(part_words[exam->part_one]));
-    json_member(data, "partTwo", json_string(part_words[exam->part_two]));
+    wf_put(data, "examId", json_string(exam->id));
+    wf_put_flag(data, "passed", exam->part_one == EXAM_PASSED && exam->part_two == EXAM_PASSED);
+    wf_put(data, "partOne", json_string(part_words[exam->part_one]));
+    wf_put(data, "partTwo", json_string(part_words[exam->part_two]));
     if (exam->resolution > 0) {
-        json_member(data, "score", points(exam->score_hundredths));
-        json_member(data, "most", json_integer(exam->most));
-        json_member(data, "criteria", criteria_json(form, exam));
-        json_member(data, "comments", comments_json(form, exam));
-        json_member(data, "resolution", json_integer(exam->resolution));
+        wf_put(data, "score", points(exam->score_hundredths));
+        wf_put_number(data, "most", exam->most);
+        wf_put(data, "criteria", criteria_json(form, exam));
+        wf_put(data, "comments", comments_json(form, exam));
+        wf_put_number(data, "resolution", exam->resolution);
     }
     if (exam->step == EXAM_FAILED) {
-        json_member(data, "retakeFrom", json_date(exam->retake_from));
-        json_member(data, "eligibleUntil", json_date(state->eligible_until));
+        wf_put(data, "retakeFrom", json_date(exam->retake_from));
+        wf_put(data, "eligibleUntil", json_date(state->eligible_until));
     }
     return data;
 }
@@ -151,15 +150,15 @@ static json_t *retake_json(const struct application_exam *exam)
         if (exam->retake_parts >> part & 1)
             (void)json_array_append_new(parts, json_integer(part));
     }
-    json_member(data, "parts", parts);
-    json_member(data, "sittingOn", json_date(exam->retake_on));
+    wf_put(data, "parts", parts);
+    wf_put(data, "sittingOn", json_date(exam->retake_on));
     return data;
 }
 
 static json_t *of_exam(const struct application_exam *exam)
 {
     json_t *data = json_object();
-    json_member(data, "examId", json_string(exam->id));
+    wf_put(data, "examId", json_string(exam->id));
     return data;
 }
 
@@ -174,17 +173,17 @@ json_t *application_exam_outcome(const struct wf_exam_book *forms,
         return retake_json(exam);
     json_t *data = of_exam(exam);
     if (effect->outcome == INTAKE_OUTCOME_EXAM_SITTING) {
-        json_member(data, "attempt", json_integer(exam->attempt));
-        json_member(data, "sittingOn", json_date(exam->sitting_on));
+        wf_put_number(data, "attempt", exam->attempt);
+        wf_put(data, "sittingOn", json_date(exam->sitting_on));
     } else if (effect->outcome == INTAKE_OUTCOME_EXAM_PART) {
-        json_member(data, "part", json_integer(EXAM_PART_ONE));
-        json_member(data, "passed", json_boolean(exam->part_one == EXAM_PASSED));
-        json_member(data, "correct", json_integer(exam->correct));
-        json_member(data, "items", json_integer(exam->items));
+        wf_put_number(data, "part", EXAM_PART_ONE);
+        wf_put_flag(data, "passed", exam->part_one == EXAM_PASSED);
+        wf_put_number(data, "correct", exam->correct);
+        wf_put_number(data, "items", exam->items);
     } else if (effect->outcome == INTAKE_OUTCOME_EXAM_APPEAL) {
         const ProtobufCEnumValue *kind = protobuf_c_enum_descriptor_get_value(
             &endorse__v1__appeal_kind__descriptor, effect->index);
-        json_member(data, "kind", kind ? json_string(kind->name) : NULL);
+        wf_put(data, "kind", kind ? json_string(kind->name) : NULL);
     }
     return data;
 }
@@ -199,12 +198,12 @@ json_t *application_exam_json(const struct application_exam *exam)
     if (exam->attempt == 0)
         return NULL;
     json_t *object = of_exam(exam);
-    json_member(object, "step", json_string(steps[exam->step]));
-    json_member(object, "attempt", json_integer(exam->attempt));
-    json_member(object, "sittingOn", json_date(exam->sitting_on));
-    json_member(object, "partOne", json_string(part_words[exam->part_one]));
-    json_member(object, "partTwo", json_string(part_words[exam->part_two]));
-    json_member(object, "retakeFrom", json_date(exam->retake_from));
-    json_member(object, "retakeOn", json_date(exam->retake_on));
+    wf_put(object, "step", json_string(steps[exam->step]));
+    wf_put_number(object, "attempt", exam->attempt);
+    wf_put(object, "sittingOn", json_date(exam->sitting_on));
+    wf_put(object, "partOne", json_string(part_words[exam->part_one]));
+    wf_put(object, "partTwo", json_string(part_words[exam->part_two]));
+    wf_put(object, "retakeFrom", json_date(exam->retake_from));
+    wf_put(object, "retakeOn", json_date(exam->retake_on));
     return object;
 }

@@ -33,7 +33,7 @@ static const struct wf_edition *edition_on(const struct draft *draft, wf_date da
 
 static void put(struct draft *draft, const char *name, const char *value)
 {
-    json_member(draft->arguments, name, json_string(value));
+    wf_put(draft->arguments, name, json_string(value));
 }
 
 /* The courier writes the date in the association's locale, and moves a deadline if the letter leaves late. */
@@ -440,7 +440,7 @@ struct application_letter application_letter(const struct intake_policy *policy,
     application_say_category(edition_on(&draft, draft.today), registration->category,
                              registration->age_line, &draft.text);
     put_text(&draft, "category");
-    json_member(draft.arguments, "age-line", json_age_line(registration->age_line));
+    wf_put(draft.arguments, "age-line", json_age_line(registration->age_line));
     put_arguments(&draft, effect);
     wf_buffer_fini(&draft.text);
     bool to_advisor = effect->mail == APPLICATION_MAIL_ADVISOR_ASSIGNED ||

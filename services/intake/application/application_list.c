@@ -11,11 +11,6 @@
 
 enum { PAGE = 50 }; /* whole applications are loaded, and other work waits meanwhile */
 
-static struct wf_bytes bytes_of(const char *text)
-{
-    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
-}
-
 static bool is_registered(const struct application_state *state)
 {
     return state->state != APPLICATION_NONE && state->state != APPLICATION_HELD;
@@ -29,9 +24,9 @@ void application_list_plan(struct wf_plan *plan, const char *id,
         return;
     char *whose = g_strdup_printf("%s person/%s", after->portal, after->registration.person);
     struct wf_index row = {.op = WF_INDEX_HASH_PUT,
-                           .name = bytes_of(APPLICATION_INDEX),
-                           .member = bytes_of(id),
-                           .value = bytes_of(whose)};
+                           .name = wf_bytes_of(APPLICATION_INDEX),
+                           .member = wf_bytes_of(id),
+                           .value = wf_bytes_of(whose)};
     wf_plan_index(plan, &row);
     g_free(whose);
 }

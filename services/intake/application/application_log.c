@@ -12,15 +12,10 @@
 
 enum { LOG_STEPS = 1000 }; /* an entry is overwritten this many steps later at the earliest */
 
-static struct wf_bytes bytes_of(const char *text)
-{
-    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
-}
-
 static void put_text(json_t *entry, const char *name, const char *text)
 {
     if (text && text[0])
-        json_member(entry, name, json_string(text));
+        wf_put(entry, name, json_string(text));
 }
 
 static void put_decision(json_t *entry, const struct application_decision *decision, int32_t round)
@@ -29,9 +24,9 @@ static void put_decision(json_t *entry, const struct application_decision *decis
     for (int i = 0; i < APPLICATION_REASONS && decision->reasons[i][0]; i++)
         (void)json_array_append_new(reasons, json_string(decision->reasons[i]));
     put_text(entry, "person", decision->reviewer);
-    json_member(entry, "decision", json_integer(decision->decision));
-    json_member(entry, "reasons", reasons);
-    json_member(entry, "round", json_integer(round));
+    wf_put_number(entry, "decision", decision->decision);
+    wf_put(entry, "reasons", reasons);
+    wf_put_number(entry, "round", round);
 }
 
 /* Whom or what the act was about. */
@@ -58,7 +53,7 @@ static void put_object(json_t *entry, const struct application_event *event,
         put_text(entry, "item", is->entry.id);
     if ((kind == APPLICATION_EVENT_NUDGE || kind == APPLICATION_EVENT_DISCOUNT) &&
         is->act.is_undone)
-        json_member(entry, "undone", json_true());
+        wf_put_flag(entry, "undone", true);
 }
 
 static void put_letters(json_t *entry, const struct application_effects *effects,
@@ -73,7 +68,7 @@ static void put_letters(json_t *entry, const struct application_effects *effects
             put_text(entry, "failed", event->is.mail.template_name);
     }
     if (json_array_size(letters) > 0)
-        json_member(entry, "letters", json_incref(letters));
+        wf_put(entry, "letters", json_incref(letters));
     json_decref(letters);
 }
 
@@ -87,12 +82,12 @@ static void keep(const struct application_news *news, const struct application_e
     char *member = event->kind == APPLICATION_EVENT_DRAFT
                        ? g_strconcat("draft:", event->is.act.decision.reviewer, NULL)
                        : g_strdup_printf("%u", (unsigned)(wf_plan_version(plan) % LOG_STEPS));
-    json_member(entry, "at", json_integer(wf_plan_now(plan)));
-    json_member(entry, "version", json_integer((json_int_t)wf_plan_version(plan)));
+    wf_put_number(entry, "at", wf_plan_now(plan));
+    wf_put_number(entry, "version", (json_int_t)wf_plan_version(plan));
     wf_json_dump(entry, &value);
     wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
-                                           .name = bytes_of(name),
-                                           .member = bytes_of(member),
+                                           .name = wf_bytes_of(name),
+                                           .member = wf_bytes_of(member),
                                            .value = wf_buffer_bytes(&value)});
     wf_buffer_fini(&value);
     g_free(member);
@@ -114,7 +109,7 @@ void application_log_plan(const struct application_news *news,
     if (before->state != news->after->state && before->state > APPLICATION_UNDER_REVIEW &&
         event->kind != APPLICATION_EVENT_GRANT_ANSWERED) {
         put_text(entry, "left", application_state_name(before->state));
-        json_member(entry, "since", json_integer(before->since));
+        wf_put_number(entry, "since", before->since);
     }
     put_letters(entry, news->effects, event);
     if (json_object_size(entry) > 0)
@@ -126,7 +121,7 @@ void application_log_plan(const struct application_news *news,
 
 static json_int_t version_of(const json_t *entry)
 {
-    return json_integer_value(json_object_get(entry, "version"));
+    return wf_number_in(entry, "version");
 }
 
 static void take_entry(void *entries, struct wf_bytes member, struct wf_bytes value)

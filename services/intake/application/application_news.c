@@ -98,7 +98,7 @@ static void tell_raters(const struct application_news *news)
                 rater->state == news->before->raters[i].state)
                 continue;
             json_t *data = application_rater_json(rater);
-            json_member(data, "text", json_string(troubles[t].text));
+            wf_put(data, "text", json_string(troubles[t].text));
             tell(news, troubles[t].outcome, "", data);
         }
     }
@@ -133,9 +133,9 @@ static void tell_completion(const struct application_news *news)
     if (from == WF_NO_DATE || ready_from(news, news->before, &earlier) != WF_NO_DATE)
         return;
     json_t *data = json_object();
-    json_member(data, "edition", json_string(list.edition));
-    json_member(data, "judgedOn", json_date(list.on));
-    json_member(data, "submitFrom", json_date(from));
+    wf_put(data, "edition", json_string(list.edition));
+    wf_put(data, "judgedOn", json_date(list.on));
+    wf_put(data, "submitFrom", json_date(from));
     requirements_tell(data, news->after, &list, REQUIREMENTS_TOLD_BYTES);
     tell(news, INTAKE_OUTCOME_FILE_COMPLETED, "", data);
 }

@@ -115,15 +115,15 @@ static void blame_field(const struct asking *asking, const struct application_ef
         const char *field = blame->field ? blame->field : day_field(effect);
         if (blame->reason != effect->reason || !field)
             continue;
-        json_member(data, "field", json_string(field));
+        wf_put(data, "field", json_string(field));
         say_what_is_right(asking, effect->reason, right);
         if (!right[0])
             return;
-        json_member(data, "right", json_string(right));
+        wf_put(data, "right", json_string(right));
         struct wf_buffer text = {0};
         wf_buffer_format(&text, "%s ", application_reasons[effect->reason].text);
         wf_say(&text, blame->text, {"field", field}, {"right", right});
-        json_member(data, "text", json_string(wf_buffer_string(&text)));
+        wf_put(data, "text", json_string(wf_buffer_string(&text)));
         wf_buffer_fini(&text);
     }
 }
@@ -141,7 +141,7 @@ json_t *application_answer(const struct intake_policy *policy,
     if (effect->reason != APPLICATION_REASON_INCOMPLETE ||
         !application_judge_on(policy, state, effect->day, now, &list))
         return data;
-    json_member(data, "edition", json_string(list.edition));
+    wf_put(data, "edition", json_string(list.edition));
     requirements_tell(data, state, &list, REQUIREMENTS_TOLD_BYTES);
     return data;
 }
@@ -164,37 +164,36 @@ static json_t *accepted(const struct application_state *state,
 {
     const struct application_registration *registration = &state->registration;
     json_t *data = json_object();
-    json_member(data, "association", json_string(registration->association));
-    json_member(data, "personId", json_string(registration->person));
-    json_member(data, "category", json_category(registration->category));
-    json_member(data, "ageLine", json_age_line(registration->age_line));
-    json_member(data, "edition", json_string(state->edition));
-    json_member(data, "questions", application_questions_json(registration));
-    json_member(data, "registeredOn", json_date(registration->on));
-    json_member(data, "draftUntil", json_date(effect->day));
+    wf_put(data, "association", json_string(registration->association));
+    wf_put(data, "personId", json_string(registration->person));
+    wf_put(data, "category", json_category(registration->category));
+    wf_put(data, "ageLine", json_age_line(registration->age_line));
+    wf_put(data, "edition", json_string(state->edition));
+    wf_put(data, "questions", application_questions_json(registration));
+    wf_put(data, "registeredOn", json_date(registration->on));
+    wf_put(data, "draftUntil", json_date(effect->day));
     if (registration->transfer_from[0])
-        json_member(data, "transferFrom", json_string(registration->transfer_from));
+        wf_put(data, "transferFrom", json_string(registration->transfer_from));
     return data;
 }
 
 json_t *application_rater_json(const struct application_rater *rater)
 {
     json_t *data = json_object();
-    json_member(data, "request", json_integer(rater->request));
-    json_member(data, "raterId", json_string(rater->id));
-    json_member(data, "role", named(&endorse__v1__rater_role__descriptor, rater->role));
+    wf_put_number(data, "request", rater->request);
+    wf_put(data, "raterId", json_string(rater->id));
+    wf_put(data, "role", named(&endorse__v1__rater_role__descriptor, rater->role));
     return data;
 }
 
 static json_t *rating_changed(const struct application_rater *rater)
 {
     json_t *data = application_rater_json(rater);
-    json_member(data, "state", named(&endorse__v1__rating_state__descriptor, rater->state));
-    json_member(data, "countable",
-                json_boolean(rater->state == RATING_IS_COMPLETED && !rater->discounted));
+    wf_put(data, "state", named(&endorse__v1__rating_state__descriptor, rater->state));
+    wf_put_flag(data, "countable", rater->state == RATING_IS_COMPLETED && !rater->discounted);
     if (rater->state == RATING_IS_COMPLETED || rater->state == RATING_IS_NOT_COUNTABLE)
-        json_member(data, "notEnoughInformation", json_integer(rater->not_enough_information));
-    json_member(data, "validUntil", json_time(rater->valid_until));
+        wf_put_number(data, "notEnoughInformation", rater->not_enough_information);
+    wf_put(data, "validUntil", json_time(rater->valid_until));
     return data;
 }
 
@@ -205,20 +204,20 @@ static json_t *submission_accepted(const struct intake_policy *policy,
     json_t *data = json_object();
     if (application_judge_on(policy, state, state->submitted_on, now, &list))
         requirements_tell(data, state, &list, REQUIREMENTS_TOLD_BYTES);
-    json_member(data, "edition", json_string(state->edition));
-    json_member(data, "round", json_integer(state->round));
-    json_member(data, "submittedOn", json_date(state->submitted_on));
-    json_member(data, "state", json_string(application_state_name(state->state)));
-    json_member(data, "reviewOpens", json_date(state->review_opens));
+    wf_put(data, "edition", json_string(state->edition));
+    wf_put_number(data, "round", state->round);
+    wf_put(data, "submittedOn", json_date(state->submitted_on));
+    wf_put(data, "state", json_string(application_state_name(state->state)));
+    wf_put(data, "reviewOpens", json_date(state->review_opens));
     if (state->partial)
-        json_member(data, "emerging", json_true());
+        wf_put_flag(data, "emerging", true);
     return data;
 }
 
 static json_t *reviewer_named(const struct application_state *state, int32_t index)
 {
     json_t *data = json_object();
-    json_member(data, "reviewerId", json_string(state->reviewers[index].id));
+    wf_put(data, "reviewerId", json_string(state->reviewers[index].id));
     return data;
 }
 
@@ -230,11 +229,10 @@ static json_t *decisions_json(const struct application_state *state)
         if (reviewer->withdrawn || reviewer->decision == DECIDES_NOTHING)
             continue;
         json_t *decision = json_object();
-        json_member(decision, "reviewerId", json_string(reviewer->id));
-        json_member(decision, "decision",
-                    named(&endorse__v1__decision__descriptor, reviewer->decision));
-        json_member(decision, "decidedOn", json_date(reviewer->decided_on));
-        json_member(decision, "counts", json_boolean(application_decision_counts(reviewer)));
+        wf_put(decision, "reviewerId", json_string(reviewer->id));
+        wf_put(decision, "decision", named(&endorse__v1__decision__descriptor, reviewer->decision));
+        wf_put(decision, "decidedOn", json_date(reviewer->decided_on));
+        wf_put_flag(decision, "counts", application_decision_counts(reviewer));
         (void)json_array_append_new(decisions, decision);
     }
     return decisions;
@@ -243,8 +241,8 @@ static json_t *decisions_json(const struct application_state *state)
 static json_t *review_split(const struct application_state *state)
 {
     json_t *data = json_object();
-    json_member(data, "round", json_integer(state->round));
-    json_member(data, "decisions", decisions_json(state));
+    wf_put_number(data, "round", state->round);
+    wf_put(data, "decisions", decisions_json(state));
     return data;
 }
 
@@ -320,12 +318,12 @@ static void say_reasons(json_t *data, const struct intake_policy *policy,
                         const struct application_state *state)
 {
     bool withheld = false;
-    json_member(data, "reasons", application_told_reasons(policy, state, &withheld));
+    wf_put(data, "reasons", application_told_reasons(policy, state, &withheld));
     if (withheld)
-        json_member(data, "reasonsWithheld", json_true());
+        wf_put_flag(data, "reasonsWithheld", true);
     if (state->ruling.decision != DECIDES_NOTHING)
-        json_member(data, "decidedBy", json_string("coordinator"));
-    json_member(data, "decisions", decisions_json(state));
+        wf_put(data, "decidedBy", json_string("coordinator"));
+    wf_put(data, "decisions", decisions_json(state));
 }
 
 /* The reviewers approved, but the rules of that day require more. */
@@ -339,7 +337,7 @@ static void say_what_is_short(json_t *data, const struct intake_policy *policy,
     if (!association || association->judged_by != WF_JUDGED_BY_DECISION ||
         !application_judge_on(policy, state, decided, now, &list) || requirements_met(&list))
         return;
-    json_member(data, "judgedBy", json_string(list.edition));
+    wf_put(data, "judgedBy", json_string(list.edition));
     requirements_tell(data, state, &list, REQUIREMENTS_TOLD_BYTES);
 }
 
@@ -347,11 +345,11 @@ static json_t *sent_back(const struct intake_policy *policy, const struct applic
                          wf_time now)
 {
     json_t *data = json_object();
-    json_member(data, "round", json_integer(state->round));
-    json_member(data, "edition", json_string(state->edition));
+    wf_put_number(data, "round", state->round);
+    wf_put(data, "edition", json_string(state->edition));
     say_reasons(data, policy, state);
     if (state->ruling.answer_by != 0)
-        json_member(data, "answerBy", json_date(state->ruling.answer_by));
+        wf_put(data, "answerBy", json_date(state->ruling.answer_by));
     say_what_is_short(data, policy, state, now);
     return data;
 }
@@ -359,19 +357,19 @@ static json_t *sent_back(const struct intake_policy *policy, const struct applic
 static json_t *mail_failed(const struct application_mail *mail)
 {
     json_t *data = json_object();
-    json_member(data, "personId", json_string(mail->person));
-    json_member(data, "template", json_string(mail->template_name));
-    json_member(data, "state", named(&endorse__v1__mail_state__descriptor, mail->state));
-    json_member(data, "detail", json_string(mail->detail));
+    wf_put(data, "personId", json_string(mail->person));
+    wf_put(data, "template", json_string(mail->template_name));
+    wf_put(data, "state", named(&endorse__v1__mail_state__descriptor, mail->state));
+    wf_put(data, "detail", json_string(mail->detail));
     return data;
 }
 
 static json_t *held(const struct application_effect *effect)
 {
     json_t *data = json_object();
-    json_member(data, "event", json_string(effect->event));
-    json_member(data, "type", json_string(application_event_type(effect->about, effect->entry)));
-    json_member(data, "until", json_time(effect->until));
+    wf_put(data, "event", json_string(effect->event));
+    wf_put(data, "type", json_string(application_event_type(effect->about, effect->entry)));
+    wf_put(data, "until", json_time(effect->until));
     return data;
 }
 
@@ -390,16 +388,16 @@ static json_t *approved(const struct intake_policy *policy, const struct applica
 {
     bool transferred = state->registration.transfer_from[0];
     json_t *data = json_object();
-    json_member(data, "edition", json_string(state->edition));
-    json_member(data, "rule",
-                transferred
-                    ? json_string("transfers_honoured")
-                    : json_sprintf("%s.%s", wf_category_code(state->registration.category), key));
+    wf_put(data, "edition", json_string(state->edition));
+    wf_put(data, "rule",
+           transferred
+               ? json_string("transfers_honoured")
+               : json_sprintf("%s.%s", wf_category_code(state->registration.category), key));
     if (transferred)
-        json_member(data, "transferFrom", json_string(state->registration.transfer_from));
-    json_member(data, "submittedOn", json_date(state->submitted_on));
-    json_member(data, "decidedOn", json_date(state->decided_on));
-    json_member(data, "round", json_integer(state->round));
+        wf_put(data, "transferFrom", json_string(state->registration.transfer_from));
+    wf_put(data, "submittedOn", json_date(state->submitted_on));
+    wf_put(data, "decidedOn", json_date(state->decided_on));
+    wf_put_number(data, "round", state->round);
     say_reasons(data, policy, state);
     return data;
 }
@@ -408,14 +406,14 @@ static json_t *exam_eligible(const struct intake_policy *policy,
                              const struct application_state *state)
 {
     json_t *data = approved(policy, state, "exam");
-    json_member(data, "eligibleUntil", json_date(state->eligible_until));
+    wf_put(data, "eligibleUntil", json_date(state->eligible_until));
     return data;
 }
 
 static json_t *endorsed(const struct intake_policy *policy, const struct application_state *state)
 {
     json_t *data = approved(policy, state, "exam");
-    json_member(data, "endorsedOn", json_date(state->decided_on));
+    wf_put(data, "endorsedOn", json_date(state->decided_on));
     return data;
 }
 
@@ -425,8 +423,8 @@ static json_t *emerging(const struct intake_policy *policy, const struct applica
 {
     struct requirement_list list;
     json_t *data = approved(policy, state, "emerging");
-    json_member(data, "endorsedOn", json_date(state->decided_on));
-    json_member(data, "emergingUntil", json_date(state->emerging_until));
+    wf_put(data, "endorsedOn", json_date(state->decided_on));
+    wf_put(data, "emergingUntil", json_date(state->emerging_until));
     if (application_judge_on(policy, state, state->submitted_on, now, &list))
         requirements_tell(data, state, &list, REQUIREMENTS_TOLD_BYTES);
     return data;
@@ -435,8 +433,8 @@ static json_t *emerging(const struct intake_policy *policy, const struct applica
 static json_t *emerging_ended(const struct application_effect *effect)
 {
     json_t *data = json_object();
-    json_member(data, "from", json_string(application_state_name(effect->from)));
-    json_member(data, "endedOn", json_date(effect->day));
+    wf_put(data, "from", json_string(application_state_name(effect->from)));
+    wf_put(data, "endedOn", json_date(effect->day));
     return data;
 }
 
@@ -445,13 +443,13 @@ static json_t *confirmed(const struct application_state *state,
                          const struct application_effect *effect)
 {
     json_t *data = json_object();
-    json_member(data, "association", json_string(state->registration.association));
-    json_member(data, "personId", json_string(state->registration.person));
-    json_member(data, "category", json_category(state->registration.category));
-    json_member(data, "ageLine", json_age_line(state->registration.age_line));
-    json_member(data, "registeredOn", json_date(state->registration.on));
-    json_member(data, "confirmedOn", json_date(effect->day));
-    json_member(data, "state", json_string(application_state_name(state->state)));
+    wf_put(data, "association", json_string(state->registration.association));
+    wf_put(data, "personId", json_string(state->registration.person));
+    wf_put(data, "category", json_category(state->registration.category));
+    wf_put(data, "ageLine", json_age_line(state->registration.age_line));
+    wf_put(data, "registeredOn", json_date(state->registration.on));
+    wf_put(data, "confirmedOn", json_date(effect->day));
+    wf_put(data, "state", json_string(application_state_name(state->state)));
     return data;
 }
 
@@ -459,11 +457,10 @@ static void say_why(json_t *data, const struct application_event *event)
 {
     bool is_exception = event->kind == APPLICATION_EVENT_EXCEPTION;
     const char *by = is_exception ? event->is.exception.by : event->is.correction.by;
-    json_member(
-        data, "reason",
-        json_string(is_exception ? event->is.exception.reason : event->is.correction.reason));
+    wf_put(data, "reason",
+           json_string(is_exception ? event->is.exception.reason : event->is.correction.reason));
     if (by[0])
-        json_member(data, "decidedBy", json_string(by));
+        wf_put(data, "decidedBy", json_string(by));
 }
 
 /* After a correction, exception, or extension: the application's state and requirements now. */
@@ -475,16 +472,16 @@ static json_t *corrected(const struct intake_policy *policy, const struct applic
     bool in_hand = event && event->kind == effect->about;
     struct requirement_list list;
     json_t *data = json_object();
-    json_member(data, "event", json_string(effect->event));
-    json_member(data, "type", json_string(application_event_type(effect->about, 0)));
+    wf_put(data, "event", json_string(effect->event));
+    wf_put(data, "type", json_string(application_event_type(effect->about, 0)));
     if (in_hand)
         say_why(data, event);
-    json_member(data, "state", json_string(application_state_name(state->state)));
+    wf_put(data, "state", json_string(application_state_name(state->state)));
     if (effect->about == APPLICATION_EVENT_EXTENDED)
-        json_member(data, "until",
-                    json_date(state->extension.until != WF_NO_DATE
-                                  ? state->extension.until
-                                  : application_last_day(policy, state)));
+        wf_put(data, "until",
+               json_date(state->extension.until != WF_NO_DATE
+                             ? state->extension.until
+                             : application_last_day(policy, state)));
     if (application_judge(policy, state, now, &list))
         requirements_tell(data, state, &list, REQUIREMENTS_TOLD_BYTES);
     return data;
@@ -493,17 +490,17 @@ static json_t *corrected(const struct intake_policy *policy, const struct applic
 static json_t *category_recorded(const struct application_state *state)
 {
     json_t *data = json_object();
-    json_member(data, "category", json_category(state->registration.category));
-    json_member(data, "ageLine", json_age_line(state->registration.age_line));
-    json_member(data, "edition", json_string(state->edition));
+    wf_put(data, "category", json_category(state->registration.category));
+    wf_put(data, "ageLine", json_age_line(state->registration.age_line));
+    wf_put(data, "edition", json_string(state->edition));
     return data;
 }
 
 static json_t *ended(const struct application_effect *effect)
 {
     json_t *data = json_object();
-    json_member(data, "from", json_string(application_state_name(effect->from)));
-    json_member(data, "expiredOn", json_date(effect->day));
+    wf_put(data, "from", json_string(application_state_name(effect->from)));
+    wf_put(data, "expiredOn", json_date(effect->day));
     return data;
 }
 
@@ -530,11 +527,11 @@ json_t *application_outcome(const struct intake_policy *policy,
         return submission_accepted(policy, state, now);
     case INTAKE_OUTCOME_REVIEW_STARTED:
         data = reviewer_named(state, effect->index);
-        json_member(data, "round", json_integer(state->round));
+        wf_put_number(data, "round", state->round);
         return data;
     case INTAKE_OUTCOME_REVIEWER_CHECKED:
         data = reviewer_named(state, effect->index);
-        json_member(data, "enrolled", json_boolean(state->reviewers[effect->index].enrolled == 2));
+        wf_put_flag(data, "enrolled", state->reviewers[effect->index].enrolled == 2);
         return data;
     case INTAKE_OUTCOME_REVIEW_SPLIT:
         return review_split(state);

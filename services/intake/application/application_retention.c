@@ -81,9 +81,8 @@ int application_retention_first_day(const struct intake *intake,
         if (kept.value.length)
             result = wf_store_forget(store, kept.partition, name, error);
         if (!result && is_set(association))
-            result = wf_store_accepted_secret(
-                store, kept.partition, name,
-                (struct wf_bytes){(const uint8_t *)fresh, strlen(fresh)}, &kept.value, error);
+            result = wf_store_accepted_secret(store, kept.partition, name, wf_bytes_of(fresh),
+                                              &kept.value, error);
     }
     wf_buffer_fini(&kept.value);
     return result;

@@ -25,15 +25,14 @@ static json_t *raters_json(const struct application_state *state)
     for (int32_t i = 0; i < state->rater_count; i++) {
         const struct application_rater *rater = &state->raters[i];
         json_t *object = json_object();
-        json_member(object, "request", json_integer(rater->request));
-        json_member(object, "raterId", json_string(rater->id));
-        json_member(object, "state", json_string(rating_state_name(rater->state)));
-        json_member(object, "validUntil", json_time(rater->valid_until));
+        wf_put_number(object, "request", rater->request);
+        wf_put(object, "raterId", json_string(rater->id));
+        wf_put(object, "state", json_string(rating_state_name(rater->state)));
+        wf_put(object, "validUntil", json_time(rater->valid_until));
         bool is_answered = rater->state == RATING_IS_COMPLETED;
-        json_member(object, "marked",
-                    json_boolean(is_answered && (rater->marked || !rater->recommended)));
+        wf_put_flag(object, "marked", is_answered && (rater->marked || !rater->recommended));
         if (rater->kept_by[0])
-            json_member(object, "keptBy", json_string(rater->kept_by));
+            wf_put(object, "keptBy", json_string(rater->kept_by));
         (void)json_array_append_new(list, object);
     }
     return list;
@@ -46,10 +45,10 @@ static json_t *reviewers_json(const struct application_state *state)
     for (int32_t i = 0; i < state->reviewer_count; i++) {
         const struct application_reviewer *reviewer = &state->reviewers[i];
         json_t *object = json_object();
-        json_member(object, "reviewerId", json_string(reviewer->id));
-        json_member(object, "enrolled", json_string(known[reviewer->enrolled % 3]));
-        json_member(object, "withdrawn", json_boolean(reviewer->withdrawn));
-        json_member(object, "decided", json_boolean(reviewer->decision != DECIDES_NOTHING));
+        wf_put(object, "reviewerId", json_string(reviewer->id));
+        wf_put(object, "enrolled", json_string(known[reviewer->enrolled % 3]));
+        wf_put_flag(object, "withdrawn", reviewer->withdrawn);
+        wf_put_flag(object, "decided", reviewer->decision != DECIDES_NOTHING);
         (void)json_array_append_new(list, object);
     }
     return list;
@@ -61,9 +60,9 @@ static json_t *form_json(const struct application_form *form)
     if (!form->event[0])
         return NULL;
     json_t *object = json_object();
-    json_member(object, "event", json_string(form->event));
-    json_member(object, "submittedOn", json_date(form->on));
-    json_member(object, "answerBy", json_time(form->tell_by));
+    wf_put(object, "event", json_string(form->event));
+    wf_put(object, "submittedOn", json_date(form->on));
+    wf_put(object, "answerBy", json_time(form->tell_by));
     return object;
 }
 
@@ -80,9 +79,9 @@ static json_t *extension_json(const struct application_extension *extension)
     if (extension->until == WF_NO_DATE)
         return NULL;
     json_t *object = json_object();
-    json_member(object, "until", json_date(extension->until));
-    json_member(object, "reason", json_string(extension->reason));
-    json_member(object, "decidedBy", json_string(extension->by));
+    wf_put(object, "until", json_date(extension->until));
+    wf_put(object, "reason", json_string(extension->reason));
+    wf_put(object, "decidedBy", json_string(extension->by));
     return object;
 }
 
@@ -95,10 +94,10 @@ static json_t *refunds_json(const struct application_state *state)
         if (fee->refunded_minor == 0)
             continue;
         json_t *object = json_object();
-        json_member(object, "paymentId", json_string(fee->payment));
-        json_member(object, "refundedMinor", json_integer(fee->refunded_minor));
-        json_member(object, "currency", json_string(fee->currency));
-        json_member(object, "refundedOn", json_date(fee->refunded_on));
+        wf_put(object, "paymentId", json_string(fee->payment));
+        wf_put_number(object, "refundedMinor", fee->refunded_minor);
+        wf_put(object, "currency", json_string(fee->currency));
+        wf_put(object, "refundedOn", json_date(fee->refunded_on));
         (void)json_array_append_new(list, object);
     }
     return list;
@@ -118,42 +117,42 @@ void application_show(const void *state, struct wf_buffer *json)
     const struct application_state *application = state;
     const struct application_registration *registration = &application->registration;
     json_t *object = json_object();
-    json_member(object, "state", json_string(application_state_name(application->state)));
-    json_member(object, "association", json_string(registration->association));
-    json_member(object, "personId", json_string(registration->person));
-    json_member(object, "category", json_category(registration->category));
-    json_member(object, "ageLine", json_age_line(registration->age_line));
+    wf_put(object, "state", json_string(application_state_name(application->state)));
+    wf_put(object, "association", json_string(registration->association));
+    wf_put(object, "personId", json_string(registration->person));
+    wf_put(object, "category", json_category(registration->category));
+    wf_put(object, "ageLine", json_age_line(registration->age_line));
     if (registration->sector)
-        json_member(object, "sector", json_string(wf_sector(registration->sector)->code));
+        wf_put(object, "sector", json_string(wf_sector(registration->sector)->code));
     if (registration->discipline[0])
-        json_member(object, "discipline", json_string(registration->discipline));
-    json_member(object, "owner", json_string(application->portal));
-    json_member(object, "edition", json_string(application->edition));
-    json_member(object, "since", json_time(application->since));
-    json_member(object, "due", json_time(application->due));
-    json_member(object, "form", form_json(&application->form));
-    json_member(object, "submittedOn", json_date(application->submitted_on));
-    json_member(object, "decidedOn", json_date(application->decided_on));
-    json_member(object, "transferFrom", json_string(registration->transfer_from));
-    json_member(object, "returning", json_boolean(registration->returning));
-    json_member(object, "imported", json_boolean(registration->imported));
-    json_member(object, "reviewOpens", json_date(application->review_opens));
-    json_member(object, "emerging", json_boolean(application->emerging));
-    json_member(object, "emergingUntil", json_date(application->emerging_until));
-    json_member(object, "earlierApplication", json_string(application->earlier));
-    json_member(object, "round", json_integer(application->round));
-    json_member(object, "split", json_boolean(application->split));
-    json_member(object, "reasons", application_decision_reasons(application));
-    json_member(object, "advisorId", json_string(application->advisor));
-    json_member(object, "entries", json_integer(application->entry_count));
-    json_member(object, "fees", json_integer(application->fee_count));
-    json_member(object, "refunds", refunds_json(application));
-    json_member(object, "exceptions", exceptions_json(application));
-    json_member(object, "extension", extension_json(&application->extension));
-    json_member(object, "held", json_integer(application->held_count));
-    json_member(object, "exam", application_exam_json(&application->exam));
-    json_member(object, "raters", raters_json(application));
-    json_member(object, "reviewers", reviewers_json(application));
+        wf_put(object, "discipline", json_string(registration->discipline));
+    wf_put(object, "owner", json_string(application->portal));
+    wf_put(object, "edition", json_string(application->edition));
+    wf_put(object, "since", json_time(application->since));
+    wf_put(object, "due", json_time(application->due));
+    wf_put(object, "form", form_json(&application->form));
+    wf_put(object, "submittedOn", json_date(application->submitted_on));
+    wf_put(object, "decidedOn", json_date(application->decided_on));
+    wf_put(object, "transferFrom", json_string(registration->transfer_from));
+    wf_put_flag(object, "returning", registration->returning);
+    wf_put_flag(object, "imported", registration->imported);
+    wf_put(object, "reviewOpens", json_date(application->review_opens));
+    wf_put_flag(object, "emerging", application->emerging);
+    wf_put(object, "emergingUntil", json_date(application->emerging_until));
+    wf_put(object, "earlierApplication", json_string(application->earlier));
+    wf_put_number(object, "round", application->round);
+    wf_put_flag(object, "split", application->split);
+    wf_put(object, "reasons", application_decision_reasons(application));
+    wf_put(object, "advisorId", json_string(application->advisor));
+    wf_put_number(object, "entries", application->entry_count);
+    wf_put_number(object, "fees", application->fee_count);
+    wf_put(object, "refunds", refunds_json(application));
+    wf_put(object, "exceptions", exceptions_json(application));
+    wf_put(object, "extension", extension_json(&application->extension));
+    wf_put_number(object, "held", application->held_count);
+    wf_put(object, "exam", application_exam_json(&application->exam));
+    wf_put(object, "raters", raters_json(application));
+    wf_put(object, "reviewers", reviewers_json(application));
     write_json(object, json);
 }
 

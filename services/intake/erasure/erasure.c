@@ -91,8 +91,8 @@ void erasure_list_group(struct wf_plan *plan, const char *group, const char *ass
     for (guint i = 0; i < ids->len; i++)
         g_string_append_printf(row, " %s", (const char *)ids->pdata[i]);
     wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
-                                           .name = {(const uint8_t *)GROUPS, strlen(GROUPS)},
-                                           .member = {(const uint8_t *)group, strlen(group)},
+                                           .name = wf_bytes_of(GROUPS),
+                                           .member = wf_bytes_of(group),
                                            .value = {(const uint8_t *)row->str, row->len}});
 }
 
@@ -163,7 +163,7 @@ static int order_as_rater(struct intake *intake, const char *person, const char 
     if (read_files_declined(intake, person, association, declined, error))
         return -1;
     for (size_t i = 0; i < json_array_size(declined); i++) {
-        g_ptr_array_add(ids, (char *)read_text_in(json_array_get(declined, i), "application"));
+        g_ptr_array_add(ids, (char *)wf_text_in(json_array_get(declined, i), "application"));
         if (ids->len < RATED_IN_ORDER)
             continue;
         if (order(intake, person, ids, AS_RATER, error))

@@ -11,17 +11,12 @@
 #include <glib.h>
 #include <string.h>
 
-static const char *text_in(const json_t *row, const char *name)
-{
-    return json_string_value(json_object_get(row, name));
-}
-
 static void limit(json_t *row, bool shows_name, bool shows_email, bool is_held)
 {
     if (!shows_name)
-        json_member(row, "name", json_string(""));
-    if (!shows_email && text_in(row, "email")[0])
-        json_member(row, "email", json_string(is_held ? PERSON_EMAIL_HELD : PERSON_EMAIL_WITHHELD));
+        wf_put(row, "name", json_string(""));
+    if (!shows_email && wf_text_in(row, "email")[0])
+        wf_put(row, "email", json_string(is_held ? PERSON_EMAIL_HELD : PERSON_EMAIL_WITHHELD));
 }
 
 /* A damaged record reads as no one's. */
@@ -76,7 +71,8 @@ int person_cards_limit(struct intake *intake, const char *association, json_t *r
     struct wf_load *loads = g_new0(struct wf_load, count + 1);
     struct person_state *state = g_malloc(sizeof *state);
     for (size_t i = 0; i < count; i++)
-        loads[i] = (struct wf_load){.kind = "person", .id = text_in(json_array_get(rows, i), "id")};
+        loads[i] =
+            (struct wf_load){.kind = "person", .id = wf_text_in(json_array_get(rows, i), "id")};
     int result = person_check_refresh(intake, error);
     if (result == 0 && count > 0)
         result = wf_store_load(wf_worker_store(intake->worker), loads, count, error);
@@ -92,8 +88,8 @@ int person_cards_limit(struct intake *intake, const char *association, json_t *r
                   person_tie_to(state, association, &keeper_serves) >= PERSON_ENTERED,
                   person_is_held_at(state, association) &&
                       !person_is_mistaken_at(state, association));
-            if (text_in(row, "name")[0] && is_in_doubt(intake, state, association))
-                json_member(row, "name", json_string(loads[i].id));
+            if (wf_text_in(row, "name")[0] && is_in_doubt(intake, state, association))
+                wf_put(row, "name", json_string(loads[i].id));
         }
         wf_fields_fini(&loads[i].fields);
     }

@@ -142,8 +142,7 @@ static void write_sealed(const char *name, const struct person_sealed *sealed,
                          struct wf_fields *fields)
 {
     if (sealed->length > 0)
-        wf_fields_add(fields,
-                      (struct wf_bytes){.data = (const uint8_t *)name, .length = strlen(name)},
+        wf_fields_add(fields, wf_bytes_of(name),
                       (struct wf_bytes){.data = sealed->bytes, .length = sealed->length});
 }
 
@@ -151,9 +150,7 @@ static void write_sealed(const char *name, const struct person_sealed *sealed,
 static void write_codes(const char *name, struct wf_buffer *codes, struct wf_fields *fields)
 {
     if (codes->length > 0)
-        wf_fields_add(fields,
-                      (struct wf_bytes){.data = (const uint8_t *)name, .length = strlen(name)},
-                      wf_buffer_bytes(codes));
+        wf_fields_add(fields, wf_bytes_of(name), wf_buffer_bytes(codes));
     wf_buffer_fini(codes);
 }
 

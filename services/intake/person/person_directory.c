@@ -213,7 +213,7 @@ static void keep_earlier_address(struct wf_plan *plan, const char *id,
         return;
     g_autofree char *index = g_strconcat(EARLIER_ADDRESSES, id, NULL);
     wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
-                                           .name = {(const uint8_t *)index, strlen(index)},
+                                           .name = wf_bytes_of(index),
                                            .member = {before->email.bytes, before->email.length},
                                            .value = {(const uint8_t *)"1", 1}});
 }

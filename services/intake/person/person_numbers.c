@@ -109,9 +109,9 @@ static void make_id(const struct listed *row, const char *text, char id[static W
 int person_number_of(struct intake *intake, const char *association, const json_t *row,
                      struct person_number *number, struct wf_error *error)
 {
-    const char *given = wf_view_text(row, "id");
+    const char *given = wf_text_in(row, "id");
     struct listed listed = {intake, portal_cards_now(intake, error), association,
-                            wf_view_text(row, "name"), wf_view_text(row, "email")};
+                            wf_text_in(row, "name"), wf_text_in(row, "email")};
     g_autofree char *text = g_strdup_printf("%s\n%s", listed.name, listed.email);
     g_autofree char *folded = g_utf8_casefold(text, -1);
     char by_name[WF_ID_MAX + 1], by_number[WF_ID_MAX + 1];
@@ -169,7 +169,7 @@ static json_t *whose_are(struct intake *intake, const char *association, const j
             continue;
         result = person_check_read(intake, id, state, error);
         if (result == 0)
-            (void)json_object_set_new(whose, id, whose_json(intake, association, id, state));
+            wf_put(whose, id, whose_json(intake, association, id, state));
     }
     g_free(state);
     return result ? NULL : json_incref(whose);

@@ -565,11 +565,6 @@ static void person_send_forwarded(struct person_planning *person)
 
 /* ---- indexes for the registry and for imports (SPEC 3.9, 3.10) ---- */
 
-static struct wf_bytes bytes_of(const char *text)
-{
-    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
-}
-
 static bool name_changed(const struct person_state *before, const struct person_state *after)
 {
     return before->name.length != after->name.length ||
@@ -609,9 +604,9 @@ static void index_standings(const struct person_state *before, const struct pers
 static void list_person(const char *person, bool is_listed, struct wf_plan *plan)
 {
     struct wf_index row = {.op = is_listed ? WF_INDEX_HASH_PUT : WF_INDEX_HASH_DROP,
-                           .name = bytes_of("people"),
-                           .member = bytes_of(person),
-                           .value = bytes_of(is_listed ? "1" : "")};
+                           .name = wf_bytes_of("people"),
+                           .member = wf_bytes_of(person),
+                           .value = wf_bytes_of(is_listed ? "1" : "")};
     wf_plan_index(plan, &row);
 }
 
@@ -628,7 +623,7 @@ static void person_registry_plan(const struct person_state *before,
     bool renamed = after->standing_count > 0 && name_changed(before, after);
     if (!renamed && after->standing_count <= before->standing_count)
         return;
-    struct wf_index mark = {.op = WF_INDEX_COUNT_UP, .name = bytes_of("name-mark")};
+    struct wf_index mark = {.op = WF_INDEX_COUNT_UP, .name = wf_bytes_of("name-mark")};
     wf_plan_index(plan, &mark);
 }
 
@@ -658,11 +653,11 @@ static json_t *fact_refusal_json(const struct person_event *event)
     json_t *data = outcome_plan_refusal(event->is.refusal.event, event->is.refusal.type,
                                         event->is.refusal.reason, event->is.refusal.text);
     if (event->is.refusal.edition[0])
-        json_member(data, "edition", json_string(event->is.refusal.edition));
+        wf_put(data, "edition", json_string(event->is.refusal.edition));
     if (event->is.refusal.requirements[0])
-        json_member(data, "requirements", json_loads(event->is.refusal.requirements, 0, NULL));
+        wf_put(data, "requirements", json_loads(event->is.refusal.requirements, 0, NULL));
     if (event->is.refusal.not_counted[0])
-        json_member(data, "notCounted", json_loads(event->is.refusal.not_counted, 0, NULL));
+        wf_put(data, "notCounted", json_loads(event->is.refusal.not_counted, 0, NULL));
     return data;
 }
 

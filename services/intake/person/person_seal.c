@@ -52,7 +52,7 @@ static int seal_text(const struct intake *intake, const struct wf_event_meta *me
                      struct wf_error *error)
 {
     struct wf_buffer sealed = {0};
-    struct wf_bytes bytes = {.data = (const uint8_t *)text, .length = strlen(text)};
+    struct wf_bytes bytes = wf_bytes_of(text);
     int result = person_seal_text(intake, meta, what, bytes, &sealed, error);
     if (!result)
         person_to_hex(wf_buffer_bytes(&sealed), hex);

@@ -111,8 +111,8 @@ static GPtrArray *find(const struct viewing *viewing, const char *association, c
 static json_t *view_ids(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
-    const char *typed = wf_view_text(asked, "find"), *near = wf_view_text(asked, "near");
-    bool without_email = json_is_true(json_object_get(asked, "withoutEmail"));
+    const char *typed = wf_text_in(asked, "find"), *near = wf_text_in(asked, "near");
+    bool without_email = wf_flag_in(asked, "withoutEmail");
     g_autoptr(GPtrArray) ids = g_ptr_array_new();
     g_autoptr(GPtrArray) entries =
         typed[0]  ? find(viewing, viewing->association, typed, WF_NAME_MATCHES)
@@ -147,7 +147,7 @@ static bool has_namesake(const struct viewing *viewing, const struct person_entr
 /* "rows" {ids} */
 static json_t *view_rows(void *viewing, const json_t *asked, struct wf_error *error)
 {
-    g_auto(GStrv) ids = g_strsplit(wf_view_text(asked, "ids"), " ", 0);
+    g_auto(GStrv) ids = g_strsplit(wf_text_in(asked, "ids"), " ", 0);
     json_t *rows = json_object();
     (void)error;
     for (char **id = ids; *id; id++) {
@@ -156,8 +156,8 @@ static json_t *view_rows(void *viewing, const json_t *asked, struct wf_error *er
             continue;
         json_t *row = row_json(viewing, entry);
         if (entry->name[0] && has_namesake(viewing, entry))
-            (void)json_object_set_new(row, "hasNamesake", json_true());
-        (void)json_object_set_new(rows, *id, row);
+            wf_put_flag(row, "hasNamesake", true);
+        wf_put(rows, *id, row);
     }
     return rows;
 }
@@ -206,7 +206,7 @@ static json_t *with_erasure(const struct viewing *viewing, json_t *row)
 {
     wf_time due = person_erasure_due(viewing->state, viewing->association);
     if (due != WF_NEVER)
-        (void)json_object_set_new(row, "erasesAt", json_integer(due));
+        wf_put_number(row, "erasesAt", due);
     return row;
 }
 
@@ -235,7 +235,7 @@ static json_t *view_erasures(void *context, const json_t *asked, struct wf_error
 static json_t *view_one(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
-    const char *id = wf_view_text(asked, "person");
+    const char *id = wf_text_in(asked, "person");
     const struct person_entry *entry = page_entry(viewing, id);
     bool is_known = person_directory_get(viewing->intake, id)->id[0] != '\0';
     if (!entry && is_known && load_state(viewing, id, error) == 0 &&
@@ -263,7 +263,7 @@ static json_t *view_one(void *context, const json_t *asked, struct wf_error *err
 static json_t *view_held(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
-    const char *id = wf_view_text(asked, "person");
+    const char *id = wf_text_in(asked, "person");
     if (!page_entry(viewing, id)) {
         (void)wf_fail(error, WF_NOT_FOUND, "the association has no such person");
         return NULL;
@@ -291,8 +291,7 @@ static bool may_provide(const struct viewing *viewing)
 /* "provider" {find}: how many supervisors match, and the ID of one */
 static json_t *view_provider(void *viewing, const json_t *asked, struct wf_error *error)
 {
-    g_autoptr(GPtrArray) entries =
-        find(viewing, NULL, wf_view_text(asked, "find"), WF_NAME_MATCHES);
+    g_autoptr(GPtrArray) entries = find(viewing, NULL, wf_text_in(asked, "find"), WF_NAME_MATCHES);
     const char *id = "";
     int count = entries->len > PROVIDERS_MAX ? PROVIDERS_MAX : 0;
     for (guint i = 0; i < entries->len && count < 2; i++) {
@@ -310,17 +309,16 @@ static json_t *view_provider(void *viewing, const json_t *asked, struct wf_error
 static void add_matches(const struct viewing *viewing, json_t *matches, const GPtrArray *entries,
                         const json_t *row, bool is_listed)
 {
-    const char *name = wf_view_text(row, "name"), *email = wf_view_text(row, "email");
+    const char *name = wf_text_in(row, "name"), *email = wf_text_in(row, "email");
     for (guint i = 0; i < entries->len && json_object_size(matches) < MATCHES_MAX; i++) {
         const struct person_entry *entry = entries->pdata[i];
         bool has_name = name[0] && wf_name_compare(name, entry->name) == WF_NAME_MATCHES &&
                         wf_name_compare(entry->name, name) != WF_NAME_OTHER;
         bool has_email = email[0] && g_ascii_strcasecmp(email_of(viewing, entry), email) == 0;
         if ((has_name || has_email) && person_entry_is_at(entry, viewing->association) == is_listed)
-            (void)json_object_set_new(matches, entry->id,
-                                      json_pack("{s:s s:s s:b s:b}", "name", entry->name, "email",
-                                                email_of(viewing, entry), "hasName", has_name,
-                                                "hasEmail", has_email));
+            wf_put(matches, entry->id,
+                   json_pack("{s:s s:s s:b s:b}", "name", entry->name, "email",
+                             email_of(viewing, entry), "hasName", has_name, "hasEmail", has_email));
     }
 }
 
@@ -328,7 +326,7 @@ static void add_matches(const struct viewing *viewing, json_t *matches, const GP
 static json_t *match_json(const struct viewing *viewing, const json_t *row,
                           const struct person_number *number)
 {
-    const char *name = wf_view_text(row, "name"), *email = wf_view_text(row, "email");
+    const char *name = wf_text_in(row, "name"), *email = wf_text_in(row, "email");
     g_autoptr(GPtrArray) addressed = find(viewing, viewing->association, email, WF_NAME_MATCHES);
     g_autoptr(GPtrArray) named = find(viewing, viewing->association, name, WF_NAME_MATCHES);
     const struct person_entry *numbered = person_directory_get(viewing->intake, number->id);

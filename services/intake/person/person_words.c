@@ -27,14 +27,14 @@ static json_t *status_name(int32_t status)
 json_t *person_standing_json(const struct person_standing *standing)
 {
     json_t *data = json_object();
-    json_member(data, "association", json_string(standing->association));
-    json_member(data, "category", json_category(standing->category));
-    json_member(data, "ageLine", json_age_line(standing->age_line));
-    json_member(data, "status", status_name(standing->status));
-    json_member(data, "since", json_date(standing->since));
-    json_member(data, "renewalDue", json_date(standing->renewal_due));
+    wf_put(data, "association", json_string(standing->association));
+    wf_put(data, "category", json_category(standing->category));
+    wf_put(data, "ageLine", json_age_line(standing->age_line));
+    wf_put(data, "status", status_name(standing->status));
+    wf_put(data, "since", json_date(standing->since));
+    wf_put(data, "renewalDue", json_date(standing->renewal_due));
     if (standing->application[0])
-        json_member(data, "applicationId", json_string(standing->application));
+        wf_put(data, "applicationId", json_string(standing->application));
     return data;
 }
 
@@ -250,9 +250,9 @@ json_t *person_links_json(const struct person_link *links, int32_t count)
     for (int32_t i = 0; i < count; i++) {
         json_t *object = json_object();
         /* A paper's handle would unblind it without the two operators of SPEC 11.3. */
-        json_member(object, "application",
-                    json_string(links[i].role == LINKED_PAPER ? "" : links[i].application));
-        json_member(object, "as", json_string(person_role_name(links[i].role)));
+        wf_put(object, "application",
+               json_string(links[i].role == LINKED_PAPER ? "" : links[i].application));
+        wf_put(object, "as", json_string(person_role_name(links[i].role)));
         (void)json_array_append_new(list, object);
     }
     return list;
@@ -304,30 +304,30 @@ void person_show(const void *state, struct wf_buffer *json)
         (void)json_array_append_new(standings, person_standing_json(&person->standings[i]));
     for (int32_t i = 0; i < person->membership_count; i++) {
         json_t *membership = json_object();
-        json_member(membership, "association", json_string(person->memberships[i].association));
-        json_member(membership, "until", json_date(person->memberships[i].until));
+        wf_put(membership, "association", json_string(person->memberships[i].association));
+        wf_put(membership, "until", json_date(person->memberships[i].until));
         (void)json_array_append_new(memberships, membership);
     }
-    json_member(object, "state", json_string(person_state_name(person->state)));
+    wf_put(object, "state", json_string(person_state_name(person->state)));
     if (person->joined[0])
-        json_member(object, "goesOnAs", json_string(person->joined));
+        wf_put(object, "goesOnAs", json_string(person->joined));
     for (int32_t i = 0; i < person->other_count; i++)
         (void)json_array_append_new(others, json_string(person->others[i].id));
-    json_member(object, "otherRecords", others);
-    json_member(object, "keeper", json_string(person->keeper));
-    json_member(object, "samePersonFor", claims_json(person, PERSON_SAME));
-    json_member(object, "someoneElseFor", claims_json(person, PERSON_DIFFERENT));
-    json_member(object, "hasName", json_boolean(person->name.length > 0));
-    json_member(object, "hasAddress", json_boolean(person->email.length > 0));
-    json_member(object, "memberships", memberships);
-    json_member(object, "enrolments", json_integer(person->enrolment_count));
-    json_member(object, "standings", standings);
-    json_member(object, "hours", json_integer(person->activity_count));
-    json_member(object, "applications", person_links_json(person->links, person->link_count));
+    wf_put(object, "otherRecords", others);
+    wf_put(object, "keeper", json_string(person->keeper));
+    wf_put(object, "samePersonFor", claims_json(person, PERSON_SAME));
+    wf_put(object, "someoneElseFor", claims_json(person, PERSON_DIFFERENT));
+    wf_put_flag(object, "hasName", person->name.length > 0);
+    wf_put_flag(object, "hasAddress", person->email.length > 0);
+    wf_put(object, "memberships", memberships);
+    wf_put_number(object, "enrolments", person->enrolment_count);
+    wf_put(object, "standings", standings);
+    wf_put_number(object, "hours", person->activity_count);
+    wf_put(object, "applications", person_links_json(person->links, person->link_count));
     if (person->erasure_count > 0 && person->state != PERSON_ERASED)
-        json_member(object, "erasures", erasures_json(person));
+        wf_put(object, "erasures", erasures_json(person));
     if (person->pages)
-        json_member(object, "linkPages", pages_json(person->pages));
+        wf_put(object, "linkPages", pages_json(person->pages));
     wf_json_dump(object, json);
     json_decref(object);
 }

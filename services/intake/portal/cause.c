@@ -30,12 +30,11 @@ const char *cause_add(const struct outcome_plan *outcomes, const struct told *to
     (void)g_strlcpy(room, is_own ? origin[EVENT] : told->cause, WF_ORIGIN);
     json_t *cause = json_pack("{s:s}", "kind", room[0] ? "event" : kind_of(origin[PORTAL]));
     if (room[0]) {
-        json_member(cause, "event", json_string(room));
-        json_member(cause, "subject",
-                    is_own ? json_string(origin[SUBJECT])
-                           : json_sprintf("%s/%s", self->kind, self->id));
+        wf_put(cause, "event", json_string(room));
+        wf_put(cause, "subject",
+               is_own ? json_string(origin[SUBJECT]) : json_sprintf("%s/%s", self->kind, self->id));
     }
-    json_member(told->data, "causedBy", cause);
+    wf_put(told->data, "causedBy", cause);
     g_strfreev(origin);
     return room;
 }

@@ -35,11 +35,6 @@ static const char *portal_id(const char *actor)
                : NULL;
 }
 
-static struct wf_bytes bytes_of(const char *text)
-{
-    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
-}
-
 /* "application/MA-1" */
 static void subject_of(const struct wf_address *self, char subject[static WF_ADDRESS_MAX + 1])
 {
@@ -76,20 +71,14 @@ static Endorse__V1__ResultKind result_told_by(enum intake_outcome outcome)
     return kinds[outcome];
 }
 
-static char *text_in(const json_t *data, const char *name)
-{
-    const char *text = json_string_value(json_object_get(data, name));
-    return (char *)(text ? text : "");
-}
-
 static void note_result(struct outcome_plan *outcomes, const struct told *told, char *data_json)
 {
     Endorse__V1__EventResult result = ENDORSE__V1__EVENT_RESULT__INIT;
     result.kind = result_told_by(told->outcome);
     if (result.kind == RESULT(UNSPECIFIED) || !told->cause[0])
         return;
-    result.reason = text_in(told->data, "reason");
-    result.text = text_in(told->data, "text");
+    result.reason = (char *)wf_text_in(told->data, "reason");
+    result.text = (char *)wf_text_in(told->data, "text");
     if (wf_plan_is_dry(outcomes->plan))
         result.details_json = data_json;
     wf_plan_result(outcomes->plan, told->portal, told->cause, &result.base);
@@ -117,9 +106,9 @@ void outcome_plan_hold(struct outcome_plan *outcomes)
         (void)snprintf(least, sizeof least, "%lld",
                        (long long)(wf_plan_now(outcomes->plan) - held_for));
     struct wf_index index = {.op = WF_INDEX_ZSET_PUT,
-                             .name = bytes_of(name),
-                             .member = bytes_of(member),
-                             .value = bytes_of(least),
+                             .name = wf_bytes_of(name),
+                             .member = wf_bytes_of(member),
+                             .value = wf_bytes_of(least),
                              .score = wf_plan_now(outcomes->plan)};
     wf_plan_index(outcomes->plan, &index);
     set_result(outcomes, RESULT(APPLIED), NULL);
@@ -189,10 +178,10 @@ json_t *outcome_plan_refusal(const char *event, const char *type, const char *re
                              const char *text)
 {
     json_t *data = json_object();
-    json_member(data, "event", json_string(event));
-    json_member(data, "type", json_string(type));
-    json_member(data, "reason", json_string(reason));
-    json_member(data, "text", json_string(text));
+    wf_put(data, "event", json_string(event));
+    wf_put(data, "type", json_string(type));
+    wf_put(data, "reason", json_string(reason));
+    wf_put(data, "text", json_string(text));
     return data;
 }
 
@@ -228,10 +217,4 @@ json_t *json_category(int32_t category)
 json_t *json_age_line(int32_t age_line)
 {
     return json_enum(&endorse__v1__age_line__descriptor, age_line);
-}
-
-void json_member(json_t *object, const char *name, json_t *value)
-{
-    if (value)
-        WF_ASSERT(json_object_set_new(object, name, value) == 0);
 }

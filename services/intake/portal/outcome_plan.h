@@ -4,6 +4,7 @@
 
 #include "application_core.h"
 #include "wf_domain.h"
+#include "wf_member.h"
 
 #include <jansson.h>
 
@@ -44,7 +45,5 @@ json_t *json_date(wf_date date);
 json_t *json_time(wf_time time);
 json_t *json_category(int32_t category);
 json_t *json_age_line(int32_t age_line);
-/* Sets a member and takes ownership of the value.  A NULL value leaves the member out. */
-void json_member(json_t *object, const char *name, json_t *value);
 
 #endif

@@ -10,6 +10,8 @@
 #include "wf_say.h"
 #include "wf_worker.h"
 
+#include "wf_member.h"
+
 #include "endorse/v1/internal.pb-c.h"
 
 #include <inttypes.h>
@@ -74,7 +76,7 @@ static void append_row(const char *id, const struct portal_state *state, void *c
     row.webhook_secret_chosen = state->sealed_secret[0] != '\0';
     row.former_secret_until_ms = state->former_secret_until;
     row.webhook_failing = state->webhook_failing;
-    row.last_heard_ms = json_integer_value(json_object_get(answering->heard, id));
+    row.last_heard_ms = wf_number_in(answering->heard, id);
     page.n_portals = 1;
     page.portals = rows;
     /* Concatenated messages of one type parse as a single message with all their items. */

@@ -29,11 +29,6 @@ struct planning {
     const char *id;
 };
 
-static struct wf_bytes bytes_of(const char *text)
-{
-    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
-}
-
 /* The doors, and the courier at each attempt, read this instead of the aggregate. */
 static void put_card(struct planning *planning)
 {
@@ -77,10 +72,10 @@ static void put_card(struct planning *planning)
     card.restored = restored.restored_ms ? &restored : NULL;
     wf_pack(&card.base, &packed);
     struct wf_index put = {.op = WF_INDEX_HASH_PUT,
-                           .name = bytes_of("portals"),
-                           .member = bytes_of(planning->id),
+                           .name = wf_bytes_of("portals"),
+                           .member = wf_bytes_of(planning->id),
                            .value = wf_buffer_bytes(&packed)};
-    struct wf_index mark = {.op = WF_INDEX_COUNT_UP, .name = bytes_of("portals:changed")};
+    struct wf_index mark = {.op = WF_INDEX_COUNT_UP, .name = wf_bytes_of("portals:changed")};
     wf_plan_index(planning->plan, &put);
     wf_plan_index(planning->plan, &mark);
     wf_plan_perform(planning->plan, planning->id, strlen(planning->id) + 1);
@@ -129,8 +124,8 @@ static void log_outcome(struct planning *planning)
     (void)snprintf(name, sizeof name, "log:%s", planning->id);
     least_of_log(planning->after, least);
     struct wf_index index = {.op = WF_INDEX_LOG_APPEND,
-                             .name = bytes_of(name),
-                             .member = bytes_of(least),
+                             .name = wf_bytes_of(name),
+                             .member = wf_bytes_of(least),
                              .value = wf_buffer_bytes(&packed),
                              .score = (int64_t)planning->after->outcomes};
     wf_plan_index(planning->plan, &index);
@@ -153,9 +148,9 @@ static void tell_given_up(struct planning *planning)
 {
     const struct portal_state *after = planning->after;
     json_t *data = json_object();
-    json_member(data, "undeliveredFrom", json_integer((json_int_t)after->delivered + 1));
-    json_member(data, "answer", json_string(after->webhook_answer));
-    json_member(data, "text", json_string(TEXT_WEBHOOK_STOPPED));
+    wf_put_number(data, "undeliveredFrom", (json_int_t)after->delivered + 1);
+    wf_put(data, "answer", json_string(after->webhook_answer));
+    wf_put(data, "text", json_string(TEXT_WEBHOOK_STOPPED));
     tell_portal(planning, (struct told){.outcome = INTAKE_OUTCOME_WEBHOOK_STOPPED, .data = data});
 }
 
@@ -269,19 +264,19 @@ static void portal_show(const void *state, struct wf_buffer *json)
     json_t *associations = json_array();
     for (int32_t i = 0; i < portal->association_count; i++)
         (void)json_array_append_new(associations, json_string(portal->associations[i].id));
-    json_member(object, "state", json_string(portal_state_name(portal->state)));
-    json_member(object, "associations", associations);
-    json_member(object, "keys", json_integer(portal->key_count));
-    json_member(object, "tokens", json_integer(portal->token_count));
-    json_member(object, "webhook", json_boolean(portal->webhook_url[0] != '\0'));
-    json_member(object, "webhookOff", json_boolean(portal->webhook_off));
-    json_member(object, "readsRatings", json_boolean(portal->reads_ratings));
+    wf_put(object, "state", json_string(portal_state_name(portal->state)));
+    wf_put(object, "associations", associations);
+    wf_put_number(object, "keys", portal->key_count);
+    wf_put_number(object, "tokens", portal->token_count);
+    wf_put_flag(object, "webhook", portal->webhook_url[0] != '\0');
+    wf_put_flag(object, "webhookOff", portal->webhook_off);
+    wf_put_flag(object, "readsRatings", portal->reads_ratings);
     if (portal->id_prefix[0])
-        json_member(object, "idPrefix", json_string(portal->id_prefix));
+        wf_put(object, "idPrefix", json_string(portal->id_prefix));
     if (portal->bars_readers)
-        json_member(object, "enrollsReaders", json_false());
-    json_member(object, "outcomes", json_integer((json_int_t)portal->outcomes));
-    json_member(object, "delivered", json_integer((json_int_t)portal->delivered));
+        wf_put_flag(object, "enrollsReaders", false);
+    wf_put_number(object, "outcomes", (json_int_t)portal->outcomes);
+    wf_put_number(object, "delivered", (json_int_t)portal->delivered);
     wf_json_dump(object, json);
     json_decref(object);
 }

@@ -99,11 +99,11 @@ static json_t *entries_json(const struct application_state *state)
             continue; /* withdrawn before it was added */
         json_t *object = json_pack("{s:s s:s}", "entryId", entry->id, "kind", kinds[entry->kind]);
         if (is_period)
-            json_member(object, "fromOn", json_date(entry->from));
-        json_member(object, is_period ? "untilOn" : "completedOn", json_date(entry->until));
+            wf_put(object, "fromOn", json_date(entry->from));
+        wf_put(object, is_period ? "untilOn" : "completedOn", json_date(entry->until));
         if (entry->hours_hundredths > 0)
-            json_member(object, "hoursHundredths", json_integer(entry->hours_hundredths));
-        json_member(object, "withdrawn", json_boolean(entry->withdrawn));
+            wf_put_number(object, "hoursHundredths", entry->hours_hundredths);
+        wf_put_flag(object, "withdrawn", entry->withdrawn);
         (void)json_array_append_new(list, object);
     }
     return list;
@@ -115,12 +115,12 @@ static json_t *fees_json(const struct application_state *state)
     for (int32_t i = 0; i < state->fee_count; i++) {
         const struct application_fee *fee = &state->fees[i];
         json_t *object = json_object();
-        json_member(object, "paymentId", json_string(fee->payment));
-        json_member(object, "kind", read_name(&endorse__v1__fee_kind__descriptor, fee->kind));
-        json_member(object, "amountMinor", json_integer(fee->amount_minor));
-        json_member(object, "currency", json_string(fee->currency));
-        json_member(object, "paidOn", json_date(fee->paid_on));
-        json_member(object, "refundedMinor", json_integer(fee->refunded_minor));
+        wf_put(object, "paymentId", json_string(fee->payment));
+        wf_put(object, "kind", read_name(&endorse__v1__fee_kind__descriptor, fee->kind));
+        wf_put_number(object, "amountMinor", fee->amount_minor);
+        wf_put(object, "currency", json_string(fee->currency));
+        wf_put(object, "paidOn", json_date(fee->paid_on));
+        wf_put_number(object, "refundedMinor", fee->refunded_minor);
         (void)json_array_append_new(list, object);
     }
     return list;
@@ -132,12 +132,10 @@ static json_t *raters_json(const struct application_state *state)
     for (int32_t i = 0; i < state->rater_count; i++) {
         const struct application_rater *rater = &state->raters[i];
         json_t *object = application_rater_json(rater);
-        json_member(object, "state",
-                    read_name(&endorse__v1__rating_state__descriptor, rater->state));
-        json_member(object, "countable",
-                    json_boolean(rater->state == RATING_IS_COMPLETED && !rater->discounted));
-        json_member(object, "waived", json_boolean(rater->waived));
-        json_member(object, "validUntil", json_time(rater->valid_until));
+        wf_put(object, "state", read_name(&endorse__v1__rating_state__descriptor, rater->state));
+        wf_put_flag(object, "countable", rater->state == RATING_IS_COMPLETED && !rater->discounted);
+        wf_put_flag(object, "waived", rater->waived);
+        wf_put(object, "validUntil", json_time(rater->valid_until));
         (void)json_array_append_new(list, object);
     }
     return list;
@@ -151,11 +149,11 @@ static json_t *reviewers_json(const struct application_state *state)
         json_t *object =
             json_pack("{s:s s:b}", "reviewerId", reviewer->id, "withdrawn", reviewer->withdrawn);
         if (reviewer->enrolled != 0)
-            json_member(object, "enrolled", json_boolean(reviewer->enrolled == 2));
+            wf_put_flag(object, "enrolled", reviewer->enrolled == 2);
         if (reviewer->decision != DECIDES_NOTHING) {
-            json_member(object, "decision",
-                        read_name(&endorse__v1__decision__descriptor, reviewer->decision));
-            json_member(object, "decidedOn", json_date(reviewer->decided_on));
+            wf_put(object, "decision",
+                   read_name(&endorse__v1__decision__descriptor, reviewer->decision));
+            wf_put(object, "decidedOn", json_date(reviewer->decided_on));
         }
         (void)json_array_append_new(list, object);
     }
@@ -177,10 +175,10 @@ static json_t *exam_json(const struct intake_policy *policy, const struct applic
     if (exam->attempt == 0)
         return NULL;
     json_t *object = json_pack("{s:s s:i}", "examId", exam->id, "attempt", exam->attempt);
-    json_member(object, "sittingOn", json_date(exam->sitting_on));
-    json_member(object, "status", json_string(statuses[is_canceled ? EXAM_ELIGIBLE : exam->step]));
+    wf_put(object, "sittingOn", json_date(exam->sitting_on));
+    wf_put(object, "status", json_string(statuses[is_canceled ? EXAM_ELIGIBLE : exam->step]));
     if (is_released)
-        json_member(object, "result", application_exam_outcome(policy->forms, state, &result));
+        wf_put(object, "result", application_exam_outcome(policy->forms, state, &result));
     return object;
 }
 
@@ -213,22 +211,22 @@ static void add_judgement(json_t *object, const struct intake_policy *policy,
     if (!application_judge_on(policy, state, day_to_judge(policy, state), now, &list))
         return;
     bool is_complete = requirements_met(&list);
-    json_member(object, "edition", json_string(list.edition));
-    json_member(object, "judgedOn", json_date(list.on));
-    json_member(object, "complete", json_boolean(is_complete));
-    json_member(object, "missing", missing_json(&list));
+    wf_put(object, "edition", json_string(list.edition));
+    wf_put(object, "judgedOn", json_date(list.on));
+    wf_put_flag(object, "complete", is_complete);
+    wf_put(object, "missing", missing_json(&list));
     requirements_tell(object, state, &list, ID_BYTES);
     int32_t named = (int32_t)json_array_size(json_object_get(object, "notCounted"));
     if (named < list.doubt_count)
-        json_member(object, "notCountedLeftOut", json_integer(list.doubt_count - named));
+        wf_put_number(object, "notCountedLeftOut", list.doubt_count - named);
     if (!state->form.event[0] || !application_judge_on(policy, state, state->form.on, now, &list))
         return;
     json_t *form = json_object();
-    json_member(form, "event", json_string(state->form.event));
-    json_member(form, "submittedOn", json_date(state->form.on));
-    json_member(form, "missing", missing_json(&list));
-    json_member(form, "text", json_string(is_complete ? TEXT_SUBMIT_AGAIN : TEXT_SUBMISSION_SHORT));
-    json_member(object, "submission", form);
+    wf_put(form, "event", json_string(state->form.event));
+    wf_put(form, "submittedOn", json_date(state->form.on));
+    wf_put(form, "missing", missing_json(&list));
+    wf_put(form, "text", json_string(is_complete ? TEXT_SUBMIT_AGAIN : TEXT_SUBMISSION_SHORT));
+    wf_put(object, "submission", form);
 }
 
 /* Nothing is left to judge, but portals expect the members. */
@@ -264,7 +262,7 @@ static json_t *held_json(const struct intake_policy *policy, const char *portal,
         }
         json_t *event = json_pack("{s:s s:s}", "event", held->event, "type",
                                   application_event_type(held->kind, entry));
-        json_member(event, "until", json_time(held->at + kept_for));
+        wf_put(event, "until", json_time(held->at + kept_for));
         (void)json_array_append_new(events, event);
     }
     if (!events)
@@ -282,14 +280,14 @@ static json_t *head_json(const struct intake_policy *policy, const char *portal,
         return NULL;
     json_t *object =
         json_pack("{s:s s:s}", "id", id, "state", application_state_name(state->state));
-    json_member(object, "association", json_string(registration->association));
-    json_member(object, "personId", json_string(registration->person));
-    json_member(object, "category", json_category(registration->category));
-    json_member(object, "ageLine", json_age_line(registration->age_line));
-    json_member(object, "registeredOn", json_date(registration->on));
-    json_member(object, "submittedOn", json_date(state->submitted_on));
-    json_member(object, "decidedOn", json_date(state->decided_on));
-    json_member(object, "waiting", waiting_json(policy, state));
+    wf_put(object, "association", json_string(registration->association));
+    wf_put(object, "personId", json_string(registration->person));
+    wf_put(object, "category", json_category(registration->category));
+    wf_put(object, "ageLine", json_age_line(registration->age_line));
+    wf_put(object, "registeredOn", json_date(registration->on));
+    wf_put(object, "submittedOn", json_date(state->submitted_on));
+    wf_put(object, "decidedOn", json_date(state->decided_on));
+    wf_put(object, "waiting", waiting_json(policy, state));
     return object;
 }
 
@@ -302,27 +300,27 @@ json_t *read_application_json(const struct intake_policy *policy, const char *po
         return held_json(policy, portal, id, state);
     json_t *reasons = application_told_reasons(policy, state, NULL);
     application_say_waiting_with(policy, state, reasons, &text);
-    json_member(object, "text", json_string(wf_buffer_string(&text)));
+    wf_put(object, "text", json_string(wf_buffer_string(&text)));
     wf_buffer_fini(&text);
     if (state->state == APPLICATION_MORE_INFORMATION || state->state == APPLICATION_DEFERRED)
-        json_member(object, "reasons", json_incref(reasons));
+        wf_put(object, "reasons", json_incref(reasons));
     json_decref(reasons);
-    json_member(object, "round", json_integer(state->round));
+    wf_put_number(object, "round", state->round);
     if (state->advisor[0])
-        json_member(object, "advisorId", json_string(state->advisor));
+        wf_put(object, "advisorId", json_string(state->advisor));
     if (state->emerging)
-        json_member(object, "emergingUntil", json_date(state->emerging_until));
+        wf_put(object, "emergingUntil", json_date(state->emerging_until));
     if (state->ratings_removed_on)
-        json_member(object, "ratingsRemovedOn", json_date(state->ratings_removed_on));
+        wf_put(object, "ratingsRemovedOn", json_date(state->ratings_removed_on));
     if (state->removed_on)
         add_removal(object, policy, state);
     else
         add_judgement(object, policy, state, now);
-    json_member(object, "entries", entries_json(state));
-    json_member(object, "fees", fees_json(state));
-    json_member(object, "raters", raters_json(state));
-    json_member(object, "reviewers", reviewers_json(state));
-    json_member(object, "exam", exam_json(policy, state));
+    wf_put(object, "entries", entries_json(state));
+    wf_put(object, "fees", fees_json(state));
+    wf_put(object, "raters", raters_json(state));
+    wf_put(object, "reviewers", reviewers_json(state));
+    wf_put(object, "exam", exam_json(policy, state));
     return object;
 }
 

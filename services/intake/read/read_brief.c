@@ -293,21 +293,20 @@ json_t *read_brief_json(const struct read_asked *asked, const char *id,
     const int32_t *of = brief->tally.of;
     json_t *row = json_pack("{s:s s:s s:s s:s s:s}", "id", id, "applicant_id", brief->applicant,
                             "stage", place.stage, "wait", place.wait, "side", place.side);
-    read_put_text(row, "state", application_state_name(brief->state));
-    read_put_text(row, "endorsement", wf_category_title(edition, brief->category, brief->age_line));
-    read_put_text(row, "awaited_id", place.person);
+    wf_put_optional(row, "state", application_state_name(brief->state));
+    wf_put_optional(row, "endorsement",
+                    wf_category_title(edition, brief->category, brief->age_line));
+    wf_put_optional(row, "awaited_id", place.person);
     read_put_when(row, "since_at", place.since);
     read_put_when(row, "due_on", place.due);
     read_put_when(row, "registered_on", brief->registered_on);
     read_put_when(row, "submitted_on", brief->submitted_on);
-    json_member(row, "is_removed", brief->is_removed ? json_true() : NULL);
-    json_member(row, "rated", json_integer(brief->ratings));
-    json_member(row, "needed", json_integer(ratings_needed(asked, brief)));
-    json_member(row, "against", json_integer(brief->against));
-    json_member(row, "is_opposed_before", brief->is_opposed_before ? json_true() : NULL);
-    json_member(
-        row, "split",
-        json_boolean(!!of[DECIDES_APPROVE] + !!of[DECIDES_MORE_INFORMATION] + !!of[DECIDES_DEFER] >
-                     1));
+    wf_put(row, "is_removed", brief->is_removed ? json_true() : NULL);
+    wf_put_number(row, "rated", brief->ratings);
+    wf_put_number(row, "needed", ratings_needed(asked, brief));
+    wf_put_number(row, "against", brief->against);
+    wf_put(row, "is_opposed_before", brief->is_opposed_before ? json_true() : NULL);
+    wf_put_flag(row, "split",
+                !!of[DECIDES_APPROVE] + !!of[DECIDES_MORE_INFORMATION] + !!of[DECIDES_DEFER] > 1);
     return row;
 }

@@ -10,7 +10,7 @@
 /* Moves the text into a member. */
 static void put_said(json_t *object, const char *name, struct wf_buffer *text)
 {
-    json_member(object, name, json_string(wf_buffer_string(text)));
+    wf_put(object, name, json_string(wf_buffer_string(text)));
     wf_buffer_fini(text);
 }
 
@@ -19,7 +19,7 @@ static void put_doubt(json_t *object, const struct requirement_list *list, enum 
 {
     for (int32_t i = 0; i < list->doubt_count; i++) {
         if (list->doubts[i].of == of && list->doubts[i].place == place)
-            read_put_text(object, "doubt", requirement_doubt_row(list->doubts[i].why)->text);
+            wf_put_optional(object, "doubt", requirement_doubt_row(list->doubts[i].why)->text);
     }
 }
 
@@ -31,14 +31,14 @@ static json_t *requirement_json(const struct application_state *state,
     json_t *object =
         json_pack("{s:s s:s s:I s:I s:b}", "code", row->code, "unit", row->unit, "needed",
                   (json_int_t)result->needed, "have", (json_int_t)result->have, "met", result->met);
-    json_member(object, "is_binding", json_boolean(result->id == REQUIREMENT_SANCTION));
+    wf_put_flag(object, "is_binding", result->id == REQUIREMENT_SANCTION);
     requirements_say_roles(result->roles, &roles);
     put_said(object, "roles", &roles);
     if (result->exception)
-        read_put_text(object, "exception", state->exceptions[result->exception - 1].id);
+        wf_put_optional(object, "exception", state->exceptions[result->exception - 1].id);
     for (int32_t i = 0; result->roles && i < state->rater_count; i++) {
         if (requirement_set_has(&result->by, i))
-            read_put_text(object, "rater_id", state->raters[i].id);
+            wf_put_optional(object, "rater_id", state->raters[i].id);
     }
     if (result->id == REQUIREMENT_MEMBERSHIP)
         read_put_when(object, "through_on", state->member_until);
@@ -58,17 +58,16 @@ static json_t *entry_json(const struct application_state *state,
                                "is_degree", entry->kind == ENTRY_EDUCATION);
     application_describe_entry(entry, list->locale, &text);
     put_said(object, "text", &text);
-    read_put_text(object, "provider_id", entry->provider);
+    wf_put_optional(object, "provider_id", entry->provider);
     put_doubt(object, list, REQUIREMENT_OF_ENTRIES, place);
     if (list->confirms_claims && requirements_is_open_claim(state, entry))
-        read_put_text(object, "claim",
-                      wf_category_name(entry->provider_category,
-                                       entry->provider_age_line ? entry->provider_age_line
-                                                                : state->registration.age_line));
+        wf_put_optional(object, "claim",
+                        wf_category_name(entry->provider_category,
+                                         entry->provider_age_line ? entry->provider_age_line
+                                                                  : state->registration.age_line));
     for (int32_t i = 0; i < state->transcript_count; i++) {
         if (strcmp(state->transcripts[i].entry, entry->id) == 0)
-            json_member(object, state->transcripts[i].official ? "official" : "unofficial",
-                        json_true());
+            wf_put_flag(object, state->transcripts[i].official ? "official" : "unofficial", true);
     }
     return object;
 }

@@ -29,11 +29,6 @@ struct file {
     bool has_failed;
 };
 
-static json_int_t number_in(const json_t *object, const char *name)
-{
-    return json_integer_value(json_object_get(object, name));
-}
-
 /* ---- the log ---- */
 
 static struct wf_about owner_of(const struct file *file)
@@ -69,14 +64,14 @@ static void put_reason(struct file *file, json_t *object, const char *stored)
     if (!file->has_failed)
         file->has_failed = wf_personal_show(wf_worker_store(intake->worker), intake->person_key,
                                             &about, stored, &text, file->error) < 0;
-    read_put_text(object, "why", wf_buffer_string(&text));
+    wf_put_optional(object, "why", wf_buffer_string(&text));
     wf_buffer_fini(&text);
 }
 
 static void put_why(struct file *file, json_t *object, const json_t *entry)
 {
-    json_member(object, "why", open_text(file, read_text_in(entry, "why"), APPLICATION_SEALED_WHY));
-    read_put_when(object, "done_at", number_in(entry, "at"));
+    wf_put(object, "why", open_text(file, wf_text_in(entry, "why"), APPLICATION_SEALED_WHY));
+    read_put_when(object, "done_at", wf_number_in(entry, "at"));
 }
 
 /* The newest entry of that act with all the members of `pattern`, which is taken. */
@@ -84,7 +79,7 @@ static const json_t *find_entry(const struct file *file, enum application_event_
                                 json_t *pattern)
 {
     const json_t *found = NULL;
-    read_put_text(pattern, "did", application_event_name(did));
+    wf_put_optional(pattern, "did", application_event_name(did));
     for (size_t i = 0; !found && i < json_array_size(file->log); i++) {
         const json_t *entry = json_array_get(file->log, i);
         const char *name;
@@ -108,12 +103,11 @@ static json_t *log_json(struct file *file)
     for (; i < json_array_size(file->log) && bytes < LOG_BYTES; i++) {
         /* The log itself stays sealed, since other parts of an answer open its entries too. */
         json_auto_t *entry = json_copy(json_array_get(file->log, i));
-        if (strcmp(read_text_in(entry, "did"), application_event_name(APPLICATION_EVENT_DRAFT)) ==
-            0)
+        if (strcmp(wf_text_in(entry, "did"), application_event_name(APPLICATION_EVENT_DRAFT)) == 0)
             continue;
         put_why(file, entry, entry);
-        json_member(entry, "words",
-                    open_text(file, read_text_in(entry, "words"), APPLICATION_SEALED_WORDS));
+        wf_put(entry, "words",
+               open_text(file, wf_text_in(entry, "words"), APPLICATION_SEALED_WORDS));
         bytes += json_dumpb(entry, NULL, 0, JSON_COMPACT);
         (void)json_array_append(entries, entry);
     }
@@ -135,15 +129,13 @@ static json_t *raters_json(const struct application_state *state)
                       "role", requirements_role_name(rater->role), is ? is->name : "", true);
         read_put_when(object, "changed_at", rater->at);
         read_put_when(object, "named_at", rater->named_at ? rater->named_at : rater->at);
-        json_member(object, "elsewhere", json_boolean(rater->kept_by[0]));
-        json_member(object, "discounted", json_boolean(rater->discounted));
-        json_member(object, "is_against",
-                    json_boolean(application_rating_is_against(rater) ||
-                                 (is_answered && !rater->recommended)));
-        json_member(object, "is_low",
-                    json_boolean(is_answered && rater->recommended && rater->marked));
-        json_member(object, "vetted", json_boolean(rater->vetted));
-        json_member(object, "can_resend", json_boolean(application_can_resend(rater)));
+        wf_put_flag(object, "elsewhere", rater->kept_by[0]);
+        wf_put_flag(object, "discounted", rater->discounted);
+        wf_put_flag(object, "is_against",
+                    application_rating_is_against(rater) || (is_answered && !rater->recommended));
+        wf_put_flag(object, "is_low", is_answered && rater->recommended && rater->marked);
+        wf_put_flag(object, "vetted", rater->vetted);
+        wf_put_flag(object, "can_resend", application_can_resend(rater));
         (void)json_array_append_new(list, object);
     }
     return list;
@@ -158,11 +150,11 @@ static json_t *review_json(struct file *file, const struct application_reviewer 
     json_t *object = json_pack("{s:s s:i s:b}", "reviewer_id", reviewer->id, "decision", decision,
                                "is_own", reviewer == file->own);
     application_say_reasons(is_held ? pending->ruling.reasons : reviewer->reasons, &reasons);
-    read_put_text(object, "about", wf_buffer_string(&reasons));
+    wf_put_optional(object, "about", wf_buffer_string(&reasons));
     read_put_when(object, "reviewed_on", is_held ? pending->ruling.on : reviewer->decided_on);
     read_put_when(object, "expected_on", reviewer->due);
-    json_member(object, "not_enrolled",
-                json_boolean(reviewer->enrolled && reviewer->enrolled != REVIEWER_IS_ENROLLED));
+    wf_put_flag(object, "not_enrolled",
+                reviewer->enrolled && reviewer->enrolled != REVIEWER_IS_ENROLLED);
     put_why(file, object,
             find_entry(file, APPLICATION_EVENT_REVIEW,
                        json_pack("{s:s s:i s:i}", "person", reviewer->id, "round",
@@ -194,12 +186,12 @@ static json_t *last_form_json(struct file *file)
         file->own ? find_entry(file, APPLICATION_EVENT_DRAFT, json_copy(pattern)) : NULL;
     const json_t *sent =
         find_entry(file, file->own ? APPLICATION_EVENT_REVIEW : APPLICATION_EVENT_RULING, pattern);
-    const json_t *entry = number_in(draft, "version") > number_in(sent, "version") ? draft : sent;
-    json_t *object = json_pack("{s:I s:O*}", "decision", number_in(entry, "decision"), "reasons",
+    const json_t *entry =
+        wf_number_in(draft, "version") > wf_number_in(sent, "version") ? draft : sent;
+    json_t *object = json_pack("{s:I s:O*}", "decision", wf_number_in(entry, "decision"), "reasons",
                                json_object_get(entry, "reasons"));
     put_why(file, object, entry);
-    json_member(object, "words",
-                open_text(file, read_text_in(entry, "words"), APPLICATION_SEALED_WORDS));
+    wf_put(object, "words", open_text(file, wf_text_in(entry, "words"), APPLICATION_SEALED_WORDS));
     return object;
 }
 
@@ -209,8 +201,8 @@ static json_t *last_form_json(struct file *file)
 static void put_granted(struct file *file, json_t *object, const char *by, const char *reason,
                         const json_t *entry)
 {
-    if (entry && strcmp(read_text_in(entry, "by"), by) == 0) {
-        read_put_text(object, "granter_id", by);
+    if (entry && strcmp(wf_text_in(entry, "by"), by) == 0) {
+        wf_put_optional(object, "granter_id", by);
         put_why(file, object, entry);
     } else {
         put_reason(file, object, reason);
@@ -256,8 +248,8 @@ static json_t *pending_json(const struct application_pending *pending)
     json_t *object =
         json_pack("{s:I s:i s:s}", "until", (json_int_t)pending->until, "decision",
                   pending->ruling.decision, "holder_id", wf_staff_account(pending->ruling.actor));
-    json_member(object, "is_review", json_boolean(pending->kind == PENDING_REVIEW));
-    json_member(object, "is_resumption", json_boolean(pending->kind == PENDING_RESUMPTION));
+    wf_put_flag(object, "is_review", pending->kind == PENDING_REVIEW);
+    wf_put_flag(object, "is_resumption", pending->kind == PENDING_RESUMPTION);
     return object;
 }
 
@@ -307,16 +299,16 @@ static void put_way(const struct file *file, json_t *head, const struct read_bri
                                          [ROUTE_EXAM] = "exam",
                                          [ROUTE_REGISTRY] = "registry"};
     const struct application_state *state = file->state;
-    json_member(head, "is_sanctioned", json_boolean(brief->bar == SANCTION_IN_FORCE));
-    json_member(head, "owes_statement", json_boolean(brief->bar == SANCTION_STATEMENT_OWED));
-    json_member(head, "is_not_needed", json_boolean(brief->bar == BAR_NOT_NEEDED));
-    json_member(head, "is_quiet", json_boolean(state->registration.imported && state->round == 0));
-    json_member(head, "is_contested", json_boolean(state->contested));
-    json_member(head, "is_stopped", json_boolean(state->is_stopped));
-    json_member(head, "opposed", opposed_json(state));
+    wf_put_flag(head, "is_sanctioned", brief->bar == SANCTION_IN_FORCE);
+    wf_put_flag(head, "owes_statement", brief->bar == SANCTION_STATEMENT_OWED);
+    wf_put_flag(head, "is_not_needed", brief->bar == BAR_NOT_NEEDED);
+    wf_put_flag(head, "is_quiet", state->registration.imported && state->round == 0);
+    wf_put_flag(head, "is_contested", state->contested);
+    wf_put_flag(head, "is_stopped", state->is_stopped);
+    wf_put(head, "opposed", opposed_json(state));
     if (brief->bar == SANCTION_NONE)
-        read_put_text(head, "route",
-                      routes[application_route(file->policy, state, file->asked->today)]);
+        wf_put_optional(head, "route",
+                        routes[application_route(file->policy, state, file->asked->today)]);
 }
 
 /* What was deleted, or when it will be. */
@@ -349,23 +341,22 @@ static void put_coordinators(struct file *file, json_t *head, const struct read_
     wf_date decided_on =
         application_passed_undecided(state) ? state->decided_on : brief->tally.last;
     put_way(file, head, brief);
-    json_member(head, "can_confirm",
-                json_boolean(application_is_draft(state->state) ||
-                             application_is_with_reviewers(state->state)));
+    wf_put_flag(head, "can_confirm",
+                application_is_draft(state->state) || application_is_with_reviewers(state->state));
     put_removal(file, head, brief);
-    json_member(head, "by_hand", json_boolean(brief->by_hand));
-    json_member(head, "can_decide",
-                json_boolean(!brief->is_held && brief->bar != BAR_NOT_NEEDED &&
-                             application_is_coordinators(file->policy, state)));
-    json_member(head, "can_correct",
-                json_boolean(!brief->is_held && is_decided && !state->ratings_removed_on &&
-                             decided_on != WF_NO_DATE && state->exam.step != EXAM_SCORING));
-    json_member(head, "pending", pending_json(&state->pending));
-    json_member(head, "extension", extension_json(file));
-    json_member(head, "reminded", reminded_json(file));
-    json_member(head, "involved", involved_json(state));
-    read_put_text(head, "advisor_id", state->advisor);
-    read_put_text(head, "ethics_version", code ? code->version : "paper");
+    wf_put_flag(head, "by_hand", brief->by_hand);
+    wf_put_flag(head, "can_decide",
+                !brief->is_held && brief->bar != BAR_NOT_NEEDED &&
+                    application_is_coordinators(file->policy, state));
+    wf_put_flag(head, "can_correct",
+                !brief->is_held && is_decided && !state->ratings_removed_on &&
+                    decided_on != WF_NO_DATE && state->exam.step != EXAM_SCORING);
+    wf_put(head, "pending", pending_json(&state->pending));
+    wf_put(head, "extension", extension_json(file));
+    wf_put(head, "reminded", reminded_json(file));
+    wf_put(head, "involved", involved_json(state));
+    wf_put_optional(head, "advisor_id", state->advisor);
+    wf_put_optional(head, "ethics_version", code ? code->version : "paper");
     read_put_when(head, "last_on", application_last_day(file->policy, state));
     read_put_when(head, "decided_on", is_decided ? decided_on : 0);
     read_put_when(head, "endorsed_on", brief->endorsed_on);
@@ -387,10 +378,10 @@ static void put_reviewers(const struct file *file, json_t *head)
         (void)json_object_del(head, of_others[i]);
     read_put_when(head, "due_on", file->own->due);
     read_put_when(head, "opens_at", state->due);
-    json_member(head, "is_turn", json_boolean(is_turn));
-    json_member(head, "has_sent", json_boolean(file->own->decision != DECIDES_NOTHING));
+    wf_put_flag(head, "is_turn", is_turn);
+    wf_put_flag(head, "has_sent", file->own->decision != DECIDES_NOTHING);
     if (strcmp(state->pending.reviewer, file->own->id) == 0)
-        json_member(head, "pending", pending_json(&state->pending));
+        wf_put(head, "pending", pending_json(&state->pending));
 }
 
 static json_t *head_json(struct file *file)
@@ -401,20 +392,20 @@ static json_t *head_json(struct file *file)
         application_review_edition(file->asked->association, &brief->tally,
                                    state->round > 0 ? state->submitted_on : file->asked->today);
     json_t *head = read_brief_json(file->asked, file->id, brief);
-    json_member(head, "seen", json_integer(state->since));
-    json_member(head, "is_draft", json_boolean(application_is_draft(state->state)));
-    json_member(head, "is_in_review", json_boolean(application_is_with_reviewers(state->state)));
-    json_member(head, "coordinator_decides",
-                json_boolean(edition->decided_by == WF_DECIDED_BY_COORDINATOR ||
-                             application_needs_coordinator(state)));
-    json_member(head, "reviews_needed", json_integer(MAX(edition->reviewers, 1)));
-    json_member(head, "may_disclose",
-                json_boolean(edition->waiver_disclosure != WF_DISCLOSE_NOTHING &&
-                             !application_waived_any(state)));
-    json_member(head, "raters", raters_json(state));
-    json_member(head, "reviews", reviews_json(file));
-    json_member(head, "exceptions", exceptions_json(file));
-    json_member(head, "last_form", last_form_json(file));
+    wf_put_number(head, "seen", state->since);
+    wf_put_flag(head, "is_draft", application_is_draft(state->state));
+    wf_put_flag(head, "is_in_review", application_is_with_reviewers(state->state));
+    wf_put_flag(head, "coordinator_decides",
+                edition->decided_by == WF_DECIDED_BY_COORDINATOR ||
+                    application_needs_coordinator(state));
+    wf_put_number(head, "reviews_needed", MAX(edition->reviewers, 1));
+    wf_put_flag(head, "may_disclose",
+                edition->waiver_disclosure != WF_DISCLOSE_NOTHING &&
+                    !application_waived_any(state));
+    wf_put(head, "raters", raters_json(state));
+    wf_put(head, "reviews", reviews_json(file));
+    wf_put(head, "exceptions", exceptions_json(file));
+    wf_put(head, "last_form", last_form_json(file));
     if (file->own)
         put_reviewers(file, head);
     else
@@ -439,10 +430,10 @@ static json_t *evidence_json(struct file *file)
            *entries = json_object_get(evidence, "entries");
     for (size_t i = 0; i < json_array_size(entries); i++) {
         json_t *entry = json_array_get(entries, i);
-        if (json_is_true(json_object_get(entry, "dropped")))
+        if (wf_flag_in(entry, "dropped"))
             put_why(file, entry,
                     find_entry(file, APPLICATION_EVENT_ENTRY_WITHDRAWN,
-                               json_pack("{s:s}", "item", read_text_in(entry, "entry"))));
+                               json_pack("{s:s}", "item", wf_text_in(entry, "entry"))));
     }
     return evidence;
 }
@@ -453,8 +444,8 @@ static json_t *held_json(struct file *file)
     if (person_directory_refresh(file->asked->intake, file->error) < 0)
         return NULL;
     json_auto_t *opened = log_json(file);
-    json_member(opened, "exceptions", exceptions_json(file));
-    json_member(opened, "extension", extension_json(file));
+    wf_put(opened, "exceptions", exceptions_json(file));
+    wf_put(opened, "extension", extension_json(file));
     return read_held_file(file->asked, file->id, file->state, opened);
 }
 
@@ -471,11 +462,11 @@ static void fill_trial(const struct read_asked *asked, struct application_event 
 {
     const json_t *reasons = json_object_get(asked->arguments, "reasons");
     struct application_decision *decision = &event->is.act.decision;
-    json_int_t wanted = number_in(asked->arguments, "decision");
+    json_int_t wanted = wf_number_in(asked->arguments, "decision");
     decision->decision = (int32_t)CLAMP(wanted, DECIDES_NOTHING, DECIDES_DEFER);
     event->kind = decision->decision ? APPLICATION_EVENT_RULING : APPLICATION_EVENT_RECALL;
-    event->is.act.answer_by = (wf_date)number_in(asked->arguments, "answer_on");
-    event->is.act.seen = number_in(asked->arguments, "seen");
+    event->is.act.answer_by = (wf_date)wf_number_in(asked->arguments, "answer_on");
+    event->is.act.seen = wf_number_in(asked->arguments, "seen");
     for (size_t i = 0; i < APPLICATION_REASONS && json_is_string(json_array_get(reasons, i)); i++)
         (void)g_strlcpy(decision->reasons[i], json_string_value(json_array_get(reasons, i)),
                         sizeof decision->reasons[i]);
@@ -534,10 +525,10 @@ static json_t *trial_json(const struct file *file)
         (void)application_step(file->policy, &trial->held, &trial->event, trial->held.pending.until,
                                &trial->after, &trial->effects);
         answer_grant(file, trial);
-        read_put_text(answer, "state", application_state_name(trial->after.state));
-        json_member(answer, "letter", letter_json(file, trial));
+        wf_put_optional(answer, "state", application_state_name(trial->after.state));
+        wf_put(answer, "letter", letter_json(file, trial));
     } else {
-        read_put_text(answer, "refusal", application_reasons[verdict.reason].text);
+        wf_put_optional(answer, "refusal", application_reasons[verdict.reason].text);
     }
     g_free(trial);
     return answer;
@@ -563,7 +554,7 @@ static bool may_read(struct file *file)
 
 static json_t *part_json(struct file *file)
 {
-    const char *part = read_text_in(file->asked->arguments, "part");
+    const char *part = wf_text_in(file->asked->arguments, "part");
     if (!may_read(file)) {
         (void)wf_fail(file->error, WF_NOT_FOUND, "no such application");
         return NULL;

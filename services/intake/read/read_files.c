@@ -147,13 +147,12 @@ typedef bool view_f(struct listing *listing, const struct row *row);
 
 static void count(json_t *counts, const char *name, int more)
 {
-    json_member(counts, name,
-                json_integer(json_integer_value(json_object_get(counts, name)) + more));
+    wf_put_number(counts, name, wf_number_in(counts, name) + more);
 }
 
 static const char *argument(const struct listing *listing, const char *name)
 {
-    return read_text_in(listing->asked->arguments, name);
+    return wf_text_in(listing->asked->arguments, name);
 }
 
 static bool allows(const struct listing *listing, const char *name, const char *value)
@@ -227,7 +226,7 @@ static void count_steps(struct listing *listing, const struct read_brief *brief,
 static bool view_today(struct listing *listing, const struct row *row)
 {
     const struct read_brief *brief = row->brief;
-    wf_time since = json_integer_value(json_object_get(listing->asked->arguments, "since"));
+    wf_time since = wf_number_in(listing->asked->arguments, "since");
     count(listing->counts, row->place.side, 1);
     for (int32_t i = 0; i < brief->ratings; i++) {
         if (brief->rated_at[i] > since)
@@ -272,7 +271,7 @@ static bool view_figures(struct listing *listing, const struct row *row)
     if (!figures) {
         figures = json_pack("{s:o s:o}", "category", json_category(row->brief->category), "ageLine",
                             json_age_line(row->brief->age_line));
-        json_member(listing->counts, code, figures);
+        wf_put(listing->counts, code, figures);
     }
     for (size_t i = 0; i < G_N_ELEMENTS(events); i++)
         count(figures, events[i], is_in_year(listing, row->brief, events[i]));
@@ -331,8 +330,8 @@ static json_t *row_json(const struct read_asked *asked, const struct row *row)
     (void)json_object_del(json, "split");
     if (!row->place.person)
         (void)json_object_del(json, "awaited_id");
-    json_member(json, "wait", json_string(row->place.wait));
-    json_member(json, "side", json_string(row->place.side));
+    wf_put(json, "wait", json_string(row->place.wait));
+    wf_put(json, "side", json_string(row->place.side));
     return json;
 }
 
@@ -366,11 +365,11 @@ static json_t *review_json(const struct read_asked *asked, const struct row *row
     json_t *json =
         json_pack("{s:s s:s s:i s:b}", "id", row->id, "applicant_id", brief->applicant, "decision",
                   own->decision, "is_in_review", application_is_with_reviewers(brief->state));
-    read_put_text(json, "endorsement",
-                  wf_category_title(wf_policy_edition(asked->association, asked->today),
-                                    brief->category, brief->age_line));
-    read_put_text(json, "state",
-                  application_state_name(is_examined ? APPLICATION_EXAM_ELIGIBLE : brief->state));
+    wf_put_optional(json, "endorsement",
+                    wf_category_title(wf_policy_edition(asked->association, asked->today),
+                                      brief->category, brief->age_line));
+    wf_put_optional(json, "state",
+                    application_state_name(is_examined ? APPLICATION_EXAM_ELIGIBLE : brief->state));
     read_put_when(json, "due_on", own->due);
     read_put_when(json, "drafted_at", own->drafted_at);
     read_put_when(json, "opens_at", brief->state == APPLICATION_SUBMITTED ? brief->due : 0);
@@ -380,8 +379,8 @@ static json_t *review_json(const struct read_asked *asked, const struct row *row
 static json_t *page_json(const struct listing *listing, const GArray *rows)
 {
     const struct read_asked *asked = listing->asked;
-    size_t offset = (size_t)json_integer_value(json_object_get(asked->arguments, "offset"));
-    size_t limit = (size_t)json_integer_value(json_object_get(asked->arguments, "limit"));
+    size_t offset = (size_t)wf_number_in(asked->arguments, "offset");
+    size_t limit = (size_t)wf_number_in(asked->arguments, "limit");
     json_t *list = json_array(), *figures;
     const char *code;
     if (limit == 0 || limit > ROWS_MOST)
@@ -418,7 +417,7 @@ static void take_found(void *context, void *owner, enum wf_name_match match)
 
 static json_t *list_files(const struct read_asked *asked, struct wf_error *error)
 {
-    const char *find = read_text_in(asked->arguments, "find");
+    const char *find = wf_text_in(asked->arguments, "find");
     struct own own;
     if (refresh(asked->intake, error) < 0 ||
         own_open(&own, asked->intake, asked->question->account, asked->association->id, error) < 0)
@@ -462,11 +461,11 @@ static void take_candidate(void *context, void *owner, enum wf_name_match match)
     struct recognizing *recognizing = context;
     const json_t *arguments = recognizing->asked->arguments;
     const struct person_entry *entry = owner;
-    const char *email = read_text_in(arguments, "email");
+    const char *email = wf_text_in(arguments, "email");
     bool is_same = email[0] && entry->email[0]
                        ? g_ascii_strcasecmp(email, entry->email) == 0
-                       : json_is_true(json_object_get(arguments, "by_name")) &&
-                             g_ascii_strcasecmp(read_text_in(arguments, "find"), entry->name) == 0;
+                       : wf_flag_in(arguments, "by_name") &&
+                             g_ascii_strcasecmp(wf_text_in(arguments, "find"), entry->name) == 0;
     (void)match;
     int closeness = is_same ? closeness_of(recognizing->asked, entry) : 0;
     if (closeness > 0 && closeness >= recognizing->closeness) {
@@ -479,15 +478,15 @@ static void take_candidate(void *context, void *owner, enum wf_name_match match)
 /* {person} if exactly one of the association's people has that ID, or that name and address. */
 static json_t *recognize(const struct read_asked *asked, struct wf_error *error)
 {
-    struct recognizing recognizing = {asked, read_text_in(asked->arguments, "person"), 0, 0};
+    struct recognizing recognizing = {asked, wf_text_in(asked->arguments, "person"), 0, 0};
     if (person_directory_refresh(asked->intake, error) < 0)
         return NULL;
     if (recognizing.person[0])
         recognizing.count =
             closeness_of(asked, person_directory_get(asked->intake, recognizing.person)) > 0;
     else
-        person_directory_search(asked->intake, read_text_in(asked->arguments, "find"),
-                                take_candidate, &recognizing);
+        person_directory_search(asked->intake, wf_text_in(asked->arguments, "find"), take_candidate,
+                                &recognizing);
     return json_pack("{s:s*}", "person", recognizing.count == 1 ? recognizing.person : NULL);
 }
 
@@ -499,7 +498,7 @@ int read_files(void *service, struct wf_worker *worker, const ProtobufCMessage *
     if (read_asked_open(&asked, service, payload, error) < 0)
         return -1;
     bool is_person = asked.question->role == STAFF_COORDINATOR &&
-                     strcmp(read_text_in(asked.arguments, "view"), "person") == 0;
+                     strcmp(wf_text_in(asked.arguments, "view"), "person") == 0;
     return read_asked_reply(
         &asked, is_person ? recognize(&asked, error) : list_files(&asked, error), reply);
 }

@@ -48,13 +48,13 @@ static void add_evidence(const struct read_asked *asked, const struct applicatio
         application_describe_fee(&state->fees[i], asked->association->locale, &text);
         add_said(fees, &text);
     }
-    json_member(file, "entries", entries);
-    json_member(file, "withdrawnEntries", withdrawn);
-    json_member(file, "transcripts",
-                state->transcript_count ? json_integer(state->transcript_count) : NULL);
-    json_member(file, "fees", fees);
-    json_member(file, "ethicsOn", json_date(state->ethics_on));
-    json_member(file, "agreementOn", json_date(state->agreement_on));
+    wf_put(file, "entries", entries);
+    wf_put(file, "withdrawnEntries", withdrawn);
+    wf_put(file, "transcripts",
+           state->transcript_count ? json_integer(state->transcript_count) : NULL);
+    wf_put(file, "fees", fees);
+    wf_put(file, "ethicsOn", json_date(state->ethics_on));
+    wf_put(file, "agreementOn", json_date(state->agreement_on));
 }
 
 static json_t *raters_json(const struct read_asked *asked, const struct application_state *state)
@@ -63,9 +63,9 @@ static json_t *raters_json(const struct read_asked *asked, const struct applicat
     for (int32_t i = 0; i < state->rater_count; i++) {
         const struct application_rater *rater = &state->raters[i];
         json_t *row = json_object();
-        read_put_text(row, "rater", name_of(asked, rater->id));
-        read_put_text(row, "role", requirements_role_name(rater->role));
-        json_member(row, "waived", json_boolean(rater->waived));
+        wf_put_optional(row, "rater", name_of(asked, rater->id));
+        wf_put_optional(row, "role", requirements_role_name(rater->role));
+        wf_put_flag(row, "waived", rater->waived);
         (void)json_array_append_new(list, row);
     }
     return list;
@@ -92,24 +92,24 @@ static void add_exam(const struct read_asked *asked, const struct application_st
         return;
     json_t *row =
         json_pack("{s:i s:o*}", "attempt", exam->attempt, "sittingOn", json_date(exam->sitting_on));
-    json_member(file, "exam", row);
+    wf_put(file, "exam", row);
     /* The portal reported part one, so it does not wait for the essays' release. */
     if (exam->items) {
-        read_put_text(row, "partOne", exam->part_one == EXAM_PASSED ? "passed" : "not-passed");
-        json_member(row, "correct", json_integer(exam->correct));
-        json_member(row, "questions", json_integer(exam->items));
+        wf_put_optional(row, "partOne", exam->part_one == EXAM_PASSED ? "passed" : "not-passed");
+        wf_put_number(row, "correct", exam->correct);
+        wf_put_number(row, "questions", exam->items);
     }
     if (exam->step != EXAM_FAILED && exam->step != EXAM_OVER)
         return;
     json_auto_t *result = application_exam_outcome(asked->intake->policy.forms, state, &told);
     json_t *criteria = json_object_get(result, "criteria");
-    read_put_text(row, "result", exam->step == EXAM_OVER ? "passed" : "not-passed");
-    json_member(row, "points", json_incref(json_object_get(result, "score")));
-    json_member(row, "mostPoints", json_incref(json_object_get(result, "most")));
+    wf_put_optional(row, "result", exam->step == EXAM_OVER ? "passed" : "not-passed");
+    wf_put(row, "points", json_incref(json_object_get(result, "score")));
+    wf_put(row, "mostPoints", json_incref(json_object_get(result, "most")));
     for (size_t i = 0; i < json_array_size(criteria); i++)
         (void)json_object_del(json_array_get(criteria, i), "criterion");
-    json_member(file, "examScores", json_incref(criteria));
-    json_member(file, "examComments", json_incref(json_object_get(result, "comments")));
+    wf_put(file, "examScores", json_incref(criteria));
+    wf_put(file, "examComments", json_incref(json_object_get(result, "comments")));
 }
 
 static void add_exceptions(const json_t *opened, json_t *file)
@@ -120,22 +120,20 @@ static void add_exceptions(const json_t *opened, json_t *file)
     for (size_t i = 0; i < json_array_size(granted); i++) {
         const json_t *one = json_array_get(granted, i);
         json_t *row = json_object();
-        read_put_text(row, "requirement", read_text_in(one, "entry"));
-        read_put_text(row, "requirement", read_text_in(one, "code"));
-        read_put_text(row, "reason", read_text_in(one, "why"));
+        wf_put_optional(row, "requirement", wf_text_in(one, "entry"));
+        wf_put_optional(row, "requirement", wf_text_in(one, "code"));
+        wf_put_optional(row, "reason", wf_text_in(one, "why"));
         (void)json_array_append_new(list, row);
     }
-    json_member(file, "exceptions", list);
+    wf_put(file, "exceptions", list);
     if (extension)
-        json_member(
-            file, "extendedUntilOn",
-            json_date((wf_date)json_integer_value(json_object_get(extension, "extended_on"))));
-    read_put_text(file, "extensionReason", read_text_in(extension, "why"));
+        wf_put(file, "extendedUntilOn", json_date((wf_date)wf_number_in(extension, "extended_on")));
+    wf_put_optional(file, "extensionReason", wf_text_in(extension, "why"));
 }
 
 static bool did(const json_t *entry, enum application_event_id step)
 {
-    return strcmp(read_text_in(entry, "did"), application_event_name(step)) == 0;
+    return strcmp(wf_text_in(entry, "did"), application_event_name(step)) == 0;
 }
 
 /* The reason for any other step can tell of a rating or a review. */
@@ -167,16 +165,16 @@ static void add_log(const struct read_asked *asked, const struct application_sta
     bool is_void = state->pending.kind == PENDING_RULING;
     for (size_t i = 0; i < json_array_size(log); i++) {
         const json_t *entry = json_array_get(log, i), *letters = json_object_get(entry, "letters");
-        wf_time at = json_integer_value(json_object_get(entry, "at"));
+        wf_time at = wf_number_in(entry, "at");
         bool is_ruling = did(entry, APPLICATION_EVENT_RULING);
-        const char *text = is_about_applicant(entry) ? read_text_in(entry, "why")
-                           : is_ruling && !is_void   ? read_text_in(entry, "words")
+        const char *text = is_about_applicant(entry) ? wf_text_in(entry, "why")
+                           : is_ruling && !is_void   ? wf_text_in(entry, "words")
                                                      : "";
         is_void = did(entry, APPLICATION_EVENT_UNDO) || (is_void && !is_ruling);
         if (text[0])
-            (void)json_array_append_new(notes, json_pack("{s:o s:s s:s}", "doneOn",
-                                                         day_json(asked, at), "step",
-                                                         read_text_in(entry, "did"), "note", text));
+            (void)json_array_append_new(notes,
+                                        json_pack("{s:o s:s s:s}", "doneOn", day_json(asked, at),
+                                                  "step", wf_text_in(entry, "did"), "note", text));
         for (size_t n = 0; n < json_array_size(letters); n++) {
             const char *letter = json_string_value(json_array_get(letters, n));
             if (!g_str_has_prefix(letter, "advisor-"))
@@ -184,10 +182,9 @@ static void add_log(const struct read_asked *asked, const struct application_sta
                     emails, json_pack("{s:o s:s}", "doneOn", day_json(asked, at), "about", letter));
         }
     }
-    json_member(file, "notes", notes);
-    json_member(file, "emails", emails);
-    json_member(file, "isCut",
-                json_is_true(json_object_get(opened, "log_is_cut")) ? json_true() : NULL);
+    wf_put(file, "notes", notes);
+    wf_put(file, "emails", emails);
+    wf_put(file, "isCut", wf_flag_in(opened, "log_is_cut") ? json_true() : NULL);
 }
 
 json_t *read_held_file(const struct read_asked *asked, const char *id,
@@ -198,21 +195,21 @@ json_t *read_held_file(const struct read_asked *asked, const char *id,
                              wf_category_title(wf_policy_edition(asked->association, asked->today),
                                                registration->category, registration->age_line),
                              "status", application_state_name(state->state));
-    json_member(file, "registeredOn", json_date(registration->on));
-    json_member(file, "submittedOn", json_date(state->submitted_on));
-    json_member(file, "decidedOn", json_date(state->decided_on));
+    wf_put(file, "registeredOn", json_date(registration->on));
+    wf_put(file, "submittedOn", json_date(state->submitted_on));
+    wf_put(file, "decidedOn", json_date(state->decided_on));
     if (application_state_is_final(state->state))
-        json_member(file, "endedOn", day_json(asked, state->since));
+        wf_put(file, "endedOn", day_json(asked, state->since));
     if (state->removed_on)
-        json_member(file, "removedOn", json_date(state->removed_on));
-    read_put_text(file, "sector",
-                  registration->sector ? wf_sector(registration->sector)->option : "");
-    read_put_text(file, "discipline", registration->discipline);
-    read_put_text(file, "advisor", name_of(asked, state->advisor));
+        wf_put(file, "removedOn", json_date(state->removed_on));
+    wf_put_optional(file, "sector",
+                    registration->sector ? wf_sector(registration->sector)->option : "");
+    wf_put_optional(file, "discipline", registration->discipline);
+    wf_put_optional(file, "advisor", name_of(asked, state->advisor));
     add_evidence(asked, state, file);
-    json_member(file, "raters", raters_json(asked, state));
+    wf_put(file, "raters", raters_json(asked, state));
     if (state->state == APPLICATION_MORE_INFORMATION || state->state == APPLICATION_DEFERRED)
-        json_member(file, "reasons", reasons_json(asked, state));
+        wf_put(file, "reasons", reasons_json(asked, state));
     add_exam(asked, state, file);
     add_exceptions(opened, file);
     add_log(asked, state, opened, file);

@@ -48,7 +48,7 @@ static int add_profile(const struct holding *holding, json_t *person, struct wf_
     /* Another association's portal told it.  Of that, this one has only the mailing address. */
     person_served_by(intake, holding->state->keeper, &keeper_serves);
     if (!person_is_home(holding->state, holding->association->id, &keeper_serves)) {
-        json_member(person, "addresses", postal[0] ? json_pack("[s]", postal) : NULL);
+        wf_put(person, "addresses", postal[0] ? json_pack("[s]", postal) : NULL);
         return 0;
     }
     if (wf_people_profile(wf_worker_store(intake->worker), intake->person_key, holding->id, &packed,
@@ -94,7 +94,7 @@ static int add_choice(const struct holding *holding, const struct person_standin
 static int add_choices(const struct holding *holding, json_t *person, struct wf_error *error)
 {
     json_t *choices = json_array();
-    json_member(person, "registryChoices", choices);
+    wf_put(person, "registryChoices", choices);
     for (int32_t i = 0; i < holding->state->standing_count; i++) {
         const struct person_standing *standing = &holding->state->standings[i];
         if (is_here(holding, standing->association) &&
@@ -108,12 +108,12 @@ static json_t *period_json(const struct holding *holding, const struct person_sp
 {
     json_t *row = json_object();
     if (span->category)
-        read_put_text(row, "title",
-                      wf_category_title(holding->edition, span->category, span->age_line));
+        wf_put_optional(row, "title",
+                        wf_category_title(holding->edition, span->category, span->age_line));
     else
-        json_member(row, "vetted", json_true());
-    json_member(row, "fromOn", json_date(span->from));
-    json_member(row, "untilOn", json_date(span->until));
+        wf_put_flag(row, "vetted", true);
+    wf_put(row, "fromOn", json_date(span->from));
+    wf_put(row, "untilOn", json_date(span->until));
     return row;
 }
 
@@ -134,8 +134,8 @@ static void add_periods(const struct holding *holding, json_t *person)
                           wf_category_title(holding->edition, one->category, one->age_line),
                           "untilOn", json_date(one->until)));
     }
-    json_member(person, "verified", verified);
-    json_member(person, "reviews", reviews);
+    wf_put(person, "verified", verified);
+    wf_put(person, "reviews", reviews);
 }
 
 static json_t *hours_json(const struct holding *holding, const struct person_activity *entry)
@@ -145,15 +145,15 @@ static json_t *hours_json(const struct holding *holding, const struct person_act
     json_t *row = json_pack("{s:o* s:o*}", "fromOn", json_date(entry->from), "untilOn",
                             json_date(entry->until));
     if (entry->training > 0)
-        json_member(row, "trainingHundredths", json_integer(entry->training));
+        wf_put_number(row, "trainingHundredths", entry->training);
     if ((size_t)entry->topic < G_N_ELEMENTS(topics))
-        read_put_text(row, "topic", topics[entry->topic]);
+        wf_put_optional(row, "topic", topics[entry->topic]);
     if (entry->rsc > 0)
-        json_member(row, "supervisionHundredths", json_integer(entry->rsc));
-    json_member(row, "peer", entry->peer ? json_true() : NULL);
-    json_member(row, "reviewing", entry->reviewing ? json_true() : NULL);
-    read_put_text(row, "provider",
-                  person_cards_name(holding->intake, entry->provider, holding->association->id));
+        wf_put_number(row, "supervisionHundredths", entry->rsc);
+    wf_put(row, "peer", entry->peer ? json_true() : NULL);
+    wf_put(row, "reviewing", entry->reviewing ? json_true() : NULL);
+    wf_put_optional(row, "provider",
+                    person_cards_name(holding->intake, entry->provider, holding->association->id));
     return row;
 }
 
@@ -201,13 +201,13 @@ static json_t *contact_json(const struct holding *holding)
     const struct person_state *state = holding->state;
     const struct person_entry *entry = person_directory_get(holding->intake, holding->id);
     json_t *ids = json_pack("[s]", holding->id), *person = json_object();
-    read_put_text(person, "name", entry->name);
-    json_member(person, "ids", ids);
+    wf_put_optional(person, "name", entry->name);
+    wf_put(person, "ids", ids);
     if (!holding->is_open)
         return person;
-    read_put_text(person, "email", entry->email);
-    read_put_text(person, "region", state->region);
-    read_put_text(person, "country", state->country);
+    wf_put_optional(person, "email", entry->email);
+    wf_put_optional(person, "region", state->region);
+    wf_put_optional(person, "country", state->country);
     return person;
 }
 
@@ -247,9 +247,9 @@ json_t *read_held_person(struct intake *intake, const char *association, const c
     json_t *hours = json_array();
     for (int32_t i = 0; i < state->activity_count && holding.is_open; i++)
         (void)json_array_append_new(hours, hours_json(&holding, &state->activities[i]));
-    json_member(person, "memberUntilOn", membership ? json_date(membership->until) : NULL);
-    json_member(person, "hours", hours);
-    json_member(person, "namedAs", roles_json(&holding));
+    wf_put(person, "memberUntilOn", membership ? json_date(membership->until) : NULL);
+    wf_put(person, "hours", hours);
+    wf_put(person, "namedAs", roles_json(&holding));
     add_periods(&holding, person);
     return json_pack("{s:s s:s s:o s:s s:s s:O s:O}", "association", association, "associationName",
                      here->name, "madeOn", json_date(today), "locale", here->locale, "currency",

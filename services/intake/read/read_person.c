@@ -40,8 +40,8 @@ void read_index_person(struct wf_plan *plan, const char *id, const struct person
     list_owners(after, &are);
     if (are.length > 0 && strcmp(wf_buffer_string(&were), wf_buffer_string(&are)) != 0) {
         struct wf_index row = {.op = WF_INDEX_HASH_PUT,
-                               .name = {(const uint8_t *)INDEX, strlen(INDEX)},
-                               .member = {(const uint8_t *)id, strlen(id)},
+                               .name = wf_bytes_of(INDEX),
+                               .member = wf_bytes_of(id),
                                .value = wf_buffer_bytes(&are)};
         wf_plan_index(plan, &row);
     }
@@ -93,11 +93,11 @@ static json_t *person_json(const struct intake_policy *policy, const Endorse__V1
     json_t *object = json_pack("{s:s s:s}", "id", id, "state",
                                person_state_name(is_erased ? PERSON_ERASED : person->state));
     if (person->joined[0] && !is_erased)
-        json_member(object, "joinedTo", json_string(person->joined));
-    json_member(object, "hasName", json_boolean(!is_erased && person->name.length > 0));
-    json_member(object, "hasEmail", json_boolean(!is_erased && person->email.length > 0));
-    json_member(object, "memberships", memberships);
-    json_member(object, "standings", standings);
+        wf_put(object, "joinedTo", json_string(person->joined));
+    wf_put_flag(object, "hasName", !is_erased && person->name.length > 0);
+    wf_put_flag(object, "hasEmail", !is_erased && person->email.length > 0);
+    wf_put(object, "memberships", memberships);
+    wf_put(object, "standings", standings);
     return object;
 }
 

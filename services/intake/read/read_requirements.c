@@ -53,7 +53,7 @@ static json_t *requirements_json(const struct rules *rules, int32_t category)
         const json_t *result = json_array_get(results, i);
         json_t *row = json_object();
         for (size_t m = 0; m < G_N_ELEMENTS(members); m++)
-            json_member(row, members[m], json_incref(json_object_get(result, members[m])));
+            wf_put(row, members[m], json_incref(json_object_get(result, members[m])));
         (void)json_array_append_new(rows, row);
     }
     json_decref(judged);
@@ -70,10 +70,10 @@ static json_t *names_json(const struct rules *rules, int32_t category)
             continue;
         json_t *name = json_object();
         registration.age_line = line;
-        json_member(name, "ageLine", json_age_line(line));
-        json_member(name, "name", json_string(wf_category_title(rules->edition, category, line)));
-        json_member(name, "abbreviation", json_string(wf_category_short(category, line)));
-        json_member(name, "questions", application_questions_json(&registration));
+        wf_put(name, "ageLine", json_age_line(line));
+        wf_put(name, "name", json_string(wf_category_title(rules->edition, category, line)));
+        wf_put(name, "abbreviation", json_string(wf_category_short(category, line)));
+        wf_put(name, "questions", application_questions_json(&registration));
         (void)json_array_append_new(names, name);
     }
     return names;
@@ -95,8 +95,8 @@ static json_t *fees_json(const struct rules *rules, int32_t category)
         if (amounts[kind] == 0)
             continue;
         json_t *fee = json_object();
-        json_member(fee, "kind", read_name(&endorse__v1__fee_kind__descriptor, kind));
-        json_member(fee, "amountMinor", json_integer(amounts[kind]));
+        wf_put(fee, "kind", read_name(&endorse__v1__fee_kind__descriptor, kind));
+        wf_put_number(fee, "amountMinor", amounts[kind]);
         (void)json_array_append_new(fees, fee);
     }
     return fees;
@@ -114,21 +114,21 @@ static json_t *exam_json(const struct rules *rules, int32_t category)
                 forms, json_pack("{s:s s:s s:s s:i}", "form", form->name, "title", form->title,
                                  "language", form->language, "answers", form->prompt_count));
     }
-    json_member(exam, "items", json_integer(rules->edition->exam_part1_items));
-    json_member(exam, "itemsToPass", json_integer(rules->edition->exam_part1_pass));
-    json_member(exam, "eligibleDays", limit_json(rules->edition->exam_eligibility_days));
-    json_member(exam, "retakeWaitDays", json_integer(rules->edition->exam_retake_wait_days));
-    json_member(exam, "forms", forms);
+    wf_put_number(exam, "items", rules->edition->exam_part1_items);
+    wf_put_number(exam, "itemsToPass", rules->edition->exam_part1_pass);
+    wf_put(exam, "eligibleDays", limit_json(rules->edition->exam_eligibility_days));
+    wf_put_number(exam, "retakeWaitDays", rules->edition->exam_retake_wait_days);
+    wf_put(exam, "forms", forms);
     return exam;
 }
 
 static json_t *renewal_hours_json(const struct wf_category_policy *own)
 {
     json_t *hours = json_object();
-    json_member(hours, "trainingHundredths", json_integer(own->renewal_training_hundredths));
-    json_member(hours, "diversityHundredths", json_integer(own->renewal_dei_hundredths));
-    json_member(hours, "givingRscHundredths", json_integer(own->renewal_rsc_training_hundredths));
-    json_member(hours, "rscHundredths", json_integer(own->renewal_rsc_hundredths));
+    wf_put_number(hours, "trainingHundredths", own->renewal_training_hundredths);
+    wf_put_number(hours, "diversityHundredths", own->renewal_dei_hundredths);
+    wf_put_number(hours, "givingRscHundredths", own->renewal_rsc_training_hundredths);
+    wf_put_number(hours, "rscHundredths", own->renewal_rsc_hundredths);
     return hours;
 }
 
@@ -136,21 +136,21 @@ static json_t *category_json(const struct rules *rules, int32_t category)
 {
     const struct wf_category_policy *own = &rules->edition->categories[category];
     json_t *object = json_object();
-    json_member(object, "category", json_category(category));
-    json_member(object, "names", names_json(rules, category));
-    json_member(object, "fees", fees_json(rules, category));
-    json_member(object, "requirements", requirements_json(rules, category));
-    json_member(object, "educationLevels",
-                read_names(&endorse__v1__education_level__descriptor, own->education_levels));
-    json_member(object, "workMonths", limit_json(own->work_months));
-    json_member(object, "holdsOneOf", categories_json(own->holds_one_of));
-    json_member(object, "rscProviderCategories", categories_json(own->rsc_provider_categories));
-    json_member(object, "endorsedRaterCategories", categories_json(own->endorsed_rater_categories));
-    json_member(object, "rscWithinMonths", limit_json(own->rsc_months_max));
-    json_member(object, "emerging", json_boolean(own->emerging));
+    wf_put(object, "category", json_category(category));
+    wf_put(object, "names", names_json(rules, category));
+    wf_put(object, "fees", fees_json(rules, category));
+    wf_put(object, "requirements", requirements_json(rules, category));
+    wf_put(object, "educationLevels",
+           read_names(&endorse__v1__education_level__descriptor, own->education_levels));
+    wf_put(object, "workMonths", limit_json(own->work_months));
+    wf_put(object, "holdsOneOf", categories_json(own->holds_one_of));
+    wf_put(object, "rscProviderCategories", categories_json(own->rsc_provider_categories));
+    wf_put(object, "endorsedRaterCategories", categories_json(own->endorsed_rater_categories));
+    wf_put(object, "rscWithinMonths", limit_json(own->rsc_months_max));
+    wf_put_flag(object, "emerging", own->emerging);
     if (own->exam)
-        json_member(object, "exam", exam_json(rules, category));
-    json_member(object, "renewal", renewal_hours_json(&rules->renewing->categories[category]));
+        wf_put(object, "exam", exam_json(rules, category));
+    wf_put(object, "renewal", renewal_hours_json(&rules->renewing->categories[category]));
     return object;
 }
 
@@ -159,20 +159,20 @@ static void add_dates(json_t *object, const struct rules *rules)
     const struct wf_edition *edition = rules->edition;
     wf_date due = rules->renewal_due, late = wf_policy_grace_end(rules->renewing, due);
     json_t *ratings = json_object(), *review = json_object(), *renewal = json_object();
-    json_member(ratings, "answerDays", json_integer(edition->rating_link_days));
-    json_member(ratings, "validDays", limit_json(edition->rating_valid_days));
-    json_member(review, "reviewers", json_integer(edition->reviewers));
-    json_member(review, "consensus", json_boolean(edition->consensus));
-    json_member(review, "opensOn", json_date(wf_policy_review_opens(edition, rules->on)));
-    json_member(renewal, "cycleYears", json_integer(rules->renewing->cycle_years));
-    json_member(renewal, "renewalDue", json_date(due));
-    json_member(renewal, "opensOn", json_date(wf_policy_window_opens(rules->renewing, due)));
-    json_member(renewal, "lateUntil", late > due ? json_date(late) : NULL);
-    json_member(renewal, "attested", json_boolean(rules->renewing->renewal_attested));
-    json_member(object, "draftDays", limit_json(edition->draft_expiry_days));
-    json_member(object, "ratings", ratings);
-    json_member(object, "review", review);
-    json_member(object, "renewal", renewal);
+    wf_put_number(ratings, "answerDays", edition->rating_link_days);
+    wf_put(ratings, "validDays", limit_json(edition->rating_valid_days));
+    wf_put_number(review, "reviewers", edition->reviewers);
+    wf_put_flag(review, "consensus", edition->consensus);
+    wf_put(review, "opensOn", json_date(wf_policy_review_opens(edition, rules->on)));
+    wf_put_number(renewal, "cycleYears", rules->renewing->cycle_years);
+    wf_put(renewal, "renewalDue", json_date(due));
+    wf_put(renewal, "opensOn", json_date(wf_policy_window_opens(rules->renewing, due)));
+    wf_put(renewal, "lateUntil", late > due ? json_date(late) : NULL);
+    wf_put_flag(renewal, "attested", rules->renewing->renewal_attested);
+    wf_put(object, "draftDays", limit_json(edition->draft_expiry_days));
+    wf_put(object, "ratings", ratings);
+    wf_put(object, "review", review);
+    wf_put(object, "renewal", renewal);
 }
 
 static json_t *ethics_json(const struct wf_ethics_book *book, const char *association)
@@ -196,17 +196,17 @@ static json_t *rules_json(const struct rules *rules)
         if (rules->edition->categories[category].offered)
             (void)json_array_append_new(categories, category_json(rules, category));
     }
-    json_member(object, "on", json_date(rules->on));
-    json_member(object, "edition", json_string(rules->edition->name));
-    json_member(object, "editions", editions);
-    json_member(object, "timeZone", json_string(association->time_zone));
-    json_member(object, "currency", json_string(rules->edition->currency));
-    json_member(object, "ageLines",
-                read_names(&endorse__v1__age_line__descriptor, rules->edition->age_lines));
-    json_member(object, "raterRoles", read_names(&endorse__v1__rater_role__descriptor, UINT32_MAX));
-    json_member(object, "ethics", ethics_json(rules->policy->ethics, association->id));
+    wf_put(object, "on", json_date(rules->on));
+    wf_put(object, "edition", json_string(rules->edition->name));
+    wf_put(object, "editions", editions);
+    wf_put(object, "timeZone", json_string(association->time_zone));
+    wf_put(object, "currency", json_string(rules->edition->currency));
+    wf_put(object, "ageLines",
+           read_names(&endorse__v1__age_line__descriptor, rules->edition->age_lines));
+    wf_put(object, "raterRoles", read_names(&endorse__v1__rater_role__descriptor, UINT32_MAX));
+    wf_put(object, "ethics", ethics_json(rules->policy->ethics, association->id));
     add_dates(object, rules);
-    json_member(object, "categories", categories);
+    wf_put(object, "categories", categories);
     return object;
 }
 

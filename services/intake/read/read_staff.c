@@ -31,20 +31,8 @@ int read_asked_reply(struct read_asked *asked, json_t *answer, struct wf_buffer 
     return 0;
 }
 
-const char *read_text_in(const json_t *object, const char *name)
-{
-    const char *text = json_string_value(json_object_get(object, name));
-    return text ? text : "";
-}
-
-void read_put_text(json_t *object, const char *name, const char *text)
-{
-    if (text && text[0])
-        json_member(object, name, json_string(text));
-}
-
 void read_put_when(json_t *object, const char *name, int64_t when)
 {
     if (when != 0 && when != WF_NO_DATE)
-        json_member(object, name, json_integer(when));
+        wf_put_number(object, name, when);
 }

@@ -43,9 +43,7 @@ int read_asked_open(struct read_asked *asked, void *service, const ProtobufCMess
 /* Takes the answer.  NULL stands for a failure that is already in the caller's error. */
 int read_asked_reply(struct read_asked *asked, json_t *answer,
                      struct wf_buffer *reply) WF_MUST_CHECK;
-const char *read_text_in(const json_t *object, const char *name); /* "" if absent */
 /* These leave out an empty text, and a date or time that is none. */
-void read_put_text(json_t *object, const char *name, const char *text);
 void read_put_when(json_t *object, const char *name, int64_t when);
 
 /* ---- read_brief.c: what lists need of an application.  It depends on neither the rules nor the day. ---- */

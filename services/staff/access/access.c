@@ -15,8 +15,8 @@ static json_t *narrow(void)
 static const char *home_of(struct staff_page *page, const json_t *account)
 {
     const json_t *first = json_array_get(json_object_get(account, "grants"), 0);
-    return staff_home(page, staff_text_in(first, "association"),
-                      (unsigned)staff_number_in(first, "role"));
+    return staff_home(page, wf_text_in(first, "association"),
+                      (unsigned)wf_number_in(first, "role"));
 }
 
 /* ---- asking for a link ---- */
@@ -34,7 +34,7 @@ static void mail_link(struct staff_page *page)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = ACCOUNT_ACT(MAIL_LINK);
-    if (json_is_true(json_object_get(staff_ask_account(page, json_object()), "mailsLink")))
+    if (wf_flag_in(staff_ask_account(page, json_object()), "mailsLink"))
         (void)staff_account_act(page, page->account, &act);
 }
 
@@ -80,7 +80,7 @@ static const json_t *check_link(struct staff_page *page, struct wf_link *link)
             ? staff_ask_account(page, json_pack("{s:I, s:I}", "link", (json_int_t)link->generation,
                                                 "until", (json_int_t)link->request * WF_SECOND))
             : NULL;
-    if (json_is_true(json_object_get(account, "takesLink")))
+    if (wf_flag_in(account, "takesLink"))
         return account;
     staff_show_status(page, 410, "dead_link.html", TEXT_TITLE_DEAD_LINK,
                       json_pack("{s:b, s:b}", "narrow", true, "is_ours", is_ours));
@@ -107,9 +107,9 @@ static void enter_printed_link(struct staff_page *page, const json_t *account)
 {
     struct staff_visit *visit = visit_of(page);
     const json_t *first = json_array_get(json_object_get(account, "grants"), 0);
-    (void)g_strlcpy(visit->association, staff_text_in(first, "association"),
+    (void)g_strlcpy(visit->association, wf_text_in(first, "association"),
                     sizeof visit->association);
-    page->role = (enum staff_role)staff_number_in(first, "role");
+    page->role = (enum staff_role)wf_number_in(first, "role");
     staff_record(page, &(struct staff_record_entry){.what = TEXT_RECORD_PRINTED_LINK});
 }
 
@@ -121,7 +121,7 @@ static const char *next_url(struct staff_page *page, const json_t *account)
     for (size_t i = 0; i < json_array_size(grants); i++) {
         if (g_str_has_prefix(next,
                              staff_format(page, "/staff/%s",
-                                          staff_text_in(json_array_get(grants, i), "association"))))
+                                          wf_text_in(json_array_get(grants, i), "association"))))
             return next;
     }
     return home_of(page, account);
@@ -138,7 +138,7 @@ static void sign_in(struct staff_page *page)
         return;
     staff_mac(visit->server, staff_format(page, "session %s", page->form_id), secret);
     const char *cookie = staff_format(page, "%s.%s", page->account, secret);
-    wf_sha256(staff_bytes(cookie), visit->session);
+    wf_sha256(wf_bytes_of(cookie), visit->session);
     act.kind = ACCOUNT_ACT(SIGN_IN);
     act.link = link.generation;
     act.until_ms = link.request * WF_SECOND;
@@ -170,7 +170,7 @@ static unsigned roles_held(const json_t *account)
     const json_t *grants = json_object_get(account, "grants");
     unsigned roles = 0;
     for (size_t i = 0; i < json_array_size(grants); i++)
-        roles |= (unsigned)staff_number_in(json_array_get(grants, i), "role");
+        roles |= (unsigned)wf_number_in(json_array_get(grants, i), "role");
     return roles;
 }
 
@@ -190,8 +190,8 @@ static json_t *places_of(struct staff_page *page, const json_t *grants)
 {
     json_t *places = json_array();
     for (size_t i = 0; i < json_array_size(grants); i++) {
-        const char *association = staff_text_in(json_array_get(grants, i), "association");
-        unsigned role = (unsigned)staff_number_in(json_array_get(grants, i), "role");
+        const char *association = wf_text_in(json_array_get(grants, i), "association");
+        unsigned role = (unsigned)wf_number_in(json_array_get(grants, i), "role");
         bool audits_all = role == STAFF_AUDITOR && strcmp(association, STAFF_OPS) == 0;
         add_place(page, places, association, role);
         for (int32_t k = 0; audits_all && k < page->book->count; k++)
@@ -204,16 +204,15 @@ static void show_account(struct staff_page *page)
 {
     const json_t *account = visit_of(page)->run.account;
     json_t *model = narrow();
-    model_text(model, "typed_name", staff_text_in(account, "name"));
-    model_text(model, "email", staff_text_in(account, "email"));
-    json_object_set_new(model, "places", places_of(page, json_object_get(account, "grants")));
+    wf_put_text(model, "typed_name", wf_text_in(account, "name"));
+    wf_put_text(model, "email", wf_text_in(account, "email"));
+    wf_put(model, "places", places_of(page, json_object_get(account, "grants")));
     for (const struct mail_choice *choice = mail_choices; choice->field; choice++) {
         if (!(roles_held(account) & choice->role))
             continue;
-        model_flag(model, "gets_mails", true);
-        json_object_set_new(
-            model, choice->field,
-            json_pack("{s:b}", "is_on", !(staff_number_in(account, "mailsOff") & choice->mail)));
+        wf_put_flag(model, "gets_mails", true);
+        wf_put(model, choice->field,
+               json_pack("{s:b}", "is_on", !(wf_number_in(account, "mailsOff") & choice->mail)));
     }
     staff_show(page, "account.html", TEXT_TITLE_ACCOUNT, model);
 }

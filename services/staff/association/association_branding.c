@@ -57,20 +57,20 @@ void branding_show(struct staff_page *page)
     if (!branding.color[0])
         (void)g_strlcpy(branding.color, WF_PRODUCT_COLOR, sizeof branding.color);
 #define BRANDING_FIELD(number, field, place)                                                       \
-    model_text(model, "typed_" #field, branding.place);                                            \
-    model_text(model, "saved_" #field, branding.place);
+    wf_put_text(model, "typed_" #field, branding.place);                                           \
+    wf_put_text(model, "saved_" #field, branding.place);
 #include "wf_branding_fields.def"
 #undef BRANDING_FIELD
-    model_flag(model, "narrow", true);
-    model_flag(model, "is_english", strcmp(branding.language, "en") == 0);
-    model_flag(model, "is_spanish", strcmp(branding.language, "es") == 0);
-    model_flag(model, "browser_may_choose", page->policy->language == WF_LANGUAGE_OF_BROWSER);
-    model_flag(model, "was_overtaken", page->is_post && version_sent(page) != branding.version);
-    model_number(model, "version", branding.version);
-    model_text(model, "logo", branding.logo);
+    wf_put_flag(model, "narrow", true);
+    wf_put_flag(model, "is_english", strcmp(branding.language, "en") == 0);
+    wf_put_flag(model, "is_spanish", strcmp(branding.language, "es") == 0);
+    wf_put_flag(model, "browser_may_choose", page->policy->language == WF_LANGUAGE_OF_BROWSER);
+    wf_put_flag(model, "was_overtaken", page->is_post && version_sent(page) != branding.version);
+    wf_put_number(model, "version", branding.version);
+    wf_put_text(model, "logo", branding.logo);
     if (is_usable_logo(staff_upload(page, "logo").bytes)) {
-        model_text(model, "carried", staff_carry_upload(page, "logo"));
-        model_text(model, "carried_name", staff_upload(page, "logo").name);
+        wf_put_text(model, "carried", staff_carry_upload(page, "logo"));
+        wf_put_text(model, "carried_name", staff_upload(page, "logo").name);
     }
     staff_show(page, "association_branding.html", TEXT_BRANDING, model);
 }

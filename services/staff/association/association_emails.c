@@ -28,14 +28,14 @@ void emails_list(struct staff_page *page)
     const char *group = "";
     for (size_t i = 0; i < json_array_size(letters); i++) {
         json_t *row = json_copy(json_array_get(letters, i));
-        if (strcmp(staff_text_in(row, "group"), group) != 0) {
-            group = staff_text_in(row, "group");
+        if (strcmp(wf_text_in(row, "group"), group) != 0) {
+            group = wf_text_in(row, "group");
             rows = json_array();
             (void)json_array_append_new(groups,
                                         json_pack("{ss so}", "group", group, "letters", rows));
         }
-        model_text(row, "label",
-                   title_in(page, staff_text_in(row, "title"), staff_text_in(row, "language")));
+        wf_put_text(row, "label",
+                    title_in(page, wf_text_in(row, "title"), wf_text_in(row, "language")));
         (void)json_array_append_new(rows, row);
     }
     staff_show(page, "association_emails.html", TEXT_EMAILS, json_pack("{so}", "groups", groups));
@@ -90,13 +90,13 @@ static bool load(struct staff_page *page, struct email *email)
 
 static const char *kept_text(const struct email *email, const char *which)
 {
-    const char *text = staff_text_in(email->kept, which);
+    const char *text = wf_text_in(email->kept, which);
     return text[0] ? text : email->in_use->standard;
 }
 
 static const char *latest_text(const struct email *email)
 {
-    return kept_text(email, staff_text_in(email->kept, "draft")[0] ? "draft" : "text");
+    return kept_text(email, wf_text_in(email->kept, "draft")[0] ? "draft" : "text");
 }
 
 static json_t *versions_model(struct staff_page *page, const struct email *email)
@@ -104,11 +104,11 @@ static json_t *versions_model(struct staff_page *page, const struct email *email
     json_t *versions = json_deep_copy(json_object_get(email->kept, "versions"));
     for (size_t i = 0; i < json_array_size(versions); i++) {
         json_t *row = json_array_get(versions, i);
-        wf_time at = staff_number_in(row, "at");
-        model_text(row, "day", staff_day(page, staff_date_of(page, at)));
-        model_text(row, "time", staff_clock(page, at));
-        model_text(row, "by", staff_name(page, staff_text_in(row, "account")));
-        model_flag(row, "is_in_use", i == 0);
+        wf_time at = wf_number_in(row, "at");
+        wf_put_text(row, "day", staff_day(page, staff_date_of(page, at)));
+        wf_put_text(row, "time", staff_clock(page, at));
+        wf_put_text(row, "by", staff_name(page, wf_text_in(row, "account")));
+        wf_put_flag(row, "is_in_use", i == 0);
     }
     return versions ? versions : json_array();
 }
@@ -131,8 +131,8 @@ static void add_text(struct staff_page *page, json_t *model, const char *text)
 {
     const char *subject = g_str_has_prefix(text, SUBJECT) ? text + strlen(SUBJECT) : text;
     const char *end = subject + strcspn(subject, "\n");
-    model_text(model, "typed_subject", staff_format(page, "%.*s", (int)(end - subject), subject));
-    model_text(model, "typed_body", end + strspn(end, "\n"));
+    wf_put_text(model, "typed_subject", staff_format(page, "%.*s", (int)(end - subject), subject));
+    wf_put_text(model, "typed_body", end + strspn(end, "\n"));
 }
 
 static uint32_t version_sent(struct staff_page *page)
@@ -144,7 +144,7 @@ static uint32_t version_sent(struct staff_page *page)
 static void show(struct staff_page *page, const struct email *email, const char *text)
 {
     const Endorse__V1__LetterShown *shown = preview_of(page, text);
-    int64_t version = staff_number_in(email->kept, "version");
+    int64_t version = wf_number_in(email->kept, "version");
     if (!shown)
         return;
     if (shown->problem[0])
@@ -153,19 +153,17 @@ static void show(struct staff_page *page, const struct email *email, const char 
         json_pack("{ss ss so so}", "heading", email->title, "language", page->second_id, "versions",
                   versions_model(page, email), "placeholders", placeholders_model(page, shown));
     add_text(page, model, text);
-    model_number(model, "version", version);
-    model_flag(model, "has_draft", staff_text_in(email->kept, "draft")[0]);
-    model_flag(model, "is_own", staff_text_in(email->kept, "text")[0]);
-    model_flag(model, "is_unused", strcmp(text, kept_text(email, "text")) != 0);
-    model_flag(model, "is_draft",
-               text[0] && strcmp(text, staff_text_in(email->kept, "draft")) == 0);
+    wf_put_number(model, "version", version);
+    wf_put_flag(model, "has_draft", wf_text_in(email->kept, "draft")[0]);
+    wf_put_flag(model, "is_own", wf_text_in(email->kept, "text")[0]);
+    wf_put_flag(model, "is_unused", strcmp(text, kept_text(email, "text")) != 0);
+    wf_put_flag(model, "is_draft", text[0] && strcmp(text, wf_text_in(email->kept, "draft")) == 0);
     if (page->is_post && version_sent(page) != version)
-        model_text(model, "overtaking", latest_text(email));
+        wf_put_text(model, "overtaking", latest_text(email));
     if (text[0] && !shown->problem[0])
-        (void)json_object_set_new(model, "preview",
-                                  json_pack("{ss ss ss ss}", "from", shown->from, "reply_to",
-                                            shown->reply_to, "subject", shown->subject, "body",
-                                            shown->body));
+        wf_put(model, "preview",
+               json_pack("{ss ss ss ss}", "from", shown->from, "reply_to", shown->reply_to,
+                         "subject", shown->subject, "body", shown->body));
     staff_show(page, "association_email.html", email->title, model);
 }
 

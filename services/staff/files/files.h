@@ -42,11 +42,9 @@ const char *files_prose(struct staff_page *page, const char *name, size_t most,
                         const char *if_empty);
 
 bool files_is(const json_t *object, const char *name, const char *text);
-bool files_flag(const json_t *object, const char *name);
 /* The first element with this member, or NULL. */
 json_t *files_find(const json_t *array, const char *name, const json_t *value);
-void files_set(json_t *object, const char *name, json_t *value); /* takes the value */
-void files_append(json_t *array, json_t *value);                 /* likewise */
+void files_append(json_t *array, json_t *value); /* likewise */
 const char *files_iso(struct staff_page *page, wf_date date);
 
 /* From files_names.def; "" for an unknown code. */

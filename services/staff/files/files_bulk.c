@@ -13,14 +13,14 @@ enum { CHOSEN_MOST = 150 }; /* the longest list on a page */
 static const json_t *conflict_of(struct staff_page *page, const json_t *file,
                                  const json_t *colleague)
 {
-    return staff_own_view(page, staff_text_in(colleague, "account"), "conflict",
+    return staff_own_view(page, wf_text_in(colleague, "account"), "conflict",
                           json_pack("{s:O*}", "people", json_object_get(file, "involved")));
 }
 
 static bool is_involved(struct staff_page *page, const json_t *file, const json_t *colleague)
 {
     const json_t *people = json_object_get(file, "involved");
-    bool found = files_flag(conflict_of(page, file, colleague), "isInvolved");
+    bool found = wf_flag_in(conflict_of(page, file, colleague), "isInvolved");
     for (size_t i = 0; i < json_array_size(people); i++)
         found |= files_is(colleague, "person", json_string_value(json_array_get(people, i)));
     return found;
@@ -29,7 +29,7 @@ static bool is_involved(struct staff_page *page, const json_t *file, const json_
 /* The name of someone in the file who may be this reviewer; "" if there is none. */
 static const char *namesake_of(struct staff_page *page, const json_t *file, const json_t *colleague)
 {
-    return staff_name(page, staff_text_in(conflict_of(page, file, colleague), "namesake"));
+    return staff_name(page, wf_text_in(conflict_of(page, file, colleague), "namesake"));
 }
 
 static const json_t *colleague_named(struct staff_page *page, const char *person)
@@ -47,19 +47,19 @@ void files_reviewers(struct staff_page *page)
     json_t *candidates = json_array();
     for (size_t i = 0; i < json_array_size(colleagues); i++) {
         json_t *candidate = staff_keep(page, json_copy(json_array_get(colleagues, i)));
-        model_flag(candidate, "is_involved", is_involved(page, file, candidate));
-        model_text(candidate, "namesake",
-                   files_flag(candidate, "is_involved") ? "" : namesake_of(page, file, candidate));
+        wf_put_flag(candidate, "is_involved", is_involved(page, file, candidate));
+        wf_put_text(candidate, "namesake",
+                    wf_flag_in(candidate, "is_involved") ? "" : namesake_of(page, file, candidate));
         if (!files_find(json_object_get(file, "reviews"), "reviewer_id",
                         json_object_get(candidate, "person")))
             files_append(candidates, json_incref(candidate));
     }
-    model_flag(file, "has_candidates", json_array_size(candidates) > 0);
-    files_set(file, "candidates", candidates);
-    model_flag(file, "can_assign",
-               files_flag(file, "is_open") && json_object_get(file, "submitted_on"));
-    model_flag(file, "can_remind", json_array_size(json_object_get(file, "reminded")) > 0);
-    model_flag(file, "narrow", true);
+    wf_put_flag(file, "has_candidates", json_array_size(candidates) > 0);
+    wf_put(file, "candidates", candidates);
+    wf_put_flag(file, "can_assign",
+                wf_flag_in(file, "is_open") && json_object_get(file, "submitted_on"));
+    wf_put_flag(file, "can_remind", json_array_size(json_object_get(file, "reminded")) > 0);
+    wf_put_flag(file, "narrow", true);
     files_show(page, "files_reviewers.html", TEXT_REVIEWERS, file);
 }
 
@@ -67,16 +67,16 @@ void files_reviewers(struct staff_page *page)
 static void ask_about_namesake(struct staff_page *page, const json_t *file, const json_t *colleague)
 {
     const char *namesake = namesake_of(page, file, colleague),
-               *field = staff_format(page, "other-%s", staff_text_in(colleague, "person"));
+               *field = staff_format(page, "other-%s", wf_text_in(colleague, "person"));
     if (namesake[0] && staff_field(page, field)[0])
         staff_record_result(page, TEXT_DID_ASSIGN_NAMESAKE);
     else if (namesake[0])
-        staff_problem(page, field,
-                      staff_format(page, "%s %s",
-                                   staff_say(page, TEXT_NAMESAKE,
-                                             {"reviewer", staff_text_in(colleague, "name")},
-                                             {"name", namesake}),
-                                   TEXT_NAMESAKE_NEXT));
+        staff_problem(
+            page, field,
+            staff_format(page, "%s %s",
+                         staff_say(page, TEXT_NAMESAKE, {"reviewer", wf_text_in(colleague, "name")},
+                                   {"name", namesake}),
+                         TEXT_NAMESAKE_NEXT));
 }
 
 void files_assign(struct staff_page *page)
@@ -141,20 +141,20 @@ static const struct bulk *bulk_named(const char *act)
 static json_t *row_of(struct staff_page *page, const json_t *file, const json_t *reviewer)
 {
     const json_t *people = json_object_get(file, "reminded");
-    wf_date last = (wf_date)staff_number_in(file, "last_on");
+    wf_date last = (wf_date)wf_number_in(file, "last_on");
     json_t *reminded = json_array();
     for (size_t i = 0; i < json_array_size(people); i++)
         files_append(
             reminded,
             json_pack("{s:O s:b}", "person_id", json_array_get(people, i), "has_address",
                       staff_email(page, json_string_value(json_array_get(people, i)))[0] != '\0'));
-    json_t *row = json_pack("{s:s s:s s:o}", "id", staff_text_in(file, "id"), "applicant_id",
-                            staff_text_in(file, "applicant_id"), "reminded", reminded);
-    model_flag(row, "at_once", last && staff_date_of(page, page->now + FILES_HOLD) > last);
+    json_t *row = json_pack("{s:s s:s s:o}", "id", wf_text_in(file, "id"), "applicant_id",
+                            wf_text_in(file, "applicant_id"), "reminded", reminded);
+    wf_put_flag(row, "at_once", last && staff_date_of(page, page->now + FILES_HOLD) > last);
     if (reviewer && is_involved(page, file, reviewer))
-        model_text(row, "refusal", TEXT_INVOLVED);
+        wf_put_text(row, "refusal", TEXT_INVOLVED);
     else if (reviewer && namesake_of(page, file, reviewer)[0])
-        model_text(
+        wf_put_text(
             row, "refusal",
             staff_say(page, TEXT_NAMESAKE_ALONE, {"name", namesake_of(page, file, reviewer)}));
     files_dress(page, row);
@@ -196,21 +196,21 @@ static void act_on(struct staff_page *page, const struct bulk *bulk, json_t *row
             : json_pack("{s:s}", "reviewerId", staff_field(page, "reviewer"));
     const struct staff_answer *answer =
         staff_act(page, &(struct staff_call){.message = bulk->message,
-                                             .to = files_address(page, staff_text_in(row, "id")),
+                                             .to = files_address(page, wf_text_in(row, "id")),
                                              .data = data,
                                              .is_dry = is_dry,
                                              .is_optional = true});
     if (!answer->is_ok)
-        model_text(row, "refusal", answer->text[0] ? answer->text : TEXT_NO_ANSWER);
+        wf_put_text(row, "refusal", answer->text[0] ? answer->text : TEXT_NO_ANSWER);
 }
 
 /* A form that is sent again after its Undo is answered as the first time, and does nothing. */
 static void check_effect(struct staff_page *page, const struct bulk *bulk, json_t *row)
 {
-    if (bulk->logged.undoes || json_object_get(row, "refusal") || files_flag(row, "at_once"))
+    if (bulk->logged.undoes || json_object_get(row, "refusal") || wf_flag_in(row, "at_once"))
         return;
     const json_t *file =
-        staff_ask(page, WF_MESSAGE_FILE_ASKED, files_address(page, staff_text_in(row, "id")),
+        staff_ask(page, WF_MESSAGE_FILE_ASKED, files_address(page, wf_text_in(row, "id")),
                   json_pack("{s:s}", "part", "after"));
     const json_t *reviewer = json_array_get(staff_fields(page, "reviewer"), 0);
     const json_t *effect =
@@ -218,7 +218,7 @@ static void check_effect(struct staff_page *page, const struct bulk *bulk, json_
             ? json_object_get(file, "nudge_at")
             : files_find(json_object_get(file, "reviews"), "reviewer_id", reviewer);
     if (!effect)
-        model_text(row, "refusal", TEXT_FORM_USED);
+        wf_put_text(row, "refusal", TEXT_FORM_USED);
 }
 
 static void act_on_all(struct staff_page *page, const struct bulk *bulk, json_t *model)
@@ -235,14 +235,14 @@ static void act_on_all(struct staff_page *page, const struct bulk *bulk, json_t 
             check_effect(page, bulk, json_array_get(rows, i));
         bool is_in = !json_object_get(json_array_get(rows, i), "refusal");
         count += is_in;
-        if (is_in && files_flag(json_array_get(rows, i), "at_once"))
-            model_flag(model, "any_at_once", true);
+        if (is_in && wf_flag_in(json_array_get(rows, i), "at_once"))
+            wf_put_flag(model, "any_at_once", true);
     }
-    model_flag(model, is_dry ? "is_check" : "is_result", true);
-    model_flag(model, "has_any", count > 0);
-    model_number(model, "count", count);
-    model_number(model, "total", (int64_t)json_array_size(rows));
-    model_text(model, "clock", staff_clock(page, page->now + FILES_HOLD));
+    wf_put_flag(model, is_dry ? "is_check" : "is_result", true);
+    wf_put_flag(model, "has_any", count > 0);
+    wf_put_number(model, "count", count);
+    wf_put_number(model, "total", (int64_t)json_array_size(rows));
+    wf_put_text(model, "clock", staff_clock(page, page->now + FILES_HOLD));
 }
 
 void files_chosen(struct staff_page *page)
@@ -265,11 +265,11 @@ void files_chosen(struct staff_page *page)
     if (assigns && !reviewer) {
         if (staff_field(page, "asked")[0])
             staff_problem(page, "reviewer", TEXT_CHOOSE_REVIEWER);
-        files_set(model, "candidates", json_incref(staff_colleagues(page, STAFF_REVIEWER)));
+        wf_put(model, "candidates", json_incref(staff_colleagues(page, STAFF_REVIEWER)));
         files_show(page, "files_choose.html", bulk->title, model);
         return;
     }
-    model_text(model, "reviewer_name", staff_text_in(reviewer, "name"));
+    wf_put_text(model, "reviewer_name", wf_text_in(reviewer, "name"));
     act_on_all(page, bulk, model);
     files_show(page, "files_bulk.html", bulk->title, model);
 }

@@ -35,7 +35,7 @@ static json_t *reasons_among(const json_t *codes)
     for (size_t i = 0; i < json_array_size(codes); i++) {
         json_t *reason = files_find(reasons, "value", json_array_get(codes, i));
         if (reason)
-            model_flag(reason, "chosen", true);
+            wf_put_flag(reason, "chosen", true);
     }
     return reasons;
 }
@@ -43,10 +43,10 @@ static json_t *reasons_among(const json_t *codes)
 void files_fill_verdict(struct staff_page *page, json_t *file)
 {
     const json_t *last = page->is_post ? NULL : json_object_get(file, "last_form");
-    model_flag(file, decisions[staff_number_in(last, "decision") % DECISIONS].value, true);
-    model_text(file, "typed_why", staff_text_in(last, "why"));
-    model_text(file, "typed_words", staff_text_in(last, "words"));
-    files_set(file, "reasons", reasons_among(json_object_get(last, "reasons")));
+    wf_put_flag(file, decisions[wf_number_in(last, "decision") % DECISIONS].value, true);
+    wf_put_text(file, "typed_why", wf_text_in(last, "why"));
+    wf_put_text(file, "typed_words", wf_text_in(last, "words"));
+    wf_put(file, "reasons", reasons_among(json_object_get(last, "reasons")));
 }
 
 json_t *files_read_verdict(struct staff_page *page, const json_t *file, const char *kind)
@@ -56,12 +56,12 @@ json_t *files_read_verdict(struct staff_page *page, const json_t *file, const ch
     const json_t *reasons = staff_keep(page, reasons_among(staff_fields(page, "about")));
     json_t *codes = json_array();
     for (size_t i = 0; decision != APPROVE && i < json_array_size(reasons); i++) {
-        if (files_flag(json_array_get(reasons, i), "chosen"))
+        if (wf_flag_in(json_array_get(reasons, i), "chosen"))
             (void)json_array_append(codes, json_object_get(json_array_get(reasons, i), "value"));
     }
     if (is_final && decision == NO_DECISION)
         staff_problem(page, "decision", TEXT_CHOOSE_DECISION);
-    if (is_final && decision == APPROVE && files_flag(file, "has_against") &&
+    if (is_final && decision == APPROVE && wf_flag_in(file, "has_against") &&
         !staff_field(page, "read")[0])
         staff_problem(page, "read", TEXT_CONFIRM_READ);
     return staff_keep(page,
@@ -76,14 +76,14 @@ static json_t *read_decision(struct staff_page *page, const json_t *file, wf_dat
     json_t *act = files_read_verdict(page, file, "FILE_DECIDE");
     *answer_by = 0;
     if (decision == MORE || decision == DEFER)
-        model_text(act, "words", files_prose(page, "words", FILES_WORDS_MOST, TEXT_WRITE_WORDS));
+        wf_put_text(act, "words", files_prose(page, "words", FILES_WORDS_MOST, TEXT_WRITE_WORDS));
     if (decision == MORE && staff_field(page, "until")[0]) {
         *answer_by = staff_date_field(page, "until");
         if (*answer_by != WF_NO_DATE && *answer_by <= page->today)
             staff_problem(page, "until", TEXT_CHOOSE_LATER);
-        model_text(act, "untilOn", files_iso(page, *answer_by));
+        wf_put_text(act, "untilOn", files_iso(page, *answer_by));
     }
-    model_text(act, "why", staff_reason(page));
+    wf_put_text(act, "why", staff_reason(page));
     return act;
 }
 
@@ -97,14 +97,14 @@ void files_decision(struct staff_page *page)
     if (!files_add_evidence(page, file) || !approval)
         return;
     files_fill_verdict(page, file);
-    model_text(file, "typed_reason", staff_text_in(file, "typed_why"));
-    model_text(file, "approval", files_name("approval", staff_text_in(approval, "state")));
-    model_text(file, "refusal", staff_text_in(approval, "refusal"));
-    model_text(file, "stage_name", files_stage_name(file));
-    model_flag(file, "is_early", files_is(file, "stage", "review"));
-    model_flag(file, "has_form",
-               files_flag(file, "can_decide") || page->is_post); /* nothing typed is lost */
-    model_flag(file, "narrow", true);
+    wf_put_text(file, "typed_reason", wf_text_in(file, "typed_why"));
+    wf_put_text(file, "approval", files_name("approval", wf_text_in(approval, "state")));
+    wf_put_text(file, "refusal", wf_text_in(approval, "refusal"));
+    wf_put_text(file, "stage_name", files_stage_name(file));
+    wf_put_flag(file, "is_early", files_is(file, "stage", "review"));
+    wf_put_flag(file, "has_form",
+                wf_flag_in(file, "can_decide") || page->is_post); /* nothing typed is lost */
+    wf_put_flag(file, "narrow", true);
     files_show(page, "files_decision.html", TEXT_DECISION, file);
 }
 
@@ -127,9 +127,9 @@ static void pack_letter(struct staff_page *page, const json_t *file, const json_
         argument->value = (char *)json_string_value(value);
         mail.arguments[mail.n_arguments++] = argument;
     }
-    mail.template_name = (char *)staff_text_in(letter, "template");
+    mail.template_name = (char *)wf_text_in(letter, "template");
     mail.association = (char *)page->association;
-    mail.to_person_id = mail.about_person_id = (char *)staff_text_in(file, "applicant_id");
+    mail.to_person_id = mail.about_person_id = (char *)wf_text_in(file, "applicant_id");
     wf_pack(&mail.base, packed);
     g_free(mail.arguments);
     g_free(arguments);
@@ -138,7 +138,7 @@ static void pack_letter(struct staff_page *page, const json_t *file, const json_
 /* The courier writes it as it will write the real one.  `letter` is NULL if the decision has none. */
 static void add_letter(struct staff_page *page, json_t *file, const json_t *letter)
 {
-    const char *applicant = staff_text_in(file, "applicant_id");
+    const char *applicant = wf_text_in(file, "applicant_id");
     Endorse__V1__LetterPreview preview = ENDORSE__V1__LETTER_PREVIEW__INIT;
     struct wf_buffer packed = {0};
     if (letter) {
@@ -153,13 +153,13 @@ static void add_letter(struct staff_page *page, json_t *file, const json_t *lett
                                                    .is_optional = true});
         const Endorse__V1__LetterShown *shown =
             staff_unpack(page, answer, &endorse__v1__letter_shown__descriptor);
-        files_set(file, "letter",
-                  json_pack("{s:s s:s}", "subject", shown ? shown->subject : "", "body",
-                            shown ? shown->body : ""));
+        wf_put(file, "letter",
+               json_pack("{s:s s:s}", "subject", shown ? shown->subject : "", "body",
+                         shown ? shown->body : ""));
     }
     wf_buffer_fini(&packed);
-    model_text(file, "applicant_email", staff_email(page, applicant));
-    model_text(file, "letter_part", staff_render(page, "files_letter.html", file));
+    wf_put_text(file, "applicant_email", staff_email(page, applicant));
+    wf_put_text(file, "letter_part", staff_render(page, "files_letter.html", file));
 }
 
 /* ---- check, record, undo ---- */
@@ -176,21 +176,21 @@ void files_check(struct staff_page *page)
                                            decision_sent(page), "reasons", codes, "answer_on",
                                            answer_by, "seen", json_object_get(act, "seenMs")));
     if (json_object_get(trial, "refusal"))
-        staff_problem(page, NULL, staff_text_in(trial, "refusal"));
+        staff_problem(page, NULL, wf_text_in(trial, "refusal"));
     if (staff_has_problems(page))
         files_decision(page);
     if (staff_has_problems(page) || !trial)
         return;
     json_t *letter = json_object_get(trial, "letter");
     if (letter)
-        model_optional(json_object_get(letter, "arguments"), "words", staff_text_in(act, "words"));
+        wf_put_optional(json_object_get(letter, "arguments"), "words", wf_text_in(act, "words"));
     add_letter(page, file, letter);
-    files_set(file, "reasons", reasons_among(codes));
-    model_flag(file, "has_reasons", json_array_size(codes) > 0);
-    model_text(file, "verdict", files_name("decision", wf_number(decision_sent(page))));
-    model_text(file, "approval", files_name("approval", staff_text_in(trial, "state")));
-    model_text(file, "answer_day", answer_by ? staff_day(page, answer_by) : "");
-    model_flag(file, "narrow", true);
+    wf_put(file, "reasons", reasons_among(codes));
+    wf_put_flag(file, "has_reasons", json_array_size(codes) > 0);
+    wf_put_text(file, "verdict", files_name("decision", wf_number(decision_sent(page))));
+    wf_put_text(file, "approval", files_name("approval", wf_text_in(trial, "state")));
+    wf_put_text(file, "answer_day", answer_by ? staff_day(page, answer_by) : "");
+    wf_put_flag(file, "narrow", true);
     files_show(page, "files_check.html", TEXT_CHECK, file);
 }
 
@@ -204,7 +204,7 @@ void files_record(struct staff_page *page)
     if (staff_field(page, "confirmed")[0]) {
         json_t *act = read_decision(page, file, &answer_by);
         files_log(page, (struct staff_record_entry){.what = TEXT_DID_DECIDE,
-                                                    .reason = staff_text_in(act, "why")});
+                                                    .reason = wf_text_in(act, "why")});
         if (files_act(page, json_incref(act))) {
             staff_done(page, files_url(page, ""), NULL);
             return;
@@ -219,7 +219,7 @@ void files_undo(struct staff_page *page)
     const json_t *file = files_open(page);
     if (!file)
         return;
-    bool is_correction = !files_flag(file, "is_in_review");
+    bool is_correction = !wf_flag_in(file, "is_in_review");
     files_log(page, (struct staff_record_entry){.what = TEXT_DID_UNDO,
                                                 .undoes = is_correction ? TEXT_DID_CORRECT
                                                                         : TEXT_DID_DECIDE});
@@ -252,8 +252,8 @@ void files_correction(struct staff_page *page)
     if (!trial)
         return;
     add_letter(page, file, json_object_get(trial, "letter"));
-    model_text(file, "refusal", staff_text_in(trial, "refusal"));
-    model_text(file, "state_name", files_name("state", staff_text_in(file, "state")));
-    model_flag(file, "narrow", true);
+    wf_put_text(file, "refusal", wf_text_in(trial, "refusal"));
+    wf_put_text(file, "state_name", files_name("state", wf_text_in(file, "state")));
+    wf_put_flag(file, "narrow", true);
     files_show(page, "files_correction.html", TEXT_CORRECTION, file);
 }

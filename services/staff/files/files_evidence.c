@@ -20,7 +20,7 @@ static const char *label_of(const json_t *requirement)
             files_is(requirement, "code", names[i].code))
             return names[i].name;
     }
-    return staff_text_in(requirement, "code");
+    return wf_text_in(requirement, "code");
 }
 
 static const char *amount(struct staff_page *page, const json_t *file, const char *unit,
@@ -28,7 +28,7 @@ static const char *amount(struct staff_page *page, const json_t *file, const cha
 {
     const char *text =
         strcmp(unit, "minor-units") == 0
-            ? wf_money(page->locale, staff_text_in(file, "currency"), number)
+            ? wf_money(page->locale, wf_text_in(file, "currency"), number)
             : wf_hundredths(strcmp(unit, "hour-hundredths") == 0 ? number : 100 * number,
                             files_name("one", unit), files_name("many", unit));
     return staff_format(page, "%s", text);
@@ -36,42 +36,42 @@ static const char *amount(struct staff_page *page, const json_t *file, const cha
 
 static void add_words(struct staff_page *page, const json_t *file, json_t *requirement)
 {
-    const char *unit = staff_text_in(requirement, "unit");
-    int64_t have = staff_number_in(requirement, "have");
+    const char *unit = wf_text_in(requirement, "unit");
+    int64_t have = wf_number_in(requirement, "have");
     bool is_yes = strcmp(unit, "yes") == 0;
     json_t *waiver = files_find(json_object_get(file, "exceptions"), "exception",
                                 json_object_get(requirement, "exception"));
-    model_text(requirement, "label", label_of(requirement));
-    model_text(requirement, "asked",
-               is_yes ? TEXT_REQUIRED
-                      : amount(page, file, unit, staff_number_in(requirement, "needed")));
-    model_text(requirement, "there",
-               have == 0 ? TEXT_NOTHING_YET
-               : is_yes  ? TEXT_YES
-                         : amount(page, file, unit, have));
-    model_flag(requirement, "is_limit", strcmp(unit, "persons-at-most") == 0);
-    model_flag(requirement, "needs_reading",
-               (files_is(requirement, "code", "ratings") ||
-                files_is(requirement, "code", "new-ratings")) &&
-                   files_flag(file, "has_against"));
+    wf_put_text(requirement, "label", label_of(requirement));
+    wf_put_text(requirement, "asked",
+                is_yes ? TEXT_REQUIRED
+                       : amount(page, file, unit, wf_number_in(requirement, "needed")));
+    wf_put_text(requirement, "there",
+                have == 0 ? TEXT_NOTHING_YET
+                : is_yes  ? TEXT_YES
+                          : amount(page, file, unit, have));
+    wf_put_flag(requirement, "is_limit", strcmp(unit, "persons-at-most") == 0);
+    wf_put_flag(requirement, "needs_reading",
+                (files_is(requirement, "code", "ratings") ||
+                 files_is(requirement, "code", "new-ratings")) &&
+                    wf_flag_in(file, "has_against"));
     if (json_object_get(requirement, "through_day"))
-        model_say(requirement, "there", TEXT_THROUGH,
-                  {"date", staff_text_in(requirement, "through_day")});
+        wf_put_said(requirement, "there", TEXT_THROUGH,
+                    {"date", wf_text_in(requirement, "through_day")});
     if (json_object_get(requirement, "signed_day"))
-        model_say(requirement, "there", TEXT_SIGNED,
-                  {"date", staff_text_in(requirement, "signed_day")});
-    model_optional(requirement, "there", staff_text_in(requirement, "rater_name"));
+        wf_put_said(requirement, "there", TEXT_SIGNED,
+                    {"date", wf_text_in(requirement, "signed_day")});
+    wf_put_optional(requirement, "there", wf_text_in(requirement, "rater_name"));
     if (waiver)
-        files_set(requirement, "waiver", json_incref(waiver));
+        wf_put(requirement, "waiver", json_incref(waiver));
 }
 
 static void name_exception(json_t *file, json_t *exception)
 {
     json_t *entry =
         files_find(json_object_get(file, "entries"), "entry", json_object_get(exception, "entry"));
-    model_text(exception, "label", entry ? staff_text_in(entry, "text") : label_of(exception));
+    wf_put_text(exception, "label", entry ? wf_text_in(entry, "text") : label_of(exception));
     if (entry)
-        files_set(entry, "waiver", json_incref(exception));
+        wf_put(entry, "waiver", json_incref(exception));
 }
 
 bool files_add_evidence(struct staff_page *page, json_t *file)
@@ -90,18 +90,18 @@ bool files_add_evidence(struct staff_page *page, json_t *file)
         json_t *requirement = json_array_get(requirements, i),
                *code = json_object_get(requirement, "code");
         add_words(page, file, requirement);
-        met += files_flag(requirement, "met");
-        if (!files_flag(requirement, "met") && !files_flag(requirement, "is_binding") &&
+        met += wf_flag_in(requirement, "met");
+        if (!wf_flag_in(requirement, "met") && !wf_flag_in(requirement, "is_binding") &&
             !files_find(missing, "value", code))
             files_append(missing,
                          json_pack("{s:O s:s}", "value", code, "label", label_of(requirement)));
     }
-    model_flag(file, "has_missing", met < (int64_t)json_array_size(requirements));
-    model_flag(file, "can_waive", json_array_size(missing) > 0);
-    files_set(file, "missing", missing);
-    model_number(file, "met_count", met);
-    model_number(file, "requirement_count", (int64_t)json_array_size(requirements));
-    model_text(file, "sanction_part", staff_render(page, "files_sanction.html", file));
-    model_text(file, "evidence_part", staff_render(page, "files_evidence.html", file));
+    wf_put_flag(file, "has_missing", met < (int64_t)json_array_size(requirements));
+    wf_put_flag(file, "can_waive", json_array_size(missing) > 0);
+    wf_put(file, "missing", missing);
+    wf_put_number(file, "met_count", met);
+    wf_put_number(file, "requirement_count", (int64_t)json_array_size(requirements));
+    wf_put_text(file, "sanction_part", staff_render(page, "files_sanction.html", file));
+    wf_put_text(file, "evidence_part", staff_render(page, "files_evidence.html", file));
     return true;
 }

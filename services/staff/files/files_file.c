@@ -24,7 +24,7 @@ static enum step step_of(const json_t *file)
         return STEPS;
     if (files_is(file, "state", "exam-eligible"))
         return STEP_EXAM;
-    if (files_flag(file, "is_draft"))
+    if (wf_flag_in(file, "is_draft"))
         return STEP_SUBMITTED;
     return files_is(file, "stage", "decision") ? STEP_DECISION : STEP_REVIEW;
 }
@@ -35,13 +35,13 @@ static json_t *steps_of(struct staff_page *page, const json_t *file)
     size_t now = step_of(file);
     for (size_t i = 0; i < STEPS; i++) {
         json_t *step = json_array_get(steps, i);
-        model_flag(step, "is_past", i < now);
-        model_flag(step, "is_now", i == now);
+        wf_put_flag(step, "is_past", i < now);
+        wf_put_flag(step, "is_now", i == now);
         if (i < now)
-            model_text(step, "when", staff_text_in(file, staff_text_in(step, "value")));
+            wf_put_text(step, "when", wf_text_in(file, wf_text_in(step, "value")));
         if (i == now) {
-            model_text(step, "label", files_stage_name(file));
-            model_text(step, "when", staff_age(page, staff_number_in(file, "since_at")));
+            wf_put_text(step, "label", files_stage_name(file));
+            wf_put_text(step, "when", staff_age(page, wf_number_in(file, "since_at")));
         }
     }
     if (now != STEP_EXAM)
@@ -57,10 +57,10 @@ static void add_point(json_t *points, const char *anchor, const char *text)
 static void add_claims(struct staff_page *page, const json_t *file, json_t *points)
 {
     const json_t *entries = json_object_get(file, "entries");
-    for (size_t i = 0; files_flag(file, "is_open") && i < json_array_size(entries); i++) {
+    for (size_t i = 0; wf_flag_in(file, "is_open") && i < json_array_size(entries); i++) {
         const json_t *entry = json_array_get(entries, i);
         const char *text =
-            staff_say(page, TEXT_POINT_CLAIM, {"person", staff_text_in(entry, "provider_name")});
+            staff_say(page, TEXT_POINT_CLAIM, {"person", wf_text_in(entry, "provider_name")});
         if (json_object_get(entry, "claim") &&
             !files_find(points, "text", staff_keep(page, json_string(text))))
             add_point(points, "evidence", text);
@@ -72,8 +72,8 @@ static void add_namesakes(struct staff_page *page, const json_t *file, json_t *p
 {
     const json_t *reviews = json_object_get(file, "reviews"),
                  *involved = json_object_get(file, "involved");
-    for (size_t i = 0; files_flag(file, "is_open") && i < json_array_size(reviews); i++) {
-        const char *name = staff_text_in(json_array_get(reviews, i), "reviewer_name");
+    for (size_t i = 0; wf_flag_in(file, "is_open") && i < json_array_size(reviews); i++) {
+        const char *name = wf_text_in(json_array_get(reviews, i), "reviewer_name");
         bool is_alike = false;
         for (size_t n = 0; n < json_array_size(involved); n++)
             is_alike |= wf_names_are_alike(
@@ -87,32 +87,31 @@ static void add_namesakes(struct staff_page *page, const json_t *file, json_t *p
 static json_t *points_of(struct staff_page *page, const json_t *file)
 {
     const json_t *raters = json_object_get(file, "raters");
-    int64_t member = staff_number_in(file, "member_on");
+    int64_t member = wf_number_in(file, "member_on");
     json_t *points = json_array();
     for (size_t i = 0; i < json_array_size(raters); i++) {
         const json_t *rater = json_array_get(raters, i);
-        if (files_flag(rater, "is_against") || files_flag(rater, "is_low"))
+        if (wf_flag_in(rater, "is_against") || wf_flag_in(rater, "is_low"))
             add_point(
                 points, "ratings",
                 staff_say(page,
-                          files_flag(rater, "is_against") ? TEXT_POINT_AGAINST : TEXT_POINT_LOW,
-                          {"person", staff_text_in(rater, "rater_name")}));
+                          wf_flag_in(rater, "is_against") ? TEXT_POINT_AGAINST : TEXT_POINT_LOW,
+                          {"person", wf_text_in(rater, "rater_name")}));
     }
     add_claims(page, file, points);
     add_namesakes(page, file, points);
-    if (files_flag(file, "split") && files_flag(file, "is_in_review"))
+    if (wf_flag_in(file, "split") && wf_flag_in(file, "is_in_review"))
         add_point(points, "reviews", TEXT_SPLIT);
-    if (files_flag(file, "has_missing") &&
-        (files_flag(file, "is_in_review") || json_object_get(file, "short_on")))
+    if (wf_flag_in(file, "has_missing") &&
+        (wf_flag_in(file, "is_in_review") || json_object_get(file, "short_on")))
         add_point(points, "requirements", TEXT_POINT_SHORT);
-    if (files_flag(file, "is_open") && member && member - page->today <= MEMBERSHIP_NOTICE_DAYS)
-        add_point(
-            points, "requirements",
-            staff_say(page, TEXT_POINT_MEMBERSHIP, {"date", staff_text_in(file, "member_day")}));
+    if (wf_flag_in(file, "is_open") && member && member - page->today <= MEMBERSHIP_NOTICE_DAYS)
+        add_point(points, "requirements",
+                  staff_say(page, TEXT_POINT_MEMBERSHIP, {"date", wf_text_in(file, "member_day")}));
     if (json_object_get(file, "overtaken_at"))
         add_point(
             points, "story",
-            staff_say(page, TEXT_POINT_OVERTAKEN, {"date", staff_text_in(file, "overtaken_day")}));
+            staff_say(page, TEXT_POINT_OVERTAKEN, {"date", wf_text_in(file, "overtaken_day")}));
     return points;
 }
 
@@ -122,15 +121,15 @@ static void add_rater_words(struct staff_page *page, json_t *file)
                  *states = staff_keep(page, files_choices("rating", ""));
     for (size_t i = 0; i < json_array_size(raters); i++) {
         json_t *rater = json_array_get(raters, i);
-        const char *email = staff_email(page, staff_text_in(rater, "rater_id"));
-        model_text(rater, "email", email);
+        const char *email = staff_email(page, wf_text_in(rater, "rater_id"));
+        wf_put_text(rater, "email", email);
         /* In place of an address that is not theirs to see or change, staff get a few words. */
-        model_flag(rater, "is_withheld", email[0] && !strchr(email, '@'));
+        wf_put_flag(rater, "is_withheld", email[0] && !strchr(email, '@'));
         for (size_t n = 0; n < json_array_size(states); n++) {
             const json_t *state = json_array_get(states, n);
-            if (files_flag(rater, staff_text_in(state, "value")))
-                model_say(rater, "status", staff_text_in(state, "label"),
-                          {"date", staff_text_in(rater, "changed_day")});
+            if (wf_flag_in(rater, wf_text_in(state, "value")))
+                wf_put_said(rater, "status", wf_text_in(state, "label"),
+                            {"date", wf_text_in(rater, "changed_day")});
         }
     }
 }
@@ -145,22 +144,22 @@ void files_file(struct staff_page *page)
     if (!files_add_evidence(page, file) || staff_is_waiting(page))
         return;
     add_rater_words(page, file);
-    files_set(file, "points", points_of(page, file));
-    model_flag(file, "has_points",
-               json_array_size(json_object_get(file, "points")) > 0 ||
-                   files_flag(file, "is_opposed_before"));
-    model_flag(file, "is_withdrawn", files_is(file, "state", "withdrawn"));
-    model_flag(file, "is_expired", files_is(file, "state", "expired"));
-    model_flag(file, "needs_reviewer",
-               files_is(file, "wait", "assignment") || files_is(file, "wait", "gone"));
-    model_flag(file, "can_remind", json_array_size(json_object_get(file, "reminded")) > 0);
-    files_set(file, "steps", steps_of(page, file));
-    model_text(file, "waits_for", files_say_wait(page, file));
-    model_text(file, "applicant_email", staff_email(page, staff_text_in(file, "applicant_id")));
+    wf_put(file, "points", points_of(page, file));
+    wf_put_flag(file, "has_points",
+                json_array_size(json_object_get(file, "points")) > 0 ||
+                    wf_flag_in(file, "is_opposed_before"));
+    wf_put_flag(file, "is_withdrawn", files_is(file, "state", "withdrawn"));
+    wf_put_flag(file, "is_expired", files_is(file, "state", "expired"));
+    wf_put_flag(file, "needs_reviewer",
+                files_is(file, "wait", "assignment") || files_is(file, "wait", "gone"));
+    wf_put_flag(file, "can_remind", json_array_size(json_object_get(file, "reminded")) > 0);
+    wf_put(file, "steps", steps_of(page, file));
+    wf_put_text(file, "waits_for", files_say_wait(page, file));
+    wf_put_text(file, "applicant_email", staff_email(page, wf_text_in(file, "applicant_id")));
     if (json_object_get(file, "nudge_at"))
-        model_text(file, "nudge_clock", staff_clock(page, staff_number_in(file, "nudge_at")));
-    model_text(file, "reviews_part", staff_render(page, "files_verdicts.html", file));
-    files_show(page, "files_file.html", staff_text_in(file, "applicant_name"), file);
+        wf_put_text(file, "nudge_clock", staff_clock(page, wf_number_in(file, "nudge_at")));
+    wf_put_text(file, "reviews_part", staff_render(page, "files_verdicts.html", file));
+    files_show(page, "files_file.html", wf_text_in(file, "applicant_name"), file);
 }
 
 void files_note(struct staff_page *page)
@@ -189,8 +188,8 @@ void files_exceptions(struct staff_page *page)
     json_t *file = files_open(page);
     if (!file || !files_add_evidence(page, file))
         return;
-    model_flag(file, "can_extend",
-               json_object_get(file, "last_on") || files_is(file, "state", "expired"));
+    wf_put_flag(file, "can_extend",
+                json_object_get(file, "last_on") || files_is(file, "state", "expired"));
     files_show(page, "files_exceptions.html", TEXT_EXCEPTIONS, file);
 }
 

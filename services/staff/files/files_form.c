@@ -49,35 +49,35 @@ static const char *typed(struct filling *filling, const struct row *row, const c
 
 static void read_fixed(struct filling *filling, const struct row *row)
 {
-    files_set(filling->data, row->name,
-              strcmp(row->source, "true") == 0 ? json_true() : json_string(row->source));
+    wf_put(filling->data, row->name,
+           strcmp(row->source, "true") == 0 ? json_true() : json_string(row->source));
 }
 
 static void read_fact(struct filling *filling, const struct row *row)
 {
-    files_set(filling->data, row->name, json_incref(json_object_get(filling->facts, row->source)));
+    wf_put(filling->data, row->name, json_incref(json_object_get(filling->facts, row->source)));
 }
 
 static void read_reason(struct filling *filling, const struct row *row)
 {
-    model_text(filling->data, row->name, staff_reason(filling->page));
+    wf_put_text(filling->data, row->name, staff_reason(filling->page));
 }
 
 static void read_flag(struct filling *filling, const struct row *row)
 {
-    model_flag(filling->data, row->name, staff_field(filling->page, row->name)[0]);
+    wf_put_flag(filling->data, row->name, staff_field(filling->page, row->name)[0]);
 }
 
 static void read_text(struct filling *filling, const struct row *row)
 {
-    model_optional(filling->data, row->name, typed(filling, row, row->name, EMAIL_MOST));
+    wf_put_optional(filling->data, row->name, typed(filling, row, row->name, EMAIL_MOST));
 }
 
 static void read_date(struct filling *filling, const struct row *row)
 {
     if (typed(filling, row, row->name, TEXT_MOST)[0])
-        model_text(filling->data, row->name,
-                   files_iso(filling->page, staff_date_field(filling->page, row->name)));
+        wf_put_text(filling->data, row->name,
+                    files_iso(filling->page, staff_date_field(filling->page, row->name)));
 }
 
 /* "Early Childhood" as "early-childhood" */
@@ -95,7 +95,7 @@ static void read_words(struct filling *filling, const struct row *row)
     if (plain[0] && slug->len == 0)
         staff_problem(filling->page, row->name,
                       staff_say(filling->page, TEXT_FILL_IN, {"field", row->label}));
-    model_optional(filling->data, row->name, slug->str);
+    wf_put_optional(filling->data, row->name, slug->str);
     (void)g_string_free(slug, true);
     g_free(plain);
 }
@@ -105,8 +105,8 @@ static void read_figure(struct filling *filling, const struct row *row, const ch
 {
     const char *text = typed(filling, row, row->name, TEXT_MOST);
     if (g_regex_match_simple(pattern, text, 0, 0))
-        model_number(filling->data, row->name,
-                     (int64_t)(g_ascii_strtod(text + (text[0] == '$'), NULL) * scale * 2 + 1) / 2);
+        wf_put_number(filling->data, row->name,
+                      (int64_t)(g_ascii_strtod(text + (text[0] == '$'), NULL) * scale * 2 + 1) / 2);
     else if (text[0])
         staff_problem(filling->page, row->name,
                       staff_say(filling->page, scale > 1 ? TEXT_ENTER_AMOUNT : TEXT_ENTER_NUMBER,
@@ -128,9 +128,9 @@ static void read_choice(struct filling *filling, const struct row *row)
 {
     const char *value = typed(filling, row, row->name, TEXT_MOST);
     if (strcmp(value, "yes") == 0 || strcmp(value, "no") == 0)
-        model_flag(filling->data, row->name, strcmp(value, "yes") == 0);
+        wf_put_flag(filling->data, row->name, strcmp(value, "yes") == 0);
     else
-        model_optional(filling->data, row->name, value);
+        wf_put_optional(filling->data, row->name, value);
 }
 
 /* "FS-IMH" */
@@ -139,12 +139,12 @@ static void read_endorsement(struct filling *filling, const struct row *row)
     const char *code = typed(filling, row, row->name, TEXT_MOST), *line = strchr(code, '-');
     if (!line)
         return;
-    model_text(filling->data, row->name,
-               staff_format(filling->page, "%.*s", (int)(line - code), code));
+    wf_put_text(filling->data, row->name,
+                staff_format(filling->page, "%.*s", (int)(line - code), code));
     if (row->source[0])
-        model_text(filling->data, row->source, line + 1);
+        wf_put_text(filling->data, row->source, line + 1);
     else
-        model_flag(filling->data, "endorsed", true);
+        wf_put_flag(filling->data, "endorsed", true);
 }
 
 /* "MI" or "US-MI" */
@@ -155,8 +155,8 @@ static void read_region(struct filling *filling, const struct row *row)
     const char *code =
         strchr(region, '-') ? region : staff_format(filling->page, "%s-%s", home, region);
     if (g_regex_match_simple("^[A-Z]{2}-[A-Z0-9]{1,3}$", code, 0, 0)) {
-        model_text(filling->data, row->name, code);
-        model_text(filling->data, "country", staff_format(filling->page, "%.2s", code));
+        wf_put_text(filling->data, row->name, code);
+        wf_put_text(filling->data, "country", staff_format(filling->page, "%.2s", code));
     } else if (region[0]) {
         staff_problem(filling->page, row->name, row->hint);
     }
@@ -176,13 +176,13 @@ static void read_person(struct filling *filling, const struct row *row)
         page, json_pack("{s:s s:s s:s s:b s:O*}", "view", "person", "find", name, "email", email,
                         "by_name", strcmp(row->source, "by name") == 0, "involved",
                         json_object_get(filling->facts, "involved")));
-    const char *id = staff_text_in(known, "person");
+    const char *id = wf_text_in(known, "person");
     if (!id[0]) {
-        id = staff_format(page, "P-%s", staff_text_in(filling->facts, "new_id"));
+        id = staff_format(page, "P-%s", wf_text_in(filling->facts, "new_id"));
         filling->person =
             staff_keep(page, json_pack("{s:s s:s s:s}", "id", id, "name", name, "email", email));
     }
-    model_text(filling->data, row->name, id);
+    wf_put_text(filling->data, row->name, id);
 }
 
 static const struct row rows[] = {
@@ -236,14 +236,14 @@ static json_t *field_model(const struct filling *filling, const struct row *row)
     json_t *field = json_pack("{s:s s:s s:s s:b s:b s:b s:b}", "key", row->name, "label",
                               row->label, "hint", row->hint, row->type, true, "is_optional",
                               row->is_optional, "is_select", is_select, "is_input", is_input);
-    model_text(field, "entered",
-               page->is_post ? staff_field(page, row->name)
-                             : staff_text_in(filling->facts, row->source));
-    model_text(field, "problem", staff_error_of(page, row->name));
-    model_text(field, "marks", staff_invalid_of(page, row->name));
-    model_flag(field, "needs_email", strcmp(row->source, "emailed") == 0);
+    wf_put_text(field, "entered",
+                page->is_post ? staff_field(page, row->name)
+                              : wf_text_in(filling->facts, row->source));
+    wf_put_text(field, "problem", staff_error_of(page, row->name));
+    wf_put_text(field, "marks", staff_invalid_of(page, row->name));
+    wf_put_flag(field, "needs_email", strcmp(row->source, "emailed") == 0);
     if (is_select)
-        files_set(field, "choices", choices_of(filling, row));
+        wf_put(field, "choices", choices_of(filling, row));
     return field;
 }
 
@@ -254,16 +254,16 @@ static void draw(const struct filling *filling, const struct row *form)
         if (row->kind == ROW_FIELD)
             files_append(fields, field_model(filling, row));
     }
-    files_set(model, "fields", fields);
-    model_text(model, "heading", form->label);
-    model_say(model, "lead", form->hint, {"rater", staff_text_in(model, "rater_name")},
-              {"item", staff_text_in(model, "text")}, {"date", staff_text_in(model, "last_day")},
-              {"provider", staff_text_in(model, "provider_name")},
-              {"claim", staff_text_in(model, "claim")},
-              {"route", files_name("route", staff_text_in(model, "route"))});
-    model_text(model, "button", form->button);
-    model_text(model, "back", form->source);
-    model_flag(model, "narrow", true);
+    wf_put(model, "fields", fields);
+    wf_put_text(model, "heading", form->label);
+    wf_put_said(model, "lead", form->hint, {"rater", wf_text_in(model, "rater_name")},
+                {"item", wf_text_in(model, "text")}, {"date", wf_text_in(model, "last_day")},
+                {"provider", wf_text_in(model, "provider_name")},
+                {"claim", wf_text_in(model, "claim")},
+                {"route", files_name("route", wf_text_in(model, "route"))});
+    wf_put_text(model, "button", form->button);
+    wf_put_text(model, "back", form->source);
+    wf_put_flag(model, "narrow", true);
     files_show(filling->page, "files_form.html", form->label, model);
 }
 
@@ -272,8 +272,8 @@ static void draw(const struct filling *filling, const struct row *form)
 /* The address goes first: it is the likelier to be refused. */
 static bool add_person(struct staff_page *page, const json_t *person, bool *is_begun)
 {
-    const char *to = staff_format(page, "intake/person/%s", staff_text_in(person, "id"));
-    const char *email = staff_text_in(person, "email");
+    const char *to = staff_format(page, "intake/person/%s", wf_text_in(person, "id"));
+    const char *email = wf_text_in(person, "email");
     if (email[0] &&
         !staff_act(page, &(struct staff_call){.message = WF_MESSAGE_PERSON_ADDRESS_CHANGED,
                                               .to = to,
@@ -285,7 +285,7 @@ static bool add_person(struct staff_page *page, const json_t *person, bool *is_b
     return staff_act(page, &(struct staff_call){.message = WF_MESSAGE_PERSON_NAME_CHANGED,
                                                 .to = to,
                                                 .data = json_pack("{s:s}", "displayName",
-                                                                  staff_text_in(person, "name")),
+                                                                  wf_text_in(person, "name")),
                                                 .field = "name"})
         ->is_ok;
 }
@@ -295,8 +295,8 @@ static bool send_act(const struct filling *filling, const struct row *act, json_
 {
     struct staff_page *page = filling->page;
     const char *to = act->source ? staff_format(page, "intake/person/%s",
-                                                staff_text_in(filling->facts, act->source))
-                                 : files_address(page, staff_text_in(filling->facts, "id"));
+                                                wf_text_in(filling->facts, act->source))
+                                 : files_address(page, wf_text_in(filling->facts, "id"));
     const struct staff_answer *answer =
         staff_act(page, &(struct staff_call){.message = act->message,
                                              .to = to,
@@ -322,18 +322,16 @@ static bool send_act(const struct filling *filling, const struct row *act, json_
 static bool is_someone_else(struct filling *filling, const char *applicant)
 {
     struct staff_page *page = filling->page;
-    const char *id = filling->person ? staff_text_in(filling->person, "id") : applicant;
-    const char *name =
-        filling->person ? staff_text_in(filling->person, "name") : staff_name(page, id);
+    const char *id = filling->person ? wf_text_in(filling->person, "id") : applicant;
+    const char *name = filling->person ? wf_text_in(filling->person, "name") : staff_name(page, id);
     const json_t *all =
         people_askers(page, json_pack("[{s:s s:s s:s}]", "id", id, "name", applicant[0] ? name : "",
-                                      "email", staff_text_in(filling->person, "email")));
+                                      "email", wf_text_in(filling->person, "email")));
     const json_t *found = json_object_get(all, id);
-    if (strcmp(staff_text_in(found, "reason"), STAFF_OWN_CASE) == 0) {
-        staff_problem(page, "email",
-                      applicant[0] ? staff_text_in(found, "text") : TEXT_YOUR_ADDRESS);
+    if (strcmp(wf_text_in(found, "reason"), STAFF_OWN_CASE) == 0) {
+        staff_problem(page, "email", applicant[0] ? wf_text_in(found, "text") : TEXT_YOUR_ADDRESS);
     } else if (found) {
-        model_flag(filling->facts, "asks_namesake", true);
+        wf_put_flag(filling->facts, "asks_namesake", true);
         filling->namesake = id;
         if (!staff_field(page, "namesake")[0])
             staff_problem(page, "namesake", TEXT_YOUR_NAME);
@@ -345,7 +343,7 @@ static bool is_someone_else(struct filling *filling, const char *applicant)
 static bool may_begin(struct filling *filling, const struct row *act, json_t *data)
 {
     const char *applicant =
-        act->message == WF_MESSAGE_APPLICATION_REGISTERED ? staff_text_in(data, "personId") : "";
+        act->message == WF_MESSAGE_APPLICATION_REGISTERED ? wf_text_in(data, "personId") : "";
     if ((filling->person || applicant[0]) && !is_someone_else(filling, applicant))
         return false;
     return !filling->person || send_act(filling, act, data, true);
@@ -386,7 +384,7 @@ static bool send_all(const struct filling *filling, const struct row *form, cons
     if (is_added && staff_has_problems(page))
         staff_problem(
             page, NULL,
-            staff_say(page, TEXT_PERSON_STAYS, {"id", staff_text_in(filling->person, "id")}));
+            staff_say(page, TEXT_PERSON_STAYS, {"id", wf_text_in(filling->person, "id")}));
     return is_ok;
 }
 
@@ -410,7 +408,7 @@ static bool carry_out(struct filling *filling, const struct row *form)
         page,
         &(struct staff_record_entry){
             .what = form->did,
-            .about = staff_format(page, "application/%s", staff_text_in(filling->facts, "id")),
+            .about = staff_format(page, "application/%s", wf_text_in(filling->facts, "id")),
             .reason = filling->namesake
                           ? staff_say(page, TEXT_NAMESAKE_DENIED, {"number", filling->namesake})
                           : json_string_value(json_object_get(filling->data, "why")),
@@ -439,16 +437,16 @@ static const struct row *form_named(const char *name, const json_t *facts)
 static void serve(struct staff_page *page, const char *name, json_t *facts)
 {
     struct filling filling = {.page = page, .facts = facts};
-    model_text(facts, "code", page->association);
-    model_text(facts, "today", files_iso(page, page->today));
-    model_text(facts, "new_id",
-               staff_format(page, "%.*s", NEW_ID_DIGITS, page->is_post ? page->form_id : ""));
+    wf_put_text(facts, "code", page->association);
+    wf_put_text(facts, "today", files_iso(page, page->today));
+    wf_put_text(facts, "new_id",
+                staff_format(page, "%.*s", NEW_ID_DIGITS, page->is_post ? page->form_id : ""));
     const struct row *form = form_named(name, facts);
     if (!form)
         staff_not_found(page);
     else if (page->is_post && carry_out(&filling, form))
         staff_done(page,
-                   staff_url(page, "/applications/%s%s", staff_text_in(facts, "id"), form->source),
+                   staff_url(page, "/applications/%s%s", wf_text_in(facts, "id"), form->source),
                    staff_say(page, TEXT_DONE, {"what", form->did}));
     else
         draw(&filling, form);
@@ -462,7 +460,7 @@ static void add_item(struct staff_page *page, json_t *file)
         return;
     json_t *item = json_string(id),
            *request = staff_keep(page, json_integer(g_ascii_strtoll(id, NULL, 10)));
-    files_set(file, "item", item);
+    wf_put(file, "item", item);
     (void)json_object_update_missing(
         file, files_find(json_object_get(file, "raters"), "request", request));
     if (strcmp(page->second_id, "drop-fee") == 0)
@@ -472,7 +470,7 @@ static void add_item(struct staff_page *page, json_t *file)
         (void)json_object_update_missing(
             file, files_find(json_object_get(file, "entries"), "entry", item));
     if (json_object_get(file, "rater_id"))
-        model_text(file, "rater_email", staff_email(page, staff_text_in(file, "rater_id")));
+        wf_put_text(file, "rater_email", staff_email(page, wf_text_in(file, "rater_id")));
 }
 
 void files_form(struct staff_page *page)
@@ -481,7 +479,7 @@ void files_form(struct staff_page *page)
     if (!file || !files_add_evidence(page, file))
         return;
     add_item(page, file);
-    model_text(file, "judged", files_iso(page, (wf_date)staff_number_in(file, "judged_on")));
+    wf_put_text(file, "judged", files_iso(page, (wf_date)wf_number_in(file, "judged_on")));
     if (g_str_has_prefix(page->second_id, "paper")) /* those make a file */
         staff_not_found(page);
     else
@@ -499,10 +497,10 @@ void files_paper(struct staff_page *page)
         facts = staff_keep(page, json_object());
     if (!facts)
         return;
-    model_text(facts, "id",
-               staff_format(page, "%.4s-%.*s", files_iso(page, page->today), FILE_DIGITS,
-                            page->is_post ? page->form_id : ""));
+    wf_put_text(facts, "id",
+                staff_format(page, "%.4s-%.*s", files_iso(page, page->today), FILE_DIGITS,
+                             page->is_post ? page->form_id : ""));
     if (json_object_get(facts, "person"))
-        model_text(facts, "text", staff_name(page, person));
+        wf_put_text(facts, "text", staff_name(page, person));
     serve(page, person[0] ? "paper-known" : "paper", facts);
 }

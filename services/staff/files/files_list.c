@@ -38,10 +38,10 @@ static const char *stage_wanted(struct staff_page *page)
 static json_t *ask_rows(struct staff_page *page, size_t offset, int limit)
 {
     json_t *arguments = json_pack("{s:I s:i}", "offset", (json_int_t)offset, "limit", limit);
-    model_text(arguments, "find", filter(page, "name"));
-    model_text(arguments, "stage", stage_wanted(page));
+    wf_put_text(arguments, "find", filter(page, "name"));
+    wf_put_text(arguments, "stage", stage_wanted(page));
     for (size_t i = 0; i < G_N_ELEMENTS(filters); i++)
-        model_optional(arguments, filters[i], filter(page, filters[i]));
+        wf_put_optional(arguments, filters[i], filter(page, filters[i]));
     return files_ask_list(page, arguments);
 }
 
@@ -49,23 +49,23 @@ static json_t *ask_rows(struct staff_page *page, size_t offset, int limit)
 
 static void write_row(struct staff_page *page, struct wf_sheet *sheet, const json_t *row)
 {
-    wf_sheet_text(sheet, staff_text_in(row, "id"));
-    wf_sheet_text(sheet, staff_text_in(row, "applicant_name"));
-    wf_sheet_text(sheet, staff_email(page, staff_text_in(row, "applicant_id")));
-    wf_sheet_text(sheet, staff_text_in(row, "endorsement"));
+    wf_sheet_text(sheet, wf_text_in(row, "id"));
+    wf_sheet_text(sheet, wf_text_in(row, "applicant_name"));
+    wf_sheet_text(sheet, staff_email(page, wf_text_in(row, "applicant_id")));
+    wf_sheet_text(sheet, wf_text_in(row, "endorsement"));
     wf_sheet_text(sheet, files_stage_name(row));
     wf_sheet_text(sheet, files_say_wait(page, row));
-    wf_sheet_date(sheet, files_iso(page, staff_date_of(page, staff_number_in(row, "since_at"))));
-    wf_sheet_number(sheet, (double)staff_number_in(row, "rated"));
-    wf_sheet_date(sheet, files_iso(page, (wf_date)staff_number_in(row, "registered_on")));
-    wf_sheet_date(sheet, files_iso(page, (wf_date)staff_number_in(row, "submitted_on")));
+    wf_sheet_date(sheet, files_iso(page, staff_date_of(page, wf_number_in(row, "since_at"))));
+    wf_sheet_number(sheet, (double)wf_number_in(row, "rated"));
+    wf_sheet_date(sheet, files_iso(page, (wf_date)wf_number_in(row, "registered_on")));
+    wf_sheet_date(sheet, files_iso(page, (wf_date)wf_number_in(row, "submitted_on")));
     wf_sheet_end_row(sheet);
 }
 
 static json_t *ask_all_rows(struct staff_page *page)
 {
     json_t *first = ask_rows(page, 0, 0), *rows = json_object_get(first, "rows");
-    size_t step = json_array_size(rows), total = (size_t)staff_number_in(first, "total");
+    size_t step = json_array_size(rows), total = (size_t)wf_number_in(first, "total");
     for (size_t offset = step; step > 0 && offset < total; offset += step)
         (void)json_array_extend(rows, json_object_get(ask_rows(page, offset, 0), "rows"));
     return rows;
@@ -82,7 +82,7 @@ static void download(struct staff_page *page, bool is_csv)
         return;
     struct wf_sheet *sheet = wf_sheet_create(TEXT_APPLICATIONS);
     for (size_t i = 0; i < json_array_size(headings); i++)
-        wf_sheet_text(sheet, staff_text_in(json_array_get(headings, i), "label"));
+        wf_sheet_text(sheet, wf_text_in(json_array_get(headings, i), "label"));
     wf_sheet_end_row(sheet);
     for (size_t i = 0; i < json_array_size(rows); i++)
         write_row(page, sheet, json_array_get(rows, i));
@@ -101,17 +101,16 @@ static void download(struct staff_page *page, bool is_csv)
 
 static void add_words(struct staff_page *page, json_t *row)
 {
-    wf_time since = staff_number_in(row, "since_at");
+    wf_time since = wf_number_in(row, "since_at");
     bool is_open = !files_is(row, "stage", "closed");
-    model_text(row, "stage_name", files_stage_name(row));
-    model_text(row, "waits_for", files_say_wait(page, row));
-    model_text(row, "age", staff_age(page, since));
-    model_flag(row, "is_mine", files_is(row, "side", "me"));
-    model_flag(row, "is_late", is_open && page->now - since > LONG_WAIT_DAYS * WF_DAY);
-    if (staff_number_in(row, "against") > 0)
-        model_text(
-            row, "warning",
-            wf_counted(staff_number_in(row, "against"), TEXT_AGAINST_ONE, TEXT_AGAINST_MANY));
+    wf_put_text(row, "stage_name", files_stage_name(row));
+    wf_put_text(row, "waits_for", files_say_wait(page, row));
+    wf_put_text(row, "age", staff_age(page, since));
+    wf_put_flag(row, "is_mine", files_is(row, "side", "me"));
+    wf_put_flag(row, "is_late", is_open && page->now - since > LONG_WAIT_DAYS * WF_DAY);
+    if (wf_number_in(row, "against") > 0)
+        wf_put_text(row, "warning",
+                    wf_counted(wf_number_in(row, "against"), TEXT_AGAINST_ONE, TEXT_AGAINST_MANY));
 }
 
 static json_t *tabs(struct staff_page *page, const json_t *counts)
@@ -119,9 +118,9 @@ static json_t *tabs(struct staff_page *page, const json_t *counts)
     json_t *list = files_choices("stage", stage_wanted(page));
     for (size_t i = 0; i < json_array_size(list); i++) {
         json_t *tab = json_array_get(list, i);
-        const char *stage = staff_text_in(tab, "value");
-        model_text(tab, "url", list_url(page, stage));
-        model_number(tab, "count", staff_number_in(counts, stage[0] ? stage : "open"));
+        const char *stage = wf_text_in(tab, "value");
+        wf_put_text(tab, "url", list_url(page, stage));
+        wf_put_number(tab, "count", wf_number_in(counts, stage[0] ? stage : "open"));
     }
     return list;
 }
@@ -136,22 +135,22 @@ void files_list(struct staff_page *page)
     json_t *list =
         is_search ? ask_rows(page, 0, 0) : ask_rows(page, staff_offset(page), STAFF_PAGE_ROWS);
     json_t *rows = json_object_get(list, "rows");
-    size_t total = (size_t)staff_number_in(list, "total");
+    size_t total = (size_t)wf_number_in(list, "total");
     if (!list || staff_is_waiting(page))
         return;
     for (size_t i = 0; i < json_array_size(rows); i++)
         add_words(page, json_array_get(rows, i));
-    model_flag(list, "has_rows", json_array_size(rows) > 0);
-    model_flag(list, "is_search", is_search);
-    model_flag(list, "is_cut", is_search && total > json_array_size(rows));
-    model_text(list, "found", wf_counted(total, TEXT_APPLICATION_ONE, TEXT_APPLICATION_MANY));
-    model_say(list, "figure", files_name("event", filter(page, "event")),
-              {"year", filter(page, "year")});
-    model_text(list, "list_url", list_url(page, stage_wanted(page)));
-    model_text(list, "pages", is_search ? "" : staff_pages(page, total));
-    files_set(list, "tabs", tabs(page, json_object_get(list, "counts")));
-    files_set(list, "endorsements", files_endorsements(page, filter(page, "endorsement")));
-    files_set(list, "sides", files_choices("side", filter(page, "waits")));
+    wf_put_flag(list, "has_rows", json_array_size(rows) > 0);
+    wf_put_flag(list, "is_search", is_search);
+    wf_put_flag(list, "is_cut", is_search && total > json_array_size(rows));
+    wf_put_text(list, "found", wf_counted(total, TEXT_APPLICATION_ONE, TEXT_APPLICATION_MANY));
+    wf_put_said(list, "figure", files_name("event", filter(page, "event")),
+                {"year", filter(page, "year")});
+    wf_put_text(list, "list_url", list_url(page, stage_wanted(page)));
+    wf_put_text(list, "pages", is_search ? "" : staff_pages(page, total));
+    wf_put(list, "tabs", tabs(page, json_object_get(list, "counts")));
+    wf_put(list, "endorsements", files_endorsements(page, filter(page, "endorsement")));
+    wf_put(list, "sides", files_choices("side", filter(page, "waits")));
     files_show(page, "files_list.html", TEXT_APPLICATIONS, list);
 }
 

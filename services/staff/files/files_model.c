@@ -11,12 +11,7 @@
 
 bool files_is(const json_t *object, const char *name, const char *text)
 {
-    return strcmp(staff_text_in(object, name), text) == 0;
-}
-
-bool files_flag(const json_t *object, const char *name)
-{
-    return json_is_true(json_object_get(object, name));
+    return strcmp(wf_text_in(object, name), text) == 0;
 }
 
 json_t *files_find(const json_t *array, const char *name, const json_t *value)
@@ -26,11 +21,6 @@ json_t *files_find(const json_t *array, const char *name, const json_t *value)
             return json_array_get(array, i);
     }
     return NULL;
-}
-
-void files_set(json_t *object, const char *name, json_t *value)
-{
-    (void)json_object_set_new(object, name, value);
 }
 
 void files_append(json_t *array, json_t *value)
@@ -102,15 +92,15 @@ const char *files_iso(struct staff_page *page, wf_date date)
 const char *files_stage_name(const json_t *row)
 {
     bool by_state = files_is(row, "stage", "closed") || files_is(row, "stage", "information");
-    return by_state ? files_name("state", staff_text_in(row, "state"))
-                    : files_name("stage", staff_text_in(row, "stage"));
+    return by_state ? files_name("state", wf_text_in(row, "state"))
+                    : files_name("stage", wf_text_in(row, "stage"));
 }
 
 const char *files_say_wait(struct staff_page *page, const json_t *row)
 {
-    return staff_say(page, files_name("wait", staff_text_in(row, "wait")),
-                     {"person", staff_text_in(row, "awaited_name")},
-                     {"date", staff_text_in(row, "due_day")});
+    return staff_say(page, files_name("wait", wf_text_in(row, "wait")),
+                     {"person", wf_text_in(row, "awaited_name")},
+                     {"date", wf_text_in(row, "due_day")});
 }
 
 static const char *name_of(struct staff_page *page, const char *person)
@@ -125,17 +115,17 @@ static void dress_member(struct staff_page *page, json_t *more, const char *key,
     int stem = (int)strlen(key) - (int)strlen("on");
     json_int_t number = json_integer_value(value);
     if (g_str_has_suffix(key, "_on")) {
-        model_text(more, staff_format(page, "%.*sday", stem, key),
-                   staff_day(page, (wf_date)number));
+        wf_put_text(more, staff_format(page, "%.*sday", stem, key),
+                    staff_day(page, (wf_date)number));
     } else if (g_str_has_suffix(key, "_at")) {
-        model_text(more, staff_format(page, "%.*sday", stem, key),
-                   staff_day(page, staff_date_of(page, number)));
+        wf_put_text(more, staff_format(page, "%.*sday", stem, key),
+                    staff_day(page, staff_date_of(page, number)));
     } else if (g_str_has_suffix(key, "_id") && json_is_string(value)) {
-        model_text(more, staff_format(page, "%.*sname", stem, key),
-                   name_of(page, json_string_value(value)));
+        wf_put_text(more, staff_format(page, "%.*sname", stem, key),
+                    name_of(page, json_string_value(value)));
     } else if (strcmp(key, "decision") == 0) {
-        model_text(more, "verdict", files_name("decision", wf_number(number)));
-        model_text(more, "tone", files_name("tone", wf_number(number)));
+        wf_put_text(more, "verdict", files_name("decision", wf_number(number)));
+        wf_put_text(more, "tone", files_name("tone", wf_number(number)));
     }
 }
 
@@ -187,8 +177,8 @@ static bool add_reviewers(struct staff_page *page, json_t *arguments)
     const json_t *colleagues = staff_colleagues(page, STAFF_REVIEWER);
     json_t *reviewers = json_object();
     for (size_t i = 0; i < json_array_size(colleagues); i++)
-        model_flag(reviewers, staff_text_in(json_array_get(colleagues, i), "person"), true);
-    files_set(arguments, "reviewers", reviewers);
+        wf_put_flag(reviewers, wf_text_in(json_array_get(colleagues, i), "person"), true);
+    wf_put(arguments, "reviewers", reviewers);
     return colleagues != NULL;
 }
 
@@ -212,19 +202,19 @@ json_t *files_open(struct staff_page *page)
     if (!file || staff_is_waiting(page))
         return NULL;
     if (json_object_get(file, "removed_on")) {
-        model_text(file, "stage_name", files_stage_name(file));
-        model_flag(file, "narrow", true);
-        files_show(page, "files_removed.html", staff_text_in(file, "applicant_name"), file);
+        wf_put_text(file, "stage_name", files_stage_name(file));
+        wf_put_flag(file, "narrow", true);
+        files_show(page, "files_removed.html", wf_text_in(file, "applicant_name"), file);
         return NULL;
     }
     json_t *pending = json_object_get(file, "pending");
     if (pending)
-        model_text(pending, "clock", staff_clock(page, staff_number_in(pending, "until")));
-    model_text(file, "file_url", files_url(page, ""));
-    model_flag(file, "is_open", files_flag(file, "is_draft") || files_flag(file, "is_in_review"));
-    model_flag(file, "has_against",
-               staff_number_in(file, "against") > 0 ||
-                   json_array_size(json_object_get(file, "opposed")) > 0);
+        wf_put_text(pending, "clock", staff_clock(page, wf_number_in(pending, "until")));
+    wf_put_text(file, "file_url", files_url(page, ""));
+    wf_put_flag(file, "is_open", wf_flag_in(file, "is_draft") || wf_flag_in(file, "is_in_review"));
+    wf_put_flag(file, "has_against",
+                wf_number_in(file, "against") > 0 ||
+                    json_array_size(json_object_get(file, "opposed")) > 0);
     return file;
 }
 

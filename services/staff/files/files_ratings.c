@@ -20,8 +20,8 @@ static bool has_answers(const json_t *file)
     for (size_t i = 0; i < json_array_size(raters); i++) {
         const json_t *rater = json_array_get(raters, i);
         for (size_t state = 0; state < G_N_ELEMENTS(states); state++)
-            found |= (files_flag(rater, states[state]) || files_flag(rater, "is_against")) &&
-                     !files_flag(rater, "elsewhere");
+            found |= (wf_flag_in(rater, states[state]) || wf_flag_in(rater, "is_against")) &&
+                     !wf_flag_in(rater, "elsewhere");
     }
     return found && !json_object_get(file, "ratings_removed_on");
 }
@@ -81,15 +81,15 @@ static json_t *question_row(const json_t *columns, size_t domain, const json_t *
         const json_t *rating = json_array_get(columns, i);
         json_t *answer = files_find(json_object_get(domain_of(rating, domain), "answers"), "item",
                                     json_object_get(question, "item"));
-        int64_t score = staff_number_in(answer, "score");
+        int64_t score = wf_number_in(answer, "score");
         json_t *cell = answer ? json_copy(answer) : json_pack("{s:s}", "answer", TEXT_NOT_ASKED);
-        model_number(cell, "bar", score * BAR_STEPS / MAX(staff_number_in(rating, "most"), 1));
+        wf_put_number(cell, "bar", score * BAR_STEPS / MAX(wf_number_in(rating, "most"), 1));
         files_append(cells, cell);
         lowest = score > 0 ? MIN(lowest, score) : lowest;
         highest = MAX(highest, score);
     }
-    return json_pack("{s:s s:s s:o s:b}", "item", staff_text_in(question, "item"), "question",
-                     staff_text_in(question, "question"), "cells", cells, "differs",
+    return json_pack("{s:s s:s s:o s:b}", "item", wf_text_in(question, "item"), "question",
+                     wf_text_in(question, "question"), "cells", cells, "differs",
                      highest - lowest >= DIFFERENCE);
 }
 
@@ -112,8 +112,8 @@ static json_t *domain_rows(const json_t *columns, size_t domain)
         }
     }
     return json_pack("{s:s s:o s:o}", "domain",
-                     staff_text_in(domain_of(json_array_get(columns, 0), domain), "domain"),
-                     "means", means, "questions", questions);
+                     wf_text_in(domain_of(json_array_get(columns, 0), domain), "domain"), "means",
+                     means, "questions", questions);
 }
 
 static json_t *table_of(json_t *columns)
@@ -123,26 +123,26 @@ static json_t *table_of(json_t *columns)
     for (size_t domain = 0; domain_of(first, domain); domain++)
         files_append(parts, domain_rows(columns, domain));
     return json_pack("{s:O s:o s:I}", "columns", columns, "parts", parts, "most",
-                     (json_int_t)staff_number_in(first, "most"));
+                     (json_int_t)wf_number_in(first, "most"));
 }
 
 void files_add_ratings(struct staff_page *page, json_t *file)
 {
     json_t *ratings = staff_keep(page, json_array()), *columns = staff_keep(page, json_array());
-    model_flag(file, "ratings_away", has_answers(file) && !read_ratings(page, ratings));
+    wf_put_flag(file, "ratings_away", has_answers(file) && !read_ratings(page, ratings));
     ratings = staff_sorted(page, ratings, "request");
     for (size_t i = 0; i < json_array_size(ratings); i++) {
         json_t *rating = json_array_get(ratings, i);
         (void)json_object_update(rating, files_find(json_object_get(file, "raters"), "request",
                                                     json_object_get(rating, "request")));
-        model_flag(rating, "recommends", files_is(rating, "recommendation", "recommend"));
-        model_flag(rating, "counts",
-                   files_flag(rating, "RATING_COMPLETED") && !files_flag(rating, "discounted"));
+        wf_put_flag(rating, "recommends", files_is(rating, "recommendation", "recommend"));
+        wf_put_flag(rating, "counts",
+                    wf_flag_in(rating, "RATING_COMPLETED") && !wf_flag_in(rating, "discounted"));
         if (domain_of(rating, 0))
             files_append(columns, json_incref(rating));
     }
     if (json_array_size(columns) > 0)
-        files_set(file, "table", table_of(columns));
-    files_set(file, "voices", json_incref(ratings));
-    model_text(file, "ratings_part", staff_render(page, "files_ratings.html", file));
+        wf_put(file, "table", table_of(columns));
+    wf_put(file, "voices", json_incref(ratings));
+    wf_put_text(file, "ratings_part", staff_render(page, "files_ratings.html", file));
 }

@@ -14,15 +14,15 @@ void files_reviews(struct staff_page *page)
         return;
     for (size_t i = 0; i < json_array_size(rows); i++) {
         json_t *row = json_array_get(rows, i);
-        model_text(row, "result", files_name("state", staff_text_in(row, "state")));
+        wf_put_text(row, "result", files_name("state", wf_text_in(row, "state")));
     }
     json_t *model =
         json_pack("{s:O s:O}", "waiting", json_object_get(open, "rows"), "reviewed", rows);
-    if (staff_number_in(open, "total") > 0)
-        model_text(model, "count",
-                   wf_counted(staff_number_in(open, "total"), TEXT_WAITS_ONE, TEXT_WAITS_MANY));
-    model_flag(model, "has_reviewed", json_array_size(rows) > 0);
-    model_text(model, "pages", staff_pages(page, (size_t)staff_number_in(done, "total")));
+    if (wf_number_in(open, "total") > 0)
+        wf_put_text(model, "count",
+                    wf_counted(wf_number_in(open, "total"), TEXT_WAITS_ONE, TEXT_WAITS_MANY));
+    wf_put_flag(model, "has_reviewed", json_array_size(rows) > 0);
+    wf_put_text(model, "pages", staff_pages(page, (size_t)wf_number_in(done, "total")));
     staff_show(page, "files_reviews.html", TEXT_MY_FILES, model);
 }
 
@@ -35,8 +35,8 @@ void files_review(struct staff_page *page)
     if (!files_add_evidence(page, file))
         return;
     files_fill_verdict(page, file);
-    model_text(file, "reviews_part", staff_render(page, "files_verdicts.html", file));
-    files_show(page, "files_review.html", staff_text_in(file, "applicant_name"), file);
+    wf_put_text(file, "reviews_part", staff_render(page, "files_verdicts.html", file));
+    files_show(page, "files_review.html", wf_text_in(file, "applicant_name"), file);
 }
 
 /* The file of a form that was sent.  If it has left the reviewer meanwhile, they get their words back.  That page is
@@ -58,12 +58,12 @@ static json_t *read_review(struct staff_page *page, const json_t *file, bool is_
     json_t *act = files_read_verdict(page, file, is_draft ? "FILE_DRAFT" : "FILE_REVIEW");
     bool objects = !is_draft && json_object_get(act, "decision") &&
                    !files_is(act, "decision", "DECISION_APPROVE");
-    if (objects && !files_flag(file, "coordinator_decides") &&
+    if (objects && !wf_flag_in(file, "coordinator_decides") &&
         json_array_size(json_object_get(act, "reasons")) == 0)
         staff_problem(page, "about", TEXT_CHOOSE_ABOUT); /* the applicant's letter needs one */
-    model_text(act, "why",
-               files_prose(page, "why", FILES_WHY_MOST, objects ? TEXT_WRITE_REASONS : NULL));
-    model_text(act, "reviewerId", page->person);
+    wf_put_text(act, "why",
+                files_prose(page, "why", FILES_WHY_MOST, objects ? TEXT_WRITE_REASONS : NULL));
+    wf_put_text(act, "reviewerId", page->person);
     return json_incref(act);
 }
 

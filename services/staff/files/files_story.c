@@ -9,7 +9,7 @@ static json_t *add_line(struct staff_page *page, json_t *lines, wf_time at, cons
     json_t *line = json_pack("{s:I s:s s:s}", "at", (json_int_t)at, "day",
                              staff_day(page, staff_date_of(page, at)), "text", text);
     size_t place = json_array_size(lines);
-    while (place > 0 && staff_number_in(json_array_get(lines, place - 1), "at") < at)
+    while (place > 0 && wf_number_in(json_array_get(lines, place - 1), "at") < at)
         place--;
     (void)json_array_insert_new(lines, place, line);
     return line;
@@ -17,24 +17,24 @@ static json_t *add_line(struct staff_page *page, json_t *lines, wf_time at, cons
 
 static wf_time start_of(const struct staff_page *page, const json_t *object, const char *name)
 {
-    return wf_policy_midnight(page->book, page->policy, (wf_date)staff_number_in(object, name));
+    return wf_policy_midnight(page->book, page->policy, (wf_date)wf_number_in(object, name));
 }
 
 static void add_act(struct staff_page *page, json_t *story, const json_t *entry)
 {
-    const char *person = staff_text_in(entry, "person");
+    const char *person = wf_text_in(entry, "person");
     const char *text =
-        files_name(files_flag(entry, "undone") ? "undid" : "did", staff_text_in(entry, "did"));
-    json_t *people = staff_keep(page, json_pack("{s:s s:s*}", "by_id", staff_text_in(entry, "by"),
+        files_name(wf_flag_in(entry, "undone") ? "undid" : "did", wf_text_in(entry, "did"));
+    json_t *people = staff_keep(page, json_pack("{s:s s:s*}", "by_id", wf_text_in(entry, "by"),
                                                 "person_id", person[0] ? person : NULL));
     files_dress(page, people);
-    json_t *line = add_line(page, story, staff_number_in(entry, "at"),
+    json_t *line = add_line(page, story, wf_number_in(entry, "at"),
                             staff_say(page, text[0] ? text : TEXT_STORY_CHANGED,
-                                      {"who", staff_text_in(people, "by_name")},
-                                      {"person", staff_text_in(people, "person_name")},
-                                      {"decision", staff_text_in(entry, "verdict")}));
-    model_optional(line, "why", staff_text_in(entry, "why"));
-    model_optional(line, "words", staff_text_in(entry, "words"));
+                                      {"who", wf_text_in(people, "by_name")},
+                                      {"person", wf_text_in(people, "person_name")},
+                                      {"decision", wf_text_in(entry, "verdict")}));
+    wf_put_optional(line, "why", wf_text_in(entry, "why"));
+    wf_put_optional(line, "words", wf_text_in(entry, "words"));
 }
 
 static void add_state(struct staff_page *page, json_t *story, wf_time at, const char *state)
@@ -46,25 +46,25 @@ static void add_state(struct staff_page *page, json_t *story, wf_time at, const 
 static void add_letters(struct staff_page *page, json_t *emails, const json_t *entry)
 {
     const json_t *letters = json_object_get(entry, "letters");
-    wf_time at = staff_number_in(entry, "at");
+    wf_time at = wf_number_in(entry, "at");
     for (size_t i = 0; i < json_array_size(letters); i++)
         (void)add_line(page, emails, at,
                        files_name("letter", json_string_value(json_array_get(letters, i))));
     if (json_object_get(entry, "failed"))
-        model_flag(add_line(page, emails, at, files_name("letter", staff_text_in(entry, "failed"))),
-                   "failed", true);
+        wf_put_flag(add_line(page, emails, at, files_name("letter", wf_text_in(entry, "failed"))),
+                    "failed", true);
 }
 
 static void add_rater(struct staff_page *page, json_t *story, json_t *emails, const json_t *rater)
 {
-    const char *name = staff_text_in(rater, "rater_name");
-    if (files_flag(rater, "RATING_COMPLETED"))
-        (void)add_line(page, story, staff_number_in(rater, "changed_at"),
+    const char *name = wf_text_in(rater, "rater_name");
+    if (wf_flag_in(rater, "RATING_COMPLETED"))
+        (void)add_line(page, story, wf_number_in(rater, "changed_at"),
                        staff_say(page, TEXT_STORY_RATED, {"person", name}));
-    if (!files_flag(rater, "elsewhere"))
-        model_flag(add_line(page, emails, staff_number_in(rater, "named_at"),
-                            staff_say(page, TEXT_LETTER_RATER, {"person", name})),
-                   "failed", files_flag(rater, "RATING_BOUNCED"));
+    if (!wf_flag_in(rater, "elsewhere"))
+        wf_put_flag(add_line(page, emails, wf_number_in(rater, "named_at"),
+                             staff_say(page, TEXT_LETTER_RATER, {"person", name})),
+                    "failed", wf_flag_in(rater, "RATING_BOUNCED"));
 }
 
 void files_add_story(struct staff_page *page, json_t *file)
@@ -73,26 +73,26 @@ void files_add_story(struct staff_page *page, json_t *file)
     const json_t *log = json_object_get(answer, "log"), *raters = json_object_get(file, "raters");
     json_t *story = json_array(), *emails = json_array();
     wf_time submitted = start_of(page, file, "submitted_on");
-    add_state(page, story, staff_number_in(file, "seen"), staff_text_in(file, "state"));
+    add_state(page, story, wf_number_in(file, "seen"), wf_text_in(file, "state"));
     for (size_t i = 0; i < json_array_size(log); i++) {
         const json_t *entry = json_array_get(log, i);
         if (json_object_get(entry, "did"))
             add_act(page, story, entry);
-        add_state(page, story, staff_number_in(entry, "since"), staff_text_in(entry, "left"));
+        add_state(page, story, wf_number_in(entry, "since"), wf_text_in(entry, "left"));
         add_letters(page, emails, entry);
     }
     const json_t *receipt =
         files_find(emails, "text",
                    staff_keep(page, json_string(files_name("letter", "application-submitted"))));
     if (json_object_get(file, "submitted_on"))
-        (void)add_line(page, story, receipt ? staff_number_in(receipt, "at") : submitted,
+        (void)add_line(page, story, receipt ? wf_number_in(receipt, "at") : submitted,
                        TEXT_STORY_SUBMITTED);
     for (size_t i = 0; i < json_array_size(raters); i++)
         add_rater(page, story, emails, json_array_get(raters, i));
     (void)add_line(
         page, story, start_of(page, file, "registered_on"),
-        staff_say(page, TEXT_STORY_APPLIED, {"person", staff_text_in(file, "applicant_name")}));
-    files_set(file, "story", story);
-    files_set(file, "emails", emails);
-    model_flag(file, "log_is_cut", files_flag(answer, "log_is_cut"));
+        staff_say(page, TEXT_STORY_APPLIED, {"person", wf_text_in(file, "applicant_name")}));
+    wf_put(file, "story", story);
+    wf_put(file, "emails", emails);
+    wf_put_flag(file, "log_is_cut", wf_flag_in(answer, "log_is_cut"));
 }

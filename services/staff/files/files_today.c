@@ -37,25 +37,25 @@ static const char *button_url(struct staff_page *page, const struct line *line, 
 
 static void add_line(struct staff_page *page, const struct line *line, const json_t *row)
 {
-    const char *id = staff_text_in(row, "id");
-    int64_t against = staff_number_in(row, "against");
+    const char *id = wf_text_in(row, "id");
+    int64_t against = wf_number_in(row, "against");
     const char *detail = staff_say(
-        page, line->detail, {"endorsement", staff_text_in(row, "endorsement")},
-        {"person", staff_text_in(row, "awaited_name")}, {"since", staff_text_in(row, "since_day")},
-        {"date", staff_text_in(row, "due_day")},
+        page, line->detail, {"endorsement", wf_text_in(row, "endorsement")},
+        {"person", wf_text_in(row, "awaited_name")}, {"since", wf_text_in(row, "since_day")},
+        {"date", wf_text_in(row, "due_day")},
         {"against", against ? wf_counted(against, TEXT_AGAINST_ONE, TEXT_AGAINST_MANY) : ""},
-        {"before", files_flag(row, "is_opposed_before") ? TEXT_AGAINST_BEFORE : ""},
-        {"split", files_flag(row, "split") ? TEXT_SPLIT : ""});
-    staff_todo(page, &(struct staff_todo){
-                         .key = staff_format(page, "%s/%s", line->wait, id),
-                         .title = staff_say(page, line->title,
-                                            {"name", staff_text_in(row, "applicant_name")}),
-                         .detail = detail,
-                         .url = staff_url(page, "/applications/%s", id),
-                         .button = line->button,
-                         .button_url = button_url(page, line, id),
-                         .since = staff_number_in(row, "since_at"),
-                         .due = (wf_date)staff_number_in(row, "due_on")});
+        {"before", wf_flag_in(row, "is_opposed_before") ? TEXT_AGAINST_BEFORE : ""},
+        {"split", wf_flag_in(row, "split") ? TEXT_SPLIT : ""});
+    staff_todo(page,
+               &(struct staff_todo){.key = staff_format(page, "%s/%s", line->wait, id),
+                                    .title = staff_say(page, line->title,
+                                                       {"name", wf_text_in(row, "applicant_name")}),
+                                    .detail = detail,
+                                    .url = staff_url(page, "/applications/%s", id),
+                                    .button = line->button,
+                                    .button_url = button_url(page, line, id),
+                                    .since = wf_number_in(row, "since_at"),
+                                    .due = (wf_date)wf_number_in(row, "due_on")});
 }
 
 static void add_others(struct staff_page *page, const json_t *counts)
@@ -63,13 +63,13 @@ static void add_others(struct staff_page *page, const json_t *counts)
     const json_t *sides = staff_keep(page, files_choices("others", ""));
     for (size_t i = 0; i < json_array_size(sides); i++) {
         const json_t *side = json_array_get(sides, i);
-        int64_t count = staff_number_in(counts, staff_text_in(side, "value"));
+        int64_t count = wf_number_in(counts, wf_text_in(side, "value"));
         if (count > 0)
             staff_beside(page, &(struct staff_beside){
                                    .side = STAFF_OTHERS,
-                                   .label = staff_text_in(side, "label"),
+                                   .label = wf_text_in(side, "label"),
                                    .url = staff_url(page, "/applications?waits=%s",
-                                                    staff_text_in(side, "value")),
+                                                    wf_text_in(side, "value")),
                                    .figure = wf_counted(count, TEXT_FILE_ONE, TEXT_FILE_MANY)});
     }
 }
@@ -86,13 +86,13 @@ static void add_change(struct staff_page *page, int64_t count, const char *one, 
 
 static void add_changes(struct staff_page *page, const json_t *counts)
 {
-    add_change(page, staff_number_in(counts, "rated"), TEXT_RATED_ONE, TEXT_RATED_MANY, "");
-    add_change(page, staff_number_in(counts, "registered"), TEXT_BEGAN_ONE, TEXT_BEGAN_MANY, "");
-    add_change(page, staff_number_in(counts, "submitted"), TEXT_SUBMITTED_ONE, TEXT_SUBMITTED_MANY,
+    add_change(page, wf_number_in(counts, "rated"), TEXT_RATED_ONE, TEXT_RATED_MANY, "");
+    add_change(page, wf_number_in(counts, "registered"), TEXT_BEGAN_ONE, TEXT_BEGAN_MANY, "");
+    add_change(page, wf_number_in(counts, "submitted"), TEXT_SUBMITTED_ONE, TEXT_SUBMITTED_MANY,
                "any");
-    add_change(page, staff_number_in(counts, "endorsed"), TEXT_ENDORSED_ONE, TEXT_ENDORSED_MANY,
+    add_change(page, wf_number_in(counts, "endorsed"), TEXT_ENDORSED_ONE, TEXT_ENDORSED_MANY,
                "closed");
-    add_change(page, staff_number_in(counts, "overtaken"), TEXT_OVERTAKEN_ONE, TEXT_OVERTAKEN_MANY,
+    add_change(page, wf_number_in(counts, "overtaken"), TEXT_OVERTAKEN_ONE, TEXT_OVERTAKEN_MANY,
                "any");
 }
 
@@ -112,7 +112,7 @@ void files_today(struct staff_page *page)
                                                         (json_int_t)staff_last_visit(page), "limit",
                                                         2 * STAFF_PAGE_ROWS));
     const json_t *rows = json_object_get(list, "rows");
-    int64_t rest = staff_number_in(list, "total") - (int64_t)json_array_size(rows);
+    int64_t rest = wf_number_in(list, "total") - (int64_t)json_array_size(rows);
     const char *mine = staff_url(page, "/applications?waits=me");
     for (size_t i = 0; i < json_array_size(rows); i++) {
         for (size_t line = 0; line < G_N_ELEMENTS(lines); line++) {

@@ -23,7 +23,7 @@ static json_t *read_entries(struct staff_page *page, size_t most)
     wf_time broken_at = 0;
     do {
         json_t *filter = filter_of(page);
-        model_number(filter, "most", (int64_t)(most - json_array_size(entries)));
+        wf_put_number(filter, "most", (int64_t)(most - json_array_size(entries)));
         if (next)
             json_object_set(filter, "next", next);
         const json_t *slice =
@@ -32,8 +32,8 @@ static json_t *read_entries(struct staff_page *page, size_t most)
         if (!slice)
             return NULL;
         json_array_extend(entries, json_object_get(slice, "rows"));
-        if (staff_number_in(slice, "brokenAt"))
-            broken_at = staff_number_in(slice, "brokenAt");
+        if (wf_number_in(slice, "brokenAt"))
+            broken_at = wf_number_in(slice, "brokenAt");
         next = json_object_get(slice, "next");
     } while (next && json_array_size(entries) < most);
     if (broken_at)
@@ -48,7 +48,7 @@ static json_t *read_entries(struct staff_page *page, size_t most)
 
 static void add_subject(struct staff_page *page, json_t *row, const json_t *entry)
 {
-    const char *about = staff_text_in(entry, "about"), *url = "";
+    const char *about = wf_text_in(entry, "about"), *url = "";
     const char *id = strchr(about, '/') ? strchr(about, '/') + 1 : about;
     if (g_str_has_prefix(about, "application/")) {
         about = staff_say(page, TEXT_FILE, {"number", id});
@@ -61,19 +61,19 @@ static void add_subject(struct staff_page *page, json_t *row, const json_t *entr
     } else {
         about = g_str_has_prefix(about, "account/") ? staff_name(page, id) : id;
     }
-    model_text(row, "about", about);
-    model_text(row, "url", page->policy ? url : "");
+    wf_put_text(row, "about", about);
+    wf_put_text(row, "url", page->policy ? url : "");
 }
 
 static const char *mark_of(struct staff_page *page, const json_t *entry)
 {
-    wf_time undone = staff_number_in(entry, "undoneAt");
+    wf_time undone = wf_number_in(entry, "undoneAt");
     if (undone)
         return staff_say(page, TEXT_UNDONE, {"date", staff_day(page, staff_date_of(page, undone))},
                          {"time", staff_clock(page, undone)});
-    if (staff_number_in(entry, "state") == RECORD_STATE(BEGUN))
+    if (wf_number_in(entry, "state") == RECORD_STATE(BEGUN))
         return TEXT_UNFINISHED;
-    return staff_number_in(entry, "state") == RECORD_STATE(REFUSED) ? TEXT_REFUSED : "";
+    return wf_number_in(entry, "state") == RECORD_STATE(REFUSED) ? TEXT_REFUSED : "";
 }
 
 static void say_hidden(json_t *row, bool is_own)
@@ -86,23 +86,23 @@ static void say_hidden(json_t *row, bool is_own)
 
 static json_t *row_of(struct staff_page *page, json_t *entry)
 {
-    const char *association = staff_text_in(entry, "association");
-    const char *role = staff_role_name((unsigned)staff_number_in(entry, "role"));
+    const char *association = wf_text_in(entry, "association");
+    const char *role = staff_role_name((unsigned)wf_number_in(entry, "role"));
     json_t *row = json_copy(entry);
-    model_text(row, "clock", staff_clock(page, staff_number_in(entry, "time")));
-    model_text(row, "who",
-               json_object_get(entry, "isByErased")
-                   ? TEXT_ERASED
-                   : staff_actor_name(page, staff_text_in(entry, "actor")));
-    model_text(row, "role",
-               strcmp(association, page->association) == 0
-                   ? role
-                   : staff_format(page, "%s, %s", role, association));
-    model_text(row, "mark", mark_of(page, entry));
-    if (json_is_true(json_object_get(entry, "isWithheld")))
-        model_text(row, "reason", TEXT_WITHHELD);
+    wf_put_text(row, "clock", staff_clock(page, wf_number_in(entry, "time")));
+    wf_put_text(row, "who",
+                json_object_get(entry, "isByErased")
+                    ? TEXT_ERASED
+                    : staff_actor_name(page, wf_text_in(entry, "actor")));
+    wf_put_text(row, "role",
+                strcmp(association, page->association) == 0
+                    ? role
+                    : staff_format(page, "%s, %s", role, association));
+    wf_put_text(row, "mark", mark_of(page, entry));
+    if (wf_flag_in(entry, "isWithheld"))
+        wf_put_text(row, "reason", TEXT_WITHHELD);
     if (json_object_get(entry, "hidden"))
-        say_hidden(row, strcmp(staff_text_in(entry, "hidden"), STAFF_OWN_CASE) == 0);
+        say_hidden(row, strcmp(wf_text_in(entry, "hidden"), STAFF_OWN_CASE) == 0);
     add_subject(page, row, entry);
     return row;
 }
@@ -113,7 +113,7 @@ static json_t *by_day(struct staff_page *page, const json_t *entries, size_t fro
     wf_date last = WF_NO_DATE;
     for (size_t i = from; i < end; i++) {
         json_t *entry = json_array_get(entries, i);
-        wf_date date = staff_date_of(page, staff_number_in(entry, "time"));
+        wf_date date = staff_date_of(page, wf_number_in(entry, "time"));
         if (date != last) {
             rows = json_array();
             json_array_append_new(
@@ -136,14 +136,14 @@ static void show_record(struct staff_page *page)
         staff_alarm(page, "", staff_say(page, TEXT_TOO_DEEP, {"most", wf_number(ROWS_MOST)}), NULL);
     json_t *model = json_pack("{s:o}", "days",
                               by_day(page, entries, offset, MIN(end, json_array_size(entries))));
-    model_text(model, "query", visit_of(page)->query);
-    model_optional(model, "previous", offset ? staff_page_url(page, offset - 1) : NULL);
-    model_optional(model, "next",
-                   end < MIN(json_array_size(entries), ROWS_MOST) ? staff_page_url(page, end)
-                                                                  : NULL);
-    model_text(model, "pages",
-               offset || end < json_array_size(entries) ? staff_render(page, "pages.html", model)
-                                                        : "");
+    wf_put_text(model, "query", visit_of(page)->query);
+    wf_put_optional(model, "previous", offset ? staff_page_url(page, offset - 1) : NULL);
+    wf_put_optional(model, "next",
+                    end < MIN(json_array_size(entries), ROWS_MOST) ? staff_page_url(page, end)
+                                                                   : NULL);
+    wf_put_text(model, "pages",
+                offset || end < json_array_size(entries) ? staff_render(page, "pages.html", model)
+                                                         : "");
     staff_show(page, "record.html", TEXT_TITLE, model);
 }
 
@@ -161,10 +161,10 @@ static struct wf_sheet *sheet_of(struct staff_page *page, const json_t *entries)
     wf_sheet_end_row(sheet);
     for (size_t i = 0; i < json_array_size(entries); i++) {
         json_auto_t *row = row_of(page, json_array_get(entries, i));
-        wf_date_format(staff_date_of(page, staff_number_in(row, "time")), day);
+        wf_date_format(staff_date_of(page, wf_number_in(row, "time")), day);
         wf_sheet_date(sheet, day);
         for (size_t k = 0; k < G_N_ELEMENTS(columns); k++)
-            wf_sheet_text(sheet, staff_text_in(row, columns[k].name));
+            wf_sheet_text(sheet, wf_text_in(row, columns[k].name));
         wf_sheet_end_row(sheet);
     }
     return sheet;

@@ -52,8 +52,6 @@ const char *ops_moment(struct staff_page *page, wf_time time);     /* date and t
 json_t *ops_with_code(const char *sentence);
 /* Adds an empty object to the model's list, and lends it. */
 json_t *ops_add_row(json_t *model, const char *list);
-void ops_add_number(json_t *object, const char *name, int64_t more);
-bool ops_is(const json_t *object, const char *name);
 /* For a sentence that is left out when there are none. */
 const char *ops_unless_zero(struct staff_page *page, int64_t count);
 /* The search as owners take it; what cannot be part of an id finds nothing. */

@@ -14,8 +14,7 @@ static const struct cause {
 static const struct cause *cause_of(const json_t *letter)
 {
     size_t i = 0;
-    while (i + 1 < G_N_ELEMENTS(causes) &&
-           strcmp(causes[i].code, staff_text_in(letter, "cause")) != 0)
+    while (i + 1 < G_N_ELEMENTS(causes) && strcmp(causes[i].code, wf_text_in(letter, "cause")) != 0)
         i++;
     return &causes[i];
 }
@@ -29,9 +28,9 @@ const char *ops_dead_heading(const json_t *letter)
 const char *ops_dead_cause(struct staff_page *page, const json_t *letter)
 {
     const struct cause *cause = cause_of(letter);
-    return cause == causes ? cause->code
-                           : staff_format(page, "%s-%x", cause->code,
-                                          g_str_hash(staff_text_in(letter, "detail")));
+    return cause == causes
+               ? cause->code
+               : staff_format(page, "%s-%x", cause->code, g_str_hash(wf_text_in(letter, "detail")));
 }
 
 static const char *kind_in_words(const char *kind)
@@ -74,18 +73,17 @@ static void take_letters(struct staff_page *page, enum wf_service service, const
     json_array_foreach(json_object_get(answer, list), i, told)
     {
         json_t *letter = ops_add_row(all, list);
-        const char *from = staff_text_in(told, "from");
+        const char *from = wf_text_in(told, "from");
         (void)json_object_update(letter, told);
-        model_text(
-            letter, "key",
-            staff_format(page, "%s.%s", wf_service_name(service), staff_text_in(told, "id")));
-        model_text(letter, "noun", kind_in_words(staff_text_in(told, "kind")));
-        model_text(letter, "message", type_in_words(page, staff_text_in(told, "type")));
-        model_text(letter, "portal",
-                   g_str_has_prefix(from, "portal/") ? from + strlen("portal/") : "");
-        model_text(letter, "began", ops_moment(page, staff_number_in(told, "since")));
-        model_text(letter, "until",
-                   staff_day(page, staff_date_of(page, staff_number_in(told, "keptUntil"))));
+        wf_put_text(letter, "key",
+                    staff_format(page, "%s.%s", wf_service_name(service), wf_text_in(told, "id")));
+        wf_put_text(letter, "noun", kind_in_words(wf_text_in(told, "kind")));
+        wf_put_text(letter, "message", type_in_words(page, wf_text_in(told, "type")));
+        wf_put_text(letter, "portal",
+                    g_str_has_prefix(from, "portal/") ? from + strlen("portal/") : "");
+        wf_put_text(letter, "began", ops_moment(page, wf_number_in(told, "since")));
+        wf_put_text(letter, "until",
+                    staff_day(page, staff_date_of(page, wf_number_in(told, "keptUntil"))));
     }
 }
 
@@ -98,10 +96,10 @@ static void take_cards(struct staff_page *page, enum wf_service service, const j
     take_letters(page, service, answer, "discarded", all);
     json_object_foreach(json_object_get(answer, "confidential"), monday, count)
     {
-        ops_add_number(json_object_get(all, "confidential"), monday, json_integer_value(count));
+        wf_put_more(json_object_get(all, "confidential"), monday, json_integer_value(count));
     }
-    ops_add_number(all, "more", staff_number_in(answer, "more"));
-    if (staff_number_in(answer, "lastMended") > staff_number_in(all, "lastMended"))
+    wf_put_more(all, "more", wf_number_in(answer, "more"));
+    if (wf_number_in(answer, "lastMended") > wf_number_in(all, "lastMended"))
         (void)json_object_set(all, "lastMended", json_object_get(answer, "lastMended"));
 }
 
@@ -124,7 +122,7 @@ json_t *ops_dead_letters(struct staff_page *page, const struct ops_snapshot *sna
             if (answer)
                 take_cards(page, service, answer, all);
             else
-                model_flag(all, "incomplete", true);
+                wf_put_flag(all, "incomplete", true);
         }
     }
     return all;
@@ -134,14 +132,14 @@ json_t *ops_dead_letters(struct staff_page *page, const struct ops_snapshot *sna
 
 static void add_to_card(struct staff_page *page, json_t *card, json_t *letter)
 {
-    wf_time since = staff_number_in(letter, "since");
+    wf_time since = wf_number_in(letter, "since");
     (void)json_object_update(ops_add_row(card, "rows"), letter);
-    ops_add_number(card, "count", 1);
-    ops_add_number(card, "waiting", staff_number_in(letter, "behind"));
-    model_flag(card, "one", staff_number_in(card, "count") == 1);
-    if (since && (!json_object_get(card, "first") || since < staff_number_in(card, "first"))) {
-        (void)json_object_set_new(card, "first", json_integer(since));
-        model_text(card, "first_began", ops_moment(page, since));
+    wf_put_more(card, "count", 1);
+    wf_put_more(card, "waiting", wf_number_in(letter, "behind"));
+    wf_put_flag(card, "one", wf_number_in(card, "count") == 1);
+    if (since && (!json_object_get(card, "first") || since < wf_number_in(card, "first"))) {
+        wf_put_number(card, "first", since);
+        wf_put_text(card, "first_began", ops_moment(page, since));
     }
 }
 
@@ -157,7 +155,7 @@ static json_t *cards_of(struct staff_page *page, const json_t *all)
         if (!card) {
             card = json_pack("{s:s,s:s,s:s,s:s}", "card", key, "heading", cause_of(letter)->heading,
                              "meaning", cause_of(letter)->meaning, "detail",
-                             staff_text_in(letter, "detail"));
+                             wf_text_in(letter, "detail"));
             (void)json_array_append_new(cards, card);
             (void)json_object_set(by_cause, key, card);
         }
@@ -171,12 +169,12 @@ const char *ops_dead_summary(struct staff_page *page, const json_t *all)
     size_t count = json_array_size(json_object_get(all, "letters"));
     if (count)
         return staff_say(
-            page, staff_number_in(all, "more") ? TEXT_DEAD_AT_LEAST : TEXT_DEAD_SUMMARY,
+            page, wf_number_in(all, "more") ? TEXT_DEAD_AT_LEAST : TEXT_DEAD_SUMMARY,
             {"messages", wf_counted(count, TEXT_MESSAGE, TEXT_MESSAGES)},
             {"causes", wf_counted(json_array_size(cards_of(page, all)), TEXT_CAUSE, TEXT_CAUSES)});
     if (json_object_size(json_object_get(all, "confidential")))
         return TEXT_DEAD_CONFIDENTIAL;
-    return ops_is(all, "incomplete") ? TEXT_NOT_CHECKED : TEXT_NO_DEAD;
+    return wf_flag_in(all, "incomplete") ? TEXT_NOT_CHECKED : TEXT_NO_DEAD;
 }
 
 void ops_dead(struct staff_page *page)
@@ -186,17 +184,17 @@ void ops_dead(struct staff_page *page)
     ops_look(page, &snapshot);
     json_t *all = ops_dead_letters(page, &snapshot, ops_sought(page)), *model = json_copy(all);
     json_t *cards = cards_of(page, all);
-    wf_time last = staff_number_in(all, "lastMended");
+    wf_time last = wf_number_in(all, "lastMended");
     (void)json_object_set(model, "cards", cards);
-    model_text(model, "find", find);
-    model_text(model, "sought", ops_sought(page));
-    model_text(model, "summary",
-               *find && !json_array_size(cards) ? TEXT_NO_DEAD_MATCHES
-                                                : ops_dead_summary(page, all));
-    model_text(model, "last",
-               last && !json_array_size(cards) ? staff_day(page, staff_date_of(page, last)) : "");
-    model_flag(model, "has_more", staff_number_in(all, "more") > 0);
-    model_flag(model, "any_discarded", json_object_get(all, "discarded"));
+    wf_put_text(model, "find", find);
+    wf_put_text(model, "sought", ops_sought(page));
+    wf_put_text(model, "summary",
+                *find && !json_array_size(cards) ? TEXT_NO_DEAD_MATCHES
+                                                 : ops_dead_summary(page, all));
+    wf_put_text(model, "last",
+                last && !json_array_size(cards) ? staff_day(page, staff_date_of(page, last)) : "");
+    wf_put_flag(model, "has_more", wf_number_in(all, "more") > 0);
+    wf_put_flag(model, "any_discarded", json_object_get(all, "discarded"));
     if (!*find)
         ops_add_weeks(page, json_object_get(all, "confidential"), model);
     staff_show(page, "ops_dead.html", TEXT_DEAD_LETTERS, model);

@@ -47,7 +47,7 @@ static struct fact portals_fact(struct staff_page *page, const struct ops_snapsh
 static struct fact storage_fact(struct staff_page *page, const struct ops_snapshot *snapshot)
 {
     const json_t *store = json_object_get(ops_live_row(snapshot, WF_AUDIT, 0), "store");
-    int64_t used = staff_number_in(store, "used"), most = staff_number_in(store, "most");
+    int64_t used = wf_number_in(store, "used"), most = wf_number_in(store, "most");
     if (!most)
         return (struct fact){0};
     return (struct fact){
@@ -73,7 +73,7 @@ static struct fact programs_fact(struct staff_page *page, const struct ops_snaps
         return (struct fact){
             staff_say(page, TEXT_STARTING, {"programs", snapshot->health.starting}), true};
     for (size_t i = 0; i < count; i++)
-        started = MAX(started, staff_number_in(json_array_get(snapshot->rows, i), "started"));
+        started = MAX(started, wf_number_in(json_array_get(snapshot->rows, i), "started"));
     return (struct fact){staff_say(page, TEXT_PROGRAMS_FINE, {"count", wf_number(count)},
                                    {"age", ops_duration(page, snapshot->wall - started)}),
                          false};
@@ -82,8 +82,7 @@ static struct fact programs_fact(struct staff_page *page, const struct ops_snaps
 static struct fact backup_fact(struct staff_page *page, const struct ops_snapshot *snapshot)
 {
     const json_t *backup = json_object_get(ops_live_row(snapshot, WF_AUDIT, 0), "backup");
-    wf_time saved = staff_number_in(backup, "saved_ms"),
-            checked = staff_number_in(backup, "checked_ms");
+    wf_time saved = wf_number_in(backup, "saved_ms"), checked = wf_number_in(backup, "checked_ms");
     if (!saved)
         return (struct fact){0};
     return (struct fact){staff_say(page, checked ? TEXT_BACKUP_CHECKED : TEXT_BACKUP_UNCHECKED,
@@ -97,7 +96,7 @@ static struct fact audit_fact(struct staff_page *page, const struct ops_snapshot
     const json_t *audit = json_object_get(ops_live_row(snapshot, WF_AUDIT, 0), "audit");
     (void)page;
     return (struct fact){
-        strcmp(staff_text_in(audit, "state"), "following") == 0 ? TEXT_AUDIT_FINE : NULL, false};
+        strcmp(wf_text_in(audit, "state"), "following") == 0 ? TEXT_AUDIT_FINE : NULL, false};
 }
 
 /* ---- questions ---- */
@@ -152,9 +151,9 @@ static const struct question *question_of(const char *id)
 static void add_line(json_t *item, const char *sentence, const char *detail, const char *help)
 {
     json_t *line = ops_add_row(item, "lines");
-    model_text(line, "sentence", sentence);
-    model_text(line, "detail", detail);
-    (void)json_object_set_new(line, "help", ops_with_code(help));
+    wf_put_text(line, "sentence", sentence);
+    wf_put_text(line, "detail", detail);
+    wf_put(line, "help", ops_with_code(help));
 }
 
 static void add_finding(struct staff_page *page, const struct ops_snapshot *snapshot,
@@ -243,10 +242,10 @@ static json_t *questions_model(struct staff_page *page, const struct ops_snapsho
     for (size_t i = 0; i < G_N_ELEMENTS(questions); i++) {
         json_t *item = json_pack("{s:s}", "question", questions[i].text);
         enum verdict verdict = answer(page, snapshot, &questions[i], item);
-        model_text(item, "tag", tags[verdict]);
-        model_text(item, "verdict", words[verdict]);
-        model_text(item, "path", verdict == UNKNOWN ? "" : questions[i].path);
-        model_text(item, "button", questions[i].button);
+        wf_put_text(item, "tag", tags[verdict]);
+        wf_put_text(item, "verdict", words[verdict]);
+        wf_put_text(item, "path", verdict == UNKNOWN ? "" : questions[i].path);
+        wf_put_text(item, "button", questions[i].button);
         (void)json_array_append_new(items[verdict], item);
     }
     for (int verdict = TROUBLE; verdict > FINE; verdict--)
@@ -261,9 +260,9 @@ void ops_health(struct staff_page *page)
     struct ops_snapshot snapshot;
     ops_look(page, &snapshot);
     json_t *model = questions_model(page, &snapshot);
-    model_text(model, "checked", ops_moment(page, snapshot.wall));
-    model_text(model, "mail", ops_mail_part(page, &snapshot));
-    model_text(model, "portals", ops_portals_part(page, &snapshot, PORTALS_SHOWN));
-    model_text(model, "queues", ops_queues_part(page, &snapshot));
+    wf_put_text(model, "checked", ops_moment(page, snapshot.wall));
+    wf_put_text(model, "mail", ops_mail_part(page, &snapshot));
+    wf_put_text(model, "portals", ops_portals_part(page, &snapshot, PORTALS_SHOWN));
+    wf_put_text(model, "queues", ops_queues_part(page, &snapshot));
     staff_show(page, "ops_health.html", TEXT_HEALTH, model);
 }

@@ -18,8 +18,8 @@ static const struct cause {
 /* A letter to a person in doubt first waits and then has no address, but neither is its cause. */
 static const struct cause *cause_of(const json_t *row)
 {
-    bool is_in_doubt = strcmp(staff_text_in(row, "code"), "person in doubt") == 0;
-    const char *state = is_in_doubt ? "in-doubt" : staff_text_in(row, "state");
+    bool is_in_doubt = strcmp(wf_text_in(row, "code"), "person in doubt") == 0;
+    const char *state = is_in_doubt ? "in-doubt" : wf_text_in(row, "state");
     for (size_t i = 0; i < G_N_ELEMENTS(causes); i++) {
         if (strcmp(causes[i].state, state) == 0)
             return &causes[i];
@@ -44,17 +44,17 @@ static void merge(json_t *all, const json_t *answer)
     json_object_foreach(json_object_get(answer, "causes"), key, value)
     {
         json_t *cause = json_object_get(known, key);
-        ops_add_number(all, "count", staff_number_in(value, "count"));
+        wf_put_more(all, "count", wf_number_in(value, "count"));
         if (!cause) {
-            (void)json_object_set_new(known, key, json_copy(value));
+            wf_put(known, key, json_copy(value));
             continue;
         }
-        ops_add_number(cause, "count", staff_number_in(value, "count"));
-        ops_add_number(cause, "raters", staff_number_in(value, "raters"));
+        wf_put_more(cause, "count", wf_number_in(value, "count"));
+        wf_put_more(cause, "raters", wf_number_in(value, "raters"));
     }
     json_object_foreach(json_object_get(answer, "run"), key, value)
     {
-        ops_add_number(json_object_get(all, "run"), key, json_integer_value(value));
+        wf_put_more(json_object_get(all, "run"), key, json_integer_value(value));
     }
     (void)json_array_extend(json_object_get(all, "letters"), json_object_get(answer, "letters"));
     (void)json_object_set(all, "now", json_object_get(answer, "now"));
@@ -96,21 +96,21 @@ static json_t *ask_exam_weeks(struct staff_page *page)
         const Endorse__V1__DeskMailsTold *told =
             staff_unpack(page, staff_query(page, &call), &endorse__v1__desk_mails_told__descriptor);
         for (size_t i = 0; told && i < told->n_weeks; i++)
-            ops_add_number(counts, told->weeks[i]->monday, told->weeks[i]->count);
+            wf_put_more(counts, told->weeks[i]->monday, told->weeks[i]->count);
     }
     return counts;
 }
 
 static const char *say_run(struct staff_page *page, const json_t *run)
 {
-    if (!staff_number_in(run, "asked"))
+    if (!wf_number_in(run, "asked"))
         return TEXT_NOTHING_TO_SEND;
-    return staff_say(page, TEXT_MAILS_WENT, {"done", wf_number(staff_number_in(run, "accepted"))},
-                     {"total", wf_number(staff_number_in(run, "asked"))},
-                     {"failed", ops_unless_zero(page, staff_number_in(run, "failed"))},
-                     {"withdrawn", ops_unless_zero(page, staff_number_in(run, "withdrawn"))},
-                     {"underway", ops_unless_zero(page, staff_number_in(run, "underway"))},
-                     {"left-out", ops_unless_zero(page, staff_number_in(run, "leftOut"))});
+    return staff_say(page, TEXT_MAILS_WENT, {"done", wf_number(wf_number_in(run, "accepted"))},
+                     {"total", wf_number(wf_number_in(run, "asked"))},
+                     {"failed", ops_unless_zero(page, wf_number_in(run, "failed"))},
+                     {"withdrawn", ops_unless_zero(page, wf_number_in(run, "withdrawn"))},
+                     {"underway", ops_unless_zero(page, wf_number_in(run, "underway"))},
+                     {"left-out", ops_unless_zero(page, wf_number_in(run, "leftOut"))});
 }
 
 /* What both lists begin with.  With ?run=, it tells how far that run is by now. */
@@ -118,11 +118,11 @@ static json_t *begin_model(struct staff_page *page, const json_t *all)
 {
     const json_t *run = json_object_get(all, "run");
     return json_pack("{s:b,s:b,s:b,s:s,s:s,s:s}", "all_accepted",
-                     staff_number_in(run, "accepted") == staff_number_in(run, "asked"), "known",
-                     all != NULL, "any", staff_number_in(all, "count") > 0, "until",
-                     staff_format(page, "%lld", (long long)staff_number_in(all, "now")), "progress",
+                     wf_number_in(run, "accepted") == wf_number_in(run, "asked"), "known",
+                     all != NULL, "any", wf_number_in(all, "count") > 0, "until",
+                     staff_format(page, "%lld", (long long)wf_number_in(all, "now")), "progress",
                      json_object_size(run) ? say_run(page, run) : "", "running",
-                     staff_number_in(run, "underway") ? staff_field(page, "run") : "");
+                     wf_number_in(run, "underway") ? staff_field(page, "run") : "");
 }
 
 /* ---- for operations ---- */
@@ -132,15 +132,15 @@ static void add_cause(struct staff_page *page, json_t *found, json_t *model)
     const struct cause *cause = cause_of(found);
     json_t *row = ops_add_row(model, "rows");
     (void)json_object_update(row, found);
-    model_text(row, "raters", ops_unless_zero(page, staff_number_in(found, "raters")));
-    model_text(row, "text", cause->text);
-    model_text(row, "help", cause->help);
-    model_flag(row, "tries_again", cause->tries_again);
-    model_flag(row, "is_ours", cause->is_ours);
-    model_flag(row, "only_one", cause == causes);
+    wf_put_text(row, "raters", ops_unless_zero(page, wf_number_in(found, "raters")));
+    wf_put_text(row, "text", cause->text);
+    wf_put_text(row, "help", cause->help);
+    wf_put_flag(row, "tries_again", cause->tries_again);
+    wf_put_flag(row, "is_ours", cause->is_ours);
+    wf_put_flag(row, "only_one", cause == causes);
     if (cause->is_ours) {
-        model_flag(model, "several", json_object_get(model, "ours"));
-        ops_add_number(model, "ours", staff_number_in(found, "count"));
+        wf_put_flag(model, "several", json_object_get(model, "ours"));
+        wf_put_more(model, "ours", wf_number_in(found, "count"));
     }
 }
 
@@ -179,16 +179,16 @@ static void add_letter(struct staff_page *page, const json_t *letter, json_t *mo
 {
     struct wf_address asker = {0};
     json_t *row = ops_add_row(model, "rows");
-    (void)wf_address_parse(staff_text_in(letter, "asker"), &asker);
+    (void)wf_address_parse(wf_text_in(letter, "asker"), &asker);
     const char *person = strcmp(asker.kind, "standing") == 0 ? strchr(asker.id, '~') : NULL;
-    model_flag(row, "to_rater", asker.service == WF_REFERENCE);
-    model_text(row, "file",
-               asker.service == WF_REFERENCE || strcmp(asker.kind, "application") == 0 ? asker.id
-                                                                                       : "");
-    model_text(row, "whose", person ? person + 1 : "");
-    model_text(row, "whose_name", person ? staff_name(page, person + 1) : "");
-    model_text(row, "why", cause_of(letter)->for_coordinator);
-    model_text(row, "day", staff_day(page, staff_date_of(page, staff_number_in(letter, "since"))));
+    wf_put_flag(row, "to_rater", asker.service == WF_REFERENCE);
+    wf_put_text(row, "file",
+                asker.service == WF_REFERENCE || strcmp(asker.kind, "application") == 0 ? asker.id
+                                                                                        : "");
+    wf_put_text(row, "whose", person ? person + 1 : "");
+    wf_put_text(row, "whose_name", person ? staff_name(page, person + 1) : "");
+    wf_put_text(row, "why", cause_of(letter)->for_coordinator);
+    wf_put_text(row, "day", staff_day(page, staff_date_of(page, wf_number_in(letter, "since"))));
 }
 
 void ops_undelivered(struct staff_page *page)
@@ -197,9 +197,9 @@ void ops_undelivered(struct staff_page *page)
     const json_t *letters = json_object_get(all, "letters");
     for (size_t i = 0; i < json_array_size(letters); i++)
         add_letter(page, json_array_get(letters, i), model);
-    model_text(
+    wf_put_text(
         model, "more",
-        ops_unless_zero(page, staff_number_in(all, "count") - (int64_t)json_array_size(letters)));
+        ops_unless_zero(page, wf_number_in(all, "count") - (int64_t)json_array_size(letters)));
     staff_show(page, "ops_undelivered.html", TEXT_UNDELIVERED, model);
 }
 
@@ -213,8 +213,8 @@ static void add_failed_line(struct staff_page *page, struct staff_todo todo)
     {
         if (cause_of(cause)->tries_again)
             continue;
-        count += staff_number_in(cause, "count");
-        todo.since = MIN(todo.since, staff_number_in(cause, "since"));
+        count += wf_number_in(cause, "count");
+        todo.since = MIN(todo.since, wf_number_in(cause, "since"));
     }
     todo.key = staff_format(page, "undelivered/%lld", (long long)count);
     todo.title = staff_say(page, TEXT_TODAY_FAILED,
@@ -238,7 +238,7 @@ void ops_mail_today(struct staff_page *page)
     const struct wf_finding *trouble = ops_mail_trouble(&snapshot);
     if (trouble) {
         todo.since = trouble->since +
-                     staff_number_in(ops_live_row(&snapshot, WF_COURIER, 0), "clock_offset_ms");
+                     wf_number_in(ops_live_row(&snapshot, WF_COURIER, 0), "clock_offset_ms");
         staff_todo(page, &todo);
     }
     if (ops_holds(&snapshot, WF_CONDITION_MAILS_FAILED))
@@ -288,7 +288,7 @@ static void follow(struct staff_page *page)
     unsigned look = 0;
     do {
         run = json_object_get(ask_causes(page, page->form_id, ++look), "run");
-    } while (staff_number_in(run, "underway") && look < OPS_LOOKS);
+    } while (wf_number_in(run, "underway") && look < OPS_LOOKS);
     if (run)
         staff_record_result(page, say_run(page, run));
     staff_done(page,

@@ -47,8 +47,8 @@ static const char *mend_confidential(struct staff_page *page, Endorse__V1__MendS
         for (unsigned i = 0; i < staff_instances(page, service); i++) {
             struct staff_call call = {.to = wf_service_name(service), .instance = i, .number = i};
             const json_t *result = send_step(page, call, "", step)->json;
-            is_any_done |= ops_is(result, "done");
-            is_any_left |= !result || ops_is(result, "stuck");
+            is_any_done |= wf_flag_in(result, "done");
+            is_any_left |= !result || wf_flag_in(result, "stuck");
         }
     }
     if (!is_any_left)
@@ -74,20 +74,20 @@ static const json_t *letters_now(struct staff_page *page)
 
 static void try_one(struct staff_page *page, json_t *letter, size_t number, json_t *model)
 {
-    json_t *result = mend(page, staff_text_in(letter, "key"), STEP(TRIAL), number)->json;
-    bool passes = ops_is(result, "done");
+    json_t *result = mend(page, wf_text_in(letter, "key"), STEP(TRIAL), number)->json;
+    bool passes = wf_flag_in(result, "done");
     json_t *row = ops_add_row(model, passes ? "passing" : "failing");
     (void)json_object_update(row, letter);
-    model_text(row, "why", result ? staff_text_in(result, "text") : TEXT_NO_ANSWER);
-    model_text(row, "help", staff_text_in(result, "help"));
-    model_text(row, "detail", staff_text_in(result, "detail"));
-    model_text(model, "heading", ops_dead_heading(letter));
-    ops_add_number(model, "total", 1);
-    ops_add_number(model, passes ? "passes" : "fails", 1);
-    if (passes && ops_is(result, "repaired"))
-        model_flag(model, "repairs", true);
-    if (passes && staff_number_in(letter, "behind"))
-        ops_add_number(model, "waiting", staff_number_in(letter, "behind"));
+    wf_put_text(row, "why", result ? wf_text_in(result, "text") : TEXT_NO_ANSWER);
+    wf_put_text(row, "help", wf_text_in(result, "help"));
+    wf_put_text(row, "detail", wf_text_in(result, "detail"));
+    wf_put_text(model, "heading", ops_dead_heading(letter));
+    wf_put_more(model, "total", 1);
+    wf_put_more(model, passes ? "passes" : "fails", 1);
+    if (passes && wf_flag_in(result, "repaired"))
+        wf_put_flag(model, "repairs", true);
+    if (passes && wf_number_in(letter, "behind"))
+        wf_put_more(model, "waiting", wf_number_in(letter, "behind"));
 }
 
 static const char *try_cause(struct staff_page *page, json_t *model)
@@ -101,15 +101,15 @@ static const char *try_cause(struct staff_page *page, json_t *model)
     {
         if (strcmp(ops_dead_cause(page, letter), staff_field(page, "cause")) != 0)
             continue;
-        if (staff_number_in(model, "total") < AT_ONCE)
+        if (wf_number_in(model, "total") < AT_ONCE)
             try_one(page, letter, i, model);
         else
-            ops_add_number(model, "untried", 1);
+            wf_put_more(model, "untried", 1);
     }
-    if (!staff_number_in(model, "total"))
+    if (!wf_number_in(model, "total"))
         return NULL;
-    return staff_say(page, TEXT_WOULD_GO, {"done", wf_number(staff_number_in(model, "passes"))},
-                     {"total", wf_number(staff_number_in(model, "total"))});
+    return staff_say(page, TEXT_WOULD_GO, {"done", wf_number(wf_number_in(model, "passes"))},
+                     {"total", wf_number(wf_number_in(model, "total"))});
 }
 
 void ops_dead_trial(struct staff_page *page)
@@ -122,9 +122,9 @@ void ops_dead_trial(struct staff_page *page)
         staff_done(page, staff_url(page, "/dead"), TEXT_CAUSE_GONE);
         return;
     }
-    model_text(model, "verdict", verdict);
-    model_text(model, "card", staff_field(page, "cause"));
-    model_text(model, "sought", ops_sought(page));
+    wf_put_text(model, "verdict", verdict);
+    wf_put_text(model, "card", staff_field(page, "cause"));
+    wf_put_text(model, "sought", ops_sought(page));
     staff_show(page, "ops_trial.html", verdict, json_incref(model));
 }
 
@@ -143,9 +143,9 @@ static const char *retry_checked(struct staff_page *page)
     for (size_t i = 0; i < MIN(total, AT_ONCE); i++) {
         const struct staff_answer *answer =
             mend(page, json_string_value(json_array_get(keys, i)), STEP(REPAIR), i);
-        done += ops_is(answer->json, "done");
-        stuck += ops_is(answer->json, "stuck");
-        followed += staff_number_in(answer->json, "followed");
+        done += wf_flag_in(answer->json, "done");
+        stuck += wf_flag_in(answer->json, "stuck");
+        followed += wf_number_in(answer->json, "followed");
         gone += answer->reply == WF_REPLY_NOT_FOUND;
         unanswered += !answer->json && answer->reply != WF_REPLY_NOT_FOUND;
     }
@@ -194,7 +194,7 @@ static void show_discard(struct staff_page *page)
     json_t *letter = NULL;
     json_array_foreach(letters, i, letter)
     {
-        if (strcmp(staff_text_in(letter, "key"), page->id) == 0) {
+        if (strcmp(wf_text_in(letter, "key"), page->id) == 0) {
             staff_show(page, "ops_discard.html", TEXT_DISCARD,
                        json_pack("{s:b,s:O}", "narrow", true, "letter", letter));
             return;

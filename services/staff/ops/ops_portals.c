@@ -88,23 +88,23 @@ static const char *answer_in_words(struct staff_page *page, const char *answer)
 static void describe(struct staff_page *page, const portal_row *portal, json_t *row)
 {
     bool is_behind = portal->webhook_url[0] && portal->delivered < portal->outcomes;
-    model_text(row, "id", portal->id);
-    model_text(row, "prefix", portal->id_prefix);
-    model_flag(row, "bars_readers", portal->bars_readers);
-    model_text(row, "heard",
-               portal->last_heard_ms ? ops_duration(page, page->now - portal->last_heard_ms) : "");
-    model_text(row, "webhook", webhook_in_words(portal));
-    model_text(row, "answer",
-               is_troubled(portal) ? answer_in_words(page, portal->webhook_answer) : "");
-    model_text(row, "url", portal->webhook_url);
-    model_flag(row, "troubled", is_troubled(portal));
-    model_flag(row, "revoked", portal->revoked);
-    model_number(row, "waiting", is_behind ? (int64_t)(portal->outcomes - portal->delivered) : 0);
+    wf_put_text(row, "id", portal->id);
+    wf_put_text(row, "prefix", portal->id_prefix);
+    wf_put_flag(row, "bars_readers", portal->bars_readers);
+    wf_put_text(row, "heard",
+                portal->last_heard_ms ? ops_duration(page, page->now - portal->last_heard_ms) : "");
+    wf_put_text(row, "webhook", webhook_in_words(portal));
+    wf_put_text(row, "answer",
+                is_troubled(portal) ? answer_in_words(page, portal->webhook_answer) : "");
+    wf_put_text(row, "url", portal->webhook_url);
+    wf_put_flag(row, "troubled", is_troubled(portal));
+    wf_put_flag(row, "revoked", portal->revoked);
+    wf_put_number(row, "waiting", is_behind ? (int64_t)(portal->outcomes - portal->delivered) : 0);
     if (is_behind)
-        model_text(row, "missed",
-                   staff_format(page, "%s %llu %llu", portal->id,
-                                (unsigned long long)portal->delivered,
-                                (unsigned long long)portal->outcomes));
+        wf_put_text(row, "missed",
+                    staff_format(page, "%s %llu %llu", portal->id,
+                                 (unsigned long long)portal->delivered,
+                                 (unsigned long long)portal->outcomes));
 }
 
 const char *ops_portals_part(struct staff_page *page, const struct ops_snapshot *snapshot,
@@ -119,9 +119,9 @@ const char *ops_portals_part(struct staff_page *page, const struct ops_snapshot 
         if (i < most || is_troubled(portal))
             describe(page, portal, ops_add_row(model, "rows"));
         else
-            model_number(model, "total", portals->len);
+            wf_put_number(model, "total", portals->len);
         if (is_troubled(portal))
-            model_flag(model, "any_troubled", true);
+            wf_put_flag(model, "any_troubled", true);
     }
     return staff_render(page, "ops_portals.html", model);
 }
@@ -153,11 +153,11 @@ static void show_portal(struct staff_page *page, const char *template, const cha
     for (size_t i = 0; i < portal->n_associations; i++) {
         const struct wf_association *association =
             wf_policy_association(page->book, portal->associations[i]);
-        model_text(ops_add_row(model, "serves"), "name",
-                   association ? association->name : portal->associations[i]);
+        wf_put_text(ops_add_row(model, "serves"), "name",
+                    association ? association->name : portal->associations[i]);
     }
-    model_text(model, "typed_url", portal->webhook_url);
-    model_flag(model, "narrow", true);
+    wf_put_text(model, "typed_url", portal->webhook_url);
+    wf_put_flag(model, "narrow", true);
     staff_show(page, template, title, model);
 }
 

@@ -37,7 +37,7 @@ static const json_t *halt_of(struct staff_page *page, const struct ops_snapshot 
 
 static const char *state_in_words(const json_t *halt, bool is_anything_moving)
 {
-    if (strcmp(staff_text_in(halt, "mode"), "paused") == 0)
+    if (strcmp(wf_text_in(halt, "mode"), "paused") == 0)
         return TEXT_PAUSED;
     return is_anything_moving ? TEXT_FINISHING : TEXT_STOPPED;
 }
@@ -48,20 +48,20 @@ static void add_queue(struct staff_page *page, const struct ops_snapshot *snapsh
     const json_t *halt = halt_of(page, snapshot, queue);
     struct ops_backlog backlog = ops_backlog(snapshot->rows, queue->first);
     json_t *row = ops_add_row(model, "rows");
-    model_text(row, "word", queue->word);
-    model_text(row, "name", queue->name);
-    model_flag(row, "blind", queue->first == WF_EXAM);
-    model_flag(row, "silent",
-               !ops_is_running(page, snapshot, queue->first) ||
-                   !ops_is_running(page, snapshot, queue->last));
-    model_number(row, "waiting", backlog.count);
-    model_text(row, "oldest", backlog.count ? ops_duration(page, backlog.oldest) : "");
-    (void)json_object_set_new(row, "plot", ops_plot(queue->first));
-    model_flag(model, halt ? "any_halted" : "any_running", true);
+    wf_put_text(row, "word", queue->word);
+    wf_put_text(row, "name", queue->name);
+    wf_put_flag(row, "blind", queue->first == WF_EXAM);
+    wf_put_flag(row, "silent",
+                !ops_is_running(page, snapshot, queue->first) ||
+                    !ops_is_running(page, snapshot, queue->last));
+    wf_put_number(row, "waiting", backlog.count);
+    wf_put_text(row, "oldest", backlog.count ? ops_duration(page, backlog.oldest) : "");
+    wf_put(row, "plot", ops_plot(queue->first));
+    wf_put_flag(model, halt ? "any_halted" : "any_running", true);
     if (!halt)
         return;
-    model_text(row, "halted", state_in_words(halt, backlog.count > 0));
-    model_text(row, "age", ops_duration(page, snapshot->wall - staff_number_in(halt, "since")));
+    wf_put_text(row, "halted", state_in_words(halt, backlog.count > 0));
+    wf_put_text(row, "age", ops_duration(page, snapshot->wall - wf_number_in(halt, "since")));
 }
 
 const char *ops_queues_part(struct staff_page *page, const struct ops_snapshot *snapshot)

@@ -18,8 +18,7 @@ static struct {
 static void take_beat(void *beats, const char *field, struct wf_bytes json)
 {
     const char *name = g_str_has_prefix(field, "endorse-") ? field + strlen("endorse-") : field;
-    (void)json_object_set_new(beats, name,
-                              json_loadb((const char *)json.data, json.length, 0, NULL));
+    wf_put(beats, name, json_loadb((const char *)json.data, json.length, 0, NULL));
 }
 
 /* NULL: the store does not answer. */
@@ -69,8 +68,8 @@ const json_t *ops_live_row(const struct ops_snapshot *snapshot, enum wf_service 
     const json_t *row = NULL;
     json_array_foreach(snapshot->rows, i, row)
     {
-        if (strcmp(staff_text_in(row, "name"), name) == 0)
-            return snapshot->wall - staff_number_in(row, "at") <= WF_HEALTH_STALE_MS ? row : NULL;
+        if (strcmp(wf_text_in(row, "name"), name) == 0)
+            return snapshot->wall - wf_number_in(row, "at") <= WF_HEALTH_STALE_MS ? row : NULL;
     }
     return NULL;
 }
@@ -99,11 +98,11 @@ struct ops_backlog ops_backlog(const json_t *rows, enum wf_service service)
     const json_t *row = NULL;
     json_array_foreach(rows, i, row)
     {
-        if (is_of_exam(program) || is_of_exam(staff_text_in(row, "name")))
+        if (is_of_exam(program) || is_of_exam(wf_text_in(row, "name")))
             continue;
         const json_t *queue = json_object_get(json_object_get(row, "queues"), program);
-        backlog.count += staff_number_in(queue, "ready") + staff_number_in(queue, "in_flight");
-        backlog.oldest = MAX(backlog.oldest, staff_number_in(queue, "oldest_ms"));
+        backlog.count += wf_number_in(queue, "ready") + wf_number_in(queue, "in_flight");
+        backlog.oldest = MAX(backlog.oldest, wf_number_in(queue, "oldest_ms"));
     }
     return backlog;
 }

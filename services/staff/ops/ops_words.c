@@ -38,19 +38,9 @@ json_t *ops_add_row(json_t *model, const char *list)
 {
     json_t *row = json_object();
     if (!json_object_get(model, list))
-        (void)json_object_set_new(model, list, json_array());
+        wf_put(model, list, json_array());
     (void)json_array_append_new(json_object_get(model, list), row);
     return row;
-}
-
-void ops_add_number(json_t *object, const char *name, int64_t more)
-{
-    (void)json_object_set_new(object, name, json_integer(staff_number_in(object, name) + more));
-}
-
-bool ops_is(const json_t *object, const char *name)
-{
-    return json_is_true(json_object_get(object, name));
 }
 
 const char *ops_sought(struct staff_page *page)
@@ -67,10 +57,10 @@ void ops_add_weeks(struct staff_page *page, json_t *counts, json_t *model)
     {
         wf_date date = 0;
         json_t *week = ops_add_row(model, "weeks");
-        model_text(week, "monday", wf_date_parse(monday, &date) ? staff_day(page, date) : "");
-        model_say(week, "about", json_integer_value(count) ? TEXT_AT_LEAST : TEXT_A_FEW,
-                  {"count", wf_number(json_integer_value(count))});
-        model_flag(model, "any_weeks", true);
+        wf_put_text(week, "monday", wf_date_parse(monday, &date) ? staff_day(page, date) : "");
+        wf_put_said(week, "about", json_integer_value(count) ? TEXT_AT_LEAST : TEXT_A_FEW,
+                    {"count", wf_number(json_integer_value(count))});
+        wf_put_flag(model, "any_weeks", true);
     }
 }
 

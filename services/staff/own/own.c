@@ -8,7 +8,7 @@
 
 static bool is_how(const json_t *record, const char *how)
 {
-    return strcmp(staff_text_in(record, "how"), how) == 0;
+    return strcmp(wf_text_in(record, "how"), how) == 0;
 }
 
 static const char *list_of(const json_t *record)
@@ -41,14 +41,14 @@ static bool add_records(struct staff_page *page, const char *account, json_t *mo
         json_t *record = json_array_get(records, i);
         const char *list = list_of(record);
         json_t *row =
-            json_pack("{s:s s:s s:s s:b}", "id", staff_text_in(record, "id"), "title",
-                      staff_text_in(record, "name"), "address", staff_text_in(record, "address"),
-                      "is_here", people_is(record, "isHere"));
-        model_flag(row, staff_format(page, "is_%s", staff_text_in(record, "how")), true);
-        model_flag(row, "is_alone", people_is(record, "isAlone"));
-        model_text(row, "ask", whom_to_ask(page, record));
-        model_text(row, "about", staff_render(page, "own_record.html", row));
-        model_flag(model, staff_format(page, "has_%s", list), true);
+            json_pack("{s:s s:s s:s s:b}", "id", wf_text_in(record, "id"), "title",
+                      wf_text_in(record, "name"), "address", wf_text_in(record, "address"),
+                      "is_here", wf_flag_in(record, "isHere"));
+        wf_put_flag(row, staff_format(page, "is_%s", wf_text_in(record, "how")), true);
+        wf_put_flag(row, "is_alone", wf_flag_in(record, "isAlone"));
+        wf_put_text(row, "ask", whom_to_ask(page, record));
+        wf_put_text(row, "about", staff_render(page, "own_record.html", row));
+        wf_put_flag(model, staff_format(page, "has_%s", list), true);
         (void)json_array_append_new(json_object_get(model, list), row);
     }
     return records != NULL;
@@ -58,7 +58,7 @@ static bool is_listed(const json_t *model, const char *list, const char *id)
 {
     const json_t *rows = json_object_get(model, list);
     for (size_t i = 0; i < json_array_size(rows); i++) {
-        if (strcmp(staff_text_in(json_array_get(rows, i), "id"), id) == 0)
+        if (strcmp(wf_text_in(json_array_get(rows, i), "id"), id) == 0)
             return true;
     }
     return false;
@@ -142,7 +142,7 @@ static bool deny(struct staff_page *page, const json_t *model)
 
 static bool finish(struct staff_page *page, const json_t *model)
 {
-    if (people_is(model, "has_namesakes"))
+    if (wf_flag_in(model, "has_namesakes"))
         staff_problem(page, NULL, TEXT_QUESTION_OPEN);
     enter_record(page, page->account, TEXT_RECORD_ANSWERED, "");
     return say(page, page->account, ACCOUNT_ACT(ANSWER), "", 0);
@@ -161,9 +161,9 @@ static void my_records(struct staff_page *page)
         staff_done(page, here, TEXT_DENIED);
     else if (strcmp(answer, "all") == 0 && finish(page, model))
         staff_done(page, staff_home(page, page->association, page->role), TEXT_ANSWERED);
-    model_flag(model, "is_unanswered", people_is(visit_of(page)->run.account, "isUnanswered"));
-    model_text(model, "email", staff_text_in(visit_of(page)->run.account, "email"));
-    model_flag(model, "can_invite", page->role == STAFF_COORDINATOR && !page->is_stand_in);
+    wf_put_flag(model, "is_unanswered", wf_flag_in(visit_of(page)->run.account, "isUnanswered"));
+    wf_put_text(model, "email", wf_text_in(visit_of(page)->run.account, "email"));
+    wf_put_flag(model, "can_invite", page->role == STAFF_COORDINATOR && !page->is_stand_in);
     staff_show(page, "own_mine.html", TEXT_TITLE_MINE, json_incref(model));
 }
 
@@ -173,7 +173,7 @@ static const json_t *find_colleague(struct staff_page *page)
 {
     const json_t *team = staff_team(page, STAFF_ANY_ROLE, true);
     for (size_t i = 0; i < json_array_size(team); i++) {
-        if (strcmp(staff_text_in(json_array_get(team, i), "account"), page->id) == 0)
+        if (strcmp(wf_text_in(json_array_get(team, i), "account"), page->id) == 0)
             return json_array_get(team, i);
     }
     staff_not_found(page);
@@ -204,7 +204,7 @@ static void records_of(struct staff_page *page)
         return;
     if (page->is_post && correct(page, model))
         staff_done(page, staff_url(page, "/records-of/%s", page->id), TEXT_SAVED);
-    model_text(model, "name", staff_text_in(colleague, "name"));
+    wf_put_text(model, "name", wf_text_in(colleague, "name"));
     staff_show(page, "own_theirs.html", TEXT_TITLE_THEIRS, json_incref(model));
 }
 
@@ -214,8 +214,8 @@ static void settle(struct staff_page *page, const json_t *questions)
                *answer = staff_field(page, "answer");
     bool is_other = strcmp(answer, "other") == 0, is_open = false;
     for (size_t i = 0; i < json_array_size(questions); i++)
-        is_open |= strcmp(staff_text_in(json_array_get(questions, i), "account"), account) == 0 &&
-                   strcmp(staff_text_in(json_array_get(questions, i), "id"), id) == 0;
+        is_open |= strcmp(wf_text_in(json_array_get(questions, i), "account"), account) == 0 &&
+                   strcmp(wf_text_in(json_array_get(questions, i), "id"), id) == 0;
     if (!is_open || (!is_other && strcmp(answer, "same") != 0)) {
         staff_problem(page, NULL, TEXT_SETTLED);
         return;
@@ -257,7 +257,7 @@ static void ask(struct staff_page *page)
         g_str_has_suffix(visit->path, "/my-records") ||
         (!is_first && strcmp(visit->path, staff_home(page, page->association, page->role)) != 0))
         return;
-    if (people_is(visit->run.account, "isUnanswered")) {
+    if (wf_flag_in(visit->run.account, "isUnanswered")) {
         staff_question(page, TEXT_QUESTION, url);
         return;
     }
@@ -308,25 +308,25 @@ static void add_questions(struct staff_page *page, const json_t *own)
                  *mine = json_object_get(own, "records");
     for (size_t i = 0; i < json_array_size(theirs); i++) {
         const json_t *question = json_array_get(theirs, i);
-        staff_todo(page, &(struct staff_todo){
-                             .key = staff_format(page, "namesake/%s/%s",
-                                                 staff_text_in(question, "account"),
-                                                 staff_text_in(question, "id")),
-                             .title = staff_say(page, TEXT_TODO_CONFIRM,
-                                                {"name", staff_text_in(question, "colleague")}),
-                             .detail = TEXT_TODO_CONFIRM_MORE,
-                             .url = staff_url(page, "/namesakes"),
-                             .button = TEXT_DO_ANSWER});
+        staff_todo(page,
+                   &(struct staff_todo){
+                       .key = staff_format(page, "namesake/%s/%s", wf_text_in(question, "account"),
+                                           wf_text_in(question, "id")),
+                       .title = staff_say(page, TEXT_TODO_CONFIRM,
+                                          {"name", wf_text_in(question, "colleague")}),
+                       .detail = TEXT_TODO_CONFIRM_MORE,
+                       .url = staff_url(page, "/namesakes"),
+                       .button = TEXT_DO_ANSWER});
     }
     for (size_t i = 0; i < json_array_size(mine); i++) {
         const json_t *record = json_array_get(mine, i);
-        if (people_is(record, "isAlone"))
-            staff_todo(page, &(struct staff_todo){.key = staff_format(page, "namesake/%s",
-                                                                      staff_text_in(record, "id")),
-                                                  .title = TEXT_TODO_OPERATOR,
-                                                  .detail = TEXT_TODO_OPERATOR_MORE,
-                                                  .url = staff_url(page, "/my-records"),
-                                                  .button = TEXT_DO_OPEN});
+        if (wf_flag_in(record, "isAlone"))
+            staff_todo(page, &(struct staff_todo){
+                                 .key = staff_format(page, "namesake/%s", wf_text_in(record, "id")),
+                                 .title = TEXT_TODO_OPERATOR,
+                                 .detail = TEXT_TODO_OPERATOR_MORE,
+                                 .url = staff_url(page, "/my-records"),
+                                 .button = TEXT_DO_OPEN});
     }
 }
 
@@ -342,7 +342,7 @@ static void add_lines(struct staff_page *page)
         const char *person = json_string_value(json_array_get(cases, i));
         if (page->is_stand_in)
             add_served(page, person);
-        else if (!people_is(own, "hasColleague") && waits_for_coordinator(page, person))
+        else if (!wf_flag_in(own, "hasColleague") && waits_for_coordinator(page, person))
             staff_todo(page,
                        &(struct staff_todo){.key = staff_format(page, "own/%s", person),
                                             .title = TEXT_TODO_ALONE,

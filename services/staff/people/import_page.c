@@ -114,8 +114,8 @@ static json_t *form_model(struct staff_page *page, const struct trial *trial)
     }
     json_t *model = json_pack("{s:o s:s s:b}", "columns", columns, "kind", kind,
                               staff_format(page, "is_%s", kind), true);
-    model_text(model, "file_name", staff_upload(page, "file").name);
-    model_text(model, "file", staff_carry_upload(page, "file"));
+    wf_put_text(model, "file_name", staff_upload(page, "file").name);
+    wf_put_text(model, "file", staff_carry_upload(page, "file"));
     return model;
 }
 
@@ -127,7 +127,7 @@ static void show_columns(struct staff_page *page, const struct trial *trial)
         staff_problem(page, staff_format(page, "column-%s", import_column_meaning(missing)),
                       staff_say(page, TEXT_CHOOSE_COLUMN,
                                 {"column", column_label(missing, trial->answers.kind)}));
-    model_flag(model, "narrow", true);
+    wf_put_flag(model, "narrow", true);
     staff_show(page, "people_columns.html", TEXT_COLUMNS_TITLE, model);
 }
 
@@ -151,7 +151,7 @@ static const char *row_reading(struct staff_page *page, const struct import_row 
 
 static void show_trial(struct staff_page *page, struct trial *trial, json_t *model)
 {
-    bool is_imported = people_is(model, "is_imported");
+    bool is_imported = wf_flag_in(model, "is_imported");
     const char *const labels[] = {is_imported ? TEXT_SHARE_IN : TEXT_SHARE_READY,
                                   TEXT_SHARE_UNCLEAR, TEXT_SHARE_OUT};
     json_t *ready = json_array(), *out = json_array();
@@ -173,12 +173,12 @@ static void show_trial(struct staff_page *page, struct trial *trial, json_t *mod
     }
     const int64_t shares[] = {(int64_t)json_array_size(ready), (int64_t)unclear,
                               (int64_t)json_array_size(out)};
-    model_text(model, "shares", people_shares(page, shares, labels));
-    model_text(model, "ready_rows", rows_counted(page, json_array_size(ready)));
-    model_text(model, "unclear_rows", rows_counted(page, unclear));
-    model_text(model, "out_rows", rows_counted(page, json_array_size(out)));
-    model_text(model, "without_email", rows_counted(page, without_email));
-    model_flag(model, "has_leftovers", unclear + json_array_size(out) > 0);
+    wf_put_text(model, "shares", people_shares(page, shares, labels));
+    wf_put_text(model, "ready_rows", rows_counted(page, json_array_size(ready)));
+    wf_put_text(model, "unclear_rows", rows_counted(page, unclear));
+    wf_put_text(model, "out_rows", rows_counted(page, json_array_size(out)));
+    wf_put_text(model, "without_email", rows_counted(page, without_email));
+    wf_put_flag(model, "has_leftovers", unclear + json_array_size(out) > 0);
     (void)json_object_update_new(model, json_pack("{s:o s:o}", "ready", ready, "out", out));
     trial_add_questions(page, trial, model);
     staff_show(page, "people_trial.html", is_imported ? TEXT_IMPORTED : TEXT_TRIAL_TITLE, model);
@@ -268,8 +268,8 @@ static void import_rows(struct staff_page *page, struct trial *trial)
     if (staff_is_waiting(page))
         return;
     json_t *model = form_model(page, trial);
-    model_flag(model, "is_imported", !staff_has_problems(page));
-    model_text(model, "import", trial->import_id);
+    wf_put_flag(model, "is_imported", !staff_has_problems(page));
+    wf_put_text(model, "import", trial->import_id);
     if (!staff_has_problems(page))
         note_results(page, trial);
     show_trial(page, trial, model);

@@ -24,7 +24,7 @@ static void offer(const struct asking *asking, const char *value, const char *la
 static bool is_offered(const struct asking *asking, const char *value)
 {
     for (size_t i = 0; i < json_array_size(asking->options); i++) {
-        if (strcmp(staff_text_in(json_array_get(asking->options, i), "value"), value) == 0)
+        if (strcmp(wf_text_in(json_array_get(asking->options, i), "value"), value) == 0)
             return true;
     }
     return false;
@@ -52,7 +52,7 @@ static void offer_people(const struct asking *asking, const char *number)
     const json_t *person = NULL;
     json_object_foreach(json_object_get(asking->trial->matches, number), id, person)
     {
-        const char *email = staff_text_in(person, "email");
+        const char *email = wf_text_in(person, "email");
         offer(asking, id,
               staff_say(asking->page, TEXT_SAME_PERSON, {"name", people_name(asking->page, person)},
                         {"email", email[0] ? email : id}));
@@ -120,16 +120,15 @@ static void add_question(struct asking *asking, json_t *questions)
     const char *about = ask(asking), *cell = asking->question->cell ? asking->question->cell : "";
     json_t *known = json_object_get(questions, about);
     if (known && people_int(known, "row") != (int32_t)asking->row->number)
-        model_flag(known, "is_shared", true);
+        wf_put_flag(known, "is_shared", true);
     if (known || json_object_size(questions) == QUESTIONS_MAX)
         return;
-    (void)json_object_set_new(
-        questions, about,
-        json_pack("{s:s s:s s:i s:s s:s s:s s:O s:b}", "about", about, "field",
-                  trial_field(page, about), "row", (int)asking->row->number, "name",
-                  asking->row->name, "text", asking->question->text, "value",
-                  g_str_has_prefix(about, "cell ") ? cell : "", "options", asking->options,
-                  "is_choice", json_array_size(asking->options) > 0));
+    wf_put(questions, about,
+           json_pack("{s:s s:s s:i s:s s:s s:s s:O s:b}", "about", about, "field",
+                     trial_field(page, about), "row", (int)asking->row->number, "name",
+                     asking->row->name, "text", asking->question->text, "value",
+                     g_str_has_prefix(about, "cell ") ? cell : "", "options", asking->options,
+                     "is_choice", json_array_size(asking->options) > 0));
 }
 
 static int by_number(const void *number, const void *row)
@@ -161,7 +160,7 @@ void trial_add_questions(struct staff_page *page, const struct trial *trial, jso
             (void)json_array_append_new(given, json_pack("{s:s s:s s:O}", "about", about, "field",
                                                          trial_field(page, about), "value", value));
     }
-    model_flag(model, "has_more_questions", json_object_size(open) == QUESTIONS_MAX);
+    wf_put_flag(model, "has_more_questions", json_object_size(open) == QUESTIONS_MAX);
     (void)json_object_update_new(model,
                                  json_pack("{s:o s:o}", "questions", questions, "given", given));
 }

@@ -31,7 +31,7 @@ static void take_answer(struct trial *trial, const char *about, const char *answ
                  {"shared ", trial->sharings}};
     struct import_answers *answers = &trial->answers;
     wf_date day_first = 0;
-    model_text(trial->given, about, answer);
+    wf_put_text(trial->given, about, answer);
     for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
         if (g_str_has_prefix(about, lists[i].prefix))
             g_ptr_array_add(lists[i].list,
@@ -191,16 +191,16 @@ static struct import_match match_of(const struct trial *trial, const struct impo
     const char *answer = import_person_answer(&trial->answers, row), *id = NULL;
     bool name_is_enough = trial->answers.kind != IMPORT_ENDORSEMENTS && !row->email[0];
     const json_t *person = NULL;
-    struct import_match match = {.id = staff_text_in(found, "id"),
-                                 .is_there = people_is(found, "isThere"),
+    struct import_match match = {.id = wf_text_in(found, "id"),
+                                 .is_there = wf_flag_in(found, "isThere"),
                                  .is_answer_there = answer && json_object_get(matches, answer)};
     if (name_is_enough && json_object_size(matches) > 1 && strcmp(match.id, row->given_id) != 0)
         match.is_there = false;
     json_object_foreach(matches, id, person)
     {
         match.similar = id;
-        match.has_name = people_is(person, "hasName");
-        match.has_email = people_is(person, "hasEmail");
+        match.has_name = wf_flag_in(person, "hasName");
+        match.has_email = wf_flag_in(person, "hasEmail");
         if (!match.is_there && match.has_name &&
             (match.has_email || (name_is_enough && json_object_size(matches) == 1))) {
             match.id = id;
@@ -232,7 +232,7 @@ static void find_person(struct staff_page *page, struct trial *trial, struct imp
     import_person_decide(&trial->list, row, &trial->answers, &match);
     /* What is on record stays.  A missing address is added, also after an import that was cut short. */
     row->is_known |= row->is_there && (trial->answers.kind != IMPORT_ENDORSEMENTS ||
-                                       !people_is(found, "isIncomplete"));
+                                       !wf_flag_in(found, "isIncomplete"));
     if (!if_clean(row->name, PEOPLE_NAME_MAX)[0])
         import_leave_out(row, TEXT_OUT_BAD_NAME);
     if (trial->answers.kind != IMPORT_ENDORSEMENTS &&
@@ -288,8 +288,8 @@ static bool judge_askers(struct staff_page *page, struct trial *trial)
     for (guint i = 0; have_come && i < ready->len; i++) {
         struct import_row *row = ready->pdata[i];
         const json_t *found = json_object_get(all, row->id);
-        if (strcmp(staff_text_in(found, "reason"), STAFF_OWN_CASE) == 0)
-            import_leave_out(row, kept(trial, staff_text_in(found, "text")));
+        if (strcmp(wf_text_in(found, "reason"), STAFF_OWN_CASE) == 0)
+            import_leave_out(row, kept(trial, wf_text_in(found, "text")));
         else if (found)
             import_leave_out(row, TEXT_OUT_YOUR_NAME);
     }
@@ -363,8 +363,8 @@ static bool judge_fees(struct staff_page *page, struct trial *trial)
         return false;
     for (guint i = 0; i < ready->len; i++) {
         struct import_row *row = ready->pdata[i];
-        const char *text = kept(trial, staff_text_in(json_array_get(all, i), "text"));
-        if (people_is(json_array_get(all, i), "isTaken"))
+        const char *text = kept(trial, wf_text_in(json_array_get(all, i), "text"));
+        if (wf_flag_in(json_array_get(all, i), "isTaken"))
             row->note = text;
         else
             import_leave_out(row, text[0] ? text : TEXT_OUT_HERE);
@@ -383,7 +383,7 @@ static bool judge_standings(struct staff_page *page, struct trial *trial)
     const json_t *people = people_rows(page, ids, 0, ids->len);
     for (size_t i = 0; i < json_array_size(people); i++) {
         const json_t *person = json_array_get(people, i);
-        (void)json_object_set(held, staff_text_in(person, "id"),
+        (void)json_object_set(held, wf_text_in(person, "id"),
                               json_object_get(person, "endorsements"));
     }
     for (size_t i = 0; people && i < trial->list.rows->len; i++) {

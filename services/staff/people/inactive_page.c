@@ -26,12 +26,12 @@ static json_t *names_model(struct staff_page *page, const json_t *people)
         const json_t *held = json_object_get(person, "endorsements");
         json_t *titles = json_array();
         for (size_t k = 0; k < json_array_size(held); k++) {
-            if (people_is(json_array_get(held, k), "isInactive"))
+            if (wf_flag_in(json_array_get(held, k), "isInactive"))
                 (void)json_array_append_new(
                     titles, json_string(people_title(page, json_array_get(held, k))));
         }
         (void)json_array_append_new(rows,
-                                    json_pack("{s:s s:s s:o}", "id", staff_text_in(person, "id"),
+                                    json_pack("{s:s s:s s:o}", "id", wf_text_in(person, "id"),
                                               "name", people_name(page, person), "titles", titles));
     }
     return rows;
@@ -50,12 +50,12 @@ static void show(struct staff_page *page)
         staff_problem(page, NULL, TEXT_INACTIVE_UNREAD);
     json_t *model = json_pack("{s:o s:b s:b}", "rows", names_model(page, people), "narrow", true,
                               "is_offered", page->policy->shows_inactive);
-    model_flag(model, "is_known", is_read);
-    model_flag(model, "is_shown", state == WF_INACTIVE_LIST_SHOWN);
-    model_flag(model, "is_undecided", state == WF_INACTIVE_LIST_UNDECIDED);
-    model_text(model, "people",
-               json_array_size(people) ? people_counted(page, (int64_t)json_array_size(people))
-                                       : "");
+    wf_put_flag(model, "is_known", is_read);
+    wf_put_flag(model, "is_shown", state == WF_INACTIVE_LIST_SHOWN);
+    wf_put_flag(model, "is_undecided", state == WF_INACTIVE_LIST_UNDECIDED);
+    wf_put_text(model, "people",
+                json_array_size(people) ? people_counted(page, (int64_t)json_array_size(people))
+                                        : "");
     staff_show(page, "people_inactive.html", TEXT_INACTIVE_REGISTRY, model);
 }
 

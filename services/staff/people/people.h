@@ -43,7 +43,6 @@ const struct staff_answer *people_act(struct staff_page *page, const char *perso
 json_t *people_askers(struct staff_page *page, json_t *rows);
 
 /* ---- people_words.c ---- */
-bool people_is(const json_t *object, const char *flag);
 int32_t people_int(const json_t *object, const char *name);
 int32_t people_year(struct staff_page *page);                  /* the field "year", or this one */
 const char *people_iso(struct staff_page *page, wf_date date); /* "" for 0 */

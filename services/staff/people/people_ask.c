@@ -10,7 +10,7 @@ json_t *people_view(struct staff_page *page, enum wf_message owner, const char *
                     json_t *arguments)
 {
     json_t *asked = arguments ? arguments : json_object();
-    model_text(asked, "view", view);
+    wf_put_text(asked, "view", view);
     return staff_ask(page, owner, owner == WF_MESSAGE_PEOPLE_READ ? "intake" : "renewal", asked);
 }
 
@@ -31,14 +31,13 @@ static json_t *read_slices(struct staff_page *page, enum wf_message owner, json_
     int64_t offset = 0;
     *is_whole = true;
     do {
-        model_number(arguments, "offset", offset);
+        wf_put_number(arguments, "offset", offset);
         json_t *slice = people_view(page, owner, "ids", json_copy(arguments));
         if (!slice)
             return NULL;
         (void)json_array_append(slices, slice);
-        *is_whole &=
-            staff_number_in(json_array_get(slices, 0), "mark") == staff_number_in(slice, "mark");
-        offset = staff_number_in(slice, "next");
+        *is_whole &= wf_number_in(json_array_get(slices, 0), "mark") == wf_number_in(slice, "mark");
+        offset = wf_number_in(slice, "next");
     } while (offset > 0);
     return slices;
 }
@@ -49,14 +48,14 @@ GPtrArray *people_ids(struct staff_page *page, enum wf_message owner, json_t *ar
     const json_t *slices = NULL;
     bool is_whole = false;
     for (int try = 0; !is_whole && try < TRIES; try++) {
-        model_number(asked, "try", try);
+        wf_put_number(asked, "try", try);
         slices = read_slices(page, owner, asked, &is_whole);
         if (!slices)
             return NULL;
     }
     GPtrArray *ids = g_ptr_array_new();
     for (size_t i = 0; i < json_array_size(slices); i++)
-        people_split(page, staff_text_in(json_array_get(slices, i), "ids"), ids);
+        people_split(page, wf_text_in(json_array_get(slices, i), "ids"), ids);
     return ids;
 }
 
@@ -99,9 +98,9 @@ json_t *people_rows(struct staff_page *page, const GPtrArray *ids, size_t from, 
 /* Hours reach renewal a moment after the person's record has taken them. */
 static bool lags(const json_t *person, const json_t *standing)
 {
-    const char *newest = staff_text_in(json_array_get(json_object_get(person, "hours"), 0), "id");
+    const char *newest = wf_text_in(json_array_get(json_object_get(person, "hours"), 0), "id");
     return newest[0] && json_array_size(json_object_get(standing, "endorsements")) > 0 &&
-           !people_is(json_object_get(standing, "hoursKnown"), newest);
+           !wf_flag_in(json_object_get(standing, "hoursKnown"), newest);
 }
 
 /* Renewal has no key, so intake opens the reasons of exceptions.  False: the answer has not come. */
@@ -141,7 +140,7 @@ json_t *people_summary(struct staff_page *page)
 
 int64_t people_count(const json_t *summary, const char *list)
 {
-    return staff_number_in(json_object_get(summary, "counts"), list);
+    return wf_number_in(json_object_get(summary, "counts"), list);
 }
 
 /* In the order of `all`. */
@@ -164,12 +163,12 @@ static GPtrArray *renewal_ids(struct staff_page *page, const char *list)
 {
     json_t *asked = json_pack("{s:s}", "list", list);
     if (strcmp(list, "renewed") == 0 || strcmp(list, "lapsed-in") == 0) {
-        model_number(asked, "year", people_year(page));
-        model_flag(asked, "isLapse", strcmp(list, "lapsed-in") == 0);
+        wf_put_number(asked, "year", people_year(page));
+        wf_put_flag(asked, "isLapse", strcmp(list, "lapsed-in") == 0);
         (void)json_object_update(asked, people_kind_read(page, staff_field(page, "endorsement")));
     }
     if (strcmp(list, "imported") == 0 && wf_id_is_valid(staff_field(page, "import")))
-        model_text(asked, "import", staff_field(page, "import"));
+        wf_put_text(asked, "import", staff_field(page, "import"));
     return people_ids(page, WF_MESSAGE_RENEWALS_READ, asked);
 }
 
@@ -186,7 +185,7 @@ static GPtrArray *unreachable_ids(struct staff_page *page)
     for (size_t i = 0; ids && i < json_array_size(rows); i++) {
         const json_t *person = json_array_get(rows, i);
         if (people_unreachable(person)[0])
-            g_ptr_array_add(ids, (char *)staff_text_in(person, "id"));
+            g_ptr_array_add(ids, (char *)wf_text_in(person, "id"));
     }
     return ids;
 }
@@ -205,11 +204,11 @@ const char *people_supervisor(struct staff_page *page, const char *typed, const 
     g_autofree char *search = g_utf8_make_valid(typed, (gssize)strnlen(typed, PEOPLE_TYPED_MAX));
     const json_t *found =
         people_view(page, WF_MESSAGE_PEOPLE_READ, "provider", json_pack("{s:s}", "find", search));
-    int64_t count = staff_number_in(found, "count");
+    int64_t count = wf_number_in(found, "count");
     *problem = count == 0 ? TEXT_NO_SUPERVISOR : TEXT_MANY_SUPERVISORS;
     if (!found)
         return NULL;
-    return count == 1 ? staff_text_in(found, "id") : "";
+    return count == 1 ? wf_text_in(found, "id") : "";
 }
 
 const struct staff_answer *people_act(struct staff_page *page, const char *person,
@@ -220,7 +219,7 @@ const struct staff_answer *people_act(struct staff_page *page, const char *perso
     if (!call.payload && !call.data)
         call.data = json_object();
     if (call.data && protobuf_c_message_descriptor_get_field_by_name(event, "association"))
-        model_text(call.data, "association", page->association);
+        wf_put_text(call.data, "association", page->association);
     return staff_act(page, &call);
 }
 

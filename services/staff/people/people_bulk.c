@@ -42,8 +42,8 @@ static void leave_out(struct staff_page *page, struct bulk *bulk, const json_t *
                       const char *why)
 {
     (void)json_array_append_new(bulk->out,
-                                json_pack("{s:s s:s s:s}", "id", staff_text_in(person, "id"),
-                                          "name", people_name(page, person), "why", why));
+                                json_pack("{s:s s:s s:s}", "id", wf_text_in(person, "id"), "name",
+                                          people_name(page, person), "why", why));
 }
 
 /* The check page says beforehand whom intake would refuse. */
@@ -53,9 +53,9 @@ static const char *why_not_theirs(struct staff_page *page, const json_t *person)
     const json_t *records = json_object_get(own, "records");
     for (size_t i = 0; i < json_array_size(records); i++) {
         const json_t *record = json_array_get(records, i);
-        if (strcmp(staff_text_in(record, "continues"), staff_text_in(person, "id")) == 0 &&
-            staff_text_in(record, "refusal")[0])
-            return staff_text_in(record, "refusal");
+        if (strcmp(wf_text_in(record, "continues"), wf_text_in(person, "id")) == 0 &&
+            wf_text_in(record, "refusal")[0])
+            return wf_text_in(record, "refusal");
     }
     return "";
 }
@@ -73,7 +73,7 @@ static bool choose(struct staff_page *page, struct bulk *bulk, GPtrArray *chosen
         const char *why = bulk->why_not && !page->is_post ? bulk->why_not(person) : "";
         if (!page->is_post && why_not_theirs(page, person)[0])
             why = why_not_theirs(page, person);
-        if (!g_hash_table_add(seen, (char *)staff_text_in(person, "id")))
+        if (!g_hash_table_add(seen, (char *)wf_text_in(person, "id")))
             continue;
         if (why[0] || json_array_size(bulk->in) == PEOPLE_BULK_MAX)
             leave_out(page, bulk, person, why[0] ? why : TEXT_TOO_MANY);
@@ -81,10 +81,9 @@ static bool choose(struct staff_page *page, struct bulk *bulk, GPtrArray *chosen
             (void)json_array_append(bulk->in, person);
     }
     if (!bulk->url)
-        bulk->url =
-            json_array_size(rows) == 1
-                ? staff_url(page, "/people/%s", staff_text_in(json_array_get(rows, 0), "id"))
-                : staff_url(page, "/renewals");
+        bulk->url = json_array_size(rows) == 1
+                        ? staff_url(page, "/people/%s", wf_text_in(json_array_get(rows, 0), "id"))
+                        : staff_url(page, "/renewals");
     return rows != NULL;
 }
 
@@ -101,16 +100,16 @@ static void show(struct staff_page *page, const struct bulk *bulk, json_t *model
     json_t *names = json_array();
     for (size_t i = 0; i < in; i++) {
         const json_t *person = json_array_get(bulk->in, i);
-        (void)json_array_append_new(names, json_pack("{s:s s:s}", "id", staff_text_in(person, "id"),
+        (void)json_array_append_new(names, json_pack("{s:s s:s}", "id", wf_text_in(person, "id"),
                                                      "name", people_name(page, person)));
     }
     (void)json_object_update_new(model, json_pack("{s:o s:O s:s s:s s:b s:b}", "in", names, "out",
                                                   bulk->out, "heading", bulk->title, "back",
                                                   bulk->url, "narrow", true, bulk->section, true));
-    model_text(model, "whom", in > 0 ? whom(page, bulk->in) : "");
-    model_text(model, "left_out", out > 0 ? people_counted(page, (int64_t)out) : "");
-    model_flag(model, "are_many", in > 1);
-    model_flag(model, "few_out", out <= NAMES_IN_VIEW);
+    wf_put_text(model, "whom", in > 0 ? whom(page, bulk->in) : "");
+    wf_put_text(model, "left_out", out > 0 ? people_counted(page, (int64_t)out) : "");
+    wf_put_flag(model, "are_many", in > 1);
+    wf_put_flag(model, "few_out", out <= NAMES_IN_VIEW);
     staff_show(page, "people_bulk.html", bulk->title, model);
 }
 
@@ -122,7 +121,7 @@ static json_t *act_on_all(struct staff_page *page, struct bulk *bulk)
     bool is_single = json_array_size(bulk->in) == 1;
     json_t *done = staff_keep(page, json_array());
     const char *about =
-        staff_format(page, "person/%s", staff_text_in(json_array_get(bulk->in, 0), "id"));
+        staff_format(page, "person/%s", wf_text_in(json_array_get(bulk->in, 0), "id"));
     staff_record(page, &(struct staff_record_entry){.what = bulk->logged,
                                                     .about = is_single ? about : NULL,
                                                     .people = is_single ? NULL : bulk->in,
@@ -131,7 +130,7 @@ static json_t *act_on_all(struct staff_page *page, struct bulk *bulk)
     for (size_t i = 0; i < json_array_size(bulk->in); i++) {
         json_t *person = json_array_get(bulk->in, i);
         const struct staff_answer *answer =
-            people_act(page, staff_text_in(person, "id"),
+            people_act(page, wf_text_in(person, "id"),
                        (struct staff_call){.message = bulk->message,
                                            .data = json_copy(bulk->data),
                                            .is_optional = !is_single});
@@ -160,7 +159,7 @@ static bool carry_out(struct staff_page *page, struct bulk *bulk)
     if (json_array_size(bulk->out) == 0)
         staff_done(page, bulk->url,
                    bulk->message == WF_MESSAGE_RENEWAL_REMINDED &&
-                           !people_is(json_array_get(done, 0), "isUrgent")
+                           !wf_flag_in(json_array_get(done, 0), "isUrgent")
                        ? NULL
                        : result);
     else
@@ -172,8 +171,8 @@ static bool carry_out(struct staff_page *page, struct bulk *bulk)
 
 static const char *why_no_reminder(const json_t *person)
 {
-    const char *why = json_object_get(person, "stage") ? staff_text_in(person, "whyNoReminder")
-                                                       : TEXT_NOT_ENDORSED;
+    const char *why =
+        json_object_get(person, "stage") ? wf_text_in(person, "whyNoReminder") : TEXT_NOT_ENDORSED;
     return why[0] ? why : people_unreachable(person);
 }
 
@@ -194,7 +193,7 @@ static json_t *letter_model(struct staff_page *page, const json_t *person)
     if (mail)
         wf_pack(mail, &packed);
     preview.mail = (ProtobufCBinaryData){.data = packed.data, .len = packed.length};
-    preview.name = (char *)staff_text_in(person, "name");
+    preview.name = (char *)wf_text_in(person, "name");
     struct staff_call call = {.message = WF_MESSAGE_LETTER_PREVIEW,
                               .to = "courier",
                               .payload = &preview.base,
@@ -221,9 +220,9 @@ void renewals_remind(struct staff_page *page)
         return;
     size_t count = json_array_size(bulk.in);
     const json_t *first =
-        count > 0 ? people_one(page, staff_text_in(json_array_get(bulk.in, 0), "id")) : NULL;
+        count > 0 ? people_one(page, wf_text_in(json_array_get(bulk.in, 0), "id")) : NULL;
     for (size_t i = 0; i < count; i++)
-        is_urgent |= people_is(json_array_get(bulk.in, i), "isUrgent");
+        is_urgent |= wf_flag_in(json_array_get(bulk.in, i), "isUrgent");
     show(page, &bulk,
          json_pack("{s:o* s:b s:s}", "letter", letter_model(page, first), "is_urgent", is_urgent,
                    "reminders", wf_counted(count, TEXT_ONE_REMINDER, TEXT_REMINDERS)));
@@ -243,15 +242,15 @@ void renewals_unremind(struct staff_page *page)
 
 static const char *why_no_renewal(const json_t *person)
 {
-    return people_int(person, "due") != 0 || staff_text_in(person, "missing")[0] ? ""
-                                                                                 : TEXT_NO_RENEWAL;
+    return people_int(person, "due") != 0 || wf_text_in(person, "missing")[0] ? ""
+                                                                              : TEXT_NO_RENEWAL;
 }
 
 static const char *why_not_back(const json_t *person)
 {
     const json_t *endorsements = json_object_get(person, "endorsements");
     for (size_t i = 0; i < json_array_size(endorsements); i++) {
-        if (people_is(json_array_get(endorsements, i), "isOverdue"))
+        if (wf_flag_in(json_array_get(endorsements, i), "isOverdue"))
             return "";
     }
     return TEXT_NOT_OVERDUE;

@@ -14,9 +14,9 @@ void lists_page(struct staff_page *page)
 
 static void write_label(struct wf_sheet *sheet, const json_t *person)
 {
-    wf_sheet_text(sheet, staff_text_in(person, "name"));
-    wf_sheet_text(sheet, staff_text_in(person, "postal"));
-    wf_sheet_text(sheet, staff_text_in(person, "email"));
+    wf_sheet_text(sheet, wf_text_in(person, "name"));
+    wf_sheet_text(sheet, wf_text_in(person, "postal"));
+    wf_sheet_text(sheet, wf_text_in(person, "email"));
     wf_sheet_end_row(sheet);
 }
 
@@ -28,16 +28,16 @@ static void write_endorsements(struct staff_page *page, struct wf_sheet *sheet,
         const json_t *one = json_array_get(held, i);
         if (strcmp(page->id, "endorsed") == 0 && people_int(one, "status") != PEOPLE_STATUS(ACTIVE))
             continue;
-        wf_sheet_text(sheet, staff_text_in(person, "name"));
-        wf_sheet_text(sheet, staff_text_in(person, "email"));
+        wf_sheet_text(sheet, wf_text_in(person, "name"));
+        wf_sheet_text(sheet, wf_text_in(person, "email"));
         wf_sheet_text(sheet, people_title(page, one));
         wf_sheet_date(sheet, people_iso(page, people_int(one, "endorsedOn")));
         wf_sheet_date(sheet, people_iso(page, people_int(one, "heldUntil")));
         wf_sheet_text(sheet, people_status(one));
-        wf_sheet_text(sheet, people_list_title(page, staff_text_in(person, "stage")));
-        wf_sheet_text(sheet, staff_text_in(person, "missing"));
+        wf_sheet_text(sheet, people_list_title(page, wf_text_in(person, "stage")));
+        wf_sheet_text(sheet, wf_text_in(person, "missing"));
         wf_sheet_date(sheet, people_iso(page, people_int(person, "remindedOn")));
-        wf_sheet_text(sheet, staff_text_in(person, "id"));
+        wf_sheet_text(sheet, wf_text_in(person, "id"));
         wf_sheet_end_row(sheet);
     }
 }
@@ -108,8 +108,8 @@ static const json_t *files_of_kind(struct staff_page *page, const json_t *rows, 
 {
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);
-        if (strcmp(staff_format(page, "%s-%s", staff_text_in(row, "category"),
-                                staff_text_in(row, "ageLine")),
+        if (strcmp(staff_format(page, "%s-%s", wf_text_in(row, "category"),
+                                wf_text_in(row, "ageLine")),
                    kind) == 0)
             return row;
     }
@@ -125,7 +125,7 @@ static void add_kind(struct staff_page *page, struct year *year, int32_t categor
         const char *of_renewals =
             staff_format(page, "%s %d %d", figures[i].name, (int)category, (int)age_line);
         counts[i] =
-            staff_number_in(files, figures[i].name) + staff_number_in(year->renewals, of_renewals);
+            wf_number_in(files, figures[i].name) + wf_number_in(year->renewals, of_renewals);
         year->totals[i] += counts[i];
         all += counts[i];
     }
@@ -167,8 +167,8 @@ void figures_page(struct staff_page *page)
                   cells_model(page, year.totals, ""), "year", number, "earlier", number - 1, "day",
                   staff_day(page, page->today), "association_name", association_name(page));
     if (number < wf_date_to_civil(page->today).year)
-        model_number(model, "later", number + 1);
-    model_text(model, "endorsed",
-               wf_counted(people_count(summary, "endorsed"), TEXT_PERSON_IS, TEXT_PEOPLE_ARE));
+        wf_put_number(model, "later", number + 1);
+    wf_put_text(model, "endorsed",
+                wf_counted(people_count(summary, "endorsed"), TEXT_PERSON_IS, TEXT_PEOPLE_ARE));
     staff_show(page, "people_figures.html", TEXT_FIGURES, model);
 }

@@ -7,14 +7,9 @@
 
 enum { SHORT_LIST = 70 }; /* characters that fit a table's row */
 
-bool people_is(const json_t *object, const char *flag)
-{
-    return json_is_true(json_object_get(object, flag));
-}
-
 int32_t people_int(const json_t *object, const char *name)
 {
-    return (int32_t)staff_number_in(object, name);
+    return (int32_t)wf_number_in(object, name);
 }
 
 int32_t people_year(struct staff_page *page)
@@ -50,8 +45,8 @@ const char *people_counted(struct staff_page *page, int64_t count)
 
 const char *people_name(struct staff_page *page, const json_t *person)
 {
-    const char *name = staff_text_in(person, "name");
-    return name[0] ? name : staff_say(page, TEXT_NAMELESS, {"id", staff_text_in(person, "id")});
+    const char *name = wf_text_in(person, "name");
+    return name[0] ? name : staff_say(page, TEXT_NAMELESS, {"id", wf_text_in(person, "id")});
 }
 
 const char *people_title(struct staff_page *page, const json_t *endorsement)
@@ -89,7 +84,7 @@ const char *people_status(const json_t *endorsement)
                                            [PEOPLE_STATUS(ARCHIVED)] = TEXT_ARCHIVED,
                                            [PEOPLE_STATUS(EMERITUS)] = TEXT_EMERITUS};
     size_t status = (size_t)people_int(endorsement, "status");
-    if (people_is(endorsement, "isLifted"))
+    if (wf_flag_in(endorsement, "isLifted"))
         return TEXT_INACTIVE;
     return status < G_N_ELEMENTS(statuses) ? statuses[status] : "";
 }
@@ -138,11 +133,10 @@ const char *people_list_title(struct staff_page *page, const char *list)
 
 const char *people_unreachable(const json_t *person)
 {
-    if (!staff_text_in(person, "email")[0])
+    if (!wf_text_in(person, "email")[0])
         return TEXT_NO_EMAIL;
-    return staff_number_in(person, "bouncedAt") > staff_number_in(person, "addressedAt")
-               ? TEXT_BOUNCED
-               : "";
+    return wf_number_in(person, "bouncedAt") > wf_number_in(person, "addressedAt") ? TEXT_BOUNCED
+                                                                                   : "";
 }
 
 static json_t *endorsement_model(struct staff_page *page, const json_t *endorsement)
@@ -162,31 +156,31 @@ json_t *people_row_model(struct staff_page *page, const json_t *person)
         {"complete", "ok"},   {"late", "bad"},      {"lapsed", "bad"}, {"not-begun", "watch"},
         {"missing", "watch"}, {"inactive", "none"}, {NULL, ""}};
     const json_t *held = json_object_get(person, "endorsements");
-    const char *stage = staff_text_in(person, "stage");
+    const char *stage = wf_text_in(person, "stage");
     json_t *endorsements = json_array();
     json_t *row = json_pack("{s:o}", "endorsements", endorsements);
-    wf_time reminds_at = staff_number_in(person, "remindsAt");
+    wf_time reminds_at = wf_number_in(person, "remindsAt");
     for (size_t i = 0; i < json_array_size(held); i++)
         (void)json_array_append_new(endorsements, endorsement_model(page, json_array_get(held, i)));
-    model_text(row, "id", staff_text_in(person, "id"));
-    model_text(row, "name", people_name(page, person));
-    model_text(row, "email", staff_text_in(person, "email"));
-    model_text(row, "town", staff_text_in(person, "place"));
-    model_flag(row, "has_namesake", people_is(person, "hasNamesake"));
-    model_text(row, "unreachable", people_unreachable(person));
-    model_text(row, "stage", people_list_title(page, stage));
-    model_text(row, "tone", look_up(tones, stage));
-    model_text(row, "missing",
-               strcmp(stage, "not-begun") == 0 ? "" : staff_text_in(person, "missing"));
-    model_text(
+    wf_put_text(row, "id", wf_text_in(person, "id"));
+    wf_put_text(row, "name", people_name(page, person));
+    wf_put_text(row, "email", wf_text_in(person, "email"));
+    wf_put_text(row, "town", wf_text_in(person, "place"));
+    wf_put_flag(row, "has_namesake", wf_flag_in(person, "hasNamesake"));
+    wf_put_text(row, "unreachable", people_unreachable(person));
+    wf_put_text(row, "stage", people_list_title(page, stage));
+    wf_put_text(row, "tone", look_up(tones, stage));
+    wf_put_text(row, "missing",
+                strcmp(stage, "not-begun") == 0 ? "" : wf_text_in(person, "missing"));
+    wf_put_text(
         row, "extended",
         strcmp(stage, "more-time") == 0
             ? people_day(page, person, people_int(person, "due") < page->today ? "lastDay" : "due")
             : "");
-    model_flag(row, "signature_waits", people_int(person, "doubtedSince") != 0);
-    model_flag(row, "lacks_much", strlen(staff_text_in(person, "missing")) > SHORT_LIST);
-    model_text(row, "reminded", people_day(page, person, "remindedOn"));
-    model_text(row, "reminds_at", reminds_at ? staff_clock(page, reminds_at) : "");
+    wf_put_flag(row, "signature_waits", people_int(person, "doubtedSince") != 0);
+    wf_put_flag(row, "lacks_much", strlen(wf_text_in(person, "missing")) > SHORT_LIST);
+    wf_put_text(row, "reminded", people_day(page, person, "remindedOn"));
+    wf_put_text(row, "reminds_at", reminds_at ? staff_clock(page, reminds_at) : "");
     return row;
 }
 

@@ -67,7 +67,7 @@ static bool send_contact(struct acting *acting)
     struct staff_page *page = acting->page;
     const char *name = staff_required(page, "name", PEOPLE_NAME_MAX, TEXT_ENTER_NAME);
     const char *email = staff_field(page, "email");
-    if ((email[0] || staff_text_in(acting->person, "email")[0]) && !wf_email_is_valid(email))
+    if ((email[0] || wf_text_in(acting->person, "email")[0]) && !wf_email_is_valid(email))
         staff_problem(page, "email", TEXT_ENTER_EMAIL);
     return send_event(acting, WF_MESSAGE_PERSON_NAME_CHANGED,
                       json_pack("{s:s}", "displayName", name)) &&
@@ -171,8 +171,8 @@ static bool send_renewal(struct acting *acting)
         struct staff_call call = {
             .message = WF_MESSAGE_RENEWAL_SUBMITTED, .number = i, .is_optional = true};
         call.data = kind_json(people_kind_read(page, json_string_value(json_array_get(kinds, i))));
-        model_text(call.data, "submittedOn", on);
-        model_flag(call.data, "givesRsc", staff_field(page, "supervises")[0]);
+        wf_put_text(call.data, "submittedOn", on);
+        wf_put_flag(call.data, "givesRsc", staff_field(page, "supervises")[0]);
         const struct staff_answer *answer = send_call(acting, call);
         is_kept = is_form_kept(answer);
         if (!is_kept && answer->has_come)
@@ -265,7 +265,7 @@ static bool send_plain(struct acting *acting)
 static bool send_link(struct acting *acting)
 {
     struct staff_page *page = acting->page;
-    if (!staff_text_in(acting->person, "email")[0])
+    if (!wf_text_in(acting->person, "email")[0])
         staff_problem(page, NULL, TEXT_NO_EMAIL);
     acting->has_changed = true;
     return staff_act(page, &(struct staff_call){.message = WF_MESSAGE_RENEWAL_LINK_WANTED,
@@ -288,7 +288,7 @@ static bool send_undo(struct acting *acting)
 static bool send_undo_form(struct acting *acting)
 {
     json_t *data = kind_json(people_kind_read(acting->page, staff_field(acting->page, "entry")));
-    model_text(data, "reason", TEXT_SEE_RECORD);
+    wf_put_text(data, "reason", TEXT_SEE_RECORD);
     return send_event(acting, WF_MESSAGE_RENEWAL_WITHDRAWN, data);
 }
 
@@ -343,10 +343,10 @@ static json_t *forms_model(struct staff_page *page, const json_t *person)
 {
     const json_t *held = json_object_get(person, "endorsements");
     json_t *forms = json_array();
-    bool is_each = people_is(person, "hasFormEach");
+    bool is_each = wf_flag_in(person, "hasFormEach");
     for (size_t i = 0; i < json_array_size(held) && (is_each || json_array_size(forms) == 0); i++) {
         const json_t *one = json_array_get(held, i);
-        if (people_is(one, "isDue"))
+        if (wf_flag_in(one, "isDue"))
             (void)json_array_append_new(
                 forms, json_pack("{s:s s:s}", "kind",
                                  people_kind(page, people_int(one, "category"),
@@ -360,28 +360,29 @@ static void show_form(struct staff_page *page, const struct act *act, const json
 {
     const json_t *needs = json_object_get(person, "needs"),
                  *fee = json_object_get(needs, "renewal-fee");
-    int64_t owed = staff_number_in(fee, "needed") - staff_number_in(fee, "have");
+    int64_t owed = wf_number_in(fee, "needed") - wf_number_in(fee, "have");
     json_t *model = people_row_model(page, person), *topics = json_array();
     for (enum import_topic topic = IMPORT_TRAINING; topic < IMPORT_TOPIC_COUNT; topic++)
         (void)json_array_append_new(topics, json_string(import_topic_name(topic)));
     (void)json_object_update_new(model, json_pack("{s:o s:o s:b s:s}", "topics", topics, "forms",
                                                   forms_model(page, person), "narrow", true,
                                                   "heading", act->title));
-    model_flag(model, g_strdelimit((char *)staff_format(page, "is_%s", act->name), "-", '_'), true);
-    model_flag(model, "needs_reason", act->needs_reason);
-    model_flag(model, "undoes_change", act->value != NULL);
-    model_flag(model, "has_standing", holds_endorsement(person));
-    model_flag(model, "has_portal", people_is(person, "hasPortal"));
-    model_flag(model, "is_inactive", people_int(person, "due") == 0);
-    model_flag(model, "needs_statement", json_object_get(needs, "no-sanction") != NULL);
-    model_text(model, "version", staff_text_in(json_object_get(person, "signature"), "version"));
-    model_text(model, "entry", staff_field(page, "entry"));
-    model_text(model, "member_until", people_day(page, person, "memberUntil"));
-    model_text(model, "typed_name", staff_text_in(person, "name"));
-    model_text(model, "typed_email", staff_text_in(person, "email"));
-    model_text(model, "typed_on", act->send == send_hours ? "" : people_iso(page, page->today));
-    model_text(model, "typed_amount",
-               act->send == send_payment && owed > 0 ? wf_hundredths(owed, "", "") : "");
+    wf_put_flag(model, g_strdelimit((char *)staff_format(page, "is_%s", act->name), "-", '_'),
+                true);
+    wf_put_flag(model, "needs_reason", act->needs_reason);
+    wf_put_flag(model, "undoes_change", act->value != NULL);
+    wf_put_flag(model, "has_standing", holds_endorsement(person));
+    wf_put_flag(model, "has_portal", wf_flag_in(person, "hasPortal"));
+    wf_put_flag(model, "is_inactive", people_int(person, "due") == 0);
+    wf_put_flag(model, "needs_statement", json_object_get(needs, "no-sanction") != NULL);
+    wf_put_text(model, "version", wf_text_in(json_object_get(person, "signature"), "version"));
+    wf_put_text(model, "entry", staff_field(page, "entry"));
+    wf_put_text(model, "member_until", people_day(page, person, "memberUntil"));
+    wf_put_text(model, "typed_name", wf_text_in(person, "name"));
+    wf_put_text(model, "typed_email", wf_text_in(person, "email"));
+    wf_put_text(model, "typed_on", act->send == send_hours ? "" : people_iso(page, page->today));
+    wf_put_text(model, "typed_amount",
+                act->send == send_payment && owed > 0 ? wf_hundredths(owed, "", "") : "");
     staff_show(page, "people_act.html", act->title, model);
 }
 
@@ -410,14 +411,14 @@ void person_act_page(struct staff_page *page)
     while (act < end && strcmp(act->name, page->second_id) != 0)
         act++;
     if (json_object_get(person, "joinedTo")) /* this record passes the act on */
-        person = people_one(page, staff_text_in(person, "joinedTo"));
+        person = people_one(page, wf_text_in(person, "joinedTo"));
     if (!person)
         return;
     const char *done = act != end && page->is_post ? carry_out(page, act, person) : NULL;
     if (act == end)
         staff_not_found(page);
     else if (done)
-        staff_done(page, staff_url(page, "/people/%s", staff_text_in(person, "id")), done);
+        staff_done(page, staff_url(page, "/people/%s", wf_text_in(person, "id")), done);
     else
         show_form(page, act, person);
 }

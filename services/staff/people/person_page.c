@@ -15,8 +15,8 @@ static json_t *files_by(struct staff_page *page, const char *filter, const char 
     json_t *rows =
         json_object_get(staff_ask(page, WF_MESSAGE_FILES_ASKED, "intake", asked), "rows");
     for (size_t i = 0; i < json_array_size(rows); i++)
-        model_text(json_array_get(rows, i), "stage_name",
-                   files_stage_name(json_array_get(rows, i)));
+        wf_put_text(json_array_get(rows, i), "stage_name",
+                    files_stage_name(json_array_get(rows, i)));
     return rows;
 }
 
@@ -35,7 +35,7 @@ static const char *table_of(struct staff_page *page, const json_t *people, bool 
     json_t *rows = people_row_models(page, people);
     for (size_t i = 0; with_files && i < json_array_size(rows); i++) {
         json_t *row = json_array_get(rows, i);
-        (void)json_object_set(row, "files", files_by(page, "person", staff_text_in(row, "id")));
+        (void)json_object_set(row, "files", files_by(page, "person", wf_text_in(row, "id")));
     }
     json_t *model = staff_keep(page, json_pack("{s:o}", "rows", rows));
     return json_array_size(rows) > 0 ? staff_render(page, "people_table.html", model) : "";
@@ -54,12 +54,12 @@ void people_page(struct staff_page *page)
         return;
     json_t *model =
         json_pack("{s:s s:s}", "search", typed, "people", people_counted(page, found->len));
-    model_text(model, "found", table_of(page, rows, typed[0] && found->len <= FILES_FOR_MAX));
-    model_text(model, "near", table_of(page, near_rows, false));
-    model_text(model, "pages", typed[0] ? "" : staff_pages(page, found->len));
+    wf_put_text(model, "found", table_of(page, rows, typed[0] && found->len <= FILES_FOR_MAX));
+    wf_put_text(model, "near", table_of(page, near_rows, false));
+    wf_put_text(model, "pages", typed[0] ? "" : staff_pages(page, found->len));
     if (found->len + near->len == 0 && wf_id_is_valid(typed))
         (void)json_object_set(model, "file", files_by(page, "find", typed));
-    model_flag(model, "is_cut", typed[0] && found->len > STAFF_PAGE_ROWS);
+    wf_put_flag(model, "is_cut", typed[0] && found->len > STAFF_PAGE_ROWS);
     staff_show(page, "people_list.html", TEXT_PEOPLE_TITLE, model);
 }
 
@@ -67,8 +67,8 @@ void people_page(struct staff_page *page)
 
 static const char *amount_of(struct staff_page *page, const json_t *need)
 {
-    const char *unit = staff_text_in(need, "unit");
-    int64_t have = staff_number_in(need, "have"), needed = staff_number_in(need, "needed");
+    const char *unit = wf_text_in(need, "unit");
+    int64_t have = wf_number_in(need, "have"), needed = wf_number_in(need, "needed");
     if (strcmp(unit, "minor-units") == 0)
         return staff_say(page, have < needed ? TEXT_TO_PAY : TEXT_PAID,
                          {"amount", people_money(page, have < needed ? needed - have : have)});
@@ -92,8 +92,8 @@ static json_t *needs_model(struct staff_page *page, const json_t *person)
         (void)json_array_append_new(
             needs, json_pack("{s:s s:s s:s s:b s:b}", "code", code, "label", people_need(code),
                              "amount", amount_of(page, need), "is_met",
-                             staff_number_in(need, "have") >= staff_number_in(need, "needed"),
-                             "is_attested", is_hours && people_is(person, "isAttested")));
+                             wf_number_in(need, "have") >= wf_number_in(need, "needed"),
+                             "is_attested", is_hours && wf_flag_in(person, "isAttested")));
     }
     return needs;
 }
@@ -102,9 +102,9 @@ typedef json_t *item_f(struct staff_page *page, const json_t *person, const json
 
 static json_t *hours_model(struct staff_page *page, const json_t *person, const json_t *entry)
 {
-    const char *id = staff_text_in(entry, "id");
-    enum import_topic topic = import_topic_of(people_int(entry, "topic"), people_is(entry, "peer"),
-                                              people_is(entry, "reviewing"));
+    const char *id = wf_text_in(entry, "id");
+    enum import_topic topic = import_topic_of(people_int(entry, "topic"), wf_flag_in(entry, "peer"),
+                                              wf_flag_in(entry, "reviewing"));
     const json_t *doubt = json_object_get(json_object_get(person, "notCounted"), id);
     int32_t counted = people_int(doubt, "counted");
     return json_pack("{s:s s:s s:s s:s s:s s:s s:s s:s s:b}", "counted",
@@ -116,16 +116,16 @@ static json_t *hours_model(struct staff_page *page, const json_t *person, const 
                      people_int(entry, "until") > people_int(entry, "from")
                          ? people_day(page, entry, "until")
                          : "",
-                     "supervisor", staff_text_in(entry, "provider"), "doubt",
-                     staff_text_in(doubt, "text"), "is_others", people_is(entry, "isOthers"));
+                     "supervisor", wf_text_in(entry, "provider"), "doubt",
+                     wf_text_in(doubt, "text"), "is_others", wf_flag_in(entry, "isOthers"));
 }
 
 static json_t *payment_model(struct staff_page *page, const json_t *person, const json_t *payment)
 {
-    int64_t refunded = staff_number_in(payment, "refunded");
+    int64_t refunded = wf_number_in(payment, "refunded");
     (void)person;
-    return json_pack("{s:s s:s s:s s:s s:b}", "entry", staff_text_in(payment, "id"), "amount",
-                     people_money(page, staff_number_in(payment, "amount")), "refunded",
+    return json_pack("{s:s s:s s:s s:s s:b}", "entry", wf_text_in(payment, "id"), "amount",
+                     people_money(page, wf_number_in(payment, "amount")), "refunded",
                      refunded ? people_money(page, refunded) : "", "day",
                      people_day(page, payment, "on"), "is_return",
                      people_int(payment, "kind") == ENDORSE__V1__FEE_KIND__FEE_REINSTATEMENT);
@@ -133,11 +133,11 @@ static json_t *payment_model(struct staff_page *page, const json_t *person, cons
 
 static json_t *waiver_model(struct staff_page *page, const json_t *person, const json_t *waiver)
 {
-    const char *by = staff_text_in(waiver, "by");
+    const char *by = wf_text_in(waiver, "by");
     (void)person;
-    return json_pack("{s:s s:s s:s s:s s:s}", "entry", staff_text_in(waiver, "id"), "label",
-                     people_need(staff_text_in(waiver, "requirement")), "reason",
-                     staff_text_in(waiver, "reason"), "by",
+    return json_pack("{s:s s:s s:s s:s s:s}", "entry", wf_text_in(waiver, "id"), "label",
+                     people_need(wf_text_in(waiver, "requirement")), "reason",
+                     wf_text_in(waiver, "reason"), "by",
                      wf_is_staff_account(by) ? staff_name(page, by) : "", "day",
                      people_day(page, waiver, "due"));
 }
@@ -147,7 +147,7 @@ static json_t *sanction_model(struct staff_page *page, const json_t *person, con
     (void)person;
     return json_pack("{s:s s:s s:b}", "day", people_day(page, sanction, "on"), "lifted",
                      people_day(page, sanction, "liftedOn"), "is_last_lift",
-                     people_is(sanction, "isLastLift"));
+                     wf_flag_in(sanction, "isLastLift"));
 }
 
 static void add_items(struct staff_page *page, json_t *model, const json_t *person,
@@ -157,19 +157,19 @@ static void add_items(struct staff_page *page, json_t *model, const json_t *pers
     json_t *models = json_array();
     for (size_t i = 0; i < json_array_size(items); i++)
         (void)json_array_append_new(models, make(page, person, json_array_get(items, i)));
-    model_flag(model, staff_format(page, "has_%s", name), json_array_size(items) > 0);
-    (void)json_object_set_new(model, name, models);
+    wf_put_flag(model, staff_format(page, "has_%s", name), json_array_size(items) > 0);
+    wf_put(model, name, models);
 }
 
 /* Of an open renewal only the dates, since a table shows what is missing. */
 static const char *waiting_for(struct staff_page *page, const json_t *person)
 {
     wf_date due = people_int(person, "due");
-    if (people_is(person, "isUnreleased"))
+    if (wf_flag_in(person, "isUnreleased"))
         return TEXT_UNRELEASED;
-    if (!people_is(person, "isOwing") || people_is(person, "isAudited") ||
-        people_is(person, "isPaused"))
-        return staff_text_in(person, "waiting");
+    if (!wf_flag_in(person, "isOwing") || wf_flag_in(person, "isAudited") ||
+        wf_flag_in(person, "isPaused"))
+        return wf_text_in(person, "waiting");
     return staff_say(
         page, due < page->today ? TEXT_WAS_DUE : TEXT_IS_DUE, {"due", staff_day(page, due)},
         {"late", people_int(person, "lastDay") > due ? people_day(page, person, "lastDay") : ""});
@@ -183,32 +183,31 @@ static void add_offers(struct staff_page *page, json_t *model, const json_t *per
     bool is_active = false, is_overdue = false;
     for (size_t i = 0; i < json_array_size(endorsements); i++) {
         is_active |= people_int(json_array_get(endorsements, i), "status") == PEOPLE_STATUS(ACTIVE);
-        is_overdue |= people_is(json_array_get(endorsements, i), "isOverdue");
+        is_overdue |= wf_flag_in(json_array_get(endorsements, i), "isOverdue");
     }
     bool is_open = is_active && people_int(person, "opensOn") <= page->today;
-    model_flag(model, staff_format(page, "in_%s", staff_text_in(person, "state")), true);
-    model_flag(model, "has_standing", json_array_size(endorsements) > 0);
-    model_flag(model, "is_owing", people_is(person, "isOwing"));
-    model_flag(model, "is_audited", people_is(person, "isAudited"));
-    model_flag(model, "is_overdue", is_overdue);
-    model_flag(model, "has_needs",
-               json_object_size(json_object_get(person, "needs")) > 0 && (is_open || !is_active));
-    model_flag(model, "can_waive",
-               people_int(person, "due") != 0 || staff_text_in(person, "missing")[0]);
-    model_flag(model, "can_renew", is_open || is_overdue);
-    model_flag(model, "can_return", people_is(person, "isReturn"));
-    model_flag(model, "can_leave", is_active && edition->leave_months_max > 0);
-    model_flag(model, "can_retire", is_active && edition->emeritus);
+    wf_put_flag(model, staff_format(page, "in_%s", wf_text_in(person, "state")), true);
+    wf_put_flag(model, "has_standing", json_array_size(endorsements) > 0);
+    wf_put_flag(model, "is_owing", wf_flag_in(person, "isOwing"));
+    wf_put_flag(model, "is_audited", wf_flag_in(person, "isAudited"));
+    wf_put_flag(model, "is_overdue", is_overdue);
+    wf_put_flag(model, "has_needs",
+                json_object_size(json_object_get(person, "needs")) > 0 && (is_open || !is_active));
+    wf_put_flag(model, "can_waive",
+                people_int(person, "due") != 0 || wf_text_in(person, "missing")[0]);
+    wf_put_flag(model, "can_renew", is_open || is_overdue);
+    wf_put_flag(model, "can_return", wf_flag_in(person, "isReturn"));
+    wf_put_flag(model, "can_leave", is_active && edition->leave_months_max > 0);
+    wf_put_flag(model, "can_retire", is_active && edition->emeritus);
 }
 
 static void add_signature(struct staff_page *page, json_t *model, const json_t *signature)
 {
     if (signature)
-        (void)json_object_set_new(
-            model, "signature",
-            json_pack("{s:s s:s s:b}", "version", staff_text_in(signature, "version"), "day",
-                      people_day(page, signature, "on"),
-                      staff_format(page, "is_%s", staff_text_in(signature, "state")), true));
+        wf_put(model, "signature",
+               json_pack("{s:s s:s s:b}", "version", wf_text_in(signature, "version"), "day",
+                         people_day(page, signature, "on"),
+                         staff_format(page, "is_%s", wf_text_in(signature, "state")), true));
 }
 
 void person_page(struct staff_page *page)
@@ -218,18 +217,18 @@ void person_page(struct staff_page *page)
     if (!person || !files)
         return;
     if (json_object_get(person, "joinedTo")) {
-        staff_done(page, staff_url(page, "/people/%s", staff_text_in(person, "joinedTo")), NULL);
+        staff_done(page, staff_url(page, "/people/%s", wf_text_in(person, "joinedTo")), NULL);
         return;
     }
     json_t *model = people_row_model(page, person);
     (void)json_object_update_new(
         model, json_pack("{s:O s:o}", "files", files, "needs", needs_model(page, person)));
     if (json_object_get(person, "erasesAt"))
-        model_text(model, "erases_at", staff_clock(page, staff_number_in(person, "erasesAt")));
-    model_text(model, "waiting", waiting_for(page, person));
-    model_text(model, "postal", staff_text_in(person, "postal"));
-    model_text(model, "member_until", people_day(page, person, "memberUntil"));
-    model_text(model, "extended", people_day(page, person, "extendedUntil"));
+        wf_put_text(model, "erases_at", staff_clock(page, wf_number_in(person, "erasesAt")));
+    wf_put_text(model, "waiting", waiting_for(page, person));
+    wf_put_text(model, "postal", wf_text_in(person, "postal"));
+    wf_put_text(model, "member_until", people_day(page, person, "memberUntil"));
+    wf_put_text(model, "extended", people_day(page, person, "extendedUntil"));
     add_items(page, model, person, "hours", hours_model);
     add_items(page, model, person, "payments", payment_model);
     add_items(page, model, person, "exceptions", waiver_model);
@@ -252,9 +251,8 @@ static void offer_others(struct staff_page *page, const json_t *person)
     if (ids && g_ptr_array_find_with_equal_func(ids, page->id, g_str_equal, &own))
         (void)g_ptr_array_remove_index(ids, own);
     json_t *model = people_row_model(page, person);
-    (void)json_object_set_new(model, "others",
-                              people_row_models(page, people_rows(page, ids, 0, STAFF_PAGE_ROWS)));
-    model_flag(model, "narrow", true);
+    wf_put(model, "others", people_row_models(page, people_rows(page, ids, 0, STAFF_PAGE_ROWS)));
+    wf_put_flag(model, "narrow", true);
     staff_show(page, "people_join.html", TEXT_JOIN_TITLE, model);
 }
 
@@ -285,12 +283,12 @@ static void compare(struct staff_page *page, const json_t *person, const json_t 
     json_t *model = people_row_model(page, person), *records = json_array();
     for (size_t i = 0; i < G_N_ELEMENTS(both); i++) {
         json_t *record = people_row_model(page, both[i]);
-        model_flag(record, "has_portal", people_is(both[i], "hasPortal"));
+        wf_put_flag(record, "has_portal", wf_flag_in(both[i], "hasPortal"));
         add_items(page, record, both[i], "payments", payment_model);
         (void)json_array_append_new(records, record);
     }
     (void)json_object_update_new(model, json_pack("{s:o s:s s:b}", "records", records, "other",
-                                                  staff_text_in(other, "id"), "narrow", true));
+                                                  wf_text_in(other, "id"), "narrow", true));
     staff_show(page, "people_join.html", TEXT_JOIN_TITLE, model);
 }
 

@@ -39,7 +39,7 @@ static const json_t *gather(struct staff_page *page, const json_t **person, bool
 {
     *person = people_one(page, page->id);
     if (json_object_get(*person, "joinedTo"))
-        staff_done(page, staff_url(page, "/people/%s", staff_text_in(*person, "joinedTo")), NULL);
+        staff_done(page, staff_url(page, "/people/%s", wf_text_in(*person, "joinedTo")), NULL);
     if (!*person || json_object_get(*person, "joinedTo"))
         return NULL;
     json_t *held = wf_held_gather(&(struct wf_held_source){ask, page, page->book, page->policy,
@@ -60,7 +60,7 @@ void person_copy_page(struct staff_page *page)
     if (!person)
         return;
     json_t *model = people_row_model(page, person);
-    model_flag(model, "narrow", true);
+    wf_put_flag(model, "narrow", true);
     staff_show(page, "people_copy.html", TEXT_COPY_TITLE, model);
 }
 
@@ -68,7 +68,7 @@ static const char *copy_html(struct staff_page *page, const json_t *held, const 
 {
     json_t *model =
         json_pack("{s:s s:s s:o}", "name", people_name(page, person), "holder",
-                  staff_text_in(held, "associationName"), "sections", wf_held_sections(held));
+                  wf_text_in(held, "associationName"), "sections", wf_held_sections(held));
     return staff_render(page, "people_held.html", staff_keep(page, model));
 }
 
@@ -84,8 +84,7 @@ void person_copy_download(struct staff_page *page)
     staff_record(page,
                  &(struct staff_record_entry){.what = TEXT_RECORD_COPY, .about = about(page)});
     staff_download(page, is_json ? "what-we-hold.json" : "what-we-hold.html",
-                   is_json ? "application/json" : "text/html; charset=utf-8",
-                   (struct wf_bytes){(const uint8_t *)text, strlen(text)});
+                   is_json ? "application/json" : "text/html; charset=utf-8", wf_bytes_of(text));
 }
 
 /* ---- erasure ---- */
@@ -118,7 +117,7 @@ void person_erase_page(struct staff_page *page)
     }
     json_t *model = people_row_model(page, person);
     (void)json_object_update_new(model, wf_held_erasure(held));
-    model_flag(model, "narrow", true);
+    wf_put_flag(model, "narrow", true);
     staff_show(page, "people_erase.html", TEXT_ERASE_TITLE, model);
 }
 
@@ -143,11 +142,11 @@ void person_erasures_today(struct staff_page *page)
         json_object_get(people_view(page, WF_MESSAGE_PEOPLE_READ, "erasures", NULL), "rows");
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);
-        const char *url = staff_url(page, "/people/%s", staff_text_in(row, "id"));
-        wf_time at = staff_number_in(row, "erasesAt");
+        const char *url = staff_url(page, "/people/%s", wf_text_in(row, "id"));
+        wf_time at = wf_number_in(row, "erasesAt");
         staff_todo(page,
                    &(struct staff_todo){
-                       .key = staff_format(page, "erasure/%s", staff_text_in(row, "id")),
+                       .key = staff_format(page, "erasure/%s", wf_text_in(row, "id")),
                        .title = staff_say(page, TEXT_TODO_ERASURE, {"name", people_name(page, row)},
                                           {"time", staff_clock(page, at)}),
                        .detail = TEXT_TODO_ERASURE_DETAIL,

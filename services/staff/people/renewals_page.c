@@ -60,16 +60,16 @@ static void add_summary(struct staff_page *page, json_t *model, const json_t *su
     int64_t owing = people_count(summary, "owing"), held = people_count(summary, "held");
     int64_t begun = people_count(summary, "missing") + people_count(summary, "more-time");
     const int64_t shares[] = {people_count(summary, "complete"), begun, owing - begun};
-    model_say(
+    wf_put_said(
         model, "stamp", people_int(cycle, "due") < page->today ? TEXT_STAMP_PASSED : TEXT_STAMP,
         {"people", wf_counted(people_count(summary, "endorsed"), TEXT_PERSON_IS, TEXT_PEOPLE_ARE)},
         {"date", people_day(page, cycle, "due")});
-    model_text(model, "shares", owing > 0 ? people_shares(page, shares, labels) : "");
-    model_flag(model, "is_new",
-               people_count(summary, "endorsed") + people_count(summary, "lapsed") + owing == 0);
-    model_text(model, "held",
-               held > 0 ? wf_counted(held, TEXT_REMINDER_LEAVES, TEXT_REMINDERS_LEAVE) : "");
-    model_text(model, "held_until", staff_clock(page, staff_number_in(summary, "heldUntil")));
+    wf_put_text(model, "shares", owing > 0 ? people_shares(page, shares, labels) : "");
+    wf_put_flag(model, "is_new",
+                people_count(summary, "endorsed") + people_count(summary, "lapsed") + owing == 0);
+    wf_put_text(model, "held",
+                held > 0 ? wf_counted(held, TEXT_REMINDER_LEAVES, TEXT_REMINDERS_LEAVE) : "");
+    wf_put_text(model, "held_until", staff_clock(page, wf_number_in(summary, "heldUntil")));
     (void)json_object_set(model, "dates", next_dates(page, summary, true));
 }
 
@@ -92,10 +92,9 @@ static void add_own_dates(struct staff_page *page, json_t *models, const json_t 
     wf_date due = people_int(json_object_get(summary, "dates"), "usualDue");
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *person = json_array_get(rows, i);
-        bool is_later =
-            json_is_true(json_object_get(person, "isOwing")) && people_int(person, "due") > due;
-        model_text(json_array_get(models, i), "own_due",
-                   is_later ? people_day(page, person, "due") : "");
+        bool is_later = wf_flag_in(person, "isOwing") && people_int(person, "due") > due;
+        wf_put_text(json_array_get(models, i), "own_due",
+                    is_later ? people_day(page, person, "due") : "");
     }
 }
 
@@ -121,18 +120,18 @@ void renewals_page(struct staff_page *page)
                               filter_of(page), "pages", staff_pages(page, ids->len));
     add_summary(page, model, summary);
     add_own_dates(page, json_object_get(model, "rows"), rows, summary);
-    model_text(model, "list_title", people_list_title(page, list));
-    model_text(model, "list_kind",
-               staff_field(page, "endorsement")[0]
-                   ? people_title(page, people_kind_read(page, staff_field(page, "endorsement")))
-                   : "");
-    model_text(model, "people", ids->len > 0 ? people_counted(page, ids->len) : "");
-    model_flag(model, "is_owing", g_strv_contains(owing, list));
-    model_flag(model, "can_remind",
-               g_strv_contains(owing, list) && people_count(summary, "remindable") > 0);
-    model_flag(model, "is_lapsed", strcmp(list, "lapsed") == 0);
-    model_flag(model, "all_renewed",
-               g_strv_contains(owing, list) && people_count(summary, "owing") == 0);
+    wf_put_text(model, "list_title", people_list_title(page, list));
+    wf_put_text(model, "list_kind",
+                staff_field(page, "endorsement")[0]
+                    ? people_title(page, people_kind_read(page, staff_field(page, "endorsement")))
+                    : "");
+    wf_put_text(model, "people", ids->len > 0 ? people_counted(page, ids->len) : "");
+    wf_put_flag(model, "is_owing", g_strv_contains(owing, list));
+    wf_put_flag(model, "can_remind",
+                g_strv_contains(owing, list) && people_count(summary, "remindable") > 0);
+    wf_put_flag(model, "is_lapsed", strcmp(list, "lapsed") == 0);
+    wf_put_flag(model, "all_renewed",
+                g_strv_contains(owing, list) && people_count(summary, "owing") == 0);
     staff_show(page, "people_renewals.html", TEXT_RENEWALS, model);
 }
 
@@ -174,8 +173,8 @@ static int64_t todo_unreachable(struct staff_page *page, const json_t *rows, wf_
                                       .due = due});
     for (size_t i = 0; i < count; i++) {
         const json_t *person = json_array_get(rows, i);
-        const char *id = staff_text_in(person, "id");
-        remindable += !staff_text_in(person, "whyNoReminder")[0];
+        const char *id = wf_text_in(person, "id");
+        remindable += !wf_text_in(person, "whyNoReminder")[0];
         if (count <= NAMED_LINES_MAX)
             staff_todo(page, &(struct staff_todo){
                                  .key = staff_format(page, "address/%s", id),
@@ -250,14 +249,14 @@ static void todo_doubles(struct staff_page *page, const json_t *pairs)
 {
     for (size_t i = 0; i < json_array_size(pairs); i++) {
         const json_t *pair = json_array_get(pairs, i);
-        const char *url = staff_url(page, "/people/%s/join?other=%s", staff_text_in(pair, "id"),
-                                    staff_text_in(pair, "other"));
+        const char *url = staff_url(page, "/people/%s/join?other=%s", wf_text_in(pair, "id"),
+                                    wf_text_in(pair, "other"));
         staff_todo(page,
                    &(struct staff_todo){
-                       .key = staff_format(page, "twice/%s", staff_text_in(pair, "other")),
+                       .key = staff_format(page, "twice/%s", wf_text_in(pair, "other")),
                        .title = staff_say(page, TEXT_TODO_TWICE, {"name", people_name(page, pair)}),
                        .detail = TEXT_TODO_TWICE_DETAIL,
-                       .url = staff_url(page, "/people/%s", staff_text_in(pair, "id")),
+                       .url = staff_url(page, "/people/%s", wf_text_in(pair, "id")),
                        .button = TEXT_COMPARE,
                        .button_url = url});
     }
@@ -266,8 +265,7 @@ static void todo_doubles(struct staff_page *page, const json_t *pairs)
 static void add_beside(struct staff_page *page, const json_t *summary)
 {
     const json_t *dates = next_dates(page, summary, false);
-    int64_t completed = staff_number_in(summary, "completed"),
-            owing = people_count(summary, "owing");
+    int64_t completed = wf_number_in(summary, "completed"), owing = people_count(summary, "owing");
     if (completed > 0)
         staff_beside(page,
                      &(struct staff_beside){.side = STAFF_CHANGED,
@@ -282,7 +280,7 @@ static void add_beside(struct staff_page *page, const json_t *summary)
     for (size_t i = 0; i < json_array_size(dates); i++) {
         const json_t *one = json_array_get(dates, i);
         staff_beside(page, &(struct staff_beside){.side = STAFF_DATES,
-                                                  .label = staff_text_in(one, "label"),
+                                                  .label = wf_text_in(one, "label"),
                                                   .date = people_int(one, "date")});
     }
 }

@@ -60,10 +60,9 @@ static void keep_figure(void *figures, const struct wf_policy_figure *figure)
 {
     g_autofree char *name = g_strdup_printf("%d/%s", figure->category, figure->key);
     bool is_own = figure->line > 0 && strcmp(figure->file, "network.conf") != 0;
-    (void)json_object_set_new(figures, name,
-                              json_pack("{s:s s:s s:b s:b}", "rule", figure->whole, "value",
-                                        figure->value, "is_own", is_own, "is_assumed",
-                                        strstr(figure->source, "assumed") != NULL));
+    wf_put(figures, name,
+           json_pack("{s:s s:s s:b s:b}", "rule", figure->whole, "value", figure->value, "is_own",
+                     is_own, "is_assumed", strstr(figure->source, "assumed") != NULL));
 }
 
 /* Only the files know the sources.  NULL if they do not hold the rules in force, as before a reload. */
@@ -100,8 +99,8 @@ static json_t *part_model(struct staff_page *page, const json_t *figures, const 
         if (!row || rules[i].part != part)
             continue;
         if (rules[i].say)
-            model_text(row, "value", rules[i].say(page, staff_text_in(row, "value")));
-        if (!is_unused(staff_text_in(row, "value")))
+            wf_put_text(row, "value", rules[i].say(page, wf_text_in(row, "value")));
+        if (!is_unused(wf_text_in(row, "value")))
             (void)json_array_append(rows, row);
     }
     return json_pack("{s:s s:o s:b}", "heading", heading, "rows", rows, "is_open",

@@ -13,33 +13,32 @@ static unsigned roles_here(const struct staff_page *page)
 
 static json_t *member_model(struct staff_page *page, json_t *member)
 {
-    const char *association = staff_text_in(member, "association"),
-               *account = staff_text_in(member, "account");
-    unsigned role = (unsigned)staff_number_in(member, "role");
+    const char *association = wf_text_in(member, "association"),
+               *account = wf_text_in(member, "account");
+    unsigned role = (unsigned)wf_number_in(member, "role");
     bool is_here = strcmp(association, page->association) == 0,
          is_me = strcmp(account, page->account) == 0;
     json_t *row = json_copy(member);
-    model_text(row, "role", staff_role_name(role));
-    model_text(row, "since",
-               staff_day(page, staff_date_of(page, staff_number_in(member, "since"))));
-    model_text(row, "place",
-               is_here        ? ""
-               : page->policy ? TEXT_ALL_ASSOCIATIONS
-                              : staff_association_name(page, association));
-    model_text(row, "records", page->policy ? staff_url(page, "/records-of/%s", account) : "");
-    model_text(row, "change",
-               is_here && !is_me ? staff_url(page, "/staff/%s/%s", account, wf_role_code(role))
-                                 : "");
-    model_flag(row, "is_me", is_me);
+    wf_put_text(row, "role", staff_role_name(role));
+    wf_put_text(row, "since", staff_day(page, staff_date_of(page, wf_number_in(member, "since"))));
+    wf_put_text(row, "place",
+                is_here        ? ""
+                : page->policy ? TEXT_ALL_ASSOCIATIONS
+                               : staff_association_name(page, association));
+    wf_put_text(row, "records", page->policy ? staff_url(page, "/records-of/%s", account) : "");
+    wf_put_text(row, "change",
+                is_here && !is_me ? staff_url(page, "/staff/%s/%s", account, wf_role_code(role))
+                                  : "");
+    wf_put_flag(row, "is_me", is_me);
     return row;
 }
 
 static json_t *former_model(struct staff_page *page, json_t *member)
 {
-    wf_time erase_at = staff_number_in(member, "eraseAt");
+    wf_time erase_at = wf_number_in(member, "eraseAt");
     json_t *row = json_copy(member);
-    model_text(row, "url", staff_url(page, "/former-staff/%s", staff_text_in(member, "account")));
-    model_text(row, "erased_at", erase_at ? staff_clock(page, erase_at) : "");
+    wf_put_text(row, "url", staff_url(page, "/former-staff/%s", wf_text_in(member, "account")));
+    wf_put_text(row, "erased_at", erase_at ? staff_clock(page, erase_at) : "");
     return row;
 }
 
@@ -62,8 +61,8 @@ static const char *role_choices(struct staff_page *page, unsigned roles)
 {
     json_t *model = staff_keep(page, json_pack("{s:b}", "is_ops", !page->policy));
     for (unsigned role = 1; role <= STAFF_AUDITOR; role <<= 1)
-        model_flag(model, wf_role_code(role), roles & role);
-    model_flag(model, "stand_in", roles & STAFF_STAND_IN);
+        wf_put_flag(model, wf_role_code(role), roles & role);
+    wf_put_flag(model, "stand_in", roles & STAFF_STAND_IN);
     return staff_render(page, "team_roles.html", model);
 }
 
@@ -96,8 +95,8 @@ static const json_t *other_with(struct staff_page *page, const char *account, un
     const json_t *team = staff_team(page, role, !page->policy);
     for (size_t i = 0; i < json_array_size(team); i++) {
         const json_t *member = json_array_get(team, i);
-        if (strcmp(staff_text_in(member, name), value) == 0 &&
-            strcmp(staff_text_in(member, "account"), account) != 0)
+        if (strcmp(wf_text_in(member, name), value) == 0 &&
+            strcmp(wf_text_in(member, "account"), account) != 0)
             return member;
     }
     return NULL;
@@ -121,7 +120,7 @@ static const char *person_field(struct staff_page *page, const char *account, un
         staff_problem(page, "person", TEXT_BAD_PERSON);
     else if (other && role == STAFF_REVIEWER)
         staff_problem(page, "person",
-                      staff_say(page, TEXT_PERSON_TAKEN, {"name", staff_text_in(other, "name")}));
+                      staff_say(page, TEXT_PERSON_TAKEN, {"name", wf_text_in(other, "name")}));
     return person;
 }
 
@@ -173,7 +172,7 @@ static json_t *find_member(struct staff_page *page)
 {
     const json_t *team = staff_colleagues(page, wf_role_of(page->second_id));
     for (size_t i = 0; i < json_array_size(team); i++) {
-        if (strcmp(staff_text_in(json_array_get(team, i), "account"), page->id) == 0)
+        if (strcmp(wf_text_in(json_array_get(team, i), "account"), page->id) == 0)
             return json_array_get(team, i);
     }
     if (page->is_post)
@@ -189,8 +188,9 @@ static void show_change(struct staff_page *page)
     if (!member)
         return;
     json_t *model = member_model(page, member);
-    model_flag(model, "narrow", true);
-    model_text(model, "roles", role_choices(page, roles_here(page) & ~wf_role_of(page->second_id)));
+    wf_put_flag(model, "narrow", true);
+    wf_put_text(model, "roles",
+                role_choices(page, roles_here(page) & ~wf_role_of(page->second_id)));
     staff_show(page, "team_change.html", TEXT_TITLE_CHANGE, model);
 }
 
@@ -230,8 +230,7 @@ static void change(struct staff_page *page)
     if (replace_role(page, old, ends ? 0 : role))
         staff_done(page, staff_url(page, "/staff"),
                    staff_say(page, ends ? TEXT_ENDED : TEXT_CHANGED,
-                             {"name", staff_text_in(member, "name")},
-                             {"role", wf_role_code(role)}));
+                             {"name", wf_text_in(member, "name")}, {"role", wf_role_code(role)}));
     else
         show_change(page);
 }
@@ -242,7 +241,7 @@ static json_t *find_former(struct staff_page *page)
 {
     const json_t *left = staff_colleagues(page, STAFF_FORMER);
     for (size_t i = 0; i < json_array_size(left); i++) {
-        if (strcmp(staff_text_in(json_array_get(left, i), "account"), page->id) == 0)
+        if (strcmp(wf_text_in(json_array_get(left, i), "account"), page->id) == 0)
             return json_array_get(left, i);
     }
     return NULL;
@@ -266,7 +265,7 @@ static void erase(struct staff_page *page)
                             staff_url(page, "/former-staff/%s/keep", page->id));
     }
     json_t *model = former_model(page, member);
-    model_flag(model, "narrow", true);
+    wf_put_flag(model, "narrow", true);
     staff_show(page, "team_erase.html", TEXT_TITLE_ERASE, model);
 }
 

@@ -13,9 +13,9 @@ static void add_sides(struct staff_page *page, json_t *model)
     const json_t *rows = staff_sorted(page, visit_of(page)->run.besides, "date");
     for (size_t i = 0; i < json_array_size(rows); i++) {
         json_t *row = json_array_get(rows, i);
-        const char *name = names[staff_number_in(row, "side")];
+        const char *name = names[wf_number_in(row, "side")];
         if (!json_object_get(model, name))
-            json_object_set_new(model, name, json_pack("{s:[]}", "rows"));
+            wf_put(model, name, json_pack("{s:[]}", "rows"));
         json_array_append(json_object_get(json_object_get(model, name), "rows"), row);
     }
 }
@@ -26,7 +26,7 @@ static void note_visit(struct staff_page *page)
     act.kind = ACCOUNT_ACT(VISIT);
     act.association = (char *)page->association;
     if (page->role == STAFF_COORDINATOR &&
-        page->now - staff_number_in(visit_of(page)->run.account, "visit") >= visit_noted_every)
+        page->now - wf_number_in(visit_of(page)->run.account, "visit") >= visit_noted_every)
         (void)staff_own_act(
             page, &(struct staff_call){.message = WF_MESSAGE_ACCOUNT_ACT,
                                        .to = staff_format(page, "intake/account/%s", page->account),
@@ -44,13 +44,13 @@ static void show_today(struct staff_page *page)
         json_array_append(shown, json_array_get(lines.open, i));
     json_t *model = json_pack("{s:o, s:O, s:b}", "lines", shown, "aside", lines.aside, "is_whole",
                               lines.is_whole);
-    model_text(model, "today", staff_day(page, page->today));
-    model_text(model, "pages", staff_pages(page, count));
-    model_optional(model, "count",
-                   count ? wf_counted(count, TEXT_THING_WAITS, TEXT_THINGS_WAIT) : NULL);
-    model_optional(model, "aside_count",
-                   json_array_size(lines.aside) ? wf_number(json_array_size(lines.aside)) : NULL);
-    model_optional(model, "visit", visit ? staff_day(page, staff_date_of(page, visit)) : NULL);
+    wf_put_text(model, "today", staff_day(page, page->today));
+    wf_put_text(model, "pages", staff_pages(page, count));
+    wf_put_optional(model, "count",
+                    count ? wf_counted(count, TEXT_THING_WAITS, TEXT_THINGS_WAIT) : NULL);
+    wf_put_optional(model, "aside_count",
+                    json_array_size(lines.aside) ? wf_number(json_array_size(lines.aside)) : NULL);
+    wf_put_optional(model, "visit", visit ? staff_day(page, staff_date_of(page, visit)) : NULL);
     add_sides(page, model);
     note_visit(page);
     staff_show(page, "today.html", TEXT_TITLE, model);
@@ -68,7 +68,7 @@ static void show_aside(struct staff_page *page)
     wf_date_format(page->today + ASIDE_DAYS_USUAL, usual);
     for (size_t i = 0; i < json_array_size(open); i++) {
         json_t *line = json_array_get(open, i);
-        if (staff_number_in(line, "line") == line_of(page))
+        if (wf_number_in(line, "line") == line_of(page))
             staff_show(
                 page, "aside.html", TEXT_TITLE_ASIDE,
                 json_pack("{s:b, s:O, s:s}", "narrow", true, "line", line, "typed_until", usual));

@@ -23,39 +23,38 @@ void staff_todo(struct staff_page *page, const struct staff_todo *todo)
     char mac[STAFF_HEX + 1];
     staff_mac(visit_of(page)->server,
               staff_format(page, "line %s %lld", todo->key, (long long)todo->since), mac);
-    model_number(line, "line", g_ascii_strtoll(mac + STAFF_HEX - 8, NULL, 16) & INT32_MAX);
-    model_text(line, "title", todo->title);
-    model_text(line, "detail", todo->detail);
-    model_text(line, "url", todo->url ? todo->url : todo->button_url);
-    model_text(line, "button", todo->button);
-    model_text(line, "button_url", todo->button_url ? todo->button_url : todo->url);
+    wf_put_number(line, "line", g_ascii_strtoll(mac + STAFF_HEX - 8, NULL, 16) & INT32_MAX);
+    wf_put_text(line, "title", todo->title);
+    wf_put_text(line, "detail", todo->detail);
+    wf_put_text(line, "url", todo->url ? todo->url : todo->button_url);
+    wf_put_text(line, "button", todo->button);
+    wf_put_text(line, "button_url", todo->button_url ? todo->button_url : todo->url);
     /* A date is a smaller number than any time, so near deadlines come before the longest wait. */
-    model_number(line, "rank", is_soon ? todo->due : since);
-    model_flag(line, "is_late", is_soon || page->now - since >= LONG_DAYS * WF_DAY);
+    wf_put_number(line, "rank", is_soon ? todo->due : since);
+    wf_put_flag(line, "is_late", is_soon || page->now - since >= LONG_DAYS * WF_DAY);
     if (is_soon || (has_due && !todo->since))
-        model_text(line, "age", time_left(page, todo->due));
+        wf_put_text(line, "age", time_left(page, todo->due));
     else
-        model_text(line, "age", todo->since ? staff_age(page, since) : "");
+        wf_put_text(line, "age", todo->since ? staff_age(page, since) : "");
     json_array_append_new(visit_of(page)->run.todos, line);
 }
 
 void staff_beside(struct staff_page *page, const struct staff_beside *line)
 {
     json_t *row = json_pack("{s:i, s:i}", "side", (int)line->side, "date", line->date);
-    model_text(row, "label", line->label);
-    model_text(row, "url", line->url);
-    model_text(row, "figure",
-               line->side == STAFF_DATES && !line->figure ? staff_day(page, line->date)
-                                                          : line->figure);
+    wf_put_text(row, "label", line->label);
+    wf_put_text(row, "url", line->url);
+    wf_put_text(row, "figure",
+                line->side == STAFF_DATES && !line->figure ? staff_day(page, line->date)
+                                                           : line->figure);
     json_array_append_new(visit_of(page)->run.besides, row);
 }
 
 wf_time today_visit_before(const struct staff_page *page)
 {
     const json_t *account = visit_of(page)->run.account;
-    wf_time latest = staff_number_in(account, "visit");
-    return page->now - latest >= STAFF_VISIT_PAUSE ? latest
-                                                   : staff_number_in(account, "visitBefore");
+    wf_time latest = wf_number_in(account, "visit");
+    return page->now - latest >= STAFF_VISIT_PAUSE ? latest : wf_number_in(account, "visitBefore");
 }
 
 wf_time staff_last_visit(const struct staff_page *page)
@@ -69,7 +68,7 @@ static bool read_area(struct staff_page *page, size_t area)
 {
     struct staff_visit *visit = visit_of(page);
     const char *key = staff_format(page, "%s %zu", page->association, area);
-    wf_time last = staff_number_in(visit->server->today_read, key);
+    wf_time last = wf_number_in(visit->server->today_read, key);
     visit->run.patience = 3 * WF_SECOND;
     staff_areas[area]->today(page);
     visit->run.patience = 0;
@@ -92,8 +91,8 @@ static wf_date aside_until(const struct staff_page *page, const json_t *line)
 {
     const json_t *marks = json_object_get(visit_of(page)->run.account, "aside");
     for (size_t i = 0; i < json_array_size(marks); i++) {
-        if (staff_number_in(json_array_get(marks, i), "line") == staff_number_in(line, "line"))
-            return (wf_date)staff_number_in(json_array_get(marks, i), "until");
+        if (wf_number_in(json_array_get(marks, i), "line") == wf_number_in(line, "line"))
+            return (wf_date)wf_number_in(json_array_get(marks, i), "until");
     }
     return WF_NO_DATE;
 }
@@ -111,7 +110,7 @@ struct today_lines today_gather(struct staff_page *page)
     for (size_t i = 0; i < json_array_size(all); i++) {
         json_t *line = json_array_get(all, i);
         wf_date until = aside_until(page, line);
-        model_text(line, "until", staff_day(page, until));
+        wf_put_text(line, "until", staff_day(page, until));
         json_array_append(until > page->today ? lines.aside : lines.open, line);
     }
     return lines;

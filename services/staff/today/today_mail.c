@@ -22,8 +22,8 @@ static bool stands_in(const struct staff_page *page, const json_t *grants)
 {
     for (size_t i = 0; i < json_array_size(grants); i++) {
         const json_t *grant = json_array_get(grants, i);
-        if (staff_number_in(grant, "role") == STAFF_STAND_IN &&
-            strcmp(staff_text_in(grant, "association"), page->association) == 0)
+        if (wf_number_in(grant, "role") == STAFF_STAND_IN &&
+            strcmp(wf_text_in(grant, "association"), page->association) == 0)
             return true;
     }
     return false;
@@ -38,14 +38,14 @@ static void tell_coordinator(struct staff_page *page)
         return;
     page->role = STAFF_COORDINATOR;
     const json_t *account = visit_of(page)->run.account = staff_ask_account(page, json_object());
-    if (!account || staff_number_in(account, "toldOn") >= page->today ||
-        staff_number_in(account, "mailsOff") & STAFF_MAIL_WAITING)
+    if (!account || wf_number_in(account, "toldOn") >= page->today ||
+        wf_number_in(account, "mailsOff") & STAFF_MAIL_WAITING)
         return;
     page->is_stand_in = stands_in(page, json_object_get(account, "grants"));
     struct today_lines lines = today_gather(page);
     /* The newest lines are last. */
     for (size_t i = json_array_size(lines.open); i-- > 0 && act.n_lines < LINES_MOST;)
-        numbers[act.n_lines++] = (uint32_t)staff_number_in(json_array_get(lines.open, i), "line");
+        numbers[act.n_lines++] = (uint32_t)wf_number_in(json_array_get(lines.open, i), "line");
     wf_date_format(page->today, day);
     act.kind = ACCOUNT_ACT(TELL_WAITING);
     act.association = (char *)page->association;
@@ -62,8 +62,8 @@ static void list_coordinators(struct staff_page *page)
     for (size_t i = 0; i < json_array_size(team); i++) {
         const json_t *member = json_array_get(team, i);
         json_array_append_new(visit_of(page)->server->to_tell,
-                              json_pack("{s:s, s:s}", "account", staff_text_in(member, "account"),
-                                        "association", staff_text_in(member, "association")));
+                              json_pack("{s:s, s:s}", "account", wf_text_in(member, "account"),
+                                        "association", wf_text_in(member, "association")));
     }
 }
 
@@ -92,8 +92,8 @@ void staff_daily_turn(struct staff_server *server)
     wf_time hour = wf_worker_now(server->worker) / WF_HOUR;
     while (json_array_size(server->to_tell) && !is_at_it(server)) {
         const json_t *next = json_array_get(server->to_tell, 0);
-        begin(server, tell_coordinator, staff_text_in(next, "association"),
-              staff_text_in(next, "account"));
+        begin(server, tell_coordinator, wf_text_in(next, "association"),
+              wf_text_in(next, "account"));
         json_array_remove(server->to_tell, 0);
     }
     if (hour == server->told_hour || is_at_it(server))

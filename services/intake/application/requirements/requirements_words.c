@@ -217,13 +217,13 @@ static json_t *role_names(uint16_t roles)
 json_t *exception_json(const struct application_exception *exception)
 {
     json_t *object = json_object();
-    json_member(object, "exceptionId", json_string(exception->id));
+    wf_put(object, "exceptionId", json_string(exception->id));
     if (exception->requirement[0])
-        json_member(object, "requirement", json_string(exception->requirement));
+        wf_put(object, "requirement", json_string(exception->requirement));
     if (exception->entry[0])
-        json_member(object, "entryId", json_string(exception->entry));
-    json_member(object, "reason", json_string(exception->reason));
-    json_member(object, "decidedBy", json_string(exception->by));
+        wf_put(object, "entryId", json_string(exception->entry));
+    wf_put(object, "reason", json_string(exception->reason));
+    wf_put(object, "decidedBy", json_string(exception->by));
     return object;
 }
 
@@ -237,7 +237,7 @@ static json_t *waiver_json(const struct application_exception *exception, size_t
         return exception_json(exception);
     }
     json_t *object = json_object();
-    json_member(object, "exceptionId", json_string(exception->id));
+    wf_put(object, "exceptionId", json_string(exception->id));
     return object;
 }
 
@@ -265,14 +265,14 @@ static json_t *rules_json(const Endorse__V1__Judgement *judgement,
         json_t *object = wf_judged_rule_json(rule, wf_buffer_string(&text), judgement->edition);
         wf_buffer_fini(&text);
         if (hints->exception)
-            json_member(object, "exception",
-                        waiver_json(&state->exceptions[hints->exception - 1], &budget));
+            wf_put(object, "exception",
+                   waiver_json(&state->exceptions[hints->exception - 1], &budget));
         if (hints->elsewhere[0])
-            json_member(object, "elsewhere", json_string(hints->elsewhere));
+            wf_put(object, "elsewhere", json_string(hints->elsewhere));
         if (hints->roles)
-            json_member(object, "roles", role_names(hints->roles));
+            wf_put(object, "roles", role_names(hints->roles));
         if (requirement_row(hints->id)->of == REQUIREMENT_OF_NOTHING)
-            json_member(object, "items", json_integer(0));
+            wf_put_number(object, "items", 0);
         else
             wf_judged_by_json(object, rule, spend_on_ids(rule, &budget));
         (void)json_array_append_new(rules, object);
@@ -290,7 +290,7 @@ void requirements_tell(json_t *data, const struct application_state *state,
         (void)json_array_append_new(
             doubts, wf_judged_doubt_json(judgement->doubts[i],
                                          requirement_doubt_row(list->doubts[i].why)->text));
-    json_member(data, "requirements", rules_json(judgement, state, list, budget));
-    json_member(data, "notCounted", doubts);
+    wf_put(data, "requirements", rules_json(judgement, state, list, budget));
+    wf_put(data, "notCounted", doubts);
     wf_judgement_free(judgement);
 }

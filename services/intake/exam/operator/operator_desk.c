@@ -21,7 +21,7 @@ static void make_tag(const struct intake *intake, const char *purpose, const cha
 {
     uint8_t digest[32];
     g_autofree char *whole = g_strconcat(purpose, "/", text, NULL);
-    wf_hmac(intake->essay_key, (struct wf_bytes){(const uint8_t *)whole, strlen(whole)}, digest);
+    wf_hmac(intake->essay_key, wf_bytes_of(whole), digest);
     (void)sodium_bin2hex(tag, TAG_TEXT, digest, sizeof digest);
 }
 

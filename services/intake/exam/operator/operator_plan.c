@@ -28,11 +28,6 @@ static size_t list_roles(int32_t bits, Endorse__V1__OperatorRole roles[static RO
     return count;
 }
 
-static struct wf_bytes bytes_of(const char *text)
-{
-    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
-}
-
 static void tell_exam(struct wf_plan *plan, const char *id, const struct operator_state *after)
 {
     Endorse__V1__OperatorCard card = ENDORSE__V1__OPERATOR_CARD__INIT;
@@ -60,8 +55,8 @@ static void list_it(struct wf_plan *plan, const char *id, const struct operator_
     page.operators = rows;
     wf_pack(&page.base, &packed);
     struct wf_index index = {.op = WF_INDEX_HASH_PUT,
-                             .name = bytes_of("operators"),
-                             .member = bytes_of(id),
+                             .name = wf_bytes_of("operators"),
+                             .member = wf_bytes_of(id),
                              .value = wf_buffer_bytes(&packed)};
     wf_plan_index(plan, &index);
     wf_buffer_fini(&packed);
@@ -126,8 +121,8 @@ static void operator_show(const void *state, struct wf_buffer *json)
             &endorse__v1__operator_role__descriptor, (int)roles[i]);
         (void)json_array_append_new(names, json_string(value ? value->name : ""));
     }
-    json_member(object, "state", json_string(operator_state_name(known->state)));
-    json_member(object, "roles", names);
+    wf_put(object, "state", json_string(operator_state_name(known->state)));
+    wf_put(object, "roles", names);
     wf_json_dump(object, json);
     json_decref(object);
 }

@@ -82,8 +82,7 @@ enum { COLLECTIONS = sizeof collections / sizeof collections[0] };
 static void write_blob(const char *name, const struct paper_blob *blob, struct wf_fields *fields)
 {
     if (blob->length > 0)
-        wf_fields_add(fields,
-                      (struct wf_bytes){.data = (const uint8_t *)name, .length = strlen(name)},
+        wf_fields_add(fields, wf_bytes_of(name),
                       (struct wf_bytes){.data = blob->bytes, .length = blob->length});
 }
 

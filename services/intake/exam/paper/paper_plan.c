@@ -23,11 +23,6 @@ struct planning {
     const char *handle;
 };
 
-static struct wf_bytes bytes_of(const char *text)
-{
-    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
-}
-
 static ProtobufCBinaryData data_of(const void *bytes, size_t length)
 {
     return (ProtobufCBinaryData){.len = length, .data = (uint8_t *)(uintptr_t)bytes};
@@ -174,8 +169,8 @@ static void perform(struct planning *planning, int kind)
 static void queue(struct planning *planning, enum wf_index_op op)
 {
     struct wf_index index = {.op = op,
-                             .name = bytes_of("redaction"),
-                             .member = bytes_of(planning->handle),
+                             .name = wf_bytes_of("redaction"),
+                             .member = wf_bytes_of(planning->handle),
                              .score = planning->after->since};
     wf_plan_index(planning->plan, &index);
 }
@@ -283,14 +278,14 @@ static void paper_show(const void *state, struct wf_buffer *json)
     int32_t open = 0;
     for (int32_t i = 0; i < paper->hit_count; i++)
         open += !paper->hits[i].certain && paper->hits[i].judgement == HIT_OPEN;
-    json_member(object, "state", json_string(paper_state_name(paper->state)));
-    json_member(object, "form", json_string(paper->form));
-    json_member(object, "language", json_string(paper->language));
-    json_member(object, "since", json_time(paper->since));
-    json_member(object, "textVersion", json_integer(paper->text.version));
-    json_member(object, "spans", json_integer(paper->hit_count));
-    json_member(object, "openSpans", json_integer(open));
-    json_member(object, "questioned", json_boolean(paper->questioned[0] != '\0'));
+    wf_put(object, "state", json_string(paper_state_name(paper->state)));
+    wf_put(object, "form", json_string(paper->form));
+    wf_put(object, "language", json_string(paper->language));
+    wf_put(object, "since", json_time(paper->since));
+    wf_put_number(object, "textVersion", paper->text.version);
+    wf_put_number(object, "spans", paper->hit_count);
+    wf_put_number(object, "openSpans", open);
+    wf_put_flag(object, "questioned", paper->questioned[0] != '\0');
     wf_json_dump(object, json);
     json_decref(object);
 }

@@ -61,8 +61,8 @@ void reader_people_plan(struct wf_plan *plan, const char *account,
                         const struct reader_state *before, const struct reader_state *after)
 {
     struct wf_index index = {.op = waits(after) ? WF_INDEX_ZSET_PUT : WF_INDEX_ZSET_DROP,
-                             .name = {(const uint8_t *)waiting_index, strlen(waiting_index)},
-                             .member = {(const uint8_t *)account, strlen(account)},
+                             .name = wf_bytes_of(waiting_index),
+                             .member = wf_bytes_of(account),
                              .score = waits(after)};
     if (waits(before) != waits(after))
         wf_plan_index(plan, &index);
@@ -144,9 +144,9 @@ static int add_reader(const struct intake *intake, const struct record *record, 
         return -1;
     json_t *row = reader_row(record), *terms = terms_json(&reader.enrolment);
     const char *portal = strchr(record->state.enroller, '/');
-    read_put_text(terms, "enrolledBy", portal ? portal + 1 : "");
-    read_put_text(terms, "signInEmail", card.sign_in);
-    json_member(row, "enrollment", terms);
+    wf_put_optional(terms, "enrolledBy", portal ? portal + 1 : "");
+    wf_put_optional(terms, "signInEmail", card.sign_in);
+    wf_put(row, "enrollment", terms);
     (void)json_array_append_new(rows, row);
     explicit_bzero(&card, sizeof card);
     return 0;
@@ -169,7 +169,7 @@ static int add_person(const struct intake *intake, const char *person, json_t *r
 
 static bool has_access(const json_t *row, enum operator_access access)
 {
-    return strcmp(read_text_in(row, "access"), access_names[access]) == 0;
+    return strcmp(wf_text_in(row, "access"), access_names[access]) == 0;
 }
 
 /* The canary's papers have a redactor of their own. */
@@ -194,7 +194,7 @@ static int close_erased(const struct intake *intake, const json_t *rows, struct 
         char account[WF_ID_MAX + 1];
         if (!has_access(row, OPERATOR_ERASED))
             continue;
-        operator_account(intake, read_text_in(row, "operator"), account);
+        operator_account(intake, wf_text_in(row, "operator"), account);
         if (reader_load(intake, account, &state, error) < 0)
             return -1;
         if (state.state == READER_KNOWN && !state.erased)
@@ -244,11 +244,11 @@ static int add_addresses(const struct intake *intake, json_t *rows, struct wf_er
         struct wf_person_card card = {0};
         if (!has_access(row, OPERATOR_UNCONFIRMED))
             continue;
-        (void)g_strlcpy(card.id, read_text_in(row, "person"), sizeof card.id);
+        (void)g_strlcpy(card.id, wf_text_in(row, "person"), sizeof card.id);
         if (wf_people_read(wf_worker_store(intake->worker), intake->person_key, &card, 1, error))
             return -1;
-        read_put_text(row, "name", card.name);
-        read_put_text(row, "email", card.email);
+        wf_put_optional(row, "name", card.name);
+        wf_put_optional(row, "email", card.email);
         explicit_bzero(&card, sizeof card);
     }
     return 0;

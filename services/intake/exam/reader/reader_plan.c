@@ -156,8 +156,8 @@ static void end_links(struct wf_plan *plan, const char *reader, const struct rea
 static void list_account(struct wf_plan *plan, const char *account)
 {
     struct wf_index index = {.op = WF_INDEX_ZSET_PUT,
-                             .name = {(const uint8_t *)READER_INDEX, strlen(READER_INDEX)},
-                             .member = {(const uint8_t *)account, strlen(account)},
+                             .name = wf_bytes_of(READER_INDEX),
+                             .member = wf_bytes_of(account),
                              .score = 1};
     wf_plan_index(plan, &index);
 }
@@ -246,11 +246,11 @@ static void reader_show(const void *state, struct wf_buffer *json)
 {
     const struct reader_state *reader = state;
     json_t *object = json_object();
-    json_member(object, "state", json_string(reader_state_name(reader->state)));
-    json_member(object, "active", json_boolean(reader->enrolment.active));
-    json_member(object, "capacity", json_integer(reader->enrolment.capacity));
-    json_member(object, "windowDays", json_integer(reader->enrolment.window_days));
-    json_member(object, "qualifications", json_integer(reader->enrolment.qualification_count));
+    wf_put(object, "state", json_string(reader_state_name(reader->state)));
+    wf_put_flag(object, "active", reader->enrolment.active);
+    wf_put_number(object, "capacity", reader->enrolment.capacity);
+    wf_put_number(object, "windowDays", reader->enrolment.window_days);
+    wf_put_number(object, "qualifications", reader->enrolment.qualification_count);
     char *text = json_dumps(object, JSON_COMPACT);
     json_decref(object);
     if (text)

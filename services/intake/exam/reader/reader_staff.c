@@ -4,6 +4,7 @@
 #include "reader_codec.h"
 #include "wf_arena.h"
 #include "wf_log.h"
+#include "wf_member.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -55,8 +56,7 @@ static bool is_granted_to(const struct team *team, size_t i, const struct wf_per
 static void add_roles(struct conflict_set *set, const struct team *team, const char *account)
 {
     for (size_t i = 0; i < team->count; i++) {
-        json_int_t role =
-            json_integer_value(json_object_get(json_array_get(team->grants, i), "role"));
+        json_int_t role = wf_number_in(json_array_get(team->grants, i), "role");
         if (role & (STAFF_COORDINATOR | STAFF_OPERATIONS) &&
             strcmp(team->cards[i].id, account) == 0)
             conflict_of_staff(set, grant_text(team, i, "association"));

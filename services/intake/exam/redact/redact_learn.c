@@ -73,7 +73,7 @@ bool redact_learn(struct redact_dictionary *dictionary, enum redact_kind kind, c
                   bool parts)
 {
     struct redact_tokens cut = {0};
-    redact_cut((struct wf_bytes){.data = (const uint8_t *)name, .length = strlen(name)}, &cut);
+    redact_cut(wf_bytes_of(name), &cut);
     bool fits = add_words(dictionary, kind, cut.tokens, cut.count, false);
     uint32_t from = 0;
     while (parts && fits && cut.count > 1 && from < cut.count) {
@@ -112,7 +112,7 @@ bool redact_learn_phone(struct redact_dictionary *dictionary, const char *phone)
 void redact_allow(struct redact_allowed *allowed, const char *names)
 {
     struct redact_tokens cut = {0};
-    redact_cut((struct wf_bytes){.data = (const uint8_t *)names, .length = strlen(names)}, &cut);
+    redact_cut(wf_bytes_of(names), &cut);
     for (uint32_t i = 0; i < cut.count && allowed->count < REDACT_ALLOWED; i++) {
         if (cut.tokens[i].kind == REDACT_LETTERS)
             allowed->words[allowed->count++] = cut.tokens[i].word;
@@ -123,7 +123,7 @@ void redact_allow(struct redact_allowed *allowed, const char *names)
 void redact_normal_text(const char *text, struct wf_buffer *normal)
 {
     struct redact_tokens cut = {0};
-    redact_cut((struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)}, &cut);
+    redact_cut(wf_bytes_of(text), &cut);
     for (uint32_t i = 0; i < cut.count; i++) {
         const struct redact_word *word = &cut.tokens[i].word;
         if (cut.tokens[i].kind != REDACT_LETTERS && cut.tokens[i].kind != REDACT_DIGITS)

@@ -138,8 +138,8 @@ static void show(const void *state, struct wf_buffer *json)
 {
     const struct page_state *page = state;
     json_t *object = json_object();
-    json_member(object, "person", json_string(page->person));
-    json_member(object, "applications", person_links_json(page->links, page->link_count));
+    wf_put(object, "person", json_string(page->person));
+    wf_put(object, "applications", person_links_json(page->links, page->link_count));
     wf_json_dump(object, json);
     json_decref(object);
 }

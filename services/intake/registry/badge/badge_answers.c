@@ -57,8 +57,7 @@ static int reply_signed(const struct badge_signer *signer, const struct wf_jws_k
                           "{\"alg\":\"%s\",\"typ\":\"JWT\",\"kid\":\"%s/v1/keys/%s\"}",
                           wf_jws_name(key), signer->public_url, key->thumbprint);
     wf_jws_sign(key, (struct wf_bytes){.data = (const uint8_t *)header, .length = (size_t)length},
-                (struct wf_bytes){.data = (const uint8_t *)payload, .length = strlen(payload)},
-                &token);
+                wf_bytes_of(payload), &token);
     wf_buffer_append(&token, "", 1);
     reply_text((const char *)token.data, reply);
     wf_buffer_fini(&token);

@@ -1,6 +1,8 @@
 /* Open Badges 3.0 and Bitstring Status List 1.0, as JSON.  SPEC 9.4 to 9.6. */
 #include "badge.h"
 
+#include "wf_member.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -9,11 +11,6 @@ static const char *const credentials[] = {"", "Infant Mental Health Endorsement 
                                           "Early Childhood Mental Health Endorsement (ECMH-E)"};
 static const char *const categories[WF_CATEGORIES] = {"",    "FA",    "FS",    "FRS",   "ERS",
                                                       "MHS", "MHM_C", "MHM_P", "MHM_RF"};
-
-static void put(json_t *object, const char *name, json_t *value)
-{
-    (void)json_object_set_new(object, name, value);
-}
 
 /* "<public_url>/v1/registry/<association>/<rest>" */
 static json_t *address(const struct badge_signer *signer, const struct wf_association *association,
@@ -34,11 +31,11 @@ static json_t *begin(const struct badge_signer *signer, const struct wf_associat
                      wf_time from, wf_time until)
 {
     json_t *document = json_object();
-    put(document, "iss", address(signer, association, "issuer"));
-    put(document, "nbf", json_integer(from / WF_SECOND));
-    put(document, "exp", json_integer(until / WF_SECOND));
-    put(document, "validFrom", instant(from));
-    put(document, "validUntil", instant(until));
+    wf_put(document, "iss", address(signer, association, "issuer"));
+    wf_put_number(document, "nbf", from / WF_SECOND);
+    wf_put_number(document, "exp", until / WF_SECOND);
+    wf_put(document, "validFrom", instant(from));
+    wf_put(document, "validUntil", instant(until));
     return document;
 }
 
@@ -101,26 +98,26 @@ json_t *badge_credential(const struct badge_signer *signer, const struct badge_e
     json_t *document = begin(signer, entry->association, entry->from, entry->until);
     json_t *id = json_sprintf("%s/v1/registry/%s/credentials/%s", signer->public_url,
                               entry->association->id, entry->handle);
-    put(document, "@context",
-        json_pack("[ss]", "https://www.w3.org/ns/credentials/v2",
-                  "https://purl.imsglobal.org/spec/ob/v3p0/context-3.0.3.json"));
-    put(document, "type", json_pack("[ss]", "VerifiableCredential", "OpenBadgeCredential"));
-    put(document, "id", id);
+    wf_put(document, "@context",
+           json_pack("[ss]", "https://www.w3.org/ns/credentials/v2",
+                     "https://purl.imsglobal.org/spec/ob/v3p0/context-3.0.3.json"));
+    wf_put(document, "type", json_pack("[ss]", "VerifiableCredential", "OpenBadgeCredential"));
+    wf_put(document, "id", id);
     (void)json_object_set(document, "jti", id);
-    put(document, "sub", holder(signer, entry));
-    put(document, "name", json_sprintf("%s (%s-E)", entry->label, lines[entry->age_line]));
-    put(document, "issuer", profile(signer, entry->association));
-    put(document, "credentialSubject", subject(signer, entry));
-    put(document, "credentialStatus", status(signer, entry));
+    wf_put(document, "sub", holder(signer, entry));
+    wf_put(document, "name", json_sprintf("%s (%s-E)", entry->label, lines[entry->age_line]));
+    wf_put(document, "issuer", profile(signer, entry->association));
+    wf_put(document, "credentialSubject", subject(signer, entry));
+    wf_put(document, "credentialStatus", status(signer, entry));
     return document;
 }
 
 json_t *badge_issuer(const struct badge_signer *signer, const struct wf_association *association)
 {
     json_t *document = profile(signer, association);
-    put(document, "@context",
-        json_pack("[ss]", "https://www.w3.org/ns/credentials/v2",
-                  "https://purl.imsglobal.org/spec/ob/v3p0/context-3.0.3.json"));
+    wf_put(document, "@context",
+           json_pack("[ss]", "https://www.w3.org/ns/credentials/v2",
+                     "https://purl.imsglobal.org/spec/ob/v3p0/context-3.0.3.json"));
     return document;
 }
 
@@ -132,7 +129,7 @@ static json_t *public_key(const struct badge_signer *signer, const struct wf_jws
                   is_ec ? "P-256" : "Ed25519", "x", key->x, "use", "sig", "alg", wf_jws_name(key),
                   "kid", json_sprintf("%s/v1/keys/%s", signer->public_url, key->thumbprint));
     if (is_ec)
-        put(jwk, "y", json_string(key->y));
+        wf_put(jwk, "y", json_string(key->y));
     return jwk;
 }
 
@@ -152,15 +149,15 @@ json_t *badge_list(const struct badge_signer *signer, const struct wf_associatio
     json_t *document = begin(signer, association, from, from + WF_DAY);
     json_t *id = list_address(signer, association, partition, purpose);
     json_t *list = json_sprintf("%s#list", json_string_value(id));
-    put(document, "@context", json_pack("[s]", "https://www.w3.org/ns/credentials/v2"));
-    put(document, "type",
-        json_pack("[ss]", "VerifiableCredential", "BitstringStatusListCredential"));
-    put(document, "id", id);
+    wf_put(document, "@context", json_pack("[s]", "https://www.w3.org/ns/credentials/v2"));
+    wf_put(document, "type",
+           json_pack("[ss]", "VerifiableCredential", "BitstringStatusListCredential"));
+    wf_put(document, "id", id);
     (void)json_object_set(document, "jti", id);
     (void)json_object_set(document, "sub", list);
-    put(document, "issuer", address(signer, association, "issuer"));
-    put(document, "credentialSubject",
-        json_pack("{s:o, s:s, s:s, s:s}", "id", list, "type", "BitstringStatusList",
-                  "statusPurpose", badge_kinds[purpose].purpose, "encodedList", encoded));
+    wf_put(document, "issuer", address(signer, association, "issuer"));
+    wf_put(document, "credentialSubject",
+           json_pack("{s:o, s:s, s:s, s:s}", "id", list, "type", "BitstringStatusList",
+                     "statusPurpose", badge_kinds[purpose].purpose, "encodedList", encoded));
     return document;
 }

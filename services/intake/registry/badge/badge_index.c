@@ -6,11 +6,6 @@
 #include <stdio.h>
 #include <string.h>
 
-static struct wf_bytes bytes_of(const char *text)
-{
-    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
-}
-
 const struct badge_kind badge_kinds[] = {[BADGE_REVOKED] = {"revoked", "revocation", "badge-ended"},
                                          [BADGE_SUSPENDED] = {"status", "suspension", "badge-off"}};
 
@@ -29,9 +24,9 @@ static void set_bit(enum badge_purpose purpose, const char *association, const c
     char name[64];
     (void)snprintf(name, sizeof name, "%s:%s", badge_kinds[purpose].index, association);
     const struct wf_index change = {.op = is_set ? WF_INDEX_HASH_PUT : WF_INDEX_HASH_DROP,
-                                    .name = bytes_of(name),
-                                    .member = bytes_of(member),
-                                    .value = bytes_of(is_set ? "1" : "")};
+                                    .name = wf_bytes_of(name),
+                                    .member = wf_bytes_of(member),
+                                    .value = wf_bytes_of(is_set ? "1" : "")};
     wf_plan_index(plan, &change);
 }
 
@@ -40,7 +35,7 @@ static void number(const char *association, const char *member, struct wf_plan *
     char name[64];
     (void)snprintf(name, sizeof name, "badge:%s", association);
     const struct wf_index change = {
-        .op = WF_INDEX_HASH_NUMBER, .name = bytes_of(name), .member = bytes_of(member)};
+        .op = WF_INDEX_HASH_NUMBER, .name = wf_bytes_of(name), .member = wf_bytes_of(member)};
     wf_plan_index(plan, &change);
 }
 

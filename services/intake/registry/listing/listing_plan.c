@@ -6,11 +6,6 @@
 #include <glib.h>
 #include <string.h>
 
-static struct wf_bytes bytes_of(const char *text)
-{
-    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
-}
-
 static void send_link(struct wf_plan *plan, const struct listing_event *event,
                       const struct listing *after)
 {
@@ -32,20 +27,20 @@ static void index_choice(struct wf_plan *plan, const struct listing_event *event
     g_autofree char *value =
         g_strdup_printf("%s %d %s", event->person, event->choice.shows_number, event->choice.place);
     wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
-                                           .name = bytes_of("listings"),
-                                           .member = bytes_of(event->meta.self.id),
-                                           .value = bytes_of(value)});
+                                           .name = wf_bytes_of("listings"),
+                                           .member = wf_bytes_of(event->meta.self.id),
+                                           .value = wf_bytes_of(value)});
     wf_plan_index(plan,
-                  &(struct wf_index){.op = WF_INDEX_COUNT_UP, .name = bytes_of("wishes-mark")});
+                  &(struct wf_index){.op = WF_INDEX_COUNT_UP, .name = wf_bytes_of("wishes-mark")});
 }
 
 static void index_ended_link(struct wf_plan *plan, const char *handle, const struct listing *after)
 {
     g_autofree char *until = g_strdup_printf("%u", after->link_until);
     wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
-                                           .name = bytes_of("ended-listing-links"),
-                                           .member = bytes_of(handle),
-                                           .value = bytes_of(until)});
+                                           .name = wf_bytes_of("ended-listing-links"),
+                                           .member = wf_bytes_of(handle),
+                                           .value = wf_bytes_of(until)});
 }
 
 static int listing_plan(void *service, const void *before, const void *event,

@@ -75,7 +75,7 @@ int watcher_seal(void *service, const struct wf_event_meta *meta, struct wf_byte
     Endorse__V1__WatchAsked *asked = (Endorse__V1__WatchAsked *)wf_unpack(
         &endorse__v1__watch_asked__descriptor, payload, &arena);
     WF_ASSERT(asked); /* it was validated */
-    struct wf_bytes email = {(const uint8_t *)asked->email, strlen(asked->email)};
+    struct wf_bytes email = wf_bytes_of(asked->email);
     int result = wf_people_seal(wf_worker_store(intake->worker), intake->person_key, meta->self.id,
                                 "email", email, fresh, &sealed, error);
     asked->email = (char *)"";

@@ -13,11 +13,6 @@
 
 #include "watcher_texts.def"
 
-static struct wf_bytes bytes_of(const char *text)
-{
-    return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
-}
-
 enum letter { CONFIRM, CHANGED, EXPIRED };
 
 static const char *change_of(const struct watch *watch)
@@ -66,9 +61,9 @@ static void index_watch(struct wf_plan *plan, const char *id, const struct watch
     g_autofree char *value = g_strdup_printf("%s %s %d", watch->association, watch->entry,
                                              watch->is_confirmed ? watch->shown : 0);
     wf_plan_index(plan, &(struct wf_index){.op = stays ? WF_INDEX_HASH_PUT : WF_INDEX_HASH_DROP,
-                                           .name = bytes_of("watches"),
-                                           .member = bytes_of(member),
-                                           .value = bytes_of(stays ? value : "")});
+                                           .name = wf_bytes_of("watches"),
+                                           .member = wf_bytes_of(member),
+                                           .value = wf_bytes_of(stays ? value : "")});
 }
 
 static int watcher_plan(void *service, const void *before, const void *event,
@@ -95,7 +90,7 @@ static int watcher_plan(void *service, const void *before, const void *event,
     if (at >= 0 && (done->ask || done->tell))
         send_letter(plan, done->ask ? CONFIRM : CHANGED, id, new, at);
     wf_plan_index(plan,
-                  &(struct wf_index){.op = WF_INDEX_COUNT_UP, .name = bytes_of("wishes-mark")});
+                  &(struct wf_index){.op = WF_INDEX_COUNT_UP, .name = wf_bytes_of("wishes-mark")});
     if (told->kind == WATCHER_EVENT_FORGOTTEN)
         wf_plan_send(plan, WF_MESSAGE_MAILS_ERASED, "all", &empty.base);
     if (done->forget)
@@ -118,7 +113,7 @@ void watcher_forget(struct wf_worker *worker, const struct wf_address *watcher)
                                                     .key = "",
                                                     .message_id = "key-destroyed",
                                                     .happened = wf_worker_now(worker),
-                                                    .payload = bytes_of("")});
+                                                    .payload = wf_bytes_of("")});
 }
 
 const struct wf_machine watcher_machine = {

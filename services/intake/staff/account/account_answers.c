@@ -13,29 +13,18 @@
 #include <glib.h>
 #include <sodium.h>
 
-static const char *text_in(const json_t *object, const char *name)
-{
-    const char *text = json_string_value(json_object_get(object, name));
-    return text ? text : "";
-}
-
-static json_int_t number_in(const json_t *object, const char *name)
-{
-    return json_integer_value(json_object_get(object, name));
-}
-
 /* Adds name and email to each row, by the id in its member `key`. */
 static int add_names(struct intake *intake, json_t *rows, const char *key, struct wf_error *error)
 {
     size_t count = json_array_size(rows);
     g_autofree struct wf_person_card *cards = g_new0(struct wf_person_card, count + 1);
     for (size_t i = 0; i < count; i++)
-        (void)g_strlcpy(cards[i].id, text_in(json_array_get(rows, i), key), sizeof cards[i].id);
+        (void)g_strlcpy(cards[i].id, wf_text_in(json_array_get(rows, i), key), sizeof cards[i].id);
     if (wf_people_read(wf_worker_store(intake->worker), intake->person_key, cards, count, error))
         return -1;
     for (size_t i = 0; i < count; i++) {
-        json_member(json_array_get(rows, i), "name", json_string(cards[i].name));
-        json_member(json_array_get(rows, i), "email", json_string(cards[i].email));
+        wf_put(json_array_get(rows, i), "name", json_string(cards[i].name));
+        wf_put(json_array_get(rows, i), "email", json_string(cards[i].email));
     }
     return 0;
 }
@@ -49,30 +38,30 @@ static void add_today(json_t *answer, const struct account_state *account, const
             json_array_append_new(aside, json_pack("{s:I, s:i}", "line", (json_int_t)mark->line,
                                                    "until", mark->until));
     }
-    json_member(answer, "aside", aside);
+    wf_put(answer, "aside", aside);
     for (int32_t i = 0; i < account->grant_count; i++) {
         const struct account_grant *grant = &account->grants[i];
         if (!(grant->role & (STAFF_COORDINATOR | STAFF_STAND_IN)) ||
             strcmp(grant->association, association) != 0)
             continue;
-        json_member(answer, "visit", json_integer(grant->visit));
-        json_member(answer, "visitBefore", json_integer(grant->visit_before));
-        json_member(answer, "toldOn", json_integer(grant->told_on));
+        wf_put_number(answer, "visit", grant->visit);
+        wf_put_number(answer, "visitBefore", grant->visit_before);
+        wf_put_number(answer, "toldOn", grant->told_on);
     }
 }
 
 static void add_checks(json_t *answer, const struct account_state *account, const json_t *asked)
 {
-    struct account_link link = {(uint32_t)number_in(asked, "link"), number_in(asked, "until")};
-    const char *hex = text_in(asked, "session");
-    wf_time wall = number_in(asked, "wall");
+    struct account_link link = {(uint32_t)wf_number_in(asked, "link"),
+                                wf_number_in(asked, "until")};
+    const char *hex = wf_text_in(asked, "session");
+    wf_time wall = wf_number_in(asked, "wall");
     uint8_t session[32] = {0};
     bool is_given =
         hex[0] && sodium_hex2bin(session, sizeof session, hex, strlen(hex), NULL, NULL, NULL) == 0;
-    json_member(answer, "isSignedIn",
-                json_boolean(is_given && account_has_session(account, session, wall)));
-    json_member(answer, "mailsLink", json_boolean(account_mails_link(account, wall)));
-    json_member(answer, "takesLink", json_boolean(account_takes_link(account, link, wall)));
+    wf_put_flag(answer, "isSignedIn", is_given && account_has_session(account, session, wall));
+    wf_put_flag(answer, "mailsLink", account_mails_link(account, wall));
+    wf_put_flag(answer, "takesLink", account_takes_link(account, link, wall));
 }
 
 /* {wall, session?, link?, until?}, or a {view} of own_answers.c */
@@ -91,7 +80,7 @@ int account_answer(void *service, struct wf_worker *worker, const ProtobufCMessa
     json_t *answer = json_array_get(rows, 0);
     if (add_names(service, rows, "account", error))
         return -1;
-    json_member(answer, "isUnanswered", json_boolean(!account->answered_at));
+    wf_put_flag(answer, "isUnanswered", !account->answered_at);
     add_checks(answer, account, asked);
     add_today(answer, account, question->association);
     wf_json_dump(answer, reply);
@@ -107,18 +96,18 @@ int account_team_answer(void *service, struct wf_worker *worker, const ProtobufC
     const Endorse__V1__StaffQuestion *question = (const void *)payload;
     (void)worker, (void)id, (void)state;
     json_auto_t *asked = json_loads(question->json, 0, NULL);
-    bool is_wide = json_is_true(json_object_get(asked, "everywhere"));
+    bool is_wide = wf_flag_in(asked, "everywhere");
     bool is_all = is_wide && strcmp(question->association, STAFF_OPS) == 0;
     json_auto_t *team = account_team(service, is_all ? "" : question->association,
-                                     (uint32_t)number_in(asked, "roles"), error);
+                                     (uint32_t)wf_number_in(asked, "roles"), error);
     json_auto_t *auditors =
         team && is_wide && !is_all
-            ? account_team(service, STAFF_OPS, (uint32_t)number_in(asked, "roles") & STAFF_AUDITOR,
-                           error)
+            ? account_team(service, STAFF_OPS,
+                           (uint32_t)wf_number_in(asked, "roles") & STAFF_AUDITOR, error)
             : json_array();
     json_auto_t *rows = json_array();
     json_array_extend(team, auditors);
-    for (size_t i = (size_t)number_in(asked, "from");
+    for (size_t i = (size_t)wf_number_in(asked, "from");
          i < json_array_size(team) && json_array_size(rows) < STAFF_NAMES_MOST; i++)
         json_array_append(rows, json_array_get(team, i));
     if (!team || !auditors || add_names(service, rows, "account", error))
@@ -164,8 +153,8 @@ int account_result_answer(void *service, struct wf_worker *worker, const Protobu
     json_auto_t *asked = json_loads(question->json, 0, NULL);
     g_autofree char *actor =
         g_strdup_printf(STAFF_ACTOR "%s/%s", question->association, question->account);
-    event.subject = (char *)text_in(asked, "subject");
-    event.id = (char *)text_in(asked, "key");
+    event.subject = (char *)wf_text_in(asked, "subject");
+    event.id = (char *)wf_text_in(asked, "key");
     if (wf_validate(&event.base, path, error))
         return -1;
     wf_arena_init(&arena, WF_RESULT_ARENA);

@@ -4,6 +4,7 @@
 #include "own_case.h"
 #include "record_collection.h"
 #include "wf_arena.h"
+#include "wf_member.h"
 #include "wf_payload.h"
 #include "wf_people.h"
 #include "wf_personal.h"
@@ -76,11 +77,6 @@ static const struct record_collection collections[] = {
     RECORD_COLLECTION("told", account_state, told_count, told, ACCOUNT_MARKS, mark, NULL),
 };
 
-static struct wf_bytes bytes_of(const char *text)
-{
-    return (struct wf_bytes){(const uint8_t *)text, strlen(text)};
-}
-
 static bool take_sealed(struct account_sealed *to, const uint8_t *bytes, size_t length)
 {
     if (length > sizeof to->bytes)
@@ -96,12 +92,12 @@ void account_write(const void *state, struct wf_fields *fields)
 {
     const struct account_state *account = state;
     record_write_field(RECORD_TABLE(head), "head", state, fields);
-    wf_fields_add(fields, bytes_of("name"),
+    wf_fields_add(fields, wf_bytes_of("name"),
                   (struct wf_bytes){account->name.bytes, account->name.length});
-    wf_fields_add(fields, bytes_of("email"),
+    wf_fields_add(fields, wf_bytes_of("email"),
                   (struct wf_bytes){account->email.bytes, account->email.length});
     if (account->invited_name.length)
-        wf_fields_add(fields, bytes_of("invited"),
+        wf_fields_add(fields, wf_bytes_of("invited"),
                       (struct wf_bytes){account->invited_name.bytes, account->invited_name.length});
     record_write_collections(collections, G_N_ELEMENTS(collections), state, fields);
     wf_fields_sort(fields);
@@ -136,7 +132,7 @@ static int seal_text(struct intake *intake, const char *id, const char *what, co
         return 0;
     clock->entropy(clock, fresh, sizeof fresh);
     int result = wf_people_seal(wf_worker_store(intake->worker), intake->person_key, id, what,
-                                bytes_of(text), fresh, sealed, error);
+                                wf_bytes_of(text), fresh, sealed, error);
     explicit_bzero(fresh, sizeof fresh);
     return result;
 }
@@ -160,7 +156,7 @@ static bool hears_of(const struct wf_event_meta *meta, const Endorse__V1__Accoun
                      const json_t *member)
 {
     const char *at = json_string_value(json_object_get(member, "association"));
-    json_int_t role = json_integer_value(json_object_get(member, "role"));
+    json_int_t role = wf_number_in(member, "role");
     bool is_here = strcmp(at, act->association) == 0;
     if (act->kind == KIND(GRANT) && strcmp(act->association, STAFF_OPS) == 0)
         return role == STAFF_OPERATIONS ||

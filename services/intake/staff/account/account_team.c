@@ -1,6 +1,7 @@
 /* Who has which role, over all accounts. */
 #include "account.h"
 
+#include "wf_member.h"
 #include "wf_mirror.h"
 
 struct account_view {
@@ -79,7 +80,7 @@ static void add_matching(json_t *team, const json_t *grants, const char *associa
     for (size_t i = 0; i < json_array_size(grants); i++) {
         json_t *grant = json_array_get(grants, i);
         const char *place = json_string_value(json_object_get(grant, "association"));
-        if ((json_integer_value(json_object_get(grant, "role")) & roles) &&
+        if ((wf_number_in(grant, "role") & roles) &&
             (!association[0] || strcmp(place, association) == 0))
             json_array_append_new(team, json_copy(grant));
     }
@@ -93,8 +94,7 @@ static void add_givers(json_t *grants, GHashTable *members, const struct account
         const struct account_member *giver = g_hash_table_lookup(members, grant->given_by);
         if (giver && giver->state.erased_at < grant->since &&
             strcmp(grant->association, STAFF_OPS) != 0)
-            (void)json_object_set_new(json_array_get(grants, (size_t)i), "givenBy",
-                                      json_string(giver->card.name));
+            wf_put(json_array_get(grants, (size_t)i), "givenBy", json_string(giver->card.name));
     }
 }
 

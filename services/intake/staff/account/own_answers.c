@@ -41,8 +41,8 @@ static void add_whom_to_ask(const struct own *own, json_t *row, const char *pers
         if (member != own->member && account_roles_at(&member->state, STAFF_OPS) & STAFF_OPERATIONS)
             (void)json_array_append_new(names, json_string(member->card.name));
     }
-    json_member(row, "isAlone", json_boolean(!confirmers->len));
-    json_member(row, "ask", names);
+    wf_put_flag(row, "isAlone", !confirmers->len);
+    wf_put(row, "ask", names);
 }
 
 /* A tie can name any ID, so a name comes only with a record that the asker may see anyway, or that is the owner's. */
@@ -57,16 +57,16 @@ static void add_row(const struct asking *asking, json_t *rows, const char *id, c
         return;
     json_t *row = json_pack("{s:s s:s s:b}", "id", id, "how", how, "isHere", is_here);
     enum own_kind kind = own_person(own, id);
-    json_member(row, "continues", json_string(entry->id));
+    wf_put(row, "continues", json_string(entry->id));
     if (kind == OWN_TIED || kind == OWN_NAMESAKE)
-        json_member(row, "refusal", json_string(kind == OWN_TIED ? TEXT_OWN_CASE : TEXT_OWN_NAME));
+        wf_put(row, "refusal", json_string(kind == OWN_TIED ? TEXT_OWN_CASE : TEXT_OWN_NAME));
     if (own_is_denied(own, id))
         add_whom_to_ask(own, row, entry->id);
     bool sees_people = asking->question->role & (STAFF_COORDINATOR | STAFF_AUDITOR) && !own->served;
     if (is_here && (sees_people || wf_names_are_alike(own->member->card.name, entry->name) ||
                     wf_names_are_alike(own->member->invited_name, entry->name))) {
-        json_member(row, "name", json_string(entry->name));
-        json_member(row, "address", address_hint(entry->email));
+        wf_put(row, "name", json_string(entry->name));
+        wf_put(row, "address", address_hint(entry->email));
     }
     (void)json_array_append_new(rows, row);
 }
@@ -161,7 +161,7 @@ static json_t *view_addressed(void *context, const json_t *asked, struct wf_erro
     g_autoptr(GHashTable) found = g_hash_table_new(g_str_hash, g_str_equal);
     json_t *ids = json_array();
     (void)error;
-    for (const GSList *at = person_directory_ever_at(own->intake, wf_view_text(asked, "email")); at;
+    for (const GSList *at = person_directory_ever_at(own->intake, wf_text_in(asked, "email")); at;
          at = at->next) {
         const char *id = own_continued(own->intake, ((const struct person_entry *)at->data)->id);
         if (own_sees(own, person_directory_get(own->intake, id)) &&
@@ -200,14 +200,14 @@ static json_t *view_entering(void *context, const json_t *asked, struct wf_error
     (void)error;
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);
-        const char *id = wf_view_text(row, "id"), *email = wf_view_text(row, "email");
+        const char *id = wf_text_in(row, "id"), *email = wf_text_in(row, "email");
         enum account_tie_kind said = account_tie_of(&own->member->state, id);
         if (own_has_address(own, email) && said != ACCOUNT_UNTIED)
-            json_member(found, id,
-                        json_pack("{s:s s:s}", "reason", STAFF_OWN_CASE, "text", TEXT_OWN_CASE));
-        else if (said != ACCOUNT_UNTIED && own_has_name(own, wf_view_text(row, "name")) &&
+            wf_put(found, id,
+                   json_pack("{s:s s:s}", "reason", STAFF_OWN_CASE, "text", TEXT_OWN_CASE));
+        else if (said != ACCOUNT_UNTIED && own_has_name(own, wf_text_in(row, "name")) &&
                  own_person(own, id) == OWN_OTHER)
-            json_member(found, id, json_pack("{s:s}", "reason", STAFF_OWN_NAME));
+            wf_put(found, id, json_pack("{s:s}", "reason", STAFF_OWN_NAME));
     }
     return found;
 }

@@ -60,8 +60,8 @@ static GPtrArray *subjects_of(const struct wf_staff_request *request, const json
     if (request->message == WF_MESSAGE_ACCOUNT_ACT)
         add(subjects, "person", text_field(request->payload, "person"));
     if (request->message != WF_MESSAGE_FILES_ASKED) {
-        add(subjects, "person", wf_view_text(arguments, "person"));
-        add(subjects, "application", wf_view_text(arguments, "application"));
+        add(subjects, "person", wf_text_in(arguments, "person"));
+        add(subjects, "application", wf_text_in(arguments, "application"));
     }
     return subjects;
 }
@@ -117,7 +117,7 @@ static bool settles_a_question(const struct own *own, const struct wf_staff_requ
 static bool helps_stand_in(const struct own *own, const struct wf_staff_request *request,
                            const json_t *arguments)
 {
-    const char *view = wf_view_text(arguments, "view");
+    const char *view = wf_text_in(arguments, "view");
     switch ((int)request->message) {
     case WF_MESSAGE_FILES_ASKED:
     case WF_MESSAGE_ACCOUNT_ASKED:
@@ -126,10 +126,10 @@ static bool helps_stand_in(const struct own *own, const struct wf_staff_request 
     case WF_MESSAGE_ACCOUNT_ACT:
         return settles_a_question(own, request);
     case WF_MESSAGE_DEEDS_ASKED:
-        return wf_view_text(arguments, "about")[0];
+        return wf_text_in(arguments, "about")[0];
     case WF_MESSAGE_PEOPLE_READ:
         return strcmp(view, "provider") == 0 ||
-               (strcmp(view, "rows") == 0 && are_all_served(own, wf_view_text(arguments, "ids")));
+               (strcmp(view, "rows") == 0 && are_all_served(own, wf_text_in(arguments, "ids")));
     case WF_MESSAGE_PERSON_NAME_CHANGED:
     case WF_MESSAGE_PERSON_ADDRESS_CHANGED:
         return helps_served_case(own, request->to.id);

@@ -87,7 +87,7 @@ void own_names_plan(struct wf_plan *plan, const char *id, const struct person_st
     g_autofree char *index = g_strconcat(EARLIER_NAMES, id, NULL);
     if (keeps)
         wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
-                                               .name = {(const uint8_t *)index, strlen(index)},
+                                               .name = wf_bytes_of(index),
                                                .member = {before->name.bytes, before->name.length},
                                                .value = {(const uint8_t *)"1", 1}});
     /* Once the key is destroyed, the names leave memory too. */

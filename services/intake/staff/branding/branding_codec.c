@@ -166,7 +166,7 @@ int wording_answer(void *service, struct wf_worker *worker, const ProtobufCMessa
     if (!wording_belongs_to(id, question->association))
         return wf_fail(error, WF_NOT_FOUND, "there is no such text");
     json_auto_t *arguments = json_loads(question->json, 0, NULL);
-    json_int_t earlier = json_integer_value(json_object_get(arguments, "earlier"));
+    json_int_t earlier = wf_number_in(arguments, "earlier");
     json_auto_t *answer = state ? wording_json(state, earlier) : json_object();
     wf_json_dump(answer, reply);
     return 0;

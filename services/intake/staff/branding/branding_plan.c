@@ -9,11 +9,6 @@
 
 #include "branding_texts.def"
 
-static struct wf_bytes bytes_of(const char *text)
-{
-    return (struct wf_bytes){(const uint8_t *)text, strlen(text)};
-}
-
 /* An empty value drops the member. */
 static void put(struct wf_plan *plan, const char *index, const char *id, const char *member,
                 struct wf_bytes value)
@@ -21,8 +16,8 @@ static void put(struct wf_plan *plan, const char *index, const char *id, const c
     g_autofree char *name = g_strconcat(index, id, NULL);
     wf_plan_index(plan,
                   &(struct wf_index){.op = value.length ? WF_INDEX_HASH_PUT : WF_INDEX_HASH_DROP,
-                                     .name = bytes_of(name),
-                                     .member = bytes_of(member),
+                                     .name = wf_bytes_of(name),
+                                     .member = wf_bytes_of(member),
                                      .value = value});
 }
 
@@ -41,14 +36,14 @@ static int branding_plan(void *service, const void *before, const void *event,
         return 0;
     g_autofree char *version = g_strdup_printf("%u", branding->version);
 #define BRANDING_FIELD(number, field, place)                                                       \
-    put(plan, WF_BRANDING_DETAILS, id, #field, bytes_of(branding->place));
+    put(plan, WF_BRANDING_DETAILS, id, #field, wf_bytes_of(branding->place));
 #include "wf_branding_fields.def"
 #undef BRANDING_FIELD
-    put(plan, WF_BRANDING_DETAILS, id, "logo", bytes_of(branding->logo));
-    put(plan, WF_BRANDING_DETAILS, id, "version", bytes_of(version));
+    put(plan, WF_BRANDING_DETAILS, id, "logo", wf_bytes_of(branding->logo));
+    put(plan, WF_BRANDING_DETAILS, id, "version", wf_bytes_of(version));
     if (set->kind == BRANDING_EVENT_LIST)
         put(plan, WF_BRANDING_DETAILS, id, "inactive-list",
-            bytes_of(branding->inactive_list == WF_INACTIVE_LIST_SHOWN ? "shown" : "hidden"));
+            wf_bytes_of(branding->inactive_list == WF_INACTIVE_LIST_SHOWN ? "shown" : "hidden"));
     if (!set->keeps_logo)
         put(plan, WF_BRANDING_LOGO, id, "value", (struct wf_bytes){set->logo, set->logo_length});
     return 0;
@@ -66,8 +61,8 @@ static int wording_plan(void *service, const void *before, const void *event,
     (void)error;
     if (verdict.step != WF_APPLIED)
         return 0;
-    put(plan, WF_BRANDING_WORDING, id, "value", bytes_of(wording->texts[0].text));
-    put(plan, WF_BRANDING_WORDING, id, "draft", bytes_of(wording->draft[0] ? "1" : ""));
+    put(plan, WF_BRANDING_WORDING, id, "value", wf_bytes_of(wording->texts[0].text));
+    put(plan, WF_BRANDING_WORDING, id, "draft", wf_bytes_of(wording->draft[0] ? "1" : ""));
     return 0;
 }
 

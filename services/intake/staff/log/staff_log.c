@@ -22,11 +22,6 @@ struct staff_log_event {
     bool is_reminder;
 };
 
-static struct wf_bytes bytes_of(const char *text)
-{
-    return (struct wf_bytes){(const uint8_t *)text, strlen(text)};
-}
-
 static int seal_line(struct intake *intake, const struct wf_event_meta *meta,
                      Endorse__V1__Deed line, struct wf_buffer *kept, struct wf_error *error)
 {
@@ -137,8 +132,8 @@ static void append(const struct intake *intake, const struct staff_log_event *ev
     staff_log_tag(intake, place, number, (struct wf_bytes){event->line, event->length}, entry);
     memcpy(entry + STAFF_LOG_TAG, event->line, event->length);
     wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_LOG_APPEND,
-                                           .name = bytes_of(name),
-                                           .member = bytes_of(oldest),
+                                           .name = wf_bytes_of(name),
+                                           .member = wf_bytes_of(oldest),
                                            .value = {entry, STAFF_LOG_TAG + event->length},
                                            .score = number});
     copy.deed = (ProtobufCBinaryData){event->length, entry + STAFF_LOG_TAG};

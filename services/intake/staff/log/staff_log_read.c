@@ -97,13 +97,13 @@ static void add_row(struct reading *reading, const Endorse__V1__Deed *line, json
         json_t *row = json_pack("{s:s, s:s, s:s, s:s, s:s, s:s}", "id", line->id, "actor",
                                 line->actor, "association", line->association, "what", line->what,
                                 "about", line->about, "result", line->result);
-        json_member(row, "state", json_integer(line->state));
-        json_member(row, "role", json_integer(line->role));
-        json_member(row, "time", json_integer(line->time_ms));
-        json_member(row, "undoneAt", json_integer(undone_at));
-        json_member(row, "reason", json_string(wf_buffer_string(&reason)));
-        json_member(row, "isWithheld", json_boolean(staff_log_has_reason(line) && !reason.length));
-        json_member(row, "people", people_of(line)); /* for staff_log_screen */
+        wf_put_number(row, "state", line->state);
+        wf_put_number(row, "role", line->role);
+        wf_put_number(row, "time", line->time_ms);
+        wf_put_number(row, "undoneAt", undone_at);
+        wf_put(row, "reason", json_string(wf_buffer_string(&reason)));
+        wf_put_flag(row, "isWithheld", staff_log_has_reason(line) && !reason.length);
+        wf_put(row, "people", people_of(line)); /* for staff_log_screen */
         json_array_append_new(reading->rows, row);
         reading->bytes += ROW_BYTES + protobuf_c_message_get_packed_size(&line->base);
     }
@@ -115,7 +115,7 @@ static void note(json_t *notes, const char *key, wf_time time)
 {
     if (json_object_size(notes) >= OPEN_MOST)
         json_object_del(notes, json_object_iter_key(json_object_iter(notes)));
-    json_object_set_new(notes, key, json_integer(time));
+    wf_put_number(notes, key, time);
 }
 
 /* Returns when this entry was undone, or 0. */
@@ -123,7 +123,7 @@ static json_int_t follow_undoing(struct reading *reading, const Endorse__V1__Dee
 {
     g_autofree char *own = g_strjoin(" ", line->association, line->about, line->what, NULL);
     g_autofree char *other = g_strjoin(" ", line->association, line->about, line->undoes, NULL);
-    json_int_t undone_at = json_integer_value(json_object_get(reading->undone, own));
+    json_int_t undone_at = wf_number_in(reading->undone, own);
     json_object_del(reading->undone, own);
     if (line->undoes[0])
         note(reading->undone, other, line->time_ms);
@@ -213,8 +213,8 @@ int staff_log_answer(void *service, struct wf_worker *worker, const ProtobufCMes
     json_auto_t *answer =
         json_pack("{s:O, s:I}", "rows", rows, "brokenAt", (json_int_t)reading.broken_at);
     if (reading.number >= oldest)
-        json_member(answer, "next",
-                    json_pack("[I, O, O]", reading.number, reading.ended, reading.undone));
+        wf_put(answer, "next",
+               json_pack("[I, O, O]", reading.number, reading.ended, reading.undone));
     wf_json_dump(answer, reply);
     return result;
 }

@@ -73,7 +73,7 @@ void staff_log_list_group(const Endorse__V1__Deed *line, struct wf_plan *plan)
 int staff_log_seal_reason(const struct intake *intake, Endorse__V1__Deed *line,
                           struct wf_buffer *sealed, struct wf_error *error)
 {
-    struct wf_bytes reason = {(const uint8_t *)line->reason, strlen(line->reason)};
+    struct wf_bytes reason = wf_bytes_of(line->reason);
     struct wf_about about = {0};
     if (!reason.length)
         return 0;

@@ -9,17 +9,16 @@
 static void mark_erased(const struct own *own, json_t *row, const char *account, const char *flag)
 {
     const struct account_member *member = g_hash_table_lookup(own->members, account);
-    if (member && wf_view_number(row, "time") <= member->state.erased_at)
-        json_member(row, flag, json_true());
+    if (member && wf_number_in(row, "time") <= member->state.erased_at)
+        wf_put_flag(row, flag, true);
 }
 
 /* Only that something happened is left, and when. */
 static json_t *blank_row(const json_t *row, enum own_kind kind)
 {
-    return json_pack("{s:s s:s s:I s:s}", "about", wf_view_text(row, "about"), "association",
-                     wf_view_text(row, "association"), "time",
-                     (json_int_t)wf_view_number(row, "time"), "hidden",
-                     kind == OWN_TIED ? STAFF_OWN_CASE : STAFF_OWN_NAME);
+    return json_pack("{s:s s:s s:I s:s}", "about", wf_text_in(row, "about"), "association",
+                     wf_text_in(row, "association"), "time", (json_int_t)wf_number_in(row, "time"),
+                     "hidden", kind == OWN_TIED ? STAFF_OWN_CASE : STAFF_OWN_NAME);
 }
 
 /* A damaged application does not say whose it is, so it counts as the reader's if they have any record. */
@@ -27,14 +26,14 @@ static int judge_subject(const struct own *own, json_t *known, const char *about
                          enum own_kind *kind, struct wf_error *error)
 {
     struct wf_error failure = {0};
-    *kind = (enum own_kind)wf_view_number(known, about);
+    *kind = (enum own_kind)wf_number_in(known, about);
     if (json_object_get(known, about))
         return 0;
     if (own_subject(own, about, kind, &failure) && failure.code != WF_BROKEN)
         return wf_fail(error, failure.code, "%s", failure.text);
     if (failure.code == WF_BROKEN && g_hash_table_size(own->tied))
         *kind = OWN_TIED;
-    json_member(known, about, json_integer(*kind));
+    wf_put_number(known, about, *kind);
     return 0;
 }
 
@@ -55,8 +54,8 @@ int staff_log_screen(struct intake *intake, const char *account, const char *pla
     int result = own_open(&own, intake, account, place, error);
     for (size_t i = json_array_size(rows); result == 0 && i-- > 0;) {
         json_t *row = json_array_get(rows, i);
-        const char *about = wf_view_text(row, "about"),
-                   *actor = wf_staff_account(wf_view_text(row, "actor"));
+        const char *about = wf_text_in(row, "about"),
+                   *actor = wf_staff_account(wf_text_in(row, "actor"));
         enum own_kind kind = OWN_OTHER;
         mark_erased(&own, row, actor, "isByErased");
         if (g_str_has_prefix(about, "account/"))

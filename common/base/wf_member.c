@@ -1,0 +1,60 @@
+#include "wf_member.h"
+
+const char *wf_text_in(const json_t *object, const char *name)
+{
+    const char *text = json_string_value(json_object_get(object, name));
+    return text ? text : "";
+}
+
+int64_t wf_number_in(const json_t *object, const char *name)
+{
+    return json_integer_value(json_object_get(object, name));
+}
+
+bool wf_flag_in(const json_t *object, const char *name)
+{
+    return json_is_true(json_object_get(object, name));
+}
+
+void wf_put(json_t *object, const char *name, json_t *value)
+{
+    if (value)
+        (void)json_object_set_new(object, name, value);
+}
+
+void wf_put_text(json_t *object, const char *name, const char *text)
+{
+    json_t *value = json_string(text ? text : "");
+    /* Validated texts are always UTF-8, but an email file may not be. */
+    wf_put(object, name, value ? value : json_string("(unreadable)"));
+}
+
+void wf_put_number(json_t *object, const char *name, int64_t number)
+{
+    wf_put(object, name, json_integer(number));
+}
+
+void wf_put_flag(json_t *object, const char *name, bool flag)
+{
+    wf_put(object, name, json_boolean(flag));
+}
+
+void wf_put_optional(json_t *object, const char *name, const char *text)
+{
+    if (text && *text)
+        wf_put_text(object, name, text);
+}
+
+void wf_put_more(json_t *object, const char *name, int64_t more)
+{
+    wf_put_number(object, name, wf_number_in(object, name) + more);
+}
+
+void wf_put_said_values(json_t *object, const char *name, const char *text,
+                        const struct wf_value *values, size_t count)
+{
+    struct wf_buffer said = {0};
+    wf_say_values(&said, text, values, count);
+    wf_put_text(object, name, wf_buffer_string(&said));
+    wf_buffer_fini(&said);
+}

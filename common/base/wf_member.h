@@ -1,0 +1,33 @@
+/* wf_member.h - reads and sets the members of a JSON object. */
+#ifndef WF_MEMBER_H
+#define WF_MEMBER_H
+
+#include "wf_say.h"
+
+#include <jansson.h>
+#include <stdbool.h>
+#include <stdint.h>
+
+/* These give "", 0, or false if the object or the member is absent. */
+const char *wf_text_in(const json_t *object, const char *name);
+int64_t wf_number_in(const json_t *object, const char *name);
+bool wf_flag_in(const json_t *object, const char *name);
+
+/* Takes the value.  NULL leaves the member out. */
+void wf_put(json_t *object, const char *name, json_t *value);
+void wf_put_text(json_t *object, const char *name, const char *text); /* NULL is "" */
+void wf_put_number(json_t *object, const char *name, int64_t number);
+void wf_put_flag(json_t *object, const char *name, bool flag);
+/* Leaves the member out if the text is NULL or empty. */
+void wf_put_optional(json_t *object, const char *name, const char *text);
+/* Adds to the member's number. */
+void wf_put_more(json_t *object, const char *name, int64_t more);
+
+/* Sets a member to a text with its placeholders filled (wf_say.h). */
+void wf_put_said_values(json_t *object, const char *name, const char *text,
+                        const struct wf_value *values, size_t count);
+#define wf_put_said(object, name, text, ...)                                                       \
+    wf_put_said_values(object, name, text, (const struct wf_value[]){__VA_ARGS__},                 \
+                       sizeof(const struct wf_value[]){__VA_ARGS__} / sizeof(struct wf_value))
+
+#endif
