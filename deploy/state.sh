@@ -24,7 +24,7 @@ own() { # own USER FILE...: does nothing without separate users
     [ -z "$separate_users" ] || chown -R "$user:${group}" "$@"
 }
 
-# Whether this is one machine of several (machines/SPEC.md).  A private copy of its folder is not.
+# Whether this is one machine of several (services/admin/machines/SPEC.md).  A private copy of its folder is not.
 is_member() { [ -f "$state_dir/machines/members.json" ] && [ -z "${ENDORSE_COPY:-}" ]; }
 
 make_folders() {

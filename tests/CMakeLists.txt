@@ -8,14 +8,13 @@ foreach(label unit table property codec conformance sim regress)
     separate_arguments(links)
     wf_test(${source} LABEL ${label} LINKS ${links})
   endforeach()
-  # A *_test.py there tests the Python of deploy/, which a sanitizer does not change.
+  # A *_test.py there tests services/admin, which a sanitizer does not change.
   if(NOT WF_SANITIZE)
     file(GLOB scripts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${label}/*_test.py)
     foreach(script ${scripts})
       get_filename_component(name ${script} NAME_WE)
       add_test(NAME ${name} COMMAND /usr/bin/python3 -B ${script})
-      set_tests_properties(${name} PROPERTIES LABELS ${label} ENVIRONMENT
-                                              "PYTHONPATH=${CMAKE_SOURCE_DIR}/deploy/machines:${CMAKE_SOURCE_DIR}/deploy/backup")
+      set_tests_properties(${name} PROPERTIES LABELS ${label} ENVIRONMENT "PYTHONPATH=${CMAKE_SOURCE_DIR}/services")
     endforeach()
   endif()
 endforeach()

@@ -1,5 +1,5 @@
 # What `cmake --install` puts where.  The layout below the prefix is fixed, because programs and scripts find each
-# other by relative paths.  share/endorse has the shape of deploy/.
+# other by relative paths.  share/endorse has the shape of deploy/, with services/admin as admin/.
 set(deploy ${CMAKE_SOURCE_DIR}/deploy)
 file(CREATE_LINK ${deploy} ${CMAKE_BINARY_DIR}/deploy SYMBOLIC) # for an endorsectl that is not installed
 
@@ -12,7 +12,8 @@ install(
   DESTINATION share/endorse
   USE_SOURCE_PERMISSIONS
   REGEX "/deploy/(README.md|keys/README.md|bench|cmake|debian|install|package|packages|systemd|test)$" EXCLUDE
-  REGEX "/(__pycache__|SPEC.md|make-alerts|make-dashboard)$" EXCLUDE)
+  REGEX "/(__pycache__|make-alerts|make-dashboard)$" EXCLUDE)
+install(DIRECTORY ${CMAKE_SOURCE_DIR}/services/admin DESTINATION share/endorse REGEX "(/__pycache__|[.]md)$" EXCLUDE)
 install(FILES ${deploy}/install/endorse.conf DESTINATION share/endorse)
 install(FILES ${deploy}/README.md DESTINATION share/doc/endorse)
 install(FILES ${deploy}/keys/README.md DESTINATION share/doc/endorse/keys)

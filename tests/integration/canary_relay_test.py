@@ -3,14 +3,11 @@
 the readers' mails are searched there as they arrived."""
 import os
 import subprocess
-import sys
 
 from relay import Relay
 from system import ROOT, System
 
-sys.path.insert(0, os.path.join(ROOT, "deploy", "canary"))
-import course  # noqa: E402
-import scanner  # noqa: E402
+from admin.canary import course, scanner
 
 DOMAIN = "canary.test"
 

@@ -3,7 +3,6 @@
 import os
 import re
 import shutil
-import sys
 import urllib.error
 import urllib.parse
 
@@ -12,8 +11,7 @@ from system import ROOT, wait_until
 
 import reader
 
-sys.path.insert(0, os.path.join(ROOT, "deploy", "canary"))
-import watch  # noqa: E402
+from admin.canary import watch
 
 IDENTITY = "Portuguese|Fall River|Heron|Quill"
 

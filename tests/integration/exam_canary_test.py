@@ -7,15 +7,11 @@ import json
 import os
 import re
 import subprocess
-import sys
 
 from system import BUILD, ROOT, System, skip, wait_until
 
-sys.path[:0] = [os.path.join(ROOT, "deploy", "canary")]
-import course  # noqa: E402
-import scanner  # noqa: E402
-import watch  # noqa: E402
-from browser import Browser  # noqa: E402
+from admin.canary import course, scanner, watch
+from browser import Browser
 
 WITHOUT_REDACTOR = os.path.join(BUILD, "tests", "intake-without-redactor")
 CHANNELS = {"desk HTTP", "accessibility tree", "mails to readers", "exports", "logs", "metrics", "heartbeats", "key names",

@@ -1,16 +1,12 @@
 #!/usr/bin/python3
 """A17 with all programs as they run: each is killed (kill -9) before every step of a paper's way, at the moment too when its reader has
 the text open, and the portal publishes everything twice; two sheets, two codes, one result."""
-import os
-import sys
 import urllib.error
 
 from portals import fetch
-from system import ROOT, System, wait_until
+from system import System, wait_until
 
-sys.path.insert(0, os.path.join(ROOT, "deploy", "canary"))
-import course  # noqa: E402
-import scanner  # noqa: E402
+from admin.canary import course, scanner
 
 
 def answers(url):

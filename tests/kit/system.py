@@ -13,6 +13,7 @@ import time
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "..", ".."))
 BUILD = os.environ.get("ENDORSE_BUILD") or os.path.join(ROOT, "build")
 sys.path.insert(0, os.path.join(ROOT, "deploy", "demo"))
+sys.path.append(os.path.join(ROOT, "services"))  # for the package admin
 from doors import Doors  # noqa: E402
 
 PATIENCE = 300  # seconds for a command that only a fault would keep from ending

@@ -1,15 +1,15 @@
 #!/usr/bin/python3
 """Files reach another machine whole, wherever the line breaks and whoever is active next, and no byte of an audit copy
-is ever lost (deploy/machines/SPEC.md 4)."""
+is ever lost (services/admin/machines/SPEC.md 4)."""
 import contextlib
 import pathlib
 import random
 import tempfile
 import unittest
 
-from files import Files, Mirror
-from installation import Refused
-from members import Machine
+from admin.installation import Refused
+from admin.machines.files import Files, Mirror
+from admin.machines.members import Machine
 
 PLAIN = ("secrets/intake.secrets", "secrets/courier.secrets", "own/exam/rules/a b.conf", "imports/1", "door.public")
 

@@ -1,12 +1,11 @@
 #!/usr/bin/python3
-"""What an agent does and tells, for each state of the group (deploy/machines/SPEC.md 2 and 3)."""
+"""What an agent does and tells, for each state of the group (services/admin/machines/SPEC.md 2 and 3)."""
 import dataclasses
 import unittest
 
-import conditions
-import rules
-from members import Members
-from reports import FilesState, Report, SentinelState, StoreState
+from admin.machines import conditions, rules
+from admin.machines.members import Members
+from admin.machines.reports import FilesState, Report, SentinelState, StoreState
 
 MEMBERS = Members(8080, ["A", "B", "C"], must_confirm=True)
 GONE = None

@@ -40,7 +40,7 @@ static void key_name(char name[static PLACE_MAX], const char *person_id)
     (void)snprintf(name, PLACE_MAX, "%s:%s", kind_of(person_id), person_id);
 }
 
-/* deploy/keys/rewrap.py knows this form too, and the kinds above. */
+/* services/admin/keys/rewrap.py knows this form too, and the kinds above. */
 static int unwrap(const uint8_t *master_key, const char *person_id, struct wf_bytes wrapped,
                   uint8_t key[static KEY_SIZE], struct wf_error *error)
 {

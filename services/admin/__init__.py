@@ -1,0 +1,1 @@
+"""The Python programs that look after an installation.  README.md."""

@@ -1,0 +1,1 @@
+"""`endorsectl backup`.  SPEC.md."""

@@ -1,0 +1,123 @@
+"""Turns an unpacked backup into the installation.  SPEC 3."""
+import contextlib
+import json
+import re
+import shutil
+import time
+from pathlib import Path
+from typing import Iterator
+
+from ..installation import Installation, Refused
+from . import archive, erasures
+from .trial import Trial
+
+CLOCKS_DIFFER_MS = 5 * 60 * 1000  # a portal judges by its own clock which events to send again
+LAST_OUTCOMES = """
+local last = {}
+for partition = 0, 127 do
+  local indexes = '{intake:' .. partition .. '}:x:'
+  for _, portal in ipairs(redis.call('HKEYS', indexes .. 'h:portals')) do
+    local newest = redis.call('XREVRANGE', indexes .. 'l:log:' .. portal, '+', '-', 'COUNT', 1)[1]
+    last[portal] = newest and tonumber(string.match(newest[1], '^%d+')) or 0
+  end
+end
+return cjson.encode(last)
+"""
+
+
+def erasure_lists(target: Installation, copy: Trial, file: Path) -> list[Path]:
+    lists = [erasures.list_in(folder, copy) for folder in (file.parent, target.backups())]
+    if target.is_same_as(copy):
+        lists.append(target.audit() / "erasures")
+    return [each for each in lists if each.exists()]
+
+
+def copy_settings(source: Installation, folder: Path) -> None:
+    shutil.rmtree(folder / "own", ignore_errors=True)
+    if source.own.exists():
+        shutil.copytree(source.own, folder / "own", symlinks=True, ignore=shutil.ignore_patterns(archive.KEY))
+    if source.usual_config.exists():
+        shutil.copy(source.usual_config, folder)
+
+
+def put_settings(target: Installation, source: Path) -> None:
+    """The keys of backups stay, and every one of them opens the next backup."""
+    target.own.mkdir(exist_ok=True)
+    lists = [folder / archive.RECIPIENTS for folder in (target.own, source / "own")]
+    recipients = dict.fromkeys(line for file in lists if file.exists() for line in file.read_text().splitlines())
+    for path in list(target.own.rglob("*")):
+        if path.name != archive.KEY and (path.is_symlink() or path.is_file()):
+            path.unlink()
+    if (source / "own").exists():
+        shutil.copytree(source / "own", target.own, symlinks=True, dirs_exist_ok=True)
+    if (source / "endorse.conf").exists():
+        shutil.copy(source / "endorse.conf", target.usual_config)
+    if recipients:
+        lists[0].write_text("\n".join(recipients) + "\n")
+
+
+@contextlib.contextmanager
+def restored_settings(target: Installation, work: Path, aside: Path) -> Iterator[None]:
+    """The present ones go to `aside`, and come back if the restore fails."""
+    aside.parent.mkdir(mode=0o700, exist_ok=True)
+    aside.mkdir()
+    copy_settings(target, aside)
+    config = work / "endorse.conf"
+    config.write_bytes(re.sub(rb"(?m)^[ \t]*audit_dir\b", b"# The restored copy is in the state folder.\n# audit_dir", config.read_bytes()))
+    if not target.is_service:  # there, the settings also hold the mark of the data's format, which the next start writes
+        config.write_bytes(re.sub(rb"(?m)^(data_format\b|# Releases before ).*\n", b"", config.read_bytes()))
+        shutil.copy(config, work / "state")
+    try:
+        put_settings(target, work)
+        yield
+    except BaseException:
+        put_settings(target, aside)
+        shutil.rmtree(aside)
+        raise
+
+
+def announce(target: Installation, copy: Trial, saved_ms: int, lists: list[Path]) -> tuple[int, list[dict[str, str]]]:
+    """Has intake tell each portal and repeat the erasures.  Returns how many people it erased, and the waiting
+    erasures that it called off."""
+    now = int(time.time() * 1000)
+    (copy.state / "restored-ms").write_text(f"{now}\n")
+    last = json.loads(copy.redis("EVAL", LAST_OUTCOMES, "0"))  # before intake logs more
+    copy.config, copy.own = target.usual_config, target.own
+    try:
+        copy.step("prepare")
+    except Refused as error:
+        raise Refused(f"{error}\nNothing was restored. To use this machine's settings and rules, add --keep-settings.") from None
+    copy.start_program("intake", "--door-endpoint=", "--hold-deadlines=yes")
+    order = {"restored_ms": now, "resend_since_ms": saved_ms - CLOCKS_DIFFER_MS,
+             "last_kept": {row["id"]: last[row["id"]] for row in copy.ctl("portals", "list") if not row["revoked"]},
+             "erasures": sorted(erasures.read(*lists) - erasures.read(copy.audit() / "erasures"))}
+    done = copy.ctl("backup", "announce", text=json.dumps(order))
+    return int(done["erased"]), done["dropped"]
+
+
+def say_dropped(dropped: list[dict[str, str]]) -> list[str]:
+    lines = [f"  {one['kind']} {one['id']} at {one['association']}" for one in dropped]
+    return lines and ["These erasures were still waiting and may have been undone, so they were dropped. "
+                      "Ask each association to order them again if they are still wanted:", *lines]
+
+
+def refuse_other_folder(target: Installation) -> None:
+    names = {path.name for path in target.state.iterdir()} - set(archive.STAYING)
+    if not target.is_service and names and not names & {"endorse.conf", "installation.json", "door.public", "machines"}:
+        raise Refused(f"{target.state} is neither empty nor an installation. Choose another folder with --state.")
+
+
+def move_state(source: Installation, folder: Path) -> None:
+    backups = source.backups().resolve()
+    for path in sorted(source.state.iterdir(), key=lambda path: path.name != "secrets"):
+        if path.name not in archive.STAYING and path != backups:
+            path.rename(folder / path.name)
+
+
+def exchange(target: Installation, restored: Path, aside: Path) -> None:
+    """Secrets leave first and arrive last, so a start refuses a folder that is half exchanged."""
+    (aside / "state").mkdir()
+    (restored / "installation.json").unlink()
+    move_state(target, aside / "state")
+    for path in sorted(restored.iterdir(), key=lambda path: (path.name == "secrets", path.name != "redis")):
+        path.rename(target.state / path.name)

@@ -1,0 +1,91 @@
+"""Runs Redis and single programs on an unpacked backup, with no door and no courier.  SPEC 2."""
+import contextlib
+import os
+import subprocess
+import tempfile
+import time
+from pathlib import Path
+from typing import Callable, Iterator
+
+from ..installation import SHARE, Installation, Refused, call
+
+
+class Trial(Installation):
+    def __init__(self, state: Path, endorsectl: Path, run: Path) -> None:
+        super().__init__(state, endorsectl)
+        self.run, self.config = run, Path(os.devnull)
+        self.processes: dict[str, subprocess.Popen[bytes]] = {}
+
+    def audit(self) -> Path:
+        return self.state / "audit"
+
+    def environment(self) -> dict[str, str]:
+        """None of the caller's ENDORSE_ settings, which could lead a program to the real installation."""
+        return {"PATH": os.environ["PATH"], "ENDORSE_COPY": "yes", "ENDORSE_BUILD": str(self.endorsectl.parent.parent),
+                "ENDORSE_STATE": str(self.state), "ENDORSE_RUN_DIR": str(self.run), "ENDORSE_CONFIG": str(self.config),
+                "ENDORSE_OWN_DIR": str(self.own)}
+
+    def step(self, name: str) -> None:
+        call(SHARE / "service", name, env=self.environment())
+
+    def start(self, name: str, *command: str | Path) -> None:
+        with open(self.run / f"{name}.log", "wb") as log:
+            self.processes[name] = subprocess.Popen(["setpriv", "--pdeathsig", "TERM", *command], stdin=subprocess.DEVNULL,
+                                                    stdout=log, stderr=log, env=self.environment())
+
+    def log(self, name: str) -> str:
+        return (self.run / f"{name}.log").read_text(errors="replace")
+
+    def start_program(self, name: str, *flags: str) -> None:
+        self.start(name, "sh", "-ac", '. "$ENDORSE_RUN_DIR/environment" && exec "$@"', name, self.endorsectl.with_name(f"endorse-{name}"),
+                   "--state-dir", self.state, "--redis-socket=", "--secrets-file=", "--instances=", "--log-level=info", *flags)
+        self.wait_for(lambda: '"READY"' in self.log(name))
+
+    def wait_for(self, is_done: Callable[[], object]) -> None:
+        """As long as it takes, since that depends on the size of the data."""
+        while not is_done():
+            for name, process in self.processes.items():
+                if process.poll() is not None:
+                    raise Refused("\n".join([f"{name} does not start on the copy:", *self.log(name).splitlines()[-4:]]))
+            time.sleep(0.1)
+
+    def stop(self, name: str) -> None:
+        process = self.processes.pop(name)
+        process.terminate()
+        process.wait()
+
+    def has_audited(self) -> bool:
+        status = self.ctl("audit", "status")
+        if status["error"]:
+            raise Refused(f"The audit cannot read the copy: {status['error']}")
+        return bool(status["followed_ms"])
+
+    def prove(self) -> int:
+        """Returns the number of journal lines that were proved."""
+        report = {"lines": 0, "alarms": 0}
+        if any(self.audit().glob("*.log")):  # a new installation has none
+            report = self.ctl("audit", "verify")
+        if report.get("break"):
+            raise Refused(f"The audit copy is not whole: {report['break']}")
+        self.start_program("audit", "--audit-reread-lines=10000", "--journal-days=36500")
+        self.wait_for(self.has_audited)
+        alarms = self.ctl("audit", "status")["alarms"][report["alarms"]:]
+        self.stop("audit")
+        if alarms:
+            raise Refused(f"The store does not match the audit copy in {alarms[0]['stream']}. {alarms[0]['meaning']}")
+        return report["lines"]
+
+
+@contextlib.contextmanager
+def started(state: Path, endorsectl: Path) -> Iterator[Trial]:
+    with tempfile.TemporaryDirectory(prefix="endorse-") as run:  # a socket's path must be short
+        trial = Trial(state, endorsectl, Path(run))
+        try:
+            trial.step("prepare")
+            trial.start("redis", SHARE / "redis/server", trial.run / "redis.conf", "--maxmemory", "0")
+            trial.wait_for(lambda: "ready to accept connections" in trial.log("redis").lower())
+            trial.step("open-store")
+            yield trial
+        finally:
+            for name in reversed(list(trial.processes)):
+                trial.stop(name)

@@ -1,0 +1,1 @@
+"""The daily check that exam papers stay anonymous.  SPEC.md."""

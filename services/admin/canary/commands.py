@@ -1,0 +1,56 @@
+"""Sends a canary through a running installation and looks for it wherever it must not be.
+
+Two invented applicants, with and without a profile, take the exam.  Their identity fields are all random words.  Afterward,
+everything a reader can see, all logs, metrics, key names, and the data of exam and desk are searched for those words
+(services/admin/canary/SPEC.md).
+
+Exit codes: 0 nothing was found; 1 something was found, with one JSON line per place; 2 the run did not finish.
+"""
+import argparse
+import json
+import sys
+
+from doors import Doors
+
+from . import course, scanner
+
+
+def fly(options: argparse.Namespace, has_profile: bool) -> scanner.Report:
+    canary = course.Canary(options.association, options.region, mail_domain=options.mail_domain, has_profile=has_profile)
+    report = scanner.Report(scanner.Scanner(canary.fields))
+    run = course.Course(Doors(options.state, options.port), canary, report, options.seconds, options.maildir)
+    try:
+        run.to_the_exam()
+        run.to_the_readers()
+        run.read()
+        run.scan()
+    finally:
+        run.leave()
+    return report
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--state", default="var", help="folder of the installation (default var/)")
+    parser.add_argument("--port", type=int, default=8080, help="port of its pages (default 8080)")
+    parser.add_argument("--association", default="MassAIMH", help="association whose rules the canary meets (default MassAIMH)")
+    parser.add_argument("--region", default="US-MA", help="where the canary lives (default US-MA)")
+    parser.add_argument("--maildir", metavar="DIR", help="where the relay delivers what is sent to DOMAIN and readers.DOMAIN; links are "
+                        "read there (default: the sandbox mailbox, which stays empty when a relay is set)")
+    parser.add_argument("--mail-domain", metavar="DOMAIN", help="email domain of the canary; its readers use "
+                        "readers.DOMAIN; needs --maildir")
+    parser.add_argument("--seconds", type=int, default=120, help="seconds to wait for each step (default 120)")
+    options = parser.parse_args()
+    if bool(options.maildir) != bool(options.mail_domain):
+        parser.error("--maildir and --mail-domain belong together")
+    try:
+        report = fly(options, has_profile=True)
+        if not report.finds:
+            report = fly(options, has_profile=False)
+    except (course.Stopped, SystemExit, OSError) as error:
+        print(f"canary: {error}", file=sys.stderr)
+        return 2
+    for find in report.finds:
+        print(json.dumps(find))
+    print(f"canary: {len(report.finds)} finds in {report.looked}", file=sys.stderr)
+    return 1 if report.finds else 0

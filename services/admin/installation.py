@@ -1,0 +1,129 @@
+"""Where the parts of an installation are, and the tools that reach them."""
+import contextlib
+import fcntl
+import json
+import os
+import re
+import shutil
+import subprocess
+import time
+from pathlib import Path
+from typing import Any, Iterator
+
+ABOVE = Path(__file__).resolve().parents[1]
+IS_INSTALLED = ABOVE.match("share/endorse")
+SHARE = ABOVE if IS_INSTALLED else ABOVE.parent / "deploy"
+SERVICE_STATE = Path("/var/lib/endorse")
+
+
+class Refused(Exception):
+    """Says what is wrong and what to do."""
+
+
+def call(*command: str | Path, **options: Any) -> str:
+    done = subprocess.run(command, capture_output=True, text=True, check=False, **options)
+    if done.returncode:
+        raise Refused((done.stderr or done.stdout).strip().removeprefix("endorse: ") or f"{command[0]} ended with {done.returncode}.")
+    return str(done.stdout).strip()
+
+
+@contextlib.contextmanager
+def locked(path: Path, refusal: str) -> Iterator[None]:
+    descriptor = os.open(path, os.O_RDONLY)
+    try:
+        try:
+            fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            raise Refused(refusal) from None
+        yield
+    finally:
+        os.close(descriptor)
+
+
+class Installation:
+    def __init__(self, state: Path, endorsectl: Path) -> None:
+        """The folder need not exist."""
+        self.state, self.endorsectl = state.resolve(), endorsectl
+        self.is_service = self.state == SERVICE_STATE.resolve()
+        self.own = Path("/etc/endorse") if self.is_service else self.state / "own"
+        self.usual_config = (self.own if self.is_service else self.state) / "endorse.conf"
+        self.config = self.usual_config
+        self.run = Path("/run/endorse") if self.is_service else self.state / "run"
+        if not self.is_service:
+            with contextlib.suppress(FileNotFoundError, KeyError, ValueError):
+                self.config = Path(json.loads((self.state / "installation.json").read_bytes())["config"])
+
+    def setting(self, name: str, default: str | Path = "") -> str:
+        config = str(self.config) if self.config.exists() else os.devnull
+        return call(SHARE / "service", "setting", name, default, env=os.environ | {"ENDORSE_CONFIG": config})
+
+    def backups(self) -> Path:
+        return Path(self.setting("backup_dir", "/var/backups/endorse" if self.is_service else self.state / "backups"))
+
+    def audit(self) -> Path:
+        return Path(self.setting("audit_dir", self.state / "audit"))
+
+    def name(self) -> str:
+        """Tells installations apart that keep their backups in one folder."""
+        return (self.audit() / "key.public").read_text()[:8]
+
+    def is_same_as(self, copy: "Installation") -> bool:
+        return os.access(self.audit() / "key.public", os.R_OK) and self.name() == copy.name()
+
+    def is_stopping(self) -> bool:
+        """`systemctl stop endorse` returns while the programs and Redis still finish."""
+        return (self.is_service and Path("/run/systemd/system").exists()
+                and "stop" in call("systemctl", "list-jobs", "--no-legend", "endorse-redis.service").split())
+
+    def is_running(self) -> bool:
+        """Waits for the end of a stop that is under way."""
+        while self.is_stopping():
+            time.sleep(0.2)
+        return subprocess.run(["redis-cli", "-s", self.run / "redis.sock", "PING"], capture_output=True, check=False).returncode == 0
+
+    def is_member(self) -> bool:
+        """Of a group of machines (machines/SPEC.md)."""
+        return (self.state / "machines/members.json").exists()
+
+    def refuse_standby(self) -> None:
+        if self.is_member() and not (self.run / "active").exists():
+            raise Refused("This machine stands by. Run this on the active one, which `endorsectl machines status` names.")
+
+    def redis_password(self, user: str) -> str:
+        return str(re.findall(r"^redis-password (\S+)", (self.state / f"secrets/{user}.secrets").read_text(), re.M)[0])
+
+    def redis(self, *words: str | Path, script: str = "") -> str:
+        return call("redis-cli", "-e", "-s", self.run / "redis.sock", "--user", "admin", *words, input=script,
+                    env=os.environ | {"REDISCLI_AUTH": self.redis_password("admin")})
+
+    def ctl(self, *words: str, text: str = "") -> Any:
+        """What endorsectl prints with --json, even if that is bad news."""
+        done = subprocess.run([self.endorsectl, "--state", self.state, "--json", *words], input=text, capture_output=True,
+                              text=True, check=False)
+        if not done.stdout:
+            raise Refused(done.stderr.strip())
+        return json.loads(done.stdout)
+
+    @contextlib.contextmanager
+    def work_folder(self) -> Iterator[Path]:
+        """For what is not encrypted.  What a killed run left there goes with the next run."""
+        folder = self.state / "backup-work"
+        with locked(self.state, "Another backup or restore is running. Try again when it has ended."):
+            shutil.rmtree(folder, ignore_errors=True)
+            folder.mkdir(mode=0o700)
+            try:
+                yield folder
+            finally:
+                shutil.rmtree(folder)
+
+    @contextlib.contextmanager
+    def kept_stopped(self) -> Iterator[None]:
+        how = "systemctl stop endorse" if self.is_service else "Ctrl-C where it runs"
+        refusal = f"Endorse is running or starting. Stop it first: {how}"
+        if self.is_running():
+            raise Refused(refusal)
+        with contextlib.ExitStack() as locks:
+            for lock in (self.state / "lock", self.state / "redis/lock"):
+                if lock.exists():
+                    locks.enter_context(locked(lock, refusal))
+            yield

@@ -1,0 +1,1 @@
+"""`endorsectl keys`.  deploy/keys/README.md."""

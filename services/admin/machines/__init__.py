@@ -1,0 +1,1 @@
+"""`endorsectl machines`, and the agent on each machine.  SPEC.md."""

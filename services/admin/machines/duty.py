@@ -1,0 +1,146 @@
+"""The agent's slow work.  Where the primary is, it runs the programs and offers its files; elsewhere it copies them.
+One thread does both, so nothing is copied into a folder that a program writes to.  SPEC 2 and 4."""
+import contextlib
+import dataclasses
+import json
+from typing import Any
+
+from ..installation import Refused
+from . import audit_files, configure, rules, supervisor
+from .channel import Peer
+from .files import CHECKED, LOGS, File, Files, Listing, Mirror, digest_of, matches, secrets_of
+from .log import log
+from .members import Machine, Members, put
+from .reports import FilesState, Report, Reports
+
+
+class Copier:
+    """Brings the files of one other machine here."""
+
+    def __init__(self, files: Files, peer: Peer) -> None:
+        self.files, self.peer = files, peer
+        self.listing: Listing = {}
+
+    def fetch(self, name: str, start: int, end: int) -> bytes:
+        return self.peer.fetch("file", name=name, start=start, end=end)
+
+    def copy(self) -> tuple[FilesState, Mirror]:
+        offer = self.peer.ask("files", known=digest_of(self.listing))
+        wanted = {name: File(*row) for name, row in offer["listing"].items()} if offer["listing"] else self.listing
+        mirror = Mirror(self.files, wanted, self.fetch, self.listing, CHECKED if offer["mistake"] else ())
+        mirror.run()
+        self.listing = wanted
+        return FilesState(self.peer.address, offer["beat"], self.checkpoint(), secrets_of(mirror.have if offer["mistake"] else wanted)), mirror
+
+    def checkpoint(self) -> str:
+        if not (last := max((name for name in self.listing if matches(name, LOGS)), default="")):
+            return ""
+        size = self.listing[last].size
+        return audit_files.last_checkpoint(self.files.read(last, max(0, size - audit_files.CHECKPOINT_MOST), size))
+
+
+class Duty:
+    def __init__(self, here: Machine) -> None:
+        self.here, self.files = here, Files(here)
+        self.held = FilesState()
+        with contextlib.suppress(FileNotFoundError):
+            self.held = FilesState(**json.loads((here.folder / "files.json").read_bytes()))
+        self.copier: Copier | None = None
+        self.offer: dict[str, Any] | None = None
+        self.checked = self.mistake = ""  # the digest of the settings that were last checked, and what is wrong with them
+        self.prepared: Members | None = None  # for which the programs are set up
+        self.is_active = False
+        self.proxied: object = None
+
+    def turn(self, me: Report, reports: Reports) -> None:
+        if me.address not in me.members.addresses:
+            self.stand_by()
+            supervisor.stop(self.here, ["proxy", "sentinel", "redis"])
+            raise Refused("another machine has replaced this one")
+        if me.is_primary():
+            self.lead(me, reports)
+        elif (me.store and me.store.follows) or (me.sentinel and me.sentinel.primary != me.address):
+            self.stand_by()
+            self.follow(me, reports)
+
+    def is_confirming(self) -> bool:
+        """Whether the programs that run wait for a second machine."""
+        prepared = self.prepared
+        return bool(self.is_active and prepared and prepared.must_confirm)
+
+    # ---- where the primary is ----
+
+    def lead(self, me: Report, reports: Reports) -> None:
+        assert me.store
+        self.copier = None
+        if me.leads() and (not self.prepared or self.prepared.must_confirm != me.members.must_confirm):
+            self.stand_by()  # so a restart of the agent puts changed settings in force
+            supervisor.step(self.here, "activate", configure.environment(me.members))
+            self.prepared = me.members
+        listing = self.files.listing()
+        # Nothing is sealed with a new key before a successor has that key.
+        are_keys_held = {files.secrets for files in rules.files_of_successors(me, reports)} == {secrets_of(listing)}
+        if self.prepared and not self.is_active and (are_keys_held or not me.members.must_confirm):
+            put(self.here.run / "active", "", 0o644)
+            supervisor.start(self.here, supervisor.PROGRAMS)
+            self.is_active = True
+            log("this machine is active")
+        self.check(listing)
+        # A beat that no one has confirmed may never reach the other stores.
+        self.offer = {"beat": me.store.beat - (not me.store.is_confirmed), "listing": listing, "mistake": self.mistake}
+
+    def check(self, listing: Listing) -> None:
+        if (digest := digest_of(listing, CHECKED)) == self.checked:
+            return
+        try:
+            supervisor.step(self.here, "check-shared")
+            self.mistake = ""
+        except Refused as error:
+            self.mistake = f"its settings have a mistake and are not passed on: {error}"
+        if digest != digest_of(self.files.listing(), CHECKED):
+            self.checked = ""
+            raise Refused("its settings changed while they were checked")
+        self.checked = digest
+
+    def offered(self, known: str) -> dict[str, Any]:
+        """The listing is left out if the caller knows it."""
+        if not (offer := self.offer):
+            raise Refused("the active machine offers no files until its programs have started")
+        return offer | {"listing": None} if digest_of(offer["listing"]) == known else offer
+
+    # ---- elsewhere ----
+
+    def stand_by(self) -> None:
+        self.offer, self.prepared, self.is_active = None, None, False
+        if (self.here.run / "active").exists():
+            supervisor.stop(self.here, supervisor.PROGRAMS)
+            (self.here.run / "active").unlink()
+            log("the programs have stopped")
+
+    def follow(self, me: Report, reports: Reports) -> None:
+        source = me.sentinel.primary if me.sentinel else ""
+        if self.mistake:
+            self.checked = self.mistake = ""
+        if source not in reports or not reports[source].leads():
+            return
+        if not self.copier or self.copier.peer.address != source:
+            self.copier = Copier(self.files, Peer.of(self.here, source))
+        held, mirror = self.copier.copy()
+        if mirror.kept:
+            log(f"these differed from the files of {source}, and are now in {mirror.aside}: {', '.join(mirror.kept)}", "warn")
+        put(self.here.folder / "files.json", json.dumps(dataclasses.asdict(held)))
+        self.held = held
+        if not mirror.staying:  # a switch need not check them again
+            self.checked = digest_of(mirror.wanted, CHECKED)
+
+    # ---- everywhere ----
+
+    def keep_proxy(self, members: Members) -> None:
+        """The active machine takes changed settings when the agent starts, as its programs do; the others as they come."""
+        causes = (members.addresses, self.is_active or self.here.usual_config.read_bytes())
+        if causes == self.proxied or self.here.address() not in members.addresses:
+            return
+        if put(self.here.folder / "proxy.cfg", configure.proxy(self.here, members, supervisor.step(self.here, "doors").split()), 0o644):
+            supervisor.stop(self.here, ["proxy"])
+        supervisor.start(self.here, ["proxy"])
+        self.proxied = causes
