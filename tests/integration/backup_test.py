@@ -115,7 +115,9 @@ def main(safe):
 
         shutil.rmtree(state)
         assert "--key" in backup(system, "restore", older, code=1)
-        assert "repeated: 2." in backup(system, "restore", older, "--key", key)
+        said = backup(system, "restore", older, "--key", key)
+        assert "repeated: 2." in said
+        assert "`endorsectl staff list`" in said and "`endorsectl staff end`" in said, "roles that were ended since are back"
         assert SETTINGS in (state / "endorse.conf").read_text()
         system.start()
         system.wait_quiet()

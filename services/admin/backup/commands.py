@@ -133,7 +133,7 @@ def go_back(here: Installation, file: Path, key: Path | None, force: bool, keep_
     lines = [f"Restored the backup of {moment(saved_ms)}. Portals will be told to send their later events again.",
              f"Later erasures that were repeated: {erased}." if lists else
              "No list of erasures was beside the backup. Anyone erased since then is back until their portal asks again.",
-             *restore.say_dropped(dropped)]
+             *restore.say_dropped(dropped), restore.STAFF_ARE_BACK]
     if any(path.is_file() for path in aside.rglob("*")):
         lines.append(f"What was here before is in {aside}. Delete it once all is well.")
     else:

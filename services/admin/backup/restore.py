@@ -12,6 +12,8 @@ from . import archive, erasures
 from .trial import Trial
 
 CLOCKS_DIFFER_MS = 5 * 60 * 1000  # a portal judges by its own clock which events to send again
+STAFF_ARE_BACK = ("Staff whose roles were ended after this data was saved have them again, with their open sessions. "
+                  "As soon as Endorse runs, check `endorsectl staff list`, and end those roles again with `endorsectl staff end`.")
 LAST_OUTCOMES = """
 local last = {}
 for partition = 0, 127 do

@@ -133,7 +133,7 @@ def start_alone(here: Machine, brought: list[Path]) -> str:
         portals = [row["id"] for row in private.ctl("portals", "list") if not row["revoked"]]
     told = resend_advice(newest_ms - restore.CLOCKS_DIFFER_MS)
     return "\n".join([*(f"Told {portal} {told}." for portal in portals), f"Erasures that were repeated: {erased}.",
-                      *restore.say_dropped(dropped), joining.go_on_alone(here)])
+                      *restore.say_dropped(dropped), restore.STAFF_ARE_BACK, joining.go_on_alone(here)])
 
 
 def repeat_erasures(here: Machine, folders: list[Path], yes: bool) -> list[str]:
