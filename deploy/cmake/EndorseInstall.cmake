@@ -14,7 +14,8 @@ install(
   REGEX "/deploy/(README.md|keys/README.md|bench|cmake|debian|install|package|packages|systemd|test)$" EXCLUDE
   REGEX "/(__pycache__|make-alerts|make-dashboard)$" EXCLUDE)
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/services/admin DESTINATION share/endorse REGEX "(/__pycache__|[.]md)$" EXCLUDE)
-install(FILES ${deploy}/install/endorse.conf DESTINATION share/endorse)
+file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/release CONTENT "${PROJECT_VERSION}\n")
+install(FILES ${deploy}/install/endorse.conf ${CMAKE_BINARY_DIR}/release DESTINATION share/endorse)
 install(FILES ${deploy}/README.md DESTINATION share/doc/endorse)
 install(FILES ${deploy}/keys/README.md DESTINATION share/doc/endorse/keys)
 

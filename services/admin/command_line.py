@@ -1,4 +1,4 @@
-"""What the scripts behind `endorsectl backup`, `keys`, and `machines` share: options, output, and errors."""
+"""What the programs share: options, output, and errors."""
 import argparse
 import json
 import os
@@ -8,7 +8,7 @@ import time
 from pathlib import Path
 from typing import Any, Callable, NamedTuple, NoReturn
 
-from .installation import SERVICE_STATE, SHARE, Installation, Refused
+from .installation import ENDORSECTL, SERVICE_STATE, Installation, Refused, release
 
 
 class Result(NamedTuple):
@@ -25,7 +25,15 @@ def moment(milliseconds: int) -> str:
     return time.strftime("%B %-d, %Y, %H:%M UTC", time.gmtime(milliseconds / 1000))
 
 
-class Parser(argparse.ArgumentParser):
+class Options(argparse.ArgumentParser):
+    """No option may be cut short: a slip such as --for must not pass for --force."""
+
+    def __init__(self, prog: str, description: str | None = None) -> None:
+        super().__init__(prog, description=description, allow_abbrev=False, formatter_class=argparse.RawDescriptionHelpFormatter)
+        self.add_argument("--version", action="version", version=f"Endorse {release()}")
+
+
+class Parser(Options):
     """Parser("backup") is for `endorsectl backup`."""
 
     def error(self, message: str) -> NoReturn:
@@ -34,7 +42,7 @@ class Parser(argparse.ArgumentParser):
     def add_commands(self, actions: dict[str, Callable[..., Result | None]]) -> dict[str, Any]:
         """Returns the parser of each.  An action gets the installation, and its arguments by name."""
         self.add_argument("--state", type=Path, default=SERVICE_STATE)
-        self.add_argument("--endorsectl", type=Path, default=SHARE.parent.parent / "libexec/endorse/endorsectl")
+        self.add_argument("--endorsectl", type=Path, default=ENDORSECTL)
         self.add_argument("--json", action="store_true")
         choices = self.add_subparsers(required=True)
         for name, action in actions.items():

@@ -13,6 +13,8 @@ from typing import Any, Iterator
 ABOVE = Path(__file__).resolve().parents[1]
 IS_INSTALLED = ABOVE.match("share/endorse")
 SHARE = ABOVE if IS_INSTALLED else ABOVE.parent / "deploy"
+ENDORSECTL = (SHARE.parents[1] / "libexec/endorse" if IS_INSTALLED
+              else Path(os.environ.get("ENDORSE_BUILD") or SHARE.parent / "build", "bin")) / "endorsectl"
 SERVICE_STATE = Path("/var/lib/endorse")
 
 
@@ -25,6 +27,16 @@ def call(*command: str | Path, **options: Any) -> str:
     if done.returncode:
         raise Refused((done.stderr or done.stdout).strip().removeprefix("endorse: ") or f"{command[0]} ended with {done.returncode}.")
     return str(done.stdout).strip()
+
+
+def release() -> str:
+    if IS_INSTALLED:
+        return (SHARE / "release").read_text().strip()
+    return str(re.findall(r"project\(endorse VERSION (\S+)", (SHARE.parent / "CMakeLists.txt").read_text())[0])
+
+
+def rows_of(path: Path) -> list[list[str]]:
+    return [line.split() for line in path.read_text().splitlines() if line.strip() and not line.startswith("#")]
 
 
 @contextlib.contextmanager
@@ -41,7 +53,7 @@ def locked(path: Path, refusal: str) -> Iterator[None]:
 
 
 class Installation:
-    def __init__(self, state: Path, endorsectl: Path) -> None:
+    def __init__(self, state: Path, endorsectl: Path = ENDORSECTL) -> None:
         """The folder need not exist."""
         self.state, self.endorsectl = state.resolve(), endorsectl
         self.is_service = self.state == SERVICE_STATE.resolve()
@@ -51,7 +63,23 @@ class Installation:
         self.run = Path("/run/endorse") if self.is_service else self.state / "run"
         if not self.is_service:
             with contextlib.suppress(FileNotFoundError, KeyError, ValueError):
-                self.config = Path(json.loads((self.state / "installation.json").read_bytes())["config"])
+                self.config = Path(self.described()["config"])
+
+    def described(self) -> dict[str, Any]:
+        """What the last start wrote down (deploy/state.sh)."""
+        return dict(json.loads((self.state / "installation.json").read_bytes()))
+
+    def exists(self) -> bool:
+        return (self.state / "secrets/admin.secrets").exists()
+
+    def refuse_if_absent(self) -> None:
+        if not self.exists():
+            raise Refused(f"There is no installation in {self.state}. Name its folder with --state.")
+
+    def places(self, config: Path) -> dict[str, str]:
+        """The environment that leads deploy/service here."""
+        return {"ENDORSE_STATE": str(self.state), "ENDORSE_RUN_DIR": str(self.run), "ENDORSE_CONFIG": str(config),
+                "ENDORSE_OWN_DIR": str(self.own), "ENDORSE_BUILD": str(self.endorsectl.parent.parent)}
 
     def setting(self, name: str, default: str | Path = "") -> str:
         config = str(self.config) if self.config.exists() else os.devnull
@@ -90,7 +118,7 @@ class Installation:
             raise Refused("This machine stands by. Run this on the active one, which `endorsectl machines status` names.")
 
     def redis_password(self, user: str) -> str:
-        return str(re.findall(r"^redis-password (\S+)", (self.state / f"secrets/{user}.secrets").read_text(), re.M)[0])
+        return {name: value for name, value, *_ in rows_of(self.state / f"secrets/{user}.secrets")}["redis-password"]
 
     def redis(self, *words: str | Path, script: str = "") -> str:
         return call("redis-cli", "-e", "-s", self.run / "redis.sock", "--user", "admin", *words, input=script,

@@ -68,6 +68,14 @@ def check_documents(installed):
         COMP_WORDS=(endorsectl --json backup re) COMP_CWORD=3; _endorsectl endorsectl re backup; echo $COMPREPLY""") == "restore\n"
 
 
+def check_scripts(installed):
+    """Units, manuals, and operators' own scripts name these paths."""
+    for script in ("backup/main.py", "keys/rotation.py", "machines/commands.py", "canary/run"):
+        assert re.fullmatch(r"Endorse [\d.]+\n", installed.run(f"'{installed.share / script}' --version")), script
+    for path in ("endorse/machines/resume", "endorse/machines/haproxy.cfg", "endorse/machines/redis-unit.conf", "doc/endorse/keys/README.md"):
+        assert (installed.prefix / "share" / path).is_file(), path
+
+
 def check_folder_settings(installed):
     """Each takes effect: the mistake in the folder that it names is found."""
     installed.run("mkdir wrong; printf '\\377{' | tee wrong/mistake.conf wrong/mistake.txt >wrong/rating-thanks.txt")
@@ -83,6 +91,7 @@ def check_demo(installed):
     said = installed.run(f"endorse-run --port {installed.port} --exit-after-demo")
     assert "were endorsed" in said and "build/bin" not in said, said
     installed.run("endorsectl policy new Trial; endorsectl policy check var/own/policy/Trial.conf")
+    assert "is good" in installed.run("endorsectl backup save && endorsectl backup check")
 
 
 @contextlib.contextmanager
@@ -133,6 +142,7 @@ def main(folder):
     installed = Installed(folder)
     check_units(installed)
     check_documents(installed)
+    check_scripts(installed)
     check_folder_settings(installed)
     check_demo(installed)
     with run_as_units(installed):

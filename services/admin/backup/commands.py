@@ -47,8 +47,7 @@ def note_left_out(here: Installation) -> None:
 
 
 def save(here: Installation, file: Path | None, to: list[str]) -> Result:
-    if not (here.state / "secrets/admin.secrets").exists():
-        raise Refused(f"There is no installation in {here.state}. Name its folder with --state.")
+    here.refuse_if_absent()
     with here.work_folder() as work:
         if not file:
             here.backups().mkdir(mode=0o700, exist_ok=True)

@@ -20,6 +20,7 @@ def list_in(folder: Path, installation: Installation) -> Path:
 
 
 def keep(source: Installation, folder: Path) -> None:
+    """A backup and the unit may do this at once, which disk.put does not allow."""
     file, known = list_in(folder, source), source.audit() / "erasures"
     while not file.exists() or not read(known) <= read(file):  # someone may be erased meanwhile
         with tempfile.NamedTemporaryFile("w", dir=folder, delete=False) as new:

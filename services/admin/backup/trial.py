@@ -21,9 +21,7 @@ class Trial(Installation):
 
     def environment(self) -> dict[str, str]:
         """None of the caller's ENDORSE_ settings, which could lead a program to the real installation."""
-        return {"PATH": os.environ["PATH"], "ENDORSE_COPY": "yes", "ENDORSE_BUILD": str(self.endorsectl.parent.parent),
-                "ENDORSE_STATE": str(self.state), "ENDORSE_RUN_DIR": str(self.run), "ENDORSE_CONFIG": str(self.config),
-                "ENDORSE_OWN_DIR": str(self.own)}
+        return {"PATH": os.environ["PATH"], "ENDORSE_COPY": "yes"} | self.places(self.config)
 
     def step(self, name: str) -> None:
         call(SHARE / "service", name, env=self.environment())

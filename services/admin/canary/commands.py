@@ -8,10 +8,13 @@ Exit codes: 0 nothing was found; 1 something was found, with one JSON line per p
 """
 import argparse
 import json
-import sys
+import traceback
+from pathlib import Path
 
 from doors import Doors
 
+from ..command_line import Options, note
+from ..installation import Installation, Refused
 from . import course, scanner
 
 
@@ -30,7 +33,7 @@ def fly(options: argparse.Namespace, has_profile: bool) -> scanner.Report:
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser = Options("canary/run", __doc__)
     parser.add_argument("--state", default="var", help="folder of the installation (default var/)")
     parser.add_argument("--port", type=int, default=8080, help="port of its pages (default 8080)")
     parser.add_argument("--association", default="MassAIMH", help="association whose rules the canary meets (default MassAIMH)")
@@ -44,13 +47,17 @@ def main():
     if bool(options.maildir) != bool(options.mail_domain):
         parser.error("--maildir and --mail-domain belong together")
     try:
+        Installation(Path(options.state)).refuse_if_absent()
         report = fly(options, has_profile=True)
         if not report.finds:
             report = fly(options, has_profile=False)
-    except (course.Stopped, SystemExit, OSError) as error:
-        print(f"canary: {error}", file=sys.stderr)
+    except (course.Stopped, Refused, SystemExit, OSError) as error:
+        note(f"canary: {error}")
+        return 2
+    except Exception:  # Python's own exit code, 1, would say that something was found
+        traceback.print_exc()
         return 2
     for find in report.finds:
         print(json.dumps(find))
-    print(f"canary: {len(report.finds)} finds in {report.looked}", file=sys.stderr)
+    note(f"canary: {len(report.finds)} finds in {report.looked}")
     return 1 if report.finds else 0

@@ -4,48 +4,29 @@ import email.policy
 import io
 import json
 import os
-import socket
 import subprocess
 import tempfile
 import urllib.error
 import urllib.request
+from pathlib import Path
 
 import mailbox_reader
+from redis import UnixDomainSocketConnection
 
-
-def installation(state: str) -> dict[str, str]:
-    with open(os.path.join(state, "installation.json"), encoding="utf-8") as file:
-        return dict(json.load(file))
+from ..installation import Installation
 
 
 class Redis:
     """As the administrator, over the socket of the installation; answers as bytes.  Nothing is written."""
 
     def __init__(self, state):
-        with open(os.path.join(state, "secrets", "admin.secrets"), encoding="utf-8") as file:
-            password = dict(line.split() for line in file)["redis-password"]
-        self.socket = socket.socket(socket.AF_UNIX)
-        self.socket.connect(os.path.join(installation(state)["run_dir"], "redis.sock"))
-        self.stream = self.socket.makefile("rwb")
-        self.ask("AUTH", "admin", password)
+        here = Installation(Path(state))
+        self.connection = UnixDomainSocketConnection(path=f"{here.described()['run_dir']}/redis.sock", username="admin",
+                                                     password=here.redis_password("admin"))
 
     def ask(self, *words):
-        words = [word if isinstance(word, bytes) else str(word).encode() for word in words]
-        self.stream.write(b"*%d\r\n" % len(words) + b"".join(b"$%d\r\n%s\r\n" % (len(word), word) for word in words))
-        self.stream.flush()
-        return self._answer()
-
-    def _answer(self):
-        line = self.stream.readline()
-        kind, rest = line[:1], line[1:-2]
-        if kind == b"-":
-            raise RuntimeError(rest.decode())
-        if kind == b"$":
-            data = self.stream.read(int(rest) + 2)[:-2] if int(rest) >= 0 else b""
-            return data
-        if kind == b"*":
-            return [self._answer() for _ in range(int(rest))]
-        return rest
+        self.connection.send_command(*words)
+        return self.connection.read_response()
 
     def keys(self):
         cursor, found = b"0", set()
@@ -68,7 +49,7 @@ class Redis:
 
 
 def _flat(answer):
-    return b"\n".join(map(_flat, answer)) if isinstance(answer, list) else answer
+    return b"\n".join(map(_flat, answer)) if isinstance(answer, list) else answer or b""
 
 
 class Recorder(urllib.request.BaseHandler):
@@ -136,7 +117,7 @@ def look_at_exports(report, doors, handles):
 
 
 def look_at_logs(report, state):
-    if installation(state).get("supervisor") == "systemd":
+    if Installation(Path(state)).described().get("supervisor") == "systemd":
         lines = subprocess.run(["journalctl", "--quiet", "--all", "--output=cat", "--unit=endorse*", "--since=-1d"],
                                capture_output=True, check=False).stdout
         if not lines:  # logs that were not seen must not count as clean

@@ -1,12 +1,8 @@
 """The programs' secrets files as they will be after the next start.  secrets.sh puts the changes in place."""
-import os
 from pathlib import Path
 
-from ..installation import Refused, call
-
-
-def rows_of(path: Path) -> list[list[str]]:
-    return [line.split() for line in path.read_text().splitlines() if line.strip() and not line.startswith("#")]
+from ..disk import put
+from ..installation import Refused, rows_of
 
 
 class Bundles:
@@ -45,12 +41,4 @@ class Bundles:
             self.put(program, name, ",".join(keys))
 
     def save(self) -> None:
-        """All or nothing."""
-        partial = self.file.with_suffix(".new")
-        partial.unlink(missing_ok=True)
-        with open(os.open(partial, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "w", encoding="ascii") as out:
-            os.fchown(out.fileno(), self.file.parent.stat().st_uid, -1)  # sudo in someone's own installation
-            out.writelines(f"{program} {name} {value}\n" for (program, name), value in self.pending.items())
-        call("sync", partial)
-        partial.replace(self.file)
-        call("sync", self.file.parent)
+        put(self.file, "".join(f"{program} {name} {value}\n" for (program, name), value in self.pending.items()))

@@ -100,19 +100,14 @@ class Keys:
         return [effect, *notes, "An earlier backup would bring the old keys back, so save one: endorsectl backup save", *self.next_steps(kind)]
 
 
-def refuse_if_absent(here: Installation) -> None:
-    if not (here.state / "secrets/admin.secrets").exists():
-        raise Refused(f"There is no installation in {here.state}. Name its folder with --state.")
-
-
 def list_keys(here: Installation) -> Result:
-    refuse_if_absent(here)
+    here.refuse_if_absent()
     keys = Keys(here)
     return Result("\n".join(keys.describe()), [keys.row(kind) for kind in KINDS])
 
 
 def change(here: Installation, kind: str, act: Callable[[Keys], list[str]]) -> Result:
-    refuse_if_absent(here)
+    here.refuse_if_absent()
     here.refuse_standby()
     with locked(here.state, "A backup, a restore, or another change of keys is running. Try again when it has ended."):
         keys = Keys(here)

@@ -10,13 +10,14 @@ import time
 import traceback
 from typing import Any, Callable
 
+from ..disk import put
 from ..installation import Refused
 from . import conditions, invitation, rules
 from .channel import PATIENCE, Caller, Listener, Peer, closed_ports, is_open
 from .configure import inner_ports
 from .duty import Duty
 from .log import log
-from .members import WHOLE, Machine, Members, Port, put
+from .members import WHOLE, Machine, Members, Port
 from .reports import FilesState, Report, Reports
 from .store import Sentinel, Store
 

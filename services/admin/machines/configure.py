@@ -4,8 +4,9 @@ import re
 import tempfile
 from pathlib import Path
 
+from ..disk import put
 from ..installation import SHARE, call
-from .members import Machine, Members, Port, put
+from .members import Machine, Members, Port
 
 CERTIFICATES = ("store", "proxy", "agent")  # apart, so that HAProxy cannot ask for data, nor Redis for secrets
 DOORS = ("pages", "desk", "door", "staff")

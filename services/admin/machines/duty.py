@@ -5,12 +5,13 @@ import dataclasses
 import json
 from typing import Any
 
+from ..disk import put
 from ..installation import Refused
 from . import audit_files, configure, rules, supervisor
 from .channel import Peer
 from .files import CHECKED, LOGS, File, Files, Listing, Mirror, digest_of, matches, secrets_of
 from .log import log
-from .members import Machine, Members, put
+from .members import Machine, Members
 from .reports import FilesState, Report, Reports
 
 

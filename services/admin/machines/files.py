@@ -8,9 +8,10 @@ from pathlib import Path
 from typing import BinaryIO, Callable, Iterator, NamedTuple, cast
 
 from ..backup import archive
+from ..disk import sync_folder, write_part
 from ..installation import Refused
 from . import audit_files
-from .members import Machine, sync_folder, write_part
+from .members import Machine
 
 # A mistake in these stops the programs, so they are passed on only after a check.
 CHECKED = ("own/*", "endorse.conf", "door.public", "secrets/*.secrets", "secrets/pending-keys")

@@ -11,11 +11,12 @@ import textwrap
 import time
 from typing import Any
 
+from ..disk import put
 from ..installation import Refused
 from . import rules
 from .channel import fingerprint
 from .configure import CERTIFICATES
-from .members import WHOLE, Machine, Members, put
+from .members import WHOLE, Machine, Members
 from .reports import Report, Reports
 
 MINUTES = 30

@@ -1,5 +1,4 @@
 """The commands `invite`, `join`, and `leave`.  SPEC 1."""
-import json
 import secrets
 import shutil
 import socket
@@ -8,12 +7,13 @@ from pathlib import Path
 
 from ..backup import archive, restore
 from ..command_line import Result, note
+from ..disk import put
 from ..installation import Refused
 from . import chain, conditions, configure, invitation, rules, supervisor, terminal
 from .channel import Peer, closed_ports, gather
 from .duty import Copier
 from .files import Files
-from .members import WHOLE, Machine, Members, Port, put
+from .members import WHOLE, Machine, Members, Port
 from .store import Store
 
 USUAL_PORT = 8080
@@ -60,9 +60,9 @@ def begins_confirming(members: Members) -> bool:
 # ---- invite ----
 
 def first_port(here: Machine) -> int:
-    if not (here.state / "secrets/admin.secrets").exists() or not here.is_running():
+    if not here.exists() or not here.is_running():
         raise Refused(f"Endorse is not running in {here.state}. Start it first, or name its folder with --state.")
-    return urllib.parse.urlsplit(json.loads((here.state / "installation.json").read_bytes())["http"]).port or USUAL_PORT
+    return urllib.parse.urlsplit(here.described()["http"]).port or USUAL_PORT
 
 
 def found_group(here: Machine, address: str, port: int) -> None:

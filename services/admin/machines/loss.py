@@ -10,11 +10,12 @@ from typing import Any
 
 from ..backup import erasures, restore, trial
 from ..command_line import Result, moment, note
+from ..disk import put
 from ..installation import Refused, call
 from . import chain, joining, rules, supervisor, terminal
 from .audit_files import Line, drop_index, fields_of, lines_of, logs_in
 from .channel import gather
-from .members import Machine, put
+from .members import Machine
 from .store import Store
 
 FIELDS = {"subject": 1, "type": 3, "actor": 8, "id": 9}  # of a JournalLine

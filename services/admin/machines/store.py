@@ -1,4 +1,4 @@
-"""This machine's Redis and Sentinel, over their Unix sockets.  The one user of the Redis library."""
+"""This machine's Redis and Sentinel, over their Unix sockets."""
 import contextlib
 import time
 from typing import Any, Iterable

@@ -12,10 +12,8 @@ DROP_IN = Path("/etc/systemd/system/endorse-redis.service.d/machines.conf")
 
 def step(here: Machine, name: str, text: str = "") -> str:
     """Of deploy/service."""
-    return call(SHARE / "service", name, input=text, env=os.environ | {
-        "ENDORSE_STATE": str(here.state), "ENDORSE_RUN_DIR": str(here.run), "ENDORSE_CONFIG": str(here.usual_config),
-        "ENDORSE_OWN_DIR": str(here.own), "ENDORSE_BUILD": str(here.endorsectl.parent.parent),
-        "ENDORSE_SUPERVISOR": "systemd" if here.is_service else "s6"})
+    return call(SHARE / "service", name, input=text,
+                env=os.environ | here.places(here.usual_config) | {"ENDORSE_SUPERVISOR": "systemd" if here.is_service else "s6"})
 
 
 def units_of(names: list[str]) -> list[str]:
