@@ -20,6 +20,9 @@ FORBIDDEN = [
      r"json_(integer_value|is_true)\(\s*json_object_get\(|\(void\)json_object_set_new\(", "members of JSON objects: wf_member.h"),
     (r"services/intake/[^/]*_(core|codec|plan)\.c", r"\A", "a machine of intake has a folder of its own"),
     (r"tests/table/.*_(table|cells)_test\.c", r"\A(?![\s\S]*\.cases)", "the cells of a machine are tested by a .cases file"),
+    (r"deploy/(backup|keys|machines|canary)/.*\.py", r"^(def|class) ", "an entry script only starts a part of services/admin"),
+    (r"services/admin/.*\.py", r"\bsys\.path\b", "the parts of admin import each other as one package"),
+    (r"services/admin/(?!command_line).*\.py", r"\bArgumentParser\(", "options of a Python program: admin/command_line.py"),
 ]
 
 
@@ -78,6 +81,7 @@ def circles(defined, used):
 def main():
     files = {str(path): without_comments(path.read_text()) for top in ("common", "services", "tests")
              for path in sorted(pathlib.Path(top).rglob("*")) if path.suffix in (".c", ".h", ".def")}
+    files |= {str(path): path.read_text() for top in ("deploy", "services") for path in sorted(pathlib.Path(top).rglob("*.py"))}
     defined, used = symbols(pathlib.Path(sys.argv[1]), files)
     return "\n".join([*other_ways(files), *lonely_headers(files), *uncalled(files, defined, used),
                       *circles(defined, used)]) or 0
