@@ -20,6 +20,14 @@ fail() { # fail CODE MESSAGE...
     exit "$code"
 }
 
+print_version() { # print_version NAME
+    if [ -n "$is_installed" ]; then
+        "$bin/endorsectl" --version | sed "s/^endorsectl/$1/"
+    else # nothing may be built yet
+        sed -n "s/^project(endorse VERSION \([^ ]*\).*/$1 \1/p" "$root/CMakeLists.txt"
+    fi
+}
+
 # Prints the packages of the given groups that are not installed.  Node and npm need not be
 # Debian's packages: having the commands is enough.
 missing_packages() {

@@ -480,10 +480,13 @@ int wf_config_read(struct wf_config **result, const struct wf_domain *domain, in
     config->values = calloc(setting_count(config), sizeof *config->values);
     WF_ASSERT(config->values);
     for (int i = 1; i < argc; i++) {
-        if (strcmp(argv[i], "--help") == 0) {
+        if (strcmp(argv[i], "--help") == 0 || strcmp(argv[i], "-h") == 0)
             print_help(config);
-            exit(0);
-        }
+        else if (strcmp(argv[i], "--version") == 0)
+            (void)printf("%s %s\n", domain->program, WF_VERSION);
+        else
+            continue;
+        exit(0);
     }
     if (read_all(config, argc, argv, error) < 0) {
         wf_config_destroy(&config);

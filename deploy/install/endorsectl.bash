@@ -9,7 +9,7 @@ _endorsectl() {
     done
     choices=${next[$command]}
     if [[ $2 == -* ]]; then
-        choices+=" --state --json --help"
+        choices+=" @SHARED@"
     elif [[ $choices == -* || $3 == --state ]]; then
         choices=""
     fi

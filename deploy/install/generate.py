@@ -79,7 +79,7 @@ def help_entries(text: str) -> list[tuple[str, str]]:
 
 def command_helps(folder: str) -> dict[str, str]:
     table = (DEPLOY.parent / "services/endorsectl/ctl_commands.def").read_text(encoding="utf-8")
-    commands = ["", *re.findall(r'^CTL_(?:COMMAND|FORM)\("([^"]+)"', table, re.M)]
+    commands = ["", *re.findall(r'^CTL_(?:COMMAND|GROUP)\("([^"]+)"', table, re.M)]
     return {command: output_of(f"{folder}/endorsectl", *command.split(), "--help") for command in commands}
 
 
@@ -89,7 +89,7 @@ def commands_manual(helps: dict[str, str]) -> Iterator[str]:
         if command:
             yield entry(usage, summary)
         options = [entry(*pair) for pair in help_entries(text) if pair[0].startswith("--")]
-        if options and " " not in command:
+        if options and " " not in command:  # a group's help has the notes of all its commands
             yield from [".RS\n", *options, ".RE\n"] if command else options
 
 
@@ -112,11 +112,16 @@ def run_manual() -> Iterator[str]:
             yield entry(option, text.replace("8080", "8090"))  # as it is once installed
 
 
+def options_in(text: str) -> list[str]:
+    """Those of the usage and the headings.  A sentence may mention another command's."""
+    declared = " ".join([text.splitlines()[0], *(heading for heading, _ in help_entries(text) if heading.startswith("--"))])
+    return sorted(set(re.findall(r"--[a-z-]+", declared)))
+
+
 def completions(helps: dict[str, str]) -> Iterator[str]:
     for command, text in helps.items():
         children = [other.split()[-1] for other in helps if other and other.split()[:-1] == command.split()]
-        fixed_word = re.findall(rf"\AUsage: endorsectl {command} ([a-z]+)\b", text)
-        words = children or fixed_word + sorted(set(re.findall(r"--[a-z-]+", text)))
+        words = children or options_in(text)
         yield f'        ["{f"endorsectl {command}".strip()}"]="{" ".join(words)}"\n'
 
 
@@ -125,7 +130,8 @@ def documents(folder: str, programs: list[Program], prefix: str) -> Files:
     for page, entries in (("endorsectl.1", commands_manual(helps)), ("endorse-run.1", run_manual()),
                           ("endorse.conf.5", settings_manual(folder, programs))):
         yield f"share/man/man{page[-1]}/{page}", read(f"install/{page}", entries="".join(entries), prefix=prefix)
-    yield "share/bash-completion/completions/endorsectl", read("install/endorsectl.bash", words="".join(completions(helps)))
+    yield "share/bash-completion/completions/endorsectl", read("install/endorsectl.bash", words="".join(completions(helps)),
+                                                               shared=" ".join(options_in(helps[""])))
     yield "share/bash-completion/completions/endorse-run", "complete -F _longopt endorse-run\n"
 
 

@@ -25,10 +25,13 @@ int main(int argc, char **argv)
 {
     (void)alarm(PATIENCE_S);
     (void)setpriority(PRIO_PROCESS, 0, NICENESS);
+    if (argc == 2 && strcmp(argv[1], "--version") == 0)
+        return puts("endorse-draw " WF_VERSION) < 0;
     json_t *order = argc == 1 ? json_loadf(stdin, 0, NULL) : NULL;
     if (!order) {
-        (void)fprintf(stderr, "usage: %s < ORDER.json > FILE\n", argv[0]);
-        return EXIT_USAGE;
+        bool is_help = argc == 2 && (strcmp(argv[1], "--help") == 0 || strcmp(argv[1], "-h") == 0);
+        (void)fprintf(is_help ? stdout : stderr, "Usage: %s < ORDER.json > FILE\n", argv[0]);
+        return is_help ? EXIT_SUCCESS : EXIT_USAGE;
     }
     _exit(draw(order)); /* the font libraries keep threads and caches, which need no tidying */
 }

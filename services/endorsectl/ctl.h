@@ -17,10 +17,17 @@
 
 enum { CTL_OK = 0, CTL_NO = 1, CTL_DISAGREES = 2, CTL_UNAVAILABLE = 75, CTL_USAGE = 78 };
 
+struct ctl_given {
+    const char *name, *value; /* "--reason"; a flag has no value */
+};
+
 struct ctl {
     const char *state_dir; /* folder of the installation */
     bool json;
-    const char *command;             /* the words that name it: "portals add" */
+    const char *command; /* the words that name it: "portals add" */
+    char **words;        /* those that follow, without the options; NULL ends them */
+    int word_count;
+    struct ctl_given *options;       /* in the order given; one without a name ends them */
     const char *actor;               /* "operator/<user>": who acts, for the audit chain */
     struct ctl_client *client;       /* opened at the first question */
     json_t *installation;            /* <state>/installation.json, read when needed */
@@ -31,17 +38,24 @@ struct ctl {
 
 /* ---- commands (ctl_commands.c) ---- */
 
-#define CTL_COMMAND(words, function, arguments, text)                                              \
-    int function(struct ctl *ctl, int argc, char **argv);
-#define CTL_FORM(words, arguments, text)
-#define CTL_NOTE(words, option, text)
+#define CTL_COMMAND(words, function, least, most, usage, text) int function(struct ctl *ctl);
+#define CTL_GROUP(words, usual, text)
+#define CTL_NOTE(words, heading, text)
 #include "ctl_commands.def"
 #undef CTL_COMMAND
-#undef CTL_FORM
+#undef CTL_GROUP
 #undef CTL_NOTE
 
-/* Runs the command that the arguments name and returns its exit code. */
-int ctl_run(struct ctl *ctl, int argc, char **argv);
+/* Reads the command line of main(), runs the command that it names, and returns the exit code.  A command runs only
+ * if its row in ctl_commands.def allows every word. */
+int ctl_run(struct ctl *ctl, char **arguments);
+/* The value of an option such as "--reason", or NULL if it was not given.  tests/lint/rows.py fails if a command asks
+ * for one that its row does not declare. */
+char *ctl_value(const struct ctl *ctl, const char *name);
+char *ctl_value_or(const struct ctl *ctl, const char *name, const char *otherwise);
+/* For an option that may be repeated; NULL after the last. */
+char *ctl_value_at(const struct ctl *ctl, const char *name, unsigned index);
+bool ctl_flag(const struct ctl *ctl, const char *name);
 /* Prints the help of the running command on standard error and returns CTL_USAGE. */
 int ctl_usage(const struct ctl *ctl);
 
@@ -148,9 +162,5 @@ const char *ctl_moment(int64_t milliseconds);
 
 /* Sorts an array of objects by a number they hold.  Equal ones keep their order. */
 void ctl_sort(json_t *rows, const char *name);
-
-/* Finds "--name value" or "--name" in the arguments, takes it out, and returns the value ("" for a flag
- * that is there, NULL if it is not). */
-const char *ctl_option(int *argc, char **argv, const char *name, bool takes_value);
 
 #endif

@@ -1,27 +1,32 @@
-/* Finds the command that the arguments name, and prints the help. */
+/* Reads the command line, finds the command that it names, and prints the help. */
+#include "ctl_installation.h"
 #include "ctl_record.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "help_texts.def"
 
+enum { CTL_MANY = INT_MAX, NAME_MOST = 40 };
+
 static const struct command {
-    const char *words;
-    int (*run)(struct ctl *ctl, int argc, char **argv);
-    const char *arguments, *text;
+    const char *words, *usage, *text, *usual;
+    int (*run)(struct ctl *ctl);
+    int least, most;
     bool is_note;
-} commands[] = {{"", NULL, "", "", false}, /* endorsectl itself */
-#define CTL_COMMAND(words, function, arguments, text) {words, function, arguments, text, false},
-#define CTL_FORM(words, arguments, text) {words, NULL, arguments, text, false},
-#define CTL_NOTE(words, option, text) {words, NULL, option, text, true},
+} commands[] = {{"", "", "", "", NULL, 0, 0, false}, /* endorsectl itself */
+#define CTL_COMMAND(words, function, least, most, usage, text)                                     \
+    {words, usage, text, "", function, least, most, false},
+#define CTL_GROUP(words, usual, text) {words, "", text, usual, NULL, 0, 0, false},
+#define CTL_NOTE(words, heading, text) {words, heading, text, "", NULL, 0, 0, true},
 #include "ctl_commands.def"
                 {0}};
 
 static const struct command *find(const char *words)
 {
     for (const struct command *each = commands; each->words; each++)
-        if (strcmp(each->words, words) == 0)
+        if (!each->is_note && strcmp(each->words, words) == 0)
             return each;
     return NULL;
 }
@@ -53,6 +58,18 @@ static const char *children_of(const struct command *parent)
     return names;
 }
 
+/* ---- help ---- */
+
+/* A group shows the notes of its commands, and a command those of its group that concern it. */
+static bool shows_note(const struct command *command, const struct command *note)
+{
+    if (strcmp(note->words, command->words) == 0)
+        return true;
+    if (g_str_has_prefix(command->words, ctl_format("%s ", note->words)))
+        return strstr(command->usage, note->usage) != NULL;
+    return g_str_has_prefix(note->words, ctl_format("%s ", command->words));
+}
+
 static void print_entry(FILE *out, const char *heading, const char *text)
 {
     (void)fprintf(out, "%s%s\n", *heading ? "  " : "", heading);
@@ -62,18 +79,17 @@ static void print_entry(FILE *out, const char *heading, const char *text)
 static void print_help(FILE *out, const struct command *command)
 {
     bool is_group = *children_of(command);
-    const char *family = ctl_format("%.*s", (int)strcspn(command->words, " "), command->words);
     (void)fprintf(out, "Usage: endorsectl %s\n",
-                  joined(command->words, is_group ? "COMMAND ..." : command->arguments));
+                  joined(command->words, is_group ? "COMMAND ..." : command->usage));
     ctl_prose(out, 0, command->text);
     if (is_group)
         (void)fputs("\n", out);
     for (const struct command *each = commands; each->words; each++) {
         if (is_child(each, command))
-            print_entry(out, joined(last_word(each), joined(each->arguments, children_of(each))),
+            print_entry(out, joined(last_word(each), joined(each->usage, children_of(each))),
                         each->text);
-        else if (each->is_note && strcmp(each->words, family) == 0)
-            print_entry(out, each->arguments, each->text);
+        else if (each->is_note && shows_note(command, each))
+            print_entry(out, each->usage, each->text);
     }
 }
 
@@ -83,33 +99,212 @@ int ctl_usage(const struct ctl *ctl)
     return CTL_USAGE;
 }
 
-int ctl_run(struct ctl *ctl, int argc, char **argv)
+/* ---- options ---- */
+
+enum option_kind { OPTION_UNKNOWN, OPTION_FLAG, OPTION_ONCE, OPTION_REPEATED };
+
+static int name_length(const char *option)
 {
-    const struct command *named = commands, *runner = commands;
-    bool wants_help = ctl_option(&argc, argv, "--help", false) != NULL;
-    int taken = 0;
-    for (int i = 0; i < argc && *children_of(named); i++) {
-        const struct command *child = find(joined(named->words, argv[i]));
-        if (strcmp(argv[i], "help") == 0) {
-            wants_help = true;
+    return (int)strspn(option, "-abcdefghijklmnopqrstuvwxyz0123456789");
+}
+
+/* `option` points to its dashes in a usage. */
+static enum option_kind kind_at(const char *option)
+{
+    const char *rest = option + name_length(option);
+    if (rest[0] != ' ' || !g_ascii_isalnum(rest[1]))
+        return OPTION_FLAG;
+    rest += 1 + strcspn(rest + 1, " ");
+    return g_str_has_prefix(rest, " ...") ? OPTION_REPEATED : OPTION_ONCE;
+}
+
+/* What the option is to a command, or with NULL, to the first command that has it. */
+static enum option_kind kind_of(const struct command *command, const char *name)
+{
+    for (const struct command *each = commands; each->words; each++) {
+        if (command && *each->words && strcmp(each->words, command->words) != 0)
             continue;
-        }
-        if (!child)
-            break;
-        named = child;
-        if (child->run) {
-            runner = child;
-            taken = i + 1;
+        for (const char *at = each->usage; (at = strstr(at, "--")); at += 2)
+            if (name_length(at) == (int)strlen(name) && g_str_has_prefix(at, name))
+                return kind_at(at);
+    }
+    return OPTION_UNKNOWN;
+}
+
+char *ctl_value_at(const struct ctl *ctl, const char *name, unsigned index)
+{
+    for (const struct ctl_given *each = ctl->options; each->name; each++)
+        if (strcmp(each->name, name) == 0 && index-- == 0)
+            return (char *)(each->value ? each->value : "");
+    return NULL;
+}
+
+char *ctl_value(const struct ctl *ctl, const char *name)
+{
+    return ctl_value_at(ctl, name, 0);
+}
+
+char *ctl_value_or(const struct ctl *ctl, const char *name, const char *otherwise)
+{
+    return ctl_flag(ctl, name) ? ctl_value(ctl, name) : (char *)otherwise;
+}
+
+bool ctl_flag(const struct ctl *ctl, const char *name)
+{
+    return ctl_value(ctl, name) != NULL;
+}
+
+/* ---- the command line ---- */
+
+struct reading {
+    struct ctl *ctl;
+    char **arguments;
+    size_t option_count;
+    const char *fault; /* the first one; reading goes on, to learn whose usage to show */
+    bool wants_help;
+};
+
+static void note_fault(struct reading *reading, const char *text, const char *name)
+{
+    if (!reading->fault)
+        reading->fault = ctl_fill(text, {"name", name});
+}
+
+static bool is_help(const char *word)
+{
+    return strcmp(word, "--help") == 0 || strcmp(word, "-h") == 0;
+}
+
+/* GOption alone would read "--yes=no" as "--yes", and the second word of "--reason --dry-run" as a reason. */
+static gboolean take(const char *name, const char *value, gpointer data, GError **error)
+{
+    struct reading *reading = data;
+    struct ctl *ctl = reading->ctl;
+    (void)error;
+    if (!*name) {
+        ctl->words[ctl->word_count++] = (char *)g_intern_string(value);
+        return TRUE;
+    }
+    for (char **word = reading->arguments; *word; word++) {
+        if (!value && g_str_has_prefix(*word, name) && (*word)[strlen(name)] == '=')
+            note_fault(reading, TEXT_TAKES_NO_VALUE, name);
+        if (value && strcmp(*word, value) == 0 && (is_help(value) || kind_of(NULL, value))) {
+            note_fault(reading, TEXT_NEEDS_VALUE, name);
+            reading->wants_help |= is_help(value);
         }
     }
-    ctl->command = named->words;
-    if (wants_help) {
-        print_help(stdout, named);
+    ctl->options[reading->option_count++] =
+        (struct ctl_given){g_intern_string(name), g_intern_string(value)};
+    return TRUE;
+}
+
+/* Values are read as file names, which GOption passes on byte for byte in any locale. */
+static void declare(GOptionGroup *group, const char *name, bool is_flag)
+{
+    GOptionEntry entries[] = {{.long_name = name,
+                               .flags = is_flag ? G_OPTION_FLAG_NO_ARG : G_OPTION_FLAG_FILENAME,
+                               .arg = G_OPTION_ARG_CALLBACK,
+                               .arg_data = G_GNUC_EXTENSION(gpointer) take},
+                              {0}};
+    g_option_group_add_entries(group, entries);
+}
+
+/* Options may stand before the words that name their command, so this knows the options of all commands. */
+static void read_line(struct reading *reading)
+{
+    g_autoptr(GOptionContext) context = g_option_context_new(NULL);
+    g_autoptr(GHashTable) known = g_hash_table_new(g_str_hash, g_str_equal);
+    g_auto(GStrv) unknown = g_strdupv(reading->arguments);
+    GOptionGroup *group = g_option_group_new("", "", "", reading, NULL);
+    for (const struct command *each = commands; each->words; each++) {
+        for (const char *at = each->usage; (at = strstr(at, "--")); at += 2) {
+            const char *name = ctl_format("%.*s", name_length(at + 2), at + 2);
+            if (g_hash_table_add(known, (gpointer)name))
+                declare(group, name, kind_at(at) == OPTION_FLAG);
+        }
+    }
+    declare(group, G_OPTION_REMAINING, false);
+    g_option_context_set_main_group(context, group);
+    g_option_context_set_help_enabled(context, FALSE);
+    g_option_context_set_ignore_unknown_options(context, TRUE);
+    if (!g_option_context_parse_strv(context, &unknown, NULL))
+        note_fault(reading, TEXT_NEEDS_VALUE, unknown[g_strv_length(unknown) - 1]);
+    for (char **word = unknown + 1; *word; word++) {
+        note_fault(reading, TEXT_NO_OPTION, *word);
+        reading->wants_help |= is_help(*word);
+    }
+    reading->wants_help |= ctl_flag(reading->ctl, "--help");
+}
+
+/* Takes the words that name the command from the others. */
+static const struct command *take_command(struct reading *reading)
+{
+    struct ctl *ctl = reading->ctl;
+    const struct command *named = commands;
+    for (; ctl->word_count && *children_of(named); ctl->words++, ctl->word_count--) {
+        const struct command *child = find(joined(named->words, ctl->words[0]));
+        if (strcmp(ctl->words[0], "help") == 0)
+            reading->wants_help = true;
+        else if (child && child != named)
+            named = child;
+        else
+            break;
+    }
+    return ctl->word_count || reading->wants_help ? named
+                                                  : find(joined(named->words, named->usual));
+}
+
+static void check_line(struct reading *reading, const struct command *command)
+{
+    const struct ctl *ctl = reading->ctl;
+    if (!command->run && ctl->word_count)
+        note_fault(reading, TEXT_EXTRA_WORD, ctl->words[0]);
+    for (const struct ctl_given *each = ctl->options; each->name; each++) {
+        enum option_kind kind = kind_of(command, each->name);
+        if (kind == OPTION_UNKNOWN)
+            note_fault(reading, TEXT_NO_OPTION, each->name);
+        if (kind == OPTION_ONCE && ctl_value_at(ctl, each->name, 1))
+            note_fault(reading, TEXT_ONLY_ONCE, each->name);
+    }
+    if (ctl->word_count > command->most)
+        note_fault(reading, TEXT_EXTRA_WORD, ctl->words[command->most]);
+}
+
+static int run(struct ctl *ctl, const struct command *command)
+{
+    const char *by = ctl_value(ctl, "--by");
+    const char *user = by ? by : g_getenv(g_getenv("SUDO_USER") ? "SUDO_USER" : "USER");
+    if (by && (!*by || strlen(by) > NAME_MOST))
+        return ctl_refuse(CTL_USAGE, TEXT_BAD_NAME);
+    ctl->actor = ctl_format("operator/%.*s", NAME_MOST, user ? user : "local");
+    ctl->json = ctl_flag(ctl, "--json");
+    ctl->state_dir = ctl_value_or(ctl, "--state", g_getenv("ENDORSE_STATE"));
+    ctl->state_dir = ctl->state_dir ? ctl->state_dir : ctl_default_state();
+    return ctl_run_recorded(ctl, command->run);
+}
+
+int ctl_run(struct ctl *ctl, char **arguments)
+{
+    struct reading reading = {.ctl = ctl, .arguments = arguments};
+    g_autofree char **words = ctl->words = g_new0(char *, g_strv_length(arguments));
+    g_autofree struct ctl_given *options = ctl->options =
+        g_new0(struct ctl_given, g_strv_length(arguments));
+    read_line(&reading);
+    const struct command *command = take_command(&reading);
+    ctl->command = command->words;
+    if (reading.wants_help) {
+        print_help(stdout, command);
         return CTL_OK;
     }
-    if (runner->run)
-        return ctl_run_recorded(ctl, runner->run, argc - taken, argv + taken);
-    return argc && named == commands
-               ? ctl_refuse(CTL_USAGE, ctl_fill(TEXT_NO_COMMAND, {"name", argv[0]}))
-               : ctl_usage(ctl);
+    if (ctl_flag(ctl, "--version")) {
+        (void)puts("endorsectl " WF_VERSION);
+        return CTL_OK;
+    }
+    if (command == commands && ctl->word_count)
+        return ctl_refuse(CTL_USAGE, ctl_fill(TEXT_NO_COMMAND, {"name", ctl->words[0]}));
+    check_line(&reading, command);
+    if (reading.fault)
+        (void)ctl_refuse(CTL_USAGE, reading.fault);
+    return reading.fault || !command->run || ctl->word_count < command->least ? ctl_usage(ctl)
+                                                                              : run(ctl, command);
 }

@@ -96,7 +96,7 @@ int ctl_secret_line(const struct ctl *ctl, const char *file, const char *name, c
     return found ? 0 : wf_fail(error, WF_CONFIG, "The file %s has no line \"%s\".", path, name);
 }
 
-int ctl_run_shipped(const struct ctl *ctl, const char *name, int argc, char **argv)
+int ctl_run_shipped(const struct ctl *ctl, const char *name)
 {
     struct wf_error error = {0};
     g_autofree char *self = g_file_read_link("/proc/self/exe", NULL);
@@ -105,8 +105,14 @@ int ctl_run_shipped(const struct ctl *ctl, const char *name, int argc, char **ar
                             self, NULL);
     if (ctl->json)
         g_strv_builder_add(words, "--json");
-    for (int i = 0; i < argc; i++)
-        g_strv_builder_add(words, argv[i]);
+    g_strv_builder_add(words, strrchr(ctl->command, ' ') + 1);
+    for (const struct ctl_given *each = ctl->options; each->name; each++)
+        if (!g_strv_contains((const char *[]){"--state", "--json", "--by", NULL}, each->name))
+            g_strv_builder_add(words, each->value ? ctl_format("%s=%s", each->name, each->value)
+                                                  : each->name);
+    if (ctl->word_count)
+        g_strv_builder_add(words, "--");
+    g_strv_builder_addv(words, (const char **)ctl->words);
     g_auto(GStrv) command = g_strv_builder_end(words);
     (void)execv(command[0], command);
     (void)wf_fail(&error, WF_CONFIG, "Cannot run %s: %s", command[0], strerror(errno));

@@ -11,8 +11,9 @@ const char *ctl_default_state(void);
 /* The path of a shipped file, such as "policy": in PREFIX/share/endorse, or in deploy/ of the checkout.  It lives
  * until the program ends. */
 const char *ctl_shipped(const char *name);
-/* Replaces this process with a shipped script.  Returns an exit code only if that fails. */
-int ctl_run_shipped(const struct ctl *ctl, const char *name, int argc, char **argv);
+/* Replaces this process with a shipped script, which gets the last word of the command, its options, and its words.
+ * Returns an exit code only if that fails. */
+int ctl_run_shipped(const struct ctl *ctl, const char *name);
 /* Reads one of endorsectl's own keys, and learns its ring (wf_keyring.h). */
 int ctl_signing_key(const struct ctl *ctl, const char *name, uint8_t key[static 32],
                     struct wf_error *error) WF_MUST_CHECK;

@@ -13,7 +13,7 @@ void ctl_locale_use(struct ctl *ctl, const char *association)
     struct wf_error ignored = {0};
     const char *folder = ctl_installation_text(ctl, "policy_dir");
     if (!*folder)
-        folder = ctl_policy_folder(ctl, &(int){0}, NULL);
+        folder = ctl_policy_usual(ctl);
     if (*association && (ctl->policies || wf_policy_open(folder, &ctl->policies, &ignored) == 0))
         ctl->association = wf_policy_association(ctl->policies, association);
 }

@@ -186,20 +186,6 @@ const char *ctl_moment(int64_t milliseconds)
     return ctl_format("%.10s %.8sZ", text, text + 11);
 }
 
-const char *ctl_option(int *argc, char **argv, const char *name, bool takes_value)
-{
-    for (int i = 0; i < *argc; i++) {
-        if (strcmp(argv[i], name) != 0 || (takes_value && i + 1 == *argc))
-            continue;
-        int taken = takes_value ? 2 : 1;
-        const char *value = takes_value ? argv[i + 1] : "";
-        memmove(argv + i, argv + i + taken, (size_t)(*argc - i - taken) * sizeof *argv);
-        *argc -= taken;
-        return value;
-    }
-    return NULL;
-}
-
 int ctl_done(const struct ctl *ctl, const char *said)
 {
     (void)puts(ctl->json ? "{\"done\":true}" : said);

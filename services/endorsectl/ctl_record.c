@@ -88,24 +88,17 @@ static const char *association_of(struct ctl *ctl, const char *application)
     return state ? ctl_format("%s", wf_text_in(state, "association")) : NULL;
 }
 
-int ctl_run_recorded(struct ctl *ctl, int (*run)(struct ctl *ctl, int argc, char **argv), int argc,
-                     char **argv)
+int ctl_run_recorded(struct ctl *ctl, int (*run)(struct ctl *ctl))
 {
     const struct recorded *row = recorded;
     while (row->command && strcmp(row->command, ctl->command) != 0)
         row++;
-    g_autofree char **words = g_memdup2(argv, ((size_t)argc + 1) * sizeof *argv);
-    int code = run(ctl, argc, argv);
-    if (!row->command || code != CTL_OK || ctl_option(&argc, words, "--dry-run", false))
+    int code = run(ctl);
+    if (!row->command || code != CTL_OK || ctl_flag(ctl, "--dry-run"))
         return code;
-    const char *association = ctl_option(&argc, words, "--association", true);
-    const char *reason = ctl_option(&argc, words, "--reason", true);
-    int first = strchr(row->command, ' ') ? 1 : 0;
-    const char *about =
-        row->names_application && first < argc ? ctl_format("application/%s", words[first]) : NULL;
-    if (about && !association)
-        association = association_of(ctl, about);
+    const char *about = row->names_application ? ctl_format("application/%s", ctl->words[0]) : NULL;
+    const char *association = about ? association_of(ctl, about) : ctl_value(ctl, "--association");
     ctl_record(ctl, association && wf_id_is_valid(association) ? association : STAFF_OPS, row->what,
-               about, reason);
+               about, ctl_value(ctl, "--reason"));
     return code;
 }

@@ -10,6 +10,8 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 CTL = pathlib.Path(os.environ.get("ENDORSE_BUILD", ROOT / "build")) / "bin" / "endorsectl"
+TABLE = (ROOT / "services/endorsectl/ctl_commands.def").read_text()
+VERSION = re.search(r"endorse VERSION (\S+)", (ROOT / "CMakeLists.txt").read_text())[1]
 
 
 class Words(unittest.TestCase):
@@ -18,8 +20,11 @@ class Words(unittest.TestCase):
         (self.state / "installation.json").write_text(
             json.dumps({"run_dir": str(self.state), "instances": {"intake": 1}}))
 
+    def run_program(self, *words):
+        return subprocess.run(words, capture_output=True, text=True, timeout=120, stdin=subprocess.DEVNULL, cwd=self.state)
+
     def ctl(self, *words):
-        return subprocess.run([CTL, "--state", self.state, *words], capture_output=True, text=True, timeout=120)
+        return self.run_program(CTL, "--state", self.state, *words)
 
     def test_a_silent_worker_has_no_uptime_and_no_progress(self):
         self.assertEqual(self.ctl("workers").stdout.splitlines()[1].split(), ["intake.0", "silent", "-", "-", "-", "-"])
@@ -35,13 +40,58 @@ class Words(unittest.TestCase):
         self.assertEqual(self.ctl("policy", "show", "MassAIMH", "--policy", shipped).returncode, 0)
 
     def test_every_command_has_help(self):
-        table = (ROOT / "services/endorsectl/ctl_commands.def").read_text()
-        for command in re.findall(r'^CTL_(?:COMMAND|FORM)\("([^"]+)"', table, re.M):
+        for command in re.findall(r'^CTL_(?:COMMAND|GROUP)\("([^"]+)"', TABLE, re.M):
             *parent, name = command.split()
             done = self.ctl(*parent, name, "--help")
             self.assertEqual(done.returncode, 0)
             self.assertRegex(done.stdout, rf"^Usage: endorsectl {command}.*\n[A-Z]")
             self.assertIn(f"\n  {name}", self.ctl(*parent, "help").stdout)
+
+    def test_no_command_runs_with_a_word_that_it_does_not_take(self):
+        commands = re.findall(r'^CTL_COMMAND\("([^"]+)", \w+, (\d), (\w+),', TABLE, re.M)
+        self.assertEqual(len(commands), TABLE.count("\nCTL_COMMAND("))
+        for command, least, most in commands:
+            line = [*command.split(), *["x"] * int(least)]
+            usage = self.ctl(*line, "-h").stdout
+            self.assertRegex(usage, rf"^Usage: endorsectl {command}")
+            self.assertEqual(self.ctl(*line, "--version").stdout, f"endorsectl {VERSION}\n")
+            foreign = "--strict" if "--dry-run" in usage else "--dry-run"
+            wrong = [(["--bogus"], "no option --bogus"), ([foreign], f"no option {foreign}"), (["--by"], "--by needs a value")]
+            if "--yes" in usage:
+                wrong += [(["--by", "--yes"], "--by needs a value"), (["--yes=no"], "--yes takes no value"),
+                          (["--by=a", "--by", "b"], "--by only once")]
+            if most.isdigit():
+                wrong.append((["x"] * (int(most) - int(least)) + ["extra"], 'does not expect "extra"'))
+            for words, complaint in wrong:
+                done = self.ctl(*line, *words)
+                first, _, rest = done.stderr.partition("\n")
+                self.assertEqual((done.returncode, done.stdout, rest), (78, "", usage), line + words)
+                self.assertIn(complaint, first)
+        self.assertEqual(os.listdir(self.state), ["installation.json"])
+
+    def test_options_stand_anywhere_and_values_are_kept_as_given(self):
+        for folder in ("-a", "--b=c", "Año"):
+            shutil.copytree(ROOT / "deploy/policy", self.state / folder)
+            for line in (["--json", "--policy", folder, "policy", "check"], ["policy", f"--policy={folder}", "check", "--json"],
+                         ["policy", "check", "--json", "--", folder]):
+                done = self.run_program("env", "LC_ALL=C", CTL, f"--state={self.state}", *line)
+                self.assertEqual(json.loads(done.stdout)["folder"], folder, line)
+
+    def test_scripts_get_the_line_as_it_was_read(self):
+        done = self.ctl("--key", "-k", "backup", "--by=me", "check", "--", "-absent")
+        self.assertEqual(done.returncode, 1, done.stderr)
+        self.assertIn("-absent", done.stderr)
+
+    def test_every_program_tells_its_usage_and_version(self):
+        programs = [path for path in CTL.parent.glob("endorse-*") if path.name != "endorse-bench"]
+        for program in (*programs, ROOT / "deploy/run", ROOT / "deploy/service"):
+            short, long, version, wrong = (self.run_program(program, word) for word in ("-h", "--help", "--version", "--bogus"))
+            self.assertEqual((short.returncode, long.returncode, short.stdout), (0, 0, long.stdout), program)
+            self.assertIn(program.name, long.stdout)
+            self.assertTrue(version.stdout.endswith(f"{program.name} {VERSION}\n"), program)
+            self.assertEqual((wrong.returncode, wrong.stdout), (2 if program.name == "endorse-draw" else 78, ""), program)
+        self.assertIn("not 'x'", self.run_program(ROOT / "deploy/run", "--port=x").stderr)
+        self.assertIn("usage", self.run_program(ROOT / "deploy/service", "check", "--dry-run").stderr)
 
     def test_wrong_usage_shows_the_help_of_that_command(self):
         for command in ("", "exam", "exam assign", "show", "portals push", "audit acknowledge", "import undo"):
@@ -52,7 +102,7 @@ class Words(unittest.TestCase):
 
     def test_every_requirement_has_a_name(self):
         names = (ROOT / "services/endorsectl/ctl_names.def").read_text()
-        for table in ("intake/requirements/requirements.def", "renewal/standing_needs.def"):
+        for table in ("intake/application/requirements/requirements.def", "renewal/standing_needs.def"):
             codes = re.findall(r'^\w+\(\w+, ("[^"]+")', (ROOT / "services" / table).read_text(), re.M)
             self.assertTrue(codes)
             self.assertEqual([code for code in codes if f'"requirement", {code}' not in names], [],

@@ -174,6 +174,31 @@ def machines():
                     yield f"{path}: no rule has the effect {effect}"
 
 
+def commands():
+    """Follows each command through the functions that it names, and compares the options there with its row."""
+    table = code("services/endorsectl/ctl_commands.def")
+    for name, text in re.findall(r'^#define (\w+) (".*")$', table, re.M):
+        table = table.replace(name, text)
+    option = r"--[a-z][a-z0-9-]*"
+    bodies = {(path if is_static else "", name): (path, body) for path, text in FILES.items()
+              if re.fullmatch(r"services/endorsectl/(?!ctl_commands).*\.c", path)
+              for is_static, name, body in re.findall(r"^(static )?\w[\w *]*?(\w+)\([^;{]*\n{\n(.*?)^}", text, re.M | re.S)}
+    for command, function, usage in re.findall(r'^CTL_COMMAND\("([^"]+)", (\w+),(.*)', table, re.M):
+        declared = set(re.findall(option, " ".join([usage, *re.findall(rf'^CTL_NOTE\("{command}",(.*)', table, re.M)])))
+        reached, asked = [("", function)], set()
+        for path, body in (bodies[key] for key in reached):
+            asked |= set(re.findall(rf'"({option})"', body))
+            names = words(re.sub(rf"{STRING}|(\.|->)\w+", "", body))
+            names = names - set(re.findall(r"\b(?!return)\w+ \*?(\w+)(?: =|;)", body))  # local variables
+            reached += {key for name in names for key in ((path, name), ("", name)) if key in bodies} - set(reached)
+        if ("", "ctl_run_shipped") not in reached:  # a script refuses what it does not know
+            yield from (f"ctl_commands.def: {command} asks for {name}, but does not declare it" for name in sorted(asked - declared))
+            yield from (f"ctl_commands.def: {command} declares {name}, but never asks for it" for name in sorted(declared - asked))
+    uses = re.findall(rf"({option})( \w)?", table)
+    for name in sorted({name for name, value in uses if value} & {name for name, value in uses if not value}):
+        yield f"ctl_commands.def: {name} is a flag in one command, and takes a value in another"
+
+
 if __name__ == "__main__":
-    checks = (policy_keys, requirements, event_fields, stored_fields, values, metrics, messages, personal_texts, machines)
+    checks = (policy_keys, requirements, event_fields, stored_fields, values, metrics, messages, personal_texts, machines, commands)
     sys.exit("\n".join(finding for check in checks for finding in check()) or 0)

@@ -9,11 +9,9 @@
 #include <glib.h>
 #include <string.h>
 
-int ctl_backup(struct ctl *ctl, int argc, char **argv)
+int ctl_backup(struct ctl *ctl)
 {
-    if (strcmp(ctl->command, "backup") == 0)
-        return ctl_usage(ctl);
-    return ctl_run_shipped(ctl, "backup/main.py", argc, argv);
+    return ctl_run_shipped(ctl, "backup/main.py");
 }
 
 static int tell_portals(struct ctl *ctl, const json_t *order, struct wf_error *error)
@@ -73,11 +71,10 @@ static int repeat_erasures(struct ctl *ctl, const json_t *people, struct wf_erro
     return erased;
 }
 
-int ctl_backup_announce(struct ctl *ctl, int argc, char **argv)
+int ctl_backup_announce(struct ctl *ctl)
 {
     struct wf_error error = {0};
-    json_auto_t *order = argc || isatty(STDIN_FILENO) ? NULL : json_loadf(stdin, 0, NULL);
-    (void)argv;
+    json_auto_t *order = isatty(STDIN_FILENO) ? NULL : json_loadf(stdin, 0, NULL);
     if (!order)
         return ctl_usage(ctl);
     if (tell_portals(ctl, order, &error))

@@ -4,16 +4,16 @@
 #include "zmq_portal.h"
 
 #include <stdio.h>
-#include <string.h>
 
-int ctl_keys(struct ctl *ctl, int argc, char **argv)
+int ctl_keys(struct ctl *ctl)
+{
+    return ctl_run_shipped(ctl, "keys/rotation.py");
+}
+
+int ctl_keys_new(struct ctl *ctl)
 {
     char public_key[ZMQ_PORTAL_KEY];
     char secret_key[ZMQ_PORTAL_KEY];
-    if (argc && strcmp(ctl->command, "keys") != 0 && strcmp(argv[0], "new") != 0)
-        return ctl_run_shipped(ctl, "keys/rotation.py", argc, argv);
-    if (argc != 1 || strcmp(argv[0], "new") != 0)
-        return ctl_usage(ctl);
     zmq_portal_new_keys(public_key, secret_key);
     if (ctl->json) {
         ctl_json_new(json_pack("{s:s,s:s}", "public", public_key, "secret", secret_key));

@@ -56,14 +56,12 @@ static bool is_choice(const char *option, const char *given, json_t *choices)
     return found;
 }
 
-static int read_filter(const struct ctl *ctl, int argc, char **argv, struct filter *filter)
+static int read_filter(const struct ctl *ctl, struct filter *filter)
 {
-    filter->association = ctl_option(&argc, argv, "--association", true);
-    filter->sector = ctl_option(&argc, argv, "--sector", true);
-    filter->discipline = ctl_option(&argc, argv, "--discipline", true);
-    filter->status = ctl_option(&argc, argv, "--status", true);
-    if (argc != 0)
-        return ctl_usage(ctl);
+    filter->association = ctl_value(ctl, "--association");
+    filter->sector = ctl_value(ctl, "--sector");
+    filter->discipline = ctl_value(ctl, "--discipline");
+    filter->status = ctl_value(ctl, "--status");
     json_t *sectors = json_array(), *codes = json_array();
     for (int i = 1; i <= WF_SECTORS; i++)
         (void)json_array_append_new(sectors, json_string(wf_sector(i % WF_SECTORS)->option));
@@ -131,14 +129,13 @@ static int by_association_and_id(const void *left, const void *right)
 }
 
 /* Prints nothing unless every partition has answered: a part of the list would pass for the whole. */
-static int run(struct ctl *ctl, int argc, char **argv,
-               void (*print)(const struct ctl *ctl, const json_t *rows))
+static int run(struct ctl *ctl, void (*print)(const struct ctl *ctl, const json_t *rows))
 {
     struct wf_error error = {0};
     struct filter filter;
     GSList *found = NULL;
     json_t *rows = json_array();
-    int code = read_filter(ctl, argc, argv, &filter);
+    int code = read_filter(ctl, &filter);
     for (unsigned partition = 0; code == CTL_OK && partition < WF_PARTITIONS; partition++) {
         if (ask_partition(ctl, partition, &filter, &found, &error) < 0)
             code = ctl_complain(&error);
@@ -201,12 +198,12 @@ static void print_figures(const struct ctl *ctl, const json_t *rows)
     json_decref(table);
 }
 
-int ctl_applications_list(struct ctl *ctl, int argc, char **argv)
+int ctl_applications_list(struct ctl *ctl)
 {
-    return run(ctl, argc, argv, print_list);
+    return run(ctl, print_list);
 }
 
-int ctl_applications_figures(struct ctl *ctl, int argc, char **argv)
+int ctl_applications_figures(struct ctl *ctl)
 {
-    return run(ctl, argc, argv, print_figures);
+    return run(ctl, print_figures);
 }

@@ -5,18 +5,19 @@
 
 #include <stdio.h>
 
-int ctl_confirm(struct ctl *ctl, int argc, char **argv)
+int ctl_confirm(struct ctl *ctl)
 {
     struct wf_error error = {0};
     Endorse__V1__ConfirmationRequested message = ENDORSE__V1__CONFIRMATION_REQUESTED__INIT;
-    if (argc != 1 || !wf_id_is_valid(argv[0]))
+    if (!wf_id_is_valid(ctl->words[0]))
         return ctl_usage(ctl);
     if (ctl_send(ctl, WF_MESSAGE_CONFIRMATION_ORDERED,
-                 ctl_address(WF_INTAKE, "application", argv[0]), &message.base, &error))
+                 ctl_address(WF_INTAKE, "application", ctl->words[0]), &message.base, &error))
         return ctl_complain(&error);
     if (ctl->json)
-        ctl_json_new(json_pack("{s:s, s:b}", "application", argv[0], "confirmed", 1));
+        ctl_json_new(json_pack("{s:s, s:b}", "application", ctl->words[0], "confirmed", 1));
     else
-        (void)printf("The proof of registration for %s is on its way to the applicant.\n", argv[0]);
+        (void)printf("The proof of registration for %s is on its way to the applicant.\n",
+                     ctl->words[0]);
     return CTL_OK;
 }

@@ -221,22 +221,20 @@ static int explain(struct ctl *ctl, const char *text, int64_t version, const cha
     return 0;
 }
 
-int ctl_decision(struct ctl *ctl, int argc, char **argv)
+int ctl_decision_explain(struct ctl *ctl)
 {
     struct wf_error error = {0};
     char folder[PATH_MAX] = "";
     char *end = (char *)(uintptr_t) "";
-    const char *given = ctl_option(&argc, argv, "--policy", true);
-    if (argc < 2 || argc > 3 || strcmp(argv[0], "explain") != 0)
-        return ctl_usage(ctl);
-    int64_t version = argc == 3 ? strtoll(argv[2], &end, 10) : 0;
-    if (*end || version < 0 || (argc == 3 && version == 0))
+    const char *given = ctl_value(ctl, "--policy");
+    int64_t version = ctl->words[1] ? strtoll(ctl->words[1], &end, 10) : 0;
+    if (*end || version < 0 || (ctl->words[1] && version == 0))
         return ctl_usage(ctl);
     if (given && !realpath(given, folder))
         return ctl_refuse(CTL_NO, ctl_fill(TEXT_NO_FOLDER, {"folder", given}));
     struct explanation all = {json_array(), json_array(), json_object(), 0, 0};
-    int result = explain(ctl, argv[1], version, given ? ctl_policy_completed(ctl, folder) : "",
-                         &all, &error);
+    int result = explain(ctl, ctl->words[0], version,
+                         given ? ctl_policy_completed(ctl, folder) : "", &all, &error);
     json_decref(all.rows);
     json_decref(all.shown);
     json_decref(all.total);

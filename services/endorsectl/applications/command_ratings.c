@@ -102,8 +102,8 @@ static void print_rating(const json_t *rating)
     (void)puts("");
 }
 
-static int ctl_ratings_show(struct ctl *ctl, const char *application, const char *to,
-                            uint32_t number, struct wf_error *error)
+static int show_ratings(struct ctl *ctl, const char *application, const char *to, uint32_t number,
+                        struct wf_error *error)
 {
     Endorse__V1__RatingsRead read = ENDORSE__V1__RATINGS_READ__INIT;
     Endorse__V1__RatingsWanted wanted = ENDORSE__V1__RATINGS_WANTED__INIT;
@@ -156,21 +156,30 @@ static int show_link(struct ctl *ctl, const char *to, uint32_t number, struct wf
     return 0;
 }
 
-int ctl_ratings(struct ctl *ctl, int argc, char **argv)
+/* With a reason it takes the link, and without one it shows the ratings. */
+static int read_ratings(struct ctl *ctl, const char *reason)
 {
     struct wf_error error = {0};
-    const char *reason = ctl_option(&argc, argv, "--reason", true);
-    bool shows = argc >= 2 && argc <= 3 && strcmp(argv[0], "show") == 0 && !reason;
-    bool links = argc == 3 && strcmp(argv[0], "link") == 0 && reason;
-    long number = argc == 3 ? strtol(argv[2], NULL, 10) : 0;
-    if (!(shows || links) || !wf_id_is_valid(argv[1]) || number < (argc == 3) || number > 12)
+    long number = ctl->words[1] ? strtol(ctl->words[1], NULL, 10) : 0;
+    if (!wf_id_is_valid(ctl->words[0]) || number < (ctl->words[1] != NULL) || number > 12)
         return ctl_usage(ctl);
-    const char *to = ctl_address(WF_REFERENCE, "ratings", argv[1]);
+    const char *to = ctl_address(WF_REFERENCE, "ratings", ctl->words[0]);
     if (ctl_installation_read(ctl, &error) < 0)
         return ctl_complain(&error);
-    if (shows ? ctl_ratings_show(ctl, argv[1], to, (uint32_t)number, &error) < 0
-              : take_link(ctl, to, (uint32_t)number, reason, &error) < 0 ||
-                    show_link(ctl, to, (uint32_t)number, &error) < 0)
+    if (reason ? take_link(ctl, to, (uint32_t)number, reason, &error) < 0 ||
+                     show_link(ctl, to, (uint32_t)number, &error) < 0
+               : show_ratings(ctl, ctl->words[0], to, (uint32_t)number, &error) < 0)
         return ctl_complain(&error);
     return CTL_OK;
+}
+
+int ctl_ratings_show(struct ctl *ctl)
+{
+    return read_ratings(ctl, NULL);
+}
+
+int ctl_ratings_link(struct ctl *ctl)
+{
+    const char *reason = ctl_value(ctl, "--reason");
+    return reason ? read_ratings(ctl, reason) : ctl_usage(ctl);
 }

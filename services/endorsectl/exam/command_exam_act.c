@@ -15,20 +15,20 @@ static int done(const struct ctl *ctl, int result, const char *said, const struc
     return result < 0 ? ctl_complain(error) : ctl_done(ctl, said);
 }
 
-int ctl_exam_pin(struct ctl *ctl, int argc, char **argv)
+int ctl_exam_pin(struct ctl *ctl)
 {
     Endorse__V1__NonConflictPinned act = ENDORSE__V1__NON_CONFLICT_PINNED__INIT;
     struct ctl_operator who;
     struct wf_error error = {0};
-    const char *reason = ctl_option(&argc, argv, "--reason", true);
-    if (ctl_operator_option(ctl, &argc, argv, &who, &error) < 0)
+    const char *reason = ctl_value(ctl, "--reason");
+    if (ctl_operator_option(ctl, &who, &error) < 0)
         return ctl_complain(&error);
-    if (argc != 2 || !reason || !wf_id_is_valid(argv[0]) || !wf_id_is_valid(argv[1]))
+    if (!reason || !wf_id_is_valid(ctl->words[0]) || !wf_id_is_valid(ctl->words[1]))
         return ctl_usage(ctl);
-    if (ctl_exam_reader(ctl, argv[1], &error) < 0)
+    if (ctl_exam_reader(ctl, ctl->words[1], &error) < 0)
         return ctl_complain(&error);
-    const char *to = ctl_address(WF_EXAM, "paper", argv[0]);
-    act.reader = argv[1];
+    const char *to = ctl_address(WF_EXAM, "paper", ctl->words[0]);
+    act.reader = ctl->words[1];
     act.reason = (char *)(uintptr_t)reason;
     return done(ctl,
                 ctl_operator_act(ctl, &who, WF_MESSAGE_NON_CONFLICT_PINNED, to, &act.base, &error),
@@ -72,7 +72,7 @@ static bool read_members(char *list, char **members, size_t *count)
     return true;
 }
 
-int ctl_exam_split(struct ctl *ctl, int argc, char **argv)
+int ctl_exam_split(struct ctl *ctl)
 {
     Endorse__V1__SplitDecided act = ENDORSE__V1__SPLIT_DECIDED__INIT;
     Endorse__V1__SeatScore scores[SCORES_MAX], *rows[SCORES_MAX];
@@ -80,14 +80,14 @@ int ctl_exam_split(struct ctl *ctl, int argc, char **argv)
     char list[500];
     struct ctl_operator who;
     struct wf_error error = {0};
-    const char *reason = ctl_option(&argc, argv, "--reason", true);
-    const char *people = ctl_option(&argc, argv, "--members", true);
-    if (ctl_operator_option(ctl, &argc, argv, &who, &error) < 0)
+    const char *reason = ctl_value(ctl, "--reason");
+    const char *people = ctl_value(ctl, "--members");
+    if (ctl_operator_option(ctl, &who, &error) < 0)
         return ctl_complain(&error);
-    if (argc != 2 || !reason || !people || !wf_id_is_valid(argv[0]) ||
-        !read_scores(argv[1], scores, rows, &act.n_scores) || strlen(people) >= sizeof list)
+    if (!reason || !people || !wf_id_is_valid(ctl->words[0]) ||
+        !read_scores(ctl->words[1], scores, rows, &act.n_scores) || strlen(people) >= sizeof list)
         return ctl_usage(ctl);
-    const char *to = ctl_address(WF_EXAM, "paper", argv[0]);
+    const char *to = ctl_address(WF_EXAM, "paper", ctl->words[0]);
     (void)snprintf(list, sizeof list, "%s", people);
     act.scores = rows;
     act.members = members;
@@ -100,16 +100,16 @@ int ctl_exam_split(struct ctl *ctl, int argc, char **argv)
         &error);
 }
 
-int ctl_exam_correct(struct ctl *ctl, int argc, char **argv)
+int ctl_exam_correct(struct ctl *ctl)
 {
     Endorse__V1__CorrectionApproved act = ENDORSE__V1__CORRECTION_APPROVED__INIT;
     struct ctl_operator who;
     struct wf_error error = {0};
-    if (ctl_operator_option(ctl, &argc, argv, &who, &error) < 0)
+    if (ctl_operator_option(ctl, &who, &error) < 0)
         return ctl_complain(&error);
-    if (argc != 1 || !wf_id_is_valid(argv[0]))
+    if (!wf_id_is_valid(ctl->words[0]))
         return ctl_usage(ctl);
-    const char *to = ctl_address(WF_EXAM, "seat", argv[0]);
+    const char *to = ctl_address(WF_EXAM, "seat", ctl->words[0]);
     return done(ctl,
                 ctl_operator_act(ctl, &who, WF_MESSAGE_CORRECTION_APPROVED, to, &act.base, &error),
                 "The reader may now correct their scores, unless these have already been compared.",
@@ -118,16 +118,16 @@ int ctl_exam_correct(struct ctl *ctl, int argc, char **argv)
 
 /* ---- hold and resume: services/intake/exam/paper/SPEC.md 11.2 ---- */
 
-static int order(struct ctl *ctl, int argc, char **argv, bool held)
+static int order(struct ctl *ctl, bool held)
 {
     Endorse__V1__PaperHoldOrdered act = ENDORSE__V1__PAPER_HOLD_ORDERED__INIT;
     struct wf_error error = {0};
     struct ctl_operator who;
-    const char *handle = argc > 0 ? argv[0] : "";
-    const char *reason = ctl_option(&argc, argv, "--reason", true);
-    if (ctl_operator_option(ctl, &argc, argv, &who, &error) < 0)
+    const char *handle = ctl->words[0];
+    const char *reason = ctl_value(ctl, "--reason");
+    if (ctl_operator_option(ctl, &who, &error) < 0)
         return ctl_complain(&error);
-    if (argc != 1 || !wf_id_is_valid(handle) || !reason)
+    if (!wf_id_is_valid(handle) || !reason)
         return ctl_usage(ctl);
     const char *to = ctl_address(WF_INTAKE, "paper", handle);
     act.held = held;
@@ -138,45 +138,48 @@ static int order(struct ctl *ctl, int argc, char **argv, bool held)
                               : "The hold is lifted.");
 }
 
-int ctl_exam_hold(struct ctl *ctl, int argc, char **argv)
+int ctl_exam_hold(struct ctl *ctl)
 {
-    return order(ctl, argc, argv, true);
+    return order(ctl, true);
 }
 
-int ctl_exam_resume(struct ctl *ctl, int argc, char **argv)
+int ctl_exam_resume(struct ctl *ctl)
 {
-    return order(ctl, argc, argv, false);
+    return order(ctl, false);
 }
 
 /* ---- unblind: two operators, one paper, one hour; services/intake/exam/paper/SPEC.md 11.3 ---- */
 
-static int request(struct ctl *ctl, const struct ctl_operator *who, const char *to,
-                   const char *reason, struct wf_error *error)
+static int request(struct ctl *ctl, const struct ctl_operator *who, const char *handle,
+                   struct wf_error *error)
 {
     Endorse__V1__UnblindRequested act = ENDORSE__V1__UNBLIND_REQUESTED__INIT;
-    if (!reason)
+    const char *to = ctl_address(WF_INTAKE, "paper", handle);
+    act.reason = ctl_value(ctl, "--reason");
+    if (!act.reason)
         return ctl_usage(ctl);
-    act.reason = (char *)(uintptr_t)reason;
     if (ctl_operator_act(ctl, who, WF_MESSAGE_UNBLIND_REQUESTED, to, &act.base, error) < 0)
         return -1;
     return ctl_done(ctl, "Your request is recorded. An operator who shares no role with you can "
                          "approve it within an hour.");
 }
 
-static int approve(struct ctl *ctl, const struct ctl_operator *who, const char *to,
+static int approve(struct ctl *ctl, const struct ctl_operator *who, const char *handle,
                    struct wf_error *error)
 {
     Endorse__V1__UnblindApproved act = ENDORSE__V1__UNBLIND_APPROVED__INIT;
+    const char *to = ctl_address(WF_INTAKE, "paper", handle);
     if (ctl_operator_act(ctl, who, WF_MESSAGE_UNBLIND_APPROVED, to, &act.base, error) < 0)
         return -1;
     return ctl_done(
         ctl, "Approved for one hour. Neither of you can make decisions on this paper from now on.");
 }
 
-static int view(struct ctl *ctl, const struct ctl_operator *who, const char *to,
+static int view(struct ctl *ctl, const struct ctl_operator *who, const char *handle,
                 struct wf_error *error)
 {
     Endorse__V1__UnblindView question = ENDORSE__V1__UNBLIND_VIEW__INIT;
+    const char *to = ctl_address(WF_INTAKE, "paper", handle);
     struct ctl_answer answer;
     if (ctl_operator_ask(ctl, who, WF_MESSAGE_UNBLIND_VIEW, to, &question.base, &answer, error) < 0)
         return -1;
@@ -196,26 +199,17 @@ static int view(struct ctl *ctl, const struct ctl_operator *who, const char *to,
     return CTL_OK;
 }
 
-int ctl_exam_unblind(struct ctl *ctl, int argc, char **argv)
+int ctl_exam_unblind_request(struct ctl *ctl)
 {
-    struct wf_error error = {0};
-    struct ctl_operator who;
-    const char *what = argc > 0 ? argv[0] : "";
-    const char *handle = argc > 1 ? argv[1] : "";
-    const char *reason = ctl_option(&argc, argv, "--reason", true);
-    int result = -1;
-    if (!wf_id_is_valid(handle)) {
-        result = ctl_usage(ctl);
-    } else if (ctl_operator_option(ctl, &argc, argv, &who, &error) == 0) {
-        const char *to = ctl_address(WF_INTAKE, "paper", handle);
-        if (argc == 2 && strcmp(what, "request") == 0)
-            result = request(ctl, &who, to, reason, &error);
-        else if (argc == 2 && !reason && strcmp(what, "approve") == 0)
-            result = approve(ctl, &who, to, &error);
-        else if (argc == 2 && !reason && strcmp(what, "view") == 0)
-            result = view(ctl, &who, to, &error);
-        else
-            result = ctl_usage(ctl);
-    }
-    return result < 0 ? ctl_complain(&error) : result;
+    return ctl_on_paper(ctl, request);
+}
+
+int ctl_exam_unblind_approve(struct ctl *ctl)
+{
+    return ctl_on_paper(ctl, approve);
+}
+
+int ctl_exam_unblind_view(struct ctl *ctl)
+{
+    return ctl_on_paper(ctl, view);
 }

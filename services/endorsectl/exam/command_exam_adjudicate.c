@@ -135,14 +135,14 @@ static int answer(const struct ctl *ctl, const struct adjudicate_pack *pack,
     return code;
 }
 
-int ctl_exam_adjudicate(struct ctl *ctl, int argc, char **argv)
+int ctl_exam_adjudicate(struct ctl *ctl)
 {
     struct adjudicate_pack pack;
     struct scores_file file;
     struct wf_error error = {0};
-    const char *rules = ctl_option(&argc, argv, "--rules", true);
-    const char *scores = ctl_option(&argc, argv, "--scores", true);
-    if (argc || !rules || !scores)
+    const char *rules = ctl_value(ctl, "--rules");
+    const char *scores = ctl_value(ctl, "--scores");
+    if (!rules || !scores)
         return ctl_usage(ctl);
     if (rules_file_read(rules, &pack, &error) || scores_file_read(scores, &file, &error))
         return ctl_complain(&error);

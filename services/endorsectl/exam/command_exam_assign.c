@@ -216,12 +216,12 @@ static int answer(const struct ctl *ctl, const struct assignment_problem *proble
     return quality.unfilled == 0 ? CTL_OK : CTL_NO;
 }
 
-int ctl_exam_assign(struct ctl *ctl, int argc, char **argv)
+int ctl_exam_assign(struct ctl *ctl)
 {
     struct assignment_problem problem;
     struct wf_error error = {0};
-    const char *path = ctl_option(&argc, argv, "--problem", true);
-    if (argc || !path)
+    const char *path = ctl_value(ctl, "--problem");
+    if (!path)
         return ctl_usage(ctl);
     int code = assignment_problem_read(path, &problem, &error) ? ctl_complain(&error)
                                                                : answer(ctl, &problem);

@@ -71,14 +71,11 @@ int ctl_desk_add_to_copy(struct ctl *ctl, const char *person, json_t *held, stru
     return 0;
 }
 
-int ctl_exam_addresses(struct ctl *ctl, int argc, char **argv)
+int ctl_exam_addresses(struct ctl *ctl)
 {
     static const char *const columns[] = {"person", "person", "role",        "role", "name",
                                           "name",   "email",  "new address", NULL};
     struct wf_error error = {0};
-    (void)argv;
-    if (argc != 0)
-        return ctl_usage(ctl);
     json_auto_t *rows = ctl_desk_people(ctl, "", &error);
     if (!rows)
         return ctl_complain(&error);
@@ -122,10 +119,10 @@ static int end_wait(struct ctl *ctl, const char *said)
     return ctl_done(ctl, said);
 }
 
-static bool read_change(int *argc, char **argv, Endorse__V1__ReaderChange *change)
+static bool read_change(const struct ctl *ctl, Endorse__V1__ReaderChange *change)
 {
-    const char *active = ctl_option(argc, argv, "--active", true);
-    const char *capacity = ctl_option(argc, argv, "--capacity", true);
+    const char *active = ctl_value(ctl, "--active");
+    const char *capacity = ctl_value(ctl, "--capacity");
     guint64 number = 0;
     if (capacity && !g_ascii_string_to_unsigned(capacity, 10, 0, CAPACITY_MOST, &number, NULL))
         return false;
@@ -136,18 +133,18 @@ static bool read_change(int *argc, char **argv, Endorse__V1__ReaderChange *chang
     return !active || change->active || strcmp(active, "no") == 0;
 }
 
-int ctl_exam_amend_reader(struct ctl *ctl, int argc, char **argv)
+int ctl_exam_amend_reader(struct ctl *ctl)
 {
     Endorse__V1__ReaderAmended act = ENDORSE__V1__READER_AMENDED__INIT;
     Endorse__V1__ReaderChange change = ENDORSE__V1__READER_CHANGE__INIT;
     struct ctl_operator who;
     struct wf_error error = {0};
-    const char *portal = ctl_option(&argc, argv, "--portal", true);
-    bool is_read = read_change(&argc, argv, &change);
-    act.confirms_address = ctl_option(&argc, argv, "--confirm-address", false) != NULL;
-    if (ctl_operator_option(ctl, &argc, argv, &who, &error) < 0)
+    const char *portal = ctl_value(ctl, "--portal");
+    bool is_read = read_change(ctl, &change);
+    act.confirms_address = ctl_flag(ctl, "--confirm-address");
+    if (ctl_operator_option(ctl, &who, &error) < 0)
         return ctl_complain(&error);
-    if (!is_read || argc != 1 || !wf_id_is_valid(argv[0]) ||
+    if (!is_read || !wf_id_is_valid(ctl->words[0]) ||
         !(portal || act.confirms_address || change.sets_active || change.sets_capacity))
         return ctl_usage(ctl);
     json_auto_t *known = portal ? ctl_portal_row(ctl, portal, &error) : NULL;
@@ -156,14 +153,14 @@ int ctl_exam_amend_reader(struct ctl *ctl, int argc, char **argv)
     bool changes_terms = change.sets_active || change.sets_capacity;
     bool only_confirms = !portal && !changes_terms;
     const char *said = NULL;
-    if (only_confirms && confirm_redactor(ctl, &who, argv[0], &said, &error) < 0)
+    if (only_confirms && confirm_redactor(ctl, &who, ctl->words[0], &said, &error) < 0)
         return ctl_complain(&error);
     if (said)
         return end_wait(ctl, said);
     act.portal = (char *)(uintptr_t)(portal ? portal : "");
     act.change = &change;
     if (ctl_operator_act(ctl, &who, WF_MESSAGE_READER_AMENDED,
-                         ctl_address(WF_INTAKE, "person", argv[0]), &act.base, &error) < 0)
+                         ctl_address(WF_INTAKE, "person", ctl->words[0]), &act.base, &error) < 0)
         return ctl_complain(&error);
     return end_wait(ctl, only_confirms   ? TEXT_READER_CONFIRMED
                          : changes_terms ? TEXT_TERMS_CHANGED

@@ -176,20 +176,19 @@ static int add_span(const char *wish, struct spans *spans, struct wf_error *erro
     return put_span(spans, prompt, begin, end, placeholder, error);
 }
 
-static int check(struct ctl *ctl, const struct ctl_operator *who, const char *handle, int *argc,
-                 char **argv, struct wf_error *error)
+static int check(struct ctl *ctl, const struct ctl_operator *who, const char *handle,
+                 struct wf_error *error)
 {
     Endorse__V1__RedactionChecked act = ENDORSE__V1__REDACTION_CHECKED__INIT;
     struct spans *spans = calloc(1, sizeof *spans);
-    const char *numbers = ctl_option(argc, argv, "--accept", true);
-    const char *wish = ctl_option(argc, argv, "--add", true);
+    const char *numbers = ctl_value(ctl, "--accept");
     WF_ASSERT(spans);
     const Endorse__V1__RedactionShown *shown = look(ctl, who, handle, error);
     int result = shown ? 0 : -1;
     if (result == 0 && numbers)
         result = accept_numbers(shown, numbers, spans, error);
-    for (; result == 0 && wish; wish = ctl_option(argc, argv, "--add", true))
-        result = add_span(wish, spans, error);
+    for (unsigned i = 0; result == 0 && ctl_value_at(ctl, "--add", i); i++)
+        result = add_span(ctl_value_at(ctl, "--add", i), spans, error);
     if (result == 0) {
         const char *to = ctl_address(WF_INTAKE, "paper", handle);
         act.text_version = shown->text_version;
@@ -205,24 +204,18 @@ static int check(struct ctl *ctl, const struct ctl_operator *who, const char *ha
     return result;
 }
 
-int ctl_exam_redact(struct ctl *ctl, int argc, char **argv)
+int ctl_exam_redact_list(struct ctl *ctl)
 {
     struct wf_error error = {0};
-    struct ctl_operator who;
-    const char *what = argc > 0 ? argv[0] : "list";
-    const char *handle = argc > 1 ? argv[1] : "";
-    int result = -1;
-    if (strcmp(what, "list") == 0)
-        result = list_waiting(ctl, &error);
-    else if (!wf_id_is_valid(handle))
-        return ctl_usage(ctl);
-    else if (ctl_operator_option(ctl, &argc, argv, &who, &error) == 0) {
-        if (strcmp(what, "show") == 0)
-            result = show(ctl, &who, handle, &error);
-        else if (strcmp(what, "check") == 0)
-            result = check(ctl, &who, handle, &argc, argv, &error);
-        else
-            return ctl_usage(ctl);
-    }
-    return result < 0 ? ctl_complain(&error) : result;
+    return list_waiting(ctl, &error) < 0 ? ctl_complain(&error) : CTL_OK;
+}
+
+int ctl_exam_redact_show(struct ctl *ctl)
+{
+    return ctl_on_paper(ctl, show);
+}
+
+int ctl_exam_redact_check(struct ctl *ctl)
+{
+    return ctl_on_paper(ctl, check);
 }

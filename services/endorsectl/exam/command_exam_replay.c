@@ -407,15 +407,13 @@ static int read_copy(const struct ctl *ctl, const char *folder, struct reading *
     return result;
 }
 
-int ctl_exam_replay(struct ctl *ctl, int argc, char **argv)
+int ctl_exam_replay(struct ctl *ctl)
 {
     struct wf_error error = {0};
     struct audit_break breaks = {0};
-    const char *folder = ctl_option(&argc, argv, "--audit", true);
-    const char *announced = ctl_option(&argc, argv, "--announced", true);
+    const char *folder = ctl_value(ctl, "--audit");
+    const char *announced = ctl_value(ctl, "--announced");
     GHashTable *hashes = NULL;
-    if (argc)
-        return ctl_usage(ctl);
     if (announced && !(hashes = read_announced(announced, &error)))
         return ctl_complain(&error);
     struct reading reading = {.replay = pool_replay_open(),

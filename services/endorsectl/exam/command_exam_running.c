@@ -109,15 +109,12 @@ static int table(struct ctl *ctl, json_t *rows, const char *empty, const char *c
     return CTL_OK;
 }
 
-int ctl_exam_list(struct ctl *ctl, int argc, char **argv)
+int ctl_exam_list(struct ctl *ctl)
 {
     static const char *const columns[] = {"handle", "paper", "state",    "status",
                                           "since",  "since", "category", "category",
                                           "form",   "form",  NULL};
     struct wf_error error = {0};
-    (void)argv;
-    if (argc)
-        return ctl_usage(ctl);
     return table(ctl, ask_papers(ctl, &error), "There are no exam papers yet.", columns, &error);
 }
 
@@ -144,14 +141,14 @@ static void print_fields(json_t *object, int margin)
     }
 }
 
-int ctl_exam_show(struct ctl *ctl, int argc, char **argv)
+int ctl_exam_show(struct ctl *ctl)
 {
     Endorse__V1__ExamShow question = ENDORSE__V1__EXAM_SHOW__INIT;
     struct wf_error error = {0};
-    if (argc != 1 || !wf_id_is_valid(argv[0]))
+    if (!wf_id_is_valid(ctl->words[0]))
         return ctl_usage(ctl);
     const Endorse__V1__ExamAnswer *answer =
-        ctl_query(ctl, WF_MESSAGE_EXAM_SHOW, ctl_address(WF_EXAM, "paper", argv[0]), 0,
+        ctl_query(ctl, WF_MESSAGE_EXAM_SHOW, ctl_address(WF_EXAM, "paper", ctl->words[0]), 0,
                   &question.base, &endorse__v1__exam_answer__descriptor, &error);
     if (!answer)
         return ctl_complain(&error);
@@ -192,7 +189,7 @@ int ctl_exam_reader(struct ctl *ctl, const char *reader, struct wf_error *error)
                            reader);
 }
 
-int ctl_exam_workload(struct ctl *ctl, int argc, char **argv)
+int ctl_exam_workload(struct ctl *ctl)
 {
     static const char *const columns[] = {"reader",   "reader",   "given",         "given",
                                           "capacity", "capacity", "window_days",   "days",
@@ -200,21 +197,15 @@ int ctl_exam_workload(struct ctl *ctl, int argc, char **argv)
                                           "within",   "within",   "recalibrating", "recalibrating",
                                           NULL};
     struct wf_error error = {0};
-    (void)argv;
-    if (argc)
-        return ctl_usage(ctl);
     return table(ctl, ask_pool(ctl, "workload", &error), "No reader is enrolled yet.", columns,
                  &error);
 }
 
-int ctl_exam_seed(struct ctl *ctl, int argc, char **argv)
+int ctl_exam_seed(struct ctl *ctl)
 {
     static const char *const columns[] = {
         "sha256", "SHA-256 of the seed", "since", "since", "plans", "plans", "seed", "seed", NULL};
     struct wf_error error = {0};
-    (void)argv;
-    if (argc)
-        return ctl_usage(ctl);
     return table(ctl, ask_pool(ctl, "seed", &error),
                  "No reader is enrolled yet, so no seed is in use.", columns, &error);
 }
@@ -263,16 +254,14 @@ static int write_page(const struct ctl *ctl, json_t *forms, const char *path,
     return result ? ctl_complain(error) : CTL_OK;
 }
 
-int ctl_exam_stats_running(struct ctl *ctl, int argc, char **argv)
+int ctl_exam_stats_running(struct ctl *ctl)
 {
     static const char *const columns[] = {
         "form",       "form",           "category",   "category",   "papers", "released",
         "third_read", "third readings", "committees", "committees", "passed", "passed",
         NULL};
     struct wf_error error = {0};
-    const char *page = ctl_option(&argc, argv, "--page", true);
-    if (argc)
-        return ctl_usage(ctl);
+    const char *page = ctl_value(ctl, "--page");
     if (page)
         return write_page(ctl, ask_stats(ctl, &error), page, &error);
     return table(ctl, ask_stats(ctl, &error), "No result has been released yet.", columns, &error);

@@ -303,22 +303,22 @@ static int answer(const struct ctl *ctl, struct scores_file *file, double cut, c
     return code;
 }
 
-int ctl_exam_stats(struct ctl *ctl, int argc, char **argv)
+int ctl_exam_stats(struct ctl *ctl)
 {
     struct scores_file file;
     struct wf_error error = {0};
     double cut = 2;
     char *end = NULL;
-    const char *path = ctl_option(&argc, argv, "--scores", true);
+    const char *path = ctl_value(ctl, "--scores");
+    const char *cut_text = ctl_value(ctl, "--cut");
+    const char *page = ctl_value(ctl, "--page");
+    bool as_text = ctl_flag(ctl, "--text");
     if (!path)
-        return ctl_exam_stats_running(ctl, argc, argv);
-    const char *cut_text = ctl_option(&argc, argv, "--cut", true);
-    const char *page = ctl_option(&argc, argv, "--page", true);
-    bool as_text = ctl_option(&argc, argv, "--text", false) != NULL;
+        return cut_text || as_text ? ctl_usage(ctl) : ctl_exam_stats_running(ctl);
     if (cut_text)
         cut = strtod(cut_text, &end);
     bool wrong = end && (end == cut_text || *end || !(cut >= 0 && cut <= SCORES_POINTS_MAX));
-    if (argc || wrong)
+    if (wrong)
         return ctl_usage(ctl);
     if (scores_file_read(path, &file, &error))
         return ctl_complain(&error);

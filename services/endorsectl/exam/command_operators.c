@@ -100,7 +100,7 @@ static int send_put(struct ctl *ctl, const char *id, bool first, const struct ct
                  : ctl_operator_act(ctl, who, WF_MESSAGE_OPERATOR_PUT, to, &put->base, error);
 }
 
-static int add(struct ctl *ctl, const char *id, int argc, char **argv, struct wf_error *error)
+static int add(struct ctl *ctl, const char *id, struct wf_error *error)
 {
     Endorse__V1__OperatorPut put = ENDORSE__V1__OPERATOR_PUT__INIT;
     Endorse__V1__OperatorRole roles[ROLES];
@@ -108,15 +108,14 @@ static int add(struct ctl *ctl, const char *id, int argc, char **argv, struct wf
     uint8_t secret_key[WF_OPERATOR_SECRET];
     char said[1200];
     struct ctl_operator who;
-    const char *list = ctl_option(&argc, argv, "--role", true);
-    const char *person = ctl_option(&argc, argv, "--person", true);
-    const char *own = ctl_option(&argc, argv, "--public", true);
-    bool first = ctl_option(&argc, argv, "--first", false) != NULL;
+    const char *list = ctl_value(ctl, "--role");
+    const char *person = ctl_value(ctl, "--person");
+    const char *own = ctl_value(ctl, "--public");
+    bool first = ctl_flag(ctl, "--first");
     if (!list)
         return ctl_usage(ctl);
     put.roles = roles;
-    if (read_roles(list, &put, error) < 0 ||
-        (!first && ctl_operator_option(ctl, &argc, argv, &who, error) < 0))
+    if (read_roles(list, &put, error) < 0 || (!first && ctl_operator_option(ctl, &who, error) < 0))
         return -1;
     wf_operator_keys(public_key, secret_key);
     if (own && read_public(own, public_key, error) < 0)
@@ -139,18 +138,17 @@ static int add(struct ctl *ctl, const char *id, int argc, char **argv, struct wf
     return result == 0 ? ctl_done(ctl, said) : result;
 }
 
-static int revoke_operator(struct ctl *ctl, const char *id, int argc, char **argv,
-                           struct wf_error *error)
+static int revoke_operator(struct ctl *ctl, const char *id, struct wf_error *error)
 {
     Endorse__V1__OperatorRevoke message = ENDORSE__V1__OPERATOR_REVOKE__INIT;
     struct ctl_operator who;
     char said[120];
-    const char *reason = ctl_option(&argc, argv, "--reason", true);
+    const char *reason = ctl_value(ctl, "--reason");
     if (!reason)
         return ctl_usage(ctl);
     message.reason = (char *)(uintptr_t)reason;
     const char *to = ctl_address(WF_INTAKE, "operator", id);
-    if (ctl_operator_option(ctl, &argc, argv, &who, error) < 0 ||
+    if (ctl_operator_option(ctl, &who, error) < 0 ||
         ctl_operator_act(ctl, &who, WF_MESSAGE_OPERATOR_REVOKE, to, &message.base, error) < 0)
         return -1;
     (void)snprintf(said, sizeof said, "Operator %s no longer has access.", id);
@@ -222,24 +220,35 @@ static int list_all(struct ctl *ctl, struct wf_error *error)
     return result;
 }
 
-int ctl_operators(struct ctl *ctl, int argc, char **argv)
+static int on_operator(struct ctl *ctl,
+                       int (*act)(struct ctl *ctl, const char *id, struct wf_error *error))
 {
     struct wf_error error = {0};
-    const char *what = argc > 0 ? argv[0] : "list";
-    const char *id = argc > 1 ? argv[1] : "";
-    int result = -1;
-    if (strcmp(what, "key") == 0 && argc == 2)
-        return make_key(ctl, id, &error) < 0 ? ctl_complain(&error) : CTL_OK;
-    if (ctl_installation_read(ctl, &error) < 0)
-        return ctl_complain(&error);
-    bool has_id = wf_id_is_valid(id) && strlen(id) <= WF_OPERATOR_ID_MAX;
-    if (strcmp(what, "list") == 0)
-        result = list_all(ctl, &error);
-    else if (has_id && strcmp(what, "add") == 0)
-        result = add(ctl, id, argc - 2, argv + 2, &error);
-    else if (has_id && strcmp(what, "revoke") == 0)
-        result = revoke_operator(ctl, id, argc - 2, argv + 2, &error);
-    else
+    if (!wf_id_is_valid(ctl->words[0]) || strlen(ctl->words[0]) > WF_OPERATOR_ID_MAX)
         return ctl_usage(ctl);
+    int result = ctl_installation_read(ctl, &error) ? -1 : act(ctl, ctl->words[0], &error);
     return result < 0 ? ctl_complain(&error) : result;
+}
+
+int ctl_operators_add(struct ctl *ctl)
+{
+    return on_operator(ctl, add);
+}
+
+int ctl_operators_revoke(struct ctl *ctl)
+{
+    return on_operator(ctl, revoke_operator);
+}
+
+int ctl_operators_key(struct ctl *ctl)
+{
+    struct wf_error error = {0};
+    return make_key(ctl, ctl->words[0], &error) < 0 ? ctl_complain(&error) : CTL_OK;
+}
+
+int ctl_operators_list(struct ctl *ctl)
+{
+    struct wf_error error = {0};
+    return ctl_installation_read(ctl, &error) || list_all(ctl, &error) < 0 ? ctl_complain(&error)
+                                                                           : CTL_OK;
 }

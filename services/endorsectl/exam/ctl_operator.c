@@ -11,11 +11,10 @@
 #include <stdio.h>
 #include <string.h>
 
-int ctl_operator_option(struct ctl *ctl, int *argc, char **argv, struct ctl_operator *who,
-                        struct wf_error *error)
+int ctl_operator_option(struct ctl *ctl, struct ctl_operator *who, struct wf_error *error)
 {
-    const char *id = ctl_option(argc, argv, "--as", true);
-    const char *file = ctl_option(argc, argv, "--key", true);
+    const char *id = ctl_value(ctl, "--as");
+    const char *file = ctl_value(ctl, "--key");
     *who = (struct ctl_operator){0};
     if (!id || !wf_id_is_valid(id) || strlen(id) >= sizeof who->id)
         return wf_fail(error, WF_CONFIG, "Name the operator who signs this with --as OPERATOR.");
@@ -26,6 +25,17 @@ int ctl_operator_option(struct ctl *ctl, int *argc, char **argv, struct ctl_oper
         (void)snprintf(who->key_file, sizeof who->key_file, "%s/secrets/operator-%s.key",
                        ctl->state_dir, id);
     return 0;
+}
+
+int ctl_on_paper(struct ctl *ctl, ctl_paper_f *act)
+{
+    struct wf_error error = {0};
+    struct ctl_operator who;
+    if (!wf_id_is_valid(ctl->words[0]))
+        return ctl_usage(ctl);
+    int result =
+        ctl_operator_option(ctl, &who, &error) ? -1 : act(ctl, &who, ctl->words[0], &error);
+    return result < 0 ? ctl_complain(&error) : result;
 }
 
 static int read_key(const struct ctl_operator *who, uint8_t secret[static WF_OPERATOR_SECRET],

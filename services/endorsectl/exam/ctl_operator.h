@@ -5,13 +5,17 @@
 #include "ctl.h"
 
 /* Who signs: --as OPERATOR, and --key FILE (default: secrets/operator-<OPERATOR>.key of the state folder, one
- * line "secret" and 128 hexadecimal digits).  Takes the options out of the arguments. */
+ * line "secret" and 128 hexadecimal digits). */
 struct ctl_operator {
     char id[49];
     char key_file[512];
 };
-int ctl_operator_option(struct ctl *ctl, int *argc, char **argv, struct ctl_operator *who,
+int ctl_operator_option(struct ctl *ctl, struct ctl_operator *who,
                         struct wf_error *error) WF_MUST_CHECK;
+/* Runs a signed command on the paper that its word names.  `act` returns an exit code, or -1 with an error. */
+typedef int ctl_paper_f(struct ctl *ctl, const struct ctl_operator *who, const char *handle,
+                        struct wf_error *error);
+int ctl_on_paper(struct ctl *ctl, ctl_paper_f *act);
 /* Signs the act, whose member "seal" must be there and NULL, and sends it to `to`, an aggregate's address.
  * -1: not signed, not sent, or refused. */
 int ctl_operator_act(struct ctl *ctl, const struct ctl_operator *who, enum wf_message message,

@@ -18,36 +18,35 @@ enum { UNDO_DAYS = 30 };
 
 /* ---- answers ---- */
 
-static GPtrArray *take_all(int *argc, char **argv, const char *name)
+static GPtrArray *take_all(const struct ctl *ctl, const char *name)
 {
     GPtrArray *values = g_ptr_array_new();
-    const char *value = NULL;
-    while ((value = ctl_option(argc, argv, name, true)) != NULL)
-        g_ptr_array_add(values, (gpointer)(uintptr_t)value);
+    while (ctl_value_at(ctl, name, values->len))
+        g_ptr_array_add(values, ctl_value_at(ctl, name, values->len));
     return values;
 }
 
 /* 0: not given; 1 or 2: the first or the second word; -1: neither. */
-static int take_choice(int *argc, char **argv, const char *name, const char *first,
+static int take_choice(const struct ctl *ctl, const char *name, const char *first,
                        const char *second)
 {
-    const char *value = ctl_option(argc, argv, name, true);
+    const char *value = ctl_value(ctl, name);
     if (!value)
         return 0;
     return strcmp(value, first) == 0 ? 1 : strcmp(value, second) == 0 ? 2 : -1;
 }
 
-static bool take_answers(int *argc, char **argv, struct import_answers *answers)
+static bool take_answers(const struct ctl *ctl, struct import_answers *answers)
 {
-    const char *until = ctl_option(argc, argv, "--renewed-until", true);
-    int dates = take_choice(argc, argv, "--dates", "month-first", "day-first");
-    int ages = take_choice(argc, argv, "--ages", "infant", "early-childhood");
-    int passed = take_choice(argc, argv, "--passed", "import", "leave-out");
-    int shared = take_choice(argc, argv, "--shared-address", "one", "two");
-    answers->left_out = ctl_option(argc, argv, "--leave-out", true);
-    answers->columns = take_all(argc, argv, "--column");
-    answers->readings = take_all(argc, argv, "--read");
-    answers->people = take_all(argc, argv, "--person");
+    const char *until = ctl_value(ctl, "--renewed-until");
+    int dates = take_choice(ctl, "--dates", "month-first", "day-first");
+    int ages = take_choice(ctl, "--ages", "infant", "early-childhood");
+    int passed = take_choice(ctl, "--passed", "import", "leave-out");
+    int shared = take_choice(ctl, "--shared-address", "one", "two");
+    answers->left_out = ctl_value(ctl, "--leave-out");
+    answers->columns = take_all(ctl, "--column");
+    answers->readings = take_all(ctl, "--read");
+    answers->people = take_all(ctl, "--person");
     answers->dates = dates;
     answers->age_line = ages;
     answers->passed = passed;
@@ -288,8 +287,7 @@ static int read_job(struct job *job, struct import_answers *answers, struct wf_e
 {
     struct wf_policy_files *files = NULL;
     struct wf_error ignored;
-    int none = 0;
-    if (wf_policy_files_open(ctl_policy_folder(job->ctl, &none, NULL), &files, &ignored))
+    if (wf_policy_files_open(ctl_policy_usual(job->ctl), &files, &ignored))
         return judge_job(job, answers, NULL, error);
     int result = judge_job(job, answers, wf_policy_files_book(files), error);
     wf_policy_files_close(&files);
@@ -340,17 +338,17 @@ static int tell_job(const struct job *job, bool is_sent)
     return is_sent || (job->is_dry && !counts.unclear) ? CTL_OK : CTL_NO;
 }
 
-static int import_endorsed(struct ctl *ctl, int argc, char **argv)
+int ctl_import_endorsed(struct ctl *ctl)
 {
     struct job job = {.ctl = ctl};
     struct import_answers answers = {0};
     struct wf_error error = {0};
     bool is_sent = false;
-    job.association = ctl_option(&argc, argv, "--association", true);
-    job.is_dry = ctl_option(&argc, argv, "--dry-run", false) != NULL;
-    job.without_unclear = ctl_option(&argc, argv, "--without-unclear", false) != NULL;
-    bool is_good = take_answers(&argc, argv, &answers) && argc == 1 && job.association;
-    job.file = is_good ? argv[0] : "";
+    job.association = ctl_value(ctl, "--association");
+    job.is_dry = ctl_flag(ctl, "--dry-run");
+    job.without_unclear = ctl_flag(ctl, "--without-unclear");
+    bool is_good = take_answers(ctl, &answers) && job.association;
+    job.file = ctl->words[0];
     int code = CTL_USAGE;
     if (!is_good)
         code = ctl_usage(ctl);
@@ -373,7 +371,7 @@ static const char *state_of(const json_t *record)
                                                  : "waits for its release";
 }
 
-static int list(struct ctl *ctl)
+int ctl_import_list(struct ctl *ctl)
 {
     static const char *const columns[] = {
         "import", "import",       "association",  "association", "at",    "imported", "count",
@@ -441,21 +439,19 @@ static int tell_people(struct ctl *ctl, const char *id, const char *undone_becau
     return result || refused ? -1 : 0;
 }
 
-int ctl_import(struct ctl *ctl, int argc, char **argv)
+int ctl_import_release(struct ctl *ctl)
 {
     struct wf_error error = {0};
-    const char *reason = NULL;
-    if (argc > 1 && strcmp(argv[0], "endorsed") == 0)
-        return import_endorsed(ctl, argc - 1, argv + 1);
-    if (argc == 1 && strcmp(argv[0], "list") == 0)
-        return list(ctl);
-    if (argc == 2 && strcmp(argv[0], "release") == 0)
-        return tell_people(ctl, argv[1], NULL, &error) ? ctl_complain(&error)
-                                                       : ctl_done(ctl, TEXT_RELEASED);
-    if (argc > 1 && strcmp(argv[0], "undo") == 0)
-        reason = ctl_option(&argc, argv, "--reason", true);
-    if (!reason || !*reason || argc != 2)
+    return tell_people(ctl, ctl->words[0], NULL, &error) ? ctl_complain(&error)
+                                                         : ctl_done(ctl, TEXT_RELEASED);
+}
+
+int ctl_import_undo(struct ctl *ctl)
+{
+    struct wf_error error = {0};
+    const char *reason = ctl_value_or(ctl, "--reason", "");
+    if (!*reason)
         return ctl_usage(ctl);
-    return tell_people(ctl, argv[1], reason, &error) ? ctl_complain(&error)
-                                                     : ctl_done(ctl, TEXT_UNDONE);
+    return tell_people(ctl, ctl->words[0], reason, &error) ? ctl_complain(&error)
+                                                           : ctl_done(ctl, TEXT_UNDONE);
 }

@@ -20,9 +20,9 @@
 enum { LINE_MEMORY = 2 * AUDIT_BODY_MOST };
 
 /* Opens the copy in `folder`, or else that of the installation. */
-static int ctl_audit_open(const struct ctl *ctl, const char *folder, struct audit_copy **copy,
-                          struct wf_error *error)
+static int ctl_audit_open(const struct ctl *ctl, struct audit_copy **copy, struct wf_error *error)
 {
+    const char *folder = ctl_value(ctl, "--folder");
     char path[400];
     if (!folder) {
         (void)snprintf(path, sizeof path, "%s/audit", ctl->state_dir);
@@ -130,17 +130,18 @@ static void print_report(const struct audit_report *report, bool is_whole, bool 
                    "can change that key too. Keep the key elsewhere and give it with --key.");
 }
 
-static int ctl_audit_verify(struct ctl *ctl, const char *folder, const char *key,
-                            const char *deposited)
+int ctl_audit_verify(struct ctl *ctl)
 {
+    const char *key = ctl_value(ctl, "--key");
+    const char *deposited = ctl_value(ctl, "--checkpoint");
     struct wf_error error = {0};
     struct audit_copy *copy = NULL;
     struct audit_report report;
     uint8_t public_key[AUDIT_HASH];
     char line[AUDIT_CHECKPOINT_MOST + 2] = "";
-    int status = ctl_audit_open(ctl, folder, &copy, &error);
+    int status = ctl_audit_open(ctl, &copy, &error);
     if (!status)
-        status = find_key(ctl, folder, key, public_key, &error);
+        status = find_key(ctl, ctl_value(ctl, "--folder"), key, public_key, &error);
     if (!status && deposited)
         status = read_line(deposited, line, sizeof line, &error);
     if (!status)
@@ -191,8 +192,9 @@ static bool add_line(void *context, const struct audit_line *line, bool fits)
     return true;
 }
 
-static int ctl_audit_show(struct ctl *ctl, const char *folder, const char *address)
+int ctl_audit_show(struct ctl *ctl)
 {
+    const char *address = ctl->words[0];
     static const char *const columns[] = {"version", "version", "time",   "time",   "type", "type",
                                           "step",    "step",    "reason", "reason", "by",   "by",
                                           "chain",   "chain",   "entry",  "entry",  NULL};
@@ -201,7 +203,7 @@ static int ctl_audit_show(struct ctl *ctl, const char *folder, const char *addre
     struct audit_break breaks = {0};
     struct shown shown = {.rows = json_array()};
     wf_arena_init(&shown.arena, LINE_MEMORY);
-    int status = ctl_audit_open(ctl, folder, &copy, &error);
+    int status = ctl_audit_open(ctl, &copy, &error);
     if (!status)
         status = audit_copy_aggregate(copy, address, add_line, &shown, &breaks, &error);
     if (!status)
@@ -223,12 +225,12 @@ static int ctl_audit_show(struct ctl *ctl, const char *folder, const char *addre
 
 /* ---- checkpoint ---- */
 
-static int ctl_audit_checkpoint(struct ctl *ctl, const char *folder)
+int ctl_audit_checkpoint(struct ctl *ctl)
 {
     struct wf_error error = {0};
     struct audit_copy *copy = NULL;
     struct wf_buffer text = {0};
-    int status = ctl_audit_open(ctl, folder, &copy, &error);
+    int status = ctl_audit_open(ctl, &copy, &error);
     if (!status)
         status = audit_copy_last_checkpoint(copy, &text, &error);
     audit_copy_close(&copy);
@@ -331,18 +333,18 @@ static int ask(struct ctl *ctl, enum wf_message message, const ProtobufCMessage 
     return code < 0 ? ctl_complain(&error) : code;
 }
 
-static int ctl_audit_status(struct ctl *ctl)
+int ctl_audit_status(struct ctl *ctl)
 {
     Endorse__V1__Empty empty = ENDORSE__V1__EMPTY__INIT;
     bool is_done = false;
     return ask(ctl, WF_MESSAGE_AUDIT_STATE, &empty.base, &is_done);
 }
 
-static int ctl_audit_acknowledge(struct ctl *ctl, const char *number)
+int ctl_audit_acknowledge(struct ctl *ctl)
 {
     Endorse__V1__AuditAcknowledge act = ENDORSE__V1__AUDIT_ACKNOWLEDGE__INIT;
     char *end = NULL;
-    unsigned long long wanted = number ? strtoull(number, &end, 10) : 0;
+    unsigned long long wanted = strtoull(ctl->words[0], &end, 10);
     if (!wanted || *end)
         return ctl_usage(ctl);
     const char *slash = strchr(ctl->actor, '/');
@@ -351,25 +353,4 @@ static int ctl_audit_acknowledge(struct ctl *ctl, const char *number)
     bool is_done = false;
     int code = ask(ctl, WF_MESSAGE_AUDIT_ACKNOWLEDGE, &act.base, &is_done);
     return is_done && code == CTL_NO ? CTL_OK : code; /* later alarms may still be open */
-}
-
-/* ---- the command ---- */
-
-int ctl_audit(struct ctl *ctl, int argc, char **argv)
-{
-    const char *folder = ctl_option(&argc, argv, "--folder", true);
-    const char *key = ctl_option(&argc, argv, "--key", true);
-    const char *deposited = ctl_option(&argc, argv, "--checkpoint", true);
-    const char *what = argc > 0 ? argv[0] : "";
-    if (strcmp(what, "status") == 0 && argc == 1)
-        return ctl_audit_status(ctl);
-    if (strcmp(what, "acknowledge") == 0 && argc <= 2)
-        return ctl_audit_acknowledge(ctl, argc == 2 ? argv[1] : NULL);
-    if (strcmp(what, "verify") == 0 && argc == 1)
-        return ctl_audit_verify(ctl, folder, key, deposited);
-    if (strcmp(what, "show") == 0 && argc == 2)
-        return ctl_audit_show(ctl, folder, argv[1]);
-    if (strcmp(what, "checkpoint") == 0 && argc == 1)
-        return ctl_audit_checkpoint(ctl, folder);
-    return ctl_usage(ctl);
 }

@@ -144,18 +144,25 @@ static int accept_jump(struct ctl *ctl, struct wf_error *error)
         "The clock is accepted, but one program does not follow it yet. See `endorsectl status`.");
 }
 
-int ctl_clock(struct ctl *ctl, int argc, char **argv)
+int ctl_clock_advance(struct ctl *ctl)
+{
+    struct wf_error error = {0};
+    wf_time by = wf_advance_duration(ctl->words[0]);
+    if (by <= 0)
+        return ctl_usage(ctl);
+    return advance(ctl, by, &error) < 0 ? ctl_complain(&error) : CTL_OK;
+}
+
+int ctl_clock_accept(struct ctl *ctl)
+{
+    struct wf_error error = {0};
+    return accept_jump(ctl, &error) < 0 ? ctl_complain(&error) : CTL_OK;
+}
+
+int ctl_clock_show(struct ctl *ctl)
 {
     struct wf_error error = {0};
     struct wf_quiet quiet;
-    const char *what = argc > 0 ? argv[0] : "show";
-    wf_time by = argc == 2 ? wf_advance_duration(argv[1]) : 0;
-    if (strcmp(what, "advance") == 0 && by > 0)
-        return advance(ctl, by, &error) < 0 ? ctl_complain(&error) : CTL_OK;
-    if (strcmp(what, "accept") == 0 && argc == 1)
-        return accept_jump(ctl, &error) < 0 ? ctl_complain(&error) : CTL_OK;
-    if (strcmp(what, "show") != 0)
-        return ctl_usage(ctl);
     if (look(ctl, &quiet, &error) < 0)
         return ctl_complain(&error);
     if (quiet.offset == WF_NEVER)

@@ -15,15 +15,10 @@
 static const enum wf_service owners[] = {WF_INTAKE,  WF_REFERENCE, WF_EXAM,
                                          WF_RENEWAL, WF_COURIER,   WF_DESK};
 
-static const struct verb {
-    const char *word;
+struct verb {
     Endorse__V1__MendStep step;
     const char *logged; /* NULL: nothing changes */
-} verbs[] = {{"try", STEP(TRIAL), NULL},
-             {"retry", STEP(RETRY), TEXT_RECORD_RETRY},
-             {"repair", STEP(REPAIR), TEXT_RECORD_REPAIR},
-             {"discard", STEP(DISCARD), TEXT_RECORD_DISCARD},
-             {"restore", STEP(RESTORE), TEXT_RECORD_RESTORE}};
+};
 
 /* ---- lists ---- */
 
@@ -222,48 +217,71 @@ static int mend_all(struct ctl *ctl, const struct verb *verb, const json_t *lett
     return result ? ctl_complain(&error) : tally.is_stuck ? CTL_NO : CTL_OK;
 }
 
-static const struct verb *find_verb(const char *word)
-{
-    for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++) {
-        if (strcmp(verbs[i].word, word) == 0)
-            return &verbs[i];
-    }
-    return NULL;
-}
-
-static const char *text_option(int *argc, char **argv, const char *name)
-{
-    const char *value = ctl_option(argc, argv, name, true);
-    return value ? value : "";
-}
-
-int ctl_dead(struct ctl *ctl, int argc, char **argv)
+/* Fills `listing`, whose rows the caller has made.  Returns an exit code. */
+static int find_letters(struct ctl *ctl, struct listing *listing)
 {
     struct wf_error error = {0};
+    listing->record = ctl_value_or(ctl, "--record", "");
+    listing->cause = ctl_value_or(ctl, "--cause", "");
+    return collect(ctl, listing, &error) ? ctl_complain(&error) : CTL_OK;
+}
+
+int ctl_dead_list(struct ctl *ctl)
+{
     json_auto_t *rows = json_array();
-    struct listing listing = {.rows = rows};
-    listing.record = text_option(&argc, argv, "--record");
-    listing.cause = text_option(&argc, argv, "--cause");
-    listing.is_discarded = ctl_option(&argc, argv, "--discarded", false) != NULL;
-    const char *reason = text_option(&argc, argv, "--reason");
-    bool is_bulk = ctl_option(&argc, argv, "--all", false) || *listing.record || *listing.cause;
-    const char *word = argc > 0 ? argv[0] : "list";
-    const struct verb *verb = find_verb(word);
-    if (verb)
-        listing.is_discarded = verb->step == STEP(RESTORE);
-    if (collect(ctl, &listing, &error))
-        return ctl_complain(&error);
-    if (strcmp(word, "list") == 0)
-        return print_list(ctl, &listing);
-    json_auto_t *chosen =
-        verb && is_bulk && argc == 1 ? json_incref(rows) : choose(rows, argc - 1, argv + 1);
-    if (!chosen)
-        return ctl_refuse(CTL_NO, TEXT_NO_SUCH_LETTER);
-    if (strcmp(word, "show") == 0) {
-        ctl_json(json_array_get(chosen, 0));
-        return CTL_OK;
-    }
-    if (!verb || (verb->step == STEP(DISCARD) && (!*reason || argc == 1)))
+    struct listing listing = {.rows = rows, .is_discarded = ctl_flag(ctl, "--discarded")};
+    int code = find_letters(ctl, &listing);
+    return code ? code : print_list(ctl, &listing);
+}
+
+int ctl_dead_show(struct ctl *ctl)
+{
+    json_auto_t *rows = json_array();
+    struct listing listing = {.rows = rows, .is_discarded = ctl_flag(ctl, "--discarded")};
+    int code = find_letters(ctl, &listing);
+    json_auto_t *chosen = choose(rows, 1, ctl->words);
+    if (code || !chosen)
+        return code ? code : ctl_refuse(CTL_NO, TEXT_NO_SUCH_LETTER);
+    ctl_json(json_array_get(chosen, 0));
+    return CTL_OK;
+}
+
+static int mend_named(struct ctl *ctl, struct verb verb, bool is_all)
+{
+    json_auto_t *rows = json_array();
+    struct listing listing = {.rows = rows, .is_discarded = verb.step == STEP(RESTORE)};
+    int code = find_letters(ctl, &listing);
+    bool is_bulk = !ctl->word_count && (is_all || *listing.record || *listing.cause);
+    json_auto_t *chosen = is_bulk ? json_incref(rows) : choose(rows, ctl->word_count, ctl->words);
+    if (code || !chosen)
+        return code ? code : ctl_refuse(CTL_NO, TEXT_NO_SUCH_LETTER);
+    return mend_all(ctl, &verb, chosen, ctl_value_or(ctl, "--reason", ""));
+}
+
+int ctl_dead_try(struct ctl *ctl)
+{
+    return mend_named(ctl, (struct verb){STEP(TRIAL), NULL}, ctl_flag(ctl, "--all"));
+}
+
+int ctl_dead_retry(struct ctl *ctl)
+{
+    return mend_named(ctl, (struct verb){STEP(RETRY), TEXT_RECORD_RETRY}, ctl_flag(ctl, "--all"));
+}
+
+int ctl_dead_repair(struct ctl *ctl)
+{
+    return mend_named(ctl, (struct verb){STEP(REPAIR), TEXT_RECORD_REPAIR}, ctl_flag(ctl, "--all"));
+}
+
+int ctl_dead_restore(struct ctl *ctl)
+{
+    return mend_named(ctl, (struct verb){STEP(RESTORE), TEXT_RECORD_RESTORE},
+                      ctl_flag(ctl, "--all"));
+}
+
+int ctl_dead_discard(struct ctl *ctl)
+{
+    if (!*ctl_value_or(ctl, "--reason", ""))
         return ctl_usage(ctl);
-    return mend_all(ctl, verb, chosen, reason);
+    return mend_named(ctl, (struct verb){STEP(DISCARD), TEXT_RECORD_DISCARD}, false);
 }

@@ -6,6 +6,7 @@
 
 #include "endorse/v1/internal.pb-c.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -30,13 +31,13 @@ static bool ctl_mails_is_failed(const char *state)
     return false;
 }
 
-/* Takes the filter out of the arguments.  False: the date is invalid. */
-static bool ctl_mails_wanted(int *argc, char **argv, struct mails_wanted *wanted)
+/* False: the date is invalid. */
+static bool ctl_mails_wanted(const struct ctl *ctl, struct mails_wanted *wanted)
 {
-    const char *since = ctl_option(argc, argv, "--since", true);
+    const char *since = ctl_value(ctl, "--since");
     wf_date day = 0;
-    *wanted = (struct mails_wanted){.association = ctl_option(argc, argv, "--association", true),
-                                    .only_failed = ctl_option(argc, argv, "--failed", false)};
+    *wanted = (struct mails_wanted){.association = ctl_value(ctl, "--association"),
+                                    .only_failed = ctl_flag(ctl, "--failed")};
     if (since && !wf_date_parse(since, &day))
         return false;
     wanted->since_ms = since ? wf_time_from_utc_date(day) : 0;
@@ -140,11 +141,11 @@ static void print(const struct ctl *ctl, const json_t *rows, const json_t *weeks
     }
 }
 
-int ctl_mails_list(struct ctl *ctl, int argc, char **argv)
+int ctl_mails_list(struct ctl *ctl)
 {
     struct wf_error error = {0};
     struct mails_wanted wanted;
-    if (!ctl_mails_wanted(&argc, argv, &wanted) || argc != 0)
+    if (!ctl_mails_wanted(ctl, &wanted))
         return ctl_usage(ctl);
     json_t *rows = json_array();
     json_t *weeks = json_array();
@@ -320,17 +321,8 @@ static int follow(struct ctl *ctl, const struct retry *retry, struct outcome *ou
 
 /* ---- which ones ---- */
 
-static bool is_named(const char *id, int argc, char **argv)
-{
-    for (int i = 0; i < argc; i++) {
-        if (strcmp(argv[i], id) == 0)
-            return true;
-    }
-    return argc == 0;
-}
-
 /* Skips emails that are scheduled for later or are waiting for the program that requested them. */
-static json_t *choose(const json_t *rows, int argc, char **argv)
+static json_t *choose(const struct ctl *ctl, const json_t *rows)
 {
     json_t *chosen = json_array();
     size_t i = 0;
@@ -340,18 +332,18 @@ static json_t *choose(const json_t *rows, int argc, char **argv)
         const char *state = wf_text_in(row, "state");
         bool can = ctl_mails_is_failed(state) || strcmp(state, "waiting") == 0 ||
                    strcmp(state, "refused-us") == 0;
-        if (can && is_named(wf_text_in(row, "id"), argc, argv))
+        if (can && (!ctl->word_count ||
+                    g_strv_contains((const char *const *)ctl->words, wf_text_in(row, "id"))))
             (void)json_array_append(chosen, row);
     }
     return chosen;
 }
 
-static int send_again(struct ctl *ctl, const json_t *rows, int argc, char **argv, bool all,
-                      struct wf_error *error)
+static int send_again(struct ctl *ctl, const json_t *rows, bool all, struct wf_error *error)
 {
-    struct retry retry = {.rows = choose(rows, argc, argv)};
+    struct retry retry = {.rows = choose(ctl, rows)};
     struct outcome outcome = {0};
-    if (argc > 0 && json_array_size(retry.rows) < (size_t)argc) {
+    if (json_array_size(retry.rows) < (size_t)ctl->word_count) {
         json_decref(retry.rows);
         return wf_fail(
             error, WF_NOT_FOUND,
@@ -378,19 +370,19 @@ static int send_again(struct ctl *ctl, const json_t *rows, int argc, char **argv
     return result ? -1 : outcome.code_count > 0 || outcome.is_refusing;
 }
 
-int ctl_mails_retry(struct ctl *ctl, int argc, char **argv)
+int ctl_mails_retry(struct ctl *ctl)
 {
     struct wf_error error = {0};
     struct mails_wanted wanted;
-    bool all = ctl_option(&argc, argv, "--all", false) != NULL;
-    bool is_good = ctl_mails_wanted(&argc, argv, &wanted);
+    bool all = ctl_flag(ctl, "--all");
+    bool is_good = ctl_mails_wanted(ctl, &wanted);
     bool is_filter = wanted.association || wanted.since_ms || wanted.only_failed;
-    if (!is_good || all + is_filter + (argc > 0) != 1)
+    if (!is_good || all + is_filter + (ctl->word_count > 0) != 1)
         return ctl_usage(ctl);
     json_t *rows = json_array();
     int result = ctl_mails_read(ctl, &wanted, rows, &error);
     if (!result)
-        result = send_again(ctl, rows, argc, argv, all, &error);
+        result = send_again(ctl, rows, all, &error);
     json_decref(rows);
     return result < 0 ? ctl_complain(&error) : result ? CTL_NO : CTL_OK;
 }

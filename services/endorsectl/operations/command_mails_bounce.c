@@ -36,13 +36,10 @@ static int tell(struct ctl *ctl, struct wf_mail_return *found)
     return ctl_done(ctl, said);
 }
 
-int ctl_mails_bounce(struct ctl *ctl, int argc, char **argv)
+int ctl_mails_bounce(struct ctl *ctl)
 {
     struct wf_buffer message = {0};
     struct wf_mail_return found;
-    (void)argv;
-    if (argc != 0)
-        return ctl_usage(ctl);
     read_message(&message);
     wf_mail_return_read(wf_buffer_bytes(&message), &found);
     wf_buffer_fini(&message);

@@ -20,12 +20,10 @@ static int make_link(struct ctl *ctl, char *link, size_t size, struct wf_error *
     return 0;
 }
 
-int ctl_ops(struct ctl *ctl, int argc, char **argv)
+int ctl_ops_link(struct ctl *ctl)
 {
     char link[600];
     struct wf_error error = {0};
-    if (argc != 1 || strcmp(argv[0], "link") != 0)
-        return ctl_usage(ctl);
     if (make_link(ctl, link, sizeof link, &error))
         return ctl_complain(&error);
     if (ctl->json) {

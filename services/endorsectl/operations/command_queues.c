@@ -56,16 +56,16 @@ static int send_each(struct ctl *ctl, const json_t *programs, const Endorse__V1_
     return code;
 }
 
-static int set_flow(struct ctl *ctl, int argc, char **argv, Endorse__V1__FlowMode mode,
-                    const char *logged)
+static int set_flow(struct ctl *ctl, Endorse__V1__FlowMode mode, const char *logged)
 {
     Endorse__V1__FlowSet set = ENDORSE__V1__FLOW_SET__INIT;
-    const char *reason = ctl_option(&argc, argv, "--reason", true);
-    bool is_all = ctl_option(&argc, argv, "--all", false) != NULL;
-    if (is_all == (argc > 0) || (!reason && mode != MODE(RUNNING)))
+    const char *reason = ctl_value(ctl, "--reason");
+    bool is_all = ctl_flag(ctl, "--all");
+    if (is_all == (ctl->word_count > 0) || (!reason && mode != MODE(RUNNING)))
         return ctl_usage(ctl);
-    const char *unknown = first_unknown(argc, argv);
-    json_auto_t *programs = queues_named(unknown ? 0 : argc, argv), *changed = json_array();
+    const char *unknown = first_unknown(ctl->word_count, ctl->words);
+    json_auto_t *programs = queues_named(unknown ? 0 : ctl->word_count, ctl->words),
+                *changed = json_array();
     if (unknown)
         return ctl_refuse(CTL_USAGE, ctl_fill(TEXT_NO_QUEUE, {"name", unknown},
                                               {"programs", ctl_list(programs)}));
@@ -82,17 +82,17 @@ static int set_flow(struct ctl *ctl, int argc, char **argv, Endorse__V1__FlowMod
     return code;
 }
 
-int ctl_queues_pause(struct ctl *ctl, int argc, char **argv)
+int ctl_queues_pause(struct ctl *ctl)
 {
-    return set_flow(ctl, argc, argv, MODE(PAUSED), TEXT_RECORD_PAUSE);
+    return set_flow(ctl, MODE(PAUSED), TEXT_RECORD_PAUSE);
 }
 
-int ctl_queues_drain(struct ctl *ctl, int argc, char **argv)
+int ctl_queues_drain(struct ctl *ctl)
 {
-    return set_flow(ctl, argc, argv, MODE(DRAINING), TEXT_RECORD_DRAIN);
+    return set_flow(ctl, MODE(DRAINING), TEXT_RECORD_DRAIN);
 }
 
-int ctl_queues_resume(struct ctl *ctl, int argc, char **argv)
+int ctl_queues_resume(struct ctl *ctl)
 {
-    return set_flow(ctl, argc, argv, MODE(RUNNING), TEXT_RECORD_RESUME);
+    return set_flow(ctl, MODE(RUNNING), TEXT_RECORD_RESUME);
 }

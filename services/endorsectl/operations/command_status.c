@@ -47,24 +47,20 @@ static int print_rows(struct ctl *ctl, const char *const *columns)
     return code;
 }
 
-int ctl_queues(struct ctl *ctl, int argc, char **argv)
+int ctl_queues(struct ctl *ctl)
 {
     static const char *const columns[] = {"name",      "queue",  "ready",  "ready",  "in_flight",
                                           "in flight", "oldest", "oldest", "parked", "parked",
                                           "dead",      "dead",   "timers", "timers", "next_due",
                                           "next due",  NULL};
-    (void)argc;
-    (void)argv;
     return print_rows(ctl, columns);
 }
 
-int ctl_workers(struct ctl *ctl, int argc, char **argv)
+int ctl_workers(struct ctl *ctl)
 {
     static const char *const columns[] = {
         "name", "worker",   "state",         "state",   "pid",     "pid", "up",
         "up",   "progress", "last progress", "version", "version", NULL};
-    (void)argc;
-    (void)argv;
     return print_rows(ctl, columns);
 }
 
@@ -179,13 +175,11 @@ static void print_status(const struct ctl *ctl, const struct wf_health *health, 
     print_part("durability", ctl_has_machines(ctl) ? TEXT_DURABILITY_MACHINES : TEXT_DURABILITY);
 }
 
-int ctl_status(struct ctl *ctl, int argc, char **argv)
+int ctl_status(struct ctl *ctl)
 {
     struct wf_error error = {0};
     struct wf_health health;
     json_t *rows = json_array();
-    (void)argc;
-    (void)argv;
     if (ctl_installation_read(ctl, &error) ||
         (!ctl_stands_by(ctl) && ctl_rows_collect(ctl, rows, &error) < 0)) {
         json_decref(rows);

@@ -37,7 +37,7 @@ static const char *finding_text(const json_t *row)
     return wf_flag_in(row, "lettersHeld") ? TEXT_MIXED_HELD : TEXT_MIXED_UNPROVEN;
 }
 
-int ctl_people_mixed(struct ctl *ctl, int argc, char **argv)
+int ctl_people_mixed(struct ctl *ctl)
 {
     static const char *const columns[] = {
         "person", "person",       "association",       "association", "portal",
@@ -45,9 +45,6 @@ int ctl_people_mixed(struct ctl *ctl, int argc, char **argv)
         NULL};
     struct wf_error error = {0};
     json_auto_t *rows = json_array();
-    (void)argv;
-    if (argc != 0)
-        return ctl_usage(ctl);
     if (ask_rows(ctl, rows, &error))
         return ctl_complain(&error);
     for (size_t i = 0; i < json_array_size(rows) && !ctl->json; i++) {
@@ -61,18 +58,19 @@ int ctl_people_mixed(struct ctl *ctl, int argc, char **argv)
     return CTL_OK;
 }
 
-static int rule(struct ctl *ctl, int argc, char **argv, bool is_same)
+static int rule(struct ctl *ctl, bool is_same)
 {
     Endorse__V1__PersonRuled act = ENDORSE__V1__PERSON_RULED__INIT;
     struct wf_error error = {0};
-    const char *portal = ctl_option(&argc, argv, "--portal", true);
-    const char *association = ctl_option(&argc, argv, "--association", true);
-    const char *reason = ctl_option(&argc, argv, "--reason", true);
+    const char *portal = ctl_value(ctl, "--portal");
+    const char *association = ctl_value(ctl, "--association");
+    const char *reason = ctl_value(ctl, "--reason");
     const char *party = portal ? portal : association;
-    if (argc != 1 || !portal == !association || !party[0] || !reason || !reason[0])
+    if (!portal == !association || !party[0] || !reason || !reason[0])
         return ctl_usage(ctl);
     /* `status` names a record with its kind. */
-    const char *person = strncmp(argv[0], "person/", 7) == 0 ? argv[0] + 7 : argv[0];
+    const char *person =
+        strncmp(ctl->words[0], "person/", 7) == 0 ? ctl->words[0] + 7 : ctl->words[0];
     if (!wf_id_is_valid(person))
         return ctl_usage(ctl);
     *(portal ? &act.portal : &act.association) = (char *)party;
@@ -88,12 +86,12 @@ static int rule(struct ctl *ctl, int argc, char **argv, bool is_same)
                                   {"party", party}, {"person", person}));
 }
 
-int ctl_people_confirm(struct ctl *ctl, int argc, char **argv)
+int ctl_people_confirm(struct ctl *ctl)
 {
-    return rule(ctl, argc, argv, true);
+    return rule(ctl, true);
 }
 
-int ctl_people_separate(struct ctl *ctl, int argc, char **argv)
+int ctl_people_separate(struct ctl *ctl)
 {
-    return rule(ctl, argc, argv, false);
+    return rule(ctl, false);
 }

@@ -59,32 +59,32 @@ static json_t *view(struct request *request, json_t *arguments)
     return ask(request, WF_MESSAGE_PEOPLE_READ, "intake", arguments);
 }
 
-/* Call it after the command has taken its other options.  Returns an exit code. */
-static int begin(struct request *request, struct ctl *ctl, int argc, char **argv, int wanted)
+/* Returns an exit code. */
+static int begin(struct request *request, struct ctl *ctl)
 {
-    *request = (struct request){
-        .ctl = ctl, .person = "", .association = ctl_option(&argc, argv, "--association", true)};
-    if (!request->association || argc != wanted)
+    *request =
+        (struct request){.ctl = ctl, .person = "", .association = ctl_value(ctl, "--association")};
+    if (!request->association)
         return ctl_usage(ctl);
-    if (wanted)
-        request->person = argv[0];
+    if (ctl->word_count)
+        request->person = ctl->words[0];
     if (ctl_installation_read(ctl, &request->error))
         return ctl_complain(&request->error);
     ctl_locale_use(ctl, request->association);
     return ctl->association ? CTL_OK : ctl_refuse(CTL_NO, TEXT_NO_ASSOCIATION);
 }
 
-static int begin_with_id(struct request *request, struct ctl *ctl, int argc, char **argv)
+static int begin_with_id(struct request *request, struct ctl *ctl)
 {
-    int code = begin(request, ctl, argc, argv, 1);
+    int code = begin(request, ctl);
     return code || wf_id_is_valid(request->person) ? code : ctl_refuse(CTL_NO, TEXT_NO_PERSON);
 }
 
-int ctl_people_find(struct ctl *ctl, int argc, char **argv)
+int ctl_people_find(struct ctl *ctl)
 {
     static const char *const columns[] = {"id", "ID", "name", "NAME", "email", "EMAIL", NULL};
     struct request request;
-    int code = begin(&request, ctl, argc, argv, 1);
+    int code = begin(&request, ctl);
     if (code)
         return code;
     if (!request.person[0] || !g_utf8_validate(request.person, -1, NULL))
@@ -165,10 +165,10 @@ static void record(const struct request *request, const char *what, const char *
                reason);
 }
 
-int ctl_people_export(struct ctl *ctl, int argc, char **argv)
+int ctl_people_export(struct ctl *ctl)
 {
     struct request request;
-    int code = begin_with_id(&request, ctl, argc, argv);
+    int code = begin_with_id(&request, ctl);
     if (code)
         return code;
     json_auto_t *held = gather(&request, true);
@@ -221,12 +221,12 @@ static void follow_join(struct request *request)
         request->person = wf_text_in(one, "joinedTo");
 }
 
-int ctl_people_erase(struct ctl *ctl, int argc, char **argv)
+int ctl_people_erase(struct ctl *ctl)
 {
     struct request request;
-    const char *reason = ctl_option(&argc, argv, "--reason", true);
-    bool is_sure = ctl_option(&argc, argv, "--yes", false) != NULL;
-    int code = begin_with_id(&request, ctl, argc, argv);
+    const char *reason = ctl_value(ctl, "--reason");
+    bool is_sure = ctl_flag(ctl, "--yes");
+    int code = begin_with_id(&request, ctl);
     if (code || !is_sure)
         return code ? code : print_check(&request);
     if (!reason || !reason[0])
@@ -239,10 +239,10 @@ int ctl_people_erase(struct ctl *ctl, int argc, char **argv)
                                   {"association", request.association}));
 }
 
-int ctl_people_keep(struct ctl *ctl, int argc, char **argv)
+int ctl_people_keep(struct ctl *ctl)
 {
     struct request request;
-    int code = begin_with_id(&request, ctl, argc, argv);
+    int code = begin_with_id(&request, ctl);
     if (code)
         return code;
     follow_join(&request);
@@ -252,11 +252,11 @@ int ctl_people_keep(struct ctl *ctl, int argc, char **argv)
     return ctl_done(ctl, TEXT_KEPT);
 }
 
-int ctl_people_erasures(struct ctl *ctl, int argc, char **argv)
+int ctl_people_erasures(struct ctl *ctl)
 {
     static const char *const columns[] = {"id", "ID", "name", "NAME", "when", "WHEN", NULL};
     struct request request;
-    int code = begin(&request, ctl, argc, argv, 0);
+    int code = begin(&request, ctl);
     if (code)
         return code;
     json_t *rows = json_object_get(view(&request, json_pack("{s:s}", "view", "erasures")), "rows");

@@ -80,12 +80,6 @@ static int print_link(const struct ctl *ctl, const struct member *member)
     return CTL_OK;
 }
 
-static char *option_or(int *argc, char **argv, const char *name, const char *otherwise)
-{
-    const char *value = ctl_option(argc, argv, name, true);
-    return (char *)(value ? value : otherwise);
-}
-
 /* ---- own records ---- */
 
 static void add_records(json_t *records, const json_t *rows)
@@ -162,18 +156,18 @@ static void record_at_each(struct ctl *ctl, const json_t *roles, const char *wha
         ctl_record(ctl, STAFF_OPS, what, member->about, reason);
 }
 
-static int change_tie(struct ctl *ctl, int argc, char **argv, bool ties)
+static int change_tie(struct ctl *ctl, bool ties)
 {
     struct wf_error error = {0};
     struct member member = {0};
     json_auto_t *roles = json_array();
-    const char *reason = ctl_option(&argc, argv, "--reason", true);
-    const char *person = ctl_option(&argc, argv, "--person", true);
-    if (argc != 1 || !person || (!ties && !reason))
+    const char *reason = ctl_value(ctl, "--reason");
+    const char *person = ctl_value(ctl, "--person");
+    if (!person || (!ties && !reason))
         return ctl_usage(ctl);
     if (!wf_id_is_valid(person))
         return ctl_refuse(CTL_USAGE, TEXT_STAFF_BAD_PERSON);
-    if (find_member(ctl, argv[0], &member, &error) ||
+    if (find_member(ctl, ctl->words[0], &member, &error) ||
         read_team(ctl, member.id, NULL, STAFF_ANY_ROLE, roles, &error))
         return ctl_complain(&error);
     if (!json_array_size(roles))
@@ -188,17 +182,17 @@ static int change_tie(struct ctl *ctl, int argc, char **argv, bool ties)
     return ctl_done(ctl, ties ? TEXT_STAFF_TIED : TEXT_STAFF_UNTIED);
 }
 
-int ctl_staff_tie(struct ctl *ctl, int argc, char **argv)
+int ctl_staff_tie(struct ctl *ctl)
 {
-    return change_tie(ctl, argc, argv, true);
+    return change_tie(ctl, true);
 }
 
-int ctl_staff_untie(struct ctl *ctl, int argc, char **argv)
+int ctl_staff_untie(struct ctl *ctl)
 {
-    return change_tie(ctl, argc, argv, false);
+    return change_tie(ctl, false);
 }
 
-int ctl_staff_records(struct ctl *ctl, int argc, char **argv)
+int ctl_staff_records(struct ctl *ctl)
 {
     static const char *const columns[] = {"id", "PERSON", "text", "WHOSE", NULL};
     static const struct wf_value ways[] = {{"tied", TEXT_STAFF_HOW_TIED},
@@ -213,9 +207,7 @@ int ctl_staff_records(struct ctl *ctl, int argc, char **argv)
     json_auto_t *rows = json_array();
     const char *id = NULL;
     const json_t *record = NULL;
-    if (argc != 1)
-        return ctl_usage(ctl);
-    if (find_member(ctl, argv[0], &member, &error) ||
+    if (find_member(ctl, ctl->words[0], &member, &error) ||
         read_records(ctl, &member, roles, records, &error))
         return ctl_complain(&error);
     json_object_foreach(records, id, record)
@@ -246,23 +238,21 @@ static char *ask_for_record(const struct ctl *ctl, const char *email)
     return (char *)ctl_format("%s", fgets(line, sizeof line, stdin) ? g_strstrip(line) : "");
 }
 
-int ctl_staff_add(struct ctl *ctl, int argc, char **argv)
+int ctl_staff_add(struct ctl *ctl)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     struct wf_error error = {0};
     struct member member = {0};
-    const char *reason = ctl_option(&argc, argv, "--reason", true);
+    const char *reason = ctl_value(ctl, "--reason");
     act.kind = KIND(GRANT);
-    act.role = wf_role_of(option_or(&argc, argv, "--role", ""));
-    act.association = option_or(&argc, argv, "--association", STAFF_OPS);
-    act.name = option_or(&argc, argv, "--name", "");
-    act.person = option_or(&argc, argv, "--person", "");
-    act.is_quiet = ctl_option(&argc, argv, "--no-email", false) != NULL;
-    if (argc != 1)
-        return ctl_usage(ctl);
+    act.role = wf_role_of(ctl_value_or(ctl, "--role", ""));
+    act.association = ctl_value_or(ctl, "--association", STAFF_OPS);
+    act.name = ctl_value_or(ctl, "--name", "");
+    act.person = ctl_value_or(ctl, "--person", "");
+    act.is_quiet = ctl_flag(ctl, "--no-email");
     if (!act.role)
         return ctl_refuse(CTL_USAGE, TEXT_STAFF_BAD_ROLE);
-    act.email = argv[0];
+    act.email = ctl->words[0];
     if (find_member(ctl, act.email, &member, &error))
         return ctl_complain(&error);
     if (!act.person[0] && act.role != STAFF_OPERATIONS)
@@ -282,15 +272,13 @@ int ctl_staff_add(struct ctl *ctl, int argc, char **argv)
     return print_link(ctl, &member);
 }
 
-int ctl_staff_list(struct ctl *ctl, int argc, char **argv)
+int ctl_staff_list(struct ctl *ctl)
 {
     static const char *const columns[] = {"name", "NAME",        "email",       "EMAIL", "role",
                                           "ROLE", "association", "ASSOCIATION", NULL};
     struct wf_error error = {0};
     json_auto_t *team = json_array();
-    const char *association = ctl_option(&argc, argv, "--association", true);
-    if (argc)
-        return ctl_usage(ctl);
+    const char *association = ctl_value(ctl, "--association");
     if (read_team(ctl, NULL, association, STAFF_ANY_ROLE, team, &error))
         return ctl_complain(&error);
     ctl_sort(team, "since");
@@ -298,15 +286,13 @@ int ctl_staff_list(struct ctl *ctl, int argc, char **argv)
     return CTL_OK;
 }
 
-int ctl_staff_link(struct ctl *ctl, int argc, char **argv)
+int ctl_staff_link(struct ctl *ctl)
 {
     struct wf_error error = {0};
     struct member member = {0};
     json_auto_t *roles = json_array();
-    const char *reason = ctl_option(&argc, argv, "--reason", true);
-    if (argc != 1)
-        return ctl_usage(ctl);
-    if (find_member(ctl, argv[0], &member, &error) ||
+    const char *reason = ctl_value(ctl, "--reason");
+    if (find_member(ctl, ctl->words[0], &member, &error) ||
         read_team(ctl, member.id, NULL, STAFF_ANY_ROLE, roles, &error))
         return ctl_complain(&error);
     if (!json_array_size(roles))
@@ -317,18 +303,18 @@ int ctl_staff_link(struct ctl *ctl, int argc, char **argv)
     return print_link(ctl, &member);
 }
 
-int ctl_staff_end(struct ctl *ctl, int argc, char **argv)
+int ctl_staff_end(struct ctl *ctl)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     struct wf_error error = {0};
     struct member member = {0};
     json_auto_t *roles = json_array();
-    const char *reason = ctl_option(&argc, argv, "--reason", true);
-    const char *association = ctl_option(&argc, argv, "--association", true);
-    const char *role = ctl_option(&argc, argv, "--role", true);
-    if (argc != 1 || !reason)
+    const char *reason = ctl_value(ctl, "--reason");
+    const char *association = ctl_value(ctl, "--association");
+    const char *role = ctl_value(ctl, "--role");
+    if (!reason)
         return ctl_usage(ctl);
-    if (find_member(ctl, argv[0], &member, &error) ||
+    if (find_member(ctl, ctl->words[0], &member, &error) ||
         read_team(ctl, member.id, association, role ? wf_role_of(role) : STAFF_ANY_ROLE, roles,
                   &error))
         return ctl_complain(&error);
@@ -346,17 +332,17 @@ int ctl_staff_end(struct ctl *ctl, int argc, char **argv)
                                   : ctl_refuse(CTL_NO, TEXT_STAFF_UNKNOWN);
 }
 
-int ctl_staff_erase(struct ctl *ctl, int argc, char **argv)
+int ctl_staff_erase(struct ctl *ctl)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     struct wf_error error = {0};
     struct member member = {0};
     json_auto_t *roles = json_array();
-    const char *reason = ctl_option(&argc, argv, "--reason", true);
-    bool undoes = ctl_option(&argc, argv, "--undo", false) != NULL;
-    if (argc != 1 || (!reason && !undoes))
+    const char *reason = ctl_value(ctl, "--reason");
+    bool undoes = ctl_flag(ctl, "--undo");
+    if (!reason && !undoes)
         return ctl_usage(ctl);
-    if (find_member(ctl, argv[0], &member, &error) ||
+    if (find_member(ctl, ctl->words[0], &member, &error) ||
         read_team(ctl, member.id, NULL, STAFF_ANY_ROLE | STAFF_FORMER, roles, &error))
         return ctl_complain(&error);
     if (!undoes && wf_text_in(json_array_get(roles, 0), "role")[0])

@@ -12,23 +12,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-static const struct {
-    const char *name;
-    int (*run)(struct ctl *ctl, int argc, char **argv);
-} policy_commands[] = {
-    {"new", ctl_policy_new},   {"check", ctl_policy_check},   {"show", ctl_policy_show},
-    {"diff", ctl_policy_diff}, {"reload", ctl_policy_reload}, {"dry-run", ctl_policy_dry_run},
-};
-enum { POLICY_COMMANDS = sizeof policy_commands / sizeof *policy_commands };
-
-int ctl_policy(struct ctl *ctl, int argc, char **argv)
-{
-    for (size_t i = 0; argc > 0 && i < POLICY_COMMANDS; i++)
-        if (strcmp(policy_commands[i].name, argv[0]) == 0)
-            return policy_commands[i].run(ctl, argc - 1, argv + 1);
-    return ctl_usage(ctl);
-}
-
 /* ---- what the sub-commands share ---- */
 
 static const char *installed_folder(struct ctl *ctl)
@@ -51,16 +34,21 @@ const char *ctl_policy_completed(struct ctl *ctl, const char *folder)
     return ctl_format("%s:%s", folder, rest);
 }
 
-const char *ctl_policy_folder(struct ctl *ctl, int *argc, char **argv)
+const char *ctl_policy_usual(struct ctl *ctl)
 {
-    const char *folder = ctl_option(argc, argv, "--policy", true);
-    folder = folder ? folder : getenv("ENDORSE_POLICY_DIR");
+    const char *folder = getenv("ENDORSE_POLICY_DIR");
     return folder ? ctl_policy_completed(ctl, folder) : installed_folder(ctl);
 }
 
-bool ctl_policy_date(int *argc, char **argv, const char *name, wf_date *date)
+const char *ctl_policy_folder(struct ctl *ctl)
 {
-    const char *text = ctl_option(argc, argv, name, true);
+    const char *folder = ctl_value(ctl, "--policy");
+    return folder ? ctl_policy_completed(ctl, folder) : ctl_policy_usual(ctl);
+}
+
+bool ctl_policy_date(const struct ctl *ctl, const char *name, wf_date *date)
+{
+    const char *text = ctl_value(ctl, name);
     *date = wf_time_to_utc_date(ctl_wall_clock());
     if (!text || wf_date_parse(text, date))
         return true;
@@ -115,19 +103,17 @@ static int create_file(const char *path, const struct wf_buffer *text, struct wf
     return -1;
 }
 
-int ctl_policy_new(struct ctl *ctl, int argc, char **argv)
+int ctl_policy_new(struct ctl *ctl)
 {
     struct wf_error error = {0};
     struct wf_policy_files *files = NULL;
     struct wf_buffer text = {0};
-    const char *folder = ctl_policy_folder(ctl, &argc, argv);
-    if (argc != 1)
-        return ctl_usage(ctl);
-    g_autofree char *path = wf_conf_folder_find(folder, ctl_format("%s.conf", argv[0]));
-    bool failed =
-        wf_policy_files_open(folder, &files, &error) ||
-        wf_policy_template(files, argv[0], wf_time_to_utc_date(ctl_wall_clock()), &text, &error) ||
-        create_file(path, &text, &error);
+    const char *folder = ctl_policy_folder(ctl);
+    g_autofree char *path = wf_conf_folder_find(folder, ctl_format("%s.conf", ctl->words[0]));
+    bool failed = wf_policy_files_open(folder, &files, &error) ||
+                  wf_policy_template(files, ctl->words[0], wf_time_to_utc_date(ctl_wall_clock()),
+                                     &text, &error) ||
+                  create_file(path, &text, &error);
     wf_policy_files_close(&files);
     wf_buffer_fini(&text);
     return failed ? ctl_complain(&error)
@@ -227,17 +213,15 @@ static void add_remarks(const char *folder, const char *only, json_t *unsourced,
     wf_policy_files_close(&files);
 }
 
-int ctl_policy_check(struct ctl *ctl, int argc, char **argv)
+int ctl_policy_check(struct ctl *ctl)
 {
     struct wf_error error = {0};
     char named[512];
     const char *only = NULL;
-    const char *fallback = ctl_policy_folder(ctl, &argc, argv);
-    bool strict = ctl_option(&argc, argv, "--strict", false) != NULL;
-    if (argc > 1)
-        return ctl_usage(ctl);
+    const char *fallback = ctl_policy_folder(ctl);
+    bool strict = ctl_flag(ctl, "--strict");
     struct check check = {.files = json_array()};
-    split_path(argc == 1 ? argv[0] : fallback, named, sizeof named, &only);
+    split_path(ctl->word_count ? ctl->words[0] : fallback, named, sizeof named, &only);
     const char *folder = ctl_policy_completed(ctl, named);
     if (wf_policy_check(folder, only, add_checked, &check, &error) < 0) {
         json_decref(check.files);

@@ -10,19 +10,14 @@
 
 #include "policy_texts.def"
 
-int ctl_policy_new(struct ctl *ctl, int argc, char **argv);
-int ctl_policy_check(struct ctl *ctl, int argc, char **argv);
-int ctl_policy_show(struct ctl *ctl, int argc, char **argv);
-int ctl_policy_diff(struct ctl *ctl, int argc, char **argv);
-int ctl_policy_reload(struct ctl *ctl, int argc, char **argv);
-int ctl_policy_dry_run(struct ctl *ctl, int argc, char **argv);
-
 /* A folder without network.conf holds only some files: adds the installation's folders behind it. */
 const char *ctl_policy_completed(struct ctl *ctl, const char *folder);
-/* The folder that --policy, else the environment, else the installation, else the default names. */
-const char *ctl_policy_folder(struct ctl *ctl, int *argc, char **argv);
+/* The folder that the environment, else the installation, else the default names. */
+const char *ctl_policy_usual(struct ctl *ctl);
+/* The same, unless --policy names another. */
+const char *ctl_policy_folder(struct ctl *ctl);
 /* Reads "--name YYYY-MM-DD"; the default is today.  Prints an error and returns false if it is not a date. */
-bool ctl_policy_date(int *argc, char **argv, const char *name, wf_date *date);
+bool ctl_policy_date(const struct ctl *ctl, const char *name, wf_date *date);
 /* Every figure as an array of objects: key, words, whole, category, value, file, edition, line, source. */
 int ctl_policy_rows(const struct wf_policy_files *files, const char *association, wf_date on,
                     json_t *rows, struct wf_error *error) WF_MUST_CHECK;

@@ -272,23 +272,21 @@ static int diff_dates(const char *folder, const char *association, wf_date from,
     return result;
 }
 
-int ctl_policy_diff(struct ctl *ctl, int argc, char **argv)
+int ctl_policy_diff(struct ctl *ctl)
 {
     struct wf_error error = {0};
     wf_date from = 0;
     wf_date to = 0;
-    int arguments = argc;
-    const char *folder = ctl_policy_folder(ctl, &argc, argv);
-    if (!ctl_policy_date(&argc, argv, "--from", &from) ||
-        !ctl_policy_date(&argc, argv, "--to", &to))
+    const char *folder = ctl_policy_folder(ctl);
+    if (!ctl_policy_date(ctl, "--from", &from) || !ctl_policy_date(ctl, "--to", &to))
         return CTL_USAGE;
-    bool dates = argc == 1 && arguments >= 3;
-    if (!dates && argc != 2)
+    bool dates = ctl->word_count == 1;
+    if (dates && !ctl_flag(ctl, "--from") && !ctl_flag(ctl, "--to") && !ctl_flag(ctl, "--policy"))
         return ctl_usage(ctl);
     json_t *changes = json_array();
-    int result = dates ? diff_dates(folder, argv[0], from, to, changes, &error)
-                       : diff_folders(ctl_policy_completed(ctl, argv[0]),
-                                      ctl_policy_completed(ctl, argv[1]), changes, &error);
+    int result = dates ? diff_dates(folder, ctl->words[0], from, to, changes, &error)
+                       : diff_folders(ctl_policy_completed(ctl, ctl->words[0]),
+                                      ctl_policy_completed(ctl, ctl->words[1]), changes, &error);
     if (!result && ctl->json)
         ctl_json(changes);
     else if (!result)

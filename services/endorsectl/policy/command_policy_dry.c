@@ -286,13 +286,13 @@ static int check_folder(const char *folder, const char *association, struct wf_e
     return known ? 0 : wf_fail(error, WF_NOT_FOUND, "there is no association %s", association);
 }
 
-int ctl_policy_dry_run(struct ctl *ctl, int argc, char **argv)
+int ctl_policy_dry_run(struct ctl *ctl)
 {
     struct wf_error error = {0};
     char folder[PATH_MAX];
-    const char *given = ctl_option(&argc, argv, "--policy", true);
-    const char *association = ctl_option(&argc, argv, "--association", true);
-    if (argc != 0 || !given)
+    const char *given = ctl_value(ctl, "--policy");
+    const char *association = ctl_value(ctl, "--association");
+    if (!given)
         return ctl_usage(ctl);
     if (!realpath(given, folder))
         return ctl_refuse(CTL_NO, ctl_fill(TEXT_POLICY_NO_FOLDER, {"folder", given}));

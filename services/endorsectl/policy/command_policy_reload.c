@@ -55,14 +55,11 @@ static bool is_one_digest(const json_t *rows)
     return true;
 }
 
-int ctl_policy_reload(struct ctl *ctl, int argc, char **argv)
+int ctl_policy_reload(struct ctl *ctl)
 {
     static const char *const columns[] = {"name",   "program", "result", "result", "digest",
                                           "digest", "text",    "reason", NULL};
     struct wf_error error = {0};
-    (void)argv;
-    if (argc > 0)
-        return ctl_usage(ctl);
     if (ctl_installation_read(ctl, &error) < 0)
         return ctl_complain(&error);
     json_t *rows = json_array();

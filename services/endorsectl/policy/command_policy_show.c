@@ -113,20 +113,18 @@ static bool is_category(const char *name)
     return false;
 }
 
-int ctl_policy_show(struct ctl *ctl, int argc, char **argv)
+int ctl_policy_show(struct ctl *ctl)
 {
     struct wf_error error = {0};
     struct wf_policy_files *files = NULL;
     struct page page = {0};
-    const char *folder = ctl_policy_folder(ctl, &argc, argv);
-    if (!ctl_policy_date(&argc, argv, "--on", &page.on))
+    const char *folder = ctl_policy_folder(ctl);
+    if (!ctl_policy_date(ctl, "--on", &page.on))
         return CTL_USAGE;
-    page.category = ctl_option(&argc, argv, "--category", true);
-    if (argc != 1)
-        return ctl_usage(ctl);
+    page.category = ctl_value(ctl, "--category");
     if (page.category && !is_category(page.category))
         return ctl_refuse(CTL_USAGE, TEXT_POLICY_BAD_CATEGORY);
-    page.association = argv[0];
+    page.association = ctl->words[0];
     json_t *rows = json_array();
     int result = wf_policy_files_open(folder, &files, &error);
     page.files = files;

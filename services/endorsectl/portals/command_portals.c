@@ -348,15 +348,13 @@ struct changes {
         *readers; /* NULL: stays */
 };
 
-static struct changes take_changes(int *argc, char **argv)
+/* Those that a new portal can have too. */
+static struct changes take_changes(const struct ctl *ctl)
 {
-    return (struct changes){.associations = ctl_option(argc, argv, "--associations", true),
-                            .types = ctl_option(argc, argv, "--allow", true),
-                            .webhook = ctl_option(argc, argv, "--webhook", true),
-                            .secret = ctl_option(argc, argv, "--new-webhook-secret", false),
-                            .ratings = ctl_option(argc, argv, "--ratings", true),
-                            .prefix = ctl_option(argc, argv, "--id-prefix", true),
-                            .readers = ctl_option(argc, argv, "--readers", true)};
+    return (struct changes){.associations = ctl_value(ctl, "--associations"),
+                            .types = ctl_value(ctl, "--allow"),
+                            .webhook = ctl_value(ctl, "--webhook"),
+                            .prefix = ctl_value(ctl, "--id-prefix")};
 }
 
 static int make_changes(struct ctl *ctl, const char *portal, const struct changes *changes,
@@ -430,11 +428,14 @@ static int change(struct ctl *ctl, const char *portal, const struct changes *cha
     return result;
 }
 
-static int set(struct ctl *ctl, const char *portal, int argc, char **argv, struct wf_error *error)
+static int set(struct ctl *ctl, const char *portal, struct wf_error *error)
 {
-    struct changes changes = take_changes(&argc, argv);
-    if (argc || !(changes.associations || changes.types || changes.webhook || changes.secret ||
-                  changes.ratings || changes.prefix || changes.readers))
+    struct changes changes = take_changes(ctl);
+    changes.secret = ctl_value(ctl, "--new-webhook-secret");
+    changes.ratings = ctl_value(ctl, "--ratings");
+    changes.readers = ctl_value(ctl, "--readers");
+    if (!(changes.associations || changes.types || changes.webhook || changes.secret ||
+          changes.ratings || changes.prefix || changes.readers))
         return ctl_usage(ctl);
     return change(ctl, portal, &changes, error);
 }
@@ -501,12 +502,12 @@ static int push_all(struct ctl *ctl, struct wf_error *error)
     return follow_pushes(ctl, wanted, total, error);
 }
 
-static int push(struct ctl *ctl, const char *portal, int argc, char **argv, struct wf_error *error)
+static int push(struct ctl *ctl, const char *portal, struct wf_error *error)
 {
-    const char *from = ctl_option(&argc, argv, "--from", true);
+    const char *from = ctl_value(ctl, "--from");
     char *end = NULL;
     long long number = from ? strtoll(from, &end, 10) : 0;
-    if (argc || number < 1 || *end)
+    if (number < 1 || *end)
         return ctl_usage(ctl);
     if (push_from(ctl, portal, number, error) < 0)
         return -1;
@@ -565,17 +566,16 @@ static int put_new(struct ctl *ctl, const char *portal, const struct changes *as
     return advise_on_prefix(ctl, portal, put.id_prefix, error) ? -1 : code;
 }
 
-static int add(struct ctl *ctl, const char *portal, int argc, char **argv, struct wf_error *error)
+static int add(struct ctl *ctl, const char *portal, struct wf_error *error)
 {
-    const char *public_key = ctl_option(&argc, argv, "--public-key", true);
-    struct changes changes = take_changes(&argc, argv);
+    const char *public_key = ctl_value(ctl, "--public-key");
+    struct changes changes = take_changes(ctl);
     json_auto_t *row = NULL;
     if (portals_find(ctl, portal, &row, error) < 0)
         return -1;
     /* A revoked portal starts over with new keys, and keeps its prefix. */
     bool there = row && !wf_flag_in(row, "revoked");
-    if (argc || changes.secret || changes.ratings || changes.readers ||
-        !(changes.associations ||
+    if (!(changes.associations ||
           (there && (changes.types || changes.webhook || changes.prefix || public_key))))
         return ctl_usage(ctl);
     if (!there && !changes.prefix)
@@ -590,13 +590,12 @@ static int add(struct ctl *ctl, const char *portal, int argc, char **argv, struc
     return change(ctl, portal, &changes, error);
 }
 
-static int rotate(struct ctl *ctl, const char *portal, int argc, char **argv,
-                  struct wf_error *error)
+static int rotate(struct ctl *ctl, const char *portal, struct wf_error *error)
 {
     struct fresh_keys keys;
     json_t *row = NULL;
     Endorse__V1__PortalRotate change = ENDORSE__V1__PORTAL_ROTATE__INIT;
-    const char *public_key = ctl_option(&argc, argv, "--public-key", true);
+    const char *public_key = ctl_value(ctl, "--public-key");
     make_keys(portal, public_key, &keys);
     change.curve_public_key = keys.public_key;
     change.token_sha256 =
@@ -612,11 +611,10 @@ static int rotate(struct ctl *ctl, const char *portal, int argc, char **argv,
     return show_keys(ctl, portal, &keys);
 }
 
-static int revoke_portal(struct ctl *ctl, const char *portal, int argc, char **argv,
-                         struct wf_error *error)
+static int revoke_portal(struct ctl *ctl, const char *portal, struct wf_error *error)
 {
     Endorse__V1__PortalRevoke change = ENDORSE__V1__PORTAL_REVOKE__INIT;
-    const char *reason = ctl_option(&argc, argv, "--reason", true);
+    const char *reason = ctl_value(ctl, "--reason");
     if (!reason)
         return ctl_usage(ctl);
     change.reason = (char *)(uintptr_t)reason;
@@ -627,44 +625,60 @@ static int revoke_portal(struct ctl *ctl, const char *portal, int argc, char **a
         ctl, ctl_format("Portal %s can no longer publish events or receive webhooks.", portal));
 }
 
-/* Acts on one portal. */
-static const struct {
-    const char *name;
-    int (*run)(struct ctl *ctl, const char *portal, int argc, char **argv, struct wf_error *error);
-    const char *logged; /* for the Record; NULL: it enters itself */
-} acts[] = {{"add", add, TEXT_RECORD_PORTAL_ADD},
-            {"set", set, TEXT_RECORD_PORTAL_SET},
-            {"push", push, TEXT_RECORD_PORTAL_PUSH},
-            {"rotate", rotate, TEXT_RECORD_PORTAL_ROTATE},
-            {"revoke", revoke_portal, NULL}};
-
-static int run(struct ctl *ctl, const char *what, const char *portal, int argc, char **argv,
-               struct wf_error *error)
-{
-    if (strcmp(what, "list") == 0)
-        return portals_list(ctl, error);
-    if (strcmp(what, "show") == 0 && wf_id_is_valid(portal))
-        return portals_show(ctl, portal, error);
-    if (strcmp(what, "push") == 0 && strcmp(portal, "--all") == 0 && argc == 2)
-        return push_all(ctl, error);
-    for (size_t i = 0; i < sizeof acts / sizeof acts[0]; i++) {
-        if (strcmp(what, acts[i].name) != 0 || !wf_id_is_valid(portal))
-            continue;
-        int code = acts[i].run(ctl, portal, argc - 2, argv + 2, error);
-        if (code == CTL_OK && acts[i].logged)
-            ctl_record(ctl, "ops", ctl_fill(acts[i].logged, {"portal", portal}), NULL, NULL);
-        return code;
-    }
-    return ctl_usage(ctl);
-}
-
-int ctl_portals(struct ctl *ctl, int argc, char **argv)
+/* Runs `step` on the portal that the command names.  Without `logged`, nothing is entered in the Record here. */
+static int on_portal(struct ctl *ctl,
+                     int (*step)(struct ctl *ctl, const char *portal, struct wf_error *error),
+                     const char *logged)
 {
     struct wf_error error = {0};
-    const char *what = argc > 0 ? argv[0] : "list";
-    const char *portal = argc > 1 ? argv[1] : "";
-    if (ctl_installation_read(ctl, &error) < 0)
-        return ctl_complain(&error);
-    int result = run(ctl, what, portal, argc, argv, &error);
-    return result < 0 ? ctl_complain(&error) : result;
+    if (!wf_id_is_valid(ctl->words[0]))
+        return ctl_usage(ctl);
+    int code = ctl_installation_read(ctl, &error) ? -1 : step(ctl, ctl->words[0], &error);
+    if (code == CTL_OK && logged)
+        ctl_record(ctl, "ops", ctl_fill(logged, {"portal", ctl->words[0]}), NULL, NULL);
+    return code < 0 ? ctl_complain(&error) : code;
+}
+
+int ctl_portals_list(struct ctl *ctl)
+{
+    struct wf_error error = {0};
+    int code = ctl_installation_read(ctl, &error) ? -1 : portals_list(ctl, &error);
+    return code < 0 ? ctl_complain(&error) : code;
+}
+
+int ctl_portals_show(struct ctl *ctl)
+{
+    return on_portal(ctl, portals_show, NULL);
+}
+
+int ctl_portals_add(struct ctl *ctl)
+{
+    return on_portal(ctl, add, TEXT_RECORD_PORTAL_ADD);
+}
+
+int ctl_portals_set(struct ctl *ctl)
+{
+    return on_portal(ctl, set, TEXT_RECORD_PORTAL_SET);
+}
+
+int ctl_portals_rotate(struct ctl *ctl)
+{
+    return on_portal(ctl, rotate, TEXT_RECORD_PORTAL_ROTATE);
+}
+
+int ctl_portals_revoke(struct ctl *ctl)
+{
+    return on_portal(ctl, revoke_portal, NULL);
+}
+
+int ctl_portals_push(struct ctl *ctl)
+{
+    struct wf_error error = {0};
+    bool is_all = ctl_flag(ctl, "--all");
+    if (is_all == ctl_flag(ctl, "--from") || is_all == (ctl->word_count > 0))
+        return ctl_usage(ctl);
+    if (!is_all)
+        return on_portal(ctl, push, TEXT_RECORD_PORTAL_PUSH);
+    int code = ctl_installation_read(ctl, &error) ? -1 : push_all(ctl, &error);
+    return code < 0 ? ctl_complain(&error) : code;
 }

@@ -251,17 +251,15 @@ static FILE *open_events(const char *path, struct wf_buffer *text)
     return fopen(path, "re");
 }
 
-int ctl_publish(struct ctl *ctl, int argc, char **argv)
+int ctl_publish(struct ctl *ctl)
 {
     static struct publisher publisher;
     struct wf_error error = {0};
-    const char *id = ctl_option(&argc, argv, "--portal", true);
-    if (argc != 1)
-        return ctl_usage(ctl);
+    const char *id = ctl_value(ctl, "--portal");
     struct wf_buffer text = {0};
-    FILE *in = open_events(argv[0], &text);
+    FILE *in = open_events(ctl->words[0], &text);
     if (!in) {
-        (void)fprintf(stderr, "endorsectl: Cannot read %s.\n", argv[0]);
+        (void)fprintf(stderr, "endorsectl: Cannot read %s.\n", ctl->words[0]);
         return CTL_USAGE;
     }
     publisher = (struct publisher){.ctl = ctl, .receipts = json_array()};
@@ -306,15 +304,15 @@ static void add_outcomes(json_t *rows, const Endorse__V1__OutcomesPage *page)
     }
 }
 
-int ctl_outcomes(struct ctl *ctl, int argc, char **argv)
+int ctl_outcomes(struct ctl *ctl)
 {
     static const char *const columns[] = {"sequence", "#",       "time",   "time",   "type", "type",
                                           "subject",  "subject", "number", "number", NULL};
     struct wf_error error = {0};
     struct zmq_portal *portal = NULL;
     struct wf_arena arena;
-    const char *id = ctl_option(&argc, argv, "--portal", true);
-    const char *after = ctl_option(&argc, argv, "--after", true);
+    const char *id = ctl_value(ctl, "--portal");
+    const char *after = ctl_value(ctl, "--after");
     Endorse__V1__OutcomesRequest body = ENDORSE__V1__OUTCOMES_REQUEST__INIT;
     Endorse__V1__DoorRequest request = ENDORSE__V1__DOOR_REQUEST__INIT;
     request.body_case = ENDORSE__V1__DOOR_REQUEST__BODY_OUTCOMES;
