@@ -18,6 +18,8 @@ FORBIDDEN = [
     (r"(common|services)/.*\.c", r"\(const uint8_t \*\)([\w.>-]+),\s*(\.length = )?strlen\(\1\)\}", "text as bytes: wf_bytes_of"),
     (r"(common|services)/(?!base/wf_member|exam/recheck).*\.c",
      r"json_(integer_value|is_true)\(\s*json_object_get\(|\(void\)json_object_set_new\(", "members of JSON objects: wf_member.h"),
+    (r"services/endorsectl/(?!main\.c).*", r"\barg[cv]\b|\bctl_option\b|\bCTL_FORM\b", "a command declares its options in ctl_commands.def"),
+    (r"services/endorsectl/\w+/.*\.c", r"strcmp\(ctl->(command|words\[\d\]),", "each command has a row and a function: ctl_commands.def"),
     (r"services/intake/[^/]*_(core|codec|plan)\.c", r"\A", "a machine of intake has a folder of its own"),
     (r"tests/table/.*_(table|cells)_test\.c", r"\A(?![\s\S]*\.cases)", "the cells of a machine are tested by a .cases file"),
     (r"deploy/(backup|keys|machines|canary)/.*\.py", r"^(def|class) ", "an entry script only starts a part of services/admin"),
