@@ -1,3 +1,3 @@
-foreach(folder template http language)
+foreach(folder template http language page)
   add_subdirectory(${folder})
 endforeach()

@@ -35,8 +35,8 @@ static void use_rules(void *service, const void *book)
 static bool is_engaged(void *service)
 {
     const struct staff_server *server = service;
-    for (const GList *link = server->visits.head; link; link = link->next) {
-        if (((const struct staff_visit *)link->data)->page.is_post)
+    for (const GList *link = server->site.pages.head; link; link = link->next) {
+        if (((const struct staff_visit *)link->data)->page.web.is_post)
             return true;
     }
     return false;

@@ -5,70 +5,41 @@
 
 #include <sodium.h>
 
+#include "page_kit_texts.def"
 #include "staff_texts.def"
-
-/* Shorter than owners remember an act's key. */
-static const wf_time form_life = 21 * WF_DAY;
-
-/* ---- cookies ---- */
-
-/* Behind TLS the prefix keeps other hosts of the domain from setting it. */
-static const char *cookie_name(struct staff_page *page, const char *name)
-{
-    return staff_format(page, "%sendorse-staff-%s",
-                        visit_of(page)->server->is_secure ? "__Host-" : "", name);
-}
-
-const char *staff_cookie(struct staff_page *page, const char *name)
-{
-    char value[4096];
-    return http_cookie(visit_of(page)->cookies, cookie_name(page, name), value, sizeof value)
-               ? staff_format(page, "%s", value)
-               : "";
-}
-
-void staff_set_cookie(struct staff_page *page, const char *name, const char *value, wf_time life)
-{
-    struct staff_visit *visit = visit_of(page);
-    http_field(&visit->run.response, "Set-Cookie",
-               staff_format(page, "%s=%s; Max-Age=%lld; HttpOnly; SameSite=Lax; %s",
-                            cookie_name(page, name), value, (long long)(life / WF_SECOND),
-                            visit->server->is_secure ? "Path=/; Secure" : "Path=/staff"));
-}
 
 /* ---- the session ---- */
 
-json_t *staff_ask_account(struct staff_page *page, json_t *arguments)
+json_t *staff_ask_account(struct page *page, json_t *arguments)
 {
-    wf_put_number(arguments, "wall", visit_of(page)->began);
-    return staff_ask(page, WF_MESSAGE_ACCOUNT_ASKED,
-                     staff_format(page, "intake/account/%s", page->account), arguments);
+    wf_put_number(arguments, "wall", page->web.began);
+    return page_ask(page, WF_MESSAGE_ACCOUNT_ASKED,
+                    page_format(page, "intake/account/%s", page->account), arguments);
 }
 
-const struct staff_answer *staff_account_act(struct staff_page *page, const char *account,
-                                             Endorse__V1__AccountAct *act)
+const struct page_answer *staff_account_act(struct page *page, const char *account,
+                                            Endorse__V1__AccountAct *act)
 {
-    return staff_act(page,
-                     &(struct staff_call){.message = WF_MESSAGE_ACCOUNT_ACT,
-                                          .to = staff_format(page, "intake/account/%s", account),
-                                          .payload = &act->base,
-                                          .number = (unsigned)act->kind});
+    return page_act(page, &(struct page_call){.message = WF_MESSAGE_ACCOUNT_ACT,
+                                              .to = page_format(page, "intake/account/%s", account),
+                                              .payload = &act->base,
+                                              .number = (unsigned)act->kind});
 }
 
 /* Operations must be able to see that intake is down, so their roles are remembered for reading. */
-static json_t *ask_for_operations(struct staff_page *page, const char *session)
+static json_t *ask_for_operations(struct page *page, const char *session)
 {
     struct staff_visit *visit = visit_of(page);
     json_t *known =
-        staff_keep(page, json_incref(json_object_get(visit->server->ops_sessions, session)));
-    bool may_do_without = visit->began < wf_number_in(known, "until");
-    const struct staff_answer *answer = staff_query(
-        page, &(struct staff_call){.message = WF_MESSAGE_ACCOUNT_ASKED,
-                                   .to = staff_format(page, "intake/account/%s", page->account),
-                                   .data = json_pack("{s:s, s:I}", "session", session, "wall",
-                                                     (json_int_t)visit->began),
-                                   .patience = may_do_without ? 2 * WF_SECOND : 0,
-                                   .is_optional = may_do_without});
+        page_keep(page, json_incref(json_object_get(visit->server->ops_sessions, session)));
+    bool may_do_without = page->web.began < wf_number_in(known, "until");
+    const struct page_answer *answer = page_query(
+        page, &(struct page_call){.message = WF_MESSAGE_ACCOUNT_ASKED,
+                                  .to = page_format(page, "intake/account/%s", page->account),
+                                  .data = json_pack("{s:s, s:I}", "session", session, "wall",
+                                                    (json_int_t)page->web.began),
+                                  .patience = may_do_without ? 2 * WF_SECOND : 0,
+                                  .is_optional = may_do_without});
     if (answer->has_come && !answer->is_ok)
         return may_do_without ? known : NULL;
     if (wf_flag_in(answer->json, "isSignedIn"))
@@ -76,45 +47,44 @@ static json_t *ask_for_operations(struct staff_page *page, const char *session)
                        json_pack("{s:b, s:O, s:I}", "isSignedIn", true, "grants",
                                  json_object_get(answer->json, "grants"), "until",
                                  (json_int_t)(known ? wf_number_in(known, "until")
-                                                    : visit->began + STAFF_SESSION_LIFE)));
+                                                    : page->web.began + STAFF_SESSION_LIFE)));
     else if (answer->has_come)
         json_object_del(visit->server->ops_sessions, session);
     return answer->json;
 }
 
 /* The cookie is the account's id and a secret. */
-bool staff_is_signed_in(struct staff_page *page)
+bool staff_is_signed_in(struct page *page)
 {
     struct staff_visit *visit = visit_of(page);
-    const char *cookie = staff_cookie(page, "session");
+    const char *cookie = page_cookie(page, "session");
     char hex[2 * sizeof visit->session + 1];
     (void)g_strlcpy(visit->account, cookie, sizeof visit->account);
     if (!wf_is_staff_account(visit->account))
         return false;
     wf_sha256(wf_bytes_of(cookie), visit->session);
     (void)sodium_bin2hex(hex, sizeof hex, visit->session, sizeof visit->session);
-    json_t *account = !page->is_post && strcmp(page->association, STAFF_OPS) == 0
+    json_t *account = !page->web.is_post && strcmp(page->association, STAFF_OPS) == 0
                           ? ask_for_operations(page, hex)
                           : staff_ask_account(page, json_pack("{s:s}", "session", hex));
     if (wf_flag_in(account, "isSignedIn"))
-        visit->run.account = account;
-    return visit->run.account != NULL;
+        page->me = account;
+    return page->me != NULL;
 }
 
-static void ask_to_sign_in(struct staff_page *page)
+static void ask_to_sign_in(struct page *page)
 {
-    struct staff_visit *visit = visit_of(page);
-    if (page->is_post) {
+    if (page->web.is_post) {
         staff_show_again(page, 401, TEXT_TITLE_ENDED, TEXT_ENDED);
         return;
     }
-    const char *path = staff_own(page, g_uri_escape_string(visit->path, "/", FALSE));
-    const char *query = staff_own(page, g_uri_escape_string(visit->query, "%&=+", FALSE));
+    const char *path = page_own(page, g_uri_escape_string(page->web.path, "/", FALSE));
+    const char *query = page_own(page, g_uri_escape_string(page->web.query, "%&=+", FALSE));
     if (g_str_has_prefix(path, "/staff/"))
-        staff_set_cookie(page, "next",
-                         staff_format(page, "%.200s%s%.800s", path, query[0] ? "?" : "", query),
-                         WF_HOUR);
-    staff_done(page, "/staff", NULL);
+        page_set_cookie(page, "next",
+                        page_format(page, "%.200s%s%.800s", path, query[0] ? "?" : "", query),
+                        WF_HOUR);
+    page_done(page, "/staff", NULL);
 }
 
 /* ---- the role ---- */
@@ -125,11 +95,11 @@ static bool changes_something(const struct staff_route *route)
 }
 
 /* Of several roles that fit, the one that the person chose, else the first of enum staff_role. */
-static bool choose_role(struct staff_page *page)
+static bool choose_role(struct page *page)
 {
     struct staff_visit *visit = visit_of(page);
-    const json_t *grants = json_object_get(visit->run.account, "grants");
-    unsigned allowed = visit->route->roles, chosen = wf_role_of(staff_cookie(page, "role"));
+    const json_t *grants = json_object_get(page->me, "grants");
+    unsigned allowed = visit->route->roles, chosen = wf_role_of(page_cookie(page, "role"));
     if (changes_something(visit->route) && visit->route->method != STAFF_PERSONAL)
         allowed &= ~(unsigned)STAFF_AUDITOR;
     if (staff_route_is_for_stand_ins(visit->route))
@@ -155,57 +125,21 @@ static bool choose_role(struct staff_page *page)
 
 /* ---- the form ---- */
 
-void staff_mac(const struct staff_server *server, const char *text, char hex[static STAFF_HEX + 1])
-{
-    uint8_t digest[32];
-    wf_hmac(server->key, wf_bytes_of(text), digest);
-    (void)sodium_bin2hex(hex, STAFF_HEX + 1, digest, STAFF_HEX / 2);
-}
-
-/* A token is bound to the account and not to the session, so a form outlives a new sign-in. */
-static const char *sign(struct staff_page *page, const char *stamp)
-{
-    char mac[STAFF_HEX + 1];
-    staff_mac(visit_of(page)->server, staff_format(page, "form %s %s", page->account, stamp), mac);
-    return staff_format(page, "%s%s", mac, stamp);
-}
-
-const char *staff_token(struct staff_page *page)
-{
-    const struct staff_visit *visit = visit_of(page);
-    if (visit->acts_unsure && page->is_post) /* under the same keys, a second try doubles nothing */
-        return staff_field(page, STAFF_TOKEN_FIELD);
-    /* A form of several steps is as old as its first, until the person has been told what changed. */
-    wf_time drawn = visit->run.logged.what ? MAX(visit->began, visit->record_ended) : visit->drawn;
-    return sign(page, staff_format(page, "%lld.%s", (long long)drawn, visit->form_id));
-}
-
-static bool has_our_token(struct staff_page *page)
+static void serve_signed_in(struct page *page)
 {
     struct staff_visit *visit = visit_of(page);
-    const char *token = staff_field(page, STAFF_TOKEN_FIELD);
-    if (strlen(token) <= STAFF_HEX ||
-        sodium_memcmp(token, sign(page, token + STAFF_HEX), STAFF_HEX) != 0)
-        return false;
-    visit->drawn = g_ascii_strtoll(token + STAFF_HEX, NULL, 10);
-    return visit->began - visit->drawn < form_life;
-}
-
-static void serve_signed_in(struct staff_page *page)
-{
-    struct staff_visit *visit = visit_of(page);
-    const char *led_to = wf_text_in(visit->server->sent_forms, visit->form_id);
+    const char *led_to = wf_text_in(visit->server->sent_forms, page->web.form_id);
     if (!visit->route || (page->association[0] && !choose_role(page)))
-        staff_not_found(page);
-    else if (changes_something(visit->route) && !has_our_token(page))
+        page_not_found(page);
+    else if (changes_something(visit->route) && !page_has_token(page, &visit->drawn))
         staff_show_again(page, 403, TEXT_TITLE_STALE, TEXT_STALE);
     else if (led_to[0])
-        staff_done(page, led_to, TEXT_SENT_BEFORE);
+        page_done(page, led_to, TEXT_SENT_BEFORE);
     else
         visit->route->serve(page);
 }
 
-void staff_gate(struct staff_page *page)
+void staff_gate(struct page *page)
 {
     struct staff_visit *visit = visit_of(page);
     bool is_open = visit->route && !visit->route->roles;
@@ -214,7 +148,7 @@ void staff_gate(struct staff_page *page)
         visit->association[0] = '\0';
         visit->route = NULL;
     }
-    if (page->is_post && visit->is_from_elsewhere)
+    if (page->web.is_post && page->web.is_from_elsewhere)
         staff_show_again(page, 403, TEXT_TITLE_STALE, TEXT_STALE);
     else if (is_open)
         visit->route->serve(page);

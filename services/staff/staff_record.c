@@ -5,24 +5,24 @@
 
 enum { CHANGES_SHOWN = 20, WORDS_MOST = 380, REASON_MOST = 1900 };
 
-const char *staff_actor_name(struct staff_page *page, const char *actor)
+const char *staff_actor_name(struct page *page, const char *actor)
 {
     if (wf_is_staff(actor))
         return staff_name(page, wf_staff_account(actor));
     return strchr(actor, '/') ? strchr(actor, '/') + 1 : actor;
 }
 
-static void tell_changes(struct staff_page *page, const char *about)
+static void tell_changes(struct page *page, const char *about)
 {
     json_t *arguments = json_pack("{s:s, s:I, s:i}", "about", about, "afterWall",
                                   (json_int_t)visit_of(page)->drawn + 1, "most", CHANGES_SHOWN);
     const json_t *rows = json_object_get(
-        staff_ask(page, WF_MESSAGE_DEEDS_ASKED,
-                  staff_format(page, "intake/deeds/%s", page->association), arguments),
+        page_ask(page, WF_MESSAGE_DEEDS_ASKED,
+                 page_format(page, "intake/deeds/%s", page->association), arguments),
         "rows");
     bool has_changed = false;
     for (size_t i = 0; i < json_array_size(rows); i++) {
-        if (strcmp(wf_text_in(json_array_get(rows, i), "id"), page->form_id) == 0)
+        if (strcmp(wf_text_in(json_array_get(rows, i), "id"), page->web.form_id) == 0)
             return; /* this very form has passed before */
     }
     for (size_t i = json_array_size(rows); i-- > 0;) {
@@ -31,25 +31,24 @@ static void tell_changes(struct staff_page *page, const char *about)
         if (wf_number_in(row, "state") != RECORD_STATE(DONE))
             continue;
         has_changed = true;
-        staff_problem(page, NULL,
-                      staff_say(page, TEXT_CHANGED,
-                                {"name", staff_actor_name(page, wf_text_in(row, "actor"))},
-                                {"what", wf_text_in(row, "what")},
-                                {"date", staff_day(page, staff_date_of(page, time))},
-                                {"time", staff_clock(page, time)}));
+        page_problem(page, NULL,
+                     page_say(page, TEXT_CHANGED,
+                              {"name", staff_actor_name(page, wf_text_in(row, "actor"))},
+                              {"what", wf_text_in(row, "what")},
+                              {"date", staff_day(page, staff_date_of(page, time))},
+                              {"time", staff_clock(page, time)}));
     }
     if (has_changed)
-        staff_problem(page, NULL, TEXT_CHANGED_NEXT);
+        page_problem(page, NULL, TEXT_CHANGED_NEXT);
 }
 
 /* A copy that the Record takes; "" for NULL. */
-static const char *cut(struct staff_page *page, const char *text, int most)
+static const char *cut(struct page *page, const char *text, int most)
 {
-    return staff_own(page,
-                     g_utf8_make_valid(staff_format(page, "%.*s", most, text ? text : ""), -1));
+    return page_own(page, g_utf8_make_valid(page_format(page, "%.*s", most, text ? text : ""), -1));
 }
 
-void staff_record(struct staff_page *page, const struct staff_record_entry *logged)
+void staff_record(struct page *page, const struct staff_record_entry *logged)
 {
     visit_of(page)->run.logged =
         (struct staff_record_entry){.what = cut(page, logged->what, WORDS_MOST),
@@ -59,23 +58,23 @@ void staff_record(struct staff_page *page, const struct staff_record_entry *logg
                                     .people = logged->people,
                                     .association = logged->association};
     /* Reviewers work side by side and must not hear of each other. */
-    if (logged->about && logged->about[0] && page->is_post && page->role &&
+    if (logged->about && logged->about[0] && page->web.is_post && page->role &&
         page->role != STAFF_REVIEWER)
         tell_changes(page, logged->about);
 }
 
-void staff_record_result(struct staff_page *page, const char *sentence)
+void staff_record_result(struct page *page, const char *sentence)
 {
     visit_of(page)->run.record_result = cut(page, sentence, WORDS_MOST);
 }
 
-static const struct staff_answer *enter_at(struct staff_page *page, const char *association,
-                                           Endorse__V1__DeedState state, const char *result,
-                                           wf_time wall)
+static const struct page_answer *enter_at(struct page *page, const char *association,
+                                          Endorse__V1__DeedState state, const char *result,
+                                          wf_time wall)
 {
     const struct staff_record_entry *logged = &visit_of(page)->run.logged;
     Endorse__V1__Deed entry = ENDORSE__V1__DEED__INIT;
-    entry.id = (char *)page->form_id;
+    entry.id = (char *)page->web.form_id;
     entry.state = state;
     entry.role = page->role;
     entry.what = (char *)logged->what;
@@ -88,87 +87,87 @@ static const struct staff_answer *enter_at(struct staff_page *page, const char *
     g_autofree char **people = entry.people = g_new(char *, entry.n_people);
     for (size_t i = 0; i < entry.n_people; i++)
         people[i] = (char *)wf_text_in(json_array_get(logged->people, i), "id");
-    return staff_own_act(
-        page, &(struct staff_call){.message = WF_MESSAGE_DEED_ENTERED,
-                                   .to = staff_format(page, "intake/deeds/%s", association),
-                                   .payload = &entry.base,
-                                   .number = (unsigned)state});
+    return page_side_act(
+        page, &(struct page_call){.message = WF_MESSAGE_DEED_ENTERED,
+                                  .to = page_format(page, "intake/deeds/%s", association),
+                                  .payload = &entry.base,
+                                  .number = (unsigned)state});
 }
 
-static const struct staff_answer *enter(struct staff_page *page, Endorse__V1__DeedState state,
-                                        const char *result, wf_time wall)
+static const struct page_answer *enter(struct page *page, Endorse__V1__DeedState state,
+                                       const char *result, wf_time wall)
 {
     const char *association = visit_of(page)->run.logged.association;
     return enter_at(page, association ? association : page->association, state, result, wall);
 }
 
-void staff_record_also(struct staff_page *page, const char *association)
+void staff_record_also(struct page *page, const char *association)
 {
     (void)enter_at(page, association, RECORD_STATE(DONE), "", staff_wall(visit_of(page)->server));
 }
 
-bool staff_record_begin(struct staff_page *page)
+bool staff_record_begin(struct page *page)
 {
     struct staff_visit *visit = visit_of(page);
-    if (!visit->run.logged.what || !page->is_post)
+    if (!visit->run.logged.what || !page->web.is_post)
         return true;
-    const struct staff_answer *entered =
+    const struct page_answer *entered =
         enter(page, RECORD_STATE(BEGUN), "", staff_wall(visit->server));
     /* Operations must be able to mend whatever keeps the Record from being written. */
     if (entered->is_ok || (entered->has_come && page->role == STAFF_OPERATIONS))
         return true;
     if (entered->has_come)
-        staff_problem(page, NULL, TEXT_NOT_ENTERED);
+        page_problem(page, NULL, TEXT_NOT_ENTERED);
     return false;
 }
 
 /* "application/N" or "person/N" if the page is one of those. */
-static const char *subject_of(struct staff_page *page)
+static const char *subject_of(struct page *page)
 {
     const char *pattern = visit_of(page)->route->pattern;
     if (g_str_has_prefix(pattern, "/A/applications/{}") ||
         g_str_has_prefix(pattern, "/A/reviews/{}"))
-        return staff_format(page, "application/%s", page->id);
-    return g_str_has_prefix(pattern, "/A/people/{}") ? staff_format(page, "person/%s", page->id)
+        return page_format(page, "application/%s", page->id);
+    return g_str_has_prefix(pattern, "/A/people/{}") ? page_format(page, "person/%s", page->id)
                                                      : NULL;
 }
 
 /* What was only looked at is not shown unless its entry is stored. */
-static void enter_look(struct staff_page *page)
+static void enter_look(struct page *page)
 {
     struct staff_visit *visit = visit_of(page);
     if (!visit->run.logged.what)
         staff_record(page, &(struct staff_record_entry){
-                               .what = staff_say(page, TEXT_LOOKED, {"page", visit->path}),
-                               .about = page->is_post ? NULL : subject_of(page)});
-    const struct staff_answer *entered =
+                               .what = page_say(page, TEXT_LOOKED, {"page", page->web.path}),
+                               .about = page->web.is_post ? NULL : subject_of(page)});
+    const struct page_answer *entered =
         enter(page, RECORD_STATE(NOTED), "", staff_wall(visit->server));
     if (entered->has_come && !entered->is_ok)
-        visit->run.failure = STAFF_UNAVAILABLE;
+        page->web.run.failure = PAGE_UNAVAILABLE;
 }
 
-void staff_record_end(struct staff_page *page)
+void staff_record_end(struct page *page)
 {
     struct staff_visit *visit = visit_of(page);
     const struct staff_run *run = &visit->run;
-    unsigned acts = visit->acts_ok + visit->acts_failed;
-    if (!page->is_post || (run->is_download && !acts) ||
+    unsigned acts = page->web.acts_ok + page->web.acts_failed;
+    if (!page->web.is_post || (run->is_download && !acts) ||
         (visit->route && visit->route->method == STAFF_SEARCH)) {
-        if (!run->failure && run->response.status == 200 &&
+        if (!page->web.run.failure && page->web.run.response.status == 200 &&
             (run->logged.what || page->role == STAFF_AUDITOR))
             enter_look(page);
         return;
     }
     /* Without any answer the entry stays begun. */
-    if (!run->logged.what || (visit->acts_unsure && !visit->acts_ok) ||
-        (!acts && (run->failure || !run->leads_to)))
+    if (!run->logged.what || (page->web.acts_unsure && !page->web.acts_ok) ||
+        (!acts && (page->web.run.failure || !page->web.run.leads_to)))
         return;
     const char *result = run->record_result ? run->record_result : "";
-    if (!result[0] && acts > 1 && (visit->acts_failed || !run->logged.about[0]))
-        result = staff_say(page, TEXT_WENT_THROUGH, {"done", wf_number(visit->acts_ok)},
-                           {"all", wf_number(acts)});
+    if (!result[0] && acts > 1 && (page->web.acts_failed || !run->logged.about[0]))
+        result = page_say(page, TEXT_WENT_THROUGH, {"done", wf_number(page->web.acts_ok)},
+                          {"all", wf_number(acts)});
     if (!visit->record_ended)
         visit->record_ended = staff_wall(visit->server);
-    (void)enter(page, acts && !visit->acts_ok ? RECORD_STATE(REFUSED) : RECORD_STATE(DONE), result,
-                visit->record_ended);
+    (void)enter(page, acts && !page->web.acts_ok ? RECORD_STATE(REFUSED) : RECORD_STATE(DONE),
+                result, visit->record_ended);
 }

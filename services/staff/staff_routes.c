@@ -71,7 +71,7 @@ static gint by_order(gconstpointer one, gconstpointer other)
     return ((const struct staff_link *)one)->order - ((const struct staff_link *)other)->order;
 }
 
-json_t *staff_links(struct staff_page *page, unsigned where)
+json_t *staff_links(struct page *page, unsigned where)
 {
     const char *place = page->policy ? "/A" : "/ops";
     g_autoptr(GSList) found = NULL;
@@ -87,7 +87,7 @@ json_t *staff_links(struct staff_page *page, unsigned where)
                 found = g_slist_insert_sorted(found, (gpointer)link, by_order);
         }
     }
-    json_t *rows = staff_keep(page, json_array());
+    json_t *rows = page_keep(page, json_array());
     for (const GSList *each = found; each; each = each->next) {
         const struct staff_link *link = each->data;
         json_array_append_new(rows,
@@ -98,10 +98,10 @@ json_t *staff_links(struct staff_page *page, unsigned where)
     return rows;
 }
 
-const char *staff_home(struct staff_page *page, const char *association, unsigned role)
+const char *staff_home(struct page *page, const char *association, unsigned role)
 {
     if (strcmp(association, STAFF_OPS) == 0)
         return "/staff/ops";
-    return staff_format(page, "/staff/%s/%s", association,
-                        role == STAFF_REVIEWER ? "reviews" : "today");
+    return page_format(page, "/staff/%s/%s", association,
+                       role == STAFF_REVIEWER ? "reviews" : "today");
 }

@@ -1,142 +1,108 @@
-/* The life of a visit: its runs, and their memory. */
+/* What the page kit asks of the workspace (page_site.h). */
 #include "staff_visit.h"
 
-#include "wf_log.h"
+#include "staff_assets.h"
 
-#include <sodium.h>
-
-enum { RUNS_MOST = 2000 /* a page that asks something new in every run is a mistake */ };
-
-struct staff_visit *staff_visit_create(struct staff_server *server, staff_page_f *serve)
+struct staff_visit *staff_visit_create(struct staff_server *server, page_f *serve)
 {
-    struct staff_visit *visit = g_new0(struct staff_visit, 1);
-    uint8_t random[STAFF_HEX / 2];
-    randombytes_buf(random, sizeof random);
-    (void)sodium_bin2hex(visit->form_id, sizeof visit->form_id, random, sizeof random);
+    struct page *page = page_create(&server->site, serve);
+    struct staff_visit *visit = visit_of(page);
     visit->server = server;
-    visit->serve = serve;
-    visit->began = visit->drawn = staff_wall(server);
-    visit->fields = json_object();
+    visit->drawn = page->web.began;
     visit->names = json_object();
-    visit->page = (struct staff_page){.worker = server->worker,
-                                      .intake = server->intake,
-                                      .association = visit->association,
-                                      .id = visit->params.values[0],
-                                      .second_id = visit->params.values[1],
-                                      .account = visit->account,
-                                      .form_id = visit->form_id,
-                                      .now = wf_worker_now(server->worker)};
-    staff_calls_open(visit);
-    g_queue_push_tail(&server->visits, visit);
+    visit->name_answers = g_ptr_array_new();
+    page->intake = server->intake;
+    page->association = visit->association;
+    page->id = page->web.params.values[0];
+    page->second_id = page->web.params.values[1];
+    /* A token is bound to the account and not to the session, so a form outlives a new sign-in. */
+    page->account = page->web.owner = visit->account;
     return visit;
 }
 
-void staff_visit_free(struct staff_visit *visit)
+static void release(struct page *page)
 {
-    g_queue_remove(&visit->server->visits, visit);
-    staff_stash(&visit->page, NULL, NULL);
-    g_queue_clear(&visit->unsent);
-    g_hash_table_destroy(visit->calls);
-    g_clear_pointer(&visit->uploads, g_hash_table_destroy);
-    json_decref(visit->fields);
-    json_decref(visit->names);
-    g_free(visit->path);
-    g_free(visit->query);
-    g_free(visit->cookies);
-    g_free(visit);
+    json_decref(visit_of(page)->names);
+    g_ptr_array_unref(visit_of(page)->name_answers);
 }
 
 /* The policies may have been reloaded since the last run. */
-static void begin_run(struct staff_visit *visit)
+static void begin_run(struct page *page)
 {
-    struct staff_page *page = &visit->page;
-    struct staff_run *run = &visit->run;
-    *run =
-        (struct staff_run){.texts = g_ptr_array_new_with_free_func(g_free), .kept = json_array()};
-    run->problems = staff_keep(page, json_array());
-    run->alarms = staff_keep(page, json_array());
-    run->todos = staff_keep(page, json_array());
-    run->besides = staff_keep(page, json_array());
-    run->wanted_names = staff_keep(page, json_object());
+    struct staff_visit *visit = visit_of(page);
+    visit->run = (struct staff_run){.alarms = page_keep(page, json_array()),
+                                    .todos = page_keep(page, json_array()),
+                                    .besides = page_keep(page, json_array()),
+                                    .wanted_names = page_keep(page, json_object())};
+    staff_take_names(page);
     page->book = visit->server->book;
     page->policy = wf_policy_association(page->book, page->association);
     page->locale = page->policy ? page->policy->locale : "en-US";
-    page->today = staff_date_of(page, page->now);
+    page->today = staff_date_of(page, page->web.now);
     page->role = 0;
     page->is_stand_in = false;
     page->person = "";
+    page->me = NULL;
 }
 
-static void answer(struct staff_visit *visit)
+static void end_run(struct page *page)
 {
-    struct staff_run *run = &visit->run;
-    if (run->failure || !run->response.status)
-        staff_show_failure(&visit->page);
-    else if (run->leads_to && visit->page.is_post && visit->acts_ok && !visit->acts_unsure)
-        staff_remember(visit->server->sent_forms, visit->form_id, json_string(run->leads_to));
-    http_field(&run->response, "Cache-Control", "no-store");
-    for (size_t i = 0; i < visit->ticket_count; i++)
-        wf_http_answer(visit->server->http, visit->tickets[i], &run->response);
-}
-
-void staff_visit_run(struct staff_visit *visit)
-{
-    struct staff_page *page = &visit->page;
-    begin_run(visit);
-    if (visit->runs++ < RUNS_MOST)
-        visit->serve(page);
-    else
-        wf_log(WF_LOG_PAGE_BROKEN, "why=%s", "the page never stops asking");
     staff_ask_names(page);
-    if (!staff_is_waiting(page))
+    if (!page_is_waiting(page))
         staff_record_end(page);
-    bool is_over = !staff_is_waiting(page);
-    if (is_over && visit->ticket_count)
-        answer(visit);
-    g_ptr_array_unref(visit->run.texts);
-    json_decref(visit->run.kept);
-    if (is_over)
-        staff_visit_free(visit);
-    else
-        (void)staff_calls_send(visit);
 }
 
-bool staff_is_waiting(const struct staff_page *page)
+static void before_answer(struct page *page)
 {
-    const struct staff_run *run = &visit_of(page)->run;
-    return run->awaits_answer || run->awaits_act;
+    struct page_base *web = &page->web;
+    if (web->run.leads_to && web->is_post && web->acts_ok && !web->acts_unsure)
+        staff_remember(visit_of(page)->server->sent_forms, web->form_id,
+                       json_string(web->run.leads_to));
+    http_field(&web->run.response, "Cache-Control", "no-store");
 }
 
-json_t *staff_keep(struct staff_page *page, json_t *value)
+static const char *actor(struct page *page)
 {
-    if (value)
-        json_array_append_new(visit_of(page)->run.kept, value);
-    return value;
+    return page_format(page, STAFF_ACTOR "%s/%s", page->association, page->account);
 }
 
-const char *staff_own(struct staff_page *page, char *text)
+static void sign(const struct page *page, Endorse__V1__StaffQuestion *question)
 {
-    g_ptr_array_add(visit_of(page)->run.texts, text);
-    return text;
+    question->association = (char *)page->association;
+    question->account = (char *)page->account;
+    question->person = (char *)page->person;
+    question->role = page->role;
 }
 
-const char *staff_own_buffer(struct staff_page *page, struct wf_buffer *buffer)
+static void add_name(struct page *page, json_t *model, const char *name)
 {
-    const char *text = staff_own(page, g_strdup(wf_buffer_string(buffer)));
-    wf_buffer_fini(buffer);
-    return text;
+    const struct staff_visit *visit = visit_of(page);
+    /* A form of several steps is as old as its first, until the person has been told what changed. */
+    wf_time drawn =
+        visit->run.logged.what ? MAX(page->web.began, visit->record_ended) : visit->drawn;
+    if (strcmp(name, "form") == 0)
+        wf_put_text(model, name, page_hidden(page, PAGE_TOKEN_FIELD, page_token(page, drawn)));
+    else if (strcmp(name, "reason_field") == 0)
+        wf_put_text(model, name, page_render(page, "reason_field.html", NULL));
+    else if (strcmp(name, "base") == 0)
+        wf_put_text(model, name, staff_url(page, "%s", ""));
+    else if (strcmp(name, "can_act") == 0)
+        wf_put_flag(model, name, page->role != STAFF_AUDITOR);
 }
 
-void staff_stash(struct staff_page *page, void *thing, void (*release)(void *thing))
-{
-    struct staff_visit *visit = visit_of(page);
-    if (visit->stash && visit->stash != thing)
-        visit->release_stash(visit->stash);
-    visit->stash = thing;
-    visit->release_stash = release;
-}
-
-void *staff_stashed(const struct staff_page *page)
-{
-    return visit_of(page)->stash;
-}
+const struct page_style staff_style = {.size = sizeof(struct staff_visit),
+                                       .assets = staff_assets,
+                                       .show_failure = staff_show_failure,
+                                       .begin_run = begin_run,
+                                       .end_run = end_run,
+                                       .may_act = staff_record_begin,
+                                       .before_answer = before_answer,
+                                       .release = release,
+                                       .frame = staff_frame,
+                                       .add_name = add_name,
+                                       .actor = actor,
+                                       .sign = sign,
+                                       .cookie_prefix = "endorse-staff-",
+                                       .cookie_path = "/staff",
+                                       .restores_choices = true,
+                                       .is_patient = true};

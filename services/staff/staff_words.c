@@ -3,59 +3,47 @@
 
 #include "staff_texts.def"
 
-const char *staff_format(struct staff_page *page, const char *format, ...)
+enum { REASON_MOST = 200 };
+
+const char *staff_reason(struct page *page)
 {
-    va_list arguments;
-    va_start(arguments, format);
-    char *text = g_strdup_vprintf(format, arguments);
-    va_end(arguments);
-    return staff_own(page, text);
+    const char *reason = page_required(page, "reason", REASON_MOST, TEXT_NO_REASON);
+    return page_own(page, g_strdelimit(g_strdup(reason), "\t\n", ' '));
 }
 
-const char *staff_url(struct staff_page *page, const char *format, ...)
+const char *staff_url(struct page *page, const char *format, ...)
 {
     va_list arguments;
     va_start(arguments, format);
     g_autofree char *rest = g_strdup_vprintf(format, arguments);
     va_end(arguments);
-    return staff_format(page, "/staff/%s%s", page->association, rest);
+    return page_format(page, "/staff/%s%s", page->association, rest);
 }
 
-const char *staff_say_values(struct staff_page *page, const char *text,
-                             const struct wf_value *values, size_t count)
-{
-    struct wf_buffer said = {0};
-    wf_say_values(&said, text, values, count);
-    GString *sentence = g_string_new(wf_buffer_string(&said));
-    wf_buffer_fini(&said);
-    (void)g_string_replace(sentence, ".m..", ".m.", 0); /* a time at the end of a sentence */
-    return staff_own(page, g_string_free(sentence, FALSE));
-}
-
-wf_date staff_date_of(const struct staff_page *page, wf_time time)
+wf_date staff_date_of(const struct page *page, wf_time time)
 {
     return page->policy ? wf_policy_local_date(page->book, page->policy, time)
                         : wf_time_to_utc_date(time);
 }
 
-const char *staff_day(struct staff_page *page, wf_date date)
+const char *staff_day(struct page *page, wf_date date)
 {
-    return staff_format(page, "%s", wf_day(page->locale, date));
+    return page_format(page, "%s", wf_day(page->locale, date));
 }
 
-const char *staff_clock(struct staff_page *page, wf_time time)
+const char *staff_clock(struct page *page, wf_time time)
 {
     wf_time offset =
         page->policy ? wf_policy_offset(page->book, page->policy, time) * WF_SECOND : 0;
     int minutes = (int)((time + offset) % WF_DAY / WF_MINUTE), hour = minutes / 60;
-    return staff_format(page, "%d:%02d %s%s", (hour + 11) % 12 + 1, minutes % 60,
-                        hour < 12 ? TEXT_AM : TEXT_PM, page->policy ? "" : " UTC");
+    return page_format(page, "%d:%02d %s%s", (hour + 11) % 12 + 1, minutes % 60,
+                       hour < 12 ? TEXT_AM : TEXT_PM, page->policy ? "" : " UTC");
 }
 
-const char *staff_age(struct staff_page *page, wf_time since)
+const char *staff_age(struct page *page, wf_time since)
 {
     wf_date days = page->today - staff_date_of(page, since);
-    return days <= 0 ? TEXT_TODAY : staff_format(page, "%s", wf_counted(days, TEXT_DAY, TEXT_DAYS));
+    return days <= 0 ? TEXT_TODAY : page_format(page, "%s", wf_counted(days, TEXT_DAY, TEXT_DAYS));
 }
 
 const char *staff_role_name(unsigned role)
@@ -68,7 +56,7 @@ const char *staff_role_name(unsigned role)
     return role < G_N_ELEMENTS(names) && names[role] ? names[role] : TEXT_TERMINAL;
 }
 
-const char *staff_association_name(struct staff_page *page, const char *association)
+const char *staff_association_name(struct page *page, const char *association)
 {
     const struct wf_association *policy = wf_policy_association(page->book, association);
     if (strcmp(association, STAFF_OPS) == 0)
@@ -84,10 +72,10 @@ static gint by_member(gconstpointer one, gconstpointer other, gpointer name)
     return g_ascii_strcasecmp(wf_text_in(one, name), wf_text_in(other, name));
 }
 
-json_t *staff_sorted(struct staff_page *page, const json_t *rows, const char *name)
+json_t *staff_sorted(struct page *page, const json_t *rows, const char *name)
 {
     g_autoptr(GSList) list = NULL;
-    json_t *sorted = staff_keep(page, json_array());
+    json_t *sorted = page_keep(page, json_array());
     for (size_t i = json_array_size(rows); i-- > 0;)
         list = g_slist_prepend(list, json_array_get(rows, i));
     list = g_slist_sort_with_data(list, by_member, (gpointer)name);

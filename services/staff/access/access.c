@@ -12,7 +12,7 @@ static json_t *narrow(void)
     return json_pack("{s:b}", "narrow", true);
 }
 
-static const char *home_of(struct staff_page *page, const json_t *account)
+static const char *home_of(struct page *page, const json_t *account)
 {
     const json_t *first = json_array_get(json_object_get(account, "grants"), 0);
     return staff_home(page, wf_text_in(first, "association"),
@@ -21,16 +21,16 @@ static const char *home_of(struct staff_page *page, const json_t *account)
 
 /* ---- asking for a link ---- */
 
-static void show_start(struct staff_page *page)
+static void show_start(struct page *page)
 {
-    if (!staff_field(page, "sent")[0] && staff_is_signed_in(page))
-        staff_done(page, home_of(page, visit_of(page)->run.account), NULL);
+    if (!page_field(page, "sent")[0] && staff_is_signed_in(page))
+        page_done(page, home_of(page, page->me), NULL);
     else
-        staff_show(page, "sign_in.html", TEXT_TITLE_SIGN_IN, narrow());
+        page_show(page, "sign_in.html", TEXT_TITLE_SIGN_IN, narrow());
 }
 
 /* It asks first, so that an unknown address, or one that is tried again and again, leaves nothing in the store. */
-static void mail_link(struct staff_page *page)
+static void mail_link(struct page *page)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = ACCOUNT_ACT(MAIL_LINK);
@@ -39,21 +39,21 @@ static void mail_link(struct staff_page *page)
 }
 
 /* The answer waits for nothing, so not even its time tells a known address from an unknown one. */
-static void send_link_to(struct staff_page *page, const char *account)
+static void send_link_to(struct page *page, const char *account)
 {
     struct staff_visit *own = staff_visit_create(visit_of(page)->server, mail_link);
     (void)g_strlcpy(own->account, account, sizeof own->account);
-    staff_visit_run(own);
-    staff_done(page, "/staff?sent=yes", NULL);
+    page_run(&own->page);
+    page_done(page, "/staff?sent=yes", NULL);
 }
 
-static void ask_for_link(struct staff_page *page)
+static void ask_for_link(struct page *page)
 {
-    const char *email = staff_field(page, "email");
+    const char *email = page_field(page, "email");
     char account[STAFF_ACCOUNT_LENGTH + 1];
     if (!wf_email_is_valid(email)) {
-        staff_problem(page, "email", TEXT_BAD_EMAIL);
-        staff_show(page, "sign_in.html", TEXT_TITLE_SIGN_IN, narrow());
+        page_problem(page, "email", TEXT_BAD_EMAIL);
+        page_show(page, "sign_in.html", TEXT_TITLE_SIGN_IN, narrow());
         return;
     }
     wf_account_id(visit_of(page)->server->link_key, email, account);
@@ -62,7 +62,7 @@ static void ask_for_link(struct staff_page *page)
 
 /* ---- using a link ---- */
 
-static bool open_link(struct staff_page *page, struct wf_link *link)
+static bool open_link(struct page *page, struct wf_link *link)
 {
     struct staff_visit *visit = visit_of(page);
     if (!wf_link_open(visit->server->link_key, page->id, link) || !wf_is_staff_account(link->id))
@@ -72,7 +72,7 @@ static bool open_link(struct staff_page *page, struct wf_link *link)
 }
 
 /* The account that the link signs in to.  Else NULL, and the page offers a new link. */
-static const json_t *check_link(struct staff_page *page, struct wf_link *link)
+static const json_t *check_link(struct page *page, struct wf_link *link)
 {
     bool is_ours = open_link(page, link);
     const json_t *account =
@@ -82,28 +82,28 @@ static const json_t *check_link(struct staff_page *page, struct wf_link *link)
             : NULL;
     if (wf_flag_in(account, "takesLink"))
         return account;
-    staff_show_status(page, 410, "dead_link.html", TEXT_TITLE_DEAD_LINK,
-                      json_pack("{s:b, s:b}", "narrow", true, "is_ours", is_ours));
+    page_show_status(page, 410, "dead_link.html", TEXT_TITLE_DEAD_LINK,
+                     json_pack("{s:b, s:b}", "narrow", true, "is_ours", is_ours));
     return NULL;
 }
 
-static void show_link(struct staff_page *page)
+static void show_link(struct page *page)
 {
     struct wf_link link;
     if (check_link(page, &link))
-        staff_show(page, "enter.html", TEXT_TITLE_SIGN_IN, narrow());
+        page_show(page, "enter.html", TEXT_TITLE_SIGN_IN, narrow());
 }
 
-static void renew_link(struct staff_page *page)
+static void renew_link(struct page *page)
 {
     struct wf_link link;
     if (open_link(page, &link))
         send_link_to(page, page->account);
     else
-        staff_done(page, "/staff", NULL);
+        page_done(page, "/staff", NULL);
 }
 
-static void enter_printed_link(struct staff_page *page, const json_t *account)
+static void enter_printed_link(struct page *page, const json_t *account)
 {
     struct staff_visit *visit = visit_of(page);
     const json_t *first = json_array_get(json_object_get(account, "grants"), 0);
@@ -114,45 +114,45 @@ static void enter_printed_link(struct staff_page *page, const json_t *account)
 }
 
 /* The page that asked for the sign-in, if this person has a role at its place. */
-static const char *next_url(struct staff_page *page, const json_t *account)
+static const char *next_url(struct page *page, const json_t *account)
 {
     const json_t *grants = json_object_get(account, "grants");
-    const char *next = staff_cookie(page, "next");
+    const char *next = page_cookie(page, "next");
     for (size_t i = 0; i < json_array_size(grants); i++) {
         if (g_str_has_prefix(next,
-                             staff_format(page, "/staff/%s",
-                                          wf_text_in(json_array_get(grants, i), "association"))))
+                             page_format(page, "/staff/%s",
+                                         wf_text_in(json_array_get(grants, i), "association"))))
             return next;
     }
     return home_of(page, account);
 }
 
-static void sign_in(struct staff_page *page)
+static void sign_in(struct page *page)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     struct staff_visit *visit = visit_of(page);
     struct wf_link link = {0};
-    char secret[STAFF_HEX + 1];
+    char secret[PAGE_HEX + 1];
     const json_t *account = check_link(page, &link);
     if (!account)
         return;
-    staff_mac(visit->server, staff_format(page, "session %s", page->form_id), secret);
-    const char *cookie = staff_format(page, "%s.%s", page->account, secret);
+    page_mac(page, page_format(page, "session %s", page->web.form_id), secret);
+    const char *cookie = page_format(page, "%s.%s", page->account, secret);
     wf_sha256(wf_bytes_of(cookie), visit->session);
     act.kind = ACCOUNT_ACT(SIGN_IN);
     act.link = link.generation;
     act.until_ms = link.request * WF_SECOND;
     act.session_sha256 = (ProtobufCBinaryData){sizeof visit->session, visit->session};
     if (!staff_account_act(page, page->account, &act)->is_ok) {
-        staff_show(page, "enter.html", TEXT_TITLE_SIGN_IN, narrow());
+        page_show(page, "enter.html", TEXT_TITLE_SIGN_IN, narrow());
         return;
     }
     if (link.generation & STAFF_LINK_PRINTED)
         enter_printed_link(page, account);
-    staff_set_cookie(page, "session", cookie, STAFF_SESSION_LIFE);
-    staff_set_cookie(page, "next", "", 0);
-    staff_set_cookie(page, "new", "yes", WF_MINUTE); /* own/ asks its question on the first page */
-    staff_done(page, next_url(page, account), NULL);
+    page_set_cookie(page, "session", cookie, STAFF_SESSION_LIFE);
+    page_set_cookie(page, "next", "", 0);
+    page_set_cookie(page, "new", "yes", WF_MINUTE); /* own/ asks its question on the first page */
+    page_done(page, next_url(page, account), NULL);
 }
 
 /* ---- one's own account ---- */
@@ -174,19 +174,18 @@ static unsigned roles_held(const json_t *account)
     return roles;
 }
 
-static void add_place(struct staff_page *page, json_t *places, const char *association,
-                      unsigned role)
+static void add_place(struct page *page, json_t *places, const char *association, unsigned role)
 {
     json_array_append_new(
         places,
         json_pack(
             "{s:s, s:s, s:s, s:s}", "records",
-            role == STAFF_OPERATIONS ? "" : staff_format(page, "/staff/%s/my-records", association),
-            "url", staff_format(page, "/staff/account/%s/%s", association, wf_role_code(role)),
+            role == STAFF_OPERATIONS ? "" : page_format(page, "/staff/%s/my-records", association),
+            "url", page_format(page, "/staff/account/%s/%s", association, wf_role_code(role)),
             "role", staff_role_name(role), "place", staff_association_name(page, association)));
 }
 
-static json_t *places_of(struct staff_page *page, const json_t *grants)
+static json_t *places_of(struct page *page, const json_t *grants)
 {
     json_t *places = json_array();
     for (size_t i = 0; i < json_array_size(grants); i++) {
@@ -200,9 +199,9 @@ static json_t *places_of(struct staff_page *page, const json_t *grants)
     return places;
 }
 
-static void show_account(struct staff_page *page)
+static void show_account(struct page *page)
 {
-    const json_t *account = visit_of(page)->run.account;
+    const json_t *account = page->me;
     json_t *model = narrow();
     wf_put_text(model, "typed_name", wf_text_in(account, "name"));
     wf_put_text(model, "email", wf_text_in(account, "email"));
@@ -214,34 +213,33 @@ static void show_account(struct staff_page *page)
         wf_put(model, choice->field,
                json_pack("{s:b}", "is_on", !(wf_number_in(account, "mailsOff") & choice->mail)));
     }
-    staff_show(page, "account.html", TEXT_TITLE_ACCOUNT, model);
+    page_show(page, "account.html", TEXT_TITLE_ACCOUNT, model);
 }
 
-static void save_account(struct staff_page *page)
+static void save_account(struct page *page)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = ACCOUNT_ACT(CHOOSE);
-    act.name = (char *)staff_required(page, "name", STAFF_NAME_MOST, TEXT_NO_NAME);
+    act.name = (char *)page_required(page, "name", STAFF_NAME_MOST, TEXT_NO_NAME);
     for (const struct mail_choice *choice = mail_choices; choice->field; choice++) {
-        if (roles_held(visit_of(page)->run.account) & choice->role &&
-            !staff_field(page, choice->field)[0])
+        if (roles_held(page->me) & choice->role && !page_field(page, choice->field)[0])
             act.mails_off |= choice->mail;
     }
     if (staff_account_act(page, page->account, &act)->is_ok)
-        staff_done(page, "/staff/account", TEXT_SAVED);
+        page_done(page, "/staff/account", TEXT_SAVED);
     else
         show_account(page);
 }
 
 /* Only a preference: the gate checks each page. */
-static void work_as(struct staff_page *page)
+static void work_as(struct page *page)
 {
     unsigned role = wf_role_of(page->second_id);
-    staff_set_cookie(page, "role", wf_role_code(role), STAFF_SESSION_LIFE);
-    staff_done(page, staff_home(page, page->id, role), NULL);
+    page_set_cookie(page, "role", wf_role_code(role), STAFF_SESSION_LIFE);
+    page_done(page, staff_home(page, page->id, role), NULL);
 }
 
-static void sign_out(struct staff_page *page)
+static void sign_out(struct page *page)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     struct staff_visit *visit = visit_of(page);
@@ -251,13 +249,13 @@ static void sign_out(struct staff_page *page)
         show_account(page);
         return;
     }
-    staff_set_cookie(page, "session", "", 0);
-    staff_done(page, "/staff?out=yes", NULL);
+    page_set_cookie(page, "session", "", 0);
+    page_done(page, "/staff?out=yes", NULL);
 }
 
-static void go_home(struct staff_page *page)
+static void go_home(struct page *page)
 {
-    staff_done(page, staff_home(page, page->association, page->role), NULL);
+    page_done(page, staff_home(page, page->association, page->role), NULL);
 }
 
 /* A pattern that begins with /staff has no place, and a route without roles is open to all. */

@@ -19,16 +19,16 @@ enum { KILOBYTE = 1000 };
 
 static struct wf_brandings brandings; /* for the header of every page */
 
-void branding_name_place(struct staff_page *page)
+void branding_name_place(struct page *page)
 {
-    struct wf_clock *clock = wf_worker_clock(page->worker);
+    struct wf_clock *clock = wf_worker_clock(page->web.worker);
     if (page->policy)
         staff_place_name(
             page,
             wf_brandings_of(&brandings, page->intake, page->policy, clock->monotonic(clock))->name);
 }
 
-static bool read_branding(struct staff_page *page, struct wf_branding *branding)
+static bool read_branding(struct page *page, struct wf_branding *branding)
 {
     struct wf_error error = {0};
     return wf_branding_read(page->intake, page->policy, branding, &error) == 0 ||
@@ -41,17 +41,17 @@ static bool is_usable_logo(struct wf_bytes picture)
     return wf_branding_logo_type(picture) && picture.length <= WF_BRANDING_LOGO_MAX;
 }
 
-static uint32_t version_sent(struct staff_page *page)
+static uint32_t version_sent(struct page *page)
 {
-    return (uint32_t)strtoul(staff_field(page, "version"), NULL, 10);
+    return (uint32_t)strtoul(page_field(page, "version"), NULL, 10);
 }
 
-void branding_show(struct staff_page *page)
+void branding_show(struct page *page)
 {
     struct wf_branding branding;
     json_t *model = json_object();
     if (!read_branding(page, &branding))
-        staff_problem(page, NULL, TEXT_BRANDING_UNREAD);
+        page_problem(page, NULL, TEXT_BRANDING_UNREAD);
     if (strcmp(branding.reply_to, branding.contact.email) == 0)
         branding.reply_to[0] = '\0';
     if (!branding.color[0])
@@ -65,17 +65,18 @@ void branding_show(struct staff_page *page)
     wf_put_flag(model, "is_english", strcmp(branding.language, "en") == 0);
     wf_put_flag(model, "is_spanish", strcmp(branding.language, "es") == 0);
     wf_put_flag(model, "browser_may_choose", page->policy->language == WF_LANGUAGE_OF_BROWSER);
-    wf_put_flag(model, "was_overtaken", page->is_post && version_sent(page) != branding.version);
+    wf_put_flag(model, "was_overtaken",
+                page->web.is_post && version_sent(page) != branding.version);
     wf_put_number(model, "version", branding.version);
     wf_put_text(model, "logo", branding.logo);
-    if (is_usable_logo(staff_upload(page, "logo").bytes)) {
-        wf_put_text(model, "carried", staff_carry_upload(page, "logo"));
-        wf_put_text(model, "carried_name", staff_upload(page, "logo").name);
+    if (is_usable_logo(page_upload(page, "logo").bytes)) {
+        wf_put_text(model, "carried", page_carry_upload(page, "logo"));
+        wf_put_text(model, "carried_name", page_upload(page, "logo").name);
     }
-    staff_show(page, "association_branding.html", TEXT_BRANDING, model);
+    page_show(page, "association_branding.html", TEXT_BRANDING, model);
 }
 
-void branding_send_logo(struct staff_page *page)
+void branding_send_logo(struct page *page)
 {
     struct wf_buffer picture = {0};
     struct wf_error error = {0};
@@ -83,56 +84,55 @@ void branding_send_logo(struct staff_page *page)
         staff_download(page, NULL, wf_branding_logo_type(wf_buffer_bytes(&picture)),
                        wf_buffer_bytes(&picture));
     else
-        staff_not_found(page);
+        page_not_found(page);
     wf_buffer_fini(&picture);
 }
 
 /* ---- saving ---- */
 
 /* What equals the policy is not stored, so that it keeps following the policy. */
-static char *own_value(struct staff_page *page, const char *field, const char *standard,
-                       size_t size)
+static char *own_value(struct page *page, const char *field, const char *standard, size_t size)
 {
-    const char *value = staff_field(page, field);
+    const char *value = page_field(page, field);
     if (value[0] && strcmp(field, "website") == 0 && !strchr(value, ':'))
-        value = staff_format(page, "https://%s", value);
+        value = page_format(page, "https://%s", value);
     if (value[0] && !wf_text_is_clean(value, strlen(value), size - 1)) {
-        staff_problem(page, field, staff_say(page, TEXT_BAD_LINE, {"most", wf_number(size - 1)}));
+        page_problem(page, field, page_say(page, TEXT_BAD_LINE, {"most", wf_number(size - 1)}));
         value = "";
     }
     return (char *)(strcmp(value, standard) == 0 ? "" : value);
 }
 
-static void check_texts(struct staff_page *page, const Endorse__V1__FaceSet *set)
+static void check_texts(struct page *page, const Endorse__V1__FaceSet *set)
 {
     if (set->color[0] && !wf_color_is_valid(set->color))
-        staff_problem(page, "color", TEXT_BAD_COLOR);
+        page_problem(page, "color", TEXT_BAD_COLOR);
     if (set->language[0] && g_strcmp0(wf_language_known(set->language), set->language) != 0)
-        staff_problem(page, "language", TEXT_BAD_LANGUAGE);
+        page_problem(page, "language", TEXT_BAD_LANGUAGE);
     if (set->email[0] && !wf_email_is_valid(set->email))
-        staff_problem(page, "email", TEXT_BAD_EMAIL);
+        page_problem(page, "email", TEXT_BAD_EMAIL);
     if (set->website[0] && !wf_text_is_url(set->website))
-        staff_problem(page, "website", TEXT_BAD_WEBSITE);
+        page_problem(page, "website", TEXT_BAD_WEBSITE);
     if (set->reply_to[0] && !wf_email_is_valid(set->reply_to))
-        staff_problem(page, "reply_to", TEXT_BAD_EMAIL);
+        page_problem(page, "reply_to", TEXT_BAD_EMAIL);
 }
 
-static void take_logo(struct staff_page *page, Endorse__V1__FaceSet *set)
+static void take_logo(struct page *page, Endorse__V1__FaceSet *set)
 {
-    struct wf_bytes picture = staff_upload(page, "logo").bytes;
-    set->drops_logo = staff_field(page, "drops_logo")[0] != '\0';
+    struct wf_bytes picture = page_upload(page, "logo").bytes;
+    set->drops_logo = page_field(page, "drops_logo")[0] != '\0';
     if (is_usable_logo(picture))
         set->logo = (ProtobufCBinaryData){picture.length, (uint8_t *)picture.data};
     else if (wf_branding_logo_type(picture))
-        staff_problem(page, "logo",
-                      staff_say(page, TEXT_LARGE_LOGO,
-                                {"size", wf_number((picture.length + KILOBYTE - 1) / KILOBYTE)},
-                                {"most", wf_number(WF_BRANDING_LOGO_MAX / KILOBYTE)}));
+        page_problem(page, "logo",
+                     page_say(page, TEXT_LARGE_LOGO,
+                              {"size", wf_number((picture.length + KILOBYTE - 1) / KILOBYTE)},
+                              {"most", wf_number(WF_BRANDING_LOGO_MAX / KILOBYTE)}));
     else if (picture.length)
-        staff_problem(page, "logo", TEXT_BAD_LOGO);
+        page_problem(page, "logo", TEXT_BAD_LOGO);
 }
 
-void branding_save(struct staff_page *page)
+void branding_save(struct page *page)
 {
     Endorse__V1__FaceSet set = ENDORSE__V1__FACE_SET__INIT;
     struct wf_branding standard;
@@ -148,16 +148,16 @@ void branding_save(struct staff_page *page)
     take_logo(page, &set);
     check_texts(page, &set);
     staff_record(page, &(struct staff_record_entry){.what = TEXT_BRANDING_RECORD});
-    struct staff_call call = {.message = WF_MESSAGE_FACE_SET,
-                              .to = staff_format(page, "intake/face/%s", page->association),
-                              .payload = &set.base};
-    if (!staff_act(page, &call)->is_ok) {
+    struct page_call call = {.message = WF_MESSAGE_FACE_SET,
+                             .to = page_format(page, "intake/face/%s", page->association),
+                             .payload = &set.base};
+    if (!page_act(page, &call)->is_ok) {
         branding_show(page);
         return;
     }
     memset(&brandings, 0, sizeof brandings);
     wf_color_on_light(set.color, readable);
-    staff_done(page, staff_url(page, "/more/association"),
-               g_ascii_strcasecmp(readable, set.color) == 0 ? TEXT_BRANDING_SAVED
-                                                            : TEXT_BRANDING_DARKENED);
+    page_done(page, staff_url(page, "/more/association"),
+              g_ascii_strcasecmp(readable, set.color) == 0 ? TEXT_BRANDING_SAVED
+                                                           : TEXT_BRANDING_DARKENED);
 }

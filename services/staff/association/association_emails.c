@@ -16,14 +16,14 @@
 #define SUBJECT "Subject: "
 enum { SUBJECT_MOST = 200, BODY_MOST = WF_BRANDING_WORDING_MAX - 500, EXAMPLE_CHARACTERS = 70 };
 
-static const char *title_in(struct staff_page *page, const char *title, const char *language)
+static const char *title_in(struct page *page, const char *title, const char *language)
 {
-    return strcmp(language, "es") == 0 ? staff_say(page, TEXT_IN_SPANISH, {"title", title}) : title;
+    return strcmp(language, "es") == 0 ? page_say(page, TEXT_IN_SPANISH, {"title", title}) : title;
 }
 
-void emails_list(struct staff_page *page)
+void emails_list(struct page *page)
 {
-    json_t *letters = staff_ask(page, WF_MESSAGE_LETTERS_ASKED, "courier", NULL);
+    json_t *letters = page_ask(page, WF_MESSAGE_LETTERS_ASKED, "courier", NULL);
     json_t *groups = json_array(), *rows = NULL;
     const char *group = "";
     for (size_t i = 0; i < json_array_size(letters); i++) {
@@ -38,7 +38,7 @@ void emails_list(struct staff_page *page)
                     title_in(page, wf_text_in(row, "title"), wf_text_in(row, "language")));
         (void)json_array_append_new(rows, row);
     }
-    staff_show(page, "association_emails.html", TEXT_EMAILS, json_pack("{so}", "groups", groups));
+    page_show(page, "association_emails.html", TEXT_EMAILS, json_pack("{so}", "groups", groups));
 }
 
 /* ---- one text: the route's two IDs are its letter and its language ---- */
@@ -50,7 +50,7 @@ struct email {
 };
 
 /* Of the text in use if `text` is "".  NULL: not yet. */
-static const Endorse__V1__LetterShown *preview_of(struct staff_page *page, const char *text)
+static const Endorse__V1__LetterShown *preview_of(struct page *page, const char *text)
 {
     Endorse__V1__MailRequested mail = ENDORSE__V1__MAIL_REQUESTED__INIT;
     Endorse__V1__LetterPreview preview = ENDORSE__V1__LETTER_PREVIEW__INIT;
@@ -62,26 +62,26 @@ static const Endorse__V1__LetterShown *preview_of(struct staff_page *page, const
     preview.mail = (ProtobufCBinaryData){packed.length, packed.data};
     preview.text = (char *)text;
     preview.is_sample = true;
-    const struct staff_answer *answer = staff_query(
-        page, &(struct staff_call){
+    const struct page_answer *answer = page_query(
+        page, &(struct page_call){
                   .message = WF_MESSAGE_LETTER_PREVIEW, .to = "courier", .payload = &preview.base});
     wf_buffer_fini(&packed);
-    return staff_unpack(page, answer, &endorse__v1__letter_shown__descriptor);
+    return page_unpack(answer, &endorse__v1__letter_shown__descriptor);
 }
 
-static bool load(struct staff_page *page, struct email *email)
+static bool load(struct page *page, struct email *email)
 {
     char id[WF_ID_MAX + 1];
-    json_int_t earlier = strtoll(staff_field(page, "earlier"), NULL, 10);
+    json_int_t earlier = strtoll(page_field(page, "earlier"), NULL, 10);
     if (strcmp(page->second_id, "en") != 0 && strcmp(page->second_id, "es") != 0) {
-        staff_not_found(page);
+        page_not_found(page);
         return false;
     }
     wf_branding_wording_id(page->association, page->id, page->second_id, id);
-    email->address = staff_format(page, "intake/wording/%s", id);
+    email->address = page_format(page, "intake/wording/%s", id);
     email->in_use = preview_of(page, "");
-    email->kept = staff_ask(page, WF_MESSAGE_WORDING_ASKED, email->address,
-                            json_pack("{sI}", "earlier", earlier));
+    email->kept = page_ask(page, WF_MESSAGE_WORDING_ASKED, email->address,
+                           json_pack("{sI}", "earlier", earlier));
     if (!email->in_use || !email->kept)
         return false;
     email->title = title_in(page, email->in_use->title, page->second_id);
@@ -99,7 +99,7 @@ static const char *latest_text(const struct email *email)
     return kept_text(email, wf_text_in(email->kept, "draft")[0] ? "draft" : "text");
 }
 
-static json_t *versions_model(struct staff_page *page, const struct email *email)
+static json_t *versions_model(struct page *page, const struct email *email)
 {
     json_t *versions = json_deep_copy(json_object_get(email->kept, "versions"));
     for (size_t i = 0; i < json_array_size(versions); i++) {
@@ -113,7 +113,7 @@ static json_t *versions_model(struct staff_page *page, const struct email *email
     return versions ? versions : json_array();
 }
 
-static json_t *placeholders_model(struct staff_page *page, const Endorse__V1__LetterShown *shown)
+static json_t *placeholders_model(struct page *page, const Endorse__V1__LetterShown *shown)
 {
     json_t *rows = json_array();
     for (size_t i = 0; i < shown->n_placeholders; i++) {
@@ -121,34 +121,34 @@ static json_t *placeholders_model(struct staff_page *page, const Endorse__V1__Le
         char example[4 * EXAMPLE_CHARACTERS + 1];
         (void)g_utf8_strncpy(example, one->value, EXAMPLE_CHARACTERS);
         (void)json_array_append_new(
-            rows, json_pack("{ss ss sb}", "written", staff_format(page, "{{%s}}", one->name),
+            rows, json_pack("{ss ss sb}", "written", page_format(page, "{{%s}}", one->name),
                             "example", example, "is_cut", strcmp(example, one->value) != 0));
     }
     return rows;
 }
 
-static void add_text(struct staff_page *page, json_t *model, const char *text)
+static void add_text(struct page *page, json_t *model, const char *text)
 {
     const char *subject = g_str_has_prefix(text, SUBJECT) ? text + strlen(SUBJECT) : text;
     const char *end = subject + strcspn(subject, "\n");
-    wf_put_text(model, "typed_subject", staff_format(page, "%.*s", (int)(end - subject), subject));
+    wf_put_text(model, "typed_subject", page_format(page, "%.*s", (int)(end - subject), subject));
     wf_put_text(model, "typed_body", end + strspn(end, "\n"));
 }
 
-static uint32_t version_sent(struct staff_page *page)
+static uint32_t version_sent(struct page *page)
 {
-    return (uint32_t)strtoul(staff_field(page, "version"), NULL, 10);
+    return (uint32_t)strtoul(page_field(page, "version"), NULL, 10);
 }
 
 /* `text` is "" if what was typed is not fit for a preview. */
-static void show(struct staff_page *page, const struct email *email, const char *text)
+static void show(struct page *page, const struct email *email, const char *text)
 {
     const Endorse__V1__LetterShown *shown = preview_of(page, text);
     int64_t version = wf_number_in(email->kept, "version");
     if (!shown)
         return;
     if (shown->problem[0])
-        staff_problem(page, "body", shown->problem);
+        page_problem(page, "body", shown->problem);
     json_t *model =
         json_pack("{ss ss so so}", "heading", email->title, "language", page->second_id, "versions",
                   versions_model(page, email), "placeholders", placeholders_model(page, shown));
@@ -158,18 +158,18 @@ static void show(struct staff_page *page, const struct email *email, const char 
     wf_put_flag(model, "is_own", wf_text_in(email->kept, "text")[0]);
     wf_put_flag(model, "is_unused", strcmp(text, kept_text(email, "text")) != 0);
     wf_put_flag(model, "is_draft", text[0] && strcmp(text, wf_text_in(email->kept, "draft")) == 0);
-    if (page->is_post && version_sent(page) != version)
+    if (page->web.is_post && version_sent(page) != version)
         wf_put_text(model, "overtaking", latest_text(email));
     if (text[0] && !shown->problem[0])
         wf_put(model, "preview",
                json_pack("{ss ss ss ss}", "from", shown->from, "reply_to", shown->reply_to,
                          "subject", shown->subject, "body", shown->body));
-    staff_show(page, "association_email.html", email->title, model);
+    page_show(page, "association_email.html", email->title, model);
 }
 
-void emails_show(struct staff_page *page)
+void emails_show(struct page *page)
 {
-    const char *earlier = staff_field(page, "earlier");
+    const char *earlier = page_field(page, "earlier");
     struct email email;
     if (!load(page, &email))
         return;
@@ -178,44 +178,44 @@ void emails_show(struct staff_page *page)
     else if (strcmp(earlier, "standard") == 0 || json_object_get(email.kept, "earlier"))
         show(page, &email, kept_text(&email, "earlier"));
     else
-        staff_not_found(page);
+        page_not_found(page);
 }
 
 /* "" if the form has a problem. */
-static const char *typed_text(struct staff_page *page)
+static const char *typed_text(struct page *page)
 {
-    const char *subject = staff_required(page, "subject", SUBJECT_MOST, TEXT_NO_SUBJECT);
-    const char *body = staff_required(page, "body", BODY_MOST, TEXT_NO_BODY);
+    const char *subject = page_required(page, "subject", SUBJECT_MOST, TEXT_NO_SUBJECT);
+    const char *body = page_required(page, "body", BODY_MOST, TEXT_NO_BODY);
     if (!wf_text_is_readable(subject, strlen(subject), false))
-        staff_problem(page, "subject", TEXT_BAD_BODY);
+        page_problem(page, "subject", TEXT_BAD_BODY);
     if (!wf_text_is_readable(body, strlen(body), true))
-        staff_problem(page, "body", TEXT_BAD_BODY);
-    return staff_has_problems(page) ? "" : staff_format(page, SUBJECT "%s\n\n%s\n", subject, body);
+        page_problem(page, "body", TEXT_BAD_BODY);
+    return page_has_problems(page) ? "" : page_format(page, SUBJECT "%s\n\n%s\n", subject, body);
 }
 
 /* The standard text is stored as none, so that it follows later releases. */
-static void store(struct staff_page *page, const struct email *email, const char *text,
-                  bool is_draft, const char *done)
+static void store(struct page *page, const struct email *email, const char *text, bool is_draft,
+                  const char *done)
 {
     Endorse__V1__WordingSet set = ENDORSE__V1__WORDING_SET__INIT;
-    struct staff_call call = {
+    struct page_call call = {
         .message = WF_MESSAGE_WORDING_SET, .to = email->address, .payload = &set.base};
     if (is_draft || strcmp(text, email->in_use->standard) != 0)
         set.text = (char *)text;
     set.is_draft = is_draft;
     set.version = version_sent(page);
     const char *what =
-        staff_say(page, is_draft ? TEXT_DRAFT_RECORD : TEXT_USE_RECORD, {"title", email->title});
+        page_say(page, is_draft ? TEXT_DRAFT_RECORD : TEXT_USE_RECORD, {"title", email->title});
     staff_record(page, &(struct staff_record_entry){.what = what});
-    if (staff_act(page, &call)->is_ok)
-        staff_done(page, staff_url(page, "/more/emails/%s/%s", page->id, page->second_id), done);
+    if (page_act(page, &call)->is_ok)
+        page_done(page, staff_url(page, "/more/emails/%s/%s", page->id, page->second_id), done);
     else
         show(page, email, text);
 }
 
-void emails_save(struct staff_page *page)
+void emails_save(struct page *page)
 {
-    const char *button = staff_field(page, "do");
+    const char *button = page_field(page, "do");
     struct email email;
     if (!load(page, &email))
         return;

@@ -4,7 +4,7 @@
 
 #include "staff_page.h"
 
-staff_page_f branding_show, branding_save, branding_send_logo, branding_name_place;
-staff_page_f emails_list, emails_show, emails_save;
+page_f branding_show, branding_save, branding_send_logo, branding_name_place;
+page_f emails_list, emails_show, emails_save;
 
 #endif

@@ -4,14 +4,14 @@
 
 #include "staff_page.h"
 
-staff_page_f files_list, files_search, files_today;       /* files_list.c, files_today.c */
-staff_page_f files_chosen, files_reviewers, files_assign; /* files_bulk.c */
-staff_page_f files_file, files_note, files_raters, files_exceptions, files_enter; /* files_file.c */
-staff_page_f files_decision, files_check, files_record, files_correction,
+page_f files_list, files_search, files_today;       /* files_list.c, files_today.c */
+page_f files_chosen, files_reviewers, files_assign; /* files_bulk.c */
+page_f files_file, files_note, files_raters, files_exceptions, files_enter; /* files_file.c */
+page_f files_decision, files_check, files_record, files_correction,
     files_undo; /* files_decision.c */
-staff_page_f files_reviews, files_review, files_send_review, files_undo_review,
-    files_hand_back;                  /* files_review.c */
-staff_page_f files_form, files_paper; /* files_form.c */
+page_f files_reviews, files_review, files_send_review, files_undo_review,
+    files_hand_back;            /* files_review.c */
+page_f files_form, files_paper; /* files_form.c */
 
 enum { FILES_WHY_MOST = 4000, FILES_WORDS_MOST = 1400 }; /* bytes, as in fields.def */
 #define FILES_HOLD (30 * WF_MINUTE)
@@ -20,54 +20,52 @@ enum { FILES_WHY_MOST = 4000, FILES_WORDS_MOST = 1400 }; /* bytes, as in fields.
 
 /* The file of the route as a model that the page may add to.  NULL: return, since it has not come or the answer is
  * settled. */
-json_t *files_open(struct staff_page *page);
+json_t *files_open(struct page *page);
 /* Asks for a `part` of that file: "evidence", "log", "trial", or "after" for the head once more, after an act.
  * NULL: not yet. */
-json_t *files_part(struct staff_page *page, json_t *arguments);
+json_t *files_part(struct page *page, json_t *arguments);
 /* Asks for a list, and takes the arguments.  The page may change the answer.  NULL: not yet. */
-json_t *files_ask_list(struct staff_page *page, json_t *arguments);
+json_t *files_ask_list(struct page *page, json_t *arguments);
 /* Throughout the value, adds X_day beside each X_on and X_at, X_name beside each X_id, and the words of a `decision`. */
-void files_dress(struct staff_page *page, json_t *value);
+void files_dress(struct page *page, json_t *value);
 /* Draws a model that the page keeps. */
-void files_show(struct staff_page *page, const char *template_name, const char *title,
-                json_t *model);
-const char *files_address(struct staff_page *page, const char *id);
-const char *files_url(struct staff_page *page, const char *rest); /* of the route's file */
+void files_show(struct page *page, const char *template_name, const char *title, json_t *model);
+const char *files_address(struct page *page, const char *id);
+const char *files_url(struct page *page, const char *rest); /* of the route's file */
 /* The entry in the Record about the route's file. */
-void files_log(struct staff_page *page, struct staff_record_entry logged);
+void files_log(struct page *page, struct staff_record_entry logged);
 /* Sends a FileAct to the route's file, and takes the data. */
-bool files_act(struct staff_page *page, json_t *data);
+bool files_act(struct page *page, json_t *data);
 /* A text of several lines; `if_empty` is NULL if it is optional. */
-const char *files_prose(struct staff_page *page, const char *name, size_t most,
-                        const char *if_empty);
+const char *files_prose(struct page *page, const char *name, size_t most, const char *if_empty);
 
 bool files_is(const json_t *object, const char *name, const char *text);
 /* The first element with this member, or NULL. */
 json_t *files_find(const json_t *array, const char *name, const json_t *value);
 void files_append(json_t *array, json_t *value); /* likewise */
-const char *files_iso(struct staff_page *page, wf_date date);
+const char *files_iso(struct page *page, wf_date date);
 
 /* From files_names.def; "" for an unknown code. */
 const char *files_name(const char *group, const char *code);
 /* [{value, label, chosen}] */
 json_t *files_choices(const char *group, const char *chosen);
-json_t *files_endorsements(struct staff_page *page, const char *chosen);
+json_t *files_endorsements(struct page *page, const char *chosen);
 const char *files_stage_name(const json_t *row);
 /* Whom a row waits for, in a few words. */
-const char *files_say_wait(struct staff_page *page, const json_t *row);
+const char *files_say_wait(struct page *page, const json_t *row);
 
 /* ---- parts of a file's pages; each adds to its model ---- */
 
-bool files_add_evidence(struct staff_page *page, json_t *file); /* false: not yet */
+bool files_add_evidence(struct page *page, json_t *file); /* false: not yet */
 /* Reading them is recorded. */
-void files_add_ratings(struct staff_page *page, json_t *file);
-void files_add_story(struct staff_page *page, json_t *file);
+void files_add_ratings(struct page *page, json_t *file);
+void files_add_story(struct page *page, json_t *file);
 
 /* ---- what the forms of a decision and of a review share (files_decision.c) ---- */
 
 /* Fills the form with what was last recorded or saved. */
-void files_fill_verdict(struct staff_page *page, json_t *file);
+void files_fill_verdict(struct page *page, json_t *file);
 /* A FileAct with the form's decision, reasons, and the state it saw.  Notes what is missing unless it is a draft. */
-json_t *files_read_verdict(struct staff_page *page, const json_t *file, const char *kind);
+json_t *files_read_verdict(struct page *page, const json_t *file, const char *kind);
 
 #endif

@@ -20,10 +20,10 @@ static const struct {
 
 /* ---- the form ---- */
 
-static enum decision decision_sent(struct staff_page *page)
+static enum decision decision_sent(struct page *page)
 {
     for (enum decision decision = APPROVE; decision < DECISIONS; decision++) {
-        if (strcmp(staff_field(page, "decision"), decisions[decision].value) == 0)
+        if (strcmp(page_field(page, "decision"), decisions[decision].value) == 0)
             return decision;
     }
     return NO_DECISION;
@@ -40,54 +40,54 @@ static json_t *reasons_among(const json_t *codes)
     return reasons;
 }
 
-void files_fill_verdict(struct staff_page *page, json_t *file)
+void files_fill_verdict(struct page *page, json_t *file)
 {
-    const json_t *last = page->is_post ? NULL : json_object_get(file, "last_form");
+    const json_t *last = page->web.is_post ? NULL : json_object_get(file, "last_form");
     wf_put_flag(file, decisions[wf_number_in(last, "decision") % DECISIONS].value, true);
     wf_put_text(file, "typed_why", wf_text_in(last, "why"));
     wf_put_text(file, "typed_words", wf_text_in(last, "words"));
     wf_put(file, "reasons", reasons_among(json_object_get(last, "reasons")));
 }
 
-json_t *files_read_verdict(struct staff_page *page, const json_t *file, const char *kind)
+json_t *files_read_verdict(struct page *page, const json_t *file, const char *kind)
 {
     enum decision decision = decision_sent(page);
     bool is_final = strcmp(kind, "FILE_DRAFT") != 0;
-    const json_t *reasons = staff_keep(page, reasons_among(staff_fields(page, "about")));
+    const json_t *reasons = page_keep(page, reasons_among(page_fields(page, "about")));
     json_t *codes = json_array();
     for (size_t i = 0; decision != APPROVE && i < json_array_size(reasons); i++) {
         if (wf_flag_in(json_array_get(reasons, i), "chosen"))
             (void)json_array_append(codes, json_object_get(json_array_get(reasons, i), "value"));
     }
     if (is_final && decision == NO_DECISION)
-        staff_problem(page, "decision", TEXT_CHOOSE_DECISION);
+        page_problem(page, "decision", TEXT_CHOOSE_DECISION);
     if (is_final && decision == APPROVE && wf_flag_in(file, "has_against") &&
-        !staff_field(page, "read")[0])
-        staff_problem(page, "read", TEXT_CONFIRM_READ);
-    return staff_keep(page,
-                      json_pack("{s:s s:s* s:o s:I}", "kind", kind, "decision",
-                                decisions[decision].name, "reasons", codes, "seenMs",
-                                (json_int_t)g_ascii_strtoll(staff_field(page, "seen"), NULL, 10)));
+        !page_field(page, "read")[0])
+        page_problem(page, "read", TEXT_CONFIRM_READ);
+    return page_keep(page,
+                     json_pack("{s:s s:s* s:o s:I}", "kind", kind, "decision",
+                               decisions[decision].name, "reasons", codes, "seenMs",
+                               (json_int_t)g_ascii_strtoll(page_field(page, "seen"), NULL, 10)));
 }
 
-static json_t *read_decision(struct staff_page *page, const json_t *file, wf_date *answer_by)
+static json_t *read_decision(struct page *page, const json_t *file, wf_date *answer_by)
 {
     enum decision decision = decision_sent(page);
     json_t *act = files_read_verdict(page, file, "FILE_DECIDE");
     *answer_by = 0;
     if (decision == MORE || decision == DEFER)
         wf_put_text(act, "words", files_prose(page, "words", FILES_WORDS_MOST, TEXT_WRITE_WORDS));
-    if (decision == MORE && staff_field(page, "until")[0]) {
-        *answer_by = staff_date_field(page, "until");
+    if (decision == MORE && page_field(page, "until")[0]) {
+        *answer_by = page_date_field(page, "until");
         if (*answer_by != WF_NO_DATE && *answer_by <= page->today)
-            staff_problem(page, "until", TEXT_CHOOSE_LATER);
+            page_problem(page, "until", TEXT_CHOOSE_LATER);
         wf_put_text(act, "untilOn", files_iso(page, *answer_by));
     }
     wf_put_text(act, "why", staff_reason(page));
     return act;
 }
 
-void files_decision(struct staff_page *page)
+void files_decision(struct page *page)
 {
     json_t *file = files_open(page);
     if (!file)
@@ -103,14 +103,14 @@ void files_decision(struct staff_page *page)
     wf_put_text(file, "stage_name", files_stage_name(file));
     wf_put_flag(file, "is_early", files_is(file, "stage", "review"));
     wf_put_flag(file, "has_form",
-                wf_flag_in(file, "can_decide") || page->is_post); /* nothing typed is lost */
+                wf_flag_in(file, "can_decide") || page->web.is_post); /* nothing typed is lost */
     wf_put_flag(file, "narrow", true);
     files_show(page, "files_decision.html", TEXT_DECISION, file);
 }
 
 /* ---- the email ---- */
 
-static void pack_letter(struct staff_page *page, const json_t *file, const json_t *letter,
+static void pack_letter(struct page *page, const json_t *file, const json_t *letter,
                         struct wf_buffer *packed)
 {
     json_t *values = json_object_get(letter, "arguments"), *value;
@@ -136,7 +136,7 @@ static void pack_letter(struct staff_page *page, const json_t *file, const json_
 }
 
 /* The courier writes it as it will write the real one.  `letter` is NULL if the decision has none. */
-static void add_letter(struct staff_page *page, json_t *file, const json_t *letter)
+static void add_letter(struct page *page, json_t *file, const json_t *letter)
 {
     const char *applicant = wf_text_in(file, "applicant_id");
     Endorse__V1__LetterPreview preview = ENDORSE__V1__LETTER_PREVIEW__INIT;
@@ -146,40 +146,40 @@ static void add_letter(struct staff_page *page, json_t *file, const json_t *lett
         preview.mail = (ProtobufCBinaryData){.data = packed.data, .len = packed.length};
         preview.name = preview.about_name = (char *)staff_name(page, applicant);
         preview.application_id = (char *)page->id;
-        const struct staff_answer *answer =
-            staff_query(page, &(struct staff_call){.message = WF_MESSAGE_LETTER_PREVIEW,
-                                                   .to = "courier",
-                                                   .payload = &preview.base,
-                                                   .is_optional = true});
+        const struct page_answer *answer =
+            page_query(page, &(struct page_call){.message = WF_MESSAGE_LETTER_PREVIEW,
+                                                 .to = "courier",
+                                                 .payload = &preview.base,
+                                                 .is_optional = true});
         const Endorse__V1__LetterShown *shown =
-            staff_unpack(page, answer, &endorse__v1__letter_shown__descriptor);
+            page_unpack(answer, &endorse__v1__letter_shown__descriptor);
         wf_put(file, "letter",
                json_pack("{s:s s:s}", "subject", shown ? shown->subject : "", "body",
                          shown ? shown->body : ""));
     }
     wf_buffer_fini(&packed);
     wf_put_text(file, "applicant_email", staff_email(page, applicant));
-    wf_put_text(file, "letter_part", staff_render(page, "files_letter.html", file));
+    wf_put_text(file, "letter_part", page_render(page, "files_letter.html", file));
 }
 
 /* ---- check, record, undo ---- */
 
-void files_check(struct staff_page *page)
+void files_check(struct page *page)
 {
     json_t *file = files_open(page), *trial = NULL;
     wf_date answer_by = 0;
     if (!file)
         return;
     json_t *act = read_decision(page, file, &answer_by), *codes = json_object_get(act, "reasons");
-    if (!staff_has_problems(page))
+    if (!page_has_problems(page))
         trial = files_part(page, json_pack("{s:s s:i s:O s:i s:O}", "part", "trial", "decision",
                                            decision_sent(page), "reasons", codes, "answer_on",
                                            answer_by, "seen", json_object_get(act, "seenMs")));
     if (json_object_get(trial, "refusal"))
-        staff_problem(page, NULL, wf_text_in(trial, "refusal"));
-    if (staff_has_problems(page))
+        page_problem(page, NULL, wf_text_in(trial, "refusal"));
+    if (page_has_problems(page))
         files_decision(page);
-    if (staff_has_problems(page) || !trial)
+    if (page_has_problems(page) || !trial)
         return;
     json_t *letter = json_object_get(trial, "letter");
     if (letter)
@@ -195,26 +195,26 @@ void files_check(struct staff_page *page)
 }
 
 /* The file's page then says what is held, with the button that undoes it. */
-void files_record(struct staff_page *page)
+void files_record(struct page *page)
 {
     const json_t *file = files_open(page);
     wf_date answer_by = 0;
     if (!file)
         return;
-    if (staff_field(page, "confirmed")[0]) {
+    if (page_field(page, "confirmed")[0]) {
         json_t *act = read_decision(page, file, &answer_by);
         files_log(page, (struct staff_record_entry){.what = TEXT_DID_DECIDE,
                                                     .reason = wf_text_in(act, "why")});
         if (files_act(page, json_incref(act))) {
-            staff_done(page, files_url(page, ""), NULL);
+            page_done(page, files_url(page, ""), NULL);
             return;
         }
     }
-    if (!staff_is_waiting(page))
+    if (!page_is_waiting(page))
         files_decision(page);
 }
 
-void files_undo(struct staff_page *page)
+void files_undo(struct page *page)
 {
     const json_t *file = files_open(page);
     if (!file)
@@ -224,31 +224,31 @@ void files_undo(struct staff_page *page)
                                                 .undoes = is_correction ? TEXT_DID_CORRECT
                                                                         : TEXT_DID_DECIDE});
     if (files_act(page,
-                  json_pack("{s:s s:s}", "kind", "FILE_UNDO", "seenMs", staff_field(page, "seen"))))
-        staff_done(page, files_url(page, ""), TEXT_UNDONE);
-    else if (!staff_is_waiting(page))
+                  json_pack("{s:s s:s}", "kind", "FILE_UNDO", "seenMs", page_field(page, "seen"))))
+        page_done(page, files_url(page, ""), TEXT_UNDONE);
+    else if (!page_is_waiting(page))
         files_file(page);
 }
 
-static bool record_correction(struct staff_page *page)
+static bool record_correction(struct page *page)
 {
     const char *reason = staff_reason(page);
     files_log(page, (struct staff_record_entry){.what = TEXT_DID_CORRECT, .reason = reason});
     return files_act(page, json_pack("{s:s s:s s:s}", "kind", "FILE_RECALL", "why", reason,
-                                     "seenMs", staff_field(page, "seen")));
+                                     "seenMs", page_field(page, "seen")));
 }
 
-void files_correction(struct staff_page *page)
+void files_correction(struct page *page)
 {
     json_t *file = files_open(page);
     if (!file)
         return;
-    if (page->is_post && record_correction(page)) {
-        staff_done(page, files_url(page, ""), NULL);
+    if (page->web.is_post && record_correction(page)) {
+        page_done(page, files_url(page, ""), NULL);
         return;
     }
     const json_t *trial =
-        staff_is_waiting(page) ? NULL : files_part(page, json_pack("{s:s}", "part", "trial"));
+        page_is_waiting(page) ? NULL : files_part(page, json_pack("{s:s}", "part", "trial"));
     if (!trial)
         return;
     add_letter(page, file, json_object_get(trial, "letter"));

@@ -23,18 +23,17 @@ static const char *label_of(const json_t *requirement)
     return wf_text_in(requirement, "code");
 }
 
-static const char *amount(struct staff_page *page, const json_t *file, const char *unit,
-                          int64_t number)
+static const char *amount(struct page *page, const json_t *file, const char *unit, int64_t number)
 {
     const char *text =
         strcmp(unit, "minor-units") == 0
             ? wf_money(page->locale, wf_text_in(file, "currency"), number)
             : wf_hundredths(strcmp(unit, "hour-hundredths") == 0 ? number : 100 * number,
                             files_name("one", unit), files_name("many", unit));
-    return staff_format(page, "%s", text);
+    return page_format(page, "%s", text);
 }
 
-static void add_words(struct staff_page *page, const json_t *file, json_t *requirement)
+static void add_words(struct page *page, const json_t *file, json_t *requirement)
 {
     const char *unit = wf_text_in(requirement, "unit");
     int64_t have = wf_number_in(requirement, "have");
@@ -74,7 +73,7 @@ static void name_exception(json_t *file, json_t *exception)
         wf_put(entry, "waiver", json_incref(exception));
 }
 
-bool files_add_evidence(struct staff_page *page, json_t *file)
+bool files_add_evidence(struct page *page, json_t *file)
 {
     json_t *evidence = files_part(page, json_pack("{s:s}", "part", "evidence"));
     if (!evidence)
@@ -101,7 +100,7 @@ bool files_add_evidence(struct staff_page *page, json_t *file)
     wf_put(file, "missing", missing);
     wf_put_number(file, "met_count", met);
     wf_put_number(file, "requirement_count", (int64_t)json_array_size(requirements));
-    wf_put_text(file, "sanction_part", staff_render(page, "files_sanction.html", file));
-    wf_put_text(file, "evidence_part", staff_render(page, "files_evidence.html", file));
+    wf_put_text(file, "sanction_part", page_render(page, "files_sanction.html", file));
+    wf_put_text(file, "evidence_part", page_render(page, "files_evidence.html", file));
     return true;
 }

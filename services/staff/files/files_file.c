@@ -29,7 +29,7 @@ static enum step step_of(const json_t *file)
     return files_is(file, "stage", "decision") ? STEP_DECISION : STEP_REVIEW;
 }
 
-static json_t *steps_of(struct staff_page *page, const json_t *file)
+static json_t *steps_of(struct page *page, const json_t *file)
 {
     json_t *steps = files_choices("step", ""); /* each one's value names its date */
     size_t now = step_of(file);
@@ -54,21 +54,21 @@ static void add_point(json_t *points, const char *anchor, const char *text)
     files_append(points, json_pack("{s:s s:s}", "anchor", anchor, "text", text));
 }
 
-static void add_claims(struct staff_page *page, const json_t *file, json_t *points)
+static void add_claims(struct page *page, const json_t *file, json_t *points)
 {
     const json_t *entries = json_object_get(file, "entries");
     for (size_t i = 0; wf_flag_in(file, "is_open") && i < json_array_size(entries); i++) {
         const json_t *entry = json_array_get(entries, i);
         const char *text =
-            staff_say(page, TEXT_POINT_CLAIM, {"person", wf_text_in(entry, "provider_name")});
+            page_say(page, TEXT_POINT_CLAIM, {"person", wf_text_in(entry, "provider_name")});
         if (json_object_get(entry, "claim") &&
-            !files_find(points, "text", staff_keep(page, json_string(text))))
+            !files_find(points, "text", page_keep(page, json_string(text))))
             add_point(points, "evidence", text);
     }
 }
 
 /* A portal assigns reviewers without the question that the workspace asks. */
-static void add_namesakes(struct staff_page *page, const json_t *file, json_t *points)
+static void add_namesakes(struct page *page, const json_t *file, json_t *points)
 {
     const json_t *reviews = json_object_get(file, "reviews"),
                  *involved = json_object_get(file, "involved");
@@ -79,12 +79,12 @@ static void add_namesakes(struct staff_page *page, const json_t *file, json_t *p
             is_alike |= wf_names_are_alike(
                 name, staff_name(page, json_string_value(json_array_get(involved, n))));
         if (is_alike)
-            add_point(points, "reviews", staff_say(page, TEXT_POINT_NAMESAKE, {"person", name}));
+            add_point(points, "reviews", page_say(page, TEXT_POINT_NAMESAKE, {"person", name}));
     }
 }
 
 /* What needs judgment. */
-static json_t *points_of(struct staff_page *page, const json_t *file)
+static json_t *points_of(struct page *page, const json_t *file)
 {
     const json_t *raters = json_object_get(file, "raters");
     int64_t member = wf_number_in(file, "member_on");
@@ -94,9 +94,9 @@ static json_t *points_of(struct staff_page *page, const json_t *file)
         if (wf_flag_in(rater, "is_against") || wf_flag_in(rater, "is_low"))
             add_point(
                 points, "ratings",
-                staff_say(page,
-                          wf_flag_in(rater, "is_against") ? TEXT_POINT_AGAINST : TEXT_POINT_LOW,
-                          {"person", wf_text_in(rater, "rater_name")}));
+                page_say(page,
+                         wf_flag_in(rater, "is_against") ? TEXT_POINT_AGAINST : TEXT_POINT_LOW,
+                         {"person", wf_text_in(rater, "rater_name")}));
     }
     add_claims(page, file, points);
     add_namesakes(page, file, points);
@@ -107,18 +107,18 @@ static json_t *points_of(struct staff_page *page, const json_t *file)
         add_point(points, "requirements", TEXT_POINT_SHORT);
     if (wf_flag_in(file, "is_open") && member && member - page->today <= MEMBERSHIP_NOTICE_DAYS)
         add_point(points, "requirements",
-                  staff_say(page, TEXT_POINT_MEMBERSHIP, {"date", wf_text_in(file, "member_day")}));
+                  page_say(page, TEXT_POINT_MEMBERSHIP, {"date", wf_text_in(file, "member_day")}));
     if (json_object_get(file, "overtaken_at"))
         add_point(
             points, "story",
-            staff_say(page, TEXT_POINT_OVERTAKEN, {"date", wf_text_in(file, "overtaken_day")}));
+            page_say(page, TEXT_POINT_OVERTAKEN, {"date", wf_text_in(file, "overtaken_day")}));
     return points;
 }
 
-static void add_rater_words(struct staff_page *page, json_t *file)
+static void add_rater_words(struct page *page, json_t *file)
 {
     const json_t *raters = json_object_get(file, "raters"),
-                 *states = staff_keep(page, files_choices("rating", ""));
+                 *states = page_keep(page, files_choices("rating", ""));
     for (size_t i = 0; i < json_array_size(raters); i++) {
         json_t *rater = json_array_get(raters, i);
         const char *email = staff_email(page, wf_text_in(rater, "rater_id"));
@@ -134,14 +134,14 @@ static void add_rater_words(struct staff_page *page, json_t *file)
     }
 }
 
-void files_file(struct staff_page *page)
+void files_file(struct page *page)
 {
     json_t *file = files_open(page);
     if (!file)
         return;
     files_add_ratings(page, file);
     files_add_story(page, file);
-    if (!files_add_evidence(page, file) || staff_is_waiting(page))
+    if (!files_add_evidence(page, file) || page_is_waiting(page))
         return;
     add_rater_words(page, file);
     wf_put(file, "points", points_of(page, file));
@@ -158,23 +158,23 @@ void files_file(struct staff_page *page)
     wf_put_text(file, "applicant_email", staff_email(page, wf_text_in(file, "applicant_id")));
     if (json_object_get(file, "nudge_at"))
         wf_put_text(file, "nudge_clock", staff_clock(page, wf_number_in(file, "nudge_at")));
-    wf_put_text(file, "reviews_part", staff_render(page, "files_verdicts.html", file));
+    wf_put_text(file, "reviews_part", page_render(page, "files_verdicts.html", file));
     files_show(page, "files_file.html", wf_text_in(file, "applicant_name"), file);
 }
 
-void files_note(struct staff_page *page)
+void files_note(struct page *page)
 {
     if (!files_open(page))
         return;
     const char *note = files_prose(page, "note", FILES_WHY_MOST, TEXT_WRITE_NOTE);
     files_log(page, (struct staff_record_entry){.what = TEXT_DID_NOTE});
     if (files_act(page, json_pack("{s:s s:s}", "kind", "FILE_NOTE", "why", note)))
-        staff_done(page, files_url(page, ""), TEXT_NOTED);
-    else if (!staff_is_waiting(page))
+        page_done(page, files_url(page, ""), TEXT_NOTED);
+    else if (!page_is_waiting(page))
         files_file(page);
 }
 
-void files_raters(struct staff_page *page)
+void files_raters(struct page *page)
 {
     json_t *file = files_open(page);
     if (!file)
@@ -183,7 +183,7 @@ void files_raters(struct staff_page *page)
     files_show(page, "files_raters.html", TEXT_RATERS, file);
 }
 
-void files_exceptions(struct staff_page *page)
+void files_exceptions(struct page *page)
 {
     json_t *file = files_open(page);
     if (!file || !files_add_evidence(page, file))
@@ -193,7 +193,7 @@ void files_exceptions(struct staff_page *page)
     files_show(page, "files_exceptions.html", TEXT_EXCEPTIONS, file);
 }
 
-void files_enter(struct staff_page *page)
+void files_enter(struct page *page)
 {
     json_t *file = files_open(page);
     if (file && files_add_evidence(page, file))

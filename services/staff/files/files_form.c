@@ -18,7 +18,7 @@ enum {
 };
 
 struct filling {
-    struct staff_page *page;
+    struct page *page;
     json_t *facts;        /* the file, and the rater or entry that the form is about */
     json_t *data;         /* of the act being read */
     json_t *person;       /* {id, name, email} of someone to add first, or NULL */
@@ -43,7 +43,7 @@ struct row {
 static const char *typed(struct filling *filling, const struct row *row, const char *name,
                          size_t most)
 {
-    const char *if_empty = staff_say(filling->page, TEXT_FILL_IN, {"field", row->label});
+    const char *if_empty = page_say(filling->page, TEXT_FILL_IN, {"field", row->label});
     return files_prose(filling->page, name, most, row->is_optional ? NULL : if_empty);
 }
 
@@ -65,7 +65,7 @@ static void read_reason(struct filling *filling, const struct row *row)
 
 static void read_flag(struct filling *filling, const struct row *row)
 {
-    wf_put_flag(filling->data, row->name, staff_field(filling->page, row->name)[0]);
+    wf_put_flag(filling->data, row->name, page_field(filling->page, row->name)[0]);
 }
 
 static void read_text(struct filling *filling, const struct row *row)
@@ -77,7 +77,7 @@ static void read_date(struct filling *filling, const struct row *row)
 {
     if (typed(filling, row, row->name, TEXT_MOST)[0])
         wf_put_text(filling->data, row->name,
-                    files_iso(filling->page, staff_date_field(filling->page, row->name)));
+                    files_iso(filling->page, page_date_field(filling->page, row->name)));
 }
 
 /* "Early Childhood" as "early-childhood" */
@@ -93,8 +93,8 @@ static void read_words(struct filling *filling, const struct row *row)
         g_string_append_c(slug, g_ascii_tolower(*at));
     }
     if (plain[0] && slug->len == 0)
-        staff_problem(filling->page, row->name,
-                      staff_say(filling->page, TEXT_FILL_IN, {"field", row->label}));
+        page_problem(filling->page, row->name,
+                     page_say(filling->page, TEXT_FILL_IN, {"field", row->label}));
     wf_put_optional(filling->data, row->name, slug->str);
     (void)g_string_free(slug, true);
     g_free(plain);
@@ -108,9 +108,9 @@ static void read_figure(struct filling *filling, const struct row *row, const ch
         wf_put_number(filling->data, row->name,
                       (int64_t)(g_ascii_strtod(text + (text[0] == '$'), NULL) * scale * 2 + 1) / 2);
     else if (text[0])
-        staff_problem(filling->page, row->name,
-                      staff_say(filling->page, scale > 1 ? TEXT_ENTER_AMOUNT : TEXT_ENTER_NUMBER,
-                                {"field", row->label}));
+        page_problem(filling->page, row->name,
+                     page_say(filling->page, scale > 1 ? TEXT_ENTER_AMOUNT : TEXT_ENTER_NUMBER,
+                              {"field", row->label}));
 }
 
 static void read_number(struct filling *filling, const struct row *row)
@@ -140,7 +140,7 @@ static void read_endorsement(struct filling *filling, const struct row *row)
     if (!line)
         return;
     wf_put_text(filling->data, row->name,
-                staff_format(filling->page, "%.*s", (int)(line - code), code));
+                page_format(filling->page, "%.*s", (int)(line - code), code));
     if (row->source[0])
         wf_put_text(filling->data, row->source, line + 1);
     else
@@ -153,12 +153,12 @@ static void read_region(struct filling *filling, const struct row *row)
     char *region = g_ascii_strup(typed(filling, row, row->name, TEXT_MOST), -1);
     const char *home = filling->page->locale + strlen("en-");
     const char *code =
-        strchr(region, '-') ? region : staff_format(filling->page, "%s-%s", home, region);
+        strchr(region, '-') ? region : page_format(filling->page, "%s-%s", home, region);
     if (g_regex_match_simple("^[A-Z]{2}-[A-Z0-9]{1,3}$", code, 0, 0)) {
         wf_put_text(filling->data, row->name, code);
-        wf_put_text(filling->data, "country", staff_format(filling->page, "%.2s", code));
+        wf_put_text(filling->data, "country", page_format(filling->page, "%.2s", code));
     } else if (region[0]) {
-        staff_problem(filling->page, row->name, row->hint);
+        page_problem(filling->page, row->name, row->hint);
     }
     g_free(region);
 }
@@ -166,11 +166,11 @@ static void read_region(struct filling *filling, const struct row *row)
 /* Someone whom the association knows keeps their record, since their endorsements count. */
 static void read_person(struct filling *filling, const struct row *row)
 {
-    struct staff_page *page = filling->page;
+    struct page *page = filling->page;
     const char *name = typed(filling, row, "name", PERSON_NAME_MOST);
     const char *email = files_prose(page, "email", EMAIL_MOST,
                                     strcmp(row->source, "emailed") == 0 ? TEXT_ENTER_EMAIL : NULL);
-    if (!name[0] || staff_has_problems(page))
+    if (!name[0] || page_has_problems(page))
         return;
     const json_t *known = files_ask_list(
         page, json_pack("{s:s s:s s:s s:b s:O*}", "view", "person", "find", name, "email", email,
@@ -178,9 +178,9 @@ static void read_person(struct filling *filling, const struct row *row)
                         json_object_get(filling->facts, "involved")));
     const char *id = wf_text_in(known, "person");
     if (!id[0]) {
-        id = staff_format(page, "P-%s", wf_text_in(filling->facts, "new_id"));
+        id = page_format(page, "P-%s", wf_text_in(filling->facts, "new_id"));
         filling->person =
-            staff_keep(page, json_pack("{s:s s:s s:s}", "id", id, "name", name, "email", email));
+            page_keep(page, json_pack("{s:s s:s s:s}", "id", id, "name", name, "email", email));
     }
     wf_put_text(filling->data, row->name, id);
 }
@@ -229,7 +229,7 @@ static json_t *choices_of(const struct filling *filling, const struct row *row)
 
 static json_t *field_model(const struct filling *filling, const struct row *row)
 {
-    struct staff_page *page = filling->page;
+    struct page *page = filling->page;
     bool is_select = row->read == read_choice || row->read == read_endorsement;
     bool is_input =
         row->label[0] && !is_select && row->read != read_flag && row->read != read_person;
@@ -237,10 +237,10 @@ static json_t *field_model(const struct filling *filling, const struct row *row)
                               row->label, "hint", row->hint, row->type, true, "is_optional",
                               row->is_optional, "is_select", is_select, "is_input", is_input);
     wf_put_text(field, "entered",
-                page->is_post ? staff_field(page, row->name)
-                              : wf_text_in(filling->facts, row->source));
-    wf_put_text(field, "problem", staff_error_of(page, row->name));
-    wf_put_text(field, "marks", staff_invalid_of(page, row->name));
+                page->web.is_post ? page_field(page, row->name)
+                                  : wf_text_in(filling->facts, row->source));
+    wf_put_text(field, "problem", page_error_of(page, row->name));
+    wf_put_text(field, "marks", page_invalid_of(page, row->name));
     wf_put_flag(field, "needs_email", strcmp(row->source, "emailed") == 0);
     if (is_select)
         wf_put(field, "choices", choices_of(filling, row));
@@ -270,39 +270,38 @@ static void draw(const struct filling *filling, const struct row *form)
 /* ---- acting ---- */
 
 /* The address goes first: it is the likelier to be refused. */
-static bool add_person(struct staff_page *page, const json_t *person, bool *is_begun)
+static bool add_person(struct page *page, const json_t *person, bool *is_begun)
 {
-    const char *to = staff_format(page, "intake/person/%s", wf_text_in(person, "id"));
+    const char *to = page_format(page, "intake/person/%s", wf_text_in(person, "id"));
     const char *email = wf_text_in(person, "email");
     if (email[0] &&
-        !staff_act(page, &(struct staff_call){.message = WF_MESSAGE_PERSON_ADDRESS_CHANGED,
-                                              .to = to,
-                                              .data = json_pack("{s:s}", "email", email),
-                                              .field = "email"})
+        !page_act(page, &(struct page_call){.message = WF_MESSAGE_PERSON_ADDRESS_CHANGED,
+                                            .to = to,
+                                            .data = json_pack("{s:s}", "email", email),
+                                            .field = "email"})
              ->is_ok)
         return false;
     *is_begun = email[0];
-    return staff_act(page, &(struct staff_call){.message = WF_MESSAGE_PERSON_NAME_CHANGED,
-                                                .to = to,
-                                                .data = json_pack("{s:s}", "displayName",
-                                                                  wf_text_in(person, "name")),
-                                                .field = "name"})
+    return page_act(page, &(struct page_call){.message = WF_MESSAGE_PERSON_NAME_CHANGED,
+                                              .to = to,
+                                              .data = json_pack("{s:s}", "displayName",
+                                                                wf_text_in(person, "name")),
+                                              .field = "name"})
         ->is_ok;
 }
 
 static bool send_act(const struct filling *filling, const struct row *act, json_t *data,
                      bool is_dry)
 {
-    struct staff_page *page = filling->page;
-    const char *to = act->source ? staff_format(page, "intake/person/%s",
-                                                wf_text_in(filling->facts, act->source))
-                                 : files_address(page, wf_text_in(filling->facts, "id"));
-    const struct staff_answer *answer =
-        staff_act(page, &(struct staff_call){.message = act->message,
-                                             .to = to,
-                                             .data = json_incref(data),
-                                             .is_dry = is_dry,
-                                             .is_optional = true});
+    struct page *page = filling->page;
+    const char *to =
+        act->source ? page_format(page, "intake/person/%s", wf_text_in(filling->facts, act->source))
+                    : files_address(page, wf_text_in(filling->facts, "id"));
+    const struct page_answer *answer = page_act(page, &(struct page_call){.message = act->message,
+                                                                          .to = to,
+                                                                          .data = json_incref(data),
+                                                                          .is_dry = is_dry,
+                                                                          .is_optional = true});
     const struct row *field = act + 1;
     if (answer->is_ok || !answer->has_come)
         return answer->is_ok;
@@ -310,10 +309,9 @@ static bool send_act(const struct filling *filling, const struct row *act, json_
            !(field->label[0] && g_str_has_suffix(answer->reason, field->name)))
         field++;
     if (answer->reply == WF_REPLY_INVALID && field->kind == ROW_FIELD)
-        staff_problem(page, field->name,
-                      staff_say(page, TEXT_CHECK_FIELD, {"field", field->label}));
+        page_problem(page, field->name, page_say(page, TEXT_CHECK_FIELD, {"field", field->label}));
     else
-        staff_problem(page, NULL, answer->text[0] ? answer->text : TEXT_NO_ANSWER);
+        page_problem(page, NULL, answer->text[0] ? answer->text : TEXT_NO_ANSWER);
     return false;
 }
 
@@ -321,7 +319,7 @@ static bool send_act(const struct filling *filling, const struct row *act, json_
  * their name, since that is no case of theirs. */
 static bool is_someone_else(struct filling *filling, const char *applicant)
 {
-    struct staff_page *page = filling->page;
+    struct page *page = filling->page;
     const char *id = filling->person ? wf_text_in(filling->person, "id") : applicant;
     const char *name = filling->person ? wf_text_in(filling->person, "name") : staff_name(page, id);
     const json_t *all =
@@ -329,14 +327,14 @@ static bool is_someone_else(struct filling *filling, const char *applicant)
                                       "email", wf_text_in(filling->person, "email")));
     const json_t *found = json_object_get(all, id);
     if (strcmp(wf_text_in(found, "reason"), STAFF_OWN_CASE) == 0) {
-        staff_problem(page, "email", applicant[0] ? wf_text_in(found, "text") : TEXT_YOUR_ADDRESS);
+        page_problem(page, "email", applicant[0] ? wf_text_in(found, "text") : TEXT_YOUR_ADDRESS);
     } else if (found) {
         wf_put_flag(filling->facts, "asks_namesake", true);
         filling->namesake = id;
-        if (!staff_field(page, "namesake")[0])
-            staff_problem(page, "namesake", TEXT_YOUR_NAME);
+        if (!page_field(page, "namesake")[0])
+            page_problem(page, "namesake", TEXT_YOUR_NAME);
     }
-    return all && !staff_has_problems(page) && !staff_is_waiting(page);
+    return all && !page_has_problems(page) && !page_is_waiting(page);
 }
 
 /* No one is added for an act that would be refused. */
@@ -350,28 +348,28 @@ static bool may_begin(struct filling *filling, const struct row *act, json_t *da
 }
 
 /* Stores the asker's word that the applicant only has their name, which someone else is then asked to confirm. */
-static bool deny(struct staff_page *page, const char *person)
+static bool deny(struct page *page, const char *person)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_UNTIE;
     act.person = (char *)person;
-    return staff_act(page, &(struct staff_call){.message = WF_MESSAGE_ACCOUNT_ACT,
-                                                .to = staff_format(page, "intake/account/%s",
-                                                                   page->account),
-                                                .payload = &act.base})
+    return page_act(page,
+                    &(struct page_call){.message = WF_MESSAGE_ACCOUNT_ACT,
+                                        .to = page_format(page, "intake/account/%s", page->account),
+                                        .payload = &act.base})
         ->is_ok;
 }
 
 static bool send_all(const struct filling *filling, const struct row *form, const json_t *acts)
 {
-    struct staff_page *page = filling->page;
+    struct page *page = filling->page;
     size_t sent = 0;
     bool is_added = false;
     bool is_ok = (!filling->person || add_person(page, filling->person, &is_added)) &&
                  (!filling->namesake || deny(page, filling->namesake));
     /* With its name, the new record is closed to the asker. */
     if (is_ok && filling->person && filling->namesake) {
-        staff_problem(page, NULL, TEXT_NAMESAKE_WAITS);
+        page_problem(page, NULL, TEXT_NAMESAKE_WAITS);
         return false;
     }
     is_added |= is_ok && filling->person;
@@ -381,18 +379,17 @@ static bool send_all(const struct filling *filling, const struct row *form, cons
         is_ok = send_act(filling, row, json_array_get(acts, sent++), false);
         is_added &= !is_ok;
     }
-    if (is_added && staff_has_problems(page))
-        staff_problem(
-            page, NULL,
-            staff_say(page, TEXT_PERSON_STAYS, {"id", wf_text_in(filling->person, "id")}));
+    if (is_added && page_has_problems(page))
+        page_problem(page, NULL,
+                     page_say(page, TEXT_PERSON_STAYS, {"id", wf_text_in(filling->person, "id")}));
     return is_ok;
 }
 
 /* Reads all fields, then sends the acts one after the other. */
 static bool carry_out(struct filling *filling, const struct row *form)
 {
-    struct staff_page *page = filling->page;
-    json_t *acts = staff_keep(page, json_array());
+    struct page *page = filling->page;
+    json_t *acts = page_keep(page, json_array());
     for (const struct row *row = form + 1; is_inside(row); row++) {
         if (row->kind == ROW_FIELD) {
             row->read(filling, row);
@@ -401,16 +398,16 @@ static bool carry_out(struct filling *filling, const struct row *form)
             files_append(acts, filling->data);
         }
     }
-    if (staff_has_problems(page) || staff_is_waiting(page) ||
+    if (page_has_problems(page) || page_is_waiting(page) ||
         !may_begin(filling, form + 1, json_array_get(acts, 0)))
         return false;
     staff_record(
         page,
         &(struct staff_record_entry){
             .what = form->did,
-            .about = staff_format(page, "application/%s", wf_text_in(filling->facts, "id")),
+            .about = page_format(page, "application/%s", wf_text_in(filling->facts, "id")),
             .reason = filling->namesake
-                          ? staff_say(page, TEXT_NAMESAKE_DENIED, {"number", filling->namesake})
+                          ? page_say(page, TEXT_NAMESAKE_DENIED, {"number", filling->namesake})
                           : json_string_value(json_object_get(filling->data, "why")),
             .undoes = form->undoes});
     return send_all(filling, form, acts);
@@ -434,32 +431,33 @@ static const struct row *form_named(const char *name, const json_t *facts)
     return form;
 }
 
-static void serve(struct staff_page *page, const char *name, json_t *facts)
+static void serve(struct page *page, const char *name, json_t *facts)
 {
     struct filling filling = {.page = page, .facts = facts};
     wf_put_text(facts, "code", page->association);
     wf_put_text(facts, "today", files_iso(page, page->today));
-    wf_put_text(facts, "new_id",
-                staff_format(page, "%.*s", NEW_ID_DIGITS, page->is_post ? page->form_id : ""));
+    wf_put_text(
+        facts, "new_id",
+        page_format(page, "%.*s", NEW_ID_DIGITS, page->web.is_post ? page->web.form_id : ""));
     const struct row *form = form_named(name, facts);
     if (!form)
-        staff_not_found(page);
-    else if (page->is_post && carry_out(&filling, form))
-        staff_done(page,
-                   staff_url(page, "/applications/%s%s", wf_text_in(facts, "id"), form->source),
-                   staff_say(page, TEXT_DONE, {"what", form->did}));
+        page_not_found(page);
+    else if (page->web.is_post && carry_out(&filling, form))
+        page_done(page,
+                  staff_url(page, "/applications/%s%s", wf_text_in(facts, "id"), form->source),
+                  page_say(page, TEXT_DONE, {"what", form->did}));
     else
         draw(&filling, form);
 }
 
 /* The field `item` names a rater by their request, or an entry, payment, exception, or reviewer by ID. */
-static void add_item(struct staff_page *page, json_t *file)
+static void add_item(struct page *page, json_t *file)
 {
-    const char *id = staff_field(page, "item");
+    const char *id = page_field(page, "item");
     if (!wf_id_is_valid(id))
         return;
     json_t *item = json_string(id),
-           *request = staff_keep(page, json_integer(g_ascii_strtoll(id, NULL, 10)));
+           *request = page_keep(page, json_integer(g_ascii_strtoll(id, NULL, 10)));
     wf_put(file, "item", item);
     (void)json_object_update_missing(
         file, files_find(json_object_get(file, "raters"), "request", request));
@@ -473,7 +471,7 @@ static void add_item(struct staff_page *page, json_t *file)
         wf_put_text(file, "rater_email", staff_email(page, wf_text_in(file, "rater_id")));
 }
 
-void files_form(struct staff_page *page)
+void files_form(struct page *page)
 {
     json_t *file = files_open(page);
     if (!file || !files_add_evidence(page, file))
@@ -481,25 +479,25 @@ void files_form(struct staff_page *page)
     add_item(page, file);
     wf_put_text(file, "judged", files_iso(page, (wf_date)wf_number_in(file, "judged_on")));
     if (g_str_has_prefix(page->second_id, "paper")) /* those make a file */
-        staff_not_found(page);
+        page_not_found(page);
     else
         serve(page, page->second_id, file);
 }
 
 /* The new file's number comes from the form, so sending it twice makes one file. */
-void files_paper(struct staff_page *page)
+void files_paper(struct page *page)
 {
-    const char *person = staff_field(page, "person");
+    const char *person = page_field(page, "person");
     json_t *facts = NULL;
     if (wf_id_is_valid(person))
         facts = files_ask_list(page, json_pack("{s:s s:s}", "view", "person", "person", person));
     else
-        facts = staff_keep(page, json_object());
+        facts = page_keep(page, json_object());
     if (!facts)
         return;
     wf_put_text(facts, "id",
-                staff_format(page, "%.4s-%.*s", files_iso(page, page->today), FILE_DIGITS,
-                             page->is_post ? page->form_id : ""));
+                page_format(page, "%.4s-%.*s", files_iso(page, page->today), FILE_DIGITS,
+                            page->web.is_post ? page->web.form_id : ""));
     if (json_object_get(facts, "person"))
         wf_put_text(facts, "text", staff_name(page, person));
     serve(page, person[0] ? "paper-known" : "paper", facts);

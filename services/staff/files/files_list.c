@@ -11,31 +11,31 @@ enum { FILTER_MOST = 254, LONG_WAIT_DAYS = 28 };
 static const char *const filters[] = {"endorsement", "waits", "year", "event", "person"};
 
 /* The list's address with its filters, and without the name that was searched for. */
-static const char *list_url(struct staff_page *page, const char *stage)
+static const char *list_url(struct page *page, const char *stage)
 {
     const char *url = staff_url(page, "/applications?stage=%s", wf_id_is_valid(stage) ? stage : "");
     for (size_t i = 0; i < G_N_ELEMENTS(filters); i++) {
-        if (wf_id_is_valid(staff_field(page, filters[i])))
-            url = staff_format(page, "%s&%s=%s", url, filters[i], staff_field(page, filters[i]));
+        if (wf_id_is_valid(page_field(page, filters[i])))
+            url = page_format(page, "%s&%s=%s", url, filters[i], page_field(page, filters[i]));
     }
     return url;
 }
 
-static const char *filter(struct staff_page *page, const char *name)
+static const char *filter(struct page *page, const char *name)
 {
-    const char *value = staff_field(page, name);
+    const char *value = page_field(page, name);
     return strlen(value) > FILTER_MOST ? "?" : value; /* matches nothing */
 }
 
 /* A search, and the list behind a figure, take in closed files too. */
-static const char *stage_wanted(struct staff_page *page)
+static const char *stage_wanted(struct page *page)
 {
     const char *stage = filter(page, "stage");
     return filter(page, "name")[0] || (!stage[0] && filter(page, "event")[0]) ? "any" : stage;
 }
 
 /* A limit of 0 is as many as one answer holds. */
-static json_t *ask_rows(struct staff_page *page, size_t offset, int limit)
+static json_t *ask_rows(struct page *page, size_t offset, int limit)
 {
     json_t *arguments = json_pack("{s:I s:i}", "offset", (json_int_t)offset, "limit", limit);
     wf_put_text(arguments, "find", filter(page, "name"));
@@ -47,7 +47,7 @@ static json_t *ask_rows(struct staff_page *page, size_t offset, int limit)
 
 /* ---- as a spreadsheet ---- */
 
-static void write_row(struct staff_page *page, struct wf_sheet *sheet, const json_t *row)
+static void write_row(struct page *page, struct wf_sheet *sheet, const json_t *row)
 {
     wf_sheet_text(sheet, wf_text_in(row, "id"));
     wf_sheet_text(sheet, wf_text_in(row, "applicant_name"));
@@ -62,7 +62,7 @@ static void write_row(struct staff_page *page, struct wf_sheet *sheet, const jso
     wf_sheet_end_row(sheet);
 }
 
-static json_t *ask_all_rows(struct staff_page *page)
+static json_t *ask_all_rows(struct page *page)
 {
     json_t *first = ask_rows(page, 0, 0), *rows = json_object_get(first, "rows");
     size_t step = json_array_size(rows), total = (size_t)wf_number_in(first, "total");
@@ -71,14 +71,14 @@ static json_t *ask_all_rows(struct staff_page *page)
     return rows;
 }
 
-static void download(struct staff_page *page, bool is_csv)
+static void download(struct page *page, bool is_csv)
 {
     enum wf_sheet_format format = is_csv ? WF_SHEET_CSV : WF_SHEET_XLSX;
     const json_t *rows = ask_all_rows(page),
-                 *headings = staff_keep(page, files_choices("column", ""));
+                 *headings = page_keep(page, files_choices("column", ""));
     struct wf_buffer bytes = {0};
     struct wf_error error = {0};
-    if (staff_is_waiting(page))
+    if (page_is_waiting(page))
         return;
     struct wf_sheet *sheet = wf_sheet_create(TEXT_APPLICATIONS);
     for (size_t i = 0; i < json_array_size(headings); i++)
@@ -88,18 +88,18 @@ static void download(struct staff_page *page, bool is_csv)
         write_row(page, sheet, json_array_get(rows, i));
     if (wf_sheet_write(sheet, format, &bytes, &error) == 0)
         staff_download(page,
-                       staff_format(page, "applications-%s.%s", files_iso(page, page->today),
-                                    is_csv ? "csv" : "xlsx"),
+                       page_format(page, "applications-%s.%s", files_iso(page, page->today),
+                                   is_csv ? "csv" : "xlsx"),
                        wf_sheet_media_type(format), wf_buffer_bytes(&bytes));
     else
-        staff_done(page, list_url(page, stage_wanted(page)), TEXT_NO_DOWNLOAD);
+        page_done(page, list_url(page, stage_wanted(page)), TEXT_NO_DOWNLOAD);
     wf_buffer_fini(&bytes);
     wf_sheet_free(&sheet);
 }
 
 /* ---- as a page ---- */
 
-static void add_words(struct staff_page *page, json_t *row)
+static void add_words(struct page *page, json_t *row)
 {
     wf_time since = wf_number_in(row, "since_at");
     bool is_open = !files_is(row, "stage", "closed");
@@ -107,13 +107,13 @@ static void add_words(struct staff_page *page, json_t *row)
     wf_put_text(row, "waits_for", files_say_wait(page, row));
     wf_put_text(row, "age", staff_age(page, since));
     wf_put_flag(row, "is_mine", files_is(row, "side", "me"));
-    wf_put_flag(row, "is_late", is_open && page->now - since > LONG_WAIT_DAYS * WF_DAY);
+    wf_put_flag(row, "is_late", is_open && page->web.now - since > LONG_WAIT_DAYS * WF_DAY);
     if (wf_number_in(row, "against") > 0)
         wf_put_text(row, "warning",
                     wf_counted(wf_number_in(row, "against"), TEXT_AGAINST_ONE, TEXT_AGAINST_MANY));
 }
 
-static json_t *tabs(struct staff_page *page, const json_t *counts)
+static json_t *tabs(struct page *page, const json_t *counts)
 {
     json_t *list = files_choices("stage", stage_wanted(page));
     for (size_t i = 0; i < json_array_size(list); i++) {
@@ -125,18 +125,18 @@ static json_t *tabs(struct staff_page *page, const json_t *counts)
     return list;
 }
 
-void files_list(struct staff_page *page)
+void files_list(struct page *page)
 {
     bool is_search = filter(page, "name")[0];
-    if (staff_field(page, "format")[0]) {
-        download(page, strcmp(staff_field(page, "format"), "csv") == 0);
+    if (page_field(page, "format")[0]) {
+        download(page, strcmp(page_field(page, "format"), "csv") == 0);
         return;
     }
     json_t *list =
         is_search ? ask_rows(page, 0, 0) : ask_rows(page, staff_offset(page), STAFF_PAGE_ROWS);
     json_t *rows = json_object_get(list, "rows");
     size_t total = (size_t)wf_number_in(list, "total");
-    if (!list || staff_is_waiting(page))
+    if (!list || page_is_waiting(page))
         return;
     for (size_t i = 0; i < json_array_size(rows); i++)
         add_words(page, json_array_get(rows, i));
@@ -155,10 +155,10 @@ void files_list(struct staff_page *page)
 }
 
 /* Filters go into the address, so that a bookmark is a saved view.  A name never does. */
-void files_search(struct staff_page *page)
+void files_search(struct page *page)
 {
     if (filter(page, "name")[0])
         files_list(page);
     else
-        staff_done(page, list_url(page, stage_wanted(page)), NULL);
+        page_done(page, list_url(page, stage_wanted(page)), NULL);
 }

@@ -63,18 +63,18 @@ json_t *files_choices(const char *group, const char *chosen)
     return list;
 }
 
-json_t *files_endorsements(struct staff_page *page, const char *chosen)
+json_t *files_endorsements(struct page *page, const char *chosen)
 {
     static const char *const lines[] = {"", "IMH", "ECMH"};
     const struct wf_edition *edition = wf_policy_edition(page->policy, page->today);
     json_t *list = json_array();
     for (int line = 1; line < (int)G_N_ELEMENTS(lines); line++) {
         for (int category = 1; category < WF_CATEGORIES; category++) {
-            const char *code = staff_format(page, "%s-%s", wf_category_code(category), lines[line]);
+            const char *code = page_format(page, "%s-%s", wf_category_code(category), lines[line]);
             const char *title = wf_category_title(edition, category, line);
             if (strcmp(wf_category_title(edition, category, 1),
                        wf_category_title(edition, category, 2)) == 0)
-                title = staff_format(page, "%s, %s", title, files_name("ages", lines[line]));
+                title = page_format(page, "%s, %s", title, files_name("ages", lines[line]));
             if (edition->categories[category].offered && (edition->age_lines >> line & 1))
                 files_append(list, choice(code, title, chosen));
         }
@@ -82,11 +82,11 @@ json_t *files_endorsements(struct staff_page *page, const char *chosen)
     return list;
 }
 
-const char *files_iso(struct staff_page *page, wf_date date)
+const char *files_iso(struct page *page, wf_date date)
 {
     char text[WF_DATE_TEXT];
     wf_date_format(date ? date : WF_NO_DATE, text);
-    return staff_format(page, "%s", text);
+    return page_format(page, "%s", text);
 }
 
 const char *files_stage_name(const json_t *row)
@@ -96,32 +96,31 @@ const char *files_stage_name(const json_t *row)
                     : files_name("stage", wf_text_in(row, "stage"));
 }
 
-const char *files_say_wait(struct staff_page *page, const json_t *row)
+const char *files_say_wait(struct page *page, const json_t *row)
 {
-    return staff_say(page, files_name("wait", wf_text_in(row, "wait")),
-                     {"person", wf_text_in(row, "awaited_name")},
-                     {"date", wf_text_in(row, "due_day")});
+    return page_say(page, files_name("wait", wf_text_in(row, "wait")),
+                    {"person", wf_text_in(row, "awaited_name")},
+                    {"date", wf_text_in(row, "due_day")});
 }
 
-static const char *name_of(struct staff_page *page, const char *person)
+static const char *name_of(struct page *page, const char *person)
 {
     const char *name = staff_name(page, person);
-    return name[0] ? name : staff_say(page, TEXT_NAMELESS, {"id", person});
+    return name[0] ? name : page_say(page, TEXT_NAMELESS, {"id", person});
 }
 
-static void dress_member(struct staff_page *page, json_t *more, const char *key,
-                         const json_t *value)
+static void dress_member(struct page *page, json_t *more, const char *key, const json_t *value)
 {
     int stem = (int)strlen(key) - (int)strlen("on");
     json_int_t number = json_integer_value(value);
     if (g_str_has_suffix(key, "_on")) {
-        wf_put_text(more, staff_format(page, "%.*sday", stem, key),
+        wf_put_text(more, page_format(page, "%.*sday", stem, key),
                     staff_day(page, (wf_date)number));
     } else if (g_str_has_suffix(key, "_at")) {
-        wf_put_text(more, staff_format(page, "%.*sday", stem, key),
+        wf_put_text(more, page_format(page, "%.*sday", stem, key),
                     staff_day(page, staff_date_of(page, number)));
     } else if (g_str_has_suffix(key, "_id") && json_is_string(value)) {
-        wf_put_text(more, staff_format(page, "%.*sname", stem, key),
+        wf_put_text(more, page_format(page, "%.*sname", stem, key),
                     name_of(page, json_string_value(value)));
     } else if (strcmp(key, "decision") == 0) {
         wf_put_text(more, "verdict", files_name("decision", wf_number(number)));
@@ -129,7 +128,7 @@ static void dress_member(struct staff_page *page, json_t *more, const char *key,
     }
 }
 
-void files_dress(struct staff_page *page, json_t *value)
+void files_dress(struct page *page, json_t *value)
 {
     const char *key;
     json_t *member;
@@ -148,29 +147,29 @@ void files_dress(struct staff_page *page, json_t *value)
 
 /* ---- asking ---- */
 
-const char *files_address(struct staff_page *page, const char *id)
+const char *files_address(struct page *page, const char *id)
 {
-    return staff_format(page, "intake/application/%s", id);
+    return page_format(page, "intake/application/%s", id);
 }
 
-const char *files_url(struct staff_page *page, const char *rest)
+const char *files_url(struct page *page, const char *rest)
 {
     return staff_url(page, "/%s/%s%s", page->role == STAFF_REVIEWER ? "reviews" : "applications",
                      page->id, rest);
 }
 
 /* Answers are kept from run to run, so a page gets a copy. */
-static json_t *dressed(struct staff_page *page, const json_t *answer)
+static json_t *dressed(struct page *page, const json_t *answer)
 {
     if (!answer)
         return NULL;
-    json_t *copy = staff_keep(page, json_deep_copy(answer));
+    json_t *copy = page_keep(page, json_deep_copy(answer));
     files_dress(page, copy);
     return copy;
 }
 
 /* Tells intake who may review here, so that it finds the files of a reviewer whose role has ended.  False: not yet. */
-static bool add_reviewers(struct staff_page *page, json_t *arguments)
+static bool add_reviewers(struct page *page, json_t *arguments)
 {
     if (page->role == STAFF_REVIEWER)
         return true;
@@ -182,24 +181,24 @@ static bool add_reviewers(struct staff_page *page, json_t *arguments)
     return colleagues != NULL;
 }
 
-json_t *files_ask_list(struct staff_page *page, json_t *arguments)
+json_t *files_ask_list(struct page *page, json_t *arguments)
 {
-    if (!add_reviewers(page, staff_keep(page, arguments)))
+    if (!add_reviewers(page, page_keep(page, arguments)))
         return NULL;
-    return dressed(page, staff_ask(page, WF_MESSAGE_FILES_ASKED, "intake", json_incref(arguments)));
+    return dressed(page, page_ask(page, WF_MESSAGE_FILES_ASKED, "intake", json_incref(arguments)));
 }
 
-json_t *files_part(struct staff_page *page, json_t *arguments)
+json_t *files_part(struct page *page, json_t *arguments)
 {
-    return dressed(
-        page, staff_ask(page, WF_MESSAGE_FILE_ASKED, files_address(page, page->id), arguments));
+    return dressed(page,
+                   page_ask(page, WF_MESSAGE_FILE_ASKED, files_address(page, page->id), arguments));
 }
 
-json_t *files_open(struct staff_page *page)
+json_t *files_open(struct page *page)
 {
-    json_t *arguments = staff_keep(page, json_object());
+    json_t *arguments = page_keep(page, json_object());
     json_t *file = add_reviewers(page, arguments) ? files_part(page, json_incref(arguments)) : NULL;
-    if (!file || staff_is_waiting(page))
+    if (!file || page_is_waiting(page))
         return NULL;
     if (json_object_get(file, "removed_on")) {
         wf_put_text(file, "stage_name", files_stage_name(file));
@@ -220,28 +219,26 @@ json_t *files_open(struct staff_page *page)
 
 /* ---- acting and answering ---- */
 
-void files_show(struct staff_page *page, const char *template_name, const char *title,
-                json_t *model)
+void files_show(struct page *page, const char *template_name, const char *title, json_t *model)
 {
-    staff_show(page, template_name, title, json_incref(model));
+    page_show(page, template_name, title, json_incref(model));
 }
 
-void files_log(struct staff_page *page, struct staff_record_entry logged)
+void files_log(struct page *page, struct staff_record_entry logged)
 {
-    logged.about = staff_format(page, "application/%s", page->id);
+    logged.about = page_format(page, "application/%s", page->id);
     staff_record(page, &logged);
 }
 
-bool files_act(struct staff_page *page, json_t *data)
+bool files_act(struct page *page, json_t *data)
 {
-    return staff_act(page, &(struct staff_call){.message = WF_MESSAGE_FILE_ACT,
-                                                .to = files_address(page, page->id),
-                                                .data = data})
+    return page_act(page, &(struct page_call){.message = WF_MESSAGE_FILE_ACT,
+                                              .to = files_address(page, page->id),
+                                              .data = data})
         ->is_ok;
 }
 
-const char *files_prose(struct staff_page *page, const char *name, size_t most,
-                        const char *if_empty)
+const char *files_prose(struct page *page, const char *name, size_t most, const char *if_empty)
 {
-    return if_empty || staff_field(page, name)[0] ? staff_required(page, name, most, if_empty) : "";
+    return if_empty || page_field(page, name)[0] ? page_required(page, name, most, if_empty) : "";
 }

@@ -27,27 +27,26 @@ static bool has_answers(const json_t *file)
 }
 
 /* Fills the array, and returns the last answer. */
-static const struct staff_answer *try_reading(struct staff_page *page, unsigned attempt,
-                                              json_t *ratings)
+static const struct page_answer *try_reading(struct page *page, unsigned attempt, json_t *ratings)
 {
     const char *reader = page->role == STAFF_REVIEWER ? page->person : "";
-    struct staff_call call = {.message = WF_MESSAGE_RATINGS_READ,
-                              .to = staff_format(page, "reference/ratings/%s", page->id),
-                              .data = json_pack("{s:s}", "reviewerId", reader),
-                              .number = attempt,
-                              .is_optional = true};
-    const struct staff_answer *answer = staff_own_act(page, &call);
+    struct page_call call = {.message = WF_MESSAGE_RATINGS_READ,
+                             .to = page_format(page, "reference/ratings/%s", page->id),
+                             .data = json_pack("{s:s}", "reviewerId", reader),
+                             .number = attempt,
+                             .is_optional = true};
+    const struct page_answer *answer = page_side_act(page, &call);
     uint32_t after = 0;
     (void)json_array_clear(ratings);
     while (answer->is_ok) {
         call.message = WF_MESSAGE_RATINGS_WANTED;
         call.data = json_pack("{s:s s:i}", "reviewerId", reader, "after", (int)after);
-        answer = staff_query(page, &call);
+        answer = page_query(page, &call);
         const Endorse__V1__RatingsText *text =
-            staff_unpack(page, answer, &endorse__v1__ratings_text__descriptor);
+            page_unpack(answer, &endorse__v1__ratings_text__descriptor);
         if (text)
             (void)json_array_extend(ratings,
-                                    staff_keep(page, json_loads(text->ratings_json, 0, NULL)));
+                                    page_keep(page, json_loads(text->ratings_json, 0, NULL)));
         if (!text || text->next <= after)
             break;
         after = text->next;
@@ -56,11 +55,11 @@ static const struct staff_answer *try_reading(struct staff_page *page, unsigned 
 }
 
 /* Reference remembers one reader, so another who came in between takes the permission away. */
-static bool read_ratings(struct staff_page *page, json_t *ratings)
+static bool read_ratings(struct page *page, json_t *ratings)
 {
     if (page->role == STAFF_AUDITOR)
         files_log(page, (struct staff_record_entry){.what = TEXT_DID_READ});
-    const struct staff_answer *answer = try_reading(page, 0, ratings);
+    const struct page_answer *answer = try_reading(page, 0, ratings);
     for (unsigned attempt = 1; answer->reply == WF_REPLY_DENIED && attempt < ATTEMPTS; attempt++)
         answer = try_reading(page, attempt, ratings);
     return answer->is_ok;
@@ -126,9 +125,9 @@ static json_t *table_of(json_t *columns)
                      (json_int_t)wf_number_in(first, "most"));
 }
 
-void files_add_ratings(struct staff_page *page, json_t *file)
+void files_add_ratings(struct page *page, json_t *file)
 {
-    json_t *ratings = staff_keep(page, json_array()), *columns = staff_keep(page, json_array());
+    json_t *ratings = page_keep(page, json_array()), *columns = page_keep(page, json_array());
     wf_put_flag(file, "ratings_away", has_answers(file) && !read_ratings(page, ratings));
     ratings = staff_sorted(page, ratings, "request");
     for (size_t i = 0; i < json_array_size(ratings); i++) {
@@ -144,5 +143,5 @@ void files_add_ratings(struct staff_page *page, json_t *file)
     if (json_array_size(columns) > 0)
         wf_put(file, "table", table_of(columns));
     wf_put(file, "voices", json_incref(ratings));
-    wf_put_text(file, "ratings_part", staff_render(page, "files_ratings.html", file));
+    wf_put_text(file, "ratings_part", page_render(page, "files_ratings.html", file));
 }

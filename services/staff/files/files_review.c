@@ -3,7 +3,7 @@
 
 #include "files_texts.def"
 
-void files_reviews(struct staff_page *page)
+void files_reviews(struct page *page)
 {
     const json_t *open = files_ask_list(page, json_object());
     const json_t *done =
@@ -23,10 +23,10 @@ void files_reviews(struct staff_page *page)
                     wf_counted(wf_number_in(open, "total"), TEXT_WAITS_ONE, TEXT_WAITS_MANY));
     wf_put_flag(model, "has_reviewed", json_array_size(rows) > 0);
     wf_put_text(model, "pages", staff_pages(page, (size_t)wf_number_in(done, "total")));
-    staff_show(page, "files_reviews.html", TEXT_MY_FILES, model);
+    page_show(page, "files_reviews.html", TEXT_MY_FILES, model);
 }
 
-void files_review(struct staff_page *page)
+void files_review(struct page *page)
 {
     json_t *file = files_open(page);
     if (!file)
@@ -35,51 +35,51 @@ void files_review(struct staff_page *page)
     if (!files_add_evidence(page, file))
         return;
     files_fill_verdict(page, file);
-    wf_put_text(file, "reviews_part", staff_render(page, "files_verdicts.html", file));
+    wf_put_text(file, "reviews_part", page_render(page, "files_verdicts.html", file));
     files_show(page, "files_review.html", wf_text_in(file, "applicant_name"), file);
 }
 
 /* The file of a form that was sent.  If it has left the reviewer meanwhile, they get their words back.  That page is
  * the same for a file that was never theirs. */
-static const json_t *open_for_form(struct staff_page *page)
+static const json_t *open_for_form(struct page *page)
 {
-    const struct staff_answer *answer =
-        staff_query(page, &(struct staff_call){.message = WF_MESSAGE_FILE_ASKED,
-                                               .to = files_address(page, page->id),
-                                               .number = 1,
-                                               .is_optional = true});
+    const struct page_answer *answer =
+        page_query(page, &(struct page_call){.message = WF_MESSAGE_FILE_ASKED,
+                                             .to = files_address(page, page->id),
+                                             .number = 1,
+                                             .is_optional = true});
     if (answer->reply == WF_REPLY_NOT_FOUND)
-        staff_show(page, "files_gone.html", TEXT_GONE, json_pack("{s:b}", "narrow", true));
+        page_show(page, "files_gone.html", TEXT_GONE, json_pack("{s:b}", "narrow", true));
     return answer->has_come && answer->reply != WF_REPLY_NOT_FOUND ? files_open(page) : NULL;
 }
 
-static json_t *read_review(struct staff_page *page, const json_t *file, bool is_draft)
+static json_t *read_review(struct page *page, const json_t *file, bool is_draft)
 {
     json_t *act = files_read_verdict(page, file, is_draft ? "FILE_DRAFT" : "FILE_REVIEW");
     bool objects = !is_draft && json_object_get(act, "decision") &&
                    !files_is(act, "decision", "DECISION_APPROVE");
     if (objects && !wf_flag_in(file, "coordinator_decides") &&
         json_array_size(json_object_get(act, "reasons")) == 0)
-        staff_problem(page, "about", TEXT_CHOOSE_ABOUT); /* the applicant's letter needs one */
+        page_problem(page, "about", TEXT_CHOOSE_ABOUT); /* the applicant's letter needs one */
     wf_put_text(act, "why",
                 files_prose(page, "why", FILES_WHY_MOST, objects ? TEXT_WRITE_REASONS : NULL));
     wf_put_text(act, "reviewerId", page->person);
     return json_incref(act);
 }
 
-static void thank(struct staff_page *page)
+static void thank(struct page *page)
 {
     const json_t *file = files_part(page, json_pack("{s:s}", "part", "after"));
     if (json_object_get(file, "pending"))
-        staff_done(page, files_url(page, ""), NULL); /* that page says what is held */
+        page_done(page, files_url(page, ""), NULL); /* that page says what is held */
     else
-        staff_done(page, staff_url(page, "/reviews"), TEXT_REVIEW_SENT);
+        page_done(page, staff_url(page, "/reviews"), TEXT_REVIEW_SENT);
 }
 
-void files_send_review(struct staff_page *page)
+void files_send_review(struct page *page)
 {
     const json_t *file = open_for_form(page);
-    bool is_draft = staff_field(page, "save")[0];
+    bool is_draft = page_field(page, "save")[0];
     if (!file)
         return;
     json_t *act = read_review(page, file, is_draft);
@@ -87,36 +87,35 @@ void files_send_review(struct staff_page *page)
         files_log(page, (struct staff_record_entry){.what = TEXT_DID_REVIEW});
     bool is_done = files_act(page, act);
     if (is_done && is_draft)
-        staff_done(page, staff_url(page, "/reviews"), TEXT_DRAFT_SAVED);
+        page_done(page, staff_url(page, "/reviews"), TEXT_DRAFT_SAVED);
     else if (is_done)
         thank(page);
-    else if (!staff_is_waiting(page))
+    else if (!page_is_waiting(page))
         files_review(page);
 }
 
-void files_undo_review(struct staff_page *page)
+void files_undo_review(struct page *page)
 {
     if (!open_for_form(page))
         return;
     files_log(page, (struct staff_record_entry){.what = TEXT_DID_UNDO, .undoes = TEXT_DID_REVIEW});
     if (files_act(page, json_pack("{s:s s:s s:s}", "kind", "FILE_UNDO", "reviewerId", page->person,
-                                  "seenMs", staff_field(page, "seen"))))
-        staff_done(page, files_url(page, ""), TEXT_UNDONE);
-    else if (!staff_is_waiting(page))
+                                  "seenMs", page_field(page, "seen"))))
+        page_done(page, files_url(page, ""), TEXT_UNDONE);
+    else if (!page_is_waiting(page))
         files_review(page);
 }
 
-void files_hand_back(struct staff_page *page)
+void files_hand_back(struct page *page)
 {
     if (!open_for_form(page))
         return;
     files_log(page, (struct staff_record_entry){.what = TEXT_DID_HAND_BACK});
-    if (staff_act(page,
-                  &(struct staff_call){.message = WF_MESSAGE_REVIEWER_WITHDRAWN,
-                                       .to = files_address(page, page->id),
-                                       .data = json_pack("{s:s}", "reviewerId", page->person)})
+    if (page_act(page, &(struct page_call){.message = WF_MESSAGE_REVIEWER_WITHDRAWN,
+                                           .to = files_address(page, page->id),
+                                           .data = json_pack("{s:s}", "reviewerId", page->person)})
             ->is_ok)
-        staff_done(page, staff_url(page, "/reviews"), TEXT_HANDED_BACK);
-    else if (!staff_is_waiting(page))
+        page_done(page, staff_url(page, "/reviews"), TEXT_HANDED_BACK);
+    else if (!page_is_waiting(page))
         files_review(page);
 }

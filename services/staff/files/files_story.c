@@ -4,7 +4,7 @@
 #include "files_texts.def"
 
 /* Keeps the newest first; of two at the same time, the one that was added first. */
-static json_t *add_line(struct staff_page *page, json_t *lines, wf_time at, const char *text)
+static json_t *add_line(struct page *page, json_t *lines, wf_time at, const char *text)
 {
     json_t *line = json_pack("{s:I s:s s:s}", "at", (json_int_t)at, "day",
                              staff_day(page, staff_date_of(page, at)), "text", text);
@@ -15,35 +15,35 @@ static json_t *add_line(struct staff_page *page, json_t *lines, wf_time at, cons
     return line;
 }
 
-static wf_time start_of(const struct staff_page *page, const json_t *object, const char *name)
+static wf_time start_of(const struct page *page, const json_t *object, const char *name)
 {
     return wf_policy_midnight(page->book, page->policy, (wf_date)wf_number_in(object, name));
 }
 
-static void add_act(struct staff_page *page, json_t *story, const json_t *entry)
+static void add_act(struct page *page, json_t *story, const json_t *entry)
 {
     const char *person = wf_text_in(entry, "person");
     const char *text =
         files_name(wf_flag_in(entry, "undone") ? "undid" : "did", wf_text_in(entry, "did"));
-    json_t *people = staff_keep(page, json_pack("{s:s s:s*}", "by_id", wf_text_in(entry, "by"),
-                                                "person_id", person[0] ? person : NULL));
+    json_t *people = page_keep(page, json_pack("{s:s s:s*}", "by_id", wf_text_in(entry, "by"),
+                                               "person_id", person[0] ? person : NULL));
     files_dress(page, people);
     json_t *line = add_line(page, story, wf_number_in(entry, "at"),
-                            staff_say(page, text[0] ? text : TEXT_STORY_CHANGED,
-                                      {"who", wf_text_in(people, "by_name")},
-                                      {"person", wf_text_in(people, "person_name")},
-                                      {"decision", wf_text_in(entry, "verdict")}));
+                            page_say(page, text[0] ? text : TEXT_STORY_CHANGED,
+                                     {"who", wf_text_in(people, "by_name")},
+                                     {"person", wf_text_in(people, "person_name")},
+                                     {"decision", wf_text_in(entry, "verdict")}));
     wf_put_optional(line, "why", wf_text_in(entry, "why"));
     wf_put_optional(line, "words", wf_text_in(entry, "words"));
 }
 
-static void add_state(struct staff_page *page, json_t *story, wf_time at, const char *state)
+static void add_state(struct page *page, json_t *story, wf_time at, const char *state)
 {
     if (files_name("entered", state)[0])
         (void)add_line(page, story, at, files_name("entered", state));
 }
 
-static void add_letters(struct staff_page *page, json_t *emails, const json_t *entry)
+static void add_letters(struct page *page, json_t *emails, const json_t *entry)
 {
     const json_t *letters = json_object_get(entry, "letters");
     wf_time at = wf_number_in(entry, "at");
@@ -55,19 +55,19 @@ static void add_letters(struct staff_page *page, json_t *emails, const json_t *e
                     "failed", true);
 }
 
-static void add_rater(struct staff_page *page, json_t *story, json_t *emails, const json_t *rater)
+static void add_rater(struct page *page, json_t *story, json_t *emails, const json_t *rater)
 {
     const char *name = wf_text_in(rater, "rater_name");
     if (wf_flag_in(rater, "RATING_COMPLETED"))
         (void)add_line(page, story, wf_number_in(rater, "changed_at"),
-                       staff_say(page, TEXT_STORY_RATED, {"person", name}));
+                       page_say(page, TEXT_STORY_RATED, {"person", name}));
     if (!wf_flag_in(rater, "elsewhere"))
         wf_put_flag(add_line(page, emails, wf_number_in(rater, "named_at"),
-                             staff_say(page, TEXT_LETTER_RATER, {"person", name})),
+                             page_say(page, TEXT_LETTER_RATER, {"person", name})),
                     "failed", wf_flag_in(rater, "RATING_BOUNCED"));
 }
 
-void files_add_story(struct staff_page *page, json_t *file)
+void files_add_story(struct page *page, json_t *file)
 {
     const json_t *answer = files_part(page, json_pack("{s:s}", "part", "log"));
     const json_t *log = json_object_get(answer, "log"), *raters = json_object_get(file, "raters");
@@ -83,7 +83,7 @@ void files_add_story(struct staff_page *page, json_t *file)
     }
     const json_t *receipt =
         files_find(emails, "text",
-                   staff_keep(page, json_string(files_name("letter", "application-submitted"))));
+                   page_keep(page, json_string(files_name("letter", "application-submitted"))));
     if (json_object_get(file, "submitted_on"))
         (void)add_line(page, story, receipt ? wf_number_in(receipt, "at") : submitted,
                        TEXT_STORY_SUBMITTED);
@@ -91,7 +91,7 @@ void files_add_story(struct staff_page *page, json_t *file)
         add_rater(page, story, emails, json_array_get(raters, i));
     (void)add_line(
         page, story, start_of(page, file, "registered_on"),
-        staff_say(page, TEXT_STORY_APPLIED, {"person", wf_text_in(file, "applicant_name")}));
+        page_say(page, TEXT_STORY_APPLIED, {"person", wf_text_in(file, "applicant_name")}));
     wf_put(file, "story", story);
     wf_put(file, "emails", emails);
     wf_put_flag(file, "log_is_cut", wf_flag_in(answer, "log_is_cut"));

@@ -26,7 +26,7 @@ static const struct line {
     {"own-name", TEXT_TODO_NAMESAKE, TEXT_TODO_NAMESAKE_MORE, TEXT_DO_ANSWER, NULL},
 };
 
-static const char *button_url(struct staff_page *page, const struct line *line, const char *id)
+static const char *button_url(struct page *page, const struct line *line, const char *id)
 {
     if (line->path)
         return staff_url(page, "/applications/%s%s", id, line->path);
@@ -35,11 +35,11 @@ static const char *button_url(struct staff_page *page, const struct line *line, 
                                                           : "/my-records");
 }
 
-static void add_line(struct staff_page *page, const struct line *line, const json_t *row)
+static void add_line(struct page *page, const struct line *line, const json_t *row)
 {
     const char *id = wf_text_in(row, "id");
     int64_t against = wf_number_in(row, "against");
-    const char *detail = staff_say(
+    const char *detail = page_say(
         page, line->detail, {"endorsement", wf_text_in(row, "endorsement")},
         {"person", wf_text_in(row, "awaited_name")}, {"since", wf_text_in(row, "since_day")},
         {"date", wf_text_in(row, "due_day")},
@@ -47,9 +47,9 @@ static void add_line(struct staff_page *page, const struct line *line, const jso
         {"before", wf_flag_in(row, "is_opposed_before") ? TEXT_AGAINST_BEFORE : ""},
         {"split", wf_flag_in(row, "split") ? TEXT_SPLIT : ""});
     staff_todo(page,
-               &(struct staff_todo){.key = staff_format(page, "%s/%s", line->wait, id),
-                                    .title = staff_say(page, line->title,
-                                                       {"name", wf_text_in(row, "applicant_name")}),
+               &(struct staff_todo){.key = page_format(page, "%s/%s", line->wait, id),
+                                    .title = page_say(page, line->title,
+                                                      {"name", wf_text_in(row, "applicant_name")}),
                                     .detail = detail,
                                     .url = staff_url(page, "/applications/%s", id),
                                     .button = line->button,
@@ -58,9 +58,9 @@ static void add_line(struct staff_page *page, const struct line *line, const jso
                                     .due = (wf_date)wf_number_in(row, "due_on")});
 }
 
-static void add_others(struct staff_page *page, const json_t *counts)
+static void add_others(struct page *page, const json_t *counts)
 {
-    const json_t *sides = staff_keep(page, files_choices("others", ""));
+    const json_t *sides = page_keep(page, files_choices("others", ""));
     for (size_t i = 0; i < json_array_size(sides); i++) {
         const json_t *side = json_array_get(sides, i);
         int64_t count = wf_number_in(counts, wf_text_in(side, "value"));
@@ -74,7 +74,7 @@ static void add_others(struct staff_page *page, const json_t *counts)
     }
 }
 
-static void add_change(struct staff_page *page, int64_t count, const char *one, const char *many,
+static void add_change(struct page *page, int64_t count, const char *one, const char *many,
                        const char *stage)
 {
     if (count > 0)
@@ -84,7 +84,7 @@ static void add_change(struct staff_page *page, int64_t count, const char *one, 
                                          .url = staff_url(page, "/applications?stage=%s", stage)});
 }
 
-static void add_changes(struct staff_page *page, const json_t *counts)
+static void add_changes(struct page *page, const json_t *counts)
 {
     add_change(page, wf_number_in(counts, "rated"), TEXT_RATED_ONE, TEXT_RATED_MANY, "");
     add_change(page, wf_number_in(counts, "registered"), TEXT_BEGAN_ONE, TEXT_BEGAN_MANY, "");
@@ -96,7 +96,7 @@ static void add_changes(struct staff_page *page, const json_t *counts)
                "any");
 }
 
-static void add_next_review(struct staff_page *page)
+static void add_next_review(struct page *page)
 {
     const struct wf_edition *edition = wf_policy_edition(page->policy, page->today);
     if (edition->review_windows != WF_WINDOWS_ROLLING)
@@ -106,7 +106,7 @@ static void add_next_review(struct staff_page *page)
                                             .date = wf_policy_review_opens(edition, page->today)});
 }
 
-void files_today(struct staff_page *page)
+void files_today(struct page *page)
 {
     const json_t *list = files_ask_list(page, json_pack("{s:s s:I s:i}", "view", "today", "since",
                                                         (json_int_t)staff_last_visit(page), "limit",

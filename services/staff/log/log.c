@@ -1,5 +1,5 @@
 /* The Record: who did what, and why.  SPEC 4. */
-#include "staff_visit.h"
+#include "staff_page.h"
 
 #include "wf_sheet.h"
 
@@ -7,19 +7,19 @@
 
 enum { ROWS_MOST = 10000, DAYS_MOST = 3660 };
 
-static json_t *filter_of(struct staff_page *page)
+static json_t *filter_of(struct page *page)
 {
     guint64 days = 0;
-    (void)g_ascii_string_to_unsigned(staff_field(page, "days"), 10, 1, DAYS_MOST, &days, NULL);
-    return json_pack("{s:s, s:s, s:i, s:I}", "word", staff_field(page, "word"), "about",
-                     staff_field(page, "about"), "roles", (int)wf_role_of(staff_field(page, "who")),
-                     "since", (json_int_t)(days ? page->now - (wf_time)days * WF_DAY : 0));
+    (void)g_ascii_string_to_unsigned(page_field(page, "days"), 10, 1, DAYS_MOST, &days, NULL);
+    return json_pack("{s:s, s:s, s:i, s:I}", "word", page_field(page, "word"), "about",
+                     page_field(page, "about"), "roles", (int)wf_role_of(page_field(page, "who")),
+                     "since", (json_int_t)(days ? page->web.now - (wf_time)days * WF_DAY : 0));
 }
 
 /* The newest entries that match, at most `most`.  NULL: not yet. */
-static json_t *read_entries(struct staff_page *page, size_t most)
+static json_t *read_entries(struct page *page, size_t most)
 {
-    json_t *entries = staff_keep(page, json_array()), *next = NULL;
+    json_t *entries = page_keep(page, json_array()), *next = NULL;
     wf_time broken_at = 0;
     do {
         json_t *filter = filter_of(page);
@@ -27,8 +27,8 @@ static json_t *read_entries(struct staff_page *page, size_t most)
         if (next)
             json_object_set(filter, "next", next);
         const json_t *slice =
-            staff_ask(page, WF_MESSAGE_DEEDS_ASKED,
-                      staff_format(page, "intake/deeds/%s", page->association), filter);
+            page_ask(page, WF_MESSAGE_DEEDS_ASKED,
+                     page_format(page, "intake/deeds/%s", page->association), filter);
         if (!slice)
             return NULL;
         json_array_extend(entries, json_object_get(slice, "rows"));
@@ -39,22 +39,22 @@ static json_t *read_entries(struct staff_page *page, size_t most)
     if (broken_at)
         staff_alarm(
             page, TEXT_BROKEN,
-            staff_say(
+            page_say(
                 page, TEXT_BROKEN_SINCE,
                 {"date", broken_at > 0 ? staff_day(page, staff_date_of(page, broken_at)) : ""}),
             NULL);
     return entries;
 }
 
-static void add_subject(struct staff_page *page, json_t *row, const json_t *entry)
+static void add_subject(struct page *page, json_t *row, const json_t *entry)
 {
     const char *about = wf_text_in(entry, "about"), *url = "";
     const char *id = strchr(about, '/') ? strchr(about, '/') + 1 : about;
     if (g_str_has_prefix(about, "application/")) {
-        about = staff_say(page, TEXT_FILE, {"number", id});
+        about = page_say(page, TEXT_FILE, {"number", id});
         url = staff_url(page, "/applications/%s", id);
     } else if (g_str_has_prefix(about, "person/")) {
-        about = staff_say(page, TEXT_PERSON, {"number", id});
+        about = page_say(page, TEXT_PERSON, {"number", id});
         url = staff_url(page, "/people/%s", id);
     } else if (json_object_get(entry, "isAboutErased")) {
         about = TEXT_ERASED;
@@ -65,12 +65,12 @@ static void add_subject(struct staff_page *page, json_t *row, const json_t *entr
     wf_put_text(row, "url", page->policy ? url : "");
 }
 
-static const char *mark_of(struct staff_page *page, const json_t *entry)
+static const char *mark_of(struct page *page, const json_t *entry)
 {
     wf_time undone = wf_number_in(entry, "undoneAt");
     if (undone)
-        return staff_say(page, TEXT_UNDONE, {"date", staff_day(page, staff_date_of(page, undone))},
-                         {"time", staff_clock(page, undone)});
+        return page_say(page, TEXT_UNDONE, {"date", staff_day(page, staff_date_of(page, undone))},
+                        {"time", staff_clock(page, undone)});
     if (wf_number_in(entry, "state") == RECORD_STATE(BEGUN))
         return TEXT_UNFINISHED;
     return wf_number_in(entry, "state") == RECORD_STATE(REFUSED) ? TEXT_REFUSED : "";
@@ -84,7 +84,7 @@ static void say_hidden(json_t *row, bool is_own)
                        TEXT_CONFIDENTIAL, "isWithheld", true));
 }
 
-static json_t *row_of(struct staff_page *page, json_t *entry)
+static json_t *row_of(struct page *page, json_t *entry)
 {
     const char *association = wf_text_in(entry, "association");
     const char *role = staff_role_name((unsigned)wf_number_in(entry, "role"));
@@ -97,7 +97,7 @@ static json_t *row_of(struct staff_page *page, json_t *entry)
     wf_put_text(row, "role",
                 strcmp(association, page->association) == 0
                     ? role
-                    : staff_format(page, "%s, %s", role, association));
+                    : page_format(page, "%s, %s", role, association));
     wf_put_text(row, "mark", mark_of(page, entry));
     if (wf_flag_in(entry, "isWithheld"))
         wf_put_text(row, "reason", TEXT_WITHHELD);
@@ -107,7 +107,7 @@ static json_t *row_of(struct staff_page *page, json_t *entry)
     return row;
 }
 
-static json_t *by_day(struct staff_page *page, const json_t *entries, size_t from, size_t end)
+static json_t *by_day(struct page *page, const json_t *entries, size_t from, size_t end)
 {
     json_t *days = json_array(), *rows = NULL;
     wf_date last = WF_NO_DATE;
@@ -125,7 +125,7 @@ static json_t *by_day(struct staff_page *page, const json_t *entries, size_t fro
     return days;
 }
 
-static void show_record(struct staff_page *page)
+static void show_record(struct page *page)
 {
     size_t offset = MIN(staff_offset(page), ROWS_MOST - STAFF_PAGE_ROWS),
            end = offset + STAFF_PAGE_ROWS;
@@ -133,21 +133,21 @@ static void show_record(struct staff_page *page)
     if (!entries)
         return;
     if (json_array_size(entries) > ROWS_MOST)
-        staff_alarm(page, "", staff_say(page, TEXT_TOO_DEEP, {"most", wf_number(ROWS_MOST)}), NULL);
+        staff_alarm(page, "", page_say(page, TEXT_TOO_DEEP, {"most", wf_number(ROWS_MOST)}), NULL);
     json_t *model = json_pack("{s:o}", "days",
                               by_day(page, entries, offset, MIN(end, json_array_size(entries))));
-    wf_put_text(model, "query", visit_of(page)->query);
+    wf_put_text(model, "query", page->web.query);
     wf_put_optional(model, "previous", offset ? staff_page_url(page, offset - 1) : NULL);
     wf_put_optional(model, "next",
                     end < MIN(json_array_size(entries), ROWS_MOST) ? staff_page_url(page, end)
                                                                    : NULL);
     wf_put_text(model, "pages",
-                offset || end < json_array_size(entries) ? staff_render(page, "pages.html", model)
+                offset || end < json_array_size(entries) ? page_render(page, "pages.html", model)
                                                          : "");
-    staff_show(page, "record.html", TEXT_TITLE, model);
+    page_show(page, "record.html", TEXT_TITLE, model);
 }
 
-static struct wf_sheet *sheet_of(struct staff_page *page, const json_t *entries)
+static struct wf_sheet *sheet_of(struct page *page, const json_t *entries)
 {
     static const struct wf_value columns[] = {
         {"clock", TEXT_COLUMN_TIME}, {"who", TEXT_COLUMN_WHO},     {"role", TEXT_COLUMN_ROLE},
@@ -170,20 +170,20 @@ static struct wf_sheet *sheet_of(struct staff_page *page, const json_t *entries)
     return sheet;
 }
 
-static void download_record(struct staff_page *page)
+static void download_record(struct page *page)
 {
-    const char *name = strrchr(visit_of(page)->path, '/') + 1;
+    const char *name = strrchr(page->web.path, '/') + 1;
     enum wf_sheet_format format = g_str_has_suffix(name, ".csv") ? WF_SHEET_CSV : WF_SHEET_XLSX;
     const json_t *entries = read_entries(page, ROWS_MOST + 1);
     struct wf_buffer file = {0};
     if (json_array_size(entries) > ROWS_MOST) {
-        staff_problem(page, "days", staff_say(page, TEXT_TOO_MANY, {"most", wf_number(ROWS_MOST)}));
+        page_problem(page, "days", page_say(page, TEXT_TOO_MANY, {"most", wf_number(ROWS_MOST)}));
         show_record(page);
         return;
     }
     struct wf_sheet *sheet = sheet_of(page, entries);
     staff_record(page, &(struct staff_record_entry){.what = TEXT_RECORD_DOWNLOAD});
-    if (!staff_is_waiting(page) && wf_sheet_write(sheet, format, &file, NULL) == 0)
+    if (!page_is_waiting(page) && wf_sheet_write(sheet, format, &file, NULL) == 0)
         staff_download(page, name, wf_sheet_media_type(format), wf_buffer_bytes(&file));
     wf_sheet_free(&sheet);
     wf_buffer_fini(&file);

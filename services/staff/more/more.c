@@ -1,14 +1,14 @@
 /* More: the areas' links for what is needed now and then. */
-#include "staff_visit.h"
+#include "staff_page.h"
 
 #include "more_texts.def"
 
-static void show_more(struct staff_page *page)
+static void show_more(struct page *page)
 {
-    staff_show(page, "more.html", TEXT_TITLE,
-               json_pack("{s:O, s:O, s:O}", "lists", staff_links(page, STAFF_MORE_LISTS),
-                         "association", staff_links(page, STAFF_MORE_ASSOCIATION), "people",
-                         staff_links(page, STAFF_MORE_PEOPLE)));
+    page_show(page, "more.html", TEXT_TITLE,
+              json_pack("{s:O, s:O, s:O}", "lists", staff_links(page, STAFF_MORE_LISTS),
+                        "association", staff_links(page, STAFF_MORE_ASSOCIATION), "people",
+                        staff_links(page, STAFF_MORE_PEOPLE)));
 }
 
 static const struct staff_route routes[] = {

@@ -26,12 +26,12 @@ struct ops_snapshot {
     wf_time wall;
     struct wf_health health;
 };
-void ops_look(struct staff_page *page, struct ops_snapshot *snapshot);
+void ops_look(struct page *page, struct ops_snapshot *snapshot);
 bool ops_holds(const struct ops_snapshot *snapshot, enum wf_condition condition);
 /* The row of an instance that can be asked; NULL if it is silent or the store is away. */
 const json_t *ops_live_row(const struct ops_snapshot *snapshot, enum wf_service service,
                            unsigned instance);
-bool ops_is_running(struct staff_page *page, const struct ops_snapshot *snapshot,
+bool ops_is_running(struct page *page, const struct ops_snapshot *snapshot,
                     enum wf_service service);
 
 /* What waits for a program.  Messages from or for the exam are never counted. */
@@ -46,43 +46,41 @@ json_t *ops_plot(enum wf_service service);
 
 /* ---- ops_words.c ---- */
 
-const char *ops_duration(struct staff_page *page, wf_time length); /* "9 minutes" */
-const char *ops_moment(struct staff_page *page, wf_time time);     /* date and time; "" for 0 */
+const char *ops_duration(struct page *page, wf_time length); /* "9 minutes" */
+const char *ops_moment(struct page *page, wf_time time);     /* date and time; "" for 0 */
 /* [{"words"} or {"code"}]: the sentence, split at its backticks. */
 json_t *ops_with_code(const char *sentence);
 /* Adds an empty object to the model's list, and lends it. */
 json_t *ops_add_row(json_t *model, const char *list);
 /* For a sentence that is left out when there are none. */
-const char *ops_unless_zero(struct staff_page *page, int64_t count);
+const char *ops_unless_zero(struct page *page, int64_t count);
 /* The search as owners take it; what cannot be part of an id finds nothing. */
-const char *ops_sought(struct staff_page *page);
+const char *ops_sought(struct page *page);
 /* Sets "weeks" from the exam's counts by Monday, where 0 means a few. */
-void ops_add_weeks(struct staff_page *page, json_t *counts, json_t *model);
+void ops_add_weeks(struct page *page, json_t *counts, json_t *model);
 
 /* ---- pages, and their parts as HTML ---- */
 
-staff_page_f ops_health;
+page_f ops_health;
 
-staff_page_f ops_dead, ops_dead_trial, ops_dead_retry, ops_dead_discard, ops_dead_restore;
+page_f ops_dead, ops_dead_trial, ops_dead_retry, ops_dead_discard, ops_dead_restore;
 /* All programs' dead letters: {"letters", "discarded", "confidential", "more", "lastMended", "incomplete"}. */
-json_t *ops_dead_letters(struct staff_page *page, const struct ops_snapshot *snapshot,
-                         const char *find);
+json_t *ops_dead_letters(struct page *page, const struct ops_snapshot *snapshot, const char *find);
 /* What the letters on one card share. */
-const char *ops_dead_cause(struct staff_page *page, const json_t *letter);
+const char *ops_dead_cause(struct page *page, const json_t *letter);
 const char *ops_dead_heading(const json_t *letter);
-const char *ops_dead_summary(struct staff_page *page, const json_t *all);
+const char *ops_dead_summary(struct page *page, const json_t *all);
 
-staff_page_f ops_mail, ops_mail_resend, ops_mail_today, ops_undelivered;
-const char *ops_mail_part(struct staff_page *page, const struct ops_snapshot *snapshot);
+page_f ops_mail, ops_mail_resend, ops_mail_today, ops_undelivered;
+const char *ops_mail_part(struct page *page, const struct ops_snapshot *snapshot);
 /* The finding that says no email leaves, or NULL. */
 const struct wf_finding *ops_mail_trouble(const struct ops_snapshot *snapshot);
 
-staff_page_f ops_portals, ops_portals_resend, ops_portal, ops_portal_change;
-const char *ops_portals_part(struct staff_page *page, const struct ops_snapshot *snapshot,
-                             size_t most);
+page_f ops_portals, ops_portals_resend, ops_portal, ops_portal_change;
+const char *ops_portals_part(struct page *page, const struct ops_snapshot *snapshot, size_t most);
 
-staff_page_f ops_queues, ops_queue_change;
-const char *ops_queues_part(struct staff_page *page, const struct ops_snapshot *snapshot);
-void ops_queues_alarm(struct staff_page *page, const struct ops_snapshot *snapshot);
+page_f ops_queues, ops_queue_change;
+const char *ops_queues_part(struct page *page, const struct ops_snapshot *snapshot);
+void ops_queues_alarm(struct page *page, const struct ops_snapshot *snapshot);
 
 #endif

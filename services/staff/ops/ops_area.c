@@ -33,7 +33,7 @@ static const struct staff_link links[] = {
     {STAFF_MORE_LISTS, 80, "/A/undelivered", TEXT_UNDELIVERED, TEXT_UNDELIVERED_HINT},
     {0}};
 
-static void frame(struct staff_page *page)
+static void frame(struct page *page)
 {
     struct ops_snapshot snapshot;
     ops_look(page, &snapshot);

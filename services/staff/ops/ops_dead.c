@@ -25,12 +25,12 @@ const char *ops_dead_heading(const json_t *letter)
 }
 
 /* Damage has one cure, wherever a record breaks off.  Other letters differ by their detail. */
-const char *ops_dead_cause(struct staff_page *page, const json_t *letter)
+const char *ops_dead_cause(struct page *page, const json_t *letter)
 {
     const struct cause *cause = cause_of(letter);
     return cause == causes
                ? cause->code
-               : staff_format(page, "%s-%x", cause->code, g_str_hash(wf_text_in(letter, "detail")));
+               : page_format(page, "%s-%x", cause->code, g_str_hash(wf_text_in(letter, "detail")));
 }
 
 static const char *kind_in_words(const char *kind)
@@ -51,7 +51,7 @@ static const char *kind_in_words(const char *kind)
 }
 
 /* "org.endorse.application.training.added.v1" reads "Application training added". */
-static const char *type_in_words(struct staff_page *page, const char *type)
+static const char *type_in_words(struct page *page, const char *type)
 {
     const char *own = strstr(type, "endorse.");
     if (strcmp(type, wf_message_row(WF_MESSAGE_TICK)->type) == 0)
@@ -60,12 +60,12 @@ static const char *type_in_words(struct staff_page *page, const char *type)
     if (g_str_has_suffix(words, ".v1"))
         words[strlen(words) - strlen(".v1")] = '\0';
     words[0] = g_ascii_toupper(words[0]);
-    return staff_format(page, "%s", g_strdelimit(words, ".", ' '));
+    return page_format(page, "%s", g_strdelimit(words, ".", ' '));
 }
 
 /* ---- asking ---- */
 
-static void take_letters(struct staff_page *page, enum wf_service service, const json_t *answer,
+static void take_letters(struct page *page, enum wf_service service, const json_t *answer,
                          const char *list, json_t *all)
 {
     size_t i = 0;
@@ -76,7 +76,7 @@ static void take_letters(struct staff_page *page, enum wf_service service, const
         const char *from = wf_text_in(told, "from");
         (void)json_object_update(letter, told);
         wf_put_text(letter, "key",
-                    staff_format(page, "%s.%s", wf_service_name(service), wf_text_in(told, "id")));
+                    page_format(page, "%s.%s", wf_service_name(service), wf_text_in(told, "id")));
         wf_put_text(letter, "noun", kind_in_words(wf_text_in(told, "kind")));
         wf_put_text(letter, "message", type_in_words(page, wf_text_in(told, "type")));
         wf_put_text(letter, "portal",
@@ -87,7 +87,7 @@ static void take_letters(struct staff_page *page, enum wf_service service, const
     }
 }
 
-static void take_cards(struct staff_page *page, enum wf_service service, const json_t *answer,
+static void take_cards(struct page *page, enum wf_service service, const json_t *answer,
                        json_t *all)
 {
     const char *monday = NULL;
@@ -103,21 +103,20 @@ static void take_cards(struct staff_page *page, enum wf_service service, const j
         (void)json_object_set(all, "lastMended", json_object_get(answer, "lastMended"));
 }
 
-json_t *ops_dead_letters(struct staff_page *page, const struct ops_snapshot *snapshot,
-                         const char *find)
+json_t *ops_dead_letters(struct page *page, const struct ops_snapshot *snapshot, const char *find)
 {
-    json_t *all = staff_keep(page, json_pack("{s:{}}", "confidential"));
+    json_t *all = page_keep(page, json_pack("{s:{}}", "confidential"));
     Endorse__V1__DeadCards question = ENDORSE__V1__DEAD_CARDS__INIT;
-    struct staff_call call = {.message = WF_MESSAGE_DEAD_CARDS,
-                              .payload = &question.base,
-                              .patience = OPS_PATIENCE_MS,
-                              .is_optional = true};
+    struct page_call call = {.message = WF_MESSAGE_DEAD_CARDS,
+                             .payload = &question.base,
+                             .patience = OPS_PATIENCE_MS,
+                             .is_optional = true};
     question.find = (char *)find;
     for (enum wf_service service = WF_INTAKE; service < WF_GATEWAY; service++) {
         call.to = wf_service_name(service);
-        for (call.instance = 0; call.instance < staff_instances(page, service); call.instance++) {
+        for (call.instance = 0; call.instance < page_instances(page, service); call.instance++) {
             const json_t *answer = ops_live_row(snapshot, service, call.instance)
-                                       ? staff_query(page, &call)->json
+                                       ? page_query(page, &call)->json
                                        : NULL;
             if (answer)
                 take_cards(page, service, answer, all);
@@ -130,7 +129,7 @@ json_t *ops_dead_letters(struct staff_page *page, const struct ops_snapshot *sna
 
 /* ---- the cards ---- */
 
-static void add_to_card(struct staff_page *page, json_t *card, json_t *letter)
+static void add_to_card(struct page *page, json_t *card, json_t *letter)
 {
     wf_time since = wf_number_in(letter, "since");
     (void)json_object_update(ops_add_row(card, "rows"), letter);
@@ -143,9 +142,9 @@ static void add_to_card(struct staff_page *page, json_t *card, json_t *letter)
     }
 }
 
-static json_t *cards_of(struct staff_page *page, const json_t *all)
+static json_t *cards_of(struct page *page, const json_t *all)
 {
-    json_t *cards = staff_keep(page, json_array()), *by_cause = staff_keep(page, json_object());
+    json_t *cards = page_keep(page, json_array()), *by_cause = page_keep(page, json_object());
     size_t i = 0;
     json_t *letter = NULL;
     json_array_foreach(json_object_get(all, "letters"), i, letter)
@@ -164,11 +163,11 @@ static json_t *cards_of(struct staff_page *page, const json_t *all)
     return cards;
 }
 
-const char *ops_dead_summary(struct staff_page *page, const json_t *all)
+const char *ops_dead_summary(struct page *page, const json_t *all)
 {
     size_t count = json_array_size(json_object_get(all, "letters"));
     if (count)
-        return staff_say(
+        return page_say(
             page, wf_number_in(all, "more") ? TEXT_DEAD_AT_LEAST : TEXT_DEAD_SUMMARY,
             {"messages", wf_counted(count, TEXT_MESSAGE, TEXT_MESSAGES)},
             {"causes", wf_counted(json_array_size(cards_of(page, all)), TEXT_CAUSE, TEXT_CAUSES)});
@@ -177,10 +176,10 @@ const char *ops_dead_summary(struct staff_page *page, const json_t *all)
     return wf_flag_in(all, "incomplete") ? TEXT_NOT_CHECKED : TEXT_NO_DEAD;
 }
 
-void ops_dead(struct staff_page *page)
+void ops_dead(struct page *page)
 {
     struct ops_snapshot snapshot;
-    const char *find = staff_field(page, "find");
+    const char *find = page_field(page, "find");
     ops_look(page, &snapshot);
     json_t *all = ops_dead_letters(page, &snapshot, ops_sought(page)), *model = json_copy(all);
     json_t *cards = cards_of(page, all);
@@ -197,5 +196,5 @@ void ops_dead(struct staff_page *page)
     wf_put_flag(model, "any_discarded", json_object_get(all, "discarded"));
     if (!*find)
         ops_add_weeks(page, json_object_get(all, "confidential"), model);
-    staff_show(page, "ops_dead.html", TEXT_DEAD_LETTERS, model);
+    page_show(page, "ops_dead.html", TEXT_DEAD_LETTERS, model);
 }

@@ -10,11 +10,11 @@ struct fact {
     const char *sentence;
     bool is_worrying;
 };
-typedef struct fact fact_f(struct staff_page *page, const struct ops_snapshot *snapshot);
+typedef struct fact fact_f(struct page *page, const struct ops_snapshot *snapshot);
 
 /* ---- facts ---- */
 
-static bool are_all_running(struct staff_page *page, const struct ops_snapshot *snapshot)
+static bool are_all_running(struct page *page, const struct ops_snapshot *snapshot)
 {
     for (unsigned service = 0; service < WF_GATEWAY; service++) {
         if (!ops_is_running(page, snapshot, (enum wf_service)service))
@@ -23,19 +23,19 @@ static bool are_all_running(struct staff_page *page, const struct ops_snapshot *
     return true;
 }
 
-static struct fact mail_fact(struct staff_page *page, const struct ops_snapshot *snapshot)
+static struct fact mail_fact(struct page *page, const struct ops_snapshot *snapshot)
 {
     if (json_object_get(ops_live_row(snapshot, WF_COURIER, 0), "halt"))
         return (struct fact){TEXT_ITS_QUEUE_STANDS, true};
     return (struct fact){ops_is_running(page, snapshot, WF_COURIER) ? TEXT_MAIL_FINE : NULL, false};
 }
 
-static struct fact dead_fact(struct staff_page *page, const struct ops_snapshot *snapshot)
+static struct fact dead_fact(struct page *page, const struct ops_snapshot *snapshot)
 {
     return (struct fact){are_all_running(page, snapshot) ? TEXT_DEAD_FINE : NULL, false};
 }
 
-static struct fact portals_fact(struct staff_page *page, const struct ops_snapshot *snapshot)
+static struct fact portals_fact(struct page *page, const struct ops_snapshot *snapshot)
 {
     struct fact courier = mail_fact(page, snapshot);
     if (!courier.sentence || courier.is_worrying)
@@ -44,54 +44,54 @@ static struct fact portals_fact(struct staff_page *page, const struct ops_snapsh
                          false};
 }
 
-static struct fact storage_fact(struct staff_page *page, const struct ops_snapshot *snapshot)
+static struct fact storage_fact(struct page *page, const struct ops_snapshot *snapshot)
 {
     const json_t *store = json_object_get(ops_live_row(snapshot, WF_AUDIT, 0), "store");
     int64_t used = wf_number_in(store, "used"), most = wf_number_in(store, "most");
     if (!most)
         return (struct fact){0};
     return (struct fact){
-        staff_say(page, TEXT_STORAGE_FINE, {"percent", wf_number(100 * used / most + 1)}), false};
+        page_say(page, TEXT_STORAGE_FINE, {"percent", wf_number(100 * used / most + 1)}), false};
 }
 
-static struct fact work_fact(struct staff_page *page, const struct ops_snapshot *snapshot)
+static struct fact work_fact(struct page *page, const struct ops_snapshot *snapshot)
 {
     wf_time oldest = 0;
     for (unsigned service = 0; service < WF_SERVICE_COUNT; service++)
         oldest = MAX(oldest, ops_backlog(snapshot->rows, (enum wf_service)service).oldest);
     if (oldest >= late_after)
-        return (struct fact){staff_say(page, TEXT_WORK_LATE, {"age", ops_duration(page, oldest)}),
+        return (struct fact){page_say(page, TEXT_WORK_LATE, {"age", ops_duration(page, oldest)}),
                              true};
     return (struct fact){are_all_running(page, snapshot) ? TEXT_WORK_FINE : NULL, false};
 }
 
-static struct fact programs_fact(struct staff_page *page, const struct ops_snapshot *snapshot)
+static struct fact programs_fact(struct page *page, const struct ops_snapshot *snapshot)
 {
     size_t count = json_array_size(snapshot->rows);
     wf_time started = 0;
     if (snapshot->health.starting[0])
-        return (struct fact){
-            staff_say(page, TEXT_STARTING, {"programs", snapshot->health.starting}), true};
+        return (struct fact){page_say(page, TEXT_STARTING, {"programs", snapshot->health.starting}),
+                             true};
     for (size_t i = 0; i < count; i++)
         started = MAX(started, wf_number_in(json_array_get(snapshot->rows, i), "started"));
-    return (struct fact){staff_say(page, TEXT_PROGRAMS_FINE, {"count", wf_number(count)},
-                                   {"age", ops_duration(page, snapshot->wall - started)}),
+    return (struct fact){page_say(page, TEXT_PROGRAMS_FINE, {"count", wf_number(count)},
+                                  {"age", ops_duration(page, snapshot->wall - started)}),
                          false};
 }
 
-static struct fact backup_fact(struct staff_page *page, const struct ops_snapshot *snapshot)
+static struct fact backup_fact(struct page *page, const struct ops_snapshot *snapshot)
 {
     const json_t *backup = json_object_get(ops_live_row(snapshot, WF_AUDIT, 0), "backup");
     wf_time saved = wf_number_in(backup, "saved_ms"), checked = wf_number_in(backup, "checked_ms");
     if (!saved)
         return (struct fact){0};
-    return (struct fact){staff_say(page, checked ? TEXT_BACKUP_CHECKED : TEXT_BACKUP_UNCHECKED,
-                                   {"saved", ops_duration(page, snapshot->wall - saved)},
-                                   {"checked", ops_duration(page, snapshot->wall - checked)}),
+    return (struct fact){page_say(page, checked ? TEXT_BACKUP_CHECKED : TEXT_BACKUP_UNCHECKED,
+                                  {"saved", ops_duration(page, snapshot->wall - saved)},
+                                  {"checked", ops_duration(page, snapshot->wall - checked)}),
                          false};
 }
 
-static struct fact audit_fact(struct staff_page *page, const struct ops_snapshot *snapshot)
+static struct fact audit_fact(struct page *page, const struct ops_snapshot *snapshot)
 {
     const json_t *audit = json_object_get(ops_live_row(snapshot, WF_AUDIT, 0), "audit");
     (void)page;
@@ -156,7 +156,7 @@ static void add_line(json_t *item, const char *sentence, const char *detail, con
     wf_put(line, "help", ops_with_code(help));
 }
 
-static void add_finding(struct staff_page *page, const struct ops_snapshot *snapshot,
+static void add_finding(struct page *page, const struct ops_snapshot *snapshot,
                         enum wf_condition condition, json_t *item)
 {
     /* These have a button here, so the table's advice for the terminal gives way. */
@@ -175,8 +175,8 @@ static void add_finding(struct staff_page *page, const struct ops_snapshot *snap
     }
     if (condition == WF_CONDITION_MAILS_FAILED) {
         add_line(item,
-                 staff_say(page, TEXT_MAILS_FAILED,
-                           {"emails", wf_counted(finding->count, TEXT_ONE_EMAIL, TEXT_EMAILS)}),
+                 page_say(page, TEXT_MAILS_FAILED,
+                          {"emails", wf_counted(finding->count, TEXT_ONE_EMAIL, TEXT_EMAILS)}),
                  "", helps[condition]);
         return;
     }
@@ -185,12 +185,12 @@ static void add_finding(struct staff_page *page, const struct ops_snapshot *snap
                           ? ops_duration(page, snapshot->wall - finding->since)
                           : "";
     const char *sentence =
-        staff_format(page, "%s %s", row->sentence, staff_say(page, TEXT_BEGAN, {"age", age}));
+        page_format(page, "%s %s", row->sentence, page_say(page, TEXT_BEGAN, {"age", age}));
     add_line(item, sentence, condition == WF_CONDITION_PAUSED ? "" : finding->detail,
              helps[condition] ? helps[condition] : row->remedy);
 }
 
-static enum verdict answer(struct staff_page *page, const struct ops_snapshot *snapshot,
+static enum verdict answer(struct page *page, const struct ops_snapshot *snapshot,
                            const struct question *question, json_t *item)
 {
     enum verdict verdict = FINE;
@@ -211,7 +211,7 @@ static enum verdict answer(struct staff_page *page, const struct ops_snapshot *s
     return fact.is_worrying ? WATCH : FINE;
 }
 
-static const char *summary(struct staff_page *page, json_t *const items[static VERDICTS])
+static const char *summary(struct page *page, json_t *const items[static VERDICTS])
 {
     static const char *const nouns[VERDICTS][2] = {[TROUBLE] = {TEXT_ONE_TROUBLE, TEXT_TROUBLES},
                                                    [WATCH] = {TEXT_ONE_WATCH, TEXT_WATCHES},
@@ -223,22 +223,22 @@ static const char *summary(struct staff_page *page, json_t *const items[static V
         size_t found = json_array_size(items[verdict]);
         if (found)
             parts[count++] =
-                staff_format(page, "%s", wf_counted(found, nouns[verdict][0], nouns[verdict][1]));
+                page_format(page, "%s", wf_counted(found, nouns[verdict][0], nouns[verdict][1]));
     }
     wf_say_list(&list, parts, count);
     const char *sentence =
-        count ? staff_say(page, TEXT_FOUND, {"list", wf_buffer_string(&list)}) : TEXT_ALL_FINE;
+        count ? page_say(page, TEXT_FOUND, {"list", wf_buffer_string(&list)}) : TEXT_ALL_FINE;
     wf_buffer_fini(&list);
     return sentence;
 }
 
-static json_t *questions_model(struct staff_page *page, const struct ops_snapshot *snapshot)
+static json_t *questions_model(struct page *page, const struct ops_snapshot *snapshot)
 {
     static const char *const tags[VERDICTS] = {"ok", "none", "watch", "bad"};
     static const char *const words[VERDICTS] = {"", TEXT_UNKNOWN, TEXT_WATCH, TEXT_TROUBLE};
     json_t *items[VERDICTS], *open = json_array();
     for (int verdict = 0; verdict < VERDICTS; verdict++)
-        items[verdict] = staff_keep(page, json_array());
+        items[verdict] = page_keep(page, json_array());
     for (size_t i = 0; i < G_N_ELEMENTS(questions); i++) {
         json_t *item = json_pack("{s:s}", "question", questions[i].text);
         enum verdict verdict = answer(page, snapshot, &questions[i], item);
@@ -255,7 +255,7 @@ static json_t *questions_model(struct staff_page *page, const struct ops_snapsho
                      json_array_size(items[FINE]) > 0, "fine", items[FINE]);
 }
 
-void ops_health(struct staff_page *page)
+void ops_health(struct page *page)
 {
     struct ops_snapshot snapshot;
     ops_look(page, &snapshot);
@@ -264,5 +264,5 @@ void ops_health(struct staff_page *page)
     wf_put_text(model, "mail", ops_mail_part(page, &snapshot));
     wf_put_text(model, "portals", ops_portals_part(page, &snapshot, PORTALS_SHOWN));
     wf_put_text(model, "queues", ops_queues_part(page, &snapshot));
-    staff_show(page, "ops_health.html", TEXT_HEALTH, model);
+    page_show(page, "ops_health.html", TEXT_HEALTH, model);
 }

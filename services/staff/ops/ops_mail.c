@@ -61,73 +61,73 @@ static void merge(json_t *all, const json_t *answer)
 }
 
 /* The answers of all instances as one; NULL while one is missing.  Each further `look` asks anew, a little later. */
-static json_t *ask_causes(struct staff_page *page, const char *run, unsigned look)
+static json_t *ask_causes(struct page *page, const char *run, unsigned look)
 {
-    json_t *all = staff_keep(page, json_pack("{s:{},s:{},s:[]}", "causes", "run", "letters"));
+    json_t *all = page_keep(page, json_pack("{s:{},s:{},s:[]}", "causes", "run", "letters"));
     Endorse__V1__MailCauses question = ENDORSE__V1__MAIL_CAUSES__INIT;
-    struct staff_call call = {.message = WF_MESSAGE_MAIL_CAUSES,
-                              .to = "courier",
-                              .payload = &question.base,
-                              .number = look,
-                              .delay = look ? OPS_LOOK_MS : 0,
-                              .patience = OPS_PATIENCE_MS,
-                              .is_optional = true};
+    struct page_call call = {.message = WF_MESSAGE_MAIL_CAUSES,
+                             .to = "courier",
+                             .payload = &question.base,
+                             .number = look,
+                             .delay = look ? OPS_LOOK_MS : 0,
+                             .patience = OPS_PATIENCE_MS,
+                             .is_optional = true};
     bool is_whole = true;
     question.association = (char *)(page->policy ? page->association : "");
     question.run = (char *)(wf_id_is_valid(run) ? run : "");
-    for (; call.instance < staff_instances(page, WF_COURIER); call.instance++) {
-        const json_t *answer = staff_query(page, &call)->json;
+    for (; call.instance < page_instances(page, WF_COURIER); call.instance++) {
+        const json_t *answer = page_query(page, &call)->json;
         is_whole = is_whole && answer;
         merge(all, answer);
     }
     return is_whole ? all : NULL;
 }
 
-static json_t *ask_exam_weeks(struct staff_page *page)
+static json_t *ask_exam_weeks(struct page *page)
 {
     static const Endorse__V1__DeskMails question = ENDORSE__V1__DESK_MAILS__INIT;
-    struct staff_call call = {.message = WF_MESSAGE_MAIL_DESK,
-                              .to = "courier",
-                              .payload = &question.base,
-                              .patience = OPS_PATIENCE_MS,
-                              .is_optional = true};
-    json_t *counts = staff_keep(page, json_object());
-    for (; call.instance < staff_instances(page, WF_COURIER); call.instance++) {
+    struct page_call call = {.message = WF_MESSAGE_MAIL_DESK,
+                             .to = "courier",
+                             .payload = &question.base,
+                             .patience = OPS_PATIENCE_MS,
+                             .is_optional = true};
+    json_t *counts = page_keep(page, json_object());
+    for (; call.instance < page_instances(page, WF_COURIER); call.instance++) {
         const Endorse__V1__DeskMailsTold *told =
-            staff_unpack(page, staff_query(page, &call), &endorse__v1__desk_mails_told__descriptor);
+            page_unpack(page_query(page, &call), &endorse__v1__desk_mails_told__descriptor);
         for (size_t i = 0; told && i < told->n_weeks; i++)
             wf_put_more(counts, told->weeks[i]->monday, told->weeks[i]->count);
     }
     return counts;
 }
 
-static const char *say_run(struct staff_page *page, const json_t *run)
+static const char *say_run(struct page *page, const json_t *run)
 {
     if (!wf_number_in(run, "asked"))
         return TEXT_NOTHING_TO_SEND;
-    return staff_say(page, TEXT_MAILS_WENT, {"done", wf_number(wf_number_in(run, "accepted"))},
-                     {"total", wf_number(wf_number_in(run, "asked"))},
-                     {"failed", ops_unless_zero(page, wf_number_in(run, "failed"))},
-                     {"withdrawn", ops_unless_zero(page, wf_number_in(run, "withdrawn"))},
-                     {"underway", ops_unless_zero(page, wf_number_in(run, "underway"))},
-                     {"left-out", ops_unless_zero(page, wf_number_in(run, "leftOut"))});
+    return page_say(page, TEXT_MAILS_WENT, {"done", wf_number(wf_number_in(run, "accepted"))},
+                    {"total", wf_number(wf_number_in(run, "asked"))},
+                    {"failed", ops_unless_zero(page, wf_number_in(run, "failed"))},
+                    {"withdrawn", ops_unless_zero(page, wf_number_in(run, "withdrawn"))},
+                    {"underway", ops_unless_zero(page, wf_number_in(run, "underway"))},
+                    {"left-out", ops_unless_zero(page, wf_number_in(run, "leftOut"))});
 }
 
 /* What both lists begin with.  With ?run=, it tells how far that run is by now. */
-static json_t *begin_model(struct staff_page *page, const json_t *all)
+static json_t *begin_model(struct page *page, const json_t *all)
 {
     const json_t *run = json_object_get(all, "run");
     return json_pack("{s:b,s:b,s:b,s:s,s:s,s:s}", "all_accepted",
                      wf_number_in(run, "accepted") == wf_number_in(run, "asked"), "known",
                      all != NULL, "any", wf_number_in(all, "count") > 0, "until",
-                     staff_format(page, "%lld", (long long)wf_number_in(all, "now")), "progress",
+                     page_format(page, "%lld", (long long)wf_number_in(all, "now")), "progress",
                      json_object_size(run) ? say_run(page, run) : "", "running",
-                     wf_number_in(run, "underway") ? staff_field(page, "run") : "");
+                     wf_number_in(run, "underway") ? page_field(page, "run") : "");
 }
 
 /* ---- for operations ---- */
 
-static void add_cause(struct staff_page *page, json_t *found, json_t *model)
+static void add_cause(struct page *page, json_t *found, json_t *model)
 {
     const struct cause *cause = cause_of(found);
     json_t *row = ops_add_row(model, "rows");
@@ -144,10 +144,10 @@ static void add_cause(struct staff_page *page, json_t *found, json_t *model)
     }
 }
 
-const char *ops_mail_part(struct staff_page *page, const struct ops_snapshot *snapshot)
+const char *ops_mail_part(struct page *page, const struct ops_snapshot *snapshot)
 {
     json_t *all = ops_is_running(page, snapshot, WF_COURIER)
-                      ? ask_causes(page, staff_field(page, "run"), 0)
+                      ? ask_causes(page, page_field(page, "run"), 0)
                       : NULL;
     json_auto_t *model = begin_model(page, all);
     const char *key = NULL;
@@ -161,21 +161,21 @@ const char *ops_mail_part(struct staff_page *page, const struct ops_snapshot *sn
     }
     if (ops_holds(snapshot, WF_CONDITION_DESK_MAILS_FAILED))
         ops_add_weeks(page, ask_exam_weeks(page), model);
-    return staff_render(page, "ops_mail.html", model);
+    return page_render(page, "ops_mail.html", model);
 }
 
-void ops_mail(struct staff_page *page)
+void ops_mail(struct page *page)
 {
     struct ops_snapshot snapshot;
     ops_look(page, &snapshot);
-    staff_show(page, "ops_part.html", TEXT_MAILS_STUCK,
-               json_pack("{s:s,s:s}", "heading", TEXT_MAILS_STUCK, "part",
-                         ops_mail_part(page, &snapshot)));
+    page_show(page, "ops_part.html", TEXT_MAILS_STUCK,
+              json_pack("{s:s,s:s}", "heading", TEXT_MAILS_STUCK, "part",
+                        ops_mail_part(page, &snapshot)));
 }
 
 /* ---- for a coordinator ---- */
 
-static void add_letter(struct staff_page *page, const json_t *letter, json_t *model)
+static void add_letter(struct page *page, const json_t *letter, json_t *model)
 {
     struct wf_address asker = {0};
     json_t *row = ops_add_row(model, "rows");
@@ -191,24 +191,24 @@ static void add_letter(struct staff_page *page, const json_t *letter, json_t *mo
     wf_put_text(row, "day", staff_day(page, staff_date_of(page, wf_number_in(letter, "since"))));
 }
 
-void ops_undelivered(struct staff_page *page)
+void ops_undelivered(struct page *page)
 {
-    json_t *all = ask_causes(page, staff_field(page, "run"), 0), *model = begin_model(page, all);
+    json_t *all = ask_causes(page, page_field(page, "run"), 0), *model = begin_model(page, all);
     const json_t *letters = json_object_get(all, "letters");
     for (size_t i = 0; i < json_array_size(letters); i++)
         add_letter(page, json_array_get(letters, i), model);
     wf_put_text(
         model, "more",
         ops_unless_zero(page, wf_number_in(all, "count") - (int64_t)json_array_size(letters)));
-    staff_show(page, "ops_undelivered.html", TEXT_UNDELIVERED, model);
+    page_show(page, "ops_undelivered.html", TEXT_UNDELIVERED, model);
 }
 
-static void add_failed_line(struct staff_page *page, struct staff_todo todo)
+static void add_failed_line(struct page *page, struct staff_todo todo)
 {
     json_t *found = json_object_get(ask_causes(page, "", 0), "causes"), *cause = NULL;
     const char *key = NULL;
     int64_t count = 0;
-    todo.since = page->now;
+    todo.since = page->web.now;
     json_object_foreach(found, key, cause)
     {
         if (cause_of(cause)->tries_again)
@@ -216,15 +216,15 @@ static void add_failed_line(struct staff_page *page, struct staff_todo todo)
         count += wf_number_in(cause, "count");
         todo.since = MIN(todo.since, wf_number_in(cause, "since"));
     }
-    todo.key = staff_format(page, "undelivered/%lld", (long long)count);
-    todo.title = staff_say(page, TEXT_TODAY_FAILED,
-                           {"emails", wf_counted(count, TEXT_ONE_EMAIL, TEXT_EMAILS)});
+    todo.key = page_format(page, "undelivered/%lld", (long long)count);
+    todo.title = page_say(page, TEXT_TODAY_FAILED,
+                          {"emails", wf_counted(count, TEXT_ONE_EMAIL, TEXT_EMAILS)});
     todo.detail = TEXT_TODAY_FAILED_MEANS;
     if (count)
         staff_todo(page, &todo);
 }
 
-void ops_mail_today(struct staff_page *page)
+void ops_mail_today(struct page *page)
 {
     struct ops_snapshot snapshot;
     const char *url = staff_url(page, "/undelivered");
@@ -247,64 +247,64 @@ void ops_mail_today(struct staff_page *page)
 
 /* ---- sending again ---- */
 
-static bool tell_couriers(struct staff_page *page, enum wf_message message,
+static bool tell_couriers(struct page *page, enum wf_message message,
                           const ProtobufCMessage *payload)
 {
     bool is_ok = true;
-    for (unsigned i = 0; i < staff_instances(page, WF_COURIER); i++)
-        is_ok &= staff_act(page, &(struct staff_call){.message = message,
-                                                      .to = "courier",
-                                                      .instance = i,
-                                                      .number = i,
-                                                      .payload = payload})
+    for (unsigned i = 0; i < page_instances(page, WF_COURIER); i++)
+        is_ok &= page_act(page, &(struct page_call){.message = message,
+                                                    .to = "courier",
+                                                    .instance = i,
+                                                    .number = i,
+                                                    .payload = payload})
                      ->is_ok;
     return is_ok;
 }
 
-static bool send_chosen(struct staff_page *page)
+static bool send_chosen(struct page *page)
 {
     Endorse__V1__MailResend resend = ENDORSE__V1__MAIL_RESEND__INIT;
-    resend.run = (char *)page->form_id;
-    resend.state = (char *)staff_field(page, "state");
-    resend.code = (char *)staff_field(page, "code");
-    resend.until_ms = g_ascii_strtoll(staff_field(page, "until"), NULL, 10);
-    resend.only_one = *staff_field(page, "only_one") != '\0';
-    resend.actor =
-        (char *)staff_format(page, STAFF_ACTOR "%s/%s", page->association, page->account);
+    resend.run = (char *)page->web.form_id;
+    resend.state = (char *)page_field(page, "state");
+    resend.code = (char *)page_field(page, "code");
+    resend.until_ms = g_ascii_strtoll(page_field(page, "until"), NULL, 10);
+    resend.only_one = *page_field(page, "only_one") != '\0';
+    resend.actor = (char *)page_format(page, STAFF_ACTOR "%s/%s", page->association, page->account);
     resend.association = (char *)(page->policy ? page->association : "");
     return tell_couriers(page, WF_MESSAGE_MAIL_RESEND, &resend.base);
 }
 
-static bool send_exam(struct staff_page *page)
+static bool send_exam(struct page *page)
 {
     Endorse__V1__DeskMails again = ENDORSE__V1__DESK_MAILS__INIT;
     again.retry = true;
     return tell_couriers(page, WF_MESSAGE_MAIL_DESK, &again.base);
 }
 
-static void follow(struct staff_page *page)
+static void follow(struct page *page)
 {
     const json_t *run = NULL;
     unsigned look = 0;
     do {
-        run = json_object_get(ask_causes(page, page->form_id, ++look), "run");
+        run = json_object_get(ask_causes(page, page->web.form_id, ++look), "run");
     } while (wf_number_in(run, "underway") && look < OPS_LOOKS);
     if (run)
         staff_record_result(page, say_run(page, run));
-    staff_done(page,
-               staff_url(page, "%s?run=%s", page->policy ? "/undelivered" : "/mail", page->form_id),
-               NULL);
+    page_done(
+        page,
+        staff_url(page, "%s?run=%s", page->policy ? "/undelivered" : "/mail", page->web.form_id),
+        NULL);
 }
 
-void ops_mail_resend(struct staff_page *page)
+void ops_mail_resend(struct page *page)
 {
-    bool is_exam = !page->policy && *staff_field(page, "exam");
+    bool is_exam = !page->policy && *page_field(page, "exam");
     staff_record(page, &(struct staff_record_entry){.what = TEXT_DID_RESEND});
     bool is_sent = is_exam ? send_exam(page) : send_chosen(page);
-    if (staff_is_waiting(page))
+    if (page_is_waiting(page))
         return;
     if (is_sent && is_exam)
-        staff_done(page, staff_url(page, "/mail"), TEXT_EXAM_MAILS_SENT);
+        page_done(page, staff_url(page, "/mail"), TEXT_EXAM_MAILS_SENT);
     else if (is_sent)
         follow(page);
     else if (page->policy)

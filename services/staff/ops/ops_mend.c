@@ -7,8 +7,8 @@ enum { AT_ONCE = 50 };
 
 /* ---- sending ---- */
 
-static const struct staff_answer *send_step(struct staff_page *page, struct staff_call call,
-                                            const char *id, Endorse__V1__MendStep step)
+static const struct page_answer *send_step(struct page *page, struct page_call call, const char *id,
+                                           Endorse__V1__MendStep step)
 {
     Endorse__V1__DeadMend mend = ENDORSE__V1__DEAD_MEND__INIT;
     mend.id = (char *)id;
@@ -16,36 +16,36 @@ static const struct staff_answer *send_step(struct staff_page *page, struct staf
     call.message = WF_MESSAGE_DEAD_MEND;
     call.payload = &mend.base;
     call.is_optional = true;
-    return step == STEP(TRIAL) ? staff_query(page, &call) : staff_act(page, &call);
+    return step == STEP(TRIAL) ? page_query(page, &call) : page_act(page, &call);
 }
 
 /* `key` is "<program>.<id>", and an id begins with its partition. */
-static const struct staff_answer *mend(struct staff_page *page, const char *key,
-                                       Endorse__V1__MendStep step, size_t number)
+static const struct page_answer *mend(struct page *page, const char *key,
+                                      Endorse__V1__MendStep step, size_t number)
 {
-    static const struct staff_answer none = {
+    static const struct page_answer none = {
         .has_come = true, .reply = WF_REPLY_NOT_FOUND, .reason = "", .text = ""};
     g_auto(GStrv) parts = g_strsplit(key, ".", 2);
     enum wf_service service = WF_ANY;
     if (g_strv_length(parts) != 2 || !wf_service_find(parts[0], &service) ||
-        service >= WF_GATEWAY || !staff_instances(page, service) ||
-        !g_ascii_isxdigit(parts[1][0]) || !g_ascii_isxdigit(parts[1][1]))
+        service >= WF_GATEWAY || !page_instances(page, service) || !g_ascii_isxdigit(parts[1][0]) ||
+        !g_ascii_isxdigit(parts[1][1]))
         return &none;
     unsigned partition =
         (unsigned)(16 * g_ascii_xdigit_value(parts[1][0]) + g_ascii_xdigit_value(parts[1][1]));
-    struct staff_call call = {.to = wf_service_name(service),
-                              .instance = partition % staff_instances(page, service),
-                              .number = (unsigned)number};
+    struct page_call call = {.to = wf_service_name(service),
+                             .instance = partition % page_instances(page, service),
+                             .number = (unsigned)number};
     return send_step(page, call, parts[1], step);
 }
 
 /* All programs are asked alike, so nothing shows which of them has such a letter. */
-static const char *mend_confidential(struct staff_page *page, Endorse__V1__MendStep step)
+static const char *mend_confidential(struct page *page, Endorse__V1__MendStep step)
 {
     bool is_any_done = false, is_any_left = false, is_trial = step == STEP(TRIAL);
     for (enum wf_service service = WF_INTAKE; service < WF_GATEWAY; service++) {
-        for (unsigned i = 0; i < staff_instances(page, service); i++) {
-            struct staff_call call = {.to = wf_service_name(service), .instance = i, .number = i};
+        for (unsigned i = 0; i < page_instances(page, service); i++) {
+            struct page_call call = {.to = wf_service_name(service), .instance = i, .number = i};
             const json_t *result = send_step(page, call, "", step)->json;
             is_any_done |= wf_flag_in(result, "done");
             is_any_left |= !result || wf_flag_in(result, "stuck");
@@ -58,12 +58,12 @@ static const char *mend_confidential(struct staff_page *page, Endorse__V1__MendS
     return is_trial ? TEXT_NONE_WOULD : TEXT_NONE_WENT;
 }
 
-static bool is_confidential(struct staff_page *page)
+static bool is_confidential(struct page *page)
 {
-    return strcmp(staff_field(page, "cause"), "confidential") == 0;
+    return strcmp(page_field(page, "cause"), "confidential") == 0;
 }
 
-static const json_t *letters_now(struct staff_page *page)
+static const json_t *letters_now(struct page *page)
 {
     struct ops_snapshot snapshot;
     ops_look(page, &snapshot);
@@ -72,7 +72,7 @@ static const json_t *letters_now(struct staff_page *page)
 
 /* ---- the trial ---- */
 
-static void try_one(struct staff_page *page, json_t *letter, size_t number, json_t *model)
+static void try_one(struct page *page, json_t *letter, size_t number, json_t *model)
 {
     json_t *result = mend(page, wf_text_in(letter, "key"), STEP(TRIAL), number)->json;
     bool passes = wf_flag_in(result, "done");
@@ -90,16 +90,16 @@ static void try_one(struct staff_page *page, json_t *letter, size_t number, json
         wf_put_more(model, "waiting", wf_number_in(letter, "behind"));
 }
 
-static const char *try_cause(struct staff_page *page, json_t *model)
+static const char *try_cause(struct page *page, json_t *model)
 {
     const json_t *letters = letters_now(page);
     size_t i = 0;
     json_t *letter = NULL;
-    if (staff_is_waiting(page))
+    if (page_is_waiting(page))
         return NULL;
     json_array_foreach(letters, i, letter)
     {
-        if (strcmp(ops_dead_cause(page, letter), staff_field(page, "cause")) != 0)
+        if (strcmp(ops_dead_cause(page, letter), page_field(page, "cause")) != 0)
             continue;
         if (wf_number_in(model, "total") < AT_ONCE)
             try_one(page, letter, i, model);
@@ -108,40 +108,40 @@ static const char *try_cause(struct staff_page *page, json_t *model)
     }
     if (!wf_number_in(model, "total"))
         return NULL;
-    return staff_say(page, TEXT_WOULD_GO, {"done", wf_number(wf_number_in(model, "passes"))},
-                     {"total", wf_number(wf_number_in(model, "total"))});
+    return page_say(page, TEXT_WOULD_GO, {"done", wf_number(wf_number_in(model, "passes"))},
+                    {"total", wf_number(wf_number_in(model, "total"))});
 }
 
-void ops_dead_trial(struct staff_page *page)
+void ops_dead_trial(struct page *page)
 {
     json_auto_t *model =
         json_pack("{s:b,s:b}", "narrow", true, "confidential", is_confidential(page));
     const char *verdict =
         is_confidential(page) ? mend_confidential(page, STEP(TRIAL)) : try_cause(page, model);
     if (!verdict) {
-        staff_done(page, staff_url(page, "/dead"), TEXT_CAUSE_GONE);
+        page_done(page, staff_url(page, "/dead"), TEXT_CAUSE_GONE);
         return;
     }
     wf_put_text(model, "verdict", verdict);
-    wf_put_text(model, "card", staff_field(page, "cause"));
+    wf_put_text(model, "card", page_field(page, "cause"));
     wf_put_text(model, "sought", ops_sought(page));
-    staff_show(page, "ops_trial.html", verdict, json_incref(model));
+    page_show(page, "ops_trial.html", verdict, json_incref(model));
 }
 
 /* ---- the retry ---- */
 
 /* Only the letters of the trial are retried, not those that came since. */
-static const char *retry_checked(struct staff_page *page)
+static const char *retry_checked(struct page *page)
 {
-    json_auto_t *keys = json_copy(staff_fields(page, "passing"));
+    json_auto_t *keys = json_copy(page_fields(page, "passing"));
     int64_t done = 0, followed = 0, gone = 0, unanswered = 0, stuck = 0;
-    if (*staff_field(page, "all"))
-        (void)json_array_extend(keys, staff_fields(page, "failing"));
+    if (*page_field(page, "all"))
+        (void)json_array_extend(keys, page_fields(page, "failing"));
     size_t total = json_array_size(keys);
     if (!total || total > AT_ONCE)
-        staff_problem(page, NULL, TEXT_TRY_FIRST);
+        page_problem(page, NULL, TEXT_TRY_FIRST);
     for (size_t i = 0; i < MIN(total, AT_ONCE); i++) {
-        const struct staff_answer *answer =
+        const struct page_answer *answer =
             mend(page, json_string_value(json_array_get(keys, i)), STEP(REPAIR), i);
         done += wf_flag_in(answer->json, "done");
         stuck += wf_flag_in(answer->json, "stuck");
@@ -151,17 +151,17 @@ static const char *retry_checked(struct staff_page *page)
     }
     if (gone == (int64_t)total)
         return TEXT_CAUSE_GONE;
-    return staff_say(page, TEXT_WENT_THROUGH, {"done", wf_number(done)},
-                     {"total", wf_number(total)}, {"followed", ops_unless_zero(page, followed)},
-                     {"stuck", ops_unless_zero(page, stuck)}, {"gone", ops_unless_zero(page, gone)},
-                     {"unanswered", ops_unless_zero(page, unanswered)});
+    return page_say(page, TEXT_WENT_THROUGH, {"done", wf_number(done)}, {"total", wf_number(total)},
+                    {"followed", ops_unless_zero(page, followed)},
+                    {"stuck", ops_unless_zero(page, stuck)}, {"gone", ops_unless_zero(page, gone)},
+                    {"unanswered", ops_unless_zero(page, unanswered)});
 }
 
 /* The reason may name the person whose record it is.  The form says which, because the letters are gone afterward. */
-static const json_t *records_of(struct staff_page *page)
+static const json_t *records_of(struct page *page)
 {
-    const json_t *sent = staff_fields(page, "record");
-    json_t *rows = staff_keep(page, json_array());
+    const json_t *sent = page_fields(page, "record");
+    json_t *rows = page_keep(page, json_array());
     for (size_t i = 0; i < MIN(json_array_size(sent), AT_ONCE); i++) {
         const char *id = json_string_value(json_array_get(sent, i));
         if (wf_id_is_valid(id))
@@ -170,24 +170,24 @@ static const json_t *records_of(struct staff_page *page)
     return rows;
 }
 
-void ops_dead_retry(struct staff_page *page)
+void ops_dead_retry(struct page *page)
 {
     staff_record(page, &(struct staff_record_entry){.what = TEXT_DID_RETRY,
                                                     .people = records_of(page),
                                                     .reason = staff_reason(page)});
     const char *result =
         is_confidential(page) ? mend_confidential(page, STEP(REPAIR)) : retry_checked(page);
-    if (staff_has_problems(page)) {
+    if (page_has_problems(page)) {
         ops_dead_trial(page);
         return;
     }
     staff_record_result(page, result);
-    staff_done(page, staff_url(page, "/dead"), result);
+    page_done(page, staff_url(page, "/dead"), result);
 }
 
 /* ---- discarding ---- */
 
-static void show_discard(struct staff_page *page)
+static void show_discard(struct page *page)
 {
     const json_t *letters = letters_now(page);
     size_t i = 0;
@@ -195,22 +195,22 @@ static void show_discard(struct staff_page *page)
     json_array_foreach(letters, i, letter)
     {
         if (strcmp(wf_text_in(letter, "key"), page->id) == 0) {
-            staff_show(page, "ops_discard.html", TEXT_DISCARD,
-                       json_pack("{s:b,s:O}", "narrow", true, "letter", letter));
+            page_show(page, "ops_discard.html", TEXT_DISCARD,
+                      json_pack("{s:b,s:O}", "narrow", true, "letter", letter));
             return;
         }
     }
-    staff_done(page, staff_url(page, "/dead"), TEXT_LETTER_GONE);
+    page_done(page, staff_url(page, "/dead"), TEXT_LETTER_GONE);
 }
 
-static const char *about(struct staff_page *page)
+static const char *about(struct page *page)
 {
-    return staff_format(page, "letter/%s", page->id);
+    return page_format(page, "letter/%s", page->id);
 }
 
-void ops_dead_discard(struct staff_page *page)
+void ops_dead_discard(struct page *page)
 {
-    if (!page->is_post) {
+    if (!page->web.is_post) {
         show_discard(page);
         return;
     }
@@ -218,33 +218,33 @@ void ops_dead_discard(struct staff_page *page)
                                                     .people = records_of(page),
                                                     .about = about(page),
                                                     .reason = staff_reason(page)});
-    const struct staff_answer *answer = mend(page, page->id, STEP(DISCARD), 0);
-    if (staff_is_waiting(page))
+    const struct page_answer *answer = mend(page, page->id, STEP(DISCARD), 0);
+    if (page_is_waiting(page))
         return;
     if (answer->is_ok) {
-        staff_done_undo(page, staff_url(page, "/dead"), TEXT_DISCARDED,
-                        staff_url(page, "/dead/%s/restore", page->id));
+        page_done_undo(page, staff_url(page, "/dead"), TEXT_DISCARDED,
+                       staff_url(page, "/dead/%s/restore", page->id));
         return;
     }
-    if (!staff_has_problems(page))
-        staff_problem(page, NULL, TEXT_NO_ANSWER);
+    if (!page_has_problems(page))
+        page_problem(page, NULL, TEXT_NO_ANSWER);
     show_discard(page);
 }
 
-void ops_dead_restore(struct staff_page *page)
+void ops_dead_restore(struct page *page)
 {
     staff_record(page, &(struct staff_record_entry){.what = TEXT_DID_RESTORE,
                                                     .about = about(page),
                                                     .undoes = TEXT_DID_DISCARD});
-    const struct staff_answer *answer = mend(page, page->id, STEP(RESTORE), 0);
-    if (staff_is_waiting(page))
+    const struct page_answer *answer = mend(page, page->id, STEP(RESTORE), 0);
+    if (page_is_waiting(page))
         return;
     if (answer->is_ok) {
-        staff_done(page, staff_url(page, "/dead"), TEXT_BROUGHT_BACK);
+        page_done(page, staff_url(page, "/dead"), TEXT_BROUGHT_BACK);
         return;
     }
-    if (!staff_has_problems(page))
-        staff_problem(page, NULL,
-                      answer->reply == WF_REPLY_NOT_FOUND ? TEXT_COPY_GONE : TEXT_NO_ANSWER);
+    if (!page_has_problems(page))
+        page_problem(page, NULL,
+                     answer->reply == WF_REPLY_NOT_FOUND ? TEXT_COPY_GONE : TEXT_NO_ANSWER);
     ops_dead(page);
 }

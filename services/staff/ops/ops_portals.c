@@ -25,21 +25,21 @@ static gint troubled_first(gconstpointer one, gconstpointer other)
 
 /* The caller frees the array; its rows belong to the page.  NULL while an answer is missing.  Each further `look`
  * asks anew, a little later. */
-static GPtrArray *ask_portals(struct staff_page *page, unsigned look)
+static GPtrArray *ask_portals(struct page *page, unsigned look)
 {
     static const Endorse__V1__PortalList question = ENDORSE__V1__PORTAL_LIST__INIT;
-    struct staff_call call = {.message = WF_MESSAGE_PORTAL_LIST,
-                              .to = "intake",
-                              .payload = &question.base,
-                              .number = look,
-                              .delay = look ? OPS_LOOK_MS : 0,
-                              .patience = OPS_PATIENCE_MS,
-                              .is_optional = true};
+    struct page_call call = {.message = WF_MESSAGE_PORTAL_LIST,
+                             .to = "intake",
+                             .payload = &question.base,
+                             .number = look,
+                             .delay = look ? OPS_LOOK_MS : 0,
+                             .patience = OPS_PATIENCE_MS,
+                             .is_optional = true};
     g_autoptr(GPtrArray) portals = g_ptr_array_new();
     bool is_whole = true;
-    for (; call.instance < staff_instances(page, WF_INTAKE); call.instance++) {
+    for (; call.instance < page_instances(page, WF_INTAKE); call.instance++) {
         const Endorse__V1__PortalPage *answer =
-            staff_unpack(page, staff_query(page, &call), &endorse__v1__portal_page__descriptor);
+            page_unpack(page_query(page, &call), &endorse__v1__portal_page__descriptor);
         is_whole = is_whole && answer;
         for (size_t i = 0; answer && i < answer->n_portals; i++)
             g_ptr_array_add(portals, answer->portals[i]);
@@ -71,7 +71,7 @@ static const char *webhook_in_words(const portal_row *portal)
     return portal->delivered < portal->outcomes ? TEXT_WEBHOOK_BEHIND : TEXT_WEBHOOK_FINE;
 }
 
-static const char *answer_in_words(struct staff_page *page, const char *answer)
+static const char *answer_in_words(struct page *page, const char *answer)
 {
     static const char *const meanings[][2] = {{"404", TEXT_ANSWER_NOT_FOUND},
                                               {"410", TEXT_ANSWER_GONE},
@@ -80,19 +80,20 @@ static const char *answer_in_words(struct staff_page *page, const char *answer)
                                               {"5", TEXT_ANSWER_ERROR}};
     for (size_t i = 0; i < G_N_ELEMENTS(meanings); i++) {
         if (g_str_has_prefix(answer, meanings[i][0]))
-            return staff_format(page, "%s (%s)", meanings[i][1], answer);
+            return page_format(page, "%s (%s)", meanings[i][1], answer);
     }
     return answer;
 }
 
-static void describe(struct staff_page *page, const portal_row *portal, json_t *row)
+static void describe(struct page *page, const portal_row *portal, json_t *row)
 {
     bool is_behind = portal->webhook_url[0] && portal->delivered < portal->outcomes;
     wf_put_text(row, "id", portal->id);
     wf_put_text(row, "prefix", portal->id_prefix);
     wf_put_flag(row, "bars_readers", portal->bars_readers);
     wf_put_text(row, "heard",
-                portal->last_heard_ms ? ops_duration(page, page->now - portal->last_heard_ms) : "");
+                portal->last_heard_ms ? ops_duration(page, page->web.now - portal->last_heard_ms)
+                                      : "");
     wf_put_text(row, "webhook", webhook_in_words(portal));
     wf_put_text(row, "answer",
                 is_troubled(portal) ? answer_in_words(page, portal->webhook_answer) : "");
@@ -102,13 +103,12 @@ static void describe(struct staff_page *page, const portal_row *portal, json_t *
     wf_put_number(row, "waiting", is_behind ? (int64_t)(portal->outcomes - portal->delivered) : 0);
     if (is_behind)
         wf_put_text(row, "missed",
-                    staff_format(page, "%s %llu %llu", portal->id,
-                                 (unsigned long long)portal->delivered,
-                                 (unsigned long long)portal->outcomes));
+                    page_format(page, "%s %llu %llu", portal->id,
+                                (unsigned long long)portal->delivered,
+                                (unsigned long long)portal->outcomes));
 }
 
-const char *ops_portals_part(struct staff_page *page, const struct ops_snapshot *snapshot,
-                             size_t most)
+const char *ops_portals_part(struct page *page, const struct ops_snapshot *snapshot, size_t most)
 {
     g_autoptr(GPtrArray) portals =
         ops_is_running(page, snapshot, WF_INTAKE) ? ask_portals(page, 0) : NULL;
@@ -123,28 +123,27 @@ const char *ops_portals_part(struct staff_page *page, const struct ops_snapshot 
         if (is_troubled(portal))
             wf_put_flag(model, "any_troubled", true);
     }
-    return staff_render(page, "ops_portals.html", model);
+    return page_render(page, "ops_portals.html", model);
 }
 
-void ops_portals(struct staff_page *page)
+void ops_portals(struct page *page)
 {
     struct ops_snapshot snapshot;
     ops_look(page, &snapshot);
-    staff_show(page, "ops_part.html", TEXT_PORTALS,
-               json_pack("{s:s,s:s}", "heading", TEXT_PORTALS, "part",
-                         ops_portals_part(page, &snapshot, SIZE_MAX)));
+    page_show(page, "ops_part.html", TEXT_PORTALS,
+              json_pack("{s:s,s:s}", "heading", TEXT_PORTALS, "part",
+                        ops_portals_part(page, &snapshot, SIZE_MAX)));
 }
 
 /* Takes the model. */
-static void show_portal(struct staff_page *page, const char *template, const char *title,
-                        json_t *model)
+static void show_portal(struct page *page, const char *template, const char *title, json_t *model)
 {
     g_autoptr(GPtrArray) portals = ask_portals(page, 0);
     const portal_row *portal = find(portals, page->id);
     if (!portal) {
         json_decref(model);
         if (portals)
-            staff_not_found(page);
+            page_not_found(page);
         else
             ops_portals(page);
         return;
@@ -158,27 +157,27 @@ static void show_portal(struct staff_page *page, const char *template, const cha
     }
     wf_put_text(model, "typed_url", portal->webhook_url);
     wf_put_flag(model, "narrow", true);
-    staff_show(page, template, title, model);
+    page_show(page, template, title, model);
 }
 
-void ops_portal(struct staff_page *page)
+void ops_portal(struct page *page)
 {
     show_portal(page, "ops_portal.html", page->id, json_object());
 }
 
 /* ---- changing one ---- */
 
-static bool tell_portal(struct staff_page *page, const char *id, enum wf_message message,
+static bool tell_portal(struct page *page, const char *id, enum wf_message message,
                         const ProtobufCMessage *payload, const char *field)
 {
-    return staff_act(page, &(struct staff_call){.message = message,
-                                                .to = staff_format(page, "intake/portal/%s", id),
-                                                .payload = payload,
-                                                .field = field})
+    return page_act(page, &(struct page_call){.message = message,
+                                              .to = page_format(page, "intake/portal/%s", id),
+                                              .payload = payload,
+                                              .field = field})
         ->is_ok;
 }
 
-static bool set_webhook(struct staff_page *page, const char *url)
+static bool set_webhook(struct page *page, const char *url)
 {
     Endorse__V1__PortalSet set = ENDORSE__V1__PORTAL_SET__INIT;
     set.part = PART(WEBHOOK);
@@ -187,7 +186,7 @@ static bool set_webhook(struct staff_page *page, const char *url)
 }
 
 /* The new address gets their decisions, so each association of the portal hears of it. */
-static void tell_associations(struct staff_page *page, const portal_row *portal)
+static void tell_associations(struct page *page, const portal_row *portal)
 {
     for (size_t i = 0; i < portal->n_associations; i++) {
         Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
@@ -195,23 +194,23 @@ static void tell_associations(struct staff_page *page, const portal_row *portal)
         act.association = portal->associations[i];
         act.portal = portal->id;
         staff_record_also(page, act.association);
-        (void)staff_own_act(
-            page, &(struct staff_call){.message = WF_MESSAGE_ACCOUNT_ACT,
-                                       .to = staff_format(page, "intake/account/%s", page->account),
-                                       .payload = &act.base,
-                                       .number = (unsigned)i});
+        (void)page_side_act(
+            page, &(struct page_call){.message = WF_MESSAGE_ACCOUNT_ACT,
+                                      .to = page_format(page, "intake/account/%s", page->account),
+                                      .payload = &act.base,
+                                      .number = (unsigned)i});
     }
 }
 
-static bool correct_webhook(struct staff_page *page)
+static bool correct_webhook(struct page *page)
 {
-    const char *url = staff_required(page, "url", URL_MOST, TEXT_URL_NEEDED);
+    const char *url = page_required(page, "url", URL_MOST, TEXT_URL_NEEDED);
     if (*url && !g_str_has_prefix(url, "https://") && !g_str_has_prefix(url, "http://"))
-        staff_problem(page, "url", TEXT_URL_NEEDED);
+        page_problem(page, "url", TEXT_URL_NEEDED);
     g_autoptr(GPtrArray) portals = ask_portals(page, 0);
     const portal_row *portal = find(portals, page->id);
-    if (!portal && !staff_is_waiting(page))
-        staff_problem(page, NULL, TEXT_NO_ANSWER);
+    if (!portal && !page_is_waiting(page))
+        page_problem(page, NULL, TEXT_NO_ANSWER);
     if (!portal || !set_webhook(page, url))
         return false;
     if (strcmp(portal->webhook_url, url) != 0)
@@ -219,12 +218,12 @@ static bool correct_webhook(struct staff_page *page)
     return true;
 }
 
-static bool end_webhook(struct staff_page *page)
+static bool end_webhook(struct page *page)
 {
     return set_webhook(page, "");
 }
 
-static bool revoke_access(struct staff_page *page)
+static bool revoke_access(struct page *page)
 {
     Endorse__V1__PortalRevoke revoke = ENDORSE__V1__PORTAL_REVOKE__INIT;
     revoke.reason = (char *)TEXT_REASON_ON_RECORD;
@@ -233,30 +232,30 @@ static bool revoke_access(struct staff_page *page)
 
 static const struct change {
     const char *word;
-    bool (*act)(struct staff_page *page);
+    bool (*act)(struct page *page);
     const char *title, *logged, *done;
 } changes[] = {
     {"correct", correct_webhook, TEXT_CORRECT_WEBHOOK, TEXT_DID_CORRECT, TEXT_WEBHOOK_CORRECTED},
     {"end", end_webhook, TEXT_END_WEBHOOK, TEXT_DID_END, TEXT_WEBHOOK_ENDED},
     {"revoke", revoke_access, TEXT_REVOKE, TEXT_DID_REVOKE, TEXT_REVOKED}};
 
-static void serve_change(struct staff_page *page, const struct change *change)
+static void serve_change(struct page *page, const struct change *change)
 {
-    if (page->is_post) {
-        staff_record(
-            page, &(struct staff_record_entry){.what = change->logged,
-                                               .about = staff_format(page, "portal/%s", page->id),
-                                               .reason = staff_reason(page)});
+    if (page->web.is_post) {
+        staff_record(page,
+                     &(struct staff_record_entry){.what = change->logged,
+                                                  .about = page_format(page, "portal/%s", page->id),
+                                                  .reason = staff_reason(page)});
         if (change->act(page))
-            staff_done(page, staff_url(page, "/portals/%s", page->id), change->done);
-        if (!staff_has_problems(page))
+            page_done(page, staff_url(page, "/portals/%s", page->id), change->done);
+        if (!page_has_problems(page))
             return;
     }
     show_portal(page, "ops_portal_change.html", change->title,
                 json_pack("{s:s,s:b}", "heading", change->title, change->word, true));
 }
 
-void ops_portal_change(struct staff_page *page)
+void ops_portal_change(struct page *page)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(changes); i++) {
         if (strcmp(changes[i].word, page->second_id) == 0) {
@@ -264,7 +263,7 @@ void ops_portal_change(struct staff_page *page)
             return;
         }
     }
-    staff_not_found(page);
+    page_not_found(page);
 }
 
 /* ---- sending again ---- */
@@ -275,9 +274,9 @@ struct missed {
     guint64 after, last;
 };
 
-static GArray *read_missed(struct staff_page *page)
+static GArray *read_missed(struct page *page)
 {
-    const json_t *values = staff_fields(page, "missed");
+    const json_t *values = page_fields(page, "missed");
     GArray *list = g_array_new(FALSE, FALSE, sizeof(struct missed));
     for (size_t i = 0; i < json_array_size(values); i++) {
         g_auto(GStrv) words = g_strsplit(json_string_value(json_array_get(values, i)), " ", 3);
@@ -287,13 +286,13 @@ static GArray *read_missed(struct staff_page *page)
             !g_ascii_string_to_unsigned(words[2], 10, missed.after, G_MAXUINT32, &missed.last,
                                         NULL))
             continue;
-        missed.portal = staff_format(page, "%s", words[0]);
+        missed.portal = page_format(page, "%s", words[0]);
         g_array_append_val(list, missed);
     }
     return list;
 }
 
-static const char *count_arrivals(struct staff_page *page, const GArray *list)
+static const char *count_arrivals(struct page *page, const GArray *list)
 {
     guint64 arrived = 0, total = 0;
     unsigned look = 0;
@@ -310,13 +309,13 @@ static const char *count_arrivals(struct staff_page *page, const GArray *list)
                 portal ? CLAMP(portal->delivered, missed->after, missed->last) - missed->after : 0;
         }
     } while (arrived < total && look < OPS_LOOKS);
-    return staff_say(page, TEXT_UPDATES_WENT, {"done", wf_number(arrived)},
-                     {"total", wf_number(total)},
-                     {"left", ops_unless_zero(page, (int64_t)(total - arrived))});
+    return page_say(page, TEXT_UPDATES_WENT, {"done", wf_number(arrived)},
+                    {"total", wf_number(total)},
+                    {"left", ops_unless_zero(page, (int64_t)(total - arrived))});
 }
 
 /* From an old tab, a portal that has caught up meanwhile is left alone. */
-static bool push_missed(struct staff_page *page, const GArray *list)
+static bool push_missed(struct page *page, const GArray *list)
 {
     g_autoptr(GPtrArray) portals = ask_portals(page, 0);
     bool is_ok = portals != NULL;
@@ -332,7 +331,7 @@ static bool push_missed(struct staff_page *page, const GArray *list)
     return is_ok;
 }
 
-void ops_portals_resend(struct staff_page *page)
+void ops_portals_resend(struct page *page)
 {
     g_autoptr(GArray) list = read_missed(page);
     staff_record(page, &(struct staff_record_entry){.what = TEXT_DID_PUSH});
@@ -342,5 +341,5 @@ void ops_portals_resend(struct staff_page *page)
     }
     const char *result = list->len ? count_arrivals(page, list) : TEXT_NOTHING_TO_SEND;
     staff_record_result(page, result);
-    staff_done(page, staff_url(page, "/portals"), result);
+    page_done(page, staff_url(page, "/portals"), result);
 }

@@ -24,12 +24,12 @@ static const struct change {
 /* ---- showing ---- */
 
 /* The instance that keeps a program's pause is the first to tell of it. */
-static const json_t *halt_of(struct staff_page *page, const struct ops_snapshot *snapshot,
+static const json_t *halt_of(struct page *page, const struct ops_snapshot *snapshot,
                              const struct queue *queue)
 {
     const json_t *halt = NULL;
     for (enum wf_service service = queue->first; service <= queue->last && !halt; service++) {
-        unsigned keeper = wf_partition("all") % MAX(staff_instances(page, service), 1);
+        unsigned keeper = wf_partition("all") % MAX(page_instances(page, service), 1);
         halt = json_object_get(ops_live_row(snapshot, service, keeper), "halt");
     }
     return halt;
@@ -42,7 +42,7 @@ static const char *state_in_words(const json_t *halt, bool is_anything_moving)
     return is_anything_moving ? TEXT_FINISHING : TEXT_STOPPED;
 }
 
-static void add_queue(struct staff_page *page, const struct ops_snapshot *snapshot,
+static void add_queue(struct page *page, const struct ops_snapshot *snapshot,
                       const struct queue *queue, json_t *model)
 {
     const json_t *halt = halt_of(page, snapshot, queue);
@@ -64,24 +64,24 @@ static void add_queue(struct staff_page *page, const struct ops_snapshot *snapsh
     wf_put_text(row, "age", ops_duration(page, snapshot->wall - wf_number_in(halt, "since")));
 }
 
-const char *ops_queues_part(struct staff_page *page, const struct ops_snapshot *snapshot)
+const char *ops_queues_part(struct page *page, const struct ops_snapshot *snapshot)
 {
     json_auto_t *model = json_pack("{s:b}", "known", json_array_size(snapshot->rows) > 0);
     for (size_t i = 0; i < G_N_ELEMENTS(queues); i++)
         add_queue(page, snapshot, &queues[i], model);
-    return staff_render(page, "ops_queues.html", model);
+    return page_render(page, "ops_queues.html", model);
 }
 
-void ops_queues(struct staff_page *page)
+void ops_queues(struct page *page)
 {
     struct ops_snapshot snapshot;
     ops_look(page, &snapshot);
-    staff_show(
+    page_show(
         page, "ops_part.html", TEXT_QUEUES,
         json_pack("{s:s,s:s}", "heading", TEXT_QUEUES, "part", ops_queues_part(page, &snapshot)));
 }
 
-void ops_queues_alarm(struct staff_page *page, const struct ops_snapshot *snapshot)
+void ops_queues_alarm(struct page *page, const struct ops_snapshot *snapshot)
 {
     const char *names[G_N_ELEMENTS(queues)];
     struct wf_buffer list = {0};
@@ -95,7 +95,7 @@ void ops_queues_alarm(struct staff_page *page, const struct ops_snapshot *snapsh
     wf_say_list(&list, names, count);
     const char *headline = count == G_N_ELEMENTS(queues)
                                ? TEXT_ALL_HALTED
-                               : staff_say(page, TEXT_HALTED, {"queues", wf_buffer_string(&list)});
+                               : page_say(page, TEXT_HALTED, {"queues", wf_buffer_string(&list)});
     wf_buffer_fini(&list);
     if (page->policy)
         staff_alarm(page, headline, TEXT_HALTED_MEANS, NULL);
@@ -106,38 +106,37 @@ void ops_queues_alarm(struct staff_page *page, const struct ops_snapshot *snapsh
 /* ---- changing ---- */
 
 /* What people type may hold a name, so it goes to the Record, which is sealed, and into no journal. */
-static bool set_flow(struct staff_page *page, const struct queue *queue, Endorse__V1__FlowMode mode)
+static bool set_flow(struct page *page, const struct queue *queue, Endorse__V1__FlowMode mode)
 {
     Endorse__V1__FlowSet set = ENDORSE__V1__FLOW_SET__INIT;
-    struct staff_call call = {.message = WF_MESSAGE_FLOW_SET, .payload = &set.base};
+    struct page_call call = {.message = WF_MESSAGE_FLOW_SET, .payload = &set.base};
     bool is_ok = true;
     set.mode = mode;
     set.reason = (char *)TEXT_REASON_ON_RECORD;
     for (enum wf_service service = queue->first; service <= queue->last; service++) {
-        call.to = staff_format(page, "%s/queue/all", wf_service_name(service));
-        is_ok &= staff_act(page, &call)->is_ok;
+        call.to = page_format(page, "%s/queue/all", wf_service_name(service));
+        is_ok &= page_act(page, &call)->is_ok;
     }
     return is_ok;
 }
 
-static void serve_change(struct staff_page *page, const struct queue *queue,
-                         const struct change *change)
+static void serve_change(struct page *page, const struct queue *queue, const struct change *change)
 {
-    if (page->is_post) {
-        const char *logged = staff_say(page, change->logged, {"queue", queue->name});
+    if (page->web.is_post) {
+        const char *logged = page_say(page, change->logged, {"queue", queue->name});
         staff_record(page, &(struct staff_record_entry){.what = logged,
                                                         .reason = change->mode == MODE(RUNNING)
                                                                       ? NULL
                                                                       : staff_reason(page)});
         if (set_flow(page, queue, change->mode)) {
-            staff_done(page, staff_url(page, "/queues"), staff_format(page, "%s.", logged));
+            page_done(page, staff_url(page, "/queues"), page_format(page, "%s.", logged));
             return;
         }
     }
-    staff_show(page, "ops_queue_change.html", change->title,
-               json_pack("{s:b,s:s,s:s,s:b,s:b,s:b}", "narrow", true, "heading", change->title,
-                         "queue", queue->name, change->word, true, "has_door",
-                         queue->first == WF_INTAKE, "has_mail", queue->last == WF_COURIER));
+    page_show(page, "ops_queue_change.html", change->title,
+              json_pack("{s:b,s:s,s:s,s:b,s:b,s:b}", "narrow", true, "heading", change->title,
+                        "queue", queue->name, change->word, true, "has_door",
+                        queue->first == WF_INTAKE, "has_mail", queue->last == WF_COURIER));
 }
 
 static const struct queue *find_queue(const char *word)
@@ -149,7 +148,7 @@ static const struct queue *find_queue(const char *word)
     return strcmp(everything.word, word) == 0 ? &everything : NULL;
 }
 
-void ops_queue_change(struct staff_page *page)
+void ops_queue_change(struct page *page)
 {
     const struct queue *queue = find_queue(page->id);
     for (size_t i = 0; queue && i < G_N_ELEMENTS(changes); i++) {
@@ -158,5 +157,5 @@ void ops_queue_change(struct staff_page *page)
             return;
         }
     }
-    staff_not_found(page);
+    page_not_found(page);
 }

@@ -35,13 +35,13 @@ static json_t *read_rows(struct wf_worker *worker)
     return wf_snapshot_rows(beats, instances);
 }
 
-void ops_look(struct staff_page *page, struct ops_snapshot *snapshot)
+void ops_look(struct page *page, struct ops_snapshot *snapshot)
 {
-    const struct wf_config *config = wf_worker_config(page->worker);
-    struct wf_clock *clock = wf_worker_clock(page->worker);
+    const struct wf_config *config = wf_worker_config(page->web.worker);
+    struct wf_clock *clock = wf_worker_clock(page->web.worker);
     json_auto_t *supervisor = wf_snapshot_supervisor(wf_config_text(config, "run_dir"));
-    json_t *rows = read_rows(page->worker);
-    snapshot->rows = staff_keep(page, rows ? rows : json_array());
+    json_t *rows = read_rows(page->web.worker);
+    snapshot->rows = page_keep(page, rows ? rows : json_array());
     snapshot->wall = clock->wall(clock);
     struct wf_snapshot seen = {.now = snapshot->wall,
                                .rows = snapshot->rows,
@@ -74,10 +74,9 @@ const json_t *ops_live_row(const struct ops_snapshot *snapshot, enum wf_service 
     return NULL;
 }
 
-bool ops_is_running(struct staff_page *page, const struct ops_snapshot *snapshot,
-                    enum wf_service service)
+bool ops_is_running(struct page *page, const struct ops_snapshot *snapshot, enum wf_service service)
 {
-    for (unsigned i = 0; i < staff_instances(page, service); i++) {
+    for (unsigned i = 0; i < page_instances(page, service); i++) {
         if (!ops_live_row(snapshot, service, i))
             return false;
     }

@@ -1,7 +1,7 @@
 /* Small pieces of the models. */
 #include "ops.h"
 
-const char *ops_duration(struct staff_page *page, wf_time length)
+const char *ops_duration(struct page *page, wf_time length)
 {
     static const struct {
         wf_time length;
@@ -11,18 +11,18 @@ const char *ops_duration(struct staff_page *page, wf_time length)
                  {WF_MINUTE, TEXT_MINUTE, TEXT_MINUTES}};
     for (size_t i = 0; i < G_N_ELEMENTS(units); i++) {
         if (length >= units[i].length)
-            return staff_format(page, "%s",
-                                wf_counted(length / units[i].length, units[i].one, units[i].many));
+            return page_format(page, "%s",
+                               wf_counted(length / units[i].length, units[i].one, units[i].many));
     }
     return TEXT_UNDER_A_MINUTE;
 }
 
-const char *ops_moment(struct staff_page *page, wf_time time)
+const char *ops_moment(struct page *page, wf_time time)
 {
     if (!time)
         return "";
-    return staff_say(page, TEXT_MOMENT, {"date", staff_day(page, staff_date_of(page, time))},
-                     {"time", staff_clock(page, time)});
+    return page_say(page, TEXT_MOMENT, {"date", staff_day(page, staff_date_of(page, time))},
+                    {"time", staff_clock(page, time)});
 }
 
 json_t *ops_with_code(const char *sentence)
@@ -43,13 +43,13 @@ json_t *ops_add_row(json_t *model, const char *list)
     return row;
 }
 
-const char *ops_sought(struct staff_page *page)
+const char *ops_sought(struct page *page)
 {
-    const char *find = staff_field(page, "find");
+    const char *find = page_field(page, "find");
     return !*find || wf_id_is_valid(find) ? find : "?";
 }
 
-void ops_add_weeks(struct staff_page *page, json_t *counts, json_t *model)
+void ops_add_weeks(struct page *page, json_t *counts, json_t *model)
 {
     const char *monday = NULL;
     json_t *count = NULL;
@@ -64,7 +64,7 @@ void ops_add_weeks(struct staff_page *page, json_t *counts, json_t *model)
     }
 }
 
-const char *ops_unless_zero(struct staff_page *page, int64_t count)
+const char *ops_unless_zero(struct page *page, int64_t count)
 {
-    return count ? staff_format(page, "%s", wf_number(count)) : "";
+    return count ? page_format(page, "%s", wf_number(count)) : "";
 }

@@ -1,5 +1,5 @@
 /* Which records are a staff member's own: their answer, a colleague's correction, and the cases that wait. */
-#include "staff_visit.h"
+#include "staff_page.h"
 
 #include "people/people.h"
 #include "wf_validate.h"
@@ -20,18 +20,18 @@ static const char *list_of(const json_t *record)
                                             : "others";
 }
 
-static const char *whom_to_ask(struct staff_page *page, const json_t *record)
+static const char *whom_to_ask(struct page *page, const json_t *record)
 {
     const json_t *names = json_object_get(record, "ask");
     const char *all = "";
     for (size_t i = 0; i < json_array_size(names); i++)
-        all = staff_format(page, "%s%s%s", all, i ? ", " : "",
-                           json_string_value(json_array_get(names, i)));
+        all = page_format(page, "%s%s%s", all, i ? ", " : "",
+                          json_string_value(json_array_get(names, i)));
     return all;
 }
 
 /* Puts each record into the model's list "tied", "namesakes", "waiting", or "others".  False: not yet. */
-static bool add_records(struct staff_page *page, const char *account, json_t *model)
+static bool add_records(struct page *page, const char *account, json_t *model)
 {
     const json_t *records =
         json_object_get(staff_own_view(page, account, "records", NULL), "records");
@@ -44,11 +44,11 @@ static bool add_records(struct staff_page *page, const char *account, json_t *mo
             json_pack("{s:s s:s s:s s:b}", "id", wf_text_in(record, "id"), "title",
                       wf_text_in(record, "name"), "address", wf_text_in(record, "address"),
                       "is_here", wf_flag_in(record, "isHere"));
-        wf_put_flag(row, staff_format(page, "is_%s", wf_text_in(record, "how")), true);
+        wf_put_flag(row, page_format(page, "is_%s", wf_text_in(record, "how")), true);
         wf_put_flag(row, "is_alone", wf_flag_in(record, "isAlone"));
         wf_put_text(row, "ask", whom_to_ask(page, record));
-        wf_put_text(row, "about", staff_render(page, "own_record.html", row));
-        wf_put_flag(model, staff_format(page, "has_%s", list), true);
+        wf_put_text(row, "about", page_render(page, "own_record.html", row));
+        wf_put_flag(model, page_format(page, "has_%s", list), true);
         (void)json_array_append_new(json_object_get(model, list), row);
     }
     return records != NULL;
@@ -65,58 +65,57 @@ static bool is_listed(const json_t *model, const char *list, const char *id)
 }
 
 /* The IDs that the field "record" means, as a number or as an email address. */
-static const json_t *typed_records(struct staff_page *page, const char *account)
+static const json_t *typed_records(struct page *page, const char *account)
 {
-    const char *typed = staff_field(page, "record");
+    const char *typed = page_field(page, "record");
     if (wf_id_is_valid(typed))
-        return staff_keep(page, json_pack("[s]", typed));
+        return page_keep(page, json_pack("[s]", typed));
     if (!wf_email_is_valid(typed)) {
-        staff_problem(page, "record", TEXT_BAD_RECORD);
+        page_problem(page, "record", TEXT_BAD_RECORD);
         return NULL;
     }
     const json_t *ids = json_object_get(
         staff_own_view(page, account, "addressed", json_pack("{s:s}", "email", typed)), "ids");
     if (ids && json_array_size(ids) == 0)
-        staff_problem(page, "record", TEXT_NO_SUCH_ADDRESS);
+        page_problem(page, "record", TEXT_NO_SUCH_ADDRESS);
     return ids;
 }
 
-static void enter_record_on(struct staff_page *page, const char *account, const char *what,
+static void enter_record_on(struct page *page, const char *account, const char *what,
                             const json_t *ids)
 {
     const char *first = json_string_value(json_array_get(ids, 0));
-    json_t *people = staff_keep(page, json_array());
+    json_t *people = page_keep(page, json_array());
     for (size_t i = 0; i < json_array_size(ids); i++)
         (void)json_array_append_new(people, json_pack("{s:O}", "id", json_array_get(ids, i)));
     staff_record(page,
                  &(struct staff_record_entry){
-                     .what = staff_say(page, what, {"number", first ? first : ""}),
-                     .about = staff_format(page, "account/%s", account),
+                     .what = page_say(page, what, {"number", first ? first : ""}),
+                     .about = page_format(page, "account/%s", account),
                      .people = people,
                      .reason = strcmp(account, page->account) == 0 ? NULL : staff_reason(page)});
 }
 
-static void enter_record(struct staff_page *page, const char *account, const char *what,
+static void enter_record(struct page *page, const char *account, const char *what,
                          const char *person)
 {
-    enter_record_on(page, account, what, staff_keep(page, json_pack("[s]", person)));
+    enter_record_on(page, account, what, page_keep(page, json_pack("[s]", person)));
 }
 
-static bool say(struct staff_page *page, const char *account, Endorse__V1__AccountActKind kind,
+static bool say(struct page *page, const char *account, Endorse__V1__AccountActKind kind,
                 const char *person, size_t number)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = kind;
     act.person = (char *)person;
-    return staff_act(page,
-                     &(struct staff_call){.message = WF_MESSAGE_ACCOUNT_ACT,
-                                          .to = staff_format(page, "intake/account/%s", account),
-                                          .payload = &act.base,
-                                          .number = (unsigned)number})
+    return page_act(page, &(struct page_call){.message = WF_MESSAGE_ACCOUNT_ACT,
+                                              .to = page_format(page, "intake/account/%s", account),
+                                              .payload = &act.base,
+                                              .number = (unsigned)number})
         ->is_ok;
 }
 
-static bool tie_typed(struct staff_page *page, const char *account)
+static bool tie_typed(struct page *page, const char *account)
 {
     const json_t *ids = typed_records(page, account);
     bool is_done = json_array_size(ids) > 0;
@@ -130,143 +129,143 @@ static bool tie_typed(struct staff_page *page, const char *account)
 /* ---- the owner ---- */
 
 /* Only an open question can be answered with no. */
-static bool deny(struct staff_page *page, const json_t *model)
+static bool deny(struct page *page, const json_t *model)
 {
-    const char *id = staff_field(page, "record");
+    const char *id = page_field(page, "record");
     if (!is_listed(model, "namesakes", id) && !is_listed(model, "waiting", id) &&
         !is_listed(model, "others", id))
-        staff_problem(page, NULL, TEXT_NO_QUESTION);
+        page_problem(page, NULL, TEXT_NO_QUESTION);
     enter_record(page, page->account, TEXT_RECORD_DENIED, id);
     return say(page, page->account, ACCOUNT_ACT(UNTIE), id, 0);
 }
 
-static bool finish(struct staff_page *page, const json_t *model)
+static bool finish(struct page *page, const json_t *model)
 {
     if (wf_flag_in(model, "has_namesakes"))
-        staff_problem(page, NULL, TEXT_QUESTION_OPEN);
+        page_problem(page, NULL, TEXT_QUESTION_OPEN);
     enter_record(page, page->account, TEXT_RECORD_ANSWERED, "");
     return say(page, page->account, ACCOUNT_ACT(ANSWER), "", 0);
 }
 
-static void my_records(struct staff_page *page)
+static void my_records(struct page *page)
 {
-    json_t *model = staff_keep(page, json_object());
-    const char *answer = page->is_post ? staff_field(page, "answer") : "";
+    json_t *model = page_keep(page, json_object());
+    const char *answer = page->web.is_post ? page_field(page, "answer") : "";
     const char *here = staff_url(page, "/my-records");
     if (!add_records(page, page->account, model))
         return;
     if (strcmp(answer, "mine") == 0 && tie_typed(page, page->account))
-        staff_done(page, here, TEXT_TIED_MINE);
+        page_done(page, here, TEXT_TIED_MINE);
     else if (strcmp(answer, "other") == 0 && deny(page, model))
-        staff_done(page, here, TEXT_DENIED);
+        page_done(page, here, TEXT_DENIED);
     else if (strcmp(answer, "all") == 0 && finish(page, model))
-        staff_done(page, staff_home(page, page->association, page->role), TEXT_ANSWERED);
-    wf_put_flag(model, "is_unanswered", wf_flag_in(visit_of(page)->run.account, "isUnanswered"));
-    wf_put_text(model, "email", wf_text_in(visit_of(page)->run.account, "email"));
+        page_done(page, staff_home(page, page->association, page->role), TEXT_ANSWERED);
+    wf_put_flag(model, "is_unanswered", wf_flag_in(page->me, "isUnanswered"));
+    wf_put_text(model, "email", wf_text_in(page->me, "email"));
     wf_put_flag(model, "can_invite", page->role == STAFF_COORDINATOR && !page->is_stand_in);
-    staff_show(page, "own_mine.html", TEXT_TITLE_MINE, json_incref(model));
+    page_show(page, "own_mine.html", TEXT_TITLE_MINE, json_incref(model));
 }
 
 /* ---- a colleague ---- */
 
-static const json_t *find_colleague(struct staff_page *page)
+static const json_t *find_colleague(struct page *page)
 {
     const json_t *team = staff_team(page, STAFF_ANY_ROLE, true);
     for (size_t i = 0; i < json_array_size(team); i++) {
         if (strcmp(wf_text_in(json_array_get(team, i), "account"), page->id) == 0)
             return json_array_get(team, i);
     }
-    staff_not_found(page);
+    page_not_found(page);
     return NULL;
 }
 
-static bool correct(struct staff_page *page, const json_t *model)
+static bool correct(struct page *page, const json_t *model)
 {
-    const char *id = staff_field(page, "untie");
+    const char *id = page_field(page, "untie");
     if (!id[0])
         return tie_typed(page, page->id);
     if (!is_listed(model, "tied", id) && !is_listed(model, "namesakes", id) &&
         !is_listed(model, "waiting", id))
-        staff_problem(page, "untie", TEXT_NOT_TIED);
+        page_problem(page, "untie", TEXT_NOT_TIED);
     enter_record(page, page->id, TEXT_RECORD_UNTIED, id);
     return say(page, page->id, ACCOUNT_ACT(UNTIE), id, 0);
 }
 
-static void records_of(struct staff_page *page)
+static void records_of(struct page *page)
 {
-    json_t *model = staff_keep(page, json_object());
+    json_t *model = page_keep(page, json_object());
     if (strcmp(page->id, page->account) == 0) {
-        staff_done(page, staff_url(page, "/my-records"), page->is_post ? TEXT_NOT_YOURSELF : NULL);
+        page_done(page, staff_url(page, "/my-records"),
+                  page->web.is_post ? TEXT_NOT_YOURSELF : NULL);
         return;
     }
     const json_t *colleague = find_colleague(page);
     if (!colleague || !add_records(page, page->id, model))
         return;
-    if (page->is_post && correct(page, model))
-        staff_done(page, staff_url(page, "/records-of/%s", page->id), TEXT_SAVED);
+    if (page->web.is_post && correct(page, model))
+        page_done(page, staff_url(page, "/records-of/%s", page->id), TEXT_SAVED);
     wf_put_text(model, "name", wf_text_in(colleague, "name"));
-    staff_show(page, "own_theirs.html", TEXT_TITLE_THEIRS, json_incref(model));
+    page_show(page, "own_theirs.html", TEXT_TITLE_THEIRS, json_incref(model));
 }
 
-static void settle(struct staff_page *page, const json_t *questions)
+static void settle(struct page *page, const json_t *questions)
 {
-    const char *account = staff_field(page, "account"), *id = staff_field(page, "record"),
-               *answer = staff_field(page, "answer");
+    const char *account = page_field(page, "account"), *id = page_field(page, "record"),
+               *answer = page_field(page, "answer");
     bool is_other = strcmp(answer, "other") == 0, is_open = false;
     for (size_t i = 0; i < json_array_size(questions); i++)
         is_open |= strcmp(wf_text_in(json_array_get(questions, i), "account"), account) == 0 &&
                    strcmp(wf_text_in(json_array_get(questions, i), "id"), id) == 0;
     if (!is_open || (!is_other && strcmp(answer, "same") != 0)) {
-        staff_problem(page, NULL, TEXT_SETTLED);
+        page_problem(page, NULL, TEXT_SETTLED);
         return;
     }
     staff_record(page,
                  &(struct staff_record_entry){
-                     .what = staff_say(page, is_other ? TEXT_RECORD_CONFIRMED : TEXT_RECORD_TIED,
-                                       {"number", id}),
-                     .about = staff_format(page, "account/%s", account)});
+                     .what = page_say(page, is_other ? TEXT_RECORD_CONFIRMED : TEXT_RECORD_TIED,
+                                      {"number", id}),
+                     .about = page_format(page, "account/%s", account)});
     if (say(page, account, is_other ? ACCOUNT_ACT(UNTIE) : ACCOUNT_ACT(TIE), id, 0))
-        staff_done(page, staff_url(page, "/namesakes"),
-                   is_other ? TEXT_CONFIRMED : TEXT_TIED_THEIRS);
+        page_done(page, staff_url(page, "/namesakes"),
+                  is_other ? TEXT_CONFIRMED : TEXT_TIED_THEIRS);
 }
 
-static void namesakes(struct staff_page *page)
+static void namesakes(struct page *page)
 {
     json_t *questions =
         json_object_get(staff_own_view(page, page->account, "records", NULL), "toConfirm");
     if (!questions)
         return;
-    if (page->is_post)
+    if (page->web.is_post)
         settle(page, questions);
-    staff_show(page, "own_namesakes.html", TEXT_TITLE_NAMESAKES,
-               json_pack("{s:b s:O s:b}", "narrow", true, "questions", questions, "has_questions",
-                         json_array_size(questions) > 0));
+    page_show(page, "own_namesakes.html", TEXT_TITLE_NAMESAKES,
+              json_pack("{s:b s:O s:b}", "narrow", true, "questions", questions, "has_questions",
+                        json_array_size(questions) > 0));
 }
 
 /* ---- the question, and Today ---- */
 
 /* It stands on the first page after a sign-in and on the home page, and holds nothing up. */
-static void ask(struct staff_page *page)
+static void ask(struct page *page)
 {
-    const struct staff_visit *visit = visit_of(page);
-    bool is_first = staff_cookie(page, "new")[0];
+    bool is_first = page_cookie(page, "new")[0];
     const char *url = staff_url(page, "/my-records");
     if (is_first)
-        staff_set_cookie(page, "new", "", 0);
-    if (page->is_post || page->role == STAFF_OPERATIONS || !page->association[0] ||
-        g_str_has_suffix(visit->path, "/my-records") ||
-        (!is_first && strcmp(visit->path, staff_home(page, page->association, page->role)) != 0))
+        page_set_cookie(page, "new", "", 0);
+    if (page->web.is_post || page->role == STAFF_OPERATIONS || !page->association[0] ||
+        g_str_has_suffix(page->web.path, "/my-records") ||
+        (!is_first && strcmp(page->web.path, staff_home(page, page->association, page->role)) != 0))
         return;
-    if (wf_flag_in(visit->run.account, "isUnanswered")) {
+    if (wf_flag_in(page->me, "isUnanswered")) {
         staff_question(page, TEXT_QUESTION, url);
         return;
     }
-    const struct staff_answer *answer = staff_query(
-        page, &(struct staff_call){.message = WF_MESSAGE_ACCOUNT_ASKED,
-                                   .to = staff_format(page, "intake/account/%s", page->account),
-                                   .data = json_pack("{s:s}", "view", "records"),
-                                   .patience = 2 * WF_SECOND,
-                                   .is_optional = true});
+    const struct page_answer *answer = page_query(
+        page, &(struct page_call){.message = WF_MESSAGE_ACCOUNT_ASKED,
+                                  .to = page_format(page, "intake/account/%s", page->account),
+                                  .data = json_pack("{s:s}", "view", "records"),
+                                  .patience = 2 * WF_SECOND,
+                                  .is_optional = true});
     const json_t *records = json_object_get(answer->json, "records");
     for (size_t i = 0; i < json_array_size(records); i++) {
         if (is_how(json_array_get(records, i), "namesake"))
@@ -274,7 +273,7 @@ static void ask(struct staff_page *page)
     }
 }
 
-static bool waits_for_coordinator(struct staff_page *page, const char *person)
+static bool waits_for_coordinator(struct page *page, const char *person)
 {
     static const char *const lists[] = {"to-confirm", "to-decide", "audited"};
     bool waits = false;
@@ -286,23 +285,23 @@ static bool waits_for_coordinator(struct staff_page *page, const char *person)
     return waits;
 }
 
-static void add_served(struct staff_page *page, const char *person)
+static void add_served(struct page *page, const char *person)
 {
     const char *url = staff_url(page, "/people/%s", person), *name = staff_name(page, person);
     staff_beside(page,
                  &(struct staff_beside){.side = STAFF_OTHERS,
                                         .url = url,
-                                        .label = staff_say(page, TEXT_RECORD_OF, {"name", name})});
+                                        .label = page_say(page, TEXT_RECORD_OF, {"name", name})});
     if (waits_for_coordinator(page, person))
         staff_todo(page,
-                   &(struct staff_todo){.key = staff_format(page, "stand-in/%s", person),
-                                        .title = staff_say(page, TEXT_TODO_SERVED, {"name", name}),
+                   &(struct staff_todo){.key = page_format(page, "stand-in/%s", person),
+                                        .title = page_say(page, TEXT_TODO_SERVED, {"name", name}),
                                         .detail = TEXT_TODO_SERVED_MORE,
                                         .url = url,
                                         .button = TEXT_DO_OPEN});
 }
 
-static void add_questions(struct staff_page *page, const json_t *own)
+static void add_questions(struct page *page, const json_t *own)
 {
     const json_t *theirs = json_object_get(own, "toConfirm"),
                  *mine = json_object_get(own, "records");
@@ -310,10 +309,10 @@ static void add_questions(struct staff_page *page, const json_t *own)
         const json_t *question = json_array_get(theirs, i);
         staff_todo(page,
                    &(struct staff_todo){
-                       .key = staff_format(page, "namesake/%s/%s", wf_text_in(question, "account"),
-                                           wf_text_in(question, "id")),
-                       .title = staff_say(page, TEXT_TODO_CONFIRM,
-                                          {"name", wf_text_in(question, "colleague")}),
+                       .key = page_format(page, "namesake/%s/%s", wf_text_in(question, "account"),
+                                          wf_text_in(question, "id")),
+                       .title = page_say(page, TEXT_TODO_CONFIRM,
+                                         {"name", wf_text_in(question, "colleague")}),
                        .detail = TEXT_TODO_CONFIRM_MORE,
                        .url = staff_url(page, "/namesakes"),
                        .button = TEXT_DO_ANSWER});
@@ -322,7 +321,7 @@ static void add_questions(struct staff_page *page, const json_t *own)
         const json_t *record = json_array_get(mine, i);
         if (wf_flag_in(record, "isAlone"))
             staff_todo(page, &(struct staff_todo){
-                                 .key = staff_format(page, "namesake/%s", wf_text_in(record, "id")),
+                                 .key = page_format(page, "namesake/%s", wf_text_in(record, "id")),
                                  .title = TEXT_TODO_OPERATOR,
                                  .detail = TEXT_TODO_OPERATOR_MORE,
                                  .url = staff_url(page, "/my-records"),
@@ -331,7 +330,7 @@ static void add_questions(struct staff_page *page, const json_t *own)
 }
 
 /* Of cases, endorsements only: the list of files has the lines of applications. */
-static void add_lines(struct staff_page *page)
+static void add_lines(struct page *page)
 {
     if (page->role != STAFF_COORDINATOR)
         return;
@@ -344,7 +343,7 @@ static void add_lines(struct staff_page *page)
             add_served(page, person);
         else if (!wf_flag_in(own, "hasColleague") && waits_for_coordinator(page, person))
             staff_todo(page,
-                       &(struct staff_todo){.key = staff_format(page, "own/%s", person),
+                       &(struct staff_todo){.key = page_format(page, "own/%s", person),
                                             .title = TEXT_TODO_ALONE,
                                             .detail = TEXT_TODO_ALONE_MORE,
                                             .url = staff_url(page, "/staff/invite?role=stand-in"),

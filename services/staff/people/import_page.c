@@ -20,34 +20,34 @@ static const struct kind {
     {"hours", TEXT_KIND_HOURS, TEXT_IMPORTED_HOURS, TEXT_HEADINGS_HOURS, TEXT_SAMPLE_HOURS},
 };
 
-static enum import_kind kind_of(struct staff_page *page)
+static enum import_kind kind_of(struct page *page)
 {
     enum import_kind kind = IMPORT_HOURS;
-    while (kind != IMPORT_ENDORSEMENTS && strcmp(kinds[kind].name, staff_field(page, "kind")) != 0)
+    while (kind != IMPORT_ENDORSEMENTS && strcmp(kinds[kind].name, page_field(page, "kind")) != 0)
         kind--;
     return kind;
 }
 
-static const char *rows_counted(struct staff_page *page, size_t count)
+static const char *rows_counted(struct page *page, size_t count)
 {
-    return count > 0 ? staff_format(page, "%s", wf_counted(count, TEXT_ROW, TEXT_ROWS)) : "";
+    return count > 0 ? page_format(page, "%s", wf_counted(count, TEXT_ROW, TEXT_ROWS)) : "";
 }
 
 /* ---- choosing a file ---- */
 
-void import_sample(struct staff_page *page)
+void import_sample(struct page *page)
 {
     const struct kind *kind = &kinds[kind_of(page)];
     struct wf_sheet *sheet = wf_sheet_create(kind->label);
     people_sheet_row(sheet, kind->headings);
     people_sheet_row(
         sheet,
-        staff_say(page, kind->sample, {"today", people_iso(page, page->today)},
-                  {"year", staff_format(page, "%d", (int)wf_date_to_civil(page->today).year)}));
-    people_download(page, staff_format(page, "sample-%s", kind->name), &sheet);
+        page_say(page, kind->sample, {"today", people_iso(page, page->today)},
+                 {"year", page_format(page, "%d", (int)wf_date_to_civil(page->today).year)}));
+    people_download(page, page_format(page, "sample-%s", kind->name), &sheet);
 }
 
-static void show_start(struct staff_page *page)
+static void show_start(struct page *page)
 {
     json_t *choices = json_array(), *imports = json_array();
     const char *id = NULL;
@@ -71,8 +71,8 @@ static void show_start(struct staff_page *page)
                           ? people_day(page, import, "undoUntil")
                           : ""));
     }
-    staff_show(page, "people_import.html", TEXT_IMPORT,
-               json_pack("{s:o s:o}", "kinds", choices, "imports", imports));
+    page_show(page, "people_import.html", TEXT_IMPORT,
+              json_pack("{s:o s:o}", "kinds", choices, "imports", imports));
 }
 
 /* ---- the columns ---- */
@@ -104,7 +104,7 @@ static json_t *column_model(const struct trial *trial, enum import_column column
 }
 
 /* What every step's form has. */
-static json_t *form_model(struct staff_page *page, const struct trial *trial)
+static json_t *form_model(struct page *page, const struct trial *trial)
 {
     const char *kind = kinds[trial->answers.kind].name;
     json_t *columns = json_array();
@@ -113,27 +113,27 @@ static json_t *form_model(struct staff_page *page, const struct trial *trial)
             (void)json_array_append_new(columns, column_model(trial, column));
     }
     json_t *model = json_pack("{s:o s:s s:b}", "columns", columns, "kind", kind,
-                              staff_format(page, "is_%s", kind), true);
-    wf_put_text(model, "file_name", staff_upload(page, "file").name);
-    wf_put_text(model, "file", staff_carry_upload(page, "file"));
+                              page_format(page, "is_%s", kind), true);
+    wf_put_text(model, "file_name", page_upload(page, "file").name);
+    wf_put_text(model, "file", page_carry_upload(page, "file"));
     return model;
 }
 
-static void show_columns(struct staff_page *page, const struct trial *trial)
+static void show_columns(struct page *page, const struct trial *trial)
 {
     enum import_column missing = import_column_missing(&trial->list, trial->answers.kind);
     json_t *model = form_model(page, trial);
     if (missing < IMPORT_COLUMN_COUNT)
-        staff_problem(page, staff_format(page, "column-%s", import_column_meaning(missing)),
-                      staff_say(page, TEXT_CHOOSE_COLUMN,
-                                {"column", column_label(missing, trial->answers.kind)}));
+        page_problem(page, page_format(page, "column-%s", import_column_meaning(missing)),
+                     page_say(page, TEXT_CHOOSE_COLUMN,
+                              {"column", column_label(missing, trial->answers.kind)}));
     wf_put_flag(model, "narrow", true);
-    staff_show(page, "people_columns.html", TEXT_COLUMNS_TITLE, model);
+    page_show(page, "people_columns.html", TEXT_COLUMNS_TITLE, model);
 }
 
 /* ---- the trial run ---- */
 
-static const char *row_reading(struct staff_page *page, const struct import_row *row,
+static const char *row_reading(struct page *page, const struct import_row *row,
                                enum import_kind kind)
 {
     static const char *const readings[IMPORT_KIND_COUNT] = {
@@ -142,14 +142,14 @@ static const char *row_reading(struct staff_page *page, const struct import_row 
                             ? wf_category_title(wf_policy_edition(page->policy, page->today),
                                                 row->category, row->age_line)
                             : "";
-    return staff_say(
+    return page_say(
         page, readings[kind], {"endorsement", title}, {"since", staff_day(page, row->endorsed)},
         {"until", staff_day(page, row->until)}, {"date", staff_day(page, row->on)},
         {"amount", people_money(page, row->hundredths)}, {"kind", import_topic_name(row->topic)},
         {"hours", wf_hundredths(row->hundredths, TEXT_HOUR, TEXT_HOURS)});
 }
 
-static void show_trial(struct staff_page *page, struct trial *trial, json_t *model)
+static void show_trial(struct page *page, struct trial *trial, json_t *model)
 {
     bool is_imported = wf_flag_in(model, "is_imported");
     const char *const labels[] = {is_imported ? TEXT_SHARE_IN : TEXT_SHARE_READY,
@@ -181,7 +181,7 @@ static void show_trial(struct staff_page *page, struct trial *trial, json_t *mod
     wf_put_flag(model, "has_leftovers", unclear + json_array_size(out) > 0);
     (void)json_object_update_new(model, json_pack("{s:o s:o}", "ready", ready, "out", out));
     trial_add_questions(page, trial, model);
-    staff_show(page, "people_trial.html", is_imported ? TEXT_IMPORTED : TEXT_TRIAL_TITLE, model);
+    page_show(page, "people_trial.html", is_imported ? TEXT_IMPORTED : TEXT_TRIAL_TITLE, model);
 }
 
 static void copy_row(struct wf_sheet *sheet, const struct trial *trial, size_t place,
@@ -203,9 +203,9 @@ static const char *first_question(const struct trial *trial, const struct import
 }
 
 /* The form names the rows that an owner refused, since a trial may find them ready. */
-static void download_leftovers(struct staff_page *page, const struct trial *trial)
+static void download_leftovers(struct page *page, const struct trial *trial)
 {
-    const char *refused = staff_format(page, " %s ", staff_field(page, "refused"));
+    const char *refused = page_format(page, " %s ", page_field(page, "refused"));
     struct wf_sheet *sheet = wf_sheet_create(TEXT_LEFTOVERS);
     copy_row(sheet, trial, trial->list.header, TEXT_LEFTOVER_HEADING);
     for (size_t i = 0; i < trial->list.rows->len; i++) {
@@ -215,7 +215,7 @@ static void download_leftovers(struct staff_page *page, const struct trial *tria
         if (!import_has_part(row, IMPORT_PART_FACT))
             copy_row(sheet, trial, row->place,
                      row->is_left_out ? row->why : first_question(trial, row));
-        else if (strstr(refused, staff_format(page, " %u ", row->number)))
+        else if (strstr(refused, page_format(page, " %u ", row->number)))
             copy_row(sheet, trial, row->place, TEXT_OUT_REFUSED);
     }
     people_download(page, "leftovers", &sheet);
@@ -225,10 +225,10 @@ static void download_leftovers(struct staff_page *page, const struct trial *tria
 
 /* A part waits for the one before, so that no one is listed without a name.  Returns the last answer; *is_begun says
  * that a part before it went through. */
-static const struct staff_answer *send_row(struct staff_page *page, const struct trial *trial,
-                                           const struct import_row *row, bool *is_begun)
+static const struct page_answer *send_row(struct page *page, const struct trial *trial,
+                                          const struct import_row *row, bool *is_begun)
 {
-    const struct staff_answer *answer = NULL;
+    const struct page_answer *answer = NULL;
     for (enum import_part part = 0; part < IMPORT_PARTS && (!answer || answer->is_ok); part++) {
         if (!import_has_part(row, part))
             continue;
@@ -238,13 +238,13 @@ static const struct staff_answer *send_row(struct staff_page *page, const struct
     return answer;
 }
 
-static void note_results(struct staff_page *page, struct trial *trial)
+static void note_results(struct page *page, struct trial *trial)
 {
     size_t imported = 0;
     for (size_t i = 0; i < trial->list.rows->len; i++) {
         struct import_row *row = trial_row(trial, i);
         bool is_begun = false;
-        const struct staff_answer *answer = send_row(page, trial, row, &is_begun);
+        const struct page_answer *answer = send_row(page, trial, row, &is_begun);
         if (answer && !answer->is_ok)
             import_leave_out(row, g_string_chunk_insert_const(trial->list.texts, answer->text));
         else if (answer && strcmp(answer->reason, "paid-already") == 0)
@@ -255,32 +255,32 @@ static void note_results(struct staff_page *page, struct trial *trial)
             import_say_left_behind(&trial->list, row, TEXT_ERASE_ON_PAGE);
         imported += import_has_part(row, IMPORT_PART_FACT);
     }
-    staff_record_result(page, staff_say(page, TEXT_ROWS_IN, {"count", wf_number(imported)},
-                                        {"rows", rows_counted(page, trial->list.rows->len)}));
+    staff_record_result(page, page_say(page, TEXT_ROWS_IN, {"count", wf_number(imported)},
+                                       {"rows", rows_counted(page, trial->list.rows->len)}));
 }
 
-static void import_rows(struct staff_page *page, struct trial *trial)
+static void import_rows(struct page *page, struct trial *trial)
 {
     bool is_begun = false;
     staff_record(page, &(struct staff_record_entry){.what = kinds[trial->answers.kind].logged});
     for (size_t i = 0; i < trial->list.rows->len; i++)
         (void)send_row(page, trial, trial_row(trial, i), &is_begun);
-    if (staff_is_waiting(page))
+    if (page_is_waiting(page))
         return;
     json_t *model = form_model(page, trial);
-    wf_put_flag(model, "is_imported", !staff_has_problems(page));
+    wf_put_flag(model, "is_imported", !page_has_problems(page));
     wf_put_text(model, "import", trial->import_id);
-    if (!staff_has_problems(page))
+    if (!page_has_problems(page))
         note_results(page, trial);
     show_trial(page, trial, model);
 }
 
-void import_page(struct staff_page *page)
+void import_page(struct page *page)
 {
-    const char *step = staff_field(page, "step");
-    struct trial *trial = page->is_post ? trial_read(page, kind_of(page)) : NULL;
+    const char *step = page_field(page, "step");
+    struct trial *trial = page->web.is_post ? trial_read(page, kind_of(page)) : NULL;
     if (trial && !trial->table)
-        staff_problem(page, "file", staff_say(page, TEXT_UNREADABLE, {"why", trial->error.text}));
+        page_problem(page, "file", page_say(page, TEXT_UNREADABLE, {"why", trial->error.text}));
     if (!trial || !trial->table)
         show_start(page);
     else if (!trial->list.rows || strcmp(step, "columns") == 0)

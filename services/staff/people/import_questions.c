@@ -8,7 +8,7 @@
 enum { QUESTIONS_MAX = 100 }; /* the others follow once these are answered */
 
 struct asking {
-    struct staff_page *page;
+    struct page *page;
     const struct trial *trial;
     const struct import_question *question;
     const struct import_row *row;
@@ -54,8 +54,8 @@ static void offer_people(const struct asking *asking, const char *number)
     {
         const char *email = wf_text_in(person, "email");
         offer(asking, id,
-              staff_say(asking->page, TEXT_SAME_PERSON, {"name", people_name(asking->page, person)},
-                        {"email", email[0] ? email : id}));
+              page_say(asking->page, TEXT_SAME_PERSON, {"name", people_name(asking->page, person)},
+                       {"email", email[0] ? email : id}));
     }
     offer(asking, "new", TEXT_OTHER_PERSON);
 }
@@ -70,11 +70,11 @@ static const char *ask_cell(const struct asking *asking)
          question->column == IMPORT_TOPIC && topic < IMPORT_TOPIC_COUNT; topic++)
         offer(asking, import_topic_name(topic), import_topic_name(topic));
     if (json_array_size(asking->options) > 0 && question->cell[0] && asking->row->category >= 0)
-        return staff_format(asking->page, "read %s", question->cell);
+        return page_format(asking->page, "read %s", question->cell);
     if (question->column == IMPORT_UNTIL && asking->trial->list.columns[IMPORT_UNTIL] < 0)
         return "until";
-    return staff_format(asking->page, "cell %u %s", question->row,
-                        import_column_meaning(question->column));
+    return page_format(asking->page, "cell %u %s", question->row,
+                       import_column_meaning(question->column));
 }
 
 /* Fills the options, and returns what the answer is about. */
@@ -94,7 +94,7 @@ static const char *ask(const struct asking *asking)
         {"address-shared", "shared {{row}}", {{"one", TEXT_ONE_PERSON}, {"two", TEXT_TWO_PEOPLE}}},
     };
     const char *code = asking->question->code,
-               *number = staff_format(asking->page, "%u", asking->row->number);
+               *number = page_format(asking->page, "%u", asking->row->number);
     if (asking->question->cell)
         return ask_cell(asking);
     for (size_t i = 0; i < G_N_ELEMENTS(choices); i++) {
@@ -102,21 +102,21 @@ static const char *ask(const struct asking *asking)
             continue;
         for (size_t k = 0; k < G_N_ELEMENTS(choices[i].options); k++)
             offer(asking, choices[i].options[k].name, choices[i].options[k].value);
-        return staff_say(asking->page, choices[i].about, {"row", number});
+        return page_say(asking->page, choices[i].about, {"row", number});
     }
     if (g_str_has_prefix(code, "person-")) {
         offer_people(asking, number);
-        return staff_format(asking->page, "person %s", number);
+        return page_format(asking->page, "person %s", number);
     }
-    offer(asking, staff_format(asking->page, "%u", asking->row->same_as), TEXT_USE_THIS_ROW);
+    offer(asking, page_format(asking->page, "%u", asking->row->same_as), TEXT_USE_THIS_ROW);
     offer(asking, number, TEXT_USE_OTHER_ROW);
-    return staff_format(asking->page, "out %s", number);
+    return page_format(asking->page, "out %s", number);
 }
 
 static void add_question(struct asking *asking, json_t *questions)
 {
-    struct staff_page *page = asking->page;
-    asking->options = staff_keep(page, json_array());
+    struct page *page = asking->page;
+    asking->options = page_keep(page, json_array());
     const char *about = ask(asking), *cell = asking->question->cell ? asking->question->cell : "";
     json_t *known = json_object_get(questions, about);
     if (known && people_int(known, "row") != (int32_t)asking->row->number)
@@ -136,11 +136,11 @@ static int by_number(const void *number, const void *row)
     return (int)*(const unsigned *)number - (int)((const struct import_row *)row)->number;
 }
 
-void trial_add_questions(struct staff_page *page, const struct trial *trial, json_t *model)
+void trial_add_questions(struct page *page, const struct trial *trial, json_t *model)
 {
     const struct import_list *list = &trial->list;
-    json_t *open = staff_keep(page, json_object()), *questions = json_array(),
-           *given = json_array(), *value = NULL;
+    json_t *open = page_keep(page, json_object()), *questions = json_array(), *given = json_array(),
+           *value = NULL;
     const char *about = NULL;
     for (guint i = 0; list->questions && i < list->questions->len; i++) {
         struct asking asking = {

@@ -12,10 +12,10 @@ struct import_row *trial_row(const struct trial *trial, size_t index)
     return &g_array_index(trial->list.rows, struct import_row, index);
 }
 
-const char *trial_field(struct staff_page *page, const char *about)
+const char *trial_field(struct page *page, const char *about)
 {
     g_autofree char *digest = g_compute_checksum_for_string(G_CHECKSUM_SHA256, about, -1);
-    return staff_format(page, "answer-%.12s", digest);
+    return page_format(page, "answer-%.12s", digest);
 }
 
 /* ---- the answers ---- */
@@ -52,19 +52,19 @@ static void take_answer(struct trial *trial, const char *about, const char *answ
         answers->until = 0;
 }
 
-static void read_answers(struct staff_page *page, struct trial *trial)
+static void read_answers(struct page *page, struct trial *trial)
 {
-    const json_t *asked = staff_fields(page, "asked");
+    const json_t *asked = page_fields(page, "asked");
     for (size_t i = 0; i < json_array_size(asked) && i < PEOPLE_BULK_MAX; i++) {
         const char *about = json_string_value(json_array_get(asked, i));
-        const char *answer = staff_field(page, trial_field(page, about));
+        const char *answer = page_field(page, trial_field(page, about));
         if (answer[0] || g_str_has_prefix(about, "cell ")) /* a cell can be emptied */
             take_answer(trial, about, answer);
     }
     trial->answers.left_out = trial->left_out->str;
     for (enum import_column column = 0; column < IMPORT_COLUMN_COUNT; column++) {
         const char *typed =
-            staff_field(page, staff_format(page, "column-%s", import_column_meaning(column)));
+            page_field(page, page_format(page, "column-%s", import_column_meaning(column)));
         gint64 place = -1;
         if (import_column_is_of(column, trial->answers.kind) &&
             g_ascii_string_to_signed(typed, 10, -1, WF_TABLE_COLUMNS_MAX, &place, NULL))
@@ -102,41 +102,41 @@ static int read_file(struct wf_bytes file, struct trial *trial)
 }
 
 /* The same file is the same import, also when its last rows are answered later. */
-static void name_import(struct staff_page *page, struct trial *trial)
+static void name_import(struct page *page, struct trial *trial)
 {
-    struct wf_bytes file = staff_upload(page, "file").bytes;
+    struct wf_bytes file = page_upload(page, "file").bytes;
     g_autofree char *digest =
         g_compute_checksum_for_data(G_CHECKSUM_SHA256, file.data, file.length);
     (void)g_snprintf(trial->import_id, sizeof trial->import_id, "%s-%.8s", page->association,
                      digest);
 }
 
-static void fill_act(struct staff_page *page, const struct trial *trial,
-                     const struct import_row *row, enum import_part part, struct import_act *act)
+static void fill_act(struct page *page, const struct trial *trial, const struct import_row *row,
+                     enum import_part part, struct import_act *act)
 {
     import_act_fill(act, row, part,
                     &(struct import_terms){trial->answers.kind, page->association, trial->import_id,
                                            wf_policy_edition(page->policy, page->today)->currency});
 }
 
-const struct staff_answer *trial_send(struct staff_page *page, const struct trial *trial,
-                                      const struct import_row *row, enum import_part part,
-                                      bool is_dry)
+const struct page_answer *trial_send(struct page *page, const struct trial *trial,
+                                     const struct import_row *row, enum import_part part,
+                                     bool is_dry)
 {
     struct import_act act;
     fill_act(page, trial, row, part, &act);
     return people_act(page, row->id,
-                      (struct staff_call){.message = act.message,
-                                          .payload = &act.payload.base,
-                                          .number = row->number,
-                                          .is_dry = is_dry,
-                                          .is_optional = true});
+                      (struct page_call){.message = act.message,
+                                         .payload = &act.payload.base,
+                                         .number = row->number,
+                                         .is_dry = is_dry,
+                                         .is_optional = true});
 }
 
-struct trial *trial_read(struct staff_page *page, enum import_kind kind)
+struct trial *trial_read(struct page *page, enum import_kind kind)
 {
-    if (staff_stashed(page))
-        return staff_stashed(page);
+    if (page_stashed(page))
+        return page_stashed(page);
     struct trial *trial = g_new0(struct trial, 1);
     trial->answers = (struct import_answers){.kind = kind, .today = page->today};
     trial->answers.readings = trial->readings = g_ptr_array_new_with_free_func(g_free);
@@ -146,10 +146,10 @@ struct trial *trial_read(struct staff_page *page, enum import_kind kind)
     trial->left_out = g_string_new(NULL);
     trial->given = json_object();
     trial->matches = json_object();
-    staff_stash(page, trial, free_trial);
+    page_stash(page, trial, free_trial);
     read_answers(page, trial);
     name_import(page, trial);
-    (void)read_file(staff_upload(page, "file").bytes, trial);
+    (void)read_file(page_upload(page, "file").bytes, trial);
     return trial;
 }
 
@@ -161,9 +161,9 @@ static const char *if_clean(const char *text, size_t most)
 }
 
 /* One answer for each row, once all have come. */
-static json_t *ask_matches(struct staff_page *page, const struct trial *trial)
+static json_t *ask_matches(struct page *page, const struct trial *trial)
 {
-    json_t *all = staff_keep(page, json_array());
+    json_t *all = page_keep(page, json_array());
     for (size_t from = 0; from < trial->list.rows->len; from += MATCHED_AT_ONCE) {
         json_t *rows = json_array();
         for (size_t i = from; i < from + MATCHED_AT_ONCE && i < trial->list.rows->len; i++) {
@@ -180,7 +180,7 @@ static json_t *ask_matches(struct staff_page *page, const struct trial *trial)
             people_view(page, WF_MESSAGE_PEOPLE_READ, "match", json_pack("{s:o}", "rows", rows));
         (void)json_array_extend(all, json_object_get(found, "rows"));
     }
-    return staff_is_waiting(page) || json_array_size(all) != trial->list.rows->len ? NULL : all;
+    return page_is_waiting(page) || json_array_size(all) != trial->list.rows->len ? NULL : all;
 }
 
 /* A payment or an entry of hours is for someone on record, so a name that only one person has is enough. */
@@ -210,7 +210,7 @@ static struct import_match match_of(const struct trial *trial, const struct impo
     return match;
 }
 
-static void find_supervisor(struct staff_page *page, struct trial *trial, struct import_row *row)
+static void find_supervisor(struct page *page, struct trial *trial, struct import_row *row)
 {
     const char *problem = NULL;
     const char *id = people_supervisor(page, row->provider, &problem);
@@ -221,13 +221,13 @@ static void find_supervisor(struct staff_page *page, struct trial *trial, struct
     import_list_about(&trial->list, IMPORT_PROVIDER, row->provider);
 }
 
-static void find_person(struct staff_page *page, struct trial *trial, struct import_row *row,
+static void find_person(struct page *page, struct trial *trial, struct import_row *row,
                         const json_t *found)
 {
     struct import_match match = match_of(trial, row, found);
     unsigned questions = row->questions;
     bool is_no_one = g_strcmp0(import_person_answer(&trial->answers, row), "new") == 0;
-    (void)json_object_set(trial->matches, staff_format(page, "%u", row->number),
+    (void)json_object_set(trial->matches, page_format(page, "%u", row->number),
                           json_object_get(found, "matches"));
     import_person_decide(&trial->list, row, &trial->answers, &match);
     /* What is on record stays.  A missing address is added, also after an import that was cut short. */
@@ -242,7 +242,7 @@ static void find_person(struct staff_page *page, struct trial *trial, struct imp
         find_supervisor(page, trial, row);
 }
 
-static bool find_people(struct staff_page *page, struct trial *trial)
+static bool find_people(struct page *page, struct trial *trial)
 {
     const json_t *found = ask_matches(page, trial);
     for (size_t i = 0; i < json_array_size(found); i++) {
@@ -270,10 +270,10 @@ static const char *kept(const struct trial *trial, const char *text)
 }
 
 /* The gate would refuse the asker's own row only after a part of it has made a record. */
-static bool judge_askers(struct staff_page *page, struct trial *trial)
+static bool judge_askers(struct page *page, struct trial *trial)
 {
     g_autoptr(GPtrArray) ready = ready_rows(trial);
-    json_t *all = staff_keep(page, json_object());
+    json_t *all = page_keep(page, json_object());
     bool have_come = true;
     for (guint from = 0; from < ready->len; from += MATCHED_AT_ONCE) {
         json_t *rows = json_array();
@@ -297,31 +297,31 @@ static bool judge_askers(struct staff_page *page, struct trial *trial)
 }
 
 /* Returns the first refusal of a part, or else the answer to the last. */
-static const struct staff_answer *try_row(struct staff_page *page, const struct trial *trial,
-                                          const struct import_row *row)
+static const struct page_answer *try_row(struct page *page, const struct trial *trial,
+                                         const struct import_row *row)
 {
-    const struct staff_answer *first = NULL;
+    const struct page_answer *first = NULL;
     /* An ID of our own making has no record yet, so nothing refuses its name and address. */
     bool is_fresh = !row->is_there && strcmp(row->id, row->given_id) != 0;
     for (enum import_part part = is_fresh ? IMPORT_PART_FACT : 0; part < IMPORT_PARTS; part++) {
         if (!import_has_part(row, part))
             continue;
-        const struct staff_answer *answer = trial_send(page, trial, row, part, true);
+        const struct page_answer *answer = trial_send(page, trial, row, part, true);
         first = !first || first->is_ok ? answer : first;
     }
     return first;
 }
 
-static bool judge_dry_runs(struct staff_page *page, struct trial *trial)
+static bool judge_dry_runs(struct page *page, struct trial *trial)
 {
     g_autoptr(GPtrArray) ready = ready_rows(trial);
     g_autoptr(GPtrArray) answers = g_ptr_array_new();
     for (guint i = 0; i < ready->len; i++)
         g_ptr_array_add(answers, (void *)try_row(page, trial, ready->pdata[i]));
-    if (staff_is_waiting(page))
+    if (page_is_waiting(page))
         return false;
     for (guint i = 0; i < ready->len; i++) {
-        const struct staff_answer *answer = answers->pdata[i];
+        const struct page_answer *answer = answers->pdata[i];
         if (!answer->is_ok || answer->is_unchanged)
             import_leave_out(ready->pdata[i],
                              answer->is_ok ? TEXT_OUT_HERE : kept(trial, answer->text));
@@ -336,12 +336,12 @@ static int by_person(const void *left, const void *right)
     return strcmp(one->id, other->id); /* GLib's sort is stable */
 }
 
-static bool judge_fees(struct staff_page *page, struct trial *trial)
+static bool judge_fees(struct page *page, struct trial *trial)
 {
     if (trial->answers.kind != IMPORT_PAYMENTS)
         return true;
     g_autoptr(GPtrArray) ready = ready_rows(trial);
-    json_t *all = staff_keep(page, json_array());
+    json_t *all = page_keep(page, json_array());
     g_ptr_array_sort(ready, by_person);
     for (guint from = 0; from < ready->len; from += MATCHED_AT_ONCE) {
         json_t *rows = json_array();
@@ -372,10 +372,10 @@ static bool judge_fees(struct staff_page *page, struct trial *trial)
     return true;
 }
 
-static bool judge_standings(struct staff_page *page, struct trial *trial)
+static bool judge_standings(struct page *page, struct trial *trial)
 {
     g_autoptr(GPtrArray) ids = g_ptr_array_new();
-    json_t *held = staff_keep(page, json_object());
+    json_t *held = page_keep(page, json_object());
     for (size_t i = 0; i < trial->list.rows->len; i++) {
         if (trial_row(trial, i)->is_there)
             g_ptr_array_add(ids, trial_row(trial, i)->id);
@@ -401,9 +401,9 @@ static bool judge_standings(struct staff_page *page, struct trial *trial)
     return people != NULL;
 }
 
-bool trial_judge(struct staff_page *page, struct trial *trial)
+bool trial_judge(struct page *page, struct trial *trial)
 {
-    static bool (*const steps[])(struct staff_page *, struct trial *) = {
+    static bool (*const steps[])(struct page *, struct trial *) = {
         find_people, judge_standings, judge_askers, judge_dry_runs, judge_fees};
     while (trial->stage < G_N_ELEMENTS(steps) && steps[trial->stage](page, trial))
         trial->stage++;

@@ -22,19 +22,19 @@ struct trial {
 
 /* ---- import_trial.c ---- */
 /* The page owns it. */
-struct trial *trial_read(struct staff_page *page, enum import_kind kind);
+struct trial *trial_read(struct page *page, enum import_kind kind);
 /* Finds each row's person, and leaves out what the import would refuse.  False until the owners have answered. */
-bool trial_judge(struct staff_page *page, struct trial *trial);
+bool trial_judge(struct page *page, struct trial *trial);
 /* Sends a part of a row, or has it judged only. */
-const struct staff_answer *trial_send(struct staff_page *page, const struct trial *trial,
-                                      const struct import_row *row, enum import_part part,
-                                      bool is_dry);
+const struct page_answer *trial_send(struct page *page, const struct trial *trial,
+                                     const struct import_row *row, enum import_part part,
+                                     bool is_dry);
 struct import_row *trial_row(const struct trial *trial, size_t index);
 /* The name of the field that answers a question. */
-const char *trial_field(struct staff_page *page, const char *about);
+const char *trial_field(struct page *page, const char *about);
 
 /* ---- import_questions.c ---- */
 /* Adds "questions", each with its field, and "given", the earlier answers that are not asked again. */
-void trial_add_questions(struct staff_page *page, const struct trial *trial, json_t *model);
+void trial_add_questions(struct page *page, const struct trial *trial, json_t *model);
 
 #endif

@@ -6,7 +6,7 @@
 #include "inactive_texts.def"
 
 /* False, with a problem on the page, if it cannot be read. */
-static bool read_state(struct staff_page *page, enum wf_inactive_list *state)
+static bool read_state(struct page *page, enum wf_inactive_list *state)
 {
     struct wf_branding branding;
     struct wf_error error = {0};
@@ -18,7 +18,7 @@ static bool read_state(struct staff_page *page, enum wf_inactive_list *state)
 }
 
 /* As the public would see them: a name and its categories, and nothing about why or when. */
-static json_t *names_model(struct staff_page *page, const json_t *people)
+static json_t *names_model(struct page *page, const json_t *people)
 {
     json_t *rows = json_array();
     for (size_t i = 0; i < json_array_size(people); i++) {
@@ -38,7 +38,7 @@ static json_t *names_model(struct staff_page *page, const json_t *people)
 }
 
 /* All names are on one page, since the button below them publishes all. */
-static void show(struct staff_page *page)
+static void show(struct page *page)
 {
     enum wf_inactive_list state = WF_INACTIVE_LIST_UNDECIDED;
     g_autoptr(GPtrArray) ids = people_list(page, "inactive-registry");
@@ -47,7 +47,7 @@ static void show(struct staff_page *page)
         return;
     bool is_read = read_state(page, &state);
     if (!is_read)
-        staff_problem(page, NULL, TEXT_INACTIVE_UNREAD);
+        page_problem(page, NULL, TEXT_INACTIVE_UNREAD);
     json_t *model = json_pack("{s:o s:b s:b}", "rows", names_model(page, people), "narrow", true,
                               "is_offered", page->policy->shows_inactive);
     wf_put_flag(model, "is_known", is_read);
@@ -56,55 +56,54 @@ static void show(struct staff_page *page)
     wf_put_text(model, "people",
                 json_array_size(people) ? people_counted(page, (int64_t)json_array_size(people))
                                         : "");
-    staff_show(page, "people_inactive.html", TEXT_INACTIVE_REGISTRY, model);
+    page_show(page, "people_inactive.html", TEXT_INACTIVE_REGISTRY, model);
 }
 
 /* Earlier releases did not tell the registry who is inactive.  Those standings catch up first, so that the list
  * opens whole.  True once all have. */
-static bool index_older(struct staff_page *page)
+static bool index_older(struct page *page)
 {
     g_autoptr(GPtrArray) ids =
         people_ids(page, WF_MESSAGE_RENEWALS_READ, json_pack("{s:s}", "list", "unindexed"));
     bool are_done = ids != NULL && ids->len <= PEOPLE_BULK_MAX;
     for (guint i = 0; ids && i < MIN(ids->len, (guint)PEOPLE_BULK_MAX); i++) {
-        struct staff_call call = {.message = WF_MESSAGE_STANDING_INDEXED,
-                                  .data = json_object(),
-                                  .to =
-                                      staff_format(page, "renewal/standing/%s~%s",
+        struct page_call call = {.message = WF_MESSAGE_STANDING_INDEXED,
+                                 .data = json_object(),
+                                 .to = page_format(page, "renewal/standing/%s~%s",
                                                    page->association, (const char *)ids->pdata[i])};
-        are_done &= staff_own_act(page, &call)->is_ok;
+        are_done &= page_side_act(page, &call)->is_ok;
     }
-    if (!are_done && !staff_is_waiting(page))
-        staff_problem(page, NULL, TEXT_INACTIVE_NOT_WHOLE);
+    if (!are_done && !page_is_waiting(page))
+        page_problem(page, NULL, TEXT_INACTIVE_NOT_WHOLE);
     return are_done;
 }
 
-static bool decide(struct staff_page *page, bool shows)
+static bool decide(struct page *page, bool shows)
 {
     if (shows && !index_older(page))
         return false;
     staff_record(page, &(struct staff_record_entry){.what = shows ? TEXT_RECORD_SHOW_INACTIVE
                                                                   : TEXT_RECORD_HIDE_INACTIVE});
-    struct staff_call call = {.message = shows ? WF_MESSAGE_INACTIVE_LIST_SHOWN
-                                               : WF_MESSAGE_INACTIVE_LIST_HIDDEN,
-                              .data = json_object(),
-                              .to = staff_format(page, "intake/face/%s", page->association)};
-    return staff_act(page, &call)->is_ok;
+    struct page_call call = {.message = shows ? WF_MESSAGE_INACTIVE_LIST_SHOWN
+                                              : WF_MESSAGE_INACTIVE_LIST_HIDDEN,
+                             .data = json_object(),
+                             .to = page_format(page, "intake/face/%s", page->association)};
+    return page_act(page, &call)->is_ok;
 }
 
-void inactive_page(struct staff_page *page)
+void inactive_page(struct page *page)
 {
-    bool shows = strcmp(staff_field(page, "list"), "show") == 0;
-    bool is_decided = page->is_post && page->policy->shows_inactive &&
-                      (shows || strcmp(staff_field(page, "list"), "hide") == 0);
+    bool shows = strcmp(page_field(page, "list"), "show") == 0;
+    bool is_decided = page->web.is_post && page->policy->shows_inactive &&
+                      (shows || strcmp(page_field(page, "list"), "hide") == 0);
     if (is_decided && decide(page, shows))
-        staff_done(page, staff_url(page, "/inactive-registry"),
-                   shows ? TEXT_INACTIVE_SHOWN : TEXT_INACTIVE_HIDDEN);
-    else if (!staff_is_waiting(page))
+        page_done(page, staff_url(page, "/inactive-registry"),
+                  shows ? TEXT_INACTIVE_SHOWN : TEXT_INACTIVE_HIDDEN);
+    else if (!page_is_waiting(page))
         show(page);
 }
 
-void inactive_today(struct staff_page *page, const json_t *summary)
+void inactive_today(struct page *page, const json_t *summary)
 {
     enum wf_inactive_list state = WF_INACTIVE_LIST_UNDECIDED;
     if (!page->policy->shows_inactive || !read_state(page, &state) ||
@@ -115,7 +114,7 @@ void inactive_today(struct staff_page *page, const json_t *summary)
     staff_todo(page, &(struct staff_todo){
                          .key = "inactive-registry",
                          .title = TEXT_TODO_INACTIVE,
-                         .detail = staff_say(page, TEXT_TODO_INACTIVE_DETAIL, {"people", people}),
+                         .detail = page_say(page, TEXT_TODO_INACTIVE_DETAIL, {"people", people}),
                          .url = url,
                          .button = TEXT_SEE_NAMES,
                          .button_url = url});

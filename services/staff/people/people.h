@@ -21,66 +21,63 @@ enum {
 #define PEOPLE_STATUS(name) ENDORSE__V1__STANDING_STATUS__STANDING_##name
 
 /* ---- people_ask.c.  Arguments are taken.  The caller frees an array of IDs, but not its texts. ---- */
-json_t *people_view(struct staff_page *page, enum wf_message owner, const char *view,
-                    json_t *arguments);
-GPtrArray *people_ids(struct staff_page *page, enum wf_message owner, json_t *arguments);
+json_t *people_view(struct page *page, enum wf_message owner, const char *view, json_t *arguments);
+GPtrArray *people_ids(struct page *page, enum wf_message owner, json_t *arguments);
 /* Splits IDs that are separated by spaces. */
-void people_split(struct staff_page *page, const char *text, GPtrArray *ids);
+void people_split(struct page *page, const char *text, GPtrArray *ids);
 /* Both owners' rows for some of the IDs, without anyone of another association. */
-json_t *people_rows(struct staff_page *page, const GPtrArray *ids, size_t from, size_t most);
+json_t *people_rows(struct page *page, const GPtrArray *ids, size_t from, size_t most);
 /* Everything about one person, or {"joinedTo"}. */
-json_t *people_one(struct staff_page *page, const char *id);
-json_t *people_summary(struct staff_page *page);
+json_t *people_one(struct page *page, const char *id);
+json_t *people_summary(struct page *page);
 int64_t people_count(const json_t *summary, const char *list);
 /* By last name.  "renewed" and "lapsed-in" read the fields "year" and "endorsement". */
-GPtrArray *people_list(struct staff_page *page, const char *list);
+GPtrArray *people_list(struct page *page, const char *list);
 /* The ID of the supervisor whom `typed` names; "" with *problem set if there is not exactly one. */
-const char *people_supervisor(struct staff_page *page, const char *typed, const char **problem);
+const char *people_supervisor(struct page *page, const char *typed, const char **problem);
 /* Sends an event to a person's record.  The association is filled in where the event has one. */
-const struct staff_answer *people_act(struct staff_page *page, const char *person,
-                                      struct staff_call call);
+const struct page_answer *people_act(struct page *page, const char *person, struct page_call call);
 /* Of rows {id, name, email} that are about to be entered, those with the asker's own address or name: {ID: {reason, text}}. */
-json_t *people_askers(struct staff_page *page, json_t *rows);
+json_t *people_askers(struct page *page, json_t *rows);
 
 /* ---- people_words.c ---- */
 int32_t people_int(const json_t *object, const char *name);
-int32_t people_year(struct staff_page *page);                  /* the field "year", or this one */
-const char *people_iso(struct staff_page *page, wf_date date); /* "" for 0 */
-const char *people_day(struct staff_page *page, const json_t *object,
-                       const char *name); /* "" for 0 */
-const char *people_money(struct staff_page *page, int64_t minor);
-const char *people_counted(struct staff_page *page, int64_t count); /* "1 person" */
-const char *people_name(struct staff_page *page, const json_t *person);
-const char *people_title(struct staff_page *page, const json_t *endorsement);
-const char *people_kind(struct staff_page *page, int32_t category, int32_t age_line); /* "FS-IMH" */
+int32_t people_year(struct page *page);                  /* the field "year", or this one */
+const char *people_iso(struct page *page, wf_date date); /* "" for 0 */
+const char *people_day(struct page *page, const json_t *object, const char *name); /* "" for 0 */
+const char *people_money(struct page *page, int64_t minor);
+const char *people_counted(struct page *page, int64_t count); /* "1 person" */
+const char *people_name(struct page *page, const json_t *person);
+const char *people_title(struct page *page, const json_t *endorsement);
+const char *people_kind(struct page *page, int32_t category, int32_t age_line); /* "FS-IMH" */
 /* {"category", "ageLine"} of such a code, both 0 if it is none. */
-json_t *people_kind_read(struct staff_page *page, const char *code);
+json_t *people_kind_read(struct page *page, const char *code);
 const char *people_status(const json_t *endorsement);
 const char *people_need(const char *code);
-const char *people_list_title(struct staff_page *page, const char *list); /* NULL: no such list */
+const char *people_list_title(struct page *page, const char *list); /* NULL: no such list */
 /* Why no email reaches them; "" if it does. */
 const char *people_unreachable(const json_t *person);
 /* A new model of a table's row. */
-json_t *people_row_model(struct staff_page *page, const json_t *person);
-json_t *people_row_models(struct staff_page *page, const json_t *people);
+json_t *people_row_model(struct page *page, const json_t *person);
+json_t *people_row_models(struct page *page, const json_t *people);
 /* A bar with three shares, as HTML. */
-const char *people_shares(struct staff_page *page, const int64_t counts[static 3],
+const char *people_shares(struct page *page, const int64_t counts[static 3],
                           const char *const labels[static 3]);
 /* Frees the sheet.  The field "format" can ask for CSV. */
-void people_download(struct staff_page *page, const char *name, struct wf_sheet **sheet);
+void people_download(struct page *page, const char *name, struct wf_sheet **sheet);
 
 /* people_lists.c: adds a row of our own cells, separated by "|". */
 void people_sheet_row(struct wf_sheet *sheet, const char *cells);
 
 /* ---- the pages ---- */
-staff_page_f renewals_page, renewals_remind, renewals_unremind, renewals_extend,
-    renewals_bring_back, renewals_waive;
-staff_page_f people_page, person_page, person_act_page, person_join_page, people_today;
-staff_page_f inactive_page;
-void inactive_today(struct staff_page *page, const json_t *summary);
-staff_page_f person_copy_page, person_copy_download, person_erase_page, person_undo_erasure,
+page_f renewals_page, renewals_remind, renewals_unremind, renewals_extend, renewals_bring_back,
+    renewals_waive;
+page_f people_page, person_page, person_act_page, person_join_page, people_today;
+page_f inactive_page;
+void inactive_today(struct page *page, const json_t *summary);
+page_f person_copy_page, person_copy_download, person_erase_page, person_undo_erasure,
     person_erasures_today;
-staff_page_f lists_page, lists_download, figures_page;
-staff_page_f import_page, import_sample, import_release, import_undo;
+page_f lists_page, lists_download, figures_page;
+page_f import_page, import_sample, import_release, import_undo;
 
 #endif

@@ -6,17 +6,16 @@
 
 enum { ROWS_AT_ONCE = 50, TRIES = 5, CATCH_UP_MS = 40 };
 
-json_t *people_view(struct staff_page *page, enum wf_message owner, const char *view,
-                    json_t *arguments)
+json_t *people_view(struct page *page, enum wf_message owner, const char *view, json_t *arguments)
 {
     json_t *asked = arguments ? arguments : json_object();
     wf_put_text(asked, "view", view);
-    return staff_ask(page, owner, owner == WF_MESSAGE_PEOPLE_READ ? "intake" : "renewal", asked);
+    return page_ask(page, owner, owner == WF_MESSAGE_PEOPLE_READ ? "intake" : "renewal", asked);
 }
 
-void people_split(struct staff_page *page, const char *text, GPtrArray *ids)
+void people_split(struct page *page, const char *text, GPtrArray *ids)
 {
-    char *rest = (char *)staff_format(page, "%s", text);
+    char *rest = (char *)page_format(page, "%s", text);
     for (char *id; (id = strsep(&rest, " "));) {
         if (id[0] && strlen(id) <= WF_ID_MAX)
             g_ptr_array_add(ids, id);
@@ -24,10 +23,10 @@ void people_split(struct staff_page *page, const char *text, GPtrArray *ids)
 }
 
 /* NULL until all have come.  *is_whole is false if the list changed between two of them. */
-static json_t *read_slices(struct staff_page *page, enum wf_message owner, json_t *arguments,
+static json_t *read_slices(struct page *page, enum wf_message owner, json_t *arguments,
                            bool *is_whole)
 {
-    json_t *slices = staff_keep(page, json_array());
+    json_t *slices = page_keep(page, json_array());
     int64_t offset = 0;
     *is_whole = true;
     do {
@@ -42,9 +41,9 @@ static json_t *read_slices(struct staff_page *page, enum wf_message owner, json_
     return slices;
 }
 
-GPtrArray *people_ids(struct staff_page *page, enum wf_message owner, json_t *arguments)
+GPtrArray *people_ids(struct page *page, enum wf_message owner, json_t *arguments)
 {
-    json_t *asked = staff_keep(page, arguments ? arguments : json_object());
+    json_t *asked = page_keep(page, arguments ? arguments : json_object());
     const json_t *slices = NULL;
     bool is_whole = false;
     for (int try = 0; !is_whole && try < TRIES; try++) {
@@ -66,7 +65,7 @@ static json_t *merged(json_t *person, json_t *standing)
     return json_incref(standing ? standing : person);
 }
 
-static bool add_rows(struct staff_page *page, void *const *ids, size_t count, json_t *rows)
+static bool add_rows(struct page *page, void *const *ids, size_t count, json_t *rows)
 {
     g_autoptr(GString) text = g_string_new(NULL);
     for (size_t i = 0; i < count; i++)
@@ -83,11 +82,11 @@ static bool add_rows(struct staff_page *page, void *const *ids, size_t count, js
     return people && standings;
 }
 
-json_t *people_rows(struct staff_page *page, const GPtrArray *ids, size_t from, size_t most)
+json_t *people_rows(struct page *page, const GPtrArray *ids, size_t from, size_t most)
 {
     if (!ids)
         return NULL;
-    json_t *rows = staff_keep(page, json_array());
+    json_t *rows = page_keep(page, json_array());
     size_t end = MIN(ids->len, from + most);
     bool have_come = true;
     for (size_t at = from; at < end; at += ROWS_AT_ONCE)
@@ -104,35 +103,35 @@ static bool lags(const json_t *person, const json_t *standing)
 }
 
 /* Renewal has no key, so intake opens the reasons of exceptions.  False: the answer has not come. */
-static bool open_reasons(struct staff_page *page, json_t *whole, const char *id)
+static bool open_reasons(struct page *page, json_t *whole, const char *id)
 {
     json_t *sealed = json_object_get(whole, "exceptions");
     if (!json_array_size(sealed))
         return true;
-    const json_t *opened = staff_ask(page, WF_MESSAGE_TEXTS_ASKED, "intake",
-                                     json_pack("{s:s s:O}", "person", id, "exceptions", sealed));
+    const json_t *opened = page_ask(page, WF_MESSAGE_TEXTS_ASKED, "intake",
+                                    json_pack("{s:s s:O}", "person", id, "exceptions", sealed));
     return opened &&
            json_object_set(whole, "exceptions", json_object_get(opened, "exceptions")) == 0;
 }
 
-json_t *people_one(struct staff_page *page, const char *id)
+json_t *people_one(struct page *page, const char *id)
 {
     json_t *person =
         people_view(page, WF_MESSAGE_PEOPLE_READ, "one", json_pack("{s:s}", "person", id));
-    const char *standing_id = staff_format(page, "%s~%s", page->association, id);
-    struct staff_call call = {.message = WF_MESSAGE_RENEWAL_READ,
-                              .to = staff_format(page, "renewal/standing/%s", standing_id)};
+    const char *standing_id = page_format(page, "%s~%s", page->association, id);
+    struct page_call call = {.message = WF_MESSAGE_RENEWAL_READ,
+                             .to = page_format(page, "renewal/standing/%s", standing_id)};
     if (!person || !wf_id_is_valid(standing_id))
         return person;
-    json_t *standing = staff_query(page, &call)->json;
+    json_t *standing = page_query(page, &call)->json;
     for (call.delay = CATCH_UP_MS; standing && lags(person, standing) && ++call.number < TRIES;)
-        standing = staff_query(page, &call)->json;
+        standing = page_query(page, &call)->json;
     json_t *whole =
-        standing ? staff_keep(page, json_copy(staff_keep(page, merged(person, standing)))) : NULL;
+        standing ? page_keep(page, json_copy(page_keep(page, merged(person, standing)))) : NULL;
     return whole && open_reasons(page, whole, id) ? whole : NULL;
 }
 
-json_t *people_summary(struct staff_page *page)
+json_t *people_summary(struct page *page)
 {
     return people_view(page, WF_MESSAGE_RENEWALS_READ, "summary",
                        json_pack("{s:i}", "since", staff_date_of(page, staff_last_visit(page))));
@@ -159,21 +158,21 @@ static GPtrArray *common_ids(const GPtrArray *all, const GPtrArray *some)
     return ids;
 }
 
-static GPtrArray *renewal_ids(struct staff_page *page, const char *list)
+static GPtrArray *renewal_ids(struct page *page, const char *list)
 {
     json_t *asked = json_pack("{s:s}", "list", list);
     if (strcmp(list, "renewed") == 0 || strcmp(list, "lapsed-in") == 0) {
         wf_put_number(asked, "year", people_year(page));
         wf_put_flag(asked, "isLapse", strcmp(list, "lapsed-in") == 0);
-        (void)json_object_update(asked, people_kind_read(page, staff_field(page, "endorsement")));
+        (void)json_object_update(asked, people_kind_read(page, page_field(page, "endorsement")));
     }
-    if (strcmp(list, "imported") == 0 && wf_id_is_valid(staff_field(page, "import")))
-        wf_put_text(asked, "import", staff_field(page, "import"));
+    if (strcmp(list, "imported") == 0 && wf_id_is_valid(page_field(page, "import")))
+        wf_put_text(asked, "import", page_field(page, "import"));
     return people_ids(page, WF_MESSAGE_RENEWALS_READ, asked);
 }
 
 /* Those who owe a renewal and have no address, then those whose last letter came back. */
-static GPtrArray *unreachable_ids(struct staff_page *page)
+static GPtrArray *unreachable_ids(struct page *page)
 {
     g_autoptr(GPtrArray) without =
         people_ids(page, WF_MESSAGE_PEOPLE_READ, json_pack("{s:b}", "withoutEmail", true));
@@ -190,7 +189,7 @@ static GPtrArray *unreachable_ids(struct staff_page *page)
     return ids;
 }
 
-GPtrArray *people_list(struct staff_page *page, const char *list)
+GPtrArray *people_list(struct page *page, const char *list)
 {
     if (strcmp(list, "unreachable") == 0)
         return unreachable_ids(page);
@@ -199,7 +198,7 @@ GPtrArray *people_list(struct staff_page *page, const char *list)
     return common_ids(all, chosen);
 }
 
-const char *people_supervisor(struct staff_page *page, const char *typed, const char **problem)
+const char *people_supervisor(struct page *page, const char *typed, const char **problem)
 {
     g_autofree char *search = g_utf8_make_valid(typed, (gssize)strnlen(typed, PEOPLE_TYPED_MAX));
     const json_t *found =
@@ -211,19 +210,18 @@ const char *people_supervisor(struct staff_page *page, const char *typed, const 
     return count == 1 ? wf_text_in(found, "id") : "";
 }
 
-const struct staff_answer *people_act(struct staff_page *page, const char *person,
-                                      struct staff_call call)
+const struct page_answer *people_act(struct page *page, const char *person, struct page_call call)
 {
     const ProtobufCMessageDescriptor *event = wf_message_row(call.message)->descriptor;
-    call.to = staff_format(page, "intake/person/%s", person);
+    call.to = page_format(page, "intake/person/%s", person);
     if (!call.payload && !call.data)
         call.data = json_object();
     if (call.data && protobuf_c_message_descriptor_get_field_by_name(event, "association"))
         wf_put_text(call.data, "association", page->association);
-    return staff_act(page, &call);
+    return page_act(page, &call);
 }
 
-json_t *people_askers(struct staff_page *page, json_t *rows)
+json_t *people_askers(struct page *page, json_t *rows)
 {
     return staff_own_view(page, page->account, "entering", json_pack("{s:o}", "rows", rows));
 }

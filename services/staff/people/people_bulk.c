@@ -23,23 +23,22 @@ struct bulk {
 
 /* ---- who is in ---- */
 
-static GPtrArray *chosen_ids(struct staff_page *page)
+static GPtrArray *chosen_ids(struct page *page)
 {
-    const json_t *ticked = staff_fields(page, "person");
-    if (!page->is_post && people_list_title(page, staff_field(page, "list")))
-        return people_list(page, staff_field(page, "list"));
+    const json_t *ticked = page_fields(page, "person");
+    if (!page->web.is_post && people_list_title(page, page_field(page, "list")))
+        return people_list(page, page_field(page, "list"));
     GPtrArray *ids = g_ptr_array_new();
     for (size_t i = 0; i < json_array_size(ticked); i++)
         people_split(page, json_string_value(json_array_get(ticked, i)), ids);
     if (ids->len > PEOPLE_BULK_MAX) {
-        staff_problem(page, NULL, TEXT_TOO_MANY);
+        page_problem(page, NULL, TEXT_TOO_MANY);
         g_ptr_array_set_size(ids, PEOPLE_BULK_MAX);
     }
     return ids;
 }
 
-static void leave_out(struct staff_page *page, struct bulk *bulk, const json_t *person,
-                      const char *why)
+static void leave_out(struct page *page, struct bulk *bulk, const json_t *person, const char *why)
 {
     (void)json_array_append_new(bulk->out,
                                 json_pack("{s:s s:s s:s}", "id", wf_text_in(person, "id"), "name",
@@ -47,7 +46,7 @@ static void leave_out(struct staff_page *page, struct bulk *bulk, const json_t *
 }
 
 /* The check page says beforehand whom intake would refuse. */
-static const char *why_not_theirs(struct staff_page *page, const json_t *person)
+static const char *why_not_theirs(struct page *page, const json_t *person)
 {
     const json_t *own = staff_own_view(page, page->account, "records", NULL);
     const json_t *records = json_object_get(own, "records");
@@ -61,17 +60,17 @@ static const char *why_not_theirs(struct staff_page *page, const json_t *person)
 }
 
 /* Takes the IDs.  A sent form means those whom its check page showed; from then on, renewal judges them. */
-static bool choose(struct staff_page *page, struct bulk *bulk, GPtrArray *chosen)
+static bool choose(struct page *page, struct bulk *bulk, GPtrArray *chosen)
 {
     g_autoptr(GPtrArray) ids = chosen;
     g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
     const json_t *rows = people_rows(page, ids, 0, ids ? ids->len : 0);
-    bulk->in = staff_keep(page, json_array());
-    bulk->out = staff_keep(page, json_array());
+    bulk->in = page_keep(page, json_array());
+    bulk->out = page_keep(page, json_array());
     for (size_t i = 0; i < json_array_size(rows); i++) {
         json_t *person = json_array_get(rows, i);
-        const char *why = bulk->why_not && !page->is_post ? bulk->why_not(person) : "";
-        if (!page->is_post && why_not_theirs(page, person)[0])
+        const char *why = bulk->why_not && !page->web.is_post ? bulk->why_not(person) : "";
+        if (!page->web.is_post && why_not_theirs(page, person)[0])
             why = why_not_theirs(page, person);
         if (!g_hash_table_add(seen, (char *)wf_text_in(person, "id")))
             continue;
@@ -87,14 +86,14 @@ static bool choose(struct staff_page *page, struct bulk *bulk, GPtrArray *chosen
     return rows != NULL;
 }
 
-static const char *whom(struct staff_page *page, const json_t *people)
+static const char *whom(struct page *page, const json_t *people)
 {
     size_t count = json_array_size(people);
     return count == 1 ? people_name(page, json_array_get(people, 0))
                       : people_counted(page, (int64_t)count);
 }
 
-static void show(struct staff_page *page, const struct bulk *bulk, json_t *model)
+static void show(struct page *page, const struct bulk *bulk, json_t *model)
 {
     size_t in = json_array_size(bulk->in), out = json_array_size(bulk->out);
     json_t *names = json_array();
@@ -110,18 +109,18 @@ static void show(struct staff_page *page, const struct bulk *bulk, json_t *model
     wf_put_text(model, "left_out", out > 0 ? people_counted(page, (int64_t)out) : "");
     wf_put_flag(model, "are_many", in > 1);
     wf_put_flag(model, "few_out", out <= NAMES_IN_VIEW);
-    staff_show(page, "people_bulk.html", bulk->title, model);
+    page_show(page, "people_bulk.html", bulk->title, model);
 }
 
 /* ---- doing it ---- */
 
 /* Returns those for whom it went through.  With only one person, a refusal is a problem of the form. */
-static json_t *act_on_all(struct staff_page *page, struct bulk *bulk)
+static json_t *act_on_all(struct page *page, struct bulk *bulk)
 {
     bool is_single = json_array_size(bulk->in) == 1;
-    json_t *done = staff_keep(page, json_array());
+    json_t *done = page_keep(page, json_array());
     const char *about =
-        staff_format(page, "person/%s", wf_text_in(json_array_get(bulk->in, 0), "id"));
+        page_format(page, "person/%s", wf_text_in(json_array_get(bulk->in, 0), "id"));
     staff_record(page, &(struct staff_record_entry){.what = bulk->logged,
                                                     .about = is_single ? about : NULL,
                                                     .people = is_single ? NULL : bulk->in,
@@ -129,11 +128,11 @@ static json_t *act_on_all(struct staff_page *page, struct bulk *bulk)
                                                     .undoes = bulk->undoes});
     for (size_t i = 0; i < json_array_size(bulk->in); i++) {
         json_t *person = json_array_get(bulk->in, i);
-        const struct staff_answer *answer =
+        const struct page_answer *answer =
             people_act(page, wf_text_in(person, "id"),
-                       (struct staff_call){.message = bulk->message,
-                                           .data = json_copy(bulk->data),
-                                           .is_optional = !is_single});
+                       (struct page_call){.message = bulk->message,
+                                          .data = json_copy(bulk->data),
+                                          .is_optional = !is_single});
         if (answer->is_ok)
             (void)json_array_append(done, person);
         else if (answer->has_come && !is_single)
@@ -143,25 +142,25 @@ static json_t *act_on_all(struct staff_page *page, struct bulk *bulk)
 }
 
 /* False: nothing went through, so the form is to be shown. */
-static bool carry_out(struct staff_page *page, struct bulk *bulk)
+static bool carry_out(struct page *page, struct bulk *bulk)
 {
-    if (!page->is_post || json_array_size(bulk->in) == 0)
+    if (!page->web.is_post || json_array_size(bulk->in) == 0)
         return false;
     const json_t *done = act_on_all(page, bulk);
-    if (staff_is_waiting(page))
+    if (page_is_waiting(page))
         return true;
     if (json_array_size(done) == 0) {
-        if (!staff_has_problems(page))
-            staff_problem(page, NULL, TEXT_NONE_WENT);
+        if (!page_has_problems(page))
+            page_problem(page, NULL, TEXT_NONE_WENT);
         return false;
     }
-    const char *result = staff_say(page, bulk->done, {"people", whom(page, done)});
+    const char *result = page_say(page, bulk->done, {"people", whom(page, done)});
     if (json_array_size(bulk->out) == 0)
-        staff_done(page, bulk->url,
-                   bulk->message == WF_MESSAGE_RENEWAL_REMINDED &&
-                           !wf_flag_in(json_array_get(done, 0), "isUrgent")
-                       ? NULL
-                       : result);
+        page_done(page, bulk->url,
+                  bulk->message == WF_MESSAGE_RENEWAL_REMINDED &&
+                          !wf_flag_in(json_array_get(done, 0), "isUrgent")
+                      ? NULL
+                      : result);
     else
         show(page, bulk, json_pack("{s:s}", "result", result));
     return true;
@@ -177,7 +176,7 @@ static const char *why_no_reminder(const json_t *person)
 }
 
 /* The reminder can be sent while the courier is away, so the page does without the letter then. */
-static json_t *letter_model(struct staff_page *page, const json_t *person)
+static json_t *letter_model(struct page *page, const json_t *person)
 {
     Endorse__V1__LetterPreview preview = ENDORSE__V1__LETTER_PREVIEW__INIT;
     struct wf_buffer packed = {0};
@@ -194,12 +193,12 @@ static json_t *letter_model(struct staff_page *page, const json_t *person)
         wf_pack(mail, &packed);
     preview.mail = (ProtobufCBinaryData){.data = packed.data, .len = packed.length};
     preview.name = (char *)wf_text_in(person, "name");
-    struct staff_call call = {.message = WF_MESSAGE_LETTER_PREVIEW,
-                              .to = "courier",
-                              .payload = &preview.base,
-                              .is_optional = true};
+    struct page_call call = {.message = WF_MESSAGE_LETTER_PREVIEW,
+                             .to = "courier",
+                             .payload = &preview.base,
+                             .is_optional = true};
     const Endorse__V1__LetterShown *shown =
-        staff_unpack(page, staff_query(page, &call), &endorse__v1__letter_shown__descriptor);
+        page_unpack(page_query(page, &call), &endorse__v1__letter_shown__descriptor);
     wf_buffer_fini(&packed);
     wf_arena_fini(&arena);
     return shown ? json_pack("{s:s s:s s:s}", "subject", shown->subject, "body", shown->body,
@@ -207,7 +206,7 @@ static json_t *letter_model(struct staff_page *page, const json_t *person)
                  : NULL;
 }
 
-void renewals_remind(struct staff_page *page)
+void renewals_remind(struct page *page)
 {
     struct bulk bulk = {"remind",
                         TEXT_REMIND_TITLE,
@@ -228,12 +227,12 @@ void renewals_remind(struct staff_page *page)
                    "reminders", wf_counted(count, TEXT_ONE_REMINDER, TEXT_REMINDERS)));
 }
 
-void renewals_unremind(struct staff_page *page)
+void renewals_unremind(struct page *page)
 {
     struct bulk bulk = {"unremind",           TEXT_UNREMIND_TITLE,
                         TEXT_RECORD_UNREMIND, TEXT_RECORD_REMIND,
                         TEXT_UNREMINDED,      .message = WF_MESSAGE_RENEWAL_REMINDER_WITHDRAWN};
-    GPtrArray *ids = staff_field(page, "person")[0] ? chosen_ids(page) : people_list(page, "held");
+    GPtrArray *ids = page_field(page, "person")[0] ? chosen_ids(page) : people_list(page, "held");
     if (choose(page, &bulk, ids) && !carry_out(page, &bulk))
         show(page, &bulk, json_object());
 }
@@ -256,15 +255,15 @@ static const char *why_not_back(const json_t *person)
     return TEXT_NOT_OVERDUE;
 }
 
-static void give_time(struct staff_page *page, struct bulk *bulk)
+static void give_time(struct page *page, struct bulk *bulk)
 {
     wf_date ends = page->today;
     bulk->message = WF_MESSAGE_STANDING_EXTENDED;
-    if (page->is_post) {
-        const char *until = people_iso(page, staff_date_field(page, "until"));
+    if (page->web.is_post) {
+        const char *until = people_iso(page, page_date_field(page, "until"));
         bulk->reason = staff_reason(page);
-        bulk->data = staff_keep(page, json_pack("{s:s s:s s:s}", "untilOn", until, "reason",
-                                                TEXT_SEE_RECORD, "decidedBy", page->account));
+        bulk->data = page_keep(page, json_pack("{s:s s:s s:s}", "untilOn", until, "reason",
+                                               TEXT_SEE_RECORD, "decidedBy", page->account));
     }
     if (!choose(page, bulk, chosen_ids(page)) || carry_out(page, bulk))
         return;
@@ -279,33 +278,33 @@ static void give_time(struct staff_page *page, struct bulk *bulk)
                    people_iso(page, ends + USUAL_EXTENSION_DAYS)));
 }
 
-void renewals_extend(struct staff_page *page)
+void renewals_extend(struct page *page)
 {
     give_time(page, &(struct bulk){"extend", TEXT_EXTEND_TITLE, TEXT_RECORD_EXTEND,
                                    .done = TEXT_EXTENDED, .why_not = why_no_renewal});
 }
 
-void renewals_bring_back(struct staff_page *page)
+void renewals_bring_back(struct page *page)
 {
     give_time(page, &(struct bulk){"bring_back", TEXT_BRING_BACK_TITLE, TEXT_RECORD_BRING_BACK,
                                    .done = TEXT_BROUGHT_BACK, .why_not = why_not_back});
 }
 
-void renewals_waive(struct staff_page *page)
+void renewals_waive(struct page *page)
 {
     const char *requirement =
-        staff_field(page, "requirement")[0] ? staff_field(page, "requirement") : "renewal-fee";
+        page_field(page, "requirement")[0] ? page_field(page, "requirement") : "renewal-fee";
     struct bulk bulk = {"waive",
                         TEXT_WAIVE_TITLE,
                         TEXT_RECORD_WAIVE,
                         .done = TEXT_WAIVED,
                         .why_not = why_no_renewal,
                         .message = WF_MESSAGE_STANDING_EXCEPTION_GRANTED};
-    if (page->is_post) {
+    if (page->web.is_post) {
         bulk.reason = staff_reason(page);
-        bulk.data = staff_keep(page, json_pack("{s:s s:s s:s s:s}", "exceptionId", page->form_id,
-                                               "requirement", requirement, "reason", bulk.reason,
-                                               "decidedBy", page->account));
+        bulk.data = page_keep(page, json_pack("{s:s s:s s:s s:s}", "exceptionId", page->web.form_id,
+                                              "requirement", requirement, "reason", bulk.reason,
+                                              "decidedBy", page->account));
     }
     if (choose(page, &bulk, chosen_ids(page)) && !carry_out(page, &bulk))
         show(page, &bulk,
@@ -314,29 +313,29 @@ void renewals_waive(struct staff_page *page)
 
 /* ---- the people of an import ---- */
 
-static void act_on_import(struct staff_page *page, struct bulk *bulk)
+static void act_on_import(struct page *page, struct bulk *bulk)
 {
     json_t *asked = json_pack("{s:s s:b}", "import", page->id, "onlyUnreleased",
                               bulk->message == WF_MESSAGE_IMPORT_RELEASED);
     bulk->url = staff_url(page, "/import");
-    bulk->data = staff_keep(page, json_pack("{s:s s:s*}", "importId", page->id, "reason",
-                                            bulk->reason ? TEXT_SEE_RECORD : NULL));
+    bulk->data = page_keep(page, json_pack("{s:s s:s*}", "importId", page->id, "reason",
+                                           bulk->reason ? TEXT_SEE_RECORD : NULL));
     if (choose(page, bulk, people_ids(page, WF_MESSAGE_RENEWALS_READ, asked)) &&
         !carry_out(page, bulk))
         show(page, bulk, json_object());
 }
 
-void import_release(struct staff_page *page)
+void import_release(struct page *page)
 {
     act_on_import(page,
                   &(struct bulk){"release", TEXT_RELEASE_TITLE, TEXT_RECORD_RELEASE,
                                  .done = TEXT_RELEASED, .message = WF_MESSAGE_IMPORT_RELEASED});
 }
 
-void import_undo(struct staff_page *page)
+void import_undo(struct page *page)
 {
     act_on_import(page, &(struct bulk){"unimport", TEXT_UNIMPORT_TITLE, TEXT_RECORD_UNIMPORT,
                                        TEXT_RECORD_IMPORT, TEXT_UNIMPORTED,
                                        .message = WF_MESSAGE_IMPORT_WITHDRAWN,
-                                       .reason = page->is_post ? staff_reason(page) : NULL});
+                                       .reason = page->web.is_post ? staff_reason(page) : NULL});
 }

@@ -5,9 +5,9 @@
 
 #include "people_texts.def"
 
-void lists_page(struct staff_page *page)
+void lists_page(struct page *page)
 {
-    staff_show(page, "people_lists.html", TEXT_LISTS, json_pack("{s:b}", "narrow", true));
+    page_show(page, "people_lists.html", TEXT_LISTS, json_pack("{s:b}", "narrow", true));
 }
 
 /* ---- downloads ---- */
@@ -20,8 +20,7 @@ static void write_label(struct wf_sheet *sheet, const json_t *person)
     wf_sheet_end_row(sheet);
 }
 
-static void write_endorsements(struct staff_page *page, struct wf_sheet *sheet,
-                               const json_t *person)
+static void write_endorsements(struct page *page, struct wf_sheet *sheet, const json_t *person)
 {
     const json_t *held = json_object_get(person, "endorsements");
     for (size_t i = 0; i < json_array_size(held); i++) {
@@ -50,12 +49,12 @@ void people_sheet_row(struct wf_sheet *sheet, const char *cells)
     wf_sheet_end_row(sheet);
 }
 
-void lists_download(struct staff_page *page)
+void lists_download(struct page *page)
 {
     bool is_labels = strcmp(page->id, "labels") == 0;
     const char *list = is_labels ? "endorsed" : page->id;
     if (!people_list_title(page, list)) {
-        staff_not_found(page);
+        page_not_found(page);
         return;
     }
     g_autoptr(GPtrArray) ids = people_list(page, list);
@@ -90,7 +89,7 @@ struct year {
     json_t *rows;
 };
 
-static json_t *cells_model(struct staff_page *page, const int64_t counts[static FIGURES],
+static json_t *cells_model(struct page *page, const int64_t counts[static FIGURES],
                            const char *filter)
 {
     json_t *cells = json_array();
@@ -104,26 +103,26 @@ static json_t *cells_model(struct staff_page *page, const int64_t counts[static 
     return cells;
 }
 
-static const json_t *files_of_kind(struct staff_page *page, const json_t *rows, const char *kind)
+static const json_t *files_of_kind(struct page *page, const json_t *rows, const char *kind)
 {
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);
-        if (strcmp(staff_format(page, "%s-%s", wf_text_in(row, "category"),
-                                wf_text_in(row, "ageLine")),
-                   kind) == 0)
+        if (strcmp(
+                page_format(page, "%s-%s", wf_text_in(row, "category"), wf_text_in(row, "ageLine")),
+                kind) == 0)
             return row;
     }
     return NULL;
 }
 
-static void add_kind(struct staff_page *page, struct year *year, int32_t category, int32_t age_line)
+static void add_kind(struct page *page, struct year *year, int32_t category, int32_t age_line)
 {
     const char *kind = people_kind(page, category, age_line);
     const json_t *files = files_of_kind(page, json_object_get(year->files, "rows"), kind);
     int64_t counts[FIGURES], all = 0;
     for (size_t i = 0; i < FIGURES; i++) {
         const char *of_renewals =
-            staff_format(page, "%s %d %d", figures[i].name, (int)category, (int)age_line);
+            page_format(page, "%s %d %d", figures[i].name, (int)category, (int)age_line);
         counts[i] =
             wf_number_in(files, figures[i].name) + wf_number_in(year->renewals, of_renewals);
         year->totals[i] += counts[i];
@@ -134,25 +133,25 @@ static void add_kind(struct staff_page *page, struct year *year, int32_t categor
             year->rows,
             json_pack("{s:s s:o}", "endorsement", people_title(page, people_kind_read(page, kind)),
                       "cells",
-                      cells_model(page, counts, staff_format(page, "&endorsement=%s", kind))));
+                      cells_model(page, counts, page_format(page, "&endorsement=%s", kind))));
 }
 
-static const char *association_name(struct staff_page *page)
+static const char *association_name(struct page *page)
 {
     struct wf_branding branding;
     struct wf_error error = {0};
     return wf_branding_read(page->intake, page->policy, &branding, &error) == 0
-               ? staff_format(page, "%s", branding.name)
+               ? page_format(page, "%s", branding.name)
                : page->policy->name;
 }
 
-void figures_page(struct staff_page *page)
+void figures_page(struct page *page)
 {
     int number = people_year(page);
     const json_t *summary = people_summary(page);
-    struct year year = {.files = staff_ask(page, WF_MESSAGE_FILES_ASKED, "intake",
-                                           json_pack("{s:s s:s}", "view", "figures", "year",
-                                                     staff_format(page, "%d", number))),
+    struct year year = {.files = page_ask(page, WF_MESSAGE_FILES_ASKED, "intake",
+                                          json_pack("{s:s s:s}", "view", "figures", "year",
+                                                    page_format(page, "%d", number))),
                         .renewals = people_view(page, WF_MESSAGE_RENEWALS_READ, "figures",
                                                 json_pack("{s:i}", "year", number))};
     if (!summary || !year.files || !year.renewals)
@@ -170,5 +169,5 @@ void figures_page(struct staff_page *page)
         wf_put_number(model, "later", number + 1);
     wf_put_text(model, "endorsed",
                 wf_counted(people_count(summary, "endorsed"), TEXT_PERSON_IS, TEXT_PEOPLE_ARE));
-    staff_show(page, "people_figures.html", TEXT_FIGURES, model);
+    page_show(page, "people_figures.html", TEXT_FIGURES, model);
 }

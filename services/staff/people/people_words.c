@@ -12,66 +12,66 @@ int32_t people_int(const json_t *object, const char *name)
     return (int32_t)wf_number_in(object, name);
 }
 
-int32_t people_year(struct staff_page *page)
+int32_t people_year(struct page *page)
 {
     gint64 year = wf_date_to_civil(page->today).year;
-    (void)g_ascii_string_to_signed(staff_field(page, "year"), 10, 1980, 2199, &year, NULL);
+    (void)g_ascii_string_to_signed(page_field(page, "year"), 10, 1980, 2199, &year, NULL);
     return (int32_t)year;
 }
 
-const char *people_iso(struct staff_page *page, wf_date date)
+const char *people_iso(struct page *page, wf_date date)
 {
     char text[WF_DATE_TEXT];
     wf_date_format(date != 0 ? date : WF_NO_DATE, text);
-    return staff_format(page, "%s", text);
+    return page_format(page, "%s", text);
 }
 
-const char *people_day(struct staff_page *page, const json_t *object, const char *name)
+const char *people_day(struct page *page, const json_t *object, const char *name)
 {
     return people_int(object, name) != 0 ? staff_day(page, people_int(object, name)) : "";
 }
 
-const char *people_money(struct staff_page *page, int64_t minor)
+const char *people_money(struct page *page, int64_t minor)
 {
-    return staff_format(
+    return page_format(
         page, "%s",
         wf_money(page->locale, wf_policy_edition(page->policy, page->today)->currency, minor));
 }
 
-const char *people_counted(struct staff_page *page, int64_t count)
+const char *people_counted(struct page *page, int64_t count)
 {
-    return staff_format(page, "%s", wf_counted(count, TEXT_PERSON, TEXT_PEOPLE));
+    return page_format(page, "%s", wf_counted(count, TEXT_PERSON, TEXT_PEOPLE));
 }
 
-const char *people_name(struct staff_page *page, const json_t *person)
+const char *people_name(struct page *page, const json_t *person)
 {
     const char *name = wf_text_in(person, "name");
-    return name[0] ? name : staff_say(page, TEXT_NAMELESS, {"id", wf_text_in(person, "id")});
+    return name[0] ? name : page_say(page, TEXT_NAMELESS, {"id", wf_text_in(person, "id")});
 }
 
-const char *people_title(struct staff_page *page, const json_t *endorsement)
+const char *people_title(struct page *page, const json_t *endorsement)
 {
     return wf_category_title(wf_policy_edition(page->policy, page->today),
                              people_int(endorsement, "category"),
                              people_int(endorsement, "ageLine"));
 }
 
-const char *people_kind(struct staff_page *page, int32_t category, int32_t age_line)
+const char *people_kind(struct page *page, int32_t category, int32_t age_line)
 {
-    return staff_format(page, "%s-%s", wf_category_code(category),
-                        age_line == ENDORSE__V1__AGE_LINE__ECMH ? "ECMH" : "IMH");
+    return page_format(page, "%s-%s", wf_category_code(category),
+                       age_line == ENDORSE__V1__AGE_LINE__ECMH ? "ECMH" : "IMH");
 }
 
-json_t *people_kind_read(struct staff_page *page, const char *code)
+json_t *people_kind_read(struct page *page, const char *code)
 {
     for (int32_t line = ENDORSE__V1__AGE_LINE__IMH; line <= ENDORSE__V1__AGE_LINE__ECMH; line++) {
         for (int32_t category = 1; category < WF_CATEGORIES; category++) {
             if (strcmp(people_kind(page, category, line), code) == 0)
-                return staff_keep(page,
-                                  json_pack("{s:i s:i}", "category", category, "ageLine", line));
+                return page_keep(page,
+                                 json_pack("{s:i s:i}", "category", category, "ageLine", line));
         }
     }
-    return staff_keep(page, json_object());
+    return page_keep(page, json_object());
 }
 
 const char *people_status(const json_t *endorsement)
@@ -113,7 +113,7 @@ const char *people_need(const char *code)
     return look_up(needs, code);
 }
 
-const char *people_list_title(struct staff_page *page, const char *list)
+const char *people_list_title(struct page *page, const char *list)
 {
     static const struct wf_value lists[] = {
         {"endorsed", TEXT_EVERYONE},     {"owing", TEXT_NOT_RENEWED},
@@ -126,9 +126,8 @@ const char *people_list_title(struct staff_page *page, const char *list)
         {"imported", TEXT_IMPORTED},     {"renewed", TEXT_RENEWED_FOR},
         {"lapsed-in", TEXT_LAPSED_IN},   {NULL, NULL}};
     const char *title = look_up(lists, list);
-    return title
-               ? staff_say(page, title, {"year", staff_format(page, "%d", (int)people_year(page))})
-               : NULL;
+    return title ? page_say(page, title, {"year", page_format(page, "%d", (int)people_year(page))})
+                 : NULL;
 }
 
 const char *people_unreachable(const json_t *person)
@@ -139,7 +138,7 @@ const char *people_unreachable(const json_t *person)
                                                                                    : "";
 }
 
-static json_t *endorsement_model(struct staff_page *page, const json_t *endorsement)
+static json_t *endorsement_model(struct page *page, const json_t *endorsement)
 {
     return json_pack(
         "{s:s s:s s:s s:b s:s s:s s:s}", "endorsement", people_title(page, endorsement), "kind",
@@ -150,7 +149,7 @@ static json_t *endorsement_model(struct staff_page *page, const json_t *endorsem
         "form_on", people_day(page, endorsement, "formOn"));
 }
 
-json_t *people_row_model(struct staff_page *page, const json_t *person)
+json_t *people_row_model(struct page *page, const json_t *person)
 {
     static const struct wf_value tones[] = {
         {"complete", "ok"},   {"late", "bad"},      {"lapsed", "bad"}, {"not-begun", "watch"},
@@ -184,7 +183,7 @@ json_t *people_row_model(struct staff_page *page, const json_t *person)
     return row;
 }
 
-json_t *people_row_models(struct staff_page *page, const json_t *people)
+json_t *people_row_models(struct page *page, const json_t *people)
 {
     json_t *rows = json_array();
     for (size_t i = 0; i < json_array_size(people); i++)
@@ -192,7 +191,7 @@ json_t *people_row_models(struct staff_page *page, const json_t *people)
     return rows;
 }
 
-const char *people_shares(struct staff_page *page, const int64_t counts[static 3],
+const char *people_shares(struct page *page, const int64_t counts[static 3],
                           const char *const labels[static 3])
 {
     json_t *shares = json_array();
@@ -203,24 +202,24 @@ const char *people_shares(struct staff_page *page, const int64_t counts[static 3
                                               "count", (json_int_t)counts[i], "label", labels[i]));
         total += counts[i];
     }
-    json_t *model = staff_keep(page, json_pack("{s:o s:I}", "shares", shares, "total", total));
-    return total > 0 ? staff_render(page, "people_shares.html", model) : "";
+    json_t *model = page_keep(page, json_pack("{s:o s:I}", "shares", shares, "total", total));
+    return total > 0 ? page_render(page, "people_shares.html", model) : "";
 }
 
-void people_download(struct staff_page *page, const char *name, struct wf_sheet **sheet)
+void people_download(struct page *page, const char *name, struct wf_sheet **sheet)
 {
-    bool is_csv = strcmp(staff_field(page, "format"), "csv") == 0;
+    bool is_csv = strcmp(page_field(page, "format"), "csv") == 0;
     enum wf_sheet_format format = is_csv ? WF_SHEET_CSV : WF_SHEET_XLSX;
     struct wf_buffer file = {0};
     struct wf_error error = {0};
     if (wf_sheet_write(*sheet, format, &file, &error) == 0) {
         staff_download(page,
-                       staff_format(page, "%s-%s-%s.%s", page->association, name,
-                                    people_iso(page, page->today), is_csv ? "csv" : "xlsx"),
+                       page_format(page, "%s-%s-%s.%s", page->association, name,
+                                   people_iso(page, page->today), is_csv ? "csv" : "xlsx"),
                        wf_sheet_media_type(format), wf_buffer_bytes(&file));
     } else {
-        staff_problem(page, NULL, TEXT_NO_SHEET);
-        staff_show(page, "people_lists.html", TEXT_LISTS, json_object());
+        page_problem(page, NULL, TEXT_NO_SHEET);
+        page_show(page, "people_lists.html", TEXT_LISTS, json_object());
     }
     wf_buffer_fini(&file);
     wf_sheet_free(sheet);

@@ -8,7 +8,7 @@
 
 struct act;
 struct acting {
-    struct staff_page *page;
+    struct page *page;
     const struct act *act;
     const json_t *person;
     unsigned sent;
@@ -26,29 +26,29 @@ struct act {
     const char *undoes;
 };
 
-static const struct staff_answer *send_call(struct acting *acting, struct staff_call call)
+static const struct page_answer *send_call(struct acting *acting, struct page_call call)
 {
-    const struct staff_answer *answer = people_act(acting->page, acting->page->id, call);
+    const struct page_answer *answer = people_act(acting->page, acting->page->id, call);
     acting->has_changed |= !answer->is_unchanged;
     return answer;
 }
 
 static bool send_event(struct acting *acting, enum wf_message message, json_t *data)
 {
-    struct staff_call call = {.message = message, .data = data, .number = acting->sent++};
+    struct page_call call = {.message = message, .data = data, .number = acting->sent++};
     return send_call(acting, call)->is_ok;
 }
 
-static const char *date_in(struct staff_page *page, const char *field)
+static const char *date_in(struct page *page, const char *field)
 {
-    return people_iso(page, staff_date_field(page, field));
+    return people_iso(page, page_date_field(page, field));
 }
 
-static int32_t amount_in(struct staff_page *page)
+static int32_t amount_in(struct page *page)
 {
-    int32_t hundredths = import_hundredths(staff_field(page, "amount"));
+    int32_t hundredths = import_hundredths(page_field(page, "amount"));
     if (hundredths == 0)
-        staff_problem(page, "amount", TEXT_ENTER_AMOUNT);
+        page_problem(page, "amount", TEXT_ENTER_AMOUNT);
     return hundredths;
 }
 
@@ -64,11 +64,11 @@ static json_t *kind_json(const json_t *endorsement)
 
 static bool send_contact(struct acting *acting)
 {
-    struct staff_page *page = acting->page;
-    const char *name = staff_required(page, "name", PEOPLE_NAME_MAX, TEXT_ENTER_NAME);
-    const char *email = staff_field(page, "email");
+    struct page *page = acting->page;
+    const char *name = page_required(page, "name", PEOPLE_NAME_MAX, TEXT_ENTER_NAME);
+    const char *email = page_field(page, "email");
     if ((email[0] || wf_text_in(acting->person, "email")[0]) && !wf_email_is_valid(email))
-        staff_problem(page, "email", TEXT_ENTER_EMAIL);
+        page_problem(page, "email", TEXT_ENTER_EMAIL);
     return send_event(acting, WF_MESSAGE_PERSON_NAME_CHANGED,
                       json_pack("{s:s}", "displayName", name)) &&
            (!email[0] || send_event(acting, WF_MESSAGE_PERSON_ADDRESS_CHANGED,
@@ -78,8 +78,8 @@ static bool send_contact(struct acting *acting)
 /* Renewal keeps the latest date that was ever verified, so an earlier one is sent as an expiration. */
 static bool send_membership(struct acting *acting)
 {
-    struct staff_page *page = acting->page;
-    wf_date until = staff_date_field(page, "until");
+    struct page *page = acting->page;
+    wf_date until = page_date_field(page, "until");
     if (until != WF_NO_DATE && until < people_int(acting->person, "memberUntil"))
         return send_event(acting, WF_MESSAGE_MEMBERSHIP_EXPIRED,
                           json_pack("{s:s}", "expiredOn", people_iso(page, until + 1)));
@@ -89,15 +89,15 @@ static bool send_membership(struct acting *acting)
 
 static bool send_payment(struct acting *acting)
 {
-    struct staff_page *page = acting->page;
+    struct page *page = acting->page;
     int32_t amount = amount_in(page);
-    bool is_return = strcmp(staff_field(page, "fee"), "reinstatement") == 0;
-    json_t *data = json_pack("{s:s s:s s:i s:s s:s}", "paymentId", page->form_id, "kind",
+    bool is_return = strcmp(page_field(page, "fee"), "reinstatement") == 0;
+    json_t *data = json_pack("{s:s s:s s:i s:s s:s}", "paymentId", page->web.form_id, "kind",
                              is_return ? "FEE_REINSTATEMENT" : "FEE_RENEWAL", "amountMinor", amount,
                              "currency", wf_policy_edition(page->policy, page->today)->currency,
                              "paidOn", date_in(page, "on"));
-    const struct staff_answer *answer = send_call(
-        acting, (struct staff_call){.message = WF_MESSAGE_STANDING_FEE_PAID, .data = data});
+    const struct page_answer *answer = send_call(
+        acting, (struct page_call){.message = WF_MESSAGE_STANDING_FEE_PAID, .data = data});
     if (strcmp(answer->reason, "paid-already") == 0) {
         acting->has_changed = true;
         acting->done = TEXT_PAID_TWICE;
@@ -105,33 +105,33 @@ static bool send_payment(struct acting *acting)
     return answer->is_ok;
 }
 
-static void read_supervisor(struct staff_page *page, struct import_row *row)
+static void read_supervisor(struct page *page, struct import_row *row)
 {
     const char *problem = NULL;
-    const char *id = people_supervisor(page, staff_field(page, "supervisor"), &problem);
+    const char *id = people_supervisor(page, page_field(page, "supervisor"), &problem);
     if (id && !id[0])
-        staff_problem(page, "supervisor", problem);
+        page_problem(page, "supervisor", problem);
     (void)g_strlcpy(row->provider_id, id ? id : "", sizeof row->provider_id);
 }
 
 static bool send_hours(struct acting *acting)
 {
-    struct staff_page *page = acting->page;
-    struct import_row row = {.topic = import_topic_read(staff_field(page, "topic"))};
+    struct page *page = acting->page;
+    struct import_row row = {.topic = import_topic_read(page_field(page, "topic"))};
     struct import_act event;
     if (row.topic == IMPORT_NO_TOPIC)
-        staff_problem(page, "topic", TEXT_CHOOSE_TOPIC);
+        page_problem(page, "topic", TEXT_CHOOSE_TOPIC);
     row.hundredths = amount_in(page);
-    row.on = staff_date_field(page, "on");
-    row.until = staff_field(page, "until")[0] ? staff_date_field(page, "until") : row.on;
-    if (row.topic >= IMPORT_SUPERVISION && staff_field(page, "supervisor")[0])
+    row.on = page_date_field(page, "on");
+    row.until = page_field(page, "until")[0] ? page_date_field(page, "until") : row.on;
+    if (row.topic >= IMPORT_SUPERVISION && page_field(page, "supervisor")[0])
         read_supervisor(page, &row);
-    if (staff_has_problems(page) || staff_is_waiting(page))
+    if (page_has_problems(page) || page_is_waiting(page))
         return false;
     import_act_fill(&event, &row, IMPORT_PART_FACT, &(struct import_terms){.kind = IMPORT_HOURS});
-    event.payload.hours.activity_id = (char *)page->form_id;
+    event.payload.hours.activity_id = (char *)page->web.form_id;
     return send_call(acting,
-                     (struct staff_call){.message = event.message, .payload = &event.payload.base})
+                     (struct page_call){.message = event.message, .payload = &event.payload.base})
         ->is_ok;
 }
 
@@ -139,23 +139,23 @@ static bool send_hours(struct acting *acting)
 
 static bool send_signatures(struct acting *acting, const char *on)
 {
-    struct staff_page *page = acting->page;
-    bool has_ethics = staff_field(page, "ethics")[0],
-         has_statement = staff_field(page, "statement")[0];
-    if (!has_ethics && !has_statement && !staff_field(page, "endorsement")[0] &&
-        !staff_field(page, "request")[0])
-        staff_problem(page, "parts", TEXT_CHOOSE_PARTS);
+    struct page *page = acting->page;
+    bool has_ethics = page_field(page, "ethics")[0],
+         has_statement = page_field(page, "statement")[0];
+    if (!has_ethics && !has_statement && !page_field(page, "endorsement")[0] &&
+        !page_field(page, "request")[0])
+        page_problem(page, "parts", TEXT_CHOOSE_PARTS);
     if (has_ethics && !send_event(acting, WF_MESSAGE_RENEWAL_ETHICS_SIGNED,
                                   json_pack("{s:s s:s}", "version", "paper", "signedOn", on)))
         return false;
     if (has_statement &&
         !send_event(acting, WF_MESSAGE_NO_SANCTION_ATTESTED, json_pack("{s:s}", "attestedOn", on)))
         return false;
-    return !staff_has_problems(page);
+    return !page_has_problems(page);
 }
 
 /* A form that is short of hours is kept, and the person's page says what it lacks. */
-static bool is_form_kept(const struct staff_answer *answer)
+static bool is_form_kept(const struct page_answer *answer)
 {
     return answer->is_ok || g_str_has_suffix(answer->reason, "-short") ||
            strcmp(answer->reason, "rsc-spread") == 0;
@@ -163,20 +163,20 @@ static bool is_form_kept(const struct staff_answer *answer)
 
 static bool send_renewal(struct acting *acting)
 {
-    struct staff_page *page = acting->page;
-    const json_t *kinds = staff_fields(page, "endorsement");
+    struct page *page = acting->page;
+    const json_t *kinds = page_fields(page, "endorsement");
     const char *on = date_in(page, "on");
     bool is_kept = send_signatures(acting, on);
     for (unsigned i = 0; is_kept && i < json_array_size(kinds); i++) {
-        struct staff_call call = {
+        struct page_call call = {
             .message = WF_MESSAGE_RENEWAL_SUBMITTED, .number = i, .is_optional = true};
         call.data = kind_json(people_kind_read(page, json_string_value(json_array_get(kinds, i))));
         wf_put_text(call.data, "submittedOn", on);
-        wf_put_flag(call.data, "givesRsc", staff_field(page, "supervises")[0]);
-        const struct staff_answer *answer = send_call(acting, call);
+        wf_put_flag(call.data, "givesRsc", page_field(page, "supervises")[0]);
+        const struct page_answer *answer = send_call(acting, call);
         is_kept = is_form_kept(answer);
         if (!is_kept && answer->has_come)
-            staff_problem(page, NULL, answer->text);
+            page_problem(page, NULL, answer->text);
     }
     return is_kept;
 }
@@ -184,7 +184,7 @@ static bool send_renewal(struct acting *acting)
 static bool send_return(struct acting *acting)
 {
     const char *on = date_in(acting->page, "on");
-    if (staff_field(acting->page, "request")[0] &&
+    if (page_field(acting->page, "request")[0] &&
         !send_event(acting, WF_MESSAGE_REINSTATEMENT_REQUESTED,
                     json_pack("{s:s}", "requestedOn", on)))
         return false;
@@ -213,7 +213,7 @@ static bool holds_endorsement(const json_t *person)
 /* A sanction is known by its date, so reporting it again does not take a lift back. */
 static bool send_sanction(struct acting *acting)
 {
-    struct staff_page *page = acting->page;
+    struct page *page = acting->page;
     const json_t *sanctions = json_object_get(acting->person, "sanctions");
     const char *lifted = "";
     if (!holds_endorsement(acting->person))
@@ -222,11 +222,11 @@ static bool send_sanction(struct acting *acting)
         return false;
     for (size_t i = 0; !acting->has_changed && i < json_array_size(sanctions); i++) {
         const json_t *one = json_array_get(sanctions, i);
-        if (people_int(one, "on") == staff_date_field(page, "on"))
+        if (people_int(one, "on") == page_date_field(page, "on"))
             lifted = people_day(page, one, "liftedOn");
     }
     if (lifted[0])
-        staff_problem(page, "on", staff_say(page, TEXT_SANCTION_LIFTED_BEFORE, {"lifted", lifted}));
+        page_problem(page, "on", page_say(page, TEXT_SANCTION_LIFTED_BEFORE, {"lifted", lifted}));
     return true;
 }
 
@@ -235,7 +235,7 @@ static bool send_lift(struct acting *acting)
     if (!send_dated(acting))
         return false;
     if (!acting->has_changed)
-        staff_problem(acting->page, "on", TEXT_LIFTED_BEFORE);
+        page_problem(acting->page, "on", TEXT_LIFTED_BEFORE);
     return true;
 }
 
@@ -249,9 +249,9 @@ static bool send_leave(struct acting *acting)
 
 static bool send_audit(struct acting *acting)
 {
-    struct staff_page *page = acting->page;
+    struct page *page = acting->page;
     bool is_satisfied =
-        strcmp(staff_required(page, "result", WF_ID_MAX, TEXT_CHOOSE_RESULT), "satisfied") == 0;
+        strcmp(page_required(page, "result", WF_ID_MAX, TEXT_CHOOSE_RESULT), "satisfied") == 0;
     return send_event(acting, WF_MESSAGE_AUDIT_ANSWERED,
                       json_pack("{s:b s:s}", "satisfied", is_satisfied, "answeredOn",
                                 people_iso(page, page->today)));
@@ -264,14 +264,14 @@ static bool send_plain(struct acting *acting)
 
 static bool send_link(struct acting *acting)
 {
-    struct staff_page *page = acting->page;
+    struct page *page = acting->page;
     if (!wf_text_in(acting->person, "email")[0])
-        staff_problem(page, NULL, TEXT_NO_EMAIL);
+        page_problem(page, NULL, TEXT_NO_EMAIL);
     acting->has_changed = true;
-    return staff_act(page, &(struct staff_call){.message = WF_MESSAGE_RENEWAL_LINK_WANTED,
-                                                .data = json_object(),
-                                                .to = staff_format(page, "renewal/standing/%s~%s",
-                                                                   page->association, page->id)})
+    return page_act(page, &(struct page_call){.message = WF_MESSAGE_RENEWAL_LINK_WANTED,
+                                              .data = json_object(),
+                                              .to = page_format(page, "renewal/standing/%s~%s",
+                                                                page->association, page->id)})
         ->is_ok;
 }
 
@@ -279,7 +279,7 @@ static bool send_link(struct acting *acting)
 static bool send_undo(struct acting *acting)
 {
     const struct act *act = acting->act;
-    const char *what = act->value ? act->value : staff_field(acting->page, "entry");
+    const char *what = act->value ? act->value : page_field(acting->page, "entry");
     return send_event(
         acting, act->message,
         act->member ? json_pack("{s:s s:s}", act->member, what, "reason", TEXT_SEE_RECORD) : NULL);
@@ -287,7 +287,7 @@ static bool send_undo(struct acting *acting)
 
 static bool send_undo_form(struct acting *acting)
 {
-    json_t *data = kind_json(people_kind_read(acting->page, staff_field(acting->page, "entry")));
+    json_t *data = kind_json(people_kind_read(acting->page, page_field(acting->page, "entry")));
     wf_put_text(data, "reason", TEXT_SEE_RECORD);
     return send_event(acting, WF_MESSAGE_RENEWAL_WITHDRAWN, data);
 }
@@ -339,7 +339,7 @@ static const struct act acts[] = {
 /* ---- the form ---- */
 
 /* Where one form covers all endorsements, only the first is offered. */
-static json_t *forms_model(struct staff_page *page, const json_t *person)
+static json_t *forms_model(struct page *page, const json_t *person)
 {
     const json_t *held = json_object_get(person, "endorsements");
     json_t *forms = json_array();
@@ -356,7 +356,7 @@ static json_t *forms_model(struct staff_page *page, const json_t *person)
     return forms;
 }
 
-static void show_form(struct staff_page *page, const struct act *act, const json_t *person)
+static void show_form(struct page *page, const struct act *act, const json_t *person)
 {
     const json_t *needs = json_object_get(person, "needs"),
                  *fee = json_object_get(needs, "renewal-fee");
@@ -367,8 +367,7 @@ static void show_form(struct staff_page *page, const struct act *act, const json
     (void)json_object_update_new(model, json_pack("{s:o s:o s:b s:s}", "topics", topics, "forms",
                                                   forms_model(page, person), "narrow", true,
                                                   "heading", act->title));
-    wf_put_flag(model, g_strdelimit((char *)staff_format(page, "is_%s", act->name), "-", '_'),
-                true);
+    wf_put_flag(model, g_strdelimit((char *)page_format(page, "is_%s", act->name), "-", '_'), true);
     wf_put_flag(model, "needs_reason", act->needs_reason);
     wf_put_flag(model, "undoes_change", act->value != NULL);
     wf_put_flag(model, "has_standing", holds_endorsement(person));
@@ -376,24 +375,24 @@ static void show_form(struct staff_page *page, const struct act *act, const json
     wf_put_flag(model, "is_inactive", people_int(person, "due") == 0);
     wf_put_flag(model, "needs_statement", json_object_get(needs, "no-sanction") != NULL);
     wf_put_text(model, "version", wf_text_in(json_object_get(person, "signature"), "version"));
-    wf_put_text(model, "entry", staff_field(page, "entry"));
+    wf_put_text(model, "entry", page_field(page, "entry"));
     wf_put_text(model, "member_until", people_day(page, person, "memberUntil"));
     wf_put_text(model, "typed_name", wf_text_in(person, "name"));
     wf_put_text(model, "typed_email", wf_text_in(person, "email"));
     wf_put_text(model, "typed_on", act->send == send_hours ? "" : people_iso(page, page->today));
     wf_put_text(model, "typed_amount",
                 act->send == send_payment && owed > 0 ? wf_hundredths(owed, "", "") : "");
-    staff_show(page, "people_act.html", act->title, model);
+    page_show(page, "people_act.html", act->title, model);
 }
 
 /* Returns what to tell the coordinator, or NULL if the form is to be shown again. */
-static const char *carry_out(struct staff_page *page, const struct act *act, const json_t *person)
+static const char *carry_out(struct page *page, const struct act *act, const json_t *person)
 {
     struct acting acting = {.page = page, .act = act, .person = person, .done = act->done};
     const char *reason = act->needs_reason ? staff_reason(page) : NULL;
     staff_record(page,
                  &(struct staff_record_entry){.what = act->logged,
-                                              .about = staff_format(page, "person/%s", page->id),
+                                              .about = page_format(page, "person/%s", page->id),
                                               .reason = reason,
                                               .undoes = act->undoes});
     if (!act->send(&acting))
@@ -401,10 +400,10 @@ static const char *carry_out(struct staff_page *page, const struct act *act, con
     if (acting.has_changed)
         return acting.done;
     staff_record_result(page, TEXT_UNCHANGED);
-    return staff_has_problems(page) ? NULL : TEXT_UNCHANGED;
+    return page_has_problems(page) ? NULL : TEXT_UNCHANGED;
 }
 
-void person_act_page(struct staff_page *page)
+void person_act_page(struct page *page)
 {
     const struct act *act = acts, *end = acts + G_N_ELEMENTS(acts);
     const json_t *person = people_one(page, page->id);
@@ -414,11 +413,11 @@ void person_act_page(struct staff_page *page)
         person = people_one(page, wf_text_in(person, "joinedTo"));
     if (!person)
         return;
-    const char *done = act != end && page->is_post ? carry_out(page, act, person) : NULL;
+    const char *done = act != end && page->web.is_post ? carry_out(page, act, person) : NULL;
     if (act == end)
-        staff_not_found(page);
+        page_not_found(page);
     else if (done)
-        staff_done(page, staff_url(page, "/people/%s", wf_text_in(person, "id")), done);
+        page_done(page, staff_url(page, "/people/%s", wf_text_in(person, "id")), done);
     else
         show_form(page, act, person);
 }

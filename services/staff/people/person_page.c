@@ -9,11 +9,10 @@
 enum { FILES_FOR_MAX = 10 };
 
 /* `filter` is "person" or "find". */
-static json_t *files_by(struct staff_page *page, const char *filter, const char *value)
+static json_t *files_by(struct page *page, const char *filter, const char *value)
 {
     json_t *asked = json_pack("{s:s s:s s:s}", "view", "list", filter, value, "stage", "any");
-    json_t *rows =
-        json_object_get(staff_ask(page, WF_MESSAGE_FILES_ASKED, "intake", asked), "rows");
+    json_t *rows = json_object_get(page_ask(page, WF_MESSAGE_FILES_ASKED, "intake", asked), "rows");
     for (size_t i = 0; i < json_array_size(rows); i++)
         wf_put_text(json_array_get(rows, i), "stage_name",
                     files_stage_name(json_array_get(rows, i)));
@@ -22,29 +21,29 @@ static json_t *files_by(struct staff_page *page, const char *filter, const char 
 
 /* ---- the search ---- */
 
-static GPtrArray *search(struct staff_page *page, const char *how)
+static GPtrArray *search(struct page *page, const char *how)
 {
-    const char *typed = staff_field(page, "find");
+    const char *typed = page_field(page, "find");
     if (strlen(typed) > PEOPLE_TYPED_MAX)
         return g_ptr_array_new();
     return people_ids(page, WF_MESSAGE_PEOPLE_READ, json_pack("{s:s}", how, typed));
 }
 
-static const char *table_of(struct staff_page *page, const json_t *people, bool with_files)
+static const char *table_of(struct page *page, const json_t *people, bool with_files)
 {
     json_t *rows = people_row_models(page, people);
     for (size_t i = 0; with_files && i < json_array_size(rows); i++) {
         json_t *row = json_array_get(rows, i);
         (void)json_object_set(row, "files", files_by(page, "person", wf_text_in(row, "id")));
     }
-    json_t *model = staff_keep(page, json_pack("{s:o}", "rows", rows));
-    return json_array_size(rows) > 0 ? staff_render(page, "people_table.html", model) : "";
+    json_t *model = page_keep(page, json_pack("{s:o}", "rows", rows));
+    return json_array_size(rows) > 0 ? page_render(page, "people_table.html", model) : "";
 }
 
 /* A search has no pages, because their addresses would hold the name. */
-void people_page(struct staff_page *page)
+void people_page(struct page *page)
 {
-    const char *typed = staff_field(page, "find");
+    const char *typed = page_field(page, "find");
     g_autoptr(GPtrArray) found = search(page, "find");
     g_autoptr(GPtrArray) near = typed[0] ? search(page, "near") : g_ptr_array_new();
     const json_t *rows =
@@ -60,28 +59,28 @@ void people_page(struct staff_page *page)
     if (found->len + near->len == 0 && wf_id_is_valid(typed))
         (void)json_object_set(model, "file", files_by(page, "find", typed));
     wf_put_flag(model, "is_cut", typed[0] && found->len > STAFF_PAGE_ROWS);
-    staff_show(page, "people_list.html", TEXT_PEOPLE_TITLE, model);
+    page_show(page, "people_list.html", TEXT_PEOPLE_TITLE, model);
 }
 
 /* ---- one person ---- */
 
-static const char *amount_of(struct staff_page *page, const json_t *need)
+static const char *amount_of(struct page *page, const json_t *need)
 {
     const char *unit = wf_text_in(need, "unit");
     int64_t have = wf_number_in(need, "have"), needed = wf_number_in(need, "needed");
     if (strcmp(unit, "minor-units") == 0)
-        return staff_say(page, have < needed ? TEXT_TO_PAY : TEXT_PAID,
-                         {"amount", people_money(page, have < needed ? needed - have : have)});
+        return page_say(page, have < needed ? TEXT_TO_PAY : TEXT_PAID,
+                        {"amount", people_money(page, have < needed ? needed - have : have)});
     have = MIN(have, needed);
     if (strcmp(unit, "months") == 0)
-        return staff_say(page, TEXT_HAVE, {"have", wf_number(have)}, {"needed", wf_number(needed)});
+        return page_say(page, TEXT_HAVE, {"have", wf_number(have)}, {"needed", wf_number(needed)});
     if (strcmp(unit, "yes") == 0)
         return "";
-    return staff_say(page, TEXT_HAVE, {"have", wf_hundredths(have, "", "")},
-                     {"needed", wf_hundredths(needed, TEXT_HOUR, TEXT_HOURS)});
+    return page_say(page, TEXT_HAVE, {"have", wf_hundredths(have, "", "")},
+                    {"needed", wf_hundredths(needed, TEXT_HOUR, TEXT_HOURS)});
 }
 
-static json_t *needs_model(struct staff_page *page, const json_t *person)
+static json_t *needs_model(struct page *page, const json_t *person)
 {
     json_t *needs = json_array();
     const char *code = NULL;
@@ -98,9 +97,9 @@ static json_t *needs_model(struct staff_page *page, const json_t *person)
     return needs;
 }
 
-typedef json_t *item_f(struct staff_page *page, const json_t *person, const json_t *item);
+typedef json_t *item_f(struct page *page, const json_t *person, const json_t *item);
 
-static json_t *hours_model(struct staff_page *page, const json_t *person, const json_t *entry)
+static json_t *hours_model(struct page *page, const json_t *person, const json_t *entry)
 {
     const char *id = wf_text_in(entry, "id");
     enum import_topic topic = import_topic_of(people_int(entry, "topic"), wf_flag_in(entry, "peer"),
@@ -120,7 +119,7 @@ static json_t *hours_model(struct staff_page *page, const json_t *person, const 
                      wf_text_in(doubt, "text"), "is_others", wf_flag_in(entry, "isOthers"));
 }
 
-static json_t *payment_model(struct staff_page *page, const json_t *person, const json_t *payment)
+static json_t *payment_model(struct page *page, const json_t *person, const json_t *payment)
 {
     int64_t refunded = wf_number_in(payment, "refunded");
     (void)person;
@@ -131,7 +130,7 @@ static json_t *payment_model(struct staff_page *page, const json_t *person, cons
                      people_int(payment, "kind") == ENDORSE__V1__FEE_KIND__FEE_REINSTATEMENT);
 }
 
-static json_t *waiver_model(struct staff_page *page, const json_t *person, const json_t *waiver)
+static json_t *waiver_model(struct page *page, const json_t *person, const json_t *waiver)
 {
     const char *by = wf_text_in(waiver, "by");
     (void)person;
@@ -142,7 +141,7 @@ static json_t *waiver_model(struct staff_page *page, const json_t *person, const
                      people_day(page, waiver, "due"));
 }
 
-static json_t *sanction_model(struct staff_page *page, const json_t *person, const json_t *sanction)
+static json_t *sanction_model(struct page *page, const json_t *person, const json_t *sanction)
 {
     (void)person;
     return json_pack("{s:s s:s s:b}", "day", people_day(page, sanction, "on"), "lifted",
@@ -150,19 +149,19 @@ static json_t *sanction_model(struct staff_page *page, const json_t *person, con
                      wf_flag_in(sanction, "isLastLift"));
 }
 
-static void add_items(struct staff_page *page, json_t *model, const json_t *person,
-                      const char *name, item_f *make)
+static void add_items(struct page *page, json_t *model, const json_t *person, const char *name,
+                      item_f *make)
 {
     const json_t *items = json_object_get(person, name);
     json_t *models = json_array();
     for (size_t i = 0; i < json_array_size(items); i++)
         (void)json_array_append_new(models, make(page, person, json_array_get(items, i)));
-    wf_put_flag(model, staff_format(page, "has_%s", name), json_array_size(items) > 0);
+    wf_put_flag(model, page_format(page, "has_%s", name), json_array_size(items) > 0);
     wf_put(model, name, models);
 }
 
 /* Of an open renewal only the dates, since a table shows what is missing. */
-static const char *waiting_for(struct staff_page *page, const json_t *person)
+static const char *waiting_for(struct page *page, const json_t *person)
 {
     wf_date due = people_int(person, "due");
     if (wf_flag_in(person, "isUnreleased"))
@@ -170,13 +169,13 @@ static const char *waiting_for(struct staff_page *page, const json_t *person)
     if (!wf_flag_in(person, "isOwing") || wf_flag_in(person, "isAudited") ||
         wf_flag_in(person, "isPaused"))
         return wf_text_in(person, "waiting");
-    return staff_say(
+    return page_say(
         page, due < page->today ? TEXT_WAS_DUE : TEXT_IS_DUE, {"due", staff_day(page, due)},
         {"late", people_int(person, "lastDay") > due ? people_day(page, person, "lastDay") : ""});
 }
 
 /* Which acts fit the person now. */
-static void add_offers(struct staff_page *page, json_t *model, const json_t *person)
+static void add_offers(struct page *page, json_t *model, const json_t *person)
 {
     const struct wf_edition *edition = wf_policy_edition(page->policy, page->today);
     const json_t *endorsements = json_object_get(person, "endorsements");
@@ -186,7 +185,7 @@ static void add_offers(struct staff_page *page, json_t *model, const json_t *per
         is_overdue |= wf_flag_in(json_array_get(endorsements, i), "isOverdue");
     }
     bool is_open = is_active && people_int(person, "opensOn") <= page->today;
-    wf_put_flag(model, staff_format(page, "in_%s", wf_text_in(person, "state")), true);
+    wf_put_flag(model, page_format(page, "in_%s", wf_text_in(person, "state")), true);
     wf_put_flag(model, "has_standing", json_array_size(endorsements) > 0);
     wf_put_flag(model, "is_owing", wf_flag_in(person, "isOwing"));
     wf_put_flag(model, "is_audited", wf_flag_in(person, "isAudited"));
@@ -201,23 +200,23 @@ static void add_offers(struct staff_page *page, json_t *model, const json_t *per
     wf_put_flag(model, "can_retire", is_active && edition->emeritus);
 }
 
-static void add_signature(struct staff_page *page, json_t *model, const json_t *signature)
+static void add_signature(struct page *page, json_t *model, const json_t *signature)
 {
     if (signature)
         wf_put(model, "signature",
                json_pack("{s:s s:s s:b}", "version", wf_text_in(signature, "version"), "day",
                          people_day(page, signature, "on"),
-                         staff_format(page, "is_%s", wf_text_in(signature, "state")), true));
+                         page_format(page, "is_%s", wf_text_in(signature, "state")), true));
 }
 
-void person_page(struct staff_page *page)
+void person_page(struct page *page)
 {
     const json_t *person = people_one(page, page->id);
     json_t *files = files_by(page, "person", page->id);
     if (!person || !files)
         return;
     if (json_object_get(person, "joinedTo")) {
-        staff_done(page, staff_url(page, "/people/%s", wf_text_in(person, "joinedTo")), NULL);
+        page_done(page, staff_url(page, "/people/%s", wf_text_in(person, "joinedTo")), NULL);
         return;
     }
     json_t *model = people_row_model(page, person);
@@ -235,14 +234,14 @@ void person_page(struct staff_page *page)
     add_items(page, model, person, "sanctions", sanction_model);
     add_signature(page, model, json_object_get(person, "signature"));
     add_offers(page, model, person);
-    staff_show(page, "people_person.html", people_name(page, person), model);
+    page_show(page, "people_person.html", people_name(page, person), model);
 }
 
 /* ---- two records of one person ---- */
 
-static void offer_others(struct staff_page *page, const json_t *person)
+static void offer_others(struct page *page, const json_t *person)
 {
-    const char *typed = staff_field(page, "find");
+    const char *typed = page_field(page, "find");
     g_autoptr(GPtrArray) ids =
         typed[0] ? search(page, "find")
                  : people_ids(page, WF_MESSAGE_PEOPLE_READ,
@@ -253,31 +252,31 @@ static void offer_others(struct staff_page *page, const json_t *person)
     json_t *model = people_row_model(page, person);
     wf_put(model, "others", people_row_models(page, people_rows(page, ids, 0, STAFF_PAGE_ROWS)));
     wf_put_flag(model, "narrow", true);
-    staff_show(page, "people_join.html", TEXT_JOIN_TITLE, model);
+    page_show(page, "people_join.html", TEXT_JOIN_TITLE, model);
 }
 
-static bool join(struct staff_page *page, const char *other)
+static bool join(struct page *page, const char *other)
 {
-    const char *stays = staff_field(page, "stays");
+    const char *stays = page_field(page, "stays");
     const char *ends = strcmp(stays, other) == 0 ? page->id : other;
     bool is_chosen = strcmp(stays, other) == 0 || strcmp(stays, page->id) == 0;
     if (!is_chosen)
-        staff_problem(page, "stays", TEXT_CHOOSE_RECORD);
+        page_problem(page, "stays", TEXT_CHOOSE_RECORD);
     const char *reason = staff_reason(page);
     if (!is_chosen)
         return false;
-    const json_t *both = staff_keep(page, json_pack("[{s:s} {s:s}]", "id", stays, "id", ends));
+    const json_t *both = page_keep(page, json_pack("[{s:s} {s:s}]", "id", stays, "id", ends));
     staff_record(page, &(struct staff_record_entry){.what = TEXT_RECORD_JOIN,
                                                     .people = both,
-                                                    .about = staff_format(page, "person/%s", stays),
+                                                    .about = page_format(page, "person/%s", stays),
                                                     .reason = reason});
     json_t *data = json_pack("{s:s s:s}", "otherPersonId", ends, "reason", TEXT_SEE_RECORD);
     return people_act(page, stays,
-                      (struct staff_call){.message = WF_MESSAGE_PERSON_JOINED, .data = data})
+                      (struct page_call){.message = WF_MESSAGE_PERSON_JOINED, .data = data})
         ->is_ok;
 }
 
-static void compare(struct staff_page *page, const json_t *person, const json_t *other)
+static void compare(struct page *page, const json_t *person, const json_t *other)
 {
     const json_t *both[] = {person, other};
     json_t *model = people_row_model(page, person), *records = json_array();
@@ -289,22 +288,22 @@ static void compare(struct staff_page *page, const json_t *person, const json_t 
     }
     (void)json_object_update_new(model, json_pack("{s:o s:s s:b}", "records", records, "other",
                                                   wf_text_in(other, "id"), "narrow", true));
-    staff_show(page, "people_join.html", TEXT_JOIN_TITLE, model);
+    page_show(page, "people_join.html", TEXT_JOIN_TITLE, model);
 }
 
-void person_join_page(struct staff_page *page)
+void person_join_page(struct page *page)
 {
-    const char *other_id = staff_field(page, "other");
+    const char *other_id = page_field(page, "other");
     const json_t *person = people_one(page, page->id);
     const json_t *other = wf_id_is_valid(other_id) ? people_one(page, other_id) : NULL;
-    if (!person || staff_is_waiting(page))
+    if (!person || page_is_waiting(page))
         return;
     if (json_object_get(person, "joinedTo") || json_object_get(other, "joinedTo"))
-        staff_done(page, staff_url(page, "/people/%s", page->id), TEXT_JOINED_BEFORE);
+        page_done(page, staff_url(page, "/people/%s", page->id), TEXT_JOINED_BEFORE);
     else if (!other)
         offer_others(page, person);
-    else if (page->is_post && join(page, other_id))
-        staff_done(page, staff_url(page, "/people/%s", staff_field(page, "stays")), TEXT_JOINED);
+    else if (page->web.is_post && join(page, other_id))
+        page_done(page, staff_url(page, "/people/%s", page_field(page, "stays")), TEXT_JOINED);
     else
         compare(page, person, other);
 }

@@ -9,77 +9,77 @@
 
 static json_t *ask(void *page, enum wf_message message, const char *to, json_t *arguments)
 {
-    return staff_ask(page, message, staff_format(page, "%s", to), arguments);
+    return page_ask(page, message, page_format(page, "%s", to), arguments);
 }
 
 static json_t *read_rating(void *context, const char *to, uint32_t request)
 {
-    struct staff_page *page = context;
-    struct staff_call call = {.message = WF_MESSAGE_RATINGS_READ,
-                              .to = staff_format(page, "%s", to),
-                              .data = json_pack("{s:i}", "request", (int)request),
-                              .number = request,
-                              .is_optional = true};
-    const struct staff_answer *answer = staff_own_act(page, &call);
+    struct page *page = context;
+    struct page_call call = {.message = WF_MESSAGE_RATINGS_READ,
+                             .to = page_format(page, "%s", to),
+                             .data = json_pack("{s:i}", "request", (int)request),
+                             .number = request,
+                             .is_optional = true};
+    const struct page_answer *answer = page_side_act(page, &call);
     const Endorse__V1__RatingsText *text = NULL;
     if (answer->is_ok) {
         call.message = WF_MESSAGE_RATINGS_WANTED;
         call.data = json_pack("{s:i}", "request", (int)request);
-        answer = staff_query(page, &call);
-        text = staff_unpack(page, answer, &endorse__v1__ratings_text__descriptor);
+        answer = page_query(page, &call);
+        text = page_unpack(answer, &endorse__v1__ratings_text__descriptor);
     }
     if (!answer->has_come)
         return NULL;
-    return staff_keep(page,
-                      text ? json_loads(text->ratings_json, 0, NULL) : json_string(answer->reason));
+    return page_keep(page,
+                     text ? json_loads(text->ratings_json, 0, NULL) : json_string(answer->reason));
 }
 
 /* NULL until it has come.  A record that was joined leads to the one that continues. */
-static const json_t *gather(struct staff_page *page, const json_t **person, bool is_copy)
+static const json_t *gather(struct page *page, const json_t **person, bool is_copy)
 {
     *person = people_one(page, page->id);
     if (json_object_get(*person, "joinedTo"))
-        staff_done(page, staff_url(page, "/people/%s", wf_text_in(*person, "joinedTo")), NULL);
+        page_done(page, staff_url(page, "/people/%s", wf_text_in(*person, "joinedTo")), NULL);
     if (!*person || json_object_get(*person, "joinedTo"))
         return NULL;
     json_t *held = wf_held_gather(&(struct wf_held_source){ask, page, page->book, page->policy,
                                                            page->id, is_copy ? read_rating : NULL});
-    return held ? staff_keep(page, held) : NULL;
+    return held ? page_keep(page, held) : NULL;
 }
 
-static const char *about(struct staff_page *page)
+static const char *about(struct page *page)
 {
-    return staff_format(page, "person/%s", page->id);
+    return page_format(page, "person/%s", page->id);
 }
 
 /* ---- the copy ---- */
 
-void person_copy_page(struct staff_page *page)
+void person_copy_page(struct page *page)
 {
     const json_t *person = people_one(page, page->id);
     if (!person)
         return;
     json_t *model = people_row_model(page, person);
     wf_put_flag(model, "narrow", true);
-    staff_show(page, "people_copy.html", TEXT_COPY_TITLE, model);
+    page_show(page, "people_copy.html", TEXT_COPY_TITLE, model);
 }
 
-static const char *copy_html(struct staff_page *page, const json_t *held, const json_t *person)
+static const char *copy_html(struct page *page, const json_t *held, const json_t *person)
 {
     json_t *model =
         json_pack("{s:s s:s s:o}", "name", people_name(page, person), "holder",
                   wf_text_in(held, "associationName"), "sections", wf_held_sections(held));
-    return staff_render(page, "people_held.html", staff_keep(page, model));
+    return page_render(page, "people_held.html", page_keep(page, model));
 }
 
-void person_copy_download(struct staff_page *page)
+void person_copy_download(struct page *page)
 {
     const json_t *person = NULL, *held = gather(page, &person, true);
-    bool is_json = strcmp(staff_field(page, "format"), "json") == 0;
+    bool is_json = strcmp(page_field(page, "format"), "json") == 0;
     if (!held)
         return;
     char *json = is_json ? json_dumps(held, JSON_INDENT(2)) : NULL;
-    const char *text = json ? staff_format(page, "%s\n", json) : copy_html(page, held, person);
+    const char *text = json ? page_format(page, "%s\n", json) : copy_html(page, held, person);
     free(json);
     staff_record(page,
                  &(struct staff_record_entry){.what = TEXT_RECORD_COPY, .about = about(page)});
@@ -89,54 +89,53 @@ void person_copy_download(struct staff_page *page)
 
 /* ---- erasure ---- */
 
-static const struct staff_answer *order(struct staff_page *page, bool is_undone)
+static const struct page_answer *order(struct page *page, bool is_undone)
 {
-    struct staff_call call = {.message = WF_MESSAGE_ERASURE_SCHEDULED,
-                              .data = json_pack("{s:b}", "isUndone", is_undone)};
+    struct page_call call = {.message = WF_MESSAGE_ERASURE_SCHEDULED,
+                             .data = json_pack("{s:b}", "isUndone", is_undone)};
     return people_act(page, page->id, call);
 }
 
-static bool erase(struct staff_page *page)
+static bool erase(struct page *page)
 {
-    if (!staff_field(page, "checked")[0])
-        staff_problem(page, "checked", TEXT_CONFIRM_REQUEST);
+    if (!page_field(page, "checked")[0])
+        page_problem(page, "checked", TEXT_CONFIRM_REQUEST);
     staff_record(page, &(struct staff_record_entry){.what = TEXT_RECORD_ERASE,
                                                     .about = about(page),
                                                     .reason = staff_reason(page)});
     return order(page, false)->is_ok;
 }
 
-void person_erase_page(struct staff_page *page)
+void person_erase_page(struct page *page)
 {
     const json_t *person = NULL, *held = gather(page, &person, false);
     if (!held)
         return;
-    if (page->is_post ? erase(page) : json_object_get(person, "erasesAt") != NULL) {
-        staff_done(page, staff_url(page, "/people/%s", page->id), NULL);
+    if (page->web.is_post ? erase(page) : json_object_get(person, "erasesAt") != NULL) {
+        page_done(page, staff_url(page, "/people/%s", page->id), NULL);
         return;
     }
     json_t *model = people_row_model(page, person);
     (void)json_object_update_new(model, wf_held_erasure(held));
     wf_put_flag(model, "narrow", true);
-    staff_show(page, "people_erase.html", TEXT_ERASE_TITLE, model);
+    page_show(page, "people_erase.html", TEXT_ERASE_TITLE, model);
 }
 
 /* Asks nothing first, because someone who is erased by now has no page to show the refusal on. */
-void person_undo_erasure(struct staff_page *page)
+void person_undo_erasure(struct page *page)
 {
     staff_record(page, &(struct staff_record_entry){.what = TEXT_RECORD_KEEP,
                                                     .about = about(page),
                                                     .undoes = TEXT_RECORD_ERASE});
-    const struct staff_answer *answer = order(page, true);
+    const struct page_answer *answer = order(page, true);
     if (answer->is_ok)
-        staff_done(page, staff_url(page, "/people/%s", page->id),
-                   answer->is_unchanged ? TEXT_NONE_WAITED : TEXT_KEPT);
+        page_done(page, staff_url(page, "/people/%s", page->id),
+                  answer->is_unchanged ? TEXT_NONE_WAITED : TEXT_KEPT);
     else
-        staff_show(page, "people_not_undone.html", TEXT_NOT_UNDONE,
-                   json_pack("{s:b}", "narrow", 1));
+        page_show(page, "people_not_undone.html", TEXT_NOT_UNDONE, json_pack("{s:b}", "narrow", 1));
 }
 
-void person_erasures_today(struct staff_page *page)
+void person_erasures_today(struct page *page)
 {
     const json_t *rows =
         json_object_get(people_view(page, WF_MESSAGE_PEOPLE_READ, "erasures", NULL), "rows");
@@ -146,9 +145,9 @@ void person_erasures_today(struct staff_page *page)
         wf_time at = wf_number_in(row, "erasesAt");
         staff_todo(page,
                    &(struct staff_todo){
-                       .key = staff_format(page, "erasure/%s", wf_text_in(row, "id")),
-                       .title = staff_say(page, TEXT_TODO_ERASURE, {"name", people_name(page, row)},
-                                          {"time", staff_clock(page, at)}),
+                       .key = page_format(page, "erasure/%s", wf_text_in(row, "id")),
+                       .title = page_say(page, TEXT_TODO_ERASURE, {"name", people_name(page, row)},
+                                         {"time", staff_clock(page, at)}),
                        .detail = TEXT_TODO_ERASURE_DETAIL,
                        .url = url,
                        .button = TEXT_TODO_OPEN,

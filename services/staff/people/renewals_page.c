@@ -7,20 +7,20 @@ enum { NAMED_LINES_MAX = 3 };
 
 /* ---- what happens by itself ---- */
 
-static void add_date(struct staff_page *page, json_t *dates, const char *label, wf_date date)
+static void add_date(struct page *page, json_t *dates, const char *label, wf_date date)
 {
     if (date >= page->today)
         (void)json_array_append_new(dates, json_pack("{s:s s:s s:i}", "label", label, "day",
                                                      staff_day(page, date), "date", date));
 }
 
-static json_t *next_dates(struct staff_page *page, const json_t *summary, bool with_reminders)
+static json_t *next_dates(struct page *page, const json_t *summary, bool with_reminders)
 {
     const json_t *cycle = json_object_get(summary, "dates"),
                  *reminders = json_object_get(cycle, "reminders");
     wf_date due = people_int(cycle, "due"), last_day = people_int(cycle, "lastDay"),
             listed_until = people_int(cycle, "listedUntil");
-    json_t *dates = staff_keep(page, json_array());
+    json_t *dates = page_keep(page, json_array());
     add_date(page, dates, TEXT_OPENS, people_int(cycle, "opensOn"));
     for (size_t i = 0; with_reminders && i < json_array_size(reminders); i++)
         add_date(page, dates, TEXT_REMINDER,
@@ -28,8 +28,8 @@ static json_t *next_dates(struct staff_page *page, const json_t *summary, bool w
     add_date(page, dates, TEXT_DUE, due);
     if (last_day > due && people_int(cycle, "lateFee") > 0)
         add_date(page, dates,
-                 staff_say(page, TEXT_LATE_FEE,
-                           {"amount", people_money(page, people_int(cycle, "lateFee"))}),
+                 page_say(page, TEXT_LATE_FEE,
+                          {"amount", people_money(page, people_int(cycle, "lateFee"))}),
                  due + 1);
     add_date(page, dates, TEXT_NAMES_LEAVE, listed_until + 1);
     if (last_day > listed_until)
@@ -39,7 +39,7 @@ static json_t *next_dates(struct staff_page *page, const json_t *summary, bool w
 
 /* ---- the page ---- */
 
-static json_t *tabs_model(struct staff_page *page, const json_t *summary, const char *current)
+static json_t *tabs_model(struct page *page, const json_t *summary, const char *current)
 {
     static const char *const lists[] = {"endorsed",  "owing", "not-begun", "missing",
                                         "more-time", "late",  "lapsed",    "inactive"};
@@ -52,7 +52,7 @@ static json_t *tabs_model(struct staff_page *page, const json_t *summary, const 
     return tabs;
 }
 
-static void add_summary(struct staff_page *page, json_t *model, const json_t *summary)
+static void add_summary(struct page *page, json_t *model, const json_t *summary)
 {
     static const char *const labels[] = {TEXT_SHARE_COMPLETE, TEXT_SHARE_BEGUN,
                                          TEXT_SHARE_NOT_BEGUN};
@@ -74,19 +74,19 @@ static void add_summary(struct staff_page *page, json_t *model, const json_t *su
 }
 
 /* What narrows a list, for the links that lead on from it. */
-static const char *filter_of(struct staff_page *page)
+static const char *filter_of(struct page *page)
 {
     static const char *const names[] = {"year", "endorsement", "import"};
     const char *filter = "";
     for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
-        if (wf_id_is_valid(staff_field(page, names[i])))
-            filter = staff_format(page, "%s&%s=%s", filter, names[i], staff_field(page, names[i]));
+        if (wf_id_is_valid(page_field(page, names[i])))
+            filter = page_format(page, "%s&%s=%s", filter, names[i], page_field(page, names[i]));
     }
     return filter;
 }
 
 /* An import gives more time without anyone granting it, and reminders name that day. */
-static void add_own_dates(struct staff_page *page, json_t *models, const json_t *rows,
+static void add_own_dates(struct page *page, json_t *models, const json_t *rows,
                           const json_t *summary)
 {
     wf_date due = people_int(json_object_get(summary, "dates"), "usualDue");
@@ -98,13 +98,13 @@ static void add_own_dates(struct staff_page *page, json_t *models, const json_t 
     }
 }
 
-void renewals_page(struct staff_page *page)
+void renewals_page(struct page *page)
 {
     static const char *const owing[] = {"owing", "not-begun", "missing", "more-time", "late", NULL};
     const json_t *summary = people_summary(page);
-    const char *list = staff_field(page, "list");
+    const char *list = page_field(page, "list");
     if (list[0] && !people_list_title(page, list)) {
-        staff_not_found(page);
+        page_not_found(page);
         return;
     }
     if (!list[0] && !summary)
@@ -122,8 +122,8 @@ void renewals_page(struct staff_page *page)
     add_own_dates(page, json_object_get(model, "rows"), rows, summary);
     wf_put_text(model, "list_title", people_list_title(page, list));
     wf_put_text(model, "list_kind",
-                staff_field(page, "endorsement")[0]
-                    ? people_title(page, people_kind_read(page, staff_field(page, "endorsement")))
+                page_field(page, "endorsement")[0]
+                    ? people_title(page, people_kind_read(page, page_field(page, "endorsement")))
                     : "");
     wf_put_text(model, "people", ids->len > 0 ? people_counted(page, ids->len) : "");
     wf_put_flag(model, "is_owing", g_strv_contains(owing, list));
@@ -132,36 +132,35 @@ void renewals_page(struct staff_page *page)
     wf_put_flag(model, "is_lapsed", strcmp(list, "lapsed") == 0);
     wf_put_flag(model, "all_renewed",
                 g_strv_contains(owing, list) && people_count(summary, "owing") == 0);
-    staff_show(page, "people_renewals.html", TEXT_RENEWALS, model);
+    page_show(page, "people_renewals.html", TEXT_RENEWALS, model);
 }
 
 /* ---- Today ---- */
 
-static const char *list_url(struct staff_page *page, const char *list)
+static const char *list_url(struct page *page, const char *list)
 {
     return staff_url(page, "/renewals?list=%s", list);
 }
 
-static wf_time since_day(const struct staff_page *page, wf_date date)
+static wf_time since_day(const struct page *page, wf_date date)
 {
     return date != 0 ? wf_policy_midnight(page->book, page->policy, date) : 0;
 }
 
-static void todo_list(struct staff_page *page, const char *list, int64_t count,
-                      struct staff_todo todo)
+static void todo_list(struct page *page, const char *list, int64_t count, struct staff_todo todo)
 {
     if (count == 0)
         return;
-    todo.key = staff_format(page, "%s/%d", list, todo.due ? (int)todo.due : (int)count);
-    todo.title = staff_say(page, todo.title,
-                           {"people", wf_counted(count, TEXT_PERSON_HAS, TEXT_PEOPLE_HAVE)});
+    todo.key = page_format(page, "%s/%d", list, todo.due ? (int)todo.due : (int)count);
+    todo.title = page_say(page, todo.title,
+                          {"people", wf_counted(count, TEXT_PERSON_HAS, TEXT_PEOPLE_HAVE)});
     todo.url = list_url(page, list);
     todo.button_url = todo.button_url ? todo.button_url : todo.url;
     staff_todo(page, &todo);
 }
 
 /* Returns how many of them could be reminded if they had an address. */
-static int64_t todo_unreachable(struct staff_page *page, const json_t *rows, wf_date due)
+static int64_t todo_unreachable(struct page *page, const json_t *rows, wf_date due)
 {
     size_t count = json_array_size(rows);
     int64_t remindable = 0;
@@ -177,11 +176,11 @@ static int64_t todo_unreachable(struct staff_page *page, const json_t *rows, wf_
         remindable += !wf_text_in(person, "whyNoReminder")[0];
         if (count <= NAMED_LINES_MAX)
             staff_todo(page, &(struct staff_todo){
-                                 .key = staff_format(page, "address/%s", id),
-                                 .title = staff_say(page, TEXT_TODO_NO_ADDRESS,
-                                                    {"name", people_name(page, person)}),
-                                 .detail = staff_format(page, "%s %s", people_unreachable(person),
-                                                        TEXT_TODO_UNREACHABLE_DETAIL),
+                                 .key = page_format(page, "address/%s", id),
+                                 .title = page_say(page, TEXT_TODO_NO_ADDRESS,
+                                                   {"name", people_name(page, person)}),
+                                 .detail = page_format(page, "%s %s", people_unreachable(person),
+                                                       TEXT_TODO_UNREACHABLE_DETAIL),
                                  .url = staff_url(page, "/people/%s", id),
                                  .button = TEXT_CORRECT,
                                  .button_url = staff_url(page, "/people/%s/contact", id),
@@ -190,7 +189,7 @@ static int64_t todo_unreachable(struct staff_page *page, const json_t *rows, wf_
     return remindable;
 }
 
-static void todo_renewals(struct staff_page *page, const json_t *summary, const json_t *unreachable)
+static void todo_renewals(struct page *page, const json_t *summary, const json_t *unreachable)
 {
     const json_t *cycle = json_object_get(summary, "dates");
     wf_date due = people_int(cycle, people_int(cycle, "due") < page->today ? "lastDay" : "due");
@@ -200,9 +199,9 @@ static void todo_renewals(struct staff_page *page, const json_t *summary, const 
         todo_list(page, "owing", people_count(summary, "owing"),
                   (struct staff_todo){
                       .title = TEXT_TODO_OWING,
-                      .detail = staff_say(page, TEXT_TODO_OWING_DETAIL,
-                                          {"date", due ? staff_day(page, due) : ""},
-                                          {"reminded", people_day(page, summary, "remindedOn")}),
+                      .detail = page_say(page, TEXT_TODO_OWING_DETAIL,
+                                         {"date", due ? staff_day(page, due) : ""},
+                                         {"reminded", people_day(page, summary, "remindedOn")}),
                       .button = TEXT_REMIND_THEM,
                       .button_url = staff_url(page, "/renewals/remind?list=owing"),
                       .due = due});
@@ -221,13 +220,13 @@ static void todo_renewals(struct staff_page *page, const json_t *summary, const 
         page, "audited", people_count(summary, "audited"),
         (struct staff_todo){
             .title = TEXT_TODO_AUDIT,
-            .detail = staff_say(page, TEXT_TODO_AUDIT_DETAIL,
-                                {"people", short_ones ? people_counted(page, short_ones) : ""}),
+            .detail = page_say(page, TEXT_TODO_AUDIT_DETAIL,
+                               {"people", short_ones ? people_counted(page, short_ones) : ""}),
             .button = TEXT_OPEN,
             .due = people_int(summary, "auditUntil")});
 }
 
-static void todo_imports(struct staff_page *page, json_t *imports)
+static void todo_imports(struct page *page, json_t *imports)
 {
     const char *id = NULL;
     const json_t *import = NULL;
@@ -235,7 +234,7 @@ static void todo_imports(struct staff_page *page, json_t *imports)
     {
         if (people_int(import, "unreleased") > 0)
             staff_todo(page,
-                       &(struct staff_todo){.key = staff_format(page, "import/%s", id),
+                       &(struct staff_todo){.key = page_format(page, "import/%s", id),
                                             .title = TEXT_TODO_IMPORT,
                                             .detail = TEXT_TODO_IMPORT_DETAIL,
                                             .url = staff_url(page, "/import"),
@@ -245,7 +244,7 @@ static void todo_imports(struct staff_page *page, json_t *imports)
     }
 }
 
-static void todo_doubles(struct staff_page *page, const json_t *pairs)
+static void todo_doubles(struct page *page, const json_t *pairs)
 {
     for (size_t i = 0; i < json_array_size(pairs); i++) {
         const json_t *pair = json_array_get(pairs, i);
@@ -253,8 +252,8 @@ static void todo_doubles(struct staff_page *page, const json_t *pairs)
                                     wf_text_in(pair, "other"));
         staff_todo(page,
                    &(struct staff_todo){
-                       .key = staff_format(page, "twice/%s", wf_text_in(pair, "other")),
-                       .title = staff_say(page, TEXT_TODO_TWICE, {"name", people_name(page, pair)}),
+                       .key = page_format(page, "twice/%s", wf_text_in(pair, "other")),
+                       .title = page_say(page, TEXT_TODO_TWICE, {"name", people_name(page, pair)}),
                        .detail = TEXT_TODO_TWICE_DETAIL,
                        .url = staff_url(page, "/people/%s", wf_text_in(pair, "id")),
                        .button = TEXT_COMPARE,
@@ -262,7 +261,7 @@ static void todo_doubles(struct staff_page *page, const json_t *pairs)
     }
 }
 
-static void add_beside(struct staff_page *page, const json_t *summary)
+static void add_beside(struct page *page, const json_t *summary)
 {
     const json_t *dates = next_dates(page, summary, false);
     int64_t completed = wf_number_in(summary, "completed"), owing = people_count(summary, "owing");
@@ -285,7 +284,7 @@ static void add_beside(struct staff_page *page, const json_t *summary)
     }
 }
 
-void people_today(struct staff_page *page)
+void people_today(struct page *page)
 {
     person_erasures_today(page);
     const json_t *summary = people_summary(page);

@@ -12,33 +12,33 @@
 enum part { APPLYING, RENEWING, KEEPING, CATEGORY };
 
 /* "USD 12.50" as the association writes it; "" if there is nothing to pay. */
-static const char *say_money(struct staff_page *page, const char *value)
+static const char *say_money(struct page *page, const char *value)
 {
     const char *amount = strchr(value, ' ');
     const char *currency = wf_policy_edition(page->policy, page->today)->currency;
     int64_t minor = (int64_t)(g_ascii_strtod(amount ? amount : value, NULL) * 100 + 0.5);
-    return minor > 0 ? staff_format(page, "%s", wf_money(page->locale, currency, minor)) : "";
+    return minor > 0 ? page_format(page, "%s", wf_money(page->locale, currency, minor)) : "";
 }
 
 /* "12-31" as "December 31": a date of a leap year, without the year. */
-static const char *say_day(struct staff_page *page, const char *value)
+static const char *say_day(struct page *page, const char *value)
 {
     wf_date date = WF_NO_DATE;
-    if (!wf_date_parse(staff_format(page, "2000-%s", value), &date))
+    if (!wf_date_parse(page_format(page, "2000-%s", value), &date))
         return value;
     g_autoptr(GString) day = g_string_new(staff_day(page, date));
     (void)g_string_replace(day, ", 2000", "", 1);
     (void)g_string_replace(day, " 2000", "", 1);
-    return staff_format(page, "%s", day->str);
+    return page_format(page, "%s", day->str);
 }
 
-static const char *say_kept(struct staff_page *page, const char *value)
+static const char *say_kept(struct page *page, const char *value)
 {
     return page->policy->keep_files_months > 0 ? value : TEXT_NO_LIMIT;
 }
 
 /* Ratings go with their file at the latest. */
-static const char *say_ratings_kept(struct staff_page *page, const char *value)
+static const char *say_ratings_kept(struct page *page, const char *value)
 {
     int32_t own = page->policy->keep_ratings_months, file = page->policy->keep_files_months;
     if (own > 0 && (file == 0 || own <= file))
@@ -49,7 +49,7 @@ static const char *say_ratings_kept(struct staff_page *page, const char *value)
 static const struct rule {
     enum part part;
     const char *key;
-    const char *(*say)(struct staff_page *page, const char *value); /* NULL: as it is */
+    const char *(*say)(struct page *page, const char *value); /* NULL: as it is */
 } rules[] = {
 #define RULE(part, key, say) {part, #key, say},
 #include "rules_shown.def"
@@ -66,14 +66,14 @@ static void keep_figure(void *figures, const struct wf_policy_figure *figure)
 }
 
 /* Only the files know the sources.  NULL if they do not hold the rules in force, as before a reload. */
-static json_t *read_figures(struct staff_page *page)
+static json_t *read_figures(struct page *page)
 {
-    const char *folder = wf_config_text(wf_worker_config(page->worker), "policy_dir");
+    const char *folder = wf_config_text(wf_worker_config(page->web.worker), "policy_dir");
     struct wf_error error = {0};
     struct wf_policy_files *files = NULL;
     if (wf_policy_files_open(folder, &files, &error))
         return NULL;
-    json_t *figures = staff_keep(page, json_object());
+    json_t *figures = page_keep(page, json_object());
     const struct wf_association *written =
         wf_policy_association(wf_policy_files_book(files), page->association);
     bool is_read =
@@ -90,12 +90,12 @@ static bool is_unused(const char *value)
     return g_strv_contains(nothing, value) || g_str_has_prefix(value, "0 ");
 }
 
-static json_t *part_model(struct staff_page *page, const json_t *figures, const char *heading,
+static json_t *part_model(struct page *page, const json_t *figures, const char *heading,
                           enum part part, int category)
 {
     json_t *rows = json_array();
     for (size_t i = 0; i < G_N_ELEMENTS(rules); i++) {
-        json_t *row = json_object_get(figures, staff_format(page, "%d/%s", category, rules[i].key));
+        json_t *row = json_object_get(figures, page_format(page, "%d/%s", category, rules[i].key));
         if (!row || rules[i].part != part)
             continue;
         if (rules[i].say)
@@ -107,7 +107,7 @@ static json_t *part_model(struct staff_page *page, const json_t *figures, const 
                      part == RENEWING);
 }
 
-static json_t *parts_model(struct staff_page *page, const json_t *figures)
+static json_t *parts_model(struct page *page, const json_t *figures)
 {
     const struct wf_edition *edition = wf_policy_edition(page->policy, page->today);
     json_t *parts = json_pack("[o o o]", part_model(page, figures, TEXT_RENEWING, RENEWING, 0),
@@ -122,12 +122,12 @@ static json_t *parts_model(struct staff_page *page, const json_t *figures)
     return parts;
 }
 
-static void show_rules(struct staff_page *page)
+static void show_rules(struct page *page)
 {
     const json_t *figures = read_figures(page);
-    staff_show(page, "rules.html", TEXT_TITLE,
-               json_pack("{s:s s:o}", "day", staff_day(page, page->today), "parts",
-                         figures ? parts_model(page, figures) : json_array()));
+    page_show(page, "rules.html", TEXT_TITLE,
+              json_pack("{s:s s:o}", "day", staff_day(page, page->today), "parts",
+                        figures ? parts_model(page, figures) : json_array()));
 }
 
 static const struct staff_route routes[] = {

@@ -5,13 +5,13 @@
 
 #include "team_texts.def"
 
-static unsigned roles_here(const struct staff_page *page)
+static unsigned roles_here(const struct page *page)
 {
     return STAFF_AUDITOR |
            (page->policy ? STAFF_COORDINATOR | STAFF_REVIEWER | STAFF_STAND_IN : STAFF_OPERATIONS);
 }
 
-static json_t *member_model(struct staff_page *page, json_t *member)
+static json_t *member_model(struct page *page, json_t *member)
 {
     const char *association = wf_text_in(member, "association"),
                *account = wf_text_in(member, "account");
@@ -33,7 +33,7 @@ static json_t *member_model(struct staff_page *page, json_t *member)
     return row;
 }
 
-static json_t *former_model(struct staff_page *page, json_t *member)
+static json_t *former_model(struct page *page, json_t *member)
 {
     wf_time erase_at = wf_number_in(member, "eraseAt");
     json_t *row = json_copy(member);
@@ -42,7 +42,7 @@ static json_t *former_model(struct staff_page *page, json_t *member)
     return row;
 }
 
-static void show_team(struct staff_page *page)
+static void show_team(struct page *page)
 {
     const json_t *team =
         staff_team(page, roles_here(page) | STAFF_COORDINATOR | STAFF_STAND_IN, true);
@@ -52,44 +52,43 @@ static void show_team(struct staff_page *page)
         json_array_append_new(former, former_model(page, json_array_get(left, i)));
     for (size_t i = 0; i < json_array_size(team); i++)
         json_array_append_new(rows, member_model(page, json_array_get(team, i)));
-    staff_show(page, "team.html", page->policy ? TEXT_TITLE : TEXT_MENU,
-               json_pack("{s:o, s:o, s:b, s:b}", "rows", rows, "former", former, "has_former",
-                         json_array_size(left) > 0, "is_ops", !page->policy));
+    page_show(page, "team.html", page->policy ? TEXT_TITLE : TEXT_MENU,
+              json_pack("{s:o, s:o, s:b, s:b}", "rows", rows, "former", former, "has_former",
+                        json_array_size(left) > 0, "is_ops", !page->policy));
 }
 
-static const char *role_choices(struct staff_page *page, unsigned roles)
+static const char *role_choices(struct page *page, unsigned roles)
 {
-    json_t *model = staff_keep(page, json_pack("{s:b}", "is_ops", !page->policy));
+    json_t *model = page_keep(page, json_pack("{s:b}", "is_ops", !page->policy));
     for (unsigned role = 1; role <= STAFF_AUDITOR; role <<= 1)
         wf_put_flag(model, wf_role_code(role), roles & role);
     wf_put_flag(model, "stand_in", roles & STAFF_STAND_IN);
-    return staff_render(page, "team_roles.html", model);
+    return page_render(page, "team_roles.html", model);
 }
 
-static unsigned role_field(struct staff_page *page, unsigned roles)
+static unsigned role_field(struct page *page, unsigned roles)
 {
-    unsigned role = wf_role_of(staff_field(page, "role")) & roles;
+    unsigned role = wf_role_of(page_field(page, "role")) & roles;
     if (!role)
-        staff_problem(page, "role", TEXT_NO_ROLE);
+        page_problem(page, "role", TEXT_NO_ROLE);
     return role;
 }
 
 /* ---- inviting ---- */
 
-static void show_invitation(struct staff_page *page)
+static void show_invitation(struct page *page)
 {
     json_t *places = json_array();
     for (int32_t i = 0; !page->policy && i < page->book->count; i++)
         json_array_append_new(places, json_pack("{s:s, s:s}", "id", page->book->associations[i].id,
                                                 "name", page->book->associations[i].name));
-    staff_show(page, "team_invite.html", TEXT_TITLE_INVITE,
-               json_pack("{s:b, s:b, s:o, s:s}", "narrow", true, "is_ops", !page->policy, "places",
-                         places, "roles",
-                         role_choices(page, roles_here(page) | STAFF_COORDINATOR)));
+    page_show(page, "team_invite.html", TEXT_TITLE_INVITE,
+              json_pack("{s:b, s:b, s:o, s:s}", "narrow", true, "is_ops", !page->policy, "places",
+                        places, "roles", role_choices(page, roles_here(page) | STAFF_COORDINATOR)));
 }
 
 /* Someone other than `account` who has the role, and this value as their member `name`. */
-static const json_t *other_with(struct staff_page *page, const char *account, unsigned role,
+static const json_t *other_with(struct page *page, const char *account, unsigned role,
                                 const char *name, const char *value)
 {
     const json_t *team = staff_team(page, role, !page->policy);
@@ -102,29 +101,29 @@ static const json_t *other_with(struct staff_page *page, const char *account, un
     return NULL;
 }
 
-static const char *association_without_coordinator(struct staff_page *page, const char *account)
+static const char *association_without_coordinator(struct page *page, const char *account)
 {
-    const char *association = staff_field(page, "association");
+    const char *association = page_field(page, "association");
     if (!wf_policy_association(page->book, association))
-        staff_problem(page, "association", TEXT_NO_ASSOCIATION);
+        page_problem(page, "association", TEXT_NO_ASSOCIATION);
     else if (other_with(page, account, STAFF_COORDINATOR, "association", association))
-        staff_problem(page, "association", TEXT_HAS_COORDINATOR);
+        page_problem(page, "association", TEXT_HAS_COORDINATOR);
     return association;
 }
 
-static const char *person_field(struct staff_page *page, const char *account, unsigned role)
+static const char *person_field(struct page *page, const char *account, unsigned role)
 {
-    const char *person = staff_field(page, "person");
+    const char *person = page_field(page, "person");
     const json_t *other = other_with(page, account, STAFF_REVIEWER, "person", person);
     if (person[0] && !wf_id_is_valid(person))
-        staff_problem(page, "person", TEXT_BAD_PERSON);
+        page_problem(page, "person", TEXT_BAD_PERSON);
     else if (other && role == STAFF_REVIEWER)
-        staff_problem(page, "person",
-                      staff_say(page, TEXT_PERSON_TAKEN, {"name", wf_text_in(other, "name")}));
+        page_problem(page, "person",
+                     page_say(page, TEXT_PERSON_TAKEN, {"name", wf_text_in(other, "name")}));
     return person;
 }
 
-static bool tie(struct staff_page *page, const char *account, char *person)
+static bool tie(struct page *page, const char *account, char *person)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = ACCOUNT_ACT(TIE);
@@ -132,15 +131,15 @@ static bool tie(struct staff_page *page, const char *account, char *person)
     return staff_account_act(page, account, &act)->is_ok;
 }
 
-static void invite(struct staff_page *page)
+static void invite(struct page *page)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     char account[STAFF_ACCOUNT_LENGTH + 1];
     act.kind = ACCOUNT_ACT(GRANT);
-    act.name = (char *)staff_required(page, "name", STAFF_NAME_MOST, TEXT_NO_NAME);
-    act.email = (char *)staff_field(page, "email");
+    act.name = (char *)page_required(page, "name", STAFF_NAME_MOST, TEXT_NO_NAME);
+    act.email = (char *)page_field(page, "email");
     if (!wf_email_is_valid(act.email))
-        staff_problem(page, "email", TEXT_BAD_EMAIL);
+        page_problem(page, "email", TEXT_BAD_EMAIL);
     wf_account_id(visit_of(page)->server->link_key, act.email, account);
     act.role = role_field(page, roles_here(page) | STAFF_COORDINATOR);
     act.association = (char *)page->association;
@@ -149,40 +148,40 @@ static void invite(struct staff_page *page)
     act.person = (char *)person_field(page, account, act.role);
     staff_record(page,
                  &(struct staff_record_entry){
-                     .what = staff_say(page, TEXT_RECORD_GRANTED, {"role", wf_role_code(act.role)}),
-                     .about = staff_format(page, "account/%s", account),
+                     .what = page_say(page, TEXT_RECORD_GRANTED, {"role", wf_role_code(act.role)}),
+                     .about = page_format(page, "account/%s", account),
                      .reason = staff_reason(page),
                      .association = act.association});
-    const struct staff_answer *answer = staff_account_act(page, account, &act);
+    const struct page_answer *answer = staff_account_act(page, account, &act);
     const char *has_role = act.person[0] ? TEXT_HAS_ROLE_TIED : TEXT_HAS_ROLE;
     if (answer->is_unchanged)
         staff_record_result(page, has_role);
     if (answer->is_ok &&
         (!answer->is_unchanged || !act.person[0] || tie(page, account, act.person)))
-        staff_done(page, staff_url(page, "/staff"),
-                   answer->is_unchanged ? has_role
-                                        : staff_say(page, TEXT_INVITED, {"name", act.name}));
+        page_done(page, staff_url(page, "/staff"),
+                  answer->is_unchanged ? has_role
+                                       : page_say(page, TEXT_INVITED, {"name", act.name}));
     else
         show_invitation(page);
 }
 
 /* ---- changing and ending ---- */
 
-static json_t *find_member(struct staff_page *page)
+static json_t *find_member(struct page *page)
 {
     const json_t *team = staff_colleagues(page, wf_role_of(page->second_id));
     for (size_t i = 0; i < json_array_size(team); i++) {
         if (strcmp(wf_text_in(json_array_get(team, i), "account"), page->id) == 0)
             return json_array_get(team, i);
     }
-    if (page->is_post)
-        staff_done(page, staff_url(page, "/staff"), TEXT_ROLE_GONE);
+    if (page->web.is_post)
+        page_done(page, staff_url(page, "/staff"), TEXT_ROLE_GONE);
     else
-        staff_not_found(page);
+        page_not_found(page);
     return NULL;
 }
 
-static void show_change(struct staff_page *page)
+static void show_change(struct page *page)
 {
     json_t *member = find_member(page);
     if (!member)
@@ -191,10 +190,10 @@ static void show_change(struct staff_page *page)
     wf_put_flag(model, "narrow", true);
     wf_put_text(model, "roles",
                 role_choices(page, roles_here(page) & ~wf_role_of(page->second_id)));
-    staff_show(page, "team_change.html", TEXT_TITLE_CHANGE, model);
+    page_show(page, "team_change.html", TEXT_TITLE_CHANGE, model);
 }
 
-static bool act_on_role(struct staff_page *page, Endorse__V1__AccountActKind kind, unsigned role)
+static bool act_on_role(struct page *page, Endorse__V1__AccountActKind kind, unsigned role)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = kind;
@@ -204,7 +203,7 @@ static bool act_on_role(struct staff_page *page, Endorse__V1__AccountActKind kin
 }
 
 /* The new role comes first, so that a refusal leaves the old one.  A stand-in cannot have both at once. */
-static bool replace_role(struct staff_page *page, unsigned old, unsigned role)
+static bool replace_role(struct page *page, unsigned old, unsigned role)
 {
     if (role && (old | role) & STAFF_STAND_IN)
         return act_on_role(page, ACCOUNT_ACT(END), old) &&
@@ -213,31 +212,30 @@ static bool replace_role(struct staff_page *page, unsigned old, unsigned role)
            act_on_role(page, ACCOUNT_ACT(END), old);
 }
 
-static void change(struct staff_page *page)
+static void change(struct page *page)
 {
     const json_t *member = find_member(page);
     if (!member)
         return;
-    bool ends = strcmp(staff_field(page, "role"), "none") == 0;
+    bool ends = strcmp(page_field(page, "role"), "none") == 0;
     unsigned old = wf_role_of(page->second_id),
              role = ends ? old : role_field(page, roles_here(page) & ~old);
-    staff_record(page,
-                 &(struct staff_record_entry){
-                     .what = staff_say(page, ends ? TEXT_RECORD_ENDED : TEXT_RECORD_CHANGED,
-                                       {"old", page->second_id}, {"role", wf_role_code(role)}),
-                     .about = staff_format(page, "account/%s", page->id),
-                     .reason = staff_reason(page)});
+    staff_record(page, &(struct staff_record_entry){
+                           .what = page_say(page, ends ? TEXT_RECORD_ENDED : TEXT_RECORD_CHANGED,
+                                            {"old", page->second_id}, {"role", wf_role_code(role)}),
+                           .about = page_format(page, "account/%s", page->id),
+                           .reason = staff_reason(page)});
     if (replace_role(page, old, ends ? 0 : role))
-        staff_done(page, staff_url(page, "/staff"),
-                   staff_say(page, ends ? TEXT_ENDED : TEXT_CHANGED,
-                             {"name", wf_text_in(member, "name")}, {"role", wf_role_code(role)}));
+        page_done(page, staff_url(page, "/staff"),
+                  page_say(page, ends ? TEXT_ENDED : TEXT_CHANGED,
+                           {"name", wf_text_in(member, "name")}, {"role", wf_role_code(role)}));
     else
         show_change(page);
 }
 
 /* ---- erasing ---- */
 
-static json_t *find_former(struct staff_page *page)
+static json_t *find_former(struct page *page)
 {
     const json_t *left = staff_colleagues(page, STAFF_FORMER);
     for (size_t i = 0; i < json_array_size(left); i++) {
@@ -247,36 +245,36 @@ static json_t *find_former(struct staff_page *page)
     return NULL;
 }
 
-static void erase(struct staff_page *page)
+static void erase(struct page *page)
 {
     json_t *member = find_former(page);
     const char *back = staff_url(page, "/staff");
     if (!member) {
-        staff_not_found(page);
+        page_not_found(page);
         return;
     }
-    if (page->is_post) {
+    if (page->web.is_post) {
         staff_record(
             page, &(struct staff_record_entry){.what = TEXT_RECORD_ERASED,
-                                               .about = staff_format(page, "account/%s", page->id),
+                                               .about = page_format(page, "account/%s", page->id),
                                                .reason = staff_reason(page)});
         if (act_on_role(page, ACCOUNT_ACT(ERASE), 0))
-            staff_done_undo(page, back, TEXT_ERASING,
-                            staff_url(page, "/former-staff/%s/keep", page->id));
+            page_done_undo(page, back, TEXT_ERASING,
+                           staff_url(page, "/former-staff/%s/keep", page->id));
     }
     json_t *model = former_model(page, member);
     wf_put_flag(model, "narrow", true);
-    staff_show(page, "team_erase.html", TEXT_TITLE_ERASE, model);
+    page_show(page, "team_erase.html", TEXT_TITLE_ERASE, model);
 }
 
-static void keep(struct staff_page *page)
+static void keep(struct page *page)
 {
     staff_record(page,
                  &(struct staff_record_entry){.what = TEXT_RECORD_KEPT,
-                                              .about = staff_format(page, "account/%s", page->id),
+                                              .about = page_format(page, "account/%s", page->id),
                                               .undoes = TEXT_RECORD_ERASED});
     if (act_on_role(page, ACCOUNT_ACT(KEEP), 0))
-        staff_done(page, staff_url(page, "/staff"), TEXT_KEPT);
+        page_done(page, staff_url(page, "/staff"), TEXT_KEPT);
     else
         show_team(page);
 }

@@ -6,7 +6,7 @@
 enum { ASIDE_DAYS_MOST = 366, ASIDE_DAYS_USUAL = 7 };
 static const wf_time visit_noted_every = 10 * WF_MINUTE;
 
-static void add_sides(struct staff_page *page, json_t *model)
+static void add_sides(struct page *page, json_t *model)
 {
     static const char *const names[] = {
         [STAFF_CHANGED] = "changed", [STAFF_OTHERS] = "others", [STAFF_DATES] = "dates"};
@@ -20,21 +20,21 @@ static void add_sides(struct staff_page *page, json_t *model)
     }
 }
 
-static void note_visit(struct staff_page *page)
+static void note_visit(struct page *page)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = ACCOUNT_ACT(VISIT);
     act.association = (char *)page->association;
     if (page->role == STAFF_COORDINATOR &&
-        page->now - wf_number_in(visit_of(page)->run.account, "visit") >= visit_noted_every)
-        (void)staff_own_act(
-            page, &(struct staff_call){.message = WF_MESSAGE_ACCOUNT_ACT,
-                                       .to = staff_format(page, "intake/account/%s", page->account),
-                                       .payload = &act.base,
-                                       .patience = WF_SECOND});
+        page->web.now - wf_number_in(page->me, "visit") >= visit_noted_every)
+        (void)page_side_act(
+            page, &(struct page_call){.message = WF_MESSAGE_ACCOUNT_ACT,
+                                      .to = page_format(page, "intake/account/%s", page->account),
+                                      .payload = &act.base,
+                                      .patience = WF_SECOND});
 }
 
-static void show_today(struct staff_page *page)
+static void show_today(struct page *page)
 {
     struct today_lines lines = today_gather(page);
     size_t count = json_array_size(lines.open), offset = staff_offset(page);
@@ -53,15 +53,15 @@ static void show_today(struct staff_page *page)
     wf_put_optional(model, "visit", visit ? staff_day(page, staff_date_of(page, visit)) : NULL);
     add_sides(page, model);
     note_visit(page);
-    staff_show(page, "today.html", TEXT_TITLE, model);
+    page_show(page, "today.html", TEXT_TITLE, model);
 }
 
-static uint32_t line_of(const struct staff_page *page)
+static uint32_t line_of(const struct page *page)
 {
     return (uint32_t)(g_ascii_strtoull(page->id, NULL, 10) & INT32_MAX);
 }
 
-static void show_aside(struct staff_page *page)
+static void show_aside(struct page *page)
 {
     const json_t *open = today_gather(page).open;
     char usual[WF_DATE_TEXT];
@@ -69,14 +69,14 @@ static void show_aside(struct staff_page *page)
     for (size_t i = 0; i < json_array_size(open); i++) {
         json_t *line = json_array_get(open, i);
         if (wf_number_in(line, "line") == line_of(page))
-            staff_show(
+            page_show(
                 page, "aside.html", TEXT_TITLE_ASIDE,
                 json_pack("{s:b, s:O, s:s}", "narrow", true, "line", line, "typed_until", usual));
     }
-    staff_done(page, staff_url(page, "/today"), TEXT_GONE);
+    page_done(page, staff_url(page, "/today"), TEXT_GONE);
 }
 
-static bool mark(struct staff_page *page, wf_date until)
+static bool mark(struct page *page, wf_date until)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     char day[WF_DATE_TEXT] = "";
@@ -89,24 +89,24 @@ static bool mark(struct staff_page *page, wf_date until)
     return staff_account_act(page, page->account, &act)->is_ok;
 }
 
-static void set_aside(struct staff_page *page)
+static void set_aside(struct page *page)
 {
     wf_date latest = page->today + ASIDE_DAYS_MOST;
-    wf_date until = staff_field(page, "open-ended")[0] ? latest : staff_date_field(page, "until");
+    wf_date until = page_field(page, "open-ended")[0] ? latest : page_date_field(page, "until");
     if (until != WF_NO_DATE && (until <= page->today || until > latest))
-        staff_problem(page, "until", TEXT_BAD_DAY);
+        page_problem(page, "until", TEXT_BAD_DAY);
     if (mark(page, until))
-        staff_done_undo(page, staff_url(page, "/today"),
-                        staff_say(page, TEXT_SET_ASIDE, {"date", staff_day(page, until)}),
-                        staff_url(page, "/today/%s/back", page->id));
+        page_done_undo(page, staff_url(page, "/today"),
+                       page_say(page, TEXT_SET_ASIDE, {"date", staff_day(page, until)}),
+                       staff_url(page, "/today/%s/back", page->id));
     else
         show_aside(page);
 }
 
-static void bring_back(struct staff_page *page)
+static void bring_back(struct page *page)
 {
     if (mark(page, WF_NO_DATE))
-        staff_done(page, staff_url(page, "/today"), TEXT_BACK);
+        page_done(page, staff_url(page, "/today"), TEXT_BACK);
     else
         show_today(page);
 }

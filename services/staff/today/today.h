@@ -10,8 +10,8 @@ struct today_lines {
     bool is_whole;        /* every area could be read */
 };
 
-struct today_lines today_gather(struct staff_page *page);
+struct today_lines today_gather(struct page *page);
 /* 0: this is the first visit. */
-wf_time today_visit_before(const struct staff_page *page);
+wf_time today_visit_before(const struct page *page);
 
 #endif

@@ -5,25 +5,24 @@
 
 enum { SOON_DAYS = 14, LONG_DAYS = 30, FIRST_VISIT_DAYS = 7 };
 
-static const char *time_left(struct staff_page *page, wf_date due)
+static const char *time_left(struct page *page, wf_date due)
 {
     wf_date days = due - page->today;
     if (!days)
         return TEXT_DUE_TODAY;
-    return staff_format(page, "%s",
-                        days > 0 ? wf_counted(days, TEXT_DAY_LEFT, TEXT_DAYS_LEFT)
-                                 : wf_counted(-days, TEXT_DAY_LATE, TEXT_DAYS_LATE));
+    return page_format(page, "%s",
+                       days > 0 ? wf_counted(days, TEXT_DAY_LEFT, TEXT_DAYS_LEFT)
+                                : wf_counted(-days, TEXT_DAY_LATE, TEXT_DAYS_LATE));
 }
 
-void staff_todo(struct staff_page *page, const struct staff_todo *todo)
+void staff_todo(struct page *page, const struct staff_todo *todo)
 {
     bool has_due = todo->due > 0, is_soon = has_due && todo->due - page->today <= SOON_DAYS;
-    wf_time since = todo->since ? todo->since : page->now;
+    wf_time since = todo->since ? todo->since : page->web.now;
     json_t *line = json_object();
-    char mac[STAFF_HEX + 1];
-    staff_mac(visit_of(page)->server,
-              staff_format(page, "line %s %lld", todo->key, (long long)todo->since), mac);
-    wf_put_number(line, "line", g_ascii_strtoll(mac + STAFF_HEX - 8, NULL, 16) & INT32_MAX);
+    char mac[PAGE_HEX + 1];
+    page_mac(page, page_format(page, "line %s %lld", todo->key, (long long)todo->since), mac);
+    wf_put_number(line, "line", g_ascii_strtoll(mac + PAGE_HEX - 8, NULL, 16) & INT32_MAX);
     wf_put_text(line, "title", todo->title);
     wf_put_text(line, "detail", todo->detail);
     wf_put_text(line, "url", todo->url ? todo->url : todo->button_url);
@@ -31,7 +30,7 @@ void staff_todo(struct staff_page *page, const struct staff_todo *todo)
     wf_put_text(line, "button_url", todo->button_url ? todo->button_url : todo->url);
     /* A date is a smaller number than any time, so near deadlines come before the longest wait. */
     wf_put_number(line, "rank", is_soon ? todo->due : since);
-    wf_put_flag(line, "is_late", is_soon || page->now - since >= LONG_DAYS * WF_DAY);
+    wf_put_flag(line, "is_late", is_soon || page->web.now - since >= LONG_DAYS * WF_DAY);
     if (is_soon || (has_due && !todo->since))
         wf_put_text(line, "age", time_left(page, todo->due));
     else
@@ -39,7 +38,7 @@ void staff_todo(struct staff_page *page, const struct staff_todo *todo)
     json_array_append_new(visit_of(page)->run.todos, line);
 }
 
-void staff_beside(struct staff_page *page, const struct staff_beside *line)
+void staff_beside(struct page *page, const struct staff_beside *line)
 {
     json_t *row = json_pack("{s:i, s:i}", "side", (int)line->side, "date", line->date);
     wf_put_text(row, "label", line->label);
@@ -50,46 +49,48 @@ void staff_beside(struct staff_page *page, const struct staff_beside *line)
     json_array_append_new(visit_of(page)->run.besides, row);
 }
 
-wf_time today_visit_before(const struct staff_page *page)
+wf_time today_visit_before(const struct page *page)
 {
-    const json_t *account = visit_of(page)->run.account;
+    const json_t *account = page->me;
     wf_time latest = wf_number_in(account, "visit");
-    return page->now - latest >= STAFF_VISIT_PAUSE ? latest : wf_number_in(account, "visitBefore");
+    return page->web.now - latest >= STAFF_VISIT_PAUSE ? latest
+                                                       : wf_number_in(account, "visitBefore");
 }
 
-wf_time staff_last_visit(const struct staff_page *page)
+wf_time staff_last_visit(const struct page *page)
 {
     wf_time visit = today_visit_before(page);
-    return visit ? visit : page->now - FIRST_VISIT_DAYS * WF_DAY;
+    return visit ? visit : page->web.now - FIRST_VISIT_DAYS * WF_DAY;
 }
 
 /* An area that cannot be read does not take the others with it. */
-static bool read_area(struct staff_page *page, size_t area)
+static bool read_area(struct page *page, size_t area)
 {
     struct staff_visit *visit = visit_of(page);
-    const char *key = staff_format(page, "%s %zu", page->association, area);
+    const char *key = page_format(page, "%s %zu", page->association, area);
     wf_time last = wf_number_in(visit->server->today_read, key);
-    visit->run.patience = 3 * WF_SECOND;
+    page->web.run.patience = 3 * WF_SECOND;
     staff_areas[area]->today(page);
-    visit->run.patience = 0;
-    if (!visit->run.failure) {
-        if (!staff_is_waiting(page))
-            staff_remember(visit->server->today_read, key, json_integer(page->now));
+    page->web.run.patience = 0;
+    if (!page->web.run.failure) {
+        if (!page_is_waiting(page))
+            staff_remember(visit->server->today_read, key, json_integer(page->web.now));
         return true;
     }
-    visit->run.failure = STAFF_NO_FAILURE;
+    page->web.run.failure = PAGE_NO_FAILURE;
+    page->web.run.failure_reason = NULL;
     if (!json_array_size(visit->run.alarms))
         staff_alarm(page, TEXT_INCOMPLETE,
-                    staff_say(page, TEXT_PART_UNREAD,
-                              {"date", last ? staff_day(page, staff_date_of(page, last)) : ""},
-                              {"time", staff_clock(page, last)}),
+                    page_say(page, TEXT_PART_UNREAD,
+                             {"date", last ? staff_day(page, staff_date_of(page, last)) : ""},
+                             {"time", staff_clock(page, last)}),
                     NULL);
     return false;
 }
 
-static wf_date aside_until(const struct staff_page *page, const json_t *line)
+static wf_date aside_until(const struct page *page, const json_t *line)
 {
-    const json_t *marks = json_object_get(visit_of(page)->run.account, "aside");
+    const json_t *marks = json_object_get(page->me, "aside");
     for (size_t i = 0; i < json_array_size(marks); i++) {
         if (wf_number_in(json_array_get(marks, i), "line") == wf_number_in(line, "line"))
             return (wf_date)wf_number_in(json_array_get(marks, i), "until");
@@ -97,10 +98,9 @@ static wf_date aside_until(const struct staff_page *page, const json_t *line)
     return WF_NO_DATE;
 }
 
-struct today_lines today_gather(struct staff_page *page)
+struct today_lines today_gather(struct page *page)
 {
-    struct today_lines lines = {staff_keep(page, json_array()), staff_keep(page, json_array()),
-                                true};
+    struct today_lines lines = {page_keep(page, json_array()), page_keep(page, json_array()), true};
     for (size_t area = 0; staff_areas[area]; area++) {
         if (staff_areas[area]->today &&
             (!page->is_stand_in || staff_areas[area]->is_for_stand_ins) && !read_area(page, area))

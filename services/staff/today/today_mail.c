@@ -10,15 +10,15 @@ enum {
     WORKING_DAYS = 5
 };
 
-static bool is_working_time(const struct staff_page *page)
+static bool is_working_time(const struct page *page)
 {
     wf_time hour =
-        (page->now - wf_policy_midnight(page->book, page->policy, page->today)) / WF_HOUR;
+        (page->web.now - wf_policy_midnight(page->book, page->policy, page->today)) / WF_HOUR;
     return (page->today + EPOCH_WEEKDAY) % 7 < WORKING_DAYS && hour >= FIRST_HOUR &&
            hour <= LAST_HOUR;
 }
 
-static bool stands_in(const struct staff_page *page, const json_t *grants)
+static bool stands_in(const struct page *page, const json_t *grants)
 {
     for (size_t i = 0; i < json_array_size(grants); i++) {
         const json_t *grant = json_array_get(grants, i);
@@ -29,7 +29,7 @@ static bool stands_in(const struct staff_page *page, const json_t *grants)
     return false;
 }
 
-static void tell_coordinator(struct staff_page *page)
+static void tell_coordinator(struct page *page)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     uint32_t numbers[LINES_MOST];
@@ -37,7 +37,7 @@ static void tell_coordinator(struct staff_page *page)
     if (!page->policy || !is_working_time(page))
         return;
     page->role = STAFF_COORDINATOR;
-    const json_t *account = visit_of(page)->run.account = staff_ask_account(page, json_object());
+    const json_t *account = page->me = staff_ask_account(page, json_object());
     if (!account || wf_number_in(account, "toldOn") >= page->today ||
         wf_number_in(account, "mailsOff") & STAFF_MAIL_WAITING)
         return;
@@ -56,7 +56,7 @@ static void tell_coordinator(struct staff_page *page)
         (void)staff_account_act(page, page->account, &act);
 }
 
-static void list_coordinators(struct staff_page *page)
+static void list_coordinators(struct page *page)
 {
     const json_t *team = staff_team(page, STAFF_COORDINATOR | STAFF_STAND_IN, true);
     for (size_t i = 0; i < json_array_size(team); i++) {
@@ -69,27 +69,27 @@ static void list_coordinators(struct staff_page *page)
 
 static bool is_at_it(const struct staff_server *server)
 {
-    for (const GList *link = server->visits.head; link; link = link->next) {
+    for (const GList *link = server->site.pages.head; link; link = link->next) {
         const struct staff_visit *visit = link->data;
-        if (visit->serve == tell_coordinator || visit->serve == list_coordinators)
+        if (visit->page.web.serve == tell_coordinator || visit->page.web.serve == list_coordinators)
             return true;
     }
     return false;
 }
 
-static void begin(struct staff_server *server, staff_page_f *work, const char *association,
+static void begin(struct staff_server *server, page_f *work, const char *association,
                   const char *account)
 {
     struct staff_visit *visit = staff_visit_create(server, work);
     (void)g_strlcpy(visit->association, association, sizeof visit->association);
     (void)g_strlcpy(visit->account, account, sizeof visit->account);
-    staff_visit_run(visit);
+    page_run(&visit->page);
 }
 
 /* One at a time, so that people at work do not notice. */
 void staff_daily_turn(struct staff_server *server)
 {
-    wf_time hour = wf_worker_now(server->worker) / WF_HOUR;
+    wf_time hour = wf_worker_now(server->site.worker) / WF_HOUR;
     while (json_array_size(server->to_tell) && !is_at_it(server)) {
         const json_t *next = json_array_get(server->to_tell, 0);
         begin(server, tell_coordinator, wf_text_in(next, "association"),

@@ -1,0 +1,212 @@
+/* page.h - the one way to answer a request in gateway, desk, and workspace.
+ *
+ * A page is one function that reads straight down.  When it asks for something that has not come yet, it gets
+ * nothing, what it sends is dropped, and it runs again from the top once all its answers are there.  So a page
+ * has no effects but through these functions, and asks the same in each run.
+ *
+ *     static void give_time(struct page *page)
+ *     {
+ *         wf_date until = page_date_field(page, "until");
+ *         if (page_act(page, &(struct page_call){.message = ..., .to = ..., .data = json_pack(...)})->is_ok)
+ *             page_done(page, "/applications", TEXT_TIME_GIVEN);
+ *         else
+ *             page_show(page, "time.html", TEXT_TITLE, model);    with the problems, and all that was typed
+ *     }
+ *
+ * Whatever these functions return belongs to the page and lives at least until the run ends. */
+#ifndef PAGE_H
+#define PAGE_H
+
+#include "http_text.h"
+#include "wf_member.h"
+#include "wf_worker.h"
+
+#include <glib.h>
+
+#define PAGE_PRINTF(at) __attribute__((format(printf, at, (at) + 1)))
+enum { PAGE_HEX = 32 /* digits of a form's ID or an act's key */, PAGE_TICKETS = 8 };
+
+/* Each program defines it, with `struct page_base web` as its first member. */
+struct page;
+typedef void page_f(struct page *page);
+
+enum page_failure { PAGE_NO_FAILURE, PAGE_UNAVAILABLE, PAGE_NOTHING, PAGE_BROKEN };
+
+/* What one run makes.  All of it is dropped when the page runs again. */
+struct page_run {
+    enum page_failure failure;
+    const char *failure_reason; /* the owner's code, or NULL */
+    wf_time patience;           /* of calls that name none; 0: the usual */
+    const char *leads_to;
+    struct wf_http_response response; /* status 0: none yet */
+    GPtrArray *texts;
+    json_t *kept, *problems;
+    bool awaits_answer, awaits_act;
+};
+
+/* One request, from its arrival to its answer. */
+struct page_base {
+    struct wf_worker *worker;
+    char *path, *query; /* the query as it came */
+    struct http_params params;
+    bool is_post;
+    bool is_from_elsewhere;     /* the browser says that another site sent it */
+    json_t *fields;             /* name -> values: the form's, then the query's */
+    wf_time now;                /* business time, the same in each run */
+    wf_time began;              /* the machine's clock */
+    char form_id[PAGE_HEX + 1]; /* random, but the same if a form with a token is sent twice */
+
+    /* The program sets these. */
+    const char *locale; /* of templates; NULL is English */
+    const char *owner;  /* whom a form's token and the sentence after an act are bound to */
+
+    unsigned acts_ok, acts_failed, acts_unsure;
+    struct page_run run;
+
+    /* The kit's own. */
+    struct page_site *site;
+    page_f *serve;
+    uint64_t tickets[PAGE_TICKETS]; /* a form that is sent again meanwhile gets the same answer */
+    size_t ticket_count;            /* 0: the program's own work */
+    json_t *headers;
+    GHashTable *uploads, *calls;
+    GQueue unsent;
+    GList link;
+    unsigned flying, runs;
+    void *stash;
+    void (*release_stash)(void *thing);
+};
+
+/* ---- asking and acting ---- */
+
+struct page_call {
+    enum wf_message message;
+    const char *to;    /* "intake/application/N", or "intake" with `instance` */
+    unsigned instance; /* below page_instances() */
+    const ProtobufCMessage *payload;
+    /* Taken.  In place of the payload: its JSON as a portal would publish it, or a StaffQuestion's arguments. */
+    json_t *data;
+    /* Tells apart acts of one form with the same message and address.  A question with another number is asked
+     * anew. */
+    unsigned number;
+    const char *key;   /* an act's idempotency key; NULL: it comes from the form's ID */
+    wf_time delay;     /* ms to wait before it is sent */
+    wf_time patience;  /* ms to wait for its answer; 0: ten seconds */
+    bool is_dry;       /* an act is judged and nothing is written */
+    bool is_optional;  /* the page deals with a failure itself, as in bulk acts */
+    bool is_eager;     /* a question that does not wait for the acts before it */
+    const char *field; /* of the form: where an act's refusal is shown; NULL: only on top */
+};
+struct page_answer {
+    bool has_come;
+    bool
+        is_ok; /* answered; of an act: applied, held, or unchanged, now or when it was first sent */
+    bool is_unchanged;
+    enum wf_reply reply;
+    uint32_t retry_after_ms;
+    const char *reason, *text; /* code and sentence of a failure; else "" */
+    struct wf_bytes payload;
+    json_t *json; /* the payload if it is JSON text; else NULL */
+};
+
+/* Any question.  Never NULL, and it lives as long as the request.  Unless the call is optional, NOT_FOUND and DENIED
+ * bring the page of nothing, and other failures a page that says to try again. */
+const struct page_answer *page_query(struct page *page, const struct page_call *call);
+/* A StaffQuestion (staff.proto), which the owner answers with JSON text.  `arguments` is taken and may be NULL.
+ * NULL: it has not come, so return, or ask for more first. */
+json_t *page_ask(struct page *page, enum wf_message message, const char *to, json_t *arguments);
+/* Sends an act once, however often the page runs or the form is sent, and waits for its result.  Never NULL.
+ * Nothing leaves while the form has a problem or a question is open.  A failure becomes a problem of the form.
+ * Acts of one run leave in order without waiting for each other, so a bulk act is a loop. */
+const struct page_answer *page_act(struct page *page, const struct page_call *call);
+/* An act that only keeps books, such as noting that ratings are read.  It leaves in a GET too, and whatever
+ * problems the form has.  It is not counted, and its failure is the page's to deal with. */
+const struct page_answer *page_side_act(struct page *page, const struct page_call *call);
+/* NULL unless the answer is ok and is such a message. */
+const void *page_unpack(const struct page_answer *answer,
+                        const ProtobufCMessageDescriptor *descriptor);
+unsigned page_instances(const struct page *page, enum wf_service service);
+bool page_is_waiting(const struct page *page);
+
+/* ---- what was sent.  Control characters are spaces, and a broken escape stands for itself. ---- */
+
+const char *page_field(struct page *page, const char *name); /* "" if absent */
+json_t *page_fields(struct page *page, const char *name);    /* all values: checked boxes */
+/* NULL if absent.  Only those that page_input.c lists are kept. */
+const char *page_header(const struct page *page, const char *name);
+/* A line of the summary on top, linked to the element whose id is `field` (may be NULL). */
+void page_problem(struct page *page, const char *field, const char *sentence);
+bool page_has_problems(const struct page *page);
+/* These note a problem if the field is empty, longer than `most` bytes, or no date (then WF_NO_DATE). */
+const char *page_required(struct page *page, const char *name, size_t most, const char *if_empty);
+wf_date page_date_field(struct page *page, const char *name);
+
+struct page_file {
+    const char *name;
+    struct wf_bytes bytes; /* empty: none was chosen */
+};
+struct page_file page_upload(struct page *page, const char *field);
+const char *page_hidden(struct page *page, const char *name, const char *value); /* HTML */
+/* Hidden inputs that bring the same file along with the next form, which is multipart too. */
+const char *page_carry_upload(struct page *page, const char *field);
+/* Hidden inputs with everything that was sent. */
+const char *page_carry_form(struct page *page);
+
+/* ---- cookies and form tokens ---- */
+
+#define PAGE_TOKEN_FIELD "form-token"
+const char *page_cookie(struct page *page, const char *name); /* "" if absent */
+void page_set_cookie(struct page *page, const char *name, const char *value, wf_time life);
+/* A token for a form that counts as drawn at that time of the machine's clock. */
+const char *page_token(struct page *page, wf_time drawn);
+/* True if the form has the owner's token and is young enough.  If it is the owner's, `drawn` is set. */
+bool page_has_token(struct page *page, wf_time *drawn);
+/* Under the site's key. */
+void page_mac(const struct page *page, const char *text, char hex[static PAGE_HEX + 1]);
+
+/* ---- answering: the first of these in a run that waits for nothing counts ---- */
+
+/* Draws a template inside layout.html, and takes the model.  Templates also have:
+ *   [[text]]                      translated (wf_language.h)
+ *   {{>other.html}}               that template in place
+ *   {{here}}                      this page's path
+ *   {{typed_X}}                   what was sent as field X, else the model's own typed_X, else ""
+ *   {{&error_X}} {{&invalid_X}}   the problem of field X as a paragraph; the attributes for its input
+ * The status is 200, or with problems 422, or 503 if the fate of an act is unknown. */
+void page_show(struct page *page, const char *name, const char *title, json_t *model);
+void page_show_status(struct page *page, unsigned status, const char *name, const char *title,
+                      json_t *model);
+/* Any other answer; the body is copied.  False: it does not count. */
+bool page_send(struct page *page, unsigned status, const char *type, struct wf_bytes body);
+/* Leads to `url`, which shows the sentence (may be NULL) once. */
+void page_done(struct page *page, const char *url, const char *sentence);
+/* The same with an Undo button, which posts to `undo_url`. */
+void page_done_undo(struct page *page, const char *url, const char *sentence, const char *undo_url);
+void page_not_found(struct page *page);
+/* False while the page waits, has failed, or has answered. */
+bool page_may_answer(const struct page *page);
+
+/* A part of a page, for {{&part}}.  Borrows the model. */
+const char *page_render(struct page *page, const char *name, json_t *model);
+/* {{&error_X}} and {{&invalid_X}}, for fields that come from a table. */
+const char *page_error_of(struct page *page, const char *field);
+const char *page_invalid_of(struct page *page, const char *field);
+const char *page_escape(struct page *page, const char *text);
+
+/* ---- texts and memory ---- */
+
+const char *page_format(struct page *page, const char *format, ...) PAGE_PRINTF(2);
+const char *page_say_values(struct page *page, const char *text, const struct wf_value *values,
+                            size_t count);
+#define page_say(page, text, ...)                                                                  \
+    page_say_values(page, text, (const struct wf_value[]){__VA_ARGS__},                            \
+                    sizeof(const struct wf_value[]){__VA_ARGS__} / sizeof(struct wf_value))
+/* These take a value, a text from g_malloc, or a buffer's content, and release it when the run ends. */
+json_t *page_keep(struct page *page, json_t *value);
+const char *page_own(struct page *page, char *text);
+const char *page_own_buffer(struct page *page, struct wf_buffer *buffer);
+/* Keeps one costly thing, such as a parsed spreadsheet, from run to run. */
+void page_stash(struct page *page, void *thing, void (*release)(void *thing));
+void *page_stashed(const struct page *page);
+
+#endif

@@ -1,0 +1,111 @@
+/* The answers: a page in its layout, any other body, and a redirection with its sentence. */
+#include "page_site.h"
+
+#include "wf_config.h"
+#include "wf_json.h"
+#include "wf_language.h"
+#include "wf_seal.h"
+
+enum { SENTENCE_MOST = 600 /* characters; it must fit a cookie */ };
+
+bool page_may_answer(const struct page *page)
+{
+    const struct page_run *run = &page_base(page)->run;
+    return !page_is_waiting(page) && !run->failure && !run->response.status;
+}
+
+void page_not_found(struct page *page)
+{
+    if (page_may_answer(page))
+        page_base(page)->run.failure = PAGE_NOTHING;
+}
+
+bool page_send(struct page *page, unsigned status, const char *type, struct wf_bytes body)
+{
+    struct wf_http_response *response = &page_base(page)->run.response;
+    if (!page_may_answer(page))
+        return false;
+    response->status = status;
+    response->type = page_own(page, g_strdup(type));
+    response->body = (struct wf_bytes){
+        (const uint8_t *)page_own(page, g_memdup2(body.data, body.length)), body.length};
+    return true;
+}
+
+/* ---- the sentence after an act.  It may have names, so the browser keeps it, sealed. ---- */
+
+void page_done_undo(struct page *page, const char *url, const char *sentence, const char *undo_url)
+{
+    struct page_base *web = page_base(page);
+    struct wf_buffer text = {0}, sealed = {0};
+    if (!page_may_answer(page))
+        return;
+    web->run.response.status = 303;
+    web->run.leads_to = page_own(page, g_uri_escape_string(url, "/?&=%#+:,", FALSE));
+    http_field(&web->run.response, "Location", web->run.leads_to);
+    if (!sentence || !sentence[0])
+        return;
+    if (g_utf8_strlen(sentence, -1) > SENTENCE_MOST)
+        sentence =
+            page_format(page, "%s…", page_own(page, g_utf8_substring(sentence, 0, SENTENCE_MOST)));
+    json_t *done = page_keep(page, json_object());
+    wf_put_text(done, "sentence", sentence);
+    wf_put_text(done, "undo", undo_url);
+    wf_json_dump(done, &text);
+    wf_seal(web->site->key, page_base(page)->owner, wf_buffer_bytes(&text), &sealed);
+    page_set_cookie(page, "done", page_own(page, g_base64_encode(sealed.data, sealed.length)),
+                    WF_MINUTE);
+    wf_buffer_fini(&text);
+    wf_buffer_fini(&sealed);
+}
+
+void page_done(struct page *page, const char *url, const char *sentence)
+{
+    page_done_undo(page, url, sentence, NULL);
+}
+
+static void add_done(struct page *page, json_t *frame)
+{
+    struct wf_buffer text = {0};
+    gsize length = 0;
+    g_autofree guchar *sealed = g_base64_decode(page_cookie(page, "done"), &length);
+    if (page_base(page)->is_post || !length ||
+        !wf_unseal(page_base(page)->site->key, page_base(page)->owner,
+                   (struct wf_bytes){sealed, length}, &text)) {
+        wf_buffer_fini(&text);
+        return;
+    }
+    wf_put(frame, "done", json_loads(page_own_buffer(page, &text), 0, NULL));
+    page_set_cookie(page, "done", "", 0);
+}
+
+/* ---- the layout ---- */
+
+void page_show_status(struct page *page, unsigned status, const char *name, const char *title,
+                      json_t *model)
+{
+    struct page_base *web = page_base(page);
+    const struct page_style *style = web->site->style;
+    (void)page_keep(page, model);
+    if (!page_may_answer(page))
+        return;
+    json_t *frame = page_keep(page, json_pack("{s:O}", "problems", web->run.problems));
+    wf_put_text(frame, "title", wf_in(web->locale, title));
+    wf_put_flag(frame, "is_sandbox", wf_config_flag(wf_worker_config(web->worker), "sandbox"));
+    if (style->frame)
+        style->frame(page, frame, model);
+    wf_put_flag(frame, "has_problems", page_has_problems(page));
+    if (web->owner)
+        add_done(page, frame);
+    const char *content = page_render(page, name, model);
+    wf_put_text(frame, "content",
+                style->restores_choices ? page_restore_choices(page, content) : content);
+    (void)page_send(page, status, "text/html; charset=utf-8",
+                    wf_bytes_of(page_render(page, "layout.html", frame)));
+}
+
+void page_show(struct page *page, const char *name, const char *title, json_t *model)
+{
+    unsigned trouble = page_base(page)->acts_unsure ? 503 : 422;
+    page_show_status(page, page_has_problems(page) ? trouble : 200, name, title, model);
+}

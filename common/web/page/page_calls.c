@@ -1,0 +1,424 @@
+/* Questions and acts of a page: each is sent once, and its answer is kept for the later runs. */
+#include "page_site.h"
+
+#include "wf_config.h"
+#include "wf_json.h"
+#include "wf_log.h"
+#include "wf_results.h"
+#include "wf_seal.h"
+
+#include <sodium.h>
+
+#include "page_kit_texts.def"
+
+#define RESULT(kind) ENDORSE__V1__RESULT_KIND__RESULT_KIND_##kind
+enum {
+    FLYING_MOST = 64,
+    PAUSE_LEAST_MS = 5,
+    PAUSE_MOST_MS = 250,
+    ARENA_LEAST = 64 * 1024,
+    ARENA_FACTOR = 32
+};
+static const wf_time usual_patience = 10 * WF_SECOND;
+
+/* The numbers are part of an act's key, so a form that is sent again after an upgrade must find them unchanged. */
+enum call_kind { QUESTION = 0, TRIAL = 2, ACT = 3, SIDE_ACT = 4 };
+
+struct call {
+    struct page_answer answer;
+    struct page *page;
+    enum call_kind kind;
+    enum wf_message message;
+    char key[PAGE_HEX + 1];
+    char *to, *actor, *given_key, *reason, *text;
+    unsigned instance;
+    struct wf_buffer bytes;           /* the payload, then the answer's */
+    struct wf_buffer result_question; /* packed in the run, since only a run knows who asks */
+    struct wf_arena arena;
+    const void *unpacked;
+    bool is_pending; /* stored; its result is being asked for */
+    wf_time patience, send_at, pause, deadline;
+};
+
+static const struct page_answer not_yet = {.reason = "", .text = ""};
+
+/* A payload may hold a link's token or an exam's text. */
+static void wipe(struct wf_buffer *bytes)
+{
+    if (bytes->data)
+        explicit_bzero(bytes->data, bytes->length);
+    wf_buffer_fini(bytes);
+}
+
+static void free_call(gpointer pointer)
+{
+    struct call *call = pointer;
+    json_decref(call->answer.json);
+    wipe(&call->bytes);
+    wf_buffer_fini(&call->result_question);
+    if (call->arena.memory)
+        wf_arena_fini(&call->arena);
+    g_free(call->to);
+    g_free(call->actor);
+    g_free(call->given_key);
+    g_free(call->reason);
+    g_free(call->text);
+    g_free(call);
+}
+
+void page_calls_open(struct page *page)
+{
+    page_base(page)->calls = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, free_call);
+}
+
+static wf_time monotonic(const struct page *page)
+{
+    struct wf_clock *clock = wf_worker_clock(page_base(page)->worker);
+    return clock->monotonic(clock);
+}
+
+/* ---- payloads ---- */
+
+static void pack_question(const struct page *page, const json_t *arguments,
+                          struct wf_buffer *packed)
+{
+    Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;
+    char *json = json_dumps(arguments, JSON_COMPACT | JSON_ENSURE_ASCII);
+    page_base(page)->site->style->sign(page, &question);
+    question.json = json ? json : (char *)"{}";
+    wf_pack(&question.base, packed);
+    free(json);
+}
+
+static int pack(struct page *page, const struct page_call *wanted, struct wf_buffer *packed,
+                char path[static WF_PATH_MAX], struct wf_error *error)
+{
+    const struct wf_message_row *row = wf_message_row(wanted->message);
+    const ProtobufCMessage *message = wanted->payload;
+    struct wf_arena arena;
+    if (!message && row->descriptor == &endorse__v1__staff_question__descriptor) {
+        pack_question(page, wanted->data, packed);
+        return 0;
+    }
+    wf_arena_init(&arena, message ? WF_KIB : ARENA_LEAST + 4 * row->bytes_max);
+    if (!message)
+        message = wf_json_read(wanted->data ? wanted->data : page_keep(page, json_object()),
+                               row->descriptor, &arena, path, error);
+    bool is_good = message && (!(row->from & WF_FROM_PORTAL) ||
+                               wf_validate_subject(message, row->kind, path, error) == 0);
+    if (is_good)
+        wf_pack(message, packed);
+    wf_arena_fini(&arena);
+    if (is_good && packed->length > row->bytes_max)
+        return wf_fail(error, WF_INVALID, "%s", TEXT_TOO_MUCH);
+    return is_good ? 0 : -1;
+}
+
+/* ---- answers ---- */
+
+static void settle(struct call *call, enum wf_reply reply, const char *reason, const char *text)
+{
+    struct page_base *web = page_base(call->page);
+    call->answer.has_come = true;
+    call->answer.reply = reply;
+    call->answer.is_ok = reply == WF_REPLY_OK;
+    call->answer.reason = call->reason = g_strdup(reason);
+    call->answer.text = call->text = g_strdup(text);
+    if (call->kind != ACT)
+        return;
+    web->acts_ok += call->answer.is_ok;
+    web->acts_failed += !call->answer.is_ok;
+    web->acts_unsure += reply == WF_REPLY_BUSY;
+}
+
+static void give_up(struct call *call)
+{
+    const char *text = call->kind == ACT ? TEXT_UNSURE : TEXT_TRY_AGAIN;
+    settle(call, WF_REPLY_BUSY, call->is_pending ? "pending" : "no-answer",
+           call->is_pending ? TEXT_PENDING : text);
+}
+
+/* When an owner is silent, the rest of a bulk act does not wait its turn to find that out. */
+static void give_up_the_like(const struct call *call)
+{
+    GQueue *unsent = &page_base(call->page)->unsent;
+    for (guint left = unsent->length; left; left--) {
+        struct call *other = g_queue_pop_head(unsent);
+        if (other->message == call->message && call->kind != QUESTION)
+            give_up(other);
+        else
+            g_queue_push_tail(unsent, other);
+    }
+}
+
+static void try_later(struct call *call)
+{
+    call->pause = CLAMP(2 * call->pause, PAUSE_LEAST_MS, PAUSE_MOST_MS);
+    call->send_at = monotonic(call->page) + call->pause;
+    if (call->send_at < call->deadline) {
+        g_queue_push_head(&page_base(call->page)->unsent, call);
+        return;
+    }
+    give_up(call);
+    if (!call->is_pending)
+        give_up_the_like(call);
+}
+
+static void keep_payload(struct call *call, struct wf_bytes payload)
+{
+    wipe(&call->bytes);
+    if (!payload.length)
+        return;
+    wf_buffer_append(&call->bytes, payload.data, payload.length);
+    call->answer.payload = wf_buffer_bytes(&call->bytes);
+    if (payload.data[0] == '{' || payload.data[0] == '[')
+        call->answer.json = json_loadb((const char *)payload.data, payload.length, 0, NULL);
+}
+
+static bool is_event(const struct call *call)
+{
+    return g_str_has_prefix(call->to, "intake/application/") ||
+           g_str_has_prefix(call->to, "intake/person/");
+}
+
+static void await_result(struct call *call)
+{
+    call->is_pending = true;
+    if (!call->result_question.length) {
+        give_up(call);
+        return;
+    }
+    wipe(&call->bytes);
+    wf_buffer_append(&call->bytes, call->result_question.data, call->result_question.length);
+    try_later(call);
+}
+
+static bool is_patient(const struct call *call)
+{
+    return page_base(call->page)->site->style->is_patient;
+}
+
+static void take_result(struct call *call, const struct wf_outcome *outcome)
+{
+    struct wf_outcome told = *outcome;
+    struct wf_arena arena;
+    if (!is_event(call))
+        told.payload.length = 0;
+    wf_arena_init(&arena, WF_KIB + 2 * told.payload.length);
+    const Endorse__V1__EventResult *result = wf_result_of(&told, &arena);
+    Endorse__V1__ResultKind kind = result ? result->kind : RESULT(APPLIED);
+    if (kind == RESULT(PENDING) && call->kind != TRIAL &&
+        (is_patient(call) || strcmp(outcome->reason, "parked") == 0)) {
+        await_result(call);
+    } else {
+        keep_payload(call, outcome->payload);
+        call->answer.is_unchanged = kind == RESULT(UNCHANGED);
+        settle(call, kind == RESULT(REFUSED) ? WF_REPLY_REFUSED : WF_REPLY_OK,
+               result ? result->reason : "", result ? result->text : "");
+    }
+    wf_arena_fini(&arena);
+}
+
+static void on_reply(void *context, const struct wf_outcome *outcome)
+{
+    struct call *call = context;
+    struct page_base *web = page_base(call->page);
+    enum wf_reply reply = outcome->reply;
+    bool is_question = call->kind == QUESTION;
+    web->flying--;
+    call->answer.retry_after_ms = outcome->retry_after_ms;
+    if (reply == WF_REPLY_BUSY && is_patient(call)) {
+        try_later(call);
+    } else if (reply == WF_REPLY_BUSY) {
+        give_up(call);
+    } else if (!is_question &&
+               (reply == WF_REPLY_OK || reply == WF_REPLY_REFUSED || reply == WF_REPLY_DUPLICATE)) {
+        take_result(call, outcome);
+    } else if (!is_question &&
+               reply == WF_REPLY_CONFLICT) { /* the same form, with another time in its act */
+        settle(call, call->kind == SIDE_ACT ? WF_REPLY_OK : reply, outcome->reason,
+               TEXT_SENT_BEFORE);
+    } else {
+        keep_payload(call, outcome->payload);
+        settle(call, reply, outcome->reason, outcome->text);
+    }
+    if (web->flying || web->unsent.length)
+        (void)page_calls_send(call->page);
+    else
+        page_run(call->page);
+}
+
+/* ---- sending ---- */
+
+static void send_call(struct call *call, wf_time now)
+{
+    struct page_base *web = page_base(call->page);
+    const char *key = call->given_key ? call->given_key : call->key;
+    if (!call->deadline)
+        call->deadline = now + call->patience;
+    web->flying++;
+    wf_worker_ask(
+        web->worker,
+        &(struct wf_ask){.message = call->is_pending ? WF_MESSAGE_RESULT_ASKED : call->message,
+                         .to = call->to,
+                         .partition = call->instance,
+                         .actor = call->actor,
+                         .key = call->kind != QUESTION && !call->is_pending ? key : "",
+                         .traceparent = "",
+                         .payload = wf_buffer_bytes(&call->bytes),
+                         .is_dry = call->kind == TRIAL,
+                         .timeout = MAX(call->deadline - now, WF_SECOND),
+                         .done = on_reply,
+                         .context = call});
+}
+
+/* A call that must wait holds back those behind it, so acts keep their order. */
+wf_time page_calls_send(struct page *page)
+{
+    struct page_base *web = page_base(page);
+    wf_time now = monotonic(page);
+    while (web->unsent.length && web->flying < FLYING_MOST) {
+        const struct call *first = g_queue_peek_head(&web->unsent);
+        if (first->send_at > now)
+            return first->send_at;
+        send_call(g_queue_pop_head(&web->unsent), now);
+    }
+    return WF_NEVER;
+}
+
+/* An act is known by its form and place; a question by its payload too. */
+static void make_key(struct page *page, const struct page_call *wanted, enum call_kind kind,
+                     char key[static PAGE_HEX + 1])
+{
+    struct wf_buffer text = {0};
+    uint8_t digest[32];
+    wf_buffer_format(&text, "%s %d %s %s %u %u ", page_base(page)->form_id, (int)kind,
+                     wf_message_row(wanted->message)->type, wanted->to, wanted->instance,
+                     wanted->number);
+    if (kind != ACT && kind != SIDE_ACT && wanted->payload)
+        wf_pack(wanted->payload, &text);
+    else if (kind != ACT && kind != SIDE_ACT && wanted->data)
+        wf_json_dump(wanted->data, &text);
+    wf_sha256(wf_buffer_bytes(&text), digest);
+    (void)sodium_bin2hex(key, PAGE_HEX + 1, digest, PAGE_HEX / 2);
+    wipe(&text);
+}
+
+static struct call *begin_call(struct page *page, const struct page_call *wanted,
+                               enum call_kind kind, const char *key)
+{
+    struct page_base *web = page_base(page);
+    struct call *call = g_new(struct call, 1);
+    struct wf_error error = {0};
+    struct wf_address address;
+    wf_time patience = web->run.patience ? web->run.patience : usual_patience;
+    char path[WF_PATH_MAX] = "";
+    *call = (struct call){
+        .answer = not_yet,
+        .page = page,
+        .kind = kind,
+        .message = wanted->message,
+        .to = g_strdup(wanted->to),
+        .actor = g_strdup(web->site->style->actor ? web->site->style->actor(page) : ""),
+        .given_key = g_strdup(wanted->key),
+        .instance = wanted->instance,
+        .patience = wanted->patience ? wanted->patience : patience,
+        .send_at = monotonic(page) + wanted->delay};
+    strcpy(call->key, key);
+    g_hash_table_insert(web->calls, call->key, call);
+    if (kind != QUESTION && is_patient(call) && is_event(call))
+        pack_question(
+            page,
+            page_keep(page, json_pack("{s:s, s:s}", "subject", call->to + strlen("intake/"), "key",
+                                      wanted->key ? wanted->key : key)),
+            &call->result_question);
+    if (!wf_address_parse(call->to, &address) && !wf_service_find(call->to, &address.service))
+        settle(call, WF_REPLY_NOT_FOUND, "not-found", TEXT_NO_SUCH_NUMBER);
+    else if (pack(page, wanted, &call->bytes, path, &error))
+        settle(call, WF_REPLY_INVALID, path, error.text);
+    else
+        g_queue_push_tail(&web->unsent, call);
+    return call;
+}
+
+/* A question waits for the acts before it, so that it sees what they did. */
+static bool may_leave(struct page *page, const struct page_call *wanted, enum call_kind kind)
+{
+    const struct page_style *style = page_base(page)->site->style;
+    const struct page_run *run = &page_base(page)->run;
+    if (kind == ACT)
+        return !run->awaits_answer && !run->failure && !page_has_problems(page) &&
+               (!style->may_act || style->may_act(page));
+    return wanted->is_eager || kind == SIDE_ACT || !run->awaits_act;
+}
+
+static const struct page_answer *make_call(struct page *page, const struct page_call *wanted,
+                                           enum call_kind kind)
+{
+    struct page_base *web = page_base(page);
+    char key[PAGE_HEX + 1];
+    make_key(page, wanted, kind, key);
+    struct call *call = g_hash_table_lookup(web->calls, key);
+    if (!call && may_leave(page, wanted, kind))
+        call = begin_call(page, wanted, kind, key);
+    json_decref(wanted->data);
+    if (call && !call->answer.has_come && (kind == ACT || kind == SIDE_ACT))
+        web->run.awaits_act = true;
+    else if (call && !call->answer.has_come)
+        web->run.awaits_answer = true;
+    return call ? &call->answer : &not_yet;
+}
+
+const struct page_answer *page_query(struct page *page, const struct page_call *call)
+{
+    struct page_run *run = &page_base(page)->run;
+    const struct page_answer *answer = make_call(page, call, call->is_dry ? TRIAL : QUESTION);
+    if (!answer->has_come || answer->is_ok || call->is_optional || call->is_dry || run->failure)
+        return answer;
+    run->failure = answer->reply == WF_REPLY_NOT_FOUND || answer->reply == WF_REPLY_DENIED
+                       ? PAGE_NOTHING
+                       : PAGE_UNAVAILABLE;
+    run->failure_reason = answer->reason;
+    if (run->failure == PAGE_UNAVAILABLE && answer->reply != WF_REPLY_BUSY)
+        wf_log(WF_LOG_PAGE_BROKEN, "type=%s why=%s", wf_message_row(call->message)->type,
+               answer->text);
+    return answer;
+}
+
+const struct page_answer *page_act(struct page *page, const struct page_call *call)
+{
+    const struct page_answer *answer = make_call(page, call, call->is_dry ? TRIAL : ACT);
+    if (answer->has_come && !answer->is_ok && !call->is_optional)
+        page_problem(page, answer->reply == WF_REPLY_BUSY ? NULL : call->field, answer->text);
+    return answer;
+}
+
+const struct page_answer *page_side_act(struct page *page, const struct page_call *call)
+{
+    return make_call(page, call, SIDE_ACT);
+}
+
+const void *page_unpack(const struct page_answer *answer,
+                        const ProtobufCMessageDescriptor *descriptor)
+{
+    struct call *call = (struct call *)answer;
+    if (!answer->is_ok)
+        return NULL;
+    if (!call->arena.memory) {
+        wf_arena_init(&call->arena, 4 * WF_KIB + ARENA_FACTOR * answer->payload.length);
+        call->unpacked = wf_unpack(descriptor, answer->payload, &call->arena);
+    }
+    return call->unpacked;
+}
+
+json_t *page_ask(struct page *page, enum wf_message message, const char *to, json_t *arguments)
+{
+    const struct page_answer *answer =
+        page_query(page, &(struct page_call){.message = message, .to = to, .data = arguments});
+    return answer->is_ok ? answer->json : NULL;
+}
+
+unsigned page_instances(const struct page *page, enum wf_service service)
+{
+    return wf_config_instances(wf_worker_config(page_base(page)->worker), service);
+}

@@ -1,0 +1,281 @@
+/* What was typed and uploaded, and what is wrong with it. */
+#include "page_site.h"
+
+#include "http_multipart.h"
+#include "wf_json.h"
+#include "wf_language.h"
+#include "wf_text.h"
+
+#include "page_kit_texts.def"
+
+#define CARRIED "carried-"
+enum { VALUES_MOST = 30000, UPLOADS_MOST = 4 };
+
+struct upload {
+    char *name;
+    GBytes *bytes;
+};
+
+static const char *const kept_headers[] = {"Accept-Language", "Content-Type", "Cookie",
+                                           "Idempotency-Key", "If-None-Match"};
+
+static void free_upload(gpointer pointer)
+{
+    struct upload *upload = pointer;
+    g_free(upload->name);
+    g_bytes_unref(upload->bytes);
+    g_free(upload);
+}
+
+/* Pasted text often has characters that no owner takes and no one can see.  They become spaces.  Browsers send a line
+ * break as CR LF, and dropping the CR gives each text one fingerprint. */
+static char *tidy(struct wf_bytes typed, bool trims)
+{
+    g_autofree char *valid =
+        g_utf8_make_valid(typed.length ? (const char *)typed.data : "", (gssize)typed.length);
+    GString *text = g_string_sized_new(typed.length);
+    for (const char *at = valid; *at; at = g_utf8_next_char(at)) {
+        gssize length = g_utf8_next_char(at) - at;
+        if (!wf_text_is_readable(at, (size_t)length, true))
+            g_string_append_c(text, ' ');
+        else if (*at != '\r')
+            g_string_append_len(text, at, length);
+    }
+    char *tidied = g_string_free(text, FALSE);
+    return trims ? g_strstrip(tidied) : tidied;
+}
+
+static void add_value(json_t *fields, struct wf_bytes typed_name, struct wf_bytes typed_value,
+                      bool trims)
+{
+    g_autofree char *name = tidy(typed_name, true), *value = tidy(typed_value, trims);
+    if (!json_object_get(fields, name))
+        wf_put(fields, name, json_array());
+    json_array_append_new(json_object_get(fields, name), json_string(value));
+}
+
+/* Browsers leave a lone "%" as it is. */
+static struct wf_bytes decode(const uint8_t *text, size_t length, uint8_t *to)
+{
+    size_t made = 0;
+    for (size_t i = 0; i < length; i++) {
+        if (text[i] == '%' && length - i > 2 && g_ascii_isxdigit(text[i + 1]) &&
+            g_ascii_isxdigit(text[i + 2])) {
+            to[made++] = (uint8_t)(g_ascii_xdigit_value((char)text[i + 1]) * 16 +
+                                   g_ascii_xdigit_value((char)text[i + 2]));
+            i += 2;
+        } else {
+            to[made++] = text[i] == '+' ? ' ' : text[i];
+        }
+    }
+    return (struct wf_bytes){to, made};
+}
+
+size_t page_fields_read(json_t *fields, struct wf_bytes text, bool trims)
+{
+    uint8_t *decoded = g_malloc(text.length + 1);
+    size_t count = 0;
+    for (size_t start = 0; start < text.length && count <= VALUES_MOST;) {
+        const uint8_t *pair = text.data + start, *end = memchr(pair, '&', text.length - start);
+        size_t length = end ? (size_t)(end - pair) : text.length - start;
+        const uint8_t *equals = memchr(pair, '=', length);
+        size_t named = equals ? (size_t)(equals - pair) : length,
+               skipped = named + (equals != NULL);
+        if (length)
+            add_value(fields, decode(pair, named, decoded),
+                      decode(pair + skipped, length - skipped, decoded + named), trims);
+        count += length > 0;
+        start += length + 1;
+    }
+    g_free(decoded);
+    return count;
+}
+
+static void add_upload(struct page_base *web, const char *field, struct wf_bytes name,
+                       GBytes *bytes)
+{
+    struct upload *upload = g_new(struct upload, 1);
+    *upload = (struct upload){.name = tidy(name, true), .bytes = bytes};
+    g_hash_table_insert(web->uploads, g_strdup(field), upload);
+}
+
+/* "<base64> <file name>".  A newly chosen file wins. */
+static void add_carried(struct page_base *web, const char *field, struct wf_bytes value)
+{
+    g_autofree char *text = g_strndup((const char *)value.data, value.length);
+    char *space = text ? strchr(text, ' ') : NULL;
+    gsize length = 0;
+    if (!space || g_hash_table_contains(web->uploads, field))
+        return;
+    *space = '\0';
+    guchar *bytes = g_base64_decode(text, &length);
+    add_upload(web, field, wf_bytes_of(space + 1), g_bytes_new_take(bytes, length));
+}
+
+static void add_part(struct page_base *web, const struct http_part *part, bool trims)
+{
+    g_autofree char *name = tidy(part->name, true);
+    if (part->file_name.data && part->content.length)
+        add_upload(web, name, part->file_name,
+                   g_bytes_new(part->content.data, part->content.length));
+    else if (!part->file_name.data && g_str_has_prefix(name, CARRIED))
+        add_carried(web, name + strlen(CARRIED), part->content);
+    else if (!part->file_name.data)
+        add_value(web->fields, part->name, part->content, trims);
+}
+
+static bool add_body(struct page_base *web, const struct wf_http_request *request, bool trims)
+{
+    struct http_multipart parts;
+    struct http_part part;
+    if (!http_multipart_open(&parts, wf_http_header(request, "Content-Type"), request->body))
+        return page_fields_read(web->fields, request->body, trims) <= VALUES_MOST;
+    for (size_t count = 1; http_multipart_next(&parts, &part); count++) {
+        add_part(web, &part, trims);
+        if (count > VALUES_MOST || g_hash_table_size(web->uploads) > UPLOADS_MOST)
+            return false;
+    }
+    return parts.is_whole;
+}
+
+static void add_digest(gpointer field, gpointer upload, gpointer text)
+{
+    g_autofree char *digest =
+        g_compute_checksum_for_bytes(G_CHECKSUM_SHA256, ((struct upload *)upload)->bytes);
+    wf_buffer_format(text, " %s %s", (const char *)field, digest);
+}
+
+/* The same form with the same content has the same id, however it was encoded. */
+static void name_form(struct page *page)
+{
+    struct page_base *web = page_base(page);
+    struct wf_buffer text = {0};
+    wf_buffer_format(&text, "sent %s ", web->path);
+    wf_json_dump(web->fields, &text);
+    g_hash_table_foreach(web->uploads, add_digest, &text);
+    page_mac(page, wf_buffer_string(&text), web->form_id);
+    wf_buffer_fini(&text);
+}
+
+bool page_read(struct page *page, const struct wf_http_request *request, bool trims)
+{
+    struct page_base *web = page_base(page);
+    const char *site = wf_http_header(request, "Sec-Fetch-Site");
+    web->tickets[web->ticket_count++] = request->ticket;
+    web->is_post = request->method == WF_HTTP_POST;
+    web->is_from_elsewhere = site && strcmp(site, "same-origin") != 0;
+    web->path = g_strdup(request->path);
+    web->query = g_strdup(request->query);
+    web->headers = json_object();
+    for (size_t i = 0; i < G_N_ELEMENTS(kept_headers); i++)
+        wf_put(web->headers, kept_headers[i],
+               json_string_nocheck(wf_http_header(request, kept_headers[i])));
+    web->uploads = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_upload);
+    bool is_read = add_body(web, request, trims);
+    (void)page_fields_read(web->fields, wf_bytes_of(request->query), trims);
+    if (web->is_post && json_object_get(web->fields, PAGE_TOKEN_FIELD))
+        name_form(page);
+    return is_read;
+}
+
+const char *page_header(const struct page *page, const char *name)
+{
+    return json_string_value(json_object_get(page_base(page)->headers, name));
+}
+
+json_t *page_fields(struct page *page, const char *name)
+{
+    json_t *values = json_object_get(page_base(page)->fields, name);
+    return values ? values : page_keep(page, json_array());
+}
+
+const char *page_field(struct page *page, const char *name)
+{
+    const char *value =
+        json_string_value(json_array_get(json_object_get(page_base(page)->fields, name), 0));
+    return value ? value : "";
+}
+
+struct page_file page_upload(struct page *page, const char *field)
+{
+    const struct upload *upload = g_hash_table_lookup(page_base(page)->uploads, field);
+    if (!upload)
+        return (struct page_file){.name = ""};
+    return (struct page_file){
+        upload->name, {g_bytes_get_data(upload->bytes, NULL), g_bytes_get_size(upload->bytes)}};
+}
+
+const char *page_hidden(struct page *page, const char *name, const char *value)
+{
+    return page_format(page, "<input type=\"hidden\" name=\"%s\" value=\"%s\">",
+                       page_escape(page, name), page_escape(page, value));
+}
+
+const char *page_carry_upload(struct page *page, const char *field)
+{
+    struct page_file file = page_upload(page, field);
+    if (!file.bytes.length || page_is_waiting(page))
+        return "";
+    g_autofree char *encoded = g_base64_encode(file.bytes.data, file.bytes.length);
+    g_autofree char *value = g_strconcat(encoded, " ", file.name, NULL);
+    return page_hidden(page, page_format(page, CARRIED "%s", field), value);
+}
+
+const char *page_carry_form(struct page *page)
+{
+    json_t *fields = page_base(page)->fields;
+    g_autoptr(GList) uploads = g_hash_table_get_keys(page_base(page)->uploads);
+    struct wf_buffer html = {0};
+    for (void *at = json_object_iter(fields); at; at = json_object_iter_next(fields, at)) {
+        const json_t *values = json_object_iter_value(at);
+        for (size_t i = 0; i < json_array_size(values); i++)
+            wf_buffer_text(&html, page_hidden(page, json_object_iter_key(at),
+                                              json_string_value(json_array_get(values, i))));
+    }
+    for (const GList *upload = uploads; upload; upload = upload->next)
+        wf_buffer_text(&html, page_carry_upload(page, upload->data));
+    return page_own_buffer(page, &html);
+}
+
+/* ---- problems ---- */
+
+void page_problem(struct page *page, const char *field, const char *sentence)
+{
+    json_t *problems = page_base(page)->run.problems;
+    json_auto_t *problem = json_object();
+    wf_put_text(problem, "field", field);
+    wf_put_text(problem, "sentence", wf_in(page_base(page)->locale, sentence));
+    for (size_t i = 0; i < json_array_size(problems); i++) {
+        if (json_equal(json_array_get(problems, i), problem))
+            return;
+    }
+    json_array_append(problems, problem);
+}
+
+bool page_has_problems(const struct page *page)
+{
+    return json_array_size(page_base(page)->run.problems) > 0;
+}
+
+const char *page_required(struct page *page, const char *name, size_t most, const char *if_empty)
+{
+    const char *value = page_field(page, name);
+    if (!value[0])
+        page_problem(page, name, if_empty);
+    else if (strlen(value) > most)
+        page_problem(page, name,
+                     page_say(page, TEXT_TOO_LONG,
+                              {"characters",
+                               wf_counted(g_utf8_strlen(g_utf8_prev_char(value + most + 1), -1),
+                                          TEXT_CHARACTER, TEXT_CHARACTERS)}));
+    return value;
+}
+
+wf_date page_date_field(struct page *page, const char *name)
+{
+    wf_date date = WF_NO_DATE;
+    if (wf_date_parse(page_field(page, name), &date))
+        return date;
+    page_problem(page, name, TEXT_NO_DATE);
+    return WF_NO_DATE;
+}

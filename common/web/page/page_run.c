@@ -1,0 +1,164 @@
+/* The life of a page: its runs, and their memory. */
+#include "page_site.h"
+
+#include "wf_log.h"
+
+#include <sodium.h>
+
+enum { RUNS_MOST = 2000 /* a page that asks something new in every run is a mistake */ };
+
+struct page *page_create(struct page_site *site, page_f *serve)
+{
+    struct page *page = g_malloc0(site->style->size);
+    struct page_base *web = page_base(page);
+    struct wf_clock *clock = wf_worker_clock(site->worker);
+    uint8_t random[PAGE_HEX / 2];
+    *web = (struct page_base){.worker = site->worker,
+                              .site = site,
+                              .serve = serve,
+                              .fields = json_object(),
+                              .now = wf_worker_now(site->worker),
+                              .began = clock->wall(clock),
+                              .link = {.data = page}};
+    randombytes_buf(random, sizeof random);
+    (void)sodium_bin2hex(web->form_id, sizeof web->form_id, random, sizeof random);
+    page_calls_open(page);
+    g_queue_push_tail_link(&site->pages, &web->link);
+    return page;
+}
+
+void page_free(struct page *page)
+{
+    struct page_base *web = page_base(page);
+    if (web->site->style->release)
+        web->site->style->release(page);
+    g_queue_unlink(&web->site->pages, &web->link);
+    page_stash(page, NULL, NULL);
+    g_queue_clear(&web->unsent);
+    g_hash_table_destroy(web->calls);
+    g_clear_pointer(&web->uploads, g_hash_table_destroy);
+    json_decref(web->fields);
+    json_decref(web->headers);
+    g_free(web->path);
+    g_free(web->query);
+    g_free(page);
+}
+
+bool page_joins_its_twin(struct page *page)
+{
+    const struct page_base *web = page_base(page);
+    for (GList *link = web->site->pages.head; link; link = link->next) {
+        struct page_base *twin = link->data;
+        if (twin == web || strcmp(twin->form_id, web->form_id) != 0 ||
+            twin->ticket_count == PAGE_TICKETS ||
+            g_strcmp0(page_header(link->data, "Cookie"), page_header(page, "Cookie")) != 0)
+            continue;
+        twin->tickets[twin->ticket_count++] = web->tickets[0];
+        return true;
+    }
+    return false;
+}
+
+static void answer(struct page *page)
+{
+    struct page_base *web = page_base(page);
+    const struct page_style *style = web->site->style;
+    enum page_failure failure = web->run.failure;
+    if (failure || !web->run.response.status) {
+        web->run.failure = PAGE_NO_FAILURE;
+        web->run.response = (struct wf_http_response){0};
+        web->run.leads_to = NULL;
+        json_array_clear(web->run.problems);
+        style->show_failure(page, failure ? failure : PAGE_BROKEN);
+    }
+    if (style->before_answer)
+        style->before_answer(page);
+    for (size_t i = 0; i < web->ticket_count; i++)
+        wf_http_answer(web->site->http, web->tickets[i], &web->run.response);
+}
+
+void page_run(struct page *page)
+{
+    struct page_base *web = page_base(page);
+    const struct page_style *style = web->site->style;
+    web->run =
+        (struct page_run){.texts = g_ptr_array_new_with_free_func(g_free), .kept = json_array()};
+    web->run.problems = page_keep(page, json_array());
+    if (style->begin_run)
+        style->begin_run(page);
+    if (web->runs++ < RUNS_MOST)
+        web->serve(page);
+    else
+        wf_log(WF_LOG_PAGE_BROKEN, "why=%s", "the page never stops asking");
+    if (style->end_run)
+        style->end_run(page);
+    bool is_over = !page_is_waiting(page);
+    if (is_over && web->ticket_count)
+        answer(page);
+    g_ptr_array_unref(web->run.texts);
+    json_decref(web->run.kept);
+    if (is_over)
+        page_free(page);
+    else
+        (void)page_calls_send(page);
+}
+
+bool page_is_waiting(const struct page *page)
+{
+    const struct page_run *run = &page_base(page)->run;
+    return run->awaits_answer || run->awaits_act;
+}
+
+json_t *page_keep(struct page *page, json_t *value)
+{
+    if (value)
+        json_array_append_new(page_base(page)->run.kept, value);
+    return value;
+}
+
+const char *page_own(struct page *page, char *text)
+{
+    g_ptr_array_add(page_base(page)->run.texts, text);
+    return text;
+}
+
+const char *page_own_buffer(struct page *page, struct wf_buffer *buffer)
+{
+    const char *text = page_own(page, g_strdup(wf_buffer_string(buffer)));
+    wf_buffer_fini(buffer);
+    return text;
+}
+
+void page_stash(struct page *page, void *thing, void (*release)(void *thing))
+{
+    struct page_base *web = page_base(page);
+    if (web->stash && web->stash != thing)
+        web->release_stash(web->stash);
+    web->stash = thing;
+    web->release_stash = release;
+}
+
+void *page_stashed(const struct page *page)
+{
+    return page_base(page)->stash;
+}
+
+const char *page_format(struct page *page, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    char *text = g_strdup_vprintf(format, arguments);
+    va_end(arguments);
+    return page_own(page, text);
+}
+
+const char *page_say_values(struct page *page, const char *text, const struct wf_value *values,
+                            size_t count)
+{
+    struct wf_buffer said = {0};
+    wf_say_values(&said, text, values, count);
+    GString *sentence = g_string_new(wf_buffer_string(&said));
+    wf_buffer_fini(&said);
+    (void)g_string_replace(sentence, ".m..", ".m.", 0); /* a time at the end of a sentence */
+    return page_own(page, g_string_free(sentence, FALSE));
+}

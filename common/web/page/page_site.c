@@ -1,0 +1,69 @@
+/* The server of a program's pages. */
+#include "page_site.h"
+
+#include "wf_config.h"
+
+static void on_ready(void *context, int fd, int ready)
+{
+    struct page_site *site = context;
+    struct wf_clock *clock = wf_worker_clock(site->worker);
+    (void)fd, (void)ready;
+    (void)wf_http_turn(site->http, clock->monotonic(clock));
+}
+
+int page_site_listen(struct page_site *site, const char *port_setting, struct wf_http_front front,
+                     struct wf_error *error)
+{
+    const struct wf_config *config = wf_worker_config(site->worker);
+    front.address = wf_config_text(config, "http_address");
+    front.port = (uint16_t)wf_config_number(config, port_setting);
+    front.trusted_proxies = wf_config_text(config, "trusted_proxies");
+    if (wf_http_open(&site->http, &front, error))
+        return -1;
+    wf_bus_watch(wf_worker_bus(site->worker), wf_http_fd(site->http), WF_WATCH_READ, on_ready,
+                 site);
+    return 0;
+}
+
+wf_time page_site_turn(struct page_site *site, wf_time monotonic)
+{
+    if (wf_worker_is_draining(site->worker))
+        wf_http_quiesce(site->http); /* kept connections end with their answers */
+    wf_time next = wf_http_turn(site->http, monotonic);
+    for (GList *link = site->pages.head; link; link = link->next) {
+        wf_time wanted = page_calls_send(link->data);
+        next = MIN(next, wanted);
+    }
+    return next;
+}
+
+void page_site_close(struct page_site *site)
+{
+    while (site->pages.head)
+        page_free(site->pages.head->data);
+    wf_http_close(&site->http);
+    explicit_bzero(site->key, sizeof site->key);
+}
+
+void page_site_send_plain(struct page_site *site, uint64_t ticket, unsigned status,
+                          const char *text)
+{
+    wf_http_answer(site->http, ticket,
+                   &(struct wf_http_response){.status = status,
+                                              .type = "text/plain; charset=utf-8",
+                                              .body = wf_bytes_of(text)});
+}
+
+bool page_site_serve_plain(struct page_site *site, const struct wf_http_request *request)
+{
+    const char *path = request->method == WF_HTTP_POST ? "" : request->path;
+    if (strcmp(path, "/robots.txt") == 0)
+        page_site_send_plain(site, request->ticket, 200, "User-agent: *\nDisallow: /\n");
+    else if (strcmp(path, "/readyz") == 0 && wf_worker_is_busy(site->worker))
+        page_site_send_plain(site, request->ticket, 503, "not ready\n");
+    else if (strcmp(path, "/livez") == 0 || strcmp(path, "/readyz") == 0)
+        page_site_send_plain(site, request->ticket, 200, "ok\n");
+    else
+        return false;
+    return true;
+}

@@ -1,0 +1,82 @@
+/* page_site.h - what a program does to serve pages (page.h): it fills in a site, and starts a page for each request. */
+#ifndef PAGE_SITE_H
+#define PAGE_SITE_H
+
+#include "page.h"
+#include "wf_asset.h"
+
+#include "endorse/v1/staff.pb-c.h"
+
+/* How one program's pages differ from another's.  All but the first three may be NULL or false. */
+struct page_style {
+    size_t size; /* of its struct page */
+    const struct wf_asset *assets;
+    /* Answers a run that has failed or has sent nothing. */
+    void (*show_failure)(struct page *page, enum page_failure failure);
+
+    page_f *begin_run, *end_run;        /* around each run; both may ask */
+    bool (*may_act)(struct page *page); /* before an act leaves; it may make the act wait */
+    page_f *before_answer;              /* once, with the response that is about to be sent */
+    page_f *release;                    /* frees what its struct page owns */
+    /* Adds to the model of layout.html. */
+    void (*frame)(struct page *page, json_t *frame, const json_t *model);
+    /* Sets a name that a template has and its model lacks, if it is one of the program's own. */
+    void (*add_name)(struct page *page, json_t *model, const char *name);
+    /* These say who asks: to any owner, and in a StaffQuestion. */
+    const char *(*actor)(struct page *page);
+    void (*sign)(const struct page *page, Endorse__V1__StaffQuestion *question);
+
+    const char *cookie_prefix, *cookie_path; /* the path is that without TLS */
+    bool restores_choices; /* boxes, radio buttons, and options are checked as they were sent */
+    bool is_patient; /* a busy owner is asked again, and so is one who has only stored an act */
+};
+
+struct page_site {
+    const struct page_style *style;
+    struct wf_worker *worker;
+    struct wf_http *http;
+    uint8_t key[32]; /* of form tokens and of the sentence after an act */
+    bool is_secure;  /* behind TLS */
+    GQueue pages;
+};
+
+static inline struct page_base *page_base(const struct page *page)
+{
+    return (struct page_base *)page;
+}
+
+/* Fills in the front's address, port, and proxies from the settings, and listens. */
+int page_site_listen(struct page_site *site, const char *port_setting, struct wf_http_front front,
+                     struct wf_error *error) WF_MUST_CHECK;
+/* Call it once a turn.  Returns the latest time for the next call. */
+wf_time page_site_turn(struct page_site *site, wf_time monotonic);
+void page_site_close(struct page_site *site);
+void page_site_send_plain(struct page_site *site, uint64_t ticket, unsigned status,
+                          const char *text);
+/* Answers /livez, /readyz, and a /robots.txt that keeps search engines out.  False for any other request. */
+bool page_site_serve_plain(struct page_site *site, const struct wf_http_request *request);
+
+/* A zeroed page.  Without page_read() it is the program's own work, which answers no one. */
+struct page *page_create(struct page_site *site, page_f *serve);
+/* Takes what the request says.  Values lose the spaces around them if `trims`.  False: the form is cut off or has
+ * too many fields. */
+bool page_read(struct page *page, const struct wf_http_request *request, bool trims);
+/* Runs the page.  Unless it then waits, this answers and frees it. */
+void page_run(struct page *page);
+void page_free(struct page *page);
+/* A second click on a button waits for the answer to the first.  True: free this page. */
+bool page_joins_its_twin(struct page *page);
+
+/* Without a page: appends a template, with {{>other.html}} and [[text]] as in page_show(). */
+int page_template(const struct wf_asset *assets, const char *name, const char *locale,
+                  const json_t *model, struct wf_buffer *html,
+                  struct wf_error *error) WF_MUST_CHECK;
+/* Without a page: adds the pairs of a query or an encoded form to `fields`, as in page_read().  Returns their number. */
+size_t page_fields_read(json_t *fields, struct wf_bytes text, bool trims);
+
+/* ---- between the kit's files ---- */
+void page_calls_open(struct page *page);
+wf_time page_calls_send(struct page *page); /* returns when the next call is due */
+const char *page_restore_choices(struct page *page, const char *html);
+
+#endif

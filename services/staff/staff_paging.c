@@ -1,0 +1,36 @@
+/* Paging by ?page=. */
+#include "staff_page.h"
+
+size_t staff_offset(struct page *page)
+{
+    guint64 number = 1;
+    (void)g_ascii_string_to_unsigned(page_field(page, "page"), 10, 1, G_MAXUINT16, &number, NULL);
+    return (number - 1) * STAFF_PAGE_ROWS;
+}
+
+const char *staff_page_url(struct page *page, size_t offset)
+{
+    g_auto(GStrv) pairs = g_strsplit(page->web.query, "&", -1);
+    struct wf_buffer url = {0};
+    wf_buffer_format(&url, "%s?", page->web.path);
+    for (char **pair = pairs; *pair; pair++) {
+        if (!g_str_has_prefix(*pair, "page="))
+            wf_buffer_format(&url, "%s&", *pair);
+    }
+    wf_buffer_format(&url, "page=%zu", offset / STAFF_PAGE_ROWS + 1);
+    return page_own_buffer(page, &url);
+}
+
+const char *staff_pages(struct page *page, size_t total)
+{
+    size_t offset = MIN(staff_offset(page), total), end = MIN(offset + STAFF_PAGE_ROWS, total);
+    json_t *model = page_keep(page, json_object());
+    if (!offset && end == total)
+        return "";
+    wf_put_text(model, "first", wf_number(offset + 1));
+    wf_put_text(model, "last", wf_number(end));
+    wf_put_optional(model, "total", offset < end ? wf_number(total) : NULL);
+    wf_put_optional(model, "previous", offset ? staff_page_url(page, offset - 1) : NULL);
+    wf_put_optional(model, "next", end < total ? staff_page_url(page, end) : NULL);
+    return page_render(page, "pages.html", model);
+}
