@@ -96,7 +96,7 @@ class Tables:
     def door_reasons(self) -> set[str]:
         """The doors have no table of reasons.  These are the literals that they assign, or pass last to a refusal."""
         code = r'\s+"([a-z]+(?:-[a-z]+)*)"'
-        pattern = rf"(?:problem|refus)\w*\([^;{{]*,{code}\);|(?:DENIED|INVALID), {STRING},{code}|reason ={code}"
+        pattern = rf"(?:(?<!has_)problem|refus)\w*\([^;{{]*,{code}\);|(?:DENIED|INVALID), {STRING},{code}|reason ={code}"
         return set(map("".join, re.findall(pattern, self.door_sources())))
 
     def queries(self) -> list[set[str]]:

@@ -5,7 +5,6 @@
 #include "http_address.h"
 #include "http_guard.h"
 #include "registry_preferences.h"
-#include "wf_bus.h"
 #include "wf_log.h"
 #include "wf_say.h"
 
@@ -46,8 +45,17 @@ const size_t gateway_setting_count = sizeof gateway_settings / sizeof gateway_se
 
 const struct http_route gateway_routes[] = {
 #define GATEWAY_ROUTE(share, post, pattern, function) {post, pattern, function, share},
+#define GATEWAY_PAGE_ROUTE(share, post, pattern, function) {post, pattern, NULL, share},
 #include "gateway_routes.def"
 #undef GATEWAY_ROUTE
+#undef GATEWAY_PAGE_ROUTE
+};
+static page_f *const pages[] = {
+#define GATEWAY_ROUTE(share, post, pattern, function) NULL,
+#define GATEWAY_PAGE_ROUTE(share, post, pattern, function) function,
+#include "gateway_routes.def"
+#undef GATEWAY_ROUTE
+#undef GATEWAY_PAGE_ROUTE
 };
 const size_t gateway_route_count = sizeof gateway_routes / sizeof gateway_routes[0];
 
@@ -93,6 +101,7 @@ int gateway_create(struct gateway **out, struct wf_worker *worker, struct wf_err
     struct gateway *gateway = calloc(1, sizeof *gateway);
     WF_ASSERT(gateway);
     gateway->worker = worker;
+    gateway->site = (struct page_site){.style = &gateway_style, .worker = worker};
     gateway->config = wf_worker_config(worker);
     gateway->forms = calloc(1, sizeof *gateway->forms);
     gateway->ethics = calloc(1, sizeof *gateway->ethics);
@@ -118,7 +127,7 @@ void gateway_destroy(struct gateway **out)
     if (!gateway)
         return;
     draw_queue_destroy(&gateway->drawings);
-    wf_http_close(&gateway->http);
+    page_site_close(&gateway->site);
     gateway_mail_close(gateway);
     gateway_calls_close(gateway);
     wf_store_destroy(&gateway->intake.store);
@@ -145,7 +154,7 @@ static void send_no_route(struct gateway *gateway, const struct wf_http_request 
                  NULL);
     if (status == 405)
         http_field(&response, "Allow", request->method == WF_HTTP_POST ? "GET, HEAD" : "POST");
-    wf_http_answer(gateway->http, request->ticket, &response);
+    wf_http_answer(gateway->site.http, request->ticket, &response);
     wf_buffer_fini(&body);
 }
 
@@ -170,7 +179,11 @@ static void on_request(void *context, const struct wf_http_request *request)
     struct http_params params;
     unsigned status = 0;
     const struct http_route *route = find_route(request, &params, &status);
-    if (route) {
+    if (route && !route->serve) {
+        /* A rater's text is saved while it is being typed, so it keeps the space at its end. */
+        gateway_serve_page(gateway, request, &params, pages[route - gateway_routes],
+                           route->share != GATEWAY_RATERS);
+    } else if (route) {
         route->serve(gateway, request, &params);
     } else if (strncmp(request->path, "/rate/", 6) == 0) {
         gateway_send_dead_link(gateway, request); /* too long for a token, or beside one */
@@ -208,39 +221,23 @@ static void on_head(void *context, const struct wf_http_request *request,
         place->share = GATEWAY_BATCHES;
 }
 
-static void on_ready(void *context, int fd, int ready)
-{
-    struct gateway *gateway = context;
-    (void)fd;
-    (void)ready;
-    (void)wf_http_turn(gateway->http, gateway->monotonic);
-}
-
 int gateway_start(struct gateway *gateway, struct wf_store **intake, struct wf_store **renewal,
                   struct wf_error *error)
 {
     gateway->intake.store = *intake;
     gateway->renewal.store = *renewal;
     *intake = *renewal = NULL;
-    const struct wf_http_front front = {
-        .address = wf_config_text(gateway->config, "http_address"),
-        .port = (uint16_t)wf_config_number(gateway->config, "http_port"),
-        .trusted_proxies = wf_config_text(gateway->config, "trusted_proxies"),
-        .handler = on_request,
-        .admit = on_head,
-        .context = gateway,
-        .places = {[GATEWAY_PUBLIC] = 256,
-                   [GATEWAY_RATERS] = 256,
-                   [GATEWAY_PORTALS] = 512,
-                   [GATEWAY_BATCHES] = 64,
-                   [GATEWAY_OPERATIONS] = 32,
-                   [GATEWAY_UPLOADS] = 16},
-        .longest_upload = HTTP_UPLOAD_MAX};
-    if (wf_http_open(&gateway->http, &front, error) != 0)
-        return -1;
-    wf_bus_watch(wf_worker_bus(gateway->worker), wf_http_fd(gateway->http), WF_WATCH_READ, on_ready,
-                 gateway);
-    return 0;
+    const struct wf_http_front front = {.handler = on_request,
+                                        .admit = on_head,
+                                        .context = gateway,
+                                        .places = {[GATEWAY_PUBLIC] = 256,
+                                                   [GATEWAY_RATERS] = 256,
+                                                   [GATEWAY_PORTALS] = 512,
+                                                   [GATEWAY_BATCHES] = 64,
+                                                   [GATEWAY_OPERATIONS] = 32,
+                                                   [GATEWAY_UPLOADS] = 16},
+                                        .longest_upload = HTTP_UPLOAD_MAX};
+    return page_site_listen(&gateway->site, "http_port", front, error);
 }
 
 void gateway_use_rules(void *service, const void *book)
@@ -320,14 +317,12 @@ static wf_time earlier(wf_time one, wf_time other)
 wf_time gateway_turn(struct gateway *gateway, wf_time now)
 {
     gateway->monotonic = now;
-    if (wf_worker_is_draining(gateway->worker))
-        wf_http_quiesce(gateway->http); /* kept connections end with their answers */
     mend(gateway, &gateway->intake);
     mend(gateway, &gateway->renewal);
     wf_time next = feed_registry(gateway);
     gateway_read_beats(gateway);
     next = earlier(next, gateway->ops_read_at + GATEWAY_OPS_MS);
-    next = earlier(next, wf_http_turn(gateway->http, now));
+    next = earlier(next, page_site_turn(&gateway->site, now));
     next = earlier(next, gateway_calls_turn(gateway));
     if (draw_queue_turn(gateway->drawings))
         next = earlier(next, now + DRAWING_LOOK_MS);

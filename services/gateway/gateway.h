@@ -4,8 +4,8 @@
 
 #include "badge_cache.h"
 #include "gateway_page.h"
-#include "http_text.h"
 #include "ops_metrics.h"
+#include "page_site.h"
 #include "portal_door.h"
 #include "registry_feed.h"
 #include "wf_config.h"
@@ -44,7 +44,7 @@ struct gateway_letters {
 
 struct gateway {
     struct wf_worker *worker;
-    struct wf_http *http;
+    struct page_site site;
     struct gateway_reader intake, renewal;
     uint8_t person_key[32];
     char ops_token[129]; /* "": the operations pages are for this machine only */
@@ -75,6 +75,15 @@ struct gateway {
     wf_time monotonic; /* of this turn */
 };
 
+/* A request that the page kit serves (page.h). */
+struct page {
+    struct page_base web;
+    struct gateway *gateway;
+    struct gateway_frame frame; /* a page may change it; each run begins with `first_frame` */
+    struct gateway_frame first_frame;
+    const char *actor; /* who its calls are from; NULL is no one */
+};
+
 /* Reads keys and forms; opens nothing. */
 int gateway_create(struct gateway **gateway, struct wf_worker *worker,
                    struct wf_error *error) WF_MUST_CHECK;
@@ -96,6 +105,17 @@ void gateway_read_beats(struct gateway *gateway);
 /* Continues the listing for /sandbox/mail.  Returns true while there is more to do. */
 bool gateway_mail_turn(struct gateway *gateway);
 void gateway_mail_close(struct gateway *gateway);
+
+/* ---- for pages ---- */
+
+extern const struct page_style gateway_style;
+void gateway_serve_page(struct gateway *gateway, const struct wf_http_request *request,
+                        const struct http_params *params, page_f *serve, bool trims);
+/* Makes it an association's page, which can change its language.  `association` may be NULL. */
+void gateway_page_for(struct page *page, const struct wf_association *association);
+/* A heading and one or two paragraphs, translated; `second` may be NULL. */
+void gateway_show_message(struct page *page, unsigned status, const char *heading,
+                          const char *first, const char *second);
 
 /* ---- for the handlers ---- */
 
@@ -176,7 +196,9 @@ extern const struct http_route gateway_routes[];
 extern const size_t gateway_route_count;
 /* The routes' functions are listed once, in gateway_routes.def. */
 #define GATEWAY_ROUTE(share, post, pattern, function) http_route_f function;
+#define GATEWAY_PAGE_ROUTE(share, post, pattern, function) page_f function;
 #include "gateway_routes.def"
 #undef GATEWAY_ROUTE
+#undef GATEWAY_PAGE_ROUTE
 
 #endif

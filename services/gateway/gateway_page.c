@@ -1,8 +1,8 @@
 #include "gateway_page.h"
 
 #include "gateway_assets.h"
+#include "page_site.h"
 #include "wf_say.h"
-#include "wf_template.h"
 
 #include <glib.h>
 #include <string.h>
@@ -49,36 +49,9 @@ static void add_branding(json_t *model, const struct wf_association *association
                json_sprintf("/registry/%s/logo?v=%s", association->id, branding->logo));
 }
 
-/* Appends a template in one language, with each {{>other.html}} replaced by that template. */
-static void assemble(const char *name, const char *locale, struct wf_buffer *text)
+void gateway_frame_model(const struct gateway_frame *frame, json_t *model)
 {
-    struct wf_bytes rest = wf_asset_bytes(gateway_assets, name);
-    for (const uint8_t *open; (open = memmem(rest.data, rest.length, "{{>", 3));) {
-        const char *inner = (const char *)open + 3;
-        g_autofree char *other = g_strndup(inner, strcspn(inner, "}"));
-        size_t before = (size_t)(open - rest.data), used = before + strlen(other) + strlen("{{>}}");
-        wf_language_template(locale, (struct wf_bytes){rest.data, before}, text);
-        assemble(other, locale, text);
-        rest = (struct wf_bytes){rest.data + used, rest.length - used};
-    }
-    wf_language_template(locale, rest, text);
-}
-
-static int render(const char *name, const json_t *model, const char *locale, struct wf_buffer *html,
-                  struct wf_error *error)
-{
-    struct wf_buffer text = {0};
-    assemble(name, locale, &text);
-    int result = wf_template_render(wf_buffer_bytes(&text), model, html, error);
-    wf_buffer_fini(&text);
-    return result;
-}
-
-static json_t *frame_model(const struct gateway_frame *frame, const struct wf_buffer *content)
-{
-    json_t *model = json_object();
     json_t *links = json_array();
-    wf_put_text(model, "title", wf_in(frame->locale, frame->title));
     wf_put_text(model, "picture", frame->picture);
     wf_put_flag(model, "is_sandbox", frame->is_sandbox);
     wf_put_flag(model, "is_unlisted", frame->is_unlisted);
@@ -97,24 +70,25 @@ static json_t *frame_model(const struct gateway_frame *frame, const struct wf_bu
     json_t *wrapper = json_object();
     wf_put(wrapper, "each", links);
     wf_put(model, "links", wrapper);
-    wf_put(model, "content", json_stringn_nocheck((const char *)content->data, content->length));
     wf_put_text(model, "footer",
                 wf_in(frame->locale, frame->quiet ? TEXT_FOOTER_PRIVATE : TEXT_FOOTER));
     wf_put_text(model, "script", frame->script);
     wf_put_text(model, "style", frame->style);
     add_language(model, frame);
-    return model;
 }
 
 int gateway_page(const char *name, json_t *model, const struct gateway_frame *frame,
                  struct wf_buffer *html, struct wf_error *error)
 {
     struct wf_buffer content = {0};
-    int result = render(name, model, frame->locale, &content, error);
+    int result = page_template(gateway_assets, name, frame->locale, model, &content, error);
     json_decref(model);
     if (result == 0) {
-        json_t *outer = frame_model(frame, &content);
-        result = render("layout.html", outer, frame->locale, html, error);
+        json_t *outer = json_object();
+        gateway_frame_model(frame, outer);
+        wf_put_text(outer, "title", wf_in(frame->locale, frame->title));
+        wf_put(outer, "content", json_stringn_nocheck((const char *)content.data, content.length));
+        result = page_template(gateway_assets, "layout.html", frame->locale, outer, html, error);
         json_decref(outer);
     }
     wf_buffer_fini(&content);

@@ -33,6 +33,8 @@ struct gateway_frame {
     char query[480];              /* of that link, up to "lang=" */
 };
 
+/* Adds all that layout.html needs but the title and the content. */
+void gateway_frame_model(const struct gateway_frame *frame, json_t *model);
 /* Appends the page; takes the model (and frees it).  WF_BROKEN: template and model do not fit. */
 int gateway_page(const char *name, json_t *model, const struct gateway_frame *frame,
                  struct wf_buffer *html, struct wf_error *error) WF_MUST_CHECK;

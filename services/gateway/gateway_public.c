@@ -49,7 +49,7 @@ void serve_asset(void *context, const struct wf_http_request *request,
     while (asset->name && strcmp(asset->name, params->values[0]) != 0)
         asset++;
     if (asset->name && asset_type(asset->name))
-        http_asset_answer(gateway->http, request, gateway_assets, asset->name,
+        http_asset_answer(gateway->site.http, request, gateway_assets, asset->name,
                           asset_type(asset->name));
     else
         gateway_send_not_found(gateway, request);
@@ -66,7 +66,7 @@ static void send_text(struct gateway *gateway, uint64_t ticket, unsigned status,
 {
     struct wf_http_response response = {
         .status = status, .type = "text/plain; charset=utf-8", .body = wf_bytes_of(text)};
-    wf_http_answer(gateway->http, ticket, &response);
+    wf_http_answer(gateway->site.http, ticket, &response);
 }
 
 /* Search engines must not index a rater's page, because its address is the token. */

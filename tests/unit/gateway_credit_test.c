@@ -78,14 +78,14 @@ static void setup(void)
     gateway->intake.store = mem_store_join(world.anchor, WF_INTAKE);
     const struct wf_http_front front = {
         .address = "127.0.0.1", .handler = handle, .context = gateway, .places = {512}};
-    ck_assert_int_eq(wf_http_open(&gateway->http, &front, &error), 0);
+    ck_assert_int_eq(wf_http_open(&gateway->site.http, &front, &error), 0);
     wf_arena_init(&arena, 1 << 20);
     put_card();
 }
 
 static void teardown(void)
 {
-    wf_http_close(&gateway->http);
+    wf_http_close(&gateway->site.http);
     portal_door_fini(&gateway->portals);
     wf_store_destroy(&gateway->intake.store);
     free(gateway);
@@ -112,7 +112,7 @@ static void post(const char *id, const char *type)
 {
     char body[512], request[1024];
     struct sockaddr_in address = {.sin_family = AF_INET,
-                                  .sin_port = htons(wf_http_port(gateway->http)),
+                                  .sin_port = htons(wf_http_port(gateway->site.http)),
                                   .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
     (void)snprintf(body, sizeof body,
                    "{\"specversion\":\"1.0\",\"id\":\"%s\",\"source\":\"urn:portal:portal.one\","
@@ -132,8 +132,8 @@ static void post(const char *id, const char *type)
                       gateway->counters[GATEWAY_EVENTS_BUSY];
     unsigned flying = unanswered();
     for (;;) {
-        struct pollfd server = {.fd = wf_http_fd(gateway->http), .events = POLLIN};
-        (void)wf_http_turn(gateway->http, gateway->monotonic);
+        struct pollfd server = {.fd = wf_http_fd(gateway->site.http), .events = POLLIN};
+        (void)wf_http_turn(gateway->site.http, gateway->monotonic);
         uint64_t refused = gateway->counters[GATEWAY_EVENTS_INVALID] +
                            gateway->counters[GATEWAY_EVENTS_DENIED] +
                            gateway->counters[GATEWAY_EVENTS_BUSY];

@@ -170,6 +170,7 @@ void page_mac(const struct page *page, const char *text, char hex[static PAGE_HE
  *   [[text]]                      translated (wf_language.h)
  *   {{>other.html}}               that template in place
  *   {{here}}                      this page's path
+ *   {{#has_problems}}             with {{#problems}}, each a "field" and a "sentence"
  *   {{typed_X}}                   what was sent as field X, else the model's own typed_X, else ""
  *   {{&error_X}} {{&invalid_X}}   the problem of field X as a paragraph; the attributes for its input
  * The status is 200, or with problems 422, or 503 if the fate of an act is unknown. */

@@ -89,12 +89,11 @@ void page_show_status(struct page *page, unsigned status, const char *name, cons
     (void)page_keep(page, model);
     if (!page_may_answer(page))
         return;
-    json_t *frame = page_keep(page, json_pack("{s:O}", "problems", web->run.problems));
+    json_t *frame = page_keep(page, json_object());
     wf_put_text(frame, "title", wf_in(web->locale, title));
     wf_put_flag(frame, "is_sandbox", wf_config_flag(wf_worker_config(web->worker), "sandbox"));
     if (style->frame)
         style->frame(page, frame, model);
-    wf_put_flag(frame, "has_problems", page_has_problems(page));
     if (web->owner)
         add_done(page, frame);
     const char *content = page_render(page, name, model);

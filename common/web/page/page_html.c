@@ -69,6 +69,10 @@ static void add_names(struct page *page, const char *template_text, json_t *mode
         const char *value = value_of(page, name);
         if (value)
             wf_put_text(model, name, value);
+        else if (strcmp(name, "problems") == 0)
+            json_object_set(model, name, web->run.problems);
+        else if (strcmp(name, "has_problems") == 0)
+            wf_put_flag(model, name, page_has_problems(page));
         else if (web->site->style->add_name)
             web->site->style->add_name(page, model, name);
     }

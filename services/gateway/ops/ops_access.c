@@ -97,7 +97,7 @@ bool gateway_admits_operator(struct gateway *gateway, const struct wf_http_reque
         gateway_send_problem(gateway, request->ticket, 403, TEXT_OPS_LOCAL_ONLY, NULL, NULL);
     } else if (refusal(gateway, request, &response, &body) == 0) {
         http_field(&response, "WWW-Authenticate", "Basic realm=\"operations\"");
-        wf_http_answer(gateway->http, request->ticket, &response);
+        wf_http_answer(gateway->site.http, request->ticket, &response);
     } else {
         gateway_send_problem(gateway, request->ticket, 500, TEXT_PAGE_BROKEN, NULL, NULL);
     }
@@ -133,5 +133,5 @@ void serve_ops_enter(void *context, const struct wf_http_request *request,
     struct wf_http_response response = {.status = 303};
     http_field(&response, "Location", "/ops");
     http_field(&response, "Set-Cookie", cookie);
-    wf_http_answer(gateway->http, request->ticket, &response);
+    wf_http_answer(gateway->site.http, request->ticket, &response);
 }

@@ -126,7 +126,7 @@ void serve_readyz(void *context, const struct wf_http_request *request,
         text = "ready\n";
     }
     response.body = wf_bytes_of(text);
-    wf_http_answer(gateway->http, request->ticket, &response);
+    wf_http_answer(gateway->site.http, request->ticket, &response);
 }
 
 /* Scripts, and whoever brings the token or its cookie, get the plain page.  It works while the workspace does not. */
@@ -150,7 +150,7 @@ void serve_ops(void *context, const struct wf_http_request *request,
     if (workspace && wants_workspace(request)) {
         struct wf_http_response response = {.status = 303};
         http_field(&response, "Location", json_string_value(workspace));
-        wf_http_answer(gateway->http, request->ticket, &response);
+        wf_http_answer(gateway->site.http, request->ticket, &response);
         return;
     }
     if (!gateway_admits_operator(gateway, request))
@@ -173,7 +173,7 @@ void serve_metrics(void *context, const struct wf_http_request *request,
     struct gateway *gateway = context;
     struct wf_buffer text = {0};
     struct wf_health health;
-    struct ops_own own = {.http = wf_http_counts(gateway->http),
+    struct ops_own own = {.http = wf_http_counts(gateway->site.http),
                           .registry_entries = registry_feed_count(&gateway->registry)};
     (void)params;
     if (!gateway_admits_operator(gateway, request))
@@ -184,7 +184,7 @@ void serve_metrics(void *context, const struct wf_http_request *request,
     struct wf_http_response response = {.status = 200,
                                         .type = "text/plain; version=0.0.4; charset=utf-8",
                                         .body = wf_buffer_bytes(&text)};
-    wf_http_answer(gateway->http, request->ticket, &response);
+    wf_http_answer(gateway->site.http, request->ticket, &response);
     wf_buffer_fini(&text);
 }
 

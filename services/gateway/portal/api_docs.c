@@ -29,7 +29,7 @@ static void send_document(struct gateway *gateway, const struct wf_http_request 
                           const struct document *document)
 {
     if (!document->title) {
-        http_asset_answer(gateway->http, request, gateway_assets, document->asset,
+        http_asset_answer(gateway->site.http, request, gateway_assets, document->asset,
                           "text/plain; charset=utf-8");
         return;
     }
@@ -68,7 +68,8 @@ void serve_openapi(void *context, const struct wf_http_request *request,
 {
     const struct gateway *gateway = context;
     (void)params;
-    http_asset_answer(gateway->http, request, gateway_assets, "openapi.json", "application/json");
+    http_asset_answer(gateway->site.http, request, gateway_assets, "openapi.json",
+                      "application/json");
 }
 
 void serve_asyncapi(void *context, const struct wf_http_request *request,
@@ -76,5 +77,6 @@ void serve_asyncapi(void *context, const struct wf_http_request *request,
 {
     const struct gateway *gateway = context;
     (void)params;
-    http_asset_answer(gateway->http, request, gateway_assets, "asyncapi.json", "application/json");
+    http_asset_answer(gateway->site.http, request, gateway_assets, "asyncapi.json",
+                      "application/json");
 }

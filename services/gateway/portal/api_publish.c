@@ -280,7 +280,7 @@ static void send_answer(const struct batch *batch, struct wf_http_response respo
                        WF_SECOND);
     http_field(&response, "RateLimit-Policy", policy);
     http_field(&response, "RateLimit", left);
-    wf_http_answer(batch->gateway->http, batch->ticket, &response);
+    wf_http_answer(batch->gateway->site.http, batch->ticket, &response);
 }
 
 /* Takes ownership of the object.  With a subject, Location points to its events. */

@@ -75,7 +75,7 @@ static void send_body(struct reading *reading)
         response = (struct wf_http_response){.status = 304};
     http_field(&response, "ETag", etag);
     http_field(&response, "Cache-Control", "private, no-cache");
-    wf_http_answer(reading->gateway->http, reading->ticket, &response);
+    wf_http_answer(reading->gateway->site.http, reading->ticket, &response);
     wf_buffer_fini(&text);
     finish(reading);
 }

@@ -118,7 +118,7 @@ static void send_sentence(struct rate_visit *visit, unsigned status, const char 
     const char *text = wf_in(visit->frame.locale, english);
     struct wf_http_response response = {
         .status = status, .type = "text/plain; charset=utf-8", .body = wf_bytes_of(text)};
-    wf_http_answer(visit->gateway->http, visit->ticket, &response);
+    wf_http_answer(visit->gateway->site.http, visit->ticket, &response);
     finish(visit);
 }
 

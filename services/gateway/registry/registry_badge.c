@@ -39,7 +39,7 @@ static void send_text(const struct badge_request *request, struct wf_bytes body)
     http_field(&response, "Access-Control-Allow-Origin", "*"); /* public, and without credentials */
     if (*request->disposition && response.status == 200)
         http_field(&response, "Content-Disposition", request->disposition);
-    wf_http_answer(request->gateway->http, request->ticket, &response);
+    wf_http_answer(request->gateway->site.http, request->ticket, &response);
 }
 
 static void send_absent(const struct badge_request *request)

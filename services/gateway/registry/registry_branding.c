@@ -26,7 +26,7 @@ static void send_file(struct gateway *gateway, const struct wf_http_request *req
     struct wf_http_response response = {.status = 200, .type = type, .body = wf_buffer_bytes(file)};
     http_field(&response, "Cache-Control", "public, max-age=86400");
     if (type && file->length)
-        wf_http_answer(gateway->http, request->ticket, &response);
+        wf_http_answer(gateway->site.http, request->ticket, &response);
     else
         gateway_send_not_found(gateway, request);
     wf_buffer_fini(file);

@@ -140,7 +140,7 @@ static void on_drawn(void *context, enum draw_result result, struct wf_bytes fil
             .status = 200, .type = drawing->kind->type, .body = file};
         http_field(&response, "Content-Disposition", drawing->kind->disposition);
         http_field(&response, "X-Robots-Tag", "noindex");
-        wf_http_answer(visit->gateway->http, visit->ticket, &response);
+        wf_http_answer(visit->gateway->site.http, visit->ticket, &response);
         json_decref(visit->model);
     }
 }

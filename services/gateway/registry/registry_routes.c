@@ -160,7 +160,7 @@ static void send_with_tag(struct gateway *gateway, const struct wf_http_request 
     http_field(&response, "ETag", etag);
     http_field(&response, "Cache-Control", "no-cache");
     http_field(&response, "Access-Control-Allow-Origin", "*"); /* public, and without credentials */
-    wf_http_answer(gateway->http, request->ticket, &response);
+    wf_http_answer(gateway->site.http, request->ticket, &response);
     free(text);
     json_decref(object);
 }

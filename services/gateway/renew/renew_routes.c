@@ -1,5 +1,5 @@
 /* /renew: endorsed people renew through a mailed link.  services/renewal/SPEC.md 8. */
-#include "renew_visit.h"
+#include "renew.h"
 
 #include "wf_json.h"
 #include "wf_people.h"
@@ -10,130 +10,174 @@
 
 enum { CATCH_UP_TRIES = 50, SHARERS_MAX = 4 /* people with one address */, FACT_ARENA = 4096 };
 
-static const char *person_of(const struct renew_visit *visit)
+static const char *person_of(const struct renewal *renewal)
 {
-    return strchr(visit->link.id, '~') + 1;
+    return strchr(renewal->link.id, '~') + 1;
 }
 
-static bool has_problems(const struct renew_visit *visit)
+static struct renewal begin(struct page *page, const char *association)
 {
-    return json_object_size(visit->problems) > 0;
+    const struct wf_policy_book *book = page->gateway->policies;
+    struct renewal renewal = {
+        .page = page, .path = "", .association = wf_policy_association(book, association)};
+    page->actor = "self"; /* intake's PERSON_SELF */
+    page->frame.quiet = true;
+    page->frame.style = "renew.css";
+    gateway_page_for(page, renewal.association);
+    if (renewal.association)
+        renewal.today = wf_policy_local_date(book, renewal.association, page->web.now);
+    return renewal;
+}
+
+/* NULL while the answer has not come, and if its owner is away, which is then a problem of the form. */
+static const struct page_answer *settled(struct renewal *renewal, const struct page_answer *answer)
+{
+    if (answer->reply != WF_REPLY_BUSY && strcmp(answer->reason, "parked") != 0 &&
+        strcmp(answer->reason, wf_error_name(WF_BROKEN)) != 0)
+        return answer->has_come ? answer : NULL;
+    renewal->status = 503;
+    page_problem(renewal->page, "send", TEXT_RENEW_AWAY);
+    return NULL;
+}
+
+static const struct page_answer *ask_people(struct renewal *renewal, const char *view,
+                                            const char *name, const char *value)
+{
+    return settled(renewal, page_query(renewal->page,
+                                       &(struct page_call){.message = WF_MESSAGE_PEOPLE_READ,
+                                                           .to = "intake",
+                                                           .data = json_pack("{s:s s:s}", "view",
+                                                                             view, name, value),
+                                                           .is_optional = true}));
+}
+
+/* Without a key, the act must be safe to repeat. */
+static const struct page_answer *act(struct renewal *renewal, const char *id, struct page_call call)
+{
+    const struct wf_message_row *row = wf_message_row(call.message);
+    call.to = page_format(renewal->page, "%s/%s/%s", wf_service_name(row->to), row->kind, id);
+    call.is_optional = true;
+    return settled(renewal, page_act(renewal->page, &call));
+}
+
+static void lead_back(struct renewal *renewal, const char *done)
+{
+    page_done(renewal->page, page_format(renewal->page, "%s?done=%s", renewal->path, done), NULL);
 }
 
 /* ---- a new link.  Known and unknown addresses get the same answer. ---- */
 
 /* The key changes once an hour, so no one can fill a mailbox or a journal. */
-static void mail_links(struct renew_visit *visit)
+static void mail_link(struct renewal *renewal, const char *standing)
 {
     static const Endorse__V1__Empty nothing = ENDORSE__V1__EMPTY__INIT;
-    if (json_array_size(visit->queue) == 0) {
-        g_autofree char *done = g_strconcat("link&association=", visit->association->id, NULL);
-        renew_redirect(visit, "/renew", done);
-        return;
-    }
-    g_autofree char *key =
-        g_strdup_printf("link-%lld", (long long)(wf_worker_now(visit->gateway->worker) / WF_HOUR));
-    renew_act(visit, WF_MESSAGE_RENEWAL_LINK_WANTED,
-              json_string_value(json_array_get(visit->queue, 0)), key, &nothing.base, mail_links);
-    (void)json_array_remove(visit->queue, 0);
+    struct page *page = renewal->page;
+    (void)act(renewal, standing,
+              (struct page_call){
+                  .message = WF_MESSAGE_RENEWAL_LINK_WANTED,
+                  .payload = &nothing.base,
+                  .key = page_format(page, "link-%lld", (long long)(page->web.now / WF_HOUR))});
 }
 
-static void take_addressed(struct renew_visit *visit)
+static void lead_to_sent(struct renewal *renewal)
 {
-    g_auto(GStrv) ids = g_strsplit(wf_text_in(visit->answer, "ids"), " ", 0);
+    if (!page_has_problems(renewal->page))
+        page_done(
+            renewal->page,
+            page_format(renewal->page, "/renew?done=link&association=%s", renewal->association->id),
+            NULL);
+}
+
+static void mail_links(struct renewal *renewal, const char *email)
+{
+    const struct page_answer *found = ask_people(renewal, "ids", "find", email);
+    g_auto(GStrv) ids = g_strsplit(found ? wf_text_in(found->json, "ids") : "", " ", 0);
     for (size_t i = 0; i < SHARERS_MAX && ids[i] && ids[i][0]; i++) {
-        g_autofree char *standing = g_strconcat(visit->association->id, "~", ids[i], NULL);
+        const char *standing =
+            page_format(renewal->page, "%s~%s", renewal->association->id, ids[i]);
         if (wf_id_is_valid(standing))
-            (void)json_array_append_new(visit->queue, json_string(standing));
+            mail_link(renewal, standing);
     }
-    mail_links(visit);
+    lead_to_sent(renewal);
 }
 
-void serve_renew_request(void *context, const struct wf_http_request *request,
-                         const struct http_params *params)
+void serve_renew_request(struct page *page)
 {
-    struct renew_visit *visit = renew_begin(context, request, renew_show_request);
-    (void)params;
-    if (!visit)
-        return;
-    g_autofree char *email = g_strstrip(g_strdup(renew_field(visit, "email")));
-    renew_choose_association(visit, renew_field(visit, "association"));
-    if (visit->is_post && !visit->association)
-        renew_problem(visit, "association", TEXT_RENEW_CHOOSE_ASSOCIATION);
-    if (visit->is_post && (strlen(email) > WF_EMAIL_MAX || !wf_email_is_valid(email)))
-        renew_problem(visit, "email", TEXT_RENEW_ENTER_EMAIL);
-    if (!visit->is_post || has_problems(visit))
-        renew_show_request(visit);
-    else
-        renew_ask(visit, WF_MESSAGE_PEOPLE_READ, "intake",
-                  json_pack("{s:s s:s}", "view", "ids", "find", email), take_addressed);
+    struct renewal renewal = begin(page, page_field(page, "association"));
+    const char *email = page_field(page, "email");
+    if (page->web.is_post && !renewal.association)
+        page_problem(page, "association", TEXT_RENEW_CHOOSE_ASSOCIATION);
+    if (page->web.is_post && (strlen(email) > WF_EMAIL_MAX || !wf_email_is_valid(email)))
+        page_problem(page, "email", TEXT_RENEW_ENTER_EMAIL);
+    if (page->web.is_post && renewal.association && !page_has_problems(page))
+        mail_links(&renewal, email);
+    renew_show_request(&renewal);
 }
 
 /* ---- opening a link ---- */
 
-static void refuse_link(struct renew_visit *visit, unsigned status)
-{
-    visit->status = status;
-    renew_show_request(visit);
-}
-
 /* Hours that were just saved reach renewal a moment after the person's record. */
-static bool lags(const struct renew_visit *visit)
+static bool lags(const struct renewal *renewal)
 {
     const char *newest =
-        wf_text_in(json_array_get(json_object_get(visit->person, "hours"), 0), "id");
-    return strcmp(renew_field(visit, "done"), "hours") == 0 && newest[0] &&
-           !wf_flag_in(json_object_get(visit->answer, "hoursKnown"), newest);
+        wf_text_in(json_array_get(json_object_get(renewal->person, "hours"), 0), "id");
+    return strcmp(page_field(renewal->page, "done"), "hours") == 0 && newest[0] &&
+           !wf_flag_in(json_object_get(renewal->standing, "hoursKnown"), newest);
 }
 
-static void read_standing(struct renew_visit *visit)
+static bool read_standing(struct renewal *renewal)
 {
-    g_autofree char *to = g_strconcat("renewal/standing/", visit->link.id, NULL);
-    if (visit->tries++ == 0 || (lags(visit) && visit->tries < CATCH_UP_TRIES)) {
-        renew_ask(visit, WF_MESSAGE_RENEWAL_READ, to, json_object(), read_standing);
-        return;
-    }
-    visit->standing = json_incref(visit->answer);
-    visit->serve(visit);
+    struct page_call call = {
+        .message = WF_MESSAGE_RENEWAL_READ,
+        .to = page_format(renewal->page, "renewal/standing/%s", renewal->link.id),
+        .is_optional = true};
+    const struct page_answer *answer = NULL;
+    do {
+        answer = settled(renewal, page_query(renewal->page, &call));
+        renewal->standing = answer ? answer->json : NULL;
+    } while (answer && lags(renewal) && ++call.number < CATCH_UP_TRIES);
+    return answer != NULL;
 }
 
-static void take_person(struct renew_visit *visit)
+static bool refuse_link(struct renewal *renewal, unsigned status)
 {
-    const char *email = wf_text_in(visit->answer, "email");
-    visit->person = json_incref(visit->answer);
-    if (!email[0]) {
-        refuse_link(visit, 404);
-    } else if (visit->is_post && renew_field(visit, "again")[0]) {
-        (void)json_array_append_new(visit->queue, json_string(visit->link.id));
-        mail_links(visit);
-    } else if (!wf_renew_link_is_valid(&visit->link, email,
-                                       wf_worker_now(visit->gateway->worker))) {
-        refuse_link(visit, 410);
-    } else {
-        read_standing(visit);
-    }
+    renewal->status = status;
+    renew_show_request(renewal);
+    return false;
 }
 
-static void open_link(struct renew_visit *visit, const char *token, renew_step_f *post)
+/* True if the link is valid, and both owners have answered. */
+static bool open_link(struct page *page, struct renewal *renewal)
 {
-    if (!visit)
-        return;
-    if (wf_renew_link_open(visit->gateway->person_key, token, &visit->link)) {
-        g_autofree char *association = g_strndup(visit->link.id, strcspn(visit->link.id, "~"));
-        renew_choose_association(visit, association);
-        (void)g_snprintf(visit->path, sizeof visit->path, "/renew/%s", token);
+    const char *token = page->web.params.values[0];
+    struct wf_link link = {0};
+    bool is_ours = wf_renew_link_open(page->gateway->person_key, token, &link);
+    *renewal =
+        begin(page, is_ours ? page_own(page, g_strndup(link.id, strcspn(link.id, "~"))) : "");
+    renewal->link = link;
+    renewal->path = is_ours ? page_format(page, "/renew/%s", token) : "";
+    if (!renewal->association)
+        return refuse_link(renewal, 404);
+    const struct page_answer *person = ask_people(renewal, "one", "person", person_of(renewal));
+    if (!person)
+        return false;
+    renewal->person = person->json;
+    const char *email = wf_text_in(person->json, "email");
+    if (!email[0])
+        return refuse_link(renewal, 404);
+    if (page->web.is_post && page_field(page, "again")[0]) {
+        mail_link(renewal, link.id);
+        lead_to_sent(renewal);
+        return false;
     }
-    visit->serve = visit->is_post ? post : visit->show;
-    if (visit->association)
-        renew_ask(visit, WF_MESSAGE_PEOPLE_READ, "intake",
-                  json_pack("{s:s s:s}", "view", "one", "person", person_of(visit)), take_person);
-    else
-        refuse_link(visit, 404);
+    return wf_renew_link_is_valid(&link, email, page->web.now) ? read_standing(renewal)
+                                                               : refuse_link(renewal, 410);
 }
 
 /* ---- hours ---- */
 
-static void hours_saved(struct renew_visit *visit)
+/* The same form with the same entries has the same ID, so it counts once. */
+static void save_hours(struct renewal *renewal, const struct import_row *hours)
 {
     static const struct {
         const char *code, *field, *sentence;
@@ -141,146 +185,131 @@ static void hours_saved(struct renew_visit *visit)
                     {"activity-overlaps", "from", TEXT_RENEW_OVERLAP},
                     {"provider-is-self", "supervisor", TEXT_RENEW_OWN_SUPERVISOR},
                     {NULL, "send", TEXT_RENEW_REFUSED}};
-    size_t i = 0;
-    if (!visit->refusal[0]) {
-        renew_redirect(visit, visit->path, "hours");
-        return;
-    }
-    while (refusals[i].code && strcmp(refusals[i].code, visit->refusal) != 0)
-        i++;
-    renew_problem(visit, refusals[i].field, refusals[i].sentence);
-    renew_show_hours(visit);
-}
-
-/* The same form with the same entries has the same ID, so it counts once. */
-static void save_hours(struct renew_visit *visit)
-{
     struct import_act event;
-    import_act_fill(&event, &visit->hours, IMPORT_PART_FACT,
-                    &(struct import_terms){.kind = IMPORT_HOURS});
+    size_t i = 0;
+    import_act_fill(&event, hours, IMPORT_PART_FACT, &(struct import_terms){.kind = IMPORT_HOURS});
     g_autofree char *entries =
-        g_strconcat(renew_field(visit, "form"), event.id, visit->hours.provider_id, NULL);
+        g_strconcat(page_field(renewal->page, "form"), event.id, hours->provider_id, NULL);
     g_autofree char *digest = g_compute_checksum_for_string(G_CHECKSUM_SHA256, entries, -1);
     (void)g_snprintf(event.id, sizeof event.id, RENEW_OWN "%.24s", digest);
-    renew_act(visit, WF_MESSAGE_OWN_HOURS_ADDED, person_of(visit), NULL, &event.payload.base,
-              hours_saved);
-}
-
-static void take_supervisor(struct renew_visit *visit)
-{
-    int64_t count = wf_number_in(visit->answer, "count");
-    if (count == 1) {
-        (void)g_strlcpy(visit->hours.provider_id, wf_text_in(visit->answer, "id"),
-                        sizeof visit->hours.provider_id);
-        save_hours(visit);
+    const struct page_answer *answer = act(
+        renewal, person_of(renewal),
+        (struct page_call){.message = WF_MESSAGE_OWN_HOURS_ADDED, .payload = &event.payload.base});
+    if (answer && answer->is_ok)
+        lead_back(renewal, "hours");
+    if (!answer || answer->is_ok)
         return;
-    }
-    renew_problem(visit, "supervisor",
-                  count == 0 ? TEXT_RENEW_NO_SUPERVISOR : TEXT_RENEW_MANY_SUPERVISORS);
-    renew_show_hours(visit);
+    while (refusals[i].code && strcmp(refusals[i].code, answer->reason) != 0)
+        i++;
+    page_problem(renewal->page, refusals[i].field, refusals[i].sentence);
 }
 
-static wf_date read_day(struct renew_visit *visit, const char *field, int64_t earliest,
+static void find_supervisor(struct renewal *renewal, const char *name, struct import_row *hours)
+{
+    const struct page_answer *found = ask_people(renewal, "provider", "find", name);
+    int64_t count = found ? wf_number_in(found->json, "count") : 0;
+    if (count == 1)
+        (void)g_strlcpy(hours->provider_id, wf_text_in(found->json, "id"),
+                        sizeof hours->provider_id);
+    else if (found)
+        page_problem(renewal->page, "supervisor",
+                     count == 0 ? TEXT_RENEW_NO_SUPERVISOR : TEXT_RENEW_MANY_SUPERVISORS);
+}
+
+static wf_date read_day(struct renewal *renewal, const char *field, int64_t earliest,
                         const char *if_earlier)
 {
     wf_date day = 0;
-    if (!wf_date_parse(renew_field(visit, field), &day))
-        renew_problem(visit, field, TEXT_RENEW_ENTER_DATE);
+    if (!wf_date_parse(page_field(renewal->page, field), &day))
+        page_problem(renewal->page, field, TEXT_RENEW_ENTER_DATE);
     else if (day < earliest)
-        renew_problem(visit, field, if_earlier);
-    else if (day > visit->today)
-        renew_problem(visit, field, TEXT_RENEW_FUTURE);
+        page_problem(renewal->page, field, if_earlier);
+    else if (day > renewal->today)
+        page_problem(renewal->page, field, TEXT_RENEW_FUTURE);
     return day;
 }
 
-static void add_hours(struct renew_visit *visit)
+static void add_hours(struct renewal *renewal)
 {
-    struct import_row *hours = &visit->hours;
-    int64_t counts_from = wf_number_in(visit->standing, "hoursFrom");
-    g_autofree char *supervisor = g_strstrip(g_strdup(renew_field(visit, "supervisor")));
-    hours->topic = import_topic_read(renew_field(visit, "topic"));
-    hours->hundredths = import_hundredths(renew_field(visit, "amount"));
+    struct page *page = renewal->page;
+    struct import_row hours = {.topic = import_topic_read(page_field(page, "topic")),
+                               .hundredths = import_hundredths(page_field(page, "amount"))};
+    int64_t counts_from = wf_number_in(renewal->standing, "hoursFrom");
+    const char *supervisor = page_field(page, "supervisor");
     if (counts_from == 0)
-        renew_problem(visit, "send", TEXT_RENEW_REFUSED);
-    if (hours->topic == IMPORT_NO_TOPIC)
-        renew_problem(visit, "topic", TEXT_RENEW_CHOOSE_TOPIC);
-    if (hours->hundredths == 0)
-        renew_problem(visit, "amount", TEXT_RENEW_ENTER_HOURS);
-    hours->on = read_day(visit, "from", counts_from, TEXT_RENEW_TOO_EARLY);
-    hours->until = renew_field(visit, "until")[0]
-                       ? read_day(visit, "until", hours->on, TEXT_RENEW_REVERSED)
-                       : hours->on;
+        page_problem(page, "send", TEXT_RENEW_REFUSED);
+    if (hours.topic == IMPORT_NO_TOPIC)
+        page_problem(page, "topic", TEXT_RENEW_CHOOSE_TOPIC);
+    if (hours.hundredths == 0)
+        page_problem(page, "amount", TEXT_RENEW_ENTER_HOURS);
+    hours.on = read_day(renewal, "from", counts_from, TEXT_RENEW_TOO_EARLY);
+    hours.until = page_field(page, "until")[0]
+                      ? read_day(renewal, "until", hours.on, TEXT_RENEW_REVERSED)
+                      : hours.on;
     if (strlen(supervisor) > WF_EMAIL_MAX)
-        renew_problem(visit, "supervisor", TEXT_RENEW_NO_SUPERVISOR);
-    if (has_problems(visit))
-        renew_show_hours(visit);
-    else if (hours->topic >= IMPORT_SUPERVISION && supervisor[0])
-        renew_ask(visit, WF_MESSAGE_PEOPLE_READ, "intake",
-                  json_pack("{s:s s:s}", "view", "provider", "find", supervisor), take_supervisor);
-    else
-        save_hours(visit);
+        page_problem(page, "supervisor", TEXT_RENEW_NO_SUPERVISOR);
+    if (!page_has_problems(page) && hours.topic >= IMPORT_SUPERVISION && supervisor[0])
+        find_supervisor(renewal, supervisor, &hours);
+    if (!page_has_problems(page))
+        save_hours(renewal, &hours);
 }
 
-void serve_renew_hours(void *context, const struct wf_http_request *request,
-                       const struct http_params *params)
+void serve_renew_hours(struct page *page)
 {
-    open_link(renew_begin(context, request, renew_show_hours), params->values[0], add_hours);
+    struct renewal renewal;
+    if (open_link(page, &renewal) && page->web.is_post)
+        add_hours(&renewal);
+    renew_show_hours(&renewal);
 }
 
-static void hours_removed(struct renew_visit *visit)
-{
-    renew_redirect(visit, visit->path, "removed");
-}
-
-static void remove_hours(struct renew_visit *visit, const char *id)
+static void remove_hours(struct renewal *renewal, const char *id)
 {
     Endorse__V1__ActivityWithdrawn event = ENDORSE__V1__ACTIVITY_WITHDRAWN__INIT;
-    const json_t *hours = json_object_get(visit->person, "hours"), *entry = NULL;
+    const json_t *hours = json_object_get(renewal->person, "hours"), *entry = NULL;
     for (size_t i = 0; i < json_array_size(hours); i++) {
         if (strcmp(wf_text_in(json_array_get(hours, i), "id"), id) == 0)
             entry = json_array_get(hours, i);
     }
     event.activity_id = (char *)id;
     event.reason = (char *)TEXT_RENEW_REMOVED_BY_OWNER;
-    if (!entry) {
-        hours_removed(visit); /* sent twice */
-    } else if (renew_can_remove(visit, entry)) {
-        renew_act(visit, WF_MESSAGE_OWN_HOURS_WITHDRAWN, person_of(visit), NULL, &event.base,
-                  hours_removed);
-    } else {
-        renew_problem(visit, "send", TEXT_RENEW_REFUSED);
-        renew_show_overview(visit);
-    }
+    if (entry && !renew_can_remove(renewal, entry))
+        page_problem(renewal->page, "send", TEXT_RENEW_REFUSED);
+    else if (!entry /* sent twice */ ||
+             act(renewal, person_of(renewal),
+                 (struct page_call){.message = WF_MESSAGE_OWN_HOURS_WITHDRAWN,
+                                    .payload = &event.base}))
+        lead_back(renewal, "removed");
 }
 
 /* ---- signing and sending ---- */
 
 /* Takes the data, which is that of a portal's event without its association and date. */
-static void queue_fact(struct renew_visit *visit, enum wf_message message, const char *dated,
-                       json_t *data)
+static void add_fact(const struct renewal *renewal, json_t *facts, enum wf_message message,
+                     const char *dated, json_t *data)
 {
     char today[WF_DATE_TEXT];
-    wf_date_format(visit->today, today);
+    wf_date_format(renewal->today, today);
     wf_put_text(data, dated, today);
-    wf_put_text(data, "association", visit->association->id);
-    (void)json_array_append_new(visit->queue,
+    wf_put_text(data, "association", renewal->association->id);
+    (void)json_array_append_new(facts,
                                 json_pack("{s:i s:o}", "message", (int)message, "data", data));
 }
 
-static void queue_forms(struct renew_visit *visit)
+static void add_forms(const struct renewal *renewal, json_t *facts)
 {
-    const json_t *held = json_object_get(visit->standing, "endorsements");
+    const json_t *held = json_object_get(renewal->standing, "endorsements");
     for (size_t i = 0; i < json_array_size(held); i++) {
         const json_t *one = json_array_get(held, i);
         Endorse__V1__RenewalSubmitted form = ENDORSE__V1__RENEWAL_SUBMITTED__INIT;
         form.category = (Endorse__V1__Category)wf_number_in(one, "category");
         form.age_line = (Endorse__V1__AgeLine)wf_number_in(one, "ageLine");
-        form.gives_rsc = renew_field(visit, "supervises")[0] != '\0';
+        form.gives_rsc = page_field(renewal->page, "supervises")[0] != '\0';
         if (!wf_flag_in(one, "isDue"))
             continue;
-        queue_fact(visit, WF_MESSAGE_RENEWAL_SUBMITTED, "submittedOn", wf_json_write(&form.base));
-        if (!wf_flag_in(visit->standing, "hasFormEach") &&
-            wf_number_in(one, "formOn") < wf_number_in(visit->standing, "hoursFrom"))
+        add_fact(renewal, facts, WF_MESSAGE_RENEWAL_SUBMITTED, "submittedOn",
+                 wf_json_write(&form.base));
+        if (!wf_flag_in(renewal->standing, "hasFormEach") &&
+            wf_number_in(one, "formOn") < wf_number_in(renewal->standing, "hoursFrom"))
             return; /* a first form covers all */
     }
 }
@@ -298,73 +327,76 @@ static void pack_fact(const struct wf_message_row *row, const json_t *data,
     wf_arena_fini(&arena);
 }
 
-static void send_facts(struct renew_visit *visit)
+/* Each waits for the one before it, since a refusal ends the renewal.  True: all are stored. */
+static bool send_facts(struct renewal *renewal, const json_t *facts)
 {
-    Endorse__V1__StandingFact fact = ENDORSE__V1__STANDING_FACT__INIT;
-    const json_t *next = json_array_get(visit->queue, 0);
-    struct wf_buffer packed = {0};
-    if (visit->refusal[0] && strcmp(visit->refusal, "already-renewed") != 0) {
-        renew_problem(visit, "send", TEXT_RENEW_REFUSED);
-        renew_show_overview(visit);
-        return;
+    for (size_t i = 0; i < json_array_size(facts); i++) {
+        Endorse__V1__StandingFact fact = ENDORSE__V1__STANDING_FACT__INIT;
+        const json_t *next = json_array_get(facts, i);
+        const struct wf_message_row *row =
+            wf_message_row((enum wf_message)wf_number_in(next, "message"));
+        struct wf_buffer packed = {0};
+        pack_fact(row, json_object_get(next, "data"), &packed);
+        fact.type = (char *)row->type;
+        fact.data = (ProtobufCBinaryData){.data = packed.data, .len = packed.length};
+        const struct page_answer *answer = act(
+            renewal, renewal->link.id,
+            (struct page_call){
+                .message = WF_MESSAGE_STANDING_FACT, .payload = &fact.base, .number = (unsigned)i});
+        wf_buffer_fini(&packed);
+        if (answer && !answer->is_ok && strcmp(answer->reason, "already-renewed") != 0)
+            page_problem(renewal->page, "send", TEXT_RENEW_REFUSED);
+        if (!answer || page_has_problems(renewal->page))
+            return false;
     }
-    if (!next) {
-        renew_redirect(visit, visit->path, "sent");
-        return;
-    }
-    const struct wf_message_row *row =
-        wf_message_row((enum wf_message)wf_number_in(next, "message"));
-    pack_fact(row, json_object_get(next, "data"), &packed);
-    fact.type = (char *)row->type;
-    fact.data = (ProtobufCBinaryData){.data = packed.data, .len = packed.length};
-    (void)json_array_remove(visit->queue, 0);
-    renew_act(visit, WF_MESSAGE_STANDING_FACT, visit->link.id, NULL, &fact.base, send_facts);
-    wf_buffer_fini(&packed);
+    return true;
 }
 
 /* Returns `is_needed`. */
-static bool wants_box(struct renew_visit *visit, bool is_needed, const char *field,
+static bool wants_box(struct renewal *renewal, bool is_needed, const char *field,
                       const char *if_unchecked)
 {
-    if (is_needed && !renew_field(visit, field)[0])
-        renew_problem(visit, field, if_unchecked);
+    if (is_needed && !page_field(renewal->page, field)[0])
+        page_problem(renewal->page, field, if_unchecked);
     return is_needed;
 }
 
-static void send_renewal(struct renew_visit *visit)
+static void send_renewal(struct renewal *renewal)
 {
-    const char *version = wf_ethics_of(visit->gateway->ethics, visit->association->id)->version;
-    if (wants_box(visit, renew_lacks(visit, "code-of-ethics"), "ethics", TEXT_RENEW_SIGN_ETHICS))
-        queue_fact(visit, WF_MESSAGE_RENEWAL_ETHICS_SIGNED, "signedOn",
-                   json_pack("{s:s}", "version", version));
-    if (renew_field(visit, "ethics")[0] && strcmp(renew_field(visit, "ethics"), version) != 0)
-        renew_problem(visit, "ethics", TEXT_RENEW_NEW_ETHICS);
-    if (wants_box(visit, renew_lacks(visit, "no-sanction"), "statement", TEXT_RENEW_SIGN_STATEMENT))
-        queue_fact(visit, WF_MESSAGE_NO_SANCTION_ATTESTED, "attestedOn", json_object());
-    if (wants_box(visit, wf_flag_in(visit->standing, "lacksForm"), "truth", TEXT_RENEW_CONFIRM)) {
-        if (wf_flag_in(visit->standing, "isReturn"))
-            queue_fact(visit, WF_MESSAGE_REINSTATEMENT_REQUESTED, "requestedOn", json_object());
+    json_t *facts = page_keep(renewal->page, json_array());
+    const char *version =
+        wf_ethics_of(renewal->page->gateway->ethics, renewal->association->id)->version;
+    if (wants_box(renewal, renew_lacks(renewal, "code-of-ethics"), "ethics",
+                  TEXT_RENEW_SIGN_ETHICS))
+        add_fact(renewal, facts, WF_MESSAGE_RENEWAL_ETHICS_SIGNED, "signedOn",
+                 json_pack("{s:s}", "version", version));
+    if (page_field(renewal->page, "ethics")[0] &&
+        strcmp(page_field(renewal->page, "ethics"), version) != 0)
+        page_problem(renewal->page, "ethics", TEXT_RENEW_NEW_ETHICS);
+    if (wants_box(renewal, renew_lacks(renewal, "no-sanction"), "statement",
+                  TEXT_RENEW_SIGN_STATEMENT))
+        add_fact(renewal, facts, WF_MESSAGE_NO_SANCTION_ATTESTED, "attestedOn", json_object());
+    if (wants_box(renewal, wf_flag_in(renewal->standing, "lacksForm"), "truth",
+                  TEXT_RENEW_CONFIRM)) {
+        if (wf_flag_in(renewal->standing, "isReturn"))
+            add_fact(renewal, facts, WF_MESSAGE_REINSTATEMENT_REQUESTED, "requestedOn",
+                     json_object());
         else
-            queue_forms(visit);
+            add_forms(renewal, facts);
     }
-    if (has_problems(visit))
-        renew_show_overview(visit);
-    else
-        send_facts(visit);
+    if (!page_has_problems(renewal->page) && send_facts(renewal, facts))
+        lead_back(renewal, "sent");
 }
 
-static void post_overview(struct renew_visit *visit)
+void serve_renew(struct page *page)
 {
-    if (renew_field(visit, "remove")[0])
-        remove_hours(visit, renew_field(visit, "remove"));
-    else if (renew_can_send(visit))
-        send_renewal(visit);
-    else
-        renew_redirect(visit, visit->path, ""); /* sent twice, or too late: the page says which */
-}
-
-void serve_renew(void *context, const struct wf_http_request *request,
-                 const struct http_params *params)
-{
-    open_link(renew_begin(context, request, renew_show_overview), params->values[0], post_overview);
+    struct renewal renewal;
+    bool is_sent = open_link(page, &renewal) && page->web.is_post;
+    if (is_sent && page_field(page, "remove")[0])
+        remove_hours(&renewal, page_field(page, "remove"));
+    else if (is_sent && renew_can_send(&renewal))
+        send_renewal(&renewal);
+    else if (is_sent)
+        lead_back(&renewal, ""); /* sent twice, or too late: the page says which */
+    renew_show_overview(&renewal);
 }

@@ -1,0 +1,29 @@
+/* renew.h - the pages on which people renew by themselves.  services/renewal/SPEC.md 8. */
+#ifndef RENEW_H
+#define RENEW_H
+
+#include "gateway.h"
+#include "import_acts.h"
+#include "wf_renew_link.h"
+
+#define RENEW_OWN "own-" /* begins the ID of hours that people entered, and so may remove */
+
+/* What one run of a page knows. */
+struct renewal {
+    struct page *page;
+    const char *path; /* "/renew/<token>", or "" */
+    struct wf_link link;
+    const struct wf_association *association; /* may be NULL */
+    wf_date today;
+    const json_t *person, *standing; /* as intake and renewal tell them */
+    unsigned status;                 /* of the page, if not the usual one */
+};
+
+void renew_show_overview(struct renewal *renewal);
+void renew_show_hours(struct renewal *renewal);
+void renew_show_request(struct renewal *renewal);
+bool renew_lacks(const struct renewal *renewal, const char *requirement);
+bool renew_can_send(const struct renewal *renewal);
+bool renew_can_remove(const struct renewal *renewal, const json_t *entry);
+
+#endif
