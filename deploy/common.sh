@@ -22,7 +22,7 @@ fail() { # fail CODE MESSAGE...
 
 print_version() { # print_version NAME
     if [ -n "$is_installed" ]; then
-        "$bin/endorsectl" --version | sed "s/^endorsectl/$1/"
+        echo "$1 $(<"$share/release")"
     else # nothing may be built yet
         sed -n "s/^project(endorse VERSION \([^ ]*\).*/$1 \1/p" "$root/CMakeLists.txt"
     fi

@@ -1,4 +1,4 @@
-/* endorsectl backup: deploy/backup handles the files, and comes back here for its messages to intake. */
+/* endorsectl backup: services/admin/backup handles the files, and comes back here for its messages to intake. */
 #include "ctl_erasures.h"
 #include "ctl_installation.h"
 #include "wf_staff.h"

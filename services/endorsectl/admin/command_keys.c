@@ -1,4 +1,4 @@
-/* endorsectl keys: a key pair for ZeroMQ.  deploy/keys handles the keys of the installation. */
+/* endorsectl keys: a key pair for ZeroMQ.  services/admin/keys handles the keys of the installation. */
 #include "ctl_installation.h"
 
 #include "zmq_portal.h"

@@ -1,4 +1,4 @@
-/* endorsectl machines: deploy/machines does the work. */
+/* endorsectl machines: services/admin/machines does the work. */
 #include "ctl_installation.h"
 
 int ctl_machines(struct ctl *ctl)
