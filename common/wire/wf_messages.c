@@ -16,15 +16,13 @@
 
 static const struct wf_message_row rows[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_TICK] = {.type = "endorse.tick"},
-#define WF_MESSAGE(symbol, name, proto, descriptor_name, senders, receiver, its_kind, bytes,       \
-                   answered)                                                                       \
+#define WF_MESSAGE(symbol, name, proto, descriptor_name, senders, receiver, its_kind, bytes)       \
     [WF_MESSAGE_##symbol] = {.type = name,                                                         \
                              .descriptor = &endorse__v1__##descriptor_name##__descriptor,          \
                              .from = senders,                                                      \
                              .to = receiver,                                                       \
                              .kind = its_kind,                                                     \
-                             .bytes_max = bytes,                                                   \
-                             .served = answered},
+                             .bytes_max = bytes},
 #include "endorse/v1/messages.def"
 #undef WF_MESSAGE
 };

@@ -9,8 +9,7 @@
 /* The numbers can change between builds; only type names are stored and sent. */
 enum wf_message {
     WF_MESSAGE_TICK = 0,
-#define WF_MESSAGE(symbol, type, proto, descriptor, from, to, kind, bytes, served)                 \
-    WF_MESSAGE_##symbol,
+#define WF_MESSAGE(symbol, type, proto, descriptor, from, to, kind, bytes) WF_MESSAGE_##symbol,
 #include "endorse/v1/messages.def"
 #undef WF_MESSAGE
     WF_MESSAGE_COUNT
@@ -23,7 +22,6 @@ struct wf_message_row {
     enum wf_service to;
     const char *kind;   /* of the receiving aggregate; "token" and "" as messages.def says */
     uint32_t bytes_max; /* of the packed payload */
-    bool served;
 };
 
 /* `message` is a number of the enum above. */

@@ -15,7 +15,7 @@ from tables import Tables  # noqa: E402
 
 MADE = Path(BUILD, "services", "gateway")
 ADDITIONS = {
-    "messages.def": 'WF_MESSAGE(X, "org.endorse.novel.v1", Retired, retired, WF_FROM_PORTAL, WF_INTAKE, "person", 1, 1)',
+    "messages.def": 'WF_MESSAGE(X, "org.endorse.novel.v1", Retired, retired, WF_FROM_PORTAL, WF_INTAKE, "person", 1)',
     "events.proto": "message Retired {\n  bool novel = 1;\n}",
     "fields.def": "WF_FIELD(retired, novel, ANY, 0, 0, 1, OPTIONAL)",
     "outcomes.def": 'INTAKE_OUTCOME(X, "org.endorse.novel.v1", "")\nINTAKE_OUTCOME(Y, "org.endorse.person.erased.v1", "novel?")',

@@ -131,7 +131,7 @@ def traffic(program):
 
 def messages():
     table = rows(r"proto/.*/messages\w*.def", "WF_MESSAGE")
-    for symbol, _, _, _, senders, receiver, kind, _, served in table:
+    for symbol, _, _, _, senders, receiver, kind, _ in table:
         programs = re.findall(r"WF_FROM_(\w+)", senders)
         is_sent_elsewhere = programs == ["PORTAL"] or symbol in ("DEAD_RETRY", "DEAD_DISCARD")  # by an older endorsectl
         if not is_sent_elsewhere and not any(f"WF_MESSAGE_{symbol}" in traffic(program)[0] for program in programs):
@@ -139,7 +139,7 @@ def messages():
         is_alone = [row[5:7] for row in table].count([receiver, kind]) == 1
         if receiver == "WF_INTAKE" and is_alone and f'.kind = "{kind}"' in code(r"services/intake/.*\.c"):
             continue  # a machine with one message has no reason to name it
-        if served == "1" and symbol not in traffic(receiver.removeprefix("WF_"))[1]:
+        if symbol not in traffic(receiver.removeprefix("WF_"))[1]:
             yield f"messages.def: its receiver does not handle {symbol}"
 
 

@@ -81,7 +81,7 @@ START_TEST(every_message_for_this_machine_has_its_handler)
 {
     for (int message = 1; message < WF_MESSAGE_COUNT; message++) {
         const struct wf_message_row *row = wf_message_row((enum wf_message)message);
-        bool ours = row->to == WF_REFERENCE && row->served && message != WF_MESSAGE_RATING_VIEW &&
+        bool ours = row->to == WF_REFERENCE && message != WF_MESSAGE_RATING_VIEW &&
                     message != WF_MESSAGE_RATINGS_WANTED &&
                     message != WF_MESSAGE_RATING_LINK_WANTED; /* questions */
         bool handled = false;

@@ -9,7 +9,7 @@
  *
  * The version is what an `ethics.signed` event names.  A new version is a new text in the file, and the
  * version before it joins the earlier ones (the line may be missing): what was signed then still counts.
- * The network's versions count foreveryone. */
+ * The network's versions count for everyone. */
 #ifndef WF_ETHICS_H
 #define WF_ETHICS_H
 
