@@ -231,24 +231,3 @@ int wf_cloudevent_read_binary(wf_header_f *get, void *context, struct wf_cloudev
     take_trace(trace && decode_header(trace, value) ? value : NULL, event);
     return 0;
 }
-
-void wf_cloudevent_write(const struct wf_cloudevent *event, const char *data_json,
-                         struct wf_buffer *json)
-{
-    char time[WF_TIME_TEXT];
-    wf_time_format(event->time, time);
-    json_t *object = json_pack("{ss ss ss ss}", "specversion", "1.0", "id", event->id, "source",
-                               event->source, "type", event->type);
-    WF_ASSERT(object);
-    if (event->subject[0])
-        wf_put(object, "subject", json_string(event->subject));
-    if (event->time)
-        wf_put(object, "time", json_string(time));
-    if (event->traceparent[0])
-        wf_put(object, "traceparent", json_string(event->traceparent));
-    wf_put(object, "datacontenttype", json_string("application/json"));
-    wf_json_dump(object, json);
-    json_decref(object);
-    json->length--; /* the closing brace comes after the data */
-    wf_buffer_format(json, ",\"data\":%s}", data_json);
-}

@@ -38,10 +38,6 @@ int wf_cloudevent_read_binary(wf_header_f *get, void *context, struct wf_cloudev
 /* Where outcomes come from, by webhook and by GET /v1/outcomes alike. */
 #define WF_OUTCOME_SOURCE "urn:endorse:outcomes"
 
-/* Appends one structured event as JSON text; data_json is inserted as it is and must be JSON. */
-void wf_cloudevent_write(const struct wf_cloudevent *event, const char *data_json,
-                         struct wf_buffer *json);
-
 /* Validates a portal's event: a known portal type, a matching subject, JSON or protobuf data without
  * unknown fields, and every rule of fields.def (SPEC 5.2).  Fills in the message number, aggregate ID,
  * and canonical payload.  On failure, path is "type", "subject", "data", or "data.<path in the

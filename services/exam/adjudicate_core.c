@@ -198,14 +198,6 @@ void adjudicate(const struct adjudicate_pack *pack, const struct adjudicate_shee
     decide(pack, sheets, three, result);
 }
 
-bool adjudicate_exam_passed(const struct adjudicate_pack *pack, int32_t correct, int32_t questions,
-                            bool part_one_before, bool part_two, bool part_two_before)
-{
-    bool one = pack->part_one_percent < 0 || correct * 100 >= questions * pack->part_one_percent;
-    one = one || (pack->carry_forward && part_one_before);
-    return one && (part_two || (pack->carry_forward && part_two_before));
-}
-
 int64_t adjudicate_appeal(const struct adjudicate_pack *pack, int64_t before, int64_t after)
 {
     return pack->never_lower && after < before ? before : after;

@@ -121,9 +121,6 @@ bool adjudicate_passes(const struct adjudicate_pack *pack, const struct adjudica
  * reader 2, and the third, complete or not.  SPEC 1.2 to 1.5. */
 void adjudicate(const struct adjudicate_pack *pack, const struct adjudicate_sheet sheets[3],
                 struct adjudicate_result *result);
-/* SPEC 1.6: the whole exam.  A part passed at an earlier attempt counts where the pack carries it. */
-bool adjudicate_exam_passed(const struct adjudicate_pack *pack, int32_t correct, int32_t questions,
-                            bool part_one_before, bool part_two, bool part_two_before);
 /* SPEC 1.6: the score after an appeal. */
 int64_t adjudicate_appeal(const struct adjudicate_pack *pack, int64_t before, int64_t after);
 

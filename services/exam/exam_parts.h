@@ -99,6 +99,5 @@ struct exam_policy {
 wf_time exam_end_of_day(wf_time now, int32_t days);
 /* SPEC 5.1: 12 characters of 60 random bits and one to check them. */
 void exam_code(const uint8_t random[static 8], char code[static EXAM_CODE + 1]);
-bool exam_code_is_valid(const char *code);
 
 #endif

@@ -54,13 +54,3 @@ void exam_code(const uint8_t random[static 8], char code[static EXAM_CODE + 1])
     code[EXAM_CODE - 1] = check_of(code);
     code[EXAM_CODE] = '\0';
 }
-
-bool exam_code_is_valid(const char *code)
-{
-    if (strlen(code) != EXAM_CODE)
-        return false;
-    for (int i = 0; i < EXAM_CODE; i++)
-        if (!strchr(alphabet, code[i]))
-            return false;
-    return check_of(code) == code[EXAM_CODE - 1];
-}

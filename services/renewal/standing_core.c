@@ -423,12 +423,3 @@ const char *standing_phase_name(int phase)
 {
     return phase_names[phase];
 }
-
-int standing_phase_find(const char *name)
-{
-    for (int i = 0; i < STANDING_STATE_COUNT; i++) {
-        if (strcmp(phase_names[i], name) == 0)
-            return i;
-    }
-    return -1;
-}

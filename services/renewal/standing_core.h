@@ -391,9 +391,8 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
                                 wf_time now, void *after, void *effects);
 wf_time standing_next_deadline(const void *policy, const void *state);
 bool standing_holds(const void *state, const char **broken);
-/* Convert between a state and its stored name; -1: unknown name. */
+/* The name under which a state is stored. */
 const char *standing_phase_name(int phase);
-int standing_phase_find(const char *name);
 /* The due date that follows another, by the rules in force on the day after it. */
 wf_date standing_due_after(const struct wf_association *association, wf_date due);
 /* The due date that a designation takes along to another association; 0: none.  SPEC 2.14. */

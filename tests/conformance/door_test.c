@@ -66,6 +66,12 @@ static bool receive(struct wf_frame *frame, int patience)
     return false;
 }
 
+static bool was_refused(struct zmq_portal *portal)
+{
+    struct wf_error why = {0};
+    return !zmq_portal_receive(portal, 0, &arena, &why) && why.code == WF_DENIED;
+}
+
 static void say_hello(struct zmq_portal *portal)
 {
     Endorse__V1__DoorHello hello = ENDORSE__V1__DOOR_HELLO__INIT;
@@ -109,7 +115,7 @@ START_TEST(a_known_key_is_let_in_under_its_name)
     const Endorse__V1__DoorReply *got = zmq_portal_receive(portal, PATIENCE, &arena, &error);
     ck_assert_ptr_nonnull(got);
     ck_assert_uint_eq(got->request, 7);
-    ck_assert(!zmq_portal_was_refused(portal));
+    ck_assert(!was_refused(portal));
     zmq_portal_close(&portal);
 }
 END_TEST
@@ -124,7 +130,7 @@ START_TEST(an_unknown_key_is_refused)
     bool is_refused = false;
     for (unsigned i = 0; i < 500 && !is_refused; i++) {
         ck_assert(!receive(&frame, 10));
-        is_refused = zmq_portal_was_refused(portal);
+        is_refused = was_refused(portal);
     }
     ck_assert(is_refused);
     ck_assert_uint_ge(asked, 1);

@@ -21,24 +21,6 @@ static void both_doors(const struct wf_cloudevent *event, struct wf_bytes data)
     wf_door_event_fini(&sent);
 }
 
-static void written_is_read(const struct wf_cloudevent *event, struct wf_buffer *data)
-{
-    struct wf_cloudevent again;
-    struct wf_buffer json = {0};
-    struct wf_buffer same = {0};
-    char path[WF_PATH_MAX];
-    struct wf_error error = {0};
-    wf_buffer_append(data, "", 1);
-    data->length--;
-    wf_cloudevent_write(event, (const char *)data->data, &json);
-    WF_ASSERT(wf_cloudevent_read_structured(wf_buffer_bytes(&json), &again, &same, path, &error) ==
-              0);
-    WF_ASSERT(memcmp(&again, event, sizeof again) == 0);
-    fuzz_same(data, &same);
-    wf_buffer_fini(&json);
-    wf_buffer_fini(&same);
-}
-
 /* Binary mode: the input's first lines are the headers' values, in the order they are asked for. */
 struct lines {
     char *next;
@@ -80,10 +62,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     char *text = fuzz_text(data, size);
     struct lines lines = {.next = text};
     if (wf_cloudevent_read_structured((struct wf_bytes){data, size}, &event, &content, path,
-                                      &error) == 0) {
+                                      &error) == 0)
         both_doors(&event, wf_buffer_bytes(&content));
-        written_is_read(&event, &content);
-    }
     if (wf_cloudevent_read_binary(next_line, &lines, &event, path, &error) == 0)
         both_doors(&event, (struct wf_bytes){(const uint8_t *)lines.next, strlen(lines.next)});
     wf_buffer_fini(&content);

@@ -19,4 +19,12 @@ static inline struct wf_policy_book *shipped_policies(void)
     return book;
 }
 
+/* Whether hours count whose provider held a qualifying endorsement, or was vetted, on the day of the hours. */
+static inline bool provider_counts(const struct wf_association *association, wf_date started,
+                                   wf_date given, bool endorsed, bool vetted)
+{
+    struct wf_rsc_rule rule = wf_policy_rsc_rule(association, started, given);
+    return endorsed || rule.anybody || (vetted && rule.vetted);
+}
+
 #endif

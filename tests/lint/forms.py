@@ -26,6 +26,8 @@ FORBIDDEN = [
     (r"services/admin/.*\.py", r"\bsys\.path\b", "the parts of admin import each other as one package"),
     (r"services/admin/(?!command_line).*\.py", r"\bArgumentParser\(", "options of a Python program: admin/command_line.py"),
 ]
+# Only tests and benchmarks call these, but they need what their file keeps private.
+FOR_TESTS = {"pool_replay_event", "redis_store_install", "wf_worker_create", "zmq_portal_fd"}
 
 
 def without_comments(code):
@@ -60,7 +62,7 @@ def symbols(build, files):
 
 
 def uncalled(files, defined, used):
-    called = set().union(*used.values()) | {"main"}
+    called = {"main"}.union(FOR_TESTS, *(names for path, names in used.items() if re.fullmatch(PRODUCT, path)))
     for path, functions in defined.items():
         for function in sorted(functions - called) if re.fullmatch(PRODUCT, path) else ():
             beside = [files.get(str(pathlib.Path(path).with_name(name)), "")
@@ -68,7 +70,7 @@ def uncalled(files, defined, used):
             # A table may name it without its prefix.
             in_table = any(f"_{function}".endswith(f"_{word}") for word in re.findall(r"\w+", "".join(beside)))
             if len(re.findall(rf"\b{function}\b", files[path])) == 1 and not in_table:
-                yield f"{path}: nothing calls {function}"
+                yield f"{path}: no program calls {function}"
 
 
 def circles(defined, used):

@@ -98,19 +98,14 @@ START_TEST(spec_1_3_core)
 }
 END_TEST
 
-START_TEST(spec_1_6_whole_exam_and_appeal)
+START_TEST(spec_1_6_appeal)
 {
     struct adjudicate_pack pack;
     struct wf_error error;
     ck_assert_int_eq(rules_file_read(PACKS "endorsement.conf", &pack, &error), 0);
-    ck_assert(adjudicate_exam_passed(&pack, 48, 60, false, true, false));
-    ck_assert(!adjudicate_exam_passed(&pack, 47, 60, false, true, false));
-    ck_assert(adjudicate_exam_passed(&pack, 0, 60, true, true, false));
-    ck_assert(adjudicate_exam_passed(&pack, 48, 60, false, false, true));
     ck_assert_int_eq(adjudicate_appeal(&pack, 1500, 1400), 1500);
     ck_assert_int_eq(adjudicate_appeal(&pack, 1500, 1600), 1600);
-    pack.carry_forward = pack.never_lower = false;
-    ck_assert(!adjudicate_exam_passed(&pack, 0, 60, true, true, false));
+    pack.never_lower = false;
     ck_assert_int_eq(adjudicate_appeal(&pack, 1500, 1400), 1400);
 }
 END_TEST
@@ -275,7 +270,7 @@ int main(void)
     CASES(CASE)
 #undef CASE
     tcase_add_test(tests, spec_1_3_core);
-    tcase_add_test(tests, spec_1_6_whole_exam_and_appeal);
+    tcase_add_test(tests, spec_1_6_appeal);
     tcase_add_loop_test(tests, spec_1_packs_that_are_refused, 0,
                         sizeof refused_packs / sizeof *refused_packs);
     tcase_add_test(tests, spec_1_shipped_packs_are_read);

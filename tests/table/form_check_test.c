@@ -3,6 +3,7 @@
 #include "wf_form_message.h"
 
 #include <check.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -76,13 +77,52 @@ static const struct {
      WF_FORM_UNKNOWN_ITEM},
 };
 
+enum { FIELD_MAX = 80 };
+
+static const char *field_prefix(enum wf_form_problem problem)
+{
+    switch (problem) {
+    case WF_FORM_REMARK_NOT_ASKED:
+    case WF_FORM_REMARK_TOO_LONG:
+        return "remark:";
+    case WF_FORM_REMARKS_TOO_LONG:
+        return "remarks";
+    case WF_FORM_RECOMMENDATION_MISSING:
+    case WF_FORM_RECOMMENDATION_UNKNOWN:
+        return "recommendation";
+    case WF_FORM_UNKNOWN_ITEM:
+    case WF_FORM_TWICE:
+    case WF_FORM_OUT_OF_SCALE:
+    case WF_FORM_MISSING:
+        return "item:";
+    case WF_FORM_OK:
+    case WF_FORM_PROBLEM_COUNT:
+        break;
+    }
+    return "";
+}
+
+/* True for a valid draft or a complete answer.  Otherwise `field` names the offending control. */
+static bool message_check(const Endorse__V1__RatingForm *message, bool draft,
+                          char field[static FIELD_MAX], const char **sentence)
+{
+    struct wf_form_answers answers;
+    enum wf_form_problem problem;
+    const char *item = "";
+    if (wf_form_answers_from(message, &answers, &problem))
+        problem = wf_form_check(&form, &answers, draft, &item);
+    (void)snprintf(field, FIELD_MAX, "%s%s", field_prefix(problem), item);
+    *sentence = wf_form_problem_sentence(problem);
+    return problem == WF_FORM_OK;
+}
+
 START_TEST(each_row_as_draft_and_as_answer)
 {
     Endorse__V1__RatingForm message = ENDORSE__V1__RATING_FORM__INIT;
     Endorse__V1__RatingAnswer answers[3], *list[3];
     char texts[4][24];
     struct answer copies[3];
-    char field[WF_FORM_FIELD_MAX];
+    char field[FIELD_MAX];
     const char *sentence;
     memcpy(copies, rows[_i].answers, sizeof copies);
     strcpy(texts[0], rows[_i].recommendation);
@@ -98,10 +138,10 @@ START_TEST(each_row_as_draft_and_as_answer)
     message.answers = list;
     message.recommendation = texts[0];
     message.remarks = texts[1];
-    bool good = wf_form_message_check(&form, &message, true, field, &sentence);
+    bool good = message_check(&message, true, field, &sentence);
     ck_assert_msg(good == !*rows[_i].draft_field, "draft: %s", rows[_i].what);
     ck_assert_str_eq(field, rows[_i].draft_field);
-    good = wf_form_message_check(&form, &message, false, field, &sentence);
+    good = message_check(&message, false, field, &sentence);
     ck_assert_msg(good == !*rows[_i].final_field, "answer: %s", rows[_i].what);
     ck_assert_str_eq(field, rows[_i].final_field);
     ck_assert_str_eq(sentence, wf_form_problem_sentence(rows[_i].final_problem));
@@ -127,14 +167,14 @@ START_TEST(more_answers_than_any_form_has)
     Endorse__V1__RatingForm message = ENDORSE__V1__RATING_FORM__INIT;
     Endorse__V1__RatingAnswer answer = ENDORSE__V1__RATING_ANSWER__INIT;
     Endorse__V1__RatingAnswer *list[WF_FORM_ITEMS_MAX + 1];
-    char field[WF_FORM_FIELD_MAX], item[] = "a";
+    char field[FIELD_MAX], item[] = "a";
     const char *sentence;
     answer.item = item;
     for (size_t i = 0; i <= WF_FORM_ITEMS_MAX; i++)
         list[i] = &answer;
     message.answers = list;
     message.n_answers = WF_FORM_ITEMS_MAX + 1;
-    ck_assert(!wf_form_message_check(&form, &message, true, field, &sentence));
+    ck_assert(!message_check(&message, true, field, &sentence));
 }
 END_TEST
 

@@ -1,6 +1,7 @@
 /* links: wf_policy */
 /* The cases of the rules as of December 2026 that the policy alone decides: who owes what by which day, how
  * long a name stands, who may give reflective supervision.  Names carry the numbers of the cases. */
+#include "../kit/shipped_policies.h"
 #include "wf_policy.h"
 
 #include <check.h>
@@ -217,9 +218,8 @@ START_TEST(who_may_give_supervision)
     int provider = providers[_i].provider;
     unsigned allowed = rule.edition->categories[providers[_i].category].rsc_provider_categories;
     bool endorsed = provider > 0 && (allowed >> provider & 1) != 0;
-    bool counts =
-        wf_policy_rsc_provider_counts(association, day(providers[_i].registered),
-                                      day(providers[_i].given), endorsed, provider == VETTED);
+    bool counts = provider_counts(association, day(providers[_i].registered),
+                                  day(providers[_i].given), endorsed, provider == VETTED);
     ck_assert_msg(counts == providers[_i].counts, "%s", providers[_i].name);
     ck_assert(!rule.edition->rsc_peer_counts); /* 64 */
 }

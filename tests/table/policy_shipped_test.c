@@ -1,6 +1,7 @@
 /* links: wf_policy */
 /* The shipped policy files against the dossier: each acceptance row of section 9 and each contradiction
  * of section 7.3 that the rules alone can show stands here under its own name. */
+#include "../kit/shipped_policies.h"
 #include "wf_policy_figures.h"
 
 #include <check.h>
@@ -214,29 +215,22 @@ START_TEST(row_5_provider_must_be_endorsed)
 {
     const struct wf_association *co = at("CoAIMH");
     /* applicants from 2018 on: all hours, also those given before */
-    ck_assert(
-        !wf_policy_rsc_provider_counts(co, day("2018-02-01"), day("2018-03-01"), false, true));
-    ck_assert(
-        !wf_policy_rsc_provider_counts(co, day("2018-02-01"), day("2017-03-01"), false, false));
-    ck_assert(wf_policy_rsc_provider_counts(co, day("2018-02-01"), day("2017-03-01"), true, false));
-    ck_assert(wf_policy_rsc_provider_counts(co, day("2017-12-31"), day("2018-03-01"), false, true));
-    ck_assert(
-        !wf_policy_rsc_provider_counts(co, day("2017-12-31"), day("2018-03-01"), false, false));
+    ck_assert(!provider_counts(co, day("2018-02-01"), day("2018-03-01"), false, true));
+    ck_assert(!provider_counts(co, day("2018-02-01"), day("2017-03-01"), false, false));
+    ck_assert(provider_counts(co, day("2018-02-01"), day("2017-03-01"), true, false));
+    ck_assert(provider_counts(co, day("2017-12-31"), day("2018-03-01"), false, true));
+    ck_assert(!provider_counts(co, day("2017-12-31"), day("2018-03-01"), false, false));
     const struct wf_association *tx = at("First3Years");
-    ck_assert(wf_policy_rsc_provider_counts(tx, day("2025-02-01"), day("2025-03-01"), false, true));
-    ck_assert(
-        !wf_policy_rsc_provider_counts(tx, day("2025-02-01"), day("2025-03-01"), false, false));
-    ck_assert(
-        !wf_policy_rsc_provider_counts(tx, day("2025-02-01"), day("2026-01-01"), false, true));
+    ck_assert(provider_counts(tx, day("2025-02-01"), day("2025-03-01"), false, true));
+    ck_assert(!provider_counts(tx, day("2025-02-01"), day("2025-03-01"), false, false));
+    ck_assert(!provider_counts(tx, day("2025-02-01"), day("2026-01-01"), false, true));
     /* Michigan: by the day of the hours; Washington: by the day on which the applicant began */
     const struct wf_association *mi = at("MI-AIMH");
-    ck_assert(wf_policy_rsc_provider_counts(mi, day("2011-01-01"), day("2010-09-30"), false, true));
-    ck_assert(
-        !wf_policy_rsc_provider_counts(mi, day("2011-01-01"), day("2010-10-01"), false, true));
+    ck_assert(provider_counts(mi, day("2011-01-01"), day("2010-09-30"), false, true));
+    ck_assert(!provider_counts(mi, day("2011-01-01"), day("2010-10-01"), false, true));
     const struct wf_association *wa = at("WA-AIMH");
-    ck_assert(wf_policy_rsc_provider_counts(wa, day("2021-12-31"), day("2023-06-01"), false, true));
-    ck_assert(
-        !wf_policy_rsc_provider_counts(wa, day("2022-01-01"), day("2022-06-01"), false, true));
+    ck_assert(provider_counts(wa, day("2021-12-31"), day("2023-06-01"), false, true));
+    ck_assert(!provider_counts(wa, day("2022-01-01"), day("2022-06-01"), false, true));
 }
 END_TEST
 

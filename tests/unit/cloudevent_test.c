@@ -299,26 +299,6 @@ START_TEST(a_bad_header_is_named_as_its_attribute)
 }
 END_TEST
 
-START_TEST(what_is_written_is_read_again)
-{
-    struct wf_cloudevent written = {.id = "o\"1",
-                                    .source = "/endorse",
-                                    .type = "org.endorse.event.refused.v1",
-                                    .subject = "application/MA-1",
-                                    .time = INT64_C(1772366400123)};
-    struct wf_buffer json = {0};
-    wf_buffer_text(&json, "[");
-    wf_cloudevent_write(&written, "{\"reason\":\"not-yet-served\"}", &json);
-    struct wf_bytes body = {json.data + 1, json.length - 1};
-    ck_assert_int_eq(wf_cloudevent_read_structured(body, &event, &data, path, &error), 0);
-    ck_assert_str_eq(event.id, "o\"1");
-    ck_assert_str_eq(event.type, written.type);
-    ck_assert_int_eq(event.time, written.time);
-    ck_assert_mem_eq(data.data, "{\"reason\":\"not-yet-served\"}", data.length);
-    wf_buffer_fini(&json);
-}
-END_TEST
-
 int main(void)
 {
     Suite *suite = suite_create("cloudevent: CloudEvents 1.0");
@@ -336,7 +316,6 @@ int main(void)
     tcase_add_test(tests, an_attribute_has_its_longest_value);
     tcase_add_test(tests, a_binary_event_is_read_from_headers);
     tcase_add_test(tests, a_bad_header_is_named_as_its_attribute);
-    tcase_add_test(tests, what_is_written_is_read_again);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -1,6 +1,5 @@
 #include "wf_form_message.h"
 
-#include <stdio.h>
 #include <string.h>
 
 /* Clamps a length that does not fit an int32 to one that every limit refuses. */
@@ -35,40 +34,4 @@ bool wf_form_answers_from(const Endorse__V1__RatingForm *message, struct wf_form
         return false;
     *problem = WF_FORM_OK;
     return true;
-}
-
-static const char *field_prefix(enum wf_form_problem problem)
-{
-    switch (problem) {
-    case WF_FORM_REMARK_NOT_ASKED:
-    case WF_FORM_REMARK_TOO_LONG:
-        return "remark:";
-    case WF_FORM_REMARKS_TOO_LONG:
-        return "remarks";
-    case WF_FORM_RECOMMENDATION_MISSING:
-    case WF_FORM_RECOMMENDATION_UNKNOWN:
-        return "recommendation";
-    case WF_FORM_UNKNOWN_ITEM:
-    case WF_FORM_TWICE:
-    case WF_FORM_OUT_OF_SCALE:
-    case WF_FORM_MISSING:
-        return "item:";
-    case WF_FORM_OK:
-    case WF_FORM_PROBLEM_COUNT:
-        break;
-    }
-    return "";
-}
-
-bool wf_form_message_check(const struct wf_form *form, const Endorse__V1__RatingForm *message,
-                           bool draft, char field[static WF_FORM_FIELD_MAX], const char **sentence)
-{
-    struct wf_form_answers answers;
-    enum wf_form_problem problem;
-    const char *item = "";
-    if (wf_form_answers_from(message, &answers, &problem))
-        problem = wf_form_check(form, &answers, draft, &item);
-    (void)snprintf(field, WF_FORM_FIELD_MAX, "%s%s", field_prefix(problem), item);
-    *sentence = wf_form_problem_sentence(problem);
-    return problem == WF_FORM_OK;
 }

@@ -46,13 +46,6 @@ struct wf_rsc_rule wf_policy_rsc_rule(const struct wf_association *association, 
         .vetted = edition->rsc_vetted_until == WF_NO_DATE || judged <= edition->rsc_vetted_until};
 }
 
-bool wf_policy_rsc_provider_counts(const struct wf_association *association, wf_date started,
-                                   wf_date given, bool endorsed, bool vetted)
-{
-    struct wf_rsc_rule rule = wf_policy_rsc_rule(association, started, given);
-    return endorsed || rule.anybody || (vetted && rule.vetted);
-}
-
 /* ---- local time ---- */
 
 /* The last segment that begins at or before the instant; 0 before all of them. */

@@ -323,9 +323,6 @@ struct wf_rsc_rule {
 };
 struct wf_rsc_rule wf_policy_rsc_rule(const struct wf_association *association, wf_date started,
                                       wf_date given);
-/* Applies that rule to a provider who held a qualifying endorsement, or was vetted, on that day. */
-bool wf_policy_rsc_provider_counts(const struct wf_association *association, wf_date started,
-                                   wf_date given, bool endorsed, bool vetted);
 
 /* ---- Applications (policy_application_core.c). ---- */
 

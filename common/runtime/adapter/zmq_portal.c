@@ -137,12 +137,6 @@ int zmq_portal_fd(const struct zmq_portal *portal)
     return fd;
 }
 
-bool zmq_portal_was_refused(struct zmq_portal *portal)
-{
-    drain_monitor(portal);
-    return portal->refused;
-}
-
 void zmq_portal_close(struct zmq_portal **result)
 {
     struct zmq_portal *portal = *result;

@@ -16,7 +16,7 @@ enum { ZMQ_PORTAL_KEY = 41 }; /* a CURVE key in Z85, and the NUL */
 struct zmq_portal;
 
 /* Connects; the handshake happens in the background.  A key that the door does not know is never answered:
- * zmq_portal_receive then times out, and zmq_portal_was_refused says why. */
+ * zmq_portal_receive then fails with WF_DENIED. */
 int zmq_portal_open(struct zmq_portal **portal, const char *endpoint, const char *door_public_key,
                     const char *secret_key, struct wf_error *error) WF_MUST_CHECK;
 /* WF_LIMIT: the connection's queue is full; receive first. */
@@ -29,8 +29,6 @@ Endorse__V1__DoorReply *zmq_portal_receive(struct zmq_portal *portal, wf_time ti
 /* Becomes readable when a reply may have come.  Wait for it only after zmq_portal_receive, with a timeout
  * of 0, has found none since the last send. */
 int zmq_portal_fd(const struct zmq_portal *portal);
-/* True once the door has refused our key. */
-bool zmq_portal_was_refused(struct zmq_portal *portal);
 void zmq_portal_close(struct zmq_portal **portal);
 
 void zmq_portal_new_keys(char public_key[static ZMQ_PORTAL_KEY],

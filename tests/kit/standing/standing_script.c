@@ -403,8 +403,10 @@ static void play_one(const char *text)
         return;
     }
     if (strncmp(text, "in ", 3) == 0) {
-        int phase = standing_phase_find(text + 3);
-        ck_assert_msg(phase >= 0, "no state '%s'", text + 3);
+        int phase = 0;
+        while (phase < STANDING_STATE_COUNT && strcmp(standing_phase_name(phase), text + 3) != 0)
+            phase++;
+        ck_assert_msg(phase < STANDING_STATE_COUNT, "no state '%s'", text + 3);
         bring_to((enum standing_phase)phase);
         return;
     }
