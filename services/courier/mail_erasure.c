@@ -192,29 +192,15 @@ static void ask_copy(struct mail_erasure *erasure, const char *path, const char 
 {
     Endorse__V1__LinesWanted wanted = ENDORSE__V1__LINES_WANTED__INIT;
     g_autofree char *aggregate = g_strdup_printf("%s/%s", effect_machine.kind, id);
-    struct wf_buffer packed = {0};
-    uint8_t proof[32];
-    if (!wf_archive_proof(erasure->courier->worker, proof))
+    if (!wf_archive_is_there(erasure->courier->worker))
         return;
     wanted.owner = (char *)wf_service_name(WF_COURIER);
-    wanted.proof = (ProtobufCBinaryData){.data = proof, .len = sizeof proof};
     wanted.partition = wf_partition(id);
     wanted.aggregate = aggregate;
     wanted.limit = 1;
-    wf_pack(&wanted.base, &packed);
     erasure->asked = g_strdup(path);
-    wf_worker_ask(erasure->courier->worker, &(struct wf_ask){.message = WF_MESSAGE_LINES_WANTED,
-                                                             .to = wf_service_name(WF_AUDIT),
-                                                             .actor = "",
-                                                             .key = "",
-                                                             .traceparent = "",
-                                                             .payload = wf_buffer_bytes(&packed),
-                                                             .timeout = patience,
-                                                             .done = take_answer,
-                                                             .context = erasure});
-    explicit_bzero(proof, sizeof proof);
-    explicit_bzero(packed.data, packed.length);
-    wf_buffer_fini(&packed);
+    wf_archive_ask(erasure->courier->worker, WF_MESSAGE_LINES_WANTED, &wanted.base, &wanted.proof,
+                   take_answer, erasure);
 }
 
 /* A mail program may have added flags to the file's name. */

@@ -76,7 +76,8 @@ static bool keeps(const struct wf_archive_kept *kept, const ProtobufCBinaryData 
 
 /* ---- asking ---- */
 
-bool wf_archive_proof(const struct wf_worker *worker, uint8_t proof[static 32])
+/* The secret by which endorse-audit knows this program; false: it has none. */
+static bool read_proof(const struct wf_worker *worker, uint8_t proof[static 32])
 {
     char name[WF_SERVICE_MAX + 12];
     struct wf_error error = {0};
@@ -87,22 +88,43 @@ bool wf_archive_proof(const struct wf_worker *worker, uint8_t proof[static 32])
 bool wf_archive_is_there(const struct wf_worker *worker)
 {
     uint8_t proof[32];
-    bool is_there = wf_archive_proof(worker, proof);
+    bool is_there = read_proof(worker, proof);
     sodium_memzero(proof, sizeof proof);
     return is_there;
+}
+
+void wf_archive_ask(struct wf_worker *worker, enum wf_message message,
+                    const ProtobufCMessage *wanted, ProtobufCBinaryData *its_proof,
+                    wf_act_done_f *done, void *context)
+{
+    uint8_t proof[32] = {0};
+    struct wf_buffer packed = {0};
+    (void)read_proof(worker, proof);
+    *its_proof = (ProtobufCBinaryData){.data = proof, .len = sizeof proof};
+    wf_pack(wanted, &packed);
+    *its_proof = (ProtobufCBinaryData){0};
+    const struct wf_ask ask = {.message = message,
+                               .to = wf_service_name(WF_AUDIT),
+                               .actor = "",
+                               .key = "",
+                               .traceparent = "",
+                               .payload = wf_buffer_bytes(&packed),
+                               .timeout = patience,
+                               .done = done,
+                               .context = context};
+    wf_worker_ask(worker, &ask);
+    sodium_memzero(proof, sizeof proof);
+    sodium_memzero(packed.data, packed.length);
+    wf_buffer_fini(&packed);
 }
 
 static void take_answer(void *context, const struct wf_outcome *outcome);
 
 static void ask_page(struct wf_archive_kept *kept)
 {
-    uint8_t proof[32] = {0};
-    struct wf_buffer packed = {0};
     Endorse__V1__LinesWanted wanted = ENDORSE__V1__LINES_WANTED__INIT;
     Endorse__V1__LinesPlace after = ENDORSE__V1__LINES_PLACE__INIT;
-    (void)wf_archive_proof(kept->worker, proof);
     wanted.owner = (char *)wf_service_name(kept->worker->domain->service);
-    wanted.proof = (ProtobufCBinaryData){.data = proof, .len = sizeof proof};
     wanted.partition = kept->partition;
     wanted.aggregate = kept->aggregate;
     wanted.newest_first = kept->is_newest_first;
@@ -112,20 +134,8 @@ static void ask_page(struct wf_archive_kept *kept)
     after.aggregate = kept->archived.next.aggregate;
     after.line = kept->archived.next.line;
     wanted.after = after.line ? &after : NULL;
-    wf_pack(&wanted.base, &packed);
-    const struct wf_ask ask = {.message = WF_MESSAGE_LINES_WANTED,
-                               .to = wf_service_name(WF_AUDIT),
-                               .actor = "",
-                               .key = "",
-                               .traceparent = "",
-                               .payload = wf_buffer_bytes(&packed),
-                               .timeout = patience,
-                               .done = take_answer,
-                               .context = kept};
-    wf_worker_ask(kept->worker, &ask);
-    sodium_memzero(proof, sizeof proof);
-    sodium_memzero(packed.data, packed.length);
-    wf_buffer_fini(&packed);
+    wf_archive_ask(kept->worker, WF_MESSAGE_LINES_WANTED, &wanted.base, &wanted.proof, take_answer,
+                   kept);
 }
 
 static void take_page(struct wf_archive_kept *kept, const Endorse__V1__LinesGiven *page)

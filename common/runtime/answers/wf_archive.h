@@ -25,8 +25,11 @@ void wf_archived_clear(struct wf_archived *archived);
 
 /* Whether this program may ask the audit.  If not, its journals are never trimmed. */
 bool wf_archive_is_there(const struct wf_worker *worker);
-/* The secret by which endorse-audit knows this program; false: it has none. */
-bool wf_archive_proof(const struct wf_worker *worker, uint8_t proof[static 32]);
+/* Asks endorse-audit.  `its_proof` is the member of `wanted` that carries this program's secret, which is filled
+ * in here and wiped afterward. */
+void wf_archive_ask(struct wf_worker *worker, enum wf_message message,
+                    const ProtobufCMessage *wanted, ProtobufCBinaryData *its_proof,
+                    wf_act_done_f *done, void *context);
 /* Suspends the question until its `archived` is filled.  Fetches pages until it has `lines` lines, or
  * one page if that is 0. */
 void wf_archive_keep(struct wf_worker *worker, const struct wf_ask_in *ask,

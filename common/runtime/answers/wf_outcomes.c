@@ -4,12 +4,9 @@
 
 #include "endorse/v1/door.pb-c.h"
 
-#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-static const wf_time patience = 3 * WF_SECOND;
 
 struct reading {
     struct wf_worker *worker;
@@ -155,29 +152,13 @@ static void take_answer(void *context, const struct wf_outcome *outcome)
 
 static void ask_copy(struct reading *reading)
 {
-    uint8_t proof[32] = {0};
-    struct wf_buffer packed = {0};
     Endorse__V1__OutcomesWanted wanted = ENDORSE__V1__OUTCOMES_WANTED__INIT;
-    (void)wf_archive_proof(reading->worker, proof);
     wanted.asker = (char *)wf_service_name(wf_worker_domain(reading->worker)->service);
-    wanted.proof = (ProtobufCBinaryData){.data = proof, .len = sizeof proof};
     wanted.portal = reading->portal;
     wanted.after = reached(reading);
     wanted.limit = (uint32_t)(reading->limit - reading->rows.count);
-    wf_pack(&wanted.base, &packed);
-    const struct wf_ask ask = {.message = WF_MESSAGE_OUTCOMES_WANTED,
-                               .to = wf_service_name(WF_AUDIT),
-                               .actor = "",
-                               .key = "",
-                               .traceparent = "",
-                               .payload = wf_buffer_bytes(&packed),
-                               .timeout = patience,
-                               .done = take_answer,
-                               .context = reading};
-    wf_worker_ask(reading->worker, &ask);
-    sodium_memzero(proof, sizeof proof);
-    sodium_memzero(packed.data, packed.length);
-    wf_buffer_fini(&packed);
+    wf_archive_ask(reading->worker, WF_MESSAGE_OUTCOMES_WANTED, &wanted.base, &wanted.proof,
+                   take_answer, reading);
 }
 
 static void go_on(struct reading *reading, bool is_answered)
