@@ -10,22 +10,19 @@
 #include "mail_template.h"
 #include "webhook_desk.h"
 #include "wf_config.h"
+#include "wf_shared_settings.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 const struct wf_setting courier_settings[] = {
-    {"ethics_dir", WF_SETTING_TEXT, "deploy/ethics", 0, 0, "Folder of the codes of ethics."},
-    {"policy_dir", WF_SETTING_TEXT, "deploy/policy", 0, 0,
-     "Folder of the associations' policy files: names, contacts, and locales for letters."},
+    WF_SHARED_ETHICS_DIR("deploy/ethics"),
+    WF_SHARED_POLICY_DIR,
     {"mail_dir", WF_SETTING_TEXT, "deploy/mail", 0, 0,
      "Folder of the letters. A letter that is not there keeps its shipped text."},
-    {"public_url", WF_SETTING_TEXT, "http://127.0.0.1:8080", 0, 0,
-     "Where raters reach the gateway; begins every rater's link."},
-    {"desk_url", WF_SETTING_TEXT, "http://127.0.0.1:8081", 0, 0,
-     "Where exam readers reach the desk; begins every sign-in link."},
-    {"staff_url", WF_SETTING_TEXT, "http://127.0.0.1:8083", 0, 0,
-     "Where staff reach the workspace; begins every link to it."},
+    WF_SHARED_PUBLIC_URL,
+    WF_SHARED_DESK_URL,
+    WF_SHARED_STAFF_URL("http://127.0.0.1:8083"),
     {"mail_from", WF_SETTING_TEXT, MAIL_NO_SENDER, 0, 0,
      "The sender, in ASCII: \"Name <address>\", or only an address to show each association's "
      "name."},
@@ -33,8 +30,7 @@ const struct wf_setting courier_settings[] = {
      "Return paths are <effect id>@ this domain; empty: the address of mail_from."},
     {"bounce_maildir", WF_SETTING_TEXT, "", 0, 0,
      "Maildir where the relay delivers bounces for mail_bounce_domain; empty: none."},
-    {"smtp_url", WF_SETTING_TEXT, "", 0, 0,
-     "The relay, smtp://host:port/our.name or smtps://; empty: the sandbox's mailbox."},
+    WF_SHARED_SMTP_URL,
     {"smtp_tls", WF_SETTING_TEXT, "auto", 0, 0,
      "TLS to the relay: auto (when offered, with a valid certificate unless the relay is on this "
      "machine), never, offered (with a valid certificate), unchecked (with any) or always."},
@@ -42,9 +38,7 @@ const struct wf_setting courier_settings[] = {
      "Login at the relay, with the secret smtp-password; empty: none."},
     {"mails_in_hand_most", WF_SETTING_NUMBER, "256", 1, 100000,
      "How many letters the courier works on at once; more wait in their sender's outbox."},
-    {"webhook_allow_private", WF_SETTING_FLAG, "no", 0, 0,
-     "Webhooks may go to private addresses and by plain HTTP; a sandbox may call its own machine "
-     "anyway."},
+    WF_SHARED_WEBHOOK_ALLOW_PRIVATE,
 };
 const size_t courier_setting_count = sizeof courier_settings / sizeof courier_settings[0];
 

@@ -4,6 +4,7 @@
 #include "desk_assets.h"
 #include "http_asset.h"
 #include "wf_bus.h"
+#include "wf_shared_settings.h"
 
 #include <glib.h>
 #include <stdlib.h>
@@ -12,14 +13,11 @@
 enum { DESK_PLACES = 512 }; /* GATEWAY 1.3 */
 
 const struct wf_setting desk_settings[] = {
-    {"http_address", WF_SETTING_TEXT, "127.0.0.1", 0, 0,
-     "Numeric address to listen on; put a TLS proxy in front of a public one."},
-    {"trusted_proxies", WF_SETTING_TEXT, "127.0.0.1, ::1", 0, 0,
-     "Addresses and networks of proxies whose X-Forwarded-For header is trusted."},
+    WF_SHARED_HTTP_ADDRESS,
+    WF_SHARED_TRUSTED_PROXIES,
     {"desk_port", WF_SETTING_NUMBER, "8081", 0, 65535, "Port of the readers' pages."},
-    {"desk_url", WF_SETTING_TEXT, "http://127.0.0.1:8081", 0, 0,
-     "Where readers reach the desk; with https their cookies are for https only."},
-    {"exam_forms_dir", WF_SETTING_TEXT, "deploy/exam/forms", 0, 0, "Folder of the exam's forms."},
+    WF_SHARED_DESK_URL,
+    WF_SHARED_EXAM_FORMS_DIR,
 };
 const size_t desk_setting_count = sizeof desk_settings / sizeof desk_settings[0];
 

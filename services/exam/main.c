@@ -3,6 +3,7 @@
 
 #include "recheck.h"
 #include "wf_config.h"
+#include "wf_shared_settings.h"
 #include "wf_worker.h"
 
 #include <malloc.h>
@@ -21,8 +22,7 @@ static const struct wf_setting settings[] = {
     {"committee_members", WF_SETTING_NUMBER, "3", 1, 8, "fewest members of a committee"},
     {"calibration_percent", WF_SETTING_NUMBER, "5", 0, 50,
      "percentage of a reader's papers that are calibrations; 0: none"},
-    {"keep_text_days", WF_SETTING_NUMBER, "400", 0, 3650,
-     "days to keep a paper for appeals after its result; 0: forever"},
+    WF_SHARED_KEEP_TEXT_DAYS,
 };
 
 static const struct wf_watched watched[] = {

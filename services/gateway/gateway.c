@@ -7,6 +7,7 @@
 #include "registry_preferences.h"
 #include "wf_log.h"
 #include "wf_say.h"
+#include "wf_shared_settings.h"
 
 #include <glib.h>
 #include <stdio.h>
@@ -18,23 +19,17 @@
 enum { RECONNECT_MS = 2000, DRAWING_LOOK_MS = 10 };
 
 const struct wf_setting gateway_settings[] = {
-    {"http_address", WF_SETTING_TEXT, "127.0.0.1", 0, 0,
-     "Numeric address to listen on; use a TLS proxy for public access."},
-    {"trusted_proxies", WF_SETTING_TEXT, "127.0.0.1, ::1", 0, 0,
-     "Addresses and networks of proxies whose X-Forwarded-For header is trusted."},
+    WF_SHARED_HTTP_ADDRESS,
+    WF_SHARED_TRUSTED_PROXIES,
     {"http_port", WF_SETTING_NUMBER, "8080", 0, 65535, "Port of pages and of the HTTP door."},
-    {"public_url", WF_SETTING_TEXT, "http://127.0.0.1:8080", 0, 0,
-     "Public address of these pages. Unless it is a sandbox on this machine, the operations pages "
-     "need their token."},
-    {"staff_url", WF_SETTING_TEXT, "", 0, 0, "Address of the staff workspace, where /ops leads."},
+    WF_SHARED_PUBLIC_URL,
+    WF_SHARED_STAFF_URL(""),
     {"portal_rate", WF_SETTING_NUMBER, "500", 1, 1000000,
      "Events a second that one portal may send over HTTP; it may send twice as many at once."},
-    {"policy_dir", WF_SETTING_TEXT, "deploy/policy", 0, 0,
-     "Folder of the associations' policy files."},
-    {"forms_dir", WF_SETTING_TEXT, "deploy/forms", 0, 0, "Folder of the rating forms."},
-    {"ethics_dir", WF_SETTING_TEXT, "deploy/ethics", 0, 0, "Folder of the codes of ethics."},
-    {"smtp_url", WF_SETTING_TEXT, "", 0, 0,
-     "The courier's relay; while it is empty, /sandbox/mail shows the kept mail."},
+    WF_SHARED_POLICY_DIR,
+    WF_SHARED_FORMS_DIR,
+    WF_SHARED_ETHICS_DIR("deploy/ethics"),
+    WF_SHARED_SMTP_URL,
     {"portals_move_clock", WF_SETTING_FLAG, "no", 0, 0,
      "Portals may move the clock of a sandbox that has a public address and a mail relay."},
     {"durability_tier", WF_SETTING_TEXT, "A", 0, 0,

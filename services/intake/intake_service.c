@@ -30,6 +30,7 @@
 #include "wf_ethics.h"
 #include "wf_log.h"
 #include "wf_messages.h"
+#include "wf_shared_settings.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -39,23 +40,16 @@
 #define REWRITE_AFTER_PAPER (10 * WF_MINUTE)
 
 static const struct wf_setting settings[] = {
-    {"policy_dir", WF_SETTING_TEXT, "deploy/policy", 0, 0,
-     "folder of the associations' policy files"},
-    {"exam_forms_dir", WF_SETTING_TEXT, "deploy/exam/forms", 0, 0,
-     "folder of the forms of the exam's second part"},
+    WF_SHARED_POLICY_DIR,
+    WF_SHARED_EXAM_FORMS_DIR,
     {"exam_office", WF_SETTING_TEXT, "Alliance", 0, 0,
      "code in whose name mails go to exam readers"},
-    {"keep_text_days", WF_SETTING_NUMBER, "400", 0, 3650,
-     "days after a result for which exam keeps its text for an appeal; 0: without end"},
-    {"ethics_dir", WF_SETTING_TEXT, "", 0, 0,
-     "folder of the codes of ethics; empty: any version of a signed code counts"},
+    WF_SHARED_KEEP_TEXT_DAYS,
+    WF_SHARED_ETHICS_DIR(""),
     {"held_days", WF_SETTING_NUMBER, "30", 1, 3650,
      "how long events wait for the registration of their application"},
-    {"public_url", WF_SETTING_TEXT, "http://127.0.0.1:8080", 0, 0,
-     "address under which the world reaches the pages; credentials carry it"},
-    {"webhook_allow_private", WF_SETTING_FLAG, "no", 0, 0,
-     "webhooks may go to private addresses and by plain HTTP; a sandbox may call its own machine "
-     "anyway"},
+    WF_SHARED_PUBLIC_URL,
+    WF_SHARED_WEBHOOK_ALLOW_PRIVATE,
     {"door_endpoint", WF_SETTING_TEXT, "", 0, 0,
      "ZeroMQ endpoint of the portals' door, which instance 0 holds; empty: no door"},
 };

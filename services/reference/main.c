@@ -2,14 +2,14 @@
 #include "ratings_service.h"
 
 #include "wf_config.h"
+#include "wf_shared_settings.h"
 #include "wf_worker.h"
 
 #include <stdlib.h>
 
 static const struct wf_setting settings[] = {
-    {"policy_dir", WF_SETTING_TEXT, "deploy/policy", 0, 0,
-     "folder of the associations' policy files"},
-    {"forms_dir", WF_SETTING_TEXT, "deploy/forms", 0, 0, "folder of the rating forms"},
+    WF_SHARED_POLICY_DIR,
+    WF_SHARED_FORMS_DIR,
 };
 
 /* The settings are needed by a reload, which gets only the service. */

@@ -4,15 +4,14 @@
 #include "wf_config.h"
 #include "wf_ethics.h"
 #include "wf_read.h"
+#include "wf_shared_settings.h"
 #include "wf_worker.h"
 
 #include <stdlib.h>
 
 static const struct wf_setting settings[] = {
-    {"policy_dir", WF_SETTING_TEXT, "deploy/policy", 0, 0,
-     "folder of the associations' policy files"},
-    {"ethics_dir", WF_SETTING_TEXT, "", 0, 0,
-     "folder of the codes of ethics; empty: any version of a signed code counts"},
+    WF_SHARED_POLICY_DIR,
+    WF_SHARED_ETHICS_DIR(""),
 };
 
 static void close_renewal(void **service)

@@ -3,19 +3,16 @@
 
 #include "program/wf_reader_store.h"
 #include "wf_config.h"
+#include "wf_shared_settings.h"
 
 static const struct wf_setting settings[] = {
-    {"http_address", WF_SETTING_TEXT, "127.0.0.1", 0, 0,
-     "Numeric address to listen on; put a TLS proxy in front of a public one."},
-    {"trusted_proxies", WF_SETTING_TEXT, "127.0.0.1, ::1", 0, 0,
-     "Addresses and networks of proxies whose X-Forwarded-For header is trusted."},
+    WF_SHARED_HTTP_ADDRESS,
+    WF_SHARED_TRUSTED_PROXIES,
     {"staff_port", WF_SETTING_NUMBER, "8083", 0, 65535, "Port of the staff workspace."},
-    {"staff_url", WF_SETTING_TEXT, "http://127.0.0.1:8083", 0, 0,
-     "Where staff reach the workspace; with https their cookies are for https only."},
-    {"public_url", WF_SETTING_TEXT, "http://127.0.0.1:8080", 0, 0, "Where the public pages are."},
-    {"policy_dir", WF_SETTING_TEXT, "deploy/policy", 0, 0,
-     "Folder of the associations' policy files."},
-    {"forms_dir", WF_SETTING_TEXT, "deploy/forms", 0, 0, "Folder of the rating forms."},
+    WF_SHARED_STAFF_URL("http://127.0.0.1:8083"),
+    WF_SHARED_PUBLIC_URL,
+    WF_SHARED_POLICY_DIR,
+    WF_SHARED_FORMS_DIR,
 };
 
 static int start(void *service, struct wf_worker *worker, struct wf_error *error)

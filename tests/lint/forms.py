@@ -48,6 +48,14 @@ def lonely_headers(files):
             yield f"{path}: a header with one user goes into it"
 
 
+def repeated_settings(files):
+    first = {}
+    for path, code in files.items():
+        for name in re.findall(r'{"(\w+)",\s*WF_SETTING_', code) if re.fullmatch(PRODUCT, path) else ():
+            if first.setdefault(name, path) != path:
+                yield f"{path}: {first[name]} declares {name} too; a setting of several programs: wf_shared_settings.h"
+
+
 def symbols(build, files):
     """What each object of today's sources defines and uses."""
     defined, used = collections.defaultdict(set), collections.defaultdict(set)
@@ -87,8 +95,8 @@ def main():
              for path in sorted(pathlib.Path(top).rglob("*")) if path.suffix in (".c", ".h", ".def")}
     files |= {str(path): path.read_text() for top in ("deploy", "services") for path in sorted(pathlib.Path(top).rglob("*.py"))}
     defined, used = symbols(pathlib.Path(sys.argv[1]), files)
-    return "\n".join([*other_ways(files), *lonely_headers(files), *uncalled(files, defined, used),
-                      *circles(defined, used)]) or 0
+    return "\n".join([*other_ways(files), *lonely_headers(files), *repeated_settings(files),
+                      *uncalled(files, defined, used), *circles(defined, used)]) or 0
 
 
 if __name__ == "__main__":
