@@ -33,8 +33,8 @@ const struct wf_setting gateway_settings[] = {
     {"portals_move_clock", WF_SETTING_FLAG, "no", 0, 0,
      "Portals may move the clock of a sandbox that has a public address and a mail relay."},
     {"durability_tier", WF_SETTING_TEXT, "A", 0, 0,
-     "How Redis is run, shown to operations: A one node, B with replicas, C a cluster. "
-     "Not used on three machines, which are B."},
+     "How Redis is run, shown to operations: A one node, B with replicas. "
+     "Not used on three machines."},
 };
 const size_t gateway_setting_count = sizeof gateway_settings / sizeof gateway_settings[0];
 

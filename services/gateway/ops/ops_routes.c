@@ -31,8 +31,6 @@ static const char *tier_sentence(const struct gateway *gateway)
         return TEXT_TIER_A;
     case 'B':
         return TEXT_TIER_B;
-    case 'C':
-        return TEXT_TIER_C;
     default:
         return TEXT_TIER_UNKNOWN;
     }
@@ -160,7 +158,7 @@ void serve_ops(void *context, const struct wf_http_request *request,
     judge(gateway, &health);
     struct ops_facts facts = {.now = wall(gateway),
                               .tier = tier_sentence(gateway),
-                              .tier_known = gateway->tier[0] >= 'A' && gateway->tier[0] <= 'C',
+                              .tier_known = gateway->tier[0] == 'A' || gateway->tier[0] == 'B',
                               .health = &health};
     json_t *model = ops_page_model(&gateway->ops, &facts);
     wf_put_optional(model, "workspace", json_string_value(workspace));
