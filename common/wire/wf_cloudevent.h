@@ -55,9 +55,9 @@ int wf_door_event_from_protobuf(const char *type, const char *subject, struct wf
                                 struct wf_door_event *result, char path[static WF_PATH_MAX],
                                 struct wf_error *error) WF_MUST_CHECK;
 /* Appends the error of one of those two and, if a name was wrong, the right ones: the fields of a message, the
- * values of a choice, or the most similar types. */
-void wf_door_event_explain(const char *type, const char *path, const struct wf_error *error,
-                           struct wf_buffer *text);
+ * values of a choice, or the most similar types.  Returns the reason for the portal. */
+const char *wf_door_event_explain(const char *type, const char *path, const struct wf_error *error,
+                                  struct wf_buffer *text);
 /* Checks with the callback that the sender may act for every association in the data, meaning each
  * string field whose name ends in "association".  Both doors call this before they hand an event over. */
 typedef bool wf_association_f(const void *context, const char *association);

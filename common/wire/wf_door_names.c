@@ -75,12 +75,14 @@ static const ProtobufCFieldDescriptor *first_field(const ProtobufCMessageDescrip
     return wf_json_field(message, name);
 }
 
-static void say_names(const ProtobufCMessageDescriptor *message, const char *path,
+/* True if the path ends in a name that is no field. */
+static bool say_names(const ProtobufCMessageDescriptor *message, const char *path,
                       struct wf_buffer *text)
 {
     const ProtobufCFieldDescriptor *field = first_field(message, path);
     const char *rest = strchr(path, '.');
     struct wf_buffer names = {0};
+    bool is_unknown = !field;
     if (!field) {
         list_fields(message, &names);
         wf_say(text, TEXT_FIELDS, {"names", wf_buffer_string(&names)});
@@ -89,26 +91,29 @@ static void say_names(const ProtobufCMessageDescriptor *message, const char *pat
         list_choices(field->descriptor, &names);
         wf_say(text, TEXT_CHOICES, {"names", wf_buffer_string(&names)});
     } else if (field->type == PROTOBUF_C_TYPE_MESSAGE && rest) {
-        say_names(field->descriptor, rest + 1, text);
+        is_unknown = say_names(field->descriptor, rest + 1, text);
     }
     wf_buffer_fini(&names);
+    return is_unknown;
 }
 
-void wf_door_event_explain(const char *type, const char *path, const struct wf_error *error,
-                           struct wf_buffer *text)
+const char *wf_door_event_explain(const char *type, const char *path, const struct wf_error *error,
+                                  struct wf_buffer *text)
 {
     static const char data[] = "data.";
     const struct wf_message_row *row = wf_message_row(wf_message_find(type));
     struct wf_buffer names = {0}, more = {0};
+    bool is_unknown = false;
     if (strcmp(path, "type") == 0) {
         list_types(type, &names);
         wf_say(&more, TEXT_SIMILAR_TYPES, {"names", wf_buffer_string(&names)});
     } else if (row->descriptor && strncmp(path, data, strlen(data)) == 0) {
-        say_names(row->descriptor, path + strlen(data), &more);
+        is_unknown = say_names(row->descriptor, path + strlen(data), &more);
     }
     wf_buffer_text(text, error->text);
     if (more.length)
         wf_buffer_format(text, " %s", wf_buffer_string(&more));
     wf_buffer_fini(&names);
     wf_buffer_fini(&more);
+    return is_unknown ? "unknown-field" : "invalid";
 }

@@ -34,7 +34,7 @@ Requests:
     too-large: The body is too large. Send fewer or smaller events.
     type-not-allowed: Your portal may not send this type of event. Ask an operator.
     unknown-encoding: Use gzip, or no `Content-Encoding`.
-    unknown-field: Correct the field's name. `detail` lists the right ones.
+    unknown-field: Correct the name or protobuf number that `field` shows. For a body or an event's data, `detail` lists the right names.
     unknown-parameter: Correct the parameter's name. `detail` lists the right ones.
 Applications:
   where: Why an event about an application was refused or changed nothing. Send a corrected event under a new ID.

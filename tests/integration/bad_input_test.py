@@ -151,6 +151,21 @@ def check_zmq_frames(zmq):
     assert (zmq.status(reply), reply.field) == ("INVALID", "data.completedOn"), reply
 
 
+def check_unknown_fields(http, zmq):
+    """Both doors tell a wrong name from a wrong value."""
+    misspelled, wrong = training("u-1", "A-1", surprise=1), training("u-2", "A-1", hours=-1)
+    single = [http.post(event).json for event in (misspelled, wrong)]
+    batch = http.post([misspelled, wrong], kind="application/cloudevents-batch+json").json["results"]
+    for results in (single, batch):
+        assert [result["reason"] for result in results] == ["unknown-field", "invalid"], results
+    in_data, beside_data = (zmq.packed(training("u-3", "A-1"), "TrainingAdded") for _ in range(2))
+    in_data.data += b"\xf8\x03\x01"  # field number 63
+    beside_data.MergeFromString(b"\xf8\x03\x01")
+    receipts = [zmq.ask(publish=each).receipt for each in (in_data, beside_data, zmq.packed(wrong, "TrainingAdded"))]
+    assert [(each.field, each.reason) for each in receipts] == [
+        ("data.#63", "unknown-field"), ("publish.#63", "unknown-field"), ("data.hoursHundredths", "invalid")], receipts
+
+
 def check_oversize(system):
     """A frame over the door's bound ends that connection and no other."""
     large, other = ZmqPortal(system, "loud"), ZmqPortal(system, "quiet")
@@ -233,6 +248,7 @@ def main():
         check_keys(system)
         zmq = ZmqPortal(system, "loud")
         check_zmq_frames(zmq)
+        check_unknown_fields(loud, zmq)
         check_oversize(system)
         check_rater_tokens(system)
         check_wrong_state(loud)

@@ -518,7 +518,7 @@ static void read_event(struct batch *batch, struct wf_bytes body,
         wf_buffer_text(&text, error.text);
     else if (wf_door_event_from_json(&event->event, binary ? body : wf_buffer_bytes(&data),
                                      &event->door, path, &error))
-        wf_door_event_explain(event->event.type, path, &error, &text);
+        end.reason = wf_door_event_explain(event->event.type, path, &error, &text);
     if (text.length || is_denied(batch->place, event->event.type, &event->door, &end, &text)) {
         end.text = wf_buffer_string(&text);
         end_event(event, &end);

@@ -247,8 +247,8 @@ static void refuse_invalid(struct door *door, const struct wf_peer *peer,
                            const struct wf_error *error)
 {
     struct wf_buffer text = {0};
-    wf_door_event_explain(request->publish->type, path, error, &text);
-    refuse(door, peer, request, INVALID, path, "invalid", wf_buffer_string(&text));
+    const char *reason = wf_door_event_explain(request->publish->type, path, error, &text);
+    refuse(door, peer, request, INVALID, path, reason, wf_buffer_string(&text));
     wf_buffer_fini(&text);
 }
 
@@ -605,7 +605,8 @@ void door_frame(struct door *door, const struct wf_frame *frame)
     if (portal < 0)
         refuse(door, &frame->peer, request, DENIED, "", "key-unknown", TEXT_KEY_UNKNOWN);
     else if (wf_validate(&request->base, path, &error) < 0)
-        refuse(door, &frame->peer, request, INVALID, path, "invalid", error.text);
+        refuse(door, &frame->peer, request, INVALID, path,
+               strchr(path, '#') ? "unknown-field" : "invalid", error.text);
     else
         serve(door, &frame->peer, request, portal);
     door->speaker = NULL;
