@@ -1,4 +1,7 @@
-# The port for email, and its two adapters.  Only main programs and tests may link an adapter.
-wf_library(wf_mail SOURCES wf_mailer.c wf_mail_judge.c wf_mail_return.c DEPENDS wf_base)
+# Reading email, and the port for sending it with its two adapters, which only main programs and tests may link.
+wf_library(wf_mail SOURCES wf_mailer.c wf_mail_judge.c wf_mail_return.c gmime_reader.c DEPENDS wf_base PRIVATE PkgConfig::GMIME)
+if(WF_SANITIZE MATCHES address)
+  target_compile_definitions(wf_mail PRIVATE WF_FINDS_LEAKS)
+endif()
 wf_library(wf_curl_mailer SOURCES curl_dialogue.c curl_mailer.c DEPENDS wf_mail wf_curl PRIVATE PkgConfig::CURL Threads::Threads)
 wf_library(wf_maildir SOURCES maildir_mailer.c DEPENDS wf_mail)

@@ -1,4 +1,4 @@
-/* wf_mail_return.h - parses a bounce report (RFC 3464, RFC 6533).  Pure.  The input is untrusted. */
+/* wf_mail_return.h - reads a bounce report (RFC 3464, RFC 6533).  The input is untrusted. */
 #ifndef WF_MAIL_RETURN_H
 #define WF_MAIL_RETURN_H
 

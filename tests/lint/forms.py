@@ -20,6 +20,8 @@ FORBIDDEN = [
      r"json_(integer_value|is_true)\(\s*json_object_get\(|\(void\)json_object_set_new\(", "members of JSON objects: wf_member.h"),
     (r"services/endorsectl/(?!main\.c).*", r"\barg[cv]\b|\bctl_option\b|\bCTL_FORM\b", "a command declares its options in ctl_commands.def"),
     (r"services/endorsectl/\w+/.*\.c", r"strcmp\(ctl->(command|words\[\d\]),", "each command has a row and a function: ctl_commands.def"),
+    (r"(common/mail|services/courier|services/gateway/sandbox)/.*\.c", r'"(Content-Type|Content-Transfer-Encoding:?|boundary=)"',
+     "reading email: wf_mime.h"),
     (r"services/intake/[^/]*_(core|codec|plan)\.c", r"\A", "a machine of intake has a folder of its own"),
     (r"tests/table/.*_(table|cells)_test\.c", r"\A(?![\s\S]*\.cases)", "the cells of a machine are tested by a .cases file"),
     (r"deploy/(backup|keys|machines|canary)/.*\.py", r"^(def|class) ", "an entry script only starts a part of services/admin"),

@@ -49,6 +49,36 @@ START_TEST(spec_5_3_reports)
 }
 END_TEST
 
+/* A relay's pipe puts an mbox line first, and RFC 6533 lets the report be encoded. */
+START_TEST(spec_5_3_a_piped_and_encoded_report)
+{
+    struct wf_mail_return result = read_text(
+        "From MAILER-DAEMON  Mon Dec 21 01:00:00 2026\nTo: " ID "@x.example\n"
+        "Content-Type: multipart/signed; protocol=\"application/pgp-signature\"; boundary=b\n\n"
+        "--b\nContent-Type: message/global-delivery-status\n"
+        "Content-Transfer-Encoding: quoted-printable\n\n\nReporting-MTA: dns; a\n\n\n"
+        "Action: delayed\n\nDiagnostic-Code: x\nnot folded\nAction: fai=\nled\nStatus: "
+        "5.1.1\n\nAction: delivered\n--b--\n");
+    ck_assert_int_eq(result.kind, WF_MAIL_RETURN_FAILED);
+    ck_assert_str_eq(result.detail, "5.1.1");
+}
+END_TEST
+
+/* GMime's parser of addresses would overflow the stack on groups within groups. */
+START_TEST(spec_5_3_addresses_are_not_parsed)
+{
+    static const char *const heads[] = {"", "Content-Type: message/rfc822\n\n",
+                                        "Content-Type: message/global\n\n"};
+    struct wf_buffer text = {0};
+    wf_buffer_format(&text, "%sCc: ", heads[_i]);
+    while (text.length < WF_MAIL_RETURN_MOST - 100)
+        wf_buffer_text(&text, "a:");
+    wf_buffer_text(&text, "\n\n");
+    ck_assert_int_eq(read_text(wf_buffer_string(&text)).kind, WF_MAIL_RETURN_NONE);
+    wf_buffer_fini(&text);
+}
+END_TEST
+
 START_TEST(spec_5_3_a_report_may_name_the_letter_by_its_message_id)
 {
     struct wf_mail_return result = read_text(
@@ -91,6 +121,8 @@ int main(void)
     tcase_add_loop_test(cases, spec_5_3_reports, 0, sizeof samples / sizeof samples[0]);
     tcase_add_test(cases, spec_5_3_a_report_may_name_the_letter_by_its_message_id);
     tcase_add_test(cases, spec_5_3_depth_and_size_have_bounds);
+    tcase_add_test(cases, spec_5_3_a_piped_and_encoded_report);
+    tcase_add_loop_test(cases, spec_5_3_addresses_are_not_parsed, 0, 3);
     suite_add_tcase(suite, cases);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -2,12 +2,12 @@
 
 #include "gateway_page.h"
 #include "wf_address.h"
+#include "wf_mime.h"
 #include "wf_say.h"
 
 #include <glib.h>
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 #include "gateway_texts.def"
 
@@ -19,180 +19,46 @@ bool mail_file_is_valid(const char *name)
                              "._,:=@+-")] == '\0';
 }
 
-struct text {
-    const char *at;
-    size_t length;
-};
-
-/* The next line without its end; false at the end of the text. */
-static bool next_line(struct text *text, struct text *line)
-{
-    if (!text->length)
-        return false;
-    const char *end = memchr(text->at, '\n', text->length);
-    size_t whole = end ? (size_t)(end - text->at) + 1 : text->length;
-    *line = (struct text){text->at, end ? whole - 1 : whole};
-    if (line->length && line->at[line->length - 1] == '\r')
-        line->length--;
-    text->at += whole;
-    text->length -= whole;
-    return true;
-}
-
-static void append(char *to, size_t size, const char *from, size_t length)
-{
-    size_t used = strlen(to);
-    if (length > size - 1 - used)
-        length = size - 1 - used;
-    memcpy(to + used, from, length);
-    to[used + length] = '\0';
-}
-
-enum { PLAIN, QUOTED, BASE64 };
-
-struct parse {
-    char *field; /* of the header that a folded line continues, or NULL */
-    char coding[32];
-    char type[MAIL_HEADER_MAX + 1];
+struct reading {
     struct mail *mail;
+    struct wf_buffer *body; /* NULL once it is read */
 };
 
-static char *field_of(struct parse *parse, const char *name, size_t length)
+static void keep(char field[static MAIL_HEADER_MAX + 1], char *value)
 {
-    const struct {
-        const char *name;
-        char *field;
-    } rows[] = {{"To", parse->mail->to},           {"From", parse->mail->from},
-                {"Subject", parse->mail->subject}, {"Content-Type", parse->type},
-                {"Date", parse->mail->date},       {"X-Endorse-Case", parse->mail->asker}};
-    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        if (strlen(rows[i].name) == length && strncasecmp(rows[i].name, name, length) == 0)
-            return rows[i].field;
-    }
-    return NULL;
+    (void)g_strlcpy(field, value, MAIL_HEADER_MAX + 1);
+    g_free(value);
 }
 
-static void take_header(struct parse *parse, struct text line)
+/* The courier writes the plain text first. */
+static void take_part(void *context, const struct wf_mime_part *part, unsigned depth)
 {
-    static const char coding[] = "Content-Transfer-Encoding:";
-    if (line.at[0] == ' ' || line.at[0] == '\t') {
-        if (parse->field)
-            append(parse->field, MAIL_HEADER_MAX + 1, line.at, line.length);
-        return;
-    }
-    const char *colon = memchr(line.at, ':', line.length);
-    parse->field = NULL;
-    if (!colon)
-        return;
-    const char *value = colon + 1;
-    const char *end = line.at + line.length;
-    while (value < end && *value == ' ')
-        value++;
-    if (line.length > strlen(coding) && strncasecmp(line.at, coding, strlen(coding)) == 0)
-        append(parse->coding, sizeof parse->coding, value, (size_t)(end - value));
-    parse->field = field_of(parse, line.at, (size_t)(colon - line.at));
-    if (parse->field)
-        append(parse->field, MAIL_HEADER_MAX + 1, value, (size_t)(end - value));
-}
-
-static void append_quoted(struct text body, struct wf_buffer *to)
-{
-    for (size_t i = 0; i < body.length; i++) {
-        if (body.at[i] != '=') {
-            wf_buffer_append(to, body.at + i, 1);
-            continue;
-        }
-        size_t left = body.length - i - 1;
-        if (left >= 1 && body.at[i + 1] == '\n') {
-            i += 1;
-        } else if (left >= 2 && body.at[i + 1] == '\r') {
-            i += 2;
-        } else if (left >= 2 && g_ascii_isxdigit(body.at[i + 1]) &&
-                   g_ascii_isxdigit(body.at[i + 2])) {
-            char c = (char)(g_ascii_xdigit_value(body.at[i + 1]) * 16 +
-                            g_ascii_xdigit_value(body.at[i + 2]));
-            wf_buffer_append(to, &c, 1);
-            i += 2;
-        } else {
-            wf_buffer_append(to, "=", 1);
-        }
-    }
-}
-
-static void append_base64(struct text body, struct wf_buffer *to)
-{
-    gsize length = 0;
-    char *copy = g_strndup(body.at, body.length);
-    guchar *decoded = g_base64_decode(copy, &length);
-    wf_buffer_append(to, decoded, length);
-    g_free(decoded);
-    g_free(copy);
-}
-
-static void append_body(const char *coding, struct text body, struct wf_buffer *to)
-{
+    struct reading *reading = context;
     struct wf_buffer raw = {0};
-    if (strcasecmp(coding, "quoted-printable") == 0)
-        append_quoted(body, &raw);
-    else if (strcasecmp(coding, "base64") == 0)
-        append_base64(body, &raw);
-    else
-        wf_buffer_append(&raw, body.at, body.length);
-    char *valid = g_utf8_make_valid(raw.length ? (const char *)raw.data : "", (gssize)raw.length);
+    if (depth == 0) {
+        keep(reading->mail->to, wf_mime_header(part, "To"));
+        keep(reading->mail->from, wf_mime_words(part, "From"));
+        keep(reading->mail->subject, wf_mime_words(part, "Subject"));
+        keep(reading->mail->date, wf_mime_header(part, "Date"));
+        keep(reading->mail->asker, wf_mime_header(part, "X-Endorse-Case"));
+    }
+    if (!reading->body || wf_mime_is(part, "multipart", "*"))
+        return;
+    wf_mime_content(part, &raw);
+    g_autofree char *valid =
+        g_utf8_make_valid(raw.length ? (const char *)raw.data : "", (gssize)raw.length);
     for (const char *at = valid; *at; at++) {
         if (*at != '\r')
-            wf_buffer_append(to, at, 1);
+            wf_buffer_append(reading->body, at, 1);
     }
-    g_free(valid);
     wf_buffer_fini(&raw);
-}
-
-/* Decodes the encoded words that the courier writes (RFC 2047). */
-static void decode_words(char header[static MAIL_HEADER_MAX + 1])
-{
-    static const char head[] = "=?UTF-8?Q?";
-    struct wf_buffer text = {0};
-    const char *at = header, *end;
-    while (g_str_has_prefix(at, head) && (end = strstr(at + strlen(head), "?=")) != NULL) {
-        at += strlen(head);
-        append_quoted((struct text){at, (size_t)(end - at)}, &text);
-        at = end + 2;
-        at += at[0] == ' ' && g_str_has_prefix(at + 1, head);
-    }
-    wf_buffer_append(&text, at, strlen(at) + 1);
-    memcpy(header, text.data, text.length);
-    wf_buffer_fini(&text);
-}
-
-/* The courier writes the plain text first, right behind the first boundary. */
-static struct text first_part(struct parse *parse, struct text body)
-{
-    struct text boundary, line;
-    if (!next_line(&body, &boundary))
-        return body;
-    while (next_line(&body, &line) && line.length)
-        take_header(parse, line);
-    struct text part = {body.at, 0};
-    while (next_line(&body, &line) &&
-           (line.length < boundary.length || memcmp(line.at, boundary.at, boundary.length) != 0))
-        part.length = (size_t)(line.at - part.at) + line.length;
-    return part;
+    reading->body = NULL;
 }
 
 void mail_read(struct wf_bytes bytes, struct mail *mail, struct wf_buffer *body)
 {
-    struct text rest = {(const char *)bytes.data, bytes.length};
-    struct text line;
-    struct parse parse = {.mail = mail};
     mail->to[0] = mail->from[0] = mail->subject[0] = mail->date[0] = mail->asker[0] = '\0';
-    while (next_line(&rest, &line) && line.length)
-        take_header(&parse, line);
-    if (body && g_str_has_prefix(parse.type, "multipart/"))
-        rest = first_part(&parse, rest);
-    decode_words(mail->from);
-    decode_words(mail->subject);
-    if (body && rest.length)
-        append_body(parse.coding, rest, body);
+    wf_mime_read(bytes, take_part, &(struct reading){mail, body});
 }
 
 static json_t *headers_model(const struct mail *mail)
