@@ -89,12 +89,14 @@ struct page_call {
     /* Tells apart acts of one form with the same message and address.  A question with another number is asked
      * anew. */
     unsigned number;
-    const char *key;   /* an act's idempotency key; NULL: it comes from the form's ID */
-    wf_time delay;     /* ms to wait before it is sent */
-    wf_time patience;  /* ms to wait for its answer; 0: ten seconds */
-    bool is_dry;       /* an act is judged and nothing is written */
-    bool is_optional;  /* the page deals with a failure itself, as in bulk acts */
-    bool is_eager;     /* a question that does not wait for the acts before it */
+    const char *key;  /* an act's idempotency key; NULL: it comes from the form's ID */
+    wf_time delay;    /* ms to wait before it is sent */
+    wf_time patience; /* ms to wait for its answer; 0: ten seconds */
+    bool is_dry;      /* an act is judged and nothing is written */
+    bool is_optional; /* the page deals with a failure itself, as in bulk acts */
+    bool is_eager;    /* a question that does not wait for the acts before it */
+    bool
+        is_unwatched; /* an act for this program itself is ok at once, and retried until it is done */
     const char *field; /* of the form: where an act's refusal is shown; NULL: only on top */
 };
 struct page_answer {

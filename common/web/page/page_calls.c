@@ -2,6 +2,7 @@
 #include "page_site.h"
 
 #include "wf_config.h"
+#include "wf_domain.h"
 #include "wf_json.h"
 #include "wf_log.h"
 #include "wf_results.h"
@@ -45,9 +46,8 @@ static const struct page_answer not_yet = {.reason = "", .text = ""};
 /* A payload may hold a link's token or an exam's text. */
 static void wipe(struct wf_buffer *bytes)
 {
-    if (bytes->data)
-        explicit_bzero(bytes->data, bytes->length);
-    wf_buffer_fini(bytes);
+    page_wipe(bytes->data);
+    *bytes = (struct wf_buffer){0};
 }
 
 static void free_call(gpointer pointer)
@@ -57,7 +57,8 @@ static void free_call(gpointer pointer)
     wipe(&call->bytes);
     wf_buffer_fini(&call->result_question);
     if (call->arena.memory)
-        wf_arena_fini(&call->arena);
+        explicit_bzero(call->arena.memory, call->arena.used);
+    wf_arena_fini(&call->arena);
     g_free(call->to);
     g_free(call->actor);
     g_free(call->given_key);
@@ -272,6 +273,28 @@ static void send_call(struct call *call, wf_time now)
                          .context = call});
 }
 
+/* A program cannot ask itself, so an act for one of its own machines joins its worker's queue. */
+static void submit(struct call *call, const struct wf_address *to, bool is_unwatched)
+{
+    struct page_base *web = page_base(call->page);
+    const char *key = call->given_key ? call->given_key : call->key;
+    WF_ASSERT((call->kind == ACT || call->kind == SIDE_ACT) && !is_patient(call));
+    if (!wf_worker_submit(web->worker, &(struct wf_act){.message = call->message,
+                                                        .to = *to,
+                                                        .actor = call->actor,
+                                                        .key = key,
+                                                        .message_id = key,
+                                                        .happened = wf_worker_now(web->worker),
+                                                        .payload = wf_buffer_bytes(&call->bytes),
+                                                        .done = is_unwatched ? NULL : on_reply,
+                                                        .context = is_unwatched ? NULL : call}))
+        give_up(call);
+    else if (is_unwatched)
+        settle(call, WF_REPLY_OK, "", "");
+    else
+        web->flying++;
+}
+
 /* A call that must wait holds back those behind it, so acts keep their order. */
 wf_time page_calls_send(struct page *page)
 {
@@ -332,10 +355,13 @@ static struct call *begin_call(struct page *page, const struct page_call *wanted
             page_keep(page, json_pack("{s:s, s:s}", "subject", call->to + strlen("intake/"), "key",
                                       wanted->key ? wanted->key : key)),
             &call->result_question);
-    if (!wf_address_parse(call->to, &address) && !wf_service_find(call->to, &address.service))
+    bool is_address = wf_address_parse(call->to, &address);
+    if (!is_address && !wf_service_find(call->to, &address.service))
         settle(call, WF_REPLY_NOT_FOUND, "not-found", TEXT_NO_SUCH_NUMBER);
     else if (pack(page, wanted, &call->bytes, path, &error))
         settle(call, WF_REPLY_INVALID, path, error.text);
+    else if (is_address && address.service == wf_worker_domain(web->worker)->service)
+        submit(call, &address, wanted->is_unwatched);
     else
         g_queue_push_tail(&web->unsent, call);
     return call;

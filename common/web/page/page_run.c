@@ -3,9 +3,17 @@
 
 #include "wf_log.h"
 
+#include <malloc.h>
 #include <sodium.h>
 
 enum { RUNS_MOST = 2000 /* a page that asks something new in every run is a mistake */ };
+
+void page_wipe(void *memory)
+{
+    if (memory)
+        explicit_bzero(memory, malloc_usable_size(memory));
+    free(memory);
+}
 
 struct page *page_create(struct page_site *site, page_f *serve)
 {
@@ -41,7 +49,7 @@ void page_free(struct page *page)
     json_decref(web->headers);
     g_free(web->path);
     g_free(web->query);
-    g_free(page);
+    page_wipe(page);
 }
 
 bool page_joins_its_twin(struct page *page)
@@ -82,7 +90,7 @@ void page_run(struct page *page)
     struct page_base *web = page_base(page);
     const struct page_style *style = web->site->style;
     web->run =
-        (struct page_run){.texts = g_ptr_array_new_with_free_func(g_free), .kept = json_array()};
+        (struct page_run){.texts = g_ptr_array_new_with_free_func(page_wipe), .kept = json_array()};
     web->run.problems = page_keep(page, json_array());
     if (style->begin_run)
         style->begin_run(page);
@@ -124,8 +132,8 @@ const char *page_own(struct page *page, char *text)
 
 const char *page_own_buffer(struct page *page, struct wf_buffer *buffer)
 {
-    const char *text = page_own(page, g_strdup(wf_buffer_string(buffer)));
-    wf_buffer_fini(buffer);
+    const char *text = page_own(page, (char *)wf_buffer_string(buffer));
+    *buffer = (struct wf_buffer){0};
     return text;
 }
 

@@ -27,6 +27,7 @@ struct page_style {
     void (*sign)(const struct page *page, Endorse__V1__StaffQuestion *question);
 
     const char *cookie_prefix, *cookie_path; /* the path is that without TLS */
+    bool has_strict_cookies;                 /* a link from another site brings none along */
     bool restores_choices; /* boxes, radio buttons, and options are checked as they were sent */
     bool is_patient; /* a busy owner is asked again, and so is one who has only stored an act */
 };
@@ -66,6 +67,9 @@ void page_run(struct page *page);
 void page_free(struct page *page);
 /* A second click on a button waits for the answer to the first.  True: free this page. */
 bool page_joins_its_twin(struct page *page);
+
+/* Zeroes and frees what malloc gave, or NULL.  A page, its texts, and its answers end this way. */
+void page_wipe(void *memory);
 
 /* Without a page: appends a template, with {{>other.html}} and [[text]] as in page_show(). */
 int page_template(const struct wf_asset *assets, const char *name, const char *locale,
