@@ -101,5 +101,5 @@ class Tables:
 
     def queries(self) -> list[set[str]]:
         """The parameters that each of the gateway's handlers accepts."""
-        pattern = rf'(?:gateway_query_only\([^")]*|\.parameters =\s*)((?:{STRING}\s*)+)'
+        pattern = rf'(?:api_(?:query_only|wrong_parameter)\([^")]*|\.parameters =\s*)((?:{STRING}\s*)+)'
         return [set(re.findall(r"\w+", names)) for names in re.findall(pattern, self.door_sources())]

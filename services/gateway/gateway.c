@@ -1,6 +1,6 @@
 #include "gateway.h"
 
-#include "api_call.h"
+#include "api.h"
 #include "draw_queue.h"
 #include "http_address.h"
 #include "http_guard.h"
@@ -124,7 +124,7 @@ void gateway_destroy(struct gateway **out)
     draw_queue_destroy(&gateway->drawings);
     page_site_close(&gateway->site);
     gateway_mail_close(gateway);
-    gateway_calls_close(gateway);
+    g_free(gateway->move);
     wf_store_destroy(&gateway->intake.store);
     wf_store_destroy(&gateway->renewal.store);
     registry_feed_close(&gateway->registry);
@@ -174,7 +174,9 @@ static void on_request(void *context, const struct wf_http_request *request)
     struct http_params params;
     unsigned status = 0;
     const struct http_route *route = find_route(request, &params, &status);
-    if (route && !route->serve) {
+    if (route && !route->serve && route->share == GATEWAY_PORTALS) {
+        api_serve(gateway, request, &params, pages[route - gateway_routes]);
+    } else if (route && !route->serve) {
         /* A rater's text is saved while it is being typed, so it keeps the space at its end. */
         gateway_serve_page(gateway, request, &params, pages[route - gateway_routes],
                            route->share != GATEWAY_RATERS);
@@ -318,7 +320,6 @@ wf_time gateway_turn(struct gateway *gateway, wf_time now)
     gateway_read_beats(gateway);
     next = earlier(next, gateway->ops_read_at + GATEWAY_OPS_MS);
     next = earlier(next, page_site_turn(&gateway->site, now));
-    next = earlier(next, gateway_calls_turn(gateway));
     if (draw_queue_turn(gateway->drawings))
         next = earlier(next, now + DRAWING_LOOK_MS);
     if (registry_preferences_turn(gateway))

@@ -54,7 +54,7 @@ struct gateway {
     wf_time ops_links_after; /* wall time; older links are invalid */
     char mail_folder[512];
     struct mail_scan *mail_scan; /* owned; NULL until /sandbox/mail is first opened */
-    struct gateway_call *calls;  /* owned; a list */
+    struct clock_move *move;     /* owned; NULL until a portal first moves the clock */
     bool sandbox_mail;           /* no relay is set: kept mail is shown */
     const struct wf_policy_book *policies;
     struct wf_form_book *forms;
@@ -82,6 +82,12 @@ struct page {
     struct gateway_frame frame; /* a page may change it; each run begins with `first_frame` */
     struct gateway_frame first_frame;
     const char *actor; /* who its calls are from; NULL is no one */
+
+    /* Of a portal's request (api.h). */
+    struct portal_place *place;
+    json_t *body; /* NULL: it is no JSON object */
+    bool has_credit;
+    wf_time arrived; /* monotonic */
 };
 
 /* Reads keys and forms; opens nothing. */
@@ -170,19 +176,9 @@ bool gateway_admits_operator(struct gateway *gateway, const struct wf_http_reque
 /* Parses the query; free it with http_form_fini().  On failure, answers the request and returns false. */
 bool gateway_query_read(struct gateway *gateway, const struct wf_http_request *request,
                         struct http_form *query);
-/* Reads a numeric parameter, or `fallback` if it is absent.  Returns false if it is malformed or out
- * of range. */
+/* Reads a numeric parameter, or `fallback` if it is absent.  False if it is malformed or out of range. */
 bool gateway_query_number(const struct http_form *query, const char *name, int64_t fallback,
                           int64_t least, int64_t most, int64_t *number);
-/* Reads milliseconds or RFC 3339; 0 if it is absent. */
-bool gateway_query_time(const struct http_form *query, const char *name, wf_time *time);
-/* Like gateway_query_read(), but also refuses a parameter that is not among `names` ("after limit") or
- * has two values. */
-bool gateway_query_only(struct gateway *gateway, const struct wf_http_request *request,
-                        struct http_form *query, const char *names);
-/* Reads a page's `limit`.  On failure, answers the request and returns false. */
-bool gateway_query_limit(struct gateway *gateway, const struct wf_http_request *request,
-                         const struct http_form *query, int64_t *limit);
 /* Sets `next`, which a client passes as `after`.  Without a cursor, this is the last page. */
 void gateway_page_next(json_t *page, const char *cursor);
 /* Authenticates the portal.  On failure, answers the request and returns NULL. */

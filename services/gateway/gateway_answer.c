@@ -1,6 +1,6 @@
 /* How the handlers answer. */
 
-#include "gateway.h"
+#include "api.h"
 #include "gateway_assets.h"
 #include "wf_json.h"
 #include "wf_log.h"
@@ -84,7 +84,9 @@ static void begin_run(struct page *page)
 
 static void show_failure(struct page *page, enum page_failure failure)
 {
-    if (failure == PAGE_NOTHING)
+    if (page->place)
+        api_busy(page, 503, WF_SECOND, NULL);
+    else if (failure == PAGE_NOTHING)
         gateway_show_message(page, 404, TEXT_NOT_FOUND, TEXT_NOT_FOUND_HELP, NULL);
     else
         gateway_show_message(page, failure == PAGE_UNAVAILABLE ? 503 : 500, TEXT_PAGE_AWAY,
@@ -124,6 +126,7 @@ const struct page_style gateway_style = {.size = sizeof(struct page),
                                          .show_failure = show_failure,
                                          .begin_run = begin_run,
                                          .before_answer = before_answer,
+                                         .release = api_release,
                                          .frame = add_frame,
                                          .actor = actor,
                                          .sign = sign};

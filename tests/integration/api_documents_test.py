@@ -21,8 +21,8 @@ ADDITIONS = {
     "outcomes.def": 'INTAKE_OUTCOME(X, "org.endorse.novel.v1", "")\nINTAKE_OUTCOME(Y, "org.endorse.person.erased.v1", "novel?")',
     "gateway_routes.def": 'GATEWAY_ROUTE(GATEWAY_PORTALS, false, "/v1/novel", serve_novel)',
     "person_reasons.def": 'PERSON_REASON(X, "novel", "")',
-    "api_events.c": 'gateway_send_problem(gateway, ticket, 400, TEXT_X, NULL, "novel-problem");',
-    "api_docs.c": 'gateway_query_only(gateway, request, &query, "after novel");',
+    "api_events.c": 'api_refuse(page, 400, TEXT_X, NULL, "novel-problem");',
+    "api_docs.c": 'api_query_only(page, "after novel");',
 }
 
 

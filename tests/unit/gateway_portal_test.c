@@ -137,7 +137,7 @@ START_TEST(guessed_portals_push_nobody_out)
     struct portal_place *place, *again;
     char guess[120];
     ck_assert_int_eq(ask("Bearer " TOKEN, 0, &place), PORTAL_KNOWN);
-    ck_assert(portal_take(place, 0));
+    ck_assert(portal_take_batch(place, 0, 1));
     for (int i = 0; i < 3 * PORTAL_PLACES; i++) {
         (void)snprintf(guess, sizeof guess, "Bearer guess%d.%s", i, SECRET);
         ck_assert_int_eq(ask(guess, 1, &again), PORTAL_UNKNOWN);
@@ -162,18 +162,18 @@ START_TEST(credit_and_rate_are_bounded)
     struct portal_place *place;
     ck_assert_int_eq(ask("Bearer " TOKEN, 0, &place), PORTAL_KNOWN);
     for (int i = 0; i < PORTAL_CREDIT; i++)
-        ck_assert(portal_take(place, 0));
-    ck_assert(!portal_take(place, 0)); /* beyond the credit */
+        ck_assert(portal_take_batch(place, 0, 1));
+    ck_assert(!portal_take_batch(place, 0, 1)); /* beyond the credit */
     for (int i = 0; i < PORTAL_CREDIT; i++)
         portal_done(place);
     int taken = PORTAL_CREDIT;
-    while (portal_take(place, 0)) {
+    while (portal_take_batch(place, 0, 1)) {
         portal_done(place);
         taken++;
     }
     ck_assert_int_eq(taken, 1000);
-    ck_assert(portal_take(place, 2)); /* 500 a second: one in 2 ms */
-    ck_assert(!portal_take(place, 2));
+    ck_assert(portal_take_batch(place, 2, 1)); /* 500 a second: one in 2 ms */
+    ck_assert(!portal_take_batch(place, 2, 1));
 }
 END_TEST
 

@@ -73,6 +73,7 @@ struct page_base {
     GQueue unsent;
     GList link;
     unsigned flying, runs;
+    wf_time resume_at; /* monotonic */
     void *stash;
     void (*release_stash)(void *thing);
 };
@@ -129,6 +130,10 @@ const void *page_unpack(const struct page_answer *answer,
                         const ProtobufCMessageDescriptor *descriptor);
 unsigned page_instances(const struct page *page, enum wf_service service);
 bool page_is_waiting(const struct page *page);
+/* For long work, which keeps its progress with page_stash().  The first drops all answers, which must have come.
+ * The second runs the page again after so many ms; with WF_NEVER, only after another call names a time. */
+void page_forget(struct page *page);
+void page_pause(struct page *page, wf_time delay);
 
 /* ---- what was sent.  Control characters are spaces, and a broken escape stands for itself. ---- */
 

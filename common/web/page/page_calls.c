@@ -444,6 +444,22 @@ json_t *page_ask(struct page *page, enum wf_message message, const char *to, jso
     return answer->is_ok ? answer->json : NULL;
 }
 
+void page_forget(struct page *page)
+{
+    struct page_base *web = page_base(page);
+    WF_ASSERT(!web->flying && !web->unsent.length);
+    g_hash_table_remove_all(web->calls);
+    web->runs = 0;
+}
+
+void page_pause(struct page *page, wf_time delay)
+{
+    struct page_base *web = page_base(page);
+    web->run.awaits_answer = true;
+    web->resume_at = delay == WF_NEVER ? WF_NEVER : monotonic(page) + delay;
+    web->runs = 0;
+}
+
 unsigned page_instances(const struct page *page, enum wf_service service)
 {
     return wf_config_instances(wf_worker_config(page_base(page)->worker), service);

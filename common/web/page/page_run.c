@@ -27,7 +27,8 @@ struct page *page_create(struct page_site *site, page_f *serve)
                               .fields = json_object(),
                               .now = wf_worker_now(site->worker),
                               .began = clock->wall(clock),
-                              .link = {.data = page}};
+                              .link = {.data = page},
+                              .resume_at = WF_NEVER};
     randombytes_buf(random, sizeof random);
     (void)sodium_bin2hex(web->form_id, sizeof web->form_id, random, sizeof random);
     page_calls_open(page);

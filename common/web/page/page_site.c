@@ -30,9 +30,16 @@ wf_time page_site_turn(struct page_site *site, wf_time monotonic)
     if (wf_worker_is_draining(site->worker))
         wf_http_quiesce(site->http); /* kept connections end with their answers */
     wf_time next = wf_http_turn(site->http, monotonic);
-    for (GList *link = site->pages.head; link; link = link->next) {
+    for (GList *link = site->pages.head, *after = NULL; link; link = after) {
+        struct page_base *web = link->data;
         wf_time wanted = page_calls_send(link->data);
-        next = MIN(next, wanted);
+        after = link->next;
+        next = MIN(next,
+                   MIN(wanted, web->resume_at)); /* a page that resumes gets another turn at once */
+        if (web->resume_at <= monotonic) {
+            web->resume_at = WF_NEVER;
+            page_run(link->data);
+        }
     }
     return next;
 }

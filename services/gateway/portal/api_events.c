@@ -1,6 +1,6 @@
 /* GET /v1/events and GET /v1/outcomes.  GATEWAY 2.3, 2.4. */
 
-#include "gateway.h"
+#include "api.h"
 #include "held_page.h"
 #include "wf_arena.h"
 #include "wf_cloudevent.h"
@@ -11,32 +11,15 @@
 
 #include "endorse/v1/door.pb-c.h"
 
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-
 #include "gateway_texts.def"
 #include "request_texts.def"
 
 enum {
     OUTCOME_ARENA = 128 * 1024,
-    COPY_AWAY_MS = 3000,
+    RETRY_MS = 2000,
     SCAN_ROWS = 500, /* with a filter, so many outcomes are read at a time */
     SCAN_ROUNDS = 8  /* and so often for one request */
 };
-
-static void send_unreadable(struct gateway *gateway, uint64_t ticket)
-{
-    gateway_send_busy(gateway, ticket, 503, 2000, TEXT_UNREADABLE);
-}
-
-static bool refuse(struct gateway *gateway, uint64_t ticket, const char *name, const char *text)
-{
-    gateway_send_problem(gateway, ticket, 400, text, name, "invalid");
-    return false;
-}
-
-/* ---- what is held ---- */
 
 static bool subject_is_valid(const char *subject)
 {
@@ -44,89 +27,81 @@ static bool subject_is_valid(const char *subject)
     return slash && slash != subject && slash - subject <= WF_KIND_MAX && wf_id_is_valid(slash + 1);
 }
 
-/* False: the request has been answered. */
-static bool held_query(struct gateway *gateway, const struct wf_http_request *request,
-                       const struct http_form *query, struct held_page *page)
+static bool check_subject(struct page *page)
 {
-    wf_time since;
-    int64_t limit;
-    const char *place = http_form_value(query, "after") ? "after" : "cursor";
-    const char *cursor = http_form_value(query, place);
-    const char *source = http_form_value(query, "source");
-    if (!gateway_query_time(query, "since", &since))
-        return refuse(gateway, request->ticket, "since", TEXT_BAD_SINCE);
-    if (!gateway_query_limit(gateway, request, query, &limit))
-        return false;
-    if (source && strlen(source) > 256)
-        return refuse(gateway, request->ticket, "source", TEXT_BAD_QUERY);
-    held_page_begin(page, since, (size_t)limit);
-    page->subject = http_form_value(query, "subject");
-    if (page->subject && !subject_is_valid(page->subject))
-        return refuse(gateway, request->ticket, "subject", TEXT_BAD_SUBJECT);
-    if (cursor && *cursor && !held_cursor_read(cursor, &page->after))
-        return refuse(gateway, request->ticket, place, TEXT_BAD_CURSOR);
-    return true;
+    const char *subject = api_parameter(page, "subject");
+    return !subject || subject_is_valid(subject) ||
+           api_refuse(page, 400, TEXT_BAD_SUBJECT, "subject", "invalid");
 }
 
-void serve_held(void *context, const struct wf_http_request *request,
-                const struct http_params *params)
+/* ---- what is held ---- */
+
+/* False: the request has been answered. */
+static bool held_query(struct page *page, struct held_page *held)
 {
-    struct gateway *gateway = context;
-    struct http_form query;
-    struct held_page page = {0};
+    const char *place = api_parameter(page, "after") ? "after" : "cursor",
+               *time = api_parameter(page, "since");
+    wf_time since = 0;
+    int64_t limit = 0;
+    if (!(time && wf_time_parse(time, &since)) &&
+        !api_number(page, "since", 0, INT64_MAX, TEXT_BAD_SINCE, &since))
+        return false;
+    if (!api_limit(page, &limit))
+        return false;
+    if (strlen(page_field(page, "source")) > 256)
+        return api_refuse(page, 400, TEXT_BAD_QUERY, "source", "invalid");
+    held_page_begin(held, since, (size_t)limit);
+    held->subject = api_parameter(page, "subject");
+    return check_subject(page) && (!page_field(page, place)[0] ||
+                                   held_cursor_read(page_field(page, place), &held->after) ||
+                                   api_refuse(page, 400, TEXT_BAD_CURSOR, place, "invalid"));
+}
+
+void serve_held(struct page *page)
+{
+    struct gateway *gateway = page->gateway;
+    struct held_page held = {0};
     struct wf_error error = {0};
-    struct portal_place *place = gateway_portal(gateway, request);
-    (void)params;
-    if (!place ||
-        !gateway_query_only(gateway, request, &query, "after limit since subject source cursor"))
-        return;
-    if (held_query(gateway, request, &query, &page)) {
+    if (api_query_only(page, "after limit since subject source cursor") &&
+        held_query(page, &held)) {
         if (gateway_read_went(gateway, &gateway->intake,
-                              held_page_read(&page, gateway->intake.store, place->id, &error),
+                              held_page_read(&held, gateway->intake.store, page->place->id, &error),
                               &error))
-            gateway_send_json(gateway, request->ticket, 200,
-                              held_page_json(&page, http_form_value(&query, "source")));
+            api_send(page, 200, held_page_json(&held, api_parameter(page, "source")));
         else
-            send_unreadable(gateway, request->ticket);
+            (void)api_busy(page, 503, RETRY_MS, TEXT_UNREADABLE);
     }
-    held_page_fini(&page);
-    http_form_fini(&query);
+    held_page_fini(&held);
 }
 
 /* ---- outcomes ---- */
 
-/* A request whose outcomes are being read. */
+/* How far the reading has come.  Old outcomes come from the audit copy, so the page may wait for them. */
 struct outcomes {
-    struct gateway *gateway;
-    uint64_t ticket;
+    struct page *page;
     char portal[WF_ID_MAX + 1];
-    struct http_form query;
     const char *subject, *type, *cause; /* filters, in the query; NULL: none */
     int64_t after;                      /* the last one that was looked at */
-    int64_t limit;
+    int64_t limit, last;
     unsigned rounds;
     json_t *found;
-    json_t *restored; /* or NULL */
+    json_t *restored;    /* or NULL */
+    const char *failure; /* or NULL */
 };
 
-static void outcomes_free(struct outcomes *outcomes)
+static void release(void *stashed)
 {
-    http_form_fini(&outcomes->query);
+    struct outcomes *outcomes = stashed;
     json_decref(outcomes->found);
     json_decref(outcomes->restored);
-    free(outcomes);
-}
-
-static bool begins_with(const char *text, const char *beginning)
-{
-    return strncmp(text, beginning, strlen(beginning)) == 0;
+    g_free(outcomes);
 }
 
 static bool is_wanted(const struct outcomes *outcomes, const Endorse__V1__Outcome *outcome)
 {
     return (!outcomes->subject || strcmp(outcome->subject, outcomes->subject) == 0) &&
            (!outcomes->cause || strcmp(outcome->cause, outcomes->cause) == 0) &&
-           (!outcomes->type || begins_with(outcome->type, outcomes->type));
+           (!outcomes->type || g_str_has_prefix(outcome->type, outcomes->type));
 }
 
 static bool has_room(const struct outcomes *outcomes)
@@ -150,23 +125,13 @@ static void collect(struct outcomes *outcomes, const struct wf_outcome_rows *row
     wf_arena_fini(&arena);
 }
 
-static void send_outcomes(const struct outcomes *outcomes, int64_t last)
-{
-    char next[24];
-    json_t *object =
-        json_pack("{sOsO*}", "outcomes", outcomes->found, "restored", outcomes->restored);
-    (void)snprintf(next, sizeof next, "%lld", (long long)outcomes->after);
-    wf_put_number(object, "last", last);
-    gateway_page_next(object, outcomes->after < last ? next : NULL);
-    gateway_send_json(outcomes->gateway, outcomes->ticket, 200, object);
-}
-
 static wf_outcomes_f take_rows;
 
 static void read_outcomes(struct outcomes *outcomes)
 {
+    const struct gateway *gateway = outcomes->page->gateway;
     bool is_filtered = outcomes->subject || outcomes->type || outcomes->cause;
-    wf_outcomes_read(outcomes->gateway->worker, outcomes->gateway->intake.store, outcomes->portal,
+    wf_outcomes_read(gateway->worker, gateway->intake.store, outcomes->portal,
                      (uint64_t)outcomes->after, is_filtered ? SCAN_ROWS : (size_t)outcomes->limit,
                      SIZE_MAX, take_rows, outcomes);
 }
@@ -175,82 +140,76 @@ static void take_rows(void *context, const struct wf_outcome_rows *rows,
                       const struct wf_error *error)
 {
     struct outcomes *outcomes = context;
-    struct gateway *gateway = outcomes->gateway;
+    struct gateway *gateway = outcomes->page->gateway;
     if (error && rows->is_copy_away) {
-        gateway_send_busy(gateway, outcomes->ticket, 503, COPY_AWAY_MS,
-                          TEXT_OLD_OUTCOMES_UNREADABLE);
+        outcomes->failure = TEXT_OLD_OUTCOMES_UNREADABLE;
     } else if (gateway_read_went(gateway, &gateway->intake, error ? -1 : 0, error)) {
         collect(outcomes, rows);
-        if (has_room(outcomes) && outcomes->after < (int64_t)rows->last &&
-            ++outcomes->rounds < SCAN_ROUNDS) {
-            read_outcomes(outcomes);
-            return;
-        }
-        send_outcomes(outcomes, (int64_t)rows->last);
+        outcomes->last = (int64_t)rows->last;
     } else {
-        send_unreadable(gateway, outcomes->ticket);
+        outcomes->failure = TEXT_UNREADABLE;
     }
-    outcomes_free(outcomes);
+    if (!outcomes->failure && has_room(outcomes) && outcomes->after < outcomes->last &&
+        ++outcomes->rounds < SCAN_ROUNDS)
+        read_outcomes(outcomes);
+    else
+        page_pause(outcomes->page, 0);
 }
 
 /* A type that no outcome has would look like an empty log.  False: the request has been answered. */
-static bool check_type(const struct outcomes *outcomes)
+static bool check_type(struct page *page, const char *wanted)
 {
     static const char *const types[] = {
 #define INTAKE_OUTCOME(symbol, type, ...) type,
 #include "../../intake/portal/outcomes.def"
 #undef INTAKE_OUTCOME
     };
-    enum { TYPES = sizeof types / sizeof types[0] };
-    struct wf_buffer names = {0}, text = {0};
-    for (size_t i = 0; i < TYPES; i++) {
-        if (begins_with(types[i], outcomes->type))
+    struct wf_buffer names = {0};
+    for (size_t i = 0; i < G_N_ELEMENTS(types); i++) {
+        if (g_str_has_prefix(types[i], wanted))
             return true;
     }
-    wf_say_list(&names, types, TYPES);
-    wf_say(&text, TEXT_BAD_OUTCOME_TYPE, {"names", wf_buffer_string(&names)});
-    (void)refuse(outcomes->gateway, outcomes->ticket, "type", wf_buffer_string(&text));
-    wf_buffer_fini(&names);
-    wf_buffer_fini(&text);
-    return false;
+    wf_say_list(&names, types, G_N_ELEMENTS(types));
+    return api_refuse(
+        page, 400, page_say(page, TEXT_BAD_OUTCOME_TYPE, {"names", page_own_buffer(page, &names)}),
+        "type", "invalid");
 }
 
-/* False: the request has been answered. */
-static bool outcomes_query(struct outcomes *outcomes, const struct wf_http_request *request)
+static void begin_outcomes(struct page *page)
 {
-    struct gateway *gateway = outcomes->gateway;
-    const struct http_form *query = &outcomes->query;
-    outcomes->subject = http_form_value(query, "subject");
-    outcomes->type = http_form_value(query, "type");
-    outcomes->cause = http_form_value(query, "cause");
-    if (!gateway_query_number(query, "after", 0, 0, INT64_MAX, &outcomes->after))
-        return refuse(gateway, request->ticket, "after", TEXT_BAD_AFTER);
-    if (outcomes->subject && !subject_is_valid(outcomes->subject))
-        return refuse(gateway, request->ticket, "subject", TEXT_BAD_SUBJECT);
-    if (outcomes->cause &&
-        (!wf_text_is_key(outcomes->cause) || strlen(outcomes->cause) > WF_ID_MAX))
-        return refuse(gateway, request->ticket, "cause", TEXT_BAD_CAUSE);
-    return gateway_query_limit(gateway, request, query, &outcomes->limit) &&
-           (!outcomes->type || check_type(outcomes));
-}
-
-void serve_outcomes(void *context, const struct wf_http_request *request,
-                    const struct http_params *params)
-{
-    struct gateway *gateway = context;
-    struct http_form query;
-    struct portal_place *place = gateway_portal(gateway, request);
-    (void)params;
-    if (!place || !gateway_query_only(gateway, request, &query, "after limit subject type cause"))
+    struct outcomes wanted = {.page = page,
+                              .subject = api_parameter(page, "subject"),
+                              .type = api_parameter(page, "type"),
+                              .cause = api_parameter(page, "cause")};
+    if (!api_query_only(page, "after limit subject type cause") ||
+        !api_number(page, "after", 0, INT64_MAX, TEXT_BAD_AFTER, &wanted.after) ||
+        !check_subject(page))
         return;
-    struct outcomes *outcomes = malloc(sizeof *outcomes);
-    WF_ASSERT(outcomes);
-    *outcomes = (struct outcomes){
-        .gateway = gateway, .ticket = request->ticket, .query = query, .found = json_array()};
-    memcpy(outcomes->portal, place->id, sizeof outcomes->portal);
-    outcomes->restored = portal_restored(place);
-    if (outcomes_query(outcomes, request))
-        read_outcomes(outcomes);
-    else
-        outcomes_free(outcomes);
+    if (wanted.cause && (!wf_text_is_key(wanted.cause) || strlen(wanted.cause) > WF_ID_MAX)) {
+        (void)api_refuse(page, 400, TEXT_BAD_CAUSE, "cause", "invalid");
+    } else if (api_limit(page, &wanted.limit) && (!wanted.type || check_type(page, wanted.type))) {
+        memcpy(wanted.portal, page->place->id, sizeof wanted.portal);
+        wanted.found = json_array();
+        wanted.restored = portal_restored(page->place);
+        page_stash(page, g_memdup2(&wanted, sizeof wanted), release);
+        page_pause(page, WF_NEVER);
+        read_outcomes(page_stashed(page));
+    }
+}
+
+void serve_outcomes(struct page *page)
+{
+    const struct outcomes *outcomes = page_stashed(page);
+    if (!outcomes) {
+        begin_outcomes(page);
+    } else if (outcomes->failure) {
+        (void)api_busy(page, 503, RETRY_MS, outcomes->failure);
+    } else {
+        json_t *object = json_pack("{s:O s:O* s:I}", "outcomes", outcomes->found, "restored",
+                                   outcomes->restored, "last", (json_int_t)outcomes->last);
+        gateway_page_next(object, outcomes->after < outcomes->last
+                                      ? page_format(page, "%lld", (long long)outcomes->after)
+                                      : NULL);
+        api_send(page, 200, object);
+    }
 }

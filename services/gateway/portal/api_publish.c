@@ -1,7 +1,7 @@
 /* POST /v1/events: one event or a batch is validated, handed to intake, and answered after the commit.  GATEWAY 2.1, 2.2. */
 
+#include "api.h"
 #include "api_result.h"
-#include "gateway.h"
 #include "wf_cloudevent.h"
 #include "wf_json.h"
 #include "wf_log.h"
@@ -214,17 +214,22 @@ static int count_events(struct wf_bytes body)
 static bool read_dry_run(struct gateway *gateway, const struct wf_http_request *request,
                          bool *is_dry)
 {
-    struct http_form query;
+    struct wf_buffer detail = {0};
+    const char *reason = NULL;
     if (!strcasestr(request->query, "dry"))
         return true;
-    if (!gateway_query_only(gateway, request, &query, "dryRun"))
-        return false;
-    const char *value = http_form_value(&query, "dryRun");
+    json_auto_t *query = json_object();
+    (void)page_fields_read(query, wf_bytes_of(request->query), false);
+    const char *wrong = api_wrong_parameter(query, request->query, "dryRun", &reason, &detail);
+    const char *value = json_string_value(json_array_get(json_object_get(query, "dryRun"), 0));
     *is_dry = value && strcasecmp(value, "true") == 0;
-    bool is_valid = !value || *is_dry || strcasecmp(value, "false") == 0;
-    if (!is_valid)
+    bool is_valid = !wrong && (!value || *is_dry || strcasecmp(value, "false") == 0);
+    if (wrong)
+        gateway_send_problem(gateway, request->ticket, 400, wf_buffer_string(&detail), wrong,
+                             reason);
+    else if (!is_valid)
         gateway_send_problem(gateway, request->ticket, 400, TEXT_BAD_DRY_RUN, "dryRun", "invalid");
-    http_form_fini(&query);
+    wf_buffer_fini(&detail);
     return is_valid;
 }
 

@@ -1,433 +1,300 @@
 /* A portal reads its applications, its people, and its associations' requirements.  The owners make the JSON and
  * decide whose case it is.  services/intake/read/SPEC.md. */
 
-#include "gateway.h"
+#include "api.h"
 #include "wf_json.h"
 #include "wf_personal.h"
-#include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
-
-#include <glib.h>
-#include <string.h>
 
 #include "api_read_texts.def"
 
 enum { PARAMETERS_MAX = 8, LISTINGS_MAX = 4, PAGE_MS = 2000 };
 
-struct reading;
-/* Takes ownership of the JSON, and either asks again or ends the reading. */
-typedef void take_f(struct reading *reading, json_t *json,
-                    const Endorse__V1__PortalReadAnswer *answer);
-
-struct resource {
-    enum wf_message message;
-    const char *parameters; /* that the query may have */
-    const char *kind;       /* of the aggregate, for a single case */
-    const char *rows;       /* the member with the rows, for a list */
-    const char *not_found;
-    take_f *take;
-};
-
-/* One request, until it is answered. */
 struct reading {
-    const struct resource *resource;
-    struct gateway *gateway;
-    struct portal_place *place;
-    uint64_t ticket;
-    GStringChunk *texts; /* owns all texts below */
-    const char *none_match, *id;
+    struct page *page;
+    const char *parameters; /* that the query may have */
+    const char *not_found;  /* NULL: it is an association that is not found */
+    bool is_list;
+    int64_t limit;
     Endorse__V1__PortalRead question;
     char *associations[WF_ASSOCIATIONS_MAX];
-    Endorse__V1__ReadParameter parameters[PARAMETERS_MAX], *parameter_list[PARAMETERS_MAX];
-    json_t *body;
-    size_t association; /* of a person: the next one to ask renewal about */
-    size_t limit;       /* of a list, like the next two */
-    wf_time page_ends;
-    const char *last_own;
+    Endorse__V1__ReadParameter given[PARAMETERS_MAX], *given_list[PARAMETERS_MAX];
 };
 
-static char *keep(struct reading *reading, const char *text)
+static void add_parameter(struct reading *reading, const char *name, const char *value)
 {
-    return text ? g_string_chunk_insert(reading->texts, text) : NULL;
+    Endorse__V1__ReadParameter *parameter = &reading->given[reading->question.n_parameters];
+    endorse__v1__read_parameter__init(parameter);
+    parameter->name = (char *)page_format(reading->page, "%s", name);
+    parameter->value = (char *)(wf_id_is_valid(value) ? value : "");
+    reading->given_list[reading->question.n_parameters++] = parameter;
+}
+
+/* False: the request has been refused. */
+static bool begin(struct reading *reading)
+{
+    struct page *page = reading->page;
+    const struct wf_policy_book *book = page->gateway->policies;
+    Endorse__V1__PortalRead *question = &reading->question;
+    if (!api_query_only(page, reading->parameters) || !api_limit(page, &reading->limit) ||
+        !api_admit(page, 1, reading->is_list ? LISTINGS_MAX : PORTAL_CREDIT, TEXT_READ_TOO_MANY))
+        return false;
+    g_auto(GStrv) names = g_strsplit(reading->parameters, " ", PARAMETERS_MAX);
+    endorse__v1__portal_read__init(question);
+    question->portal = page->place->id;
+    question->associations = reading->associations;
+    question->parameters = reading->given_list;
+    for (int32_t i = 0; i < book->count; i++) {
+        if (portal_may_speak_for(page->place, book->associations[i].id))
+            reading->associations[question->n_associations++] = (char *)book->associations[i].id;
+    }
+    for (char **name = names; *name; name++) {
+        if (api_parameter(page, *name) && strcmp(*name, "limit") != 0 &&
+            strcmp(*name, "after") != 0)
+            add_parameter(reading, *name, page_field(page, *name));
+    }
+    return true;
 }
 
 /* ---- answering ---- */
 
-static void finish(struct reading *reading)
-{
-    reading->place->listings -= reading->resource->rows != NULL;
-    portal_done(reading->place);
-    json_decref(reading->body);
-    g_string_chunk_free(reading->texts);
-    g_free(reading);
-}
-
-static void send_body(struct reading *reading)
+static void send_body(struct page *page, const json_t *body)
 {
     char etag[HTTP_ETAG_SIZE];
     struct wf_buffer text = {0};
-    wf_json_dump(reading->body, &text);
-    struct wf_http_response response = {
-        .status = 200, .type = "application/json", .body = wf_buffer_bytes(&text)};
-    http_etag(response.body, etag);
-    if (http_etag_matches(reading->none_match, etag))
-        response = (struct wf_http_response){.status = 304};
-    http_field(&response, "ETag", etag);
-    http_field(&response, "Cache-Control", "private, no-cache");
-    wf_http_answer(reading->gateway->site.http, reading->ticket, &response);
+    if (!body || !page_may_answer(page))
+        return;
+    wf_json_dump(body, &text);
+    http_etag(wf_buffer_bytes(&text), etag);
+    if (http_etag_matches(page_header(page, "If-None-Match"), etag))
+        (void)page_send(page, 304, NULL, (struct wf_bytes){0});
+    else
+        (void)page_send(page, 200, "application/json", wf_buffer_bytes(&text));
+    http_field(&page->web.run.response, "ETag", page_format(page, "%s", etag));
+    http_field(&page->web.run.response, "Cache-Control", "private, no-cache");
     wf_buffer_fini(&text);
-    finish(reading);
 }
 
 static void send_not_found(struct reading *reading)
 {
-    struct wf_buffer served = {0}, text = {0};
+    struct page *page = reading->page;
+    struct wf_buffer served = {0};
     wf_say_list(&served, (const char *const *)reading->associations,
                 reading->question.n_associations);
-    if (reading->resource->not_found)
-        wf_buffer_text(&text, reading->resource->not_found);
-    else
-        wf_say(&text, TEXT_NO_SUCH_ASSOCIATION, {"associations", wf_buffer_string(&served)});
-    gateway_send_problem(reading->gateway, reading->ticket, 404, wf_buffer_string(&text), NULL,
-                         "not-found");
-    wf_buffer_fini(&served);
-    wf_buffer_fini(&text);
-    finish(reading);
-}
-
-static void send_invalid(struct reading *reading, const char *parameter, const char *text)
-{
-    gateway_send_problem(reading->gateway, reading->ticket, 400, text, parameter, "invalid");
-    finish(reading);
-}
-
-static void send_failure(struct reading *reading, const struct wf_outcome *outcome)
-{
-    if (outcome->reply == WF_REPLY_BUSY)
-        gateway_send_busy(reading->gateway, reading->ticket, 503, outcome->retry_after_ms,
-                          TEXT_READ_BUSY);
-    else
-        gateway_send_problem(reading->gateway, reading->ticket, 500, TEXT_READ_BROKEN, NULL, NULL);
-    finish(reading);
+    const char *text =
+        page_say(page, TEXT_NO_SUCH_ASSOCIATION, {"associations", page_own_buffer(page, &served)});
+    (void)api_refuse(page, 404, reading->not_found ? reading->not_found : text, NULL, "not-found");
 }
 
 /* ---- asking the owners ---- */
 
-static bool reveal(const struct reading *reading, json_t *json)
+/* Opens the sealed texts, which takes round trips.  So it is done once, when all answers have come. */
+static json_t *revealed(struct page *page, const char *application, json_t *json)
 {
-    struct gateway *gateway = reading->gateway;
+    struct gateway *gateway = page->gateway;
     struct wf_about about = {0};
     struct wf_error error = {0};
-    if (g_strcmp0(reading->resource->kind, "application") == 0)
-        (void)g_strlcpy(about.application, reading->id, sizeof about.application);
-    return gateway_read_went(
-        gateway, &gateway->intake,
-        wf_personal_reveal(gateway->intake.store, gateway->person_key, &about, json, &error),
-        &error);
+    (void)g_strlcpy(about.application, application, sizeof about.application);
+    if (json && page_may_answer(page) &&
+        !gateway_read_went(
+            gateway, &gateway->intake,
+            wf_personal_reveal(gateway->intake.store, gateway->person_key, &about, json, &error),
+            &error))
+        (void)api_busy(page, 503, GATEWAY_ASK_MS, TEXT_READ_BUSY);
+    return json;
 }
 
-static void on_answer(void *context, const struct wf_outcome *outcome)
+/* NULL while the answer has not come, and after a failure, which is answered.  `whole` may be NULL. */
+static json_t *ask(struct reading *reading, enum wf_message message, const char *to,
+                   const Endorse__V1__PortalReadAnswer **whole)
 {
-    struct reading *reading = context;
-    Endorse__V1__PortalReadAnswer *answer = NULL;
-    if (outcome->reply == WF_REPLY_OK)
-        answer = endorse__v1__portal_read_answer__unpack(NULL, outcome->payload.length,
-                                                         outcome->payload.data);
-    json_t *json = answer ? json_loads(answer->json, 0, NULL) : NULL;
-    if (json && !reveal(reading, json)) {
-        json_decref(json);
-        send_failure(reading, &(struct wf_outcome){.reply = WF_REPLY_BUSY,
-                                                   .retry_after_ms = GATEWAY_ASK_MS});
-    } else if (json)
-        reading->resource->take(reading, json, answer);
-    else if (answer && answer->wrong_parameter[0])
-        send_invalid(reading, answer->wrong_parameter, answer->text);
-    else if (outcome->reply == WF_REPLY_NOT_FOUND)
+    struct page *page = reading->page;
+    const struct page_answer *answer =
+        page_query(page, &(struct page_call){.message = message,
+                                             .to = to,
+                                             .instance = reading->question.partition,
+                                             .payload = &reading->question.base,
+                                             .is_optional = true});
+    const Endorse__V1__PortalReadAnswer *read =
+        page_unpack(answer, &endorse__v1__portal_read_answer__descriptor);
+    json_t *json = read ? page_keep(page, json_loads(read->json, 0, NULL)) : NULL;
+    if (whole)
+        *whole = read;
+    if (json || !answer->has_come)
+        return json;
+    if (read && read->wrong_parameter[0])
+        (void)api_refuse(page, 400, read->text, read->wrong_parameter, "invalid");
+    else if (answer->reply == WF_REPLY_NOT_FOUND)
         send_not_found(reading);
+    else if (answer->reply == WF_REPLY_BUSY)
+        (void)api_busy(page, 503, answer->retry_after_ms, TEXT_READ_BUSY);
     else
-        send_failure(reading, outcome);
-    endorse__v1__portal_read_answer__free_unpacked(answer, NULL);
+        (void)api_refuse(page, 500, TEXT_READ_BROKEN, NULL, NULL);
+    return NULL;
 }
 
-/* Takes ownership of the address.  The reading may have ended when this returns. */
-static void ask(struct reading *reading, enum wf_message message, char *to)
+static json_t *read_case(struct reading *reading, enum wf_message message, const char *kind)
 {
-    struct wf_buffer packed = {0};
-    wf_pack(&reading->question.base, &packed);
-    struct wf_ask question = {.message = message,
-                              .to = to,
-                              .partition = reading->question.partition,
-                              .actor = "",
-                              .key = "",
-                              .traceparent = "",
-                              .payload = wf_buffer_bytes(&packed),
-                              .timeout = GATEWAY_ASK_MS,
-                              .done = on_answer,
-                              .context = reading};
-    wf_worker_ask(reading->gateway->worker, &question);
-    wf_buffer_fini(&packed);
-    g_free(to);
+    const char *id = reading->page->web.params.values[0];
+    if (!begin(reading))
+        return NULL;
+    if (wf_id_is_valid(id))
+        return ask(reading, message, page_format(reading->page, "intake/%s/%s", kind, id), NULL);
+    send_not_found(reading);
+    return NULL;
 }
 
-static void ask_intake(struct reading *reading)
+void serve_application(struct page *page)
 {
-    const struct resource *resource = reading->resource;
-    ask(reading, resource->message,
-        resource->kind ? g_strdup_printf("intake/%s/%s", resource->kind, reading->id)
-                       : g_strdup("intake"));
-}
-
-static void take_whole(struct reading *reading, json_t *json,
-                       const Endorse__V1__PortalReadAnswer *answer)
-{
-    (void)answer;
-    reading->body = json;
-    send_body(reading);
-}
-
-static const char *text_at(const json_t *rows, size_t index, const char *member)
-{
-    return json_string_value(json_object_get(json_array_get(rows, index), member));
+    struct reading reading = {
+        .page = page, .parameters = "", .not_found = TEXT_NO_SUCH_APPLICATION};
+    send_body(page, revealed(page, page->web.params.values[0],
+                             read_case(&reading, WF_MESSAGE_READ_APPLICATION, "application")));
 }
 
 static bool has_standing(const json_t *person, const char *association)
 {
     const json_t *standings = json_object_get(person, "standings");
     for (size_t i = 0; i < json_array_size(standings); i++) {
-        if (g_strcmp0(text_at(standings, i, "association"), association) == 0)
+        if (strcmp(wf_text_in(json_array_get(standings, i), "association"), association) == 0)
             return true;
     }
     return false;
 }
 
-/* The first answer is intake's.  Renewal's follow, one for each association with a standing. */
-static void take_person(struct reading *reading, json_t *json,
-                        const Endorse__V1__PortalReadAnswer *answer)
+void serve_person(struct page *page)
 {
-    (void)answer;
-    if (reading->body) {
-        (void)json_array_append_new(json_object_get(reading->body, "renewals"), json);
-    } else {
-        reading->body = json;
-        wf_put(json, "renewals", json_array());
+    struct reading reading = {.page = page, .parameters = "", .not_found = TEXT_NO_SUCH_PERSON};
+    json_t *person = read_case(&reading, WF_MESSAGE_READ_PERSON, "person");
+    json_t *renewals = page_keep(page, json_array());
+    for (size_t i = 0; person && i < reading.question.n_associations; i++) {
+        if (has_standing(person, reading.associations[i]))
+            (void)json_array_append(
+                renewals, ask(&reading, WF_MESSAGE_READ_STANDING,
+                              page_format(page, "renewal/standing/%s~%s", reading.associations[i],
+                                          page->web.params.values[0]),
+                              NULL));
     }
-    while (reading->association < reading->question.n_associations) {
-        const char *association = reading->associations[reading->association++];
-        if (has_standing(reading->body, association)) {
-            ask(reading, WF_MESSAGE_READ_STANDING,
-                g_strdup_printf("renewal/standing/%s~%s", association, reading->id));
-            return;
-        }
-    }
-    send_body(reading);
+    (void)json_object_set(person, "renewals", renewals);
+    send_body(page, revealed(page, "", person));
 }
 
-/* Looks for one row more than the page holds, to know whether another page follows. */
-static void take_slice(struct reading *reading, json_t *json,
-                       const Endorse__V1__PortalReadAnswer *answer)
+/* ---- lists ---- */
+
+static void release_json(void *json)
 {
-    json_t *rows = json_object_get(reading->body, reading->resource->rows);
-    (void)json_array_extend(rows, json);
     json_decref(json);
-    if (answer->last_own[0])
-        reading->last_own = keep(reading, answer->last_own);
-    if (json_array_size(rows) > reading->limit) {
-        (void)json_array_remove(rows, reading->limit);
-        gateway_page_next(reading->body, text_at(rows, reading->limit - 1, "id"));
-    } else if (!answer->more) {
-        gateway_page_next(reading->body, NULL);
-    } else if (reading->last_own && reading->gateway->monotonic >= reading->page_ends) {
-        gateway_page_next(reading->body, reading->last_own);
-    } else {
-        reading->question.partition = answer->partition;
-        reading->question.after = keep(reading, answer->after);
-        reading->question.limit = (uint32_t)(reading->limit + 1 - json_array_size(rows));
-        ask_intake(reading);
-        return;
-    }
-    send_body(reading);
 }
 
-/* ---- the request ---- */
-
-static void fill_question(struct reading *reading, const struct http_form *query)
+/* How far a list has come: its "rows", and the "partition", "after", and "lastOwn" of the last slice. */
+static json_t *progress_of(struct page *page, const char *after)
 {
-    const struct wf_policy_book *book = reading->gateway->policies;
-    Endorse__V1__PortalRead *question = &reading->question;
-    char **names = g_strsplit(reading->resource->parameters, " ", PARAMETERS_MAX);
-    endorse__v1__portal_read__init(question);
-    question->portal = reading->place->id;
-    question->associations = reading->associations;
-    question->parameters = reading->parameter_list;
-    for (int32_t i = 0; i < book->count; i++) {
-        if (portal_may_speak_for(reading->place, book->associations[i].id))
-            reading->associations[question->n_associations++] =
-                keep(reading, book->associations[i].id);
-    }
-    for (char **name = names; *name; name++) {
-        const char *value = http_form_value(query, *name);
-        if (!value || strcmp(*name, "limit") == 0)
-            continue;
-        if (strcmp(*name, "after") == 0) {
-            question->after = keep(reading, value);
-            continue;
+    if (!page_stashed(page))
+        page_stash(page,
+                   json_pack("{s:[] s:i s:s}", "rows", "partition",
+                             after[0] ? (int)wf_partition(after) : 0, "after", after),
+                   release_json);
+    return page_stashed(page);
+}
+
+/* Looks for one row more than the page holds, to know whether another page follows.  Returns its cursor, "" for the
+ * last page, and NULL if it must wait or has failed. */
+static const char *collect(struct reading *reading, enum wf_message message, json_t *progress)
+{
+    struct page *page = reading->page;
+    json_t *rows = json_object_get(progress, "rows");
+    size_t limit = (size_t)reading->limit;
+    for (;;) {
+        const Endorse__V1__PortalReadAnswer *slice = NULL;
+        reading->question.partition = (uint32_t)wf_number_in(progress, "partition");
+        reading->question.after = (char *)wf_text_in(progress, "after");
+        reading->question.limit = (uint32_t)(limit + 1 - json_array_size(rows));
+        if (json_array_extend(rows, ask(reading, message, "intake", &slice)) || !slice)
+            return NULL;
+        wf_put_optional(progress, "lastOwn", slice->last_own);
+        if (json_array_size(rows) > limit) {
+            (void)json_array_remove(rows, limit);
+            return wf_text_in(json_array_get(rows, limit - 1), "id");
         }
-        Endorse__V1__ReadParameter *parameter = &reading->parameters[question->n_parameters];
-        endorse__v1__read_parameter__init(parameter);
-        parameter->name = keep(reading, *name);
-        parameter->value = keep(reading, wf_id_is_valid(value) ? value : "");
-        reading->parameter_list[question->n_parameters++] = parameter;
+        if (!slice->more)
+            return "";
+        if (json_object_get(progress, "lastOwn") &&
+            page->gateway->monotonic >= page->arrived + PAGE_MS)
+            return wf_text_in(progress, "lastOwn");
+        wf_put_number(progress, "partition", slice->partition);
+        wf_put_text(progress, "after", slice->after);
+        page_forget(page);
     }
-    g_strfreev(names);
-}
-
-static bool admit(struct gateway *gateway, uint64_t ticket, struct portal_place *place,
-                  bool is_list)
-{
-    if ((is_list && place->listings >= LISTINGS_MAX) || !portal_take(place, gateway->monotonic)) {
-        gateway_send_busy(gateway, ticket, 429, 0, TEXT_READ_TOO_MANY);
-        return false;
-    }
-    place->listings += is_list;
-    return true;
-}
-
-/* NULL: the request has been refused. */
-static struct reading *begin(struct gateway *gateway, const struct wf_http_request *request,
-                             const struct resource *resource)
-{
-    struct portal_place *place = gateway_portal(gateway, request);
-    struct reading *reading = NULL;
-    struct http_form query;
-    int64_t limit = 0;
-    if (!place || !gateway_query_only(gateway, request, &query, resource->parameters))
-        return NULL;
-    if (gateway_query_limit(gateway, request, &query, &limit) &&
-        admit(gateway, request->ticket, place, resource->rows != NULL)) {
-        reading = g_new(struct reading, 1);
-        *reading = (struct reading){.resource = resource,
-                                    .gateway = gateway,
-                                    .place = place,
-                                    .ticket = request->ticket,
-                                    .texts = g_string_chunk_new(1024),
-                                    .limit = (size_t)limit};
-        reading->none_match = keep(reading, wf_http_header(request, "If-None-Match"));
-        fill_question(reading, &query);
-    }
-    http_form_fini(&query);
-    return reading;
-}
-
-static void read_case(struct reading *reading, const char *id)
-{
-    if (!reading)
-        return;
-    reading->id = keep(reading, id);
-    if (wf_id_is_valid(id))
-        ask_intake(reading);
-    else
-        send_not_found(reading);
 }
 
 /* A cursor is one of the portal's own IDs, which also gives the partition. */
-static void read_page(struct reading *reading)
+static void read_list(struct reading *reading, enum wf_message message, const char *name)
 {
-    if (!reading)
+    struct page *page = reading->page;
+    const char *after = page_field(page, "after");
+    reading->is_list = true;
+    if (!begin(reading) || (after[0] && !wf_id_is_valid(after) &&
+                            !api_refuse(page, 400, TEXT_READ_BAD_AFTER, "after", "invalid")))
         return;
-    const char *after = reading->question.after;
-    if (after[0] && !wf_id_is_valid(after)) {
-        send_invalid(reading, "after", TEXT_READ_BAD_AFTER);
+    json_t *progress = progress_of(page, after);
+    const char *next = collect(reading, message, progress);
+    if (!next)
         return;
-    }
-    reading->question.partition = after[0] ? wf_partition(after) : 0;
-    reading->question.limit = (uint32_t)reading->limit + 1;
-    reading->page_ends = reading->gateway->monotonic + PAGE_MS;
-    reading->body = json_pack("{s:[]}", reading->resource->rows);
-    ask_intake(reading);
+    json_t *body = page_keep(
+        page, json_pack("{s:O}", name, revealed(page, "", json_object_get(progress, "rows"))));
+    gateway_page_next(body, next);
+    send_body(page, body);
 }
 
-void serve_application(void *context, const struct wf_http_request *request,
-                       const struct http_params *params)
+void serve_applications(struct page *page)
 {
-    static const struct resource application = {.message = WF_MESSAGE_READ_APPLICATION,
-                                                .parameters = "",
-                                                .kind = "application",
-                                                .not_found = TEXT_NO_SUCH_APPLICATION,
-                                                .take = take_whole};
-    read_case(begin(context, request, &application), params->values[0]);
+    read_list(
+        &(struct reading){.page = page,
+                          .parameters =
+                              "association personId state category ageLine waitingFor after limit"},
+        WF_MESSAGE_READ_APPLICATIONS, "applications");
 }
 
-void serve_person(void *context, const struct wf_http_request *request,
-                  const struct http_params *params)
+void serve_people(struct page *page)
 {
-    static const struct resource person = {.message = WF_MESSAGE_READ_PERSON,
-                                           .parameters = "",
-                                           .kind = "person",
-                                           .not_found = TEXT_NO_SUCH_PERSON,
-                                           .take = take_person};
-    read_case(begin(context, request, &person), params->values[0]);
+    read_list(&(struct reading){.page = page,
+                                .parameters =
+                                    "association status category ageLine renewalDueBy after limit"},
+              WF_MESSAGE_READ_PEOPLE, "people");
 }
 
-void serve_applications(void *context, const struct wf_http_request *request,
-                        const struct http_params *params)
-{
-    static const struct resource applications = {
-        .message = WF_MESSAGE_READ_APPLICATIONS,
-        .parameters = "association personId state category ageLine waitingFor after limit",
-        .rows = "applications",
-        .take = take_slice};
-    (void)params;
-    read_page(begin(context, request, &applications));
-}
+/* ---- associations ---- */
 
-void serve_people(void *context, const struct wf_http_request *request,
-                  const struct http_params *params)
+void serve_associations(struct page *page)
 {
-    static const struct resource people = {
-        .message = WF_MESSAGE_READ_PEOPLE,
-        .parameters = "association status category ageLine renewalDueBy after limit",
-        .rows = "people",
-        .take = take_slice};
-    (void)params;
-    read_page(begin(context, request, &people));
-}
-
-void serve_associations(void *context, const struct wf_http_request *request,
-                        const struct http_params *params)
-{
-    static const struct resource associations = {.parameters = ""};
-    struct reading *reading = begin(context, request, &associations);
-    (void)params;
-    if (!reading)
+    struct reading reading = {.page = page, .parameters = ""};
+    if (!begin(&reading))
         return;
     json_t *rows = json_array();
-    for (size_t i = 0; i < reading->question.n_associations; i++) {
+    for (size_t i = 0; i < reading.question.n_associations; i++) {
         const struct wf_association *one =
-            wf_policy_association(reading->gateway->policies, reading->associations[i]);
+            wf_policy_association(page->gateway->policies, reading.associations[i]);
         (void)json_array_append_new(rows, json_pack("{s:s s:s}", "id", one->id, "name", one->name));
     }
-    reading->body =
-        json_pack("{s:o s:o}", "associations", rows, "idPrefix", portal_id_prefix(reading->place));
-    gateway_page_next(reading->body, NULL);
-    send_body(reading);
+    json_t *body = page_keep(page, json_pack("{s:o s:o}", "associations", rows, "idPrefix",
+                                             portal_id_prefix(page->place)));
+    gateway_page_next(body, NULL);
+    send_body(page, body);
 }
 
-void serve_requirements(void *context, const struct wf_http_request *request,
-                        const struct http_params *params)
+void serve_requirements(struct page *page)
 {
-    static const struct resource requirements = {
-        .message = WF_MESSAGE_READ_REQUIREMENTS, .parameters = "on", .take = take_whole};
-    struct reading *reading = begin(context, request, &requirements);
-    if (!reading)
+    struct reading reading = {.page = page, .parameters = "on"};
+    if (!begin(&reading))
         return;
-    for (size_t i = 0; i < reading->question.n_associations; i++) {
-        if (strcmp(reading->associations[i], params->values[0]) == 0) {
-            reading->question.associations = &reading->associations[i];
-            reading->question.n_associations = 1;
-            ask_intake(reading);
+    for (size_t i = 0; i < reading.question.n_associations; i++) {
+        if (strcmp(reading.associations[i], page->web.params.values[0]) == 0) {
+            reading.associations[0] = reading.associations[i];
+            reading.question.n_associations = 1;
+            send_body(page, ask(&reading, WF_MESSAGE_READ_REQUIREMENTS, "intake", NULL));
             return;
         }
     }
-    send_not_found(reading);
+    send_not_found(&reading);
 }

@@ -1,7 +1,7 @@
 /* What became of an event: in its receipt, and at GET /v1/events/{id}.  proto/SPEC.md 5.3. */
 #include "api_result.h"
 
-#include "gateway.h"
+#include "api.h"
 #include "wf_say.h"
 #include "wf_validate.h"
 
@@ -24,47 +24,41 @@ void gateway_result_add(json_t *object, const Endorse__V1__EventResult *result)
         wf_put(object, "details", json_loads(result->details_json, 0, NULL));
 }
 
-static void send_result(struct gateway *gateway, uint64_t ticket, const char *portal,
-                        const Endorse__V1__EventRequest *event)
+static void send_result(struct page *page, const Endorse__V1__EventRequest *event)
 {
+    struct gateway *gateway = page->gateway;
     Endorse__V1__Receipt receipt = ENDORSE__V1__RECEIPT__INIT;
     struct wf_error error = {0};
     struct wf_arena arena;
     wf_arena_init(&arena, WF_RESULT_ARENA);
-    int status = wf_result_read(gateway->intake.store, portal, event, &arena, &receipt, &error);
+    int status =
+        wf_result_read(gateway->intake.store, page->place->id, event, &arena, &receipt, &error);
     if (error.code == WF_NOT_FOUND) {
-        gateway_send_problem(gateway, ticket, 404, error.text, NULL, "not-found");
+        (void)api_refuse(page, 404, error.text, NULL, "not-found");
     } else if (gateway_read_went(gateway, &gateway->intake, status, &error)) {
-        json_t *object = json_object();
-        wf_put_text(object, "id", event->id);
-        wf_put_text(object, "subject", event->subject);
-        wf_put_optional(object, "receipt", *receipt.receipt ? receipt.receipt : NULL);
+        json_t *object = json_pack("{s:s s:s}", "id", event->id, "subject", event->subject);
+        wf_put_optional(object, "receipt", receipt.receipt);
         gateway_result_add(object, receipt.result);
-        gateway_send_json(gateway, ticket, 200, object);
+        api_send(page, 200, object);
     } else {
-        gateway_send_busy(gateway, ticket, 503, 2000, TEXT_UNREADABLE);
+        (void)api_busy(page, 503, 2000, TEXT_UNREADABLE);
     }
     wf_arena_fini(&arena);
 }
 
-void serve_event(void *context, const struct wf_http_request *request,
-                 const struct http_params *params)
+void serve_event(struct page *page)
 {
-    struct gateway *gateway = context;
     Endorse__V1__EventRequest event = ENDORSE__V1__EVENT_REQUEST__INIT;
     struct wf_error error = {0};
-    struct http_form query;
     char path[WF_PATH_MAX];
-    const struct portal_place *place = gateway_portal(gateway, request);
-    if (!place || !gateway_query_only(gateway, request, &query, "subject id"))
+    if (!api_query_only(page, "subject id"))
         return;
     const char *id =
-        http_form_value(&query, "id"); /* for an ID that no path can carry, such as "a/b" */
-    event.id = (char *)(id ? id : params->values[0]);
-    event.subject = (char *)http_form_value(&query, "subject");
+        api_parameter(page, "id"); /* for an ID that no path can carry, such as "a/b" */
+    event.id = (char *)(id ? id : page->web.params.values[0]);
+    event.subject = (char *)api_parameter(page, "subject");
     if (wf_validate(&event.base, path, &error))
-        gateway_send_problem(gateway, request->ticket, 400, error.text, path, "invalid");
+        (void)api_refuse(page, 400, error.text, path, "invalid");
     else
-        send_result(gateway, request->ticket, place->id, &event);
-    http_form_fini(&query);
+        send_result(page, &event);
 }

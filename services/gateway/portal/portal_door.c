@@ -243,11 +243,6 @@ struct portal_quota portal_quota(const struct portal_place *place, wf_time now)
                                  .until_next = tokens < 1000 ? (1000 - tokens) / place->rate : 0};
 }
 
-bool portal_take(struct portal_place *place, wf_time now)
-{
-    return portal_take_batch(place, now, 1);
-}
-
 bool portal_take_batch(struct portal_place *place, wf_time now, unsigned events)
 {
     place->tokens = tokens_at(place, now);

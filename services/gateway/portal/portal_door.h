@@ -23,7 +23,6 @@ struct portal_place {
     wf_time filled_at; /* when the bucket was last filled */
     int64_t tokens;    /* thousandths of an event */
     unsigned unanswered;
-    unsigned listings; /* lists of cases that are being collected */
 };
 
 struct portal_door {
@@ -55,10 +54,8 @@ bool portal_may_read_ratings(const struct portal_place *place);
 struct json_t *portal_id_prefix(const struct portal_place *place);
 /* What the portal must know of the latest restore from a backup, as a new object; NULL: there was none. */
 struct json_t *portal_restored(const struct portal_place *place);
-/* Takes one event from the bucket and one from the credit; false: too many.  portal_done gives the
- * credit back. */
-bool portal_take(struct portal_place *place, wf_time now);
-/* A batch takes one credit, and one token per event.  The bucket may go negative. */
+/* Takes one credit, which portal_done gives back, and one token per event.  The bucket may go negative.  False: too
+ * many. */
 bool portal_take_batch(struct portal_place *place, wf_time now, unsigned events);
 /* What is left in the bucket, for the RateLimit headers. */
 struct portal_quota {

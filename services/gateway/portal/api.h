@@ -1,0 +1,50 @@
+/* api.h - a portal's requests.  They are pages (page.h) that answer with JSON.  GATEWAY 2. */
+#ifndef API_H
+#define API_H
+
+#include "gateway.h"
+
+/* After this long, a request that waits for something is answered 202. */
+#define API_PATIENCE (20 * WF_SECOND)
+
+/* Authenticates the portal, and then serves the page. */
+void api_serve(struct gateway *gateway, const struct wf_http_request *request,
+               const struct http_params *params, page_f *serve);
+page_f api_release;
+
+/* Takes the object. */
+void api_send(struct page *page, unsigned status, json_t *object);
+/* These two return false.  `field` and `reason` may be NULL; a NULL `detail` of api_busy is the usual sentence. */
+bool api_refuse(struct page *page, unsigned status, const char *detail, const char *field,
+                const char *reason);
+bool api_busy(struct page *page, unsigned status, wf_time retry_after, const char *detail);
+/* The parameter's value, or NULL. */
+const char *api_parameter(struct page *page, const char *name);
+/* Calls are from the portal from here on. */
+void api_act_as_portal(struct page *page);
+
+/* ---- checks.  Each answers the request if it returns false. ---- */
+
+/* Refuses a parameter that is not among `names` ("after limit") or has two values. */
+bool api_query_only(struct page *page, const char *names);
+/* Leaves `number` as it is if the parameter is absent. */
+bool api_number(struct page *page, const char *name, int64_t least, int64_t most, const char *rule,
+                int64_t *number);
+bool api_limit(struct page *page, int64_t *limit);
+struct api_field {
+    const char *name; /* NULL ends a list */
+    bool (*is_valid)(const json_t *value);
+    const char *rule; /* the answer if it is not */
+};
+/* For a request without a query, whose body is a JSON object of these fields; no body is {}. */
+bool api_body_only(struct page *page, const struct api_field *fields);
+bool api_in_sandbox(struct page *page);
+/* A page must pass this before it waits.  It counts `cost` events toward the portal's rate, once, and refuses with
+ * `if_too_many` (may be NULL) if the portal has `most` others of these pages under way. */
+bool api_admit(struct page *page, unsigned cost, unsigned most, const char *if_too_many);
+
+/* Without a page: the first wrong parameter as api_query_only() finds it, with its problem; or NULL. */
+const char *api_wrong_parameter(json_t *query, const char *text, const char *names,
+                                const char **reason, struct wf_buffer *detail);
+
+#endif
