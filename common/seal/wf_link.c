@@ -26,13 +26,23 @@ struct keys {
     uint8_t cipher[32];
 };
 
-static void derive(const uint8_t key[static 32], struct keys *keys)
+static void take_as_it_is(const uint8_t *secret, const char *name, uint8_t key[static 32])
 {
+    (void)name;
+    memcpy(key, secret, 32);
+}
+static const struct wf_link_kind with_own_secret = {.derive = take_as_it_is};
+
+static void derive(struct wf_link_kind kind, const uint8_t *secret, struct keys *keys)
+{
+    uint8_t key[32];
     _Static_assert(crypto_kdf_KEYBYTES == 32, "the link key is a key of the derivation");
     WF_ASSERT(sodium_init() >= 0);
+    kind.derive(secret, kind.name, key);
     WF_ASSERT(crypto_kdf_derive_from_key(keys->tag, sizeof keys->tag, 1, "wf-link1", key) == 0);
     WF_ASSERT(crypto_kdf_derive_from_key(keys->cipher, sizeof keys->cipher, 2, "wf-link1", key) ==
               0);
+    sodium_memzero(key, sizeof key);
 }
 
 static void put_number(uint8_t *at, uint32_t number)
@@ -52,8 +62,8 @@ static void make_tag(const struct keys *keys, const uint8_t *plain, size_t lengt
     WF_ASSERT(crypto_generichash(tag, TAG, plain, length, keys->tag, sizeof keys->tag) == 0);
 }
 
-void wf_link_make(const uint8_t key[static 32], const struct wf_link *link,
-                  char token[static WF_LINK_TEXT])
+void wf_link_make_as(struct wf_link_kind kind, const uint8_t secret[static 32],
+                     const struct wf_link *link, char token[static WF_LINK_TEXT])
 {
     uint8_t plain[PLAIN_MAX];
     uint8_t packed[TAG + PLAIN_MAX];
@@ -63,7 +73,7 @@ void wf_link_make(const uint8_t key[static 32], const struct wf_link *link,
     put_number(plain, link->request);
     put_number(plain + 4, link->generation);
     memcpy(plain + NUMBERS, link->id, id_length);
-    derive(wf_keyring_newest(key, WF_KEY_SIGNS), &keys);
+    derive(kind, wf_keyring_newest(secret, WF_KEY_SIGNS), &keys);
     make_tag(&keys, plain, NUMBERS + id_length, packed);
     WF_ASSERT(crypto_stream_xchacha20_xor(packed + TAG, plain, NUMBERS + id_length, packed,
                                           keys.cipher) == 0);
@@ -107,7 +117,8 @@ static bool read_plain(const uint8_t *plain, size_t length, unsigned partition,
     return true;
 }
 
-static bool open_with(const uint8_t key[static 32], const char *token, struct wf_link *link)
+static bool open_with(struct wf_link_kind kind, const uint8_t *secret, const char *token,
+                      struct wf_link *link)
 {
     uint8_t packed[TAG + PLAIN_MAX];
     uint8_t plain[PLAIN_MAX];
@@ -121,7 +132,7 @@ static bool open_with(const uint8_t key[static 32], const char *token, struct wf
                           &length, &end, BASE64) != 0 ||
         *end != '\0' || length < TAG + PLAIN_MIN)
         return false;
-    derive(key, &keys);
+    derive(kind, secret, &keys);
     WF_ASSERT(crypto_stream_xchacha20_xor(plain, packed + TAG, length - TAG, packed, keys.cipher) ==
               0);
     make_tag(&keys, plain, length - TAG, tag);
@@ -130,12 +141,24 @@ static bool open_with(const uint8_t key[static 32], const char *token, struct wf
     return ours && read_plain(plain, length - TAG, partition, link);
 }
 
-bool wf_link_open(const uint8_t key[static 32], const char *token, struct wf_link *link)
+bool wf_link_open_as(struct wf_link_kind kind, const uint8_t secret[static 32], const char *token,
+                     struct wf_link *link)
 {
-    struct wf_keyring ring = wf_keyring_of(key, WF_KEY_SIGNS);
+    struct wf_keyring ring = wf_keyring_of(secret, WF_KEY_SIGNS);
     for (unsigned i = 0; i < ring.count; i++) {
-        if (open_with(ring.keys[i], token, link))
+        if (open_with(kind, ring.keys[i], token, link))
             return true;
     }
     return false;
+}
+
+void wf_link_make(const uint8_t key[static 32], const struct wf_link *link,
+                  char token[static WF_LINK_TEXT])
+{
+    wf_link_make_as(with_own_secret, key, link, token);
+}
+
+bool wf_link_open(const uint8_t key[static 32], const char *token, struct wf_link *link)
+{
+    return wf_link_open_as(with_own_secret, key, token, link);
 }

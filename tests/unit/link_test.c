@@ -1,5 +1,9 @@
-/* links: wf_base wf_seal */
+/* links: wf_base wf_seal wf_people */
 #include "wf_link.h"
+
+#include "wf_entry.h"
+#include "wf_keyring.h"
+#include "wf_renew_link.h"
 
 #include <check.h>
 #include <stdlib.h>
@@ -158,6 +162,57 @@ START_TEST(padding_spaces_and_foreign_characters_are_refused)
 }
 END_TEST
 
+enum { PLAIN, WATCHER, LISTING, RENEWAL, KINDS };
+static const uint8_t turned[32] = {8, 8, 8};
+
+static void make_of_kind(int kind, char token[static WF_LINK_TEXT])
+{
+    const struct wf_link link = {.id = "MA~P-1", .request = 3, .generation = 2};
+    if (kind == PLAIN)
+        wf_link_make(turned, &link, token);
+    else if (kind == RENEWAL)
+        wf_renew_link_make(turned, link.id, "someone@example.org", WF_DAY, token);
+    else
+        wf_entry_link_make(turned, kind == WATCHER ? "watcher" : "listing", &link, token);
+}
+
+static bool opens_as(int kind, const char *token)
+{
+    struct wf_link link;
+    if (kind == PLAIN)
+        return wf_link_open(turned, token, &link);
+    if (kind == RENEWAL)
+        return wf_renew_link_open(turned, token, &link);
+    return wf_entry_link_open(turned, kind == WATCHER ? "watcher" : "listing", token, &link);
+}
+
+/* Such tokens are in people's mailboxes, so these texts never change. */
+START_TEST(a_mailed_token_opens_as_its_own_kind_only_and_outlives_a_rotation)
+{
+    static const char *const mailed[KINDS] = {
+        "69oLd-zXZpz3vx_BcnMlI0NyqVayvh_2068iaPkxAwweJwaSD15-s",
+        "69flQHuOC5qH3eYtgb0CrM4k4H41ZbK6AL2hLHIIc1AOAaK0qPkaE",
+        "69s-E9LTF6jdYWKQ_Vr4IP6RYFrETFAPr-tHJwq_sMyB4EWqmm6dk",
+        "69y1Nwgoe6wxkU83YN_wys5CAkU992hz3XQ1hxiaHfnMBmobTURwI"};
+    static const char ring[] = "0900000000000000000000000000000000000000000000000000000000000000,"
+                               "0808080000000000000000000000000000000000000000000000000000000000";
+    char token[WF_LINK_TEXT];
+    for (int kind = 0; kind < KINDS; kind++) {
+        make_of_kind(kind, token);
+        ck_assert_str_eq(token, mailed[kind]);
+    }
+    ck_assert(wf_keyring_learn(turned, WF_KEY_SIGNS, ring));
+    for (int kind = 0; kind < KINDS; kind++) {
+        make_of_kind(kind, token);
+        ck_assert_str_ne(token, mailed[kind]);
+        for (int other = 0; other < KINDS; other++) {
+            ck_assert_int_eq(opens_as(other, mailed[kind]), other == kind);
+            ck_assert_int_eq(opens_as(other, token), other == kind);
+        }
+    }
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("link: SPEC 7");
@@ -173,6 +228,7 @@ int main(void)
                         (int)(sizeof not_shaped / sizeof not_shaped[0]));
     tcase_add_test(tests, each_link_has_one_text_only);
     tcase_add_test(tests, padding_spaces_and_foreign_characters_are_refused);
+    tcase_add_test(tests, a_mailed_token_opens_as_its_own_kind_only_and_outlives_a_rotation);
     suite_add_tcase(suite, tests);
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);

@@ -1,6 +1,5 @@
 #include "wf_entry.h"
 
-#include "wf_keyring.h"
 #include "wf_seal.h"
 
 #include <ctype.h>
@@ -26,24 +25,13 @@ static void derive(const uint8_t *person_key, const char *kind, uint8_t key[stat
 void wf_entry_link_make(const uint8_t person_key[static 32], const char *kind,
                         const struct wf_link *link, char token[static WF_LINK_TEXT])
 {
-    uint8_t key[32];
-    derive(wf_keyring_newest(person_key, WF_KEY_SIGNS), kind, key);
-    wf_link_make(key, link, token);
-    explicit_bzero(key, sizeof key);
+    wf_link_make_as((struct wf_link_kind){derive, kind}, person_key, link, token);
 }
 
 bool wf_entry_link_open(const uint8_t person_key[static 32], const char *kind, const char *token,
                         struct wf_link *link)
 {
-    uint8_t key[32];
-    struct wf_keyring ring = wf_keyring_of(person_key, WF_KEY_SIGNS);
-    bool is_ours = false;
-    for (unsigned i = 0; i < ring.count && !is_ours; i++) {
-        derive(ring.keys[i], kind, key);
-        is_ours = wf_link_open(key, token, link);
-    }
-    explicit_bzero(key, sizeof key);
-    return is_ours;
+    return wf_link_open_as((struct wf_link_kind){derive, kind}, person_key, token, link);
 }
 
 bool wf_is_watcher(const char *id)

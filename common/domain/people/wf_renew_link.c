@@ -1,17 +1,17 @@
 #include "wf_renew_link.h"
 
 #include "wf_error.h"
-#include "wf_keyring.h"
 #include "wf_validate.h"
 
 #include <glib.h>
 #include <sodium.h>
 #include <string.h>
 
-static void derive(const uint8_t *person_key, uint8_t key[static 32])
+static void derive(const uint8_t *person_key, const char *name, uint8_t key[static 32])
 {
-    WF_ASSERT(crypto_kdf_derive_from_key(key, 32, 1, "wf-renew", person_key) == 0);
+    WF_ASSERT(crypto_kdf_derive_from_key(key, 32, 1, name, person_key) == 0);
 }
+static const struct wf_link_kind renewal = {derive, "wf-renew"};
 
 /* Of the address as the relay gets it.  The token is encrypted, so the mark tells nothing. */
 static uint32_t mark_of(const char *email)
@@ -29,25 +29,14 @@ void wf_renew_link_make(const uint8_t person_key[static 32], const char *standin
 {
     struct wf_link link = {.request = (uint32_t)(wf_time_to_utc_date(sent) + WF_RENEW_LINK_DAYS),
                            .generation = mark_of(email)};
-    uint8_t key[32];
     (void)g_strlcpy(link.id, standing, sizeof link.id);
-    derive(wf_keyring_newest(person_key, WF_KEY_SIGNS), key);
-    wf_link_make(key, &link, token);
-    sodium_memzero(key, sizeof key);
+    wf_link_make_as(renewal, person_key, &link, token);
 }
 
 bool wf_renew_link_open(const uint8_t person_key[static 32], const char *token,
                         struct wf_link *link)
 {
-    uint8_t key[32];
-    struct wf_keyring ring = wf_keyring_of(person_key, WF_KEY_SIGNS);
-    bool is_ours = false;
-    for (unsigned i = 0; i < ring.count && !is_ours; i++) {
-        derive(ring.keys[i], key);
-        is_ours = wf_link_open(key, token, link);
-    }
-    sodium_memzero(key, sizeof key);
-    return is_ours && strchr(link->id, '~');
+    return wf_link_open_as(renewal, person_key, token, link) && strchr(link->id, '~');
 }
 
 bool wf_renew_link_is_valid(const struct wf_link *link, const char *email, wf_time now)
