@@ -11,7 +11,7 @@ list(FILTER sources EXCLUDE REGEX "/(main|[a-z]+_core)\\.c$")
 wf_library(
   wf_desk
   SOURCES ${sources}
-  DEPENDS desk_core wf_record wf_wire wf_port wf_runtime wf_http
+  DEPENDS desk_core wf_record wf_wire wf_port wf_page
   PRIVATE wf_policy PkgConfig::SODIUM PkgConfig::GLIB)
 wf_embed(wf_desk desk_assets ${templates})
 wf_program(endorse-desk LINKS wf_desk wf_program_main)

@@ -1,230 +1,163 @@
-/* How the handlers answer. */
+/* The desk's calls and short pages, and what the page kit asks of the desk (page_site.h). */
 #include "desk.h"
 
 #include "desk_assets.h"
-#include "wf_log.h"
-#include "wf_member.h"
-#include "wf_template.h"
 
-#include <stdio.h>
-#include <string.h>
-#include <strings.h>
+/* ---- calls ---- */
 
-static json_t *frame_model(const struct desk_page *page, const struct wf_buffer *content)
+const struct page_answer *desk_act(struct page *page, const struct wf_machine *machine,
+                                   const char *id, struct page_call call)
 {
-    struct wf_buffer title = {0};
-    json_t *model = json_object();
-    wf_say(&title, TEXT_TITLE, {"page", page->title});
-    wf_put_text(model, "title", wf_buffer_string(&title));
-    wf_buffer_fini(&title);
-    wf_put_text(model, "kind", page->wide ? "wide" : "");
-    wf_put_flag(model, "script", page->script);
-    wf_put_flag(model, "home", page->home);
-    wf_put_flag(model, "signed_in", page->visit != NULL);
-    wf_put_flag(model, "redactor", page->visit && page->visit->pass[0]);
-    wf_put_text(model, "csrf", page->visit ? page->visit->csrf : "");
-    wf_put(model, "content", json_stringn_nocheck((const char *)content->data, content->length));
-    return model;
+    page->actor = "reader";
+    call.to = page_format(page, "desk/%s/%s", machine->kind, id);
+    call.is_optional = true;
+    return page_act(page, &call);
 }
 
-static int render(const char *name, const json_t *model, struct wf_buffer *html,
-                  struct wf_error *error)
+struct page_call desk_call_intake(struct page *page, enum wf_message message, const char *handle,
+                                  const ProtobufCMessage *payload)
 {
-    return wf_template_render(wf_asset_bytes(desk_assets, name), model, html, error);
+    page->actor = "desk";
+    return (struct page_call){.message = message,
+                              .to =
+                                  handle ? page_format(page, "intake/paper/%s", handle) : "intake",
+                              .payload = payload,
+                              .is_optional = true};
 }
 
-static int make_page(const struct desk *desk, const char *name, const json_t *model,
-                     const struct desk_page *page, struct wf_buffer *html, struct wf_error *error)
+const struct page_answer *desk_once(struct page *page, page_f *begin)
 {
-    struct wf_buffer content = {0};
-    int result = render(name, model, &content, error);
-    if (!result) {
-        json_t *outer = frame_model(page, &content);
-        wf_put_flag(outer, "is_sandbox", wf_config_flag(desk->config, "sandbox"));
-        result = render("layout.html", outer, html, error);
-        json_decref(outer);
-    }
-    wf_buffer_fini(&content);
-    return result;
-}
-
-void desk_embed(json_t *model, const char *name, const char *template_name)
-{
-    struct wf_buffer html = {0};
-    struct wf_error error = {0};
-    if (render(template_name, model, &html, &error))
-        wf_log(WF_LOG_PAGE_BROKEN, "why=%s", error.text);
-    else
-        wf_put(model, name, json_stringn_nocheck((const char *)html.data, html.length));
-    wf_buffer_fini(&html);
-}
-
-void desk_send(struct desk *desk, uint64_t ticket, unsigned status, const char *template_name,
-               json_t *model, const struct desk_page *page)
-{
-    struct wf_buffer html = {0};
-    struct wf_error error = {0};
-    int made = make_page(desk, template_name, model, page, &html, &error);
-    json_decref(model);
-    struct wf_http_response response = {.status = made ? 500 : status,
-                                        .type = "text/html; charset=utf-8"};
-    if (made) {
-        wf_log(WF_LOG_PAGE_BROKEN, "why=%s", error.text);
-        wf_buffer_clear(&html);
-        wf_buffer_text(&html, TEXT_BROKEN);
-    }
-    response.body = wf_buffer_bytes(&html);
-    if (page->cookie)
-        http_field(&response, "Set-Cookie", page->cookie);
-    if (page->allow)
-        http_field(&response, "Allow", page->allow);
-    if (status == 503)
-        http_field(&response, "Retry-After", "5");
-    wf_http_answer(desk->http, ticket, &response);
-    wf_buffer_fini(&html);
+    if (!page->sent)
+        begin(page);
+    return page->sent && page->sent->has_come ? page->sent : NULL;
 }
 
 /* ---- what was posted, shown back ---- */
 
 /* Scores and notes are worth copying; comments take only a moment to choose again. */
-static bool is_shown_back(const struct http_pair *pair)
+static bool is_shown_back(const char *name)
 {
-    return *pair->value &&
-           (strncmp(pair->name, "score:", 6) == 0 || strncmp(pair->name, "note:", 5) == 0 ||
-            strncmp(pair->name, "passage:", 8) == 0 || strcmp(pair->name, "remarks") == 0);
+    return g_str_has_prefix(name, "score:") || g_str_has_prefix(name, "note:") ||
+           g_str_has_prefix(name, "passage:") || strcmp(name, "remarks") == 0;
 }
 
 /* Labels a field.  The form is not known here, so a criterion goes by the number in its ID, trait1
  * to trait6. */
-static void write_name(const char *name, struct wf_buffer *text)
+static const char *label_of(struct page *page, const char *name)
 {
     static const char trait[] = "trait";
     const char *id = strchr(name, ':');
-    if (!id) {
-        wf_buffer_text(text, TEXT_KEPT_NOTES);
-        return;
+    if (!id)
+        return TEXT_KEPT_NOTES;
+    if (*name == 'p')
+        return page_say(page, TEXT_KEPT_PASSAGE, {"number", id + 1});
+    id += g_str_has_prefix(id + 1, trait) ? sizeof trait : 1;
+    return page_say(page, *name == 's' ? TEXT_KEPT_SCORE : TEXT_KEPT_NOTE, {"number", id});
+}
+
+static void add_kept(struct page *page, json_t *model)
+{
+    json_t *fields = page->web.fields, *rows = page_keep(page, json_array());
+    for (void *at = json_object_iter(fields); at; at = json_object_iter_next(fields, at)) {
+        const char *name = json_object_iter_key(at), *value = page_field(page, name);
+        if (value[0] && is_shown_back(name))
+            (void)json_array_append_new(
+                rows, json_pack("{s:s, s:s}", "name", label_of(page, name), "value", value));
     }
-    if (*name == 'p') {
-        wf_say(text, TEXT_KEPT_PASSAGE, {"number", id + 1});
-        return;
-    }
-    id += strncmp(id + 1, trait, sizeof trait - 1) == 0 ? sizeof trait : 1;
-    wf_say(text, *name == 's' ? TEXT_KEPT_SCORE : TEXT_KEPT_NOTE, {"number", id});
+    if (json_array_size(rows))
+        wf_put(model, "kept", json_pack("{s:O}", "rows", rows));
 }
 
-static json_t *kept_model(const struct http_form *post)
+/* ---- short pages ---- */
+
+static void add_visitor(const struct page *page, json_t *model)
 {
-    json_t *kept = json_object(), *rows = json_array();
-    for (size_t i = 0; i < post->count; i++) {
-        if (!is_shown_back(&post->pairs[i]))
-            continue;
-        struct wf_buffer name = {0};
-        json_t *row = json_object();
-        write_name(post->pairs[i].name, &name);
-        wf_put_text(row, "name", wf_buffer_string(&name));
-        wf_buffer_fini(&name);
-        wf_put_text(row, "value", post->pairs[i].value);
-        (void)json_array_append_new(rows, row);
-    }
-    wf_put(kept, "rows", rows);
-    if (json_array_size(rows) == 0) {
-        json_decref(kept);
-        return NULL;
-    }
-    return kept;
+    bool is_signed_in = page->visitor == DESK_SIGNED_IN;
+    wf_put_flag(model, "signed_in", is_signed_in);
+    wf_put_flag(model, "redactor", is_signed_in && page->pass[0]);
 }
 
-void desk_send_message(struct desk *desk, uint64_t ticket, unsigned status,
-                       const struct desk_message *message, const struct desk_page *page)
+void desk_show_message(struct page *page, unsigned status, struct desk_message message)
 {
-    json_t *model = json_object(), *paragraphs = json_array();
-    wf_put_text(model, "heading", message->heading);
-    (void)json_array_append_new(paragraphs, json_string(message->first));
-    if (message->second)
-        (void)json_array_append_new(paragraphs, json_string(message->second));
-    wf_put(model, "paragraphs", paragraphs);
-    wf_put_flag(model, "home", page->visit != NULL);
-    wf_put_flag(model, "redactor", page->visit && page->visit->pass[0]);
-    json_t *kept = message->post ? kept_model(message->post) : NULL;
-    if (kept)
-        wf_put(model, "kept", kept);
-    desk_send(desk, ticket, status, "message.html", model, page);
+    json_t *model = json_pack("{s:s, s:[s, s*]}", "heading", message.heading, "paragraphs",
+                              message.first, message.second);
+    add_visitor(page, model);
+    if (message.shows_post)
+        add_kept(page, model);
+    page_show_status(page, status, "message.html", message.title ? message.title : message.heading,
+                     model);
 }
 
-void desk_send_gone(struct desk *desk, uint64_t ticket, const struct desk_visit *visit,
-                    const struct http_form *post)
+void desk_show_gone(struct page *page)
 {
-    const struct desk_page page = {.title = TEXT_TITLE_GONE, .visit = visit};
-    desk_send_message(
-        desk, ticket, 404,
-        &(struct desk_message){.heading = TEXT_GONE_HEADING, .first = TEXT_GONE, .post = post},
-        &page);
+    desk_show_message(page, 404,
+                      (struct desk_message){.title = TEXT_TITLE_GONE,
+                                            .heading = TEXT_GONE_HEADING,
+                                            .first = TEXT_GONE,
+                                            .shows_post = true});
 }
 
-void desk_send_denied(struct desk *desk, uint64_t ticket, const struct http_form *post)
+void desk_show_denied(struct page *page)
 {
-    const struct desk_page page = {.title = TEXT_DENIED_HEADING};
-    desk_send_message(desk, ticket, 403,
-                      &(struct desk_message){.heading = TEXT_DENIED_HEADING,
-                                             .first = TEXT_DENIED,
-                                             .second = TEXT_DENIED_NEXT,
-                                             .post = post},
-                      &page);
+    page->visitor = DESK_STRANGER; /* a foreign form gets nothing of the session */
+    desk_show_message(page, 403,
+                      (struct desk_message){.heading = TEXT_DENIED_HEADING,
+                                            .first = TEXT_DENIED,
+                                            .second = TEXT_DENIED_NEXT,
+                                            .shows_post = true});
 }
 
-void desk_send_again(struct desk *desk, uint64_t ticket, const char *action,
-                     const struct http_form *post)
+void desk_show_again(struct page *page)
 {
-    const struct desk_page page = {.title = TEXT_TITLE_AGAIN};
-    json_t *model = json_object(), *fields = json_array();
-    if (!post) {
-        json_decref(fields);
-        json_decref(model);
-        desk_send_message(
-            desk, ticket, 503,
-            &(struct desk_message){.heading = TEXT_AGAIN_HEADING, .first = TEXT_AGAIN}, &page);
-        return;
-    }
-    for (size_t i = 0; i < post->count; i++) {
-        json_t *field = json_object();
-        wf_put_text(field, "name", post->pairs[i].name);
-        wf_put_text(field, "value", post->pairs[i].value);
-        (void)json_array_append_new(fields, field);
-    }
-    wf_put_text(model, "action", action);
-    wf_put(model, "fields", fields);
-    desk_send(desk, ticket, 503, "again.html", model, &page);
+    page->visitor = DESK_UNKNOWN; /* the page is the same wherever the trouble began */
+    http_field(&page->web.run.response, "Retry-After", "5");
+    if (strcmp(page_field(page, "do"), "autosave") == 0)
+        desk_send_plain(page, 503, "not saved: try again\n");
+    else if (page->web.is_post)
+        page_show_status(page, 503, "again.html", TEXT_TITLE_AGAIN,
+                         json_pack("{s:s}", "fields", page_carry_form(page)));
+    else
+        desk_show_message(page, 503,
+                          (struct desk_message){.title = TEXT_TITLE_AGAIN,
+                                                .heading = TEXT_AGAIN_HEADING,
+                                                .first = TEXT_AGAIN});
 }
 
-void desk_redirect(struct desk *desk, uint64_t ticket, const char *location, const char *cookie)
+void desk_send_plain(struct page *page, unsigned status, const char *text)
 {
-    struct wf_http_response response = {.status = 303};
-    http_field(&response, "Location", location);
-    if (cookie)
-        http_field(&response, "Set-Cookie", cookie);
-    wf_http_answer(desk->http, ticket, &response);
+    (void)page_send(page, status, status == 204 ? NULL : "text/plain; charset=utf-8",
+                    wf_bytes_of(text));
 }
 
-void desk_send_plain(struct desk *desk, uint64_t ticket, unsigned status, const char *text)
+/* ---- the style ---- */
+
+/* The pages deal with the failures of their calls, so what is left is a fault of ours. */
+static void show_failure(struct page *page, enum page_failure failure)
 {
-    struct wf_http_response response = {.status = status,
-                                        .type = status == 204 ? NULL : "text/plain; charset=utf-8",
-                                        .body = wf_bytes_of(text)};
-    wf_http_answer(desk->http, ticket, &response);
+    (void)failure;
+    desk_send_plain(page, 500, TEXT_BROKEN);
 }
 
-bool desk_read_post(struct desk *desk, const struct wf_http_request *request,
-                    struct http_form *post)
+static void add_frame(struct page *page, json_t *frame, const json_t *model)
 {
-    struct wf_error error = {0};
-    const struct desk_page page = {.title = TEXT_TITLE_UNREADABLE};
-    const char *type = wf_http_header(request, "Content-Type");
-    bool is_form = type && strncasecmp(type, "application/x-www-form-urlencoded", 33) == 0;
-    if ((is_form || !request->body.length) && !http_form_read(post, request->body, &error))
-        return true;
-    desk_send_message(
-        desk, request->ticket, is_form ? 400 : 415,
-        &(struct desk_message){.heading = TEXT_UNREADABLE_HEADING, .first = TEXT_UNREADABLE},
-        &page);
-    return false;
+    (void)model;
+    add_visitor(page, frame);
+    wf_put_text(frame, "kind", page->is_wide ? "wide" : "");
+    wf_put_flag(frame, "script", page->has_script);
+    wf_put_flag(frame, "home", page->is_home);
+    wf_put_text(frame, "csrf", page->csrf);
 }
+
+static const char *actor(struct page *page)
+{
+    return page->actor;
+}
+
+const struct page_style desk_style = {.size = sizeof(struct page),
+                                      .assets = desk_assets,
+                                      .show_failure = show_failure,
+                                      .frame = add_frame,
+                                      .actor = actor,
+                                      .cookie_prefix = "endorse-",
+                                      .cookie_path = "/",
+                                      .has_strict_cookies = true};

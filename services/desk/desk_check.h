@@ -18,8 +18,8 @@ struct check_choice {
     bool stale;               /* the post was about other hits, so only its words count */
 };
 
-/* Fills a zeroed choice.  Without a post, every new proposal is chosen. */
-void check_choose(const Endorse__V1__RedactionShown *paper, const struct http_form *post,
+/* Fills a zeroed choice.  Without a post (the fields of page.h), every new proposal is chosen. */
+void check_choose(const Endorse__V1__RedactionShown *paper, const json_t *post,
                   struct check_choice *choice);
 /* The answers with a box at each proposal, or, as a preview, as readers would get them. */
 json_t *check_model(const struct wf_exam_form *form, const struct check_choice *choice,

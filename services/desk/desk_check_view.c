@@ -17,11 +17,12 @@ static bool is_settled(const Endorse__V1__RedactionHit *hit)
     return hit->certain || hit->removed;
 }
 
-static bool was_posted(const struct http_form *post, const char *name, size_t number)
+static bool was_posted(const json_t *post, const char *name, size_t number)
 {
     g_autofree char *value = g_strdup_printf("%zu", number);
-    for (size_t i = 0; i < post->count; i++) {
-        if (strcmp(post->pairs[i].name, name) == 0 && strcmp(post->pairs[i].value, value) == 0)
+    const json_t *values = json_object_get(post, name);
+    for (size_t i = 0; i < json_array_size(values); i++) {
+        if (strcmp(json_string_value(json_array_get(values, i)), value) == 0)
             return true;
     }
     return false;
@@ -82,10 +83,10 @@ static void add_words(struct check_choice *choice)
     }
 }
 
-void check_choose(const Endorse__V1__RedactionShown *paper, const struct http_form *post,
+void check_choose(const Endorse__V1__RedactionShown *paper, const json_t *post,
                   struct check_choice *choice)
 {
-    const char *words = post ? http_form_value(post, "words") : NULL;
+    const char *words = json_string_value(json_array_get(json_object_get(post, "words"), 0));
     WF_ASSERT(paper->n_hits <= CHECK_SPANS_MAX);
     choice->paper = paper;
     choice->words = words ? words : "";

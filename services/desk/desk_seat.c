@@ -2,7 +2,6 @@
 #include "desk.h"
 
 #include "wf_log.h"
-#include "wf_member.h"
 #include "wf_seal.h"
 
 #include <string.h>
@@ -95,8 +94,7 @@ static int read_state(struct desk *desk, const char *code, struct seat_state *st
     return result;
 }
 
-int desk_seat_load(struct desk *desk, const char *code, struct desk_seat *seat,
-                   struct wf_error *error)
+static int load(struct desk *desk, const char *code, struct desk_seat *seat, struct wf_error *error)
 {
     memset(seat, 0, sizeof *seat);
     wf_arena_init(&seat->arena, ARENA_SIZE);
@@ -110,9 +108,24 @@ int desk_seat_load(struct desk *desk, const char *code, struct desk_seat *seat,
     return read_papers(desk, code, seat, error);
 }
 
+bool desk_seat_load(struct page *page, struct desk_seat *seat)
+{
+    struct wf_error error = {0};
+    if (load(page->desk, page->id, seat, &error) == 0)
+        return true;
+    if (error.code == WF_NOT_FOUND) {
+        desk_show_gone(page);
+    } else {
+        wf_log(WF_LOG_PAGE_BROKEN, "why=%s", error.text);
+        desk_show_again(page);
+    }
+    return false;
+}
+
 void desk_seat_free(struct desk_seat *seat)
 {
     explicit_bzero(&seat->state, sizeof seat->state);
+    explicit_bzero(seat->arena.memory, seat->arena.used);
     wf_arena_fini(&seat->arena);
 }
 
@@ -136,12 +149,11 @@ static const char *title_of(const struct desk_shown *shown)
     return shown->problem ? TEXT_TITLE_PROBLEM : TEXT_TITLE_SEAT;
 }
 
-void desk_seat_send(struct desk *desk, uint64_t ticket, const struct desk_visit *visit,
-                    const char *code, const struct desk_seat *seat, const struct desk_shown *shown)
+void desk_seat_show(struct page *page, const struct desk_seat *seat, const struct desk_shown *shown)
 {
     const struct seat_state *state = &seat->state;
-    struct desk_view view = {.code = code,
-                             .csrf = visit->csrf,
+    struct desk_view view = {.code = page->id,
+                             .csrf = page->csrf,
                              .form = seat->form,
                              .seat = state,
                              .text = seat->text,
@@ -154,60 +166,37 @@ void desk_seat_send(struct desk *desk, uint64_t ticket, const struct desk_visit 
     if (shown->sheet)
         view.sheet = *shown->sheet;
     json_t *model = desk_view_model(&view);
-    desk_embed(model, "text", "text.html");
-    desk_embed(model, "question", "question.html");
-    desk_embed(model, "step_back", "step_back.html");
     wf_put_flag(model, "offered", state->state == SEAT_OFFERED);
     wf_put_flag(model, "accepted", state->state == SEAT_ACCEPTED);
-    bool scores = state->state == SEAT_OPENED && !shown->review && !shown->print;
-    const struct desk_page page = {.title = title_of(shown),
-                                   .visit = visit,
-                                   .wide = scores,
-                                   .script = state->state >= SEAT_OPENED};
-    desk_send(desk, ticket, shown->status, template_of(state, shown), model, &page);
+    page->is_wide = state->state == SEAT_OPENED && !shown->review && !shown->print;
+    page->has_script = state->state >= SEAT_OPENED;
+    page_show_status(page, shown->status, template_of(state, shown), title_of(shown), model);
 }
 
 /* Checks the reader's list before reading the seat, so a foreign code looks like an unknown one.
  * DESK 5.4. */
-static void send_own(struct desk *desk, const struct wf_http_request *request, const char *code,
-                     bool print)
+static void show_own(struct page *page, bool print)
 {
-    struct desk_visit visit;
     struct desk_seat seat;
-    struct wf_error error = {0};
-    enum desk_visitor visitor = desk_visit(desk, request, &visit);
-    if (visitor == DESK_UNKNOWN) {
-        desk_send_again(desk, request->ticket, "", NULL);
-        return;
-    }
-    if (visitor == DESK_STRANGER) {
-        desk_redirect(desk, request->ticket, "/", NULL);
-        return;
-    }
-    if (!reader_seat_find(&visit.state, code)) {
-        desk_send_gone(desk, request->ticket, &visit, NULL);
-        return;
-    }
-    if (desk_seat_load(desk, code, &seat, &error) == 0) {
-        desk_seat_send(desk, request->ticket, &visit, code, &seat,
-                       &(struct desk_shown){.status = 200, .print = print});
-    } else if (error.code == WF_NOT_FOUND) {
-        desk_send_gone(desk, request->ticket, &visit, NULL);
+    if (desk_visit(page) == DESK_UNKNOWN) {
+        desk_show_again(page);
+    } else if (page->visitor == DESK_STRANGER) {
+        page_done(page, "/", NULL);
+    } else if (!reader_seat_find(&page->state, page->id)) {
+        desk_show_gone(page);
     } else {
-        wf_log(WF_LOG_PAGE_BROKEN, "why=%s", error.text);
-        desk_send_again(desk, request->ticket, "", NULL);
+        if (desk_seat_load(page, &seat))
+            desk_seat_show(page, &seat, &(struct desk_shown){.status = 200, .print = print});
+        desk_seat_free(&seat);
     }
-    desk_seat_free(&seat);
 }
 
-void serve_seat(void *context, const struct wf_http_request *request,
-                const struct http_params *params)
+void serve_seat(struct page *page)
 {
-    send_own(context, request, params->values[0], false);
+    show_own(page, false);
 }
 
-void serve_print(void *context, const struct wf_http_request *request,
-                 const struct http_params *params)
+void serve_print(struct page *page)
 {
-    send_own(context, request, params->values[0], true);
+    show_own(page, true);
 }

@@ -1,29 +1,13 @@
-/* Cookies, sessions, and form tokens.  DESK 4. */
+/* Sessions and form tokens.  DESK 4. */
 #include "desk.h"
 
 #include "wf_seal.h"
 
 #include <sodium.h>
-#include <stdio.h>
-#include <string.h>
 
-enum { BASE64 = sodium_base64_VARIANT_URLSAFE_NO_PADDING, SESSION_S = 24 * 3600 };
-
-static const char *cookie_name(const struct desk *desk, bool session)
-{
-    if (session)
-        return desk->secure ? "__Host-endorse-desk" : "endorse-desk";
-    return desk->secure ? "__Host-endorse-desk-form" : "endorse-desk-form";
-}
-
-static void write_cookie(const struct desk *desk, bool session, const char *value, int seconds,
-                         char cookie[static DESK_COOKIE_MAX])
-{
-    int length =
-        snprintf(cookie, DESK_COOKIE_MAX, "%s=%s; Path=/; Max-Age=%d; HttpOnly; SameSite=Strict%s",
-                 cookie_name(desk, session), value, seconds, desk->secure ? "; Secure" : "");
-    WF_ASSERT(length > 0 && length < DESK_COOKIE_MAX);
-}
+#define SESSION_COOKIE "desk"
+#define FORM_COOKIE "desk-form"
+enum { BASE64 = sodium_base64_VARIANT_URLSAFE_NO_PADDING };
 
 static void secret_text(const uint8_t secret[static DESK_SECRET],
                         char text[static DESK_SECRET_TEXT])
@@ -50,22 +34,20 @@ void desk_account_of(const char *name, char account[static WF_ID_MAX + 1])
     account[length] = '\0';
 }
 
-void desk_session_make(struct desk *desk, const char *reader, char cookie[static DESK_COOKIE_MAX],
-                       uint8_t sha256[static 32])
+void desk_session_make(struct page *page, const char *reader, uint8_t sha256[static 32])
 {
     uint8_t secret[DESK_SECRET];
-    char text[DESK_SECRET_TEXT], value[WF_ID_MAX + 1 + DESK_SECRET_TEXT];
-    desk->service.clock->entropy(desk->service.clock, secret, sizeof secret);
+    struct wf_clock *clock = page->desk->service.clock;
+    clock->entropy(clock, secret, sizeof secret);
     wf_sha256((struct wf_bytes){secret, sizeof secret}, sha256);
-    secret_text(secret, text);
-    (void)snprintf(value, sizeof value, "%s.%s", reader, text);
-    write_cookie(desk, true, value, SESSION_S, cookie);
+    int length = g_snprintf(page->new_session, sizeof page->new_session, "%s.", reader);
+    secret_text(secret, page->new_session + length);
     explicit_bzero(secret, sizeof secret);
 }
 
-void desk_session_drop(const struct desk *desk, char cookie[static DESK_COOKIE_MAX])
+void desk_session_set(struct page *page, const char *cookie)
 {
-    write_cookie(desk, true, "", 0, cookie);
+    page_set_cookie(page, SESSION_COOKIE, cookie, cookie[0] ? WF_DAY : 0);
 }
 
 static void make_csrf(const uint8_t secret[static DESK_SECRET], char csrf[static DESK_SECRET_TEXT])
@@ -77,23 +59,18 @@ static void make_csrf(const uint8_t secret[static DESK_SECRET], char csrf[static
 }
 
 /* Splits "<reader>.<secret>" at the last dot: an id may hold dots. */
-static bool read_session(const struct desk *desk, const struct wf_http_request *request,
-                         struct desk_visit *visit, uint8_t secret[static DESK_SECRET])
+static bool read_session(struct page *page, uint8_t secret[static DESK_SECRET])
 {
-    char value[WF_ID_MAX + 1 + DESK_SECRET_TEXT];
-    if (!http_cookie(wf_http_header(request, "Cookie"), cookie_name(desk, true), value,
-                     sizeof value))
-        return false;
-    char *dot = strrchr(value, '.');
+    const char *cookie = page_cookie(page, SESSION_COOKIE), *dot = strrchr(cookie, '.');
     if (!dot || !secret_read(dot + 1, secret))
         return false;
-    *dot = '\0';
-    if (!wf_id_is_valid(value))
+    const char *name = page_own(page, g_strndup(cookie, (size_t)(dot - cookie)));
+    if (!wf_id_is_valid(name))
         return false;
-    desk_account_of(value, visit->reader);
-    if (strchr(value, '~'))
-        memcpy(visit->pass, value, strlen(value) + 1);
-    return visit->reader[0] != '\0';
+    desk_account_of(name, page->reader);
+    if (strchr(name, '~'))
+        (void)g_strlcpy(page->pass, name, sizeof page->pass);
+    return page->reader[0] != '\0';
 }
 
 int desk_reader_load(struct desk *desk, const char *reader, struct reader_state *state,
@@ -116,68 +93,57 @@ int desk_reader_load(struct desk *desk, const char *reader, struct reader_state 
     return result;
 }
 
-enum desk_visitor desk_visit(struct desk *desk, const struct wf_http_request *request,
-                             struct desk_visit *visit)
+static enum desk_visitor look_up(struct page *page)
 {
     uint8_t secret[DESK_SECRET];
     struct wf_error error = {0};
-    memset(visit, 0, sizeof *visit);
-    if (!read_session(desk, request, visit, secret))
+    if (!read_session(page, secret))
         return DESK_STRANGER;
-    wf_sha256((struct wf_bytes){secret, sizeof secret}, visit->session_sha256);
-    make_csrf(secret, visit->csrf);
+    wf_sha256((struct wf_bytes){secret, sizeof secret}, page->session_sha256);
+    make_csrf(secret, page->csrf);
     explicit_bzero(secret, sizeof secret);
-    if (desk_reader_load(desk, visit->reader, &visit->state, &error))
+    if (desk_reader_load(page->desk, page->reader, &page->state, &error))
         return DESK_UNKNOWN;
-    return reader_session_find(&visit->state, visit->session_sha256, wf_worker_now(desk->worker))
-               ? DESK_SIGNED_IN
-               : DESK_STRANGER;
+    return reader_session_find(&page->state, page->session_sha256, page->web.now) ? DESK_SIGNED_IN
+                                                                                  : DESK_STRANGER;
+}
+
+enum desk_visitor desk_visit(struct page *page)
+{
+    if (!page->visitor)
+        page->visitor = look_up(page);
+    return page->visitor;
 }
 
 /* ---- forms ---- */
 
 /* A client that sends no Sec-Fetch-Site is checked by its token alone. */
-static bool is_same_site(const struct wf_http_request *request)
+static bool has_token(struct page *page, const char *field, const char *token)
 {
-    const char *site = wf_http_header(request, "Sec-Fetch-Site");
-    return !site || strcmp(site, "same-origin") == 0;
+    const char *sent = page_field(page, field);
+    return !page->web.is_from_elsewhere && strlen(sent) == DESK_SECRET_TEXT - 1 &&
+           strlen(token) == DESK_SECRET_TEXT - 1 &&
+           sodium_memcmp(sent, token, DESK_SECRET_TEXT) == 0;
 }
 
-static bool texts_agree(const char *one, const char *other)
+bool desk_form_is_ours(struct page *page)
 {
-    char first[DESK_SECRET_TEXT] = "", second[DESK_SECRET_TEXT] = "";
-    if (!one || !other || strlen(one) != sizeof first - 1 || strlen(other) != sizeof second - 1)
-        return false;
-    memcpy(first, one, sizeof first);
-    memcpy(second, other, sizeof second);
-    return sodium_memcmp(first, second, sizeof first) == 0;
+    return has_token(page, "csrf", page->csrf);
 }
 
-bool desk_form_is_ours(const struct wf_http_request *request, const struct http_form *post,
-                       const struct desk_visit *visit)
+bool desk_first_form_is_ours(struct page *page)
 {
-    return is_same_site(request) && texts_agree(http_form_value(post, "csrf"), visit->csrf);
+    return has_token(page, "form", page_cookie(page, FORM_COOKIE));
 }
 
-void desk_first_form_make(struct desk *desk, const struct wf_http_request *request,
-                          char form[static DESK_SECRET_TEXT], char cookie[static DESK_COOKIE_MAX])
+const char *desk_first_form_make(struct page *page, bool keeps)
 {
     uint8_t random[DESK_SECRET];
-    if (!request ||
-        !http_cookie(wf_http_header(request, "Cookie"), cookie_name(desk, false), form,
-                     DESK_SECRET_TEXT) ||
-        !secret_read(form, random))
-        desk->service.clock->entropy(desk->service.clock, random, sizeof random);
+    char *form = g_malloc(DESK_SECRET_TEXT);
+    struct wf_clock *clock = page->desk->service.clock;
+    if (!keeps || !secret_read(page_cookie(page, FORM_COOKIE), random))
+        clock->entropy(clock, random, sizeof random);
     secret_text(random, form);
-    write_cookie(desk, false, form, 3600, cookie);
-}
-
-bool desk_first_form_is_ours(const struct desk *desk, const struct wf_http_request *request,
-                             const struct http_form *post)
-{
-    char value[DESK_COOKIE_MAX];
-    return is_same_site(request) &&
-           http_cookie(wf_http_header(request, "Cookie"), cookie_name(desk, false), value,
-                       sizeof value) &&
-           texts_agree(http_form_value(post, "form"), value);
+    page_set_cookie(page, FORM_COOKIE, form, WF_HOUR);
+    return page_own(page, form);
 }

@@ -61,15 +61,15 @@ static struct desk_mark *mark_of(struct desk_sheet *sheet, const char *name, con
                : NULL;
 }
 
-static bool take_mark(const struct http_pair *pair, struct desk_sheet *sheet)
+static bool take_mark(const char *name, const char *value, struct desk_sheet *sheet)
 {
-    struct desk_mark *noted = mark_of(sheet, pair->name, "passage:");
-    struct desk_mark *marked = mark_of(sheet, pair->name, "mark:");
-    size_t length = strspn(pair->value, "0123456789,-");
+    struct desk_mark *noted = mark_of(sheet, name, "passage:");
+    struct desk_mark *marked = mark_of(sheet, name, "mark:");
+    size_t length = strspn(value, "0123456789,-");
     if (noted)
-        noted->note = pair->value;
-    else if (marked && length <= RANGES_MAX && !pair->value[length])
-        marked->ranges = pair->value;
+        noted->note = value;
+    else if (marked && length <= RANGES_MAX && !value[length])
+        marked->ranges = value;
     else
         return false;
     return true;
@@ -85,32 +85,35 @@ static bool is_about_the_page(const char *name)
     return false;
 }
 
-static void take(const struct wf_exam_form *form, const struct http_pair *pair,
+static void take(const struct wf_exam_form *form, const char *name, const char *value,
                  struct desk_sheet *sheet, struct desk_findings *findings)
 {
     const char *id;
-    if (is_about_the_page(pair->name) || take_mark(pair, sheet))
+    if (is_about_the_page(name) || take_mark(name, value, sheet))
         return;
-    if (strcmp(pair->name, "remarks") == 0) {
-        sheet->remarks = pair->value;
-    } else if ((id = behind(pair->name, "score:")) != NULL) {
-        take_score(form, id, pair->value, sheet, findings);
-    } else if ((id = behind(pair->name, "note:")) != NULL &&
-               wf_exam_criterion_find(form, id) >= 0) {
-        sheet->notes[wf_exam_criterion_find(form, id)] = pair->value;
-    } else if (strcmp(pair->name, "comment") == 0 && wf_exam_comment_find(form, pair->value) >= 0) {
-        sheet->comments |= UINT64_C(1) << wf_exam_comment_find(form, pair->value);
+    if (strcmp(name, "remarks") == 0) {
+        sheet->remarks = value;
+    } else if ((id = behind(name, "score:")) != NULL) {
+        take_score(form, id, value, sheet, findings);
+    } else if ((id = behind(name, "note:")) != NULL && wf_exam_criterion_find(form, id) >= 0) {
+        sheet->notes[wf_exam_criterion_find(form, id)] = value;
+    } else if (strcmp(name, "comment") == 0 && wf_exam_comment_find(form, value) >= 0) {
+        sheet->comments |= UINT64_C(1) << wf_exam_comment_find(form, value);
     } else { /* never echo an unknown name */
         find(findings, "", TEXT_FIELD_UNKNOWN);
     }
 }
 
-void desk_sheet_from_post(const struct wf_exam_form *form, const struct http_form *post,
-                          struct desk_sheet *sheet, struct desk_findings *findings)
+void desk_sheet_from_post(const struct wf_exam_form *form, json_t *post, struct desk_sheet *sheet,
+                          struct desk_findings *findings)
 {
     clear(sheet);
-    for (size_t i = 0; i < post->count; i++)
-        take(form, &post->pairs[i], sheet, findings);
+    for (void *at = json_object_iter(post); at; at = json_object_iter_next(post, at)) {
+        const json_t *values = json_object_iter_value(at);
+        for (size_t i = 0; i < json_array_size(values); i++)
+            take(form, json_object_iter_key(at), json_string_value(json_array_get(values, i)),
+                 sheet, findings);
+    }
 }
 
 void desk_sheet_from_message(const struct wf_exam_form *form, const Endorse__V1__SeatSheet *from,

@@ -4,7 +4,6 @@
 #define DESK_VIEW_H
 
 #include "desk_service.h"
-#include "http_text.h"
 
 #include <jansson.h>
 
@@ -56,9 +55,9 @@ json_t *desk_view_model(const struct desk_view *view);
 json_t *desk_list_model(const struct reader_state *reader, const char *csrf);
 
 /* ---- what was posted ---- */
-/* A field that is not the form's is a finding; texts are borrowed from the post. */
-void desk_sheet_from_post(const struct wf_exam_form *form, const struct http_form *post,
-                          struct desk_sheet *sheet, struct desk_findings *findings);
+/* A field that is not the form's is a finding; texts are borrowed from the post (the fields of page.h). */
+void desk_sheet_from_post(const struct wf_exam_form *form, json_t *post, struct desk_sheet *sheet,
+                          struct desk_findings *findings);
 void desk_sheet_from_message(const struct wf_exam_form *form, const Endorse__V1__SeatSheet *from,
                              struct desk_sheet *sheet);
 /* Takes from the stored sheet (or NULL) what the posting page did not have, such as marks in a paused text. */

@@ -35,7 +35,7 @@ static int reload(void *service, struct wf_error *error)
 static wf_time turn(void *service, struct wf_worker *worker, wf_time now)
 {
     (void)worker;
-    return desk_turn(service, now);
+    return page_site_turn(&((struct desk *)service)->site, now);
 }
 
 int main(int argc, char **argv)

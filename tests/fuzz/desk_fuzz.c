@@ -1,9 +1,10 @@
-/* links: wf_desk wf_http wf_forms wf_wire wf_base */
+/* links: wf_desk wf_page wf_forms wf_wire wf_base */
 /* A reader's posted form: from any bytes to the sheet, the message, what the core says of it, and the page. */
 #include "fuzz.h"
 
 #include "desk_assets.h"
 #include "desk_view.h"
+#include "page_site.h"
 #include "wf_template.h"
 
 #include <stdio.h>
@@ -88,24 +89,21 @@ static size_t tags_of(const struct desk_view *view)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     const struct wf_exam_form *form = the_form();
-    struct http_form post = {0};
-    struct wf_error error = {0};
+    json_auto_t *post = json_object();
     struct desk_sheet sheet;
     struct desk_findings findings = {0};
     struct seat_state seat = {.state = SEAT_OPENED, .due = WF_NO_DATE, .respond_by = WF_NO_DATE};
     struct desk_view view = {.code = "", .csrf = "", .form = form, .seat = &seat};
-    if (http_form_read(&post, (struct wf_bytes){data, size}, &error) == 0) {
-        desk_sheet_from_message(form, NULL, &view.sheet);
-        size_t usual = tags_of(&view);
-        desk_sheet_from_post(form, &post, &sheet, &findings);
-        desk_sheet_check(form, &sheet, true, &findings);
-        WF_ASSERT(findings.count <= DESK_FINDINGS_MAX);
-        if (!findings.count)
-            goes_round(form, &sheet);
-        view.sheet = sheet;
-        view.findings = &findings;
-        WF_ASSERT(tags_of(&view) == usual);
-    }
-    http_form_fini(&post);
+    (void)page_fields_read(post, (struct wf_bytes){data, size}, false);
+    desk_sheet_from_message(form, NULL, &view.sheet);
+    size_t usual = tags_of(&view);
+    desk_sheet_from_post(form, post, &sheet, &findings);
+    desk_sheet_check(form, &sheet, true, &findings);
+    WF_ASSERT(findings.count <= DESK_FINDINGS_MAX);
+    if (!findings.count)
+        goes_round(form, &sheet);
+    view.sheet = sheet;
+    view.findings = &findings;
+    WF_ASSERT(tags_of(&view) == usual);
     return 0;
 }

@@ -1,6 +1,8 @@
 #!/usr/bin/python3
 """The readers' way through the desk, over HTTP: sign-in, list, scoring, locking; every refusal says why and changes
 nothing; what exam and intake are told."""
+import re
+
 from desk_house import RUBRIC, House, Reader, random_name, sheet, today
 from system import wait_until
 
@@ -187,6 +189,11 @@ def check_script(house):
     assert page.text.count("<script") == page.text.count("<script src=") == 2 and 'src="/assets/desk.js"' in page.text
     assert reader.act(code, "autosave", remarks="quietly").status == 204
     assert "quietly" in reader.get(f"/seat/{code}").text
+    assert reader.act(code, "autosave", remarks="  half a \r\n", note__trait1="pasted\x0bline\u2028here").status == 204
+    page = reader.get(f"/seat/{code}")
+    assert "\n  half a \n</textarea>" in page.text and "pasted line here" in page.text
+    assert reader.act(code + "?from=mail", "save").status == 303, "a query is no field"
+    assert reader.post(f"/seat/{code}", {"do": "save"}, **{"Content-Type": "text/plain"}).status == 415
     assert reader.act(code, "autosave", score__trait1="77").status == 422
     assert reader.act(code, "nonsense").status == 422
     assert Reader(house).act(code, "accept").status == 403
@@ -222,19 +229,28 @@ def check_restart(house):
 
 
 def check_full_store(house):
-    """An offer and a new text are accepted work: they get through, with their keys, while Redis is full."""
-    name = random_name(26)
+    """An offer and a new text are accepted work: they get through, with their keys, while Redis is full.  A reader's form
+    does not, and comes back to be sent again."""
+    name, other = random_name(26), random_name(26)
+    opened, busy = house.offer(other), house.signed_in(other)
+    wait_listed(busy, opened)
+    busy.open(opened)
     limit = house.redis("CONFIG", "GET", "maxmemory").stdout.split()[-1]
     house.redis("CONFIG", "SET", "maxmemory", "1")
     assert "OOM" in house.redis("SET", "probe", "1", check=False).stdout
     code = house.offer(name)
     assert house.exam.send("text.replaced", code, house.exam_pb2.SeatTextReplaced(**house.text(2))) == "applied"
+    again = busy.act(opened, "save", **sheet(3, remarks=" kept\nwords"))
+    assert again.status == 503 and again.header("Retry-After") and f'action="/seat/{opened}"' in again.text
+    assert busy.act(opened, "autosave").text == "not saved: try again\n"
     house.redis("CONFIG", "SET", "maxmemory", limit)
     reader = house.signed_in(name)
     wait_listed(reader, code)
     wait_until("the desk has room again", lambda: reader.get("/readyz").status == 200)
     reader.open(code)
     assert "prose-text" in reader.get(f"/seat/{code}").text
+    assert busy.post(f"/seat/{opened}", re.findall('name="(.*?)" value="(.*?)"', again.text.split("<main")[1], re.S)).status == 303
+    assert " kept\nwords" in busy.get(f"/seat/{opened}").text
 
 
 def main():

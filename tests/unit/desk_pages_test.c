@@ -3,6 +3,7 @@
  * they were. */
 #include "desk_assets.h"
 #include "desk_view.h"
+#include "page_site.h"
 #include "wf_template.h"
 
 #include <check.h>
@@ -153,16 +154,13 @@ START_TEST(what_is_posted_is_judged)
         {"score%3Atrait9=1", 1, SEAT_NO_POINTS},   {"note%3Atrait9=1", 1, SEAT_NO_POINTS},
         {"comment=nothing", 1, SEAT_NO_POINTS},    {"sealed=1", 1, SEAT_NO_POINTS}};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        struct http_form post = {0};
+        json_auto_t *post = json_object();
         struct desk_sheet sheet;
         struct desk_findings found = {0};
-        struct wf_error error = {0};
-        ck_assert(!http_form_read(
-            &post, (struct wf_bytes){(const uint8_t *)rows[i].post, strlen(rows[i].post)}, &error));
-        desk_sheet_from_post(form, &post, &sheet, &found);
+        (void)page_fields_read(post, wf_bytes_of(rows[i].post), false);
+        desk_sheet_from_post(form, post, &sheet, &found);
         ck_assert_msg(found.count == rows[i].findings && sheet.points[0] == rows[i].first, "%s",
                       rows[i].post);
-        http_form_fini(&post);
     }
 }
 END_TEST
