@@ -22,6 +22,8 @@ FORBIDDEN = [
     (r"services/endorsectl/\w+/.*\.c", r"strcmp\(ctl->(command|words\[\d\]),", "each command has a row and a function: ctl_commands.def"),
     (r"(common/mail|services/courier|services/gateway/sandbox)/.*\.c", r'"(Content-Type|Content-Transfer-Encoding:?|boundary=)"',
      "reading email: wf_mime.h"),
+    (r"services/desk/.*\.c", r"\b(wf_worker_(ask|submit)|http_form_read|wf_http_(open|answer)|http_cookie)\(", "a page of the desk: page.h"),
+    (r"(common|services)/(?!seal/wf_link\.c).*\.c", r"\bwf_keyring_(of|newest)\([^}]*\bwf_link_(make|open)\(", "a link under a derived key: wf_link_kind"),
     (r"services/intake/[^/]*_(core|codec|plan)\.c", r"\A", "a machine of intake has a folder of its own"),
     (r"tests/table/.*_(table|cells)_test\.c", r"\A(?![\s\S]*\.cases)", "the cells of a machine are tested by a .cases file"),
     (r"deploy/(backup|keys|machines|canary)/.*\.py", r"^(def|class) ", "an entry script only starts a part of services/admin"),
@@ -29,7 +31,7 @@ FORBIDDEN = [
     (r"services/admin/(?!command_line).*\.py", r"\bArgumentParser\(", "options of a Python program: admin/command_line.py"),
 ]
 # Only tests and benchmarks call these, but they need what their file keeps private.
-FOR_TESTS = {"pool_replay_event", "redis_store_install", "wf_worker_create", "zmq_portal_fd"}
+FOR_TESTS = {"pool_replay_event", "redis_store_install", "wf_http_port", "wf_worker_create", "zmq_portal_fd"}
 
 
 def without_comments(code):
