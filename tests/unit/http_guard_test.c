@@ -74,7 +74,8 @@ static const struct {
     {BYTES(GET("http://x/")), 400},
     {BYTES(GET("*")), 400},
     {BYTES(GET("/a%00b")), 400},
-    {BYTES(GET("/a?b=%00")), 400},
+    {BYTES(GET("/a?b=%00%09&c=20%off&d={x}|^`")), 0}, /* as browsers send it */
+    {BYTES(GET("/a?b=<c>")), 400},
     {BYTES(GET("/a%2")), 400},
     {BYTES(GET("/a%zz")), 400},
     {BYTES(GET("/a/../b")), 400},

@@ -37,10 +37,11 @@ static const char *const single_names[SINGLE_COUNT] = {
 #undef X
 };
 
-enum { METHOD_READ, METHOD_POST };
+enum { METHOD_READ, METHOD_POST, METHOD_OTHER };
 
 struct head {
     int method;
+    struct slice target;
     bool version_1_1;
     struct slice values[SINGLE_COUNT];
     bool seen[SINGLE_COUNT];
@@ -110,10 +111,11 @@ static int target_character(struct slice target, size_t *i)
     return value < ' ' || value == 0x7f ? -1 : value;
 }
 
+/* Browsers leave the other visible characters as they are, and any percent sign. */
 static bool query_is_clean(struct slice query)
 {
-    for (size_t i = 0; i < query.length;) {
-        if (target_character(query, &i) < 0)
+    for (size_t i = 0; i < query.length; i++) {
+        if (query.at[i] <= ' ' || query.at[i] >= 0x7f || strchr("\"#<>", query.at[i]))
             return false;
     }
     return true;
@@ -167,7 +169,7 @@ static struct http_guard_verdict judge_method(struct slice method, struct head *
     else if (slice_is(method, "GET") || slice_is(method, "HEAD"))
         head->method = METHOD_READ;
     else
-        return refuse(405, TEXT_BAD_METHOD);
+        head->method = METHOD_OTHER;
     return pass;
 }
 
@@ -182,8 +184,8 @@ static struct http_guard_verdict judge_request_line(struct slice line, struct he
     const uint8_t *second = memchr(rest, ' ', left);
     if (!second)
         return refuse(400, TEXT_BAD_REQUEST_LINE);
-    struct slice target = {rest, (size_t)(second - rest)};
-    struct slice version = {second + 1, left - target.length - 1};
+    head->target = (struct slice){rest, (size_t)(second - rest)};
+    struct slice version = {second + 1, left - head->target.length - 1};
     struct http_guard_verdict verdict = judge_method(method, head);
     if (verdict.step != HTTP_GUARD_PASS)
         return verdict;
@@ -192,7 +194,7 @@ static struct http_guard_verdict judge_request_line(struct slice line, struct he
         return version.length >= 5 && memcmp(version.at, "HTTP/", 5) == 0
                    ? refuse(505, TEXT_BAD_VERSION)
                    : refuse(400, TEXT_BAD_REQUEST_LINE);
-    return judge_target(target);
+    return pass;
 }
 
 static bool value_is_clean(struct slice value)
@@ -375,7 +377,10 @@ static struct http_guard_verdict judge_block(struct slice block, size_t body, si
         block.length -= length + 2;
     }
     struct http_frame frame = {.block = whole, .most = longest_body(&head, body, upload)};
-    struct http_guard_verdict verdict = judge_host(&head);
+    struct http_guard_verdict verdict =
+        head.method == METHOD_OTHER ? refuse(405, TEXT_BAD_METHOD) : judge_target(head.target);
+    if (verdict.step == HTTP_GUARD_PASS)
+        verdict = judge_host(&head);
     if (verdict.step == HTTP_GUARD_PASS)
         verdict = judge_body(&head, &frame);
     verdict.frame = frame;

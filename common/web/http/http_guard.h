@@ -35,7 +35,7 @@ struct http_guard_verdict {
     } step;
     unsigned status;         /* REFUSE: the HTTP status */
     const char *text;        /* REFUSE: one sentence, static */
-    struct http_frame frame; /* PASS */
+    struct http_frame frame; /* PASS; REFUSE has its `block` if every line is well formed */
 };
 
 /* "The body is larger than 128 KiB.", for the bound of its type. */

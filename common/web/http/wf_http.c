@@ -221,22 +221,6 @@ void wf_http_answer(struct wf_http *http, uint64_t ticket, const struct wf_http_
         send_out(http, connection);
 }
 
-/* Sends an error and closes the connection without parsing anything further. */
-static void refuse(struct wf_http *http, struct connection *connection, unsigned status,
-                   const char *text)
-{
-    struct wf_buffer body = {0};
-    struct wf_http_response response = {0};
-    http_problem(&response, &body, status, text, NULL, NULL);
-    if (status == 405)
-        http_field(&response, "Allow", "GET, HEAD, POST");
-    if (status == 503)
-        http_field(&response, "Retry-After", "1");
-    connection->is_cut = true;
-    wf_http_answer(http, connection->ticket, &response);
-    wf_buffer_fini(&body);
-}
-
 /* ---- requests ---- */
 
 static const char *field(const struct connection *connection, const char *name)
@@ -252,7 +236,7 @@ const char *wf_http_header(const struct wf_http_request *request, const char *na
 static struct wf_http_request request_of(const struct connection *connection)
 {
     const char *target = (const char *)connection->in.data + connection->head.target;
-    const char *mark = strchr(target, '?');
+    const char *mark = connection->head.target ? strchr(target, '?') : NULL;
     return (struct wf_http_request){
         .ticket = connection->ticket,
         .method = connection->head.method,
@@ -262,6 +246,38 @@ static struct wf_http_request request_of(const struct connection *connection)
                  http_head_is_local(&connection->head, (const char *)connection->in.data),
         .client = connection->client,
         .connection = connection};
+}
+
+/* For a request that is refused before its path is decoded.  Bytes that are no request have none. */
+static void keep_raw_path(struct connection *connection)
+{
+    const char *line = wf_buffer_string(&connection->in), *target = line + strcspn(line, " \r\n");
+    if (connection->head.target)
+        target = line + connection->head.target;
+    else if (*target == ' ')
+        target++;
+    if (*target == '/')
+        connection->path = strndup(target, strcspn(target, "? \r\n"));
+}
+
+/* Sends an error and closes the connection without parsing anything further. */
+static void refuse(struct wf_http *http, struct connection *connection, unsigned status,
+                   const char *text)
+{
+    struct wf_buffer body = {0};
+    struct wf_http_response response = {0};
+    http_problem(&response, &body, status, text, NULL, NULL);
+    if (status == 405)
+        http_field(&response, "Allow", "GET, HEAD, POST");
+    if (status == 503)
+        http_field(&response, "Retry-After", "1");
+    if (http->front.refuse && connection->path) {
+        struct wf_http_request request = request_of(connection);
+        http->front.refuse(http->front.context, &request, &response, &body);
+    }
+    connection->is_cut = true;
+    wf_http_answer(http, connection->ticket, &response);
+    wf_buffer_fini(&body);
 }
 
 /* Keeps any pipelined bytes that follow the request. */
@@ -381,6 +397,7 @@ static void begin_request(struct wf_http *http, struct connection *connection)
     connection->is_cut = connection->frame.chunked || connection->frame.length;
     connection->path = http_path_decode(target, strcspn(target, "?"));
     if (!connection->path) {
+        keep_raw_path(connection);
         refuse(http, connection, 400, TEXT_PATH_NOT_UTF8);
         return;
     }
@@ -411,6 +428,9 @@ static void read_head(struct wf_http *http, struct connection *connection)
     }
     http->counts.refused++;
     connection->head = (struct http_head){0};
+    if (verdict.frame.block)
+        http_head_open(&connection->head, (char *)connection->in.data, verdict.frame.block);
+    keep_raw_path(connection);
     refuse(http, connection, verdict.status, verdict.text);
 }
 

@@ -62,13 +62,19 @@ struct wf_http_place {
 typedef void wf_http_admit_f(void *context, const struct wf_http_request *request,
                              struct wf_http_place *place);
 
+/* Called before the server sends a refusal of its own, a JSON problem that lies in `body`.  It may put a page in its
+ * place.  The request's path may be as it came, and it has no headers unless they are well formed. */
+typedef void wf_http_refuse_f(void *context, const struct wf_http_request *request,
+                              struct wf_http_response *response, struct wf_buffer *body);
+
 enum { WF_HTTP_SHARES_MAX = 7 };
 struct wf_http_front {
     const char *address;         /* numeric: "127.0.0.1", "::1" */
     uint16_t port;               /* 0 takes a free one */
     const char *trusted_proxies; /* "127.0.0.1, 10.0.0.0/8"; NULL: none */
     wf_http_handler_f *handler;
-    wf_http_admit_f *admit; /* NULL: everyone, in the first share */
+    wf_http_admit_f *admit;   /* NULL: everyone, in the first share */
+    wf_http_refuse_f *refuse; /* may be NULL */
     void *context;
     unsigned places[WF_HTTP_SHARES_MAX]; /* of each share */
     size_t longest_body, longest_upload; /* as in http_guard_within() */
