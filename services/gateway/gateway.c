@@ -16,7 +16,7 @@
 
 #include "gateway_texts.def"
 
-enum { RECONNECT_MS = 2000, DRAWING_LOOK_MS = 10 };
+enum { RECONNECT_MS = 2000, DRAWING_LOOK_MS = 10, CHECKED_FILE_MOST = 1000 * 1000 };
 
 const struct wf_setting gateway_settings[] = {
     WF_SHARED_HTTP_ADDRESS,
@@ -149,6 +149,7 @@ static void send_no_route(struct gateway *gateway, const struct wf_http_request 
                  NULL);
     if (status == 405)
         http_field(&response, "Allow", request->method == WF_HTTP_POST ? "GET, HEAD" : "POST");
+    gateway_refuse(gateway, request, &response, &body);
     wf_http_answer(gateway->site.http, request->ticket, &response);
     wf_buffer_fini(&body);
 }
@@ -183,7 +184,8 @@ static void on_request(void *context, const struct wf_http_request *request)
     } else if (route) {
         route->serve(gateway, request, &params);
     } else if (strncmp(request->path, "/rate/", 6) == 0) {
-        gateway_send_dead_link(gateway, request); /* too long for a token, or beside one */
+        /* It is too long for a token, or beside one. */
+        gateway_serve_page(gateway, request, &(struct http_params){0}, rate_show_dead_link, true);
     } else if (status == 405 || strncmp(request->path, "/v1/", 4) == 0) {
         send_no_route(gateway, request, status);
     } else {
@@ -207,7 +209,7 @@ static void on_head(void *context, const struct wf_http_request *request,
     }
     place->share = route->share;
     if (route->share == GATEWAY_UPLOADS)
-        gateway_admit_file(gateway, request, place);
+        place->longest_body = CHECKED_FILE_MOST;
     if (route->share != GATEWAY_PORTALS)
         return;
     const struct portal_place *portal = gateway_portal(gateway, request);
@@ -226,6 +228,7 @@ int gateway_start(struct gateway *gateway, struct wf_store **intake, struct wf_s
     *intake = *renewal = NULL;
     const struct wf_http_front front = {.handler = on_request,
                                         .admit = on_head,
+                                        .refuse = gateway_refuse,
                                         .context = gateway,
                                         .places = {[GATEWAY_PUBLIC] = 256,
                                                    [GATEWAY_RATERS] = 256,

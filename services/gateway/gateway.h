@@ -82,6 +82,7 @@ struct page {
     struct gateway_frame frame; /* a page may change it; each run begins with `first_frame` */
     struct gateway_frame first_frame;
     const char *actor; /* who its calls are from; NULL is no one */
+    uint64_t client;   /* as in wf_http_request */
 
     /* Of a portal's request (api.h). */
     struct portal_place *place;
@@ -119,6 +120,8 @@ void gateway_serve_page(struct gateway *gateway, const struct wf_http_request *r
                         const struct http_params *params, page_f *serve, bool trims);
 /* Makes it an association's page, which can change its language.  `association` may be NULL. */
 void gateway_page_for(struct page *page, const struct wf_association *association);
+/* For a page that exists only in English.  `here` is its place among the main links, or NULL. */
+void gateway_page_in_english(struct page *page, const char *here);
 /* A heading and one or two paragraphs, translated; `second` may be NULL. */
 void gateway_show_message(struct page *page, unsigned status, const char *heading,
                           const char *first, const char *second);
@@ -135,14 +138,12 @@ const struct wf_branding *gateway_branding(const struct gateway *gateway,
 /* Appends its logo, if it has one.  False: the store does not answer. */
 bool gateway_logo(struct gateway *gateway, const struct wf_association *association,
                   struct wf_buffer *logo);
-/* Before the body of an upload is read: makes room for it, or answers that it is too large. */
-void gateway_admit_file(struct gateway *gateway, const struct wf_http_request *request,
-                        struct wf_http_place *place);
 
 /* Records the result of a read and returns true on success.  A failure schedules a reconnect. */
 bool gateway_read_went(struct gateway *gateway, struct gateway_reader *reader, int result,
                        const struct wf_error *error);
 
+/* For handlers that answer by themselves: pages in English that are no association's. */
 void gateway_send_html(struct gateway *gateway, uint64_t ticket, unsigned status,
                        const char *template_name, json_t *model, const struct gateway_frame *frame);
 void gateway_send_message(struct gateway *gateway, uint64_t ticket, unsigned status,
@@ -155,37 +156,28 @@ void gateway_send_problem(struct gateway *gateway, uint64_t ticket, unsigned sta
 /* With Retry-After. */
 void gateway_send_busy(struct gateway *gateway, uint64_t ticket, unsigned status,
                        uint32_t retry_after_ms, const char *detail);
-void gateway_redirect(struct gateway *gateway, uint64_t ticket, const char *location);
 /* The frame of a public page.  Only operators get links to the operations pages. */
 struct gateway_frame gateway_public_frame(const struct gateway *gateway,
                                           const struct wf_http_request *request, const char *title,
                                           const char *here);
 /* The frame of a page in English or Spanish.  It borrows nothing from the request. */
 struct gateway_frame gateway_visitor_frame(const struct gateway *gateway,
-                                           const struct wf_http_request *request,
-                                           const char *title);
-/* Makes it an association's page, which can change its locale.  `association` may be NULL. */
-void gateway_frame_for(const struct gateway *gateway, struct gateway_frame *frame,
-                       const struct wf_association *association);
+                                           const struct wf_http_request *request);
 void gateway_send_not_found(struct gateway *gateway, const struct wf_http_request *request);
+/* Puts a page in the place of a JSON problem, unless the address is one for programs. */
+wf_http_refuse_f gateway_refuse;
 /* May this request see the operations pages?  GATEWAY 5.1. */
 bool gateway_is_operator(const struct gateway *gateway, const struct wf_http_request *request);
 /* Like gateway_is_operator(), but also sends the refusal. */
 bool gateway_admits_operator(struct gateway *gateway, const struct wf_http_request *request);
 
-/* Parses the query; free it with http_form_fini().  On failure, answers the request and returns false. */
-bool gateway_query_read(struct gateway *gateway, const struct wf_http_request *request,
-                        struct http_form *query);
-/* Reads a numeric parameter, or `fallback` if it is absent.  False if it is malformed or out of range. */
-bool gateway_query_number(const struct http_form *query, const char *name, int64_t fallback,
-                          int64_t least, int64_t most, int64_t *number);
 /* Sets `next`, which a client passes as `after`.  Without a cursor, this is the last page. */
 void gateway_page_next(json_t *page, const char *cursor);
 /* Authenticates the portal.  On failure, answers the request and returns NULL. */
 struct portal_place *gateway_portal(struct gateway *gateway, const struct wf_http_request *request);
 
 /* Every link that we did not make gets this same page, so that it reveals nothing.  GATEWAY 3.2. */
-void gateway_send_dead_link(struct gateway *gateway, const struct wf_http_request *request);
+page_f rate_show_dead_link;
 
 /* ---- the handlers, one file a part ---- */
 extern const struct http_route gateway_routes[];

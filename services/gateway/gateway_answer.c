@@ -11,8 +11,6 @@
 
 #include "gateway_texts.def"
 
-enum { COOKIE_MOST = 96 };
-
 static struct wf_http_response response_of(unsigned status, const char *type,
                                            const struct wf_buffer *body)
 {
@@ -21,27 +19,6 @@ static struct wf_http_response response_of(unsigned status, const char *type,
     if (status == 503)
         http_field(&response, "Retry-After", "5");
     return response;
-}
-
-static struct gateway_frame with_branding(const struct gateway *gateway,
-                                          const struct gateway_frame *frame)
-{
-    struct gateway_frame dressed = *frame;
-    dressed.policy = wf_policy_association(gateway->policies, frame->association);
-    dressed.branding = dressed.policy ? gateway_branding(gateway, dressed.policy) : NULL;
-    return dressed;
-}
-
-static void add_frame_headers(const struct gateway *gateway, const struct gateway_frame *frame,
-                              struct wf_http_response *response, char cookie[static COOKIE_MOST])
-{
-    response->may_be_framed = frame->is_embedded;
-    if (!frame->remembers)
-        return;
-    (void)snprintf(cookie, COOKIE_MOST,
-                   "lang=%.2s; Path=/; Max-Age=31536000; HttpOnly; SameSite=Lax%s", frame->chosen,
-                   gateway->is_https ? "; Secure" : "");
-    http_field(response, "Set-Cookie", cookie);
 }
 
 /* ---- what the page kit asks of the gateway (page_site.h) ---- */
@@ -57,16 +34,11 @@ void gateway_serve_page(struct gateway *gateway, const struct wf_http_request *r
     struct page *page = page_create(&gateway->site, serve);
     page->gateway = gateway;
     page->web.params = *params;
-    page->first_frame = gateway_visitor_frame(gateway, request, NULL);
-    if (!page_read(page, request, trims))
+    page->first_frame = gateway_visitor_frame(gateway, request);
+    page->client = request->client;
+    if (!page_read(page, request, trims) && request->body.length)
         page->web.serve = refuse_form;
     page_run(page);
-}
-
-void gateway_page_for(struct page *page, const struct wf_association *association)
-{
-    gateway_frame_for(page->gateway, &page->frame, association);
-    page->web.locale = page->frame.locale;
 }
 
 void gateway_show_message(struct page *page, unsigned status, const char *heading,
@@ -98,17 +70,20 @@ static void before_answer(struct page *page)
     struct wf_http_response *response = &page->web.run.response;
     if (!g_str_has_prefix(response->type ? response->type : "", "text/html"))
         return;
-    add_frame_headers(page->gateway, &page->frame, response,
-                      (char *)page_own(page, g_malloc0(COOKIE_MOST)));
+    response->may_be_framed = page->frame.is_embedded;
+    if (page->frame.remembers)
+        http_field(response, "Set-Cookie",
+                   page_format(page,
+                               "lang=%.2s; Path=/; Max-Age=31536000; HttpOnly; SameSite=Lax%s",
+                               page->frame.chosen, page->gateway->is_https ? "; Secure" : ""));
     if (response->status == 503)
         http_field(response, "Retry-After", "5");
 }
 
 static void add_frame(struct page *page, json_t *model, const json_t *content)
 {
-    struct gateway_frame dressed = with_branding(page->gateway, &page->frame);
     (void)content;
-    gateway_frame_model(&dressed, model);
+    gateway_frame_model(&page->frame, model);
 }
 
 static const char *actor(struct page *page)
@@ -118,7 +93,7 @@ static const char *actor(struct page *page)
 
 static void sign(const struct page *page, Endorse__V1__StaffQuestion *question)
 {
-    question->association = (char *)page->frame.association;
+    question->association = (char *)(page->frame.policy ? page->frame.policy->id : "");
 }
 
 const struct page_style gateway_style = {.size = sizeof(struct page),
@@ -137,19 +112,15 @@ const struct page_style gateway_style = {.size = sizeof(struct page),
 void gateway_send_html(struct gateway *gateway, uint64_t ticket, unsigned status,
                        const char *template_name, json_t *model, const struct gateway_frame *frame)
 {
-    char cookie[COOKIE_MOST];
     struct wf_buffer html = {0};
     struct wf_error error = {0};
-    struct gateway_frame dressed = with_branding(gateway, frame);
-    if (gateway_page(template_name, model, &dressed, &html, &error) != 0) {
+    if (gateway_page(template_name, model, frame, &html, &error) == 0) {
+        struct wf_http_response response = response_of(status, "text/html; charset=utf-8", &html);
+        wf_http_answer(gateway->site.http, ticket, &response);
+    } else {
         wf_log(WF_LOG_PAGE_BROKEN, "why=%s", error.text);
-        gateway_send_problem(gateway, ticket, 500, TEXT_PAGE_BROKEN, NULL, NULL);
-        wf_buffer_fini(&html);
-        return;
+        page_site_send_plain(&gateway->site, ticket, 500, TEXT_PAGE_BROKEN);
     }
-    struct wf_http_response response = response_of(status, "text/html; charset=utf-8", &html);
-    add_frame_headers(gateway, frame, &response, cookie);
-    wf_http_answer(gateway->site.http, ticket, &response);
     wf_buffer_fini(&html);
 }
 
@@ -196,16 +167,38 @@ void gateway_send_busy(struct gateway *gateway, uint64_t ticket, unsigned status
     wf_buffer_fini(&body);
 }
 
-void gateway_redirect(struct gateway *gateway, uint64_t ticket, const char *location)
-{
-    struct wf_http_response response = {.status = 303};
-    http_field(&response, "Location", location);
-    wf_http_answer(gateway->site.http, ticket, &response);
-}
-
 void gateway_send_not_found(struct gateway *gateway, const struct wf_http_request *request)
 {
-    struct gateway_frame frame = gateway_visitor_frame(gateway, request, TEXT_NOT_FOUND);
-    gateway_send_message(gateway, request->ticket, 404, &frame, TEXT_NOT_FOUND, TEXT_NOT_FOUND_HELP,
-                         NULL);
+    gateway_serve_page(gateway, request, &(struct http_params){0}, page_not_found, true);
+}
+
+static bool is_for_programs(const char *path)
+{
+    static const char *const others[] = {"/metrics", "/livez", "/readyz", NULL};
+    return g_str_has_prefix(path, "/v1/") || g_str_has_prefix(path, "/.well-known/") ||
+           g_strv_contains(others, path);
+}
+
+void gateway_refuse(void *context, const struct wf_http_request *request,
+                    struct wf_http_response *response, struct wf_buffer *body)
+{
+    if (is_for_programs(request->path))
+        return;
+    struct gateway_frame frame = gateway_visitor_frame(context, request);
+    struct wf_buffer html = {0};
+    struct wf_error error = {0};
+    bool is_file = response->status == 413 && strcmp(request->path, "/check") == 0;
+    frame.title = is_file ? TEXT_CHECK : TEXT_PAGE_REFUSED;
+    /* A file that is too large gets the form again, where its number can be typed. */
+    json_t *model = is_file ? json_pack("{s:s s:[{s:s}]}", "typed_credential", "", "problems",
+                                        "sentence", wf_in(frame.locale, TEXT_FILE_TOO_LARGE))
+                            : gateway_message(&frame, frame.title,
+                                              page_site_why_refused(response->status), NULL);
+    if (gateway_page(is_file ? "check.html" : "message.html", model, &frame, &html, &error) == 0) {
+        wf_buffer_clear(body);
+        wf_buffer_append(body, html.data, html.length);
+        response->type = "text/html; charset=utf-8";
+        response->body = wf_buffer_bytes(body);
+    }
+    wf_buffer_fini(&html);
 }

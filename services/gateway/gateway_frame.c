@@ -33,10 +33,10 @@ static void read_query(struct gateway_frame *frame, const char *query)
 }
 
 struct gateway_frame gateway_visitor_frame(const struct gateway *gateway,
-                                           const struct wf_http_request *request, const char *title)
+                                           const struct wf_http_request *request)
 {
     char remembered[8];
-    struct gateway_frame frame = gateway_public_frame(gateway, request, title, NULL);
+    struct gateway_frame frame = gateway_public_frame(gateway, request, NULL, NULL);
     read_query(&frame, request->query);
     frame.remembers = frame.chosen != NULL;
     if (!frame.chosen &&
@@ -47,14 +47,21 @@ struct gateway_frame gateway_visitor_frame(const struct gateway *gateway,
     return frame;
 }
 
-void gateway_frame_for(const struct gateway *gateway, struct gateway_frame *frame,
-                       const struct wf_association *association)
+void gateway_page_for(struct page *page, const struct wf_association *association)
 {
-    const char *language = frame->chosen;
-    if (!language && association)
-        language = gateway_branding(gateway, association)->language;
-    (void)g_strlcpy(frame->association, association ? association->id : "",
-                    sizeof frame->association);
+    struct gateway_frame *frame = &page->frame;
+    frame->policy = association;
+    frame->branding = association ? gateway_branding(page->gateway, association) : NULL;
+    const char *language =
+        frame->chosen || !frame->branding ? frame->chosen : frame->branding->language;
     if (frame->locale)
         frame->locale = wf_language_locale(language, association, frame->browser);
+    page->web.locale = frame->locale;
+}
+
+void gateway_page_in_english(struct page *page, const char *here)
+{
+    page->web.locale = page->frame.locale = NULL;
+    page->frame.remembers = false;
+    page->frame.here = here;
 }

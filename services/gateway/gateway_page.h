@@ -10,7 +10,7 @@
 
 /* The layout around the content. */
 struct gateway_frame {
-    const char *title;          /* of the window, without the product's name */
+    const char *title;          /* of the window, for gateway_page() */
     bool quiet;                 /* a rater's page: no links away from it */
     bool wide;                  /* tables */
     bool is_sandbox;            /* the page says so */
@@ -18,11 +18,10 @@ struct gateway_frame {
     bool sandbox;               /* ... and the one to the kept mail */
     const char *here;           /* path of the page in the main links, or NULL */
     const char *script, *style; /* the page's own files in templates/, or NULL */
-    char association[32];       /* whose page it is, or "" */
     bool is_unlisted;           /* search engines should leave it out */
     bool is_embedded;           /* other sites may frame it */
     const char *picture;        /* URL for previews of a shared link, or NULL */
-    /* Looked up when the page is sent, because policies may be reloaded while a request waits. */
+    /* Whose page it is, or NULL.  They hold for one run, since policies may be reloaded while a page waits. */
     const struct wf_association *policy;
     const struct wf_branding *branding;
 

@@ -10,15 +10,12 @@
 
 #include "registry_texts.def"
 
-void serve_front(void *context, const struct wf_http_request *request,
-                 const struct http_params *params)
+void serve_front(struct page *page)
 {
-    struct gateway *gateway = context;
-    struct gateway_frame frame = gateway_visitor_frame(gateway, request, TEXT_FRONT);
-    frame.here = "/";
+    const struct gateway *gateway = page->gateway;
     json_t *model = json_object();
     json_t *associations = json_array();
-    (void)params;
+    page->frame.here = "/";
     for (int i = 0; i < gateway->policies->count; i++) {
         json_t *row = json_object();
         wf_put_text(row, "id", gateway->policies->associations[i].id);
@@ -27,9 +24,9 @@ void serve_front(void *context, const struct wf_http_request *request,
         (void)json_array_append_new(associations, row);
     }
     wf_put(model, "associations", associations);
-    wf_put_flag(model, "local", frame.local);
-    wf_put_flag(model, "sandbox", frame.sandbox);
-    gateway_send_html(gateway, request->ticket, 200, "front.html", model, &frame);
+    wf_put_flag(model, "local", page->frame.local);
+    wf_put_flag(model, "sandbox", page->frame.sandbox);
+    page_show(page, "front.html", TEXT_FRONT, model);
 }
 
 static const char *asset_type(const char *name)
@@ -55,34 +52,27 @@ void serve_asset(void *context, const struct wf_http_request *request,
         gateway_send_not_found(gateway, request);
 }
 
-void serve_icon_again(void *context, const struct wf_http_request *request,
-                      const struct http_params *params)
+void serve_icon_again(struct page *page)
 {
-    (void)params;
-    gateway_redirect(context, request->ticket, "/assets/icon.svg");
-}
-
-static void send_text(struct gateway *gateway, uint64_t ticket, unsigned status, const char *text)
-{
-    struct wf_http_response response = {
-        .status = status, .type = "text/plain; charset=utf-8", .body = wf_bytes_of(text)};
-    wf_http_answer(gateway->site.http, ticket, &response);
+    page_done(page, "/assets/icon.svg", NULL);
 }
 
 /* Search engines must not index a rater's page, because its address is the token. */
 void serve_robots(void *context, const struct wf_http_request *request,
                   const struct http_params *params)
 {
+    struct gateway *gateway = context;
     (void)params;
-    send_text(context, request->ticket, 200,
-              "User-agent: *\nDisallow: /rate/\nDisallow: /rated/\nDisallow: /ops\n"
-              "Disallow: /watcher/\nDisallow: /listing/\nDisallow: /renew/\n"
-              "Disallow: /sandbox/\nDisallow: /v1/\n");
+    page_site_send_plain(&gateway->site, request->ticket, 200,
+                         "User-agent: *\nDisallow: /rate/\nDisallow: /rated/\nDisallow: /ops\n"
+                         "Disallow: /watcher/\nDisallow: /listing/\nDisallow: /renew/\n"
+                         "Disallow: /sandbox/\nDisallow: /v1/\n");
 }
 
 void serve_livez(void *context, const struct wf_http_request *request,
                  const struct http_params *params)
 {
+    struct gateway *gateway = context;
     (void)params;
-    send_text(context, request->ticket, 200, "the loop turns\n");
+    page_site_send_plain(&gateway->site, request->ticket, 200, "the loop turns\n");
 }

@@ -7,12 +7,13 @@
 #include "held_page.h"
 #include "mail_view.h"
 #include "ops_view.h"
+#include "page_site.h"
 #include "rate_merge.h"
 #include "registry_view.h"
 
 static void rating(const uint8_t *data, size_t size)
 {
-    struct http_form post = {0};
+    json_auto_t *post = json_object();
     struct rate_message message;
     struct rate_input input;
     static struct rate_findings findings;
@@ -23,20 +24,18 @@ static void rating(const uint8_t *data, size_t size)
                                         .scale = {{.value = 1}},
                                         .item_count = 2,
                                         .items = {{.id = "a"}, {.id = "b", .domain = 1}}};
-    if (http_form_read(&post, (struct wf_bytes){data, size}, NULL) != 0)
-        return;
+    (void)page_fields_read(post, (struct wf_bytes){data, size}, false);
     findings.count = 0;
-    rate_input_from_post(&form, &post, &input, &findings);
+    rate_input_from_post(&form, post, &input, &findings);
     rate_input_check(&form, &input, false, &findings);
     WF_ASSERT(findings.count <= RATE_FINDINGS_MAX);
     struct rate_merge merge = {.form = &form, .posted = input};
-    const char *seen = http_form_value(&post, "seen");
+    const char *seen = json_string_value(json_array_get(json_object_get(post, "seen"), 0));
     rate_merge(&merge, NULL, seen ? seen : "");
     rate_message_make(&form, &merge.merged, &message);
     WF_ASSERT(message.form.n_answers <= WF_FORM_ITEMS_MAX);
     json_decref(rate_merge_json(&merge));
     rate_merge_fini(&merge);
-    http_form_fini(&post);
 }
 
 static void page(const char *template_name, json_t *model)

@@ -86,6 +86,19 @@ def check_raw_http(system):
         assert len(re.findall(rb"HTTP/1\.1 \d", answer)) == 1, f"{what}: what followed was read as a request: {answer[:400]}"
 
 
+def check_refusals_fit_the_address(system):
+    """People get a page in their language, and programs a JSON problem."""
+    for status, method, ending, length in ((413, "POST", "", 1 << 30), (413, "POST", "", 129 * KIB), (405, "PUT", "", 0),
+                                           (405, "POST", "", 0), (400, "GET", "%", 0), (400, "GET", "%ff", 0),
+                                           (414, "GET", "?" + "a" * 5 * KIB, 0)):
+        for path, kind in ("/registry/MassAIMH", "text/html"), ("/v1/registry/MassAIMH", "application/problem+json"):
+            answer = raw_request(system.port, f"{method} {path}{ending} HTTP/1.1\r\nHost: x\r\nAccept-Language: es\r\n"
+                                              f"Content-Length: {length}\r\n\r\n".encode()).decode()
+            assert answer.startswith(f"HTTP/1.1 {status} ") and f"Content-Type: {kind}" in answer, answer
+            assert ("Allow: " in answer) == (status == 405), answer
+            assert ('<html lang="es">' in answer) == (kind == "text/html" and status != 414), answer
+
+
 def check_tokens(system, portal):
     """Absent, malformed, of nobody and wrong in one character: 401, which does not tell whether the portal exists."""
     token = portal.token
@@ -243,6 +256,7 @@ def main():
         bystander.start()
         check_http_bodies(loud)
         check_raw_http(system)
+        check_refusals_fit_the_address(system)
         check_tokens(system, loud)
         check_what_a_portal_may(system)
         check_keys(system)

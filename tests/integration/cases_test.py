@@ -97,8 +97,9 @@ def check_told_again(portal):
     link = re.search(r"http\S+/rate/\S+", letters[0].text)[0]
     rater.send(link, rater.ending(rater.read(rater.fetch(link)), "/begin"), {})
     words = "We have worked together for six years."
-    saved = urllib.parse.urlencode({"item:pauses-before-acting": 3, "remarks": words, "do": "save"}).encode()
-    assert fetch(link, saved).status == 200
+    saved = urllib.parse.urlencode({"item:pauses-before-acting": 3, "do": "save",
+                                    "remarks": words.replace(" ", "\v", 1).replace(" ", "\f", 1).replace(" ", "\x02", 1)}).encode()
+    assert fetch(link + "?utm_source=mail", saved).status == 200  # pasted from slides, at an address that a mail program tagged
     again = [portal.event(kind, person, **data) for kind, data in known]
     portal.tell(*again)
     assert [letter for letter in portal.letters() if letter.to == address] == letters, "another letter"

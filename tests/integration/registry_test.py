@@ -34,8 +34,18 @@ def one_search_covers_all(house):
     found, near = house.get("/registry?name=maria+").says("4 endorsements").text.split("Did you mean")
     assert re.findall(r"Mar[ií]\w (\w+)", found) == ["Dummy", "Ejemplo", "Ejemplo", "Zample"] and "Marta Mockup" in near, found
     house.get("/registry?name=Nonesuch").says("No matches")
-    for query in ("name=" + "a" * 121, "name=a&page=21", "name=%ff"):
+    for query in ("name=" + "a" * 121, "name=a&page=21"):
         assert house.get("/registry?" + query).status == 400, query
+
+
+def addresses_work_as_browsers_send_them(house, person):
+    for tag in ("Spring|News", "{keyword}", "20%off", "Renovaci%F3n", "%00"):
+        for path in ("/", "/registry", f"/registry/{BY_PLACE}", person.path, "/check", "/renew", f"/ethics/{BY_PLACE}",
+                     "/rated/thanks", f"/questions/{BY_PLACE}/MHS-IMH"):
+            house.get(f"{path}?utm_campaign={tag}").says()
+    for path in ("/registry", f"/registry/{BY_PLACE}"):
+        assert "\t" not in house.get(path + "?name=Marta%09Mockup").says("Marta Mockup").body.decode()
+    house.get(f"/check?credential={person.number}%09").says(VALID)
 
 
 def language_is_chosen_in_order(house):
@@ -150,7 +160,7 @@ def both_must_agree(house, by_place, by_number, by_date):
         house.post(person.path + "/listing").says("it still works", status=409)
         link = house.letter(person.email, "beside your name").find("listing")
         house.post(link, do="save", place="x" * 121).says("shorter", status=422)
-        house.post(link, do="save", place="Exampleton", number="on").says("We saved")
+        house.post(link, do="save", place="\x02Exampleton\t", number="on").says("We saved")
         house.waits_for(registry, shown)
         assert hidden not in house.get(registry).text
     house.post(link, do="save", place="").says("We saved")
@@ -209,6 +219,7 @@ def main():
         elsewhere, = house.endorse(SPANISH, "Maria Dummy")
         half_a_registry_denies_nobody(house, marta)
         one_search_covers_all(house)
+        addresses_work_as_browsers_send_them(house, marta)
         language_is_chosen_in_order(house)
         one_page_may_be_framed(house, maria)
         papers_show_any_name(house, worldly, unprintable)

@@ -4,6 +4,7 @@
 #include "rate_model.h"
 
 #include "gateway_page.h"
+#include "page_site.h"
 
 #include <check.h>
 #include <stdlib.h>
@@ -11,7 +12,7 @@
 
 static struct wf_form_book *book;
 static const struct wf_form *form;
-static struct http_form post;
+static json_t *post;
 static struct rate_input input;
 static struct rate_findings findings;
 
@@ -22,21 +23,20 @@ static void setup(void)
     ck_assert_ptr_nonnull(book);
     ck_assert_msg(wf_form_read(WF_SOURCE_DIR "/deploy/forms", book, &error) == 0, "%s", error.text);
     form = &book->forms[0];
+    post = json_object();
     memset(&findings, 0, sizeof findings);
 }
 
 static void teardown(void)
 {
-    http_form_fini(&post);
+    json_decref(post);
     free(book);
 }
 
 static void read_post(const char *text)
 {
-    struct wf_error error = {0};
-    struct wf_bytes bytes = {(const uint8_t *)text, strlen(text)};
-    ck_assert_msg(http_form_read(&post, bytes, &error) == 0, "%s", error.text);
-    rate_input_from_post(form, &post, &input, &findings);
+    (void)page_fields_read(post, wf_bytes_of(text), false);
+    rate_input_from_post(form, post, &input, &findings);
 }
 
 /* Every item answered with the first choice. */

@@ -2,6 +2,9 @@
 #include "page_site.h"
 
 #include "wf_config.h"
+#include "wf_say.h"
+
+#include "page_kit_texts.def"
 
 static void on_ready(void *context, int fd, int ready)
 {
@@ -11,6 +14,29 @@ static void on_ready(void *context, int fd, int ready)
     (void)wf_http_turn(site->http, clock->monotonic(clock));
 }
 
+const char *page_site_why_refused(unsigned status)
+{
+    if (status == 413)
+        return TEXT_REFUSED_SIZE;
+    return status == 503 ? TEXT_REFUSED_BUSY : TEXT_REFUSED_ADDRESS;
+}
+
+/* Nothing is known of the visitor yet, so the page has no layout. */
+static void refuse_plainly(void *context, const struct wf_http_request *request,
+                           struct wf_http_response *response, struct wf_buffer *body)
+{
+    const char *why = page_site_why_refused(response->status);
+    (void)context, (void)request;
+    wf_buffer_clear(body);
+    wf_buffer_format(
+        body,
+        "<!doctype html>\n<html lang=\"en\"><meta name=\"viewport\" "
+        "content=\"width=device-width\"><title>%s</title><main><p>%s</p></main></html>\n",
+        why, why);
+    response->type = "text/html; charset=utf-8";
+    response->body = wf_buffer_bytes(body);
+}
+
 int page_site_listen(struct page_site *site, const char *port_setting, struct wf_http_front front,
                      struct wf_error *error)
 {
@@ -18,6 +44,7 @@ int page_site_listen(struct page_site *site, const char *port_setting, struct wf
     front.address = wf_config_text(config, "http_address");
     front.port = (uint16_t)wf_config_number(config, port_setting);
     front.trusted_proxies = wf_config_text(config, "trusted_proxies");
+    front.refuse = front.refuse ? front.refuse : refuse_plainly;
     if (wf_http_open(&site->http, &front, error))
         return -1;
     wf_bus_watch(wf_worker_bus(site->worker), wf_http_fd(site->http), WF_WATCH_READ, on_ready,

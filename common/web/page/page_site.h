@@ -46,9 +46,17 @@ static inline struct page_base *page_base(const struct page *page)
     return (struct page_base *)page;
 }
 
-/* Fills in the front's address, port, and proxies from the settings, and listens. */
+/* For what must happen once however often the page runs, such as counting it against a limit. */
+static inline bool page_is_first_run(const struct page *page)
+{
+    return page_base(page)->runs == 1;
+}
+
+/* Fills in the front's address, port, and proxies from the settings, and listens.  Unless the front has its own
+ * `refuse`, what the server refuses gets a bare page with the sentence of page_site_why_refused(). */
 int page_site_listen(struct page_site *site, const char *port_setting, struct wf_http_front front,
                      struct wf_error *error) WF_MUST_CHECK;
+const char *page_site_why_refused(unsigned status);
 /* Call it once a turn.  Returns the latest time for the next call. */
 wf_time page_site_turn(struct page_site *site, wf_time monotonic);
 void page_site_close(struct page_site *site);

@@ -1,7 +1,6 @@
 /* /ops, /ops/dead/<program>, /metrics.  GATEWAY 5. */
 
 #include "gateway.h"
-#include "wf_arena.h"
 #include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -13,7 +12,7 @@
 
 #include "gateway_texts.def"
 
-enum { DEAD_LETTERS = 100, DEAD_ARENA = 256 * 1024 };
+enum { DEAD_LETTERS = 100 };
 
 /* Rows and ages are by the wall clock, not by the business clock, which may be advanced. */
 static wf_time wall(const struct gateway *gateway)
@@ -188,16 +187,6 @@ void serve_metrics(void *context, const struct wf_http_request *request,
 
 /* ---- dead letters: a question to each instance of the program ---- */
 
-struct dead_question {
-    struct gateway *gateway;
-    uint64_t ticket;
-    char program[OPS_NAME_MAX + 1];
-    struct gateway_frame frame;
-    json_t *letters;
-    unsigned unanswered;
-    bool failed;
-};
-
 static json_t *letter_model(const Endorse__V1__DeadLetter *letter)
 {
     char time[WF_TIME_TEXT];
@@ -211,81 +200,41 @@ static json_t *letter_model(const Endorse__V1__DeadLetter *letter)
     return row;
 }
 
-static void answer_dead(struct dead_question *question)
+static void show_dead(struct page *page)
 {
-    json_t *model = json_object();
-    wf_put_text(model, "program", question->program);
-    wf_put_optional(model, "problem", question->failed ? TEXT_DEAD_LETTERS_INCOMPLETE : NULL);
-    wf_put_flag(model, "letters_any", json_array_size(question->letters) > 0);
-    wf_put(model, "letters", question->letters);
-    gateway_send_html(question->gateway, question->ticket, question->failed ? 503 : 200,
-                      "dead.html", model, &question->frame);
-    free(question);
-}
-
-static void on_dead(void *context, const struct wf_outcome *outcome)
-{
-    struct dead_question *question = context;
-    struct wf_arena arena;
-    wf_arena_init(&arena, DEAD_ARENA);
-    const Endorse__V1__DeadPage *page =
-        outcome->reply == WF_REPLY_OK
-            ? (const Endorse__V1__DeadPage *)wf_unpack(&endorse__v1__dead_page__descriptor,
-                                                       outcome->payload, &arena)
-            : NULL;
-    for (size_t i = 0; page && i < page->n_letters; i++)
-        (void)json_array_append_new(question->letters, letter_model(page->letters[i]));
-    question->failed |= !page;
-    wf_arena_fini(&arena);
-    if (--question->unanswered == 0)
-        answer_dead(question);
-}
-
-static void ask_dead(struct dead_question *question)
-{
-    struct wf_buffer payload = {0};
     Endorse__V1__DeadList list = ENDORSE__V1__DEAD_LIST__INIT;
-    unsigned instances = question->unanswered;
-    list.limit = DEAD_LETTERS;
-    wf_pack(&list.base, &payload);
-    for (unsigned i = 0; i < instances; i++) {
-        struct wf_ask ask = {.message = WF_MESSAGE_DEAD_LIST,
-                             .to = question->program,
-                             .partition = i, /* instance i owns partition i */
-                             .actor = "",
-                             .key = "",
-                             .traceparent = "",
-                             .payload = wf_buffer_bytes(&payload),
-                             .timeout = GATEWAY_ASK_MS,
-                             .done = on_dead,
-                             .context = question};
-        wf_worker_ask(question->gateway->worker, &ask);
+    enum wf_service service;
+    bool is_whole = true;
+    gateway_page_in_english(page, "/ops");
+    if (!wf_service_find(page->web.params.values[0], &service) || service >= WF_GATEWAY) {
+        gateway_show_message(page, 404, TEXT_NOT_FOUND, TEXT_NO_PROGRAM, NULL);
+        return;
     }
-    wf_buffer_fini(&payload);
+    json_t *model = json_object(), *letters = json_array();
+    list.limit = DEAD_LETTERS;
+    for (unsigned i = 0; i < page_instances(page, service); i++) {
+        const Endorse__V1__DeadPage *dead =
+            page_unpack(page_query(page, &(struct page_call){.message = WF_MESSAGE_DEAD_LIST,
+                                                             .to = wf_service_name(service),
+                                                             .instance = i,
+                                                             .payload = &list.base,
+                                                             .is_optional = true}),
+                        &endorse__v1__dead_page__descriptor);
+        for (size_t j = 0; dead && j < dead->n_letters; j++)
+            (void)json_array_append_new(letters, letter_model(dead->letters[j]));
+        is_whole &= dead != NULL;
+    }
+    wf_put_text(model, "program", wf_service_name(service));
+    wf_put_optional(model, "problem", is_whole ? NULL : TEXT_DEAD_LETTERS_INCOMPLETE);
+    wf_put_flag(model, "letters_any", json_array_size(letters) > 0);
+    wf_put(model, "letters", letters);
+    page->frame.wide = true;
+    page_show_status(page, is_whole ? 200 : 503, "dead.html", TEXT_DEAD_LETTERS, model);
 }
 
 void serve_ops_dead(void *context, const struct wf_http_request *request,
                     const struct http_params *params)
 {
-    struct gateway *gateway = context;
-    enum wf_service service;
-    if (!gateway_admits_operator(gateway, request))
-        return;
-    if (!wf_service_find(params->values[0], &service) || service >= WF_GATEWAY) {
-        gateway_send_problem(gateway, request->ticket, 404, TEXT_NO_PROGRAM, NULL, NULL);
-        return;
-    }
-    struct dead_question *question = calloc(1, sizeof *question);
-    WF_ASSERT(question);
-    question->gateway = gateway;
-    question->ticket = request->ticket;
-    question->frame = gateway_public_frame(gateway, request, TEXT_DEAD_LETTERS, "/ops");
-    question->frame.wide = true;
-    question->letters = json_array();
-    question->unanswered = wf_config_instances(gateway->config, service);
-    (void)snprintf(question->program, sizeof question->program, "%s", wf_service_name(service));
-    if (question->unanswered)
-        ask_dead(question);
-    else
-        answer_dead(question);
+    if (gateway_admits_operator(context, request))
+        gateway_serve_page(context, request, params, show_dead, true);
 }

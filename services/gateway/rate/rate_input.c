@@ -65,45 +65,49 @@ static bool name_behind(const char *name, const char *prefix, const char **rest)
 }
 
 /* Reads one field.  Returns an error message, or NULL. */
-static const char *take(const struct wf_form *form, const struct http_pair *pair,
+static const char *take(const struct wf_form *form, const char *name, const char *value,
                         struct rate_input *input)
 {
     const char *id;
-    if (strcmp(pair->name, "do") == 0 || strcmp(pair->name, "seen") == 0)
+    if (strcmp(name, "do") == 0 || strcmp(name, "seen") == 0)
         return NULL;
-    if (strcmp(pair->name, "recommendation") == 0) {
-        input->recommendation = pair->value;
-        return NULL;
-    }
-    if (strcmp(pair->name, "remarks") == 0) {
-        input->remarks = pair->value;
+    if (strcmp(name, "recommendation") == 0) {
+        input->recommendation = value;
         return NULL;
     }
-    if (name_behind(pair->name, "item:", &id)) {
+    if (strcmp(name, "remarks") == 0) {
+        input->remarks = value;
+        return NULL;
+    }
+    if (name_behind(name, "item:", &id)) {
         int item = item_number(form, id);
         if (item < 0)
             return wf_form_problem_sentence(WF_FORM_UNKNOWN_ITEM);
         if (input->scores[item] != RATE_UNANSWERED)
             return wf_form_problem_sentence(WF_FORM_TWICE);
-        return score_read(pair->value, &input->scores[item])
+        return score_read(value, &input->scores[item])
                    ? NULL
                    : wf_form_problem_sentence(WF_FORM_OUT_OF_SCALE);
     }
-    int item = name_behind(pair->name, "remark:", &id) ? item_number(form, id) : -1;
+    int item = name_behind(name, "remark:", &id) ? item_number(form, id) : -1;
     if (item < 0)
         return wf_form_problem_sentence(WF_FORM_UNKNOWN_ITEM);
-    input->item_remarks[item] = pair->value;
+    input->item_remarks[item] = value;
     return NULL;
 }
 
-void rate_input_from_post(const struct wf_form *form, const struct http_form *post,
-                          struct rate_input *input, struct rate_findings *findings)
+void rate_input_from_post(const struct wf_form *form, json_t *post, struct rate_input *input,
+                          struct rate_findings *findings)
 {
     clear(input);
-    for (size_t i = 0; i < post->count; i++) {
-        const char *problem = take(form, &post->pairs[i], input);
-        if (problem) /* an unknown field name is never echoed */
-            find(findings, -1, "", "", problem);
+    for (void *at = json_object_iter(post); at; at = json_object_iter_next(post, at)) {
+        const json_t *values = json_object_iter_value(at);
+        for (size_t i = 0; i < json_array_size(values); i++) {
+            const char *problem = take(form, json_object_iter_key(at),
+                                       json_string_value(json_array_get(values, i)), input);
+            if (problem) /* an unknown field name is never echoed */
+                find(findings, -1, "", "", problem);
+        }
     }
 }
 

@@ -3,10 +3,11 @@
 #ifndef RATE_INPUT_H
 #define RATE_INPUT_H
 
-#include "http_text.h"
 #include "wf_form.h"
 
 #include "endorse/v1/internal.pb-c.h"
+
+#include <jansson.h>
 
 enum { RATE_UNANSWERED = -1, RATE_FINDINGS_MAX = 2 * WF_FORM_ITEMS_MAX + 4, RATE_FIELD_MAX = 48 };
 
@@ -30,9 +31,9 @@ struct rate_findings {
 
 void rate_input_from_draft(const struct wf_form *form, const Endorse__V1__RatingForm *draft,
                            struct rate_input *input);
-/* Unknown and repeated names are findings, never silently dropped. */
-void rate_input_from_post(const struct wf_form *form, const struct http_form *post,
-                          struct rate_input *input, struct rate_findings *findings);
+/* `post` has the values of each name (page_fields_read).  Unknown and repeated names are findings, never silently dropped. */
+void rate_input_from_post(const struct wf_form *form, json_t *post, struct rate_input *input,
+                          struct rate_findings *findings);
 /* Everything that is wrong, in the order of the page. */
 void rate_input_check(const struct wf_form *form, const struct rate_input *input, bool draft,
                       struct rate_findings *findings);

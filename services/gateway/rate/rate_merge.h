@@ -8,6 +8,7 @@
 #define RATE_MERGE_H
 
 #include "rate_input.h"
+#include "wf_bytes.h"
 
 #include <jansson.h>
 

@@ -220,20 +220,21 @@ json_t *rate_form_model(const struct rate_view *view, const struct rate_input *i
     return model;
 }
 
-static void add_typed_words(json_t *model, const struct http_form *post)
+static void add_typed_words(json_t *model, json_t *post)
 {
     json_t *words = json_array();
-    for (size_t i = 0; i < post->count; i++) {
-        if (strncmp(post->pairs[i].name, "remark", strlen("remark")) == 0 &&
-            post->pairs[i].value[0])
-            (void)json_array_append_new(words, json_string(post->pairs[i].value));
+    for (void *at = json_object_iter(post); at; at = json_object_iter_next(post, at)) {
+        json_t *value = json_array_get(json_object_iter_value(at), 0);
+        if (strncmp(json_object_iter_key(at), "remark", strlen("remark")) == 0 &&
+            json_string_length(value))
+            (void)json_array_append(words, value);
     }
     wf_put_flag(model, "has_words", json_array_size(words) > 0);
     wf_put(model, "words", words);
 }
 
 json_t *rate_door_model(const struct rate_view *view, const Endorse__V1__RatingPage *page,
-                        const struct http_form *post, const char *problem)
+                        json_t *post, const char *problem)
 {
     const struct wf_contact *contact = view->contact;
     json_t *model = link_model(view);
@@ -278,20 +279,5 @@ json_t *rate_decline_model(const struct rate_view *view, const char *reason, con
     json_t *model = head(view);
     wf_put_text(model, "reason", reason);
     put_said(model, "error", view, error);
-    return model;
-}
-
-json_t *rate_again_model(const char *action, const struct http_form *post)
-{
-    json_t *model = json_object();
-    json_t *fields = json_array();
-    for (size_t i = 0; i < post->count; i++) {
-        json_t *field = json_object();
-        wf_put_text(field, "name", post->pairs[i].name);
-        wf_put_text(field, "value", post->pairs[i].value);
-        (void)json_array_append_new(fields, field);
-    }
-    wf_put_text(model, "action", action);
-    wf_put(model, "fields", fields);
     return model;
 }

@@ -37,10 +37,8 @@ json_t *rate_form_model(const struct rate_view *view, const struct rate_input *i
                         const struct rate_findings *findings, struct rate_notice notice);
 /* What a link says in place of the form.  The view needs no form.  Words in `post` are shown for copying. */
 json_t *rate_door_model(const struct rate_view *view, const Endorse__V1__RatingPage *page,
-                        const struct http_form *post, const char *problem);
+                        json_t *post, const char *problem);
 json_t *rate_questions_model(const struct rate_view *view);
-/* A page that keeps the posted answers for a retry, used when the form's definition is unavailable. */
-json_t *rate_again_model(const char *action, const struct http_form *post);
 json_t *rate_decline_model(const struct rate_view *view, const char *reason, const char *error);
 
 #endif

@@ -44,25 +44,21 @@ static const struct wf_form *form_of(const struct gateway *gateway, struct rate_
     return wf_form_for(gateway->forms, view->category, view->age_line, today);
 }
 
-void serve_questions(void *context, const struct wf_http_request *request,
-                     const struct http_params *params)
+void serve_questions(struct page *page)
 {
-    struct gateway *gateway = context;
-    struct gateway_frame frame = gateway_public_frame(gateway, request, TEXT_QUESTIONS, "");
+    const struct gateway *gateway = page->gateway;
     struct rate_view view = {.token = "", .applicant = "", .due = WF_NO_DATE};
     const struct wf_association *association =
-        wf_policy_association(gateway->policies, params->values[0]);
-    if (association && read_designation(params->values[1], &view.category, &view.age_line))
+        wf_policy_association(gateway->policies, page->web.params.values[0]);
+    if (association && read_designation(page->web.params.values[1], &view.category, &view.age_line))
         view.form = form_of(gateway, &view, association);
     if (!view.form) {
-        gateway_send_message(gateway, request->ticket, 404, &frame, TEXT_NO_QUESTIONS,
-                             TEXT_NO_QUESTIONS_HELP, NULL);
+        gateway_page_in_english(page, NULL);
+        gateway_show_message(page, 404, TEXT_NO_QUESTIONS, TEXT_NO_QUESTIONS_HELP, NULL);
         return;
     }
-    frame = gateway_visitor_frame(gateway, request, TEXT_QUESTIONS);
-    gateway_frame_for(gateway, &frame, association);
-    view.locale = frame.locale;
-    view.form = wf_form_in(gateway->forms, view.form, frame.locale);
-    gateway_send_html(gateway, request->ticket, 200, "rate_questions.html",
-                      rate_questions_model(&view), &frame);
+    gateway_page_for(page, association);
+    view.locale = page->web.locale;
+    view.form = wf_form_in(gateway->forms, view.form, view.locale);
+    page_show(page, "rate_questions.html", TEXT_QUESTIONS, rate_questions_model(&view));
 }

@@ -1,6 +1,7 @@
 /* A rater's request: ask the owner what the link opens, then show it or act.  GATEWAY 3. */
 
 #include "rate_visit.h"
+#include "wf_arena.h"
 #include "wf_seal.h"
 
 #include <glib.h>
@@ -12,8 +13,6 @@
 
 enum { KEY_TEXT = 33, REASON_MAX = 1000, LOOKS_MOST = 4 };
 
-static wf_act_done_f on_view, on_act;
-
 /* ---- asking the owner ---- */
 
 static void write_digest(struct wf_bytes bytes, char *digits, size_t size)
@@ -24,76 +23,51 @@ static void write_digest(struct wf_bytes bytes, char *digits, size_t size)
 }
 
 /* The idempotency key comes from the content, so a double click is one act (GATEWAY 3.3).  Answers name the
- * draft they follow, so a return to earlier ones is a new act.  Each wish for a link is one too. */
-static void act_key(enum wf_message message, const ProtobufCMessage *payload,
-                    char key[static KEY_TEXT])
+ * draft they follow, so a return to earlier ones is a new act. */
+static const char *act_key(struct page *page, enum wf_message message,
+                           const ProtobufCMessage *payload)
 {
+    char key[KEY_TEXT];
     struct wf_buffer text = {0};
     wf_buffer_format(&text, "%s\n", wf_message_row(message)->type);
-    if (message == WF_MESSAGE_RATING_LINK_RENEWED)
-        wf_buffer_format(&text, "%u\n", randombytes_random());
     wf_pack(payload, &text);
     write_digest(wf_buffer_bytes(&text), key, KEY_TEXT);
     explicit_bzero(text.data, text.length);
     wf_buffer_fini(&text);
+    return page_format(page, "%s", key);
 }
 
-static void ask(struct rate_visit *visit, enum wf_message message, const ProtobufCMessage *payload)
+static struct page_call call_of(const struct rate_visit *visit, enum wf_message message,
+                                const ProtobufCMessage *payload)
 {
-    bool is_act = message != WF_MESSAGE_RATING_VIEW;
-    char key[KEY_TEXT] = "";
-    struct wf_buffer packed = {0};
-    unsigned partition = 0;
-    WF_ASSERT(wf_link_partition(visit->token, &partition));
-    if (is_act)
-        act_key(message, payload, key);
-    wf_pack(payload, &packed);
-    struct wf_ask question = {.message = message,
-                              .to = wf_service_name(WF_REFERENCE),
-                              .partition = partition,
-                              .actor = is_act ? "rater" : "",
-                              .key = key,
-                              .traceparent = "",
-                              .payload = wf_buffer_bytes(&packed),
-                              .timeout = GATEWAY_ASK_MS,
-                              .done = is_act ? on_act : on_view,
-                              .context = visit};
-    wf_worker_ask(visit->gateway->worker, &question);
-    if (packed.data)
-        explicit_bzero(packed.data, packed.length);
-    wf_buffer_fini(&packed);
-}
-
-static void look(struct rate_visit *visit)
-{
-    Endorse__V1__RatingView view = ENDORSE__V1__RATING_VIEW__INIT;
-    view.token = visit->token;
-    view.explains = true;
-    if (visit->looks++ < LOOKS_MOST)
-        ask(visit, WF_MESSAGE_RATING_VIEW, &view.base);
-    else
-        rate_send_unavailable(visit);
+    struct page_call call = {.message = message,
+                             .to = wf_service_name(WF_REFERENCE),
+                             .payload = payload,
+                             .number = visit->looks,
+                             .is_optional = true};
+    WF_ASSERT(wf_link_partition(visit->token, &call.instance));
+    return call;
 }
 
 /* ---- acts ---- */
 
 static char *language_of(const struct rate_visit *visit)
 {
-    return (char *)wf_language_known(visit->frame.locale);
+    return (char *)wf_language_known(visit->page->web.locale);
 }
 
 static void send_decline_page(struct rate_visit *visit, unsigned status, const char *problem)
 {
     rate_send_page(visit, status, "rate_decline.html",
-                   rate_decline_model(&visit->view, rate_posted(visit, "reason"), problem));
+                   rate_decline_model(&visit->view, page_field(visit->page, "reason"), problem));
 }
 
 static void send_taken(struct rate_visit *visit)
 {
     if (visit->want == WANT_BEGIN || visit->want == WANT_LINK) {
-        rate_send_back_to_link(visit);
+        page_done(visit->page, visit->path, NULL);
     } else if (visit->want == WANT_DECLINE || visit->is_final) {
-        visit->gateway->counters[GATEWAY_RATINGS_SENT]++;
+        visit->page->gateway->counters[GATEWAY_RATINGS_SENT]++;
         rate_send_farewell(visit, visit->is_final ? "thanks" : "declined");
     } else {
         rate_send_saved(visit);
@@ -112,65 +86,62 @@ static void send_not_taken(struct rate_visit *visit, unsigned status, const char
         rate_send_unsaved(visit, status, why);
 }
 
-/* Something happened between the look and the act. */
-static bool is_overtaken(const struct wf_outcome *outcome)
+static void act(struct rate_visit *visit, enum wf_message message, const ProtobufCMessage *payload)
 {
-    static const char *const reasons[] = {"draft-changed", "link-not-valid", "link-just-sent",
-                                          NULL};
-    return outcome->reason && g_strv_contains(reasons, outcome->reason);
-}
-
-static void on_act(void *context, const struct wf_outcome *outcome)
-{
-    struct rate_visit *visit = context;
-    if (is_overtaken(outcome))
-        look(visit);
-    else if (!rate_visit_refresh(visit))
-        rate_send_unavailable(visit);
-    else if (outcome->reply == WF_REPLY_OK || outcome->reply == WF_REPLY_DUPLICATE)
+    /* Something happened between the look and the act. */
+    static const char *const overtaken[] = {"draft-changed", "link-not-valid", "link-just-sent",
+                                            NULL};
+    struct page_call call = call_of(visit, message, payload);
+    if (message != WF_MESSAGE_RATING_LINK_RENEWED) /* each wish for a link is a new act */
+        call.key = act_key(visit->page, message, payload);
+    visit->page->actor = "rater";
+    const struct page_answer *answer = page_act(visit->page, &call);
+    if (!answer->has_come || g_strv_contains(overtaken, answer->reason))
+        return;
+    if (answer->is_ok)
         send_taken(visit);
-    else if (outcome->reply == WF_REPLY_BUSY)
+    else if (answer->reply == WF_REPLY_BUSY)
         send_not_taken(visit, 503, TEXT_NOT_SAVED);
     else
-        send_not_taken(visit, 422, outcome->text);
+        send_not_taken(visit, 422, answer->text);
 }
 
 static void act_on_link(struct rate_visit *visit, enum wf_message number)
 {
     Endorse__V1__RatingBegin message = ENDORSE__V1__RATING_BEGIN__INIT;
-    message.token = visit->token;
+    message.token = (char *)visit->token;
     message.language = language_of(visit);
-    ask(visit, number, &message.base);
+    act(visit, number, &message.base);
 }
 
 static void decline(struct rate_visit *visit)
 {
     Endorse__V1__RatingDecline message = ENDORSE__V1__RATING_DECLINE__INIT;
-    message.token = visit->token;
-    message.reason = (char *)rate_posted(visit, "reason");
+    message.token = (char *)visit->token;
+    message.reason = (char *)page_field(visit->page, "reason");
     if (strlen(message.reason) > REASON_MAX)
         send_decline_page(visit, 422, TEXT_REASON_TOO_LONG);
     else
-        ask(visit, WF_MESSAGE_RATING_DECLINED, &message.base);
+        act(visit, WF_MESSAGE_RATING_DECLINED, &message.base);
 }
 
 static bool is_stored_already(const struct rate_visit *visit)
 {
-    if (visit->merge.has_news || !visit->page->begun)
+    if (visit->merge.has_news || !visit->link->begun)
         return false;
-    return !visit->is_final || (visit->page->answered_on[0] && !visit->page->has_changes);
+    return !visit->is_final || (visit->link->answered_on[0] && !visit->link->has_changes);
 }
 
 static void store_answers(struct rate_visit *visit)
 {
     struct rate_message message;
     rate_message_make(visit->view.form, &visit->merge.merged, &message);
-    message.form.token = visit->token;
+    message.form.token = (char *)visit->token;
     message.form.language = language_of(visit);
-    message.form.based_on = visit->page->revision;
+    message.form.based_on = visit->link->revision;
     message.form.writers = visit->merge.writers;
     message.form.n_writers = visit->is_final ? 0 : rate_field_count(visit->view.form);
-    ask(visit, visit->is_final ? WF_MESSAGE_RATING_SUBMITTED : WF_MESSAGE_RATING_DRAFT_SAVED,
+    act(visit, visit->is_final ? WF_MESSAGE_RATING_SUBMITTED : WF_MESSAGE_RATING_DRAFT_SAVED,
         &message.form.base);
 }
 
@@ -178,8 +149,8 @@ static void store_answers(struct rate_visit *visit)
 static void take_answers(struct rate_visit *visit)
 {
     struct rate_merge *merge = &visit->merge;
-    rate_input_from_post(merge->form, &visit->post, &merge->posted, &visit->findings);
-    rate_merge(merge, visit->page->draft, rate_posted(visit, "seen"));
+    rate_input_from_post(merge->form, visit->page->web.fields, &merge->posted, &visit->findings);
+    rate_merge(merge, visit->link->draft, page_field(visit->page, "seen"));
     rate_input_check(merge->form, &merge->merged, true, &visit->findings);
     if (visit->findings.count) {
         rate_send_unsaved(visit, 422, merge->disputes.count ? TEXT_DISPUTED : NULL);
@@ -199,10 +170,10 @@ static void take_answers(struct rate_visit *visit)
 
 static void serve_closed(struct rate_visit *visit)
 {
-    if (visit->want == WANT_LINK && visit->page->offers_link)
+    if (visit->want == WANT_LINK && visit->link->offers_link)
         act_on_link(visit, WF_MESSAGE_RATING_LINK_RENEWED);
     else if (visit->want == WANT_DECLINE &&
-             visit->page->door == ENDORSE__V1__RATING_DOOR__RATING_DOOR_DECLINED)
+             visit->link->door == ENDORSE__V1__RATING_DOOR__RATING_DOOR_DECLINED)
         rate_send_farewell(visit, "declined");
     else
         rate_send_door(visit, NULL);
@@ -215,7 +186,7 @@ static void serve_open(struct rate_visit *visit)
         take_answers(visit);
     else if (want == WANT_QUESTIONS)
         rate_send_page(visit, 200, "rate_questions.html", rate_questions_model(&visit->view));
-    else if (visit->page->answered_on[0] && want != WANT_CHANGE)
+    else if (visit->link->answered_on[0] && want != WANT_CHANGE)
         rate_send_door(visit, NULL);
     else if (want == WANT_DECLINE_PAGE)
         send_decline_page(visit, 200, NULL);
@@ -223,20 +194,27 @@ static void serve_open(struct rate_visit *visit)
         decline(visit);
     else if (want == WANT_BEGIN)
         act_on_link(visit, WF_MESSAGE_RATING_BEGUN);
-    else if (visit->page->begun)
+    else if (visit->link->begun)
         rate_send_draft(visit);
     else
         rate_send_page(visit, 200, "rate_intro.html", rate_intro_model(&visit->view, NULL));
 }
 
-static void on_view(void *context, const struct wf_outcome *outcome)
+static void look(struct rate_visit *visit)
 {
-    struct rate_visit *visit = context;
-    if (outcome->reply != WF_REPLY_OK && outcome->reply != WF_REPLY_BUSY)
-        rate_send_unknown(visit);
-    else if (outcome->reply == WF_REPLY_BUSY || !rate_visit_read(visit, outcome->payload))
+    Endorse__V1__RatingView view = ENDORSE__V1__RATING_VIEW__INIT;
+    view.token = (char *)visit->token;
+    view.explains = true;
+    visit->page->actor = NULL;
+    const struct page_call call = call_of(visit, WF_MESSAGE_RATING_VIEW, &view.base);
+    const struct page_answer *answer = page_query(visit->page, &call);
+    if (!answer->has_come)
+        return;
+    if (!answer->is_ok && answer->reply != WF_REPLY_BUSY)
+        rate_show_dead_link(visit->page);
+    else if (!rate_visit_read(visit, answer))
         rate_send_unavailable(visit);
-    else if (visit->page->door)
+    else if (visit->link->door)
         serve_closed(visit);
     else
         serve_open(visit);
@@ -244,90 +222,82 @@ static void on_view(void *context, const struct wf_outcome *outcome)
 
 /* ---- routes ---- */
 
-static void read_post(struct rate_visit *visit, const struct wf_http_request *request)
+/* The kit adds the query's values to the form's, where a mail program's tag would count as an unknown answer. */
+static void forget_query(struct page *page)
 {
-    struct wf_error error = {0};
-    const char *type = wf_http_header(request, "Content-Type");
-    bool is_form = type && strncasecmp(type, "application/x-www-form-urlencoded", 33) == 0;
-    visit->frame.path = visit->path;
-    if ((request->body.length && !is_form) ||
-        http_form_read(&visit->post, request->body, &error) != 0) {
-        rate_send_message(visit, is_form ? 400 : 415, TEXT_BAD_FORM, TEXT_BAD_FORM_HELP);
-        return;
+    json_t *query = page_keep(page, json_object());
+    (void)page_fields_read(query, wf_bytes_of(page->web.query), false);
+    for (void *at = json_object_iter(query); at; at = json_object_iter_next(query, at)) {
+        json_t *values = page_fields(page, json_object_iter_key(at));
+        for (size_t left = json_array_size(json_object_iter_value(at)); left; left--)
+            (void)json_array_remove(values, json_array_size(values) - 1);
+        if (!json_array_size(values))
+            (void)json_object_del(page->web.fields, json_object_iter_key(at));
     }
-    if (visit->want == WANT_SUBMIT && strcmp(rate_posted(visit, "do"), "save") == 0)
-        visit->want = WANT_SAVE;
-    if (visit->want == WANT_SUBMIT && strcmp(rate_posted(visit, "do"), "autosave") == 0)
-        visit->want = WANT_AUTOSAVE;
-    look(visit);
 }
 
-static void serve(struct gateway *gateway, const struct wf_http_request *request, const char *token,
-                  enum rate_want want)
+static bool is_form(struct page *page)
 {
+    const char *type = page_header(page, "Content-Type");
+    return !json_object_size(page->web.fields) ||
+           (type && strncasecmp(type, "application/x-www-form-urlencoded", 33) == 0);
+}
+
+static void serve(struct page *page, enum rate_want want)
+{
+    const char *token = page->web.params.values[0];
     unsigned partition = 0;
     if (strlen(token) >= WF_LINK_TEXT || !wf_link_partition(token, &partition)) {
-        gateway_send_dead_link(gateway, request);
+        rate_show_dead_link(page);
         return;
     }
-    struct rate_visit *visit = g_new0(struct rate_visit, 1);
-    visit->gateway = gateway;
-    visit->ticket = request->ticket;
-    visit->want = want;
-    visit->frame = rate_frame(gateway, request);
-    (void)g_strlcpy(visit->token, token, sizeof visit->token);
-    (void)g_snprintf(visit->path, sizeof visit->path, "/rate/%s", token);
-    write_digest(wf_bytes_of(token), visit->device_key, sizeof visit->device_key);
-    if (want >= WANT_BEGIN)
-        read_post(visit, request);
-    else
-        look(visit);
+    struct rate_visit visit = {
+        .page = page, .want = want, .token = token, .path = page_format(page, "/rate/%s", token)};
+    write_digest(wf_bytes_of(token), visit.device_key, sizeof visit.device_key);
+    rate_frame(page);
+    if (page->web.is_post)
+        page->frame.path = visit.path;
+    if (page_is_first_run(page))
+        forget_query(page);
+    if (want == WANT_SUBMIT && strcmp(page_field(page, "do"), "save") == 0)
+        visit.want = WANT_SAVE;
+    if (want == WANT_SUBMIT && strcmp(page_field(page, "do"), "autosave") == 0)
+        visit.want = WANT_AUTOSAVE;
+    if (!is_form(page))
+        gateway_show_message(page, 415, TEXT_BAD_FORM, TEXT_BAD_FORM_HELP, NULL);
+    for (; page_may_answer(page) && visit.looks < LOOKS_MOST; visit.looks++)
+        look(&visit); /* again only if its act was overtaken */
+    if (page_may_answer(page))
+        rate_send_unavailable(&visit);
+    rate_merge_fini(&visit.merge);
 }
 
-void serve_rate(void *context, const struct wf_http_request *request,
-                const struct http_params *params)
+void serve_rate(struct page *page)
 {
-    serve(context, request, params->values[0], WANT_FORM);
+    serve(page, page->web.is_post ? WANT_SUBMIT : WANT_FORM);
 }
 
-void serve_rate_change(void *context, const struct wf_http_request *request,
-                       const struct http_params *params)
+void serve_rate_change(struct page *page)
 {
-    serve(context, request, params->values[0], WANT_CHANGE);
+    serve(page, WANT_CHANGE);
 }
 
-void serve_rate_questions(void *context, const struct wf_http_request *request,
-                          const struct http_params *params)
+void serve_rate_questions(struct page *page)
 {
-    serve(context, request, params->values[0], WANT_QUESTIONS);
+    serve(page, WANT_QUESTIONS);
 }
 
-void serve_rate_decline(void *context, const struct wf_http_request *request,
-                        const struct http_params *params)
+void serve_rate_decline(struct page *page)
 {
-    serve(context, request, params->values[0], WANT_DECLINE_PAGE);
+    serve(page, page->web.is_post ? WANT_DECLINE : WANT_DECLINE_PAGE);
 }
 
-void serve_rate_post(void *context, const struct wf_http_request *request,
-                     const struct http_params *params)
+void serve_rate_begin(struct page *page)
 {
-    serve(context, request, params->values[0], WANT_SUBMIT);
+    serve(page, WANT_BEGIN);
 }
 
-void serve_rate_begin(void *context, const struct wf_http_request *request,
-                      const struct http_params *params)
+void serve_rate_link(struct page *page)
 {
-    serve(context, request, params->values[0], WANT_BEGIN);
-}
-
-void serve_rate_link(void *context, const struct wf_http_request *request,
-                     const struct http_params *params)
-{
-    serve(context, request, params->values[0], WANT_LINK);
-}
-
-void serve_rate_decline_post(void *context, const struct wf_http_request *request,
-                             const struct http_params *params)
-{
-    serve(context, request, params->values[0], WANT_DECLINE);
+    serve(page, WANT_LINK);
 }

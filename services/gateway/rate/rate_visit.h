@@ -1,4 +1,4 @@
-/* rate_visit.h - one request for a rater's page, until it is answered.  rate_routes.c asks and acts;
+/* rate_visit.h - what one run of a rater's page knows.  rate_routes.c asks and acts;
  * rate_visit.c draws the replies. */
 #ifndef RATE_VISIT_H
 #define RATE_VISIT_H
@@ -6,7 +6,6 @@
 #include "gateway.h"
 #include "rate_merge.h"
 #include "rate_model.h"
-#include "wf_arena.h"
 #include "wf_link.h"
 #include "wf_people.h"
 
@@ -24,17 +23,14 @@ enum rate_want {
 };
 
 struct rate_visit {
-    struct gateway *gateway;
-    uint64_t ticket;
+    struct page *page;
     enum rate_want want;
-    char token[WF_LINK_TEXT], path[WF_LINK_TEXT + 8], device_key[17];
-    struct gateway_frame frame;
-    struct http_form post;
-    unsigned looks; /* how often the owner was asked for the page */
+    const char *token, *path;
+    char device_key[17];
+    unsigned looks; /* how often the owner was asked before */
 
     /* From the owner's latest answer */
-    struct wf_arena arena;
-    const Endorse__V1__RatingPage *page;
+    const Endorse__V1__RatingPage *link;
     struct wf_person_card applicant;
     struct rate_view view;
     struct rate_merge merge;
@@ -42,27 +38,19 @@ struct rate_visit {
     bool is_final; /* the act under way sends the rating */
 };
 
-struct gateway_frame rate_frame(const struct gateway *gateway,
-                                const struct wf_http_request *request);
-/* Takes a packed RatingPage.  False if it is unreadable or names an unknown form. */
-bool rate_visit_read(struct rate_visit *visit, struct wf_bytes page);
-/* After a wait, in which policies and forms may have been reloaded.  False as above. */
-bool rate_visit_refresh(struct rate_visit *visit);
-const char *rate_posted(const struct rate_visit *visit, const char *name); /* "" if absent */
+void rate_frame(struct page *page);
+/* False if the owner's answer is unreadable or names an unknown form. */
+bool rate_visit_read(struct rate_visit *visit, const struct page_answer *answer);
 
-/* Each of these replies, and frees the visit.  A `problem` is English, or NULL. */
+/* Each of these replies.  A `problem` is English, or NULL. */
 void rate_send_page(struct rate_visit *visit, unsigned status, const char *name, json_t *model);
-void rate_send_message(struct rate_visit *visit, unsigned status, const char *heading,
-                       const char *text);
-void rate_send_unknown(struct rate_visit *visit);
 void rate_send_unavailable(struct rate_visit *visit);
 void rate_send_door(struct rate_visit *visit, const char *problem);
 void rate_send_draft(struct rate_visit *visit);
 /* The merged answers, with the findings. */
 void rate_send_saved(struct rate_visit *visit);
 void rate_send_unsaved(struct rate_visit *visit, unsigned status, const char *problem);
-void rate_send_back_to_link(struct rate_visit *visit);
-/* Leads to /rated/<page>. */
-void rate_send_farewell(struct rate_visit *visit, const char *page);
+/* Leads to /rated/<name>. */
+void rate_send_farewell(struct rate_visit *visit, const char *name);
 
 #endif

@@ -1,8 +1,7 @@
 /* /check: whether a number, a link, or a file stands for an endorsement that is valid today.  A link is
  * only read, never fetched.  GATEWAY 4.7. */
 
-#include "http_multipart.h"
-#include "registry_visit.h"
+#include "registry_pages.h"
 #include "wf_jws.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -13,7 +12,7 @@
 #include "page_texts.def"
 #include "registry_texts.def"
 
-enum { HANDLE_DIGITS = REGISTRY_HANDLE_TEXT - 1, CREDENTIAL_MOST = 8000, FILE_MOST = 1000 * 1000 };
+enum { HANDLE_DIGITS = REGISTRY_HANDLE_TEXT - 1, CREDENTIAL_MOST = 8000 };
 
 /* People copy numbers from paper, with any separators, and take 0 for O and 1 for I or l. */
 static bool read_number(const char *text, char digits[static REGISTRY_HANDLE_TEXT])
@@ -57,86 +56,55 @@ static bool read_credential(const char *text, char digits[static REGISTRY_HANDLE
     return is_read;
 }
 
-static void ask_signer(struct visit *visit, const struct registry_entry *entry,
-                       const char *credential)
+static unsigned ask_signer(struct page *page, json_t *model, const struct registry_entry *entry,
+                           const char *credential)
 {
     Endorse__V1__BadgeAsked asked = ENDORSE__V1__BADGE_ASKED__INIT;
     asked.association = (char *)entry->row.association;
     asked.category = (Endorse__V1__Category)entry->row.category;
     asked.age_line = (Endorse__V1__AgeLine)entry->row.line;
     asked.presented = (char *)credential;
-    visit_ask(visit, WF_MESSAGE_BADGE_ASKED, entry->row.person, &asked.base);
+    return registry_send(page, model, WF_MESSAGE_BADGE_ASKED, entry->row.person, &asked.base);
 }
 
-static void check(struct visit *visit, struct wf_bytes given, const char *if_unreadable)
+static void show(struct page *page, unsigned status, json_t *model)
+{
+    page->frame.here = "/check";
+    page_show_status(page, status, "check.html", TEXT_CHECK, json_incref(model));
+}
+
+static void check(struct page *page, struct wf_bytes given, const char *if_unreadable)
 {
     char digits[REGISTRY_HANDLE_TEXT];
     g_autofree char *text = g_strndup(given.length ? (const char *)given.data : "",
                                       MIN(given.length, (size_t)CREDENTIAL_MOST));
     bool is_signed = read_credential(g_strstrip(text), digits);
     if (!is_signed && !read_link(given, digits) && !read_number(text, digits)) {
-        visit_show(visit, 422, if_unreadable);
+        show(page, registry_refuse(page, 422, if_unreadable), NULL);
         return;
     }
-    if (!visit_is_ready(visit))
+    if (!registry_is_ready(page))
         return;
-    const struct registry_entry *entry = gateway_find_entry(visit->gateway, digits);
-    if (entry)
-        visit_about(visit, entry);
-    if (entry && is_signed) {
-        ask_signer(visit, entry, text);
-        return;
-    }
-    wf_put_flag(visit->model, entry ? "unsigned" : "unknown", true);
-    wf_put_flag(visit->model, "done", entry != NULL);
-    visit_show(visit, 200, NULL);
+    const struct registry_entry *entry = gateway_find_entry(page->gateway, digits);
+    json_t *model = registry_about(page, entry);
+    wf_put_flag(model, "unknown", !entry);
+    wf_put_flag(model, "unsigned", entry && !is_signed);
+    wf_put_flag(model, "done", entry && !is_signed);
+    show(page, entry && is_signed ? ask_signer(page, model, entry, text) : 200, model);
 }
 
-static struct visit begin(struct gateway *gateway, const struct wf_http_request *request)
+void serve_check(struct page *page)
 {
-    struct visit visit = visit_begin(gateway, request, "check.html", TEXT_CHECK);
-    visit.frame.here = "/check";
-    return visit;
-}
-
-void serve_check(void *context, const struct wf_http_request *request,
-                 const struct http_params *params)
-{
-    struct http_form query = {0};
-    (void)params;
-    if (!gateway_query_read(context, request, &query))
-        return;
-    struct visit visit = begin(context, request);
-    const char *typed = http_form_value(&query, "credential");
-    wf_put_text(visit.model, "typed", typed);
-    if (typed)
-        check(&visit, wf_bytes_of(typed), TEXT_NO_NUMBER);
+    if (json_array_size(page_fields(page, "credential")))
+        check(page, wf_bytes_of(page_field(page, "credential")), TEXT_NO_NUMBER);
     else
-        visit_show(&visit, 200, NULL);
-    http_form_fini(&query);
+        show(page, 200, NULL);
 }
 
-void serve_check_file(void *context, const struct wf_http_request *request,
-                      const struct http_params *params)
+void serve_check_file(struct page *page)
 {
-    struct visit visit = begin(context, request);
-    struct http_multipart reader;
-    struct http_part file;
-    (void)params;
-    if (http_multipart_open(&reader, wf_http_header(request, "Content-Type"), request->body) &&
-        http_multipart_next(&reader, &file))
-        check(&visit, file.content, TEXT_NO_FILE);
+    if (json_array_size(page_fields(page, "file"))) /* only its name was sent */
+        show(page, registry_refuse(page, 400, TEXT_NO_FILE), NULL);
     else
-        visit_show(&visit, 400, TEXT_NO_FILE);
-}
-
-void gateway_admit_file(struct gateway *gateway, const struct wf_http_request *request,
-                        struct wf_http_place *place)
-{
-    const char *length = wf_http_header(request, "Content-Length");
-    place->longest_body = FILE_MOST;
-    if (length && g_ascii_strtoull(length, NULL, 10) > FILE_MOST) {
-        struct visit visit = begin(gateway, request);
-        visit_show(&visit, 413, TEXT_FILE_TOO_LARGE);
-    }
+        check(page, page_upload(page, "file").bytes, TEXT_NO_FILE);
 }

@@ -1,7 +1,7 @@
 /* An entry's page, its certificate, and its badge picture.  GATEWAY 4.6. */
 
 #include "draw_queue.h"
-#include "registry_visit.h"
+#include "registry_pages.h"
 
 #include <glib.h>
 #include <qrencode.h>
@@ -11,12 +11,6 @@
 #include "registry_texts.def"
 
 enum { QUIET_ZONE = 4 };
-
-static const char *member(const struct visit *visit, const char *name)
-{
-    const char *text = json_string_value(json_object_get(visit->model, name));
-    return text ? text : "";
-}
 
 /* The QR code as the path of an SVG. */
 static void add_code(json_t *model, const char *url)
@@ -36,54 +30,50 @@ static void add_code(json_t *model, const char *url)
     QRcode_free(code);
 }
 
-static void add_sharing(struct visit *visit, const struct registry_entry *entry)
+static void add_sharing(json_t *model, const struct registry_entry *entry)
 {
     struct wf_civil since = wf_date_to_civil(entry->row.since);
-    g_autofree char *url = g_uri_escape_string(member(visit, "url"), NULL, FALSE);
-    g_autofree char *label = g_uri_escape_string(member(visit, "label"), NULL, FALSE);
-    g_autofree char *issuer = g_uri_escape_string(member(visit, "association_name"), NULL, FALSE);
-    wf_put(visit->model, "sharing",
+    g_autofree char *url = g_uri_escape_string(wf_text_in(model, "url"), NULL, FALSE);
+    g_autofree char *label = g_uri_escape_string(wf_text_in(model, "label"), NULL, FALSE);
+    g_autofree char *issuer =
+        g_uri_escape_string(wf_text_in(model, "association_name"), NULL, FALSE);
+    wf_put(model, "sharing",
            json_pack("{s:s, s:s, s:s, s:i, s:i}", "url", url, "label", label, "issuer", issuer,
                      "year", since.year, "month", since.month));
 }
 
-void serve_entry(void *context, const struct wf_http_request *request,
-                 const struct http_params *params)
+void serve_entry(struct page *page)
 {
-    struct visit visit = visit_begin(context, request, "entry.html", TEXT_REGISTRY);
-    const struct registry_entry *entry = visit_entry(&visit, params);
+    const struct registry_entry *entry = registry_entry_wanted(page);
     if (!entry)
         return;
-    g_autofree char *title = g_strconcat(entry->name, ", ", member(&visit, "label"), NULL);
-    g_autofree char *ended = g_strconcat(entry->name, ": ", member(&visit, "status"), NULL);
-    g_autofree char *picture = g_strconcat(member(&visit, "url"), "/badge.png", NULL);
-    bool is_active = registry_shown(entry) == WF_SHOWN_ACTIVE;
-    bool has_ended = registry_shown(entry) == WF_SHOWN_NOT;
-    visit.frame.title = is_active ? title : ended;
-    visit.frame.picture = is_active ? picture : NULL;
-    visit.frame.is_unlisted = !is_active;
-    visit.frame.script = "entry.js";
-    add_code(visit.model, member(&visit, "url"));
-    if (is_active)
-        add_sharing(&visit, entry);
+    json_t *model = registry_about(page, entry);
+    const char *title = page_format(page, "%s: %s", entry->name, wf_text_in(model, "status"));
+    page->frame.script = "entry.js";
+    add_code(model, wf_text_in(model, "url"));
+    if (registry_shown(entry) == WF_SHOWN_ACTIVE) {
+        title = page_format(page, "%s, %s", entry->name, wf_text_in(model, "label"));
+        page->frame.picture = page_format(page, "%s/badge.png", wf_text_in(model, "url"));
+        page->frame.is_unlisted = false;
+        add_sharing(model, entry);
+    }
     /* Scripts take 404 to mean "not on the registry". */
-    visit_show(&visit, has_ended ? 404 : 200, NULL);
+    page_show_status(page, registry_shown(entry) == WF_SHOWN_NOT ? 404 : 200, "entry.html", title,
+                     json_incref(model));
 }
 
 /* ---- drawings ---- */
 
-struct drawing_kind {
-    const char *name, *type, *disposition;
-};
-struct drawing_visit {
-    struct visit visit;
-    const struct drawing_kind *kind;
+struct drawn {
+    enum draw_result result;
+    size_t length;
+    uint8_t file[];
 };
 
-static void add_certificate_words(json_t *order, const struct visit *visit,
+static void add_certificate_words(json_t *order, const struct page *page, const json_t *model,
                                   const struct wf_association *association)
 {
-    const char *locale = visit->frame.locale;
+    const char *locale = page->web.locale;
     g_autofree char *fine_print =
         g_strjoin(" ", wf_in(locale, TEXT_NO_LICENSE), association->trademark_line,
                   association->copyright_line, NULL);
@@ -93,90 +83,86 @@ static void add_certificate_words(json_t *order, const struct visit *visit,
     wf_put_text(order, "endorsed_as", wf_in(locale, TEXT_ENDORSED_AS));
     wf_put_text(order, "fine_print", g_strchomp(fine_print));
     wf_put_said(order, "dates", wf_in(locale, TEXT_CERTIFICATE_DATES),
-                {"since", member(visit, "since")}, {"due", member(visit, "due")});
+                {"since", wf_text_in(model, "since")}, {"due", wf_text_in(model, "due")});
     wf_put_said(order, "numbered", wf_in(locale, TEXT_CERTIFICATE_NUMBER),
-                {"number", member(visit, "number")}, {"today", member(visit, "today")});
+                {"number", wf_text_in(model, "number")}, {"today", wf_text_in(model, "today")});
     wf_put_said(order, "check", wf_in(locale, TEXT_CERTIFICATE_CHECK),
-                {"address", wf_config_text(visit->gateway->config, "public_url")});
+                {"address", wf_config_text(page->gateway->config, "public_url")});
 }
 
 /* NULL: the logo cannot be read now. */
-static json_t *order_of(const struct visit *visit, const struct drawing_kind *kind)
+static json_t *order_of(const struct page *page, const json_t *model, const char *kind)
 {
     static const char *const shared[] = {"name", "label", "short", "line", "number", "url"};
-    const struct wf_association *association =
-        wf_policy_association(visit->gateway->policies, visit->frame.association);
-    const struct wf_branding *branding = gateway_branding(visit->gateway, association);
+    const struct wf_association *association = page->frame.policy;
+    const struct wf_branding *branding = gateway_branding(page->gateway, association);
     struct wf_buffer logo = {0};
-    if (branding->logo[0] && !gateway_logo(visit->gateway, association, &logo))
+    if (branding->logo[0] && !gateway_logo(page->gateway, association, &logo))
         return NULL;
     g_autofree char *encoded = g_base64_encode(logo.data, logo.length);
     json_t *order = json_object();
     for (size_t i = 0; i < G_N_ELEMENTS(shared); i++)
-        wf_put_text(order, shared[i], member(visit, shared[i]));
-    wf_put_text(order, "kind", kind->name);
-    wf_put_text(order, "locale", visit->frame.locale);
+        wf_put_text(order, shared[i], wf_text_in(model, shared[i]));
+    wf_put_text(order, "kind", kind);
+    wf_put_text(order, "locale", page->web.locale);
     wf_put_text(order, "association", branding->name);
     wf_put_text(order, "color", branding->color);
     wf_put_text(order, "logo", encoded);
-    if (visit->gateway->is_sandbox)
-        wf_put_text(order, "warning", wf_in(visit->frame.locale, TEXT_DRAWN_IN_SANDBOX));
-    add_certificate_words(order, visit, association);
+    if (page->gateway->is_sandbox)
+        wf_put_text(order, "warning", wf_in(page->web.locale, TEXT_DRAWN_IN_SANDBOX));
+    add_certificate_words(order, page, model, association);
     wf_buffer_fini(&logo);
     return order;
 }
 
 static void on_drawn(void *context, enum draw_result result, struct wf_bytes file)
 {
-    g_autofree struct drawing_visit *drawing = context;
-    struct visit *visit = &drawing->visit;
-    if (result == DRAW_BUSY) {
-        visit_message(visit, 503, TEXT_NOT_NOW, TEXT_NOT_DONE);
-    } else if (result != DRAW_DONE) {
-        visit_message(visit, 500, TEXT_NOT_DRAWN,
-                      result == DRAW_NO_FONT ? TEXT_NO_FONT : TEXT_PAGE_BROKEN);
-    } else {
-        struct wf_http_response response = {
-            .status = 200, .type = drawing->kind->type, .body = file};
-        http_field(&response, "Content-Disposition", drawing->kind->disposition);
-        http_field(&response, "X-Robots-Tag", "noindex");
-        wf_http_answer(visit->gateway->site.http, visit->ticket, &response);
-        json_decref(visit->model);
-    }
+    struct page *page = context;
+    struct drawn *drawn = g_malloc(sizeof *drawn + file.length);
+    drawn->result = result;
+    drawn->length = file.length;
+    if (file.length)
+        memcpy(drawn->file, file.data, file.length);
+    page_stash(page, drawn, g_free);
+    if (page_is_waiting(page)) /* else the file was at hand, and the page is still running */
+        page_run(page);
 }
 
-static void serve_drawing(struct gateway *gateway, const struct wf_http_request *request,
-                          const struct http_params *params, const struct drawing_kind *kind)
+static void serve_drawing(struct page *page, const char *kind, const char *type,
+                          const char *disposition)
 {
-    struct drawing_visit drawing = {visit_begin(gateway, request, NULL, TEXT_CERTIFICATE), kind};
-    const struct registry_entry *entry = visit_entry(&drawing.visit, params);
+    const struct registry_entry *entry = registry_entry_wanted(page);
     if (!entry)
         return;
+    const json_t *model = registry_about(page, entry);
     if (registry_shown(entry) != WF_SHOWN_ACTIVE) {
-        visit_message(&drawing.visit, 404, TEXT_NOT_DRAWN, TEXT_ONLY_ACTIVE);
+        gateway_show_message(page, 404, TEXT_NOT_DRAWN, TEXT_ONLY_ACTIVE, NULL);
         return;
     }
-    json_t *order = order_of(&drawing.visit, kind);
+    json_t *order = page_stashed(page) ? NULL : page_keep(page, order_of(page, model, kind));
     if (order)
-        draw_queue_add(gateway->drawings, order, request->client, on_drawn,
-                       g_memdup2(&drawing, sizeof drawing));
-    else
-        visit_message(&drawing.visit, 503, TEXT_NOT_NOW, TEXT_NOT_DONE);
-    json_decref(order);
+        draw_queue_add(page->gateway->drawings, order, page->client, on_drawn, page);
+    const struct drawn *drawn = page_stashed(page);
+    if (order && !drawn) {
+        page_pause(page, WF_NEVER);
+    } else if (!drawn || drawn->result == DRAW_BUSY) {
+        gateway_show_message(page, 503, TEXT_NOT_NOW, TEXT_NOT_DONE, NULL);
+    } else if (drawn->result != DRAW_DONE) {
+        gateway_show_message(page, 500, TEXT_NOT_DRAWN,
+                             drawn->result == DRAW_NO_FONT ? TEXT_NO_FONT : TEXT_PAGE_BROKEN, NULL);
+    } else if (page_send(page, 200, type, (struct wf_bytes){drawn->file, drawn->length})) {
+        http_field(&page->web.run.response, "Content-Disposition", disposition);
+        http_field(&page->web.run.response, "X-Robots-Tag", "noindex");
+    }
 }
 
-void serve_certificate(void *context, const struct wf_http_request *request,
-                       const struct http_params *params)
+void serve_certificate(struct page *page)
 {
-    static const struct drawing_kind kind = {"certificate", "application/pdf",
-                                             "attachment; filename=\"certificate.pdf\""};
-    serve_drawing(context, request, params, &kind);
+    serve_drawing(page, "certificate", "application/pdf",
+                  "attachment; filename=\"certificate.pdf\"");
 }
 
-void serve_badge_picture(void *context, const struct wf_http_request *request,
-                         const struct http_params *params)
+void serve_badge_picture(struct page *page)
 {
-    static const struct drawing_kind kind = {"badge", "image/png",
-                                             "inline; filename=\"badge.png\""};
-    serve_drawing(context, request, params, &kind);
+    serve_drawing(page, "badge", "image/png", "inline; filename=\"badge.png\"");
 }

@@ -2,8 +2,8 @@
  * number beside their own name.  Opening a link changes nothing, because mail scanners open them too.
  * GATEWAY 4.8. */
 
+#include "registry_pages.h"
 #include "registry_preferences.h"
-#include "registry_visit.h"
 #include "wf_seal.h"
 #include "wf_validate.h"
 
@@ -17,49 +17,34 @@
 
 enum { LETTERS_OF_ONE_CLIENT = 30 };
 
-/* A field of the posted form without blanks around it; NULL if it is missing or the form is malformed. */
-static char *field_of(const struct wf_http_request *request, const char *name)
+/* Counts once a letter that a stranger causes.  False: it is beyond the hour's limits. */
+static bool may_mail(struct page *page)
 {
-    struct http_form form = {0};
-    struct wf_error error = {0};
-    char *value = http_form_read(&form, request->body, &error) == 0
-                      ? g_strdup(http_form_value(&form, name))
-                      : NULL;
-    http_form_fini(&form);
-    return value ? g_strstrip(value) : NULL;
-}
-
-/* Counts a letter that a stranger causes.  Beyond the hour's limits, answers and returns false. */
-static bool may_mail(struct visit *visit, uint64_t client)
-{
-    struct gateway_letters *letters = &visit->gateway->letters;
+    struct gateway_letters *letters = &page->gateway->letters;
     unsigned own = 0;
-    if (visit->gateway->monotonic >= letters->until)
-        *letters = (struct gateway_letters){.until = visit->gateway->monotonic + WF_HOUR};
+    if (!page_is_first_run(page))
+        return true;
+    if (page->gateway->monotonic >= letters->until)
+        *letters = (struct gateway_letters){.until = page->gateway->monotonic + WF_HOUR};
     for (size_t i = 0; i < letters->count; i++)
-        own += letters->clients[i] == client;
-    if (own == LETTERS_OF_ONE_CLIENT || letters->count == G_N_ELEMENTS(letters->clients)) {
-        visit_show(visit, 429, TEXT_TOO_MANY_LETTERS);
+        own += letters->clients[i] == page->client;
+    if (own == LETTERS_OF_ONE_CLIENT || letters->count == G_N_ELEMENTS(letters->clients))
         return false;
-    }
-    letters->clients[letters->count++] = client;
+    letters->clients[letters->count++] = page->client;
     return true;
 }
 
-/* Opens the token and reads what it is about.  On failure, answers and returns false. */
-static bool open_link(struct visit *visit, const char *kind, const char *token,
-                      struct wf_link *link)
+/* Opens the token and reads what it is about, but not again after the act, whose result must be told even if the
+ * store has gone.  On failure, answers and returns false. */
+static bool open_link(struct page *page, const char *kind, struct wf_link *link)
 {
-    visit->frame.quiet = visit->frame.is_unlisted = true;
-    if (!wf_entry_link_open(visit->gateway->person_key, kind, token, link)) {
-        visit_message(visit, 404, TEXT_LINK_BROKEN, TEXT_LINK_BROKEN_HELP);
-        return false;
-    }
-    if (!registry_preferences_read(visit->gateway, wf_partition(link->id))) {
-        visit_message(visit, 503, TEXT_NOT_NOW, TEXT_NOT_DONE);
-        return false;
-    }
-    return visit_is_ready(visit);
+    page->frame.quiet = page->frame.is_unlisted = true;
+    if (!wf_entry_link_open(page->gateway->person_key, kind, page->web.params.values[0], link))
+        gateway_show_message(page, 404, TEXT_LINK_BROKEN, TEXT_LINK_BROKEN_HELP, NULL);
+    else if (page_is_first_run(page) &&
+             !registry_preferences_read(page->gateway, wf_partition(link->id)))
+        gateway_show_message(page, 503, TEXT_NOT_NOW, TEXT_NOT_DONE, NULL);
+    return page_may_answer(page) && registry_is_ready(page);
 }
 
 /* ---- watchers ---- */
@@ -77,154 +62,140 @@ static char *watcher_id(const struct gateway *gateway, const char *email)
                        sodium_bin2hex(digits, sizeof digits, digest, WF_WATCHER_DIGITS / 2), NULL);
 }
 
-static void ask_to_watch(struct visit *visit, const struct registry_entry *entry, const char *email)
+static unsigned ask_to_watch(struct page *page, json_t *model, const struct registry_entry *entry)
 {
-    g_autofree char *id = watcher_id(visit->gateway, email);
     Endorse__V1__WatchAsked asked = ENDORSE__V1__WATCH_ASKED__INIT;
     asked.association = (char *)entry->row.association;
     asked.entry = (char *)entry->handle;
     asked.person_id = (char *)entry->row.person;
-    asked.language = (char *)wf_language_known(visit->frame.locale);
+    asked.language = (char *)wf_language_known(page->web.locale);
     asked.shown = registry_shown(entry);
-    asked.email = (char *)email;
-    visit_ask(visit, WF_MESSAGE_WATCH_ASKED, id, &asked.base);
+    asked.email = (char *)page_field(page, "email");
+    if (!wf_email_is_valid(asked.email))
+        return registry_refuse(page, 422, TEXT_BAD_EMAIL);
+    if (!may_mail(page))
+        return registry_refuse(page, 429, TEXT_TOO_MANY_LETTERS);
+    return registry_send(page, model, WF_MESSAGE_WATCH_ASKED,
+                         page_own(page, watcher_id(page->gateway, asked.email)), &asked.base);
 }
 
-void serve_follow(void *context, const struct wf_http_request *request,
-                  const struct http_params *params)
+void serve_follow(struct page *page)
 {
-    struct visit visit = visit_begin(context, request, "follow.html", TEXT_FOLLOW);
-    const struct registry_entry *entry = visit_entry(&visit, params);
+    const struct registry_entry *entry = registry_entry_wanted(page);
     if (!entry)
         return;
-    g_autofree char *email = field_of(request, "email");
-    wf_put_text(visit.model, "email", email);
-    if (request->method != WF_HTTP_POST)
-        visit_show(&visit, 200, NULL);
-    else if (!email || !wf_email_is_valid(email))
-        visit_show(&visit, 422, TEXT_BAD_EMAIL);
-    else if (may_mail(&visit, request->client))
-        ask_to_watch(&visit, entry, email);
+    json_t *model = registry_about(page, entry);
+    unsigned status = page->web.is_post ? ask_to_watch(page, model, entry) : 200;
+    page_show_status(page, status, "follow.html", TEXT_FOLLOW, json_incref(model));
 }
 
-static void answer_watch(struct visit *visit, const struct wf_link *link, const char *choice)
+static unsigned answer_watch(struct page *page, json_t *model, const struct wf_link *link)
 {
     Endorse__V1__WatchNamed named = ENDORSE__V1__WATCH_NAMED__INIT;
-    if (!choice ||
-        !g_strv_contains((const char *[]){"confirm", "stop", "stop_all", NULL}, choice)) {
-        visit_show(visit, 400, TEXT_BAD_CHOICE);
-        return;
-    }
-    wf_put_flag(visit->model, choice, true);
+    const char *choice = page_field(page, "do");
+    if (!g_strv_contains((const char *[]){"confirm", "stop", "stop_all", NULL}, choice))
+        return registry_refuse(page, 400, TEXT_BAD_CHOICE);
+    wf_put_flag(model, choice, true);
     named.number = strcmp(choice, "stop_all") == 0 ? 0 : link->request;
-    visit_ask(visit,
-              strcmp(choice, "confirm") == 0 ? WF_MESSAGE_WATCH_CONFIRMED
-                                             : WF_MESSAGE_WATCH_STOPPED,
-              link->id, &named.base);
+    return registry_send(page, model,
+                         strcmp(choice, "confirm") == 0 ? WF_MESSAGE_WATCH_CONFIRMED
+                                                        : WF_MESSAGE_WATCH_STOPPED,
+                         link->id, &named.base);
 }
 
-void serve_watcher(void *context, const struct wf_http_request *request,
-                   const struct http_params *params)
+void serve_watcher(struct page *page)
 {
-    struct gateway *gateway = context;
-    struct visit visit = visit_begin(gateway, request, "watcher.html", TEXT_FOLLOW);
+    struct gateway *gateway = page->gateway;
     struct wf_link link;
-    if (!open_link(&visit, "watcher", params->values[0], &link))
+    if (!open_link(page, "watcher", &link))
         return;
     const struct registry_watch *watch = registry_preferences_watch(gateway->preferences, &link);
-    const struct registry_entry *entry = watch ? gateway_find_entry(gateway, watch->handle) : NULL;
-    g_autofree char *choice = field_of(request, "do");
-    if (entry)
-        visit_about(&visit, entry);
-    wf_put_flag(visit.model, "is_over", !watch);
-    wf_put_flag(visit.model, "is_open", watch && !watch->told);
-    wf_put_flag(visit.model, "is_running", watch && watch->told);
-    if (request->method == WF_HTTP_POST)
-        answer_watch(&visit, &link, choice);
-    else
-        visit_show(&visit, 200, NULL);
+    if (watch) /* once it is stopped, the page still names its entry */
+        page_stash(page, g_memdup2(watch, sizeof *watch), g_free);
+    watch = page_stashed(page);
+    json_t *model = registry_about(page, watch ? gateway_find_entry(gateway, watch->handle) : NULL);
+    wf_put_flag(model, "is_over", !watch);
+    wf_put_flag(model, "is_open", watch && !watch->told);
+    wf_put_flag(model, "is_running", watch && watch->told);
+    unsigned status = page->web.is_post ? answer_watch(page, model, &link) : 200;
+    page_show_status(page, status, "watcher.html", TEXT_FOLLOW, json_incref(model));
 }
 
 /* ---- listings ---- */
 
-static Endorse__V1__Listing listing_of(const struct visit *visit,
-                                       const struct registry_entry *entry)
+static Endorse__V1__Listing listing_of(const struct page *page, const struct registry_entry *entry)
 {
     Endorse__V1__Listing listing = ENDORSE__V1__LISTING__INIT;
     listing.association = (char *)entry->row.association;
     listing.person_id = (char *)entry->row.person;
-    listing.language = (char *)wf_language_known(visit->frame.locale);
+    listing.language = (char *)wf_language_known(page->web.locale);
     return listing;
 }
 
-/* If the association shows neither places nor numbers, answers and returns false. */
-static bool may_choose(struct visit *visit)
+/* If there is no entry, or its association shows neither places nor numbers, answers and returns NULL. */
+static json_t *listing_model(struct page *page, const struct registry_entry *entry)
 {
-    if (wf_flag_in(visit->model, "may_choose"))
-        return true;
-    visit_message(visit, 404, TEXT_LISTING, TEXT_NO_LISTING);
-    return false;
+    json_t *model = registry_about(page, entry);
+    if (!entry)
+        gateway_show_message(page, 404, TEXT_NO_ENTRY, TEXT_NO_ENTRY_HELP, NULL);
+    else if (!wf_flag_in(model, "may_choose"))
+        gateway_show_message(page, 404, TEXT_LISTING, TEXT_NO_LISTING, NULL);
+    return page_may_answer(page) ? model : NULL;
 }
 
-void serve_listing_link(void *context, const struct wf_http_request *request,
-                        const struct http_params *params)
+static unsigned ask_for_link(struct page *page, json_t *model, const struct registry_entry *entry)
 {
-    struct visit visit = visit_begin(context, request, "listing_link.html", TEXT_LISTING);
-    const struct registry_entry *entry = visit_entry(&visit, params);
-    if (!entry || !may_choose(&visit))
+    Endorse__V1__Listing listing = listing_of(page, entry);
+    if (!may_mail(page))
+        return registry_refuse(page, 429, TEXT_TOO_MANY_LETTERS);
+    return registry_send(page, model, WF_MESSAGE_LISTING_WANTED, entry->handle, &listing.base);
+}
+
+void serve_listing_link(struct page *page)
+{
+    const struct registry_entry *entry = registry_entry_wanted(page);
+    json_t *model = entry ? listing_model(page, entry) : NULL;
+    if (!model)
         return;
-    Endorse__V1__Listing listing = listing_of(&visit, entry);
-    if (request->method != WF_HTTP_POST)
-        visit_show(&visit, 200, NULL);
-    else if (may_mail(&visit, request->client))
-        visit_ask(&visit, WF_MESSAGE_LISTING_WANTED, entry->handle, &listing.base);
+    unsigned status = page->web.is_post ? ask_for_link(page, model, entry) : 200;
+    page_show_status(page, status, "listing_link.html", TEXT_LISTING, json_incref(model));
 }
 
-static void choose_listing(struct visit *visit, const struct wf_http_request *request,
-                           const struct registry_entry *entry, const struct wf_link *link)
+static unsigned choose_listing(struct page *page, json_t *model, const struct registry_entry *entry,
+                               const struct wf_link *link)
 {
-    Endorse__V1__Listing listing = listing_of(visit, entry);
-    g_autofree char *place = field_of(request, "place");
-    g_autofree char *number = field_of(request, "number");
-    g_autofree char *button = field_of(request, "do");
+    Endorse__V1__Listing listing = listing_of(page, entry);
+    const char *place = registry_line(page, "place");
     listing.link_until = link->request;
-    listing.shows_number = number != NULL;
-    listing.place = place ? place : listing.place;
-    wf_put_text(visit->model, "place", place);
-    wf_put_flag(visit->model, "shows_number", listing.shows_number);
-    if (!button)
-        visit_show(visit, 400, TEXT_BAD_CHOICE);
-    else if (place && *place && !wf_text_is_clean(place, strlen(place), REGISTRY_PLACE_MAX))
-        visit_show(visit, 422, TEXT_BAD_PLACE);
-    else
-        visit_ask(visit, WF_MESSAGE_LISTING_CHOSEN, entry->handle, &listing.base);
+    listing.shows_number = json_array_size(page_fields(page, "number")) > 0;
+    listing.place = (char *)place;
+    wf_put_text(model, "place", place);
+    wf_put_flag(model, "shows_number", listing.shows_number);
+    if (!page_field(page, "do")[0])
+        return registry_refuse(page, 400, TEXT_BAD_CHOICE);
+    if (*place && !wf_text_is_clean(place, strlen(place), REGISTRY_PLACE_MAX))
+        return registry_refuse(page, 422, TEXT_BAD_PLACE);
+    return registry_send(page, model, WF_MESSAGE_LISTING_CHOSEN, entry->handle, &listing.base);
 }
 
-void serve_listing(void *context, const struct wf_http_request *request,
-                   const struct http_params *params)
+void serve_listing(struct page *page)
 {
-    struct gateway *gateway = context;
-    struct visit visit = visit_begin(gateway, request, "listing.html", TEXT_LISTING);
     struct wf_link link;
-    if (!open_link(&visit, "listing", params->values[0], &link))
-        return;
-    const struct registry_entry *entry = gateway_find_entry(gateway, link.id);
-    if (!entry) {
-        visit_message(&visit, 404, TEXT_NO_ENTRY, TEXT_NO_ENTRY_HELP);
-        return;
-    }
-    visit_about(&visit, entry);
-    if (!may_choose(&visit))
-        return;
     bool is_ended = false;
-    if (!registry_preferences_link_ended(gateway, &link, &is_ended)) {
-        visit_message(&visit, 503, TEXT_NOT_NOW, TEXT_NOT_DONE);
-    } else if (is_ended || wf_worker_now(gateway->worker) >= link.request * WF_MINUTE) {
-        visit.template_name = "listing_link.html";
-        visit_show(&visit, 410, TEXT_LINK_EXPIRED);
-    } else if (request->method == WF_HTTP_POST) {
-        choose_listing(&visit, request, entry, &link);
+    if (!open_link(page, "listing", &link))
+        return;
+    const struct registry_entry *entry = gateway_find_entry(page->gateway, link.id);
+    json_t *model = listing_model(page, entry);
+    if (!entry || !model)
+        return;
+    if (page_is_first_run(page) &&
+        !registry_preferences_link_ended(page->gateway, &link, &is_ended)) {
+        gateway_show_message(page, 503, TEXT_NOT_NOW, TEXT_NOT_DONE, NULL);
+    } else if (is_ended || page->web.now >= link.request * WF_MINUTE) {
+        page_problem(page, NULL, TEXT_LINK_EXPIRED);
+        page_show_status(page, 410, "listing_link.html", TEXT_LISTING, json_incref(model));
     } else {
-        visit_show(&visit, 200, NULL);
+        unsigned status = page->web.is_post ? choose_listing(page, model, entry, &link) : 200;
+        page_show_status(page, status, "listing.html", TEXT_LISTING, json_incref(model));
     }
 }

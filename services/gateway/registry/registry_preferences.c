@@ -1,6 +1,6 @@
 #include "registry_preferences.h"
 
-#include "registry_visit.h"
+#include "registry_pages.h"
 #include "wf_people.h"
 #include "wf_personal.h"
 
@@ -158,9 +158,16 @@ bool registry_preferences_link_ended(struct gateway *gateway, const struct wf_li
 /* ---- comparing ---- */
 
 /* If a report is lost, the difference is still there at the next try. */
-static void ignore_answer(void *context, const struct wf_outcome *outcome)
+static void report(struct page *page)
 {
-    (void)context, (void)outcome;
+    const struct registry_watch *watch = page_stashed(page);
+    Endorse__V1__WatchNamed seen = ENDORSE__V1__WATCH_NAMED__INIT;
+    seen.number = watch->link.request;
+    seen.shown = watch->told;
+    (void)page_act(page,
+                   &(struct page_call){.message = WF_MESSAGE_WATCH_SEEN,
+                                       .to = page_format(page, "intake/watcher/%s", watch->link.id),
+                                       .payload = &seen.base});
 }
 
 static bool report_change(struct gateway *gateway, struct registry_watch *watch)
@@ -169,14 +176,15 @@ static bool report_change(struct gateway *gateway, struct registry_watch *watch)
         registry_feed_list(&gateway->registry, gateway->policies, watch->association);
     if (!list || !watch->told || gateway->monotonic < watch->retry_at)
         return false;
-    Endorse__V1__WatchNamed seen = ENDORSE__V1__WATCH_NAMED__INIT;
-    seen.number = watch->link.request;
-    seen.shown = registry_shown(registry_list_find(list, watch->handle));
-    if (seen.shown == watch->told)
+    struct registry_watch seen = *watch;
+    seen.told = registry_shown(registry_list_find(list, watch->handle));
+    if (seen.told == watch->told)
         return false;
     watch->retry_at = gateway->monotonic + GATEWAY_ASK_MS;
-    gateway_ask_intake(gateway, WF_MESSAGE_WATCH_SEEN, watch->link.id, &seen.base, ignore_answer,
-                       NULL);
+    struct page *work = page_create(&gateway->site, report);
+    work->gateway = gateway;
+    page_stash(work, g_memdup2(&seen, sizeof seen), g_free);
+    page_run(work);
     return true;
 }
 

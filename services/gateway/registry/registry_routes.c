@@ -2,7 +2,7 @@
 
 #include "gateway.h"
 #include "gateway_labels.h"
-#include "registry_visit.h"
+#include "registry_pages.h"
 #include "wf_say.h"
 
 #include <stdlib.h>
@@ -15,7 +15,7 @@
 struct look {
     const struct wf_association *association;
     struct registry_list *list;
-    struct http_form query_form;
+    const json_t *fields;
     struct registry_query query;
     struct registry_result *result;
     const char *status; /* as it was asked for */
@@ -26,15 +26,15 @@ struct look {
 static size_t number_of(const char *text, size_t most)
 {
     char *end = NULL;
-    if (!text || !*text || strspn(text, "0123456789") != strlen(text) || strlen(text) > 7)
+    if (!*text || strspn(text, "0123456789") != strlen(text) || strlen(text) > 7)
         return 0;
     size_t number = (size_t)strtoul(text, &end, 10);
     return number > most ? most : number;
 }
 
-static const char *text_of(const struct http_form *form, const char *name)
+static const char *text_of(const struct look *look, const char *name)
 {
-    const char *text = http_form_value(form, name);
+    const char *text = json_string_value(json_array_get(json_object_get(look->fields, name), 0));
     return text ? text : "";
 }
 
@@ -42,7 +42,7 @@ static const char *text_of(const struct http_form *form, const char *name)
  * inactive registry is off, it is empty. */
 static bool status_of(struct look *look)
 {
-    look->status = text_of(&look->query_form, "status");
+    look->status = text_of(look, "status");
     bool is_all = strcmp(look->status, "all") == 0;
     look->query.status = is_all ? "" : *look->status ? look->status : "active";
     return strcmp(look->query.status, "active") == 0 ||
@@ -50,26 +50,22 @@ static bool status_of(struct look *look)
 }
 
 /* Returns false for an unknown association (*field is NULL) or an invalid parameter (*field names it). */
-static bool look_begin(struct gateway *gateway, const struct wf_http_request *request,
-                       const char *id, struct look *look, const char **field)
+static bool look_begin(struct gateway *gateway, const json_t *fields, const char *id,
+                       struct look *look, const char **field)
 {
-    struct wf_error error = {0};
-    struct wf_bytes bytes = wf_bytes_of(request->query);
     *field = NULL;
-    *look = (struct look){.association = registry_association(gateway->policies, id)};
+    *look =
+        (struct look){.association = registry_association(gateway->policies, id), .fields = fields};
     if (!look->association)
         return false;
     look->list = registry_feed_list(&gateway->registry, gateway->policies, id);
-    *field = "query";
-    if (http_form_read(&look->query_form, bytes, &error) != 0)
-        return false;
-    const char *category = text_of(&look->query_form, "category");
-    look->query.name = text_of(&look->query_form, "name");
+    const char *category = text_of(look, "category");
+    look->query.name = text_of(look, "name");
     look->query.category = gateway_category_find(category);
     *field = "category";
     if (*category && !look->query.category)
         return false;
-    const char *line = text_of(&look->query_form, "line");
+    const char *line = text_of(look, "line");
     look->query.line = gateway_line_find(line);
     *field = "line";
     if (*line && !look->query.line)
@@ -85,7 +81,7 @@ static void look_do(struct look *look)
 {
     look->result = calloc(1, sizeof *look->result);
     WF_ASSERT(look->result);
-    look->page = number_of(http_form_value(&look->query_form, "page"), 100000);
+    look->page = number_of(text_of(look, "page"), 100000);
     if (!look->page)
         look->page = 1;
     look->query.offset = (look->page - 1) * look->query.limit;
@@ -103,47 +99,33 @@ static struct registry_page page_of(struct gateway *gateway, const struct look *
     return page;
 }
 
-static void look_end(struct look *look)
+void serve_registry(struct page *page)
 {
-    http_form_fini(&look->query_form);
-    free(look->result);
-}
-
-static void serve_list(struct gateway *gateway, const struct wf_http_request *request,
-                       const char *id, bool is_embedded)
-{
-    struct visit visit = visit_begin(gateway, request, "registry.html", TEXT_REGISTRY);
+    struct gateway *gateway = page->gateway;
+    const char *id = page->web.params.values[0], *field;
     struct look look;
-    const char *field;
-    visit.frame.is_embedded = visit.frame.is_unlisted = is_embedded;
-    gateway_frame_for(gateway, &visit.frame, registry_association(gateway->policies, id));
-    if (!look_begin(gateway, request, id, &look, &field)) {
-        visit_message(&visit, field ? 400 : 404, field ? TEXT_BAD_SEARCH : TEXT_NO_REGISTRY,
-                      field ? TEXT_BAD_SEARCH_HELP : TEXT_SEE_HOME_PAGE);
-    } else if (visit_is_ready(&visit)) {
+    gateway_page_for(page, registry_association(gateway->policies, id));
+    if (!look_begin(gateway, page->web.fields, id, &look, &field)) {
+        gateway_show_message(page, field ? 400 : 404, field ? TEXT_BAD_SEARCH : TEXT_NO_REGISTRY,
+                             field ? TEXT_BAD_SEARCH_HELP : TEXT_SEE_HOME_PAGE, NULL);
+    } else if (registry_is_ready(page)) {
+        look.query.name = registry_line(page, "name");
         look.query.limit = REGISTRY_PAGE_ROWS;
         look.query.order = REGISTRY_BY_LAST_NAME;
         look_do(&look);
-        struct registry_page page = page_of(gateway, &look, visit.frame.locale);
-        page.is_embedded = is_embedded;
+        struct registry_page list = page_of(gateway, &look, page->web.locale);
+        list.is_embedded = page->frame.is_embedded;
         /* Search engines would keep the names after the list is turned off. */
-        visit.frame.is_unlisted |= strcmp(look.query.status, "active") != 0;
-        (void)json_object_update_new(visit.model, registry_page_model(&page));
-        visit_show(&visit, 200, NULL);
+        page->frame.is_unlisted |= strcmp(look.query.status, "active") != 0;
+        page_show(page, "registry.html", TEXT_REGISTRY, registry_page_model(&list));
     }
-    look_end(&look);
+    free(look.result);
 }
 
-void serve_registry(void *context, const struct wf_http_request *request,
-                    const struct http_params *params)
+void serve_embedded(struct page *page)
 {
-    serve_list(context, request, params->values[0], false);
-}
-
-void serve_embedded(void *context, const struct wf_http_request *request,
-                    const struct http_params *params)
-{
-    serve_list(context, request, params->values[0], true);
+    page->frame.is_embedded = page->frame.is_unlisted = true;
+    serve_registry(page);
 }
 
 static void send_with_tag(struct gateway *gateway, const struct wf_http_request *request,
@@ -171,19 +153,20 @@ void serve_registry_json(void *context, const struct wf_http_request *request,
     struct gateway *gateway = context;
     struct look look;
     const char *field;
-    if (!look_begin(gateway, request, params->values[0], &look, &field)) {
+    json_auto_t *fields = json_object();
+    (void)page_fields_read(fields, wf_bytes_of(request->query), false);
+    if (!look_begin(gateway, fields, params->values[0], &look, &field)) {
         gateway_send_problem(gateway, request->ticket, field ? 400 : 404,
                              field ? TEXT_BAD_QUERY : TEXT_REGISTRY_UNKNOWN, field, NULL);
     } else if (!gateway->registry.ready) {
         gateway_send_busy(gateway, request->ticket, 503, WF_SECOND, TEXT_REGISTRY_UNREAD);
     } else {
-        look.query.limit =
-            number_of(http_form_value(&look.query_form, "limit"), REGISTRY_LIMIT_MAX);
+        look.query.limit = number_of(text_of(&look, "limit"), REGISTRY_LIMIT_MAX);
         if (!look.query.limit)
             look.query.limit = REGISTRY_PAGE_ROWS;
         look_do(&look);
         struct registry_page page = page_of(gateway, &look, NULL);
         send_with_tag(gateway, request, registry_json(&page));
     }
-    look_end(&look);
+    free(look.result);
 }

@@ -1,16 +1,16 @@
 /* /registry: one search over all associations.  GATEWAY 4.2. */
 
-#include "registry_visit.h"
+#include "registry_pages.h"
 
 #include <glib.h>
 #include <string.h>
 
 #include "registry_texts.def"
 
-static json_t *rows_of(const struct visit *visit, const struct registry_entry *const *entries,
-                       size_t count)
+static json_t *rows_of(struct gateway *gateway, const char *locale,
+                       const struct registry_entry *const *entries, size_t count)
 {
-    const struct wf_policy_book *policies = visit->gateway->policies;
+    const struct wf_policy_book *policies = gateway->policies;
     struct registry_page pages[WF_ASSOCIATIONS_MAX] = {0};
     json_t *rows = json_array();
     for (size_t i = 0; i < count; i++) {
@@ -18,7 +18,7 @@ static json_t *rows_of(const struct visit *visit, const struct registry_entry *c
             wf_policy_association(policies, entries[i]->row.association);
         struct registry_page *page = &pages[association - policies->associations];
         if (!page->id)
-            *page = gateway_registry_page(visit->gateway, association, visit->frame.locale);
+            *page = gateway_registry_page(gateway, association, locale);
         json_t *row = registry_row_model(page, entries[i]);
         wf_put_text(row, "association_name", page->name);
         (void)json_array_append_new(rows, row);
@@ -26,25 +26,24 @@ static json_t *rows_of(const struct visit *visit, const struct registry_entry *c
     return rows;
 }
 
-static void search(struct visit *visit, const char *name, size_t page)
+static void search(struct gateway *gateway, const char *locale, const char *name, size_t page,
+                   json_t *model)
 {
-    const struct wf_policy_book *policies = visit->gateway->policies;
-    const char *locale = visit->frame.locale;
+    const struct wf_policy_book *policies = gateway->policies;
     g_autofree struct registry_result *result = g_new0(struct registry_result, 1);
     g_autofree char *escaped = g_uri_escape_string(name, NULL, FALSE);
     struct registry_query query = {.name = name, .limit = page * REGISTRY_SEARCH_ROWS};
     for (int i = 0; i < policies->count; i++) {
-        query.status = registry_feed_shows_inactive(&visit->gateway->registry, policies,
-                                                    &policies->associations[i])
-                           ? ""
-                           : "active";
-        registry_list_gather(visit->gateway->registry.lists[i], &query, result);
+        query.status =
+            registry_feed_shows_inactive(&gateway->registry, policies, &policies->associations[i])
+                ? ""
+                : "active";
+        registry_list_gather(gateway->registry.lists[i], &query, result);
     }
     size_t first = MIN(query.limit - REGISTRY_SEARCH_ROWS, result->count);
     bool has_more = result->total > result->count;
-    json_t *model = visit->model;
-    wf_put(model, "entries", rows_of(visit, result->rows + first, result->count - first));
-    wf_put(model, "near", rows_of(visit, result->near, result->near_count));
+    wf_put(model, "entries", rows_of(gateway, locale, result->rows + first, result->count - first));
+    wf_put(model, "near", rows_of(gateway, locale, result->near, result->near_count));
     wf_put_text(model, "tally",
                 wf_counted(result->total, wf_in(locale, TEXT_ENDORSEMENT),
                            wf_in(locale, TEXT_ENDORSEMENTS)));
@@ -58,26 +57,18 @@ static void search(struct visit *visit, const char *name, size_t page)
                   has_more && query.limit < REGISTRY_LIMIT_MAX ? (int64_t)page + 1 : 0);
 }
 
-void serve_search(void *context, const struct wf_http_request *request,
-                  const struct http_params *params)
+void serve_search(struct page *page)
 {
-    struct http_form query = {0};
-    int64_t page = 1;
-    (void)params;
-    if (!gateway_query_read(context, request, &query))
-        return;
-    struct visit visit = visit_begin(context, request, "search.html", TEXT_SEARCH_ALL);
-    const char *typed = http_form_value(&query, "name");
-    g_autofree char *name = g_strdup(typed ? typed : "");
-    wf_put_text(visit.model, "query_name", g_strstrip(name));
+    const char *name = registry_line(page, "name"), *wanted = page_field(page, "page");
+    guint64 number = 1;
     if (strlen(name) > REGISTRY_SEARCH_MAX ||
-        !gateway_query_number(&query, "page", 1, 1, REGISTRY_LIMIT_MAX / REGISTRY_SEARCH_ROWS,
-                              &page)) {
-        visit_message(&visit, 400, TEXT_BAD_SEARCH, TEXT_BAD_SEARCH_HELP);
-    } else if (visit_is_ready(&visit)) {
+        (*wanted && !g_ascii_string_to_unsigned(
+                        wanted, 10, 1, REGISTRY_LIMIT_MAX / REGISTRY_SEARCH_ROWS, &number, NULL))) {
+        gateway_show_message(page, 400, TEXT_BAD_SEARCH, TEXT_BAD_SEARCH_HELP, NULL);
+    } else if (registry_is_ready(page)) {
+        json_t *model = json_pack("{s:s}", "query_name", name);
         if (*name)
-            search(&visit, name, (size_t)page);
-        visit_show(&visit, 200, NULL);
+            search(page->gateway, page->web.locale, name, number, model);
+        page_show(page, "search.html", TEXT_SEARCH_ALL, model);
     }
-    http_form_fini(&query);
 }

@@ -23,24 +23,21 @@ static json_t *paragraphs_of(const char *text)
     return array;
 }
 
-void serve_ethics(void *context, const struct wf_http_request *request,
-                  const struct http_params *params)
+void serve_ethics(struct page *page)
 {
-    struct gateway *gateway = context;
     const struct wf_association *association =
-        registry_association(gateway->policies, params->values[0]);
-    struct gateway_frame frame = gateway_public_frame(gateway, request, TEXT_ETHICS, NULL);
+        registry_association(page->gateway->policies, page->web.params.values[0]);
+    gateway_page_in_english(page, NULL);
     if (!association) {
-        gateway_send_message(gateway, request->ticket, 404, &frame, TEXT_NO_ASSOCIATION,
-                             TEXT_SEE_HOME_PAGE, NULL);
+        gateway_show_message(page, 404, TEXT_NO_ASSOCIATION, TEXT_SEE_HOME_PAGE, NULL);
         return;
     }
-    const struct wf_ethics *code = wf_ethics_of(gateway->ethics, association->id);
+    const struct wf_ethics *code = wf_ethics_of(page->gateway->ethics, association->id);
     json_t *model = json_object();
     wf_put_text(model, "id", association->id);
-    gateway_frame_for(gateway, &frame, association);
+    gateway_page_for(page, association);
     wf_put_text(model, "title", code->title);
     wf_put_text(model, "version", code->version);
     wf_put(model, "paragraphs", paragraphs_of(code->text));
-    gateway_send_html(gateway, request->ticket, 200, "ethics.html", model, &frame);
+    page_show(page, "ethics.html", TEXT_ETHICS, model);
 }

@@ -20,14 +20,10 @@ enum { BOXES = 2, FILES_PER_TURN = 128, VISITORS_MAX = 64 };
 
 struct found {
     wf_time changed;
-    unsigned box;
     char file[];
 };
 struct visitor {
-    uint64_t ticket;
-    size_t page;
-    struct gateway_frame frame;
-    gateway_mail_keys_f *done; /* instead of a page */
+    gateway_mail_keys_f *done;
     void *context;
 };
 /* Sorting by date takes a stat() of every file, which can take seconds.  So the maildir is read a few files per
@@ -79,18 +75,6 @@ bool gateway_mail_read(const struct gateway *gateway, const char *file, struct m
     return found;
 }
 
-/* True if the page exists for this visitor; otherwise it has been answered. */
-static bool is_served(struct gateway *gateway, const struct wf_http_request *request,
-                      struct gateway_frame *frame)
-{
-    *frame = gateway_public_frame(gateway, request, TEXT_SANDBOX_MAIL, "/sandbox/mail");
-    if (gateway->sandbox_mail)
-        return gateway_admits_operator(gateway, request);
-    gateway_send_message(gateway, request->ticket, 404, frame, TEXT_NOT_FOUND, TEXT_NOT_FOUND_HELP,
-                         NULL);
-    return false;
-}
-
 static void add_file(struct mail_scan *scan, const char *file)
 {
     struct stat status;
@@ -100,7 +84,6 @@ static void add_file(struct mail_scan *scan, const char *file)
         return;
     struct found *found = g_malloc(sizeof *found + strlen(file) + 1);
     found->changed = (wf_time)status.st_mtim.tv_sec * 1000 + status.st_mtim.tv_nsec / 1000000;
-    found->box = scan->box;
     memcpy(found->file, file, strlen(file) + 1);
     (void)g_sequence_insert_sorted(scan->found, found, newest_first, NULL);
 }
@@ -121,21 +104,6 @@ static void scan_next(const struct gateway *gateway, struct mail_scan *scan)
         (void)closedir(scan->folder);
     scan->folder = NULL;
     scan->box++;
-}
-
-static void send_list(struct gateway *gateway, GSequence *all, const struct visitor *visitor)
-{
-    size_t count = (size_t)g_sequence_get_length(all), shown = 0;
-    size_t pages = count ? (count + MAIL_PAGE_ROWS - 1) / MAIL_PAGE_ROWS : 1;
-    size_t page = MIN(visitor->page, pages);
-    struct mail *mails = g_malloc0_n(MAIL_PAGE_ROWS, sizeof *mails);
-    for (size_t i = (page - 1) * MAIL_PAGE_ROWS; i < count && i < page * MAIL_PAGE_ROWS; i++) {
-        const struct found *found = g_sequence_get(g_sequence_get_iter_at_pos(all, (int)i));
-        shown += read_mail(gateway, found->box, found->file, &mails[shown], NULL);
-    }
-    gateway_send_html(gateway, visitor->ticket, 200, "mail_list.html",
-                      mail_list_model(mails, shown, page, pages, count), &visitor->frame);
-    g_free(mails);
 }
 
 static char **keys_of(GSequence *all)
@@ -164,10 +132,7 @@ bool gateway_mail_turn(struct gateway *gateway)
         scan_next(gateway, scan);
     if (scan->box < BOXES)
         return true;
-    if (scan->visitors[0].done)
-        scan->visitors[0].done(scan->visitors[0].context, keys_of(scan->found));
-    else
-        send_list(gateway, scan->found, &scan->visitors[0]);
+    scan->visitors[0].done(scan->visitors[0].context, keys_of(scan->found));
     scan->waiting--;
     memmove(&scan->visitors[0], &scan->visitors[1], scan->waiting * sizeof scan->visitors[0]);
     if (--scan->served == 0) {
@@ -188,53 +153,76 @@ void gateway_mail_close(struct gateway *gateway)
     gateway->mail_scan = NULL;
 }
 
-static bool add_visitor(struct gateway *gateway, struct visitor visitor)
+bool gateway_mail_keys(struct gateway *gateway, gateway_mail_keys_f *done, void *context)
 {
     if (!gateway->mail_scan)
         gateway->mail_scan = g_malloc0(sizeof *gateway->mail_scan);
     struct mail_scan *scan = gateway->mail_scan;
     if (scan->waiting == VISITORS_MAX)
         return false;
-    scan->visitors[scan->waiting++] = visitor;
+    scan->visitors[scan->waiting++] = (struct visitor){done, context};
     return true;
 }
 
-bool gateway_mail_keys(struct gateway *gateway, gateway_mail_keys_f *done, void *context)
+/* ---- the pages ---- */
+
+static void free_keys(void *keys)
 {
-    return add_visitor(gateway, (struct visitor){.done = done, .context = context});
+    g_strfreev(keys);
 }
 
-void serve_mail_list(void *context, const struct wf_http_request *request,
-                     const struct http_params *params)
+static void on_keys(void *page, char **keys)
 {
-    struct gateway *gateway = context;
-    struct gateway_frame frame;
-    guint64 page = 1; /* also for a number that cannot be read */
-    (void)params;
-    if (!is_served(gateway, request, &frame))
-        return;
-    if (g_str_has_prefix(request->query, "page="))
-        (void)g_ascii_string_to_unsigned(request->query + strlen("page="), 10, 1, G_MAXINT, &page,
-                                         NULL);
-    if (!add_visitor(gateway,
-                     (struct visitor){.ticket = request->ticket, .page = page, .frame = frame}))
-        gateway_send_busy(gateway, request->ticket, 503, WF_SECOND, TEXT_BUSY);
+    page_stash(page, keys, free_keys);
+    page_pause(page, 0);
+}
+
+static json_t *list_model(struct page *page, char **keys)
+{
+    size_t count = g_strv_length(keys), shown = 0;
+    size_t pages = count ? (count + MAIL_PAGE_ROWS - 1) / MAIL_PAGE_ROWS : 1;
+    guint64 wanted = 1; /* also for a number that cannot be read */
+    (void)g_ascii_string_to_unsigned(page_field(page, "page"), 10, 1, G_MAXINT, &wanted, NULL);
+    size_t number = MIN(wanted, pages);
+    struct mail *mails = g_malloc0_n(MAIL_PAGE_ROWS, sizeof *mails);
+    for (size_t i = (number - 1) * MAIL_PAGE_ROWS; i < count && i < number * MAIL_PAGE_ROWS; i++)
+        shown +=
+            gateway_mail_read(page->gateway, keys[i] + MAIL_KEY_DIGITS + 1, &mails[shown], NULL);
+    json_t *model = mail_list_model(mails, shown, number, pages, count);
+    g_free(mails);
+    return model;
+}
+
+static void show_list(struct page *page)
+{
+    gateway_page_in_english(page, "/sandbox/mail");
+    if (page_stashed(page))
+        page_show(page, "mail_list.html", TEXT_SANDBOX_MAIL, list_model(page, page_stashed(page)));
+    else if (gateway_mail_keys(page->gateway, on_keys, page))
+        page_pause(page, WF_NEVER);
+    else
+        gateway_show_message(page, 503, TEXT_PAGE_AWAY, TEXT_PAGE_AWAY_HELP, NULL);
+}
+
+static void show_mail(struct page *page)
+{
+    struct mail mail = {0};
+    struct wf_buffer body = {0};
+    gateway_page_in_english(page, "/sandbox/mail");
+    if (gateway_mail_read(page->gateway, page->web.params.values[0], &mail, &body))
+        page_show(page, "mail.html", TEXT_SANDBOX_MAIL, mail_model(&mail, wf_buffer_bytes(&body)));
+    else
+        gateway_show_message(page, 404, TEXT_NO_MAIL, TEXT_NO_MAIL_HELP, NULL);
+    wf_buffer_fini(&body);
 }
 
 void serve_mail(void *context, const struct wf_http_request *request,
                 const struct http_params *params)
 {
     struct gateway *gateway = context;
-    struct gateway_frame frame;
-    struct mail mail = {0};
-    struct wf_buffer body = {0};
-    if (!is_served(gateway, request, &frame))
-        return;
-    if (gateway_mail_read(gateway, params->values[0], &mail, &body))
-        gateway_send_html(gateway, request->ticket, 200, "mail.html",
-                          mail_model(&mail, wf_buffer_bytes(&body)), &frame);
-    else
-        gateway_send_message(gateway, request->ticket, 404, &frame, TEXT_NO_MAIL, TEXT_NO_MAIL_HELP,
-                             NULL);
-    wf_buffer_fini(&body);
+    bool is_list = strcmp(request->path, "/sandbox/mail") == 0;
+    if (!gateway->sandbox_mail)
+        gateway_send_not_found(gateway, request);
+    else if (gateway_admits_operator(gateway, request))
+        gateway_serve_page(gateway, request, params, is_list ? show_list : show_mail, true);
 }
