@@ -1,5 +1,5 @@
 /* links: wf_base wf_wire wf_http */
-/* What anybody can send over HTTP: the header block, a path, a form. */
+/* What anybody can send over HTTP: the header block, a path. */
 #include "fuzz.h"
 
 #include "http_address.h"
@@ -50,24 +50,6 @@ static void client(const char *forwarded)
     (void)!http_networks_read(forwarded, &trusted, &error);
 }
 
-static void form(const uint8_t *data, size_t size)
-{
-    struct http_form form = {0};
-    struct wf_error error = {0};
-    if (http_form_read(&form, (struct wf_bytes){data, size}, &error) != 0) {
-        WF_ASSERT(error.code == WF_INVALID && error.text[0]);
-        return;
-    }
-    WF_ASSERT(form.count <= HTTP_FORM_PAIRS_MAX);
-    for (size_t i = 0; i < form.count; i++) {
-        const char *value = form.pairs[i].value;
-        WF_ASSERT(http_form_value(&form, form.pairs[i].name));
-        for (const char *at = value; *at; at++)
-            WF_ASSERT((unsigned char)*at >= 0x20 || *at == '\n' || *at == '\t');
-    }
-    http_form_fini(&form);
-}
-
 static void route(const char *path)
 {
     static const struct http_route routes[] = {{false, "/rate/{}", NULL, 0},
@@ -86,7 +68,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     guard(data, size);
     chunks(data, size);
     client(text);
-    form(data, size);
     char *path = http_path_decode(text, strlen(text));
     if (path)
         route(path);

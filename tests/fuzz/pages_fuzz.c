@@ -10,6 +10,7 @@
 #include "page_site.h"
 #include "rate_merge.h"
 #include "registry_view.h"
+#include "wf_text.h"
 
 static void rating(const uint8_t *data, size_t size)
 {
@@ -25,6 +26,10 @@ static void rating(const uint8_t *data, size_t size)
                                         .item_count = 2,
                                         .items = {{.id = "a"}, {.id = "b", .domain = 1}}};
     (void)page_fields_read(post, (struct wf_bytes){data, size}, false);
+    for (void *at = json_object_iter(post); at; at = json_object_iter_next(post, at)) {
+        const char *value = json_string_value(json_array_get(json_object_iter_value(at), 0));
+        WF_ASSERT(value && !strchr(value, '\r') && wf_text_is_readable(value, strlen(value), true));
+    }
     findings.count = 0;
     rate_input_from_post(&form, post, &input, &findings);
     rate_input_check(&form, &input, false, &findings);

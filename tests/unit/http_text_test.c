@@ -1,5 +1,6 @@
-/* links: wf_http */
+/* links: wf_page wf_http */
 #include "http_text.h"
+#include "page_site.h"
 
 #include <check.h>
 #include <stdlib.h>
@@ -10,47 +11,25 @@ static struct wf_bytes bytes_of(const char *text)
     return (struct wf_bytes){.data = (const uint8_t *)text, .length = strlen(text)};
 }
 
-START_TEST(a_form_is_decoded)
-{
-    struct http_form form;
-    struct wf_error error;
-    ck_assert_int_eq(
-        http_form_read(&form, bytes_of("a=1&b=x+y%26z&&c&d=l%0D%0Am&e=%C3%A9=2"), &error), 0);
-    ck_assert_uint_eq(form.count, 5);
-    ck_assert_str_eq(http_form_value(&form, "a"), "1");
-    ck_assert_str_eq(http_form_value(&form, "b"), "x y&z");
-    ck_assert_str_eq(http_form_value(&form, "c"), "");
-    ck_assert_str_eq(http_form_value(&form, "d"), "l\nm");
-    ck_assert_str_eq(http_form_value(&form, "e"), "\xc3\xa9=2");
-    ck_assert_ptr_null(http_form_value(&form, "f"));
-    http_form_fini(&form);
-    ck_assert_int_eq(http_form_read(&form, bytes_of(""), &error), 0);
-    ck_assert_uint_eq(form.count, 0);
-    http_form_fini(&form);
-}
-END_TEST
+static const struct {
+    const char *text, *fields;
+} forms[] = {
+    {"a=1&b=x+y%26z&&c&d=l%0D%0Am&a=2",
+     "{'a': ['1', '2'], 'b': ['x y&z'], 'c': [''], 'd': ['l\\nm']}"},
+    {"e=%C3%A9=2", "{'e': ['\xc3\xa9=2']}"},
+    {"", "{}"},
+    {"a=%&a=%0&a=%zz", "{'a': ['%', '%0', '%zz']}"},
+    {"a=x%01y%0b%0c\x7f%0d", "{'a': ['x y   ']}"},
+    {"a=%ff&a=%00", "{'a': ['\\ufffd', '\\ufffd']}"},
+};
 
-static const char *const bad_forms[] = {"a=%",   "a=%0",  "a=%zz",  "a=%00", "%00=a",
-                                        "a=%01", "a=%ff", "a=\x7f", "a=%0d"};
-
-START_TEST(a_form_that_is_not_clean_text_is_refused)
+START_TEST(a_form_becomes_clean_text)
 {
-    struct http_form form;
-    struct wf_error error = {0};
-    ck_assert_int_eq(http_form_read(&form, bytes_of(bad_forms[_i]), &error), -1);
-    ck_assert_int_eq(error.code, WF_INVALID);
-}
-END_TEST
-
-START_TEST(a_form_with_too_many_fields_is_refused)
-{
-    struct wf_buffer text = {0};
-    struct http_form form;
-    struct wf_error error = {0};
-    for (int i = 0; i < HTTP_FORM_PAIRS_MAX + 1; i++)
-        wf_buffer_text(&text, "a=1&");
-    ck_assert_int_eq(http_form_read(&form, wf_buffer_bytes(&text), &error), -1);
-    wf_buffer_fini(&text);
+    json_auto_t *fields = json_object();
+    g_autofree char *expected = g_strdelimit(g_strdup(forms[_i].fields), "'", '"');
+    json_auto_t *wanted = json_loads(expected, 0, NULL);
+    (void)page_fields_read(fields, bytes_of(forms[_i].text), false);
+    ck_assert_msg(json_equal(fields, wanted), "%s", forms[_i].text);
 }
 END_TEST
 
@@ -146,10 +125,7 @@ int main(void)
 {
     Suite *suite = suite_create("http_text");
     TCase *test = tcase_create("text");
-    tcase_add_test(test, a_form_is_decoded);
-    tcase_add_loop_test(test, a_form_that_is_not_clean_text_is_refused, 0,
-                        (int)(sizeof bad_forms / sizeof bad_forms[0]));
-    tcase_add_test(test, a_form_with_too_many_fields_is_refused);
+    tcase_add_loop_test(test, a_form_becomes_clean_text, 0, (int)G_N_ELEMENTS(forms));
     tcase_add_test(test, paths_and_components_are_coded);
     tcase_add_test(test, entity_tags_match);
     tcase_add_test(test, routes_are_found);

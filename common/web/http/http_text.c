@@ -14,7 +14,7 @@ static int hex_value(char c)
 }
 
 /* Decodes in place of *to; false for a malformed escape or NUL. */
-static bool decode(const char *text, size_t length, bool form, char *to, size_t *made)
+static bool decode(const char *text, size_t length, char *to, size_t *made)
 {
     size_t n = 0;
     for (size_t i = 0; i < length; i++) {
@@ -24,8 +24,6 @@ static bool decode(const char *text, size_t length, bool form, char *to, size_t 
                 return false;
             c = (char)(hex_value(text[i + 1]) * 16 + hex_value(text[i + 2]));
             i += 2;
-        } else if (form && c == '+') {
-            c = ' ';
         }
         if (c == '\0')
             return false;
@@ -40,95 +38,12 @@ char *http_path_decode(const char *path, size_t length)
     size_t made = 0;
     char *text = malloc(length + 1);
     WF_ASSERT(text);
-    if (!decode(path, length, false, text, &made) || !g_utf8_validate(text, (gssize)made, NULL)) {
+    if (!decode(path, length, text, &made) || !g_utf8_validate(text, (gssize)made, NULL)) {
         free(text);
         return NULL;
     }
     text[made] = '\0';
     return text;
-}
-
-/* Browsers send line breaks as CR LF.  Normalizing them gives each text one fingerprint. */
-static bool tidy(char *text)
-{
-    size_t n = 0;
-    for (const char *from = text; *from; from++) {
-        unsigned char c = (unsigned char)*from;
-        if (c == '\r' && from[1] == '\n')
-            continue;
-        if ((c < ' ' && c != '\t' && c != '\n') || c == 0x7f)
-            return false;
-        text[n++] = *from;
-    }
-    text[n] = '\0';
-    return g_utf8_validate(text, (gssize)n, NULL);
-}
-
-/* Decodes one "name=value" into *memory and advances that pointer. */
-static bool read_pair(struct http_form *form, const char *text, size_t length, char **memory)
-{
-    const char *equals = memchr(text, '=', length);
-    size_t name_length = equals ? (size_t)(equals - text) : length;
-    size_t skipped = equals ? name_length + 1 : name_length;
-    size_t made = 0;
-    char *name = *memory;
-    if (!decode(text, name_length, true, name, &made))
-        return false;
-    name[made] = '\0';
-    char *value = name + made + 1;
-    if (!decode(text + skipped, length - skipped, true, value, &made))
-        return false;
-    value[made] = '\0';
-    *memory = value + made + 1;
-    if (!tidy(name) || !tidy(value) || form->count == HTTP_FORM_PAIRS_MAX)
-        return false;
-    form->pairs[form->count++] = (struct http_pair){.name = name, .value = value};
-    return true;
-}
-
-int http_form_read(struct http_form *form, struct wf_bytes text, struct wf_error *error)
-{
-    const char *at = (const char *)text.data;
-    size_t left = text.length;
-    size_t pairs = 1;
-    for (size_t i = 0; i < left; i++)
-        pairs += at[i] == '&';
-    *form = (struct http_form){0};
-    if (pairs > HTTP_FORM_PAIRS_MAX)
-        return wf_fail(error, WF_INVALID, "A form or query can have at most %d fields.",
-                       HTTP_FORM_PAIRS_MAX);
-    form->pairs = calloc(pairs, sizeof *form->pairs);
-    form->memory = malloc(left + 2 * pairs + 2);
-    WF_ASSERT(form->pairs && form->memory);
-    char *memory = form->memory;
-    while (left) {
-        const char *end = memchr(at, '&', left);
-        size_t length = end ? (size_t)(end - at) : left;
-        if (length && !read_pair(form, at, length, &memory)) {
-            http_form_fini(form);
-            return wf_fail(error, WF_INVALID,
-                           "A field contains a bad escape, invalid UTF-8, or a control character.");
-        }
-        at += end ? length + 1 : length;
-        left -= end ? length + 1 : length;
-    }
-    return 0;
-}
-
-const char *http_form_value(const struct http_form *form, const char *name)
-{
-    for (size_t i = 0; i < form->count; i++) {
-        if (strcmp(form->pairs[i].name, name) == 0)
-            return form->pairs[i].value;
-    }
-    return NULL;
-}
-
-void http_form_fini(struct http_form *form)
-{
-    free(form->pairs);
-    free(form->memory);
-    *form = (struct http_form){0};
 }
 
 void http_url_component(struct wf_buffer *url, const char *text)

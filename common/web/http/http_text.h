@@ -1,4 +1,4 @@
-/* http_text.h - texts of HTTP: paths, forms, entity tags, problems, and the router's table.  Pure
+/* http_text.h - texts of HTTP: paths, cookies, entity tags, problems, and the router's table.  Pure
  * but for memory. */
 #ifndef HTTP_TEXT_H
 #define HTTP_TEXT_H
@@ -7,25 +7,6 @@
 
 /* Percent-decoded, NUL-terminated, UTF-8; NULL if it is not.  The caller frees it. */
 char *http_path_decode(const char *path, size_t length);
-
-/* ---- application/x-www-form-urlencoded, of a query or a body ---- */
-enum { HTTP_FORM_PAIRS_MAX = 400 };
-struct http_pair {
-    const char *name;
-    const char *value;
-};
-struct http_form {
-    struct http_pair *pairs; /* in order */
-    size_t count;
-    char *memory;
-};
-/* WF_INVALID: malformed escapes, NUL, not UTF-8, control characters other than tab and line ends,
- * or more than HTTP_FORM_PAIRS_MAX pairs.  CR LF becomes LF. */
-int http_form_read(struct http_form *form, struct wf_bytes text,
-                   struct wf_error *error) WF_MUST_CHECK;
-/* The first value of a name, or NULL. */
-const char *http_form_value(const struct http_form *form, const char *name);
-void http_form_fini(struct http_form *form);
 
 /* Appends text as one component of a URL. */
 void http_url_component(struct wf_buffer *url, const char *text);
