@@ -24,7 +24,7 @@ NUMBERS = itertools.count(7000, 10)
 FIRST, SECOND, LAST = "item:pauses-before-acting", "item:own-feelings-named", "item:knows-own-limits"
 WORDS = "Calm with a frightened father, <always> & “warm”."
 
-with open(os.path.join(ROOT, "common", "language", "es", "rating.po"), encoding="utf-8") as catalog:
+with open(os.path.join(ROOT, "common", "web", "language", "es", "rating.po"), encoding="utf-8") as catalog:
     SPANISH = dict(re.findall(r'msgid "(.+)"\nmsgstr "(.+)"', catalog.read()))
 
 

@@ -18,7 +18,7 @@ VALID = "This endorsement is valid today."
 def words_of(visitor):
     if visitor.variant.language == "en":
         return str
-    with open(os.path.join(BUILD, "common", "language", "es.mo"), "rb") as file:
+    with open(os.path.join(BUILD, "common", "web", "language", "es.mo"), "rb") as file:
         return gettext.GNUTranslations(file).gettext
 
 
