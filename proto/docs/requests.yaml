@@ -403,6 +403,8 @@ shapes:
     submission?        Submission    An incomplete submission that waits.
     round              integer       The round of review.
     reasons?           string[]      The codes that the reviewers gave.
+    sector?            Sector        Where the applicant works, as you sent it.
+    discipline?        string        Their profession, as you sent it.
     advisorId?         string        The advisor.
     emergingUntil?     date          The last day of emerging status.
     ratingsRemovedOn?  date          The day its ratings were deleted under the association's rules. It cannot be reopened.

@@ -1,5 +1,6 @@
 #!/usr/bin/python3
 """Applications and reviews in the workspace, by plain HTTP: the hold, each act, and what bad input gets."""
+import contextlib
 import csv
 import io
 import pathlib
@@ -7,6 +8,7 @@ import subprocess
 import zipfile
 
 from files_house import MASS, VIRGINIA, files_house
+from owners import Owners
 from system import wait_until
 
 LIST = f"/staff/{MASS}/applications"
@@ -121,6 +123,11 @@ def reviewers_decide_unless_they_differ(house):
 
 def lists_and_bulk_acts(house, robin, submitted):
     case = house.draft("=Siobhán <i>O’Specimen</i>")
+    registration = next(event["data"] for event in case.opening() if ".application.registered." in event["type"])
+    work = {"sector": "SECTOR_HOME_VISITING", "discipline": "social-work"}
+    house.office.tell(case.event("application.registered", registration | work))
+    assert work.items() <= house.read(case).items()
+    sees(robin.get(case.url), "Sector: Home visiting", "Discipline: social work")
     page = sees(robin.get(LIST), case.name, f"{case.raters[0].name}, rater")
     assert "Noor Example" not in sees(page.submit("Show", name="noor exampel", waits="rater"), "No application matches").text
     assert case.name not in sees(page.submit("Show", name="example noor"), "Noor Example").text
@@ -128,6 +135,7 @@ def lists_and_bulk_acts(house, robin, submitted):
     sees(robin.get(LIST + "?stage=%3Cb%3E&page=99999999999999999999&endorsement=" + "x" * 900), "No application matches")
     rows = list(csv.reader(io.StringIO(page.follow("As CSV").body.decode("utf-8-sig"))))
     assert len(rows) == 3 and not any(cell.startswith("=") for row in rows for cell in row), rows
+    assert sorted(row[-2:] for row in rows) == [["", ""], ["Home visiting", "social work"], ["Sector", "Discipline"]], rows
     assert b"<f>" not in zipfile.ZipFile(io.BytesIO(page.follow("Download").body)).read("xl/worksheets/sheet1.xml")
 
     both = [case.id, submitted.id]
@@ -234,6 +242,10 @@ def an_application_on_paper(house, robin):
 
 
 def each_sees_only_their_own(house, robin, ours, theirs):
+    robin.association, robin.role = MASS, "coordinator"
+    with contextlib.closing(Owners(house.system)) as owners:
+        assert "no such view" in owners.ask(robin, "FILES_ASKED", "intake", {"view": "lists"}).text
+        assert "no such part" in owners.ask(robin, "FILE_ASKED", f"intake/application/{ours.id}", {"part": "logs"}).text
     nothing = robin.get(f"{LIST}/nothing")
     for path in (theirs.url, f"{LIST}/{theirs.id}", f"{LIST}/{theirs.id}/decision", f"{ours.url}/do/nothing",
                  f"{ours.url}/do/address?item=12", f"{ours.url}/do/paper", f"/staff/{MASS}/paper?person={theirs.person}"):

@@ -22,8 +22,10 @@ JOURNAL_ONLY = {"application_amended.note", "application_withdrawn.reason", "era
                 "standing_change_withdrawn.reason", "person_joined.reason", "import_withdrawn.reason"}
 # Operators' reasons for acts on the installation itself.
 ABOUT_NOBODY = {"dead_act", "dead_mend", "flow_set", "portal_revoke", "operator_revoke"}
-# Stored fields that only tell a repeated entry from a changed one.
-COMPARED_ONLY = {"provider_age_line"}
+# Names that the pages of applications read of a form, not of a view.
+OF_FORMS = {"form", "personId", "is_amount", "is_date", "is_flag", "is_person", "is_reason", "is_text", "is_words"}
+# Views whose members become sentences before they are in a person's copy.
+PUT_INTO_WORDS = {"entry_view", "fee_view", "step_view"}
 
 
 @functools.cache
@@ -77,6 +79,7 @@ def requirements():
 def event_fields():
     events = {row[3]: row[2] for row in rows(r"proto/.*/messages\w*.def", "WF_MESSAGE") if "PORTAL" in row[4]}
     readers = {event: blocks(code(r"services/(intake|renewal)/.*\.c"), rf"{message}\b") for event, message in events.items()}
+    sent = [row[-2:] for row in rows(APPLICATION + "_fields.def", "FIELD_SENT")]
     described = yaml.safe_load(pathlib.Path("proto/docs/events.yaml").read_text())["fields"]
     for event, field, _, _, _, _, presence, *_ in rows("proto/.*/fields.def", "WF_(?:TEXT_)?FIELD"):
         if event not in events or presence == "ABSENT":
@@ -84,18 +87,58 @@ def event_fields():
         name = re.sub(r"_(\w)", lambda letter: letter[1].upper(), field)
         if name not in described and f"{events[event]}.{name}" not in described:
             yield f"proto/docs/events.yaml does not describe the field {name}"
-        if field not in words(readers[event]) and f"{event}.{field}" not in JOURNAL_ONLY:
+        if field not in words(readers[event]) and [field, event] not in sent and f"{event}.{field}" not in JOURNAL_ONLY:
             yield f"fields.def: nothing reads {event}.{field}"
 
 
 def stored_fields():
-    comparison = blocks(code(APPLICATION + "_evidence_core.c"), "bool same_entry")
-    users = code(r"services/intake/(application|read)/.*(?<!_events)\.c").replace(comparison, "")
-    for content, *_, field in rows(APPLICATION + "_fields.def", r"FIELD\w*"):
-        if field not in COMPARED_ONLY and not re.search(rf"(\.|->){field}\b", users):
+    users = code(r"services/intake/(application|read)/.*((?<!_events)\.c|_members\.def)")
+    for content, _, _, _, field, *_ in rows(APPLICATION + "_fields.def", "FIELD(?:_TEXT|_SENT)?"):
+        if not re.search(rf"(\.|->){field}\b", users):
             yield f"application_fields.def: nothing shows or judges {content}.{field}"
-        if content == "entry" and field not in words(comparison) | {"id", "withdrawn"}:
-            yield f"application_evidence_core.c: same_entry does not compare {field}"
+
+
+@functools.cache
+def members(record):
+    """(view, name, audiences) for each member of a record's table, and for the words that the workspace adds."""
+    groups = {name: words(parts) for name, parts in re.findall(r"(TO_\w+) = (TO_[\w |]+)", code(".*/read_view.h"))}
+    table, found = code(rf".*/{record}_members\.def"), []
+    for row in re.finditer(r"^(VIEW|SHOW\w*)\(", table, re.M):
+        cells = arguments(table, row.end())
+        if row[1] == "VIEW":
+            view = re.match(r"\w+", cells)[0]
+            continue
+        names, named = re.match(r"(.*?), (TO_[\w |]+)", cells).groups()
+        audiences = set().union(*(groups.get(name, {name}) for name in words(named)))
+        found += [(view, name, audiences) for name in re.findall(r'"(\w+)"', names)[:1 if row[1] == "SHOW_FACT" else 2]]
+    return found
+
+
+def views():
+    labels = {row[0] for row in rows(".*/held_labels.def", r"HELD_\w+")}
+    for record in "application", "person":
+        for place, (view, name, audiences) in enumerate(members(record)):
+            if any(earlier[:2] == (view, name) and earlier[2] & audiences for earlier in members(record)[:place]):
+                yield f"{record}_members.def: {view} has two rows {name} for one audience"
+            if "TO_APPLICANT" in audiences and view not in PUT_INTO_WORDS and name not in labels:
+                yield f"held_labels.def lacks {name}"
+
+
+def members_read():
+    """An absent member reads as empty, so each name that the files' pages read must be declared, or made by the workspace."""
+    reading = r'\b(?:wf_\w+_in|json_object_get|files_is|files_find)\((?:[^(),]|\((?:[^()]|\([^()]*\))*\))*,\s*"(\w+)"'
+    makers = code(r"services/staff/(files/)?\w+\.(c|def)|common/web/page/.*|.*/(ratings_answers|read_files?|account/\w+)\.c")
+    made = set(re.findall(r'"(\w+)"', re.sub(reading, "", makers))) - {name for _, name, _ in members("application")}
+    # For one of the table's names, a mention is not enough.
+    own = code(r"services/staff/files/.*|.*/(ratings_answers|read_files?)\.c")
+    made |= set(re.findall(r'\bwf_put\w*\([^;"]*?"(\w+)"', own))
+    made |= {name for call in re.finditer(r"\bjson_pack\(", own) for name in re.findall(r'"(\w+)"', arguments(own, call.end()))}
+    for path in sorted(pathlib.Path("services/staff/files").rglob("*.[ch]*")):
+        who = "TO_REVIEWER" if re.fullmatch(r"files_reviews?", path.stem) else "TO_(REVIEWER|COORDINATOR)"
+        declared = {name for _, name, audiences in members("application") if re.search(who, " ".join(audiences))}
+        read = re.findall(r"{{[#^&]?(?!typed_|error_|invalid_)(\w+)}}" if path.suffix == ".html" else reading, path.read_text())
+        for name in sorted(set(read) - declared - made - OF_FORMS):
+            yield f"{path} reads {name}, which application_members.def does not declare for its reader"
 
 
 def values():
@@ -200,5 +243,5 @@ def commands():
 
 
 if __name__ == "__main__":
-    checks = (policy_keys, requirements, event_fields, stored_fields, values, metrics, messages, personal_texts, machines, commands)
+    checks = (policy_keys, requirements, event_fields, stored_fields, views, members_read, values, metrics, messages, personal_texts, machines, commands)
     sys.exit("\n".join(finding for check in checks for finding in check()) or 0)

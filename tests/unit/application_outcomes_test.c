@@ -5,7 +5,7 @@
 #include "application_trial.h"
 #include "outcome_plan.h"
 #include "portal_core.h"
-#include "read.h"
+#include "read_view.h"
 #include "wf_plan.h"
 
 #include <check.h>
@@ -140,10 +140,19 @@ static void except_everything(void)
     }
 }
 
+static json_t *read_of(const struct application_script *script)
+{
+    return application_view((struct application_showing){.audience = TO_PORTAL,
+                                                         .id = "A-1",
+                                                         .state = &script->state,
+                                                         .policy = &script->policy,
+                                                         .now = script->now},
+                            READ_HEAD);
+}
+
 static json_t *read_back(void)
 {
-    return read_application_json(&trial.script.policy, "A", "A-1", &trial.script.state,
-                                 trial.script.now);
+    return read_of(&trial.script);
 }
 
 /* The largest file with the longest ids, everything doubted: the outcome still fits. */
@@ -297,7 +306,7 @@ START_TEST(an_exam_is_being_scored_from_the_day_its_essays_came)
     static struct application_script exam;
     application_script_open(&exam);
     application_script_play(&exam, "in exam-eligible; sit; @2026-03-20; essay");
-    json_t *before = read_application_json(&exam.policy, "A", "MA-1", &exam.state, exam.now);
+    json_t *before = read_of(&exam);
     ck_assert_str_eq(
         json_string_value(json_object_get(json_object_get(before, "waiting"), "since")),
         "2026-03-20");
@@ -305,7 +314,7 @@ START_TEST(an_exam_is_being_scored_from_the_day_its_essays_came)
         strstr(json_string_value(json_object_get(before, "text")), "being scored"));
     application_script_play(&exam, "result"); /* of the essays; part one is still out */
     ck_assert_int_eq(exam.verdict.step, WF_APPLIED);
-    json_t *after = read_application_json(&exam.policy, "A", "MA-1", &exam.state, exam.now);
+    json_t *after = read_of(&exam);
     ck_assert(json_equal(before, after));
     json_decref(before);
     json_decref(after);

@@ -95,7 +95,6 @@ DECODING(fee, FeePaid)
     PAYLOAD_FIELD(reader, is->fee.payment, fee_paid, from, payment_id);
     is->fee.kind = (int32_t)from->kind;
     is->fee.amount_minor = from->amount_minor;
-    PAYLOAD_FIELD(reader, is->fee.currency, fee_paid, from, currency);
     PAYLOAD_DATE(reader, is->fee.paid_on, from, paid_on);
     is->fee.refunded_on = WF_NO_DATE;
 }
@@ -377,7 +376,6 @@ DECODING(exception, ExceptionGranted)
     PAYLOAD_FIELD(reader, is->exception.id, exception_granted, from, exception_id);
     PAYLOAD_FIELD(reader, is->exception.requirement, exception_granted, from, requirement);
     PAYLOAD_FIELD(reader, is->exception.entry, exception_granted, from, entry_id);
-    PAYLOAD_FIELD(reader, is->exception.reason, exception_granted, from, reason);
     PAYLOAD_FIELD(reader, is->exception.by, exception_granted, from, decided_by);
 }
 DECODING(exception_withdrawn, ExceptionWithdrawn)
@@ -512,6 +510,31 @@ void application_decode_check(const ProtobufCMessage *payload, struct applicatio
     endorse__v1__sender_checked__free_unpacked(found, NULL);
 }
 
+static void copy_text(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                      const char *name, char *to, size_t size)
+{
+    unsigned offset =
+        protobuf_c_message_descriptor_get_field_by_name(payload->descriptor, name)->offset;
+    wf_payload_text(reader, to, size,
+                    *(char *const *)(const void *)((const char *)payload + offset), name);
+}
+
+static void decode_sent(struct wf_payload_reader *reader, const ProtobufCMessage *payload, void *is)
+{
+/* clang-format off */
+#define CONTENT(content)
+#define FIELD(...)
+#define FIELD_TEXT(...)
+#define FIELD_CODES(...)
+#define FIELD_SENT(content, held, listed, most, name, message) \
+    _Static_assert((int)(most) >= WF_MOST_##message##_##name, #message "." #name " may be longer"); \
+    if (payload->descriptor == &endorse__v1__##message##__descriptor) \
+        copy_text(reader, payload, #name, ((struct application_##content *)is)->name, (most) + 1);
+#define CONTENT_END
+#include "application_fields.def"
+    /* clang-format on */
+}
+
 int application_decode(void *service, const ProtobufCMessage *payload, void *event,
                        struct wf_error *error)
 {
@@ -523,6 +546,7 @@ int application_decode(void *service, const ProtobufCMessage *payload, void *eve
         return wf_fail(error, WF_INVALID, "no application takes this message");
     decoded->kind = decoding->kind;
     application_decode_check(payload, decoded);
+    decode_sent(&reader, payload, &decoded->is);
     decoding->decode(&reader, payload, decoded);
     return reader.bad ? -1 : 0;
 }

@@ -5,16 +5,16 @@
 
 #include <string.h>
 
-static bool same_entry(const struct application_entry *a, const struct application_entry *b)
-{
-    return a->kind == b->kind && strcmp(a->slug, b->slug) == 0 &&
-           strcmp(a->provider, b->provider) == 0 && a->provider_category == b->provider_category &&
-           a->provider_age_line == b->provider_age_line && a->level == b->level &&
-           a->hours_hundredths == b->hours_hundredths && a->hours_per_week == b->hours_per_week &&
-           a->families == b->families && a->from == b->from && a->until == b->until &&
-           a->paid == b->paid && a->group == b->group && a->peer == b->peer &&
-           a->about_given == b->about_given;
-}
+/* Makes same_entry and its like, which compare every field. */
+/* clang-format off */
+#define CONTENT(content) __attribute__((unused)) \
+    static bool same_##content(const struct application_##content *a, const struct application_##content *b) { return true
+#define FIELD(content, held, listed, type, name) && a->name == b->name
+#define FIELD_TEXT(content, held, listed, most, name) && !a->name[0] == !b->name[0] && !wf_sealed_surely_differ(a->name, b->name)
+#define FIELD_CODES(content, held, listed, name) && memcmp(a->name, b->name, sizeof a->name) == 0
+#define CONTENT_END ; }
+#include "application_fields.def"
+/* clang-format on */
 
 static int32_t find_entry(const struct application_state *state, const char *id)
 {

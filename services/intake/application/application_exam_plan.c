@@ -83,7 +83,7 @@ void application_end_paper(struct wf_plan *plan, const struct application_state 
 
 /* ---- to the portal ---- */
 
-static const char *const part_words[] = {
+const char *const application_part_words[] = {
     [EXAM_OPEN] = "open", [EXAM_PASSED] = "passed", [EXAM_NOT_PASSED] = "not-passed"};
 
 static json_t *points(int32_t hundredths)
@@ -126,8 +126,8 @@ static json_t *result_json(const struct wf_exam_book *forms, const struct applic
     json_t *data = json_object();
     wf_put(data, "examId", json_string(exam->id));
     wf_put_flag(data, "passed", exam->part_one == EXAM_PASSED && exam->part_two == EXAM_PASSED);
-    wf_put(data, "partOne", json_string(part_words[exam->part_one]));
-    wf_put(data, "partTwo", json_string(part_words[exam->part_two]));
+    wf_put(data, "partOne", json_string(application_part_words[exam->part_one]));
+    wf_put(data, "partTwo", json_string(application_part_words[exam->part_two]));
     if (exam->resolution > 0) {
         wf_put(data, "score", points(exam->score_hundredths));
         wf_put_number(data, "most", exam->most);
@@ -186,24 +186,4 @@ json_t *application_exam_outcome(const struct wf_exam_book *forms,
         wf_put(data, "kind", kind ? json_string(kind->name) : NULL);
     }
     return data;
-}
-
-json_t *application_exam_json(const struct application_exam *exam)
-{
-    static const char *const steps[] = {[EXAM_ELIGIBLE] = "eligible",
-                                        [EXAM_SCHEDULED] = "scheduled",
-                                        [EXAM_SCORING] = "scoring",
-                                        [EXAM_FAILED] = "failed",
-                                        [EXAM_OVER] = "over"};
-    if (exam->attempt == 0)
-        return NULL;
-    json_t *object = of_exam(exam);
-    wf_put(object, "step", json_string(steps[exam->step]));
-    wf_put_number(object, "attempt", exam->attempt);
-    wf_put(object, "sittingOn", json_date(exam->sitting_on));
-    wf_put(object, "partOne", json_string(part_words[exam->part_one]));
-    wf_put(object, "partTwo", json_string(part_words[exam->part_two]));
-    wf_put(object, "retakeFrom", json_date(exam->retake_from));
-    wf_put(object, "retakeOn", json_date(exam->retake_on));
-    return object;
 }

@@ -20,7 +20,7 @@ void application_end_paper(struct wf_plan *plan, const struct application_state 
 json_t *application_exam_outcome(const struct wf_exam_book *forms,
                                  const struct application_state *state,
                                  const struct application_effect *effect);
-/* For the operator's view; NULL: there is no exam yet. */
-json_t *application_exam_json(const struct application_exam *exam);
+/* By EXAM_OPEN, EXAM_PASSED, and EXAM_NOT_PASSED. */
+extern const char *const application_part_words[];
 
 #endif

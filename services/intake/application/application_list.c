@@ -1,8 +1,9 @@
 #include "application_list.h"
 
 #include "application_codec.h"
-#include "wf_arena.h"
-#include "wf_worker.h"
+#include "read_view.h"
+#include "wf_json.h"
+#include "wf_prelude.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -43,50 +44,34 @@ static void take_id(void *ids, struct wf_bytes member, struct wf_bytes value)
     g_tree_insert(ids, g_strndup((const char *)member.data, member.length), NULL);
 }
 
-struct row {
-    Endorse__V1__ApplicationRow message;
-    struct application_registration registration;
-    char registered_on[WF_DATE_TEXT];
-};
-
-/* False if the application is not registered.  One that cannot be read is listed as damaged. */
-static bool fill_row(const struct wf_load *load, struct application_state *state, struct row *row)
+/* NULL if the application is not registered.  One that cannot be read is listed as damaged. */
+static json_t *row_json(const struct wf_load *load, struct application_state *state)
 {
-    struct wf_error error = {0};
-    endorse__v1__application_row__init(&row->message);
-    row->message.id = (char *)load->id;
-    row->message.state = (char *)"damaged";
+    struct application_showing at = {.audience = TO_OPERATOR_LIST, .id = load->id, .state = state};
     memset(state, 0, sizeof *state);
-    if (application_read(&load->fields, state, &error) < 0)
-        return true;
-    row->registration = state->registration;
-    wf_date_format(row->registration.on, row->registered_on);
-    row->message.state = (char *)application_state_name(state->state);
-    row->message.association = row->registration.association;
-    row->message.person_id = row->registration.person;
-    row->message.category = (Endorse__V1__Category)row->registration.category;
-    row->message.age_line = (Endorse__V1__AgeLine)row->registration.age_line;
-    row->message.registered_on = row->registered_on;
-    row->message.sector = (Endorse__V1__Sector)row->registration.sector;
-    row->message.discipline = row->registration.discipline;
-    return is_registered(state);
+    if (application_read(&load->fields, state, &(struct wf_error){0}) < 0)
+        return json_pack("{s:s s:s}", "id", load->id, "state", "damaged");
+    return is_registered(state) ? application_view(at, READ_HEAD) : NULL;
 }
 
-static void write_page(const struct wf_load *loads, size_t count, const char *next,
-                       struct wf_buffer *reply)
+/* Fails if the view has a member that ApplicationRow lacks. */
+static int write_page(const struct wf_load *loads, size_t count, const char *next,
+                      struct wf_buffer *reply, struct wf_error *error)
 {
-    Endorse__V1__ApplicationPage page = ENDORSE__V1__APPLICATION_PAGE__INIT;
-    Endorse__V1__ApplicationRow *list[PAGE];
-    struct row rows[PAGE];
     struct application_state *state = g_new(struct application_state, 1);
-    for (size_t i = 0; i < count; i++) {
-        if (fill_row(&loads[i], state, &rows[i]))
-            list[page.n_rows++] = &rows[i].message;
-    }
-    page.rows = list;
-    page.next = (char *)next;
-    wf_pack(&page.base, reply);
+    json_auto_t *page = json_pack("{s:[] s:s}", "rows", "next", next);
+    char path[WF_PATH_MAX];
+    struct wf_arena arena;
+    for (size_t i = 0; i < count; i++)
+        (void)json_array_append_new(json_object_get(page, "rows"), row_json(&loads[i], state));
     g_free(state);
+    wf_arena_init(&arena, WF_FRAME_MAX);
+    const ProtobufCMessage *message =
+        wf_json_read(page, &endorse__v1__application_page__descriptor, &arena, path, error);
+    if (message)
+        wf_pack(message, reply);
+    wf_arena_fini(&arena);
+    return message ? 0 : -1;
 }
 
 int application_list_answer(void *service, struct wf_worker *worker,
@@ -108,7 +93,7 @@ int application_list_answer(void *service, struct wf_worker *worker,
     if (result == 0 && count > 0)
         result = wf_store_load(store, loads, count, error);
     if (result == 0 && count > 0)
-        write_page(loads, count, node ? loads[count - 1].id : "", reply);
+        result = write_page(loads, count, node ? loads[count - 1].id : "", reply, error);
     for (size_t i = 0; i < count; i++)
         wf_fields_fini(&loads[i].fields);
     g_tree_destroy(ids);

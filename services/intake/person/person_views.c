@@ -2,12 +2,11 @@
 
 #include "intake_service.h"
 #include "person_belonging_core.h"
-#include "person_cards.h"
 #include "person_check.h"
 #include "person_codec.h"
 #include "person_directory.h"
 #include "person_numbers.h"
-#include "read_held.h"
+#include "read_view.h"
 #include "wf_people.h"
 #include "wf_views.h"
 
@@ -67,14 +66,18 @@ static const char *email_of(const struct viewing *viewing, const struct person_e
                : person_entry_withheld(entry, viewing->association);
 }
 
-static json_t *row_json(const struct viewing *viewing, const struct person_entry *entry)
+/* TO_COORDINATOR needs the record in the viewing's state. */
+static json_t *shown(const struct viewing *viewing, const struct person_entry *entry,
+                     enum read_audience audience)
 {
-    bool shows = is_open(viewing, entry);
-    return json_pack("{s:s s:s s:s s:s* s:s* s:o*}", "id", entry->id, "name", entry->name, "email",
-                     email_of(viewing, entry), "place",
-                     shows && entry->place[0] ? entry->place : NULL, "postal",
-                     shows && entry->postal[0] ? entry->postal : NULL, "addressedAt",
-                     entry->addressed_at ? json_integer(entry->addressed_at) : NULL);
+    return person_view(
+        (struct person_showing){.audience = audience,
+                                .id = entry->id,
+                                .state = audience == TO_COORDINATOR ? viewing->state : NULL,
+                                .intake = viewing->intake,
+                                .association = viewing->association,
+                                .entry = entry,
+                                .is_open = is_open(viewing, entry)});
 }
 
 /* ---- searching ---- */
@@ -154,7 +157,7 @@ static json_t *view_rows(void *viewing, const json_t *asked, struct wf_error *er
         const struct person_entry *entry = page_entry(viewing, *id);
         if (!entry)
             continue;
-        json_t *row = row_json(viewing, entry);
+        json_t *row = shown(viewing, entry, TO_COORDINATOR_LIST);
         if (entry->name[0] && has_namesake(viewing, entry))
             wf_put_flag(row, "hasNamesake", true);
         wf_put(rows, *id, row);
@@ -183,33 +186,6 @@ static json_t *view_doubles(void *viewing, const json_t *asked, struct wf_error 
 
 /* ---- one person ---- */
 
-static json_t *hours_json(const struct viewing *viewing)
-{
-    struct person_associations keeper_serves;
-    json_t *hours = json_array();
-    person_served_by(viewing->intake, viewing->state->keeper, &keeper_serves);
-    for (int32_t i = viewing->state->activity_count; i-- > 0;) {
-        const struct person_activity *one = &viewing->state->activities[i];
-        (void)json_array_append_new(
-            hours,
-            json_pack(
-                "{s:s s:i s:i s:i s:b s:b s:i s:i s:s s:b}", "id", one->id, "topic", one->topic,
-                "training", one->training, "rsc", one->rsc, "peer", one->peer, "reviewing",
-                one->reviewing, "from", one->from, "until", one->until, "provider",
-                person_cards_name(viewing->intake, one->provider, viewing->association), "isOthers",
-                !person_manages_hours(viewing->state, one, viewing->association, &keeper_serves)));
-    }
-    return hours;
-}
-
-static json_t *with_erasure(const struct viewing *viewing, json_t *row)
-{
-    wf_time due = person_erasure_due(viewing->state, viewing->association);
-    if (due != WF_NEVER)
-        wf_put_number(row, "erasesAt", due);
-    return row;
-}
-
 /* "erasures": {rows} of those that wait for an Undo */
 static json_t *view_erasures(void *context, const json_t *asked, struct wf_error *error)
 {
@@ -225,8 +201,10 @@ static json_t *view_erasures(void *context, const json_t *asked, struct wf_error
             return NULL;
         const char *name =
             person_entry_is_known_at(all[i], viewing->association) ? all[i]->name : "";
-        (void)json_array_append_new(
-            rows, with_erasure(viewing, json_pack("{s:s s:s}", "id", all[i]->id, "name", name)));
+        wf_time due = person_erasure_due(viewing->state, viewing->association);
+        (void)json_array_append_new(rows, json_pack("{s:s s:s s:o*}", "id", all[i]->id, "name",
+                                                    name, "erasesAt",
+                                                    due == WF_NEVER ? NULL : json_integer(due)));
     }
     return json_pack("{s:O}", "rows", rows);
 }
@@ -246,17 +224,7 @@ static json_t *view_one(void *context, const json_t *asked, struct wf_error *err
         (void)wf_fail(error, WF_NOT_FOUND, "the association has no such person");
         return NULL;
     }
-    if (load_state(viewing, id, error))
-        return NULL;
-    wf_date until =
-        person_member_until(viewing->intake->policy.book, viewing->state, viewing->association,
-                            wf_time_to_utc_date(wf_worker_now(viewing->intake->worker)));
-    json_t *person = with_erasure(viewing, row_json(viewing, entry));
-    (void)json_object_update_new(person, json_pack("{s:i s:b s:o}", "memberUntil",
-                                                   until == WF_NO_DATE ? 0 : until, "hasPortal",
-                                                   viewing->state->keeper[0] != '\0', "hours",
-                                                   hours_json(viewing)));
-    return person;
+    return load_state(viewing, id, error) ? NULL : shown(viewing, entry, TO_COORDINATOR);
 }
 
 /* "held" {person}: the head of their copy */

@@ -13,9 +13,6 @@ typedef int read_answer_f(void *service, struct wf_worker *worker, const Protobu
                           struct wf_error *error);
 read_answer_f read_application, read_applications, read_person, read_people, read_requirements;
 
-/* The whole application as a new object; NULL unless it is the portal's own. */
-json_t *read_application_json(const struct intake_policy *policy, const char *portal,
-                              const char *id, const struct application_state *state, wf_time now);
 /* Maintains the index from which read_people lists. */
 void read_index_person(struct wf_plan *plan, const char *id, const struct person_state *before,
                        const struct person_state *after);

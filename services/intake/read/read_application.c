@@ -1,24 +1,14 @@
-/* An application as its portal reads it.  The portal may show all of it to the applicant, so it has nothing that a
- * rater answered and no exam result before its release.  SPEC 15.1. */
-#include "read.h"
+/* A portal's applications: which it may read, and what they wait for.  SPEC 15.1. */
+#include "read_view.h"
 
 #include "application_codec.h"
-#include "application_exam_plan.h"
-#include "application_judge.h"
 #include "application_list.h"
-#include "application_outcomes.h"
-#include "application_words.h"
 #include "intake_machines.h"
-#include "intake_service.h"
-#include "outcome_plan.h"
-#include "requirements_words.h"
 #include "wf_say.h"
 
 #include <glib.h>
 
 #include "read_texts.def"
-
-enum { ID_BYTES = 16000 }; /* keeps the fullest application within one frame */
 
 /* ---- what it waits for ---- */
 
@@ -57,9 +47,7 @@ json_t *read_waits(void)
     return codes;
 }
 
-/* NULL: it has ended. */
-static json_t *waiting_json(const struct intake_policy *policy,
-                            const struct application_state *state)
+json_t *read_waiting(const struct intake_policy *policy, const struct application_state *state)
 {
     const char *code = state_waits[state->state];
     wf_date until = state->state == APPLICATION_EMERGING ? state->emerging_until : WF_NO_DATE;
@@ -83,108 +71,7 @@ static json_t *waiting_json(const struct intake_policy *policy,
                      json_date(until));
 }
 
-/* ---- its parts ---- */
-
-static json_t *entries_json(const struct application_state *state)
-{
-    static const char *const kinds[] = {[ENTRY_EDUCATION] = "education",
-                                        [ENTRY_WORK] = "work",
-                                        [ENTRY_TRAINING] = "training",
-                                        [ENTRY_RSC] = "rsc"};
-    json_t *list = json_array();
-    for (int32_t i = 0; i < state->entry_count; i++) {
-        const struct application_entry *entry = &state->entries[i];
-        bool is_period = entry->kind == ENTRY_WORK || entry->kind == ENTRY_RSC;
-        if (entry->kind == ENTRY_NONE)
-            continue; /* withdrawn before it was added */
-        json_t *object = json_pack("{s:s s:s}", "entryId", entry->id, "kind", kinds[entry->kind]);
-        if (is_period)
-            wf_put(object, "fromOn", json_date(entry->from));
-        wf_put(object, is_period ? "untilOn" : "completedOn", json_date(entry->until));
-        if (entry->hours_hundredths > 0)
-            wf_put_number(object, "hoursHundredths", entry->hours_hundredths);
-        wf_put_flag(object, "withdrawn", entry->withdrawn);
-        (void)json_array_append_new(list, object);
-    }
-    return list;
-}
-
-static json_t *fees_json(const struct application_state *state)
-{
-    json_t *list = json_array();
-    for (int32_t i = 0; i < state->fee_count; i++) {
-        const struct application_fee *fee = &state->fees[i];
-        json_t *object = json_object();
-        wf_put(object, "paymentId", json_string(fee->payment));
-        wf_put(object, "kind", read_name(&endorse__v1__fee_kind__descriptor, fee->kind));
-        wf_put_number(object, "amountMinor", fee->amount_minor);
-        wf_put(object, "currency", json_string(fee->currency));
-        wf_put(object, "paidOn", json_date(fee->paid_on));
-        wf_put_number(object, "refundedMinor", fee->refunded_minor);
-        (void)json_array_append_new(list, object);
-    }
-    return list;
-}
-
-static json_t *raters_json(const struct application_state *state)
-{
-    json_t *list = json_array();
-    for (int32_t i = 0; i < state->rater_count; i++) {
-        const struct application_rater *rater = &state->raters[i];
-        json_t *object = application_rater_json(rater);
-        wf_put(object, "state", read_name(&endorse__v1__rating_state__descriptor, rater->state));
-        wf_put_flag(object, "countable", rater->state == RATING_IS_COMPLETED && !rater->discounted);
-        wf_put_flag(object, "waived", rater->waived);
-        wf_put(object, "validUntil", json_time(rater->valid_until));
-        (void)json_array_append_new(list, object);
-    }
-    return list;
-}
-
-static json_t *reviewers_json(const struct application_state *state)
-{
-    json_t *list = json_array();
-    for (int32_t i = 0; i < state->reviewer_count; i++) {
-        const struct application_reviewer *reviewer = &state->reviewers[i];
-        json_t *object =
-            json_pack("{s:s s:b}", "reviewerId", reviewer->id, "withdrawn", reviewer->withdrawn);
-        if (reviewer->enrolled != 0)
-            wf_put_flag(object, "enrolled", reviewer->enrolled == 2);
-        if (reviewer->decision != DECIDES_NOTHING) {
-            wf_put(object, "decision",
-                   read_name(&endorse__v1__decision__descriptor, reviewer->decision));
-            wf_put(object, "decidedOn", json_date(reviewer->decided_on));
-        }
-        (void)json_array_append_new(list, object);
-    }
-    return list;
-}
-
-/* The essays' score can be stored before part one has arrived.  It shows only when both parts are decided. */
-static json_t *exam_json(const struct intake_policy *policy, const struct application_state *state)
-{
-    static const char *const statuses[] = {[EXAM_ELIGIBLE] = "canceled",
-                                           [EXAM_SCHEDULED] = "scheduled",
-                                           [EXAM_SCORING] = "being-scored",
-                                           [EXAM_FAILED] = "not-passed",
-                                           [EXAM_OVER] = "passed"};
-    static const struct application_effect result = {.outcome = INTAKE_OUTCOME_EXAM_RESULT};
-    const struct application_exam *exam = &state->exam;
-    bool is_released = exam->step == EXAM_FAILED || exam->step == EXAM_OVER;
-    bool is_canceled = !is_released && state->state != APPLICATION_EXAM_ELIGIBLE;
-    if (exam->attempt == 0)
-        return NULL;
-    json_t *object = json_pack("{s:s s:i}", "examId", exam->id, "attempt", exam->attempt);
-    wf_put(object, "sittingOn", json_date(exam->sitting_on));
-    wf_put(object, "status", json_string(statuses[is_canceled ? EXAM_ELIGIBLE : exam->step]));
-    if (is_released)
-        wf_put(object, "result", application_exam_outcome(policy->forms, state, &result));
-    return object;
-}
-
-/* ---- its requirements ---- */
-
-static json_t *missing_json(const struct requirement_list *list)
+json_t *read_missing(const struct requirement_list *list)
 {
     json_t *codes = json_array();
     for (int32_t i = 0; i < list->count; i++) {
@@ -192,53 +79,6 @@ static json_t *missing_json(const struct requirement_list *list)
             add_once(codes, requirement_row(list->results[i].id)->code);
     }
     return codes;
-}
-
-/* WF_NO_DATE is today. */
-static wf_date day_to_judge(const struct intake_policy *policy,
-                            const struct application_state *state)
-{
-    if (application_is_draft(state->state))
-        return WF_NO_DATE;
-    return state->submitted_on != WF_NO_DATE ? state->submitted_on
-                                             : application_day(policy, state, state->since);
-}
-
-static void add_judgement(json_t *object, const struct intake_policy *policy,
-                          const struct application_state *state, wf_time now)
-{
-    struct requirement_list list;
-    if (!application_judge_on(policy, state, day_to_judge(policy, state), now, &list))
-        return;
-    bool is_complete = requirements_met(&list);
-    wf_put(object, "edition", json_string(list.edition));
-    wf_put(object, "judgedOn", json_date(list.on));
-    wf_put_flag(object, "complete", is_complete);
-    wf_put(object, "missing", missing_json(&list));
-    requirements_tell(object, state, &list, ID_BYTES);
-    int32_t named = (int32_t)json_array_size(json_object_get(object, "notCounted"));
-    if (named < list.doubt_count)
-        wf_put_number(object, "notCountedLeftOut", list.doubt_count - named);
-    if (!state->form.event[0] || !application_judge_on(policy, state, state->form.on, now, &list))
-        return;
-    json_t *form = json_object();
-    wf_put(form, "event", json_string(state->form.event));
-    wf_put(form, "submittedOn", json_date(state->form.on));
-    wf_put(form, "missing", missing_json(&list));
-    wf_put(form, "text", json_string(is_complete ? TEXT_SUBMIT_AGAIN : TEXT_SUBMISSION_SHORT));
-    wf_put(object, "submission", form);
-}
-
-/* Nothing is left to judge, but portals expect the members. */
-static void add_removal(json_t *object, const struct intake_policy *policy,
-                        const struct application_state *state)
-{
-    (void)json_object_update_new(object,
-                                 json_pack("{s:o s:s s:o s:b s:[] s:[] s:[]}", "removedOn",
-                                           json_date(state->removed_on), "edition", state->edition,
-                                           "judgedOn", json_date(day_to_judge(policy, state)),
-                                           "complete", state->state == APPLICATION_ENDORSED,
-                                           "missing", "requirements", "notCounted"));
 }
 
 /* ---- the whole ---- */
@@ -272,68 +112,24 @@ static json_t *held_json(const struct intake_policy *policy, const char *portal,
                      "heldEvents", events);
 }
 
-static json_t *head_json(const struct intake_policy *policy, const char *portal, const char *id,
-                         const struct application_state *state)
-{
-    const struct application_registration *registration = &state->registration;
-    if (!read_is_portal(state->portal, portal))
-        return NULL;
-    json_t *object =
-        json_pack("{s:s s:s}", "id", id, "state", application_state_name(state->state));
-    wf_put(object, "association", json_string(registration->association));
-    wf_put(object, "personId", json_string(registration->person));
-    wf_put(object, "category", json_category(registration->category));
-    wf_put(object, "ageLine", json_age_line(registration->age_line));
-    wf_put(object, "registeredOn", json_date(registration->on));
-    wf_put(object, "submittedOn", json_date(state->submitted_on));
-    wf_put(object, "decidedOn", json_date(state->decided_on));
-    wf_put(object, "waiting", waiting_json(policy, state));
-    return object;
-}
-
-json_t *read_application_json(const struct intake_policy *policy, const char *portal,
-                              const char *id, const struct application_state *state, wf_time now)
-{
-    struct wf_buffer text = {0};
-    json_t *object = head_json(policy, portal, id, state);
-    if (!object)
-        return held_json(policy, portal, id, state);
-    json_t *reasons = application_told_reasons(policy, state, NULL);
-    application_say_waiting_with(policy, state, reasons, &text);
-    wf_put(object, "text", json_string(wf_buffer_string(&text)));
-    wf_buffer_fini(&text);
-    if (state->state == APPLICATION_MORE_INFORMATION || state->state == APPLICATION_DEFERRED)
-        wf_put(object, "reasons", json_incref(reasons));
-    json_decref(reasons);
-    wf_put_number(object, "round", state->round);
-    if (state->advisor[0])
-        wf_put(object, "advisorId", json_string(state->advisor));
-    if (state->emerging)
-        wf_put(object, "emergingUntil", json_date(state->emerging_until));
-    if (state->ratings_removed_on)
-        wf_put(object, "ratingsRemovedOn", json_date(state->ratings_removed_on));
-    if (state->removed_on)
-        add_removal(object, policy, state);
-    else
-        add_judgement(object, policy, state, now);
-    wf_put(object, "entries", entries_json(state));
-    wf_put(object, "fees", fees_json(state));
-    wf_put(object, "raters", raters_json(state));
-    wf_put(object, "reviewers", reviewers_json(state));
-    wf_put(object, "exam", exam_json(policy, state));
-    return object;
-}
-
 int read_application(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                      const char *id, const void *state, struct wf_buffer *reply,
                      struct wf_error *error)
 {
-    const struct intake *intake = service;
-    const Endorse__V1__PortalRead *asked = (const Endorse__V1__PortalRead *)payload;
-    json_t *object = state ? read_application_json(&intake->policy, asked->portal, id, state,
-                                                   wf_worker_now(worker))
-                           : NULL;
-    return wf_read_reply(object, NULL, reply, error);
+    struct intake *intake = service;
+    const char *portal = ((const Endorse__V1__PortalRead *)payload)->portal;
+    struct application_showing at = {.audience = TO_PORTAL,
+                                     .id = id,
+                                     .state = state,
+                                     .policy = &intake->policy,
+                                     .intake = intake,
+                                     .now = wf_worker_now(worker),
+                                     .error = error};
+    if (!state || !read_is_portal(at.state->portal, portal))
+        return wf_read_reply(state ? held_json(at.policy, portal, id, state) : NULL, NULL, reply,
+                             error);
+    json_t *object = application_view(at, READ_HEAD);
+    return object ? wf_read_reply(object, NULL, reply, error) : -1;
 }
 
 /* ---- the list ---- */
@@ -341,7 +137,9 @@ int read_application(void *service, struct wf_worker *worker, const ProtobufCMes
 static json_t *row_json(const struct intake_policy *policy, const Endorse__V1__PortalRead *asked,
                         const char *id, const void *state)
 {
-    return head_json(policy, asked->portal, id, state);
+    struct application_showing at = {
+        .audience = TO_PORTAL_LIST, .id = id, .state = state, .policy = policy};
+    return read_is_portal(at.state->portal, asked->portal) ? application_view(at, READ_HEAD) : NULL;
 }
 
 static bool matches(const Endorse__V1__PortalRead *asked, const json_t *row)

@@ -1,8 +1,6 @@
 /* An application in brief: its stage, whom it waits for, and since when.  SPEC 15.5. */
 #include "read_staff.h"
 
-#include "wf_category_names.h"
-
 #include <glib.h>
 #include <string.h>
 
@@ -97,6 +95,8 @@ struct read_brief *read_brief_new(const struct application_state *state)
     brief->state = state->state;
     brief->category = state->registration.category;
     brief->age_line = state->registration.age_line;
+    brief->sector = state->registration.sector;
+    (void)g_strlcpy(brief->discipline, state->registration.discipline, sizeof brief->discipline);
     brief->exam_step = state->exam.step;
     brief->by_hand = !state->portal[0];
     brief->is_scored = state->exam.step == EXAM_SCORING && state->exam.paper[0];
@@ -142,7 +142,7 @@ static wf_date last_day(const struct read_asked *asked, const struct read_brief 
                       : 0;
 }
 
-static int32_t ratings_needed(const struct read_asked *asked, const struct read_brief *brief)
+int32_t read_ratings_needed(const struct read_asked *asked, const struct read_brief *brief)
 {
     wf_date on = brief->submitted_on != WF_NO_DATE ? brief->submitted_on : asked->today;
     if (asked->association->judged_by == WF_JUDGED_BY_REGISTRATION)
@@ -163,7 +163,7 @@ static struct read_place place_of_draft(const struct read_asked *asked,
     bool is_first = brief->state == APPLICATION_REGISTERED;
     const char *stage = is_first ? "ratings" : "information";
     wf_date due = brief->answer_by ? brief->answer_by : last_day(asked, brief);
-    bool needs_troubled = brief->ratings + brief->awaited < ratings_needed(asked, brief) ||
+    bool needs_troubled = brief->ratings + brief->awaited < read_ratings_needed(asked, brief) ||
                           (!is_first && brief->troubled_since >= brief->since);
     if (brief->trouble && needs_troubled)
         return (struct read_place){stage,
@@ -283,30 +283,4 @@ struct read_place read_place_of(const struct read_asked *asked, const struct rea
     place.side = is_in_force || brief->by_hand ? "me" : "applicant";
     place.person = NULL;
     return place;
-}
-
-json_t *read_brief_json(const struct read_asked *asked, const char *id,
-                        const struct read_brief *brief)
-{
-    struct read_place place = read_place_of(asked, brief);
-    const struct wf_edition *edition = wf_policy_edition(asked->association, asked->today);
-    const int32_t *of = brief->tally.of;
-    json_t *row = json_pack("{s:s s:s s:s s:s s:s}", "id", id, "applicant_id", brief->applicant,
-                            "stage", place.stage, "wait", place.wait, "side", place.side);
-    wf_put_optional(row, "state", application_state_name(brief->state));
-    wf_put_optional(row, "endorsement",
-                    wf_category_title(edition, brief->category, brief->age_line));
-    wf_put_optional(row, "awaited_id", place.person);
-    read_put_when(row, "since_at", place.since);
-    read_put_when(row, "due_on", place.due);
-    read_put_when(row, "registered_on", brief->registered_on);
-    read_put_when(row, "submitted_on", brief->submitted_on);
-    wf_put(row, "is_removed", brief->is_removed ? json_true() : NULL);
-    wf_put_number(row, "rated", brief->ratings);
-    wf_put_number(row, "needed", ratings_needed(asked, brief));
-    wf_put_number(row, "against", brief->against);
-    wf_put(row, "is_opposed_before", brief->is_opposed_before ? json_true() : NULL);
-    wf_put_flag(row, "split",
-                !!of[DECIDES_APPROVE] + !!of[DECIDES_MORE_INFORMATION] + !!of[DECIDES_DEFER] > 1);
-    return row;
 }

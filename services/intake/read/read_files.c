@@ -1,5 +1,5 @@
 /* An association's applications for the workspace, from briefs in memory.  SPEC 15.5. */
-#include "read_staff.h"
+#include "read_view.h"
 
 #include "application_codec.h"
 #include "application_list.h"
@@ -278,14 +278,17 @@ static bool view_figures(struct listing *listing, const struct row *row)
     return false;
 }
 
-static view_f *view_of(const struct listing *listing)
+/* NULL: there is no such view.  A reviewer has only their own list. */
+static view_f *view_of(const struct read_asked *asked)
 {
-    const char *view = argument(listing, "view");
-    if (listing->asked->question->role == STAFF_REVIEWER)
-        return view_reviews;
+    const char *view = wf_text_in(asked->arguments, "view");
+    if (!view[0] || strcmp(view, "list") == 0)
+        return asked->question->role == STAFF_REVIEWER ? view_reviews : view_list;
+    if (asked->question->role == STAFF_REVIEWER)
+        return NULL;
     return strcmp(view, "today") == 0     ? view_today
            : strcmp(view, "figures") == 0 ? view_figures
-                                          : view_list;
+                                          : NULL;
 }
 
 /* ---- the answer ---- */
@@ -322,23 +325,23 @@ static void place_own(const struct listing *listing, struct row *row)
 
 static json_t *row_json(const struct read_asked *asked, const struct row *row)
 {
-    json_t *json = read_brief_json(asked, row->id, row->brief);
-    if (row->own == OWN_OTHER)
-        return json;
-    (void)json_object_del(json, "against");
-    (void)json_object_del(json, "is_opposed_before");
-    (void)json_object_del(json, "split");
-    if (!row->place.person)
-        (void)json_object_del(json, "awaited_id");
-    wf_put(json, "wait", json_string(row->place.wait));
-    wf_put(json, "side", json_string(row->place.side));
-    return json;
+    struct application_showing at = {.audience =
+                                         row->own == OWN_OTHER ? TO_COORDINATOR_LIST : TO_OWN_LIST,
+                                     .id = row->id,
+                                     .asked = asked,
+                                     .brief = row->brief,
+                                     .place = row->place};
+    if (asked->question->role == STAFF_REVIEWER) {
+        at.audience = TO_REVIEWER_LIST;
+        at.listed = own_review(asked, row->brief);
+    }
+    return application_view(at, READ_HEAD);
 }
 
 static GArray *pick_rows(struct listing *listing)
 {
     GArray *rows = g_array_new(false, false, sizeof(struct row));
-    view_f *view = view_of(listing);
+    view_f *view = view_of(listing->asked);
     GHashTableIter files;
     void *id, *brief;
     g_hash_table_iter_init(
@@ -355,27 +358,6 @@ static GArray *pick_rows(struct listing *listing)
     return rows;
 }
 
-/* A reviewer learns nothing of the other reviews, or of the exam. */
-static json_t *review_json(const struct read_asked *asked, const struct row *row)
-{
-    const struct read_brief *brief = row->brief;
-    const struct read_reviewer *own = own_review(asked, brief);
-    bool is_examined =
-        brief->state == APPLICATION_EXAM_ELIGIBLE || brief->exam_step != EXAM_ELIGIBLE;
-    json_t *json =
-        json_pack("{s:s s:s s:i s:b}", "id", row->id, "applicant_id", brief->applicant, "decision",
-                  own->decision, "is_in_review", application_is_with_reviewers(brief->state));
-    wf_put_optional(json, "endorsement",
-                    wf_category_title(wf_policy_edition(asked->association, asked->today),
-                                      brief->category, brief->age_line));
-    wf_put_optional(json, "state",
-                    application_state_name(is_examined ? APPLICATION_EXAM_ELIGIBLE : brief->state));
-    read_put_when(json, "due_on", own->due);
-    read_put_when(json, "drafted_at", own->drafted_at);
-    read_put_when(json, "opens_at", brief->state == APPLICATION_SUBMITTED ? brief->due : 0);
-    return json;
-}
-
 static json_t *page_json(const struct listing *listing, const GArray *rows)
 {
     const struct read_asked *asked = listing->asked;
@@ -385,12 +367,9 @@ static json_t *page_json(const struct listing *listing, const GArray *rows)
     const char *code;
     if (limit == 0 || limit > ROWS_MOST)
         limit = ROWS_MOST;
-    for (size_t i = offset; i < rows->len && i - offset < limit; i++) {
-        const struct row *row = &g_array_index(rows, struct row, i);
-        (void)json_array_append_new(list, view_of(listing) == view_reviews ? review_json(asked, row)
-                                                                           : row_json(asked, row));
-    }
-    if (view_of(listing) == view_figures) {
+    for (size_t i = offset; i < rows->len && i - offset < limit; i++)
+        (void)json_array_append_new(list, row_json(asked, &g_array_index(rows, struct row, i)));
+    if (view_of(asked) == view_figures) {
         json_object_foreach(listing->counts, code, figures)
         {
             (void)json_array_append(list, figures);
@@ -419,6 +398,10 @@ static json_t *list_files(const struct read_asked *asked, struct wf_error *error
 {
     const char *find = wf_text_in(asked->arguments, "find");
     struct own own;
+    if (!view_of(asked)) {
+        (void)wf_fail(error, WF_INVALID, "there is no such view");
+        return NULL;
+    }
     if (refresh(asked->intake, error) < 0 ||
         own_open(&own, asked->intake, asked->question->account, asked->association->id, error) < 0)
         return NULL;

@@ -1,9 +1,7 @@
 /* A person as their portal reads them: references only.  The gateway adds their renewals.  SPEC 15.2. */
-#include "read.h"
+#include "read_view.h"
 
 #include "intake_machines.h"
-#include "intake_service.h"
-#include "outcome_plan.h"
 #include "person_belonging_core.h"
 #include "person_plan.h"
 
@@ -49,15 +47,6 @@ void read_index_person(struct wf_plan *plan, const char *id, const struct person
     wf_buffer_fini(&are);
 }
 
-static bool serves(const Endorse__V1__PortalRead *asked, const char *association)
-{
-    for (size_t i = 0; i < asked->n_associations; i++) {
-        if (strcmp(asked->associations[i], association) == 0)
-            return true;
-    }
-    return false;
-}
-
 /* A portal that had them only where they are erased does not learn that others still have them. */
 static bool is_erased_for(const struct person_state *person, const Endorse__V1__PortalRead *asked)
 {
@@ -77,28 +66,11 @@ static json_t *person_json(const struct intake_policy *policy, const Endorse__V1
     (void)policy;
     if (!person || !is_own(person, asked->portal))
         return NULL;
-    json_t *memberships = json_array(), *standings = json_array();
-    for (int32_t i = 0; i < person->membership_count; i++) {
-        const struct person_membership *one = &person->memberships[i];
-        if (serves(asked, one->association))
-            (void)json_array_append_new(memberships,
-                                        json_pack("{s:s s:o*}", "association", one->association,
-                                                  "untilOn", json_date(one->until)));
-    }
-    for (int32_t i = 0; i < person->standing_count; i++) {
-        if (serves(asked, person->standings[i].association))
-            (void)json_array_append_new(standings, person_standing_json(&person->standings[i]));
-    }
-    bool is_erased = is_erased_for(person, asked);
-    json_t *object = json_pack("{s:s s:s}", "id", id, "state",
-                               person_state_name(is_erased ? PERSON_ERASED : person->state));
-    if (person->joined[0] && !is_erased)
-        wf_put(object, "joinedTo", json_string(person->joined));
-    wf_put_flag(object, "hasName", !is_erased && person->name.length > 0);
-    wf_put_flag(object, "hasEmail", !is_erased && person->email.length > 0);
-    wf_put(object, "memberships", memberships);
-    wf_put(object, "standings", standings);
-    return object;
+    return person_view((struct person_showing){.audience = TO_PORTAL,
+                                               .id = id,
+                                               .state = person,
+                                               .portal = asked,
+                                               .is_erased = is_erased_for(person, asked)});
 }
 
 int read_person(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,

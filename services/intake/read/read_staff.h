@@ -1,7 +1,4 @@
-/* read_staff.h - what the workspace reads of applications.  SPEC 15.5.
- *
- * The answers are JSON for services/staff/files.  A member *_on is a wf_date, *_at a wf_time, and *_id a person; each
- * is left out if there is none. */
+/* read_staff.h - what the workspace reads of applications.  SPEC 15.5. */
 #ifndef READ_STAFF_H
 #define READ_STAFF_H
 
@@ -43,8 +40,6 @@ int read_asked_open(struct read_asked *asked, void *service, const ProtobufCMess
 /* Takes the answer.  NULL stands for a failure that is already in the caller's error. */
 int read_asked_reply(struct read_asked *asked, json_t *answer,
                      struct wf_buffer *reply) WF_MUST_CHECK;
-/* These leave out an empty text, and a date or time that is none. */
-void read_put_when(json_t *object, const char *name, int64_t when);
 
 /* ---- read_brief.c: what lists need of an application.  It depends on neither the rules nor the day. ---- */
 
@@ -57,7 +52,8 @@ struct read_brief {
     bool is_mistaken;             /* it is open, and its applicant's ID is someone else's */
     wf_date registered_under;
     enum application_state_id state;
-    int32_t category, age_line, exam_step, trouble;
+    char discipline[APPLICATION_CODE + 1];
+    int32_t category, age_line, sector, exam_step, trouble;
     int32_t ratings, awaited, against, reviewer_count;
     bool by_hand, is_scored, has_ratings, is_removed, is_held, is_contested;
     bool is_opposed_before; /* another application of theirs has a rating against them */
@@ -92,14 +88,6 @@ struct read_place {
 };
 /* The argument `reviewers` lists who may still review in the workspace. */
 struct read_place read_place_of(const struct read_asked *asked, const struct read_brief *brief);
-/* A row of a list, and the head of a file. */
-json_t *read_brief_json(const struct read_asked *asked, const char *id,
-                        const struct read_brief *brief);
-
-/* ---- read_evidence.c ---- */
-
-/* {requirements, entries, fees} in words */
-json_t *read_evidence_json(const struct application_state *state,
-                           const struct requirement_list *list);
+int32_t read_ratings_needed(const struct read_asked *asked, const struct read_brief *brief);
 
 #endif

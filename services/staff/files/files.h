@@ -1,4 +1,4 @@
-/* files.h - the pages of applications and reviews.  SPEC.md; what intake answers: services/intake/read/read_staff.h. */
+/* files.h - the pages of applications and reviews.  SPEC.md; what intake answers: intake/read/application_members.def. */
 #ifndef FILES_H
 #define FILES_H
 
@@ -26,8 +26,10 @@ json_t *files_open(struct page *page);
 json_t *files_part(struct page *page, json_t *arguments);
 /* Asks for a list, and takes the arguments.  The page may change the answer.  NULL: not yet. */
 json_t *files_ask_list(struct page *page, json_t *arguments);
-/* Throughout the value, adds X_day beside each X_on and X_at, X_name beside each X_id, and the words of a `decision`. */
+/* Throughout the value, adds the words that application_members.def names for dates and people, and `verdict` and
+ * `tone` beside a `decision`. */
 void files_dress(struct page *page, json_t *value);
+const char *files_person(struct page *page, const char *person); /* their name, or else their ID */
 /* Draws a model that the page keeps. */
 void files_show(struct page *page, const char *template_name, const char *title, json_t *model);
 const char *files_address(struct page *page, const char *id);

@@ -117,20 +117,15 @@ static json_t *points_of(struct page *page, const json_t *file)
 
 static void add_rater_words(struct page *page, json_t *file)
 {
-    const json_t *raters = json_object_get(file, "raters"),
-                 *states = page_keep(page, files_choices("rating", ""));
+    const json_t *raters = json_object_get(file, "raters");
     for (size_t i = 0; i < json_array_size(raters); i++) {
         json_t *rater = json_array_get(raters, i);
         const char *email = staff_email(page, wf_text_in(rater, "rater_id"));
         wf_put_text(rater, "email", email);
         /* In place of an address that is not theirs to see or change, staff get a few words. */
         wf_put_flag(rater, "is_withheld", email[0] && !strchr(email, '@'));
-        for (size_t n = 0; n < json_array_size(states); n++) {
-            const json_t *state = json_array_get(states, n);
-            if (wf_flag_in(rater, wf_text_in(state, "value")))
-                wf_put_said(rater, "status", wf_text_in(state, "label"),
-                            {"date", wf_text_in(rater, "changed_day")});
-        }
+        wf_put_said(rater, "status", files_name("rating", wf_text_in(rater, "state")),
+                    {"date", wf_text_in(rater, "changed_day")});
     }
 }
 

@@ -59,6 +59,8 @@ static void write_row(struct page *page, struct wf_sheet *sheet, const json_t *r
     wf_sheet_number(sheet, (double)wf_number_in(row, "rated"));
     wf_sheet_date(sheet, files_iso(page, (wf_date)wf_number_in(row, "registered_on")));
     wf_sheet_date(sheet, files_iso(page, (wf_date)wf_number_in(row, "submitted_on")));
+    wf_sheet_text(sheet, wf_text_in(row, "sector"));
+    wf_sheet_text(sheet, wf_text_in(row, "discipline"));
     wf_sheet_end_row(sheet);
 }
 

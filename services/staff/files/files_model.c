@@ -103,30 +103,29 @@ const char *files_say_wait(struct page *page, const json_t *row)
                     {"date", wf_text_in(row, "due_day")});
 }
 
-static const char *name_of(struct page *page, const char *person)
+const char *files_person(struct page *page, const char *person)
 {
     const char *name = staff_name(page, person);
     return name[0] ? name : page_say(page, TEXT_NAMELESS, {"id", person});
 }
 
-static void dress_member(struct page *page, json_t *more, const char *key, const json_t *value)
-{
-    int stem = (int)strlen(key) - (int)strlen("on");
-    json_int_t number = json_integer_value(value);
-    if (g_str_has_suffix(key, "_on")) {
-        wf_put_text(more, page_format(page, "%.*sday", stem, key),
-                    staff_day(page, (wf_date)number));
-    } else if (g_str_has_suffix(key, "_at")) {
-        wf_put_text(more, page_format(page, "%.*sday", stem, key),
-                    staff_day(page, staff_date_of(page, number)));
-    } else if (g_str_has_suffix(key, "_id") && json_is_string(value)) {
-        wf_put_text(more, page_format(page, "%.*sname", stem, key),
-                    name_of(page, json_string_value(value)));
-    } else if (strcmp(key, "decision") == 0) {
-        wf_put_text(more, "verdict", files_name("decision", wf_number(number)));
-        wf_put_text(more, "tone", files_name("tone", wf_number(number)));
-    }
-}
+/* The members that get words beside them.  Of intake's table, this takes only their names. */
+static const struct worded {
+    enum { WORDED_DAY, WORDED_TIME, WORDED_PERSON } kind;
+    const char *name, *words;
+} worded[] = {
+    {WORDED_PERSON, "person_id", "person_name"}, /* for a page's own models */
+#define VIEW(...)
+#define VIEW_END
+#define ONLY(...)
+#define SHOW(...)
+#define SHOW_IF(...)
+#define SHOW_FACT(...)
+#define SHOW_DAY(name, words, ...) {WORDED_DAY, name, words},
+#define SHOW_TIME(name, words, ...) {WORDED_TIME, name, words},
+#define SHOW_PERSON(name, words, ...) {WORDED_PERSON, name, words},
+#include "../../intake/read/application_members.def"
+};
 
 void files_dress(struct page *page, json_t *value)
 {
@@ -136,13 +135,21 @@ void files_dress(struct page *page, json_t *value)
         files_dress(page, json_array_get(value, i));
     if (!json_is_object(value))
         return;
-    json_t *more = json_object();
-    json_object_foreach(value, key, member)
-    {
-        files_dress(page, member);
-        dress_member(page, more, key, member);
+    json_object_foreach(value, key, member) files_dress(page, member);
+    for (const struct worded *row = worded; row < worded + G_N_ELEMENTS(worded); row++) {
+        int64_t when = wf_number_in(value, row->name);
+        if (row->kind == WORDED_PERSON && json_object_get(value, row->name))
+            wf_put_text(value, row->words, files_person(page, wf_text_in(value, row->name)));
+        else if (when)
+            wf_put_text(value, row->words,
+                        staff_day(page, row->kind == WORDED_TIME ? staff_date_of(page, when)
+                                                                 : (wf_date)when));
     }
-    (void)json_object_update_new(value, more);
+    if (json_object_get(value, "decision")) {
+        wf_put_text(value, "verdict",
+                    files_name("decision", wf_number(wf_number_in(value, "decision"))));
+        wf_put_text(value, "tone", files_name("tone", wf_number(wf_number_in(value, "decision"))));
+    }
 }
 
 /* ---- asking ---- */

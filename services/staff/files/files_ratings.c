@@ -20,7 +20,7 @@ static bool has_answers(const json_t *file)
     for (size_t i = 0; i < json_array_size(raters); i++) {
         const json_t *rater = json_array_get(raters, i);
         for (size_t state = 0; state < G_N_ELEMENTS(states); state++)
-            found |= (wf_flag_in(rater, states[state]) || wf_flag_in(rater, "is_against")) &&
+            found |= (files_is(rater, "state", states[state]) || wf_flag_in(rater, "is_against")) &&
                      !wf_flag_in(rater, "elsewhere");
     }
     return found && !json_object_get(file, "ratings_removed_on");
@@ -136,7 +136,7 @@ void files_add_ratings(struct page *page, json_t *file)
                                                     json_object_get(rating, "request")));
         wf_put_flag(rating, "recommends", files_is(rating, "recommendation", "recommend"));
         wf_put_flag(rating, "counts",
-                    wf_flag_in(rating, "RATING_COMPLETED") && !wf_flag_in(rating, "discounted"));
+                    wf_flag_in(rating, "is_answered") && !wf_flag_in(rating, "discounted"));
         if (domain_of(rating, 0))
             files_append(columns, json_incref(rating));
     }

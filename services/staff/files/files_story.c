@@ -25,13 +25,10 @@ static void add_act(struct page *page, json_t *story, const json_t *entry)
     const char *person = wf_text_in(entry, "person");
     const char *text =
         files_name(wf_flag_in(entry, "undone") ? "undid" : "did", wf_text_in(entry, "did"));
-    json_t *people = page_keep(page, json_pack("{s:s s:s*}", "by_id", wf_text_in(entry, "by"),
-                                               "person_id", person[0] ? person : NULL));
-    files_dress(page, people);
     json_t *line = add_line(page, story, wf_number_in(entry, "at"),
                             page_say(page, text[0] ? text : TEXT_STORY_CHANGED,
-                                     {"who", wf_text_in(people, "by_name")},
-                                     {"person", wf_text_in(people, "person_name")},
+                                     {"who", files_person(page, wf_text_in(entry, "by"))},
+                                     {"person", person[0] ? files_person(page, person) : ""},
                                      {"decision", wf_text_in(entry, "verdict")}));
     wf_put_optional(line, "why", wf_text_in(entry, "why"));
     wf_put_optional(line, "words", wf_text_in(entry, "words"));
@@ -58,13 +55,13 @@ static void add_letters(struct page *page, json_t *emails, const json_t *entry)
 static void add_rater(struct page *page, json_t *story, json_t *emails, const json_t *rater)
 {
     const char *name = wf_text_in(rater, "rater_name");
-    if (wf_flag_in(rater, "RATING_COMPLETED"))
+    if (wf_flag_in(rater, "is_answered"))
         (void)add_line(page, story, wf_number_in(rater, "changed_at"),
                        page_say(page, TEXT_STORY_RATED, {"person", name}));
     if (!wf_flag_in(rater, "elsewhere"))
         wf_put_flag(add_line(page, emails, wf_number_in(rater, "named_at"),
                              page_say(page, TEXT_LETTER_RATER, {"person", name})),
-                    "failed", wf_flag_in(rater, "RATING_BOUNCED"));
+                    "failed", files_is(rater, "state", "RATING_BOUNCED"));
 }
 
 void files_add_story(struct page *page, json_t *file)

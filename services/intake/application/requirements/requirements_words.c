@@ -214,7 +214,7 @@ static json_t *role_names(uint16_t roles)
     return names;
 }
 
-json_t *exception_json(const struct application_exception *exception)
+static json_t *exception_json(const struct application_exception *exception)
 {
     json_t *object = json_object();
     wf_put(object, "exceptionId", json_string(exception->id));

@@ -17,7 +17,6 @@ Endorse__V1__Judgement *requirements_judgement(const struct application_state *s
 /* Adds `requirements` and `notCounted` to an object. */
 void requirements_tell(json_t *data, const struct application_state *state,
                        const struct requirement_list *list, size_t budget);
-json_t *exception_json(const struct application_exception *exception);
 
 /* Appends a line for each requirement that is not met: "- 6 more hours of training (you have 24 of 30)". */
 void requirements_say_missing(const struct application_state *state,

@@ -1,0 +1,386 @@
+/* Shows an application by application_members.def, and makes the values that do not fit a row.  SPEC 15.7. */
+#include "read_view.h"
+
+#include "application_exam_plan.h"
+#include "application_outcomes.h"
+#include "application_retention.h"
+#include "application_staff.h"
+#include "application_words.h"
+#include "person_cards.h"
+#include "requirements_words.h"
+#include "wf_category_names.h"
+#include "wf_ethics.h"
+#include "wf_personal.h"
+#include "wf_sector.h"
+#include "wf_staff.h"
+
+#include <glib.h>
+#include <string.h>
+
+#include "read_texts.def"
+
+enum { ID_BYTES = 16000, LOG_BYTES = 96 * 1024 }; /* keep the fullest application within a frame */
+
+#define SHOWING struct application_showing
+/* What the function appends to a buffer.  It lasts until the next text is said or opened. */
+#define SAID(say, ...)                                                                             \
+    (wf_buffer_clear(&at->text), say(__VA_ARGS__, &at->text), wf_buffer_string(&at->text))
+
+static const char *const entry_kinds[] = {[ENTRY_EDUCATION] = "education",
+                                          [ENTRY_WORK] = "work",
+                                          [ENTRY_TRAINING] = "training",
+                                          [ENTRY_RSC] = "rsc"};
+static const char *const enrollments[] = {"not known yet", "no", "yes"};
+static const char *const routes[] = {[ROUTE_REVIEW] = "review",
+                                     [ROUTE_DECISION] = "decision",
+                                     [ROUTE_EXAM] = "exam",
+                                     [ROUTE_REGISTRY] = "registry"};
+static const char *const exam_steps[] = {[EXAM_ELIGIBLE] = "eligible",
+                                         [EXAM_SCHEDULED] = "scheduled",
+                                         [EXAM_SCORING] = "scoring",
+                                         [EXAM_FAILED] = "failed",
+                                         [EXAM_OVER] = "over"};
+static const char *const exam_statuses[] = {[EXAM_ELIGIBLE] = "canceled",
+                                            [EXAM_SCHEDULED] = "scheduled",
+                                            [EXAM_SCORING] = "being-scored",
+                                            [EXAM_FAILED] = "not-passed",
+                                            [EXAM_OVER] = "passed"};
+
+/* ---- sealed texts and the log ---- */
+
+/* `place` names a coordinator's text, which is "" once it is erased. */
+static const char *open_text(SHOWING *at, const char *stored, const char *place)
+{
+    const struct application_registration *registration = &at->state->registration;
+    struct wf_about about = {0};
+    if (at->has_failed || !stored[0])
+        return "";
+    struct wf_store *store = wf_worker_store(at->intake->worker);
+    const uint8_t *key = at->intake->person_key;
+    (void)g_strlcpy(about.application, at->id, sizeof about.application);
+    (void)g_strlcpy(about.person, registration->person, sizeof about.person);
+    (void)g_strlcpy(about.association, registration->association, sizeof about.association);
+    wf_buffer_clear(&at->text);
+    at->has_failed =
+        (place ? wf_personal_open_words(store, key, &about, place, stored, &at->text, at->error)
+               : wf_personal_show(store, key, &about, stored, &at->text, at->error)) < 0;
+    return wf_buffer_string(&at->text);
+}
+/* A field that fields.def calls SEALED, and the two texts of a step in the log. */
+#define opened(at, sealed) open_text(at, sealed, NULL)
+#define why_of(at, step) open_text(at, wf_text_in(step, "why"), APPLICATION_SEALED_WHY)
+#define words_of(at, step) open_text(at, wf_text_in(step, "words"), APPLICATION_SEALED_WORDS)
+
+/* The newest step of that act with all the members that the format packs. */
+static const json_t *find_step(SHOWING *at, enum application_event_id did, const char *format, ...)
+{
+    const json_t *found = NULL;
+    va_list members;
+    va_start(members, format);
+    json_auto_t *pattern = json_vpack_ex(NULL, 0, format, members);
+    va_end(members);
+    wf_put_optional(pattern, "did", application_event_name(did));
+    for (size_t i = 0; !found && i < json_array_size(at->log); i++) {
+        const json_t *step = json_array_get(at->log, i);
+        const char *name;
+        json_t *value;
+        found = step;
+        json_object_foreach(pattern, name, value)
+        {
+            if (!json_equal(value, json_object_get(step, name)))
+                found = NULL;
+        }
+    }
+    return found;
+}
+
+static const json_t *step_by(const char *by, const json_t *step)
+{
+    return strcmp(wf_text_in(step, "by"), by) == 0 ? step : NULL;
+}
+
+static const json_t *extending_step(SHOWING *at)
+{
+    return step_by(at->state->extension.by, find_step(at, APPLICATION_EVENT_EXTENDED, "{}"));
+}
+
+static const char *why_extended(SHOWING *at)
+{
+    const json_t *step = extending_step(at);
+    return step ? why_of(at, step) : opened(at, at->state->extension.reason);
+}
+
+/* What was last typed into the form of a review or a decision in this round, even if it was undone. */
+static const json_t *last_form(SHOWING *at)
+{
+    int32_t round = at->state->round;
+    if (!at->own)
+        return find_step(at, APPLICATION_EVENT_RULING, "{s:i}", "round", round);
+    const json_t *draft =
+        find_step(at, APPLICATION_EVENT_DRAFT, "{s:i s:s}", "round", round, "person", at->own->id);
+    const json_t *sent =
+        find_step(at, APPLICATION_EVENT_REVIEW, "{s:i s:s}", "round", round, "person", at->own->id);
+    return wf_number_in(draft, "version") > wf_number_in(sent, "version") ? draft : sent;
+}
+
+static json_t *open_log(SHOWING *at, read_view_f *view)
+{
+    json_t *steps = json_array();
+    size_t bytes = 0, i = 0;
+    for (; i < json_array_size(at->log) && bytes < LOG_BYTES; i++) {
+        json_t *step = view(at, (int32_t)i);
+        bytes += json_dumpb(step, NULL, 0, JSON_COMPACT);
+        (void)json_array_append_new(steps, step);
+    }
+    return json_pack("{s:o s:b}", "log", steps, "is_cut", i < json_array_size(at->log));
+}
+
+/* ---- evidence ---- */
+
+static const char *doubt_of(const struct requirement_list *list, enum requirement_of of,
+                            int32_t place)
+{
+    for (int32_t i = list->doubt_count; i-- > 0;) {
+        if (list->doubts[i].of == of && list->doubts[i].place == place)
+            return requirement_doubt_row(list->doubts[i].why)->text;
+    }
+    return NULL;
+}
+
+static int32_t doubts_left_out(const SHOWING *at)
+{
+    size_t named = json_array_size(json_object_get(at->told, "notCounted"));
+    return at->list ? at->list->doubt_count - (int32_t)named : 0;
+}
+
+static bool has_transcript(const struct application_state *state,
+                           const struct application_entry *entry, bool official)
+{
+    for (int32_t i = 0; i < state->transcript_count; i++) {
+        if (strcmp(state->transcripts[i].entry, entry->id) == 0)
+            return state->transcripts[i].official == official;
+    }
+    return false;
+}
+
+static const char *rater_for(const struct application_state *state,
+                             const struct requirement_result *result)
+{
+    for (int32_t i = state->rater_count; result->roles && i-- > 0;) {
+        if (requirement_set_has(&result->by, i))
+            return state->raters[i].id;
+    }
+    return NULL;
+}
+
+static json_t *entries_by_kind(SHOWING *at, read_view_f *view)
+{
+    json_t *list = json_array();
+    for (int kind = ENTRY_EDUCATION; kind <= ENTRY_RSC; kind++) {
+        for (int32_t i = 0; i < at->state->entry_count; i++) {
+            if (at->state->entries[i].kind == kind)
+                (void)json_array_append_new(list, view(at, i));
+        }
+    }
+    return list;
+}
+
+static const char *ethics_version(const SHOWING *at)
+{
+    const struct wf_ethics *code =
+        at->policy->ethics ? wf_ethics_of(at->policy->ethics, at->brief->association) : NULL;
+    return code ? code->version : "paper";
+}
+
+/* WF_NO_DATE is today. */
+static wf_date day_to_judge(const SHOWING *at)
+{
+    if (application_is_draft(at->state->state))
+        return WF_NO_DATE;
+    return at->state->submitted_on != WF_NO_DATE
+               ? at->state->submitted_on
+               : application_day(at->policy, at->state, at->state->since);
+}
+
+static void judge_for_portal(SHOWING *at, struct requirement_list *list)
+{
+    if (at->state->removed_on) { /* Nothing is left to judge, but portals expect the members. */
+        at->told = json_pack("{s:[] s:[]}", "requirements", "notCounted");
+    } else if (application_judge_on(at->policy, at->state, day_to_judge(at), at->now, list)) {
+        at->list = list;
+        at->told = json_object();
+        requirements_tell(at->told, at->state, list, ID_BYTES);
+    }
+}
+
+static void judge_for_staff(SHOWING *at, struct requirement_list *list)
+{
+    const struct application_state *state = at->state;
+    wf_date on =
+        state->recheck && state->decided_on != WF_NO_DATE ? state->decided_on : state->submitted_on;
+    if (application_is_with_reviewers(state->state))
+        (void)application_judge_approval(at->policy, state, at->now, list);
+    else
+        (void)application_judge_on(
+            at->policy, state, application_is_draft(state->state) ? WF_NO_DATE : on, at->now, list);
+    at->list = list;
+}
+
+/* ---- words ---- */
+
+static const char *name_of(const SHOWING *at, const char *person)
+{
+    return person_cards_name(at->intake, person, at->brief->association);
+}
+
+static void say_code(const char *code, struct wf_buffer *text)
+{
+    g_autofree char *words = g_strdelimit(g_strdup(code), "-", ' ');
+    wf_buffer_text(text, words);
+}
+
+static void say_waiting(const SHOWING *at, struct wf_buffer *text)
+{
+    json_auto_t *reasons = application_told_reasons(at->policy, at->state, NULL);
+    application_say_waiting_with(at->policy, at->state, reasons, text);
+}
+
+static void say_item(const json_t *item, struct wf_buffer *text)
+{
+    const json_t *facts = json_object_get(item, "facts");
+    wf_buffer_text(text, wf_text_in(item, "text"));
+    if (json_object_get(item, "provider"))
+        wf_buffer_format(text, " (%s)", wf_text_in(item, "provider"));
+    for (size_t i = 0; i < json_array_size(facts); i++)
+        wf_buffer_format(text, " (%s: %s)", wf_text_in(json_array_get(facts, i), "label"),
+                         wf_text_in(json_array_get(facts, i), "text"));
+}
+
+/* A person's copy has a sentence in place of each entry or fee. */
+static json_t *in_words(SHOWING *at, json_t *items)
+{
+    for (size_t i = 0; i < json_array_size(items); i++)
+        (void)json_array_set_new(items, i, json_string(SAID(say_item, json_array_get(items, i))));
+    return items;
+}
+
+static json_t *entries_in_words(SHOWING *at, read_view_f *view, bool withdrawn)
+{
+    json_t *items = json_array();
+    for (int32_t i = 0; i < at->state->entry_count; i++) {
+        if (at->state->entries[i].withdrawn == withdrawn)
+            (void)json_array_append_new(items, view(at, i));
+    }
+    return in_words(at, items);
+}
+
+static json_t *reasons_in_words(SHOWING *at)
+{
+    json_auto_t *codes = application_told_reasons(at->policy, at->state, NULL);
+    json_t *list = json_array();
+    for (size_t i = 0; i < json_array_size(codes); i++)
+        (void)json_array_append_new(
+            list,
+            json_string(SAID(application_say_reason, json_string_value(json_array_get(codes, i)))));
+    return list;
+}
+
+/* ---- the review, the exam, and the end ---- */
+
+static bool owes_answer(const struct application_state *state)
+{
+    return state->state == APPLICATION_MORE_INFORMATION || state->state == APPLICATION_DEFERRED;
+}
+
+static const struct wf_edition *review_edition(const SHOWING *at)
+{
+    wf_date on = at->state->round > 0 ? at->state->submitted_on : at->asked->today;
+    return application_review_edition(at->asked->association, &at->brief->tally, on);
+}
+
+static wf_date decided_on(const SHOWING *at)
+{
+    if (at->state->state <= APPLICATION_UNDER_REVIEW || at->state->state > APPLICATION_ENDORSED)
+        return WF_NO_DATE;
+    return application_passed_undecided(at->state) ? at->state->decided_on : at->brief->tally.last;
+}
+
+static json_t *reminded(const SHOWING *at)
+{
+    const struct application_state *state = at->state;
+    struct application_reminded whom = application_whom_to_remind(at->policy, state);
+    json_t *list = json_pack("[s*]", whom.applicant ? state->registration.person : NULL);
+    for (int32_t i = 0; i < state->rater_count; i++) {
+        if (whom.raters >> i & 1)
+            (void)json_array_append_new(list, json_string(state->raters[i].id));
+    }
+    for (int32_t i = 0; i < state->reviewer_count; i++) {
+        if (whom.reviewers >> i & 1)
+            (void)json_array_append_new(list, json_string(state->reviewers[i].id));
+    }
+    return list;
+}
+
+/* Those who may not review it. */
+static json_t *involved(const struct application_state *state)
+{
+    json_t *list =
+        json_pack("[s s*]", state->registration.person, state->advisor[0] ? state->advisor : NULL);
+    for (int32_t i = 0; i < state->rater_count; i++)
+        (void)json_array_append_new(list, json_string(state->raters[i].id));
+    for (int32_t i = 0; i < state->provider_count; i++)
+        (void)json_array_append_new(list, json_string(state->providers[i].id));
+    return list;
+}
+
+/* NULL before its release, and for operators. */
+static json_t *exam_result(const SHOWING *at)
+{
+    static const struct application_effect told = {.outcome = INTAKE_OUTCOME_EXAM_RESULT};
+    const struct application_exam *exam = &at->state->exam;
+    if (!at->policy || !exam->attempt || (exam->step != EXAM_FAILED && exam->step != EXAM_OVER))
+        return NULL;
+    return application_exam_outcome(at->policy->forms, at->state, &told);
+}
+
+/* A list of the result, without the codes of the criteria. */
+static json_t *of_exam_result(const SHOWING *at, const char *name)
+{
+    json_auto_t *result = exam_result(at);
+    const json_t *criteria = json_object_get(result, "criteria");
+    for (size_t i = 0; i < json_array_size(criteria); i++)
+        (void)json_object_del(json_array_get(criteria, i), "criterion");
+    return read_member(result, name);
+}
+
+/* The day on which its contents or its ratings will be deleted. */
+static wf_date removal_on(SHOWING *at, bool of_ratings)
+{
+    wf_date first = WF_NO_DATE, ended = application_day(at->policy, at->state, at->state->since);
+    wf_date day = application_removal_day(at->asked->association, ended, of_ratings);
+    if (!application_state_is_final(at->state->state) || day == WF_NO_DATE)
+        return WF_NO_DATE;
+    if (application_retention_first_day(at->intake, at->asked->association, &first, at->error))
+        at->has_failed = true;
+    return MAX(day, first);
+}
+
+#include "application_members.def"
+
+json_t *application_view(struct application_showing at, enum read_part part)
+{
+    static read_view_f *const views[] = {
+        [READ_HEAD] = head_view, [READ_EVIDENCE] = evidence_view, [READ_LOG] = log_view};
+    struct requirement_list list;
+    if (part == READ_EVIDENCE)
+        judge_for_staff(&at, &list);
+    if (at.audience == TO_PORTAL)
+        judge_for_portal(&at, &list);
+    if (part == READ_LOG || at.audience == TO_APPLICANT)
+        at.steps = open_log(&at, step_view);
+    json_auto_t *object = views[part](&at, 0);
+    json_decref(at.told);
+    json_decref(at.steps);
+    wf_buffer_fini(&at.text);
+    return at.has_failed ? NULL : json_incref(object);
+}

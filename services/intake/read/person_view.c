@@ -1,0 +1,107 @@
+/* Shows a person by person_members.def, and makes the values that do not fit a row.  SPEC 15.7. */
+#include "read_view.h"
+
+#include "person_belonging_core.h"
+#include "person_cards.h"
+#include "person_check.h"
+#include "person_directory.h"
+#include "person_plan.h"
+#include "wf_category_names.h"
+#include "wf_json.h"
+
+#include <glib.h>
+#include <string.h>
+
+#include "read_texts.def"
+
+#define SHOWING struct person_showing
+
+static const char *const topics[] = {"", "infant-mental-health", "diversity-and-inclusion",
+                                     "providing-reflective-supervision"};
+
+/* Only operators see every association. */
+static bool is_shown(const SHOWING *at, const char *association)
+{
+    for (size_t i = 0; at->portal && i < at->portal->n_associations; i++) {
+        if (strcmp(at->portal->associations[i], association) == 0)
+            return true;
+    }
+    return at->audience == TO_OPERATOR || g_strcmp0(at->association, association) == 0;
+}
+
+static bool manages(const SHOWING *at, const struct person_activity *hours)
+{
+    struct person_associations keeper_serves;
+    person_served_by(at->intake, at->state->keeper, &keeper_serves);
+    return person_manages_hours(at->state, hours, at->association, &keeper_serves);
+}
+
+static json_t *newest_first(SHOWING *at, read_view_f *view)
+{
+    json_t *hours = json_array();
+    for (int32_t i = at->state->activity_count; i-- > 0;)
+        (void)json_array_append_new(hours, view(at, i));
+    return hours;
+}
+
+static json_t *other_records(const struct person_state *person)
+{
+    json_t *list = json_array();
+    for (int32_t i = 0; i < person->other_count; i++)
+        (void)json_array_append_new(list, json_string(person->others[i].id));
+    return list;
+}
+
+/* The applications are other people's, so only the roles are told. */
+static json_t *roles(const SHOWING *at)
+{
+    static const char *const names[LINKED_SUPERVISED + 1] = {[LINKED_RATER] = TEXT_AS_RATER,
+                                                             [LINKED_REVIEWER] = TEXT_AS_REVIEWER,
+                                                             [LINKED_PROVIDER] = TEXT_AS_PROVIDER};
+    json_t *roles = json_array();
+    bool is_told[G_N_ELEMENTS(names)] = {false};
+    for (int32_t i = 0; i < at->state->link_count; i++) {
+        const struct person_link *link = &at->state->links[i];
+        if (!is_shown(at, link->association) || !names[link->role] || is_told[link->role])
+            continue;
+        is_told[link->role] = true;
+        (void)json_array_append_new(roles, json_string(names[link->role]));
+    }
+    return roles;
+}
+
+/* Where the rest of a busy person's links are: `endorsectl show links/<page>`. */
+static json_t *link_pages(uint32_t pages)
+{
+    json_t *list = json_array();
+    for (int page = 0; page < PERSON_PAGES; page++) {
+        if (pages >> page & 1)
+            (void)json_array_append_new(list, json_integer(page));
+    }
+    return list;
+}
+
+/* The portals and associations with this finding, or NULL if there are none. */
+static json_t *claims(const struct person_state *person, enum person_finding finding)
+{
+    json_auto_t *list = json_array();
+    for (int32_t i = 0; i < person->known.claim_count; i++) {
+        const struct person_claim *claim = &person->known.claims[i];
+        if (claim->finding == (int32_t)finding)
+            (void)json_array_append_new(list, json_string(person_claim_party(claim)));
+    }
+    return json_array_size(list) ? json_incref(list) : NULL;
+}
+
+#include "person_members.def"
+
+json_t *person_view(struct person_showing at)
+{
+    return head_view(&at, 0);
+}
+
+void person_show(const void *state, struct wf_buffer *json)
+{
+    json_auto_t *object = person_view((SHOWING){.audience = TO_OPERATOR, .state = state});
+    wf_json_dump(object, json);
+}
